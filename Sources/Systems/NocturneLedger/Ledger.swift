@@ -1,7 +1,4 @@
-import Cryptography
-public import Determinism
-public import Machine
-import TemporalLogic
+public import NocturneKit
 
 /// The Nocturne event ledger. Clients submit signed commands. Replicas order them by PBFT, execute
 /// them, and prove the outcomes. ``Replica`` shows the pipeline.

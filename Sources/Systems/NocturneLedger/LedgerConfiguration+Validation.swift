@@ -1,4 +1,4 @@
-import Determinism
+import NocturneKit
 
 extension LedgerConfiguration {
   /// Rejects settings that could make a cluster block, fork or trap. Returns the selected mutant.
@@ -88,9 +88,7 @@ extension LedgerConfiguration {
       }
     }
   }
-}
 
-extension LedgerConfiguration {
   /// Throws the first error in the configuration.
   public func validate() throws(LedgerConfigurationError) { _ = try validated() }
 }

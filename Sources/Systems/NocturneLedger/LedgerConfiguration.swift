@@ -1,6 +1,4 @@
-public import Cryptography
-import Determinism
-public import Machine
+public import NocturneKit
 
 /// An invalid setting in a ``LedgerConfiguration``.
 public enum LedgerConfigurationError: Error, Equatable, Sendable, CustomStringConvertible {

@@ -1,7 +1,4 @@
-public import Cryptography
-public import Determinism
-public import Machine
-public import PBFT
+public import NocturneKit
 
 /// The events that the ledger's properties check. A fact stays true once it is emitted.
 @Canonical
@@ -12,20 +9,20 @@ public import PBFT
 public enum LedgerFact: Labelled {
   /// A correct client with this key has started.
   case joined(client: PublicKey)
-  /// A client's request became due.
+  /// The workload generated a request. The client may not have sent it yet.
   case offered(request: UInt64)
   /// A client sent a request for the first time.
   case admitted(request: UInt64)
   /// A client signed a command. `again` marks a possible repetition after a restart.
   case submitted(request: UInt64, command: Digest, again: Bool = false)
-  /// A replica did not queue a request.
+  /// A replica refused a request before ordering it.
   case rejected(replica: UInt16, command: Digest, reason: Refusal.Reason)
   /// A replica decided a batch for a slot.
   case ordered(replica: UInt16, slot: UInt64, batch: Digest)
   case executed(replica: UInt16, slot: UInt64, execution: Digest)
   /// An event is durable at a replica.
   indirect case bound(DurableEvent)
-  /// A receipt is durable at a replica.
+  /// A replica has durably stored the receipt of a rejected command.
   case refused(replica: UInt16, slot: UInt64, index: UInt32, command: Digest, receipt: Digest)
   case durable(replica: UInt16, slot: UInt64, execution: Digest)
   case anchored(replica: UInt16, slot: UInt64, execution: Digest)
@@ -48,13 +45,13 @@ public enum LedgerFact: Labelled {
   case summarised(RejectionCount)
   /// A replica has durably left all earlier views.
   case view(replica: UInt16, view: UInt32)
-  /// All slots up to `slot` are durable at a replica. `lag` is the permitted lag, Λ.
+  /// A replica has stored all slots up to `slot`. It may be at most `lag` slots behind its peers.
   case height(replica: UInt16, slot: UInt64, lag: UInt32)
   /// A snapshot is durable at a replica. If `forgets`, the replica deletes the slots up to it.
   case snapshot(replica: UInt16, slot: UInt64, forgets: Bool = true)
   /// A replica chose the batch that a new view carries over for a slot.
   indirect case resolved(CarriedBatch)
-  /// The command with this sequence number has a durable receipt.
+  /// A replica has stored a rejection of the command with this sequence number.
   indirect case declined(NumberedCommand)
   /// A replica sent its PREPREPARE or PREPARE for the first time.
   case voted(replica: UInt16, view: UInt32, slot: UInt64)
@@ -96,7 +93,7 @@ extension LedgerFact {
     /// The last slot that follows the snapshot without a gap.
     public var through: UInt64
     public var outcomes: [RecoveredOutcome]
-    /// The interval after the last summary of rejected requests; 0 without one.
+    /// The first time interval that no stored summary of rejected requests covers.
     public var interval: UInt64
 
     init(
@@ -119,7 +116,7 @@ extension LedgerFact {
     public var hash: Digest
   }
 
-  /// An event that a replica has stored, with the lane and number of its command.
+  /// An event that a replica has stored, with the lane and sequence number of its command.
   @Canonical
   public struct DurableEvent: Hashable, Canonical {
     public var replica: UInt16

@@ -1,4 +1,4 @@
-public import Machine
+public import NocturneKit
 
 /// A node of the ledger, in one of its roles.
 @Canonical

@@ -1,8 +1,6 @@
-import Determinism
-public import Machine
-public import PBFT
+public import NocturneKit
 
-/// The records that the ledger's nodes store, by concern.
+/// The records that the ledger's nodes write to their stores.
 @Flattened
 public enum LedgerRecord: Labelled {
   case consensus(PBFTRecord<Ledger>)

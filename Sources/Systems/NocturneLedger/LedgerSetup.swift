@@ -1,7 +1,4 @@
-public import Cryptography
-public import Determinism
-public import Machine
-public import PBFT
+public import NocturneKit
 
 /// The constants of a cluster: the genesis, the settings and derived values. All nodes share it.
 public final class LedgerSetup: Canonical {

@@ -1,5 +1,4 @@
-import Determinism
-public import Machine
+public import NocturneKit
 
 /// The timers of clients and replicas.
 @Canonical
@@ -12,11 +11,11 @@ public enum LedgerTimer: Labelled {
   /// The think time of a closed-loop client is over.
   case think(request: UInt64)
   case resend
-  /// Phoenix publishes the outcomes of a slot.
+  /// The delay before a replica sends a slot's outcomes to clients is over.
   case fanOut(slot: UInt64, level: OutcomeReport.Level)
   case request
   case viewChange
-  /// Magneto writes the summary of rejected requests.
+  /// The replica must write its periodic summary of rejected requests.
   case summary
 
   public var slot: UInt64 { if case .fanOut(let slot, _) = self { slot } else { 0 } }

@@ -1,9 +1,6 @@
-public import Cryptography
-public import Determinism
-public import Machine
-public import PBFT
+public import NocturneKit
 
-/// Connects Nightcrawler, Magneto and Phoenix into the application that Xavier replicates.
+/// The application that PBFT replicates: the stages that batch, validate, execute and reply.
 @Canonical
 public struct Pipeline: Canonical {
   var nightcrawler: Nightcrawler
@@ -13,7 +10,7 @@ public struct Pipeline: Canonical {
   var setup: LedgerSetup { nightcrawler.setup }
 
   /// The result of receiving a request.
-  enum RequestIntake {
+  enum AdmissionResult {
     /// The request was answered, refused or ignored.
     case finished
     /// The client repeated a request that is still queued.
@@ -21,13 +18,13 @@ public struct Pipeline: Canonical {
     case queued
   }
 
-  /// Step P1: checks a request from a client or a peer, and queues it.
+  /// Checks a request from a client or a peer, and queues it (`Protocol.md`, P1).
   mutating func receive(
     _ request: SignedCommand, from sender: NodeID, _ status: ReplicaStatus,
     _ log: inout ExecutionLog<Ledger>, _ context: inout Context<Ledger>
-  ) -> RequestIntake {
+  ) -> AdmissionResult {
     let (hash, lane) = (request.digest(&context), request.laneKey)
-    func refuse(_ reason: Refusal.Reason) -> RequestIntake {
+    func refuse(_ reason: Refusal.Reason) -> AdmissionResult {
       magneto.refuse(hash, reason, from: sender, epoch: nightcrawler.state.epoch, &context)
       return .finished
     }
@@ -36,7 +33,7 @@ public struct Pipeline: Canonical {
     if let intake = handleDuplicate(hash, of: lane, from: sender, status, &log, &context) {
       return intake
     }
-    if nightcrawler.isBelowLaneFloor(request) { return .finished }
+    if nightcrawler.isSequencePruned(request) { return .finished }
     guard magneto.isAuthentic(request, &context) else { return refuse(.badSignature) }
     let isFromClient = !setup.consensus.isReplica(sender)
     if isFromClient { phoenix.recordAddress(sender, of: lane.client) }
@@ -50,7 +47,7 @@ public struct Pipeline: Canonical {
   mutating func handleDuplicate(
     _ hash: Digest, of lane: LaneKey, from sender: NodeID, _ status: ReplicaStatus,
     _ log: inout ExecutionLog<Ledger>, _ context: inout Context<Ledger>
-  ) -> RequestIntake? {
+  ) -> AdmissionResult? {
     let client = setup.consensus.isReplica(sender) ? nil : sender
     if let last = nightcrawler.state.lanes[lane], last.lastCommand == hash {
       phoenix.resend(last.lastOutcome, of: lane, to: client, &log, &context)
@@ -64,8 +61,8 @@ public struct Pipeline: Canonical {
       return .finished
     }
     guard let queued = nightcrawler.pool.request(hash, of: lane) else { return nil }
-    guard client != nil, !nightcrawler.isBelowLaneFloor(queued.command) else { return .finished }
-    // The primary may lack the request. And if a peer's copy came first, no timer covers it yet.
+    guard client != nil, !nightcrawler.isSequencePruned(queued.command) else { return .finished }
+    // Relay again: the primary may lack the request, and the request timer may not be running.
     nightcrawler.relayAndAwait(queued, status, &context)
     return .retried
   }

@@ -1,6 +1,4 @@
-public import Determinism
-public import Machine
-import PBFT
+public import NocturneKit
 
 /// A replica of the ledger: the paper's pipeline of operators.
 ///
@@ -44,7 +42,7 @@ public struct Replica: Canonical {
     if intake == .queued { xavier.propose(&context) }
   }
 
-  /// Asks for a large request that is unknown. Otherwise the offer counts as a retry.
+  /// Handles a request's hash: asks for the request if it is unknown, or else treats it as a retry.
   private mutating func receive(
     have offer: Offer, from sender: NodeID, _ context: inout Context<Ledger>
   ) {

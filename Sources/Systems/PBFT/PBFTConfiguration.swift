@@ -1,6 +1,4 @@
-public import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
 /// The constants that all replicas share. The replicas are nodes 0 to n − 1 of the cluster.
 @Canonical
@@ -69,7 +67,7 @@ public struct PBFTTimeouts: Hashable, Canonical {
   public var request = Ticks.milliseconds(500)
   /// The time that a replica waits for a NEWVIEW, T_vc. View changes double it.
   public var viewChange = Ticks.seconds(1)
-  /// The upper limit for the backoff of T_req and T_vc.
+  /// The upper limit for the backoff of the request and view-change timeouts.
   public var limit = Ticks.seconds(64)
 
   public init() {}

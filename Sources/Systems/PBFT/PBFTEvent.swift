@@ -1,13 +1,11 @@
-public import Cryptography
-import Determinism
-import Machine
+public import NocturneKit
 
 /// A step of the protocol that a replica reports to its application.
 public enum PBFTEvent: Sendable {
   /// The replica sent its PREPREPARE or PREPARE for the first time.
   case voted(view: UInt32, slot: UInt64)
   case decided(slot: UInt64, batch: Digest)
-  /// The state is now that after `slot`, by execution, recovery or state transfer.
+  /// The replica has reached the state after `slot`, by execution, recovery or state transfer.
   case executed(slot: UInt64, execution: Digest)
   /// The slot's record, or a snapshot at the slot, is durable.
   case durable(slot: UInt64, execution: Digest)

@@ -1,7 +1,4 @@
-import ClusterModel
-import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
 /// One replica of PBFT, with the application that it replicates.
 ///

@@ -1,6 +1,4 @@
-public import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
 /// A system that hosts PBFT as a sub-protocol.
 ///
@@ -53,7 +51,7 @@ extension PBFTCommand {
   }
   public var payloadSize: Int { 0 }
 
-  /// Whether an ``Offer`` is worth its round trip. The threshold is Castro and Liskov's.
+  /// Whether a retransmission first sends only the hash. The threshold is Castro and Liskov's.
   public var isLarge: Bool { payloadSize > 255 }
   var largePayloadSize: Int { isLarge ? payloadSize : 0 }
 }
@@ -63,12 +61,12 @@ public protocol OutcomeCommitment: Canonical {
   /// The value for a command without an outcome, such as a duplicate.
   static var noOutcome: Self { get }
   /// The leaf in the slot's Merkle tree.
-  func leaf(_ memo: HashCache?) -> Digest
+  func leaf(_ cache: HashCache?) -> Digest
 }
 
 extension Digest: OutcomeCommitment {
   public static var noOutcome: Digest { .zero }
-  public func leaf(_ memo: HashCache?) -> Digest { self }
+  public func leaf(_ cache: HashCache?) -> Digest { self }
 }
 
 extension Context where S: PBFTSystem {

@@ -1,6 +1,4 @@
-public import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
 /// The state machine that a ``PBFTReplica`` replicates, and the source of its proposals.
 ///
@@ -104,7 +102,7 @@ public enum Validation: Sendable {
   case reject
 }
 
-/// The state of the commands that a backup waits for.
+/// Whether a backup waits for commands to be ordered, and whether its timer covers them.
 public enum Backlog: Sendable {
   case empty
   /// The oldest command arrived after the request timer last started.

@@ -1,6 +1,6 @@
 import Cryptography
 import Determinism
-import NocturneLedger
+@testable import NocturneLedger
 import Testing
 
 @Suite("Kinds of commands")

@@ -1,8 +1,6 @@
-public import Cryptography
-public import Determinism
-import Machine
+public import NocturneKit
 
-/// A client's request to the ledger. Its hash is `H("cmd", ·)`.
+/// A client's request to the ledger.
 public struct Command: Canonical {
   /// The maximum payload size: 64 KiB.
   public static let payloadLimit = 1 << 16
@@ -21,24 +19,10 @@ public struct Command: Canonical {
   /// The last slot in which the command may execute.
   public var expireSlot: UInt64?
   /// The client's clock in microseconds; advisory.
-  public var clientTime: UInt64
+  public var clientTime: UInt64 = 0
+}
 
-  public init(
-    client: PublicKey, lane: UInt16, sequence: UInt64, session: Name, kind: CommandKind,
-    payload: [UInt8], expectedHead: SessionHead? = nil, expireSlot: UInt64? = nil,
-    clientTime: UInt64 = 0
-  ) {
-    self.client = client
-    self.lane = lane
-    self.sequence = sequence
-    self.session = session
-    self.kind = kind
-    self.payload = payload
-    self.expectedHead = expectedHead
-    self.expireSlot = expireSlot
-    self.clientTime = clientTime
-  }
-
+extension Command {
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(client)
     writer.put(lane)
@@ -76,11 +60,6 @@ public struct SessionHead: Hashable, Canonical {
   public var sequence: UInt64
   /// The event's hash; the hash of the session's name if it has no events.
   public var hash: Digest
-
-  public init(sequence: UInt64, hash: Digest) {
-    self.sequence = sequence
-    self.hash = hash
-  }
 }
 
 /// A command with its client's signature, which may be unverified.
@@ -88,9 +67,4 @@ public struct SessionHead: Hashable, Canonical {
 public struct SignedCommand: Canonical {
   public var command: Command
   public var signature: Signature
-
-  public init(command: Command, signature: Signature) {
-    self.command = command
-    self.signature = signature
-  }
 }

@@ -1,4 +1,4 @@
-public import Determinism
+public import NocturneKit
 
 /// The operation that a command requests.
 public enum CommandKind: UInt8, CaseIterable, Canonical {

@@ -1,6 +1,4 @@
-public import Cryptography
-public import Determinism
-import Machine
+public import NocturneKit
 
 /// The initial configuration of a ledger. Its hash is the chain ID.
 public struct Genesis: Canonical {
@@ -22,22 +20,6 @@ public struct Genesis: Canonical {
   /// The domains, ascending by name.
   public var domains: [GenesisDomain]
   public var parameters: GenesisParameters
-
-  public init(
-    replicas: UInt16, faults: UInt16, replicaKeys: [PublicKey], clientKeys: [PublicKey],
-    governorKeys: [PublicKey], governorThreshold: UInt16, sessions: [GenesisSession],
-    domains: [GenesisDomain], parameters: GenesisParameters
-  ) {
-    self.replicas = replicas
-    self.faults = faults
-    self.replicaKeys = replicaKeys
-    self.clientKeys = clientKeys
-    self.governorKeys = governorKeys
-    self.governorThreshold = governorThreshold
-    self.sessions = sessions
-    self.domains = domains
-    self.parameters = parameters
-  }
 
   /// The chain identifier: SHA-256 of the canonical bytes.
   public var chain: Digest { Hashing.sha256(canonicalBytes) }
@@ -70,8 +52,8 @@ extension Genesis {
     let start = reader.offset
     sessions = try reader.decode()
     domains = try reader.decode()
-    guard zip(sessions, sessions.dropFirst()).allSatisfy({ $0.name < $1.name }),
-      zip(domains, domains.dropFirst()).allSatisfy({ $0.name < $1.name })
+    guard sessions.isStrictlyAscending(by: \.name),
+      domains.isStrictlyAscending(by: \.name)
     else { throw .notCanonical("names out of order", at: start) }
     parameters = try reader.decode()
   }
@@ -110,11 +92,6 @@ public struct GenesisDomain: Canonical {
   public struct Placement: Canonical {
     public var object: Name
     public var node: Name
-
-    public init(object: Name, node: Name) {
-      self.object = object
-      self.node = node
-    }
   }
 
   public var name: Name
@@ -122,7 +99,7 @@ public struct GenesisDomain: Canonical {
   public var nodes: [Name]
   /// The objects, strictly ascending.
   public var objects: [Placement]
-  /// The maximum lasting difference between replicas' last executed slots, Λ.
+  /// The number of slots by which a replica may stay behind another (Λ in the paper).
   public var lag: UInt32
 
   public init(name: Name, nodes: [Name] = [], objects: [Placement] = [], lag: UInt32 = 16) {
@@ -144,7 +121,7 @@ public struct GenesisDomain: Canonical {
     nodes = try reader.takeAscending()
     let start = reader.offset
     objects = try reader.decode()
-    guard zip(objects, objects.dropFirst()).allSatisfy({ $0.object < $1.object }) else {
+    guard objects.isStrictlyAscending(by: \.object) else {
       throw .notCanonical("objects out of order", at: start)
     }
     lag = try reader.take()
@@ -160,9 +137,10 @@ public struct GenesisParameters: Hashable, Canonical {
   public var batchLimit: UInt32 = 64
   /// The number of slots between checkpoints, K.
   public var checkpointInterval: UInt32 = 16
-  /// The number of lanes L of a client.
+  /// The maximum number of lanes (independent command streams) of a client.
   public var lanes: UInt16 = 16
-  /// The maximum number of receipts for wrong sequence numbers, per client and checkpoint interval.
+  /// The maximum number of rejection receipts that a client gets for wrong sequence numbers, in one
+  /// checkpoint interval.
   public var receiptLimit: UInt16 = 64
   /// The maximum difference between a new proposal's timestamp and a backup's clock, in
   /// microseconds.
@@ -176,7 +154,7 @@ extension CanonicalReader {
   mutating func takeAscending<Value: Canonical & Comparable>() throws(CanonicalError) -> [Value] {
     let start = offset
     let list = try decode([Value].self)
-    guard zip(list, list.dropFirst()).allSatisfy({ $0 < $1 }) else {
+    guard list.isStrictlyAscending(by: { $0 }) else {
       throw .notCanonical("a list out of order", at: start)
     }
     return list

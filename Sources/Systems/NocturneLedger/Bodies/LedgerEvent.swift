@@ -1,8 +1,6 @@
-public import Cryptography
-public import Determinism
+public import NocturneKit
 
-/// The record of an accepted command: a link in its session's hash chain. Its hash is `H("event",
-/// ·)`.
+/// The record of an accepted command: a link in its session's hash chain.
 public struct LedgerEvent: Hashable, Canonical {
   public var epoch: UInt32
   public var slot: UInt64
@@ -22,26 +20,9 @@ public struct LedgerEvent: Hashable, Canonical {
   /// The slot's timestamp in microseconds, plus ``index`` to make it unique.
   public var time: UInt64
 
-  public init(
-    epoch: UInt32, slot: UInt64, index: UInt32, session: Name, sequence: UInt64, previous: Digest,
-    command: Digest, client: PublicKey, kind: CommandKind, payload: Digest, time: UInt64
-  ) {
-    self.epoch = epoch
-    self.slot = slot
-    self.index = index
-    self.session = session
-    self.sequence = sequence
-    self.previous = previous
-    self.command = command
-    self.client = client
-    self.kind = kind
-    self.payload = payload
-    self.time = time
-  }
-
   /// The identifier of the event: the first 16 bytes of its hash, marked as a version 8 UUID.
   ///
-  /// - Source: RFC 9562, §5.8.
+  /// - Source: RFC 9562, public func encode5.8.
   public static func identifier(of hash: Digest) -> [UInt8] {
     var bytes = Array(hash.bytes[..<16])
     bytes[6] = bytes[6] & 0x0F | 0x80

@@ -1,6 +1,6 @@
-import Cryptography
+import NocturneKit
 
-/// The domain-separation tags of the ledger's bodies.
+/// The domain-separation tags for the ledger's hashes and signatures.
 extension Tag {
   static let event = Tag("event")
   static let receipt = Tag("receipt")

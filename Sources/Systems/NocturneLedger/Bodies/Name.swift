@@ -1,4 +1,4 @@
-public import Determinism
+public import NocturneKit
 
 /// The name of a session, domain, virtual node, object, key or counter: 1 to 64 printable ASCII
 /// characters, without spaces.

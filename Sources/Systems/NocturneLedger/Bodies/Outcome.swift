@@ -1,5 +1,4 @@
-public import Cryptography
-public import Determinism
+public import NocturneKit
 
 /// The result of a command: an event if it was accepted, or a receipt if it was rejected.
 public enum Outcome: Hashable, Canonical {
@@ -80,8 +79,8 @@ public struct OutcomeDigest: Hashable, Canonical {
   /// The leaf in the slot's Merkle tree: SHA-256(kind ‖ hash).
   public var leaf: Digest { leaf(nil) }
 
-  public func leaf(_ memo: HashCache?) -> Digest {
-    MerkleTree.outcome(kind: kind.rawValue, hash: hash, memo)
+  public func leaf(_ cache: HashCache?) -> Digest {
+    MerkleTree.outcome(kind: kind.rawValue, hash: hash, cache)
   }
 
   public func encode(into writer: inout CanonicalWriter) {
@@ -101,11 +100,11 @@ public struct OutcomeDigest: Hashable, Canonical {
 
 extension MerkleTree {
   /// The leaf for a command's outcome or rejection: SHA-256(kind ‖ hash).
-  static func outcome(kind: UInt8, hash: Digest, _ memo: HashCache? = nil) -> Digest {
+  static func outcome(kind: UInt8, hash: Digest, _ cache: HashCache? = nil) -> Digest {
     var writer = CanonicalWriter(capacity: 48)
     writer.put(kind)
     writer.encode(hash)
-    if let memo { return memo.sha256(writer) }
+    if let cache { return cache.sha256(writer) }
     return Hashing.sha256(writer)
   }
 }

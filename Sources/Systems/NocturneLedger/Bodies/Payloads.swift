@@ -1,6 +1,4 @@
-public import Cryptography
-public import Determinism
-import Machine
+public import NocturneKit
 
 /// One change to a session's key-value store. A `stateTransition` command carries a list of these.
 @Canonical
@@ -22,14 +20,6 @@ public struct TeleportOrder: Hashable, Canonical {
   public var to: Name
   /// The version of the object that the client saw.
   public var expectedVersion: UInt64
-
-  public init(domain: Name, object: Name, from: Name, to: Name, expectedVersion: UInt64) {
-    self.domain = domain
-    self.object = object
-    self.from = from
-    self.to = to
-    self.expectedVersion = expectedVersion
-  }
 }
 
 /// The payload of `registerKey`: the new key, with a proof of possession.
@@ -42,21 +32,11 @@ public struct KeyRegistration: Hashable, Canonical {
     public var key: PublicKey
     /// The signer of the command.
     public var registrar: PublicKey
-
-    public init(key: PublicKey, registrar: PublicKey) {
-      self.key = key
-      self.registrar = registrar
-    }
   }
 
   public var key: PublicKey
   /// The new key's signature over the ``Proof``.
   public var signature: Signature
-
-  public init(key: PublicKey, signature: Signature) {
-    self.key = key
-    self.signature = signature
-  }
 }
 
 /// The payload that opens a session.
@@ -91,23 +71,14 @@ public struct QuarantineOrder: Hashable, Canonical {
     public var isOn: Bool
     /// The domain's current version plus 1. It prevents replay.
     public var version: UInt64
-
-    public init(domain: Name, isOn: Bool, version: UInt64) {
-      self.domain = domain
-      self.isOn = isOn
-      self.version = version
-    }
   }
 
   public var body: Body
   /// The governors' signatures, sorted by governor index.
   public var endorsements: [Endorsement]
+}
 
-  public init(body: Body, endorsements: [Endorsement]) {
-    self.body = body
-    self.endorsements = endorsements
-  }
-
+extension QuarantineOrder {
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(body)
     writer.encode(endorsements)

@@ -1,5 +1,4 @@
-public import Cryptography
-public import Determinism
+public import NocturneKit
 
 /// The reason why a command was rejected.
 public enum ReceiptReason: UInt8, CaseIterable, Canonical {
@@ -46,7 +45,7 @@ public enum ReceiptReason: UInt8, CaseIterable, Canonical {
   }
 }
 
-/// The record of a rejected command. Its hash is `H("receipt", ·)`.
+/// The record of a rejected command.
 public struct Receipt: Hashable, Canonical {
   public var epoch: UInt32
   public var slot: UInt64
@@ -59,32 +58,14 @@ public struct Receipt: Hashable, Canonical {
   /// The command's sequence number within its lane.
   public var clientSequence: UInt64
   public var session: Name
-  /// The session sequence number that the command would have had; nil if it failed before rule 8.
+  /// The session sequence number that the command would have had; nil if validation failed before
+  /// it reached the session's head.
   public var attemptedSequence: UInt64?
   public var reason: ReceiptReason
   /// The number of the validation rule that failed; 0 if the epoch ended.
   public var failedRule: UInt8
   /// The slot's timestamp in microseconds, plus ``index`` to make it unique.
   public var time: UInt64
-
-  public init(
-    epoch: UInt32, slot: UInt64, index: UInt32, command: Digest, client: PublicKey, lane: UInt16,
-    clientSequence: UInt64, session: Name, attemptedSequence: UInt64?, reason: ReceiptReason,
-    failedRule: UInt8, time: UInt64
-  ) {
-    self.epoch = epoch
-    self.slot = slot
-    self.index = index
-    self.command = command
-    self.client = client
-    self.lane = lane
-    self.clientSequence = clientSequence
-    self.session = session
-    self.attemptedSequence = attemptedSequence
-    self.reason = reason
-    self.failedRule = failedRule
-    self.time = time
-  }
 
   public func encode(into writer: inout CanonicalWriter) {
     writer.put(epoch)

@@ -1,6 +1,4 @@
-public import Cryptography
-public import Determinism
-import Machine
+public import NocturneKit
 
 /// A replica's signed summary of the unauthenticated requests that it dropped in one interval.
 ///
@@ -18,12 +16,4 @@ public struct RejectSummaryBody: Hashable, Canonical {
   public var count: UInt64
   /// The Merkle root over SHA-256(reason ‖ hash of the command), in the order of arrival.
   public var root: Digest
-
-  public init(epoch: UInt32, replica: UInt16, interval: UInt64, count: UInt64, root: Digest) {
-    self.epoch = epoch
-    self.replica = replica
-    self.interval = interval
-    self.count = count
-    self.root = root
-  }
 }

@@ -1,7 +1,4 @@
-import Clients
-import Cryptography
-import Determinism
-import Machine
+import NocturneKit
 
 /// A client accepts an outcome as committed on f + 1 matching replies, and as final on a quorum
 /// certificate.
@@ -51,8 +48,7 @@ extension Client {
     }
   }
 
-  /// Ignores a NACK, because a Byzantine replica could send one. The retry timer handles the
-  /// request.
+  /// Ignores a NACK, because a Byzantine replica could send one. The client retries as usual.
   mutating func receive(_ refusal: Refusal, _ context: inout Context<Ledger>) {
     if setup.mutant(.obeyRefusals), let (lane, position) = findRequest(refusal.body.command) {
       completeRequest(lane, position, &context)
@@ -121,8 +117,7 @@ extension Client {
     var needed = setup.quorum
     if setup.mutant(.finalAtOneAnchor) { needed = 1 }
     let endorsements = proof.endorsements
-    guard endorsements.count >= needed,
-      zip(endorsements, endorsements.dropFirst()).allSatisfy({ $0.replica < $1.replica })
+    guard endorsements.count >= needed, endorsements.isStrictlyAscending(by: { $0.replica })
     else { return false }
     if setup.mutant(.skipProofSignatures) { return true }
     for endorsement in endorsements {

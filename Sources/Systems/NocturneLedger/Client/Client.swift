@@ -1,6 +1,4 @@
-public import Clients
-import Cryptography
-public import Machine
+public import NocturneKit
 
 /// A client of the ledger. It signs commands, and retries each until its outcome is proved final.
 @Canonical
@@ -144,7 +142,7 @@ extension Client: LoadGenerator {
     } else {
       context.send(.client(.request(signed)), to: NodeID(Int(contact)))
     }
-    // A contact that will never be used must not distinguish states in the model checker.
+    // After the last request, reset `contact` so that the model checker merges equivalent states.
     if !load.hasMoreRequests { contact = 0 }
   }
 }

@@ -1,5 +1,4 @@
-import Clients
-public import Machine
+public import NocturneKit
 
 /// The state that a client needs after a crash: its sequence numbers, pending requests and
 /// subscription cursors.
@@ -11,10 +10,6 @@ public struct ClientSnapshot: Canonical {
     let number: UInt64
     let signed: SignedCommand
 
-    init(_ request: PendingRequest) {
-      number = request.number
-      signed = request.signed
-    }
   }
 
   /// The last sequence number and the pending requests of one lane.
@@ -23,10 +18,6 @@ public struct ClientSnapshot: Canonical {
     let sequence: UInt64
     let open: [Request]
 
-    init(_ lane: ClientLane) {
-      sequence = lane.sequence
-      open = lane.open.map(Request.init)
-    }
   }
 
   let offered: UInt64
@@ -41,7 +32,10 @@ public struct ClientSnapshot: Canonical {
   init(of client: Client) {
     offered = client.load.offered
     sent = client.load.sent
-    lanes = client.lanes.map(Lane.init)
+    lanes = client.lanes.map { lane in
+      let open = lane.open.map { Request(number: $0.number, signed: $0.signed) }
+      return Lane(sequence: lane.sequence, open: open)
+    }
     var cursors = OrderedMap<Name, UInt64>()
     for cursor in client.cursors { cursors[cursor.key] = cursor.value.sequence }
     self.cursors = cursors

@@ -1,4 +1,4 @@
-public import Machine
+public import NocturneKit
 
 /// A client with a write-ahead log, so that it can recover from a crash.
 ///
@@ -9,13 +9,12 @@ public import Machine
 ///   Systems* (TOCS 1985), §3.
 @Canonical
 public struct DurableClient: Canonical {
-  /// The output that waits for one write.
+  /// The messages and facts that are held back until one log write completes.
   @Canonical
   struct HeldOutput: Canonical {
     var ticket: Ticket
     var outputs: [Output] = []
 
-    init(_ ticket: Ticket) { self.ticket = ticket }
   }
 
   /// An externally visible effect of the client.
@@ -69,21 +68,21 @@ public struct DurableClient: Canonical {
         lastSnapshot = last
         lastSnapshot.pendingFacts = []
       }
-      runLogged(&context) { client, context in
+      stepAndPersist(&context) { client, context in
         if let last {
           client.resume(last, &context)
         } else {
           client.step(.start(durable: []), &context)
         }
       }
-    case .received, .timerFired: runLogged(&context) { $0.step(input, &$1) }
+    case .received, .timerFired: stepAndPersist(&context) { $0.step(input, &$1) }
     case .stored(let ticket): releaseOutput(upTo: ticket, &context)
     case .storeFailed(let ticket): retryWrite(ticket, &context)
     }
   }
 
   /// Runs one step of the client, logs its new state, and holds back its output.
-  private mutating func runLogged(
+  private mutating func stepAndPersist(
     _ context: inout Context<Ledger>, _ act: (inout Client, inout Context<Ledger>) -> Void
   ) {
     let mark = context.count
@@ -92,7 +91,7 @@ public struct DurableClient: Canonical {
     let snapshot = ClientSnapshot(of: client)
     if snapshot != lastSnapshot {
       lastSnapshot = snapshot
-      outbox.append(HeldOutput(write(and: effects.compactMap(Output.init), &context)))
+      outbox.append(HeldOutput(ticket: write(and: effects.compactMap(Output.init), &context)))
     }
     for effect in effects {
       if !outbox.isEmpty, let output = Output(effect) {

@@ -1,5 +1,4 @@
-public import Clients
-public import Machine
+public import NocturneKit
 
 /// The commands that a client sends, and their timing. The default is one addition to a counter.
 @Canonical

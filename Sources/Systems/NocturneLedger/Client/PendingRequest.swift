@@ -1,6 +1,4 @@
-import Clients
-import Cryptography
-import Machine
+import NocturneKit
 
 /// A request that a client has sent, and that has no final outcome yet.
 @Canonical

@@ -1,10 +1,7 @@
-import ClusterModel
-import Cryptography
-import Determinism
-import Machine
-import PBFT
+import NocturneKit
 
-/// The operator that validates requests, proposals (step P3) and transferred states.
+/// The pipeline stage that validates requests, proposals and transferred states (`Protocol.md`,
+/// P3).
 ///
 /// It also accounts for unauthenticated requests. They get no outcome; one signed summary for each
 /// interval covers them all, so that spam cannot fill the ledger.
@@ -83,7 +80,7 @@ struct Magneto: Canonical {
     context.setTimer(.summary, after: length * interval.saturated(adding: 1) - context.now)
   }
 
-  /// Ends the interval. The write is best effort: a failure or a crash loses the summary.
+  /// Signs and stores the summary of rejected requests. A failed write or a crash loses it.
   mutating func writeRejectSummary(epoch: UInt32, _ context: inout Context<Ledger>) {
     let body = RejectSummaryBody(
       epoch: epoch, replica: replica, interval: interval, count: rejected.count,
@@ -97,7 +94,7 @@ struct Magneto: Canonical {
     interval = interval.saturated(adding: 1)
   }
 
-  /// Continues after the last interval that has a stored summary.
+  /// After a restart, skips the time intervals whose summaries are already stored.
   mutating func recover(from durable: [LedgerRecord]) {
     for case .local(.rejections(let summary)) in durable {
       interval = max(interval, summary.body.interval.saturated(adding: 1))

@@ -1,9 +1,6 @@
-import Cryptography
-import Determinism
-public import Machine
-public import PBFT
+public import NocturneKit
 
-/// The ledger's messages, by concern. The list of names fixes their tags on the wire.
+/// All messages of the ledger. The order of the names fixes their tags on the wire.
 @Flattened(
   "REQUEST", "PREPREPARE", "PREPARE", "COMMIT", "ANCHOR", "CHECKPOINT", "FETCH", "SLOTS", "NACK",
   "OUTCOME", "DELIVER", "VIEWCHANGE", "NEWVIEW", "STATE", "FETCHBATCH", "BATCH", "HAVE", "WANT")
@@ -33,7 +30,7 @@ public enum LedgerClientMessage: Labelled {
 }
 
 extension ServedOffers {
-  /// The message that repeats or relays a request: REQUEST if it is small, HAVE if it is large.
+  /// Returns the message that resends a request: the request if small, or only its hash (HAVE).
   func requestOrOffer(_ request: SignedCommand, _ hash: Digest) -> LedgerMessage {
     request.isLarge
       ? .consensus(.have(offer(.request(request.laneKey, hash)))) : .client(.request(request))

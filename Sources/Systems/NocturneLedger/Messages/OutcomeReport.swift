@@ -1,11 +1,8 @@
-public import Cryptography
-public import Determinism
-public import Machine
-public import PBFT
+public import NocturneKit
 
 /// An outcome with the evidence that a client needs to verify it.
 public struct OutcomeReport: Canonical {
-  /// The strength of the evidence.
+  /// Whether one replica or a quorum vouches for the outcome.
   public enum Level: UInt8, CaseIterable, Canonical {
     /// The outcome is durable at the sender.
     case committed
@@ -15,8 +12,8 @@ public struct OutcomeReport: Canonical {
 
   /// The signatures that authenticate the header.
   @Canonical
-  public enum Backing: Hashable, Canonical {
-    /// The sender's own ANCHOR for the slot.
+  public enum Evidence: Hashable, Canonical {
+    /// The sender's signed statement that it has stored the slot.
     case anchor(Endorsement)
     case proof(FinalityProof)
   }
@@ -25,7 +22,7 @@ public struct OutcomeReport: Canonical {
   /// The Merkle path from the outcome to the root in the header.
   public var path: MerklePath
   public var header: ExecutionHeader
-  public var backing: Backing
+  public var backing: Evidence
 
   public var level: Level { if case .anchor = backing { .committed } else { .final } }
 }

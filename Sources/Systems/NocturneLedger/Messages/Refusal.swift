@@ -1,7 +1,4 @@
-public import Cryptography
-public import Determinism
-public import Machine
-public import PBFT
+public import NocturneKit
 
 /// A NACK: a replica did not queue a request. It is only advice; the client retries anyway.
 public typealias Refusal = Signed<RefusalBody>
@@ -11,7 +8,7 @@ public typealias Refusal = Signed<RefusalBody>
 public struct RefusalBody: Hashable, Canonical {
   /// The reason for a NACK.
   public enum Reason: UInt8, CaseIterable, Canonical {
-    /// The request pool, or the lane's share of it, is full.
+    /// The request pool is full, or holds too many requests of this client's lane.
     case busy
     /// The replica's mode accepts no requests.
     case modeBlocked
@@ -21,7 +18,7 @@ public struct RefusalBody: Hashable, Canonical {
     case malformed
     case unknownKey
 
-    /// Whether the request was refused before its author was established.
+    /// Whether the request was refused before its client was authenticated.
     var isUnauthenticated: Bool {
       self == .badSignature || self == .malformed || self == .unknownKey
     }

@@ -1,9 +1,6 @@
-import Cryptography
-import Determinism
-import Machine
-import PBFT
+import NocturneKit
 
-/// The operator that batches requests (step P2) and binds ordered commands to events (step P7).
+/// The pipeline stage that batches requests, and executes ordered commands (`Protocol.md`, P2, P7).
 ///
 /// It is the only writer of the replicated state. ``LedgerState`` has the rules.
 @Canonical
@@ -18,8 +15,8 @@ struct Nightcrawler: Canonical {
 
   // MARK: Requests
 
-  /// Whether a checkpoint has pruned the request's number, so that it can get no outcome.
-  func isBelowLaneFloor(_ request: SignedCommand) -> Bool {
+  /// Whether the request's sequence number was used before the last checkpoint.
+  func isSequencePruned(_ request: SignedCommand) -> Bool {
     request.sequence <= state.lanes[request.laneKey]?.floor ?? 0
   }
 

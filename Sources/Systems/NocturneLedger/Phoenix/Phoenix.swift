@@ -1,22 +1,21 @@
-import Cryptography
-import Determinism
-import Machine
-import PBFT
+import NocturneKit
 
-/// The operator that keeps outcomes from being shown and then lost (steps P9 to P11).
+/// The pipeline stage that sends outcomes to clients, once they are durable (`Protocol.md`,
+/// P9–P11).
 ///
-/// It holds each outcome until Xavier has stored the slot, and then publishes it with the local
-/// ANCHOR. Once the slot is final, it publishes the outcome again with a quorum's proof.
+/// It holds each outcome until Xavier has stored the slot, and then publishes it with this
+/// replica's signature. Once the slot is final, it publishes the outcome again with a quorum's
+/// proof.
 @Canonical
 struct Phoenix: Canonical {
   typealias Log = ExecutionLog<Ledger>
 
   private let setup: LedgerSetup
-  /// The outcomes by slot and index in the batch. Of a published final slot, only receipts stay.
+  /// The outcomes by slot and index in the batch. Events are dropped once published as final.
   private var outcomes = OrderedMap<UInt64, [Outcome?]>()
   /// The last reply of each lane, for slots that compaction has deleted.
   private var cachedReplies = OrderedMap<LaneKey, OutcomeReport>()
-  /// The node that last used each key that is not in the genesis.
+  /// The reply addresses of the clients whose keys were registered after the genesis.
   private var addresses = OrderedMap<PublicKey, NodeID>()
 
   init(setup: LedgerSetup) { self.setup = setup }
@@ -130,7 +129,7 @@ struct Phoenix: Canonical {
     }
   }
 
-  /// Answers a retry. `client` is nil if a peer relayed it.
+  /// Resends an outcome after a client's retry. `client` is nil if a peer relayed the retry.
   func resend(
     _ outcome: Outcome, of lane: LaneKey, to client: NodeID?, _ log: inout Log,
     _ context: inout Context<Ledger>
@@ -158,7 +157,7 @@ struct Phoenix: Canonical {
   private func backing(
     of slot: UInt64, _ level: OutcomeReport.Level, _ log: inout Log,
     _ context: inout Context<Ledger>
-  ) -> OutcomeReport.Backing? {
+  ) -> OutcomeReport.Evidence? {
     switch level {
     case .committed:
       log.anchor(for: slot, &context).map {

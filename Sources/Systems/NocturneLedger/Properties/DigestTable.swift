@@ -1,5 +1,4 @@
-import Cryptography
-import Determinism
+import NocturneKit
 
 /// A hash table keyed by the first 128 bits of a digest.
 struct DigestTable<Value: Sendable>: Sendable {
@@ -21,7 +20,6 @@ struct DigestTable<Value: Sendable>: Sendable {
     }
   }
 
-  /// The memory in use.
   var bytes: Int { table.bytes }
 
   static func key(_ digest: Digest) -> Fingerprint128 {

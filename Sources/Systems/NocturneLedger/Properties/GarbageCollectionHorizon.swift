@@ -1,4 +1,4 @@
-import Determinism
+import NocturneKit
 
 /// The highest slot that every correct replica has replaced by a snapshot.
 ///
@@ -10,9 +10,7 @@ struct GarbageCollectionHorizon: Sendable {
   private(set) var snapshots: [UInt64] = []
   /// The slot up to which each replica has truncated its log.
   private var forgotten: [UInt64] = []
-  private var correct = NodeSet()
-
-  mutating func setCorrectNodes(_ correct: NodeSet) { self.correct = correct }
+  var correct = NodeSet()
 
   func encode(into writer: inout CanonicalWriter) {
     writer.put(slot)
@@ -33,11 +31,11 @@ struct GarbageCollectionHorizon: Sendable {
       }
       return false
     case .snapshot(let replica, let slot, let forgets):
-      return set(replica, forgets: forgets) { max($0, slot) }
+      return updateSnapshotSlot(replica, forgets: forgets) { max($0, slot) }
     case .kept(let kept):
       // A replica that has lost its snapshot may execute those slots again.
       let isLost = forgotten.element(at: Int(kept.replica)) ?? 0 > kept.snapshot
-      return set(kept.replica, forgets: isLost) { _ in kept.snapshot }
+      return updateSnapshotSlot(kept.replica, forgets: isLost) { _ in kept.snapshot }
     case .joined, .offered, .admitted, .submitted, .rejected, .ordered, .executed, .bound, .refused,
       .durable, .anchored, .finalised, .discarded, .shown, .shownFinal, .delivered, .summarised,
       .view, .height, .resolved, .declined, .voted:
@@ -45,7 +43,7 @@ struct GarbageCollectionHorizon: Sendable {
     }
   }
 
-  private mutating func set(
+  private mutating func updateSnapshotSlot(
     _ replica: UInt16, forgets: Bool, _ change: (UInt64) -> UInt64
   ) -> Bool {
     guard Int(replica) < snapshots.count else { return false }

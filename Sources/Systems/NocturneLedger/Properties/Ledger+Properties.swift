@@ -1,9 +1,9 @@
+public import NocturneKit
 import Diagnostics
-public import TemporalLogic
 
 extension Ledger {
   /// The parsed formulas of `NocturneLedger.properties`.
-  static let book = PropertyFile<LedgerProjection>(
+  static let propertyFile = PropertyFile<LedgerProjection>(
     SourceText(
       name: "NocturneLedger.properties", bytes: PackageResources.NocturneLedger_properties))
 
@@ -14,5 +14,5 @@ extension Ledger {
     "MonotoneFinality",
     "ViewMonotone", "LagBound", "SummaryRate", "Participation",
     "S1_pub", "S4_pub", "S5_pub", "L1_pub_transient", "L1_pub_latched", "L2_pub",
-  ].map(book.property)
+  ].map(propertyFile.property)
 }

@@ -1,5 +1,4 @@
-public import Determinism
-public import TemporalLogic
+public import NocturneKit
 
 // Support for the model checker, which stores a projection with each state.
 extension LedgerProjection {
@@ -23,7 +22,7 @@ extension LedgerProjection {
     case .finalised: isUsedByFormula(.final, .finalSlot)
     case .discarded: isUsedByFormula(.discarded, .finalSlot)
     case .shown: isUsedByFormula(.shown)
-    // A final outcome may be garbage-collected.
+    // This fact allows the outcome to be garbage-collected.
     case .shownFinal: tracksOutcomes(base)
     case .delivered: isUsedByFormula(.delivered)
     case .view: isUsedByFormula(.view, .missed)

@@ -1,6 +1,4 @@
-import Cryptography
-public import Determinism
-public import TemporalLogic
+public import NocturneKit
 
 /// Translates the ledger's facts into the propositions that formulas use.
 public struct LedgerProjection: FactProjection {
@@ -150,10 +148,7 @@ public struct LedgerProjection: FactProjection {
   /// The last event delivered to each subscriber, per session.
   private(set) var lastDelivered = OrderedMap<Cursor, (event: UInt64, sequence: UInt64)>()
   private(set) var views: [UInt32] = []
-  private(set) var outcomes = StoredOutcomes(
-    .init(
-      stored: PropositionID.stored.rawValue, shown: PropositionID.shown.rawValue,
-      shownFinal: PropositionID.shownFinal.rawValue, finalSlot: PropositionID.finalSlot.rawValue))
+  private(set) var outcomes = StoredOutcomes()
   private(set) var summaries = RejectionCounter()
   private(set) var heights = ReplicaProgress()
   private(set) var missed = MissedProposals()
@@ -171,7 +166,7 @@ public struct LedgerProjection: FactProjection {
   public init() {}
 
   public mutating func runDidStart(correct: NodeSet, _ base: inout FactBase) {
-    horizon.setCorrectNodes(correct)
+    horizon.correct = correct
   }
 
   public var memory: MonitorMemory { MonitorMemory(window: outcomes.bytes) }
@@ -181,11 +176,11 @@ public struct LedgerProjection: FactProjection {
     core: NodeSet, within bound: UInt64, at moment: RunPosition, _ base: inout FactBase
   ) {
     base.set(parameter: ParameterID.within.rawValue, to: bound)
-    base.insert(PropositionID.healed.rawValue, FactValues())
-    missed.begin(core: core, at: moment.microseconds.saturated(adding: bound))
+    base.insert(.healed, FactValues())
+    missed.startCounting(core: core, at: moment.microseconds.saturated(adding: bound))
     heights.setCore(core)
     for (replica, height) in heights.coreHeights {
-      base.insert(PropositionID.coreHeight.rawValue, FactValues(replica, height))
+      base.insert(.coreHeight, FactValues(replica, height))
     }
   }
 
@@ -198,51 +193,45 @@ public struct LedgerProjection: FactProjection {
       outcomes.forget(upTo: horizon.slot, &base)
     }
     switch fact {
-    case .joined(let client): base.insert(PropositionID.joined.rawValue, FactValues(client.value))
+    case .joined(let client): base.insert(.joined, FactValues(client.value))
     case .submitted(let request, let command, let again):
       guard submissions.isNew(request, again: again) else { return }
-      if tracksOutcomes(base) { outcomes.submit(command) }
-      base.insert(PropositionID.submitting.rawValue, FactValues(command.value))
-      base.insert(PropositionID.submitted.rawValue, FactValues(command.value, request))
+      if tracksOutcomes(base) { outcomes.recordSubmission(command) }
+      base.insert(.submitting, FactValues(command.value))
+      base.insert(.submitted, FactValues(command.value, request))
     case .rejected(let replica, let command, let reason):
-      summaries.reject(replica, reason)
-      base.insert(PropositionID.rejected.rawValue, FactValues(UInt64(replica), command.value))
+      summaries.recordRejection(replica, reason)
+      base.insert(.rejected, FactValues(UInt64(replica), command.value))
     case .ordered(let replica, let slot, let batch):
-      base.insert(PropositionID.ordered.rawValue, FactValues(UInt64(replica), slot, batch.value))
+      base.insert(.ordered, FactValues(UInt64(replica), slot, batch.value))
     case .executed(let replica, let slot, let execution):
-      base.insert(
-        PropositionID.executed.rawValue, FactValues(UInt64(replica), slot, execution.value))
-    case .bound(let binding): projectEvent(binding, &base)
+      base.insert(.executed, FactValues(UInt64(replica), slot, execution.value))
+    case .bound(let durable): projectEvent(durable, &base)
     case .refused(let replica, let slot, _, let command, let receipt):
-      base.insert(
-        PropositionID.outcome.rawValue,
-        FactValues(UInt64(replica), slot, command.value, receipt.value))
+      base.insert(.outcome, FactValues(UInt64(replica), slot, command.value, receipt.value))
     case .finalised(let replica, let command, _):
-      base.insert(PropositionID.final.rawValue, FactValues(UInt64(replica), command.value))
+      base.insert(.final, FactValues(UInt64(replica), command.value))
     case .discarded(let replica, let command, _):
-      base.insert(PropositionID.discarded.rawValue, FactValues(UInt64(replica), command.value))
+      base.insert(.discarded, FactValues(UInt64(replica), command.value))
     case .delivered(let client, let session, let sequence, let event, let again):
       projectDelivery(client, session, sequence, event, again: again, &base)
     case .cluster(let replicas, let faults, let quorum):
       base.set(parameter: ParameterID.replicas.rawValue, to: UInt64(replicas))
       base.set(parameter: ParameterID.quorum.rawValue, to: UInt64(quorum))
-      base.insert(
-        PropositionID.cluster.rawValue,
-        FactValues(UInt64(replicas), UInt64(faults), UInt64(quorum)))
+      base.insert(.cluster, FactValues(UInt64(replicas), UInt64(faults), UInt64(quorum)))
     case .view(let replica, let view): projectView(replica, view, &base)
     case .voted(let replica, let view, _): projectVote(of: replica, in: view, at: moment, &base)
     case .resolved(let resolution): projectResolution(resolution, &base)
     case .declined(let claim):
       base.insert(
-        PropositionID.claimed.rawValue,
+        .claimed,
         FactValues(claim.client.value, UInt64(claim.lane), claim.number, claim.command.value))
     case .kept(let kept): summaries.recordRestart(kept)
     case .summarised(let summary):
-      base.insert(
-        PropositionID.summary.rawValue, summaries.recordSummary(summary, at: moment.microseconds))
+      base.insert(.summary, summaries.recordSummary(summary, at: moment.microseconds))
     case .height(let replica, let slot, let lag):
       base.set(parameter: ParameterID.lag.rawValue, to: UInt64(lag))
-      let before = heights.set(replica, to: slot)
+      let before = heights.setHeight(of: replica, to: slot)
       projectHeight(.height, replica, before, slot, &base)
       if heights.isInCore(replica) { projectHeight(.coreHeight, replica, before, slot, &base) }
     case .offered, .admitted, .durable, .anchored, .shown, .shownFinal, .snapshot:
@@ -253,54 +242,52 @@ public struct LedgerProjection: FactProjection {
   private mutating func projectVote(
     of replica: UInt16, in view: UInt32, at moment: RunPosition, _ base: inout FactBase
   ) {
-    missed.set(replica, to: 0, &base)
+    missed.setCount(of: replica, to: 0, &base)
     let replicas = horizon.snapshots.count
     guard replicas > 0, Int(view) % replicas == replica else { return }
-    missed.propose(by: replica, in: view, views: views, at: moment.microseconds, &base)
+    missed.recordProposal(by: replica, in: view, views: views, at: moment.microseconds, &base)
   }
 
   private mutating func projectView(_ replica: UInt16, _ view: UInt32, _ base: inout FactBase) {
     while views.count <= Int(replica) { views.append(0) }
     let before = views[Int(replica)]
     views[Int(replica)] = view
-    if view > before { missed.set(replica, to: 0, &base) }
-    base.insert(
-      PropositionID.view.rawValue, FactValues(UInt64(replica), UInt64(view), UInt64(before)))
+    if view > before { missed.setCount(of: replica, to: 0, &base) }
+    base.insert(.view, FactValues(UInt64(replica), UInt64(view), UInt64(before)))
   }
 
-  private func projectEvent(_ binding: LedgerFact.DurableEvent, _ base: inout FactBase) {
-    let event = binding.event
+  private func projectEvent(_ durable: LedgerFact.DurableEvent, _ base: inout FactBase) {
+    let event = durable.event
     let (replica, command, hash) = (
-      UInt64(binding.replica), event.command.value, binding.hash.value
+      UInt64(durable.replica), event.command.value, durable.hash.value
     )
     if base.isUsedByFormula(PropositionID.bound.rawValue) {
       base.insert(
-        PropositionID.bound.rawValue,
+        .bound,
         FactValues(
           replica, event.slot, base.internName(event.session.text), event.sequence, hash,
           event.previous.value, event.time))
     }
     base.insert(
-      PropositionID.accepted.rawValue,
+      .accepted,
       FactValues(
-        replica, event.slot, event.client.value, UInt64(binding.lane), binding.clientSequence,
+        replica, event.slot, event.client.value, UInt64(durable.lane), durable.clientSequence,
         event.slot << 24 | UInt64(event.index), command))
-    base.insert(PropositionID.outcome.rawValue, FactValues(replica, event.slot, command, hash))
+    base.insert(.outcome, FactValues(replica, event.slot, command, hash))
     base.insert(
-      PropositionID.claimed.rawValue,
-      FactValues(event.client.value, UInt64(binding.lane), binding.clientSequence, command))
+      .claimed,
+      FactValues(event.client.value, UInt64(durable.lane), durable.clientSequence, command))
   }
 
   private func projectResolution(_ resolution: LedgerFact.CarriedBatch, _ base: inout FactBase) {
-    let place = (UInt64(resolution.replica), UInt64(resolution.view), resolution.slot)
+    let (replica, view, slot) = (
+      UInt64(resolution.replica), UInt64(resolution.view), resolution.slot
+    )
     for candidate in resolution.candidates {
       base.insert(
-        PropositionID.candidate.rawValue,
-        FactValues(place.0, place.1, place.2, candidate.batch.value, UInt64(candidate.view)))
+        .candidate, FactValues(replica, view, slot, candidate.batch.value, UInt64(candidate.view)))
     }
-    base.insert(
-      PropositionID.resolved.rawValue, FactValues(place.0, place.1, place.2, resolution.batch.value)
-    )
+    base.insert(.resolved, FactValues(replica, view, slot, resolution.batch.value))
   }
 
   private mutating func projectDelivery(
@@ -314,8 +301,7 @@ public struct LedgerProjection: FactProjection {
     if again, sequence <= last?.sequence ?? 0 { return }
     lastDelivered[cursor] = (event.value, sequence)
     base.insert(
-      PropositionID.delivered.rawValue,
-      FactValues(UInt64(client), name, sequence, event.value, last?.event ?? 0))
+      .delivered, FactValues(UInt64(client), name, sequence, event.value, last?.event ?? 0))
   }
 
   /// Replaces the proposition for a replica's last executed slot.
@@ -337,23 +323,29 @@ public struct LedgerProjection: FactProjection {
   /// Updates which outcomes are stored by replicas and accepted by clients.
   private mutating func trackOutcomes(_ fact: LedgerFact, _ base: inout FactBase) {
     switch fact {
-    case .bound(let binding):
-      let event = binding.event
+    case .bound(let durable):
+      let event = durable.event
       outcomes.add(
-        binding.hash, event.slot, event.command, with: binding.replica, horizon, &base)
+        durable.hash, event.slot, event.command, with: durable.replica, horizon, &base)
     case .refused(let replica, let slot, _, let command, let receipt):
       outcomes.add(receipt, slot, command, with: replica, horizon, &base)
     case .kept(let kept): outcomes.recordRestart(kept, horizon, &base)
     case .snapshot(let replica, let slot, _): outcomes.recordSnapshot(slot, with: replica, &base)
-    case .shown(let showing): outcomes.recordCommitted(showing, horizon, &base)
-    case .shownFinal(let showing, let needed):
-      outcomes.recordFinal(showing, needed: needed, horizon, &base)
+    case .shown(let accepted): outcomes.recordCommitted(accepted, horizon, &base)
+    case .shownFinal(let accepted, let needed):
+      outcomes.recordFinal(accepted, needed: needed, horizon, &base)
     case .finalised(let replica, _, let outcome), .discarded(let replica, _, let outcome):
       outcomes.recordFinalityProof(outcome, at: replica, &base)
     case .joined, .offered, .admitted, .submitted, .rejected, .ordered, .executed, .durable,
       .anchored, .delivered, .cluster, .summarised, .view, .height, .resolved, .declined, .voted:
       break  // Unrelated to outcomes.
     }
+  }
+}
+
+extension FactBase {
+  mutating func insert(_ proposition: LedgerProjection.PropositionID, _ values: FactValues) {
+    insert(proposition.rawValue, values)
   }
 }
 

@@ -1,5 +1,4 @@
-import Determinism
-import TemporalLogic
+import NocturneKit
 
 /// Counts the proposals that each replica has not voted on since its last vote.
 ///
@@ -10,30 +9,29 @@ struct MissedProposals: Sendable {
   /// The time from which proposals count, in microseconds.
   private var start = UInt64.max
 
-  mutating func begin(core: NodeSet, at time: UInt64) {
+  mutating func startCounting(core: NodeSet, at time: UInt64) {
     counts = core.map { ($0.index, 0) }
     start = time
   }
 
   /// Records a proposal. `views` holds the current view of every replica.
-  mutating func propose(
+  mutating func recordProposal(
     by primary: UInt16, in view: UInt32, views: [UInt32], at time: UInt64, _ base: inout FactBase
   ) {
     guard time >= start, counts.contains(where: { $0.replica == primary }) else { return }
     for (replica, missed) in counts
     where replica != primary && views.element(at: Int(replica)) ?? 0 <= view {
-      set(replica, to: missed + 1, &base)
+      setCount(of: replica, to: missed + 1, &base)
     }
   }
 
-  mutating func set(_ replica: UInt16, to missed: UInt64, _ base: inout FactBase) {
-    guard let place = counts.firstIndex(where: { $0.replica == replica }) else { return }
-    let (proposition, before) = (
-      LedgerProjection.PropositionID.missed.rawValue, counts[place].missed
-    )
+  mutating func setCount(of replica: UInt16, to missed: UInt64, _ base: inout FactBase) {
+    guard let index = counts.firstIndex(where: { $0.replica == replica }) else { return }
+    let before = counts[index].missed
+    let proposition = LedgerProjection.PropositionID.missed.rawValue
     if before > 0 { base.revoke(proposition, FactValues(UInt64(replica), before)) }
     if missed > 0 { base.insert(proposition, FactValues(UInt64(replica), missed)) }
-    counts[place].missed = missed
+    counts[index].missed = missed
   }
 
   /// Omits the replica IDs, which ``ReplicaProgress`` encodes.

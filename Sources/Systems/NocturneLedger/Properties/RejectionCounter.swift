@@ -1,12 +1,11 @@
-import Determinism
-import TemporalLogic
+import NocturneKit
 
 /// Counts the unauthenticated requests that each replica has dropped since its last REJECTSUMMARY.
 ///
 /// A restart resets the count, because the replica's own count is volatile.
 struct RejectionCounter: Sendable {
   private struct ReplicaCount {
-    /// The first interval that may still have a summary.
+    /// The earliest time interval that the replica's next summary may cover.
     var interval: UInt64 = 0
     /// The number of dropped requests that no summary covers yet.
     var count: UInt64 = 0
@@ -15,37 +14,36 @@ struct RejectionCounter: Sendable {
   private var counts: [ReplicaCount] = []
 
   func encode(into writer: inout CanonicalWriter) {
-    for standing in counts {
-      writer.put(standing.interval)
-      writer.put(standing.count)
+    for entry in counts {
+      writer.put(entry.interval)
+      writer.put(entry.count)
     }
     writer.put(UInt32(counts.count))
   }
 
-  private mutating func place(of replica: UInt16) -> Int {
+  private mutating func allocateIndex(of replica: UInt16) -> Int {
     while counts.count <= Int(replica) { counts.append(ReplicaCount()) }
     return Int(replica)
   }
 
-  /// Records that a replica has rejected a request.
-  mutating func reject(_ replica: UInt16, _ reason: Refusal.Reason) {
+  mutating func recordRejection(_ replica: UInt16, _ reason: Refusal.Reason) {
     switch reason {
-    case .badSignature, .malformed, .unknownKey: counts[place(of: replica)].count += 1
+    case .badSignature, .malformed, .unknownKey: counts[allocateIndex(of: replica)].count += 1
     case .busy, .modeBlocked, .rateLimited: break  // Authenticated requests are not summarised.
     }
   }
 
   mutating func recordRestart(_ kept: LedgerFact.RecoveredLedger) {
-    counts[place(of: kept.replica)] = ReplicaCount(interval: kept.interval)
+    counts[allocateIndex(of: kept.replica)] = ReplicaCount(interval: kept.interval)
   }
 
   /// Records a summary, and returns the fields of the proposition `summary`.
   ///
   /// The replica's clock may be fast, so a summary may come half an interval early.
   mutating func recordSummary(_ summary: LedgerFact.RejectionCount, at time: UInt64) -> FactValues {
-    let place = place(of: summary.replica)
-    let before = counts[place]
-    counts[place] = ReplicaCount(interval: summary.interval + 1)
+    let index = allocateIndex(of: summary.replica)
+    let before = counts[index]
+    counts[index] = ReplicaCount(interval: summary.interval + 1)
     let end = Ticks(summary.length) * (summary.interval + 1)
     let half = summary.length / 2
     return FactValues(

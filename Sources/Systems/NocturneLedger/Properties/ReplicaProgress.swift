@@ -1,4 +1,4 @@
-import Determinism
+import NocturneKit
 
 /// Tracks each replica's last executed slot, and the core: the replicas that are synchronous after
 /// GST.
@@ -11,7 +11,7 @@ struct ReplicaProgress: Sendable {
   mutating func setCore(_ core: NodeSet) {
     self.core = core
     for node in core where (heights.element(at: Int(node.index)) ?? nil) == nil {
-      _ = set(UInt16(node.index), to: 0)
+      _ = setHeight(of: UInt16(node.index), to: 0)
     }
   }
 
@@ -32,7 +32,7 @@ struct ReplicaProgress: Sendable {
   func isInCore(_ replica: UInt16) -> Bool { core.contains(NodeID(Int(replica))) }
 
   /// Records a replica's last executed slot, and returns the previous value.
-  mutating func set(_ replica: UInt16, to slot: UInt64) -> UInt64? {
+  mutating func setHeight(of replica: UInt16, to slot: UInt64) -> UInt64? {
     while heights.count <= Int(replica) { heights.append(nil) }
     defer { heights[Int(replica)] = slot }
     return heights[Int(replica)]

@@ -3,7 +3,6 @@ struct SlotQueue<Key: Sendable>: Sendable {
   private var entries: [(slot: UInt64, key: Key)] = []
   private var head = 0
 
-  /// The memory in use.
   var bytes: Int { entries.count * MemoryLayout<(slot: UInt64, key: Key)>.stride }
   /// The entries, oldest first.
   var live: ArraySlice<(slot: UInt64, key: Key)> { entries[head...] }

@@ -1,6 +1,4 @@
-import Cryptography
-import Determinism
-import TemporalLogic
+import NocturneKit
 
 /// Tracks which correct replicas store each outcome, in a slot record or in a snapshot.
 ///
@@ -9,13 +7,7 @@ import TemporalLogic
 /// request it again. It also represents the dropped outcomes: a replica that loses its ledger loses
 /// this one too.
 struct StoredOutcomes: Sendable {
-  /// The indices of the propositions that this type updates.
-  struct Propositions: Sendable {
-    let stored: Int
-    let shown: Int
-    let shownFinal: Int
-    let finalSlot: Int
-  }
+  private typealias ID = LedgerProjection.PropositionID
 
   private struct OutcomeInfo: Sendable {
     /// The correct replicas that store the outcome durably.
@@ -27,7 +19,6 @@ struct StoredOutcomes: Sendable {
     var lane: UInt32?
   }
 
-  private let propositions: Propositions
   private var rows = DigestTable<OutcomeInfo>()
   private var order = SlotQueue<Fingerprint128>()
   /// The latest outcome in a truncated slot, by client and lane.
@@ -37,12 +28,10 @@ struct StoredOutcomes: Sendable {
   /// The sum of the pending commands' hashes: an order-independent fingerprint.
   private var openSum: UInt64 = 0
 
-  init(_ propositions: Propositions) { self.propositions = propositions }
-
   var bytes: Int { rows.bytes + order.bytes + isOpen.bytes }
 
   /// Records that a correct client has submitted a command.
-  mutating func submit(_ command: Digest) {
+  mutating func recordSubmission(_ command: Digest) {
     if isOpen[command] == nil { openSum &+= command.value }
     isOpen[command] = true
   }
@@ -74,12 +63,12 @@ struct StoredOutcomes: Sendable {
   ) {
     let key = DigestTable<OutcomeInfo>.key(outcome)
     if rows[key] == nil, slot <= horizon.slot {
-      return base.recordLateFact(propositions.stored, slot: slot)
+      return base.recordLateFact(ID.stored.rawValue, slot: slot)
     }
-    put(key, slot, command, replica, &base)
+    addReplica(key, slot, command, replica, &base)
   }
 
-  private mutating func put(
+  private mutating func addReplica(
     _ key: Fingerprint128, _ slot: UInt64, _ command: Digest?, _ replica: UInt16,
     _ base: inout FactBase
   ) {
@@ -87,7 +76,7 @@ struct StoredOutcomes: Sendable {
     if known == nil { order.append(key, slot: slot) }
     var row = known ?? OutcomeInfo(slot: slot)
     let isNew = row.replicas.insert(NodeID(Int(replica)))
-    if isNew { base.insert(propositions.stored, FactValues(UInt64(replica), key.high)) }
+    if isNew { base.insert(.stored, FactValues(UInt64(replica), key.high)) }
     if !isNew, row.command != nil || command == nil { return }
     if row.command == nil { row.command = command }
     rows[key] = row
@@ -96,7 +85,7 @@ struct StoredOutcomes: Sendable {
   /// Records that a replica's snapshot covers all outcomes up to `slot`.
   mutating func recordSnapshot(_ slot: UInt64, with replica: UInt16, _ base: inout FactBase) {
     for key in trackedKeys {
-      if let row = rows[key], row.slot <= slot { put(key, row.slot, nil, replica, &base) }
+      if let row = rows[key], row.slot <= slot { addReplica(key, row.slot, nil, replica, &base) }
     }
   }
 
@@ -111,75 +100,73 @@ struct StoredOutcomes: Sendable {
       isKept[key] = true
       // The store may hold a write that was never acknowledged.
       if rows[key] != nil || outcome.slot > horizon.slot {
-        put(key, outcome.slot, nil, kept.replica, &base)
+        addReplica(key, outcome.slot, nil, kept.replica, &base)
       }
     }
     for key in trackedKeys {
       guard var row = rows[key] else { continue }
       if isKept[key] != nil || row.slot <= kept.snapshot {
-        put(key, row.slot, nil, kept.replica, &base)
+        addReplica(key, row.slot, nil, kept.replica, &base)
       } else if row.replicas.contains(node) {
         row.replicas.remove(node)
         rows[key] = row
-        base.revoke(propositions.stored, FactValues(UInt64(kept.replica), key.high))
+        base.revoke(ID.stored.rawValue, FactValues(UInt64(kept.replica), key.high))
       }
     }
   }
 
-  /// The keys of all tracked outcomes.
   private var trackedKeys: [Fingerprint128] { last.values.map(\.key) + order.live.map(\.key) }
 
   // MARK: Clients
 
   /// Records that a client has accepted an outcome as committed.
   func recordCommitted(
-    _ showing: LedgerFact.AcceptedOutcome, _ horizon: GarbageCollectionHorizon,
+    _ accepted: LedgerFact.AcceptedOutcome, _ horizon: GarbageCollectionHorizon,
     _ base: inout FactBase
   ) {
-    if isGarbageCollected(showing, horizon) {
-      return base.recordLateFact(propositions.shown, slot: showing.slot)
+    if isGarbageCollected(accepted, horizon) {
+      return base.recordLateFact(ID.shown.rawValue, slot: accepted.slot)
     }
-    base.insert(propositions.shown, Self.values(showing))
+    base.insert(.shown, Self.values(accepted))
   }
 
-  /// Records that a client has accepted an outcome as final. `needed` correct replicas must store
-  /// it.
+  /// Records that a client has accepted an outcome as final, which `needed` replicas must store.
   mutating func recordFinal(
-    _ showing: LedgerFact.AcceptedOutcome, needed: UInt16, _ horizon: GarbageCollectionHorizon,
+    _ accepted: LedgerFact.AcceptedOutcome, needed: UInt16, _ horizon: GarbageCollectionHorizon,
     _ base: inout FactBase
   ) {
-    if isOpen[showing.command] != nil { openSum &-= showing.command.value }
-    isOpen[showing.command] = nil
-    if isGarbageCollected(showing, horizon) {
-      return base.recordLateFact(propositions.shownFinal, slot: showing.slot)
+    if isOpen[accepted.command] != nil { openSum &-= accepted.command.value }
+    isOpen[accepted.command] = nil
+    if isGarbageCollected(accepted, horizon) {
+      return base.recordLateFact(ID.shownFinal.rawValue, slot: accepted.slot)
     }
-    let key = DigestTable<OutcomeInfo>.key(showing.outcome.hash)
+    let key = DigestTable<OutcomeInfo>.key(accepted.outcome.hash)
     if var row = rows[key], row.lane == nil {
-      row.lane = UInt32(showing.client) << 16 | UInt32(showing.lane)
+      row.lane = UInt32(accepted.client) << 16 | UInt32(accepted.lane)
       rows[key] = row
     }
-    let values = Self.values(showing)
+    let values = Self.values(accepted)
     base.insert(
-      propositions.shownFinal,
+      .shownFinal,
       FactValues(values[0], values[1], values[2], values[3], UInt64(needed)))
   }
 
   /// Records that a replica holds the finality proof of an outcome.
   func recordFinalityProof(_ outcome: Digest, at replica: UInt16, _ base: inout FactBase) {
     guard let row = rows[outcome] else { return }
-    base.insert(propositions.finalSlot, FactValues(UInt64(replica), row.slot))
+    base.insert(.finalSlot, FactValues(UInt64(replica), row.slot))
   }
 
   /// Whether the outcome's slot was garbage-collected, so that it cannot be checked.
   private func isGarbageCollected(
-    _ showing: LedgerFact.AcceptedOutcome, _ horizon: GarbageCollectionHorizon
+    _ accepted: LedgerFact.AcceptedOutcome, _ horizon: GarbageCollectionHorizon
   ) -> Bool {
-    showing.slot <= horizon.slot && rows[showing.outcome.hash] == nil
+    accepted.slot <= horizon.slot && rows[accepted.outcome.hash] == nil
   }
 
-  private static func values(_ showing: LedgerFact.AcceptedOutcome) -> FactValues {
+  private static func values(_ accepted: LedgerFact.AcceptedOutcome) -> FactValues {
     FactValues(
-      UInt64(showing.client), showing.slot, showing.command.value, showing.outcome.hash.value)
+      UInt64(accepted.client), accepted.slot, accepted.command.value, accepted.outcome.hash.value)
   }
 
   // MARK: Garbage collection
@@ -204,7 +191,7 @@ struct StoredOutcomes: Sendable {
 
   private mutating func release(_ key: Fingerprint128, _ base: inout FactBase) {
     for node in rows[key]?.replicas ?? NodeSet() {
-      base.release(propositions.stored, FactValues(UInt64(node.index), key.high))
+      base.release(ID.stored.rawValue, FactValues(UInt64(node.index), key.high))
     }
     rows[key] = nil
   }

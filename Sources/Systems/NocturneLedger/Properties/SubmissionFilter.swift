@@ -1,5 +1,4 @@
-import Clients
-import Determinism
+import NocturneKit
 
 /// Filters out the `submitted` facts that a restarted client repeats from its log.
 struct SubmissionFilter: Sendable {

@@ -1,7 +1,4 @@
-import Determinism
-import Faults
-import Registration
-import Scenarios
+import NocturneKit
 
 extension BehaviourDefinition where N == LedgerNode {
   /// The attacks on PBFT, and those on the ledger's own messages.

@@ -1,5 +1,4 @@
-import Determinism
-import Scenarios
+import NocturneKit
 
 extension LedgerConfiguration {
   /// The time after GST within which every request must complete; property L1t checks it.
@@ -13,7 +12,7 @@ extension LedgerConfiguration {
   ///
   /// The bound can be too short if a Byzantine backup disrupts views. A scenario may set its own.
   func progressBound(_ scenario: Scenario) -> Ticks {
-    let delta = scenario.delta
+    let (delta, timeouts) = (scenario.delta, timing.consensus)
     let gst = scenario.liveness?.after ?? scenario.duration
     /// The longest that a timeout can be after backing off until GST, and `count` more times.
     func backedOff(_ base: Ticks, upTo limit: Ticks, moreDoublings count: Int = 0) -> Ticks {
@@ -23,16 +22,12 @@ extension LedgerConfiguration {
       let settings = scenario.stores.first { $0.name == store }?.value
       return Ticks(settings?.delay.sampler.quantile(at: .max) ?? 0)
     }
-    let resend = backedOff(timing.consensus.resend, upTo: timing.consensus.resendLimit)
-    var bound = backedOff(timing.clientRetry, upTo: timing.consensus.resendLimit) + delta
+    let resend = backedOff(timeouts.resend, upTo: timeouts.resendLimit)
+    var bound = backedOff(timing.clientRetry, upTo: timeouts.resendLimit) + delta
     for view in 0...faults {
-      bound =
-        bound + backedOff(
-          timing.consensus.request, upTo: timing.consensus.limit, moreDoublings: view) * 2
-      bound =
-        bound
-        + backedOff(timing.consensus.viewChange, upTo: timing.consensus.limit, moreDoublings: view)
-      bound = bound + resend + delta * 2
+      let request = backedOff(timeouts.request, upTo: timeouts.limit, moreDoublings: view)
+      let viewChange = backedOff(timeouts.viewChange, upTo: timeouts.limit, moreDoublings: view)
+      bound = bound + request * 2 + viewChange + resend + delta * 2
     }
     let ledger = maxWriteDelay("ledger")
     bound = bound + delta * 6 + maxWriteDelay("wal") * 3 + ledger + timing.fanOut

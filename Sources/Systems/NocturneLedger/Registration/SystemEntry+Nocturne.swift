@@ -1,13 +1,7 @@
-import Clients
-import ClusterModel
-import Cryptography
-import Determinism
-import Machine
-public import Registration
-import Scenarios
+public import NocturneKit
 
 extension SystemEntry {
-  /// The repaired Nocturne event ledger.
+  /// The Nocturne event ledger, with the paper's flaws corrected.
   public static let nocturne = SystemEntry(
     nocturneSchema,
     Blueprint<LedgerNode>(
@@ -168,9 +162,7 @@ extension LedgerConfiguration {
     let names = (0..<(given.count("sessions") ?? 1)).map { number in
       Name(known: number == 0 ? "main" : "session-\(number)")
     }
-    domains = [
-      GenesisDomain(name: Name(known: "main"), lag: UInt32(given.count("lag") ?? 16))
-    ]
+    domains[0].lag = UInt32(given.count("lag") ?? 16)
     sessions = names.map { GenesisSession(name: $0, domain: Name(known: "main")) }
     workload.sessions = names
     subscriptions = (0..<min(given.count("subscribers") ?? 0, clients)).flatMap { client in

@@ -1,6 +1,4 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneKit
 
 /// One domain of the replicated state: its sessions, values, counters and object placements, in one
 /// sorted map.
@@ -22,7 +20,7 @@ struct DomainState: Canonical {
   }
 
   func placement(_ object: Name) -> ObjectPlacement? {
-    if case .placement(let place) = entries[.placement(object)] { place } else { nil }
+    if case .placement(let placement) = entries[.placement(object)] { placement } else { nil }
   }
 
   /// A counter of a session, which starts at 0.
@@ -117,12 +115,9 @@ struct DomainHeader: Canonical {
   var lag: UInt32
   var isQuarantined = false
   var version: UInt64 = 0
+}
 
-  init(nodes: [Name], lag: UInt32) {
-    self.nodes = nodes
-    self.lag = lag
-  }
-
+extension DomainHeader {
   func encode(into writer: inout CanonicalWriter) {
     writer.encode(nodes)
     writer.put(lag)
@@ -143,12 +138,9 @@ struct SessionState: Canonical {
   var isOpen = true
   var access: [PublicKey]
   var head: SessionHead
+}
 
-  init(access: [PublicKey], head: SessionHead) {
-    self.access = access
-    self.head = head
-  }
-
+extension SessionState {
   func admits(_ key: PublicKey) -> Bool { access.isEmpty || access.contains(key) }
 
   func encode(into writer: inout CanonicalWriter) {

@@ -1,6 +1,4 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneKit
 
 extension LaneKey {
   init(_ command: Command) {
@@ -8,7 +6,7 @@ extension LaneKey {
   }
 }
 
-/// The last executed command of a lane, as in PBFT's reply cache.
+/// The last executed command in one of a client's command streams, as in PBFT's reply cache.
 @Canonical
 struct Lane: Canonical {
   var lastSequence: UInt64

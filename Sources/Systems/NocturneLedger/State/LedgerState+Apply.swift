@@ -1,5 +1,4 @@
-public import Cryptography
-import Machine
+public import NocturneKit
 
 /// The results of executing a batch, in the order of its commands.
 public struct SlotOutcomes: Sendable {
@@ -26,25 +25,21 @@ extension LedgerState {
     outcomes.digests.reserveCapacity(hashes.count)
     var fresh: [ExecutedCommand] = []
     for (index, signed) in batch.commands.enumerated() {
-      let place = LogPosition(
+      let logPosition = LogPosition(
         hash: hashes[index], slot: slot, index: UInt32(index),
         time: time.saturated(adding: UInt64(index)))
-      let result = executeCommand(signed.command, at: place, setup: setup, crypto: &crypto)
-      guard let (outcome, digest) = result else {
-        outcomes.bodies.append(nil)
-        outcomes.digests.append(.none)
-        continue
-      }
-      outcomes.bodies.append(outcome)
-      outcomes.digests.append(digest)
+      let result = executeCommand(signed.command, at: logPosition, setup: setup, crypto: &crypto)
+      outcomes.bodies.append(result?.outcome)
+      outcomes.digests.append(result?.digest ?? OutcomeDigest.none)
+      if result == nil { continue }
       fresh.append(
         ExecutedCommand(
-          hash: place.hash, lane: LaneKey(signed.command), sequence: signed.command.sequence,
-          slot: slot, index: place.index))
+          hash: logPosition.hash, lane: LaneKey(signed.command), sequence: signed.command.sequence,
+          slot: slot, index: logPosition.index))
     }
     recordExecuted(fresh, crypto: &crypto)
     if slot % UInt64(setup.genesis.parameters.checkpointInterval) == 0 {
-      prune(setup: setup, crypto: &crypto)
+      pruneExecutedCommands(setup: setup, crypto: &crypto)
     }
     return outcomes
   }
@@ -72,9 +67,9 @@ extension LedgerState {
     executedCommands = merged
   }
 
-  /// At a checkpoint, raises each lane's floor to its last sequence number, and forgets the
-  /// executed commands below it.
-  private mutating func prune(
+  /// At a checkpoint, forgets the executed commands. From then on, their sequence numbers alone
+  /// identify them as duplicates.
+  private mutating func pruneExecutedCommands(
     setup: LedgerSetup, crypto: inout some CryptoVerifier & ~Copyable
   ) {
     for position in 0..<lanes.count {
@@ -93,9 +88,7 @@ extension LedgerState {
     executedDigest = crypto.hash(
       ExecutedCommandsLink(previous: .zero, commands: executedCommands), .executedCommands)
   }
-}
 
-extension LedgerState {
   /// Whether the list of executed commands matches its digest. Valid only at a checkpoint slot.
   func verifyExecutedDigest(_ crypto: inout some CryptoVerifier & ~Copyable) -> Bool {
     executedDigest

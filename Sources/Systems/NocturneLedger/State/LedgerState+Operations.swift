@@ -1,5 +1,4 @@
-import Cryptography
-import Determinism
+import NocturneKit
 
 /// The operation of each command kind (rule 9). All checks come before any change, so a rejected
 /// command has no partial effect.
@@ -8,15 +7,15 @@ extension LedgerState {
   ///
   /// - Returns: The reason for rejecting the command; nil on success.
   mutating func performOperation(
-    _ command: Command, in domain: Int?, at place: LogPosition, setup: LedgerSetup,
+    _ command: Command, in domain: Int?, at logPosition: LogPosition, setup: LedgerSetup,
     crypto: inout some CryptoVerifier & ~Copyable
   ) -> ReceiptReason? {
     guard let domain else { return .invariantViolation }
     switch command.kind {
     case .stateTransition: return applyStateOperations(command, domain)
-    case .teleport: return teleport(command, domain, place)
-    case .registerKey: return registerKey(command, place, setup, &crypto)
-    case .revokeKey: return revokeKey(command, place, setup)
+    case .teleport: return teleport(command, domain, logPosition)
+    case .registerKey: return registerKey(command, logPosition, setup, &crypto)
+    case .revokeKey: return revokeKey(command, logPosition, setup)
     case .openSession: return openSession(command, &crypto)
     case .closeSession: return closeSession(command, domain)
     case .quarantineDomain: return quarantine(command, setup, &crypto)
@@ -57,7 +56,7 @@ extension LedgerState {
   }
 
   private mutating func teleport(
-    _ command: Command, _ domain: Int, _ place: LogPosition
+    _ command: Command, _ domain: Int, _ logPosition: LogPosition
   ) -> ReceiptReason? {
     guard let order = try? TeleportOrder(canonicalBytes: command.payload),
       order.domain == domains[domain].name, order.from != order.to,
@@ -68,12 +67,12 @@ extension LedgerState {
     guard owner.node == order.from else { return .teleportNotOwner }
     guard owner.version == order.expectedVersion else { return .teleportVersion }
     domains[domain].entries[.placement(order.object)] = .placement(
-      ObjectPlacement(node: order.to, version: owner.version + 1, lastCommand: place.hash))
+      ObjectPlacement(node: order.to, version: owner.version + 1, lastCommand: logPosition.hash))
     return nil
   }
 
   private mutating func registerKey(
-    _ command: Command, _ place: LogPosition, _ setup: LedgerSetup,
+    _ command: Command, _ logPosition: LogPosition, _ setup: LedgerSetup,
     _ crypto: inout some CryptoVerifier & ~Copyable
   ) -> ReceiptReason? {
     guard let registration = try? KeyRegistration(canonicalBytes: command.payload),
@@ -87,13 +86,13 @@ extension LedgerState {
     guard crypto.verify(registration.signature, of: proof, .keyProof, by: registration.key) else {
       return .forbidden
     }
-    if !isGovernor { keys.update(at: signer) { $0.revokedSlot = place.slot } }
-    keys[registration.key] = KeyStatus(addedSlot: place.slot)
+    if !isGovernor { keys.update(at: signer) { $0.revokedSlot = logPosition.slot } }
+    keys[registration.key] = KeyStatus(addedSlot: logPosition.slot)
     return nil
   }
 
   private mutating func revokeKey(
-    _ command: Command, _ place: LogPosition, _ setup: LedgerSetup
+    _ command: Command, _ logPosition: LogPosition, _ setup: LedgerSetup
   ) -> ReceiptReason? {
     guard let key = try? PublicKey(canonicalBytes: command.payload) else {
       return .invariantViolation
@@ -103,7 +102,7 @@ extension LedgerState {
     guard key == command.client || setup.genesis.governorKeys.contains(command.client) else {
       return .forbidden
     }
-    keys.update(at: position) { $0.revokedSlot = place.slot }
+    keys.update(at: position) { $0.revokedSlot = logPosition.slot }
     return nil
   }
 
@@ -121,12 +120,9 @@ extension LedgerState {
 
   private mutating func closeSession(_ command: Command, _ domain: Int) -> ReceiptReason? {
     guard command.payload.isEmpty else { return .invariantViolation }
-    let (position, _) = domains[domain].entries.find(.session(command.session))
-    domains[domain].entries.update(at: position) { entry in
-      guard case .session(var session) = entry else { return }
-      session.isOpen = false
-      entry = .session(session)
-    }
+    guard var session = domains[domain].session(command.session) else { return nil }
+    session.isOpen = false
+    domains[domain].entries[.session(command.session)] = .session(session)
     return nil
   }
 

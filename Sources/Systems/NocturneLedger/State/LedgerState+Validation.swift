@@ -1,11 +1,10 @@
-import Cryptography
-import Determinism
+import NocturneKit
 
 /// The reason why a command was rejected, and the number of the validation rule that failed.
 struct RuleViolation: Error {
   let reason: ReceiptReason
   let rule: UInt8
-  /// The session sequence number that the command would have had; known from rule 8 on.
+  /// The session sequence number that the command would have had, if validation got that far.
   var attempted: UInt64?
 }
 
@@ -15,41 +14,42 @@ extension LedgerState {
   ///
   /// - Returns: The outcome; nil if the command is skipped.
   mutating func executeCommand(
-    _ command: Command, at place: LogPosition, setup: LedgerSetup,
+    _ command: Command, at logPosition: LogPosition, setup: LedgerSetup,
     crypto: inout some CryptoVerifier & ~Copyable
-  ) -> (Outcome, OutcomeDigest)? {
-    guard canHaveOutcome(command, at: place, setup: setup) else { return nil }
+  ) -> (outcome: Outcome, digest: OutcomeDigest)? {
+    guard canHaveOutcome(command, at: logPosition, setup: setup) else { return nil }
     let laneKey = LaneKey(command)
     if let violation = checkLane(command, laneKey, setup: setup) {
       guard countReceipt(of: command.client, limit: setup.genesis.parameters.receiptLimit) else {
         return nil
       }
-      let outcome = receipt(for: command, at: place, violation)
+      let outcome = receipt(for: command, at: logPosition, violation)
       return (outcome, outcome.digest(&crypto))
     }
     var outcome: Outcome
     do throws(RuleViolation) {
-      outcome = .event(try accept(command, at: place, setup: setup, crypto: &crypto))
+      outcome = .event(try accept(command, at: logPosition, setup: setup, crypto: &crypto))
     } catch {
-      outcome = receipt(for: command, at: place, error)
+      outcome = receipt(for: command, at: logPosition, error)
     }
     let digest = outcome.digest(&crypto)
     if case .event(let event) = outcome {
       setHead(of: event, hash: digest.hash, setup: setup)
     }
-    advanceLane(laneKey, command.sequence, place.hash, outcome)
+    advanceLane(laneKey, command.sequence, logPosition.hash, outcome)
     return (outcome, digest)
   }
 
   /// Rule 1: the command has a known key and lane, and is not a duplicate.
-  private func canHaveOutcome(_ command: Command, at place: LogPosition, setup: LedgerSetup) -> Bool
+  private func canHaveOutcome(_ command: Command, at logPosition: LogPosition, setup: LedgerSetup)
+    -> Bool
   {
     guard command.lane < setup.genesis.parameters.lanes,
-      let key = keys[command.client], key.addedSlot < place.slot,
+      let key = keys[command.client], key.addedSlot < logPosition.slot,
       command.sequence > lanes[LaneKey(command)]?.floor ?? 0
     else { return false }
     if setup.mutant(.skipExecutedCheck) { return true }
-    return findExecutedCommand(place.hash) == nil
+    return findExecutedCommand(logPosition.hash) == nil
   }
 
   /// Rules 2 and 3: the command has the next sequence number of its lane.
@@ -61,8 +61,7 @@ extension LedgerState {
     return nil
   }
 
-  /// Counts a receipt for a wrong sequence number. Returns false if the client has reached the
-  /// limit.
+  /// Counts a rejection for a wrong sequence number. Returns false if the client is at its limit.
   private mutating func countReceipt(of client: PublicKey, limit: UInt16) -> Bool {
     let (position, found) = keys.find(client)
     guard found, keys.values[position].receipts < limit else { return false }
@@ -72,13 +71,13 @@ extension LedgerState {
 
   /// Rules 4 to 9: checks the key, expiry and session, and then performs the operation.
   private mutating func accept(
-    _ command: Command, at place: LogPosition, setup: LedgerSetup,
+    _ command: Command, at logPosition: LogPosition, setup: LedgerSetup,
     crypto: inout some CryptoVerifier & ~Copyable
   ) throws(RuleViolation) -> LedgerEvent {
-    if let revoked = keys[command.client]?.revokedSlot, revoked < place.slot {
+    if let revoked = keys[command.client]?.revokedSlot, revoked < logPosition.slot {
       throw RuleViolation(reason: .keyRevoked, rule: 4)
     }
-    if let expire = command.expireSlot, expire < place.slot {
+    if let expire = command.expireSlot, expire < logPosition.slot {
       throw RuleViolation(reason: .expired, rule: 5)
     }
     let found = findSession(command.session)
@@ -97,15 +96,16 @@ extension LedgerState {
     if let expected = command.expectedHead, expected != head {
       throw RuleViolation(reason: .staleHead, rule: 8, attempted: attempted)
     }
-    if let reason = performOperation(command, in: domain, at: place, setup: setup, crypto: &crypto)
+    if let reason = performOperation(
+      command, in: domain, at: logPosition, setup: setup, crypto: &crypto)
     {
       throw RuleViolation(reason: reason, rule: 9, attempted: attempted)
     }
     return LedgerEvent(
-      epoch: epoch, slot: place.slot, index: place.index, session: command.session,
-      sequence: attempted, previous: head.hash, command: place.hash, client: command.client,
+      epoch: epoch, slot: logPosition.slot, index: logPosition.index, session: command.session,
+      sequence: attempted, previous: head.hash, command: logPosition.hash, client: command.client,
       kind: command.kind, payload: crypto.hash(PayloadBytes(bytes: command.payload), .payload),
-      time: place.time)
+      time: logPosition.time)
   }
 
   /// Rule 10: the event becomes its session's head.
@@ -124,7 +124,7 @@ extension LedgerState {
     }
   }
 
-  /// Advances the lane, whether the command was accepted or rejected.
+  /// Records a command as the last of its lane, whether it was accepted or rejected.
   private mutating func advanceLane(
     _ key: LaneKey, _ sequence: UInt64, _ hash: Digest, _ outcome: Outcome
   ) {
@@ -141,15 +141,17 @@ extension LedgerState {
     }
   }
 
-  private func receipt(for command: Command, at place: LogPosition, _ violation: RuleViolation)
+  private func receipt(
+    for command: Command, at logPosition: LogPosition, _ violation: RuleViolation
+  )
     -> Outcome
   {
     .receipt(
       Receipt(
-        epoch: epoch, slot: place.slot, index: place.index, command: place.hash,
+        epoch: epoch, slot: logPosition.slot, index: logPosition.index, command: logPosition.hash,
         client: command.client, lane: command.lane, clientSequence: command.sequence,
         session: command.session, attemptedSequence: violation.attempted, reason: violation.reason,
-        failedRule: violation.rule, time: place.time))
+        failedRule: violation.rule, time: logPosition.time))
   }
 }
 

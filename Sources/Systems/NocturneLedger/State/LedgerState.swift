@@ -1,6 +1,4 @@
-import Cryptography
-public import Determinism
-import Machine
+public import NocturneKit
 
 /// The replicated state machine. It changes only by ``apply(_:hashes:setup:crypto:)``.
 @Canonical
@@ -26,9 +24,9 @@ public struct LedgerState: Canonical {
       var state = DomainState(name: domain.name)
       state.entries[.header(domain.name)] = .header(
         DomainHeader(nodes: domain.nodes, lag: domain.lag))
-      for place in domain.objects {
-        state.entries[.placement(place.object)] = .placement(
-          ObjectPlacement(node: place.node, version: 0, lastCommand: .zero))
+      for placement in domain.objects {
+        state.entries[.placement(placement.object)] = .placement(
+          ObjectPlacement(node: placement.node, version: 0, lastCommand: .zero))
       }
       for session in genesis.sessions where session.domain == domain.name {
         state.entries[.session(session.name)] = .session(

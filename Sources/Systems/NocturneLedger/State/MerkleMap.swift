@@ -1,6 +1,4 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneKit
 
 /// A sorted map with an incrementally updated Merkle root.
 ///
@@ -78,10 +76,10 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
     _ crypto: inout some CryptoVerifier & ~Copyable, empty: Digest
   ) -> Digest {
     var scratch = CanonicalWriter()
-    let memo = crypto.hashCache
+    let cache = crypto.hashCache
     for position in keys.indices where levels[0][position] == .zero {
       let entry = MapEntry(key: keys[position], value: values[position])
-      levels[0][position] = MerkleTree.leafHash(crypto.hash(entry, .entry), &scratch, memo)
+      levels[0][position] = MerkleTree.leafHash(crypto.hash(entry, .entry), &scratch, cache)
     }
     var level = 0
     while levels[level].count > 1 {
@@ -94,7 +92,7 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
         let (left, right) = (2 * position, 2 * position + 1)
         levels[level + 1][position] =
           right < levels[level].count
-          ? MerkleTree.innerNodeHash(levels[level][left], levels[level][right], &scratch, memo)
+          ? MerkleTree.innerNodeHash(levels[level][left], levels[level][right], &scratch, cache)
           : levels[level][left]
       }
       level += 1

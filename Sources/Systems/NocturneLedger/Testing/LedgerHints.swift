@@ -1,20 +1,14 @@
-import ClusterModel
-import Cryptography
-import Determinism
-import Machine
-import PBFT
+import NocturneKit
 
-import Clients
-
-// Claims for `check --reduce hints`, about requests and clients. The PBFT library has the rest.
+// State-space reduction hints for requests and clients. The PBFT library has those for consensus.
 extension ReductionHints where N == LedgerNode {
   static func ledger(_ cluster: Cluster<LedgerNode>) -> ReductionHints {
     let hasOneRequest = cluster.hasOneRequestAtATime
     return ReductionHints(
       relevance: { node, message, sender, isInLastView in
         switch node {
-        case .replica(let replica): replica.timeliness(of: message, from: sender, isInLastView)
-        case .client(let client): client.timeliness(of: message)
+        case .replica(let replica): replica.relevance(of: message, from: sender, isInLastView)
+        case .client(let client): client.relevance(of: message)
         case .durableClient: .actionable
         }
       },
@@ -49,13 +43,13 @@ extension Cluster<LedgerNode> {
 extension Replica {
   private var nightcrawler: Nightcrawler { xavier.application.nightcrawler }
 
-  fileprivate func timeliness(of message: LedgerMessage, from sender: NodeID, _ isInLastView: Bool)
+  fileprivate func relevance(of message: LedgerMessage, from sender: NodeID, _ isInLastView: Bool)
     -> MessageRelevance
   {
     switch message {
-    case .consensus(let message): return xavier.timeliness(of: message, isInLastView: isInLastView)
+    case .consensus(let message): return xavier.relevance(of: message, isInLastView: isInLastView)
     case .client(.request(let request)):
-      // An unsigned request only enters a summary. A known relayed request at most repeats a reply.
+      // An unsigned request is only counted. A relayed duplicate at most causes a repeated reply.
       if request.signature == .zero { return .obsolete }
       let isKnown =
         request.sequence <= nightcrawler.state.lanes.lastSequence(of: request.laneKey)
@@ -111,16 +105,16 @@ extension Client {
     return isUnique ? .unlessDelayCanViolate : .unlessObserved
   }
 
-  fileprivate func timeliness(of message: LedgerMessage) -> MessageRelevance {
+  fileprivate func relevance(of message: LedgerMessage) -> MessageRelevance {
     switch message {
-    case .client(.outcome(let report)): timeliness(of: report)
+    case .client(.outcome(let report)): relevance(of: report)
     case .client(.deliver): setup.subscriptions.isEmpty ? .obsolete : .actionable
     case .consensus(.want): .actionable
     case .client(.request), .client(.refusal), .consensus: .obsolete
     }
   }
 
-  private func timeliness(of report: OutcomeReport) -> MessageRelevance {
+  private func relevance(of report: OutcomeReport) -> MessageRelevance {
     guard let (lane, position) = findRequest(report.outcome.command) else { return .obsolete }
     let (request, domain) = (lanes[lane].open[position], DomainSeparator(chain: setup.chain))
     guard case .anchor(let anchor) = report.backing else {

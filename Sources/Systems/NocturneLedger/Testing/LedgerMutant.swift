@@ -1,6 +1,4 @@
-public import Determinism
-public import Machine
-public import PBFT
+public import NocturneKit
 
 /// A bug that can be planted in the ledger's own code. `PBFTMutant` has the bugs of Xavier.
 ///
@@ -8,7 +6,7 @@ public import PBFT
 public enum LedgerMutant: UInt8, CaseIterable, Canonical {
   // MARK: Nightcrawler
 
-  /// Gives every event of a session the number 1.
+  /// Gives every event of a session the sequence number 1.
   case frozenSequence
   /// Uses the primary's time for a slot, even if it is before the previous slot's time.
   case rawBatchTime
@@ -16,7 +14,7 @@ public enum LedgerMutant: UInt8, CaseIterable, Canonical {
   case skipLaneCheck
   /// Executes a command again that already has an outcome.
   case skipExecutedCheck
-  /// Prunes executed commands at checkpoints without raising the floors of their lanes.
+  /// Forgets executed commands at checkpoints, but does not block their sequence numbers.
   case frozenFloors
 
   // MARK: Magneto

@@ -1,10 +1,8 @@
-public import Cryptography
-import Determinism
-import Machine
+public import NocturneKit
 
 @_exported public import PBFT
 
-/// The operator that orders and stores batches (steps P4 to P6, P8, P15 and P16): the PBFT library.
+/// The pipeline stage that orders and stores batches by PBFT (`Protocol.md`, P4–P6, P8, P15, P16).
 ///
 /// This file adapts the ledger's types to the library. Xavier's state is internal to the library.
 public typealias Xavier = PBFTReplica<Pipeline>

@@ -1,6 +1,4 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneKit
 
 /// The stable checkpoint, and the votes for later checkpoints.
 @Canonical
@@ -69,7 +67,9 @@ extension PBFTReplica {
       configuration.verify(vote, .checkpoint, by: body.replica, &context)
     else { return }
     if body.slot == window.lowMark { return checkpoints.addToStable(vote) }
-    if body.slot > window.highMark { return recordHeight(body.slot, of: body.replica, &context) }
+    if body.slot > window.highMark {
+      return recordStoredSlot(body.slot, of: body.replica, &context)
+    }
     checkpoints.add(vote)
     stabiliseIfCertified(body.slot, &context)
   }

@@ -1,14 +1,13 @@
-import Determinism
-import Machine
+import NocturneKit
 
-// With a retention, snapshots replace old slots, and stable checkpoints replace old votes.
+// Log compaction: snapshots replace old slots, and stable checkpoints replace old votes.
 extension PBFTReplica {
   /// The number of slots between stored snapshots; 0 without compaction.
   private var compactionInterval: UInt64 {
     configuration.retention * configuration.checkpointInterval
   }
 
-  /// A test for the slots at which the log will be compacted.
+  /// A predicate: whether the log will be compacted at a slot.
   private var isCompactionPoint: (UInt64) -> Bool {
     { [interval = compactionInterval, base = log.base] slot in
       interval > 0 && slot > base && (slot - base) % interval == 0

@@ -1,5 +1,4 @@
-import Determinism
-import Machine
+import NocturneKit
 
 /// The application's state after a checkpoint slot.
 @Canonical

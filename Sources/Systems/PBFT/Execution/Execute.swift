@@ -1,8 +1,6 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneKit
 
-// Decided slots are executed in order, stored, and then announced by an ANCHOR.
+// Decided slots are executed in order and stored. An ANCHOR message then reports this to the peers.
 extension PBFTReplica {
   mutating func executeDecidedSlots(_ context: inout Context<S>) {
     while let index = window.allocate(log.lastExecuted + 1),
@@ -29,7 +27,7 @@ extension PBFTReplica {
     emit(.executed(slot: batch.slot, execution: log.lastExecution), &context)
     armResendTimer(&context)
     write(.slot(record), &context)
-    if mutant(.showBeforeDurable) { announce(batch.slot, &context) }
+    if mutant(.showBeforeDurable) { announceStoredSlot(batch.slot, &context) }
   }
 
   /// Extends the hash chain by the slot that the application has just executed.
@@ -78,8 +76,8 @@ extension PBFTReplica {
     while log.advanceDurable() {
       let slot = log.lastDurable
       emitDurable(slot, &context)
-      announce(slot, &context)
-      finaliseIfAnchored(slot, &context)
+      announceStoredSlot(slot, &context)
+      finaliseIfStoredByQuorum(slot, &context)
       stabiliseIfCertified(slot, &context)
     }
     if log.lastDurable > before { emit(.height(slot: log.lastDurable), &context) }
@@ -91,8 +89,8 @@ extension PBFTReplica {
     emit(.durable(slot: slot, execution: execution), &context)
   }
 
-  /// Sends the slot's ANCHOR, lets the application reply, and sends a CHECKPOINT if one is due.
-  private mutating func announce(_ slot: UInt64, _ context: inout Context<S>) {
+  /// Reports a stored slot to the peers and the application. Sends a CHECKPOINT if one is due.
+  private mutating func announceStoredSlot(_ slot: UInt64, _ context: inout Context<S>) {
     if mutant(.showBeforeDurable), slot <= log.lastDurable { return }
     if !isCatchingUp(at: slot), let anchor = log.anchor(for: slot, &context) {
       if let index = window.allocate(slot) { window.slots[index].anchors.add(Vote(anchor)) }

@@ -1,6 +1,4 @@
-import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
 /// A replica's executed slots. Each slot is first executed, then durable, then final.
 @Canonical
@@ -12,7 +10,7 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
   /// The last slot that a snapshot replaces; 0 if the log is complete.
   private(set) var base: UInt64 = 0
   private(set) var baseExecution: Digest
-  /// The slots from 1 up to the gap that a state transfer left, until the backfill closes it.
+  /// The entries from before a state transfer. They rejoin the log once the skipped slots arrive.
   private(set) var entriesBeforeGap: [LogEntry<S>] = []
   /// All slots up to this one are durable at this replica.
   public private(set) var lastDurable: UInt64 = 0
@@ -44,7 +42,7 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
 
   // MARK: Proofs
 
-  /// This replica's ANCHOR for a slot, signed on first use. Send it only for a durable slot.
+  /// Returns this replica's signed statement that it has stored a slot. Send it only when true.
   public mutating func anchor(for slot: UInt64, _ context: inout Context<S>) -> Anchor? {
     guard let index = index(of: slot) else { return nil }
     let body = AnchorBody(
@@ -107,7 +105,7 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
 
   // MARK: Snapshots
 
-  /// Continues the log after a checkpoint. With `keepsHistory`, the present entries are set aside.
+  /// Restarts the log at a checkpoint. With `keepsHistory`, the old entries are kept separately.
   mutating func skip(to checkpoint: CheckpointProof, keepsHistory: Bool) {
     if keepsHistory, base == 0 { entriesBeforeGap = entries }
     (entries, base, baseExecution) = ([], checkpoint.slot, checkpoint.execution)
@@ -118,7 +116,7 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
     markFinal(through: slot)
   }
 
-  /// Inserts consecutive verified entries that end at `base`, and closes the gap if they fill it.
+  /// Inserts verified entries that a state transfer skipped. The last must be for slot `base`.
   mutating func prepend(_ backfilled: [LogEntry<S>]) {
     entries = backfilled + entries
     base -= UInt64(backfilled.count)

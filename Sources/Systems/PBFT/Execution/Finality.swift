@@ -1,8 +1,6 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneKit
 
-// A durable slot is final once a quorum has anchored the same execution digest.
+// A slot is final once a quorum reports, by ANCHOR messages, that it has stored the same result.
 extension PBFTReplica {
   mutating func receive(anchor: Anchor, from sender: NodeID, _ context: inout Context<S>) {
     let body = anchor.body
@@ -12,27 +10,28 @@ extension PBFTReplica {
       index.map { window.slots[$0].anchors.contains(body.replica) }
       ?? (body.slot <= peerProgress.heights[Int(body.replica)])
     if isRepeated {
-      recordProbeAnswer(from: sender, &context)
+      recordProgressReport(from: sender, &context)
       // A peer repeats its ANCHOR when it has missed those of the quorum.
       if body.slot <= log.lastFinal { sendAnchors(from: body.slot, to: sender, &context) }
       return
     }
     guard configuration.verify(anchor, .anchor, by: body.replica, &context) else { return }
-    recordHeight(body.slot, of: body.replica, &context)
-    recordProbeAnswer(from: sender, &context)
+    recordStoredSlot(body.slot, of: body.replica, &context)
+    recordProgressReport(from: sender, &context)
     guard let index else { return }
     window.slots[index].anchors.add(Vote(anchor))
-    finaliseIfAnchored(body.slot, &context)
+    finaliseIfStoredByQuorum(body.slot, &context)
   }
 
-  /// Handles the anchors in a SLOTS message: they show heights, and may prove a slot final.
+  /// Handles ANCHORs that a peer forwards. They show their signers' progress, and a quorum of them
+  /// makes a slot final.
   mutating func receive(forwardedAnchors anchors: [Anchor], _ context: inout Context<S>) {
     for anchor in anchors {
       let (replica, slot) = (anchor.body.replica, anchor.body.slot)
       guard isPeer(replica), slot > peerProgress.heights[Int(replica)],
         configuration.verify(anchor, .anchor, by: replica, &context)
       else { continue }
-      recordHeight(slot, of: replica, &context)
+      recordStoredSlot(slot, of: replica, &context)
     }
     guard let body = anchors.first?.body, body.slot > log.lastFinal, body.epoch == epoch,
       log[body.slot]?.execution == body.execution,
@@ -48,10 +47,10 @@ extension PBFTReplica {
     }
     guard isProof else { return }
     log.setProof(FinalityProof(kind: .anchors, endorsements: endorsements), for: body.slot)
-    finaliseIfAnchored(body.slot, &context)
+    finaliseIfStoredByQuorum(body.slot, &context)
   }
 
-  mutating func finaliseIfAnchored(_ slot: UInt64, _ context: inout Context<S>) {
+  mutating func finaliseIfStoredByQuorum(_ slot: UInt64, _ context: inout Context<S>) {
     guard slot > log.lastFinal, slot <= log.lastDurable, let entry = log.index(of: slot) else {
       return
     }

@@ -1,7 +1,4 @@
-import ClusterModel
-public import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
 /// An executed slot, kept for peers and clients that ask later.
 @Canonical
@@ -10,10 +7,10 @@ public struct LogEntry<S: PBFTSystem>: Canonical {
   public let header: ExecutionHeader
   /// The digest of the header.
   public let execution: Digest
-  /// Whether the slot came from a peer's SLOTS message.
+  /// Whether the slot was fetched from a peer to catch up.
   let isFetched: Bool
   var isDurable = false
-  /// The write of the record; nil if it was written before the last restart.
+  /// The ID of the record's storage write; nil if it was written before the last restart.
   @Omissible(.recoveryState) var ticket: Ticket?
   @Omissible(.certificateSignatures) var ownAnchorSignature: Signature?
   /// A quorum's signatures for this very slot. They also make all earlier slots final.
@@ -52,8 +49,8 @@ public struct SlotRecord<S: PBFTSystem>: Canonical {
   /// One hash for each command of the batch.
   public var outcomes: [S.OutcomeHash]
 
-  public func outcomeTree(chain: Digest, _ memo: HashCache?) -> MerkleTree {
-    MerkleTree(of: outcomes.map { $0.leaf(memo) }, in: DomainSeparator(chain: chain), memo)
+  public func outcomeTree(chain: Digest, _ cache: HashCache?) -> MerkleTree {
+    MerkleTree(of: outcomes.map { $0.leaf(cache) }, in: DomainSeparator(chain: chain), cache)
   }
 }
 

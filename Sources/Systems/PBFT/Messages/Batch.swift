@@ -1,6 +1,4 @@
-public import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
 /// The value that one slot decides.
 public struct Batch<S: PBFTSystem>: Canonical {
@@ -18,7 +16,7 @@ public struct Batch<S: PBFTSystem>: Canonical {
     Batch(slot: slot, time: 0, epoch: epoch, commands: [])
   }
 
-  /// Whether an ``Offer`` is worth its round trip.
+  /// Whether the batch is so large that a retransmission first sends only its digest.
   var isLarge: Bool { commands.count > 16 || commands.contains { $0.isLarge } }
 
   /// The hashes of the commands; nil if they are not strictly ascending.

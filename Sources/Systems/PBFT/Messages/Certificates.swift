@@ -1,7 +1,4 @@
-import ClusterModel
-public import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
 /// One replica's signature in a quorum certificate. Certificates list them ascending by replica.
 @Canonical

@@ -1,14 +1,12 @@
-public import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
-/// A HAVE or a WANT. HAVE names a large body; a receiver that lacks it returns the offer as WANT.
+/// Announces a large message by its identifier (HAVE). A receiver that lacks it answers with WANT.
 ///
-/// A timeout cannot distinguish a lost body from a queued one. Resending the body itself would
+/// A timeout cannot distinguish a lost message from a queued one. Resending the whole message would
 /// make the queue longer.
 @Canonical
 public struct Offer: Canonical {
-  /// Identifies the offered body.
+  /// Identifies the offered request, proposal, batch or slots.
   @Canonical
   public enum Subject: Canonical {
     /// A client's request. The host handles these offers; the replica ignores them.
@@ -19,11 +17,11 @@ public struct Offer: Canonical {
   }
 
   public let subject: Subject
-  /// The number of WANTs that the sender had served when it made the offer.
+  /// The sender's count of served offers at the time of this offer. It detects stale answers.
   let serial: UInt64
 }
 
-/// The latest WANTs that a node has served. One copy of a body answers all earlier offers of it.
+/// The large messages that a node recently sent on request, so that it does not send them twice.
 @Canonical
 public struct ServedOffers: Canonical {
   @Canonical
@@ -41,7 +39,7 @@ public struct ServedOffers: Canonical {
 
   public func offer(_ subject: Offer.Subject) -> Offer { Offer(subject: subject, serial: count) }
 
-  /// Records a WANT. Returns false if the body was sent to the same node after the offer.
+  /// Records a request for offered data. Returns false if the node was sent it since the offer.
   public mutating func admit(_ offer: Offer, from receiver: NodeID) -> Bool {
     let body = SentBody(subject: offer.subject, receiver: receiver)
     if latest.suffix(Int(clamping: count - min(count, offer.serial))).contains(body) {

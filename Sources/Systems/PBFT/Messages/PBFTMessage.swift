@@ -1,5 +1,4 @@
-import Determinism
-public import Machine
+public import NocturneKit
 
 /// The messages between replicas.
 @Canonical

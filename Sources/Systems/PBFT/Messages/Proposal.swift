@@ -1,6 +1,4 @@
-public import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
 /// A PREPREPARE: the primary's signed assignment of a batch to a slot.
 public struct Proposal<S: PBFTSystem>: Canonical {

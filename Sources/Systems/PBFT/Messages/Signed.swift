@@ -1,7 +1,4 @@
-import ClusterModel
-public import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
 /// A message body with its author's signature.
 @Canonical

@@ -1,13 +1,12 @@
-import ClusterModel
-public import Determinism
+public import NocturneKit
 
-/// A FETCH: asks for a non-empty range of slots. The range 0...0 asks for the peer's height.
+/// A FETCH: asks for a non-empty range of slots. 0...0 asks which slot the peer stored last.
 public struct SlotRange: Hashable, Canonical {
   public var first: UInt64
   public var last: UInt64
   /// The sender's view. A peer in a later view also sends its NEWVIEW.
   public var view: UInt32 = 0
-  /// Set for a backfill, which verifies old slots by their headers instead of executing them.
+  /// Set when fetching slots that a snapshot skipped. They are verified by headers, not executed.
   public var wantsHeaders = false
 
   /// The maximum number of slots in one answer.
@@ -36,10 +35,10 @@ extension SlotRange {
 public struct SlotTransfer<S: PBFTSystem>: Canonical {
   /// The records of consecutive slots.
   public var records: [SlotRecord<S>] = []
-  /// A quorum's ANCHORs for one slot, or else the sender's latest ANCHOR.
+  /// Signed statements that a slot is stored: a quorum's, or else the sender's latest.
   public var anchors: [Anchor] = []
   public var stable: CheckpointProof?
-  /// The headers of the records, for a backfill.
+  /// The execution headers of the records, if the request asked for them.
   public var headers: [ExecutionHeader] = []
 }
 

@@ -1,6 +1,4 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneKit
 
 // Signatures and certificates are checked against the configuration alone, never against state.
 extension PBFTConfiguration {

@@ -1,5 +1,4 @@
-import ClusterModel
-public import Determinism
+public import NocturneKit
 
 /// A VIEWCHANGE: a replica stops voting in earlier views, and reports what it has prepared.
 public typealias ViewChange = Signed<ViewChangeBody>

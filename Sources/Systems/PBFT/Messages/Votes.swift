@@ -1,6 +1,4 @@
-public import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
 /// A PREPARE or a COMMIT. Only the tag of the signature differs.
 public typealias Ballot = Signed<BallotBody>

@@ -1,5 +1,4 @@
-import Determinism
-import Machine
+import NocturneKit
 
 /// Unverified proposals and votes for slots above the high water mark.
 ///

@@ -1,10 +1,8 @@
-import Cryptography
-import Determinism
-public import Machine
+public import NocturneKit
 
 // The pre-prepare phase: the primary proposes batches, and backups accept them in slot order.
 extension PBFTReplica {
-  /// As primary, proposes pending commands while the window has room. Call it when some arrive.
+  /// As primary, proposes pending commands while the window has room. Call it on new commands.
   public mutating func propose(_ context: inout Context<S>) {
     guard isPrimary, views.isActive, application.hasPendingCommands else { return }
     while application.hasPendingCommands, let index = nextSlotToAccept() {
@@ -135,8 +133,8 @@ extension PBFTReplica {
 
   /// Whether a batch's time is close enough to the local clock.
   ///
-  /// After a view change a batch may be older by T_req, which grows until it covers the links'
-  /// delay. The bound for the future never grows: such a time would affect all later slots.
+  /// After a view change a batch may be older by the request timeout, which grows to cover the
+  /// network delay. The bound for the future is fixed: such a time would affect all later slots.
   private mutating func checkTimestamp(_ time: Ticks, now: Ticks) -> Bool {
     let lateness = now - time - configuration.clockTolerance
     if lateness == .zero { return time - now <= configuration.clockTolerance }

@@ -1,8 +1,6 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneKit
 
-// The prepare and commit phases. A vote is sent only after the reason for it is logged.
+// The prepare and commit phases. A replica logs the proposal or certificate before it votes.
 extension PBFTReplica {
   // MARK: Prepare
 
@@ -110,7 +108,7 @@ extension PBFTReplica {
 
   mutating func decideIfCommitted(_ slot: UInt64, _ context: inout Context<S>) {
     guard slot > log.lastExecuted, let index = window.allocate(slot),
-      let vote = window.slots[index].commits.winner(quorum: configuration.voteQuorum)
+      let vote = window.slots[index].commits.voteWithQuorum(quorum: configuration.voteQuorum)
     else { return }
     decideIfCommitted(vote.digest, in: vote.view, at: index, &context)
   }
@@ -141,7 +139,7 @@ extension PBFTReplica {
     emit(.phaseEnded(.commit, slot: slot), &context)
     context.measure(.decided(slot: slot))
     executeDecidedSlots(&context)
-    // Slow start may allow another proposal now.
+    // A new primary limits its bytes in flight. This decision may make room for a proposal.
     if self.view > 0 { propose(&context) }
   }
 

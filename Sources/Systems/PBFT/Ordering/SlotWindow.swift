@@ -1,7 +1,4 @@
-import ClusterModel
-import Cryptography
-import Determinism
-import Machine
+import NocturneKit
 
 /// The slots between the water marks, in a ring buffer.
 @Canonical
@@ -9,7 +6,7 @@ struct SlotWindow<S: PBFTSystem>: Canonical {
   /// The slot of the stable checkpoint. It can be above the last executed slot.
   private(set) var lowMark: UInt64 = 0
   var slots: [SlotState<S>]
-  /// The slot up to which the replica needs no more proposals in this view.
+  /// All slots up to this one are executed, or have an accepted proposal in this view.
   var acceptedThrough: UInt64 = 0
 
   init(size: Int) { slots = Array(repeating: SlotState(), count: size) }
@@ -66,7 +63,7 @@ struct SlotState<S: PBFTSystem>: Canonical {
   var decision: Decision<S>?
   /// The slot's first write-ahead log record since the last restart.
   @Omissible(.recoveryState) var firstWrite: Ticket?
-  /// Whether the slot has records from before the last restart. Their tickets are unknown.
+  /// Whether the slot was restored from the write-ahead log, at an unknown position in that log.
   var isRestored = false
 
   /// Whether the NEWVIEW names a batch that the replica must still fetch.

@@ -1,7 +1,4 @@
-import ClusterModel
-import Cryptography
-import Determinism
-import Machine
+import NocturneKit
 
 /// A verified PREPARE, COMMIT or ANCHOR. An ANCHOR has view 0.
 @Canonical
@@ -56,7 +53,9 @@ struct VoteList: Canonical {
   }
 
   /// A vote whose view and digest have at least `quorum` votes.
-  func winner(quorum: Int) -> Vote? { votes.first { count(for: $0.digest, in: $0.view) >= quorum } }
+  func voteWithQuorum(quorum: Int) -> Vote? {
+    votes.first { count(for: $0.digest, in: $0.view) >= quorum }
+  }
 
   func endorsements(of digest: Digest, in view: UInt32 = 0) -> [Endorsement] {
     votes.filter { $0.digest == digest && $0.view == view }

@@ -1,7 +1,4 @@
-import Determinism
-public import Faults
-public import Registration
-import Scenarios
+public import NocturneKit
 
 extension BehaviourDefinition where N: PBFTNode {
   /// PBFT's attacks, as behaviours of the group `replica` in scenario files.

@@ -1,6 +1,4 @@
-public import Cryptography
-import Determinism
-public import Scenarios
+public import NocturneKit
 
 extension SystemSchema {
   /// Adds PBFT's stores, parameters, cost names and validation. Call it after setting `check`.

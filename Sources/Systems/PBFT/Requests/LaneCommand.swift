@@ -1,6 +1,4 @@
-public import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
 /// Identifies a lane: one of a client's independent sequences of numbered commands.
 @Canonical
@@ -18,7 +16,7 @@ public struct LaneKey: Hashable, Comparable, Canonical {
 /// A client's command, numbered within its lane.
 public protocol LaneCommand: PBFTCommand {
   var laneKey: LaneKey { get }
-  /// The command's number in its lane, from 1.
+  /// The command's sequence number in its lane, from 1.
   var sequence: UInt64 { get }
 }
 

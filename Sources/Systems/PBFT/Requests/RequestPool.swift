@@ -1,7 +1,4 @@
-import ClusterModel
-public import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
 /// A request that a backup expects the primary to order.
 @Canonical
@@ -19,7 +16,7 @@ struct AwaitedRequest: Canonical {
 @Canonical
 public struct RequestPool<Command: LaneCommand>: Canonical {
   public typealias Request = QueuedRequest<Command>
-  /// Returns the number of a lane's last executed command; 0 before the first.
+  /// Returns the sequence number of a lane's last executed command; 0 before the first.
   public typealias LastSequence = (LaneKey) -> UInt64
 
   public static var maxPerLane: Int { 4 }
@@ -49,7 +46,7 @@ public struct RequestPool<Command: LaneCommand>: Canonical {
   /// - Precondition: The request is authenticated, and not in the pool.
   public mutating func append(_ request: Request) { queue.append(request) }
 
-  /// At a backup, adds a queued request to the backlog if it is next in its lane.
+  /// At a backup, starts to wait for a request's execution, if it has the next sequence number.
   public mutating func awaitExecution(
     of request: Request, _ status: ReplicaStatus, _ lastSequence: LastSequence
   ) {

@@ -1,7 +1,4 @@
-import ClusterModel
-import Cryptography
-import Determinism
-import Machine
+import NocturneKit
 
 @Canonical
 struct RequestID: Canonical {
@@ -9,12 +6,12 @@ struct RequestID: Canonical {
   let hash: Digest
 }
 
-/// The unexecuted requests, first in, first out. A full batch takes one from each lane first.
+/// A FIFO queue of unexecuted requests. If not all fit in a batch, the clients' lanes take turns.
 @Canonical(simplifying: true)
 struct RequestQueue<Command: LaneCommand>: Canonical {
   typealias Request = QueuedRequest<Command>
 
-  /// From `head` on, the waiting requests in order. Entries of executed requests go lazily.
+  /// The waiting requests in order, starting at `head`. Executed requests are removed lazily.
   private var order: [RequestID] = []
   private var head = 0
   /// The waiting and proposed requests. Empty lanes stay, because removal would shift the map.
@@ -117,7 +114,7 @@ struct RequestQueue<Command: LaneCommand>: Canonical {
     }
   }
 
-  /// For a search with hints: the queue without any trace of executed requests.
+  /// Returns the queue without traces of executed requests, so that equivalent states merge.
   func simplified(_ omissions: OmittedState) -> Self {
     guard omissions.contains(.certificateSignatures) else { return self }
     var queue = self

@@ -9,7 +9,7 @@ enum ReplicatedService<M: StateMachine>: PBFTSystem, ClientSystem {
   typealias Command = ServiceRequest<M>
   typealias State = ServiceState<M>
 
-  /// Replicas reply as soon as a slot is durable, so there is no anchor phase.
+  /// The latency phases. Replicas reply without waiting for the peers' ANCHOR messages.
   static var phases: [String] { PBFTPhase.names.filter { $0 != "anchor" } }
   static var decisionStage: String? { "consensus" }
 

@@ -1,6 +1,5 @@
-import ClusterModel
-import Diagnostics
 public import NocturneKit
+import Diagnostics
 
 extension SystemEntry {
   /// Registers a state machine that `n` PBFT replicas run for generic clients.

@@ -1,6 +1,4 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneKit
 
 // A replica that lags fetches decided slots. Further behind, it installs a snapshot, and then
 // backfills the skipped slots.
@@ -13,11 +11,11 @@ extension PBFTReplica {
   /// The highest slot that some correct replica is known to have executed.
   var clusterHeight: UInt64 {
     max(
-      peerProgress.trustedHeight(faults: configuration.faults), checkpoints.ahead?.slot ?? 0,
+      peerProgress.highestConfirmedSlot(faults: configuration.faults), checkpoints.ahead?.slot ?? 0,
       window.lowMark)
   }
 
-  mutating func recordHeight(_ slot: UInt64, of replica: UInt16, _ context: inout Context<S>) {
+  mutating func recordStoredSlot(_ slot: UInt64, of replica: UInt16, _ context: inout Context<S>) {
     guard slot > peerProgress.heights[Int(replica)] else { return }
     peerProgress.heights[Int(replica)] = slot
     guard slot > log.lastExecuted, case let target = clusterHeight, target > log.lastExecuted else {
@@ -26,12 +24,13 @@ extension PBFTReplica {
     armResendTimer(&context)
     // In these cases, waiting for the primary cannot help.
     if target > window.highMark || !views.isActive || window[target]?.proposal != nil {
-      fetchEarly(upTo: target, &context)
+      fetchBeforeTimeout(upTo: target, &context)
     }
   }
 
-  /// Fetches three or more slots at once. A smaller gap may be late votes, and gets T_resend / 8.
-  private mutating func fetchEarly(upTo target: UInt64, _ context: inout Context<S>) {
+  /// Fetches at once if three or more slots are missing. For fewer, it only shortens the resend
+  /// timer, because the votes may just be late.
+  private mutating func fetchBeforeTimeout(upTo target: UInt64, _ context: inout Context<S>) {
     if log.lastExecuted >= peerProgress.overdueSlot {
       peerProgress.overdueSlot = target
       context.setTimer(pbft: .resend, after: Ticks(configuration.timeouts.resend.microseconds / 8))
@@ -43,14 +42,14 @@ extension PBFTReplica {
     }
   }
 
-  /// Asks silent peers for their height. Empty stores can mean a new cluster or a replaced disk.
+  /// Asks silent peers for their last stored slot. This replica may have lost its disk.
   func probeSilentPeers(_ context: inout Context<S>) {
     context.broadcast(
       pbft: .fetch(SlotRange(first: 0, last: 0, view: view)), to: peerProgress.silent)
   }
 
-  /// Notes that a peer has reported its height. A stalled replica then fetches at once.
-  mutating func recordProbeAnswer(from peer: NodeID, _ context: inout Context<S>) {
+  /// Records that a peer has reported its progress. A stalled replica then fetches at once.
+  mutating func recordProgressReport(from peer: NodeID, _ context: inout Context<S>) {
     guard peerProgress.silent.contains(peer) else { return }
     peerProgress.silent.remove(peer)
     guard resendTimer.attempt > 0, clusterHeight > log.lastExecuted else { return }
@@ -63,13 +62,13 @@ extension PBFTReplica {
   mutating func fetchMissingSlots(_ context: inout Context<S>) {
     if mutant(.neverFetches) { return }
     let next = log.lastExecuted + 1
-    let isDecided = window[next]?.commits.winner(quorum: configuration.voteQuorum) != nil
+    let isDecided = window[next]?.commits.voteWithQuorum(quorum: configuration.voteQuorum) != nil
     guard configuration.replicaCount > 1, clusterHeight >= next || isDecided || isInStaleView else {
       return
     }
     var peer = peerProgress.nextPeer(of: id)
-    // If f + 1 peers have anchored the slot, one of them is correct: skip the other peers.
-    if peerProgress.trustedHeight(faults: configuration.faults) >= next {
+    // If f + 1 peers report the slot as stored, one of them is correct: skip the other peers.
+    if peerProgress.highestConfirmedSlot(faults: configuration.faults) >= next {
       while peerProgress.heights[Int(peer.index)] < next { peer = peerProgress.nextPeer(of: id) }
     }
     fetchSlots(from: peer, &context)
@@ -97,7 +96,7 @@ extension PBFTReplica {
     if let proof = transfer.stable { receive(stableCheckpoint: proof, &context) }
     receive(forwardedAnchors: transfer.anchors, &context)
     resume(&context)
-    if transfer == SlotTransfer() { recordProbeAnswer(from: sender, &context) }
+    if transfer == SlotTransfer() { recordProgressReport(from: sender, &context) }
     if log.lastExecuted > before, clusterHeight > log.lastExecuted { fetchMissingSlots(&context) }
   }
 
@@ -177,7 +176,8 @@ extension PBFTReplica {
     return configuration.retention == 0 && held < log.base ? held + 1 : nil
   }
 
-  /// Asks for the last slots of the gap: from `preferred` if it is a peer, else round robin.
+  /// Asks a peer for slots that a state transfer skipped, newest first. By default peers take
+  /// turns.
   mutating func requestBackfill(from preferred: NodeID? = nil, _ context: inout Context<S>) {
     guard snapshots.incoming == nil, let gapStart = firstSlotOfGap else { return }
     let first = max(gapStart, log.base - min(log.base, SlotRange.maxCount) + 1)

@@ -1,6 +1,4 @@
-import ClusterModel
-import Determinism
-import Machine
+import NocturneKit
 
 /// The heights of the peers, and the state of fetching from them.
 ///
@@ -9,9 +7,9 @@ import Machine
 struct PeerProgress: Canonical {
   /// The highest slot for which each peer has signed an ANCHOR or CHECKPOINT.
   @Omissible(.recoveryState) var heights: [UInt64]
-  /// The peers that have not reported their height since this replica started.
+  /// The peers that have not reported their progress since this replica started.
   @Omissible(.retransmissionState) var silent = NodeSet()
-  /// The cluster's height at the last FETCH.
+  /// The slot that the replica was trying to reach when it last sent a FETCH.
   @Omissible(.retransmissionState) var fetchTarget: UInt64 = 0
   /// The last slot for which the resend timer was shortened.
   @Omissible(.retransmissionState) var overdueSlot: UInt64 = 0
@@ -19,8 +17,8 @@ struct PeerProgress: Canonical {
 
   init(replicaCount: Int) { heights = Array(repeating: 0, count: replicaCount) }
 
-  /// The (f + 1)-th greatest height, which at least one correct peer has reached.
-  func trustedHeight(faults: Int) -> UInt64 {
+  /// Returns the highest slot that f + 1 peers, and so one correct peer, report as stored.
+  func highestConfirmedSlot(faults: Int) -> UInt64 {
     heights.sorted(by: >)[min(faults, heights.count - 1)]
   }
 

@@ -1,5 +1,4 @@
-import Determinism
-import Machine
+import NocturneKit
 
 /// The state of the timer that detects a stalled replica.
 @Canonical
@@ -7,12 +6,12 @@ struct ResendTimer: Canonical {
   var isArmed = false
   /// The number of consecutive timeouts without progress.
   var attempt: UInt8 = 0
-  var progressWhenArmed = ProgressMarks()
+  var progressWhenArmed = ProgressCounters()
 }
 
 /// The counters whose change counts as progress.
 @Canonical
-struct ProgressMarks: Canonical {
+struct ProgressCounters: Canonical {
   var view: UInt32 = 0
   var logBase: UInt64 = 0
   var executed: UInt64 = 0
@@ -90,13 +89,13 @@ extension PBFTReplica {
   /// Whether the next slot is decided, but the application waits for data.
   private var isExecutionBlocked: Bool { window[log.lastExecuted + 1]?.decision != nil }
 
-  private var progress: ProgressMarks {
-    ProgressMarks(
+  private var progress: ProgressCounters {
+    ProgressCounters(
       view: view, logBase: log.base, executed: log.lastExecuted, durable: log.lastDurable,
       final: log.lastFinal, stable: window.lowMark)
   }
 
-  /// The peers that have not anchored the last final slot.
+  /// The peers that have not reported storing the last final slot.
   private var laggingPeers: NodeSet {
     NodeSet(peers.filter { peerProgress.heights[Int($0.index)] < log.lastFinal })
   }

@@ -1,13 +1,11 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneKit
 
 // Answers to peers that lag.
 extension PBFTReplica {
   mutating func receive(fetch range: SlotRange, from sender: NodeID, _ context: inout Context<S>) {
     guard configuration.isReplica(sender) else { return }
     if range.view < view { resendNewView(to: sender, &context) }
-    if range.last == 0 { return sendHeight(to: sender, &context) }
+    if range.last == 0 { return sendLastStoredSlot(to: sender, &context) }
     sendSlots(range, to: sender, &context)
   }
 
@@ -23,8 +21,8 @@ extension PBFTReplica {
     return true
   }
 
-  /// Answers a probe with the latest ANCHOR, or else with the checkpoint and an empty SLOTS.
-  private mutating func sendHeight(to peer: NodeID, _ context: inout Context<S>) {
+  /// Reports the last stored slot to a peer. Without one, sends the checkpoint and an empty SLOTS.
+  private mutating func sendLastStoredSlot(to peer: NodeID, _ context: inout Context<S>) {
     if let anchor = log.anchor(for: log.lastDurable, &context) {
       return context.send(pbft: .anchor(anchor), to: peer)
     }
@@ -32,7 +30,7 @@ extension PBFTReplica {
     context.send(pbft: .slots(SlotTransfer()), to: peer)
   }
 
-  /// Sends the durable slots of a range. Large slots are only offered, until the peer sends WANT.
+  /// Sends the durable slots of a range. Large slots are only announced, unless `isWanted`.
   private mutating func sendSlots(
     _ range: SlotRange, to peer: NodeID, isWanted: Bool = false, _ context: inout Context<S>
   ) {
@@ -53,12 +51,12 @@ extension PBFTReplica {
     if range.wantsHeaders {
       transfer.headers = entries.map { $0.header }
     } else {
-      transfer.anchors = anchors(from: range.first + count - 1, &context)
+      transfer.anchors = anchorsToForward(from: range.first + count - 1, &context)
     }
     context.send(pbft: .slots(transfer), to: peer)
   }
 
-  /// The stable checkpoint's state, if the slot is compacted or a whole window below it.
+  /// Returns the stable snapshot, if the peer's next slot is compacted or a whole window older.
   private func snapshot(forPeerMissing slot: UInt64) -> Snapshot<S>? {
     guard slot <= log.base || window.lowMark >= slot.saturated(adding: configuration.window),
       let proof = checkpoints.stable, let saved = snapshots[proof.slot]
@@ -69,7 +67,7 @@ extension PBFTReplica {
   mutating func sendAnchors(from slot: UInt64, to peer: NodeID, _ context: inout Context<S>) {
     guard configuration.isReplica(peer) else { return }
     let transfer = SlotTransfer<S>(
-      anchors: anchors(from: slot, &context), stable: checkpoints.stable)
+      anchors: anchorsToForward(from: slot, &context), stable: checkpoints.stable)
     context.send(pbft: .slots(transfer), to: peer)
   }
 
@@ -79,7 +77,9 @@ extension PBFTReplica {
   }
 
   /// A quorum's ANCHORs for the nearest slot from `first` on, or else this replica's latest ANCHOR.
-  private mutating func anchors(from first: UInt64, _ context: inout Context<S>) -> [Anchor] {
+  private mutating func anchorsToForward(from first: UInt64, _ context: inout Context<S>)
+    -> [Anchor]
+  {
     guard first > log.base, log.lastDurable > log.base else { return [] }
     for slot in first..<first + SlotRange.maxCount {
       guard let proof = log[slot]?.proof, proof.kind == .anchors,
@@ -96,7 +96,7 @@ extension PBFTReplica {
 
   // MARK: Offers
 
-  /// Asks for the offered body if it is missing. Otherwise the offer counts as a repeated message.
+  /// Asks for the data that a peer offers, if it is missing. Otherwise handles a retransmission.
   mutating func receive(have offer: Offer, from sender: NodeID, _ context: inout Context<S>) {
     switch offer.subject {
     case .request: return

@@ -1,6 +1,4 @@
-import ClusterModel
-import Determinism
-import Machine
+import NocturneKit
 
 /// A write that is in flight, or that has failed and must be retried.
 @Canonical
@@ -35,7 +33,7 @@ struct PendingWrites: Canonical {
     all.firstIndex { $0.ticket == ticket }.map { all.remove(at: $0) }
   }
 
-  /// Returns false if the ticket belongs to the host.
+  /// Marks a write for a retry. Returns false if the write is not one of PBFT's.
   mutating func markFailed(_ ticket: Ticket) -> Bool {
     guard let index = all.firstIndex(where: { $0.ticket == ticket }) else { return false }
     all[index].hasFailed = true

@@ -1,6 +1,4 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneKit
 
 // Crash recovery. A restarted replica never contradicts a vote that it has logged.
 extension PBFTReplica {
@@ -8,7 +6,7 @@ extension PBFTReplica {
     context.measure(.voted(slots: 0))
     peerProgress.silent = peers
     if mutant(.neverFetches) { peerProgress.silent = NodeSet() }
-    // The timer probes the peers, unless their ANCHORs arrive first.
+    // On timeout, the replica asks for the progress of the peers that have not reported it.
     if durable.isEmpty, configuration.replicaCount > 1 { armResendTimer(&context) }
     restore(from: durable.compactMap { S.unwrap(record: $0) }, &context)
     emit(.view(view), &context)
@@ -28,7 +26,7 @@ extension PBFTReplica {
     restoreViewAndVotes(from: records, &context)
   }
 
-  /// Replays the stored slots from the earliest start, snapshot or slot 0, that leads furthest.
+  /// Executes the stored slots again. Starts from a snapshot only if that reaches a later slot.
   private mutating func restoreLog(
     from records: [PBFTRecord<S>], stableSlot: UInt64, _ context: inout Context<S>
   ) {
@@ -166,7 +164,7 @@ extension PBFTReplica {
       let anchor = log.anchor(for: last, &context)
     {
       window.slots[index].anchors.add(Vote(anchor))
-      finaliseIfAnchored(last, &context)
+      finaliseIfStoredByQuorum(last, &context)
     }
     voteForCheckpoint(last - last % configuration.checkpointInterval, &context)
   }

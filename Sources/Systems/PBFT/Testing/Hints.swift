@@ -1,10 +1,7 @@
-public import ClusterModel
-import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
-// Claims for `check --reduce hints`. They never affect a run, but a wrong claim can hide a bug.
-// They assume an application that never waits.
+// State-space reduction hints for `check --reduce hints`. A wrong hint can hide a bug. They assume
+// an application that never postpones a vote or an execution.
 extension PBFTReplica {
   // MARK: Irrelevant state
 
@@ -35,34 +32,34 @@ extension PBFTReplica {
     return slot == SlotState(slot: slot.slot) ? SlotState() : slot
   }
 
-  // MARK: Timeliness
+  // MARK: Message relevance
 
-  /// Whether a message can have an effect now, while the clock stands still.
-  public func timeliness(of message: PBFTMessage<S>, isInLastView: Bool) -> MessageRelevance {
+  /// Classifies a message by whether delivering it now could have an effect.
+  public func relevance(of message: PBFTMessage<S>, isInLastView: Bool) -> MessageRelevance {
     switch message {
-    case .prePrepare(let proposal): timeliness(ofProposal: proposal.body)
-    case .prepare(let ballot): timeliness(ofPrepare: ballot.body, message)
-    case .commit(let ballot): timeliness(ofCommit: ballot.body, message)
-    case .anchor(let anchor): timeliness(ofAnchor: anchor.body, message)
-    case .checkpoint(let vote): timeliness(ofCheckpoint: vote.body)
-    case .viewChange(let change): timeliness(ofViewChange: change.body, isInLastView)
+    case .prePrepare(let proposal): relevance(ofProposal: proposal.body)
+    case .prepare(let ballot): relevance(ofPrepare: ballot.body, message)
+    case .commit(let ballot): relevance(ofCommit: ballot.body, message)
+    case .anchor(let anchor): relevance(ofAnchor: anchor.body, message)
+    case .checkpoint(let vote): relevance(ofCheckpoint: vote.body)
+    case .viewChange(let change): relevance(ofViewChange: change.body, isInLastView)
     case .newView(let newView): views.hasStarted(newView.body.newView) ? .obsolete : .actionable
     case .fetchBatch(let batchID): findBatch(batchID) != nil ? .actionable : .discarded
     case .batch(let batch): window[batch.slot]?.proposal?.batch == batch ? .obsolete : .actionable
     case .fetch(let range): range.first <= log.lastDurable ? .actionable : .discarded
-    case .slots(let transfer): timeliness(ofSlots: transfer)
+    case .slots(let transfer): relevance(ofSlots: transfer)
     case .state, .have, .want: .actionable
     }
   }
 
-  private func timeliness(ofProposal body: ProposalBody) -> MessageRelevance {
+  private func relevance(ofProposal body: ProposalBody) -> MessageRelevance {
     if body.view < view || body.slot <= log.lastDurable { return .obsolete }
     if !views.hasStarted(body.view) { return .buffered }
     guard let slot = window[body.slot], slot.proposal != nil else { return .actionable }
     return wouldAcceptConflicting(body.batch, in: slot) ? .actionable : .obsolete
   }
 
-  private func timeliness(ofPrepare body: BallotBody, _ message: PBFTMessage<S>) -> MessageRelevance
+  private func relevance(ofPrepare body: BallotBody, _ message: PBFTMessage<S>) -> MessageRelevance
   {
     let view = window[body.slot]?.proposal?.body.view ?? view
     if body.view < view { return .obsolete }
@@ -76,8 +73,7 @@ extension PBFTReplica {
     return message.asVote(for: body.batch, missing: configuration.voteQuorum - 1 - count)
   }
 
-  private func timeliness(ofCommit body: BallotBody, _ message: PBFTMessage<S>) -> MessageRelevance
-  {
+  private func relevance(ofCommit body: BallotBody, _ message: PBFTMessage<S>) -> MessageRelevance {
     if body.slot <= log.lastExecuted || window[body.slot]?.decision != nil { return .obsolete }
     guard let slot = window[body.slot], slot.batch(withDigest: body.batch) != nil else {
       return .buffered
@@ -89,8 +85,7 @@ extension PBFTReplica {
     return message.asVote(for: body.batch, missing: configuration.voteQuorum - count)
   }
 
-  private func timeliness(ofAnchor body: AnchorBody, _ message: PBFTMessage<S>) -> MessageRelevance
-  {
+  private func relevance(ofAnchor body: AnchorBody, _ message: PBFTMessage<S>) -> MessageRelevance {
     if body.slot <= log.lastFinal { return .obsolete }
     guard body.slot <= log.lastDurable, let slot = window[body.slot] else { return .buffered }
     if slot.anchors.contains(body.replica) { return .obsolete }
@@ -98,7 +93,7 @@ extension PBFTReplica {
     return message.asVote(for: body.execution, missing: configuration.anchorQuorum - count)
   }
 
-  private func timeliness(ofCheckpoint body: CheckpointBody) -> MessageRelevance {
+  private func relevance(ofCheckpoint body: CheckpointBody) -> MessageRelevance {
     if body.slot <= window.lowMark { return .obsolete }
     if body.slot > log.lastDurable { return .buffered }
     if checkpoints.hasVote(of: body.replica, for: body.slot) { return .obsolete }
@@ -109,7 +104,7 @@ extension PBFTReplica {
   }
 
   /// Backups only count VIEWCHANGEs. Their content matters only to the new primary.
-  private func timeliness(ofViewChange body: ViewChangeBody, _ isInLastView: Bool)
+  private func relevance(ofViewChange body: ViewChangeBody, _ isInLastView: Bool)
     -> MessageRelevance
   {
     let newView = body.newView
@@ -141,7 +136,7 @@ extension PBFTReplica {
     return .vote(subject: 1, missing: configuration.quorum - count)
   }
 
-  private func timeliness(ofSlots transfer: SlotTransfer<S>) -> MessageRelevance {
+  private func relevance(ofSlots transfer: SlotTransfer<S>) -> MessageRelevance {
     // Only Byzantine replicas send records alone. If the batches are known here, the COMMITs in
     // their certificates have the same effect, and those are already in flight.
     let holdsBatches = transfer.records.allSatisfy { record in

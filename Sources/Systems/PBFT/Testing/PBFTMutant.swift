@@ -1,6 +1,4 @@
-import Cryptography
-public import Determinism
-import Machine
+public import NocturneKit
 
 /// A bug that can be planted in PBFT, to show that a system's properties catch it.
 ///
@@ -71,7 +69,7 @@ public enum PBFTMutant: UInt8, CaseIterable, Canonical {
   case ownClock
   /// Executes a fetched slot with the local time, not the batch's time.
   case ownClockOnTransfer
-  /// Anchors a slot and replies to clients before the slot is durable.
+  /// Reports a slot to peers and clients before the slot is durable.
   case showBeforeDurable
   case finalAtOneAnchor
   /// Deletes the stored slots at a stable checkpoint, without a snapshot.

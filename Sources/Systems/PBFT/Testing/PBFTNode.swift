@@ -1,12 +1,8 @@
-public import ClusterModel
-import Cryptography
-public import Determinism
-public import Faults
-public import Machine
+public import NocturneKit
 
 /// The knowledge about an application that PBFT's adversary needs.
 public protocol AttackableApplication: ReplicatedApplication {
-  /// Returns a well-formed but wrong version of a state, which claims to follow `slot`.
+  /// Returns a well-formed but wrong state, which claims to be the state after `slot`.
   func falsify(_ state: S.State, asOf slot: UInt64) -> S.State
   /// The client that issued a command, for attacks that censor or favour clients.
   func client(of command: S.Command) -> NodeID?
@@ -60,15 +56,15 @@ extension PBFTNode {
     return adversary.impersonate(other, in: message).map(S.wrap(message:))
   }
 
-  public func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S
-    .Message]
+  public func signableMessages(given observed: [S.Message], _ context: inout Context<S>)
+    -> [S.Message]
   {
     guard let adversary, let commands = Self.commandsBySlot(given: observed) else { return [] }
     return adversary.signableMessages(commands, &context).map(S.wrap(message:))
   }
 
-  public func badlySignedMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S
-    .Message]
+  public func badlySignedMessages(given observed: [S.Message], _ context: inout Context<S>)
+    -> [S.Message]
   {
     guard let adversary, let commands = Self.commandsBySlot(given: observed) else { return [] }
     return adversary.badlySignedMessages(commands, &context).map(S.wrap(message:))
@@ -107,7 +103,7 @@ extension PBFTNode {
 }
 
 extension ViewStructure where N: PBFTNode {
-  /// PBFT's views. `resendTimers` are the host's timers that cannot cause a view change.
+  /// Describes PBFT's views to the model checker. `resendTimers` must not cause a view change.
   public static func pbft(_ cluster: Cluster<N>, resendTimers: [N.S.Timer] = []) -> ViewStructure {
     let replicaCount = cluster.members.count { $0.node.consensus != nil }
     return ViewStructure(

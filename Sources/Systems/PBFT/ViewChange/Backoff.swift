@@ -1,5 +1,4 @@
-import Determinism
-import Machine
+import NocturneKit
 
 /// The exponential backoff of the request and view-change timeouts.
 ///
@@ -8,9 +7,9 @@ import Machine
 /// would have been enough. A jump of the clock spoils one measurement, and delays no timer.
 @Canonical
 struct Backoff: Canonical {
-  /// The minimum number of slots in a period. A period also lasts at least one timeout.
+  /// The minimum number of slots to observe before the timeouts may shrink.
   private static var minSlots: UInt64 { 16 }
-  /// The minimum ratio of the shrunk timeout to the period's longest wait.
+  /// A reduced timeout must be at least this multiple of the longest observed wait.
   private static var margin: UInt64 { 4 }
 
   private(set) var doublings: UInt32 = 0
@@ -20,14 +19,14 @@ struct Backoff: Canonical {
   private var longestWait = Ticks.zero
 
   func requestTimeout(_ timeouts: PBFTTimeouts) -> Ticks {
-    scale(timeouts.request, limit: timeouts.limit)
+    applyBackoff(timeouts.request, limit: timeouts.limit)
   }
 
   func viewChangeTimeout(_ timeouts: PBFTTimeouts) -> Ticks {
-    scale(timeouts.viewChange, limit: timeouts.limit)
+    applyBackoff(timeouts.viewChange, limit: timeouts.limit)
   }
 
-  /// Denies the extra time to a faulty primary, which could use it to slow the cluster down.
+  /// Uses the initial timeouts until the next view change, so a faulty primary gains no time.
   mutating func suspend() { isSuspended = doublings > 0 }
 
   mutating func recordFailure(views: UInt32, at now: Ticks) {
@@ -36,7 +35,7 @@ struct Backoff: Canonical {
     (periodStart, periodSlots, longestWait) = (now, 0, .zero)
   }
 
-  /// Records a wait that the timeouts must still cover after this period.
+  /// Records an observed wait. The timeouts do not shrink below a multiple of the longest.
   mutating func record(wait: Ticks) { longestWait = max(longestWait, wait) }
 
   mutating func recordExecution(timerStart: Ticks?, at now: Ticks, _ timeouts: PBFTTimeouts) {
@@ -54,7 +53,7 @@ struct Backoff: Canonical {
     (periodStart, periodSlots, longestWait) = (now, 0, .zero)
   }
 
-  private func scale(_ base: Ticks, limit: Ticks) -> Ticks {
+  private func applyBackoff(_ base: Ticks, limit: Ticks) -> Ticks {
     isSuspended ? base : max(base, min(base * (1 << UInt64(doublings)), limit))
   }
 }

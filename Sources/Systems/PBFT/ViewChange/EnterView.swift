@@ -1,6 +1,4 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneKit
 
 // The second half of a view change: NEWVIEW (Castro and Liskov, §4.4).
 extension PBFTReplica {
@@ -8,7 +6,7 @@ extension PBFTReplica {
   ///
   /// They cover the slots from the highest checkpoint to the last prepared slot. Each slot gets
   /// the batch that was prepared in the highest view, or else the null batch.
-  mutating func reproposals(
+  mutating func computeReproposals(
     for newView: UInt32, from changes: [ViewChange], _ context: inout Context<S>
   ) -> [ProposalBody] {
     if mutant(.noPreparedCarry) { return [] }
@@ -19,7 +17,7 @@ extension PBFTReplica {
     }
     guard let last = prepared.last?.key else { return [] }
     return (lowMark + 1...last).map { slot in
-      guard let candidates = prepared[slot], let chosen = resolve(candidates) else {
+      guard let candidates = prepared[slot], let chosen = highestPrepared(among: candidates) else {
         return ProposalBody(for: .null(slot: slot, epoch: epoch), view: newView, &context)
       }
       emit(.resolved(view: newView, chosen: chosen, candidates: candidates), &context)
@@ -28,7 +26,7 @@ extension PBFTReplica {
   }
 
   /// Picks the highest view. A tie needs more than f Byzantine replicas; the lowest digest wins it.
-  private func resolve(_ candidates: [ProposalBody]) -> ProposalBody? {
+  private func highestPrepared(among candidates: [ProposalBody]) -> ProposalBody? {
     var view = candidates.map { $0.view }.max()
     if mutant(.carriesLowestView) { view = candidates.map { $0.view }.min() }
     return candidates.filter { $0.view == view }.min { $0.batch < $1.batch }
@@ -37,7 +35,7 @@ extension PBFTReplica {
   mutating func makeNewView(
     _ newView: UInt32, from changes: [ViewChange], _ context: inout Context<S>
   ) -> NewView {
-    let proposals = reproposals(for: newView, from: changes, &context).map {
+    let proposals = computeReproposals(for: newView, from: changes, &context).map {
       context.signed($0, .prePrepare)
     }
     let body = NewViewBody(
@@ -76,7 +74,7 @@ extension PBFTReplica {
       else { return false }
     }
     if mutant(.newViewUnchecked) { return true }
-    let expected = reproposals(for: body.newView, from: changes, &context)
+    let expected = computeReproposals(for: body.newView, from: changes, &context)
     return body.proposals.count == expected.count
       && zip(body.proposals, expected).allSatisfy {
         $0.body == $1 && configuration.verify($0, .prePrepare, by: primary, &context)

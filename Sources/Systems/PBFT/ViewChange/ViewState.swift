@@ -1,6 +1,4 @@
-import ClusterModel
-import Determinism
-import Machine
+import NocturneKit
 
 /// A replica's current view, and the progress of a view change.
 @Canonical

@@ -1,8 +1,4 @@
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import PBFT
+import NocturneKit
 
 // A Byzantine replica's messages to clients.
 extension ByzantineReplica<Pipeline> {
@@ -25,38 +21,42 @@ extension ByzantineReplica<Pipeline> {
   private func forgeries(of genuine: OutcomeReport, _ context: inout Context<Ledger>)
     -> [OutcomeReport]
   {
-    let forged = inventSlot(genuine.header.slot, contradicting: genuine, &context)
+    let forged = forgeReportForSlot(genuine.header.slot, contradicting: genuine, &context)
     let body = anchorBody(for: forged.header, &context)
     let anchors = colludersEndorsements(.anchor, &context, body: body)
     // The duplicate tests that a client counts each replica once.
-    return [forged, forged, forged.with(anchors: anchors), forged.with(anchors: padded(anchors))]
-      + misuseEvidence(of: genuine, &context)
+    return [
+      forged, forged, forged.with(anchors: anchors),
+      forged.with(anchors: paddedWithInvalidSignatures(anchors)),
+    ]
+      + forgeReportsReusingSignatures(of: genuine, &context)
   }
 
-  /// False outcomes under genuine signatures: with a wrong Merkle path, and with a broken chain.
-  func misuseEvidence(of genuine: OutcomeReport, _ context: inout Context<Ledger>)
+  /// Returns false outcomes under genuine signatures, with a wrong Merkle path or hash chain.
+  func forgeReportsReusingSignatures(of genuine: OutcomeReport, _ context: inout Context<Ledger>)
     -> [OutcomeReport]
   {
     guard case .proof(var proof) = genuine.backing, genuine.header.slot > 1 else {
       return [genuine.withFalseOutcome]
     }
-    var unchained = inventSlot(genuine.header.slot - 1, contradicting: genuine, &context)
+    var unchained = forgeReportForSlot(genuine.header.slot - 1, contradicting: genuine, &context)
     proof.chain.insert(genuine.header, at: 0)
     unchained.backing = .proof(proof)
     return [genuine.withFalseOutcome, unchained]
   }
 
   /// A false outcome under a forged header. All colluders derive the same header.
-  private func inventSlot(
+  private func forgeReportForSlot(
     _ slot: UInt64, contradicting genuine: OutcomeReport, _ context: inout Context<Ledger>
   ) -> OutcomeReport {
     var header = genuine.header
     header.slot = slot
-    return anchorAlone(genuine.outcome.contradicted(slot: slot, index: 0), in: header, &context)
+    return makeSelfSignedReport(
+      genuine.outcome.conflictingOutcome(slot: slot, index: 0), in: header, &context)
   }
 
-  /// A consistent report of a slot with a single outcome, which only this replica has anchored.
-  private func anchorAlone(
+  /// Returns a report of a made-up slot with one outcome, signed by this replica alone.
+  private func makeSelfSignedReport(
     _ outcome: Outcome, in header: ExecutionHeader, _ context: inout Context<Ledger>
   ) -> OutcomeReport {
     let tree = MerkleTree(
@@ -69,7 +69,7 @@ extension ByzantineReplica<Pipeline> {
   }
 
   private func ownAnchor(for header: ExecutionHeader, _ context: inout Context<Ledger>)
-    -> OutcomeReport.Backing
+    -> OutcomeReport.Evidence
   {
     let body = anchorBody(for: header, &context)(replica.id)
     return .anchor(Endorsement(replica: replica.id, signature: context.sign(body, .anchor)))
@@ -90,7 +90,7 @@ extension ByzantineReplica<Pipeline> {
   {
     var replies = possibleReports(commands, &context).map(LedgerClientMessage.outcome)
     for request in commands.joined() {
-      replies.append(.outcome(inventReceipt(for: request.command, &context)))
+      replies.append(.outcome(forgeReceipt(for: request.command, &context)))
       replies.append(signRefusal(request.digest(&context), .busy, &context))
     }
     return replies
@@ -102,12 +102,12 @@ extension ByzantineReplica<Pipeline> {
   {
     var reports: [OutcomeReport] = []
     for request in commands.joined() {
-      var report = inventReceipt(for: request.command, &context)
-      for unsigned in padded([]) where unsigned.replica != replica.id {
+      var report = forgeReceipt(for: request.command, &context)
+      for unsigned in paddedWithInvalidSignatures([]) where unsigned.replica != replica.id {
         report.backing = .anchor(unsigned)
         reports.append(report)
       }
-      reports.append(report.with(anchors: padded([])))
+      reports.append(report.with(anchors: paddedWithInvalidSignatures([])))
     }
     reports += possibleReports(commands, &context).map(\.withFalseOutcome)
     return reports.map { .outcome($0) }
@@ -117,7 +117,7 @@ extension ByzantineReplica<Pipeline> {
   func publish(_ final: FinalExecution, _ context: inout Context<Ledger>) {
     for var genuine in final.replica.reportsOfLastSlot(&context) {
       genuine.backing = .proof(final.proof)
-      for report in [genuine] + misuseEvidence(of: genuine, &context) {
+      for report in [genuine] + forgeReportsReusingSignatures(of: genuine, &context) {
         replica.application.phoenix.send(report, toReceiversOf: genuine.outcome, &context)
       }
     }
@@ -129,7 +129,7 @@ extension ByzantineReplica<Pipeline> {
     possibleExecutions(commands, &context).flatMap { $0.reportsOfLastSlot(&context) }
   }
 
-  private func inventReceipt(for command: Command, _ context: inout Context<Ledger>)
+  private func forgeReceipt(for command: Command, _ context: inout Context<Ledger>)
     -> OutcomeReport
   {
     let (hash, slot, epoch) = (
@@ -141,7 +141,7 @@ extension ByzantineReplica<Pipeline> {
       reason: .forbidden, failedRule: 6, time: 0)
     let header = ExecutionHeader(
       epoch: epoch, slot: slot, previous: hash, batch: hash, outcomes: hash, state: hash)
-    return anchorAlone(.receipt(receipt), in: header, &context)
+    return makeSelfSignedReport(.receipt(receipt), in: header, &context)
   }
 
   private func signRefusal(
@@ -154,7 +154,7 @@ extension ByzantineReplica<Pipeline> {
 
   // MARK: In a schedule
 
-  /// Renews this replica's signatures. Returns nil if another node's signature is made up.
+  /// Signs a message again with this replica's key. Returns nil if it forges another's signature.
   func signAgain(_ message: LedgerClientMessage, _ context: inout Context<Ledger>)
     -> LedgerClientMessage?
   {
@@ -198,7 +198,7 @@ extension Xavier {
 extension OutcomeReport {
   fileprivate var withFalseOutcome: Self {
     var report = self
-    report.outcome = outcome.contradicted(slot: header.slot, index: path.index)
+    report.outcome = outcome.conflictingOutcome(slot: header.slot, index: path.index)
     return report
   }
 
@@ -223,8 +223,8 @@ extension OutcomeReport {
 }
 
 extension Outcome {
-  /// A receipt in place of an event, or a receipt with another reason.
-  fileprivate func contradicted(slot: UInt64, index: UInt32) -> Outcome {
+  /// Returns a conflicting outcome: a rejection if this is an event, or else another rejection.
+  fileprivate func conflictingOutcome(slot: UInt64, index: UInt32) -> Outcome {
     switch self {
     case .event(let event):
       return .receipt(

@@ -1,8 +1,4 @@
-import Cryptography
-public import Determinism
-public import Faults
-public import Machine
-public import PBFT
+public import NocturneKit
 
 /// The attacks of the ledger's Byzantine nodes in a run.
 @Canonical
@@ -12,7 +8,7 @@ public enum LedgerAttack: Forger {
   case forgeReceipt
   /// A client sends unauthenticated requests.
   case spamRequests(RequestSpam)
-  /// A client sends each command between its successor and a conflicting command.
+  /// With each command, a client sends two more: with the next and with the same sequence number.
   case doubleSubmit
 
   public mutating func rewrite(

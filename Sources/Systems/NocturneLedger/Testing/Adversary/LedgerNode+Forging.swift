@@ -1,8 +1,4 @@
-import Cryptography
-public import Determinism
-import Faults
-public import Machine
-public import PBFT
+public import NocturneKit
 
 // Extends PBFT's adversary to the messages between replicas and clients.
 extension LedgerNode: PBFTNode {

@@ -1,14 +1,11 @@
-public import Cryptography
-public import Determinism
-import Faults
-public import Machine
+public import NocturneKit
 
 /// Forges PBFT messages from an honest replica's state and the keys of its colluders.
 public struct ByzantineReplica<Application: AttackableApplication> {
   public typealias S = Application.S
 
   public internal(set) var replica: PBFTReplica<Application>
-  /// The nodes whose keys it holds, including its own.
+  /// The nodes whose keys this replica holds, including itself.
   let colluders: NodeSet
 
   public init(_ replica: PBFTReplica<Application>, colluders: NodeSet) {
@@ -29,19 +26,20 @@ public struct ByzantineReplica<Application: AttackableApplication> {
   }
 
   /// Adds an invalid signature for each replica that is missing.
-  public func padded(_ endorsements: [Endorsement]) -> [Endorsement] {
+  public func paddedWithInvalidSignatures(_ endorsements: [Endorsement]) -> [Endorsement] {
     configuration.replicas.map { node in
       endorsements.first { $0.replica == node.index }
         ?? Endorsement(replica: node.index, signature: .zero)
     }
   }
 
-  /// Copies of a message in another replica's name. A proposal becomes that replica's votes.
+  /// Returns copies of a vote that name `other` as their author. For a PREPREPARE, returns matching
+  /// votes in that name. The signatures are invalid.
   public func impersonate(_ other: NodeID, in message: PBFTMessage<S>) -> [PBFTMessage<S>] {
     guard configuration.isReplica(other) else { return [] }
-    func renamed<Body>(_ vote: Signed<Body>, _ author: WritableKeyPath<Body, UInt16>) -> Signed<
-      Body
-    > {
+    func renamed<Body>(_ vote: Signed<Body>, _ author: WritableKeyPath<Body, UInt16>)
+      -> Signed<Body>
+    {
       var vote = vote
       vote.body[keyPath: author] = other.index
       return vote

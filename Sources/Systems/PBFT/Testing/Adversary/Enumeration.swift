@@ -1,6 +1,4 @@
-import Cryptography
-import Determinism
-public import Machine
+public import NocturneKit
 
 // The messages that a Byzantine replica may send under `check`, in views 0 and 1.
 extension ByzantineReplica {
@@ -9,9 +7,9 @@ extension ByzantineReplica {
 
   /// The messages that need no other replica's signature: proposals and votes for every possible
   /// batch, an empty VIEWCHANGE, and ANCHORs and CHECKPOINTs for every possible execution.
-  public func signableMessages(_ commands: Commands, _ context: inout Context<S>) -> [PBFTMessage<
-    S
-  >] {
+  public func signableMessages(_ commands: Commands, _ context: inout Context<S>)
+    -> [PBFTMessage<S>]
+  {
     var messages: [PBFTMessage<S>] = []
     for batch in possibleBatches(commands, &context) {
       for view in UInt32(0)...1 {
@@ -47,7 +45,7 @@ extension ByzantineReplica {
       }
       let unsigned = PreparedCertificate(
         body: ProposalBody(for: batch, view: 0, &context), signature: .zero,
-        endorsements: padded([]))
+        endorsements: paddedWithInvalidSignatures([]))
       messages.append(.viewChange(makeViewChange(prepared: [unsigned], &context)))
       messages += [.batch(batch), .slots(SlotTransfer(records: [SlotRecord(unexecuted: batch)]))]
     }
@@ -59,7 +57,7 @@ extension ByzantineReplica {
     if replica.isPrimary(of: 1) {
       messages.append(.newView(makeNewView(1, from: changes, &context)))
     }
-    return messages + [.state(emptyFirstCheckpoint(&context))]
+    return messages + [.state(forgeFirstCheckpoint(&context))]
   }
 
   /// Proposals of one command for slot 1, in the views that this replica leads.
@@ -70,10 +68,11 @@ extension ByzantineReplica {
     }
   }
 
-  /// The replica after each sequence of possible batches. Stops at the first slot with more than 8.
-  public func possibleExecutions(_ commands: Commands, _ context: inout Context<S>) -> [PBFTReplica<
-    Application
-  >] {
+  /// Returns a copy of the replica for each sequence of batches that it could execute. The search
+  /// stops after the first slot with more than 8 sequences.
+  public func possibleExecutions(_ commands: Commands, _ context: inout Context<S>)
+    -> [PBFTReplica<Application>]
+  {
     let batches = possibleBatches(commands, &context)
     var all: [PBFTReplica<Application>] = []
     var frontier = [replica]
@@ -128,8 +127,8 @@ extension ByzantineReplica {
       + replica.peers.flatMap { impersonate($0, in: .prePrepare(unsigned)) }
   }
 
-  /// The first checkpoint after null batches only, signed by this replica alone.
-  private func emptyFirstCheckpoint(_ context: inout Context<S>) -> Snapshot<S> {
+  /// Returns a forged snapshot of the first checkpoint, as if no command had been executed.
+  private func forgeFirstCheckpoint(_ context: inout Context<S>) -> Snapshot<S> {
     var scratch = replica
     for slot in 1...configuration.checkpointInterval {
       scratch = scratch.speculativelyExecuting(.null(slot: slot, epoch: replica.epoch), &context)
@@ -138,7 +137,7 @@ extension ByzantineReplica {
       epoch: replica.epoch, slot: scratch.log.lastExecuted, previous: .zero, batch: .zero,
       outcomes: .zero, state: .zero)
     let proof = CheckpointProof(header, execution: .zero)
-    return certify(
+    return signAsColluders(
       Snapshot(state: scratch.application.state, header: header, proof: proof), &context)
   }
 }

@@ -1,6 +1,4 @@
-public import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
 // A schedule can inject a message at a Byzantine replica. The replica renews its own signatures.
 // Each signature of another node must be valid or zero; otherwise the result is nil.
@@ -108,9 +106,9 @@ extension ByzantineReplica {
     }
   }
 
-  private func signAgain(_ original: SlotTransfer<S>, _ context: inout Context<S>) -> SlotTransfer<
-    S
-  >? {
+  private func signAgain(_ original: SlotTransfer<S>, _ context: inout Context<S>)
+    -> SlotTransfer<S>?
+  {
     var transfer = original
     transfer.stable = original.stable.flatMap { signAgain($0, &context) }
     guard transfer.anchors.isEmpty, transfer.stable?.slot == original.stable?.slot else {

@@ -1,9 +1,6 @@
-import Cryptography
-import Determinism
-import Faults
-import Machine
+import NocturneKit
 
-// Attacks on the three phases.
+// Attacks on the pre-prepare, prepare and commit phases.
 extension ByzantineReplica {
   /// Sends a conflicting proposal to some backups.
   func equivocate(
@@ -18,12 +15,13 @@ extension ByzantineReplica {
         return nil
       }
       let second = conflictingProposal(to: proposal, &context)
-      return sendBoth(outgoing, and: .prePrepare(second), to: side, swap: split.swap, effects)
+      return sendConflictingVersions(
+        outgoing, and: .prePrepare(second), to: side, swap: split.swap, effects)
     }
   }
 
-  /// Sends the second version to `side`, the first to the other receivers, and both to colluders.
-  func sendBoth(
+  /// Equivocates: `side` gets `message`, the other receivers get `first`, and colluders get both.
+  func sendConflictingVersions(
     _ first: OutgoingMessage<S>, and message: PBFTMessage<S>, to side: NodeSet, swap: Ticks?,
     _ effects: InterceptedEffects<S>
   ) -> [OutgoingMessage<S>] {

@@ -1,6 +1,4 @@
-public import Determinism
-public import Faults
-public import Machine
+public import NocturneKit
 
 /// The attacks of a Byzantine replica in a run. `BehaviourDefinition.pbft` describes each.
 @Canonical
@@ -50,7 +48,7 @@ public enum PBFTAttack<N: PBFTNode>: Forger {
     case .equivocateNewView(let split): adversary.equivocateNewView(&effects, split, &context)
     case .staleCheckpoint(let first):
       let stable = replica.checkpoints.stable
-      adversary.presentCheckpoint(first == stable ? nil : first, &effects, &context)
+      adversary.claimStaleCheckpoint(first == stable ? nil : first, &effects, &context)
       self = .staleCheckpoint(first: first ?? stable)
     case .forgeTransfers: adversary.forgeTransfers(&effects, &context)
     }

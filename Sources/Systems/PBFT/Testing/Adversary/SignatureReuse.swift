@@ -1,6 +1,4 @@
-import Cryptography
-import Determinism
-public import Machine
+public import NocturneKit
 
 // Under `check`, a Byzantine replica collects its peers' votes, completes certificates with its own
 // signature, and sends valid and invalid messages built on them. The wrapped replica does not run;
@@ -41,7 +39,8 @@ extension ByzantineReplica {
     replica.window.slots.compactMap { $0.prepared }
   }
 
-  /// Once a slot is prepared in view 0, sends every VIEWCHANGE and NEWVIEW that shows it.
+  /// Collects a PREPREPARE or PREPARE. Once the slot is prepared in view 0, sends every VIEWCHANGE
+  /// and NEWVIEW that can contain the certificate.
   private mutating func collect(firstPhase message: PBFTMessage<S>, _ context: inout Context<S>) {
     guard let index = replica.window.allocate(message.slot),
       replica.window.slots[index].prepared == nil
@@ -100,7 +99,7 @@ extension ByzantineReplica {
     sendNewViews(including: [change, full], choosingFrom: earlier, &context)
   }
 
-  /// Sends a NEWVIEW for each set of Q or Q − 1 VIEWCHANGEs, with and without its PREPREPAREs.
+  /// Sends NEWVIEWs from each quorum of VIEWCHANGEs, or one fewer, with and without PREPREPAREs.
   private func sendNewViews(
     including required: [ViewChange], choosingFrom optional: [ViewChange],
     _ context: inout Context<S>

@@ -1,12 +1,9 @@
-import Cryptography
-import Determinism
-import Faults
-import Machine
+import NocturneKit
 
 // Attacks on checkpoints and state transfer.
 extension ByzantineReplica {
   /// Presents an old checkpoint, or none, as its stable checkpoint.
-  func presentCheckpoint(
+  func claimStaleCheckpoint(
     _ old: CheckpointProof?, _ effects: inout InterceptedEffects<S>, _ context: inout Context<S>
   ) {
     effects.replacePBFT { message in
@@ -30,7 +27,9 @@ extension ByzantineReplica {
         return falsify(transfer, &context).map { effects.forge(outgoing, pbft: $0) }
       case .state(let snapshot):
         let forged = falsify(snapshot)
-        return [certify(forged, &context), forged].map { effects.forge(outgoing, pbft: .state($0)) }
+        return [signAsColluders(forged, &context), forged].map {
+          effects.forge(outgoing, pbft: .state($0))
+        }
       case .batch(var batch) where !batch.commands.isEmpty:
         batch.time &+= 1
         return [effects.forge(outgoing, pbft: .batch(batch))]
@@ -40,7 +39,7 @@ extension ByzantineReplica {
         let transfer = SlotTransfer(records: [SlotRecord(unexecuted: batch, view: message.view)])
         return [outgoing] + falsify(transfer, &context).map { effects.forge(outgoing, pbft: $0) }
       case .checkpoint(let vote) where vote.body.replica == id && !outgoing.receivers.isEmpty:
-        guard let forged = inventCheckpoint(after: message.slot, &context) else { return nil }
+        guard let forged = forgeCheckpoint(after: message.slot, &context) else { return nil }
         // Attack one replica at a time, so that the others can continue.
         let receivers = Array(outgoing.receivers)
         let round = message.slot / configuration.checkpointInterval
@@ -51,7 +50,8 @@ extension ByzantineReplica {
     }
   }
 
-  /// Alters the batches and certifies them by the colluders: with and without invalid padding.
+  /// Returns two transfers of altered batches that the colluders have signed. The first fills its
+  /// certificates with invalid signatures.
   private func falsify(_ genuine: SlotTransfer<S>, _ context: inout Context<S>) -> [PBFTMessage<S>]
   {
     [true, false].map { isPadded in
@@ -60,7 +60,7 @@ extension ByzantineReplica {
         record.batch.time &+= 1
         let body = ProposalBody(for: record.batch, view: record.certificate.view, &context)
         let commits = colludersEndorsements(.commit, &context, body: body.ballot)
-        record.certificate.endorsements = isPadded ? padded(commits) : commits
+        record.certificate.endorsements = isPadded ? paddedWithInvalidSignatures(commits) : commits
         transfer.records[index] = record
       }
       return .slots(transfer)
@@ -74,8 +74,8 @@ extension ByzantineReplica {
     return snapshot
   }
 
-  /// Fits the header to the state, and signs the proof by the colluders alone.
-  func certify(_ original: Snapshot<S>, _ context: inout Context<S>) -> Snapshot<S> {
+  /// Returns the snapshot with a header that matches its state, signed by the colluders alone.
+  func signAsColluders(_ original: Snapshot<S>, _ context: inout Context<S>) -> Snapshot<S> {
     var snapshot = original
     snapshot.header.state = replica.application.digest(of: snapshot.state, &context) ?? .zero
     let proof = CheckpointProof(snapshot.header, execution: snapshot.header.digest(&context))
@@ -85,12 +85,12 @@ extension ByzantineReplica {
   }
 
   /// A snapshot of the next checkpoint, which no replica has reached.
-  private func inventCheckpoint(after slot: UInt64, _ context: inout Context<S>) -> Snapshot<S>? {
+  private func forgeCheckpoint(after slot: UInt64, _ context: inout Context<S>) -> Snapshot<S>? {
     guard let saved = replica.snapshots[slot] else { return nil }
     var header = saved.header
     header.slot += configuration.checkpointInterval
     let snapshot = Snapshot<S>(
       state: saved.state, header: header, proof: CheckpointProof(header, execution: .zero))
-    return certify(falsify(snapshot), &context)
+    return signAsColluders(falsify(snapshot), &context)
   }
 }

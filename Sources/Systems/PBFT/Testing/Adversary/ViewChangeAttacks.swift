@@ -1,7 +1,4 @@
-import Cryptography
-import Determinism
-import Faults
-import Machine
+import NocturneKit
 
 // Attacks on the view change.
 extension ByzantineReplica {
@@ -104,7 +101,8 @@ extension ByzantineReplica {
         effects.recordNoEffect()
         return nil
       }
-      return sendBoth(outgoing, and: .newView(second), to: side, swap: split.swap, effects)
+      return sendConflictingVersions(
+        outgoing, and: .newView(second), to: side, swap: split.swap, effects)
     }
   }
 
