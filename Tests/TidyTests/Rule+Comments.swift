@@ -26,7 +26,7 @@ extension Rule {
   }
 
   static let commentWidth = Rule(name: "comments fit in 100 columns") { file in
-    file.comments.filter { file.lines[$0.line - 1].count > 100 }.map {
+    file.comments.filter { file.lines.dropFirst($0.line - 1).first?.count ?? 0 > 100 }.map {
       file.violation($0.line, "a comment past column 100 is banned, use a line break")
     }
   }

@@ -32,7 +32,10 @@ struct TidyTests {
 
   @Test("Every library has its page of reference")
   func pages() {
-    let pages = Module.all.map { "Sources/\($0.layer)/\($0.name)/\($0.name).docc/\($0.name).md" }
+    let examples = ["SignedVote", "ReplicatedCounter"]
+    let pages = Module.all.filter { !examples.contains($0.name) }.map {
+      "Sources/\($0.layer)/\($0.name)/\($0.name).docc/\($0.name).md"
+    }
     let missing = pages.filter { page in
       !FileManager.default.fileExists(atPath: "\(Repository.root)/\(page)")
     }

@@ -13,7 +13,7 @@ struct CanonicalMacro: ExtensionMacro {
     let bodies =
       if declaration.is(StructDeclSyntax.self) {
         generateMethodBodies(
-          of: StoredProperties(of: declaration.memberBlock.members),
+          of: try StoredProperties(of: declaration.memberBlock.members),
           simplifies: node.arguments?.trimmedDescription == "simplifying: true")
       } else if declaration.is(EnumDeclSyntax.self) {
         generateMethodBodies(of: EnumCases(of: declaration.memberBlock.members))

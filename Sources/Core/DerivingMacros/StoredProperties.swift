@@ -12,11 +12,15 @@ struct StoredProperties {
 
   var all: [Field] = []
 
-  init(of members: MemberBlockItemListSyntax) {
+  init(of members: MemberBlockItemListSyntax) throws {
+    // A skipped property would make the model checker merge different states.
+    if members.contains(where: { $0.decl.is(IfConfigDeclSyntax.self) }) {
+      throw MacroError("@Canonical cannot encode members inside #if; move them to an extension")
+    }
     for variable in members.compactMap({ $0.decl.as(VariableDeclSyntax.self) }) {
-      if variable.modifiers.contains(where: { ["static", "lazy"].contains($0.name.text) }) {
-        continue
-      }
+      let modifiers = variable.modifiers.map(\.name.text)
+      if modifiers.contains("static") { continue }
+      if modifiers.contains("lazy") { throw MacroError("@Canonical cannot encode a lazy property") }
       let omission = variable.attributes.lazy.compactMap { $0.as(AttributeSyntax.self) }
         .first { $0.attributeName.trimmedDescription == "Omissible" }
       for binding in variable.bindings where Self.isStored(binding) {

@@ -55,12 +55,29 @@ public struct Blueprint<N: Node>: Sendable {
   ///   - views: The protocol's views; nil to read them from its messages and timers.
   ///   - hints: Claims about the nodes that let `--reduce hints` skip states; nil for none.
   ///   - cluster: Builds the nodes.
+  @inlinable
   public init(
     properties: [Property<N.S.Fact>], formulas: [Property<N.S.Fact>]? = nil,
     requestTimer: N.S.Timer? = nil, behaviours: [BehaviourDefinition<N>],
     views: (@Sendable (Cluster<N>) -> ViewStructure<N>)? = nil,
     hints: (@Sendable (Cluster<N>) -> ReductionHints<N>)? = nil,
     cluster: @escaping @Sendable (Scenario, CryptoProvider) -> Cluster<N>
+  ) where N: Forging {
+    self.init(properties, formulas, requestTimer, behaviours, views, hints, cluster) {
+      setup, request throws(ScheduleError) in try setup.simulate(request)
+    }
+  }
+
+  /// `simulate` is formed in the system's own module, so the compiler specialises the simulator
+  /// for its node type. That makes it about three times as fast.
+  @usableFromInline
+  init(
+    _ properties: [Property<N.S.Fact>], _ formulas: [Property<N.S.Fact>]?,
+    _ requestTimer: N.S.Timer?, _ behaviours: [BehaviourDefinition<N>],
+    _ views: (@Sendable (Cluster<N>) -> ViewStructure<N>)?,
+    _ hints: (@Sendable (Cluster<N>) -> ReductionHints<N>)?,
+    _ cluster: @escaping @Sendable (Scenario, CryptoProvider) -> Cluster<N>,
+    simulate: @escaping Simulate<ByzantineWrapper<N>>
   ) where N: Forging {
     self.properties = properties
     self.requestTimer = requestTimer
@@ -81,7 +98,7 @@ public struct Blueprint<N: Node>: Sendable {
       } else {
         setup.behaviourNames = names
       }
-      return try setup.simulate(request)
+      return try simulate(setup, request)
     }
     injector = { Self.injector(for: $0) }
     modelWithBehaviours = { cryptographer, scenario, check, properties, hints in
@@ -136,9 +153,21 @@ public struct Blueprint<N: Node>: Sendable {
   }
 
   /// Describes a cluster without Byzantine behaviours.
+  @inlinable
   public init(
     properties: [Property<N.S.Fact>], requestTimer: N.S.Timer? = nil,
     cluster: @escaping @Sendable (Scenario, CryptoProvider) -> Cluster<N>
+  ) {
+    self.init(properties, requestTimer, cluster) {
+      setup, request throws(ScheduleError) in try setup.simulate(request)
+    }
+  }
+
+  @usableFromInline
+  init(
+    _ properties: [Property<N.S.Fact>], _ requestTimer: N.S.Timer?,
+    _ cluster: @escaping @Sendable (Scenario, CryptoProvider) -> Cluster<N>,
+    simulate: @escaping Simulate<N>
   ) {
     self.properties = properties
     self.requestTimer = requestTimer
@@ -149,7 +178,7 @@ public struct Blueprint<N: Node>: Sendable {
       let setup = SimulationSetup(
         scenario, cluster(scenario, cryptographer), cryptographer, properties, due: requestTimer
       ) { $0 }
-      return try setup.simulate(request)
+      return try simulate(setup, request)
     }
     modelWithBehaviours = nil
     forgeries = nil

@@ -7,6 +7,10 @@ public import Scenarios
 public import Simulation
 public import TemporalLogic
 
+@usableFromInline
+typealias Simulate<N: Node> =
+  @Sendable (SimulationSetup<N>, RunRequest) throws(ScheduleError) -> RunOutcome
+
 /// A scenario's cluster, built and ready for the simulator.
 @usableFromInline
 struct SimulationSetup<N: Node> {

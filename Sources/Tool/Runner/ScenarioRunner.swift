@@ -1,4 +1,5 @@
 public import Diagnostics
+import Host
 public import Registration
 
 /// Runs, shrinks and checks the scenarios of a set of systems.
@@ -16,8 +17,10 @@ public struct ScenarioRunner: Sendable {
   public var progress: (@Sendable (_ done: UInt64, _ total: UInt64) -> Void)?
 
   /// Receives a scenario's warnings, such as a fault that has no effect. By default they are
-  /// printed.
-  public var onWarnings: @Sendable ([Diagnostic]) -> Void = { print($0.rendered) }
+  /// printed to standard error.
+  public var onWarnings: @Sendable ([Diagnostic]) -> Void = {
+    try? FileSystem.writeAll(Array($0.rendered.utf8), to: 2)
+  }
 
   public init(systems: [SystemEntry], models: [ModelEntry] = []) {
     (self.systems, self.models) = (systems, models)

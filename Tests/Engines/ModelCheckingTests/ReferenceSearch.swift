@@ -51,17 +51,16 @@ struct ReferenceSearch<System: TransitionSystem> {
       }
       return path.reversed()
     }
-
     func visit(_ successor: Successor, from parent: [UInt32]?) {
       counts.generated += 1
       if parent != nil { taken[successor.action] += 1 }
       let before = parent ?? []
-      let satisfiesConstraint =
+      let isAllowed =
         !system.hasConstraint || system.satisfiesConstraint(successor.row.span, from: before.span)
-      let isNew = satisfiesConstraint && parents[successor.row] == nil
+      let isNew = isAllowed && parents[successor.row] == nil
       let letter = system.truePropositions(in: successor.row.span) | successor.pulses
       for (number, property) in properties.enumerated() where deciding[number] == nil {
-        let asks = isNew || !satisfiesConstraint || property.condition.reads & system.pulses != 0
+        let asks = isNew || !isAllowed || property.condition.reads & system.pulses != 0
         let isMet = property.condition.isMet(letter)
         if asks, isMet == (property.quantifier == .sometimes) {
           deciding[number] = path(successor.row, from: parent)

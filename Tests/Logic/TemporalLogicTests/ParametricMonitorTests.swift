@@ -149,6 +149,7 @@ struct ParametricMonitorTests {
       ("forall x: G (q(x) -> G[<=1ms] F q(x))", "bad-property", 1),
       ("forall x: G[<=1ms] q(x)", "bad-property", 1),
       ("forall x: G (q(x) -> G[<=1ms after go] q(x))", "bad-property", 30),
+      ("forall x: G (q(x) -> F[<=1ms after q(3)] q(x))", "bad-property", 36),
       ("forall x in 0..2, y: G (p(x, y) -> q(x))", "bad-property", 19),
       ("forall x, y in 0..2: G (p(x, y) -> q(x))", "bad-property", 11),
       ("forall x in 2..1: G q(x)", "bad-property", 13),

@@ -88,7 +88,7 @@ struct CheckReportTests {
     #expect(all.split(separator: "\n").count == 1 && all.contains(#""exit":1,"#))
     #expect(
       all.contains(#""case":"safe","met":true"#) && all.contains(#""case":"fork","met":false"#))
-    #expect(try !check("--json", "--case", "tiny").output.contains(#""cases""#))
+    #expect(try check("--json", "--case", "tiny").output.contains(#""cases""#) == false)
   }
 
   @Test(

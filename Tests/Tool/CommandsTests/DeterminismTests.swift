@@ -49,7 +49,7 @@ private enum RepeatedRuns {
     (6_001...100_000).contains(ReferenceTests.events($0))
   }
   /// These are left to `.ci/long verify`.
-  static let huge = ["noc-soak.yaml", "noc-throughput.yaml"]
+  static let huge = ["ledger/noc-soak.yaml", "ledger/noc-throughput.yaml"]
 
   private static func lines(_ scenario: String, _ words: String...) -> [[Substring]] {
     let console = CapturedConsole()

@@ -68,13 +68,13 @@ struct FabricationTests {
   @Test("Liveness has a separate search, which does not change the safety counts")
   func apart() {
     func states(_ output: String) -> Substring? {
-      output.split(separator: "\n").first { $0.hasPrefix("  states") }
+      output.split(separator: "\n").first { $0.hasPrefix("states") }
     }
     let words = [
       "check", "noc-pipeline-large", "--case", "refusals", "--reduce", "hints", "--property",
     ]
     let alone = Self.nocturne(words + ["Agreement"]).output
-    let mutant = ["--set", "mutant=neverViewChange"]
+    let mutant = ["--set", "mutant=neverViewChange", "--verbose"]
     let both = Self.nocturne(words + ["L1", "--property", "Agreement"]).output
     let broken = Self.nocturne(words + ["L1", "--property", "Agreement"] + mutant).output
     #expect(states(both) != nil && states(both) == states(alone), "\(both)")

@@ -26,7 +26,7 @@ struct TranscriptTests {
       actual += line + "\n" + Self.run(Self.words(String(line.dropFirst(prompt.count))))
     }
     if ProcessInfo.processInfo.environment["UPDATE_GOLDEN"] != nil {
-      try AtomicFile.write(actual, to: path)
+      return try AtomicFile.write(actual, to: path)
     }
     #expect(actual == expected, "run with UPDATE_GOLDEN=1, then read the diff")
   }

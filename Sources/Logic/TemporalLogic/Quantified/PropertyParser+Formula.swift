@@ -59,7 +59,12 @@ extension PropertyParser {
         throw makeError(token.range, "'after' is allowed only in a bound of F", nil)
       }
       cursor += 1
+      let start = token.range
       after = try parsePattern(parseName("a proposition"), at: token.range)
+      if after?.arguments.contains(where: { $0 != .any }) == true {
+        throw makeError(
+          start, "the proposition after 'after' cannot have values", "write '_' for each")
+      }
     }
     try expect(.sign("]"), "']'")
     bound = TimeBound(op: op, span: span, after: after)
