@@ -85,7 +85,7 @@ extension ByzantineReplica<Pipeline> {
   // MARK: Under `check`
 
   /// The outcomes of every possible execution, and a false receipt and a NACK for each request.
-  func signableReplies(_ commands: CommandsByClient, _ context: inout Context<Ledger>)
+  func signableReplies(_ commands: CommandsBySlot, _ context: inout Context<Ledger>)
     -> [LedgerClientMessage]
   {
     var replies = possibleReports(commands, &context).map(LedgerClientMessage.outcome)
@@ -97,7 +97,7 @@ extension ByzantineReplica<Pipeline> {
   }
 
   /// False outcomes with missing signatures or a wrong Merkle path.
-  func badlySignedReplies(_ commands: CommandsByClient, _ context: inout Context<Ledger>)
+  func badlySignedReplies(_ commands: CommandsBySlot, _ context: inout Context<Ledger>)
     -> [LedgerClientMessage]
   {
     var reports: [OutcomeReport] = []
@@ -123,7 +123,7 @@ extension ByzantineReplica<Pipeline> {
     }
   }
 
-  private func possibleReports(_ commands: CommandsByClient, _ context: inout Context<Ledger>)
+  private func possibleReports(_ commands: CommandsBySlot, _ context: inout Context<Ledger>)
     -> [OutcomeReport]
   {
     possibleExecutions(commands, &context).flatMap { $0.reportsOfLastSlot(&context) }

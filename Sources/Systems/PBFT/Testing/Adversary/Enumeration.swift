@@ -3,11 +3,11 @@ public import NocturneKit
 // The messages that a Byzantine replica may send under `check`, in views 0 and 1.
 extension ByzantineReplica {
   /// The commands that may be proposed in each slot, from slot 1.
-  public typealias CommandsByClient = [[S.Command]]
+  public typealias CommandsBySlot = [[S.Command]]
 
   /// The messages that need no other replica's signature: proposals and votes for every possible
   /// batch, an empty VIEWCHANGE, and ANCHORs and CHECKPOINTs for every possible execution.
-  public func signableMessages(_ commands: CommandsByClient, _ context: inout Context<S>)
+  public func signableMessages(_ commands: CommandsBySlot, _ context: inout Context<S>)
     -> [PBFTMessage<S>]
   {
     var messages: [PBFTMessage<S>] = []
@@ -34,7 +34,7 @@ extension ByzantineReplica {
   }
 
   /// Messages that a correct replica rejects, because a signature or digest is missing or wrong.
-  public func badlySignedMessages(_ commands: CommandsByClient, _ context: inout Context<S>)
+  public func badlySignedMessages(_ commands: CommandsBySlot, _ context: inout Context<S>)
     -> [PBFTMessage<S>]
   {
     let batches = possibleBatches(commands, &context)
@@ -70,7 +70,7 @@ extension ByzantineReplica {
 
   /// Returns a copy of the replica for each sequence of batches that it could execute. The search
   /// stops after the first slot with more than 8 sequences.
-  public func possibleExecutions(_ commands: CommandsByClient, _ context: inout Context<S>)
+  public func possibleExecutions(_ commands: CommandsBySlot, _ context: inout Context<S>)
     -> [PBFTReplica<Application>]
   {
     let batches = possibleBatches(commands, &context)
@@ -89,7 +89,7 @@ extension ByzantineReplica {
 
   /// Every non-empty subset of each slot's commands. A single command also gets a conflicting
   /// batch: with the previous slot's commands, or with a later time.
-  func possibleBatches(_ commands: CommandsByClient, _ context: inout Context<S>) -> [Batch<S>] {
+  func possibleBatches(_ commands: CommandsBySlot, _ context: inout Context<S>) -> [Batch<S>] {
     var batches: [Batch<S>] = []
     for (index, (current, previous)) in zip(commands, [[]] + commands).enumerated() {
       func add(_ commands: [S.Command], delay: UInt64 = 0) {

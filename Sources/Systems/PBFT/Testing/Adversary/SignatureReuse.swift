@@ -20,7 +20,7 @@ extension ByzantineReplica {
   ///
   /// - Returns: A finality proof that the vote completes. The host can forge replies with it.
   public mutating func collect(
-    _ message: PBFTMessage<S>, _ commands: CommandsByClient, _ context: inout Context<S>
+    _ message: PBFTMessage<S>, _ commands: CommandsBySlot, _ context: inout Context<S>
   ) -> FinalExecution? {
     switch message {
     case .prePrepare, .prepare: collect(firstPhase: message, &context)
@@ -118,7 +118,7 @@ extension ByzantineReplica {
 
   /// Once a commit certificate is complete, sends the slot to all peers.
   private mutating func collect(
-    commit ballot: Ballot, _ commands: CommandsByClient, _ context: inout Context<S>
+    commit ballot: Ballot, _ commands: CommandsBySlot, _ context: inout Context<S>
   ) {
     let body = ballot.body
     guard let index = replica.window.allocate(body.slot),
@@ -141,7 +141,7 @@ extension ByzantineReplica {
   }
 
   private mutating func collect(
-    anchor: Anchor, _ commands: CommandsByClient, _ context: inout Context<S>
+    anchor: Anchor, _ commands: CommandsBySlot, _ context: inout Context<S>
   )
     -> FinalExecution?
   {
@@ -164,7 +164,7 @@ extension ByzantineReplica {
 
   /// Once a checkpoint is stable, sends its proof: alone, with the state, and with a wrong state.
   private mutating func collect(
-    checkpoint vote: CheckpointVote, _ commands: CommandsByClient, _ context: inout Context<S>
+    checkpoint vote: CheckpointVote, _ commands: CommandsBySlot, _ context: inout Context<S>
   ) {
     let body = vote.body
     guard body.slot > replica.checkpoints.stable?.slot ?? 0 else { return }
@@ -185,7 +185,7 @@ extension ByzantineReplica {
   }
 
   private func findExecution(
-    _ digest: Digest, _ commands: CommandsByClient, _ context: inout Context<S>
+    _ digest: Digest, _ commands: CommandsBySlot, _ context: inout Context<S>
   )
     -> PBFTReplica<Application>?
   {
