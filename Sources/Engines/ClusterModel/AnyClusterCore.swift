@@ -12,7 +12,7 @@ protocol AnyClusterCore: AnyObject, Sendable {
   func fingerprint(of move: Move, without omissions: OmittedState) -> MoveFingerprint
   /// Returns the moves that start a node.
   func startMoves(of nodeIndex: Int) -> IndexRange
-  /// Returns the local state `other` with the inbox of `local` added to its own.
+  /// Adds the inbox of `local` to that of `other`, and returns the resulting local state's ID.
   func mergeInbox(of local: UInt32, into other: UInt32) -> UInt32
   /// Continues a run after GST, and returns the ID of the final monitor state.
   func runAfterGST(_ nodes: [(local: UInt32, inputs: [UInt32])], _ monitorState: UInt32) -> UInt32
@@ -48,11 +48,11 @@ protocol AnyClusterCore: AnyObject, Sendable {
   func restoreTables(_ bytes: [UInt8]) -> Bool
   /// The approximate size of all tables.
   var memoryBytes: Int { get }
-  /// For each fact property, whether any of its events has occurred. Used to detect vacuity.
+  /// For each property over emitted facts, whether any of those facts occurred (a vacuity check).
   var exercised: [Bool] { get }
   var skippedSteps: SkippedSteps { get }
-  /// Merges the vacuity and discarded-fact flags of another search into this search.
-  func mergeCoverage(_ properties: [Bool], hasDiscarded: Bool)
+  /// Merges another search's vacuity flags and skipped steps into this search.
+  func mergeCoverage(_ properties: [Bool], skipped other: SkippedSteps)
 }
 
 /// One worker's copy of the shared tables, indexed by ID. Reading it needs no lock.
@@ -99,10 +99,12 @@ extension ClusterCore {
     }
   }
 
-  func mergeCoverage(_ properties: [Bool], hasDiscarded: Bool) {
+  func mergeCoverage(_ properties: [Bool], skipped other: SkippedSteps) {
     withLock {
       monitors.markExercised(properties)
-      if hasDiscarded { monitors.hasDiscarded = true }
+      if other.discardedFacts { monitors.hasDiscarded = true }
+      if other.laterViews { skipped.laterViews = true }
+      if other.choicesAfterGST { skipped.choicesAfterGST = true }
     }
   }
 
@@ -180,8 +182,7 @@ extension ClusterCore {
     var writer = CanonicalWriter(capacity: 256)
     writer.omissions = validOmissions(omissions, for: snapshot)
     writer.encode(snapshot.node)
-    for number in 0..<Int(move.sendCount) {
-      let sentMessage = sentMessages[Int(move.firstSend) + number]
+    for sentMessage in sentMessages[move.sends] {
       writer.put(sentMessage.receiver)
       writer.put(bytes: encoding(of: inputs[sentMessage.input], without: omissions))
     }

@@ -24,7 +24,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   let correct: NodeSet
   let grants: [(key: SigningKey, owner: NodeID, holder: NodeID)]
   let diffNodes: (@Sendable (N, N) -> [StateChange])?
-  let letterOfNode: @Sendable (Int, N) -> UInt64
+  let evaluatePropositions: @Sendable (Int, N) -> UInt64
   let describeNode: @Sendable (N) -> String
 
   private(set) var forgeries: [Forgery] = []
@@ -36,7 +36,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
 
   var inputs = Interner<PendingInput<N.S>>()
   var snapshots = Interner<NodeSnapshot<N>>()
-  /// Each inbox is a list of input IDs.
+  /// The interned inboxes. Each lists the IDs of a node's pending messages and timers.
   var inboxes = Interner<[UInt32]>()
   /// The local states, by ID. A global state holds one such ID per node.
   private(set) var locals: [LocalState] = []
@@ -94,7 +94,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     requests = setting.nodes.indices.map { nodeIndex in
       setting.requests.first { $0.node.index == nodeIndex }?.timer
     }
-    letterOfNode = setting.letterOfNode
+    evaluatePropositions = setting.evaluatePropositions
     views = setting.views
     mustConsumeMessages = setting.isFair && setting.bounds.network != .set
     describeNode = setting.describeNode
@@ -116,7 +116,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
       addForgeries(
         setting.signableMessages(sender), setting.badlySignedMessages(sender), by: sender)
     }
-    recordInitialImages()
+    recordInitialSymmetricPairs()
   }
 
   /// A message that the adversary can send at any time, once it has overheard any prerequisite.
@@ -124,9 +124,9 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     let input: UInt32
     let cost: Budgets.Cost
     let sender: NodeID
-    /// Shared by messages with the same sender, type, view and slot.
+    /// An ID shared by forged messages with the same sender, type, view and slot.
     let group: Int
-    /// Whether the group exceeds the per-slot limit, so that each delivery must be recorded.
+    /// Whether this message has more variants than `maxForgeriesPerSlot` lets a node receive.
     var isCounted = false
   }
 
@@ -180,7 +180,6 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     var effects: [Effect<N.S>]
     var log: [String]
 
-    /// Whether the step writes or deletes stored records.
     var writes: Bool {
       effects.contains {
         switch $0 {
@@ -278,7 +277,6 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
 
   func isByzantine(_ nodeIndex: Int) -> Bool { byzantineNodes.contains(NodeID(nodeIndex)) }
 
-  /// Whether a node only sends forged messages, instead of running the protocol.
   func isAdversary(_ nodeIndex: UInt16) -> Bool { adversary.contains(NodeID(Int(nodeIndex))) }
 
   /// Encodes a snapshot for state comparison. With hints, durable records count only if the node
@@ -295,7 +293,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     return (isRead ? snapshot : snapshot.withoutDurableRecords).bytes(without: omissions)
   }
 
-  /// Returns the subset of `omissions` that is valid for this node in its current state.
+  /// Returns the kinds of fields in `omissions` that comparison may ignore in this node state.
   func validOmissions(_ omissions: OmittedState, for snapshot: NodeSnapshot<N>) -> OmittedState {
     if adversary.contains(NodeID(Int(snapshot.nodeIndex))) {
       return omissions.intersection(.certificateSignatures)
@@ -325,7 +323,8 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     let id = snapshots.intern(bytes: encoding(of: snapshot)) { resettingOmittedFields(snapshot) }
     if Int(id) == snapshotLetters.count {
       snapshotSummaries.append(summary(of: snapshot))
-      snapshotLetters.append(snapshot.node.map { letterOfNode(Int(snapshot.nodeIndex), $0) } ?? 0)
+      snapshotLetters.append(
+        snapshot.node.map { evaluatePropositions(Int(snapshot.nodeIndex), $0) } ?? 0)
     }
     return id
   }

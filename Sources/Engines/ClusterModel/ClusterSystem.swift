@@ -29,15 +29,14 @@ public struct ClusterSystem: CompiledModel {
   private let factProperties: [String]
   var specialised: SpecialisedCore
   var core: any AnyClusterCore { specialised.erased }
-  /// Whether the setting has ``ReductionHints``.
   public let usesHints: Bool
   let actionTable: ActionTable
   let nodeCount: Int
-  /// The index in a row of the remaining budgets.
+  /// The index of the state word that holds the remaining fault and request budgets.
   var budgetWord: Int { nodeCount }
-  /// The index in a row of the monitor state ID.
+  /// The index of the state word that holds the ID of the property monitors' state.
   var monitorWord: Int { nodeCount + 1 }
-  /// The index in a row of the fingerprint sum, which takes two words.
+  /// The index of the two state words that hold the sum of the node and monitor fingerprints.
   var sumWord: Int { nodeCount + 2 }
   let routes: TwinsRouting
   let initialBudgets: UInt32
@@ -57,7 +56,7 @@ public struct ClusterSystem: CompiledModel {
   var dropObsoleteCache = LookupTable<UInt64, UInt32>()
   private var monitorCache = LookupTable<UInt64, UInt32>()
   var canonicaliser: Canonicaliser
-  /// Generates the successors in the condensed form; nil in other forms.
+  /// Generates the successors if this system is the ``condensed`` reduction; otherwise nil.
   var condensedSteps: CondensedSteps?
 
   /// - Precondition: Every fact property is a formula. There are at most 64 propositions, counting
@@ -319,7 +318,7 @@ public struct ClusterSystem: CompiledModel {
   public var memoryBytes: Int { core.memoryBytes }
 
   public mutating func mergeCoverage(of other: Self) {
-    core.mergeCoverage(other.core.exercised, hasDiscarded: other.skippedSteps.discardedFacts)
+    core.mergeCoverage(other.core.exercised, skipped: other.skippedSteps)
   }
 
   /// Whether any event of a fact property has occurred in the search so far; nil for other names.
@@ -327,11 +326,10 @@ public struct ClusterSystem: CompiledModel {
     factProperties.firstIndex(of: property).map { core.exercised[$0] }
   }
 
-  /// The steps that searches have left out so far.
   public var skippedSteps: SkippedSteps { core.skippedSteps }
 
   public var networkName: String? { network.rawValue }
 
-  /// True: a cluster may become idle, so a deadlock is not an error.
+  /// Always true: a cluster may become idle, so a deadlock is not an error.
   public var mayTerminate: Bool { true }
 }

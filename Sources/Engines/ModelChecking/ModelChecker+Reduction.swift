@@ -4,16 +4,16 @@ import TemporalLogic
 // A reduced search begins with a short probe of the unreduced system. The probe finds shallow bugs
 // that a wrong hint hides, and deep bugs beyond the limits of a breadth-first search.
 extension ModelChecker {
-  /// The probe's walks. Their budget counts successors, since a Byzantine node adds hundreds to
-  /// each state.
-  private static var walks: RandomWalks {
+  /// The random walks that probe the unreduced system. Their budget counts successors, since a
+  /// Byzantine node adds hundreds to each state.
+  private static var probeWalks: RandomWalks {
     var walks = RandomWalks(seed: .standard, walks: 200, steps: 500)
     walks.maxSuccessors = 50_000
     return walks
   }
 
-  /// The probe's options. It has its own budget of states.
-  private static func probing(_ options: SearchOptions) -> SearchOptions {
+  /// Returns the options for the short unreduced search that precedes a reduced search.
+  private static func probeOptions(_ options: SearchOptions) -> SearchOptions {
     var probing = options
     probing.usesPartialOrderReduction = false
     probing.limits = SearchLimits(
@@ -26,24 +26,24 @@ extension ModelChecker {
   ///
   /// - Returns: The breadth-first result if it has a path, or else that of the walks; nil if
   ///   neither has one.
-  private func probe(
+  private func probeUnreducedSystem(
     _ properties: [StateProperty], _ options: SearchOptions
   ) throws(ExplorationError) -> Exploration? {
-    var probing = Self.probing(options)
-    let walked = try walk(Self.walks, properties, probing)
+    var probing = Self.probeOptions(options)
+    let walked = try walk(Self.probeWalks, properties, probing)
     probing.limits.states = min(options.limits.states, 10 * walked.counts.generated, 10_000)
     probing.limits.transitions = 50_000
     probing.round = 64
     return [try explore(properties, probing), walked].first { $0.hasPath }
   }
 
-  /// Runs the probe, then searches the condensed form for any path, and the compound form for a
-  /// shortest path.
+  /// Searches with partial-order reduction, after a short unreduced search. The strongest reduction
+  /// (`condensed`) finds any counterexample; `compound` then looks for a shorter one.
   func exploreReduced(
     _ compound: System, _ properties: [StateProperty], _ options: SearchOptions
   ) throws(ExplorationError) -> Exploration {
-    var earlier = try probe(properties, options)
-    // On overflow, only the compound search runs.
+    var earlier = try probeUnreducedSystem(properties, options)
+    // The condensed search throws if its tables overflow. The compound search still runs.
     if let condensed = system.condensed,
       let result = try? search(condensed, improving: earlier, properties, options)
     {
@@ -52,7 +52,7 @@ extension ModelChecker {
     }
     var shortening = options
     if system.usesHints, options.stopsAtViolation, earlier?.isViolated(options) == true {
-      // Hints promise no shortest counterexample, so the user should not wait long for one.
+      // With hints, a shortest counterexample is not guaranteed, so limit the effort to find one.
       shortening.limits.states = min(options.limits.states, 50_000)
     }
     var result = try search(compound, improving: earlier, properties, shortening)
@@ -62,7 +62,7 @@ extension ModelChecker {
     return result
   }
 
-  /// Searches a reduced form. Keeps each earlier path, unless it finds a shorter one.
+  /// Searches a reduced system. Keeps each path in `earlier`, unless it finds a shorter one.
   private func search(
     _ form: System, improving earlier: Exploration?, _ properties: [StateProperty],
     _ options: SearchOptions
@@ -94,7 +94,7 @@ extension ModelChecker {
   func checkReduced(
     _ properties: [TemporalProperty], _ stuttering: StutteringPolicy, _ options: SearchOptions
   ) throws(ExplorationError) -> TemporalExploration {
-    let ends = try Self.walks.terminatedWalks(on: system, Self.probing(options))
+    let ends = try Self.probeWalks.terminatedWalks(on: system, Self.probeOptions(options))
     let condensed = properties.contains(where: \.usesNext) ? nil : system.condensed
     var outcome: TemporalExploration
     do {

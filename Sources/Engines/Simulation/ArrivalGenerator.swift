@@ -14,12 +14,6 @@ struct ArrivalGenerator<Timer: Sendable> {
   @usableFromInline
   var remainder: UInt64 = 0
 
-  @usableFromInline
-  init(plan: LoadPlan<Timer>, stream: RandomStream) {
-    self.plan = plan
-    self.stream = stream
-  }
-
   /// Returns the time between the last request and the next, in microseconds.
   ///
   /// - Precondition: The rate is not zero.

@@ -22,7 +22,6 @@ enum EventClass: UInt64 {
     self = known
   }
 
-  /// The name of the class in traces.
   var traceName: String {
     switch self {
     case .fault: "fault"

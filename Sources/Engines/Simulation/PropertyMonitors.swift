@@ -49,7 +49,6 @@ struct PropertyMonitors<Fact: Sendable> {
     collectViolations()
   }
 
-  /// The memory that all monitors use.
   var memory: MonitorMemory {
     monitors.reduce(into: formulas?.memory ?? MonitorMemory()) { sum, monitor in
       let part = monitor.memory
@@ -88,7 +87,6 @@ struct PropertyMonitors<Fact: Sendable> {
     }
   }
 
-  /// Notifies the monitors that the liveness phase has begun.
   mutating func beginLivenessPhase(core: NodeSet, within bound: UInt64, at moment: RunPosition) {
     for index in monitors.indices where violations[monitorProperties[index]] == nil {
       monitors[index].networkDidStabilise(core: core, within: bound, at: moment)

@@ -32,7 +32,7 @@ public struct SimulationPlan<S: System>: Sendable {
   public var messageInjector: MessageInjector?
   /// GST and the delay bound after it; nil for an asynchronous network.
   public var synchrony: PartialSynchrony?
-  /// The liveness phase, in which a stable quorum must make progress.
+  /// The final phase, in which the faults of a quorum end and that quorum must make progress.
   public var livenessPhase: LivenessPhase?
   /// The open-loop request arrivals at clients.
   public var loads: [LoadPlan<S.Timer>] = []

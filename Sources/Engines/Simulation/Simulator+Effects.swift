@@ -114,7 +114,6 @@ extension Simulator {
     tally.byType[label].bytes += length * UInt64(copies)
   }
 
-  /// Counts a message that a link lost at random.
   @inlinable
   mutating func recordRandomLoss(_ number: UInt32, to receiver: NodeID) {
     recordDrop(.loss, number, to: Int(receiver.index))
@@ -157,7 +156,6 @@ extension Simulator {
       from: UInt16(store.index))
   }
 
-  /// Deletes a store's records up to and including a ticket.
   @usableFromInline
   mutating func deleteRecords(_ ticket: Ticket, _ host: Int, _ store: StoreID) {
     precondition(
@@ -172,7 +170,7 @@ extension Simulator {
     // The host index is in bounds. Ignore a write from before the last crash.
     guard unsafe hosts[host].incarnation == entry.slot else { return }
     let (ticket, isStored) = stores[host][Int(entry.from)].completeOldestWrite(at: now)
-    dispatchOutOfLine(
+    dispatchNotInlined(
       EventQueue.Entry(
         time: entry.time, order: entry.order, slot: ticket.number, to: entry.to,
         from: isStored ? entry.from : entry.from | Self.failedWriteFlag))
@@ -194,7 +192,8 @@ extension Simulator {
       payload: stores[Int(entry.to)][store].fingerprint(of: ticket))
     if isCaptured { capture(acknowledgement: entry) }
     if !isStored { tally[.storeUnavailable].effective += 1 }
-    stepOutOfLine(Int(entry.to), isStored ? .stored(ticket) : .storeFailed(ticket), due: entry.time)
+    runStepNotInlined(
+      Int(entry.to), isStored ? .stored(ticket) : .storeFailed(ticket), due: entry.time)
   }
 
   @inlinable

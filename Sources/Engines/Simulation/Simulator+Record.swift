@@ -19,7 +19,7 @@ extension Simulator {
   ///
   /// The digest includes the final node states, to detect differences that no message revealed.
   public mutating func finish(_ ending: RunRecord.EndReason) -> RunRecord {
-    digestStates()
+    addFinalStatesToDigest()
     tally[.clock].effective = UInt64(clocks.count { $0?.hadEffect ?? false })
     recordStateChanges()
     var record = RunRecord(seed: plan.seed)
@@ -46,13 +46,9 @@ extension Simulator {
     for index in record.properties.indices {
       record.properties[index].result.violation?.substituteNodeNames(members.map(\.0))
     }
-    record.measured.faults = zip(FaultKind.allCases, tally.faults).compactMap { kind, count in
-      guard count != FaultCount() else { return nil }
-      return FaultRecord(
-        kind: kind.name, requested: count.requested, injected: count.injected,
-        effective: count.effective)
-    }
-    record.measured.faults += zip(plan.behaviours, tally.byBehaviour).compactMap { name, count in
+    let faultNames = FaultKind.allCases.map(\.name) + plan.behaviours
+    record.measured.faults = zip(faultNames, tally.faults + tally.byBehaviour).compactMap {
+      name, count in
       guard count != FaultCount() else { return nil }
       return FaultRecord(
         kind: name, requested: count.requested, injected: count.injected,
@@ -130,7 +126,7 @@ extension Simulator {
     }
   }
 
-  private mutating func digestStates() {
+  private mutating func addFinalStatesToDigest() {
     guard recorder.isOn, !isFinished else { return }
     isFinished = true
     for host in 0..<hostCount {

@@ -54,9 +54,8 @@ extension Simulator {
 
   /// Processes one entry of the event queue at `time`.
   ///
-  /// This is inlined into `run()`. Cold paths call the `…OutOfLine` variants, to limit code size
-  /// and compile time. For the same reason, rarely called functions opt out of generic
-  /// specialisation.
+  /// This is inlined into `run()`. To limit code size and compile time, cold paths call the
+  /// `…NotInlined` variants, and rarely called functions opt out of generic specialisation.
   @inlinable
   @inline(__always)
   mutating func process(_ entry: EventQueue.Entry, at time: UInt64) {
@@ -70,10 +69,10 @@ extension Simulator {
     case .delivery, .timer:
       if isReady(entry.to) { handleInput(entry) } else { queueInput(entry) }
     case .client:
-      advanceLoad(entry)
-      dispatchOutOfLine(entry)
+      scheduleNextRequest(entry)
+      dispatchNotInlined(entry)
     case .stored: completeWrite(entry)
-    case .completion: completeWork(entry)
+    case .completion: completeDeferredStep(entry)
     case .fault: injectFault(entry)
     }
   }
@@ -81,7 +80,7 @@ extension Simulator {
   /// A non-inlined variant of `process`, for cold paths.
   @usableFromInline
   @inline(never)
-  mutating func processOutOfLine(_ entry: EventQueue.Entry, at time: UInt64) {
+  mutating func processNotInlined(_ entry: EventQueue.Entry, at time: UInt64) {
     let kind = EventClass(order: entry.order)
     if kind == .timer, !timers.isCurrent(entry.slot, order: entry.order) {
       timers.staleCount -= 1
@@ -89,12 +88,12 @@ extension Simulator {
     }
     now = time
     switch kind {
-    case .delivery, .timer: dispatchOutOfLine(entry)
+    case .delivery, .timer: dispatchNotInlined(entry)
     case .client:
-      advanceLoad(entry)
-      dispatchOutOfLine(entry)
+      scheduleNextRequest(entry)
+      dispatchNotInlined(entry)
     case .stored: completeWrite(entry)
-    case .completion: completeWork(entry)
+    case .completion: completeDeferredStep(entry)
     case .fault: injectFault(entry)
     }
   }
@@ -102,11 +101,11 @@ extension Simulator {
   /// Passes an input to its node, or queues it until the node is ready.
   @usableFromInline
   @inline(never)
-  mutating func dispatchOutOfLine(_ entry: EventQueue.Entry) {
+  mutating func dispatchNotInlined(_ entry: EventQueue.Entry) {
     if !isReady(entry.to) { return queueInput(entry) }
     if EventClass(order: entry.order) != .delivery { return handleNonMessageInput(entry) }
     let message = receiveMessage(entry)
-    stepOutOfLine(
+    runStepNotInlined(
       Int(entry.to), .received(consume message, from: NodeID(Int(entry.from))), due: entry.time)
   }
 
@@ -148,8 +147,7 @@ extension Simulator {
   /// Drops an input of a node that is down.
   mutating func discardInput(_ entry: EventQueue.Entry) {
     tally.droppedInputs += 1
-    // Dropped inputs are not events. Without this limit, endless load on a crashed client never
-    // ends.
+    // Dropped inputs are not events, so endless load on a crashed client needs its own limit.
     if tally.droppedInputs >= Self.maxDroppedInputs { eventBudget = 0 }
     switch EventClass(order: entry.order) {
     case .delivery:
@@ -203,14 +201,14 @@ extension Simulator {
     guard timers.isCurrent(entry.slot, order: entry.order) else { return }
     let timer = timers.removeFired(entry.slot, host: Int(entry.to))
     record(timer, .timer, entry)
-    stepOutOfLine(Int(entry.to), .timerFired(timer), due: entry.time)
+    runStepNotInlined(Int(entry.to), .timerFired(timer), due: entry.time)
   }
 
   @inlinable
   mutating func triggerClientRequest(_ entry: EventQueue.Entry) {
     let timer = loads[Int(entry.slot)].plan.timer
     record(timer, .client, entry)
-    stepOutOfLine(Int(entry.to), .timerFired(timer), due: entry.time)
+    runStepNotInlined(Int(entry.to), .timerFired(timer), due: entry.time)
   }
 
   @inlinable
@@ -258,10 +256,10 @@ extension Simulator {
   /// A non-inlined variant of `step`, for cold paths.
   @inlinable
   @inline(never)
-  mutating func stepOutOfLine(_ host: Int, _ input: Input<N.S>, due: UInt64) {
+  mutating func runStepNotInlined(_ host: Int, _ input: Input<N.S>, due: UInt64) {
     callNodeStep(host, input)
     if context.cost == .zero {
-      performEffectsOutOfLine(of: host, due: due, step: recorder.events)
+      performEffectsNotInlined(of: host, due: due, step: recorder.events)
     } else {
       deferEffects(of: host, due: due)
     }
@@ -270,7 +268,7 @@ extension Simulator {
   /// A non-inlined variant of `performEffects`, for cold paths.
   @inlinable
   @inline(never)
-  mutating func performEffectsOutOfLine(of host: Int, due: UInt64, step: UInt64) {
+  mutating func performEffectsNotInlined(of host: Int, due: UInt64, step: UInt64) {
     performEffects(of: host, due: due, step: step)
   }
 
@@ -318,7 +316,7 @@ extension Simulator {
 
   /// Performs a step's deferred effects, frees its CPU core, and handles queued inputs.
   @usableFromInline
-  mutating func completeWork(_ entry: EventQueue.Entry) {
+  mutating func completeDeferredStep(_ entry: EventQueue.Entry) {
     let host = Int(entry.to)
     let work = deferredSteps[Int(entry.slot)]
     // The host index is in bounds. A crash since the step began discards its effects.
@@ -338,7 +336,7 @@ extension Simulator {
     unsafe hosts[host].blockedBy.remove(.busy)
     journal?.setCause(work.step, lastSequenceNumber: lastSequenceNumber)
     for effect in work.effects { context.perform(effect) }
-    performEffectsOutOfLine(of: host, due: work.due, step: work.step)
+    performEffectsNotInlined(of: host, due: work.due, step: work.step)
     drainInputQueue(host)
   }
 
@@ -355,13 +353,12 @@ extension Simulator {
 
   /// Handles a node's queued inputs for as long as the node is ready.
   ///
-  /// At a limit, the inputs return to the event queue, so that the run is not reported as
-  /// quiescent.
+  /// At a limit, the inputs return to the event queue, so that the run does not seem quiescent.
   @usableFromInline
   mutating func drainInputQueue(_ host: Int) {
     // The host index is in bounds.
     while isReady(UInt16(host)), let entry = unsafe hosts[host].inputQueue.popFirst() {
-      if isWithinLimits() { dispatchOutOfLine(entry) } else { queue.push(entry) }
+      if isWithinLimits() { dispatchNotInlined(entry) } else { queue.push(entry) }
     }
   }
 

@@ -86,7 +86,6 @@ public struct Simulator<N: Node>: ~Copyable {
   /// The total encoded size of the node states, when last measured.
   var stateBytes: UInt64 = 0
   var nextStateMeasurement: UInt64 = 0
-  /// The memory usage statistics so far.
   var memory = MemoryRecord()
   var isInLivenessPhase = false
   /// The start of the liveness phase; nil if there is none, or a schedule has yet to start it.
@@ -154,7 +153,7 @@ public struct Simulator<N: Node>: ~Copyable {
       let member = members[Int(identity.index)]
       unsafe (nodes + host).initialize(to: member.node)
       unsafe (hosts + host).initialize(
-        to: HostState(identity: identity, cores: UInt16(max(1, min(plan.cores(identity), 65_535)))))
+        to: HostState(cores: UInt16(max(1, min(plan.cores(identity), 65_535))), identity: identity))
       unsafe hosts[host].isCorrect = !byzantine.contains(identity)
       stores.append(Self.makeStores(of: member, host: host, identity, plan))
     }
@@ -217,12 +216,8 @@ public struct Simulator<N: Node>: ~Copyable {
     return unsafe nodes[Int(node.index)]
   }
 
-  public var time: Ticks { Ticks(now) }
-
   /// The size of the link table in bytes.
   public var linkBytes: Int { network.bytes }
-
-  public var events: UInt64 { recorder.events }
 
   /// Returns the name of a host's node. The second copy of a Twins node gets a prime (′).
   @usableFromInline

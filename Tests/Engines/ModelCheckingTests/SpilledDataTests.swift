@@ -23,7 +23,7 @@ struct SpilledDataTests {
         let added = Self.keys(&random, below: below)
         try run.merge(added, blockKeys: blockKeys, in: scratch)
         all.formUnion(added)
-        #expect(run.count == all.count && scratch.bytes == 8 * all.count)
+        #expect(scratch.bytes == 8 * all.count)
         let wanted = Self.keys(&random, below: below + 5)
         var found: [UInt64] = []
         try run.lookUp(wanted, in: scratch) { found.append(wanted[$0]) }

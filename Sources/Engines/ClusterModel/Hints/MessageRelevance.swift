@@ -1,16 +1,15 @@
 /// Classifies a message by whether a node can use it now. A hint for state-space reduction.
 public enum MessageRelevance: Hashable, Sendable {
-  /// Premature: the node only buffers the message, and may set a resend timer. The node's next
-  /// action does not depend on the message.
+  /// The message is early. The node only buffers it, and may set a resend timer.
   case buffered
-  /// Premature, and discarded: a later delivery might have an effect.
+  /// The message is early and the node drops it. A later delivery might have an effect.
   case discarded
   /// The message may have an effect now.
   case actionable
   /// A vote whose sender does not matter. It has no effect until there is a quorum.
   ///
   /// - Parameters:
-  ///   - matter: Identifies the proposal that is voted for.
+  ///   - subject: Identifies the proposal that is voted for.
   ///   - kind: Identifies the remaining content. Votes of one kind differ only in their sender.
   ///   - missing: The number of votes still needed.
   case vote(subject: UInt64, kind: UInt64 = 0, missing: Int)
@@ -26,7 +25,6 @@ public enum Commutativity: Hashable, Sendable {
   case unlessObserved
   /// The input commutes, unless emitting its facts later could violate a property.
   case unlessDelayCanViolate
-  /// The input always commutes.
   case always
 }
 
@@ -34,7 +32,6 @@ public enum Commutativity: Hashable, Sendable {
 public struct SearchAssumptions: Hashable, Sendable {
   /// The maximum number of views after the node's current view.
   public var viewsLeft = UInt32.max
-  /// The number of Byzantine nodes.
   public var byzantineCount = 0
   /// Whether the node may crash. After a restart it can receive the same messages again.
   public var mayCrash = false

@@ -17,7 +17,7 @@ public struct ReductionHints<N: Node>: Sendable {
   public let commutativity: @Sendable (N, Input<N.S>, SearchAssumptions) -> Commutativity
   /// Whether a message's meaning is independent of its sender.
   public let isSenderIndependent: @Sendable (N.S.Message) -> Bool
-  /// Returns the node with the omitted fields reset.
+  /// Returns the node after resetting the fields that state comparison ignores.
   public let simplified: @Sendable (N, OmittedState) -> N
 
   public init(
@@ -31,7 +31,8 @@ public struct ReductionHints<N: Node>: Sendable {
     (self.isSenderIndependent, self.simplified) = (isSenderIndependent, simplified)
   }
 
-  /// Adapts the hints to a node type that wraps `N`. They apply only if `isKnown` is true.
+  /// Adapts the hints to a node type that wraps `N`. `inner` returns the wrapped node, and whether
+  /// the hints apply to it.
   public func adaptedToWrapper<Outer: Node>(
     _ inner: @escaping @Sendable (Outer) -> (node: N, isKnown: Bool)
   ) -> ReductionHints<Outer> where Outer.S == N.S {
@@ -51,8 +52,8 @@ public struct ReductionHints<N: Node>: Sendable {
 enum ReductionLevel: Sendable {
   /// No partial-order reduction: states are compared exactly.
   case exact
-  /// Joins invisible moves. Preserves the lengths of shortest paths.
+  /// Merges a node's invisible steps into its next visible step. Preserves shortest paths.
   case compound
-  /// Joins invisible moves, and takes commuting moves immediately. Paths may not be shortest.
+  /// Like `compound`, and takes commuting steps without branching. Paths may not be shortest.
   case condensed
 }

@@ -67,7 +67,7 @@ extension ClusterCore {
       isUp: summary.isUp)
   }
 
-  private func storeMoves(_ found: [Move], as key: UInt64?) -> IndexRange {
+  func storeMoves(_ found: [Move], as key: UInt64?) -> IndexRange {
     let moveIDs = IndexRange(first: UInt32(moves.count), count: UInt32(found.count))
     moves += found
     if let key { moveCache.insert(key, moveIDs) }
@@ -121,23 +121,27 @@ extension ClusterCore {
   /// - Parameter position: The inbox entry that the event consumes. A `set` network keeps messages.
   private func appendMoves(_ event: Event, _ list: inout MoveList, removing position: Int? = nil) {
     let (kind, pending) = (event.kind, event.input)
-    let timing =
+    let hint =
       hints != nil && kind == .deliver
       ? messageRelevance(of: pending, at: list.snapshot) : .actionable
-    if !mustExploreDelivery(pending, for: timing, in: list) { return }
+    if !mustExploreDelivery(pending, for: hint, in: list) { return }
     var rest = list.inbox
     if let position, kind != .deliver || bounds.network != .set { rest.remove(at: position) }
     for result in copyResults(of: event, at: list.snapshot) {
       let isSilent = event.cost == .free && isSilent(result, at: list.snapshot)
       var inbox = rest
-      for edit in result.edits { editInbox(&inbox, with: edit) }
+      for edit in result.edits {
+        switch edit {
+        case .insert(let input): insert(input, into: &inbox)
+        case .remove(let input): inbox.removeAll { $0 == input }
+        }
+      }
       // Discard timers that can no longer fire.
       if hints != nil {
         inbox.removeAll { !isMessage($0) && !canFire($0, at: result.snapshot) }
       }
       // Skip a premature message, unless it has a visible effect or changes a timer.
-      if timing == .buffered, isSilent, inbox == rest { continue }
-      // Discard obsolete messages.
+      if hint == .buffered, isSilent, inbox == rest { continue }
       if hints != nil {
         inbox.removeAll {
           isMessage($0) && self.messageRelevance(of: $0, at: result.snapshot) == .obsolete
@@ -153,10 +157,4 @@ extension ClusterCore {
     }
   }
 
-  private func editInbox(_ inbox: inout [UInt32], with edit: InboxEdit) {
-    switch edit {
-    case .insert(let input): insert(input, into: &inbox)
-    case .remove(let input): inbox.removeAll { $0 == input }
-    }
-  }
 }

@@ -18,7 +18,7 @@ extension ClusterCore {
   struct ForgedDelivery {
     let event: Event
     let relevance: InputRelevance
-    /// Shared by messages with the same sender, type, view and slot; `.max` if badly signed.
+    /// An ID shared by messages with the same sender, type, view and slot; `.max` if badly signed.
     let group: Int
   }
 
@@ -30,7 +30,7 @@ extension ClusterCore {
     var sendCount: UInt32 = 0
     var overheard: UInt32 = 0
     var commutativity = Commutativity.never
-    /// See `Move.choice`.
+    /// The index of the node's combination of nondeterministic choices.
     var choice: UInt32 = 0
     /// The changes to the node's own inbox: timers, and messages to itself.
     var edits: [InboxEdit] = []
@@ -78,12 +78,12 @@ extension ClusterCore {
     }
   }
 
-  /// Returns the number of votes for a subject that the adversary can add at a node.
+  /// Returns how many votes for a proposal (`subject`) the adversary can send to a node.
   func forgeableVoteCount(for subject: UInt64, at snapshot: UInt32) -> Int {
     effectiveForgeries(at: snapshot).count { $0.relevance.subject == subject }
   }
 
-  /// Whether delivering a forged message would count against the per-slot limit.
+  /// Whether delivering a forged message would count against `maxForgeriesPerSlot`.
   private func countsAgainstLimit(_ id: Int, given receivedForgeries: [UInt16]) -> Bool {
     forgeries[id].isCounted && !receivedForgeries.contains(UInt16(id))
   }
@@ -221,7 +221,7 @@ extension ClusterCore {
     let write = store.pending.removeFirst()
     // Only a node that crashes will read the record.
     if hints != nil, !snapshotSummaries[Int(snapshot)].mayCrash { return }
-    if let forgotten = store.forgotten, write.ticket <= forgotten { return }
+    if let deletedUpTo = store.deletedUpTo, write.ticket <= deletedUpTo { return }
     // Hints assume that recovery ignores the order of records across slots and views, so sort them.
     func sortKey(_ record: N.S.Record) -> (UInt64, UInt32, UInt8) {
       (record.slot, record.view, record.label)
@@ -285,8 +285,8 @@ extension ClusterCore {
         snapshot.stores[Int(store.index)].pending.append(.init(record, ticket))
       case .deleteRecords(let ticket, let store):
         snapshot.stores[Int(store.index)].durable.removeAll { $0.ticket <= ticket }
-        let before = snapshot.stores[Int(store.index)].forgotten
-        snapshot.stores[Int(store.index)].forgotten = max(ticket, before ?? ticket)
+        let before = snapshot.stores[Int(store.index)].deletedUpTo
+        snapshot.stores[Int(store.index)].deletedUpTo = max(ticket, before ?? ticket)
       case .observe(let fact, let latch): facts.append((fact, latch))
       case .measure: break
       }

@@ -9,7 +9,7 @@ struct Move: Sendable {
   var local: UInt32
   /// The ID of the emitted facts; 0 for none.
   var factBatch: UInt32 = 0
-  /// The bits to set in the budget word for messages that the adversary overhears.
+  /// Flags for the messages that the adversary overhears in this move; see `Budgets`.
   var overheard: UInt32 = 0
   /// The index of the move's first message in the shared table of sent messages.
   var firstSend: UInt32 = 0
@@ -23,10 +23,12 @@ struct Move: Sendable {
   var isSilent = false
   /// The index of the node's combination of nondeterministic choices.
   var choice: UInt32 = 0
-  /// For a compound move, the index of its first single move in `compoundParts`.
+  /// If this move joins several single moves, their start index in `ClusterCore.compoundParts`.
   var firstPart: UInt32 = 0
   /// The number of single moves that this move consists of.
   var length: UInt32 = 1
+
+  var sends: Range<Int> { Int(firstSend)..<Int(firstSend + sendCount) }
 }
 
 /// A change to a node's inbox, by input ID.
@@ -43,11 +45,9 @@ struct MoveFingerprint {
   let effect: Fingerprint128
 }
 
-/// A message to another node.
-struct SentMessage: Sendable {
-  /// The receiver's index.
+/// A sent message, as the receiver's node index and the message's interned ID.
+struct SentMessage: Equatable, Sendable {
   var receiver: UInt32
-  /// The message's ID.
   var input: UInt32
 }
 
@@ -71,7 +71,6 @@ struct ActionTable: Sendable {
   }
 
   let nodeNames: [String]
-  /// The action names, by index.
   private(set) var names: [String] = []
   /// The action index for each kind, sender and node. Kinds without a sender use sender 0.
   private var indices: [UInt32]

@@ -22,7 +22,7 @@ struct MonitorStates<Fact: Canonical & Sendable> {
   enum OrderSensitivity: Comparable {
     /// No property depends on the order.
     case insensitive
-    /// Emitting the fact earlier can only make the properties harder to satisfy.
+    /// Emitting the fact earlier preserves every violation.
     case stricterWhenEarlier
     /// Any change of order may change a verdict.
     case sensitive

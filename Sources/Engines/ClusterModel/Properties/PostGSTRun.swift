@@ -11,7 +11,7 @@ import Machine
 ///   Presence of Partial Synchrony* (JACM 1988), §2.
 struct PostGSTRun<N: Node> {
   private let core: ClusterCore<N>
-  /// Resend timers that count as set at every node, because a search with hints forgets them.
+  /// Resend timers that every node is assumed to have set. A reduced search does not track them.
   private var assumedTimers: [N.S.Timer] = []
   /// The nodes' states. They are not interned, since that could drop fields needed for resending.
   private var snapshots: [NodeSnapshot<N>]
@@ -145,15 +145,14 @@ struct PostGSTRun<N: Node> {
 }
 
 extension ClusterCore {
-  /// Continues a run after GST, and returns the ID of the final monitor state.
   func runAfterGST(_ nodes: [(local: UInt32, inputs: [UInt32])], _ monitorState: UInt32) -> UInt32 {
     withLock {
       // This run samples only one schedule, so it must not affect the vacuity check.
       let exercised = self.monitors.exercised
       defer { self.monitors.exercised = exercised }
       let nodes = nodes.map { (snapshot: locals[Int($0.local)].snapshot, inputs: $0.inputs) }
-      var healing = PostGSTRun(of: nodes, monitorState, in: self)
-      return healing.run()
+      var postGSTRun = PostGSTRun(of: nodes, monitorState, in: self)
+      return postGSTRun.run()
     }
   }
 }

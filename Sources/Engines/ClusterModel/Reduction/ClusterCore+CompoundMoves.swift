@@ -8,14 +8,14 @@ import Machine
 // mover, in Lipton's terms). It can be postponed until the node's next visible move, or omitted if
 // there is none. If the visible move does not need it, it can be postponed further.
 extension ClusterCore {
-  /// A path of silent moves, identified by the local state at its end.
+  /// A sequence of one node's moves that other nodes and properties cannot observe.
   private struct SilentPath {
     let local: UInt32
     /// The index of the path that this path extends by `move`; -1 for the empty path.
     let parent: Int
     let move: UInt32
     let length: UInt32
-    /// The subject of a partly collected quorum. Only votes for this subject may follow.
+    /// The proposal whose quorum is partly delivered. Only votes for this proposal may follow.
     var quorumSubject: UInt64?
     var key: UInt64 { UInt64(local) }
   }
@@ -30,16 +30,10 @@ extension ClusterCore {
   func compoundMoves(of local: UInt32) -> IndexRange {
     withLock {
       if let known = compoundMoveCache[UInt64(local)] { return known }
-      let moveIDs = storeMoves(computeCompoundMoves(from: local))
+      let moveIDs = storeMoves(computeCompoundMoves(from: local), as: nil)
       compoundMoveCache.insert(UInt64(local), moveIDs)
       return moveIDs
     }
-  }
-
-  private func storeMoves(_ candidates: [Move]) -> IndexRange {
-    moves += candidates
-    return IndexRange(
-      first: UInt32(moves.count - candidates.count), count: UInt32(candidates.count))
   }
 
   /// Returns a node's visible moves, each joined with the silent moves that it needs first.
@@ -86,9 +80,9 @@ extension ClusterCore {
   func messageRelevance(of input: UInt32, at snapshot: UInt32) -> MessageRelevance {
     let key = UInt64(snapshot) << 32 | UInt64(input)
     if let known = relevanceCache[key] { return known }
-    let timing = computeMessageRelevance(of: input, at: snapshot)
-    relevanceCache.insert(key, timing)
-    return timing
+    let hint = computeMessageRelevance(of: input, at: snapshot)
+    relevanceCache.insert(key, hint)
+    return hint
   }
 
   func computeMessageRelevance(of input: UInt32, at snapshot: UInt32) -> MessageRelevance {
@@ -97,21 +91,21 @@ extension ClusterCore {
       let node = snapshots[snapshot].node, case .message(let message, let sender) = inputs[input],
       !isByzantine(Int(sender)) || isAdversary(sender)
     else { return .actionable }
-    var timing = verifyRelevanceHint(
+    var hint = verifyRelevanceHint(
       hints.relevance(node, message, routes.nodeID(Int(sender)), summary.isInLastView),
       of: input, at: snapshot)
     // A Byzantine vote may never arrive, so for liveness it cannot replace a correct node's vote.
-    if setting.isFair, isByzantine(Int(sender)), case .vote(let subject, _, let missing) = timing {
-      timing = .vote(subject: subject, kind: UInt64(input), missing: missing)
+    if setting.isFair, isByzantine(Int(sender)), case .vote(let subject, _, let missing) = hint {
+      hint = .vote(subject: subject, kind: UInt64(input), missing: missing)
     }
-    if !summary.mayCrash { return timing }
+    if !summary.mayCrash { return hint }
     // A crash can lose a consumed message and so violate liveness. Explore every delivery.
     if mustConsumeMessages { return .actionable }
-    return switch timing {
+    return switch hint {
     case .buffered, .discarded, .obsolete: .discarded
     case .actionable: .actionable
     // After a crash it matters whose votes are still in flight. A `set` network keeps all votes.
-    case .vote where bounds.network == .set: timing
+    case .vote where bounds.network == .set: hint
     case .vote(let subject, _, let missing):
       .vote(subject: subject, kind: UInt64(input), missing: missing)
     }
@@ -121,14 +115,13 @@ extension ClusterCore {
   ///
   /// Votes are delivered only when a quorum is available, and then in sender order. The choice of
   /// voters is irrelevant, because the remaining votes become obsolete.
-  func mustExploreDelivery(_ input: UInt32, for timing: MessageRelevance, in list: MoveList) -> Bool
-  {
-    switch timing {
+  func mustExploreDelivery(_ input: UInt32, for hint: MessageRelevance, in list: MoveList) -> Bool {
+    switch hint {
     case .actionable: return true
     case .obsolete: return false
     // A premature message may set a resend timer.
     case .buffered: return !omissions.contains(.retransmissionState)
-    // A discarded message equals an undelivered message, except for liveness and resending.
+    // Delivering a message that the node drops matters only for liveness and resending.
     case .discarded: return mustConsumeMessages || !omissions.contains(.retransmissionState)
     case .vote(let subject, let kind, let missing):
       // The adversary can add its votes at any time.
@@ -213,19 +206,10 @@ extension ClusterCore {
 
   /// Whether two moves look the same to other nodes and to properties.
   private func haveSameVisibleEffect(_ move: Move, _ other: Move) -> Bool {
-    if move.cost != other.cost || move.factBatch != other.factBatch
-      || move.sendCount != other.sendCount
-      || move.overheard != other.overheard
-      || localLetters[Int(move.local)] != localLetters[Int(other.local)]
-    {
-      return false
-    }
-    return (0..<Int(move.sendCount)).allSatisfy {
-      let (sent, otherSent) = (
-        sentMessages[Int(move.firstSend) + $0], sentMessages[Int(other.firstSend) + $0]
-      )
-      return sent.receiver == otherSent.receiver && sent.input == otherSent.input
-    }
+    move.cost == other.cost && move.factBatch == other.factBatch
+      && move.overheard == other.overheard
+      && localLetters[Int(move.local)] == localLetters[Int(other.local)]
+      && sentMessages[move.sends] == sentMessages[other.sends]
   }
 
   /// Filters candidates with the same visible effect. A candidate is redundant if another, followed
@@ -254,13 +238,9 @@ extension ClusterCore {
       parts.append(paths[path].move)
       path = paths[path].parent
     }
-    return makeCompoundMove(parts.reversed())
-  }
-
-  private func makeCompoundMove(_ parts: [UInt32]) -> Move {
-    var move = moves[Int(parts[parts.count - 1])]
+    var move = moves[Int(candidate.move)]
     (move.firstPart, move.length) = (UInt32(compoundParts.count), UInt32(parts.count))
-    compoundParts += parts
+    compoundParts += parts.reversed()
     return move
   }
 }

@@ -5,18 +5,18 @@ import Machine
 // step overrides the hint.
 extension ClusterCore {
   /// Checks a hint by running the node's step. Returns `.actionable` if the hint is wrong.
-  func verifyRelevanceHint(_ timing: MessageRelevance, of input: UInt32, at snapshot: UInt32)
+  func verifyRelevanceHint(_ hint: MessageRelevance, of input: UInt32, at snapshot: UInt32)
     -> MessageRelevance
   {
-    if timing == .actionable { return timing }
+    if hint == .actionable { return hint }
     let event = Event(kind: .deliver, sender: sender(input), input: input)
     let found = copyResults(of: event, at: snapshot)
     if found.allSatisfy({ isNoOp($0, at: snapshot) }) {
-      return timing == .obsolete ? timing : .discarded
+      return hint == .obsolete ? hint : .discarded
     }
-    switch timing {
+    switch hint {
     case .actionable, .obsolete, .discarded: return .actionable
-    case .vote(_, _, let missing) where missing <= 1: return timing
+    case .vote(_, _, let missing) where missing <= 1: return hint
     case .buffered, .vote: break
     }
     let isOnlyBuffered = found.allSatisfy { result in
@@ -27,7 +27,7 @@ extension ClusterCore {
           isNoOp($0, at: result.snapshot)
         }
     }
-    return isOnlyBuffered ? timing : .actionable
+    return isOnlyBuffered ? hint : .actionable
   }
 
   /// Returns a step's results as a new array. Holding a slice instead would make every later append

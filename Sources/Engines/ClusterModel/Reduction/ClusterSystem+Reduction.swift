@@ -57,7 +57,7 @@ extension ClusterSystem {
     ofStep ordinal: Int, from row: Span<UInt32>
   ) -> [(Move, nodeIndex: Int)] {
     if let moves = condensedSteps?.singleMoves(ofStep: ordinal, from: row) { return moves }
-    guard let (run, nodeIndex) = findMove(ordinal: ordinal, from: row) else { return [] }
+    guard let (run, nodeIndex) = enabledMoves(from: row).dropFirst(ordinal).first else { return [] }
     return core.componentMoves(of: run).map { (cache.moves[Int($0)], nodeIndex) }
   }
 
@@ -68,21 +68,14 @@ extension ClusterSystem {
     _ signature: MoveFingerprint, without omissions: OmittedState, at nodeIndex: Int,
     _ row: inout [UInt32]
   ) -> Int? {
-    var (count, found) = (0, nil as (ordinal: Int, move: Move)?)
-    search: for index in 0...nodeIndex {
-      for moveID in moves(of: row[index]).range {
-        let move = cache.moves[moveID]
-        if move.cost.mask != 0, row[budgetWord] & move.cost.mask == 0 { continue }
-        if index == nodeIndex {
-          let other = core.fingerprint(of: move, without: omissions)
-          // Prefer the move in which the node makes the same nondeterministic choice.
-          if other.event == signature.event, found == nil || other.effect == signature.effect {
-            found = (count, move)
-            if other.effect == signature.effect { break search }
-          }
-        }
-        count += 1
-      }
+    var found: (ordinal: Int, move: Move)?
+    for (ordinal, (move, mover)) in enabledMoves(from: row.span).enumerated()
+    where mover == nodeIndex {
+      let other = core.fingerprint(of: move, without: omissions)
+      guard other.event == signature.event else { continue }
+      // Prefer the move in which the node makes the same nondeterministic choice.
+      if found == nil || other.effect == signature.effect { found = (ordinal, move) }
+      if other.effect == signature.effect { break }
     }
     guard let (ordinal, move) = found else { return nil }
     var draft = row.mutableSpan

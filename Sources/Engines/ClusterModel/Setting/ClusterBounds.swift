@@ -83,13 +83,13 @@ struct Budgets {
   /// The budget that a move is charged to.
   enum Cost: UInt8, CaseIterable, Sendable {
     case free, drop, duplicate, crash, restart, storeFault, request
-    /// Free, but enabled only after the adversary has overheard the first or second message.
+    /// Spends no budget, but needs the first or second message of `ClusterSetting.overheard`.
     case firstOverheard, secondOverheard
 
     /// The cost of a forged message, indexed by the number of overheard messages that it needs.
     static let overheard: [Self] = [.free, .firstOverheard, .secondOverheard]
 
-    /// The amount to subtract from the budget word.
+    /// The amount that one use subtracts from the packed budgets.
     var decrement: UInt32 {
       switch self {
       case .free, .firstOverheard, .secondOverheard: 0
@@ -102,7 +102,7 @@ struct Budgets {
       }
     }
 
-    /// The bits of this budget in the budget word. A move is disabled if they are all 0.
+    /// This budget's bits in the packed budgets. A move is disabled if they are all 0.
     var mask: UInt32 {
       switch self {
       case .firstOverheard: 1 << 30

@@ -81,7 +81,6 @@ public struct ClusterSetting<N: Node> {
   public var twins: [Twin] = []
   /// Byzantine nodes that share their keys.
   public var coalitions: [NodeSet] = []
-  /// The clients that submit requests.
   public var requests: [ClientTrigger] = []
   /// The state predicates that ``modelProperties`` refer to.
   public var propositions: [Proposition] = []
@@ -100,7 +99,7 @@ public struct ClusterSetting<N: Node> {
   public var interchangeable: [NodeSet] = []
   /// The protocol's views; nil to read them from its messages and timers.
   public var views: ViewStructure<N>?
-  /// Hints for a reduced search, which then proves nothing; nil for a sound search.
+  /// Unverified hints that shrink the search, which can then find bugs but not prove their absence.
   public var hints: ReductionHints<N>?
   /// Lists the fields that differ between two states of a node. If nil, traces show whole states.
   public var differences: (@Sendable (N, N) -> [StateChange])?
@@ -125,7 +124,7 @@ public struct ClusterSetting<N: Node> {
     forgedTypes?.contains(message.label) ?? true
   }
 
-  /// The nodes' names in reports. A second copy has a prime after its name.
+  /// The nodes' names in reports. The second copy of a Twins node has a prime (′) after its name.
   var nodeNames: [String] {
     cluster.members.map(\.name) + twins.map { cluster.members[Int($0.node.index)].name + "′" }
   }
@@ -137,7 +136,7 @@ public struct ClusterSetting<N: Node> {
   }
 
   /// Evaluates all propositions on one node, and returns them as a bit set.
-  var letterOfNode: @Sendable (Int, N) -> UInt64 {
+  var evaluatePropositions: @Sendable (Int, N) -> UInt64 {
     { [propositions] nodeIndex, node in
       var letter: UInt64 = 0
       for (bit, proposition) in propositions.enumerated() where proposition.holds(nodeIndex, node) {
@@ -173,7 +172,7 @@ public struct ClusterSetting<N: Node> {
       case .stored: !nodes[receiver].stores.isEmpty
       case .storeFailed: bounds.storeFaults > 0 && !nodes[receiver].stores.isEmpty
       case .crash: bounds.crashes > 0
-      // The action of node 0 also labels the initial states, so it always exists.
+      // Node 0's start action also labels the initial states, so it must always exist.
       case .start: receiver == 0 || bounds.restarts > 0
       }
     }
@@ -182,7 +181,7 @@ public struct ClusterSetting<N: Node> {
 
 /// Routes messages between nodes, some of which run as two copies (Twins).
 struct TwinsRouting: Sendable {
-  /// The number of nodes, without second copies.
+  /// The number of nodes, counting each Twins node once.
   let originalCount: Int
   let twins: [Twin]
 

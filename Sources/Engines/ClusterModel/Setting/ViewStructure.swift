@@ -10,11 +10,9 @@ public struct ViewStructure<N: Node>: Sendable {
   let livenessPremise: @Sendable (_ lastView: UInt32) -> LivenessPremise
   let resendTimers: [UInt8]
 
-  /// Describes a protocol's views.
-  ///
   /// - Parameters:
   ///   - view: The current view of a node; nil for a node without views, such as a client.
-  ///   - livenessPremise: The condition for progress in a view that no node may leave.
+  ///   - livenessPremise: The condition for progress in the last view that the bound allows.
   ///   - resendTimers: The labels of the timers that only resend messages. After GST they fire
   ///     before other timers, and also in the last view.
   public init(
@@ -39,7 +37,7 @@ public struct ViewStructure<N: Node>: Sendable {
 public struct SkippedSteps: Sendable {
   /// Whether the view bound stopped a message or timer of a system without a ``ViewStructure``.
   public var laterViews = false
-  /// Whether a node had a choice after GST, where only the first answer is explored.
+  /// Whether a node made a nondeterministic choice after GST, where only one outcome is explored.
   public var choicesAfterGST = false
   /// Whether a property depended on the facts of old steps, which its monitor had discarded.
   public var discardedFacts = false

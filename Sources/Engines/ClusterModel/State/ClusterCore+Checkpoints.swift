@@ -40,11 +40,7 @@ extension ClusterCore {
   func restoreTables(_ bytes: [UInt8]) -> Bool {
     withLock {
       var reader = CanonicalReader(bytes)
-      do throws(CanonicalError) {
-        return try readTables(from: &reader) && reader.remaining == 0
-      } catch {
-        return false
-      }
+      return (try? readTables(from: &reader)) == true && reader.remaining == 0
     }
   }
 

@@ -15,21 +15,16 @@ struct Interner<Value> {
 
   func key(_ id: UInt32) -> Fingerprint128 { keys[Int(id)] }
 
-  /// Returns the ID for a fingerprint. Calls `make` only if the fingerprint is new.
-  mutating func intern(_ key: Fingerprint128, make: () -> Value) -> UInt32 {
+  /// Returns the ID for a canonical encoding. Calls `make` only if the encoding is new.
+  mutating func intern(bytes: [UInt8], make: () -> Value) -> UInt32 {
+    let key = Fingerprint.hash128(bytes)
     if let known = ids[key] { return known }
     let id = UInt32(values.count)
     ids.insert(key, id)
     values.append(make())
     keys.append(key)
+    canonicalBytes += bytes.count
     return id
   }
 
-  /// Returns the ID for a canonical encoding. Calls `make` only if the encoding is new.
-  mutating func intern(bytes: [UInt8], make: () -> Value) -> UInt32 {
-    let before = count
-    let id = intern(Fingerprint.hash128(bytes), make: make)
-    if count > before { canonicalBytes += bytes.count }
-    return id
-  }
 }

@@ -15,23 +15,23 @@ struct NodeSnapshot<N: Node>: Sendable {
   struct Store: Canonical {
     var durable: [Write] = []
     var pending: [Write] = []
-    /// The node has deleted all records up to this ticket.
-    var forgotten: Ticket?
+    /// The ticket (write number) up to which the node has deleted its records.
+    var deletedUpTo: Ticket?
 
     init() {}
 
     func encode(into writer: inout CanonicalWriter) {
       writer.encode(durable)
       writer.encode(pending)
-      // `forgotten` affects only writes in flight, so omit it if there are none.
-      writer.put(pending.isEmpty ? 0 : (forgotten?.number ?? 0) + (forgotten == nil ? 0 : 1))
+      // `deletedUpTo` affects only writes in flight, so omit it if there are none.
+      writer.put(pending.isEmpty ? 0 : (deletedUpTo?.number ?? 0) + (deletedUpTo == nil ? 0 : 1))
     }
 
     init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
       durable = try reader.decode()
       pending = try reader.decode()
       let number = try reader.take(UInt32.self)
-      forgotten = number == 0 ? nil : Ticket(number - 1)
+      deletedUpTo = number == 0 ? nil : Ticket(number - 1)
     }
   }
 
@@ -40,9 +40,9 @@ struct NodeSnapshot<N: Node>: Sendable {
   var node: N?
   var stores: [Store]
   var nextTicket: UInt32 = 0
-  /// The sorted indices of the received forgeries that count against the per-slot limit.
+  /// The sorted indices of received forged messages that count against `maxForgeriesPerSlot`.
   var receivedForgeries: [UInt16] = []
-  /// Whether the node has restarted. Recorded only with hints, to rule out a second crash.
+  /// Whether the node has restarted. A reduced search uses it to see that no crash is left.
   var hasRestarted = false
   /// The remaining number of firings in each timer budget.
   var timerBudgets: [UInt8]

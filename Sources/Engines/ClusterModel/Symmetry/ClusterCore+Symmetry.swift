@@ -81,12 +81,12 @@ extension ClusterCore {
       let theirs = computeResults(of: otherEvent, at: otherSnapshot)
       return ours.count == theirs.count
         && zip(ours.range, theirs.range).allSatisfy {
-          recordImage(results[$0], results[$1], by: swapIndex)
+          recordSymmetricPair(results[$0], results[$1], by: swapIndex)
         }
     case (.crash(let snapshot), .crash(let other)):
-      return recordImage(snapshot: applyCrash(snapshot), applyCrash(other), by: swapIndex)
+      return recordSymmetricPair(snapshot: applyCrash(snapshot), applyCrash(other), by: swapIndex)
     case (.observe(let factBatch, let state), .observe(let otherBatch, let other)):
-      return recordImage(
+      return recordSymmetricPair(
         facts: monitors.observe(factBatch, in: state), monitors.observe(otherBatch, in: other),
         by: swapIndex)
     default: return false
@@ -95,14 +95,16 @@ extension ClusterCore {
 
   // MARK: Pairs
 
-  private func recordImage(_ original: StepResult, _ other: StepResult, by swapIndex: Int) -> Bool {
+  private func recordSymmetricPair(_ original: StepResult, _ other: StepResult, by swapIndex: Int)
+    -> Bool
+  {
     guard original.overheard == other.overheard, original.edits.count == other.edits.count,
       original.sendCount == other.sendCount, (original.factBatch == 0) == (other.factBatch == 0)
     else { return false }
     let edits = zip(original.edits, other.edits).allSatisfy { original, other in
       switch (original, other) {
       case (.insert(let original), .insert(let other)), (.remove(let original), .remove(let other)):
-        recordImage(input: original, other, by: swapIndex)
+        recordSymmetricPair(input: original, other, by: swapIndex)
       default: false
       }
     }
@@ -117,14 +119,14 @@ extension ClusterCore {
     let ours = sortedMessages(original, symmetry.swaps[swapIndex].swappedIndex)
     let sends = zip(ours, sortedMessages(other) { $0 }).allSatisfy { original, other in
       original.receiver == other.receiver
-        && recordImage(input: original.input, other.input, by: swapIndex)
+        && recordSymmetricPair(input: original.input, other.input, by: swapIndex)
     }
     return edits && sends
       && symmetry.swaps[swapIndex].factBatches.insertPair(original.factBatch, other.factBatch)
-      && recordImage(snapshot: original.snapshot, other.snapshot, by: swapIndex)
+      && recordSymmetricPair(snapshot: original.snapshot, other.snapshot, by: swapIndex)
   }
 
-  func recordImage(input: UInt32, _ other: UInt32, by swapIndex: Int) -> Bool {
+  func recordSymmetricPair(input: UInt32, _ other: UInt32, by swapIndex: Int) -> Bool {
     let (original, image) = (inputSummaries[Int(input)], inputSummaries[Int(other)])
     guard original.isMessage == image.isMessage, original.timerLabel == image.timerLabel,
       !original.isMessage
@@ -133,7 +135,7 @@ extension ClusterCore {
     return symmetry.swaps[swapIndex].inputs.insertPair(input, other)
   }
 
-  func recordImage(snapshot: UInt32, _ other: UInt32, by swapIndex: Int) -> Bool {
+  func recordSymmetricPair(snapshot: UInt32, _ other: UInt32, by swapIndex: Int) -> Bool {
     let (original, image) = (snapshotSummaries[Int(snapshot)], snapshotSummaries[Int(other)])
     guard symmetry.swaps[swapIndex].swappedIndex(original.nodeIndex) == image.nodeIndex,
       original.isUp == image.isUp,
@@ -147,13 +149,15 @@ extension ClusterCore {
     return symmetry.swaps[swapIndex].snapshots.insertPair(snapshot, other)
   }
 
-  private func recordImage(facts original: UInt32, _ other: UInt32, by swapIndex: Int) -> Bool {
+  private func recordSymmetricPair(facts original: UInt32, _ other: UInt32, by swapIndex: Int)
+    -> Bool
+  {
     monitors.letters[Int(original)] == monitors.letters[Int(other)]
       && symmetry.swaps[swapIndex].monitorStates.insertPair(original, other)
   }
 
-  /// Records the first images under each swap: unstarted nodes and the adversary's messages.
-  func recordInitialImages() {
+  /// Records how each node swap maps the unstarted nodes and the adversary's messages.
+  func recordInitialSymmetricPairs() {
     if symmetry.swaps.isEmpty { return }
     let localIDs = nodes.indices.map { internUnstarted(at: $0) }
     let unstarted = localIDs.map { locals[Int($0)].snapshot }
@@ -162,12 +166,13 @@ extension ClusterCore {
         symmetry.swaps[swapIndex].factBatches.insertPair(0, 0)
         && symmetry.swaps[swapIndex].monitorStates.insertPair(0, 0)
       for input in inputs.values.indices {
-        agrees = agrees && recordImage(input: UInt32(input), UInt32(input), by: swapIndex)
+        agrees = agrees && recordSymmetricPair(input: UInt32(input), UInt32(input), by: swapIndex)
       }
       for nodeIndex in nodes.indices {
         let other = symmetry.swaps[swapIndex].swappedIndex(nodeIndex)
         agrees =
-          agrees && recordImage(snapshot: unstarted[nodeIndex], unstarted[other], by: swapIndex)
+          agrees
+          && recordSymmetricPair(snapshot: unstarted[nodeIndex], unstarted[other], by: swapIndex)
       }
       if !agrees { return recordAsymmetry(symmetry.swaps[swapIndex]) }
     }
@@ -183,7 +188,6 @@ extension ClusterCore {
 
   var asymmetry: (String, String)? { withLock { symmetry.asymmetry } }
 
-  /// Returns the ID of a local state's image under each permutation.
   func permutedStates(of local: UInt32) -> [UInt32] {
     withLock {
       if let known = symmetry.images[UInt64(local)] { return known }

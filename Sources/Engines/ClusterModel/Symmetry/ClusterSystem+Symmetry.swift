@@ -1,13 +1,13 @@
 import Determinism
 
-/// One worker's cache of the images of IDs under all node permutations.
+/// One worker's cache that maps a state's ID to its ID under each node permutation (its images).
 struct PermutationCache: Sendable {
-  /// The offset of each ID's images; -1 if they are not cached.
+  /// The start of each state's entries in `ids` and `keys`; -1 if they are not cached.
   private var offsets: [Int] = []
   fileprivate var ids: [UInt32] = []
   fileprivate var keys: [UInt64] = []
 
-  /// The offset of an ID's images; nil if they are not cached.
+  /// Returns the start of a state's entries in `ids` and `keys`; nil if they are not cached.
   @inline(__always)
   subscript(id: UInt32) -> Int? {
     let index = Int(id)
@@ -52,7 +52,7 @@ struct Canonicaliser: Sendable {
     for permutation in sums.indices { sums[permutation] &+= locals.keys[first &+ permutation] }
   }
 
-  /// The index of the permutation with the smallest sum.
+  /// The index of the permutation that gives the smallest state fingerprint.
   var minimalPermutation: Int {
     var minimal = 0
     for permutation in sums.indices where sums[permutation] < sums[minimal] {

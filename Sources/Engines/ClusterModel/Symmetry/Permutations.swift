@@ -39,8 +39,6 @@ struct NodeSwap: Sendable {
   var factBatches = Involution()
   var monitorStates = Involution()
 
-  init(_ first: Int, _ second: Int) { (self.first, self.second) = (first, second) }
-
   func swappedIndex(_ nodeIndex: Int) -> Int {
     nodeIndex == first ? second : nodeIndex == second ? first : nodeIndex
   }
@@ -77,7 +75,7 @@ struct Permutations: Sendable {
           first = swaps.count
           continue
         }
-        swaps.append(NodeSwap(node, next))
+        swaps.append(NodeSwap(first: node, second: next))
         for number in all.indices {
           var before = number
           for swap in (first..<swaps.count).reversed() {

@@ -29,8 +29,7 @@ extension ClusterSystem {
     }
     let nodeChanges = changed.flatMap { nodeIndex -> [ModelVariable] in
       let variable = after[2 * nodeIndex]
-      // If no listed field differs, fall back on the node's description, which may be unchanged
-      // too.
+      // If no listed field differs, compare the node's whole description.
       guard let parts = core.differences(from: row[nodeIndex], to: next[nodeIndex]), !parts.isEmpty
       else { return variable == before[2 * nodeIndex] ? [] : [variable] }
       return parts.map { ModelVariable("\(variable.name) \($0.path)", $0.after ?? "gone") }
@@ -54,15 +53,11 @@ extension ClusterSystem {
   mutating func findMove(
     ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> (move: Move, nodeIndex: Int)? {
-    for nodeIndex in 0..<nodeCount {
-      for moveID in moves(of: row[nodeIndex]).range {
-        let move = cache.moves[moveID]
-        if move.action != action { continue }
-        var after = row.indices.map { row[$0] }
-        var draft = after.mutableSpan
-        applyMove(move, at: nodeIndex, &draft)
-        if next.indices.allSatisfy({ after[$0] == next[$0] }) { return (move, nodeIndex) }
-      }
+    for (move, nodeIndex) in enabledMoves(from: row) where move.action == action {
+      var after = row.indices.map { row[$0] }
+      var draft = after.mutableSpan
+      applyMove(move, at: nodeIndex, &draft)
+      if next.indices.allSatisfy({ after[$0] == next[$0] }) { return (move, nodeIndex) }
     }
     return nil
   }

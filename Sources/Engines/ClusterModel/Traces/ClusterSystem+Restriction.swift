@@ -22,7 +22,7 @@ extension ClusterSystem {
     appendInitialStates(to: &buffer)
     let rows = (0..<buffer.count).map { buffer.row($0) }
     var runs = rows.indices.map { start in
-      var run = ScriptedRun(row: rows[start], links: InFlightMessages(isSet: network == .set))
+      var run = ScriptedRun(row: rows[start])
       for (nodeIndex, move) in startMoves(of: start).enumerated() {
         recordSentMessages(move, from: nodeIndex, &run.links)
       }
@@ -44,7 +44,7 @@ extension ClusterSystem {
   /// The state reached by a prefix of the script.
   private struct ScriptedRun {
     var row: [UInt32]
-    var links: InFlightMessages
+    var links = InFlightMessages()
     var moveKeys: [Fingerprint128] = []
   }
 

@@ -9,16 +9,15 @@ extension ClusterSystem {
   ///
   /// - Returns: Nil if the path has a failed write, which a schedule cannot express.
   public mutating func schedule(for path: StatePath) -> [Schedule.Step]? {
-    var links = InFlightMessages(isSet: network == .set)
+    var links = InFlightMessages()
     for (nodeIndex, move) in startMoves(of: path.start).enumerated() {
       recordSentMessages(move, from: nodeIndex, &links)
     }
     var (row, steps) = (path.initial, [Schedule.Step]())
     for step in path.steps {
-      guard let (move, nodeIndex) = findMove(ordinal: step.ordinal, from: row.span) else {
-        return nil
-      }
-      if move.kind == .storeFailed { return nil }
+      guard let (move, nodeIndex) = enabledMoves(from: row.span).dropFirst(step.ordinal).first,
+        move.kind != .storeFailed
+      else { return nil }
       if let step = self.scheduleStep(move, at: nodeIndex, &links) { steps.append(step) }
       recordSentMessages(move, from: nodeIndex, &links)
       row = step.row
@@ -38,25 +37,22 @@ extension ClusterSystem {
     return moves.reversed()
   }
 
-  /// Returns the move to a state's successor with index `ordinal`, and the node that moves.
-  mutating func findMove(ordinal: Int, from row: Span<UInt32>) -> (Move, nodeIndex: Int)? {
-    var count = 0
+  /// Returns the moves that the remaining budgets allow, in the order of the state's successors.
+  mutating func enabledMoves(from row: Span<UInt32>) -> [(move: Move, nodeIndex: Int)] {
+    var enabled: [(move: Move, nodeIndex: Int)] = []
     for nodeIndex in 0..<nodeCount {
-      for moveID in moves(of: row[nodeIndex]).range {
-        let move = cache.moves[moveID]
-        if move.cost.mask != 0, row[budgetWord] & move.cost.mask == 0 { continue }
-        if count == ordinal { return (move, nodeIndex) }
-        count += 1
+      let moveIDs = moves(of: row[nodeIndex])
+      for move in cache.moves[moveIDs.range] {
+        let mask = move.cost.mask
+        if mask == 0 || row[budgetWord] & mask != 0 { enabled.append((move, nodeIndex)) }
       }
     }
-    return nil
+    return enabled
   }
 
   func recordSentMessages(_ move: Move, from nodeIndex: Int, _ links: inout InFlightMessages) {
     let sender = routes.nodeID(nodeIndex)
-    for sentMessage in cache.sentMessages[
-      Int(move.firstSend)..<Int(move.firstSend + move.sendCount)]
-    {
+    for sentMessage in cache.sentMessages[move.sends] {
       let receiver = routes.nodeID(Int(sentMessage.receiver))
       links.recordSend(
         sentMessage.input, sender, receiver, core.header(of: sentMessage.input).label)
@@ -107,10 +103,7 @@ struct InFlightMessages {
     let label: UInt8
   }
 
-  let isSet: Bool
   private var entries: [Entry] = []
-
-  init(isSet: Bool) { self.isSet = isSet }
 
   mutating func recordSend(_ input: UInt32, _ sender: NodeID, _ receiver: NodeID, _ label: UInt8) {
     entries.append(Entry(input: input, sender: sender, receiver: receiver, label: label))

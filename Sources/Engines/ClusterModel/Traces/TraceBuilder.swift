@@ -85,7 +85,7 @@ private struct TraceBuilder<N: Node> {
       event.causes = .init(previous: previous, origin: pendingCauses[index].step)
       if move.kind != .duplicate, core.bounds.network != .set { pendingCauses.remove(at: index) }
     }
-    for sent in core.sentMessages.dropFirst(Int(move.firstSend)).prefix(Int(move.sendCount)) {
+    for sent in core.sentMessages[move.sends] {
       pendingCauses.append((.input(sent.input, at: Int(sent.receiver)), traced.step))
     }
     if move.kind != .drop, move.kind != .crash, !core.isAdversary(UInt16(nodeIndex)) {

@@ -3,7 +3,7 @@ public import TemporalLogic
 /// A counterexample to a temporal formula: a stem, and a cycle that repeats forever. It has been
 /// checked independently of the automaton, and replayed on the system.
 public struct FairLasso: Hashable, Sendable {
-  /// A step of the run.
+  /// A step of the stem or the cycle.
   public struct Step: Hashable, Sendable {
     /// The action's index; nil for a stuttering step.
     public let action: Int?
@@ -29,7 +29,6 @@ public struct FairLasso: Hashable, Sendable {
     public let kind: Kind
   }
 
-  /// The initial state.
   public let initial: [UInt32]
   /// The steps before the cycle; there may be none.
   public let stem: [Step]
@@ -80,15 +79,15 @@ extension FairLasso {
     _ number: Int, _ cycle: [LassoPath.Step], _ graph: inout StateGraph
   ) -> FairnessReason {
     let bit: UInt64 = 1 << UInt64(number)
-    let demand = graph.fairness[number]
+    let condition = graph.fairness[number]
     if let step = cycle.firstIndex(where: { $0.step.taken & bit != 0 }) {
-      return FairnessReason(condition: demand, kind: .taken(step: step))
+      return FairnessReason(condition: condition, kind: .taken(step: step))
     }
     let disabled = cycle.indices.filter { graph.enabledActions(in: cycle[$0].source) & bit == 0 }
     if disabled.count == cycle.count {
-      return FairnessReason(condition: demand, kind: .neverEnabled)
+      return FairnessReason(condition: condition, kind: .neverEnabled)
     }
-    precondition(!disabled.isEmpty && demand.strength == .weak, "an unfair run was found")
-    return FairnessReason(condition: demand, kind: .disabled(step: disabled[0]))
+    precondition(!disabled.isEmpty && condition.strength == .weak, "an unfair run was found")
+    return FairnessReason(condition: condition, kind: .disabled(step: disabled[0]))
   }
 }

@@ -10,7 +10,6 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
   private var buffer: SuccessorBuffer
   private(set) var counts: ExplorationCounts
   private(set) var limit: SearchLimits.Reason?
-  private var failure: Int?
   private let reduction: StubbornSets?
 
   /// - Parameter reduction: The partial-order reduction; nil to keep every step.
@@ -48,7 +47,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
       try expand(state, newFrom: end)
       state += 1
       let isDue = state & 0xFF == 0 || state == end || graph.count > limits.states
-      if isDue, isBeyondLimits { break }
+      if isDue, isBeyondLimits() { break }
     }
     counts.distinct = graph.count
     counts.tableBytes = ids.bytes
@@ -86,7 +85,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
     if !graph.fairness.isEmpty {
       enabled |= rows.withRow(state - 1) { system.fairActions(enabledIn: $0, taken: enabled) }
       if enabled == 0 {
-        graph.setLetter(
+        graph.setTruePropositions(
           of: state, to: rows.withRow(state - 1) { system.truePropositions(whenQuiescent: $0) })
       }
     }
@@ -121,18 +120,11 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
     return graph.count
   }
 
-  private var isBeyondLimits: Bool {
-    mutating get {
-      counts.frontierBytes = max(counts.frontierBytes, rows.bytes)
-      limits.onProgress(graph.count)
-      if graph.count > limits.states {
-        limit = .states
-      } else if graph.bytes + rows.bytes + ids.bytes + system.memoryBytes > limits.bytes {
-        limit = .memory
-      } else if limits.shouldStop() {
-        limit = .time
-      }
-      return limit != nil
-    }
+  private mutating func isBeyondLimits() -> Bool {
+    counts.frontierBytes = max(counts.frontierBytes, rows.bytes)
+    limits.onProgress(graph.count)
+    let bytes = graph.bytes + rows.bytes + ids.bytes + system.memoryBytes
+    limit = limits.firstExceeded(states: graph.count, bytes: bytes)
+    return limit != nil
   }
 }

@@ -49,10 +49,7 @@ struct LassoExpander<System: TransitionSystem> {
   mutating func expandCounterexample(
     to property: TemporalProperty, stuttering: StutteringPolicy
   ) throws(ExplorationError) -> FairLasso {
-    let first: Int
-    do {
-      first = try closeCycle()
-    } catch {
+    guard let first = try? closeCycle() else {
       throw .unsound("a cycle of the reduced system does not replay as a cycle")
     }
     var (walk, graph) = makeLasso(returningTo: first)

@@ -43,7 +43,7 @@ struct StateGraph: FairGraph, Sendable {
     enabled.append(0)
   }
 
-  mutating func setLetter(of state: Int, to letter: UInt64) { letters[state] = letter }
+  mutating func setTruePropositions(of state: Int, to letter: UInt64) { letters[state] = letter }
 
   /// Adds an outgoing step to the state being expanded.
   mutating func addStep(to target: Int, pulses: UInt64, taken: UInt64, ordinal: Int) {
@@ -86,17 +86,12 @@ struct StateGraph: FairGraph, Sendable {
   func successorIndices(of walk: LassoPath) throws(ExplorationError) -> (start: Int, steps: [Int]) {
     var ordinals: [Int] = []
     for taken in walk.stem + walk.cycle where !taken.isStutter {
-      guard let ordinal = ordinal(of: taken.step, from: taken.source) else { throw .notRepeatable }
-      ordinals.append(ordinal)
+      let range = starts[taken.source]..<starts[taken.source + 1]
+      guard let index = range.first(where: { step($0) == taken.step }) else { throw .notRepeatable }
+      ordinals.append(isReduced ? Int(self.ordinals[index]) : index - range.lowerBound)
     }
     guard let start = ordinals.first else { throw .notRepeatable }
     return (start, Array(ordinals.dropFirst()))
   }
 
-  private func ordinal(of step: GraphStep, from state: Int) -> Int? {
-    for index in starts[state]..<starts[state + 1] where self.step(index) == step {
-      return isReduced ? Int(ordinals[index]) : index - starts[state]
-    }
-    return nil
-  }
 }

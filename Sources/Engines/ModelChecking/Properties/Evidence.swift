@@ -6,23 +6,22 @@ public enum Coverage: Comparable, Hashable, Sendable {
   case partial
   /// The search ended, but skipped runs that might matter.
   case heuristic
-  /// Every run, or a run equivalent to it.
+  /// The search covered every run, or an equivalent run.
   case complete
 }
 
 /// The evidence that a search found about one property. It determines the verdict.
 public struct Evidence: Hashable, Sendable {
-  /// A run that decides a property. It has been replayed on the unreduced system.
+  /// The kind of run that proves or refutes a property. It was replayed on the unreduced system.
   public enum Run: Sendable {
     /// The run violates the property.
     case counterexample
     /// The run reaches the state that a reachability property asks for.
     case witness
-    /// The run leaves an obligation open, but a bound may have prevented progress.
+    /// The run never reaches a liveness goal, but a search bound may have prevented progress.
     case stoppedByBound
   }
 
-  /// The run that was found, if any.
   public var run: Run?
   public var coverage: Coverage
   /// Whether the property asks that some state is reachable.

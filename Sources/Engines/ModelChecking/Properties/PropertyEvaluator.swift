@@ -4,7 +4,7 @@ struct PropertyEvaluator: Sendable {
   private let properties: [StateProperty]
   /// The properties that read step propositions, and so must be evaluated on every step.
   let stepProperties: UInt64
-  /// The undecided properties, as a bit set.
+  /// The properties without a counterexample or witness so far, as a bit set.
   var undecided: UInt64
   private var letters: [UInt64]
   private var answers: [UInt64]
@@ -22,8 +22,8 @@ struct PropertyEvaluator: Sendable {
     answers = Array(repeating: evaluate(0), count: 64)
   }
 
-  /// Returns the invariants that a letter violates and the reachability properties it satisfies.
-  mutating func decidedProperties(by letter: UInt64) -> UInt64 {
+  /// Given the true propositions, returns the violated invariants and reached goals as a bit set.
+  mutating func violatedOrReachedProperties(by letter: UInt64) -> UInt64 {
     let position = Int(truncatingIfNeeded: (letter &* 0x9E37_79B9_7F4A_7C15) >> 58)
     if letters[position] != letter {
       letters[position] = letter

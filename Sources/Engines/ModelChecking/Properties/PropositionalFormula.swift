@@ -34,10 +34,9 @@ public struct PropositionalFormula: Sendable {
       let operands = store.operands(part).compactMap { parts.firstIndex(of: $0) }
       steps.append((store.topOperator(part), bit, operands))
     }
-    let program = steps
-    self.init(reads: reads) { letter in
+    self.init(reads: reads) { [steps] letter in
       var values: [Bool] = []
-      for step in program {
+      for step in steps {
         let operands = step.operands.map { values[$0] }
         values.append(Self.evaluate(step.form, operands, letter & step.bit != 0))
       }

@@ -15,8 +15,8 @@ public struct StateProperty: Sendable {
   public let quantifier: Quantifier
   public let condition: PropositionalFormula
 
-  public init(_ name: String, _ quantity: Quantifier, _ condition: PropositionalFormula) {
-    (self.name, self.quantifier, self.condition) = (name, quantity, condition)
+  public init(_ name: String, _ quantifier: Quantifier, _ condition: PropositionalFormula) {
+    (self.name, self.quantifier, self.condition) = (name, quantifier, condition)
   }
 
   /// Creates an invariant.

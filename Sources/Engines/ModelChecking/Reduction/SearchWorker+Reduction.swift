@@ -12,7 +12,7 @@ extension SearchWorker {
       // A step without a lookup is a self-loop, so it does not lead deeper.
       return steps == (0..<undecided.count).count { choice.contains(action(undecided[$0].step)) }
         && (0..<undecided.count).allSatisfy {
-          !choice.contains(action(undecided[$0].step)) || leadsDeeper(undecided[$0], reduction)
+          !choice.contains(action(undecided[$0].step)) || leadsToNextDepth(undecided[$0], reduction)
         }
     }
     if let chosen {
@@ -35,17 +35,14 @@ extension SearchWorker {
   func insert(_ rows: RowBlocks, into fresh: Visited) {
     for index in 0..<rows.count {
       var row = rows.withRow(index) { row in row.indices.map { row[$0] } }
-      if isSymmetric {
-        var draft = row.mutableSpan
-        system.canonicalise(&draft)
-      }
+      if isSymmetric { row = system.canonicalised(row) }
       _ = fresh.insert(Visited.key(of: row.span, in: &system), row.span)
     }
   }
 
   private func action(_ step: Int32) -> Int { buffer.action(Int(step)) }
 
-  private func leadsDeeper(
+  private func leadsToNextDepth(
     _ lookup: (key: Visited.Key, step: Int32), _ reduction: ReductionContext<Visited>
   ) -> Bool {
     withCanonicalRow(Int(lookup.step)) { row in

@@ -29,7 +29,7 @@ struct StubbornSets: Sendable {
     if enabled.count < 2 { return [] }
     var choices: [[Int]] = []
     for seed in enabled where isInvisible[seed] {
-      let isInSet = closure(of: seed, enabled: enabled)
+      let isInSet = stubbornSet(of: seed, enabled: enabled)
       let chosen = enabled.filter { isInSet[$0] }
       guard chosen.count < enabled.count, chosen.allSatisfy({ isInvisible[$0] }) else { continue }
       if !choices.contains(chosen) { choices.append(chosen) }
@@ -38,7 +38,7 @@ struct StubbornSets: Sendable {
   }
 
   /// Returns the smallest stubborn set that contains an action.
-  private func closure(of seed: Int, enabled: [Int]) -> [Bool] {
+  private func stubbornSet(of seed: Int, enabled: [Int]) -> [Bool] {
     var isInSet = [Bool](repeating: false, count: isInvisible.count)
     var isEnabled = isInSet
     for action in enabled { isEnabled[action] = true }

@@ -19,16 +19,13 @@ extension BreadthFirstSearch {
       hash == Fingerprint.hash64(body)
     else { throw .damaged("head") }
     var reader = CanonicalReader(body)
-    let names = Self.decodeOrNil({ () throws(CanonicalError) in
-      (magic: try reader.takeBytes(), subject: try reader.takeBytes())
-    })
-    guard let names, names.magic == Self.magic else { throw .damaged("head") }
-    let subject = String(decoding: names.subject, as: UTF8.self)
-    if subject != options.subject { throw .mismatch(subject: subject) }
-    guard let head = Self.decodeOrNil({ () throws(CanonicalError) in try readHeader(&reader) })
-    else {
+    guard (try? reader.takeBytes()) == Self.magic, let subjectBytes = try? reader.takeBytes() else {
       throw .damaged("head")
     }
+    let subject = String(decoding: subjectBytes, as: UTF8.self)
+    if subject != options.subject { throw .mismatch(subject: subject) }
+    let head: CheckpointHeader?
+    do { head = try readHeader(&reader) } catch { throw .damaged("head") }
     guard let head else { throw .mismatch(subject: subject) }
     var blocks = head.blocks[...]
     let memory = try Self.readBlock(&blocks, store)
@@ -45,10 +42,6 @@ extension BreadthFirstSearch {
     counts.distinct = links.count
     mergeWorkerResults()
     return head.number
-  }
-
-  private static func decodeOrNil<T>(_ body: () throws(CanonicalError) -> T) -> T? {
-    do throws(CanonicalError) { return try body() } catch { return nil }
   }
 
   private static func readBlock(
@@ -83,8 +76,7 @@ extension BreadthFirstSearch {
     (counts.initial, counts.deadlocks) = (try readCount(), try readCount())
     counts.frontierBytes = try readCount()
     head.number = UInt64(try readCount())
-    let numbers = [try reader.take(UInt64.self), try reader.take(UInt64.self)]
-    (deadlock, failure) = (numbers[0], numbers[1])
+    (deadlock, failure) = (try reader.take(UInt64.self), try reader.take(UInt64.self))
     if deadlock == .max { deadlock = nil }
     if failure == .max { failure = nil }
     for action in counts.actions.indices {
@@ -143,13 +135,10 @@ extension BreadthFirstSearch {
       let (rows, index) =
         position < frontier.count ? (frontier, position) : (next, position - frontier.count)
       let row = rows.withRow(index) { row in row.indices.map { row[$0] } }
-      do throws(ExplorationError) {
-        let (start, ordinals) = try successorIndices(to: links[number + position])
-        let path = try StatePath(replaying: ordinals, from: start, on: &workers[0].system)
-        if path.last != row { return false }
-      } catch {
-        return false
-      }
+      guard let (start, ordinals) = try? successorIndices(to: links[number + position]),
+        let path = try? StatePath(replaying: ordinals, from: start, on: &workers[0].system),
+        path.last == row
+      else { return false }
     }
     return true
   }
@@ -163,12 +152,8 @@ extension BreadthFirstSearch {
       guard let words = Self.decodeWords(bytes), !words.isEmpty else { throw .damaged(name) }
       for link in words {
         // A parent's ID is always smaller than its child's.
-        guard
-          ParentLink.parent(link) == ParentLink.root
-            || ParentLink.parent(link) < UInt64(links.count)
-        else {
-          throw .damaged(name)
-        }
+        let parent = ParentLink.parent(link)
+        guard parent == ParentLink.root || parent < links.count else { throw .damaged(name) }
         links.append(link)
       }
       if words.count == links.blockWords, let block { savedLinks.append(block) }

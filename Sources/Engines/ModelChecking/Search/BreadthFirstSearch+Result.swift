@@ -21,7 +21,7 @@ extension BreadthFirstSearch {
         found[property] = discovery
       }
     }
-    // No worker needs to evaluate a decided property again.
+    // Workers can skip properties that already have a counterexample or witness.
     let open = properties.indices.reduce(0 as UInt64) {
       $0 | (found[$1] == nil ? 1 << UInt64($1) : 0)
     }
@@ -110,8 +110,7 @@ extension BreadthFirstSearch {
         try path(to: try parentLink(of: number))
       },
       failure: try failure.map { number throws(ExplorationError) in
-        // A failure while generating initial states has no source state. Use the first initial
-        // state.
+        // A failure among the initial states has no source state, so use the first of them.
         try path(
           to: number == ParentLink.root
             ? number << ParentLink.ordinalBits : try parentLink(of: number))

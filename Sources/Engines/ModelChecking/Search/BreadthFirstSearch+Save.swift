@@ -47,13 +47,14 @@ extension BreadthFirstSearch {
     try head.add(
       workers[0].system.encodeCheckpointData(), named: "memory-\(checkpointCount % 2)", store)
     for segment in 0..<Segments.count {
-      try head.add(encode(of: segment), named: "visited-\(checkpointCount % 2)-\(segment)", store)
+      try head.add(
+        encodeSegment(segment), named: "visited-\(checkpointCount % 2)-\(segment)", store)
     }
     for block in 0..<links.blockCount {
       // Full blocks never change, so each is written only once.
       let isFull = block + 1 < links.blockCount
       if isFull, block < savedLinks.count {
-        head.add(savedLinks[block])
+        head.blocks.append(savedLinks[block])
         continue
       }
       let name = isFull ? "links-\(block)" : "links-\(checkpointCount % 2)-last"
@@ -62,26 +63,23 @@ extension BreadthFirstSearch {
     }
     try saveRows(of: frontier, from: first, "frontier", to: store, &head)
     try saveRows(of: next, from: 0, "next", to: store, &head)
-    try store.write(encode(of: head, from: first), to: "head")
+    try store.write(encodeHeader(listing: head, from: first), to: "head")
   }
 
   private func saveRows(
     of rows: RowBlocks, from first: Int, _ name: String, to store: any BlockStore,
     _ head: inout BlockList
   ) throws(BlockStoreError) {
-    var start = first
-    var block = 0
-    while start < rows.count {
+    for (block, start) in stride(from: first, to: rows.count, by: rowsPerBlock).enumerated() {
       let end = min(start + rowsPerBlock, rows.count)
       var writer = CanonicalWriter(capacity: 4 * system.width * (end - start))
       for index in start..<end { rows.withRow(index) { Self.put($0, into: &writer) } }
       try head.add(writer.bytes, named: "\(name)-\(checkpointCount % 2)-\(block)", store)
-      (start, block) = (end, block + 1)
     }
   }
 
   /// Encodes a segment of the visited set: fingerprints, or full states in exact mode.
-  private func encode(of segment: Int) -> [UInt8] {
+  private func encodeSegment(_ segment: Int) -> [UInt8] {
     if Visited.keyWords > 0 { return Self.encode(visited.keys(of: segment).flatMap(\.words)) }
     var writer = CanonicalWriter(capacity: 1 << 16)
     visited.forEachRow(of: segment) { Self.put($0, into: &writer) }
@@ -102,7 +100,7 @@ extension BreadthFirstSearch {
   static var magic: [UInt8] { Array("nocturne checkpoint 2\n".utf8) }
 
   /// Encodes the `head` block: the search's identity, counters, results so far and block list.
-  private func encode(of blocks: BlockList, from first: Int) -> [UInt8] {
+  private func encodeHeader(listing blocks: BlockList, from first: Int) -> [UInt8] {
     var writer = CanonicalWriter(capacity: 1 << 14)
     writer.put(bytes: Self.magic)
     writer.put(bytes: Array(options.subject.utf8))
@@ -143,12 +141,10 @@ struct BlockList {
 
   var blocks: [Block] = []
 
-  mutating func add(_ block: Block) { blocks.append(block) }
-
   mutating func add(
     _ bytes: [UInt8], named name: String, _ store: any BlockStore
   ) throws(BlockStoreError) {
     try store.write(bytes, to: name)
-    add(Block(name: name, fingerprint: Fingerprint.hash64(bytes)))
+    blocks.append(Block(name: name, fingerprint: Fingerprint.hash64(bytes)))
   }
 }

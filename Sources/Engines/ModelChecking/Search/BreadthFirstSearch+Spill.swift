@@ -58,8 +58,7 @@ extension BreadthFirstSearch {
       if isNew {
         links.append(candidate.link)
       } else {
-        // Some worker counted this duplicate as new. Only the total is reported, so correct worker
-        // 0.
+        // A worker counted this duplicate as new. Only the total matters, so adjust worker 0.
         workers[0].distinct[Int(candidate.action)] -= 1
       }
     }

@@ -21,7 +21,7 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
   private let stubbornSets: StubbornSets?
   var frontier: RowBlocks
   var next: RowBlocks
-  /// The parent link of each state, by state ID.
+  /// Each state's parent and successor index (a `ParentLink`), by state ID.
   var links: WordLog<UInt64>
   var counts: ExplorationCounts
   var found: [SearchWorker<System, Visited>.Discovery?]

@@ -113,18 +113,13 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
         frontier.append(row)
         links.append(states.links[index])
         if length > 0 { counts.actions[Int(states.actions[index])].distinct += 1 }
-        recordDecisions(
-          checker.decideProperties(by: row, pulses: 0, isNew: true, in: &system),
-          states.links[index])
+        let decided = checker.checkProperties(by: row, pulses: 0, isNew: true, in: &system)
+        for property in properties.indices where decided >> UInt64(property) & 1 == 1 {
+          found[property] = states.links[index]
+        }
       }
     }
     return frontier
-  }
-
-  private mutating func recordDecisions(_ decided: UInt64, _ link: UInt64) {
-    for property in properties.indices where decided >> UInt64(property) & 1 == 1 {
-      found[property] = link
-    }
   }
 
   private mutating func expand(_ frontier: RowBlocks, _ length: Int) {
@@ -144,11 +139,11 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
       }
       // One state can take milliseconds, so check the clock more often than the other limits.
       if position & 0xFFF == 0 || position & 0xF == 0 && options.limits.shouldStop() {
-        if isBeyondLimits { return }
+        if isBeyondLimits() { return }
         frontier.release(before: position)
       }
     }
-    _ = isBeyondLimits
+    _ = isBeyondLimits()
   }
 
   // MARK: Termination and results
@@ -161,29 +156,23 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
     }
   }
 
-  private var isBeyondLimits: Bool {
-    mutating get {
-      counts.tableBytes = distances.bytes
-      counts.linkBytes = links.bytes
-      let waiting = buckets.reduce(0) { sum, states in
-        sum + (states.map { $0.rows.bytes + 12 * $0.links.count } ?? 0)
-      }
-      counts.frontierBytes = max(counts.frontierBytes, waiting)
-      options.limits.onProgress(links.count)
-      if links.count > options.limits.states {
-        limit = .states
-      } else if counts.bytes + system.memoryBytes > options.limits.bytes {
-        limit = .memory
-      } else if options.limits.shouldStop() {
-        limit = .time
-      }
-      return limit != nil
+  private mutating func isBeyondLimits() -> Bool {
+    counts.tableBytes = distances.bytes
+    counts.linkBytes = links.bytes
+    let waiting = buckets.reduce(0) { sum, states in
+      sum + (states.map { $0.rows.bytes + 12 * $0.links.count } ?? 0)
     }
+    counts.frontierBytes = max(counts.frontierBytes, waiting)
+    options.limits.onProgress(links.count)
+    let bytes = counts.bytes + system.memoryBytes
+    limit = options.limits.firstExceeded(states: links.count, bytes: bytes)
+    return limit != nil
   }
 
-  /// The path to a state in single steps.
-  private func path(to link: UInt64) throws(ExplorationError) -> StatePath {
-    var (link, ordinals) = (link, [Int]())
+  /// Returns the path to a state, in steps of the unreduced system.
+  private func replayPath(_ link: UInt64?) throws(ExplorationError) -> StatePath? {
+    guard var link else { return nil }
+    var ordinals: [Int] = []
     while ParentLink.parent(link) != ParentLink.root {
       ordinals.append(ParentLink.ordinal(link))
       link = links[Int(ParentLink.parent(link))]
@@ -192,11 +181,6 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
     var (compound, original) = (system, original)
     let path = try StatePath(replaying: ordinals.reversed(), from: start, on: &compound)
     return try StatePath(path, in: &compound, on: &original)
-  }
-
-  private func replayPath(_ link: UInt64?) throws(ExplorationError) -> StatePath? {
-    guard let link else { return nil }
-    return try path(to: link)
   }
 
   private mutating func result() throws(ExplorationError) -> Exploration {

@@ -32,10 +32,7 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
   private(set) var limit: SearchLimits.Reason?
 
   /// A path, as the index of its initial state and the successor index of each step.
-  private struct PathIndices {
-    var start: Int
-    var ordinals: [Int]
-  }
+  private typealias PathIndices = (start: Int, ordinals: [Int])
 
   init(_ system: System, _ properties: [StateProperty], _ options: SearchOptions) {
     (self.system, self.properties, self.options) = (system, properties, options)
@@ -88,9 +85,11 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
     let key = key(of: row)
     let known = satisfiesConstraint ? depths[key] : nil
     let isNew = known == nil
-    recordDecisions(
-      checker.decideProperties(
-        by: row.span, pulses: buffer.pulses(index), isNew: isNew, in: &system), depth)
+    let decided = checker.checkProperties(
+      by: row.span, pulses: buffer.pulses(index), isNew: isNew, in: &system)
+    for property in properties.indices where decided >> UInt64(property) & 1 == 1 {
+      choices[property] = currentPath()
+    }
     if !satisfiesConstraint { return }
     if let known, known <= depth || options.limits.depth == .max { return }
     depths.insert(key, depth)
@@ -126,23 +125,13 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
   }
 
   private mutating func key(of row: [UInt32]) -> Fingerprint128 {
-    var row = row
-    if system.hasSymmetry && options.usesSymmetry {
-      var draft = row.mutableSpan
-      system.canonicalise(&draft)
-    }
+    let row = system.hasSymmetry && options.usesSymmetry ? system.canonicalised(row) : row
     return system.fingerprint128(of: row.span)
   }
 
   private func currentPath() -> PathIndices {
     PathIndices(
       start: frames[0].next - 1, ordinals: frames.dropFirst().map { $0.next - 1 - $0.first })
-  }
-
-  private mutating func recordDecisions(_ decided: UInt64, _ depth: Int) {
-    for property in properties.indices where decided >> UInt64(property) & 1 == 1 {
-      choices[property] = currentPath()
-    }
   }
 
   // MARK: Termination and results

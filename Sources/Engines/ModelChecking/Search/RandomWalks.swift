@@ -5,7 +5,6 @@ import TemporalLogic
 /// their absence.
 public struct RandomWalks: Sendable {
   public var seed: Seed
-  /// The number of walks.
   public var walks: Int
   /// The maximum number of steps in a walk.
   public var steps: Int
@@ -95,7 +94,7 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
       counts.generated += 1
       if choices.count > 1 { counts.actions[buffer.action(choice)].taken += 1 }
       counts.depth = max(counts.depth, choices.count)
-      let decided = checker.decideProperties(
+      let decided = checker.checkProperties(
         by: row.span, pulses: buffer.pulses(choice), isNew: true, in: &system)
       for property in properties.indices where decided >> UInt64(property) & 1 == 1 {
         found[property] = choices

@@ -29,4 +29,9 @@ public struct SearchLimits: Sendable {
     (self.states, self.bytes, self.depth) = (states, bytes, depth)
     self.shouldStop = shouldStop
   }
+
+  /// Returns the first of the state, memory and time limits that a search has exceeded.
+  func firstExceeded(states count: Int, bytes used: Int) -> Reason? {
+    count > states ? .states : used > bytes ? .memory : shouldStop() ? .time : nil
+  }
 }

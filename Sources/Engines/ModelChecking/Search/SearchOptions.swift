@@ -4,8 +4,7 @@ public import Determinism
 public struct SearchOptions: Sendable {
   /// The method of recognising visited states.
   public enum StateComparison: Sendable {
-    /// Compares fingerprints. ``Exploration/collisionProbability`` gives the risk of a missed
-    /// state.
+    /// Compares hashes, which may miss a state; see ``Exploration/collisionProbability``.
     case fingerprint64, fingerprint128
     /// Stores and compares full states.
     case exact

@@ -182,8 +182,9 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   func checkStepProperties(from first: Int) {
     for index in first..<buffer.count {
       let letter = buffer.withRow(index) { system.truePropositions(in: $0) }
-      recordDecisions(
-        evaluator.decidedProperties(by: letter | buffer.pulses(index)) & evaluator.stepProperties,
+      recordCounterexampleOrWitness(
+        evaluator.violatedOrReachedProperties(by: letter | buffer.pulses(index))
+          & evaluator.stepProperties,
         index)
     }
   }
@@ -225,7 +226,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
         unseen ^= visited.secondProbe(lookups.key(first &+ Int(position))) &<< position
       }
       while unseen != 0 {
-        performLookups(other, lookups, first &+ unseen.trailingZeroBitCount, visited)
+        insertIfNew(other, lookups, first &+ unseen.trailingZeroBitCount, visited)
         unseen &= unseen &- 1
       }
       first = end
@@ -233,7 +234,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   }
 
   @inline(__always)
-  private func performLookups(
+  private func insertIfNew(
     _ other: SearchWorker, _ lookups: LookupList<Visited.Key>, _ index: Int, _ visited: Visited
   ) {
     let (key, step) = lookups[index]
@@ -285,12 +286,13 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   private func checkStateProperties(_ step: Int) {
     let letter = buffer.withRow(step) { system.truePropositions(in: $0) }
     let decided =
-      evaluator.decidedProperties(by: letter) & evaluator.undecided & ~evaluator.stepProperties
-    if decided != 0 { recordDecisions(decided, step) }
+      evaluator.violatedOrReachedProperties(by: letter) & evaluator.undecided & ~evaluator
+      .stepProperties
+    if decided != 0 { recordCounterexampleOrWitness(decided, step) }
   }
 
-  /// Records a step as the counterexample or witness of each property that it is first to decide.
-  func recordDecisions(_ decided: UInt64, _ index: Int) {
+  /// Records a step as the counterexample or witness of each given property that has none yet.
+  func recordCounterexampleOrWitness(_ decided: UInt64, _ index: Int) {
     var bits = decided & evaluator.undecided
     while bits != 0 {
       let property = bits.trailingZeroBitCount
@@ -298,8 +300,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
       evaluator.undecided &= ~(1 << UInt64(property))
       // The index is below `buffer.count`.
       let link = unsafe buffer.links[index]
-      let row = buffer.withRow(index) { row in row.indices.map { row[$0] } }
-      found[property] = Discovery(link: link, row: row)
+      found[property] = Discovery(link: link, row: buffer.row(index))
     }
   }
 }

@@ -36,7 +36,7 @@ public struct StatePath: Hashable, Sendable {
     system.appendInitialStates(to: &buffer)
     guard start < buffer.count else { throw .notRepeatable }
     self.start = start
-    initial = buffer.withRow(start) { row in row.indices.map { row[$0] } }
+    initial = buffer.row(start)
     for ordinal in ordinals { try appendStep(ordinal, on: &system) }
   }
 
@@ -49,10 +49,8 @@ public struct StatePath: Hashable, Sendable {
     var buffer = SuccessorBuffer(width: system.width)
     system.appendSuccessors(of: last.span, to: &buffer)
     guard ordinal < buffer.count else { throw .notRepeatable }
-    let row = buffer.withRow(ordinal) { row in row.indices.map { row[$0] } }
-    // The guard above checked the index.
-    let (action, pulses) = unsafe (Int(buffer.actions[ordinal]), buffer.pulses[ordinal])
-    steps.append(Step(action: action, ordinal: ordinal, pulses: pulses, row: row))
+    let (action, pulses) = (buffer.action(ordinal), buffer.pulses(ordinal))
+    steps.append(Step(action: action, ordinal: ordinal, pulses: pulses, row: buffer.row(ordinal)))
   }
 }
 

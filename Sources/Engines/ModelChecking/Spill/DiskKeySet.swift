@@ -8,7 +8,6 @@ struct DiskKeySet<Key: BitwiseCopyable & Comparable & Sendable> {
   }
 
   private var entries: [IndexEntry] = []
-  private(set) var count = 0
 
   /// The size of the in-memory index.
   var bytes: Int { entries.capacity * MemoryLayout<IndexEntry>.stride }
@@ -72,7 +71,6 @@ struct DiskKeySet<Key: BitwiseCopyable & Comparable & Sendable> {
   ) throws(SpillError) {
     guard let first = keys.first else { return }
     entries.append(IndexEntry(first: first, block: try scratch.write(keys)))
-    count += keys.count
     keys.removeAll(keepingCapacity: true)
   }
 }

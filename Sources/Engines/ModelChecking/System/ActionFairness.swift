@@ -11,7 +11,7 @@ public struct ActionFairness: Hashable, Sendable {
   /// The indices of the actions.
   public let actions: [Int]
 
-  public init(_ demand: Fairness, actions: [Int]) {
-    (self.condition, self.actions) = (demand, actions)
+  public init(_ condition: Fairness, actions: [Int]) {
+    (self.condition, self.actions) = (condition, actions)
   }
 }

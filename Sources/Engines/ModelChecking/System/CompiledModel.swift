@@ -60,18 +60,13 @@ public struct ModelProperty: Hashable, Sendable {
   ///
   /// - Parameter propositions: The proposition names, in bit order.
   public func asStateProperty(_ propositions: [String]) -> StateProperty? {
-    let quantity: StateProperty.Quantifier
-    switch kind {
-    case .always: quantity = .always
-    case .sometimes: quantity = .sometimes
-    case .temporal: return nil
-    }
+    if kind == .temporal { return nil }
     let (formula, store) = parseFormula()
     guard let condition = PropositionalFormula(formula, in: store, propositions: propositions)
     else {
       preconditionFailure("\(name) has a temporal operator or an unknown proposition")
     }
-    return StateProperty(name, quantity, condition)
+    return StateProperty(name, kind == .always ? .always : .sometimes, condition)
   }
 
   /// The parsed temporal property; nil for an invariant or reachability property.

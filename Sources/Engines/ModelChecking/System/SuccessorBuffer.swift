@@ -23,9 +23,7 @@ public struct SuccessorBuffer: ~Copyable {
   @usableFromInline var linkBase: UInt64 = 0
   /// The number of single steps in each compound step; empty for an unreduced system.
   private(set) var lengths: [UInt32] = []
-  @usableFromInline var first = 0
 
-  /// Creates an empty buffer for states of `width` words.
   public init(width: Int, capacity: Int = 64) {
     precondition(width > 0 && capacity > 0, "width \(width), capacity \(capacity)")
     (self.width, self.capacity) = (width, capacity)
@@ -128,7 +126,6 @@ public struct SuccessorBuffer: ~Copyable {
   /// Sets the parent state ID for the steps emitted next.
   @inline(__always)
   mutating func setParent(_ stateID: UInt64) {
-    first = emittedCount
     hasFailed = false
     linkBase = (stateID << ParentLink.ordinalBits) &- UInt64(truncatingIfNeeded: count)
   }

@@ -81,62 +81,47 @@ public struct SystemAudit: Sendable {
   ) {
     let letter = system.truePropositions(in: row.span)
     for first in steps {
+      let name = system.actions[first.action]
       let changed = letter ^ system.truePropositions(in: first.row.span) | first.pulses
-      if changed & ~independence.changes[first.action] != 0 {
-        expect(
-          false, "\(system.actions[first.action]) changes an unlisted proposition", row, &system)
-      }
+      let unlisted = changed & ~independence.changes[first.action]
+      expect(unlisted == 0, "\(name) changes an unlisted proposition", row, &system)
       let after = Self.steps(of: first.row, &system)
       for later in after
       where !steps.contains(where: { $0.action == later.action })
         && !independence.enablers[later.action].contains(first.action)
       {
-        expect(
-          false, "\(system.actions[first.action]) enables \(system.actions[later.action])", row,
-          &system)
+        expect(false, "\(name) enables \(system.actions[later.action])", row, &system)
       }
-      for other in Self.actions(of: steps)
-      where !independence.dependent[first.action].contains(other) {
+      for other in system.actions.indices
+      where !independence.dependent[first.action].contains(other)
+        && steps.contains(where: { $0.action == other })
+      {
         let ends = after.filter { $0.action == other }.map(\.row)
-        if ends.isEmpty {
-          expect(
-            false, "\(system.actions[first.action]) disables \(system.actions[other])", row, &system
-          )
-        }
+        expect(!ends.isEmpty, "\(name) disables \(system.actions[other])", row, &system)
         // Independent actions must reach the same states in the opposite order.
         let others = steps.filter { $0.action == other }.flatMap { second in
           Self.steps(of: second.row, &system).filter { $0.action == first.action }.map(\.row)
         }
-        if !ends.allSatisfy(others.contains) {
-          expect(
-            false, "\(system.actions[first.action]) and \(system.actions[other]) do not commute",
-            row,
-            &system)
-        }
+        let commute = ends.allSatisfy(others.contains)
+        expect(commute, "\(name) and \(system.actions[other]) do not commute", row, &system)
       }
     }
-  }
-
-  private static func actions(of steps: [Step]) -> [Int] {
-    var actions: [Int] = []
-    for step in steps where !actions.contains(step.action) { actions.append(step.action) }
-    return actions
   }
 
   /// Checks that a state and its canonical form have the same propositions and successors.
   private mutating func checkSymmetry<System: TransitionSystem>(
     _ row: [UInt32], _ steps: [Step], _ system: inout System
   ) {
-    let canonical = Self.canonical(row, &system)
+    let canonical = system.canonicalised(row)
     expect(
-      Self.canonical(canonical, &system) == canonical, "canonicalise is not idempotent", row,
+      system.canonicalised(canonical) == canonical, "canonicalise is not idempotent", row,
       &system)
     expect(
       system.truePropositions(in: canonical.span) == system.truePropositions(in: row.span),
       "canonicalise changes the propositions", row, &system)
     let others = Self.steps(of: canonical, &system)
     func canonicalTargets(_ steps: [Step]) -> [(row: [UInt32], pulses: UInt64)] {
-      steps.map { (Self.canonical($0.row, &system), $0.pulses) }
+      steps.map { (system.canonicalised($0.row), $0.pulses) }
     }
     let (mine, theirs) = (canonicalTargets(steps), canonicalTargets(others))
     let isSame =
@@ -145,15 +130,6 @@ public struct SystemAudit: Sendable {
         mine.count { $0 == step } == theirs.count { $0 == step }
       }
     expect(isSame, "canonicalise changes the successors", row, &system)
-  }
-
-  private static func canonical<System: TransitionSystem>(
-    _ row: [UInt32], _ system: inout System
-  ) -> [UInt32] {
-    var row = row
-    var draft = row.mutableSpan
-    system.canonicalise(&draft)
-    return row
   }
 
   private mutating func expect<System: TransitionSystem>(

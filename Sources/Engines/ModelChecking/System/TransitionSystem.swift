@@ -25,8 +25,7 @@ public protocol TransitionSystem: Sendable {
   ///
   /// It must reach every combination of propositions at the same distance, counted in single steps.
   var compound: Self? { get }
-  /// A system with fewer states than ``compound``, which need not preserve distances. Nil by
-  /// default.
+  /// A stronger reduction than ``compound``, which may lose shortest paths. Nil by default.
   var condensed: Self? { get }
   /// Whether ``compound`` and ``condensed`` rely on unverified hints. A search of them then proves
   /// nothing. False by default.
@@ -148,6 +147,13 @@ extension TransitionSystem {
   @inlinable
   public mutating func canonicalise(_ row: inout MutableSpan<UInt32>) {}
 
+  mutating func canonicalised(_ row: [UInt32]) -> [UInt32] {
+    var row = row
+    var draft = row.mutableSpan
+    canonicalise(&draft)
+    return row
+  }
+
   public mutating func singleSteps(
     ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>
   ) -> [Int]? { [ordinal] }
@@ -162,7 +168,7 @@ extension TransitionSystem {
   ) -> UInt64 {
     if row.indices.allSatisfy({ row[$0] == next[$0] }) { return 0 }
     var bits: UInt64 = 0
-    for (number, demand) in fairness.enumerated() where demand.actions.contains(action) {
+    for (number, condition) in fairness.enumerated() where condition.actions.contains(action) {
       bits |= 1 << UInt64(number)
     }
     return bits

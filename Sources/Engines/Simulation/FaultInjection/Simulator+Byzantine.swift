@@ -4,7 +4,6 @@ public import Machine
 
 // Performs the effects of Byzantine nodes, and counts them per behaviour.
 extension Simulator {
-  /// Shares the signing keys among colluding Byzantine nodes.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func shareColludersKeys() {
     for sender in plan.faults.byzantine {
@@ -86,7 +85,7 @@ extension RunCounters {
     return UInt16(behaviourSets.count)
   }
 
-  /// Counts one requested fault for each behaviour in the set.
+  /// Counts one attempted fault for each Byzantine behaviour in the set.
   mutating func count(_ behaviours: BehaviourSet, isInjected: Bool = true) {
     for number in behaviours.numbers {
       byBehaviour[number].requested += 1
@@ -94,7 +93,7 @@ extension RunCounters {
     }
   }
 
-  /// Counts one effective fault for each behaviour in the set.
+  /// Counts one fault that had an effect, for each Byzantine behaviour in the set.
   mutating func countEffective(_ behaviours: BehaviourSet) {
     for number in behaviours.numbers { byBehaviour[number].effective += 1 }
   }

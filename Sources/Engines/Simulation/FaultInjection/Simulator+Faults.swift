@@ -58,7 +58,7 @@ extension Simulator {
 
   /// Counts a request that is due now, and puts the next one into the queue.
   @usableFromInline
-  mutating func advanceLoad(_ entry: EventQueue.Entry) {
+  mutating func scheduleNextRequest(_ entry: EventQueue.Entry) {
     let (index, host) = (Int(entry.slot), Int(entry.to))
     // The host index is in bounds.
     if unsafe hosts[host].isCorrect { meter.recordDueRequest(at: entry.time, host: host) }
@@ -70,7 +70,6 @@ extension Simulator {
     if time < loads[index].plan.until { enqueueRequest(index, at: time.microseconds) }
   }
 
-  /// Decodes the action of a fault entry in the event queue.
   func faultAction(of entry: EventQueue.Entry) -> FaultAction {
     guard let action = FaultAction(rawValue: UInt8(entry.from)) else {
       preconditionFailure("invalid fault action")
@@ -78,7 +77,6 @@ extension Simulator {
     return action
   }
 
-  /// Performs a planned fault.
   @usableFromInline
   @inline(never)
   mutating func injectFault(_ entry: EventQueue.Entry) {
@@ -100,7 +98,6 @@ extension Simulator {
     }
   }
 
-  /// Returns the time on a node's local clock.
   @usableFromInline
   @inline(never)
   mutating func localTime(of host: Int) -> Ticks {
@@ -136,8 +133,8 @@ extension Simulator {
     // The host index is in bounds.
     unsafe hosts[host].blockedBy = hosts[host].pauses > 0 ? .paused : []
     unsafe hosts[host].incarnation += 1
-    meter.countUnreportedAsMissed(host: host, now: now)
-    dispatchOutOfLine(
+    meter.countMissedRequests(host: host, now: now)
+    dispatchNotInlined(
       EventQueue.Entry(
         time: now, order: EventClass.fault.order(lastSequenceNumber), slot: 0, to: UInt16(host),
         from: 0))
@@ -159,7 +156,7 @@ extension Simulator {
     let records = writes.map(\.record)
     // The host index is in bounds. Only a restart can recover records.
     if unsafe hosts[host].incarnation > 1 { observeRecoveredRecords(records, host) }
-    stepOutOfLine(host, .start(durable: records), due: entry.time)
+    runStepNotInlined(host, .start(durable: records), due: entry.time)
   }
 
   /// Emits the facts about the records that a correct node has recovered.
@@ -197,7 +194,7 @@ extension Simulator {
 
   /// Crashes a node. Only its durable records survive.
   @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func crashNode(_ host: Int) {
+  mutating func crashNode(_ host: Int) {
     // The host index is in bounds.
     let wasUp = unsafe !hosts[host].blockedBy.contains(.down)
     record(.crash, host: host)
@@ -222,18 +219,6 @@ extension Simulator {
     tally[.restart].injected += 1
     tally[.restart].effective += 1
     startNode(host)
-  }
-
-  /// Performs a schedule's `crash` step.
-  mutating func crashNow(_ host: Int) {
-    tally[.crash].requested += 1
-    crashNode(host)
-  }
-
-  /// Performs a schedule's `restart` step.
-  mutating func restartNow(_ host: Int) {
-    tally[.restart].requested += 1
-    restart(host)
   }
 
   @_semantics("optimize.sil.specialize.generic.never")

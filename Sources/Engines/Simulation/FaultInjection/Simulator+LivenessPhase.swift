@@ -6,14 +6,14 @@ import TemporalLogic
 
 // The liveness phase: a quorum stabilises, and the faults of all other nodes become permanent.
 extension Simulator {
-  /// Ends all faults of the stable nodes, and notifies the monitors.
+  /// Ends all faults of the nodes that must now make progress, and notifies the monitors.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func beginLivenessPhase() {
-    guard let healing = plan.livenessPhase else { return }
+    guard let phase = plan.livenessPhase else { return }
     record(.beginLivenessPhase, host: nil)
     isInLivenessPhase = true
     livenessPhaseStart = Ticks(now)
-    for node in healing.nodes {
+    for node in phase.nodes {
       let host = Int(node.index)
       // The node IDs were validated in `init`, so the index is in bounds.
       if unsafe hosts[host].pauses > 0 {
@@ -26,7 +26,7 @@ extension Simulator {
       for store in stores[host].indices { stores[host][store].removeFaults() }
     }
     monitors.beginLivenessPhase(
-      core: healing.core, within: healing.within.microseconds,
+      core: phase.core, within: phase.within.microseconds,
       at: RunPosition(step: recorder.events, microseconds: now, node: 0))
   }
 
@@ -49,14 +49,14 @@ extension Simulator {
     }
   }
 
-  /// Whether the liveness phase cancels a planned action: a fault of a stable node, or any
-  /// recovery.
+  /// Whether the liveness phase cancels a planned action. Nodes that must make progress get no new
+  /// faults, and all other faults become permanent.
   @_semantics("optimize.sil.specialize.generic.never")
   func isCancelledByLivenessPhase(_ action: FaultAction, _ slot: Int) -> Bool {
-    guard isInLivenessPhase, let healing = plan.livenessPhase else { return false }
+    guard isInLivenessPhase, let phase = plan.livenessPhase else { return false }
     switch action {
-    case .crash: return healing.nodes.contains(plan.faults.crashes[slot].node)
-    case .pause: return healing.nodes.contains(plan.faults.pauses[slot].node)
+    case .crash: return phase.nodes.contains(plan.faults.crashes[slot].node)
+    case .pause: return phase.nodes.contains(plan.faults.pauses[slot].node)
     case .resume, .endPartition, .restart: return true
     case .start, .beginPartition, .beginLivenessPhase, .reachDownlink: return false
     }

@@ -21,8 +21,7 @@ struct BlockingReasons: OptionSet {
   static var busy: BlockingReasons { BlockingReasons(rawValue: 4) }
 }
 
-/// The state of the simulated machine that runs one node: CPU cores, input queue, crashes and
-/// pauses.
+/// The simulated machine that runs one node: CPU cores, input queue, crashes and pauses.
 ///
 /// Host i runs node i. The second copies of Twins nodes run on additional hosts.
 @frozen
@@ -64,11 +63,6 @@ struct HostState {
   @usableFromInline
   var inputQueue = InputQueue()
 
-  @inlinable
-  init(identity: NodeID, cores: UInt16) {
-    self.identity = identity
-    self.cores = cores
-  }
 }
 
 /// The FIFO queue of inputs that wait for a busy or paused node.
@@ -127,15 +121,4 @@ struct DeferredEffects<S: System> {
   @usableFromInline
   var totalPausedTime: UInt64
 
-  @inlinable
-  init(
-    effects: ContiguousArray<Effect<S>>, incarnation: UInt32, due: UInt64, step: UInt64,
-    totalPausedTime: UInt64
-  ) {
-    self.effects = effects
-    self.incarnation = incarnation
-    self.due = due
-    self.step = step
-    self.totalPausedTime = totalPausedTime
-  }
 }

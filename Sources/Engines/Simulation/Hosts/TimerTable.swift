@@ -75,7 +75,6 @@ struct TimerTable<Timer: Labelled> {
     }
   }
 
-  /// Removes and returns a timer that has fired.
   @inlinable
   mutating func removeFired(_ number: UInt32, host: Int) -> Timer {
     let timer = slots[Int(number)].timer
@@ -86,7 +85,6 @@ struct TimerTable<Timer: Labelled> {
     return timer
   }
 
-  /// Cancels all timers of a node.
   @inlinable
   mutating func removeAll(host: Int) {
     staleCount += active[host].count

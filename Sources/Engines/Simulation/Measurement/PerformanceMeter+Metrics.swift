@@ -8,8 +8,7 @@ struct NodeMetrics {
   var work = Ticks.zero
   var counters = OrderedMap<String, UInt64>()
   var gauges = OrderedMap<String, Gauge>()
-  /// The due times of requests that this client has not yet handled, because it is busy, paused or
-  /// down, or has lost them.
+  /// The due times of requests that this client has not handled yet, or has lost.
   var unreported: ArraySlice<UInt64> = []
   var wait = ReplyWait()
   var offered = 0
@@ -35,15 +34,14 @@ struct SlotPhaseTimes: Sendable {
 
 // Per-node metrics, the latency breakdown, and resource utilisation.
 extension PerformanceMeter {
-  /// The number of recent slots with phase times. For older slots, all latency counts as the last
-  /// phase.
+  /// The number of recent consensus slots whose phase times are kept.
   private static let keptSlots: UInt64 = 1 << 16
 
   @usableFromInline
   @inline(never)
   mutating func record(_ metric: Metric, host: Int, now: UInt64) {
     switch metric {
-    case .milestone: break  // The simulator passes it on with its due time.
+    case .milestone: break  // Handled in `Simulator.performEffect`.
     case .count(let name, let step): nodes[host].counters[name, default: 0] += UInt64(step)
     case .refused(let reason): refusals[reason, default: 0] += 1
     case .saturated(let name, let isFull):
@@ -127,8 +125,8 @@ extension PerformanceMeter {
       let loadEnd = min(
         plan.hasWarmup ? planned : max(planned, Ticks(dueTimes?.last ?? 0)), Ticks(end))
       result.until = plan.hasWarmup ? loadEnd : max(loadEnd, Ticks(wait.lastAnswer))
-      // Requests still in flight are not a backlog. So exclude the demand of twice the minimum
-      // latency, but keep at least half of all requests.
+      // Requests due within the last two minimum latencies are in flight, not a backlog. Exclude
+      // them, but keep at least half of all requests.
       let time = result.until - plan.from - (minLatency ?? .zero) * 2
       let requests = UInt128(inWindow.offered - min(inWindow.rejected, inWindow.offered))
       let length = UInt128(max((loadEnd - plan.from).microseconds, 1))
@@ -143,7 +141,7 @@ extension PerformanceMeter {
   ///
   /// - Returns: The time for which faults stalled the cluster or a client, and the worst fault's
   ///   kind.
-  private mutating func finishOpenWaits() -> (time: UInt64, fault: String)? {
+  private mutating func recordUnansweredClients() -> (time: UInt64, fault: String)? {
     // Only a wait that is much longer than the minimum latency counts as a stall.
     let stall = (minLatency ?? .zero) * 4
     if wait.open > 0 { recordServiceGap(until: end) }
@@ -199,7 +197,9 @@ extension PerformanceMeter {
       for gauge in nodes[host].gauges { recordBusyTime(gauge.key, gauge.value.total, at: name) }
     }
     recordBusyTime("link", busiestLink.time, at: busiestLink.name)
-    if let stall = finishOpenWaits() { recordBusyTime("faults", stall.time, at: stall.fault) }
+    if let stall = recordUnansweredClients() {
+      recordBusyTime("faults", stall.time, at: stall.fault)
+    }
     measured.windows = recoveries.map(\.result)
     measured.busy = busiest.values
     measured.clientResources = busiest.keys.filter { resource in

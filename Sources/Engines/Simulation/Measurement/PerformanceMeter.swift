@@ -30,12 +30,10 @@ struct PerformanceMeter {
   /// The end of the run, once it is known. Later requests are not measured.
   var end = UInt64.max
   var completingStage: Int
-  /// The minimum latency from sending to reply, among requests during which no fault began or
-  /// ended.
+  /// The minimum latency from sending to reply, among requests that saw no fault begin or end.
   var minLatency: Ticks?
   var wait = ReplyWait()
-  /// The lengths of service gaps that overlap a fault. In a gap, requests wait and none is
-  /// answered.
+  /// The lengths of the intervals during faults in which requests waited and none was answered.
   var gaps = Histogram(digits: .two)
   var recoveries: [RecoveryTracker] = []
   /// The completion latency of each region's clients.
@@ -81,7 +79,6 @@ struct PerformanceMeter {
     series[at: now].dropped += 1
   }
 
-  /// Records the length of a node's input queue.
   mutating func recordQueueLength(_ length: Int, at now: UInt64) {
     let longest = max(series[at: now].longestQueue, UInt64(length))
     series[at: now].longestQueue = longest
@@ -145,7 +142,7 @@ struct PerformanceMeter {
   }
 
   /// Counts the due requests that a restarting client never handled as missed.
-  mutating func countUnreportedAsMissed(host: Int, now: UInt64) {
+  mutating func countMissedRequests(host: Int, now: UInt64) {
     while let due = nodes[host].unreported.popFirst() {
       if isInMeasurementWindow(due, now) {
         missed.append(Request(due: due, sent: due, host: UInt16(host)))
@@ -161,8 +158,9 @@ struct PerformanceMeter {
     }
   }
 
-  /// Returns the due time of a newly reported request: `instant` if that request is pending or none
-  /// is, otherwise the oldest pending due time.
+  /// Matches a request that a client reports with an unhandled arrival, and returns its due time.
+  /// Prefers the arrival at `instant`, then the oldest. Without any, the request is due at
+  /// `instant`.
   private mutating func takeDueTime(_ instant: UInt64, host: Int) -> UInt64 {
     guard let latest = nodes[host].unreported.last else {
       recordOfferedRequest(at: instant, host: host)

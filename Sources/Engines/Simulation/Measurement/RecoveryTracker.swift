@@ -4,8 +4,7 @@ import Outcomes
 /// Measures the recovery time after one fault, and the longest service gap during it.
 struct RecoveryTracker {
   private(set) var window: FaultWindow
-  /// The outstanding requests that were due before the fault ended, or after a permanent fault
-  /// began.
+  /// The number of unanswered requests that recovery waits for; see `tracksRequest(due:)`.
   private var open = 0
 
   init(_ window: FaultWindow) { self.window = window }
@@ -35,7 +34,6 @@ struct RecoveryTracker {
     window.from < Ticks(now) && Ticks(since) < window.until
   }
 
-  /// Whether the fault begins or ends in a span of time.
   func faultBeginsOrEnds(_ since: UInt64, _ now: UInt64) -> Bool {
     overlapsFault(since, now) && (Ticks(since) <= window.from || window.until <= Ticks(now))
   }

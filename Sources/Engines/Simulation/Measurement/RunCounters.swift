@@ -32,7 +32,7 @@ struct RunCounters {
     set { faults[Int(kind.rawValue)] = newValue }
   }
 
-  /// Counts a random fault as requested and injected.
+  /// Counts a randomly drawn fault, such as a lost message.
   @inlinable
   mutating func count(_ kind: FaultKind, isEffective: Bool = true) {
     self[kind].requested += 1

@@ -6,7 +6,7 @@ struct Transfer: Sendable {
   /// Picoseconds, so that the rounding of sending times does not add up.
   typealias Time = UInt128
 
-  /// The message's slot in the slab, and its length in bytes.
+  /// The message's index in the `MessageSlab`, and its length in bytes.
   var message: UInt32, length: UInt32
   /// The indices of the sending and the receiving host.
   var sender: Int, receiver: Int

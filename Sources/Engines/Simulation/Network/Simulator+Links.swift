@@ -92,14 +92,13 @@ extension Simulator {
       if now >= synchrony.from.microseconds { isAfterGST = true }
     }
     if let synchrony = plan.synchrony { applyBound(synchrony) }
-    if let healing = plan.livenessPhase, let time = livenessPhaseStart {
-      applyBound(healing.synchrony(from: time))
+    if let phase = plan.livenessPhase, let time = livenessPhaseStart {
+      applyBound(phase.synchrony(from: time))
     }
     return (arrival, isAfterGST)
   }
 
-  /// Returns the host that receives a message. For a Twins node, this is the copy on the sender's
-  /// side.
+  /// Returns the receiving host. For a Twins node, this is the copy on the sender's side.
   ///
   /// - Returns: Nil if a Twins copy sends to a peer of the other copy.
   func route(from host: Int, to receiver: NodeID) -> Int? {
@@ -177,8 +176,7 @@ extension Simulator {
 
   /// Flips a random bit of an encoded message. An empty message is returned unchanged.
   ///
-  /// - Returns: The new message's slab index and the bit; nil if it no longer decodes and is
-  ///   dropped.
+  /// - Returns: The new message's slab index and the bit; nil if it no longer decodes.
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func corrupt(
     _ number: UInt32, over link: UnsafeMutablePointer<Network.Link>

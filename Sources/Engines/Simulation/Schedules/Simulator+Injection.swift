@@ -33,14 +33,14 @@ extension Simulator {
     let entry = EventQueue.Entry(
       time: now, order: EventClass.delivery.order(lastSequenceNumber), slot: number,
       to: copy.map { UInt16(members + $0) } ?? receiver.index, from: sender.index)
-    processOutOfLine(entry, at: now)
+    processNotInlined(entry, at: now)
     return nil
   }
 
   /// Decodes and re-signs an injected message; nil if it is malformed or the node cannot forge it.
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func signInjectedMessage(_ bytes: [UInt8], by sender: NodeID) -> N.S.Message? {
-    guard let speech = plan.messageInjector, let message = try? N.S.Message(canonicalBytes: bytes)
+    guard let injector = plan.messageInjector, let message = try? N.S.Message(canonicalBytes: bytes)
     else {
       return nil
     }
@@ -49,7 +49,7 @@ extension Simulator {
     context.beginStep(
       as: sender, at: hasClocks ? localTime(of: host) : Ticks(now), key: cluster.members[host].key,
       nextTicket: unsafe hosts[host].nextTicket)
-    let signed = speech(sender, message, &context)
+    let signed = injector(sender, message, &context)
     context.markEffectsTaken()
     return signed
   }

@@ -13,7 +13,7 @@ extension Simulator {
   /// - Throws: `ScheduleError` at the first impossible step, unless the schedule skips such steps.
   public mutating func run(_ schedule: Schedule) throws(ScheduleError) -> RunRecord.EndReason {
     isScripted = true
-    processFaultsAndWork(until: 0)
+    processFaultsAndCompletions(until: 0)
     for (position, step) in schedule.steps.enumerated() {
       guard isWithinLimits() else { return exceededLimit ?? .eventLimit }
       if let reason = performStep(step, isLenient: schedule.isLenient) {
@@ -22,7 +22,7 @@ extension Simulator {
         if schedule.isLenient { continue }
         throw ScheduleError(step: position, reason: reason, pending: describePendingEvents())
       }
-      processFaultsAndWork(until: now)
+      processFaultsAndCompletions(until: now)
     }
     isScripted = false
     return schedule.continuesAfterLastStep ? run() : .schedule
@@ -43,25 +43,27 @@ extension Simulator {
     case .crash(let node), .restart(let node):
       guard node.index < hostCount else { return .unknownNode }
       now = step.at?.microseconds ?? now
-      processFaultsAndWork(until: now)
+      processFaultsAndCompletions(until: now)
       let before = recorder.events
       if case .crash = step.action {
-        crashNow(Int(node.index))
+        tally[.crash].requested += 1
+        crashNode(Int(node.index))
       } else {
-        restartNow(Int(node.index))
+        tally[.restart].requested += 1
+        restart(Int(node.index))
       }
       recordPerformedStep(step, after: before)
     case .heal:
       guard plan.livenessPhase != nil, !isInLivenessPhase else { return .noLivenessPhase }
       now = step.at?.microseconds ?? now
-      processFaultsAndWork(until: now)
+      processFaultsAndCompletions(until: now)
       let before = recorder.events
       dropMessagesInFlight()
       beginLivenessPhase()
       recordPerformedStep(step, after: before)
     case .inject(let label, let sender, let receiver, let bytes):
       now = step.at?.microseconds ?? now
-      processFaultsAndWork(until: now)
+      processFaultsAndCompletions(until: now)
       let before = recorder.events
       if let reason = injectMessage(step.action, label, by: sender, to: receiver, bytes) {
         return reason
@@ -71,7 +73,7 @@ extension Simulator {
       guard let candidate = findPendingInput(step, isLenient) else { return .inputNotPending }
       let isNever = candidate.entry.time == Ticks.never.microseconds
       let time = step.at?.microseconds ?? (isNever ? now : max(now, candidate.entry.time))
-      processFaultsAndWork(until: time)
+      processFaultsAndCompletions(until: time)
       // Look up the input again: a fault may have removed it meanwhile.
       guard let found = findPendingInput(step, isLenient) else { return .inputNotPending }
       return performInputStep(step, found, at: time)
@@ -110,7 +112,7 @@ extension Simulator {
     done.inputKey = found.mark
     let before = recorder.events
     entry.time = min(entry.time, time)
-    processOutOfLine(entry, at: max(now, time))
+    processNotInlined(entry, at: max(now, time))
     recordPerformedStep(done, after: before)
     return nil
   }
@@ -129,7 +131,7 @@ extension Simulator {
   }
 
   /// Processes planned faults up to `time`, and continues until no step is in progress.
-  private mutating func processFaultsAndWork(until time: UInt64) {
+  private mutating func processFaultsAndCompletions(until time: UInt64) {
     while isWithinLimits() {
       let entries = pendingEvents { entry in
         let kind = EventClass(order: entry.order)
@@ -138,13 +140,13 @@ extension Simulator {
       let isWorking = entries.contains { EventClass(order: $0.order) == .completion }
       guard let first = entries.first, isWorking || first.time <= time else { return }
       queue.removeAll { $0.order == first.order }
-      processOutOfLine(first, at: max(now, first.time))
+      processNotInlined(first, at: max(now, first.time))
     }
   }
 
   /// Finds the pending input that a schedule step selects.
   private func findPendingInput(_ step: Schedule.Step, _ isLenient: Bool) -> MatchedInput? {
-    var matching = pendingEvents { self.isMatch($0, step.action) }
+    var matching = pendingEvents { self.matchesAction($0, step.action) }
     let nth: Int
     switch step.action {
     case .deliver(_, _, _, let number):
@@ -176,18 +178,13 @@ extension Simulator {
       guard other.view == mark.view, other.slot == mark.slot else { continue }
       let likeness = (other.payload == mark.payload ? 1 : 0) + (other.host == mark.host ? 2 : 0)
       let distance = abs(position + 1 - nth)
-      guard let known = best else {
-        best = (likeness, distance, position)
-        continue
-      }
-      if likeness > known.likeness || (likeness == known.likeness && distance < known.distance) {
-        best = (likeness, distance, position)
-      }
+      if let best, (likeness, -distance) <= (best.likeness, -best.distance) { continue }
+      best = (likeness, distance, position)
     }
     return best?.position
   }
 
-  private func inputKey(of entry: EventQueue.Entry) -> Schedule.InputKey {
+  func inputKey(of entry: EventQueue.Entry) -> Schedule.InputKey {
     switch EventClass(order: entry.order) {
     case .delivery:
       // A queued delivery keeps its message in the slab.
@@ -215,7 +212,7 @@ extension Simulator {
     unsafe entry.to == node.index || hosts[Int(entry.to)].identity == node
   }
 
-  private func isMatch(_ entry: EventQueue.Entry, _ action: Schedule.Action) -> Bool {
+  private func matchesAction(_ entry: EventQueue.Entry, _ action: Schedule.Action) -> Bool {
     let kind = EventClass(order: entry.order)
     switch action {
     case .deliver(let label, let from, let to, _):

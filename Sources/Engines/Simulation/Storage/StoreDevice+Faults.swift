@@ -8,8 +8,8 @@ struct StoreFaultSource {
   let fault: StoreFault
   var stream: RandomStream
 
-  /// Draws whether the fault affects this write or crash. If so, counts it as requested.
-  mutating func drawOccurrence(at now: UInt64, _ tally: inout RunCounters) -> Bool {
+  /// Decides at random whether the fault affects this write or crash, and counts it if so.
+  mutating func shouldInject(at now: UInt64, _ tally: inout RunCounters) -> Bool {
     guard fault.isActive(at: Ticks(now)), stream.chance(fault.chance) else { return false }
     tally[fault.kind.faultKind].requested += 1
     return true
@@ -51,7 +51,7 @@ extension StoreDevice {
     var (isFailing, isEarly) = (false, false)
     var rot: UInt64?
     for index in faultSources.indices where !faultSources[index].fault.kind.isTriggeredByCrash {
-      guard faultSources[index].drawOccurrence(at: now, &tally) else { continue }
+      guard faultSources[index].shouldInject(at: now, &tally) else { continue }
       let later = time + faultSources[index].fault.by
       switch faultSources[index].fault.kind {
       case .delay:
@@ -114,7 +114,7 @@ extension StoreDevice {
     lastAcknowledged = 0
     var left = 0
     for index in faultSources.indices where faultSources[index].fault.kind.isTriggeredByCrash {
-      guard faultSources[index].drawOccurrence(at: now, &tally) else { continue }
+      guard faultSources[index].shouldInject(at: now, &tally) else { continue }
       let fault = faultSources[index].fault
       switch fault.kind {
       case .torn where left == 0: left = tearLastWrite(unfinished, at: now, &tally)

@@ -9,12 +9,6 @@ public struct Divergence<Entry: Equatable & Sendable>: Equatable, Sendable {
   /// The second run's events around the difference.
   public var second: [Entry]
 
-  public init(event: UInt64, first: [Entry], second: [Entry]) {
-    self.event = event
-    self.first = first
-    self.second = second
-  }
-
   /// The result of comparing two runs.
   public enum Comparison: Equatable, Sendable {
     /// The runs are identical.
@@ -61,16 +55,7 @@ extension Divergence {
   private static func firstDifferingRange(_ left: RunDigests, _ right: RunDigests) -> Range<UInt64>
   {
     let common = min(left.digests.count, right.digests.count)
-    // Binary search for the first digest that differs.
-    var (low, high) = (0, common)
-    while low < high {
-      let middle = (low + high) / 2
-      if left.digests[middle] == right.digests[middle] {
-        low = middle + 1
-      } else {
-        high = middle
-      }
-    }
+    let low = (0..<common).partitionPoint { left.digests[$0] == right.digests[$0] }
     let start = UInt64(low) * RunDigests.interval + 1
     let end = low < common ? start + RunDigests.interval : max(left.events, right.events) + 1
     return start..<max(start, end)

@@ -16,7 +16,7 @@ public struct RunJournal: Sendable {
     public var step: Schedule.Step
   }
 
-  /// Attributes queue entries to `event`: from sequence number `after + 1` up to the next span.
+  /// Marks `event` as the cause of the queue entries numbered above `after`, up to the next range.
   private struct CauseRange {
     var after: UInt64
     var event: UInt64
@@ -29,7 +29,7 @@ public struct RunJournal: Sendable {
     /// An ID shared by the duplicates of one message on one link.
     var group: UInt64
     /// The message's identity before corruption.
-    var original: Schedule.InputKey?
+    var original: Schedule.InputKey
     /// The message's type before corruption.
     var label: UInt8
     /// The index of the flipped bit; nil if the copy is intact.
@@ -71,11 +71,7 @@ public struct RunJournal: Sendable {
 
   /// Returns the event that created a queue entry; 0 if there is none.
   func causingEvent(of sequence: UInt64) -> UInt64 {
-    var (low, high) = (0, spans.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if spans[middle].after < sequence { low = middle + 1 } else { high = middle }
-    }
+    let low = spans.indices.partitionPoint { spans[$0].after < sequence }
     return low > 0 ? spans[low - 1].event : 0
   }
 
@@ -95,16 +91,11 @@ public struct RunJournal: Sendable {
 
   /// Returns the record of a corrupted or duplicated message; nil for other messages.
   func messageCopy(of sequence: UInt64) -> MessageCopy? {
-    var (low, high) = (0, copies.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if copies[middle].sequence < sequence { low = middle + 1 } else { high = middle }
-    }
+    let low = copies.indices.partitionPoint { copies[$0].sequence < sequence }
     return low < copies.count && copies[low].sequence == sequence ? copies[low] : nil
   }
 
-  /// Appends a delivery. If a duplicate was delivered earlier, that step must keep a copy in
-  /// flight.
+  /// Appends a delivery. An earlier delivery of a duplicate is changed to keep a copy in flight.
   mutating func add(arrival step: Schedule.Step, of copy: MessageCopy) {
     if let earlier = arrivals.insert(copy.group, steps.count) {
       steps[earlier].step.keepsCopy = true

@@ -24,18 +24,17 @@ extension Simulator {
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func capture(delivery slot: InFlightMessage<N.S.Message>, _ entry: EventQueue.Entry) {
     addToJournal(slot, entry)
-    // Skipped events name their values too, so that all traces of a run use the same names.
+    // Assign value names ("batch A") in skipped events too, so that all traces of a run agree.
     let namesValues =
       plan.isJournalled && plan.capturedSubset?.isEmpty != true || plan.onEvent != nil
     let values = namesValues ? valueNamer.describe(slot.message) : (text: "", digest: nil)
-    guard let causes = beginTraceEntry(host: Int(entry.to)) else { return }
+    guard beginTraceEntry() else { return }
     var line = TraceEntry(
       step: recorder.events, microseconds: now, action: "deliver",
       node: name(ofHost: Int(entry.to)), from: name(ofHost: Int(entry.from)),
       label: N.S.Message.labels[Int(slot.label)], view: slot.view, slot: slot.slot,
       length: slot.length, payload: slot.fingerprint)
     line.forged = behaviourNames(forgeryID: slot.forgeryID)
-    line.causes = causes
     (line.values, line.namedDigest) = values
     line.isCorrupted = journal?.messageCopy(of: Self.sequenceNumber(of: entry.order))?.bit != nil
     line.isFromByzantineNode = plan.faults.byzantine.contains(NodeID(Int(entry.from)))
@@ -48,12 +47,11 @@ extension Simulator {
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func capture(timer: N.S.Timer, _ kind: EventClass, _ entry: EventQueue.Entry) {
     addToJournal(timer, kind, entry)
-    guard let causes = beginTraceEntry(host: Int(entry.to)) else { return }
-    var line = TraceEntry(
+    guard beginTraceEntry() else { return }
+    let line = TraceEntry(
       step: recorder.events, microseconds: now, action: kind.traceName,
       node: name(ofHost: Int(entry.to)), from: nil, label: timer.labelText, view: timer.view,
       slot: timer.slot, length: UInt32(scratch.count), payload: scratch.fingerprint)
-    line.causes = causes
     emitTraceEntry(line)
     beginTracedStep(Int(entry.to))
   }
@@ -63,15 +61,14 @@ extension Simulator {
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func capture(acknowledgement entry: EventQueue.Entry) {
     addToJournal(acknowledgement: entry)
-    guard let causes = beginTraceEntry(host: Int(entry.to)) else { return }
+    guard beginTraceEntry() else { return }
     let isStored = entry.from < Self.failedWriteFlag
     let store = entry.from & (Self.failedWriteFlag - 1)
-    var line = TraceEntry(
+    let line = TraceEntry(
       step: recorder.events, microseconds: now, action: isStored ? "stored" : "failed",
       node: name(ofHost: Int(entry.to)), from: nil,
       label: storeName(store, ofHost: Int(entry.to)), view: 0, slot: UInt64(entry.slot),
       length: 0, payload: stores[Int(entry.to)][Int(store)].fingerprint(of: Ticket(entry.slot)))
-    line.causes = causes
     emitTraceEntry(line)
     beginTracedStep(Int(entry.to))
   }
@@ -81,12 +78,11 @@ extension Simulator {
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func capture(fault action: FaultAction, host: Int?, length: UInt32, payload: UInt64) {
     addToJournal(action, host: host)
-    guard let causes = beginTraceEntry(host: host) else { return }
+    guard beginTraceEntry() else { return }
     let node = if let host { name(ofHost: host) } else { "network" }
-    var line = TraceEntry(
+    let line = TraceEntry(
       step: recorder.events, microseconds: now, action: action.traceName,
       node: node, from: nil, label: "", view: 0, slot: 0, length: length, payload: payload)
-    line.causes = causes
     emitTraceEntry(line)
     // Only a start gets a state diff. A crash discards the whole state.
     if let host, action == .start { beginTracedStep(host) }
@@ -97,7 +93,7 @@ extension Simulator {
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func capture(fact: N.S.Fact, _ latch: FactChange, step: UInt64) {
-    guard let position = position(ofCaptured: step) else { return }
+    guard let position = traceIndex(ofEvent: step) else { return }
     captured[position].addFact(fact, latch)
   }
 
@@ -106,7 +102,7 @@ extension Simulator {
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func captureLog() {
-    guard let lines = context.logLines.take(), let index = position(ofCaptured: recorder.events)
+    guard let lines = context.logLines.take(), let index = traceIndex(ofEvent: recorder.events)
     else { return }
     captured[index].log = lines
   }
@@ -119,7 +115,7 @@ extension Simulator {
     drop: MessageRecord.DropReason, _ number: UInt32, to host: Int, order: UInt64?
   ) {
     guard let event = journal?.causingEvent(of: order.map(Self.sequenceNumber) ?? .max),
-      let position = position(ofCaptured: event), isCaptured
+      let position = traceIndex(ofEvent: event), isCaptured
     else { return }
     // The message is still in the slab.
     let label = N.S.Message.labels[unsafe Int(slab.base[Int(number)].label)]
@@ -129,17 +125,14 @@ extension Simulator {
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func emitTraceEntry(_ entry: TraceEntry) {
     var entry = entry
+    entry.causes = journal?.history[entry.step]
     entry.isPartitioned = !network.partitions.isEmpty
-    if let witness = plan.onEvent { witness(entry) } else { captured.append(entry) }
+    if let onEvent = plan.onEvent { onEvent(entry) } else { captured.append(entry) }
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
-  private func position(ofCaptured step: UInt64) -> Int? {
-    var (low, high) = (0, captured.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if captured[middle].step < step { low = middle + 1 } else { high = middle }
-    }
+  private func traceIndex(ofEvent step: UInt64) -> Int? {
+    let low = captured.indices.partitionPoint { captured[$0].step < step }
     return low < captured.count && captured[low].step == step ? low : nil
   }
 
@@ -153,22 +146,13 @@ extension Simulator {
     stream(done)
   }
 
-  /// Completes the previous trace entry, and decides whether the current event gets an entry.
-  ///
-  /// - Returns: Nil to skip the event. Otherwise its causes, which are nil without a journal.
+  /// Completes the previous trace entry, and returns whether the current event gets an entry.
   @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func beginTraceEntry(host: Int?) -> CausalHistory.Causes?? {
+  private mutating func beginTraceEntry() -> Bool {
     recordStateChanges()
-    let event = recorder.events
-    if let kept = plan.capturedSubset {
-      var (low, high) = (0, kept.count)
-      while low < high {
-        let middle = (low + high) / 2
-        if kept[middle] < event { low = middle + 1 } else { high = middle }
-      }
-      guard low < kept.count, kept[low] == event else { return nil }
-    }
-    return .some(journal.map { $0.history[event] })
+    guard let kept = plan.capturedSubset else { return true }
+    let index = kept.indices.partitionPoint { kept[$0] < recorder.events }
+    return index < kept.count && kept[index] == recorder.events
   }
 
   /// Turns logging on for the coming step, and keeps the node's state for a diff.

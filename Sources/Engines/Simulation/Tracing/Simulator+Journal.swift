@@ -39,12 +39,9 @@ extension Simulator {
     let copy = journal?.messageCopy(of: sequence)
     var step = Schedule.Step(
       .deliver(
-        label: copy?.original == nil ? slot.label : copy?.label ?? slot.label,
+        label: copy?.label ?? slot.label,
         from: NodeID(Int(entry.from)), to: receiverID(of: entry), nth: 1), at: Ticks(now))
-    step.inputKey =
-      copy?.original
-      ?? Schedule.InputKey(
-        view: slot.view, slot: slot.slot, payload: slot.fingerprint, host: entry.to)
+    step.inputKey = copy?.original ?? inputKey(of: entry)
     step.flippedBit = copy?.bit
     if let copy {
       journal?.add(arrival: step, of: copy)
@@ -81,7 +78,7 @@ extension Simulator {
         node: receiverID(of: entry),
         store: StoreID(UInt8(entry.from & (Self.failedWriteFlag - 1)))),
       at: Ticks(now))
-    step.inputKey = Schedule.InputKey(view: 0, slot: 0, payload: 0, host: entry.to)
+    step.inputKey = inputKey(of: entry)
     journal?.add(step)
   }
 
@@ -90,15 +87,10 @@ extension Simulator {
     guard addToCausalHistory(host: host, sequence: nil) else { return }
     if action == .beginLivenessPhase { journal?.add(Schedule.Step(.heal, at: Ticks(now))) }
     guard let host else { return }
-    switch action {
-    case .crash: journal?.add(Schedule.Step(.crash(NodeID(host)), at: Ticks(now)))
-    case .start:
-      // The first start of a node is automatic. Only a restart needs a schedule step.
-      let isFirst = journal.map { $0.history[recorder.events].previous == 0 } ?? true
-      if !isFirst { journal?.add(Schedule.Step(.restart(NodeID(host)), at: Ticks(now))) }
-    case .restart, .pause, .resume, .beginPartition, .endPartition, .beginLivenessPhase,
-      .reachDownlink:
-      break
+    if action == .crash { journal?.add(Schedule.Step(.crash(NodeID(host)), at: Ticks(now))) }
+    // The first start of a node is automatic. Only a restart needs a schedule step.
+    if action == .start, journal?.history[recorder.events].previous != 0 {
+      journal?.add(Schedule.Step(.restart(NodeID(host)), at: Ticks(now)))
     }
   }
 

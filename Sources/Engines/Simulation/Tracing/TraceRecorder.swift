@@ -74,10 +74,14 @@ struct TraceRecorder: ~Copyable {
   @usableFromInline
   @inline(never)
   mutating func flush() {
+    hashBuffer()
+    if events % Self.snapshotInterval == 0 { digestSnapshots.append(digest.snapshot().raw.word0) }
+  }
+
+  private mutating func hashBuffer() {
     // The first `buffered` words are initialised.
     unsafe digest.update(UnsafeRawBufferPointer(start: buffer, count: buffered * 8))
     buffered = 0
-    if events % Self.snapshotInterval == 0 { digestSnapshots.append(digest.snapshot().raw.word0) }
   }
 
   /// Adds a node's final state to the trace digest, but not to the shape digest.
@@ -88,20 +92,12 @@ struct TraceRecorder: ~Copyable {
     unsafe buffer[buffered + 2] = 0
     unsafe buffer[buffered + 3] = fingerprint.littleEndian
     buffered += 4
-    if buffered == Self.bufferedRecords * 4 {
-      // The first `buffered` words are initialised.
-      unsafe digest.update(UnsafeRawBufferPointer(start: buffer, count: buffered * 8))
-      buffered = 0
-    }
+    if buffered == Self.bufferedRecords * 4 { hashBuffer() }
   }
 
   /// Ends the recording and writes the digests into a record.
   mutating func finish(into run: inout RunRecord) {
-    if buffered > 0 {
-      // The first `buffered` words are initialised.
-      unsafe digest.update(UnsafeRawBufferPointer(start: buffer, count: buffered * 8))
-      buffered = 0
-    }
+    if buffered > 0 { hashBuffer() }
     run.events = events
     run.traceDigest = digest.snapshot().description
     run.shapeDigest = shape.value.description

@@ -28,7 +28,6 @@ extension ClusterCore {
     }
   }
 
-  /// Whether the node may still crash.
   func mayCrash(_ local: UInt32) -> Bool {
     withLock { snapshotSummaries[Int(locals[Int(local)].snapshot)].mayCrash }
   }
@@ -54,7 +53,7 @@ extension ClusterCore {
     }
   }
 
-  /// Whether the timing of an input matters, whatever facts the step emits.
+  /// Whether an input never commutes with other steps, so that the search must branch on it.
   func isOrderSensitive(_ input: UInt32, for local: UInt32) -> Bool {
     withLock {
       let kind = isMessage(input) ? ActionTable.Kind.deliver : .timer
@@ -70,7 +69,7 @@ extension ClusterCore {
     case .obsolete: .obsolete
     // A premature message may set a resend timer.
     case .buffered: mayResend ? .buffered : .ignored
-    // A discarded message equals an undelivered message, except for liveness and resending.
+    // Delivering a message that the node drops matters only for liveness and resending.
     case .discarded: mustConsumeMessages || mayResend ? .actionable : .ignored
     case .vote(let subject, let kind, let missing):
       .vote(subject: subject, kind: kind, missing: missing)
@@ -166,8 +165,7 @@ extension ClusterCore {
       return SnapshotMove(
         move: move, isEager: commutes && canTakeEagerly(result, event, at: snapshot),
         edits: result.edits,
-        sentMessages: Array(
-          sentMessages[Int(move.firstSend)..<Int(move.firstSend + move.sendCount)]),
+        sentMessages: Array(sentMessages[move.sends]),
         relevance: use, needsByzantineMessage: needsByzantineMessage)
     }
   }

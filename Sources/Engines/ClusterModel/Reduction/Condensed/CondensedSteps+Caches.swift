@@ -4,10 +4,10 @@ import Determinism
 extension CondensedSteps {
   /// The classification of inputs for one node snapshot. It grows as new inputs appear.
   struct InputClassification: Sendable {
-    /// The inputs that cannot be delivered immediately: their timing matters, or the node ignores
-    /// them.
+    /// The inputs that the node ignores, or that do not commute with other steps.
     var notEager = InputSet()
-    /// The first commuting step that needs no inbox entry; -1 for none, -2 if not yet computed.
+    /// The first commuting step without an inbox entry, such as a restart; -1 if none, -2 if
+    /// unknown.
     var eagerStep = -2
     var classified = InputSet()
     /// The inputs that can be discarded.
@@ -20,7 +20,7 @@ extension CondensedSteps {
     var mayCrash: Bool?
   }
 
-  /// The votes for one subject that a node can receive.
+  /// The votes for one proposal (`subject`) that a node can receive.
   struct VoteTally: Sendable {
     let subject: UInt64
     /// The number of votes still needed for a quorum, after counting those the adversary can forge.
@@ -50,7 +50,7 @@ extension CondensedSteps {
     let consumesInput: Bool
     let needsByzantineMessage: Bool
     let relevance: InputRelevance
-    /// For a forged vote, the number of votes for its subject that the adversary can forge.
+    /// For a forged vote, how many votes for the same proposal the adversary can forge.
     let forgeableVotes: Int
     /// For a forged vote, the ID that it shares with the sender's conflicting votes.
     let group: Int

@@ -4,7 +4,7 @@ import Determinism
 extension CondensedSteps {
   /// Appends the IDs of a node's candidate steps to `chosen`.
   ///
-  /// - Parameter subject: The subject of the quorum being collected; nil to allow every step.
+  /// - Parameter subject: The proposal whose quorum is being delivered; nil to allow every step.
   mutating func chooseSteps(from state: NodeState, of node: Int, counting subject: UInt64?) {
     classifyInbox(at: state, of: node)
     pickDeliverableInputs(from: state, of: node, counting: subject)
@@ -39,7 +39,7 @@ extension CondensedSteps {
     return waiting + steps[id].forgeableVotes >= missing
   }
 
-  /// Returns a node's first step that can be taken immediately, and the resulting local state.
+  /// Returns a node's first step that commutes with all others, and the resulting local state.
   mutating func nextEagerStep(from state: NodeState, of node: Int) -> (id: Int, next: NodeState)? {
     pickDeliverableInputs(from: state, of: node, counting: nil, eagerOnly: true)
     for index in picked.indices {
@@ -80,14 +80,14 @@ extension CondensedSteps {
     let known = classifications[Int(local)].eagerStep
     if known != -2 { return known }
     let own = localSteps(local, of: node).range.first { steps[$0].isEager }
-    let id = own ?? decisiveForgedVote(local, of: node) ?? -1
+    let id = own ?? forgedVoteCompletingQuorum(local, of: node) ?? -1
     classifications[Int(local)].eagerStep = id
     return id
   }
 
   /// Returns a forged vote that can be delivered immediately, because forged votes alone complete
   /// its quorum. The sender must have no conflicting vote that would also complete a quorum.
-  private mutating func decisiveForgedVote(_ local: UInt32, of node: Int) -> Int? {
+  private mutating func forgedVoteCompletingQuorum(_ local: UInt32, of node: Int) -> Int? {
     if !options.hasAdversary { return nil }
     let votes = forgerySteps(local, to: node).range.filter { id in
       guard case .vote(_, _, let missing) = steps[id].relevance else { return false }
@@ -114,7 +114,7 @@ extension CondensedSteps {
     let open = eagerOnly ? state.inbox - classifications[id].notEager : state.inbox
     if subject == nil {
       var due = open & classifications[id].due
-      while let bit = due.popFirst() { insertByRank(bit, of: node) }
+      while let bit = due.popFirst() { insertInCanonicalOrder(bit, of: node) }
     }
     if (open & classifications[id].votes).isEmpty { return }
     var next = classifications[id].firstTally
@@ -128,17 +128,17 @@ extension CondensedSteps {
       // Votes of different kinds compete for the quorum, so the search must branch on them.
       if eagerOnly, hasCompetingVotes(from: kind, state.inbox) { continue }
       while kind >= 0 {
-        if let vote = lowestRanked(of: voteGroups[kind].votes & state.inbox, for: node),
+        if let vote = firstInCanonicalOrder(of: voteGroups[kind].votes & state.inbox, for: node),
           open.contains(vote)
         {
-          insertByRank(vote, of: node)
+          insertInCanonicalOrder(vote, of: node)
         }
         kind = voteGroups[kind].next
       }
     }
   }
 
-  /// Whether the inbox has votes of more than one kind.
+  /// Whether the inbox has votes for one proposal that differ in more than their sender.
   private func hasCompetingVotes(from first: Int, _ waiting: InputSet) -> Bool {
     var (kind, count) = (first, 0)
     while kind >= 0, count < 2 {
@@ -149,7 +149,7 @@ extension CondensedSteps {
   }
 
   /// Returns the input that comes first in the canonical order (see `InputTable.ranks`).
-  private func lowestRanked(of bits: InputSet, for node: Int) -> Int? {
+  private func firstInCanonicalOrder(of bits: InputSet, for node: Int) -> Int? {
     var bits = bits
     guard var first = bits.popFirst() else { return nil }
     while let other = bits.popFirst() {
@@ -158,7 +158,7 @@ extension CondensedSteps {
     return first
   }
 
-  private mutating func insertByRank(_ bit: Int, of node: Int) {
+  private mutating func insertInCanonicalOrder(_ bit: Int, of node: Int) {
     let rank = inputTables[node].ranks[bit]
     var position = picked.count
     while position > 0, picked[position - 1].rank > rank { position -= 1 }
@@ -189,7 +189,6 @@ extension CondensedSteps {
       // Only a node that crashes could need this message again.
       next.inbox = next.inbox - InputSet(steps[id].bit)
     }
-    // Discard obsolete messages.
     next.inbox = next.inbox - obsolete
     let isIdle =
       next.local == state.local && next.inbox == state.inbox

@@ -28,7 +28,7 @@ struct CondensedSteps: Sendable {
   var stepCache = LookupTable<UInt64, IndexRange>()
   /// A stack of the step IDs that remain to be explored.
   var chosen: [UInt32] = []
-  /// The deliverable inputs of the current node, sorted by rank.
+  /// The deliverable inputs of the current node, in canonical order.
   var picked: [(rank: UInt64, bit: Int)] = []
 
   private var inboxes = [InputSet()]
@@ -164,7 +164,7 @@ struct CondensedSteps: Sendable {
         inboxes[Int(set)] == draft[other].inbox ? set : self.intern(draft[other].inbox)
     }
     (row[nodeCount], row[nodeCount + 1]) = (budgets, monitorState)
-    // Label a quorum that needs a Byzantine vote with that vote, so that fairness cannot force it.
+    // If the quorum needs a Byzantine vote, report that vote's action: fairness must not force it.
     let owner = trail.last { steps[Int($0)].needsByzantineMessage }.map { Int($0) } ?? id
     buffer.emit(Int(steps[owner].move.action), length: trail.count, copying: row.span) { _ in }
     isTracing = false
@@ -208,7 +208,7 @@ struct CondensedSteps: Sendable {
     }
   }
 
-  /// Records a step for the trace, unless it only discards a message that a `set` network keeps.
+  /// Records a step for the trace, unless it is a delivery without effect on a `set` network.
   private mutating func traceStep(_ id: Int, of node: Int) {
     let (step, move) = (steps[id], steps[id].move)
     let isForgotten =
@@ -226,7 +226,7 @@ struct CondensedSteps: Sendable {
   }
 }
 
-/// The fixed parameters of a condensed search.
+/// The network and adversary settings that `CondensedSteps` needs.
 struct CondensedOptions: Sendable {
   /// Whether the network is a `set`, which can deliver a message any number of times.
   let isSetNetwork: Bool

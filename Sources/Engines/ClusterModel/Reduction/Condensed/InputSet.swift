@@ -9,7 +9,6 @@ struct InputSet: LookupKey {
 
   init() {}
 
-  /// Creates a set with one element.
   init(_ bit: Int) {
     if bit < 256 { low = BitSet256(bit) } else { high = BitSet256(bit - 256) }
   }
@@ -18,8 +17,7 @@ struct InputSet: LookupKey {
 
   static var emptySentinel: Self { Self() }
 
-  /// A hash of all bits.
-  var stableHash: UInt64 { (low.scattered ^ high.scattered &* 0xD134_2543_DE82_EF95).stableHash }
+  var stableHash: UInt64 { (low.mixedHash ^ high.mixedHash &* 0xD134_2543_DE82_EF95).stableHash }
 
   var isEmpty: Bool { low.isEmpty && high.isEmpty }
   var count: Int { low.count + high.count }
@@ -66,7 +64,7 @@ private struct BitSet256: Equatable {
 
   var isEmpty: Bool { words.0 | words.1 | words.2 | words.3 == 0 }
 
-  var scattered: UInt64 {
+  var mixedHash: UInt64 {
     (((words.0.stableHash ^ words.1).stableHash ^ words.2).stableHash ^ words.3).stableHash
   }
 

@@ -12,7 +12,7 @@ struct SnapshotMove: Sendable {
   var staysInInbox = false
   /// Whether the move needs a Byzantine message, which fairness does not guarantee.
   var needsByzantineMessage = false
-  /// For a forged vote, the number of votes for its subject that the adversary can forge.
+  /// For a forged vote, how many votes for the same proposal the adversary can forge.
   var forgeableVotes = 0
   /// For a forged vote, the ID that it shares with the sender's conflicting votes.
   var group = 0
@@ -32,7 +32,7 @@ enum InputRelevance: Hashable, Sendable {
   /// Votes of one kind differ only in their sender.
   case vote(subject: UInt64, kind: UInt64, missing: Int)
 
-  /// The subject of a vote; nil for other inputs.
+  /// The ID of the proposal that a vote supports; nil for other inputs.
   var subject: UInt64? {
     if case .vote(let subject, _, _) = self { subject } else { nil }
   }
