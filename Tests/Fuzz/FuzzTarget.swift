@@ -4,18 +4,19 @@ import Commands
 import Determinism
 import Diagnostics
 import NocturneLedger
+import PBFT
 import Registration
 import Scenarios
 
-/// One parser under random input: whatever the bytes, it must give a value or an error.
+/// A parser under test. For any bytes, it must return a value or an error.
 struct FuzzTarget: Sendable {
   let name: String
-  /// Traps when the parser breaks a promise.
+  /// Parses the bytes, and traps if an invariant fails.
   let run: @Sendable ([UInt8]) -> Void
 
   static let all: [FuzzTarget] = [
     FuzzTarget(name: "canonical") { bytes in
-      // The first byte chooses what the rest should decode to.
+      // The first byte chooses the type to decode.
       guard let choice = bytes.first else { return }
       let rest = Array(bytes.dropFirst())
       switch choice % 12 {
@@ -26,7 +27,7 @@ struct FuzzTarget: Sendable {
       case 4: roundTrip(NodeSet.self, rest)
       case 5: roundTrip(Genesis.self, rest)
       case 6: roundTrip(Batch<Ledger>.self, rest)
-      case 7: roundTrip(SlotRecord.self, rest)
+      case 7: roundTrip(SlotRecord<Ledger>.self, rest)
       case 8: roundTrip(LedgerRecord.self, rest)
       case 9, 10: roundTrip(LedgerMessage.self, rest)
       default: roundTrip([[[UInt16]?]].self, rest)
@@ -44,7 +45,7 @@ struct FuzzTarget: Sendable {
       do throws(ArgumentParser.Failure) {
         _ = try ArgumentParser.parse(words, for: Program(systems: Systems.all, models: Models.all))
       } catch {
-        precondition(!error.diagnostics.isEmpty, "refused without a word")
+        precondition(!error.diagnostics.isEmpty, "rejected without a diagnostic")
       }
     },
     LogicTargets.formula,
@@ -52,11 +53,10 @@ struct FuzzTarget: Sendable {
     LogicTargets.properties,
   ]
 
-  /// The target that the command line names; libFuzzer's callback can reach nothing but a global.
+  /// The target named on the command line. It is global, because a C callback cannot capture it.
   static let chosen = all.first { CommandLine.arguments.dropFirst().first == $0.name }
 
-  /// Bytes that decode are exactly those that the value encodes to: encode∘decode is the identity,
-  /// and so is decode∘encode for the value decoded.
+  /// Checks that decoded bytes encode to the same bytes, and decode again to the same value.
   private static func roundTrip<Value: Canonical>(_ type: Value.Type, _ bytes: [UInt8]) {
     guard let value = try? Value(canonicalBytes: bytes) else { return }
     let encoded = value.canonicalBytes

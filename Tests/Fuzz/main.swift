@@ -1,12 +1,5 @@
 import Commands
-
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Glibc)
-  import Glibc
-#elseif canImport(Musl)
-  import Musl
-#endif
+import Host
 
 // `Fuzz --list` names the targets; `Fuzz TARGET …` hands the rest of the line to libFuzzer.
 
@@ -19,7 +12,7 @@ private func runDriver(
 ) -> CInt
 
 private func fuzz(_ target: FuzzTarget) -> CInt {
-  // Copies that live as long as the process, ended by a nil, without the target's name.
+  // A null-terminated `argv` without the target's name. The copies are never freed.
   let arguments = CommandLine.arguments.prefix(1) + CommandLine.arguments.dropFirst(2)
   var words = unsafe arguments.map { word in unsafe strdup(word) } + [nil]
   var count = CInt(arguments.count)

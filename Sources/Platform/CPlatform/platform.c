@@ -151,14 +151,6 @@ int nocturne_pipe(int descriptors[2]) {
   return 0;
 }
 
-int nocturne_wait_readable(int first, int second) {
-  struct pollfd waits[2] = {{first, POLLIN, 0}, {second, POLLIN, 0}};
-  while (poll(waits, 2, -1) < 0) {
-    if (errno != EINTR) return -errno;
-  }
-  return (waits[0].revents != 0 ? 1 : 0) | (waits[1].revents != 0 ? 2 : 0);
-}
-
 struct thread {
   pthread_t id;
   void (*body)(void *);
@@ -273,8 +265,6 @@ void nocturne_exit_when_output_closes(void) {
   pthread_t thread;
   if (isatty(1) == 0 && pthread_create(&thread, NULL, await_closing, NULL) == 0) pthread_detach(thread);
 }
-
-int nocturne_is_terminal(int descriptor) { return isatty(descriptor); }
 
 int nocturne_terminal_width(int descriptor) {
   struct winsize size;

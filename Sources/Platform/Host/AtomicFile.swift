@@ -1,13 +1,5 @@
 import CPlatform
 
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Glibc)
-  import Glibc
-#elseif canImport(Musl)
-  import Musl
-#endif
-
 /// Writes a file or a folder atomically.
 ///
 /// The content is written under a temporary name, synced and renamed. A full disk or a power
@@ -23,23 +15,13 @@ public enum AtomicFile {
   public static func write(
     _ bytes: [UInt8], to path: String, existing: OverwritePolicy = .replace
   ) throws(FileError) {
-    let created = try FileSystem.makeFolders(Path.parent(of: path))
-    var temporary: TemporaryFile?
-    do {
-      try checkTarget(path, existing)
-      let unfinished = try TemporaryFile(for: path, isFolder: false)
-      temporary = unfinished
+    try withTemporary(for: path, isFolder: false, existing) { unfinished throws(FileError) in
       try unfinished.writeAndSync(with: bytes)
       switch existing {
       case .replace: try move(unfinished.path, to: path)
       case .refuse: try moveWithoutReplacing(unfinished.path, to: path)
       }
-      unfinished.unlock()
-    } catch {
-      cleanUp(temporary, created)
-      throw error
     }
-    try FileSystem.synchronise(folder: Path.parent(of: path))
   }
 
   public static func write(
@@ -53,12 +35,7 @@ public enum AtomicFile {
     _ files: [(path: String, bytes: [UInt8])], to folder: String,
     existing: OverwritePolicy = .replace
   ) throws(FileError) {
-    let created = try FileSystem.makeFolders(Path.parent(of: folder))
-    var temporary: TemporaryFile?
-    do {
-      try checkTarget(folder, existing)
-      let unfinished = try TemporaryFile(for: folder, isFolder: true)
-      temporary = unfinished
+    try withTemporary(for: folder, isFolder: true, existing) { unfinished throws(FileError) in
       for file in files {
         let path = Path.join(unfinished.path, file.path)
         try FileSystem.makeFolders(Path.parent(of: path))
@@ -66,12 +43,27 @@ public enum AtomicFile {
         try FileSystem.synchronise(folder: Path.parent(of: path))
       }
       try replaceFolder(unfinished.path, folder)
+    }
+  }
+
+  /// Creates a temporary file or folder for `body` to fill and rename. Removes it after an error.
+  private static func withTemporary(
+    for path: String, isFolder: Bool, _ existing: OverwritePolicy,
+    _ body: (TemporaryFile) throws(FileError) -> Void
+  ) throws(FileError) {
+    let created = try FileSystem.makeFolders(Path.parent(of: path))
+    var temporary: TemporaryFile?
+    do {
+      try checkTarget(path, existing)
+      let unfinished = try TemporaryFile(for: path, isFolder: isFolder)
+      temporary = unfinished
+      try body(unfinished)
       unfinished.unlock()
     } catch {
       cleanUp(temporary, created)
       throw error
     }
-    try FileSystem.synchronise(folder: Path.parent(of: folder))
+    try FileSystem.synchronise(folder: Path.parent(of: path))
   }
 
   /// Throws unless files can be created in `folder`, which need not exist. Leaves nothing behind.
@@ -95,7 +87,7 @@ public enum AtomicFile {
   private static func checkTarget(_ path: String, _ existing: OverwritePolicy) throws(FileError) {
     switch existing {
     case .replace:
-      // A device or a pipe could not be restored.
+      // Refuse to replace a device or a pipe, such as `/dev/null`.
       if FileSystem.kind(of: path) == .other {
         throw FileError("replace", path, reason: "it is neither a file nor a folder")
       }
@@ -106,7 +98,7 @@ public enum AtomicFile {
     }
   }
 
-  /// Creates and syncs the file `temporary`. Errors name `path` instead.
+  /// Creates and syncs the file `temporary`. Errors report the final `path`.
   private static func create(
     _ temporary: String, holding bytes: [UInt8], named path: String
   ) throws(FileError) {
@@ -134,7 +126,8 @@ public enum AtomicFile {
     guard FileSystem.kind(of: folder) != nil else { return try move(temporary, to: folder) }
     // The C call only borrows the paths.
     if unsafe nocturne_exchange(temporary, folder) == 0 {
-      // `temporary` is now the old folder. If this fails, the next writer removes it.
+      // After the swap, `temporary` holds the old content. The next writer retries a failed
+      // removal.
       try? FileSystem.remove(temporary)
       return
     }

@@ -1,15 +1,7 @@
 import CPlatform
 public import Determinism
 
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Glibc)
-  import Glibc
-#elseif canImport(Musl)
-  import Musl
-#endif
-
-/// Stores the blocks of a checkpoint as files. A marker file identifies the folder.
+/// Stores a model checker's checkpoint in a folder, with one file per block.
 public struct CheckpointFileStore: BlockStore {
   public let folder: String
 
@@ -24,7 +16,7 @@ public struct CheckpointFileStore: BlockStore {
     package func unlock() { close(descriptor) }
   }
 
-  /// The name of some file in a folder that lacks the marker; nil if the folder is safe to use.
+  /// The name of a user's file in the folder; nil if the folder is empty or holds a checkpoint.
   package var unrelatedFile: String? {
     let names = (try? FileSystem.names(in: folder)) ?? []
     return names.contains(Self.marker) ? nil : names.first { !TemporaryFile.isTemporaryName($0) }
@@ -41,14 +33,8 @@ public struct CheckpointFileStore: BlockStore {
 
   public func read(_ name: String) throws(BlockStoreError) -> [UInt8] {
     // The name may come from an untrusted file.
-    guard Self.isBlockName(name), FileSystem.kind(of: Path.join(folder, name)) == .file else {
-      throw .missing(name)
-    }
-    do throws(FileError) {
-      return try FileSystem.content(of: Path.join(folder, name))
-    } catch {
-      throw .ioFailure(name: name, reason: error.description)
-    }
+    guard Self.isBlockName(name) else { throw .missing(name) }
+    return try FileSystem.readBlock(name, in: folder)
   }
 
   /// Locks the folder, and removes the temporary files of killed processes.
@@ -69,5 +55,15 @@ public struct CheckpointFileStore: BlockStore {
       && name.utf8.allSatisfy {
         (0x61...0x7A).contains($0) || (0x30...0x39).contains($0) || $0 == 0x2D
       }
+  }
+}
+
+extension FileSystem {
+  static func readBlock(_ name: String, in folder: String) throws(BlockStoreError) -> [UInt8] {
+    let path = Path.join(folder, name)
+    guard kind(of: path) == .file else { throw .missing(name) }
+    do { return try content(of: path) } catch {
+      throw .ioFailure(name: name, reason: error.description)
+    }
   }
 }

@@ -5,14 +5,6 @@ import CPlatform
 #else
   import Foundation
 #endif
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Glibc)
-  import Glibc
-#elseif canImport(Musl)
-  import Musl
-#endif
-
 /// File operations whose errors name the path.
 public enum FileSystem {
   package static func currentFolder() throws(FileError) -> String {

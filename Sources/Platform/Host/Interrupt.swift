@@ -5,7 +5,6 @@ import CPlatform
 /// A second signal kills the process, unless it follows within 0.1 s. The process exits with 2 if
 /// it is still running about two seconds after the signal or its last file write.
 public enum Interrupt {
-  /// Installs the signal handlers.
   public static func installHandlers() { nocturne_catch_interrupt() }
 
   public static var isRequested: Bool { nocturne_interrupted() != 0 }

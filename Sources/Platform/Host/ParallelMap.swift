@@ -10,45 +10,22 @@ public func parallelMap<Value: Sendable>(
   _ body: @escaping @Sendable (Int) -> Value
 ) -> [Value] {
   precondition(count >= 0 && jobs >= 1, "count \(count), jobs \(jobs)")
-  let work = MapState(count: count, shouldStop: shouldStop, body: body)
-  let threads = (1..<max(1, min(jobs, count))).compactMap { _ in Thread { work.run() } }
-  work.run()  // The calling thread works too.
+  let next = Atomic(0)
+  let results = Mutex<[(index: Int, value: Value)]>([])
+  let work: @Sendable () -> Void = {
+    var finished: [(index: Int, value: Value)] = []
+    while !shouldStop() {
+      let index = next.wrappingAdd(1, ordering: .relaxed).oldValue
+      guard index < count else { break }
+      finished.append((index, body(index)))
+    }
+    results.withLock { [finished] in $0 += finished }
+  }
+  let threads = (1..<max(1, min(jobs, count))).compactMap { _ in Thread(work) }
+  work()  // The calling thread works too.
   for thread in threads { thread.join() }
-  return work.values()
+  return results.withLock { $0.sorted { $0.index < $1.index }.map(\.value) }
 }
 
 /// The number of processors available to this process, at least 1.
 public var processorCount: Int { Int(nocturne_processors()) }
-
-/// The next index and the results, shared by the threads of `parallelMap`.
-private final class MapState<Value: Sendable>: Sendable {
-  private let count: Int
-  private let shouldStop: @Sendable () -> Bool
-  private let body: @Sendable (Int) -> Value
-  private let next = Atomic<Int>(0)
-  private let done = Mutex<[(index: Int, value: Value)]>([])
-
-  init(
-    count: Int, shouldStop: @escaping @Sendable () -> Bool,
-    body: @escaping @Sendable (Int) -> Value
-  ) {
-    self.count = count
-    self.shouldStop = shouldStop
-    self.body = body
-  }
-
-  func run() {
-    var mine: [(index: Int, value: Value)] = []
-    while !shouldStop() {
-      let index = next.wrappingAdd(1, ordering: .relaxed).oldValue
-      guard index < count else { break }
-      mine.append((index, body(index)))
-    }
-    let finished = mine
-    done.withLock { $0 += finished }
-  }
-
-  func values() -> [Value] {
-    done.withLock { $0.sorted { $0.index < $1.index }.map(\.value) }
-  }
-}

@@ -1,14 +1,6 @@
 import CPlatform
 public import Determinism
 
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Glibc)
-  import Glibc
-#elseif canImport(Musl)
-  import Musl
-#endif
-
 /// Stores the blocks that a search spills to disk, in a locked folder.
 ///
 /// The next user of the folder removes the blocks of a killed process. Files are not synced,
@@ -40,7 +32,7 @@ public final class SpillFileStore: ScratchStore {
     } catch {
       throw .file(error)
     }
-    // Without the marker, every file belongs to the user.
+    // A folder without our marker file was never used for spilling, so its files are the user's.
     let isMarked = names.contains(Self.marker)
     if let name = names.first(where: { $0 != Self.marker && !(isMarked && Self.isBlockName($0)) }) {
       throw .occupied(name: name)
@@ -78,13 +70,8 @@ public final class SpillFileStore: ScratchStore {
   }
 
   public func read(_ name: String) throws(BlockStoreError) -> [UInt8] {
-    let path = Path.join(folder, name)
-    guard Self.isBlockName(name), FileSystem.kind(of: path) == .file else { throw .missing(name) }
-    do throws(FileError) {
-      return try FileSystem.content(of: path)
-    } catch {
-      throw .ioFailure(name: name, reason: error.description)
-    }
+    guard Self.isBlockName(name) else { throw .missing(name) }
+    return try FileSystem.readBlock(name, in: folder)
   }
 
   public func remove(_ name: String) throws(BlockStoreError) {
@@ -115,12 +102,4 @@ public final class SpillFileStore: ScratchStore {
 }
 
 /// Calls the C library's `close`, which the method of the same name hides.
-private func closeDescriptor(_ descriptor: CInt) {
-  #if canImport(Darwin)
-    Darwin.close(descriptor)
-  #elseif canImport(Glibc)
-    Glibc.close(descriptor)
-  #elseif canImport(Musl)
-    Musl.close(descriptor)
-  #endif
-}
+private func closeDescriptor(_ descriptor: CInt) { close(descriptor) }

@@ -5,14 +5,6 @@ import CPlatform
 #else
   import Foundation
 #endif
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Glibc)
-  import Glibc
-#elseif canImport(Musl)
-  import Musl
-#endif
-
 /// A child process with captured output, empty input and the environment of this process.
 public struct Subprocess: Sendable {
   /// The absolute path of the program.
@@ -38,7 +30,7 @@ public struct Subprocess: Sendable {
   /// The absolute path of the running program.
   public static func ownExecutable() throws(FileError) -> String {
     var buffer = [CChar](repeating: 0, count: 4096)
-    // The call writes at most that many bytes, with a final zero.
+    // Safe: the call writes at most `buffer.count` bytes, including the final zero.
     let length = unsafe nocturne_executable_path(&buffer, buffer.count)
     guard length >= 0 else { throw FileError("read", "own path", code: length) }
     return String(decoding: buffer.prefix(Int(length)).map(UInt8.init(bitPattern:)), as: UTF8.self)
@@ -80,11 +72,11 @@ public struct Subprocess: Sendable {
 
   /// Starts the process. By default it inherits the standard streams.
   func spawn(output: CInt = -1, errors: CInt = -1) throws(FileError) -> pid_t {
-    // Copies for the C side, ended by a nil; freed below.
+    // A null-terminated `argv` of C string copies, which are freed on return.
     var words = unsafe ([executable] + arguments).map { unsafe strdup($0) } + [nil]
     defer { unsafe words.forEach { unsafe free($0) } }  // Each string came from strdup.
     var child: pid_t = 0
-    // The words live until after the call, and the child has its own copy.
+    // The strings outlive the call, and the child gets its own copy.
     let code = unsafe nocturne_spawn(executable, &words, output, errors, &child)
     guard code == 0 else { throw FileError("run", executable, code: code) }
     return child
@@ -94,32 +86,23 @@ public struct Subprocess: Sendable {
   private func readBoth(
     _ output: CInt, _ errors: CInt
   ) -> (output: [UInt8], errors: [UInt8], failure: CInt) {
-    var outputBytes: [UInt8] = []
-    var errorBytes: [UInt8] = []
-    var open = (output: output, errors: errors)  // poll skips a descriptor of -1.
-    while open.output >= 0 || open.errors >= 0 {
-      let ready = nocturne_wait_readable(open.output, open.errors)
-      if ready < 0 { return (outputBytes, errorBytes, -ready) }
-      do throws(SystemError) {
-        if ready & 1 != 0 {
-          if let chunk = try FileSystem.readChunk(output) {
-            outputBytes += chunk
-          } else {
-            open.output = -1
-          }
+    var bytes: [[UInt8]] = [[], []]
+    var pipes = [output, errors].map { pollfd(fd: $0, events: Int16(POLLIN), revents: 0) }
+    do throws(SystemError) {
+      while pipes.contains(where: { $0.fd >= 0 }) {
+        // poll writes only to the two entries. It skips a descriptor of -1.
+        while unsafe poll(&pipes, 2, -1) < 0 {
+          if errno != EINTR { throw SystemError(code: errno) }
         }
-        if ready & 2 != 0 {
-          if let chunk = try FileSystem.readChunk(errors) {
-            errorBytes += chunk
-          } else {
-            open.errors = -1
-          }
+        for index in pipes.indices where pipes[index].revents != 0 {
+          let chunk = try FileSystem.readChunk(pipes[index].fd)
+          if let chunk { bytes[index] += chunk } else { pipes[index].fd = -1 }
         }
-      } catch {
-        return (outputBytes, errorBytes, error.code)
       }
+    } catch {
+      return (bytes[0], bytes[1], error.code)
     }
-    return (outputBytes, errorBytes, 0)
+    return (bytes[0], bytes[1], 0)
   }
 }
 

@@ -1,13 +1,5 @@
 import CPlatform
 
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Glibc)
-  import Glibc
-#elseif canImport(Musl)
-  import Musl
-#endif
-
 /// A temporary file or folder that is renamed when it is complete.
 ///
 /// Its writer holds a lock on it. So an unlocked file was left by a killed process, and can be
@@ -65,7 +57,6 @@ struct TemporaryFile {
     }
   }
 
-  /// Whether `name` is the name of a temporary file.
   static func isTemporaryName(_ name: String) -> Bool {
     name.hasPrefix(marker) && UInt64(name.dropFirst(marker.count), radix: 16) != nil
   }

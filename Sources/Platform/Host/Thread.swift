@@ -9,7 +9,7 @@ struct Thread {
   /// The number of threads that are started and not yet joined.
   static let liveCount = Atomic(0)
 
-  // The C side owns what this points to until `join`.
+  // The C code owns this memory until `join`.
   private let handle: UnsafeMutableRawPointer
 
   /// Starts a thread; returns nil if the system cannot create it.

@@ -64,7 +64,8 @@ private struct PoolThreads {
 @safe
 private final class SharedTask: @unchecked Sendable {
   private var body: (@Sendable (Int) -> Void)?
-  /// The caller's trap label. It stays valid, because the caller waits for the threads.
+  /// The text to report if a thread traps. It stays valid, because the caller waits for the
+  /// threads.
   private var trapLabel: UnsafePointer<CChar>?
   private let working = Atomic(0)
   private let begun = EventCounter()

@@ -6,21 +6,13 @@ import Synchronization
 #else
   import Foundation
 #endif
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Glibc)
-  import Glibc
-#elseif canImport(Musl)
-  import Musl
-#endif
-
-/// Labels the pieces of work that may trap, so that a ``WorkerProcess`` can skip them.
+/// Names each task that may trap (crash), so that a restarted ``WorkerProcess`` can skip it.
 ///
 /// A label must be unique within a command, and the same after a restart. Outside a worker, a trap
 /// prints its label and ends the process.
 ///
-/// Traps rarely come alone, and each restart repeats all work. So a restarted worker first tries
-/// each piece in a *probe*: a forked copy of itself, whose death costs nothing.
+/// One bug often traps in many tasks, and each restart repeats all work. So a restarted worker
+/// first tries each task in a *probe*: a forked child process that may safely crash.
 public enum Traps {
   private static let trappedLabels = Mutex<Set<String>>([])
   private static let usesProbes = Atomic(false)
@@ -30,7 +22,8 @@ public enum Traps {
     usesProbes.load(ordering: .relaxed) && Thread.liveCount.load(ordering: .relaxed) == 0
   }
 
-  /// Records the traps of earlier workers, and enables probes unless unknown threads exist.
+  /// Records the tasks that trapped in earlier workers. Enables forking if there is only one
+  /// thread.
   static func resume(after labels: some Sequence<String>) {
     trappedLabels.withLock { $0.formUnion(labels) }
     usesProbes.store((try? FileSystem.names(in: "/proc/self/task"))?.count == 1, ordering: .relaxed)
@@ -48,10 +41,10 @@ public enum Traps {
     }
   }
 
-  /// In a restarted worker, calls `body` for each index in a probe, and records the labels that
-  /// trap.
+  /// Calls `body` for each index in a forked child, and records which tasks trap.
   ///
-  /// Otherwise does nothing. `body` must have no effect outside the process, except for printing.
+  /// Does nothing unless an earlier worker trapped. `body` must have no effect outside the process,
+  /// except for printing.
   public static func probe(count: Int = 1, jobs: Int = 1, _ body: (Int) -> Void) {
     for start in stride(from: 0, to: count, by: jobs) where canProbe && !Interrupt.isRequested {
       let probes = (start..<min(start + jobs, count)).map { index in Probe { body(index) } }
@@ -60,9 +53,9 @@ public enum Traps {
     }
   }
 
-  /// Runs `body` in a probe, and returns the last bytes that it recorded before it trapped.
+  /// Runs `body` in a forked child, and returns the last bytes that it recorded before it trapped.
   ///
-  /// Returns nil if it does not trap, or if this process cannot probe.
+  /// Returns nil if it does not trap, or if this process cannot fork safely.
   public static func lastRecord(
     of body: (_ record: @escaping @Sendable ([UInt8]) -> Void) -> Void
   ) -> [UInt8]? {

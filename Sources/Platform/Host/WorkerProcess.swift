@@ -1,14 +1,6 @@
 import CPlatform
 import Synchronization
 
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Glibc)
-  import Glibc
-#elseif canImport(Musl)
-  import Musl
-#endif
-
 /// Survives traps by running the whole command in a child process.
 ///
 /// Swift cannot recover from a trap. So the worker reports the label of the piece of work that
@@ -26,7 +18,7 @@ public enum WorkerProcess {
   /// Passes the supervisor's state to a worker. Users set it to `off` for a debugger or profiler.
   private static let variable = "NOCTURNE_WORKER"
   private static let separator = "\u{1F}"
-  /// One restart is normal. Further restarts happen only for traps that no probe reproduces.
+  /// One restart is normal, because the second worker finds further traps in forked children.
   private static let maxRestarts = 100
   /// The worker's pipe to its supervisor, and the number of writes that earlier workers have made.
   private static let output = Mutex<(pipe: CInt, writesToSkip: Int)?>(nil)
@@ -72,7 +64,7 @@ public enum WorkerProcess {
     return .supervisor(exitCode: EXIT_FAILURE)
   }
 
-  /// Registers one write to standard output. Returns false if an earlier worker has made it.
+  /// Counts one write to standard output. Returns false if the text was printed before a restart.
   public static func claimOutputWrite() -> Bool {
     output.withLock { output in
       guard let (pipe, writesToSkip) = output else { return true }

@@ -33,13 +33,13 @@ package func runBenchmarks(
         hint: "'.ci/bench' builds them"))
   }
   if !diagnostics.isEmpty { return Command.refuse(diagnostics, .badInput, arguments, console) }
-  guard Build.isMeasurable else {
+  guard isCrossModuleOptimised else {
     console.writeErrorLine(
       "error: this build was made without cross-module optimisation, so its speed says nothing; "
         + "use 'swift build -c release' in the package itself")
     return .unmet
   }
-  let results = measure(
+  let results = measureMedians(
     chosen.isEmpty ? BenchmarkTable.all : chosen, rounds: arguments.count(.rounds) ?? 5,
     peers: arguments.text(.peers), console)
   let exit: ExitCode = results.contains { $0.isMet == false } ? .unmet : .met
@@ -52,12 +52,12 @@ package func runBenchmarks(
   return exit
 }
 
-private func measure(
+private func measureMedians(
   _ benchmarks: [Benchmark], rounds: Int, peers: String?, _ console: any Console
 ) -> [BenchmarkResult] {
   var ours = benchmarks.map { _ in [UInt64]() }
   var theirs = benchmarks.map { _ in [UInt64]() }
-  for round in 1...max(rounds, 1) {
+  for round in 1...rounds {
     for (index, benchmark) in benchmarks.enumerated() {
       if Interrupt.isRequested { break }
       ours[index].append(benchmark.run())
@@ -72,7 +72,7 @@ private func measure(
       case nil: break
       }
     }
-    console.writeErrorLine("round \(round) of \(max(rounds, 1)) done")
+    console.writeErrorLine("round \(round) of \(rounds) done")
   }
   return benchmarks.indices.compactMap { index in
     guard let median = BenchmarkText.median(ours[index]) else { return nil }
@@ -81,16 +81,11 @@ private func measure(
   }
 }
 
-private enum Build {
-  /// Whether the hot path was optimised across modules.
-  static var isMeasurable: Bool {
-    #if NOCTURNE_CROSS_MODULE
-      true
-    #else
-      false
-    #endif
-  }
-}
+#if NOCTURNE_CROSS_MODULE
+  private let isCrossModuleOptimised = true
+#else
+  private let isCrossModuleOptimised = false
+#endif
 
 extension BenchDocument.Row {
   init(_ result: BenchmarkResult) {

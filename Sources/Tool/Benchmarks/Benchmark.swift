@@ -2,7 +2,7 @@ import Host
 
 /// One row of `nocturne bench`: a workload that is compared with a baseline or a limit.
 struct Benchmark: Sendable {
-  /// The measured quantity. For each, a larger ratio is better.
+  /// The measured quantity, and its conversion to a speed ratio in which larger is better.
   enum Measure: Sendable {
     /// CPU time per item. The ratio is the baseline's time divided by ours.
     case nanoseconds
@@ -36,8 +36,9 @@ struct Benchmark: Sendable {
   let measure: Measure
   /// The minimum acceptable ratio, in thousandths; nil if there is no requirement.
   let gateMilli: UInt64?
-  let baseline: Baseline?
-  /// Runs once. Returns picoseconds per item, items per second or microseconds, by `measure`.
+  var baseline: Baseline?
+  /// Runs the workload once. The result is in picoseconds per item, items per second or
+  /// microseconds, depending on `measure`.
   let run: @Sendable () -> UInt64
 }
 

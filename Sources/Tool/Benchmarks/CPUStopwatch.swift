@@ -1,14 +1,12 @@
-import CPlatform
+import Host
 
-/// Measures CPU time per item of work.
-package final class CPUStopwatch {
-  private let items: UInt64
-  private var began: UInt64 = 0
+/// Measures the process's CPU time since the stopwatch was created.
+struct CPUStopwatch {
+  private let start = ProcessClock.cpuMicroseconds
 
-  package init(items: UInt64) { self.items = items }
+  /// The elapsed CPU time, at least 1.
+  var microseconds: UInt64 { max(ProcessClock.cpuMicroseconds - start, 1) }
 
-  package func start() { began = nocturne_cpu_time_us() }
-
-  /// Returns picoseconds per item since `start()`.
-  package func stop() -> UInt64 { (nocturne_cpu_time_us() - began) * 1_000_000 / items }
+  func picoseconds(per items: UInt64) -> UInt64 { microseconds * 1_000_000 / max(items, 1) }
+  func ratePerSecond(of items: UInt64) -> UInt64 { items * 1_000_000 / microseconds }
 }

@@ -11,21 +11,19 @@ enum LedgerBenchmarks {
   static let rows: [Benchmark] = [
     Benchmark(
       name: "idle-ledger-4", unit: "virtual second", measure: .perSecond(limit: 5_800),
-      gateMilli: 1_000, baseline: nil,
+      gateMilli: 1_000,
       run: {
-        let clock = CPUStopwatch(items: 1)
-        clock.start()
-        _ = events(of: idle, seeds: 1...1)
-        return 20_000 * 1_000_000_000 / max(clock.stop() / 1_000, 1)
+        let clock = CPUStopwatch()
+        _ = countEvents(of: idle, seeds: 1...1)
+        return clock.ratePerSecond(of: 20_000)
       }),
     Benchmark(
       name: "sweep-ledger-1000", unit: "run", measure: .perSecond(limit: 200),
-      gateMilli: 1_000, baseline: nil,
+      gateMilli: 1_000,
       run: {
-        let clock = CPUStopwatch(items: 1)
-        clock.start()
-        _ = events(of: singleCommand, seeds: 1...1_000)
-        return 1_000 * 1_000_000_000 / max(clock.stop() / 1_000, 1)
+        let clock = CPUStopwatch()
+        _ = countEvents(of: singleCommand, seeds: 1...1_000)
+        return clock.ratePerSecond(of: 1_000)
       }),
     Benchmark(
       name: "monitors-ledger-4", unit: "event", measure: .nanoseconds, gateMilli: nil,
@@ -33,8 +31,8 @@ enum LedgerBenchmarks {
       run: { picosecondsPerEvent(of: busy) }),
   ]
 
-  /// A command every ten seconds.
-  private static let idle = scenario(
+  /// A mostly idle cluster that receives one command every ten seconds.
+  private static let idle = loadScenario(
     """
     name: idle
     system: nocturne
@@ -45,8 +43,8 @@ enum LedgerBenchmarks {
     duration: 20000 s
     """)
 
-  /// One command, and nothing else.
-  private static let singleCommand = scenario(
+  /// The smallest scenario: one replica and one command.
+  private static let singleCommand = loadScenario(
     """
     name: one
     system: nocturne
@@ -56,7 +54,7 @@ enum LedgerBenchmarks {
     duration: 1 s
     """)
 
-  /// Batches of up to 64 commands, as fast as the window lets them through.
+  /// A cluster under heavy load, with batches of up to 64 commands.
   private static let busyText =
     """
     name: busy
@@ -68,11 +66,11 @@ enum LedgerBenchmarks {
     duration: 20 s
     """
 
-  private static let busy = scenario(busyText)
-  private static let busyUnmonitored = scenario(busyText + "\nproperties: []")
+  private static let busy = loadScenario(busyText)
+  private static let busyUnmonitored = loadScenario(busyText + "\nproperties: []")
 
   /// Loads the first case of a scenario, which must be valid.
-  private static func scenario(_ text: String) -> ScenarioCase {
+  private static func loadScenario(_ text: String) -> ScenarioCase {
     let file = ScenarioFile.load(
       SourceText(name: "benchmark", bytes: Array(text.utf8)), overrides: [],
       systems: Systems.all.map(\.schema))
@@ -83,7 +81,7 @@ enum LedgerBenchmarks {
   }
 
   /// Runs the seeds and returns their total number of events.
-  private static func events(
+  private static func countEvents(
     of scenarioCase: ScenarioCase, seeds: ClosedRange<UInt64>
   ) -> UInt64 {
     guard let system = Systems.all.first(where: { $0.schema.name == scenarioCase.scenario.system })
@@ -103,9 +101,8 @@ enum LedgerBenchmarks {
   }
 
   private static func picosecondsPerEvent(of scenarioCase: ScenarioCase) -> UInt64 {
-    let clock = CPUStopwatch(items: 1)
-    clock.start()
-    let events = events(of: scenarioCase, seeds: 1...1)
-    return clock.stop() / max(events, 1)
+    let clock = CPUStopwatch()
+    let events = countEvents(of: scenarioCase, seeds: 1...1)
+    return clock.picoseconds(per: events)
   }
 }

@@ -1,4 +1,3 @@
-import CPlatform
 import Determinism
 import Diagnostics
 import TemporalLogic
@@ -6,7 +5,7 @@ import TemporalLogic
 /// A benchmark of LTL monitors.
 package enum MonitorBenchmarks {
   /// Returns the transitions per CPU second of a table-driven monitor.
-  package static func table() -> UInt64 {
+  package static func measureTransitionRate() -> UInt64 {
     var store = FormulaStore()
     let source = SourceText(name: "formula", text: "G (p -> (q U r)) & G F s")
     guard let formula = FormulaParser.read(source, into: &store).formula,
@@ -17,14 +16,14 @@ package enum MonitorBenchmarks {
     let rounds: UInt64 = 20_000
     var state = table.initial
     var open: UInt64 = 0
-    let start = nocturne_cpu_time_us()
+    let clock = CPUStopwatch()
     for _ in 0..<rounds {
       for letter in letters { state = table.successor(state, letter) }
       if table.verdict(state) == .presumablyFalse { open += 1 }
     }
-    let elapsed = max(nocturne_cpu_time_us() - start, 1)
+    let rate = clock.ratePerSecond(of: rounds * UInt64(letters.count))
     precondition(
       !table.verdict(state).isFinal && open <= rounds, "the letters keep the formula open")
-    return rounds * UInt64(letters.count) * 1_000_000 / elapsed
+    return rate
   }
 }

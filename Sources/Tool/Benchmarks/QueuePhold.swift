@@ -1,16 +1,11 @@
 import Determinism
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import Host
 
 /// The PHOLD benchmark on the event queue alone, with the same random numbers as `phold.cpp`.
 ///
 /// It uses libm's `log`, so its results may differ between machines.
 package struct QueuePhold {
-  /// NLP, REMOTE, MEAN and LOOK of `phold.cpp`. Times are in nanoseconds.
+  /// The workload's parameters, equal to those in `phold.cpp`. Times are in nanoseconds.
   static let processes: UInt32 = 1_024
   static let remote = 0.25
   static let mean = 1e9
@@ -21,7 +16,7 @@ package struct QueuePhold {
     var generator: SplitMix64
 
     @inline(__always)
-    mutating func unit() -> Double { Double((generator.next() >> 11) &+ 1) * 0x1p-53 }
+    mutating func nextUniform() -> Double { Double((generator.next() >> 11) &+ 1) * 0x1p-53 }
 
     @inline(__always)
     mutating func below(_ bound: UInt32) -> UInt32 {
@@ -29,20 +24,19 @@ package struct QueuePhold {
     }
 
     @inline(__always)
-    mutating func increment() -> UInt64 {
-      UInt64(QueuePhold.lookahead - QueuePhold.mean * log(unit()))
+    mutating func nextDelay() -> UInt64 {
+      UInt64(QueuePhold.lookahead - QueuePhold.mean * log(nextUniform()))
     }
 
     @inline(__always)
-    mutating func destination(_ process: UInt32) -> UInt32 {
-      unit() < QueuePhold.remote ? below(QueuePhold.processes) : process
+    mutating func nextDestination(_ process: UInt32) -> UInt32 {
+      nextUniform() < QueuePhold.remote ? below(QueuePhold.processes) : process
     }
   }
 
-  /// Runs the hold model and returns its checksum.
+  /// Repeatedly pops an event and schedules its successor. Returns a checksum of the events.
   ///
-  /// - Parameter started: Called once, between filling the queue and the first event, to read the
-  ///   clock.
+  /// - Parameter started: Called after the queue is filled, to start the stopwatch.
   package static func run(
     population: Int, events: Int, seed: UInt64 = 1, started: () -> Void
   ) -> UInt64 {
@@ -55,7 +49,7 @@ package struct QueuePhold {
     for index in 0..<population {
       queue.push(
         EventQueue.Entry(
-          time: draws.increment(), order: insertion, slot: UInt32(index % Int(processes)), to: 0,
+          time: draws.nextDelay(), order: insertion, slot: UInt32(index % Int(processes)), to: 0,
           from: 0))
       insertion += 1
     }
@@ -65,10 +59,10 @@ package struct QueuePhold {
       now = event.time
       counts[Int(event.slot)] &+= 1
       sum = sum &* 31 &+ UInt64(event.slot) &+ now
-      let next = now &+ draws.increment()
+      let next = now &+ draws.nextDelay()
       queue.push(
         EventQueue.Entry(
-          time: next, order: insertion, slot: draws.destination(event.slot), to: 0, from: 0))
+          time: next, order: insertion, slot: draws.nextDestination(event.slot), to: 0, from: 0))
       insertion &+= 1
     }
     return sum ^ now

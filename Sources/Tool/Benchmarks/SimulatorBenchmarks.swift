@@ -1,4 +1,3 @@
-import CPlatform
 import Classics
 package import Cryptography
 import Determinism
@@ -9,20 +8,20 @@ import Simulation
 /// Benchmarks of the simulator, with nodes that do almost no work.
 package enum SimulatorBenchmarks {
   /// Returns virtual seconds per CPU second, for four nodes that only set timers.
-  package static func idle(seconds: UInt64) -> UInt64 {
+  package static func measureIdle(seconds: UInt64) -> UInt64 {
     var plan = SimulationPlan<Idle>(seed: 1)
     plan.duration = .seconds(seconds)
     var simulator = Simulator(
       Idle.cluster(nodes: 4), cryptographer: CryptoProvider(mode: .ideal, seed: 1), plan: plan,
       properties: [])
-    let start = nocturne_cpu_time_us()
+    let clock = CPUStopwatch()
     _ = simulator.run()
-    return seconds * 1_000_000 / max(nocturne_cpu_time_us() - start, 1)
+    return clock.ratePerSecond(of: seconds)
   }
 
   /// Returns runs per CPU second, for runs of a single timer event.
-  package static func seedSweep(runs: UInt64) -> UInt64 {
-    let start = nocturne_cpu_time_us()
+  package static func measureSeedSweep(runs: UInt64) -> UInt64 {
+    let clock = CPUStopwatch()
     for seed in 0..<runs {
       var plan = SimulationPlan<Idle>(seed: seed)
       plan.duration = Idle.interval
@@ -31,11 +30,11 @@ package enum SimulatorBenchmarks {
         plan: plan, properties: [])
       _ = simulator.finish(simulator.run())
     }
-    return runs * 1_000_000 / max(nocturne_cpu_time_us() - start, 1)
+    return clock.ratePerSecond(of: runs)
   }
 
   /// Returns picoseconds per event of the PHOLD benchmark, with `population` messages in flight.
-  package static func phold(population: Int, events: UInt64) -> UInt64 {
+  package static func measurePhold(population: Int, events: UInt64) -> UInt64 {
     var plan = SimulationPlan<Phold>(seed: 1)
     var link = LinkProfile(delay: .always(Ticks(100_000)))
     link.jitter = sampler { () throws(SamplerError) in try .exponential(mean: 1_000_000) }
@@ -45,10 +44,9 @@ package enum SimulatorBenchmarks {
     var simulator = Simulator(
       Phold.cluster(population: population), cryptographer: CryptoProvider(mode: .ideal, seed: 1),
       plan: plan, properties: [])
-    let clock = CPUStopwatch(items: events)
-    clock.start()
+    let clock = CPUStopwatch()
     _ = simulator.run()
-    return clock.stop()
+    return clock.picoseconds(per: events)
   }
 
   /// Returns picoseconds per message for the workload of `pbft.cpp`: lognormal delays with medians
@@ -56,7 +54,7 @@ package enum SimulatorBenchmarks {
   ///
   /// A nil `mode` disables signatures. `hasByzantineNode` gives one node a behaviour that never
   /// starts.
-  package static func threePhase(
+  package static func measureThreePhase(
     replicas: Int, messages: UInt64, mode: CryptoMode?,
     isMonitored: Bool = true, hasByzantineNode: Bool = false
   ) -> UInt64 {
@@ -77,25 +75,24 @@ package enum SimulatorBenchmarks {
     let configuration = ThreePhase.Configuration(replicas: replicas, isSigned: mode != nil)
     let cluster = ThreePhase.cluster(configuration, cryptographer)
     let properties = isMonitored ? ThreePhase.properties : []
-    let clock = CPUStopwatch(items: messages)
     guard hasByzantineNode else {
       var simulator = Simulator(
         cluster, cryptographer: cryptographer, plan: plan, properties: properties)
-      clock.start()
+      let clock = CPUStopwatch()
       _ = simulator.run()
-      return clock.stop()
+      return clock.picoseconds(per: messages)
     }
-    let members = cluster.map { id, node in
+    let wrappedNodes = cluster.map { id, node in
       Faults.ByzantineWrapper(
         node,
         behaviours: id == NodeID(0)
           ? [Behaviour(.amnesia, number: BehaviourSet(0), from: .never)] : [])
     }
     var simulator = Simulator(
-      members, cryptographer: cryptographer, plan: plan, properties: properties)
-    clock.start()
+      wrappedNodes, cryptographer: cryptographer, plan: plan, properties: properties)
+    let clock = CPUStopwatch()
     _ = simulator.run()
-    return clock.stop()
+    return clock.picoseconds(per: messages)
   }
 
   private static func sampler(_ make: () throws(SamplerError) -> Sampler) -> Sampler {

@@ -18,16 +18,16 @@ struct SpinBaseline: Sendable {
   /// Returns picoseconds per item. If SPIN is missing or disagrees, calls `warn` and returns nil.
   func run(_ warn: (String) -> Void) -> UInt64? {
     do throws(FileError) {
-      let made = try shell("mktemp -d", [])
+      let made = try runShell("mktemp -d", [])
       let folder = String(made.outputText.prefix { $0 != "\n" })
       guard made.exitCode == 0, !folder.isEmpty else {
         warn("SPIN is left out: there is no folder for its verifier")
         return nil
       }
-      defer { _ = try? shell("rm -rf \"$0\"", [folder]) }
+      defer { _ = try? runShell("rm -rf \"$0\"", [folder]) }
       try AtomicFile.write(model, to: Path.join(folder, "model.pml"))
       let flags = defines.joined(separator: " ")
-      let build = try shell(
+      let build = try runShell(
         "cd \"$0\" && command -v spin && command -v gcc && spin -a model.pml && gcc -O3 \(flags) -o pan pan.c",
         [folder])
       guard build.exitCode == 0 else {
@@ -36,7 +36,7 @@ struct SpinBaseline: Sendable {
       }
       let start = ProcessClock.childrenMicroseconds
       // The verifier writes its trail files to the current folder.
-      let outcome = try shell("cd \"$0\" && exec ./pan \"$@\"", [folder] + arguments)
+      let outcome = try runShell("cd \"$0\" && exec ./pan \"$@\"", [folder] + arguments)
       let spent = max(ProcessClock.childrenMicroseconds - start, 1)
       guard outcome.outputText.contains(expectedOutput), outcome.outputText.contains("errors: 0")
       else {
@@ -50,7 +50,8 @@ struct SpinBaseline: Sendable {
     }
   }
 
-  private func shell(_ script: String, _ words: [String]) throws(FileError) -> Subprocess.Outcome {
+  private func runShell(_ script: String, _ words: [String]) throws(FileError) -> Subprocess.Outcome
+  {
     try Subprocess(executable: "/bin/sh", arguments: ["-c", script] + words).run()
   }
 }

@@ -12,7 +12,7 @@ enum TranslationBenchmarks {
     "Tests/Fixtures/Vectors/ltl-formulas.csv"
   )
 
-  /// Spot's benchmark formulas; empty if the source checkout is gone.
+  /// The benchmark formulas of the Spot LTL library; empty if the source checkout is gone.
   static let formulas: [String] = {
     let bytes = try? FileSystem.content(of: path)
     let rows = (bytes ?? []).split(separator: UInt8(ascii: "\n")).dropFirst()
@@ -20,47 +20,47 @@ enum TranslationBenchmarks {
   }()
 
   private static let table = [
-    row("translate-241-full", limit: 200_000) {
+    makeBenchmark("translate-241-full", limit: 200_000) {
       for text in formulas { _ = automaton(of: text, .full) }
     },
-    row("translate-241-quick", limit: 35_000) {
+    makeBenchmark("translate-241-quick", limit: 35_000) {
       for text in formulas { _ = automaton(of: text, .quick) }
     },
   ]
 
   /// Formulas for which a naive translation takes exponential time.
   private static let families = [
-    formulaRow("u-right-40", rightNested(40, "U"), states: 40, limit: 50_000),
-    formulaRow("r-left-40", leftNested(40, "R"), states: 40, limit: 50_000),
-    formulaRow(
-      "recurring-premise-24", "(" + joined(24) { "G F p\($0)" } + ") -> G F z", states: 26,
+    formulaBenchmark("u-right-40", rightNested(40, "U"), states: 40, limit: 50_000),
+    formulaBenchmark("r-left-40", leftNested(40, "R"), states: 40, limit: 50_000),
+    formulaBenchmark(
+      "recurring-premise-24", "(" + conjunction(24) { "G F p\($0)" } + ") -> G F z", states: 26,
       limit: 50_000),
-    formulaRow(
-      "no-response-24", "!(" + joined(24) { "G (p\($0) -> F q\($0))" } + ")", states: 25,
+    formulaBenchmark(
+      "no-response-24", "!(" + conjunction(24) { "G (p\($0) -> F q\($0))" } + ")", states: 25,
       limit: 50_000),
-    formulaRow("r-right-15", rightNested(15, "R"), states: 15, limit: 1_500_000),
-    formulaRow("recurring-13", joined(13) { "G F p\($0)" }, states: 1, limit: 4_000_000),
-    formulaRow("u-left-11", leftNested(11, "U"), states: 1_024, limit: 4_000_000),
-    formulaRow("eventual-11", joined(11) { "F p\($0)" }, states: 2_048, limit: 4_000_000),
+    formulaBenchmark("r-right-15", rightNested(15, "R"), states: 15, limit: 1_500_000),
+    formulaBenchmark("recurring-13", conjunction(13) { "G F p\($0)" }, states: 1, limit: 4_000_000),
+    formulaBenchmark("u-left-11", leftNested(11, "U"), states: 1_024, limit: 4_000_000),
+    formulaBenchmark(
+      "eventual-11", conjunction(11) { "F p\($0)" }, states: 2_048, limit: 4_000_000),
   ]
 
-  private static func row(
+  private static func makeBenchmark(
     _ name: String, limit: UInt64, _ body: @escaping @Sendable () -> Void
   ) -> Benchmark {
     Benchmark(
       name: name, unit: "round", measure: .microseconds(limit: limit), gateMilli: 1_000,
-      baseline: nil,
       run: {
-        let start = ProcessClock.cpuMicroseconds
+        let clock = CPUStopwatch()
         body()
-        return max(ProcessClock.cpuMicroseconds - start, 1)
+        return clock.microseconds
       })
   }
 
-  private static func formulaRow(
+  private static func formulaBenchmark(
     _ name: String, _ text: String, states: Int, limit: UInt64
   ) -> Benchmark {
-    row("translate-" + name, limit: limit) {
+    makeBenchmark("translate-" + name, limit: limit) {
       let made = automaton(of: text, .full)
       precondition(made.stateCount == states, "the automaton has \(made.stateCount) states")
     }
@@ -75,7 +75,7 @@ enum TranslationBenchmarks {
     return made
   }
 
-  private static func joined(_ count: Int, _ part: (Int) -> String) -> String {
+  private static func conjunction(_ count: Int, _ part: (Int) -> String) -> String {
     (1...count).map(part).joined(separator: " & ")
   }
 

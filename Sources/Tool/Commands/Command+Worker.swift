@@ -2,12 +2,11 @@ import CPlatform
 import Host
 
 extension Command {
-  /// Hands a command that may trap to a worker process. Returns nil if this process must perform
-  /// it.
+  /// Runs the command in a supervised child process. Returns nil if this process must run it.
   static func performInWorker(_ words: [String], _ console: any Console) -> ExitCode? {
     let command = words.first.flatMap(Command.init)
     guard [.run, .replay, .shrink, .check, .report, .merge].contains(command) else { return nil }
-    // `--emit` only prints, so it must not outlive its reader, such as a killed `--verify`.
+    // `--emit` only prints, so it can exit as soon as nobody reads its output.
     if words.contains(where: { $0.hasPrefix("--emit") }), !WorkerProcess.hasSupervisor {
       Interrupt.exitWhenOutputCloses()
     }

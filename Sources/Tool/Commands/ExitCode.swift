@@ -23,7 +23,6 @@ public enum ExitCode: Int32, CaseIterable, Sendable {
     severity >= other.severity ? self : other
   }
 
-  /// The rank in the order 64 > 70 > 74 > 65 > 1 > 2 > 0.
   private var severity: Int {
     switch self {
     case .met: 0
@@ -35,14 +34,10 @@ public enum ExitCode: Int32, CaseIterable, Sendable {
     case .usage: 6
     }
   }
-}
 
-extension ExitCode {
   /// Ends the process with this code.
   public func exit() -> Never { nocturne_exit(rawValue) }
-}
 
-extension ExitCode {
   init(_ outcome: OverallResult) {
     switch outcome {
     case .met: self = .met

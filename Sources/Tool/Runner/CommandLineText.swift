@@ -3,7 +3,7 @@ import Host
 
 /// A command line as text, so that diagnostics can point into it.
 package struct CommandLineText {
-  /// The program's name in replay commands. The script of a new package sets it.
+  /// The program's name in printed commands. A user's package overrides it in its launcher script.
   package static let program = Subprocess.environment("NOCTURNE_PROGRAM") ?? "nocturne"
 
   /// The words after `nocturne`.
@@ -43,10 +43,6 @@ package struct CommandLineText {
       && word.unicodeScalars.allSatisfy {
         $0.properties.isAlphabetic || ("0"..."9").contains($0) || plain.unicodeScalars.contains($0)
       }
-    return isPlain
-      ? word
-      : "'"
-        + word.split(separator: "'", omittingEmptySubsequences: false)
-        .joined(separator: #"'\''"#) + "'"
+    return isPlain ? word : "'" + word.replacing("'", with: #"'\''"#) + "'"
   }
 }

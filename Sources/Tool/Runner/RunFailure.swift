@@ -3,7 +3,6 @@ public import Faults
 public import Host
 public import Outcomes
 public import Scenarios
-import Simulation
 
 /// An error that prevents a scenario from running to its end.
 public enum RunFailure: Error, CustomStringConvertible {
@@ -69,12 +68,7 @@ public enum RunFailure: Error, CustomStringConvertible {
 
   /// An error in a stored result.
   package static func badRecord(_ path: String, _ message: String, hint: String) -> RunFailure {
-    let start = SourcePosition(line: 1, column: 1)
-    return .diagnostics([
-      Diagnostic(
-        file: path, position: start, code: RecordDiagnostic.unreadableRecord, message: message,
-        hint: hint)
-    ])
+    .diagnostics(.inFile(path, RecordDiagnostic.unreadableRecord, message, hint: hint))
   }
 
   /// A stored result or plan cannot be trusted.

@@ -47,7 +47,7 @@ struct NewTests {
     "Names that would not work are refused",
     arguments: ["", "-", "a-", "-a", "a--b", "A", "a_b", "ä", "a/b", "..", "a b"])
   func badScenarios(name: String) {
-    #expect(NewName.problem(scenario: name) != nil)
+    #expect(NameValidator.problem(scenario: name) != nil)
   }
 
   @Test(
@@ -55,15 +55,16 @@ struct NewTests {
     arguments: ["", "pingPong", "Ping-Pong", "1Ping", "Äpfel", "Type", "Catalog", "A/B", "A.B"])
   func badSystems(name: String) {
     #expect(
-      NewName.problem(system: name, modules: SourceTree.modules(in: ReferenceTests.root)) != nil)
+      NameValidator.problem(system: name, modules: SourceTree.modules(in: ReferenceTests.root))
+        != nil)
   }
 
   @Test("Lengths end at 64")
   func lengths() {
-    #expect(NewName.problem(scenario: String(repeating: "a", count: 64)) == nil)
-    #expect(NewName.problem(scenario: String(repeating: "a", count: 65)) != nil)
-    #expect(NewName.problem(system: String(repeating: "A", count: 64)) == nil)
-    #expect(NewName.problem(system: String(repeating: "A", count: 65)) != nil)
+    #expect(NameValidator.problem(scenario: String(repeating: "a", count: 64)) == nil)
+    #expect(NameValidator.problem(scenario: String(repeating: "a", count: 65)) != nil)
+    #expect(NameValidator.problem(system: String(repeating: "A", count: 64)) == nil)
+    #expect(NameValidator.problem(system: String(repeating: "A", count: 65)) != nil)
   }
 
   @Test(
@@ -73,7 +74,7 @@ struct NewTests {
       ("PBFTNode", "pbft-node"), ("Raft2Log", "raft2-log"), ("A", "a"),
     ])
   func dashes(name: String, dashed: String) {
-    #expect(NewName.dashed(name) == dashed)
-    #expect(NewName.problem(scenario: dashed) == nil)
+    #expect(NameValidator.dashed(name) == dashed)
+    #expect(NameValidator.problem(scenario: dashed) == nil)
   }
 }

@@ -1,3 +1,4 @@
+import Runner
 import Testing
 
 @testable import Commands
@@ -67,8 +68,8 @@ struct OptionTableTests {
 
   @Test("Help wraps at words and keeps every word")
   func wrapping() {
-    #expect(HelpText.wrapped("a bb ccc dddd", width: 6) == ["a bb", "ccc", "dddd"])
-    #expect(HelpText.wrapped("abcdefgh ij", width: 3) == ["abcdefgh", "ij"])
-    #expect(HelpText.wrapped("", width: 3) == [""])
+    #expect(wrapWords("a bb ccc dddd", width: 6) == ["a bb", "ccc", "dddd"])
+    #expect(wrapWords("abcdefgh ij", width: 3) == ["abcdefgh", "ij"])
+    #expect(wrapWords("", width: 3) == [""])
   }
 }

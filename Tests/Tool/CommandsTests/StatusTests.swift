@@ -224,7 +224,7 @@ final class StatusTests {
     for options in ["x.pdf", "x.csv --format junit", "x.html --compare @/r"] {
       #expect(call("report @/r --out @/\(options)").exit == .usage)
     }
-    try SealedFile.write(sound, to: folder.path + "/small.yaml")
+    try ChecksummedFile.write(sound, to: folder.path + "/small.yaml")
     #expect(call("report @/r --format html --out @/small.yaml").exit == .inputOutput)
   }
 

@@ -28,7 +28,6 @@ int nocturne_open_read(const char *path);
 /// Swaps two paths atomically. Not every file system supports this.
 int nocturne_exchange(const char *first, const char *second);
 
-int nocturne_is_terminal(int descriptor);
 /// Returns the number of columns, or 0 if the descriptor is not a terminal.
 int nocturne_terminal_width(int descriptor);
 
@@ -43,8 +42,6 @@ int nocturne_spawn(const char *path, char *const arguments[], int output, int er
 int nocturne_exit_code(int status);
 /// Creates a close-on-exec pipe: descriptors[0] reads, and descriptors[1] writes.
 int nocturne_pipe(int descriptors[2]);
-/// Waits until a descriptor is readable or closed. Returns bit 0 for `first`, bit 1 for `second`.
-int nocturne_wait_readable(int first, int second);
 /// Starts a thread that ends the process when the reader of standard output closes it.
 void nocturne_exit_when_output_closes(void);
 __attribute__((noreturn)) void nocturne_exit(int code);

@@ -1,5 +1,4 @@
 import Determinism
-import Diagnostics
 import Host
 import ModelChecking
 import Registration

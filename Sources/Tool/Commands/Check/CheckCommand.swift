@@ -1,10 +1,9 @@
+import Outcomes
 import Diagnostics
 import Host
-import Outcomes
 import Registration
 import Reporting
 import Runner
-import Scenarios
 
 /// Runs the searches of `nocturne check`, writes their results, and prints the report.
 struct CheckCommand {
@@ -25,13 +24,12 @@ struct CheckCommand {
     }
     if let path = arguments.text(.save) {
       guard scenarioWriter != nil else {
-        throw .usage(
-          .atCheck(
-            arguments.operands + ["--save"], CheckDiagnostic.cannotSave,
-            "a model's run cannot be saved as a scenario",
-            hint: "check a scenario, or a model's counterexample with '--explore'"))
+        throw .checkUsage(
+          arguments.operands + ["--save"], CheckDiagnostic.cannotSave,
+          "a model's run cannot be saved as a scenario",
+          hint: "check a scenario, or a model's counterexample with '--explore'")
       }
-      if SealedFile.belongsToUser(path) { throw occupiedFailure(.save, path) }
+      try ChecksummedFile.checkReplaceable(path, of: .save, arguments)
     }
     return try searchAllCases()
   }
@@ -149,7 +147,7 @@ struct CheckCommand {
         "nothing was saved: no simulation of \(CounterexampleExporter.maxSeeds) seeds repeats the path"
       )
     }
-    try SealedFile.write(text, to: path)
+    try ChecksummedFile.write(text, to: path)
     document.saved = (counterexample.property, path)
   }
 
@@ -164,20 +162,14 @@ struct CheckCommand {
   }
 
   private func writeGraph(of job: CheckJob, to path: String) throws(RunFailure) -> ExitCode {
-    if SealedFile.belongsToUser(path, comment: "//") { throw occupiedFailure(.graph, path) }
+    try ChecksummedFile.checkReplaceable(path, of: .graph, arguments, comment: "//")
     var graph = StateGraphWriter(try job.startWalk(), limit: job.options.maxStates ?? 1_000)
     let text = graph.render(name: arguments.operands[0])
-    do { try SealedFile.write(text, to: path, comment: "//") } catch { throw .file(error) }
+    do { try ChecksummedFile.write(text, to: path, comment: "//") } catch { throw .file(error) }
     console.writeLine(
       "written: \(path), \(graph.stateCount) states"
         + (graph.isComplete ? "" : ", and more are left out; '--states' sets the limit"))
     return graph.isComplete ? .met : .inconclusive
   }
 
-  private func occupiedFailure(_ option: Option, _ path: String) -> RunFailure {
-    .option(
-      option, arguments, UsageDiagnostic.occupied,
-      "'\(path)' exists, and 'check' has not written it, or somebody has changed it since",
-      hint: "name another file, or remove this one first")
-  }
 }

@@ -1,12 +1,12 @@
-import Host
 import Outcomes
+import Host
 import Reporting
 import Runner
 
 /// Writes the result folder of one search.
 ///
-/// An undecided result marks the search until it ends. Otherwise a killed search would leave an
-/// earlier pass as the latest result.
+/// An "undecided" placeholder is written first. Otherwise a killed search would leave an earlier
+/// pass as the latest result.
 struct CheckResultWriter {
   private let job: CheckJob
   private let root: String
@@ -19,7 +19,7 @@ struct CheckResultWriter {
     if !wasAlreadyMarked { try? folder(for: job.unfinishedDocument).write(below: root) }
   }
 
-  /// Removes the marker of a search that was refused.
+  /// Removes the placeholder result, after an error stopped the search.
   func cancel() {
     if !wasAlreadyMarked { try? FileSystem.remove(markerPath) }
   }

@@ -2,7 +2,6 @@ import Faults
 import Host
 import ModelChecking
 import Registration
-import Reporting
 import Runner
 
 /// `check --explore`: lists the enabled steps of a state, and takes the step that the user chooses.
@@ -143,7 +142,7 @@ struct InteractiveExplorer {
     var written = "\(chosen.count) steps"
     let isScenario = file.hasSuffix(".yaml")
     // A file of numbers has no checksum line that marks it as ours, so it is never replaced.
-    if isScenario ? SealedFile.belongsToUser(file) : FileSystem.kind(of: file) != nil {
+    if isScenario ? ChecksummedFile.belongsToUser(file) : FileSystem.kind(of: file) != nil {
       console.writeLine(
         "'\(file)' exists, and 'check' has not written it, or somebody has changed it")
       return nil
@@ -153,7 +152,7 @@ struct InteractiveExplorer {
       (text, written) = (scenario, "\(file), for 'nocturne run' and 'nocturne replay'")
     }
     do throws(FileError) {
-      try isScenario ? SealedFile.write(text, to: file) : AtomicFile.write(text, to: file)
+      try isScenario ? ChecksummedFile.write(text, to: file) : AtomicFile.write(text, to: file)
     } catch {
       return Command.report(error, console)
     }

@@ -1,3 +1,4 @@
+import Runner
 public import Host
 
 /// The standard streams of a command. Tests replace them with a ``CapturedConsole``.
@@ -24,4 +25,11 @@ extension Console {
   public func writeLine(_ line: String) { write(line + "\n") }
 
   public func writeErrorLine(_ line: String) { writeError(line + "\n") }
+
+  /// Writes an indented paragraph. Lines after the first are indented by `hanging` more columns.
+  func writeWrapped(_ text: String, indent: Int, hanging: Int = 2) {
+    for (index, line) in wrapWords(text, width: width - indent - hanging).enumerated() {
+      writeLine(String(repeating: " ", count: indent + (index == 0 ? 0 : hanging)) + line)
+    }
+  }
 }

@@ -78,7 +78,7 @@ public final class ProgressBar: Sendable {
     }
   }
 
-  /// `seeds 412/1,000  41 %  812/s  7 s left`
+  /// Formats a line such as `seeds 412/1,000  41 %  812/s  7 s left`.
   private func line(done partsDone: UInt64, elapsed: UInt64) -> String {
     let done = partsDone / parts
     // Floating point avoids overflow here, and affects only the display.
@@ -96,7 +96,6 @@ public final class ProgressBar: Sendable {
       + (left.map { "  \(Self.duration($0)) left" } ?? "")
   }
 
-  /// Digits in groups of three.
   package static func withThousandsSeparators(_ number: UInt64) -> String {
     let digits = Array(String(number))
     var text = ""
@@ -107,7 +106,7 @@ public final class ProgressBar: Sendable {
     return text
   }
 
-  /// `7 s`, `3 min 20 s`, `2 h 5 min`.
+  /// Formats seconds as `7 s`, `3 min 20 s` or `2 h 5 min`.
   static func duration(_ seconds: UInt64) -> String {
     if seconds < 60 { return "\(seconds) s" }
     if seconds < 3600 { return "\(seconds / 60) min \(seconds % 60) s" }

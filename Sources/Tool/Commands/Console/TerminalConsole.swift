@@ -2,14 +2,6 @@ import CPlatform
 public import Host
 import Synchronization
 
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Glibc)
-  import Glibc
-#elseif canImport(Musl)
-  import Musl
-#endif
-
 /// The standard output and error of this process.
 public final class TerminalConsole: Console {
   private static let outputDescriptor: CInt = 1
@@ -49,7 +41,7 @@ public final class TerminalConsole: Console {
     return Swift.readLine()
   }
 
-  public var isTerminal: Bool { nocturne_is_terminal(Self.errorDescriptor) != 0 }
+  public var isTerminal: Bool { isatty(Self.errorDescriptor) != 0 }
 
   /// The terminal's width, at most 100 columns; 80 without a terminal.
   public var width: Int {

@@ -23,7 +23,6 @@ enum LogicAnswer {
     var isDeterministic: Bool
   }
 
-  /// 0 for yes, 1 for no, 2 where a limit was reached.
   var exit: ExitCode {
     switch self {
     case .parsed, .verdict(true, _), .sizes, .equivalent: .met

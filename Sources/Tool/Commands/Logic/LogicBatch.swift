@@ -1,3 +1,4 @@
+import Runner
 import Diagnostics
 import Host
 import Reporting
@@ -20,15 +21,16 @@ package struct LogicBatch {
     }
   }
 
-  private let task: Task
-  private let text: SourceText
-  private let dialect: Dialect?
-  private let effort: TranslationEffort
+  let task: Task
+  let text: SourceText
+  let dialect: Dialect?
+  let effort: TranslationEffort
   /// The index of each column that the task reads.
-  private var columnIndices: [Int] = []
-  private var names: [String] = []
-  /// The number of columns, and the index of the column `dialect`.
-  private var (width, dialectColumn): (Int, Int?) = (0, nil)
+  var columnIndices: [Int] = []
+  var names: [String] = []
+  /// The number of columns.
+  var width = 0
+  var dialectColumn: Int?
 
   static func answer(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
     let path = arguments.operands[1]
@@ -43,12 +45,8 @@ package struct LogicBatch {
       }
       return batch.answerRows(console)
     } catch {
-      return Command.refuse(error, arguments, console)
+      return RunFailure.file(error).report(arguments, console)
     }
-  }
-
-  private init(task: Task, text: SourceText, dialect: Dialect?, effort: TranslationEffort) {
-    (self.task, self.text, self.dialect, self.effort) = (task, text, dialect, effort)
   }
 
   private mutating func readHeader() -> Diagnostic? {
@@ -117,7 +115,7 @@ package struct LogicBatch {
       spelling.map { spelling in Dialect.allCases.first { spelling.hasPrefix($0.rawValue) } }
       ?? (names[0] == "spot" ? .spot : nil)
     let chosen = dialect ?? read ?? .nocturne
-    // Lenient parsing groups mixed operators as Spot does.
+    // Lenient parsing accepts mixed operators without parentheses, as the Spot LTL library does.
     let text = SourceText(name: "formula", text: values[0])
     let (formula, diagnostics) = FormulaParser.read(
       text, dialect: chosen, isLenient: task != .parse, into: &store)
@@ -163,7 +161,7 @@ package struct LogicBatch {
         fields[fields.count - 1].append(rest.removeFirst())
       case quote where isQuoted:
         isQuoted = false
-        // The field goes on, so the quotes belong to a proposition.
+        // Text follows the closing quote, so the quotes are part of the formula and not CSV syntax.
         if let next = rest.first, next != UInt8(ascii: ",") {
           fields[fields.count - 1] = [quote] + fields[fields.count - 1] + [quote]
         }

@@ -1,5 +1,4 @@
 import Diagnostics
-import Reporting
 import TemporalLogic
 
 /// A parsed `nocturne ltl` request.
@@ -9,7 +8,7 @@ enum LogicQuestion {
   case evaluateFinite(FormulaID, letters: [[String]])
   /// Like `evaluate`, but a negative answer includes the reason.
   case evaluateWithReason(FormulaID, on: Word)
-  /// The last value gives the source positions of the subformulas.
+  /// Shows where each subformula holds. The located formula supplies positions for warnings.
   case explain(FormulaID, on: Word, LocatedFormula?)
   case monitor(FormulaID, letters: [[String]])
   case translate(FormulaID, AutomatonFormat? = nil, TranslationEffort = .full)
@@ -20,31 +19,22 @@ enum LogicQuestion {
   /// An error in `--prefix`, `--cycle` or `--finite`.
   struct Problem: Error {
     let reason: String
-    let hint: String
   }
 
   /// Builds the request for `eval`, `explain` or `monitor`.
   static func makeEvaluation(
     _ verb: String, _ formula: FormulaID, _ text: SourceText, _ dialect: Dialect,
     _ names: [String], _ arguments: ParsedArguments
-  ) -> Result<LogicQuestion, Problem> {
-    func explanation(on word: Word) -> LogicQuestion {
-      .explain(formula, on: word, FormulaParser.readLocated(text, dialect: dialect).formula)
-    }
-    return evaluation(of: formula, verb, names, arguments).flatMap { question in
-      switch (verb, question) {
-      case ("explain", .evaluate(_, let word)): .success(explanation(on: word))
-      case ("explain", .evaluateFinite(_, let letters)):
-        .success(explanation(on: Word(prefix: letters)))
-      case ("monitor", .evaluateFinite(_, let letters)):
-        .success(.monitor(formula, letters: letters))
-      case ("monitor", _):
-        .failure(
-          Problem(
-            reason: "'ltl monitor' follows a run that has come so far: --finite W", hint: hint))
-      case ("eval", .evaluate(_, let word)): .success(.evaluateWithReason(formula, on: word))
-      default: .success(question)
-      }
+  ) throws(Problem) -> LogicQuestion {
+    let word = try parseWord(verb, names, arguments)
+    switch (verb, word.cycle.isEmpty) {
+    case ("explain", _):
+      return .explain(formula, on: word, FormulaParser.readLocated(text, dialect: dialect).formula)
+    case ("monitor", true): return .monitor(formula, letters: word.prefix)
+    case ("monitor", false):
+      throw Problem(reason: "'ltl monitor' follows a run that has come so far: --finite W")
+    case (_, true): return .evaluateFinite(formula, letters: word.prefix)
+    case (_, false): return .evaluateWithReason(formula, on: word)
     }
   }
 
@@ -53,37 +43,22 @@ enum LogicQuestion {
     + "quote other names: \"proc.cs\" is one name, \"proc\".cs two letters"
 
   /// Reads the word from `--finite`, or from `--prefix` and `--cycle`.
-  private static func evaluation(
-    of formula: FormulaID, _ verb: String, _ names: [String], _ arguments: ParsedArguments
-  ) -> Result<LogicQuestion, Problem> {
-    func letters(_ option: Option) -> Result<[[String]], Problem> {
+  private static func parseWord(
+    _ verb: String, _ names: [String], _ arguments: ParsedArguments
+  ) throws(Problem) -> Word {
+    func letters(_ option: Option) throws(Problem) -> [[String]] {
       let text = arguments.text(option) ?? ""
-      guard let letters = Word.parseLetters(text, among: names) else {
-        return .failure(Problem(reason: "'\(text)' of '--\(option.name)' is no word", hint: hint))
-      }
-      return .success(letters)
+      if let letters = Word.parseLetters(text, among: names) { return letters }
+      throw Problem(reason: "'\(text)' of '--\(option.name)' is no word")
     }
-    switch (letters(.finite), letters(.prefix), letters(.cycle)) {
-    case (.failure(let problem), _, _), (_, .failure(let problem), _),
-      (_, _, .failure(let problem)):
-      return .failure(problem)
-    case (.success(let finite), .success(let prefix), .success(let cycle)):
-      if arguments.has(.finite), !finite.isEmpty {
-        return .success(.evaluateFinite(formula, letters: finite))
-      }
-      if !cycle.isEmpty {
-        return .success(.evaluate(formula, on: Word(prefix: prefix, cycle: cycle)))
-      }
-      return .failure(
-        Problem(
-          reason: "'ltl \(verb)' needs a word: "
-            + (verb == "monitor" ? "" : "--cycle W, with --prefix W before it, or ")
-            + "--finite W",
-          hint: hint))
-    }
+    let (finite, prefix, cycle) = try (letters(.finite), letters(.prefix), letters(.cycle))
+    if arguments.has(.finite), !finite.isEmpty { return Word(prefix: finite) }
+    if !cycle.isEmpty { return Word(prefix: prefix, cycle: cycle) }
+    let infinite = verb == "monitor" ? "" : "--cycle W, with --prefix W before it, or "
+    throw Problem(reason: "'ltl \(verb)' needs a word: \(infinite)--finite W")
   }
 
-  /// The limit on subformulas times word positions in one evaluation.
+  /// The maximum size of an evaluation table: the number of subformulas times the word's length.
   private static let maxValues = 1 << 28
 
   /// Whether `times` evaluations of the formula on the word stay within `maxValues`.
@@ -113,7 +88,8 @@ enum LogicQuestion {
     case .evaluateWithReason(let formula, let word):
       let explanation = WordExplanation(formula, in: store, on: word)
       return .verdict(explanation.holds, explanation.failure)
-    case .evaluateFinite(let formula, let letters): return Self.monitored(formula, letters, store)
+    case .evaluateFinite(let formula, let letters):
+      return Self.finiteWordAnswer(formula, letters, store)
     case .explain(let formula, let word, let located):
       return .explained(
         WordExplanation(formula, in: store, on: word), Self.vacuityWarnings(located, on: word))
@@ -121,7 +97,7 @@ enum LogicQuestion {
       return MonitorTrace(formula, in: store, letters: letters).map { .monitored($0) } ?? .tooLarge
     case .translate(let formula, let form, let effort):
       return Self.translationAnswer(formula, form, effort, store)
-    case .equivalent(let one, let other): return Self.compared(one, other, store)
+    case .equivalent(let one, let other): return Self.equivalenceAnswer(one, other, store)
     case .matches(let formula, let automaton):
       switch automaton.compared(with: formula, in: store) {
       case .same: return .equivalent
@@ -145,7 +121,7 @@ enum LogicQuestion {
     return parts.filter { $0.meaning == .premiseNeverHolds }.map(located.diagnostic)
   }
 
-  private static func monitored(
+  private static func finiteWordAnswer(
     _ formula: FormulaID, _ letters: [[String]], _ store: FormulaStore
   ) -> LogicAnswer {
     guard var monitor = PrefixMonitor(formula, in: store) else { return .tooLarge }
@@ -177,7 +153,7 @@ enum LogicQuestion {
     }
   }
 
-  private static func compared(
+  private static func equivalenceAnswer(
     _ one: FormulaID, _ other: FormulaID, _ store: FormulaStore
   ) -> LogicAnswer {
     var store = store

@@ -31,14 +31,10 @@ struct MonitorTrace {
 
   func write(_ json: inout JSONWriter) {
     json.field("verdict", verdict.rawValue)
-    json.array("steps") { json in
-      for step in steps {
-        json.object { json in
-          json.field("letter", step.letter)
-          json.field("ltl3", step.verdict.prefix.rawValue)
-          json.field("rvltl", step.verdict.rawValue)
-        }
-      }
+    json.objects("steps", of: steps) { json, step in
+      json.field("letter", step.letter)
+      json.field("ltl3", step.verdict.prefix.rawValue)
+      json.field("rvltl", step.verdict.rawValue)
     }
   }
 }

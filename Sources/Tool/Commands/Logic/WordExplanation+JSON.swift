@@ -7,14 +7,10 @@ extension WordExplanation {
     json.field("verdict", holds)
     json.field("positions", positions)
     json.field("loop", loop)
-    json.array("parts") { json in
-      for row in rows {
-        json.object { json in
-          json.field("formula", row.text)
-          json.field("values", row.values.map { $0 ? "1" : "0" }.joined())
-          json.field("depth", row.depth)
-        }
-      }
+    json.objects("parts", of: rows) { json, row in
+      json.field("formula", row.text)
+      json.field("values", row.values.map { $0 ? "1" : "0" }.joined())
+      json.field("depth", row.depth)
     }
     if omittedRowCount > 0 { json.field("partsLeftOut", omittedRowCount) }
     failure?.write(&json)
@@ -25,14 +21,10 @@ extension WordExplanation.Failure {
   func write(_ json: inout JSONWriter) {
     json.object("failure") { json in
       json.field("text", sentence)
-      json.array("faults") { json in
-        for fault in causes {
-          json.object { json in
-            json.field("formula", fault.text)
-            json.field("position", fault.position)
-            json.field("holds", !fault.expectedValue)
-          }
-        }
+      json.objects("faults", of: causes) { json, fault in
+        json.field("formula", fault.text)
+        json.field("position", fault.position)
+        json.field("holds", !fault.expectedValue)
       }
     }
   }

@@ -5,7 +5,6 @@ import Runner
 public struct ArgumentParser {
   /// The errors of an invalid command line.
   public struct Failure: Error {
-    /// The command, if the line has one.
     public let command: Command?
     /// The diagnostics, from left to right.
     public let diagnostics: [Diagnostic]
@@ -41,7 +40,7 @@ public struct ArgumentParser {
     parser.readWords()
     parser.checkOperands()
     parser.checkConflicts()
-    parser.checkEffects(try parser.result(), program)
+    parser.rejectIneffectiveOptions(try parser.result(), program)
     return try parser.result()
   }
 
@@ -87,7 +86,7 @@ public struct ArgumentParser {
 
   private mutating func readWords() {
     var index = 1
-    // A shell can pass a hundred thousand words; no one reads more diagnostics than these.
+    // Stop after a few errors, because a shell glob can expand to thousands of arguments.
     while index < line.words.count && problems.count < Self.maxDiagnostics {
       let word = line.words[index]
       if word == "--" {
@@ -103,7 +102,7 @@ public struct ArgumentParser {
     }
   }
 
-  /// Reads the option at `index`, and moves on to its value if that is a word of its own.
+  /// Parses the option at `index`. Advances `index` if the value is a separate argument.
   private mutating func readOption(_ word: String, _ index: inout Int) {
     let start = index
     let equals = word.firstIndex(of: "=")
@@ -130,10 +129,11 @@ public struct ArgumentParser {
           hint: "write \(option.usage)")
       }
     }
-    accept(option, text, at: start, valueAt: index)
+    recordOption(option, text, at: start, valueAt: index)
   }
 
-  private mutating func accept(_ option: Option, _ text: String?, at start: Int, valueAt: Int) {
+  private mutating func recordOption(_ option: Option, _ text: String?, at start: Int, valueAt: Int)
+  {
     let spelling = "--\(option.name)"
     if option.kind != .repeated, options.contains(where: { $0.option.name == option.name }) {
       return report(
@@ -176,7 +176,7 @@ public struct ArgumentParser {
     }
   }
 
-  private mutating func checkEffects(_ arguments: ParsedArguments, _ program: Program) {
+  private mutating func rejectIneffectiveOptions(_ arguments: ParsedArguments, _ program: Program) {
     let rules = IneffectiveOptions.rules(for: arguments, program).filter(\.applies)
     for (index, option, _) in options where problems.count < Self.maxDiagnostics {
       guard let rule = rules.first(where: { $0.options.contains { $0.name == option.name } })

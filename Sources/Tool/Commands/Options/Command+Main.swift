@@ -1,5 +1,5 @@
 package import Diagnostics
-package import Host
+import Host
 public import Registration
 import Reporting
 import Runner
@@ -22,7 +22,7 @@ extension Command {
     main(Program(systems: systems(), models: models()))
   }
 
-  /// `program` is built only in the process that performs the command.
+  /// Runs this process's command line. `program` is lazy, because a supervisor does not need it.
   package static func main(_ program: @autoclosure () -> Program) -> ExitCode {
     let (words, console) = (Array(CommandLine.arguments.dropFirst()), TerminalConsole())
     return performInWorker(words, console) ?? main(words, console: console, program: program())
@@ -53,20 +53,11 @@ extension Command {
     _ console: any Console
   ) -> ExitCode {
     console.writeError(diagnostics.rendered)
-    document(diagnostics, exit, arguments, console)
+    printErrorJSON(diagnostics, exit, arguments, console)
     return exit
   }
 
-  /// Prints the file error, also as JSON under `--json`.
-  package static func refuse(
-    _ error: FileError, _ arguments: ParsedArguments, _ console: any Console
-  ) -> ExitCode {
-    let exit = report(error, console)
-    document([error.diagnostic], exit, arguments, console)
-    return exit
-  }
-
-  static func document(
+  static func printErrorJSON(
     _ diagnostics: [Diagnostic], _ exit: ExitCode, _ arguments: ParsedArguments,
     _ console: any Console
   ) {

@@ -1,11 +1,9 @@
-/// The words that may follow `nocturne`; each has a ``Subcommand``.
-///
-/// Adding one: a case here, its line in ``subcommand``, and a file with the ``Subcommand``.
+/// The names of the subcommands of `nocturne`.
 public enum Command: String, CaseIterable, Sendable {
   case run, replay, check, ltl, report, merge, results, shrink
   case list, new, explain, bench, completion, help, version
 
-  /// What the word does.
+  /// The command's help text and implementation.
   public var subcommand: Subcommand {
     switch self {
     case .completion: .completion

@@ -1,9 +1,10 @@
 import Registration
 
-/// Completion scripts of shells, made from the commands and the option table.
+/// Generates shell completion scripts from the commands and the option table.
 struct CompletionScript {
   let program: Program
 
+  private var commands: String { program.commands.map(\.rawValue).joined(separator: " ") }
   private var models: String { program.models.map(\.name).joined(separator: " ") }
 
   // MARK: bash
@@ -25,7 +26,7 @@ struct CompletionScript {
       #"  local word=${COMP_WORDS[COMP_CWORD]} previous=${COMP_WORDS[COMP_CWORD-1]}"#,
       "  COMPREPLY=()",
       "  if [ \"$COMP_CWORD\" -eq 1 ]; then",
-      "    \(bashReply(words(of: program.commands)))",
+      "    \(bashReply(commands))",
       "    return",
       "  fi",
       #"  case "$previous" in"#,
@@ -43,7 +44,7 @@ struct CompletionScript {
     lines += ["  esac", #"  case "${COMP_WORDS[1]}:$word" in"#]
     for command in program.commands {
       let name = command.rawValue
-      lines.append("    \(name):-*) \(bashReply(spellings(of: command))) ;;")
+      lines.append("    \(name):-*) \(bashReply(optionNames(of: command))) ;;")
       switch command.subcommand.operands.kind {
       case .scenario: lines.append("    \(name):*) _nocturne_scenarios ;;")
       case .modelOrScenario:
@@ -112,9 +113,7 @@ struct CompletionScript {
         case (_, .word(let words)), (_, .words(let words)):
           ":\(option.metavariable):(\(words.joined(separator: " ")))"
         case (_, .path): ":\(option.metavariable):_files"
-        case (_, .text), (_, .letters), (_, .integer), (_, .seed), (_, .seeds), (_, .setting),
-          (_, .amount):
-          ":\(option.metavariable):"
+        default: ":\(option.metavariable):"
         }
       return "'\(often)--\(option.name)[\(zshEscaped(option.doc))]\(value)'"
     }
@@ -183,27 +182,15 @@ struct CompletionScript {
     case (.flag, _): ""
     case (_, .word(let words)), (_, .words(let words)): " -x -a '\(words.joined(separator: " "))'"
     case (_, .path): " -r -F"
-    case (_, .text), (_, .letters), (_, .integer), (_, .seed), (_, .seeds), (_, .setting),
-      (_, .amount):
-      " -x"
+    default: " -x"
     }
   }
 
   private func fishEscaped(_ text: String) -> String {
-    var escaped = ""
-    for character in text {
-      escaped += character == "'" || character == "\\" ? "\\\(character)" : String(character)
-    }
-    return escaped
+    text.replacing("\\", with: "\\\\").replacing("'", with: "\\'")
   }
 
-  // MARK: Words
-
-  private func words(of commands: [Command]) -> String {
-    commands.map(\.rawValue).joined(separator: " ")
-  }
-
-  private func spellings(of command: Command) -> String {
+  private func optionNames(of command: Command) -> String {
     OptionTable.options(of: command).map { "--\($0.name)" }
       .joined(separator: " ")
   }

@@ -1,4 +1,6 @@
-/// The help, made from the commands and the option table.
+import Runner
+
+/// Generates the help text from the commands and the option table.
 struct HelpText {
   private let width: Int
   private var lines: [String] = []
@@ -10,17 +12,17 @@ struct HelpText {
       "nocturne: a deterministic simulator and model checker for Byzantine protocols", "",
       "usage: nocturne COMMAND …", "",
     ]
-    help.table(
+    help.appendTable(
       commands.map { command in
         (String(command.usage.dropFirst("nocturne ".count)), command.subcommand.summary)
       })
     help.lines.append("")
-    help.paragraph(
+    help.appendParagraph(
       """
       Exit codes: 0 every expectation met, 1 some expectation not met, 2 inconclusive, 64 wrong \
       command line, 65 wrong input, 70 internal error, 74 a file could not be read or written.
       """)
-    help.paragraph(
+    help.appendParagraph(
       """
       'nocturne help COMMAND' lists the options of a command; 'nocturne explain CODE' says more \
       about the code in brackets that ends a diagnostic.
@@ -34,10 +36,10 @@ struct HelpText {
     let subcommand = command.subcommand
     help.lines.append("usage: \(command.usage) [options]")
     help.lines.append("")
-    help.paragraph(subcommand.summary + ".")
-    if !subcommand.details.isEmpty { help.paragraph(subcommand.details) }
+    help.appendParagraph(subcommand.summary + ".")
+    if !subcommand.details.isEmpty { help.appendParagraph(subcommand.details) }
     help.lines.append("")
-    help.table(
+    help.appendTable(
       OptionTable.options(of: command).map { option in
         let often = option.kind == .repeated ? "…" : ""
         return (option.usage + often, option.doc + option.form.remark)
@@ -50,11 +52,11 @@ struct HelpText {
   private var text: String { lines.joined(separator: "\n") + "\n" }
 
   /// Appends a table of two columns. A long term gets its own line.
-  private mutating func table(_ rows: [(term: String, meaning: String)]) {
+  private mutating func appendTable(_ rows: [(term: String, meaning: String)]) {
     let widest = 24
     let column = min(widest, rows.map(\.term.count).max() ?? 0) + 4
     for row in rows {
-      var meaning = Self.wrapped(row.meaning, width: width - column)
+      var meaning = wrapWords(row.meaning, width: width - column)
       let padding = column - 2 - row.term.count
       if padding >= 2 {
         lines.append(
@@ -66,27 +68,14 @@ struct HelpText {
     }
   }
 
-  private mutating func paragraph(_ text: String) {
-    lines += Self.wrapped(text, width: width)
+  private mutating func appendParagraph(_ text: String) {
+    lines += wrapWords(text, width: width)
   }
 
-  /// Wraps the text at `width` columns. Returns at least one line.
-  static func wrapped(_ text: String, width: Int) -> [String] {
-    var lines: [String] = []
-    var line = ""
-    for word in text.split(separator: " ") {
-      if !line.isEmpty && line.count + 1 + word.count > width {
-        lines.append(line)
-        line = ""
-      }
-      line += line.isEmpty ? String(word) : " " + word
-    }
-    return lines + [line]
-  }
 }
 
 extension Command {
-  /// `nocturne run SCENARIO…`
+  /// The usage line, such as `nocturne run SCENARIO…`.
   var usage: String {
     let operands = subcommand.operands.usage
     return "nocturne \(rawValue)" + (operands.isEmpty ? "" : " \(operands)")

@@ -1,5 +1,5 @@
-import Registration
 import Runner
+import Registration
 
 /// The options that would have no effect, given the rest of the command line. The parser refuses
 /// them.
@@ -24,8 +24,9 @@ enum IneffectiveOptions {
       switch line.command {
       case .run:
         [
-          mode(.emit, takes: runs, line, "'--emit' checks nothing and writes no results"),
-          mode(
+          exclusiveModeRule(
+            .emit, takes: runs, line, "'--emit' checks nothing and writes no results"),
+          exclusiveModeRule(
             .shard, takes: runs + [.out, .quiet], line, "a shard has no report; 'merge' makes it"),
         ]
       case .replay:
@@ -33,10 +34,14 @@ enum IneffectiveOptions {
           (line.has(.json), [.trace], "'--json' prints one document and no trace"),
           (!line.has(.until), [.only], "it belongs to '--until'"),
         ]
-      case .check: check(line, program.models)
-      case .ltl: logic(verb, line)
+      case .check: checkCommandRules(line, program.models)
+      case .ltl: ltlCommandRules(verb, line)
       case .report: [(!line.has(.compare), [.threshold], "it belongs to '--compare'")]
-      case .list: [mode(.propositions, takes: [.json], line, "'--propositions' lists nothing else")]
+      case .list:
+        [
+          exclusiveModeRule(
+            .propositions, takes: [.json], line, "'--propositions' lists nothing else")
+        ]
       case .new: [(verb != "system", [.package], "it belongs to 'new system'")]
       default: []
       }
@@ -45,22 +50,24 @@ enum IneffectiveOptions {
 
   /// The rule for an option that changes what the command does. It refuses every option that
   /// `takes` does not list.
-  private static func mode(_ mode: Option, takes: [Option], _ line: ParsedArguments, _ why: String)
+  private static func exclusiveModeRule(
+    _ mode: Option, takes: [Option], _ line: ParsedArguments, _ why: String
+  )
     -> Rule
   {
     let names = (takes + [mode]).map(\.name)
     return (line.has(mode), OptionTable.all.filter { !names.contains($0.name) }, why)
   }
 
-  private static func check(_ line: ParsedArguments, _ models: [ModelEntry]) -> [Rule] {
+  private static func checkCommandRules(_ line: ParsedArguments, _ models: [ModelEntry]) -> [Rule] {
     let isModel = models.contains { $0.name == line.operands[0] }
     let search = line.text(.search) ?? "bfs"
     let reductions = line.text(.reduce)?.split(separator: ",") ?? []
     let subject: [Option] = [.variant, .case, .set, .bounds] + (isModel ? [] : [.property])
     return [
       (isModel, [.set, .case], "a model has no fields or cases; use '--bounds' or '--variant'"),
-      mode(.graph, takes: subject + [.states], line, "'--graph' checks nothing"),
-      mode(.explore, takes: subject, line, "'--explore' checks nothing"),
+      exclusiveModeRule(.graph, takes: subject + [.states], line, "'--graph' checks nothing"),
+      exclusiveModeRule(.explore, takes: subject, line, "'--explore' checks nothing"),
       (search != "random", [.seed, .walks, .steps], "it belongs to '--search random'"),
       (search != "bfs", [.workers], "only '--search bfs' uses several threads"),
       (reductions.count > 1 && reductions.contains("none"), [.reduce], "'none' must stand alone"),
@@ -75,7 +82,7 @@ enum IneffectiveOptions {
     ]
   }
 
-  private static func logic(_ verb: String, _ line: ParsedArguments) -> [Rule] {
+  private static func ltlCommandRules(_ verb: String, _ line: ParsedArguments) -> [Rule] {
     [
       (verb != "translate", [.to], "it belongs to 'ltl translate'"),
       (line.text(.task) ?? verb != "translate", [.quick], "it belongs to 'translate'"),

@@ -1,4 +1,4 @@
-/// One option of the command line; the table of them is ``OptionTable``.
+/// A command-line option. ``OptionTable`` lists them all.
 public struct Option: Sendable {
   /// Whether an option takes a value, and how often it may appear.
   public enum Kind: Sendable {
@@ -13,11 +13,10 @@ public struct Option: Sendable {
   public enum Form: Hashable, Sendable {
     /// Any non-empty text.
     case text
-    /// A word of temporal logic, such as `p+q.-.r`; may be empty.
+    /// A trace for an LTL formula, such as `p+q.-.r`; may be empty.
     case letters
     /// A path; completion offers files.
     case path
-    /// An integer in a range.
     case integer(ClosedRange<UInt64>)
     /// A seed, 0 ≤ S < 2^53.
     case seed

@@ -2,10 +2,10 @@ import Registration
 import Reporting
 import TemporalLogic
 
-/// Every option there is; parsing, help, completion and usage errors come from this table alone.
+/// All command-line options. Parsing, help and shell completion are derived from this table.
 ///
-/// Adding one: a static constant, its name in ``all``, and a rule in `IneffectiveOptions` if it
-/// does not always apply.
+/// A new option needs a static constant and an entry in ``all``. If it does not always apply, it
+/// also needs a rule in `IneffectiveOptions`.
 public enum OptionTable {
   /// All options, in the order of the help.
   public static let all: [Option] = [

@@ -21,13 +21,13 @@ extension Option.Form {
             "it is empty",
             hint: self == .path ? "write a path, such as 'results'" : "write a word or a name"))
         : .success(.text(text))
-    case .integer(let range): Self.integer(text, in: range).map { .number($0) }
-    case .seed: Self.integer(text, in: 0...(SeedRange.limit - 1)).map { .number($0) }
-    case .seeds: Self.seeds(text)
-    case .setting: Self.setting(text)
+    case .integer(let range): Self.parseInteger(text, in: range).map { .number($0) }
+    case .seed: Self.parseInteger(text, in: 0...(SeedRange.limit - 1)).map { .number($0) }
+    case .seeds: Self.parseSeeds(text)
+    case .setting: Self.parseSetting(text)
     case .word(let words):
       words.contains(text) ? .success(.text(text)) : .failure(ValueError(oneOf: words, not: text))
-    case .words(let words): Self.words(text, words)
+    case .words(let words): Self.parseWords(text, words)
     case .amount(let amount): amount.read(text).map { .number($0) }
     }
   }
@@ -48,7 +48,7 @@ extension Option.Form {
     }
   }
 
-  private static func integer(
+  private static func parseInteger(
     _ text: String, in range: ClosedRange<UInt64>
   ) -> Result<UInt64, ValueError> {
     let allowed = "allowed: \(range.lowerBound) to \(range.upperBound)"
@@ -60,7 +60,9 @@ extension Option.Form {
     return .success(number)
   }
 
-  private static func words(_ text: String, _ words: [String]) -> Result<OptionValue, ValueError> {
+  private static func parseWords(_ text: String, _ words: [String]) -> Result<
+    OptionValue, ValueError
+  > {
     let parts = text.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
     guard let wrong = parts.first(where: { !words.contains($0) }) else {
       return .success(.text(text))
@@ -68,26 +70,24 @@ extension Option.Form {
     return .failure(ValueError(oneOf: words, not: wrong))
   }
 
-  private static func seeds(_ text: String) -> Result<OptionValue, ValueError> {
+  private static func parseSeeds(_ text: String) -> Result<OptionValue, ValueError> {
     let ends = text.split(separator: "..", omittingEmptySubsequences: false)
     guard ends.count == 2 else {
       return .failure(ValueError("it is not a range", hint: "write it as 1..200; both ends count"))
     }
-    let seed = Option.Form.seed
-    switch (seed.read(String(ends[0])), seed.read(String(ends[1]))) {
-    case (.success(.number(let first)), .success(.number(let last))) where first <= last:
-      return .success(.seeds(SeedRange(first, last)))
-    case (.success(.number(let first)), .success(.number(let last))):
+    func parseSeed(_ end: Substring) -> Result<UInt64, ValueError> {
+      parseInteger(String(end), in: 0...(SeedRange.limit - 1))
+        .mapError { ValueError("of '\(end)', \($0.reason)", hint: $0.hint) }
+    }
+    switch (parseSeed(ends[0]), parseSeed(ends[1])) {
+    case (.failure(let error), _), (_, .failure(let error)): return .failure(error)
+    case (.success(let first), .success(let last)):
+      if first <= last { return .success(.seeds(SeedRange(first, last))) }
       return .failure(ValueError("it is empty", hint: "did you mean '\(last)..\(first)'?"))
-    case (.failure(let mistake), _):
-      return .failure(ValueError("of '\(ends[0])', \(mistake.reason)", hint: mistake.hint))
-    case (_, .failure(let mistake)):
-      return .failure(ValueError("of '\(ends[1])', \(mistake.reason)", hint: mistake.hint))
-    case (.success, .success): preconditionFailure("a seed reads as a number")
     }
   }
 
-  private static func setting(_ text: String) -> Result<OptionValue, ValueError> {
+  private static func parseSetting(_ text: String) -> Result<OptionValue, ValueError> {
     guard let equals = text.firstIndex(of: "=") else {
       return .failure(ValueError("it has no '='", hint: "write it as 'links.default.loss=0.5 %'"))
     }

@@ -13,11 +13,8 @@ public struct ParsedArguments: Sendable {
     options.contains { $0.name == option.name }
   }
 
-  /// The value of an option of the forms text, path and word.
-  public func text(_ option: Option) -> String? {
-    for case (option.name, .text(let text)?) in options { return text }
-    return nil
-  }
+  /// Returns the value of a text, path or keyword option; nil if it was not given.
+  public func text(_ option: Option) -> String? { texts(option).first }
 
   /// All values of a repeated text option.
   public func texts(_ option: Option) -> [String] {
@@ -27,7 +24,7 @@ public struct ParsedArguments: Sendable {
     }
   }
 
-  /// The value of an option of the forms integer, seed and amount.
+  /// Returns the value of a numeric option; nil if it was not given.
   public func number(_ option: Option) -> UInt64? {
     for case (option.name, .number(let number)?) in options { return number }
     return nil

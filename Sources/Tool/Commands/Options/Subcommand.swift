@@ -6,26 +6,16 @@ public struct Subcommand: Sendable {
   /// One sentence without a full stop, in the imperative.
   public let summary: String
   /// Further help, printed after the summary; may be empty.
-  public let details: String
-  public let operands: Operands
+  public var details = ""
+  public var operands = Operands.none
   let action: Action
-
-  init(
-    summary: String, details: String = "", operands: Operands = .none, action: @escaping Action
-  ) {
-    self.summary = summary
-    self.details = details
-    self.operands = operands
-    self.action = action
-  }
 
 }
 
-/// The words of a command that are not options.
+/// The positional arguments that a command accepts.
 public struct Operands: Sendable {
   /// The kind of the operands, for validation and shell completion.
   public enum Kind: Sendable {
-    /// Any text.
     case text
     /// The path of a scenario, or its name under `scenarios/`.
     case scenario

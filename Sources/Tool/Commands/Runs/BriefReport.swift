@@ -1,6 +1,6 @@
-import Outcomes
-import Reporting
 import TemporalLogic
+import Reporting
+import Outcomes
 
 /// The output of `run --quiet`: only verdicts, digests and replay commands.
 enum BriefReport {

@@ -1,28 +1,20 @@
-import Determinism
-import Diagnostics
-import Host
 import Outcomes
 import Registration
+import Determinism
+import Host
 import Reporting
 import Runner
 import Scenarios
-import Simulation
 
 /// The output of `run --emit`, for programs that compare runs.
 struct EmitOutput {
-  private let input: LoadedScenario
-  private let arguments: ParsedArguments
-  private let console: any Console
+  let input: LoadedScenario
+  let arguments: ParsedArguments
+  let console: any Console
 
-  init(_ input: LoadedScenario, _ arguments: ParsedArguments, _ console: any Console) {
-    self.input = input
-    self.arguments = arguments
-    self.console = console
-  }
-
-  /// Runs the scenario and prints `digests`, `marks`, or the events `A..B`.
+  /// Runs the scenario. Prints final `digests`, intermediate digests (`marks`), or events `A..B`.
   func write(_ what: String) throws(RunFailure) -> ExitCode {
-    let window = EventWindow.parse(what)
+    let window = parseEventRange(what)
     guard what == "digests" || what == "marks" || window != nil else {
       throw .option(
         .emit, arguments, RunDiagnostic.unknownForm, "a run cannot print '\(what)'",
@@ -31,7 +23,7 @@ struct EmitOutput {
     for scenarioCase in input.cases {
       let seeds = arguments.seeds ?? scenarioCase.scenario.seeds
       if what == "digests" {
-        try digests(scenarioCase, seeds)
+        try printDigests(scenarioCase, seeds)
       } else {
         for seed in seeds.first...seeds.last {
           try write(scenarioCase, seed, window: window)
@@ -43,11 +35,10 @@ struct EmitOutput {
     return .met
   }
 
-  private func digests(_ scenarioCase: ScenarioCase, _ seeds: SeedRange) throws(RunFailure) {
+  private func printDigests(_ scenarioCase: ScenarioCase, _ seeds: SeedRange) throws(RunFailure) {
     let sweep = SeedSweep(
       run: input.makeSeedRunner(scenarioCase), crypto: input.cryptoMode(of: scenarioCase.scenario),
-      seeds: seeds,
-      jobs: arguments.count(.jobs) ?? processorCount)
+      seeds: seeds, jobs: arguments.count(.jobs) ?? processorCount)
     do throws(SeedFailure) {
       let outcome = try sweep.perform {
         console.writeLine(Verification.line(scenarioCase.name, $0))
@@ -70,12 +61,9 @@ struct EmitOutput {
     }
     console.write(TraceText.jsonLines(outcome.captured))
   }
-}
 
-/// A range of event numbers on the command line.
-enum EventWindow {
-  /// The events `A..B`, both included, as a half-open range.
-  static func parse(_ text: String) -> Range<UInt64>? {
+  /// Parses the inclusive event range `A..B`.
+  private func parseEventRange(_ text: String) -> Range<UInt64>? {
     let ends = text.split(separator: "..", omittingEmptySubsequences: false)
     guard ends.count == 2, let first = UInt64(ends[0]), let last = UInt64(ends[1]),
       first <= last, last < .max

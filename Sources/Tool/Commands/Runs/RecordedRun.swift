@@ -15,7 +15,7 @@ struct RecordedRun {
   /// The stored report, which has exactly one case.
   let report: RunReport
 
-  /// Reads the operand of a command line; nil if it is no folder of results.
+  /// Loads the result folder that the command line names; nil if it names a scenario instead.
   static func find(_ arguments: ParsedArguments, _ systems: [SystemEntry]) throws(RunFailure)
     -> RecordedRun?
   {
@@ -38,12 +38,12 @@ struct RecordedRun {
     }
     let input = try LoadedScenario(plan, in: folder, systems)
     guard let scenarioCase = input.cases.first(where: { $0.name == report.cases[0].name }),
-      firstFailing(report) ?? 0 <= report.seeds.last
+      firstFailingSeed(report) ?? 0 <= report.seeds.last
     else { throw .damaged(folder) }
     return RecordedRun(folder: folder, input: input, scenarioCase: scenarioCase, report: report)
   }
 
-  private static func firstFailing(_ report: RunReport) -> UInt64? {
+  private static func firstFailingSeed(_ report: RunReport) -> UInt64? {
     let item = report.cases[0]
     return item.traps.first?.seed ?? item.listedSeeds.first { !$0.isMet }?.seed
       ?? item.mainViolation?.firstSeed
@@ -51,7 +51,7 @@ struct RecordedRun {
 
   /// Returns the first failing seed, or else the first seed. Prints a note if there was a choice.
   func chooseSeed(_ console: any Console) -> UInt64 {
-    let (seeds, failing) = (report.seeds, Self.firstFailing(report))
+    let (seeds, failing) = (report.seeds, Self.firstFailingSeed(report))
     if seeds.count > 1 {
       let sweep = "the sweep of seeds \(seeds.first) to \(seeds.last)"
       let which = failing == nil ? "of \(sweep), in which none failed" : "that failed in \(sweep)"

@@ -1,5 +1,4 @@
 import CSQLite
-import Outcomes
 import Reporting
 
 /// An in-memory SQLite index of a results folder.
@@ -34,9 +33,9 @@ import Reporting
     """,
   ]
 
-  /// Builds the index. Damaged results have the exit code 65, and unfinished plans have 2.
+  /// Builds the index. Damaged results get the exit code 65, and unfinished runs get 2.
   init(_ root: String, _ console: any Console) throws(Failure) {
-    // SQLite gives a handle even where it fails; the first statement fails then.
+    // If opening fails, SQLite still returns a handle, and the first statement reports the error.
     unsafe sqlite3_open(":memory:", &handle)
     for statement in Self.schema { try run(statement) }
     func add(_ path: String, _ exit: ExitCode?, _ command: String, _ json: String) throws(Failure) {

@@ -1,12 +1,12 @@
+import Reporting
 import Determinism
 import Host
 import Outcomes
-import Reporting
 import Runner
 
-/// The results below one folder, checked against their plans.
+/// The results under one folder, compared with the planned cases to detect missing results.
 struct ResultTree {
-  /// The merged results of a plan. `path` is the folder of one case.
+  /// The merged results of one `run` command. `path` is the folder of one of its cases.
   struct Run {
     var report: RunReport
     var plan: RunPlan
@@ -19,7 +19,7 @@ struct ResultTree {
   private(set) var entries: [StoredResult]
   /// A placeholder for each plan or shard that is unfinished or lacks results.
   private(set) var gaps: [Run] = []
-  /// One run for each stored result of a case.
+  /// The stored results, one element per case.
   private var cases: [Run]
   private var replaced: Set<String> = []
   /// The digests of all results that are listed in a plan file.
@@ -36,11 +36,12 @@ struct ResultTree {
     let scenarios = Dictionary(grouping: cases, by: \.report.scenario)
     for entry in entries where entry.report == nil {
       guard let record = entry.record else { continue }
-      check(record, at: entry.path, against: scenarios[record.plan.outline.scenario] ?? [])
+      compareWithPlan(
+        record, at: entry.path, against: scenarios[record.plan.outline.scenario] ?? [])
     }
     // The folder of a failing seed is stale if the latest sweep no longer has that failure.
     for siblings in Dictionary(grouping: cases, by: { Path.parent(of: $0.path) }).values {
-      for kept in siblings where kept.isKeptSeed {
+      for kept in siblings where kept.isSavedFailingSeed {
         let sweeps = siblings.filter { $0.report.seeds == kept.plan.outline.seeds }
         let failures = sweeps.flatMap { $0.report.cases[0].listedSeeds }.filter { !$0.isMet }.map(
           \.traceDigest)
@@ -58,8 +59,10 @@ struct ResultTree {
     if gaps.isEmpty { findMissingCases() }
   }
 
-  /// Compares results with a plan file or a shard, and records which are missing or replaced.
-  private mutating func check(_ record: ResultRecord, at path: String, against results: [Run]) {
+  /// Records which planned results are missing, and which were replaced by a later run.
+  private mutating func compareWithPlan(
+    _ record: ResultRecord, at path: String, against results: [Run]
+  ) {
     let plan = record.plan
     var report = plan.outline
     if case .plan(let names, let written) = record.content {
@@ -144,7 +147,7 @@ extension ResultTree.Run {
 
   fileprivate var folderKey: [String] { plan.folderKey(report.seeds) }
   /// Whether this is the separate folder of a sweep's failing seed.
-  fileprivate var isKeptSeed: Bool { report.seeds != plan.outline.seeds }
+  fileprivate var isSavedFailingSeed: Bool { report.seeds != plan.outline.seeds }
 
   /// Whether `other` is a wider sweep of the same case that makes this result redundant.
   fileprivate func isCovered(by other: Self) -> Bool {
@@ -177,7 +180,7 @@ extension ResultTree.Run {
 }
 
 extension RunReport {
-  /// Merges in the cases, canaries, mismatches and missing work of another report.
+  /// Merges another report into this one. A case that both contain is kept once.
   mutating func append(_ other: RunReport) {
     cases += other.cases.filter { new in !cases.contains { $0.name == new.name } }
     canaries += other.canaries.filter { !canaries.contains($0) }

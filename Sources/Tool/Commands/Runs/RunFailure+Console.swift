@@ -1,6 +1,5 @@
 import Diagnostics
 import Host
-import Outcomes
 import Runner
 
 extension RunFailure {
@@ -19,7 +18,7 @@ extension RunFailure {
   /// Prints the error, also as JSON under `--json`, and returns the exit code.
   func report(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
     let (exit, diagnostics) = writeDiagnostics(console)
-    Command.document(diagnostics, exit, arguments, console)
+    Command.printErrorJSON(diagnostics, exit, arguments, console)
     return exit
   }
 

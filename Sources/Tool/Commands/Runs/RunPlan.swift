@@ -1,10 +1,8 @@
-import Cryptography
 import Determinism
 import Machine
 import Outcomes
 import Reporting
 import Runner
-import Scenarios
 
 /// The cases and seeds that one `run` command must execute for a scenario.
 @Canonical
@@ -25,7 +23,7 @@ struct RunPlan: Canonical {
 
   /// A key that is equal if two plans give the same run for each case and seed.
   var identity: [String] {
-    // The digest covers the rows of a table.
+    // Ignore the latency table's path: the scenario's digest already covers its content.
     [outline.scenario, outline.scenarioDigest]
       + source.settings.filter { $0.key != "regions.table" }.map(\.argument)
   }

@@ -1,13 +1,11 @@
+import Registration
 import Cryptography
 import Determinism
-import Diagnostics
 import Host
 import Outcomes
-import Registration
 import Reporting
 import Runner
 import Scenarios
-import TemporalLogic
 
 /// Runs one scenario for the `run` command, and writes its plan and result folders.
 struct ScenarioRun {
@@ -24,7 +22,7 @@ struct ScenarioRun {
   /// The maximum length of a failing seed's trace.
   private static let maxSavedEvents: UInt64 = 20_000
 
-  /// A case that takes longer is saved immediately, in case the process is killed.
+  /// A case that runs longer than this is saved at once, in case the process is killed later.
   private static let saveAfterMicroseconds: UInt64 = 2_000_000
 
   init(_ input: LoadedScenario, _ arguments: ParsedArguments, _ console: any Console) {
@@ -41,7 +39,7 @@ struct ScenarioRun {
   private var folder: String { arguments.resultsFolder }
   var seeds: SeedRange { input.seeds }
 
-  /// Runs all cases, canaries and the verification.
+  /// Runs all cases, the canaries (known bugs that must be caught) and `--verify`.
   func perform() throws(RunFailure) -> RunReport {
     var sweep = sweep
     let progress = ProgressBar(on: console, total: sweep.runCount, unit: "runs", parts: 1_000)
@@ -96,7 +94,7 @@ struct ScenarioRun {
     for line in try verification.explain(scenarioCase, seed: seed) { console.writeErrorLine(line) }
   }
 
-  /// Writes the plan before anything runs, and fails early if the results could not be written.
+  /// Saves the list of planned cases, and fails early if the results could not be written.
   func begin() throws(RunFailure) {
     if arguments.has(.trace), seeds.count > 1 {
       throw .option(
@@ -113,9 +111,9 @@ struct ScenarioRun {
       throw .file(error)
     }
     try writePlan(results: nil)
-    // This run replaces the earlier results of the same seeds, so their page becomes stale.
+    // This run replaces earlier results of the same seeds, so remove their stale HTML report.
     let option = "\(seeds.count == 1 ? "--seed" : "--seeds") \(seeds) "
-    if !SealedFile.belongsToUser(pagePath, comment: "<!--"),
+    if !ChecksummedFile.belongsToUser(pagePath, comment: "<!--"),
       let page = try? FileSystem.content(of: pagePath, limit: 1 << 26),
       String(decoding: page, as: UTF8.self).split(whereSeparator: "<\n".contains)
         .contains(where: { $0.hasSuffix(" --report") && $0.contains(option) })
@@ -131,12 +129,10 @@ struct ScenarioRun {
   func writePlan(results: [String]?) throws(RunFailure) {
     let record = ResultRecord(
       content: .plan(cases: input.cases.map(\.name), results: results), plan: plan)
-    do throws(FileError) { try AtomicFile.write(record.bytes, to: planPath) } catch {
-      throw .file(error)
-    }
+    do { try AtomicFile.write(record.bytes, to: planPath) } catch { throw .file(error) }
   }
 
-  /// Writes the folders of results, and then lists them in the plan.
+  /// Writes the result folders, and then records their digests in the plan file.
   func writeFolders(_ report: RunReport) throws(RunFailure) {
     var results: [String] = []
     for (index, scenarioCase) in zip(report.cases.indices, input.cases) {
@@ -171,7 +167,7 @@ struct ScenarioRun {
       return Path.join(folder, place + "/report.html")
     }
     let path = pagePath
-    do throws(FileError) { try SealedFile.replace(page: page(report).html, at: path) } catch {
+    do { try ChecksummedFile.replace(page: page(report).html, at: path) } catch {
       throw .file(error)
     }
     return path
@@ -237,14 +233,14 @@ struct ScenarioRun {
   private func writeFailingSeed(_ scenarioCase: ScenarioCase, seed: UInt64) throws(RunFailure)
     -> String
   {
-    var fold = CaseAggregator(scenarioCase, input.system, keepsEverySeed: true)
-    fold.add(try input.run(scenarioCase, seed: seed).record)
-    var item = fold.report { input.replayLine(scenarioCase, seed: $0) }
+    var aggregator = CaseAggregator(scenarioCase, input.system, keepsEverySeed: true)
+    aggregator.add(try input.run(scenarioCase, seed: seed).record)
+    var item = aggregator.report { input.replayLine(scenarioCase, seed: $0) }
     try input.addCausalHistories(scenarioCase, &item, includesExpected: arguments.has(.explain))
     return try writeFolder(scenarioCase, RunReport(input, SeedRange(seed, seed), [item]))
   }
 
-  /// The content of `run.txt`: the command and all fields, with the drawn values of a single seed.
+  /// Returns the content of `run.txt`: the command and the scenario's effective settings.
   private func settings(
     _ scenarioCase: ScenarioCase, _ seeds: SeedRange
   ) throws(RunFailure) -> RunSettings {
@@ -265,10 +261,6 @@ struct ScenarioRun {
   }
 
   func write(_ files: ResultFolder) throws(RunFailure) {
-    do throws(FileError) {
-      try files.write(below: folder)
-    } catch {
-      throw .file(error)
-    }
+    do { try files.write(below: folder) } catch { throw .file(error) }
   }
 }

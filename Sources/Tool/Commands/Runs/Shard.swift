@@ -1,12 +1,9 @@
-import Cryptography
 import Determinism
-import Diagnostics
 import Host
 import Machine
 import Outcomes
 import Reporting
 import Runner
-import Scenarios
 
 /// One machine's share of a seed sweep.
 @Canonical
@@ -46,7 +43,7 @@ extension ScenarioRun {
         .shard, arguments, RunDiagnostic.unknownForm, "'\(text)' is not a shard",
         hint: "write 3/16 for the third of 16; the first is 1")
     }
-    // Mark the plan unfinished, so that an earlier result cannot pass for the unmerged shards.
+    // Mark the run as unfinished until `merge`, so that an older result is not taken as current.
     if FileSystem.kind(of: planPath) != nil { try writePlan(results: nil) }
     let parts = input.cases.indices.map { shard.part(of: seeds, case: $0) }
     let runs = parts.reduce(UInt64(0)) { $0 &+ UInt64($1?.count ?? 0) }
@@ -54,11 +51,8 @@ extension ScenarioRun {
     var sweep = sweep
     sweep.onProgress = { progress.advance(by: $0) }
     for (scenarioCase, part) in zip(input.cases, parts) {
-      if let part {
-        shard.sums.append(try sweep.runSeeds(part, of: scenarioCase))
-      } else {
-        shard.sums.append(CaseTotals())
-      }
+      let totals = if let part { try sweep.runSeeds(part, of: scenarioCase) } else { CaseTotals() }
+      shard.sums.append(totals)
     }
     progress.finish()
     if Interrupt.isRequested {

@@ -1,8 +1,6 @@
 import Cryptography
-import Determinism
 import Host
 import Outcomes
-import Registration
 import Reporting
 import Runner
 
@@ -118,7 +116,7 @@ struct StoredResult {
 }
 
 /// An output file that ends in a checksum, so that the user's edits are never overwritten.
-enum SealedFile {
+enum ChecksummedFile {
   /// Writes `text` and its checksum. `comment` is the comment marker of the file's format.
   static func write(_ text: String, to path: String, comment: String = "#") throws(FileError) {
     try AtomicFile.write(ChecksumLine.appendedTo(text, comment: comment), to: path)
@@ -132,6 +130,17 @@ enum SealedFile {
       )
     }
     try write(page, to: path, comment: "<!--")
+  }
+
+  /// Throws a usage error if `path`, the value of `option`, is a file of the user.
+  static func checkReplaceable(
+    _ path: String, of option: Option, _ arguments: ParsedArguments, comment: String = "#"
+  ) throws(RunFailure) {
+    guard belongsToUser(path, comment: comment) else { return }
+    throw .option(
+      option, arguments, UsageDiagnostic.occupied,
+      "'\(path)' exists, and '\(arguments.command)' has not written it, or somebody has changed it since",
+      hint: "name another file, or remove this one first")
   }
 
   /// Whether `path` exists and is not an unmodified output file with this comment marker.
@@ -181,7 +190,6 @@ extension Subcommand {
 }
 
 extension ParsedArguments {
-  /// The folder of all results.
   var resultsFolder: String {
     text(.out) ?? Subprocess.environment("NOCTURNE_RESULTS") ?? "results"
   }

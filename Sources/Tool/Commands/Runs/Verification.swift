@@ -1,9 +1,8 @@
 import Cryptography
+import Registration
 import Determinism
-import Diagnostics
 import Host
 import Outcomes
-import Registration
 import Reporting
 import Runner
 import Scenarios
@@ -79,9 +78,7 @@ struct Verification {
     guard outcome.exitCode == 0 || Interrupt.isRequested else { throw .child(outcome.errorText) }
     return outcome.outputText
   }
-}
 
-extension Verification {
   /// Finds the first event in which two processes differ, and shows both contexts.
   func explain(_ scenarioCase: ScenarioCase, seed: UInt64) throws(RunFailure) -> [String] {
     let range = SeedRange(seed, seed)
@@ -91,15 +88,15 @@ extension Verification {
         return RunDigests(digests: record.digestCheckpoints, events: record.events)
       },
       entries: { window throws(RunFailure) in
-        Self.lines(
+        Self.splitLines(
           TraceText.jsonLines(try input.run(scenarioCase, seed: seed, captured: window).captured))
       })
     let theirs = RepeatableRun<String, RunFailure>(
       digests: { () throws(RunFailure) in
-        Self.marks(try runChild(of: scenarioCase, range, emit: "marks"))
+        Self.parseDigestCheckpoints(try runChild(of: scenarioCase, range, emit: "marks"))
       },
       entries: { window throws(RunFailure) in
-        Self.lines(
+        Self.splitLines(
           try runChild(
             of: scenarioCase, range, emit: "\(window.lowerBound)..\(window.upperBound - 1)"))
       })
@@ -125,12 +122,12 @@ extension Verification {
     }
   }
 
-  private static func lines(_ text: String) -> [String] {
+  private static func splitLines(_ text: String) -> [String] {
     text.split(separator: "\n").map(String.init)
   }
 
   /// Parses the output of `--emit marks`.
-  private static func marks(_ text: String) -> RunDigests {
+  private static func parseDigestCheckpoints(_ text: String) -> RunDigests {
     var marks = RunDigests(digests: [], events: 0)
     for line in text.split(separator: "\n") {
       let words = line.split(separator: " ")

@@ -1,5 +1,4 @@
 import Diagnostics
-import Registration
 import Runner
 import Scenarios
 import TemporalLogic
@@ -36,7 +35,7 @@ private func printExplanations(
       for line in page.split(separator: "\n", omittingEmptySubsequences: false).dropLast() {
         let shown =
           line.hasPrefix(" ")
-          ? [String(line)] : HelpText.wrapped(String(line), width: console.width)
+          ? [String(line)] : wrapWords(String(line), width: console.width)
         for part in shown { console.writeLine(part) }
       }
     } else {

@@ -1,17 +1,13 @@
-import Registration
 extension Subcommand {
   static let help = Subcommand(
     summary: "Explain how to use this program, or one of its commands",
-    operands: Operands("[COMMAND]", count: 0...1, kind: .command), action: printHelp)
-}
-
-private func printHelp(
-  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
-) -> ExitCode {
-  guard let command = arguments.operands.first.flatMap(Command.init(rawValue:)) else {
-    console.write(HelpText.overall(program.commands, width: console.width))
+    operands: Operands("[COMMAND]", count: 0...1, kind: .command)
+  ) { arguments, console, program in
+    guard let command = arguments.operands.first.flatMap(Command.init(rawValue:)) else {
+      console.write(HelpText.overall(program.commands, width: console.width))
+      return .met
+    }
+    console.write(HelpText.of(command, width: console.width))
     return .met
   }
-  console.write(HelpText.of(command, width: console.width))
-  return .met
 }

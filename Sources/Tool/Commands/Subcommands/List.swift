@@ -18,11 +18,11 @@ private func listAll(
   let chosen = [Option.scenarios, .systems, .models, .mutants].filter(arguments.has)
   let listing = Listing(systems: program.systems, models: program.models)
   if let name = arguments.text(.propositions) {
-    return listing.propositions(of: name, arguments, console)
+    return listing.showPropositions(of: name, arguments, console)
   }
   func shows(_ part: Option) -> Bool { chosen.isEmpty || arguments.has(part) }
   if arguments.has(.json) {
-    console.writeLine(listing.document(shows))
+    console.writeLine(listing.jsonDocument(shows))
     return .met
   }
   if shows(.scenarios) { listing.showScenarios(console) }
@@ -71,9 +71,7 @@ struct Listing {
     for line in scenarios {
       let count = line.cases.count == 1 ? "" : ", \(line.cases.count) cases"
       console.writeLine("  \(line.name) (\(line.system)\(count))")
-      for text in HelpText.wrapped(line.about, width: console.width - 4) {
-        console.writeLine("    \(text)")
-      }
+      console.writeWrapped(line.about, indent: 4, hanging: 0)
     }
   }
 
@@ -83,17 +81,11 @@ struct Listing {
       let schema = system.schema
       console.writeLine("  \(schema.name): \(schema.about)")
       for summary in system.summaries {
-        let line = "\(summary.property): \(summary.text)"
-        for (index, text) in HelpText.wrapped(line, width: console.width - 6).enumerated() {
-          console.writeLine((index == 0 ? "    " : "      ") + text)
-        }
+        console.writeWrapped("\(summary.property): \(summary.text)", indent: 4)
       }
       let behaviours = schema.behaviours.filter(\.isAvailable).map(\.name)
       if behaviours.isEmpty { continue }
-      let line = "behaviours: " + behaviours.joined(separator: ", ")
-      for (index, text) in HelpText.wrapped(line, width: console.width - 6).enumerated() {
-        console.writeLine((index == 0 ? "    " : "      ") + text)
-      }
+      console.writeWrapped("behaviours: " + behaviours.joined(separator: ", "), indent: 4)
     }
   }
 
@@ -108,18 +100,14 @@ struct Listing {
   }
 
   /// The document of `list --json`. Parts that are not shown are empty.
-  func document(_ shows: (Option) -> Bool) -> String {
+  func jsonDocument(_ shows: (Option) -> Bool) -> String {
     var json = JSONWriter()
     json.envelope(command: "list", exit: 0) { json in
-      json.array("scenarios") { json in
-        for line in shows(.scenarios) ? scenarios : [] {
-          json.object { json in
-            json.field("name", line.name)
-            json.field("system", line.system)
-            json.array("variants", of: line.variants)
-            json.array("cases", of: line.cases)
-          }
-        }
+      json.objects("scenarios", of: shows(.scenarios) ? scenarios : []) { json, line in
+        json.field("name", line.name)
+        json.field("system", line.system)
+        json.array("variants", of: line.variants)
+        json.array("cases", of: line.cases)
       }
       json.array("systems", of: shows(.systems) ? systems.map(\.schema.name) : [])
       json.array("mutants") { json in
@@ -146,15 +134,13 @@ struct Listing {
           }
         }
       }
-      json.array("models") { json in
-        for model in models where shows(.models) { json.object { $0.writeFields(of: model) } }
-      }
+      json.objects("models", of: shows(.models) ? models : []) { $0.writeFields(of: $1) }
       json.array("propositions", of: [])
     }
     return json.text
   }
 
-  func propositions(
+  func showPropositions(
     of name: String, _ arguments: ParsedArguments, _ console: any Console
   ) -> ExitCode {
     guard let system = systems.first(where: { $0.schema.name == name }) else {
@@ -166,7 +152,7 @@ struct Listing {
     }
     let propositions = system.schema.facts?.propositions ?? []
     if arguments.has(.json) {
-      console.writeLine(document(propositions, system.facts))
+      console.writeLine(jsonDocument(propositions, system.facts))
       return .met
     }
     if propositions.isEmpty {
@@ -183,9 +169,7 @@ struct Listing {
         case .pulsed: " For its step only."
         case .revocable: " Until it is no longer so."
         }
-      for text in HelpText.wrapped(proposition.summary + lasting, width: console.width - 6) {
-        console.writeLine("      \(text)")
-      }
+      console.writeWrapped(proposition.summary + lasting, indent: 6, hanging: 0)
     }
     let parameters = system.schema.facts?.parameters ?? []
     if !parameters.isEmpty {
@@ -195,25 +179,17 @@ struct Listing {
   }
 
   /// The document of `list --propositions SYSTEM --json`.
-  private func document(_ propositions: [Proposition], _ facts: [String]) -> String {
+  private func jsonDocument(_ propositions: [Proposition], _ facts: [String]) -> String {
     var json = JSONWriter()
     json.envelope(command: "list", exit: 0) { json in
-      json.array("propositions") { json in
-        for proposition in propositions {
-          json.object { json in
-            json.field("name", proposition.name)
-            json.array("fields") { json in
-              for field in proposition.fields {
-                json.object { json in
-                  json.field("name", field.name)
-                  json.field("kind", field.kind.rawValue)
-                }
-              }
-            }
-            json.field("lasting", proposition.lifetime.rawValue)
-            json.field("about", proposition.summary)
-          }
+      json.objects("propositions", of: propositions) { json, proposition in
+        json.field("name", proposition.name)
+        json.objects("fields", of: proposition.fields) { json, field in
+          json.field("name", field.name)
+          json.field("kind", field.kind.rawValue)
         }
+        json.field("lasting", proposition.lifetime.rawValue)
+        json.field("about", proposition.summary)
       }
       json.array("facts", of: facts)
     }

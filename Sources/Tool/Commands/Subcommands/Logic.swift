@@ -1,6 +1,5 @@
 import Diagnostics
 import Host
-import Registration
 import Reporting
 import Runner
 import TemporalLogic
@@ -24,10 +23,10 @@ extension Subcommand {
       kind: .verb([
         "parse", "check", "eval", "explain", "monitor", "translate", "equivalent", "batch",
       ])),
-    action: answer)
+    action: runLogicCommand)
 }
 
-private func answer(
+private func runLogicCommand(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
@@ -64,17 +63,14 @@ private func answer(
       formulas[0], arguments.text(.to).flatMap(AutomatonFormat.init),
       arguments.has(.quick) ? .quick : .full)
   case "equivalent" where isMatched:
-    return match(formulas[0], store, diagnostics, arguments, console)
+    return compareWithAutomaton(formulas[0], store, diagnostics, arguments, console)
   case "equivalent": question = .equivalent(formulas[0], formulas[1])
   default:
-    switch LogicQuestion.makeEvaluation(
-      verb, formulas[0], texts[0], dialect, store.atoms, arguments)
-    {
-    case .success(let evaluation): question = evaluation
-    case .failure(let problem):
-      let place = arguments.operands.count + 1
+    do {
+      question = try .makeEvaluation(verb, formulas[0], texts[0], dialect, store.atoms, arguments)
+    } catch {
       let diagnostic = line.diagnostic(
-        OptionDiagnostic.badValue, at: place, problem.reason, hint: problem.hint)
+        OptionDiagnostic.badValue, at: line.words.count, error.reason, hint: LogicQuestion.hint)
       return Command.refuse([diagnostic], .usage, arguments, console)
     }
   }
@@ -82,7 +78,7 @@ private func answer(
 }
 
 /// Compares a formula with the automaton that the command line names.
-private func match(
+private func compareWithAutomaton(
   _ formula: FormulaID, _ store: FormulaStore, _ warnings: [Diagnostic],
   _ arguments: ParsedArguments,
   _ console: any Console
@@ -95,7 +91,7 @@ private func match(
     return printAnswer(
       LogicQuestion.matches(formula, automaton).answer(store), warnings, arguments, console)
   } catch {
-    return Command.refuse(error, arguments, console)
+    return RunFailure.file(error).report(arguments, console)
   }
 }
 

@@ -1,7 +1,5 @@
-import Determinism
-import Host
 import Outcomes
-import Registration
+import Host
 import Reporting
 import Runner
 

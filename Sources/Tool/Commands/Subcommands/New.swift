@@ -1,6 +1,6 @@
+import Registration
 import Diagnostics
 import Host
-import Registration
 import Reporting
 import Runner
 
@@ -12,10 +12,10 @@ extension Subcommand {
       folder MyProtocol. An existing file is never overwritten.
       """,
     operands: Operands("scenario|system NAME", count: 2...2, kind: .verb(["scenario", "system"])),
-    action: makeNew)
+    action: createFromTemplate)
 }
 
-private func makeNew(
+private func createFromTemplate(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   let kind = arguments.operands[0]
@@ -24,8 +24,9 @@ private func makeNew(
   let sources = Result { () throws(FileError) in try findSources(arguments) }
   let problem =
     kind == "scenario"
-    ? NewName.problem(scenario: name)
-    : NewName.problem(system: name, modules: (try? sources.map(SourceTree.modules).get()) ?? [])
+    ? NameValidator.problem(scenario: name)
+    : NameValidator.problem(
+      system: name, modules: (try? sources.map(SourceTree.modules).get()) ?? [])
   if let problem {
     let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
     let diagnostic = line.diagnostic(
@@ -41,7 +42,7 @@ private func makeNew(
     for path in made { console.writeLine("made \(path)") }
     if kind == "system" {
       let path = ShellQuoting.quoted(Path.join(folder, name))
-      console.writeLine("next: cd \(path) && ./nocturne run \(NewName.dashed(name))")
+      console.writeLine("next: cd \(path) && ./nocturne run \(NameValidator.dashed(name))")
     }
     return .met
   } catch {
@@ -65,7 +66,7 @@ private func findSources(_ arguments: ParsedArguments) throws(FileError) -> Stri
 }
 
 /// Validates the name of a new scenario or system.
-enum NewName {
+enum NameValidator {
   static let longest = 64
 
   /// The rule that the name breaks; nil if it is valid.
@@ -78,7 +79,7 @@ enum NewName {
     return "lower-case letters and digits, joined by single dashes, \(longest) at most: lossy-link"
   }
 
-  /// The same for a system, whose name must differ from all `modules`.
+  /// Returns the rule that a system's name breaks, or nil. It must differ from all `modules`.
   static func problem(system name: String, modules: [String] = []) -> String? {
     if (reserved + modules).contains(where: { $0.lowercased() == name.lowercased() }) {
       return "Swift or this package uses the name already"

@@ -1,4 +1,3 @@
-import Cryptography
 import Determinism
 import Diagnostics
 import Outcomes
@@ -6,7 +5,6 @@ import Registration
 import Reporting
 import Runner
 import Scenarios
-import Simulation
 import Synchronization
 
 extension Subcommand {
@@ -41,12 +39,12 @@ private func replayScenario(
   }
 }
 
-/// One run, looked at closely.
+/// Replays one seed, and prints its trace, node states and verdicts.
 private struct Replay {
   let input: LoadedScenario
   let arguments: ParsedArguments
   let console: any Console
-  /// The folder of results that is repeated, if it is one.
+  /// The stored result to compare with; nil when replaying a scenario file.
   let record: RecordedRun?
 
   func perform() throws(RunFailure) -> ExitCode {
@@ -64,9 +62,9 @@ private struct Replay {
     }
     var outcome = try input.run(scenarioCase, request)
     outcome.states = try selectNodes(outcome.states)
-    var fold = CaseAggregator(scenarioCase, input.system, keepsEverySeed: true)
-    fold.add(outcome.record)
-    var item = fold.report { seed in
+    var aggregator = CaseAggregator(scenarioCase, input.system, keepsEverySeed: true)
+    aggregator.add(outcome.record)
+    var item = aggregator.report { seed in
       record.map {
         ShellQuoting.commandLine([
           CommandLineText.program, "replay", $0.folder, "--seed", "\(seed)",
@@ -76,7 +74,7 @@ private struct Replay {
     }
     if step == nil { try input.addCausalHistories(scenarioCase, &item, includesExpected: true) }
     let report = RunReport(input, SeedRange(seed, seed), [item])
-    // A run that stops early has no digest to compare, and only a violation decides anything.
+    // With `--until` the run is incomplete, so it fails only on a definite violation.
     var exit = step == nil || item.hasDefinitelyFailed ? ExitCode(report) : .met
     var diagnostics = input.warnings
     if step == nil,
@@ -102,7 +100,7 @@ private struct Replay {
     return exit
   }
 
-  /// Applies `--only`.
+  /// Returns the states of the nodes that `--only` names, or of all nodes without it.
   private func selectNodes(_ states: [(node: String, text: String)]) throws(RunFailure) -> [(
     node: String, text: String
   )] {
@@ -118,7 +116,7 @@ private struct Replay {
     return states.filter { chosen.isEmpty || chosen.contains($0.node) }
   }
 
-  /// Shows a run to people. A trace for programs has standard output for itself.
+  /// Prints the text report. With a JSON trace, the report goes to standard error.
   private func show(_ outcome: RunOutcome, _ report: RunReport, _ form: TraceFormat?) {
     var text = ""
     if arguments.has(.until) {

@@ -1,11 +1,9 @@
-import Cryptography
-import Determinism
+import TemporalLogic
 import Host
 import Outcomes
 import Registration
 import Reporting
 import Runner
-import TemporalLogic
 
 extension Subcommand {
   static let report = Subcommand(
@@ -22,7 +20,7 @@ extension Subcommand {
 private func makeReport(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) throws(RunFailure) -> ExitCode {
-  let form = try form(of: arguments)
+  let form = try outputFormat(of: arguments)
   let results = try ResultSet(arguments.operands, console)
   let report = results.report
   var (text, exit) = (ExportFormat(rawValue: form)?.text(report), ExitCode(report))
@@ -49,7 +47,7 @@ private func makeReport(
     if let text {
       try AtomicFile.write(text, to: path, existing: .refuse)
     } else {
-      try SealedFile.replace(page: results.page(program.systems).html, at: path)
+      try ChecksummedFile.replace(page: results.page(program.systems).html, at: path)
     }
   } catch {
     throw .file(error)
@@ -59,7 +57,7 @@ private func makeReport(
 }
 
 /// Returns the output format. The options and the file's extension must agree.
-private func form(of arguments: ParsedArguments) throws(RunFailure) -> String {
+private func outputFormat(of arguments: ParsedArguments) throws(RunFailure) -> String {
   let all = ["html", "json"] + ExportFormat.allCases.map(\.rawValue)
   let forms = arguments.has(.compare) ? ["txt", "json"] : all
   let chosen = arguments.has(.json) ? "json" : arguments.text(.format)
@@ -162,7 +160,7 @@ private struct ResultSet {
     let exit: ExitCode =
       comparison.answer == .slower
       ? .unmet : [.tooFewSeeds, .undecided].contains(comparison.answer) ? .inconclusive : .met
-    if let (status, reason) = Self.objection(to: ours, against: theirs) {
+    if let (status, reason) = Self.overridingFailure(to: ours, against: theirs) {
       let word =
         status != .inconclusive
         ? "failed" : exit == .unmet ? comparison.answer.rawValue : "undecided"
@@ -183,7 +181,7 @@ private struct ResultSet {
   }
 
   /// Returns a failure or a missing result that overrides the comparison of latencies.
-  private static func objection(to ours: RunReport, against theirs: RunReport) -> (
+  private static func overridingFailure(to ours: RunReport, against theirs: RunReport) -> (
     ExitCode, String
   )? {
     var doubt = theirs.isMet ? nil : "The baseline is \(theirs.conclusion)."

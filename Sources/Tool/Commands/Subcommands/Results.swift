@@ -1,6 +1,5 @@
-import Diagnostics
-import Host
 import Reporting
+import Host
 import Runner
 
 extension Subcommand {

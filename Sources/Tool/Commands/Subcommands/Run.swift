@@ -1,12 +1,10 @@
-import Cryptography
-import Determinism
+import Scenarios
 import Diagnostics
 import Host
 import Outcomes
 import Registration
 import Reporting
 import Runner
-import Scenarios
 
 extension Subcommand {
   static let run = Subcommand(
@@ -56,13 +54,12 @@ struct RunCommand {
       try AtomicFile.checkWritable(folder: arguments.resultsFolder)
       return true
     } catch {
-      exit = Command.report(error, console)
-      diagnostics.append(error.diagnostic)
+      fail(.file(error))
       return false
     }
   }
 
-  /// Reads a scenario and writes its plan. All plans are written before the first run.
+  /// Loads a scenario, saves its list of planned cases, and queues its run.
   mutating func plan(_ word: String, at position: Int) {
     do throws(RunFailure) {
       let input = try LoadedScenario(word, arguments, systems)
@@ -86,7 +83,8 @@ struct RunCommand {
   private mutating func perform(_ run: ScenarioRun) throws(RunFailure) {
     if let emission = arguments.text(.emit) {
       return exit = exit.combined(
-        with: try EmitOutput(run.input, arguments, console).write(emission))
+        with: try EmitOutput(input: run.input, arguments: arguments, console: console).write(
+          emission))
     }
     if let shard = arguments.text(.shard) {
       return exit = exit.combined(with: try run.perform(shard: shard))

@@ -69,21 +69,9 @@ struct ShrinkCommand {
     case .other: throw .file(FileError("write", path, reason: "it is a device"))
     case nil: break
     case .file:
-      if SealedFile.belongsToUser(path) {
-        let line = CommandLineText(["shrink", input.reference, "--out", path])
-        throw .usage([
-          line.diagnostic(
-            UsageDiagnostic.occupied, at: 3,
-            "'\(path)' exists, and 'shrink' has not written it, or somebody has changed it since",
-            hint: "name another file, or remove this one first")
-        ])
-      }
+      try ChecksummedFile.checkReplaceable(path, of: .out, arguments)
     }
-    do throws(FileError) {
-      try AtomicFile.checkWritable(folder: Path.parent(of: path))
-    } catch {
-      throw .file(error)
-    }
+    do { try AtomicFile.checkWritable(folder: Path.parent(of: path)) } catch { throw .file(error) }
   }
 
   /// Rejects a repeated `--property`, which the parser allows because of `check`.
@@ -102,7 +90,7 @@ struct ShrinkCommand {
     var (path, unwritten) = (arguments.text(.out), nil as FileError?)
     if let file = path {
       do throws(FileError) {
-        try SealedFile.write(result.scenario, to: file)
+        try ChecksummedFile.write(result.scenario, to: file)
       } catch {
         // Fall back to printing the scenario.
         (path, unwritten) = (nil, error)

@@ -1,17 +1,13 @@
-import Registration
 import Reporting
 
 extension Subcommand {
   static let version = Subcommand(
-    summary: "Print the version and what this program was built for", action: printVersion)
-}
-
-private func printVersion(
-  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
-) -> ExitCode {
-  console.writeLine("nocturne \(ProductVersion.text)")
-  console.writeLine("\(Build.configuration) build for \(Build.processor) \(Build.system)")
-  return .met
+    summary: "Print the version and what this program was built for"
+  ) { _, console, _ in
+    console.writeLine("nocturne \(ProductVersion.text)")
+    console.writeLine("\(Build.configuration) build for \(Build.processor) \(Build.system)")
+    return .met
+  }
 }
 
 /// The configuration and the platform of this build.

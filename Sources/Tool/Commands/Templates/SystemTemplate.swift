@@ -1,5 +1,4 @@
 import Host
-import Reporting
 
 extension Template {
   /// A user's package. It starts as a renamed copy of `signed-vote`, so that system's tests cover

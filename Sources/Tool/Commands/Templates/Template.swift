@@ -1,16 +1,15 @@
 import Host
 
-/// Files to start from. In paths and in texts `{{NAME}}` stands for the name given, `{{DASHED}}`
-/// for the same in lower case with dashes.
+/// The files that `nocturne new` creates. In paths and contents, `{{NAME}}` stands for the given
+/// name, and `{{DASHED}}` for its kebab-case form.
 struct Template: Sendable {
-  /// Path and text of each file.
   let files: [(path: String, text: String)]
 
   /// Writes a single-file template and returns its path. Never overwrites.
   func makeFile(_ name: String, below folder: String) throws(FileError) -> [String] {
     precondition(files.count == 1, "\(files.count) files")
-    let path = Path.join(folder, Self.filled(files[0].path, name))
-    try AtomicFile.write(Self.filled(files[0].text, name), to: path, existing: .refuse)
+    let path = Path.join(folder, Self.fillPlaceholders(files[0].path, name))
+    try AtomicFile.write(Self.fillPlaceholders(files[0].text, name), to: path, existing: .refuse)
     return [path]
   }
 
@@ -18,14 +17,16 @@ struct Template: Sendable {
   func makeFolder(_ name: String, below folder: String) throws(FileError) -> [String] {
     let top = Path.join(folder, name)
     let contents = files.map {
-      (path: Self.filled($0.path, name), bytes: Array(Self.filled($0.text, name).utf8))
+      (
+        path: Self.fillPlaceholders($0.path, name),
+        bytes: Array(Self.fillPlaceholders($0.text, name).utf8)
+      )
     }
     try AtomicFile.writeFolder(contents, to: top, existing: .refuse)
     return contents.map { Path.join(top, $0.path) }
   }
 
-  /// Replaces the placeholders.
-  static func filled(_ text: String, _ name: String) -> String {
-    text.replacing("{{NAME}}", with: name).replacing("{{DASHED}}", with: NewName.dashed(name))
+  static func fillPlaceholders(_ text: String, _ name: String) -> String {
+    text.replacing("{{NAME}}", with: name).replacing("{{DASHED}}", with: NameValidator.dashed(name))
   }
 }

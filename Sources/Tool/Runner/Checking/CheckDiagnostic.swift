@@ -1,6 +1,6 @@
 public import Diagnostics
 
-/// The codes for errors in the subject or the options of `check`.
+/// The diagnostic codes for an invalid model, scenario or option of `check`.
 public enum CheckDiagnostic: String, DiagnosticCode {
   case unknownSubject = "no-such-model"
   case unsupportedField = "not-explored"

@@ -1,12 +1,11 @@
-import Determinism
+import TemporalLogic
+import Scenarios
 package import Diagnostics
 import Host
 import ModelChecking
 import Outcomes
 package import Registration
 package import Reporting
-import Scenarios
-import TemporalLogic
 
 /// The search of one model or one case of a scenario.
 package struct CheckJob {
@@ -16,11 +15,10 @@ package struct CheckJob {
   init(_ subject: some CheckSubject, _ options: CheckOptions) throws(RunFailure) {
     (self.subject, self.options) = (subject, options)
     if usesPartialOrderReduction, options.search != .bfs {
-      throw .usage(
-        .atCheck(
-          [name, "--reduce", subject.reductions.argument], CheckDiagnostic.unsupportedReduction,
-          "a search '\(options.search.rawValue)' cannot use partial-order reduction",
-          hint: "use '--reduce none', or leave '--search' out"))
+      throw .checkUsage(
+        [name, "--reduce", subject.reductions.argument], CheckDiagnostic.unsupportedReduction,
+        "a search '\(options.search.rawValue)' cannot use partial-order reduction",
+        hint: "use '--reduce none', or leave '--search' out")
     }
   }
 
@@ -113,7 +111,8 @@ package struct CheckJob {
       let milliseconds = (ProcessClock.elapsedMicroseconds - start) / 1_000
       return Interrupt.isRequested || milliseconds >= options.maxMilliseconds ?? .max
     }
-    // Identifies a checkpoint. Every search records deadlocks, so a resumed one may add NoDeadlock.
+    // This text identifies the search in a checkpoint. It omits NoDeadlock, which may be added on
+    // resuming, because deadlocks are always recorded.
     let properties = subject.properties.filter { $0 != ModelProperty.noDeadlock.name }
     request.options.subject = ShellQuoting.commandLine(
       ["nocturne", ProductVersion.text, "check"] + subject.arguments

@@ -22,7 +22,7 @@ public struct CheckOptions: Sendable {
   /// If true, every violation is a failure, even an expected one.
   public var ignoresExpectations = false
 
-  // Each limit applies to each case.
+  // The limits apply to each case separately.
   public var maxStates: Int?
   public var maxBytes: UInt64?
   public var maxMilliseconds: UInt64?
@@ -61,6 +61,6 @@ extension [CheckSettings.Reduction] {
   /// The value of `--reduce`.
   var argument: String { isEmpty ? "none" : map(\.rawValue).joined(separator: ",") }
 
-  /// A cluster supports one reduction at a time. This keeps the most effective one.
+  /// Only the most effective reduction, because a cluster's search cannot combine them.
   var strongest: Self { contains(.hints) ? [.hints] : contains(.por) ? [.por] : self }
 }

@@ -38,3 +38,12 @@ extension [Diagnostic] {
     return [Diagnostic(file: path, position: start, code: code, message: message, hint: hint)]
   }
 }
+
+extension RunFailure {
+  /// A usage error that points to the last of the arguments after `nocturne check`.
+  package static func checkUsage(
+    _ arguments: [String], _ code: some DiagnosticCode, _ message: String, hint: String?
+  ) -> Self {
+    .usage(.atCheck(arguments, code, message, hint: hint))
+  }
+}

@@ -26,14 +26,13 @@ public struct CheckpointFolder: Sendable {
   {
     let (store, words) = (CheckpointFileStore(folder: path), [subject, "--\(optionName)", path])
     if request.search != .bfs {
-      throw unsupported(
+      throw unsupportedSearchError(
         subject, "a search '\(request.search.rawValue)' is not saved", hint: "use '--search bfs'")
     }
     if !resumes, hasCheckpoint {
-      throw .usage(
-        .atCheck(
-          words, UsageDiagnostic.occupied, "'\(path)' holds a checkpoint",
-          hint: "continue with '--resume \(path)', or remove it first"))
+      throw .checkUsage(
+        words, UsageDiagnostic.occupied, "'\(path)' holds a checkpoint",
+        hint: "continue with '--resume \(path)', or remove it first")
     }
     if resumes, !hasCheckpoint {
       throw .diagnostics(
@@ -42,11 +41,10 @@ public struct CheckpointFolder: Sendable {
           hint: "begin with '--checkpoint \(path)'"))
     }
     if !resumes, let name = store.unrelatedFile {
-      throw .usage(
-        .atCheck(
-          words, UsageDiagnostic.occupied,
-          "'\(path)' holds '\(name)', which 'check --checkpoint' has not written",
-          hint: "name an empty or new folder"))
+      throw .checkUsage(
+        words, UsageDiagnostic.occupied,
+        "'\(path)' holds '\(name)', which 'check --checkpoint' has not written",
+        hint: "name an empty or new folder")
     }
     let lock: CheckpointFileStore.FolderLock?
     do throws(FileError) {
@@ -54,10 +52,9 @@ public struct CheckpointFolder: Sendable {
       try AtomicFile.checkWritable(folder: path)
     } catch { throw .file(error) }
     guard let lock else {
-      throw .usage(
-        .atCheck(
-          words, CheckpointDiagnostic.folderInUse, "another process saves to '\(path)'",
-          hint: "name another folder, or wait until it has ended"))
+      throw .checkUsage(
+        words, CheckpointDiagnostic.folderInUse, "another process saves to '\(path)'",
+        hint: "name another folder, or wait until it has ended")
     }
     let interval = 1_000 * intervalMilliseconds
     let next = Mutex(ProcessClock.elapsedMicroseconds + interval)
@@ -98,19 +95,20 @@ public struct CheckpointFolder: Sendable {
           "head", .fromAnotherSearch, "the checkpoint belongs to another search",
           hint: "it belongs to: \(owner.isEmpty ? "an unknown search" : owner)"))
     case .unsupportedForCompoundSearch:
-      unsupported(
+      unsupportedSearchError(
         subject, "a scenario's search with partial-order reduction cannot be saved",
         hint: "use '--reduce none', or leave '--\(optionName)' out")
     case .unsupportedForTemporalSearch:
-      unsupported(
+      unsupportedSearchError(
         subject, "only temporal formulas are checked, and their graph is not saved",
         hint: "check a state property too, or leave '--\(optionName)' out")
     }
   }
 
-  private func unsupported(_ subject: String, _ message: String, hint: String) -> RunFailure {
-    .usage(
-      .atCheck(
-        [subject, "--\(optionName)"], CheckpointDiagnostic.unsupportedSearch, message, hint: hint))
+  private func unsupportedSearchError(_ subject: String, _ message: String, hint: String)
+    -> RunFailure
+  {
+    .checkUsage(
+      [subject, "--\(optionName)"], CheckpointDiagnostic.unsupportedSearch, message, hint: hint)
   }
 }

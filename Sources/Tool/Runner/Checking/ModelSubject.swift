@@ -1,9 +1,9 @@
+import TemporalLogic
 import Diagnostics
 import ModelChecking
 import Outcomes
 import Registration
 import Scenarios
-import TemporalLogic
 
 /// A compiled model with its chosen variant and bounds.
 struct ModelSubject: CheckSubject {
@@ -21,10 +21,9 @@ struct ModelSubject: CheckSubject {
     properties = try model.chooseProperties(options)
     reductions = try model.chooseReductions(options)
     if options.isAroundSchedule {
-      throw .usage(
-        .atCheck(
-          [model.name, "--around"], CheckDiagnostic.noSchedule,
-          "a model has no schedule to look around", hint: "check a scenario with 'schedule:'"))
+      throw .checkUsage(
+        [model.name, "--around"], CheckDiagnostic.noSchedule,
+        "a model has no schedule to look around", hint: "check a scenario with 'schedule:'")
     }
   }
 
@@ -93,11 +92,10 @@ extension ModelEntry {
   {
     let chosen = options.reductions ?? []
     if let unsupported = chosen.first(where: { !reductions.contains($0.rawValue) }) {
-      throw .usage(
-        .atCheck(
-          [name, "--reduce", chosen.argument], CheckDiagnostic.unsupportedReduction,
-          "'\(name)' does not support the reduction '\(unsupported)'",
-          hint: "it allows: \((["none"] + reductions).joined(separator: ", "))"))
+      throw .checkUsage(
+        [name, "--reduce", chosen.argument], CheckDiagnostic.unsupportedReduction,
+        "'\(name)' does not support the reduction '\(unsupported)'",
+        hint: "it allows: \((["none"] + reductions).joined(separator: ", "))")
     }
     return isCluster ? chosen.strongest : chosen
   }

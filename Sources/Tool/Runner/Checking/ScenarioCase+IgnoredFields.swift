@@ -1,12 +1,12 @@
+import Faults
 import Determinism
 import Diagnostics
-import Faults
 import Scenarios
 
 extension ScenarioCase {
-  /// Diagnoses the faults that `check` would not explore.
+  /// Reports the scenario's faults that the model checker would not explore.
   ///
-  /// A file also serves `run`, so its fields get warnings. An override without effect is an error.
+  /// A field in the file gets a warning, because `run` still uses it. A `--set` gets an error.
   func fieldsIgnored(by check: CheckSettings, overrides: [Setting]) -> [Diagnostic] {
     let budgets = check.budgets
     let isSet = check.network == .set

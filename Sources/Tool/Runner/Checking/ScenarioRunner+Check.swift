@@ -1,8 +1,8 @@
+import Scenarios
+import Registration
 import Diagnostics
 public import Outcomes
-import Registration
 import Reporting
-import Scenarios
 
 /// The error of a check whose expectations are unmet or undecided.
 public struct UnmetCheck: Error, CustomStringConvertible {
@@ -47,10 +47,9 @@ extension ScenarioRunner {
   ) throws(RunFailure) -> [CheckJob] {
     if let model = models.first(where: { $0.name == name }) {
       guard caseName == nil, overrides.isEmpty else {
-        throw .usage(
-          .atCheck(
-            [name], RunDiagnostic.unknownCase, "a model has no fields or cases",
-            hint: "choose its bounds or its variant"))
+        throw .checkUsage(
+          [name], RunDiagnostic.unknownCase, "a model has no fields or cases",
+          hint: "choose its bounds or its variant")
       }
       return [try CheckJob(ModelSubject(model, options), options)]
     }
@@ -66,11 +65,10 @@ extension ScenarioRunner {
       ScenarioSelection(name, caseName: caseName, settings: overrides + variant), systems,
       command: "check")
     if input.cases.count > 1, let option = singleCaseOption ?? options.checkpoint?.optionName {
-      throw .usage(
-        .atCheck(
-          [name, "--\(option)"], RunDiagnostic.manyCases,
-          "'--\(option)' needs a single case, but '\(name)' has \(input.cases.count)",
-          hint: "choose one with --case: " + input.cases.map(\.name).joined(separator: ", ")))
+      throw .checkUsage(
+        [name, "--\(option)"], RunDiagnostic.manyCases,
+        "'--\(option)' needs a single case, but '\(name)' has \(input.cases.count)",
+        hint: "choose one with --case: " + input.cases.map(\.name).joined(separator: ", "))
     }
     return try input.cases.map { scenarioCase throws(RunFailure) in
       let loaded = try input.loadForCheck(scenarioCase, options, systems)

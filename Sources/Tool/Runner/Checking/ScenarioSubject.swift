@@ -1,12 +1,10 @@
-import Cryptography
-import Determinism
-package import Diagnostics
-import Faults
+import TemporalLogic
 import ModelChecking
+import Cryptography
+package import Diagnostics
 package import Outcomes
 package import Registration
 package import Scenarios
-import TemporalLogic
 
 /// One case of a scenario, with the overrides of its `check:` section applied.
 package struct ScenarioSubject: CheckSubject {
@@ -22,7 +20,7 @@ package struct ScenarioSubject: CheckSubject {
 
   private var scenario: Scenario { input.cases[0].scenario }
 
-  /// - Parameter input: The case, from `RunInput.loadForCheck`.
+  /// - Parameter input: The case, from `LoadedScenario.loadForCheck`.
   /// - Parameter overrides: The caller's own overrides, which `input` already includes.
   init(_ input: LoadedScenario, overrides: [Setting], _ options: CheckOptions) throws(RunFailure) {
     let scenarioCase = input.cases[0]
@@ -36,11 +34,10 @@ package struct ScenarioSubject: CheckSubject {
     if options.isAroundSchedule {
       arguments.append("--around")
       guard let schedule = scenarioCase.scenario.schedule else {
-        throw .usage(
-          .atCheck(
-            arguments, CheckDiagnostic.noSchedule,
-            "'\(input.reference)' has no schedule to look around",
-            hint: "write a 'schedule:', or get one from 'check --save' or 'shrink'"))
+        throw .checkUsage(
+          arguments, CheckDiagnostic.noSchedule,
+          "'\(input.reference)' has no schedule to look around",
+          hint: "write a 'schedule:', or get one from 'check --save' or 'shrink'")
       }
       check = check.withBoundsCovering(schedule)
     }
@@ -61,21 +58,20 @@ package struct ScenarioSubject: CheckSubject {
   private func validateReductions() throws(RunFailure) {
     let words = [input.reference, "--reduce", reductions.argument]
     if reductions == [.hints], !input.system.hasHints {
-      throw .usage(
-        .atCheck(
-          words, CheckDiagnostic.unsupportedReduction,
-          "the system '\(scenario.system)' has no hints", hint: "'--reduce por' needs none"))
+      throw .checkUsage(
+        words, CheckDiagnostic.unsupportedReduction,
+        "the system '\(scenario.system)' has no hints", hint: "'--reduce por' needs none")
     }
     if reductions == [.symmetry], check.symmetry.isEmpty {
-      throw .usage(
-        .atCheck(
-          words, CheckDiagnostic.unsupportedReduction,
-          "'\(input.reference)' lists no interchangeable nodes",
-          hint: "list them under 'check:', as in 'symmetry: [replicas 1..3]'"))
+      throw .checkUsage(
+        words, CheckDiagnostic.unsupportedReduction,
+        "'\(input.reference)' lists no interchangeable nodes",
+        hint: "list them under 'check:', as in 'symmetry: [replicas 1..3]'")
     }
   }
 
-  /// The default is all safety properties, and the liveness properties with an expectation.
+  /// Returns the properties to check. By default, these are all safety properties, and the liveness
+  /// properties under `check.expect`.
   private func chooseProperties(_ options: CheckOptions) throws(RunFailure) -> [String] {
     for name in options.properties {
       let words = arguments + ["--property", name]
@@ -87,11 +83,10 @@ package struct ScenarioSubject: CheckSubject {
             hint: DidYouMean.hint(for: name, among: scenario.properties, kind: "properties")))
       }
       if options.isAroundSchedule, input.system.classifyProperty(scenario, name).isLiveness {
-        throw .usage(
-          .atCheck(
-            words, CheckDiagnostic.engineFailure,
-            "'\(name)' is a liveness property, which '--around' cannot check",
-            hint: "leave out '--around' to search all runs"))
+        throw .checkUsage(
+          words, CheckDiagnostic.engineFailure,
+          "'\(name)' is a liveness property, which '--around' cannot check",
+          hint: "leave out '--around' to search all runs")
       }
     }
     if !options.properties.isEmpty { return options.properties }
@@ -129,7 +124,8 @@ package struct ScenarioSubject: CheckSubject {
     (record.settings, record.unchecked) = (settings, unchecked)
   }
 
-  /// State counts are compared only without reductions, and lengths only for shortest runs.
+  /// Adds `check.expect` to the record. State counts are compared only without reductions, and
+  /// counterexample lengths only if the search finds shortest ones.
   package func addExpectations(to record: inout CheckRecord) {
     for index in record.properties.indices
     where record.properties[index].verdict == .vacuous && check.timers == .all(0) {

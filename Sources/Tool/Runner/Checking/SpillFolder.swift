@@ -1,5 +1,4 @@
 import Determinism
-import Diagnostics
 import Host
 import ModelChecking
 import Registration
@@ -23,16 +22,14 @@ struct SpillFolder {
     do { return try SpillFileStore(folder: path) } catch {
       switch error {
       case .taken:
-        throw .usage(
-          .atCheck(
-            words, SpillDiagnostic.folderInUse, "another process spills to '\(path)'",
-            hint: "name another folder, or wait until it has ended"))
+        throw .checkUsage(
+          words, SpillDiagnostic.folderInUse, "another process spills to '\(path)'",
+          hint: "name another folder, or wait until it has ended")
       case .occupied(let name):
-        throw .usage(
-          .atCheck(
-            words, UsageDiagnostic.occupied,
-            "'\(path)' holds '\(name)', which 'check --spill' has not written",
-            hint: "name an empty or new folder"))
+        throw .checkUsage(
+          words, UsageDiagnostic.occupied,
+          "'\(path)' holds '\(name)', which 'check --spill' has not written",
+          hint: "name an empty or new folder")
       case .file(let error): throw .file(error)
       }
     }
@@ -41,12 +38,11 @@ struct SpillFolder {
   func failure(for error: SpillError) -> RunFailure {
     switch error {
     case .unavailable(let reason):
-      .usage(
-        .atCheck(
-          [subject, "--spill"], SpillDiagnostic.unsupportedSearch, reason,
-          hint:
-            "only 'bfs' searches for state properties can spill, with '--reduce none' or 'symmetry'"
-        ))
+      .checkUsage(
+        [subject, "--spill"], SpillDiagnostic.unsupportedSearch, reason,
+        hint:
+          "only 'bfs' searches for state properties can spill, with '--reduce none' or 'symmetry'"
+      )
     case .damaged(let file), .store(.missing(let file)):
       .storage(
         .inFile(

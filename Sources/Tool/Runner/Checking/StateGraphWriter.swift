@@ -1,5 +1,5 @@
-import Determinism
 import ModelChecking
+import Determinism
 package import Registration
 
 /// Writes a model's state graph in Graphviz's DOT language, breadth first.
@@ -56,15 +56,7 @@ package struct StateGraphWriter {
   }
 
   private static func quoted(_ text: String) -> String {
-    var quoted = "\""
-    for character in text {
-      switch character {
-      case "\"": quoted += "\\\""
-      case "\\": quoted += "\\\\"
-      case "\n": quoted += "\\l"
-      default: quoted.append(character)
-      }
-    }
-    return quoted + (text.contains("\n") ? "\\l\"" : "\"")
+    let escaped = text.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"")
+    return "\"" + escaped.replacing("\n", with: "\\l") + (text.contains("\n") ? "\\l\"" : "\"")
   }
 }

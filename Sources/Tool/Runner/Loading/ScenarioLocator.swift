@@ -31,7 +31,7 @@ package enum ScenarioLocator {
     return []
   }
 
-  /// Reads the files that a scenario names.
+  /// Returns a function that reads files relative to the scenario's folder.
   package static func reader(beside scenario: String) -> (String) -> SourceText? {
     { name in
       let path = name.hasPrefix("/") ? name : Path.join(Path.parent(of: scenario), name)
@@ -43,26 +43,29 @@ package enum ScenarioLocator {
   }
 
   /// Explains why `find` returned nil for `word`.
-  static func missing(_ word: String, _ line: CommandLineText, at index: Int) -> Diagnostic {
+  static func notFoundError(_ word: String, _ line: CommandLineText, at index: Int) -> Diagnostic {
+    func error(_ message: String, hint: String?) -> Diagnostic {
+      line.diagnostic(RunDiagnostic.unknownScenario, at: index, message, hint: hint)
+    }
     switch FileSystem.kind(of: word) {
     case .folder:
       let isResult = FileSystem.kind(of: Path.join(word, ResultFolder.commandFile)) == .file
-      return line.diagnostic(
-        RunDiagnostic.unknownScenario, at: index, "'\(word)' is a folder, not a scenario",
+      return error(
+        "'\(word)' is a folder, not a scenario",
         hint: isResult
           ? "it holds results; 'nocturne replay' repeats them, and its run.txt holds the command"
           : "name the file of a scenario")
     case .other:
-      return line.diagnostic(
-        RunDiagnostic.unknownScenario, at: index, "'\(word)' is a device or a pipe, not a file",
+      return error(
+        "'\(word)' is a device or a pipe, not a file",
         hint: "name the file of a scenario")
     case nil where paths(named: word).count > 1:
-      return line.diagnostic(
-        RunDiagnostic.unknownScenario, at: index, "several scenarios are named '\(word)'",
+      return error(
+        "several scenarios are named '\(word)'",
         hint: "give a path: " + paths(named: word).joined(separator: " or "))
     case .file, nil:
-      return line.diagnostic(
-        RunDiagnostic.unknownScenario, at: index, "there is no scenario '\(word)'",
+      return error(
+        "there is no scenario '\(word)'",
         hint: DidYouMean.hint(for: word, among: names, kind: "scenarios"))
     }
   }

@@ -1,3 +1,4 @@
+import Simulation
 import Cryptography
 import Diagnostics
 import Faults
@@ -5,10 +6,9 @@ import Host
 import Outcomes
 import Registration
 import Scenarios
-import Simulation
 import TemporalLogic
 
-/// Runs the shrinker's candidates within a budget.
+/// Runs simplified scenarios (candidates) for the shrinker, to see whether they still fail.
 struct CandidateRunner {
   let systems: [SystemEntry]
   var seed: UInt64
@@ -17,12 +17,12 @@ struct CandidateRunner {
   /// The property that has to be violated.
   let property: String
   /// The verdict that a candidate must have: `violated` or `presumablyViolated`.
-  let verdict: Verdict
+  var verdict = Verdict.violated
   /// The maximum number of candidates.
   let budget: Int
   /// Called once per candidate, to report progress.
   let advance: () -> Void
-  /// Whether an obligation that is open after the last step counts as a failure, even without GST.
+  /// Whether a liveness property that is pending at the end counts as failed, even without GST.
   var acceptsOpenEnd = false
   /// The number of candidates so far.
   var count = 0
@@ -30,23 +30,10 @@ struct CandidateRunner {
   /// Violations after this step are ignored.
   private static let maxViolationStep: UInt64 = 500_000
 
-  init(
-    systems: [SystemEntry], seed: UInt64, crypto: CryptoMode?, property: String,
-    verdict: Verdict = .violated, budget: Int, advance: @escaping () -> Void
-  ) {
-    self.systems = systems
-    self.seed = seed
-    self.crypto = crypto
-    self.property = property
-    self.verdict = verdict
-    self.budget = budget
-    self.advance = advance
-  }
-
   /// Whether another candidate may be run.
   var canContinue: Bool { count < budget && !Interrupt.isRequested }
 
-  /// Runs a case as it is; nil unless it violates the property.
+  /// Runs the unmodified case. Returns nil unless it violates the property.
   mutating func run(_ scenario: ScenarioCase) -> FailingRun? {
     let drawn = try? scenario.applyingDraws(seed: seed, listsSettings: true)
     guard var document = drawn?.document else { return nil }
@@ -55,9 +42,9 @@ struct CandidateRunner {
     return run(document, nil)
   }
 
-  /// Runs a candidate; returns nil unless it violates the property.
+  /// Runs a candidate. Returns nil unless it violates the property.
   ///
-  /// Steps whose input is not pending are skipped. With nil `steps`, the run is not scripted.
+  /// Steps that are not enabled are skipped. If `steps` is nil, the seed decides the event order.
   mutating func run(_ document: ScenarioDocument, _ steps: [Schedule.Step]?) -> FailingRun? {
     guard let scenario = Self.read(document, systems) else {
       count += 1
@@ -66,7 +53,7 @@ struct CandidateRunner {
     return run(document, scenario, steps)
   }
 
-  /// The case of a document; nil if it is not valid.
+  /// Parses a single-case scenario. Returns nil if it is invalid.
   static func read(_ document: ScenarioDocument, _ systems: [SystemEntry]) -> ScenarioCase? {
     let file = ScenarioFile.load(
       SourceText(name: "candidate", text: document.yaml), systems: systems.map(\.schema))
@@ -86,7 +73,7 @@ struct CandidateRunner {
     advance()
     guard let outcome = outcome(scenario, steps, seed: seed, keepsEvents: false),
       let result = outcome.record.properties.first?.result, result.verdict == verdict,
-      let violation = result.violation ?? Self.openObligation(result, outcome.record),
+      let violation = result.violation ?? Self.pendingLivenessViolation(result, outcome.record),
       violation.step < Self.maxViolationStep
     else { return nil }
     var run = FailingRun(
@@ -96,8 +83,10 @@ struct CandidateRunner {
     return run
   }
 
-  /// Converts the obligation that is open at the end of a run into a violation.
-  private static func openObligation(_ result: MonitorResult, _ record: RunRecord) -> Violation? {
+  /// Returns a violation for a liveness property that is still pending at the end of the run.
+  private static func pendingLivenessViolation(_ result: MonitorResult, _ record: RunRecord)
+    -> Violation?
+  {
     let end = RunPosition(step: record.events, microseconds: record.virtualUs, node: 0)
     return result.obligation.map { Violation(at: end, $0) }
   }

@@ -1,3 +1,4 @@
+import TemporalLogic
 import Cryptography
 import Determinism
 package import Faults
@@ -5,8 +6,6 @@ import Host
 import Outcomes
 package import Registration
 package import Scenarios
-import Simulation
-import TemporalLogic
 
 /// Converts a path of the model checker into a scenario that the simulator replays.
 package struct CounterexampleExporter {
@@ -26,15 +25,15 @@ package struct CounterexampleExporter {
   /// `command` is the search that found it. `isShortest` is true if no shorter path exists.
   package func text(_ script: ScriptedCounterexample, command: String, isShortest: Bool) -> String?
   {
-    firstResult(for: script.steps) { seed, crypto, document in
-      var trial = CandidateRunner(
+    trySeeds(for: script.steps) { seed, crypto, document in
+      var runner = CandidateRunner(
         systems: systems, seed: seed, crypto: crypto, property: script.property,
         verdict: script.isLiveness ? .presumablyViolated : .violated, budget: .max
       ) {}
-      trial.acceptsOpenEnd = script.isLiveness
+      runner.acceptsOpenEnd = script.isLiveness
       var found: FailingRun?
       for form in Self.replayVariants(of: script.steps) where found == nil {
-        found = trial.run(document, form)
+        found = runner.run(document, form)
       }
       guard let run = found else { return nil }
       let scenario = ShrunkScenario(
@@ -43,7 +42,7 @@ package struct CounterexampleExporter {
           replay: command,
           isChecked: true, isShortest: isShortest && !script.isLiveness),
         property: script.property, seed: seed, before: run.size, run: run, system: input.system,
-        isPartial: false, events: trial.events(of: run))
+        isPartial: false, events: runner.events(of: run))
       return scenario.text
     }
   }
@@ -55,7 +54,7 @@ package struct CounterexampleExporter {
     walked steps: [Schedule.Step], violating violated: [String], of checked: [String],
     command: String
   ) -> String? {
-    firstResult(for: steps) { seed, crypto, document in
+    trySeeds(for: steps) { seed, crypto, document in
       guard let scenario = CandidateRunner.read(document, systems)?.scenario else { return nil }
       for steps in Self.replayVariants(of: steps) {
         var request = RunRequest(
@@ -103,7 +102,7 @@ package struct CounterexampleExporter {
   }
 
   /// Calls `make` for one seed after another, and returns its first result.
-  private func firstResult(
+  private func trySeeds(
     for steps: [Schedule.Step],
     _ make: (_ seed: UInt64, _ crypto: CryptoMode?, ScenarioDocument) -> String?
   ) -> String? {
@@ -115,12 +114,12 @@ package struct CounterexampleExporter {
       trials.insert((CheckOutcome.seed, .ideal), at: 1)
     }
     for (seed, crypto) in trials where !Interrupt.isRequested {
-      // The document contains drawn values, so it depends on the seed.
+      // The scenario's random parameters depend on the seed.
       guard let document = try? scenarioCase.applyingDraws(seed: seed, listsSettings: true).document
       else {
         continue
       }
-      var scripted = scripted(document)
+      var scripted = scenarioForSchedule(document)
       if let crypto { scripted.set("crypto", crypto.rawValue) }
       if let text = make(seed, crypto, scripted) { return text }
     }
@@ -129,10 +128,11 @@ package struct CounterexampleExporter {
 
   /// Removes the fields that a schedule replaces. Byzantine nodes become silent, so that they send
   /// only the messages that the schedule injects.
-  private func scripted(_ document: ScenarioDocument) -> ScenarioDocument {
+  private func scenarioForSchedule(_ document: ScenarioDocument) -> ScenarioDocument {
     var document = document
     for field in ["expect", "check", "canary", "draw", "schedule"] { document.remove(field) }
-    // A search has no send queues that a crash could empty.
+    // Remove bandwidth limits: the model checker has no send queues, so a crash loses no sent
+    // message.
     for field in ["bandwidth", "regions.bandwidth"]
       + document.keys("links").map({ "links.\($0).bandwidth" })
     {
@@ -153,7 +153,7 @@ package struct CounterexampleExporter {
 }
 
 extension Schedule.Step {
-  fileprivate func with(_ change: (inout Schedule.Step) -> Void) -> Schedule.Step {
+  func with(_ change: (inout Schedule.Step) -> Void) -> Schedule.Step {
     var step = self
     change(&step)
     return step

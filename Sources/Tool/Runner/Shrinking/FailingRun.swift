@@ -1,11 +1,11 @@
-import Faults
 import Outcomes
+import Faults
 import Registration
 import Scenarios
 import Simulation
 import TemporalLogic
 
-/// A run that violates a property or ends with an open obligation, and its inputs.
+/// A run that violates a property or leaves a liveness property pending, with its inputs.
 struct FailingRun {
   /// The scenario's editable YAML.
   var document: ScenarioDocument
@@ -17,7 +17,7 @@ struct FailingRun {
   var outcome: RunOutcome
   /// Either `violated` or `presumablyViolated`.
   var verdict: Verdict
-  /// The violation, or the obligation that is open at the end.
+  /// The violation, or the liveness requirement that is still unmet at the end.
   var violation: Violation
 
   /// The steps in the causal history of the violation.
@@ -68,7 +68,7 @@ struct RunSize: Equatable {
   var nodes: Int
   /// The number of injected faults.
   var faults: UInt64
-  /// The number of crashes and node inputs, without starts.
+  /// The number of deliveries, timeouts, other node inputs and crashes. Node starts do not count.
   var steps: UInt64
   /// The number of delivered messages.
   var messages: UInt64

@@ -11,7 +11,6 @@ struct FewerFaultsSearch {
 
   /// The number of seeds per document.
   private static let seeds: UInt64 = 24
-  /// The loss rates to try.
   private static let losses = ["10 %", "30 %"]
 
   /// Prepares variants of the unscripted `document` with fewer than `limit` faults.
@@ -20,7 +19,7 @@ struct FewerFaultsSearch {
     // Keep no fault, or one. The reverse order prefers a crash to a Byzantine node.
     let kept = [nil] + (limit > 1 ? faults.reversed().map(Optional.some) : [])
     documents = kept.flatMap { fault in
-      let reduced = Self.without(faults.filter { $0 != fault }, document)
+      let reduced = Self.removingFaults(faults.filter { $0 != fault }, document)
       return [reduced]
         + Self.losses.map { loss in
           var lossy = reduced
@@ -31,18 +30,18 @@ struct FewerFaultsSearch {
   }
 
   /// Returns the first run that violates the property.
-  func find(_ trial: inout CandidateRunner) -> FailingRun? {
+  func find(_ runner: inout CandidateRunner) -> FailingRun? {
     for document in documents {
-      guard let scenario = CandidateRunner.read(document, trial.systems) else { continue }
-      for seed in 1...Self.seeds where trial.canContinue {
-        trial.seed = seed
-        if let run = trial.run(document, scenario, nil) { return run }
+      guard let scenario = CandidateRunner.read(document, runner.systems) else { continue }
+      for seed in 1...Self.seeds where runner.canContinue {
+        runner.seed = seed
+        if let run = runner.run(document, scenario, nil) { return run }
       }
     }
     return nil
   }
 
-  private static func without(
+  private static func removingFaults(
     _ faults: [String], _ document: ScenarioDocument
   ) -> ScenarioDocument {
     var document = document

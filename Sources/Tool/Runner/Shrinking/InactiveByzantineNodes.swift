@@ -1,9 +1,9 @@
-import Determinism
-import Faults
-import Outcomes
-import Registration
-import Scenarios
 import Simulation
+import Scenarios
+import Registration
+import Outcomes
+import Faults
+import Determinism
 
 /// The nodes that are declared Byzantine but behave correctly in a run.
 struct InactiveByzantineNodes {

@@ -1,17 +1,11 @@
 import Determinism
 import Faults
 import Scenarios
-import Simulation
 
 /// Maps the node IDs in a schedule to a cluster of another size.
 struct NodeMap {
-  private let old: [NodeGroup]
-  private let new: [NodeGroup]
-
-  init(from old: [NodeGroup], to new: [NodeGroup]) {
-    self.old = old
-    self.new = new
-  }
+  let old: [NodeGroup]
+  let new: [NodeGroup]
 
   /// Renumbers the nodes of each step, and drops the steps of removed nodes.
   func remap(_ steps: [Schedule.Step]) -> [Schedule.Step] {
@@ -44,7 +38,7 @@ struct NodeMap {
       step.action = .inject(label: label, from: sender, to: receiver, message: message)
     case .heal: break
     }
-    if let mark = step.inputKey { step.inputKey?.host = instance(mark.host) }
+    if let mark = step.inputKey { step.inputKey?.host = remapInstance(mark.host) }
     return step
   }
 
@@ -57,8 +51,8 @@ struct NodeMap {
     return nil
   }
 
-  /// Maps a simulator instance index. The second copies of Twins nodes follow all other nodes.
-  private func instance(_ index: UInt16) -> UInt16 {
+  /// Maps a simulator process index. The duplicates of a Twins attack are numbered after all nodes.
+  private func remapInstance(_ index: UInt16) -> UInt16 {
     let (before, after) = (Self.count(old), Self.count(new))
     guard Int(index) < before else { return UInt16(clamping: Int(index) - before + after) }
     return node(NodeID(Int(index)))?.index ?? index

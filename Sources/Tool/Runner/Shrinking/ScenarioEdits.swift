@@ -7,13 +7,13 @@ struct ScenarioEdits {
   private let isOpen: Bool
   private(set) var all: [ScenarioDocument] = []
 
-  /// - Parameter isOpen: Whether the failure is an open obligation. Then GST and timeouts are kept,
-  ///   because removing them would cause that failure trivially.
+  /// - Parameter isOpen: Whether the failure is a pending liveness property. Then GST and timeouts
+  ///   are kept, because removing them would cause that failure trivially.
   init(_ document: ScenarioDocument, _ scenario: Scenario, isOpen: Bool) {
     self.isOpen = isOpen
     self.document = document
     self.scenario = scenario
-    if !isOpen { drop("liveness") }
+    if !isOpen { addRemoval("liveness") }
     addSizeEdits()
     addFaultEdits()
     addLinkEdits()
@@ -28,11 +28,11 @@ struct ScenarioEdits {
   }
 
   /// Adds a candidate without the field at `path`, if the field exists.
-  private mutating func drop(_ path: String) {
+  private mutating func addRemoval(_ path: String) {
     guard document.hasField(path) else { return }
     add { document in
       document.remove(path)
-      // A field that has lost its effect would be refused.
+      // Remove dependent fields too, because validation rejects a field without effect.
       if path == "clients.load.pattern" { document.remove("clients.load.burst") }
       if !document.hasField("gst"), !document.keys("").contains("liveness") {
         document.remove("delta")
@@ -41,15 +41,9 @@ struct ScenarioEdits {
   }
 
   /// Returns 1, 2, 4, … and `number - 1`, in ascending order.
-  private static func smaller(than number: Int, from minimum: Int = 1) -> [Int] {
-    guard number > minimum else { return [] }
-    var numbers: [Int] = []
-    var next = minimum
-    while next < number - 1 {
-      numbers.append(next)
-      next = max(next * 2, next + 1)
-    }
-    return numbers + [number - 1]
+  private static func candidateSizes(below number: Int) -> [Int] {
+    guard number > 1 else { return [] }
+    return Array(sequence(first: 1) { $0 * 2 }.prefix { $0 < number - 1 }) + [number - 1]
   }
 
   private mutating func addSizeEdits() {
@@ -64,24 +58,24 @@ struct ScenarioEdits {
       }
     }
     for group in scenario.clientGroups where document.hasField("clients") {
-      if group.name != nil { drop(group.path) }
+      if group.name != nil { addRemoval(group.path) }
       for (field, size) in group.sizes {
-        for count in Self.smaller(than: size) { add { $0.set(field, "\(count)") } }
+        for count in Self.candidateSizes(below: size) { add { $0.set(field, "\(count)") } }
       }
     }
   }
 
   private mutating func addFaultEdits() {
     for list in ["byzantine", "crashes", "pauses", "partitions"] {
-      for item in (0..<document.itemCount(list)).reversed() { drop("\(list).\(item)") }
+      for item in (0..<document.itemCount(list)).reversed() { addRemoval("\(list).\(item)") }
     }
     for item in 0..<document.itemCount("byzantine") { addBehaviourEdits("byzantine.\(item)") }
     for store in document.keys("stores") {
       let faults = "stores.\(store).faults"
-      for item in (0..<document.itemCount(faults)).reversed() { drop("\(faults).\(item)") }
+      for item in (0..<document.itemCount(faults)).reversed() { addRemoval("\(faults).\(item)") }
     }
-    for rule in document.keys("bandwidth") { drop("bandwidth.\(rule)") }
-    for clock in document.keys("clocks") { drop("clocks.\(clock)") }
+    for rule in document.keys("bandwidth") { addRemoval("bandwidth.\(rule)") }
+    for clock in document.keys("clocks") { addRemoval("clocks.\(clock)") }
   }
 
   /// Adds candidates in which a Byzantine node has fewer behaviours, options or time limits.
@@ -90,17 +84,17 @@ struct ScenarioEdits {
     let count = document.itemCount(behaviours)
     for behaviour in (0..<count).reversed() {
       let path = "\(behaviours).\(behaviour)"
-      if count > 1 { drop(path) }
-      for option in document.keys(path) where option != "kind" { drop("\(path).\(option)") }
+      if count > 1 { addRemoval(path) }
+      for option in document.keys(path) where option != "kind" { addRemoval("\(path).\(option)") }
     }
-    for window in ["from", "until"] { drop("\(coalition).\(window)") }
+    for window in ["from", "until"] { addRemoval("\(coalition).\(window)") }
   }
 
   private mutating func addLinkEdits() {
     for rule in document.keys("links") {
-      drop("links.\(rule)")
+      addRemoval("links.\(rule)")
       for field in document.keys("links.\(rule)") where field != "from" && field != "to" {
-        drop("links.\(rule).\(field)")
+        addRemoval("links.\(rule).\(field)")
       }
     }
   }
@@ -108,48 +102,50 @@ struct ScenarioEdits {
   private mutating func addParameterEdits() {
     // A liveness deadline is valid only for the timeouts that it was derived from.
     let keepsTimes = isOpen || document.hasField("liveness")
-    for field in ["costs", "cores", "limits", "clients.payload"] { drop(field) }
-    if !isOpen { drop("gst") }
-    if !keepsTimes { drop("delta") }
+    for field in ["costs", "cores", "limits", "clients.payload"] { addRemoval(field) }
+    if !isOpen { addRemoval("gst") }
+    if !keepsTimes { addRemoval("delta") }
     for parameter in document.keys("parameters")
     where !keepsTimes || scenario.parameters.duration(parameter) == nil {
-      drop("parameters.\(parameter)")
+      addRemoval("parameters.\(parameter)")
     }
   }
 
   /// Adds candidates that only improve readability: shorter node lists, and default values.
   private mutating func addCosmeticEdits() {
     for coalition in (0..<document.itemCount("byzantine")).map({ "byzantine.\($0)" }) {
-      dropEachItem(of: "\(coalition).nodes")
+      addItemRemovals(of: "\(coalition).nodes")
       for behaviour in 0..<document.itemCount("\(coalition).behaviours") {
         let path = "\(coalition).behaviours.\(behaviour)"
-        for option in document.keys(path) { dropEachItem(of: "\(path).\(option)") }
+        for option in document.keys(path) { addItemRemovals(of: "\(path).\(option)") }
       }
     }
     for list in ["crashes", "pauses"] {
-      for item in 0..<document.itemCount(list) { dropEachItem(of: "\(list).\(item).node") }
+      for item in 0..<document.itemCount(list) { addItemRemovals(of: "\(list).\(item).node") }
     }
-    for partition in 0..<document.itemCount("partitions") { drop("partitions.\(partition).from") }
-    for clock in document.keys("clocks") { dropEachItem(of: "clocks.\(clock).nodes") }
+    for partition in 0..<document.itemCount("partitions") {
+      addRemoval("partitions.\(partition).from")
+    }
+    for clock in document.keys("clocks") { addItemRemovals(of: "clocks.\(clock).nodes") }
     for store in document.keys("stores") { addCosmeticEdits(ofStore: "stores.\(store)") }
-    for field in Self.defaultableFields { drop(field) }
+    for field in Self.defaultableFields { addRemoval(field) }
   }
 
   private mutating func addCosmeticEdits(ofStore store: String) {
     for item in 0..<document.itemCount("\(store).faults") {
       let fault = "\(store).faults.\(item)"
-      dropEachItem(of: "\(fault).nodes")
-      for field in ["chance", "from", "until"] { drop("\(fault).\(field)") }
-      if document.text("\(fault).kind") != "delay" { drop("\(fault).by") }
+      addItemRemovals(of: "\(fault).nodes")
+      for field in ["chance", "from", "until"] { addRemoval("\(fault).\(field)") }
+      if document.text("\(fault).kind") != "delay" { addRemoval("\(fault).by") }
     }
-    for field in ["checksums", "delay"] { drop("\(store).\(field)") }
+    for field in ["checksums", "delay"] { addRemoval("\(store).\(field)") }
   }
 
   /// Adds one candidate for each item that can be removed from a list.
-  private mutating func dropEachItem(of list: String) {
+  private mutating func addItemRemovals(of list: String) {
     let count = document.itemCount(list)
     guard count > 1 else { return }
-    for item in (0..<count).reversed() { drop("\(list).\(item)") }
+    for item in (0..<count).reversed() { addRemoval("\(list).\(item)") }
   }
 
   /// The fields to try resetting to their defaults.

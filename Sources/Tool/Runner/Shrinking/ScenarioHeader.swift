@@ -12,18 +12,7 @@ enum ScenarioHeader {
     return all.map { "# \($0)\n" }.joined() + "\n"
   }
 
-  /// Breaks a line at spaces.
   static func wrapped(_ line: String) -> [String] {
-    var lines: [String] = []
-    var current = ""
-    for word in line.split(whereSeparator: \.isWhitespace) {
-      if !current.isEmpty, current.count + 1 + word.count > width - 2 {
-        lines.append(current)
-        current = String(word)
-      } else {
-        current += (current.isEmpty ? "" : " ") + word
-      }
-    }
-    return lines + [current]
+    wrapWords(String(line.map { $0.isWhitespace ? " " : $0 }), width: width - 2)
   }
 }

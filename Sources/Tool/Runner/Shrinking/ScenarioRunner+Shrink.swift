@@ -1,9 +1,9 @@
-public import Cryptography
+import Registration
 import Determinism
+public import Cryptography
 import Diagnostics
 import Host
 import Outcomes
-import Registration
 public import Reporting
 import Scenarios
 import TemporalLogic
@@ -62,17 +62,17 @@ extension ScenarioRunner {
     let (property, verdict) = try input.chooseViolation(
       of: scenarioCase, seed: seed, named: options.property)
     var candidates: UInt64 = 0
-    var trial = CandidateRunner(
+    var runner = CandidateRunner(
       systems: systems, seed: seed, crypto: input.crypto, property: property, verdict: verdict,
       budget: options.budget
     ) {
       candidates += 1
       progress?(candidates, UInt64(clamping: options.budget))
     }
-    guard let first = trial.run(scenarioCase) else {
+    guard let first = runner.run(scenarioCase) else {
       throw input.nothingToShrink("seed \(seed) violates \(property) too late for shrinking")
     }
-    var shrinker = Shrinker(first, trial)
+    var shrinker = Shrinker(first, runner)
     shrinker.shrink()
     let scenario = ShrunkScenario(
       source: .init(
@@ -99,9 +99,7 @@ extension LoadedScenario {
     var found: UInt64?
     let sweep = SeedSweep(
       run: makeSeedRunner(scenarioCase), crypto: cryptoMode(of: scenarioCase.scenario),
-      seeds: seeds,
-      jobs: processorCount,
-      failFast: 1)
+      seeds: seeds, jobs: processorCount, failFast: 1)
     let outcome = try? sweep.perform { record in
       let fails = record.properties.contains {
         $0.result.verdict == .violated && $0.name == property ?? $0.name
@@ -116,9 +114,9 @@ extension LoadedScenario {
   fileprivate func chooseViolation(
     of scenarioCase: ScenarioCase, seed: UInt64, named name: String?
   ) throws(RunFailure) -> (property: String, verdict: Verdict) {
-    var fold = CaseAggregator(scenarioCase, system, keepsEverySeed: false)
-    fold.add(try run(scenarioCase, seed: seed).record)
-    let properties = fold.report { replayLine(scenarioCase, seed: $0) }.properties
+    var aggregator = CaseAggregator(scenarioCase, system, keepsEverySeed: false)
+    aggregator.add(try run(scenarioCase, seed: seed).record)
+    let properties = aggregator.report { replayLine(scenarioCase, seed: $0) }.properties
       .filter { $0.name == name ?? $0.name }
     let violated = properties.filter { $0.verdict == .violated }
     let open = properties.filter { $0.verdict == .presumablyViolated }

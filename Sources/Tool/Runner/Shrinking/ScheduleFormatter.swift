@@ -1,7 +1,7 @@
+import Machine
 import Cryptography
 import Determinism
 import Faults
-import Machine
 import Outcomes
 import Registration
 import Scenarios
@@ -36,7 +36,7 @@ struct ScheduleFormatter {
         heading = next
       }
       for remark in remarks(entry.event) { text += "  # \(remark)\n" }
-      text += lines(entry.step, event)
+      text += formatStep(entry.step, event)
     }
     return text
   }
@@ -55,8 +55,8 @@ struct ScheduleFormatter {
     }
   }
 
-  private func lines(_ step: Schedule.Step, _ event: TraceEntry?) -> String {
-    var text = "  - " + action(step)
+  private func formatStep(_ step: Schedule.Step, _ event: TraceEntry?) -> String {
+    var text = "  - " + formatAction(step)
     let forgery = event?.forged.map { "forged by \($0)" }
     for words in [forgery, event?.facts.first.map(Self.abbreviatingHashes)].compactMap({ $0 }) {
       let comment = (text.contains("  # ") ? "; " : "  # ") + words
@@ -67,18 +67,15 @@ struct ScheduleFormatter {
     return text
   }
 
-  /// Abbreviates the hashes in a fact.
   private static func abbreviatingHashes(_ fact: String) -> String {
-    var words: [String] = []
-    for word in fact.split(separator: " ", omittingEmptySubsequences: false) {
+    fact.split(separator: " ", omittingEmptySubsequences: false).map { word -> String in
       let digits = word.prefix { $0.isHexDigit }
-      words.append(
-        digits.count < 24 ? String(word) : digits.prefix(12) + "…" + word.dropFirst(digits.count))
-    }
-    return words.joined(separator: " ")
+      return digits.count < 24
+        ? String(word) : digits.prefix(12) + "…" + word.dropFirst(digits.count)
+    }.joined(separator: " ")
   }
 
-  private func action(_ step: Schedule.Step) -> String {
+  private func formatAction(_ step: Schedule.Step) -> String {
     switch step.action {
     case .deliver(let label, let from, let to, let nth):
       var fields = [

@@ -1,10 +1,10 @@
+import Registration
+import TemporalLogic
+import Simulation
 import Determinism
 import Faults
 import Outcomes
-import Registration
 import Scenarios
-import Simulation
-import TemporalLogic
 
 /// Minimises a failing run while the same property stays violated.
 ///
@@ -12,16 +12,16 @@ import TemporalLogic
 /// schedule, keeps the violation's causal history, applies delta debugging, and simplifies the
 /// times. These passes repeat until nothing changes.
 struct Shrinker {
-  private var trial: CandidateRunner
+  private var runner: CandidateRunner
   /// The last accepted candidate, and finally the result.
   private(set) var best: FailingRun
   /// The original run.
   private let first: FailingRun
-  /// The fallback if the budget ends. A simpler scenario can give a longer run, so `best` may
-  /// temporarily be larger than the original; this run never is.
+  /// The smallest run so far, which is the result if the budget is exhausted. Unlike `best`, it is
+  /// never larger than the original.
   private var smallest: FailingRun
 
-  var candidates: Int { trial.count }
+  var candidates: Int { runner.count }
 
   /// The scenario before it was converted into a schedule.
   private var timed: ScenarioDocument?
@@ -33,23 +33,24 @@ struct Shrinker {
   /// Whether every attempt to convert the run into a schedule has failed.
   private(set) var hasTriedSchedule = false
 
-  /// The first pass may use the budget divided by this number.
-  private static let scenarioShare = 4
+  /// The first pass over the scenario may use a quarter of the budget.
+  private static let firstPassBudgetDivisor = 4
 
-  init(_ run: FailingRun, _ trial: CandidateRunner) {
+  init(_ run: FailingRun, _ runner: CandidateRunner) {
     best = run
     first = run
     smallest = run
-    self.trial = trial
+    self.runner = runner
   }
 
   /// Shrinks until a fixed point or the end of the budget. The result is in `best`.
   mutating func shrink() {
-    shrinkAll()
+    runAllPasses()
     if isFinished, best.size.steps > first.size.steps {
-      // A smaller scenario has failed later. Start again, and accept no longer run.
+      // The simpler scenario needs more steps to fail. Restart, and reject runs longer than the
+      // original.
       (best, isFinished, maxSteps) = (first, false, first.size.steps)
-      shrinkAll()
+      runAllPasses()
     }
     if !isFinished { best = smallest }
     if isFinished, best.faultCount > 0 { searchOtherSeeds() }
@@ -57,13 +58,13 @@ struct Shrinker {
 
   /// Switches to another seed if that violates the property with fewer faults.
   private mutating func searchOtherSeeds() {
-    var other = trial
+    var other = runner
     let run = FewerFaultsSearch(of: timed ?? best.document, below: best.faultCount).find(&other)
-    trial.count = other.count
+    runner.count = other.count
     guard let run else { return }
     var shrinker = Shrinker(run, other)
-    shrinker.shrinkAll()
-    trial.count = shrinker.candidates
+    shrinker.runAllPasses()
+    runner.count = shrinker.candidates
     let simpler = shrinker.smallest
     guard simpler.faultCount < best.faultCount, simpler.size.isNoLarger(than: first.size) else {
       return
@@ -72,52 +73,55 @@ struct Shrinker {
     isFinished = shrinker.isFinished
   }
 
-  private mutating func shrinkAll() {
-    shrinkScenario(until: trial.count + trial.budget / Self.scenarioShare)
+  private mutating func runAllPasses() {
+    shrinkScenario(until: runner.count + runner.budget / Self.firstPassBudgetDivisor)
     timed = best.document
     guard best.steps != nil || makeSchedule() else {
-      hasTriedSchedule = trial.canContinue
-      shrinkScenario(until: trial.budget)
-      isFinished = trial.canContinue
+      hasTriedSchedule = runner.canContinue
+      shrinkScenario(until: runner.budget)
+      isFinished = runner.canContinue
       return
     }
     var before: [Schedule.Step]?
     var text: String?
-    while trial.canContinue, before != best.steps || text != best.document.yaml {
+    while runner.canContinue, before != best.steps || text != best.document.yaml {
       before = best.steps
       text = best.document.yaml
-      keepCausalHistory()
+      _ = tryCandidate(best.causalHistory)
       dropSteps()
       simplifySteps()
       dropTimes()
       roundTimes()
-      shrinkScenario(until: trial.budget)
+      shrinkScenario(until: runner.budget)
     }
-    isFinished = trial.canContinue
+    isFinished = runner.canContinue
   }
 
   /// The trace of `best`, up to its violation.
-  var events: [TraceEntry] { trial.events(of: best) }
+  var events: [TraceEntry] { runner.events(of: best) }
 
   /// Runs a candidate, and accepts it if it still fails.
-  private mutating func attempt(_ document: ScenarioDocument, _ steps: [Schedule.Step]?) -> Bool {
-    guard trial.canContinue, let run = trial.run(document, steps), run.size.steps <= maxSteps else {
+  private mutating func tryCandidate(_ document: ScenarioDocument, _ steps: [Schedule.Step]?)
+    -> Bool
+  {
+    guard runner.canContinue, let run = runner.run(document, steps), run.size.steps <= maxSteps
+    else {
       return false
     }
-    keep(run)
+    accept(run)
     return true
   }
 
   /// Runs another schedule for the current scenario, and accepts it if it still fails.
-  private mutating func attempt(_ steps: [Schedule.Step]) -> Bool {
-    guard trial.canContinue, let run = trial.run(best.document, best.scenario, steps) else {
+  private mutating func tryCandidate(_ steps: [Schedule.Step]) -> Bool {
+    guard runner.canContinue, let run = runner.run(best.document, best.scenario, steps) else {
       return false
     }
-    keep(run)
+    accept(run)
     return true
   }
 
-  private mutating func keep(_ run: FailingRun) {
+  private mutating func accept(_ run: FailingRun) {
     best = run
     let size = run.size
     if size.isNoLarger(than: first.size), size.total <= smallest.size.total { smallest = run }
@@ -126,44 +130,35 @@ struct Shrinker {
   // MARK: The scenario
 
   private mutating func shrinkScenario(until limit: Int) {
-    var hasChanged = true
-    while hasChanged, trial.count < limit {
-      hasChanged = false
-      for document in candidates(of: best) {
-        guard trial.count < limit, trial.canContinue else { return }
-        if attemptSmaller(document) {
-          hasChanged = true
-          break
-        }
+    while runner.count < limit {
+      let edits = ScenarioEdits(
+        best.document, best.scenario.scenario, isOpen: runner.verdict == .presumablyViolated)
+      let hasShrunk = edits.all.contains {
+        runner.count < limit && runner.canContinue && trySimplerScenario($0)
       }
+      if !hasShrunk { return }
     }
   }
 
-  private func candidates(of run: FailingRun) -> [ScenarioDocument] {
-    ScenarioEdits(
-      run.document, run.scenario.scenario, isOpen: trial.verdict == .presumablyViolated
-    ).all
-  }
-
   /// Tries a simpler scenario, with the schedule mapped to its nodes.
-  private mutating func attemptSmaller(_ document: ScenarioDocument) -> Bool {
-    guard let steps = best.steps else { return attempt(document, nil) }
-    guard let read = CandidateRunner.read(document, trial.systems) else { return false }
-    let map = NodeMap(from: best.scenario.scenario.groups, to: read.scenario.groups)
-    return attempt(document, map.remap(steps))
+  private mutating func trySimplerScenario(_ document: ScenarioDocument) -> Bool {
+    guard let steps = best.steps else { return tryCandidate(document, nil) }
+    guard let read = CandidateRunner.read(document, runner.systems) else { return false }
+    let map = NodeMap(old: best.scenario.scenario.groups, new: read.scenario.groups)
+    return tryCandidate(document, map.remap(steps))
   }
 
   /// Converts the run into a schedule over fault-free links. Returns false if the failure is lost.
   mutating func makeSchedule() -> Bool {
-    if trial.verdict == .presumablyViolated { return makeScheduleUntilGST() }
+    if runner.verdict == .presumablyViolated { return makeScheduleUntilGST() }
     let all = best.entries.map(\.step).filter { $0.action != .heal }
     // A schedule costs O(steps × pending messages), so try the causal history of a long run first.
     let candidates =
       (all.count > Self.longRun ? [best.causalHistory.filter { $0.action != .heal }, all] : [all])
       .filter { $0.count <= Self.maxScheduleLength }
     let isMade = [false, true].contains { keepsStoreFaults in
-      let document = scripted(keepsStoreFaults: keepsStoreFaults)
-      return candidates.contains { attempt(document, $0) }
+      let document = scenarioForSchedule(keepsStoreFaults: keepsStoreFaults)
+      return candidates.contains { tryCandidate(document, $0) }
     }
     return isMade || makeScheduleUntilGST()
   }
@@ -174,17 +169,17 @@ struct Shrinker {
     guard let end = entries.lastIndex(where: { $0.step.action == .heal }) else { return false }
     let steps = entries[...end].map(\.step)
     guard steps.count <= Self.maxScheduleLength else { return false }
-    let bare = scripted(keepsStoreFaults: false, isHealed: true)
+    let bare = scenarioForSchedule(keepsStoreFaults: false, isHealed: true)
     let documents = [
-      bare, scripted(keepsStoreFaults: true, isHealed: true),
+      bare, scenarioForSchedule(keepsStoreFaults: true, isHealed: true),
       withoutLinkFaults(keepsPartitions: false),
       withoutLinkFaults(keepsPartitions: true),
     ]
-    return documents.contains { attempt($0, steps) }
+    return documents.contains { tryCandidate($0, steps) }
   }
 
-  /// Adds a placeholder schedule, because loading must know of client crashes and GST. The real
-  /// steps are passed with each request.
+  /// Adds a placeholder schedule with only the client crashes and GST, which validation must see.
+  /// The real steps are passed to each run separately.
   private func addPlaceholderSchedule(of document: inout ScenarioDocument, isHealed: Bool) {
     let steps = crashingClients.map { "{crash: \($0)}" } + (isHealed ? ["{heal: core}"] : [])
     if !steps.isEmpty { document.set("schedule", "[\(steps.joined(separator: ", "))]") }
@@ -223,9 +218,12 @@ struct Shrinker {
 
   /// The scenario without the fields that a schedule replaces. Steps cannot express store faults,
   /// so those may be kept.
-  private func scripted(keepsStoreFaults: Bool, isHealed: Bool = false) -> ScenarioDocument {
+  private func scenarioForSchedule(keepsStoreFaults: Bool, isHealed: Bool = false)
+    -> ScenarioDocument
+  {
     var document = best.document
-    for field in Self.scripted where !isHealed || !Self.fieldsAfterGST.contains(field) {
+    for field in Self.fieldsReplacedBySchedule
+    where !isHealed || !Self.fieldsAfterGST.contains(field) {
       document.remove(field)
     }
     addPlaceholderSchedule(of: &document, isHealed: isHealed)
@@ -242,12 +240,9 @@ struct Shrinker {
   /// Longer schedules are not tried.
   private static let maxScheduleLength = 20_000
 
-  private static let scripted = [
+  private static let fieldsReplacedBySchedule = [
     "links", "bandwidth", "costs", "cores", "partitions", "crashes", "pauses", "gst", "delta",
-    "warmup",
-    "duration",
-    "mode",
-    "liveness", "schedule",
+    "warmup", "duration", "mode", "liveness", "schedule",
   ]
 
   /// The fields that a run needs to continue after GST.
@@ -255,11 +250,9 @@ struct Shrinker {
 
   // MARK: The steps
 
-  private mutating func keepCausalHistory() { _ = attempt(best.causalHistory) }
-
   private mutating func dropSteps() {
-    _ = DeltaDebugging.minimise(best.steps ?? [], canContinue: { trial.canContinue }) { steps in
-      attempt(steps) ? best.steps : nil
+    _ = DeltaDebugging.minimise(best.steps ?? [], canContinue: { runner.canContinue }) { steps in
+      tryCandidate(steps) ? best.steps : nil
     }
   }
 
@@ -269,27 +262,23 @@ struct Shrinker {
       guard var steps = best.steps, steps.indices.contains(position) else { return }
       guard steps[position].keepsCopy || steps[position].flippedBit != nil else { continue }
       steps[position].keepsCopy = false
-      if attempt(steps) { continue }
+      if tryCandidate(steps) { continue }
       steps[position].flippedBit = nil
-      _ = attempt(steps)
+      _ = tryCandidate(steps)
     }
   }
 
   /// Removes as many explicit `at:` times as possible.
   private mutating func dropTimes() {
-    let untimed = (best.steps ?? []).map { step in
-      var step = step
-      step.at = nil
-      return step
-    }
-    if untimed == best.steps || attempt(untimed) { return }
+    let untimed = (best.steps ?? []).map { $0.with { $0.at = nil } }
+    if untimed == best.steps || tryCandidate(untimed) { return }
     let timed = (best.steps ?? []).indices.filter { best.steps?[$0].at != nil }
-    _ = DeltaDebugging.minimise(timed, canContinue: { trial.canContinue }) { kept in
+    _ = DeltaDebugging.minimise(timed, canContinue: { runner.canContinue }) { kept in
       guard var steps = best.steps else { return nil }
       let count = steps.count
       for position in steps.indices where !kept.contains(position) { steps[position].at = nil }
       let known = best
-      guard attempt(steps) else { return nil }
+      guard tryCandidate(steps) else { return nil }
       // Reject a run with fewer steps, because the indices in `timed` would be wrong.
       if best.steps?.count != count { best = known }
       return best.steps?.count == count && best.steps == steps ? kept : nil
@@ -308,7 +297,7 @@ struct Shrinker {
         var rounded = steps
         rounded[position].at = Ticks((units + 1) * unit)
         let known = best
-        guard attempt(rounded) else { continue }
+        guard tryCandidate(rounded) else { continue }
         if best.steps?.count == rounded.count, best.steps?[position].at == rounded[position].at {
           break
         }

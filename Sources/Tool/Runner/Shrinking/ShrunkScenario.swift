@@ -1,8 +1,8 @@
+import TemporalLogic
 import Determinism
 import Outcomes
 import Registration
 import Scenarios
-import TemporalLogic
 
 /// Formats a shrunk run or a model checker's counterexample as an editable scenario file.
 struct ShrunkScenario {

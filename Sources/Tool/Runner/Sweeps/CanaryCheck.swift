@@ -1,9 +1,8 @@
+import TemporalLogic
 import Determinism
 import Host
 import Outcomes
-import Registration
 import Scenarios
-import TemporalLogic
 
 /// Runs a scenario's canaries: variants with a known bug, which the properties must catch.
 struct CanaryCheck {
@@ -30,7 +29,7 @@ struct CanaryCheck {
   private func report(
     _ scenarioCase: ScenarioCase, _ canary: Canary
   ) throws(SeedFailure) -> CanaryReport {
-    var fold = CaseAggregator(canary.scenarioCase, input.system, keepsEverySeed: false)
+    var aggregator = CaseAggregator(canary.scenarioCase, input.system, keepsEverySeed: false)
     var caught: (seed: UInt64, property: String)?
     let settings = canary.values.map { Setting(key: $0.name, value: $0.value) }
     let replay = input.replayLine(scenarioCase, seed: nil, with: settings)
@@ -39,7 +38,8 @@ struct CanaryCheck {
       crypto: input.cryptoMode(of: canary.scenarioCase.scenario),
       seeds: canary.seeds, jobs: jobs, failFast: 1)
     _ = try sweep.perform { record in
-      guard fold.add(record), let property = violatedProperty(record, canary, fold.expectations)
+      guard aggregator.add(record),
+        let property = violatedProperty(record, canary, aggregator.expectations)
       else {
         return false
       }
@@ -47,7 +47,7 @@ struct CanaryCheck {
       return true
     }
     return CanaryReport(
-      caseName: scenarioCase.name, overrides: Self.words(canary), seed: caught?.seed,
+      caseName: scenarioCase.name, overrides: Self.describeOverrides(canary), seed: caught?.seed,
       property: caught?.property,
       replay: input.replayLine(
         scenarioCase, seed: caught?.seed ?? canary.seeds.first,
@@ -66,7 +66,7 @@ struct CanaryCheck {
     }?.name
   }
 
-  private static func words(_ canary: Canary) -> String {
+  private static func describeOverrides(_ canary: Canary) -> String {
     let values = canary.values.map { "\($0.name)=\($0.value)" }.joined(separator: ", ")
     return values.isEmpty ? "seeds \(canary.seeds)" : values
   }

@@ -11,11 +11,8 @@ extension CaseAggregator {
     for expectation in scenarioCase.scenario.expectations {
       switch expectation.content {
       case .verdict(let verdicts, let steps):
-        expectations.properties.append(
-          (
-            expectation.subject,
-            VerdictExpectation(verdicts, steps: steps)
-          ))
+        let verdict = VerdictExpectation(verdicts, steps: steps)
+        expectations.properties.append((expectation.subject, verdict))
       case .figure(let unit, let bound):
         expectations.figures.append((expectation.subject, unit.rawValue, bound))
       }

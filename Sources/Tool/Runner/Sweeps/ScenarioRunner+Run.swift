@@ -1,5 +1,4 @@
 public import Cryptography
-import Host
 public import Outcomes
 import Reporting
 import Synchronization

@@ -1,3 +1,4 @@
+import TemporalLogic
 import Cryptography
 package import Determinism
 import Host
@@ -5,7 +6,6 @@ package import Outcomes
 import Registration
 import Reporting
 package import Scenarios
-import TemporalLogic
 
 /// Runs all cases, seeds and canaries of a scenario, for both the library and the command line.
 package struct ScenarioSweep {
@@ -52,45 +52,44 @@ package struct ScenarioSweep {
     return markingMissingWork(report)
   }
 
-  /// Runs a range of seeds. If signatures are ideal by default, it also repeats the scenario's
+  /// Runs a range of seeds. If signatures are simulated by default, it also repeats the scenario's
   /// first seed with real signatures, and compares the verdicts.
   package func runSeeds(_ range: SeedRange, of scenarioCase: ScenarioCase) throws(RunFailure)
     -> CaseTotals
   {
     let sweep = SeedSweep(
       run: input.makeSeedRunner(scenarioCase), crypto: input.cryptoMode(of: scenarioCase.scenario),
-      seeds: range,
-      jobs: jobs,
-      failFast: options.failFast, progress: onProgress)
-    var fold = CaseAggregator(scenarioCase, input.system, keepsEverySeed: options.keepsEverySeed)
+      seeds: range, jobs: jobs, failFast: options.failFast, progress: onProgress)
+    var aggregator = CaseAggregator(
+      scenarioCase, input.system, keepsEverySeed: options.keepsEverySeed)
     var first: RunRecord?
     do throws(SeedFailure) {
       let outcome = try sweep.perform { record in
         if record.seed == seeds.first { first = record }
         onRecord(scenarioCase, record)
-        return fold.add(record)
+        return aggregator.add(record)
       }
-      fold.totals.traps = outcome.traps
+      aggregator.totals.traps = outcome.traps
     } catch {
       throw .seed(scenarioCase, path: input.path, error)
     }
     if input.isIdealByDefault, let first, !Interrupt.isRequested {
       let real = try? input.run(scenarioCase, RunRequest(seed: first.seed, crypto: .memo)).record
-      fold.totals.agreesWithRealSignatures =
+      aggregator.totals.agreesWithRealSignatures =
         real?.properties.map(\.result.verdict) == first.properties.map(\.result.verdict)
     }
-    return fold.totals
+    return aggregator.totals
   }
 
   /// Compares the results of a case with its expectations.
   package func report(of scenarioCase: ScenarioCase, _ sum: CaseTotals) -> CaseReport {
-    var fold = CaseAggregator(scenarioCase, input.system, keepsEverySeed: options.keepsEverySeed)
-    fold.totals = sum
-    return fold.report { input.replayLine(scenarioCase, seed: $0) }
+    var aggregator = CaseAggregator(
+      scenarioCase, input.system, keepsEverySeed: options.keepsEverySeed)
+    aggregator.totals = sum
+    return aggregator.report { input.replayLine(scenarioCase, seed: $0) }
   }
 
-  /// Records missing cases, and marks a case unconfirmed if it lacks seeds, canaries or
-  /// verification.
+  /// Returns the report with the cases marked that did not run or were not fully tested.
   package func markingMissingWork(_ report: RunReport) -> RunReport {
     var report = report
     report.missing = input.cases.dropFirst(report.cases.count).map(\.name)

@@ -1,14 +1,13 @@
-import Cryptography
 import Determinism
+import Cryptography
 package import Diagnostics
 package import Faults
 import Host
 import Outcomes
 package import Registration
 package import Scenarios
-import Simulation
 
-/// Runs single seeds of a case, after applying the scenario's `draw:` values.
+/// Runs single seeds of a case, after sampling its random parameters (`draw:`).
 package struct SeedRunner: Sendable {
   let system: SystemEntry
   let scenarioCase: ScenarioCase
@@ -57,7 +56,7 @@ package struct SeedRunner: Sendable {
 
 /// An error that prevents one seed from running to its end.
 package enum SeedFailure: Error {
-  /// The drawn values give an invalid scenario.
+  /// The randomly sampled parameters give an invalid scenario.
   case draw([Diagnostic])
   /// A step of the schedule cannot be followed.
   case step(ScheduleError)

@@ -1,11 +1,9 @@
+import Scenarios
 package import Cryptography
 package import Determinism
-import Diagnostics
 import Host
 package import Outcomes
 import Registration
-import Scenarios
-import Simulation
 import Synchronization
 
 /// Runs a range of seeds in parallel. The results do not depend on the number of threads.

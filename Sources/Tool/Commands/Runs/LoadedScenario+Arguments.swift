@@ -1,12 +1,12 @@
+import Outcomes
 import Cryptography
 import Host
-import Outcomes
 import Registration
 import Reporting
 import Runner
 
 extension ParsedArguments {
-  /// The scenario with the choices of this command line.
+  /// Combines a scenario's name with the case, seeds and overrides on this command line.
   func selection(_ scenario: String) -> ScenarioSelection {
     let variant = text(.variant).map { [Setting(key: "variant", value: $0)] } ?? []
     return ScenarioSelection(

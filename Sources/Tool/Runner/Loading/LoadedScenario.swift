@@ -2,7 +2,6 @@ package import Cryptography
 package import Determinism
 package import Diagnostics
 import Host
-import Outcomes
 package import Registration
 import Reporting
 package import Scenarios
@@ -30,18 +29,18 @@ package struct LoadedScenario {
   package var settings: [Setting] { source.settings }
   /// Overrides the scenario's signature mode, if set.
   package let crypto: CryptoMode?
-  /// Whether ideal signatures were chosen automatically, to speed up a sweep.
+  /// Whether simulated signatures replaced real ones automatically, to speed up a seed sweep.
   package let isIdealByDefault: Bool
   package let warnings: [Diagnostic]
 
-  /// Finds and loads a scenario. Diagnostics point into the equivalent line of `command`.
+  /// Finds and loads a scenario. `command` is the subcommand that diagnostics quote.
   package init(_ selection: ScenarioSelection, _ systems: [SystemEntry], command: String)
     throws(RunFailure)
   {
     let word = selection.scenario
     let line = CommandLineText([command, word])
     guard let path = ScenarioLocator.find(word) else {
-      throw .diagnostics([ScenarioLocator.missing(word, line, at: 1)])
+      throw .diagnostics([ScenarioLocator.notFoundError(word, line, at: 1)])
     }
     let bytes: [UInt8]
     do throws(FileError) {

@@ -1,6 +1,5 @@
-import Determinism
-import Diagnostics
 import Faults
+import Diagnostics
 import Registration
 import Scenarios
 
@@ -71,9 +70,8 @@ extension LoadedScenario {
   }
 
   private func badBound(_ options: CheckOptions, _ message: String, hint: String?) -> RunFailure {
-    .usage(
-      .atCheck(
-        [reference, "--bounds", options.boundsArgument], CheckDiagnostic.badBound, message,
-        hint: hint))
+    .checkUsage(
+      [reference, "--bounds", options.boundsArgument], CheckDiagnostic.badBound, message,
+      hint: hint)
   }
 }

@@ -1,13 +1,13 @@
+import TemporalLogic
 import Determinism
+import Simulation
 package import Outcomes
 import Registration
 package import Reporting
 package import Scenarios
-import Simulation
-import TemporalLogic
 
 extension LoadedScenario {
-  /// Violations later than this are not explained: the journal would fill the memory.
+  /// Violations after this step get no causal history, because recording it takes too much memory.
   private static let maxExplainedStep: UInt64 = 500_000
 
   /// Adds the causal history to each unexpected violation, and optionally to expected violations.
@@ -23,7 +23,7 @@ extension LoadedScenario {
     }
   }
 
-  /// Diagrams of the first three cases with a violation, or else of the first case's first fault.
+  /// Returns space-time diagrams for up to three violations. Without any, returns one overview.
   package func diagrams(of report: RunReport) -> [(name: String, diagram: SpaceTimeDiagram)] {
     let ordered = report.cases.filter { !$0.isMet } + report.cases.filter(\.isMet)
     let violated = ordered.filter { $0.mainViolation != nil }.prefix(3)
@@ -34,13 +34,13 @@ extension LoadedScenario {
       }
       property.past =
         property.past ?? (try? causalHistory(scenarioCase, seed: seed, of: property.name))
-      // Another build may not repeat the run.
+      // Skip the diagram if this build does not reproduce the recorded violation.
       guard property.past?.events == property.result.violation?.step else { return nil }
       return SpaceTimeDiagram(property).map { (item.name, $0) }
     }
   }
 
-  /// Draws 32 events from the first fault, or else from the first request.
+  /// Returns a diagram of 32 events, starting at the first fault, or else at the first request.
   private func overviewDiagram(_ scenarioCase: ScenarioCase, seed: UInt64) -> SpaceTimeDiagram? {
     guard
       let all = try? run(
