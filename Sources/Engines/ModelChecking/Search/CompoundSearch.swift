@@ -190,7 +190,8 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
     counts.tableBytes = distances.bytes
     counts.linkBytes = links.bytes
     let coverage: Coverage =
-      limit != nil || stoppedEarly ? .partial : original.usesHints ? .heuristic : .complete
+      limit != nil || stoppedEarly || failure != nil
+      ? .partial : original.usesHints ? .heuristic : .complete
     var results: [PropertyResult] = []
     for (property, link) in zip(properties, found) {
       results.append(PropertyResult(property, path: try replayPath(link), coverage: coverage))

@@ -108,6 +108,8 @@ struct CondensedSteps: Sendable {
     for node in 0..<nodeCount {
       expandNode(nodeState(node, in: row), of: node, counting: nil, row, &buffer)
     }
+    // This may be the last expansion of the search.
+    if inputTables.contains(where: \.isFull) { buffer.fail() }
   }
 
   /// Returns the single moves of a condensed step in order, each with its node's index.
