@@ -14,7 +14,7 @@ public struct Client<W: Workload>: Node, LoadGenerator {
   public let configuration: ClientConfiguration
   public var workload: W
   public var load: ClientLoad
-  /// The lanes that have been used so far.
+  /// The request streams opened so far. Each has at most one request in flight.
   var lanes: [RequestLane<W>] = []
   /// The index in `configuration.replicas` of the replica that gets new requests.
   var contact = 0

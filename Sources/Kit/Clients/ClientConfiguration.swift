@@ -41,7 +41,7 @@ public struct ClientConfiguration: Canonical {
     }
   }
 
-  /// Reports the settings that the client cannot follow.
+  /// Returns an error for each scenario setting that the generic client does not support.
   fileprivate static func validate(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
     var errors = Arrivals.validate(scenario)
     let retry = scenario.parameters.duration("retry") ?? .zero
@@ -61,7 +61,8 @@ public struct ClientConfiguration: Canonical {
     return errors
   }
 
-  /// A restarted client would reuse its request IDs, and accept the replies to old requests.
+  /// Returns the path of a scenario field that restarts a client, if any. A restarted client would
+  /// reuse its request IDs, and accept the replies to old requests.
   private static func fieldThatRestartsClient(_ scenario: Scenario) -> String? {
     let clients = scenario.clientNodes
     func hasClient(_ nodes: NodeSet) -> Bool { nodes.contains(where: clients.contains) }

@@ -6,8 +6,8 @@ public import Scenarios
 public enum Arrivals: Hashable, Canonical {
   /// Open loop: the engine fires a timer for each request, whether or not earlier ones completed.
   case open
-  /// Closed loop: `outstanding` requests at first, then one more `think` after each completion, up
-  /// to `commands` in total.
+  /// Closed loop: the client starts with `outstanding` requests. After each completion, it waits
+  /// for the time `think` and sends another, up to `commands` requests in total.
   case closed(outstanding: UInt16, think: Ticks, commands: UInt64)
 
   public init(_ load: Load) {
@@ -20,7 +20,7 @@ public enum Arrivals: Hashable, Canonical {
         commands: load.commands.map(UInt64.init) ?? .max)
   }
 
-  /// Reports the think times that are distributions; only constants are supported.
+  /// Returns an error for each client group with a random think time, which is not supported.
   public static func validate(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
     scenario.clientGroups.compactMap { group in
       let think = group.load.thinkTime.sampler
@@ -41,7 +41,7 @@ public struct ClientLoad: Canonical {
   public let client: UInt16
   /// The number of requests that have become due.
   public var offered: UInt64 = 0
-  /// The number of requests that have been sent. The other due requests wait for a free lane.
+  /// The number of requests sent. Other due requests wait until fewer are in flight.
   public var sent: UInt64 = 0
   /// The number of think timers that are running.
   @usableFromInline

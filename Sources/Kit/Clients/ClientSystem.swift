@@ -1,6 +1,6 @@
 public import Machine
 
-/// A system that has generic clients. Its timers include theirs, and it has one latency stage.
+/// A system that uses the generic ``Client``. Its timer type includes the client's timers.
 ///
 /// If the other nodes need no timers, `typealias Timer = ClientTimer` is enough.
 public protocol ClientSystem: System {
@@ -24,7 +24,7 @@ extension ClientSystem where Timer == ClientTimer {
 public enum ClientTimer: Labelled {
   /// The next request of an open loop is due. The engine fires this timer.
   case due
-  /// The request on a lane has timed out.
+  /// A request has timed out. `lane` identifies it among the client's concurrent requests.
   case retry(lane: UInt16)
   /// A think time of a closed loop has ended.
   case think(request: UInt64)

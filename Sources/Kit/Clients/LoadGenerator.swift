@@ -1,20 +1,20 @@
 public import Machine
 
-/// The open and closed loop of a client. A conforming type supplies the sending of one request.
+/// Generates a client's open-loop or closed-loop load. A conforming type sends the requests.
 ///
 /// ``Client`` conforms. Conform your own type if its protocol is more than request and reply.
 public protocol LoadGenerator {
   associatedtype S: System
 
   var load: ClientLoad { get set }
-  /// A lane on which a request can be sent now; nil if the client has too many in flight.
+  /// The index of a request stream (lane) with no request in flight; nil if all are busy.
   var freeLane: Int? { get }
 
   /// The timer for the think time after a request. When it fires, call ``finishThinking(_:)``.
   func thinkTimer(after request: UInt64) -> S.Timer
-  /// Reports the milestone `offered`, from which the request's latency is measured.
+  /// Records that a request has become due. Its latency is measured from this time.
   func reportOffered(_ request: UInt64, _ context: inout Context<S>)
-  /// Sends a new request, and marks the lane as in use.
+  /// Sends a new request on the request stream `lane`, and marks that stream as busy.
   mutating func send(_ request: UInt64, lane: Int, _ context: inout Context<S>)
 }
 
@@ -40,7 +40,7 @@ extension LoadGenerator {
     }
   }
 
-  /// Makes the next request due, and sends it if a lane is free.
+  /// Makes the next request due, and sends it unless too many requests are in flight.
   @inlinable
   public mutating func offerRequest(_ context: inout Context<S>) {
     load.offered += 1
@@ -55,7 +55,7 @@ extension LoadGenerator {
     offerRequest(&context)
   }
 
-  /// Continues the load after a request has completed and its lane is free.
+  /// Schedules or sends the next requests after `request` has completed.
   @inlinable
   public mutating func continueLoad(after request: UInt64, _ context: inout Context<S>) {
     if case .closed(_, let think, let commands) = load.arrivals,

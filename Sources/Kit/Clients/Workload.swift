@@ -35,7 +35,7 @@ public struct ClientRequest: Sendable {
   public let id: UInt64
   /// The lane that carries the request. A lane has one request in flight at a time.
   public let lane: UInt16
-  /// The sequence number within the lane, from 1. Replicas use it to detect duplicates.
+  /// The sequence number within the request stream `lane`, from 1. It identifies duplicates.
   public let sequence: UInt64
   /// An index into ``Workload/requestKinds``, drawn from the scenario's mix.
   public let kind: Int
@@ -48,7 +48,7 @@ public struct ClientReply<Result: Canonical>: Canonical {
   public var request: UInt64
   public var replica: NodeID
   public var result: Result
-  /// The slot that executed the request. It only divides the latency into the system's phases.
+  /// The consensus slot that executed the request. Used only for the latency breakdown by phase.
   public var slot: UInt64
 
   @inlinable

@@ -12,9 +12,9 @@ public macro Facts() = #externalMacro(module: "DerivingMacros", type: "FactsMacr
 public protocol Facts: Labelled {
   /// The fields of each case, in the order of the cases.
   static var fields: [[Proposition.Field]] { get }
-  /// The names of the cases that nodes observe with `.pulse`: true for one step. None by default.
+  /// The names of the facts that are true for one step only (`.pulse`). None by default.
   static var pulsed: [String] { get }
-  /// The names of the cases that nodes retract with `.unlatch`. None by default.
+  /// The names of the facts that nodes can retract (`.unlatch`). None by default.
   static var revocable: [String] { get }
   var values: FactValues { get }
 }
@@ -70,25 +70,27 @@ public struct DirectProjection<Fact: Facts>: FactProjection {
   public static var schema: FactSchema {
     FactSchema(
       zip(Fact.labels, Fact.fields).map { name, fields in
-        let lasting: Proposition.Lifetime =
+        let lifetime: Proposition.Lifetime =
           Fact.pulsed.contains(name)
           ? .pulsed : Fact.revocable.contains(name) ? .revocable : .latched
-        return Proposition(name, fields, "A correct node has emitted this fact.", lifetime: lasting)
+        return Proposition(
+          name, fields, "A correct node has emitted this fact.", lifetime: lifetime)
       })
   }
 
-  private let lasting = schema.propositions.map(\.lifetime)
+  private let lifetime = schema.propositions.map(\.lifetime)
 
   public init() {}
 
-  /// - Precondition: The change matches what `pulsed` and `revocable` declare.
+  /// - Precondition: `change` agrees with the fact's lifetime in `Fact.pulsed` and
+  ///   `Fact.revocable`.
   public mutating func project(
     _ fact: Fact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
   ) {
     let number = Int(fact.label)
     precondition(
-      (change == .pulse) == (lasting[number] == .pulsed)
-        && (change != .unlatch || lasting[number] == .revocable),
+      (change == .pulse) == (lifetime[number] == .pulsed)
+        && (change != .unlatch || lifetime[number] == .revocable),
       "'\(fact.labelText)' is observed with .\(change); see Facts.pulsed and Facts.revocable")
     if change == .unlatch {
       base.revoke(number, fact.values)
@@ -97,6 +99,5 @@ public struct DirectProjection<Fact: Facts>: FactProjection {
     }
   }
 
-  /// The projection has no state to encode.
   public func encodeState(into writer: inout CanonicalWriter) -> Bool { true }
 }

@@ -28,15 +28,16 @@ public enum ReplicaOrClient<Replica: Forging, W: Workload>: Node where Replica.S
 extension ReplicaOrClient: Forging {
   private var replica: Replica? { if case .replica(let replica) = self { replica } else { nil } }
 
-  public func signableMessages(given heard: [S.Message], _ context: inout Context<S>) -> [S.Message]
-  {
-    replica?.signableMessages(given: heard, &context) ?? []
-  }
-
-  public func badlySignedMessages(given heard: [S.Message], _ context: inout Context<S>) -> [S
+  public func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S
     .Message]
   {
-    replica?.badlySignedMessages(given: heard, &context) ?? []
+    replica?.signableMessages(given: observed, &context) ?? []
+  }
+
+  public func badlySignedMessages(
+    given observed: [S.Message], _ context: inout Context<S>
+  ) -> [S.Message] {
+    replica?.badlySignedMessages(given: observed, &context) ?? []
   }
 
   public func predictedMessages(_ context: inout Context<S>) -> [S.Message] {
@@ -50,10 +51,10 @@ extension ReplicaOrClient: Forging {
   }
 
   public mutating func intercept(
-    _ message: S.Message, given heard: [S.Message], _ context: inout Context<S>
+    _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
   ) {
     guard var replica else { return }
-    replica.intercept(message, given: heard, &context)
+    replica.intercept(message, given: observed, &context)
     self = .replica(replica)
   }
 

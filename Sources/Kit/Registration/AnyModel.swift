@@ -28,17 +28,9 @@ struct AnyModel: CompiledModel {
     )
   }
 
-  var compound: Self? { Self.compound(of: model) }
-  var condensed: Self? { Self.condensed(of: model) }
+  var compound: Self? { model.compound.map { Self($0) } }
+  var condensed: Self? { model.condensed.map { Self($0) } }
   var usesHints: Bool { model.usesHints }
-
-  private static func compound(of model: some CompiledModel) -> Self? {
-    model.compound.map { Self($0) }
-  }
-
-  private static func condensed(of model: some CompiledModel) -> Self? {
-    model.condensed.map { Self($0) }
-  }
 
   mutating func appendInitialStates(to buffer: inout SuccessorBuffer) {
     model.appendInitialStates(to: &buffer)
@@ -69,10 +61,10 @@ struct AnyModel: CompiledModel {
   mutating func singleSteps(
     ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>
   ) -> [Int]? {
-    Self.steps(ofStep: ordinal, from: before, in: &compound, at: row, of: &model)
+    Self.singleSteps(ofStep: ordinal, from: before, in: &compound, at: row, of: &model)
   }
 
-  private static func steps<Model: CompiledModel>(
+  private static func singleSteps<Model: CompiledModel>(
     ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>,
     of model: inout Model
   ) -> [Int]? {
@@ -94,9 +86,9 @@ struct AnyModel: CompiledModel {
     model.restoreCheckpointData(bytes)
   }
   var memoryBytes: Int { model.memoryBytes }
-  mutating func mergeCoverage(of other: Self) { Self.adoptNotes(of: other, in: &model) }
+  mutating func mergeCoverage(of other: Self) { Self.mergeCoverage(of: other, in: &model) }
 
-  private static func adoptNotes<Model: CompiledModel>(of other: Self, in model: inout Model) {
+  private static func mergeCoverage<Model: CompiledModel>(of other: Self, in model: inout Model) {
     if let other = other.model as? Model { model.mergeCoverage(of: other) }
   }
 

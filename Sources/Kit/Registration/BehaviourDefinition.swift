@@ -3,11 +3,11 @@ public import Faults
 import Machine
 public import Scenarios
 
-/// A Byzantine behaviour that scenario files can name: its options and its action.
+/// A Byzantine behaviour that scenario files can name: its options and its attack.
 public struct BehaviourDefinition<N: Forging>: Sendable {
   /// The name and options, as scenario files write them.
   public var behaviour: SystemSchema.Behaviour
-  /// Makes the action from validated options.
+  /// Builds the attack from the behaviour's validated options.
   public var act: @Sendable (Parameters) -> Behaviour<N>.Attack
 
   public init(
@@ -23,7 +23,7 @@ extension BehaviourDefinition {
   /// The behaviours that work for every system.
   public static var common: [BehaviourDefinition] { [silent, delayTo, replay, amnesia] }
 
-  /// The common behaviours, and those that need the system to describe its signatures and requests.
+  /// The common behaviours, plus `badSignature` and `censor`, which need support from the system.
   public static var all: [BehaviourDefinition] {
     [silent, delayTo, replay, badSignature, amnesia, censor]
   }
@@ -95,29 +95,27 @@ extension Cluster {
   /// Wraps each node, and gives the scenario's Byzantine nodes their behaviours.
   ///
   /// - Parameter behaviours: The system's behaviours. Traces identify each by its index here.
-  func withBehaviours(of scenario: Scenario, _ behaviours: [BehaviourDefinition<N>]) -> Cluster<
-    Faults.ByzantineWrapper<N>
-  >
-  where N: Forging {
+  func withBehaviours(
+    of scenario: Scenario, _ behaviours: [BehaviourDefinition<N>]
+  ) -> Cluster<ByzantineWrapper<N>> where N: Forging {
     let faults = scenario.faultPlan
     let everyone = NodeSet(0..<members.count)
     return map { node, honest in
-      var acts: [Behaviour<N>] = []
+      var attacks: [Behaviour<N>] = []
       for group in scenario.byzantine where group.nodes.contains(node) {
         for chosen in group.behaviours {
           // `twins` has no definition, because the engines implement it.
           guard let number = behaviours.firstIndex(where: { $0.behaviour.name == chosen.kind })
           else { continue }
-          acts.append(
+          attacks.append(
             Behaviour(
               behaviours[number].act(chosen.options).defaultingReceivers(to: everyone),
               number: BehaviourSet(number),
               from: group.from, until: group.until))
         }
       }
-      if acts.isEmpty { return Faults.ByzantineWrapper(honest) }
-      return Faults.ByzantineWrapper(
-        honest, behaviours: acts, colluders: faults.colluders(of: node))
+      if attacks.isEmpty { return ByzantineWrapper(honest) }
+      return ByzantineWrapper(honest, behaviours: attacks, colluders: faults.colluders(of: node))
     }
   }
 }

@@ -19,13 +19,14 @@ extension Blueprint {
     let cluster = cluster(scenario, cryptographer)
     var taken = script.steps
     for (number, step) in script.steps.enumerated() {
-      let obstacle = UnsupportedField("schedule.\(number)", "a step like this one is not explored")
-      if step.flippedBit != nil || step.action == .heal { throw .unsupported(obstacle) }
+      let unsupported = UnsupportedField(
+        "schedule.\(number)", "a step like this one is not explored")
+      if step.flippedBit != nil || step.action == .heal { throw .unsupported(unsupported) }
       guard case .inject(let label, let forger, let receiver, let bytes) = step.action else {
         continue
       }
       guard let message = signInjected(bytes, by: forger, cluster, cryptographer) else {
-        throw .unsupported(obstacle)
+        throw .unsupported(unsupported)
       }
       taken[number].action = .inject(
         label: label, from: forger, to: receiver, message: message.canonicalBytes)
@@ -45,7 +46,7 @@ extension Blueprint {
   /// Returns an adversary that can send only the schedule's injected messages, at any time. Returns
   /// nil if the schedule injects none, or if a Byzantine node has other behaviours.
   ///
-  /// - Throws: An obstacle if an injected message reuses a signature made during the run.
+  /// - Throws: `unsupported` if an injected message reuses a signature made during the run.
   @_semantics("optimize.sil.specialize.generic.never")
   func scriptedAdversary(
     _ scenario: Scenario, _ cluster: Cluster<N>, _ cryptographer: CryptoProvider

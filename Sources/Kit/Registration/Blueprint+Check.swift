@@ -30,7 +30,6 @@ public struct CheckOutcome: Sendable {
   /// signatures, which are valid only for this seed.
   public static let seed: UInt64 = 0
 
-  /// Counts and verdicts.
   public let record: CheckRecord
   /// The counterexamples that a simulation can replay.
   public let scripts: [ScriptedCounterexample]
@@ -95,7 +94,7 @@ extension CheckSettings {
 
 extension Scenario {
   /// Returns the first field that the model checker does not support, if any.
-  func firstObstacle(to check: CheckSettings) -> UnsupportedField? {
+  func firstUnsupportedField(in check: CheckSettings) -> UnsupportedField? {
     if case .ticks = check.time {
       return UnsupportedField("check.time", "exploration has no clock: only 'untimed' is explored")
     }
@@ -131,9 +130,9 @@ extension ClusterSystem {
     var run = ModelCheck(.shared(self), request)
     let record = try run.run(name, network: nil, bounds)
     var scripts: [ScriptedCounterexample] = []
-    for (name, path, isOpen) in run.paths {
+    for (name, path, isLiveness) in run.paths {
       guard let steps = schedule(for: path) else { continue }
-      scripts.append(ScriptedCounterexample(property: name, steps: steps, isLiveness: isOpen))
+      scripts.append(ScriptedCounterexample(property: name, steps: steps, isLiveness: isLiveness))
     }
     return (record, scripts)
   }
@@ -144,9 +143,10 @@ extension Blueprint {
   @usableFromInline
   struct Adversary: Sendable {
     let forgers: [(forger: NodeID, forgeries: ForgeableMessages<N.S>?)]
-    /// The maximum number of variants per message type, view and slot that one node receives.
+    /// The maximum number of different forgeries that a node receives per message type, view and
+    /// slot.
     let perSlot: Int
-    /// The labels of the message types that they may send; nil for all types.
+    /// The labels of the message types that may be forged; nil for all types.
     var types: [UInt8]?
   }
 
@@ -159,7 +159,7 @@ extension Blueprint {
     of cluster: Cluster<Wrapped>, _ cryptographer: CryptoProvider, _ scenario: Scenario,
     _ check: CheckSettings, _ properties: [Property<Wrapped.S.Fact>], due: Wrapped.S.Timer?,
     views: ViewStructure<Wrapped>?, hints: ReductionHints<Wrapped>?, adversary: Adversary? = nil,
-    schemes: ClusterSetting<Wrapped>.SignatureReuse? = nil,
+    signatureReuse: ClusterSetting<Wrapped>.SignatureReuse? = nil,
     unwrap: @escaping @Sendable (Wrapped) -> Any
   ) -> ClusterSystem where Wrapped.S == N.S {
     var setting = ClusterSetting(cluster, cryptographer, check.bounds) {
@@ -181,7 +181,7 @@ extension Blueprint {
         adversary.forgers.first { $0.forger == forger }?.forgeries?.badlySigned ?? []
       }
     }
-    setting.signatureReuse = schemes
+    setting.signatureReuse = signatureReuse
     setting.coalitions = plan.coalitions
     setting.isFair = properties.contains { $0.isLiveness }
     setting.stabilises = check.stabilises
@@ -202,7 +202,9 @@ extension Blueprint {
     _ scenario: Scenario, _ check: CheckSettings, _ names: [String], isAround: Bool = false,
     usesHints: Bool = false
   ) throws(CheckFailure) -> ClusterSystem {
-    if let obstacle = scenario.firstObstacle(to: check) { throw .unsupported(obstacle) }
+    if let unsupported = scenario.firstUnsupportedField(in: check) {
+      throw .unsupported(unsupported)
+    }
     let properties = try formulaProperties(scenario, names)
     if check.network == .set, check.budgets.drop > 0, properties.contains(where: \.isLiveness) {
       throw .unsupported(
@@ -211,7 +213,7 @@ extension Blueprint {
           "on a fair run the network 'set' loses nothing; check liveness with 'bag'"))
     }
     let cryptographer = CryptoProvider(mode: .ideal, seed: CheckOutcome.seed)
-    let adversary = try adversary(scenario, check, cryptographer)
+    let adversary = try makeAdversary(scenario, check, cryptographer)
     let cluster = cluster(scenario, cryptographer)
     let hints = usesHints ? hints?(cluster) : nil
     let scripted = isAround ? try scriptedAdversary(scenario, cluster, cryptographer) : nil
@@ -221,27 +223,27 @@ extension Blueprint {
     return Self.model(
       of: cluster, cryptographer, scenario, check, properties,
       due: requestTimer, views: views?(cluster), hints: hints, adversary: scripted ?? adversary,
-      schemes: adversary.flatMap { scripted == nil ? signatureReuse?(cluster, $0) : nil }
+      signatureReuse: adversary.flatMap { scripted == nil ? signatureReuse?(cluster, $0) : nil }
     ) { $0 }
   }
 
-  private func adversary(
+  private func makeAdversary(
     _ scenario: Scenario, _ check: CheckSettings, _ cryptographer: CryptoProvider
   ) throws(CheckFailure) -> Adversary? {
     let nodes = check.byzantine.nodes
     if nodes.isEmpty { return nil }
-    func obstacle(_ text: String) -> CheckFailure {
+    func unsupported(_ text: String) -> CheckFailure {
       .unsupported(UnsupportedField("check.byzantine", text))
     }
     guard scenario.faultPlan.byzantine.isEmpty else {
-      throw obstacle("it has nodes under 'byzantine:' too; only one of the two can be explored")
+      throw unsupported("it has nodes under 'byzantine:' too; only one of the two can be explored")
     }
     // A limit of 0 makes the nodes silent, so their forgeries need not be known.
     let perSlot = check.byzantine.messageBounds.perTypeViewSlot
     if perSlot == 0 { return Adversary(forgers: nodes.map { ($0, nil) }, perSlot: 0) }
     let made = nodes.map { forger in (forger, forgeries?(scenario, cryptographer, forger)) }
     if let (forger, _) = made.first(where: { $0.1?.messages.first?.isEmpty ?? true }) {
-      throw obstacle(
+      throw unsupported(
         "the messages that \(scenario.name(of: forger)) could forge are unknown, or too many")
     }
     let types = check.byzantine.messageBounds.types.compactMap { name in
@@ -292,7 +294,8 @@ extension Blueprint {
     }
   }
 
-  /// Classifies a property. Only a formula can be model checked.
+  /// Returns whether the named property is a temporal formula, and whether it is a liveness
+  /// property.
   func classifyProperty(_ scenario: Scenario, _ name: String) -> (isFormula: Bool, isLiveness: Bool)
   {
     let property = (formulas + compileFormulas(scenario.formulas)).first { $0.name == name }

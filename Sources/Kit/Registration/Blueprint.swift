@@ -9,12 +9,12 @@ public import TemporalLogic
 
 /// Describes how to build a system's cluster from a scenario, and which properties it has.
 public struct Blueprint<N: Node>: Sendable {
-  /// Builds the nodes, with keys from the given cryptographer.
+  /// Builds the nodes, with keys from the given `CryptoProvider`.
   public let cluster: @Sendable (Scenario, CryptoProvider) -> Cluster<N>
   public let properties: [Property<N.S.Fact>]
   /// The timer that signals a client's next request under an open load; nil without open loads.
   public let requestTimer: N.S.Timer?
-  /// The behaviours that Byzantine nodes may have, besides those of the schema.
+  /// The Byzantine behaviours that scenarios can give to the nodes.
   public let behaviours: [SystemSchema.Behaviour]
   private let runSeed:
     @Sendable (Scenario, RunRequest, [Property<N.S.Fact>]) throws(ScheduleError) -> RunOutcome
@@ -32,9 +32,9 @@ public struct Blueprint<N: Node>: Sendable {
     (@Sendable (Cluster<N>, Blueprint.Adversary) -> ClusterSetting<N>.SignatureReuse?)?
   /// Signs the messages that a schedule injects.
   let injector: (@Sendable (Cluster<N>) -> SimulationPlan<N.S>.MessageInjector)?
-  /// The protocol's views, for the bound `check.views`.
+  /// Describes the protocol's view numbers, so that `check.views` can bound them.
   let views: (@Sendable (Cluster<N>) -> ViewStructure<N>)?
-  /// The hints for `--reduce hints`.
+  /// Builds the unverified claims about the nodes that let `--reduce hints` skip states.
   let hints: (@Sendable (Cluster<N>) -> ReductionHints<N>)?
   /// The properties in the form that the model checker uses.
   let formulas: [Property<N.S.Fact>]
@@ -159,7 +159,7 @@ public struct Blueprint<N: Node>: Sendable {
     (views, hints) = (nil, nil)
   }
 
-  /// Adds a projection, which lets scenarios write formulas over the system's facts.
+  /// Returns a copy that maps facts to propositions, so that scenarios can use them in formulas.
   public func withProjection<Projection: FactProjection>(_ projection: Projection.Type) -> Blueprint
   where Projection.Fact == N.S.Fact {
     var blueprint = self

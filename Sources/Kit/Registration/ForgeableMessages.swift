@@ -15,7 +15,6 @@ struct ForgeableMessages<S: System>: Sendable {
   /// The messages that the other nodes send at their start, followed by `overheard`.
   let observed: [S.Message]
 
-  /// A fixed list of messages.
   init(_ fixed: [S.Message]) { (messages, badlySigned, observed) = ([fixed], [[]], []) }
 
   /// Asks the node for its forgeries. The lists are empty if they are unknown or too long.
@@ -37,7 +36,7 @@ struct ForgeableMessages<S: System>: Sendable {
       }
       overheard += other.predictedMessages(&context).map { ($0, node) }
     }
-    // The order is known only for a single sender, and a state can count only two messages.
+    // The checker tracks at most two overheard messages, and knows their order only for one sender.
     if Set(overheard.map(\.sender)).count > 1 || overheard.count > 2 { overheard = [] }
     for count in 0...overheard.count {
       if count > 0 { observed.append(overheard[count - 1].message) }

@@ -9,8 +9,8 @@ struct ModelCheck {
   private let searches: ModelSearches
   private var model: any CompiledModel { searches.model }
   private let request: ModelRequest
-  /// The finite counterexamples: safety first, then liveness (`isOpen`).
-  private(set) var paths: [(property: String, path: StatePath, isOpen: Bool)] = []
+  /// The finite counterexamples: safety violations first, then liveness violations.
+  private(set) var paths: [(property: String, path: StatePath, isLiveness: Bool)] = []
 
   init(_ searches: ModelSearches, _ request: ModelRequest) {
     (self.searches, self.request) = (searches, request)
@@ -59,7 +59,7 @@ struct ModelCheck {
       record.reductions = ["por"]
     }
     if states != nil, request.options.usesSymmetry { record.reductions.append("symmetry") }
-    record.properties = properties(states, runs)
+    record.properties = propertyResults(states, runs)
     for property in record.properties where property.verdict == .violated {
       if let path = states?[property.name]?.path { paths.append((property.name, path, false)) }
     }
@@ -71,7 +71,7 @@ struct ModelCheck {
     return record
   }
 
-  /// Adds the effect of a cluster's bounds to the evidence about a liveness property.
+  /// Weakens the evidence about a liveness property if the cluster's bounds affected the search.
   ///
   /// - Returns: The assumptions behind the verdict, in words.
   private func applyBounds(
@@ -121,7 +121,9 @@ struct ModelCheck {
   }
 
   /// The result for each requested property, in the model's order.
-  func properties(_ states: Exploration?, _ runs: TemporalExploration?) -> [CheckRecord.Property] {
+  func propertyResults(_ states: Exploration?, _ runs: TemporalExploration?) -> [CheckRecord
+    .Property]
+  {
     let declaresNoDeadlock = model.properties.contains { $0.name == ModelProperty.noDeadlock.name }
     let all = model.properties + (declaresNoDeadlock ? [] : [.noDeadlock])
     return all.filter { request.properties.contains($0.name) }.map { property in
@@ -129,17 +131,17 @@ struct ModelCheck {
       var (example, premises) = (nil as CheckRecord.ExampleTrace?, [String]())
       let cluster = model as? ClusterSystem
       if property == .noDeadlock, let states {
-        example = states.deadlock.map { self.example($0, for: property.name) }
+        example = states.deadlock.map { makeTrace($0, for: property.name) }
         evidence = Evidence(run: example == nil ? nil : .counterexample, coverage: states.coverage)
       } else if let result = states?[property.name] {
         (evidence, example) = (
-          result.evidence, result.path.map { self.example($0, for: property.name) }
+          result.evidence, result.path.map { makeTrace($0, for: property.name) }
         )
       } else if let result = runs?[property.name] {
         evidence = result.evidence
         if let cluster { premises = applyBounds(of: cluster, to: &evidence, result) }
         if evidence.run != .stoppedByBound {
-          example = result.run.map { self.example($0, for: property.name) }
+          example = result.run.map { makeTrace($0, for: property.name) }
         }
       }
       if cluster?.isExercised(property.name) == false { evidence.isExercised = false }
@@ -157,13 +159,7 @@ struct ModelCheck {
     }
   }
 
-  // MARK: Examples
-
-  private func variables(_ row: [UInt32]) -> [CheckRecord.ExampleTrace.Variable] {
-    model.variables(of: row.span).map { CheckRecord.ExampleTrace.Variable($0.name, $0.value) }
-  }
-
-  private func example(
+  private func makeTrace(
     from initial: [UInt32], _ steps: [(action: Int?, row: [UInt32])], for property: String
   ) -> CheckRecord.ExampleTrace {
     var model = model
@@ -178,19 +174,21 @@ struct ModelCheck {
       row = step.row
       return CheckRecord.ExampleTrace.Step(action: action, changes: changes)
     }
-    var example = CheckRecord.ExampleTrace(initial: variables(initial), steps: described)
+    let variables = model.variables(of: initial.span)
+    var example = CheckRecord.ExampleTrace(
+      initial: variables.map { .init($0.name, $0.value) }, steps: described)
     var cluster = model as? ClusterSystem
     example.cluster = cluster?.trace(from: initial, steps, explaining: property)
     return example
   }
 
-  private func example(_ path: StatePath, for property: String) -> CheckRecord.ExampleTrace {
-    example(from: path.initial, path.steps.map { ($0.action, $0.row) }, for: property)
+  private func makeTrace(_ path: StatePath, for property: String) -> CheckRecord.ExampleTrace {
+    makeTrace(from: path.initial, path.steps.map { ($0.action, $0.row) }, for: property)
   }
 
-  private func example(_ run: FairLasso, for property: String) -> CheckRecord.ExampleTrace {
+  private func makeTrace(_ run: FairLasso, for property: String) -> CheckRecord.ExampleTrace {
     let steps = (run.stem + run.cycle).map { ($0.action, $0.row) }
-    var example = example(from: run.initial, steps, for: property)
+    var example = makeTrace(from: run.initial, steps, for: property)
     example.stem = run.stem.count
     example.fairness = run.fairness.map { reason in
       let met: CheckRecord.FairnessEvidence.Reason =

@@ -19,7 +19,6 @@ public struct ModelEntry: Sendable {
   public let reductions: [String]
   /// Whether the model is a cluster of nodes.
   public let isCluster: Bool
-  /// Checks the model.
   public let run: @Sendable (ModelRequest) throws(ExplorationError) -> CheckRecord
   /// Starts an interactive walk, given a variant's name and the values of all bounds.
   public let walk: @Sendable (_ variant: String, _ bounds: [Int]) -> any ModelWalk
@@ -53,14 +52,14 @@ public struct ModelEntry: Sendable {
 }
 
 extension ModelEntry {
-  /// Chooses between shared searches and searches that are specialised for one model.
+  /// Selects whether the search code is shared by all models, or compiled for one model's type.
   public struct Engine<Model: CompiledModel>: Sendable {
     let searches: @Sendable (Model) -> ModelSearches
 
     @usableFromInline
     init(_ searches: @escaping @Sendable (Model) -> ModelSearches) { self.searches = searches }
 
-    /// Searches that all models share.
+    /// The default engine, whose search code is compiled once for all models.
     public static var shared: Self { Self { .shared($0) } }
 
     /// An engine specialised for this model, for benchmarks. It takes half a minute more to
@@ -116,7 +115,8 @@ public struct ModelRequest: Sendable {
   public var resumes = false
   /// Whether the search only reorders and skips the steps of the scenario's schedule.
   public var isAroundSchedule = false
-  /// Whether partial-order reduction uses the system's hints. The search then proves nothing.
+  /// Whether the search skips states based on the system's unverified hints. It then proves
+  /// nothing.
   public var usesHints = false
   /// Limits, reductions and workers.
   public var options = SearchOptions()

@@ -13,7 +13,8 @@ public protocol ModelWalk: AnyObject {
   /// The variables that differ between two states, with their values in `next`.
   func changes(from row: [UInt32], to next: [UInt32]) -> [ModelVariable]
 
-  /// Converts a path to a schedule. Returns nil if the model is no cluster, or if a write fails.
+  /// Converts a path to a schedule. Returns nil if the model is not a cluster of nodes, or if the
+  /// path includes a failed store write.
   ///
   /// - Parameter start: The index of the initial state.
   /// - Parameter ordinals: For each state of the path, the index of the step taken.

@@ -13,7 +13,8 @@ public struct RunRequest: Sendable {
   public var captured: Range<UInt64>
   /// The event after which the run stops and reports the nodes' states; nil for the whole run.
   public var until: UInt64?
-  /// The captured events to keep, with their state changes. Nil keeps all, without state changes.
+  /// The numbers of the captured events for which state changes are recorded; the others are
+  /// dropped. Nil keeps all captured events, without state changes.
   public var keptEvents: [UInt64]?
   /// Whether the causes of all events are recorded.
   public var isJournalled = false
@@ -49,7 +50,6 @@ public struct RunRequest: Sendable {
 
 /// The result of a run of one seed.
 public struct RunOutcome: Sendable {
-  /// Verdicts, digests and figures.
   public var record: RunRecord
   /// The events that ``RunRequest/captured`` selects.
   public var captured: [TraceEntry]
@@ -57,7 +57,7 @@ public struct RunOutcome: Sendable {
   public var states: [(node: String, text: String)]
   /// The causes of all events, if ``RunRequest/isJournalled`` is set.
   public var journal: RunJournal?
-  /// The schedule's steps that were performed, each identified exactly.
+  /// The steps of the scenario's schedule that the run performed.
   public var performedSteps: [RunJournal.Entry] = []
   /// The names of the stores, indexed by `StoreID`.
   public var stores: [String] = []

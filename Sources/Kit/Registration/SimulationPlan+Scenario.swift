@@ -95,13 +95,13 @@ extension SimulationPlan {
       case .poisson: .poisson(load.rate.count, per: load.rate.span)
       case .burst: .bursts(of: UInt64(load.burst), load.rate.count, per: load.rate.span)
       }
-    // The clients start out of phase, unless a schedule decides when each client sends.
+    // Stagger the clients' first requests, unless a schedule decides when each client sends.
     let isSpread = scenario.schedule == nil && (!load.isInPhase || load.pattern == .poisson)
     let interval = isSpread ? load.rate.span.microseconds / load.rate.count : 0
     let gap =
       load.pattern == .poisson
       ? try? Sampler.exponential(mean: min(interval, Sampler.maxDuration)) : nil
-    // A phase must not push the last of a fixed number of commands past the end.
+    // Limit the start offset, so that a client's last command is still sent before the run ends.
     let gaps = load.commands.map { max($0 - 1, 0) / (load.pattern == .burst ? load.burst : 1) }
     let slack = gaps.map {
       scenario.duration - (load.drainTime ?? .zero) - load.start - Ticks(interval) * UInt64($0)
@@ -124,9 +124,9 @@ extension SimulationPlan {
 /// which keeps the table small.
 struct LinkTable: Sendable {
   private(set) var profiles: [LinkProfile] = []
-  /// The class of each node.
+  /// For each node, the index of its group of nodes that match the same link rules.
   private var classes: [Int] = []
-  /// The profile index for each pair of classes. The last element is for a node's link to itself.
+  /// The link profile's index for each pair of node groups. The last element is for loopback links.
   private var profileIndices: [Int] = []
   private var classCount = 0
 

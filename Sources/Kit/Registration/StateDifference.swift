@@ -50,7 +50,7 @@ struct StateDifference {
     case .enum where old.children.first?.label != new.children.first?.label || new.children.isEmpty:
       add(path, before, after)
     default:
-      // A role's enum case, or a wrapper's only field, adds nothing to a path.
+      // Omit the name of a wrapper's only field, or of the top-level enum case, from the path.
       let isWrapper =
         new.children.count == 1 && (depth == 0 || new.displayStyle == .struct && !path.isEmpty)
       compareFields(old, new, at: path, depth, isNamed: !isWrapper)
@@ -125,11 +125,8 @@ struct StateDifference {
 
   /// False if the values differ or are not `Equatable`.
   private static func areEqual(_ first: Any, _ second: Any) -> Bool {
+    func equalsSecond<Value: Equatable>(_ value: Value) -> Bool { second as? Value == value }
     guard let first = first as? any Equatable else { return false }
-    return isEqual(first, second)
-  }
-
-  private static func isEqual<Value: Equatable>(_ first: Value, _ second: Any) -> Bool {
-    second as? Value == first
+    return equalsSecond(first)
   }
 }

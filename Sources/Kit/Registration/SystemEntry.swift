@@ -22,10 +22,10 @@ public struct SystemEntry: Sendable {
   /// Starts an interactive walk through a scenario's states, with the named properties monitored.
   public let walk:
     @Sendable (Scenario, CheckSettings, [String]) throws(CheckFailure) -> any ModelWalk
-  /// Classifies a scenario's named property. Only a formula can be model checked.
+  /// Returns whether the named property is a formula, and whether it is a liveness property.
   public let classifyProperty: @Sendable (Scenario, String) -> (isFormula: Bool, isLiveness: Bool)
 
-  /// Whether the system has hints for `--reduce hints`.
+  /// Whether the system supports the heuristic reduction `--reduce hints`.
   public let hasHints: Bool
 
   /// Every system has this behaviour, because the engines implement it.

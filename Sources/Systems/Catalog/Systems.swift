@@ -5,13 +5,10 @@ public import Scenarios
 import ReplicatedCounter
 import SignedVote
 
-/// The systems that ship with this package: the one list of them.
-///
-/// A new one costs a line here, besides its folder, its tests and a scenario.
+/// The built-in systems. To add a system, list its entry in ``all``.
 public enum Systems {
   /// All systems, in the order in which `list` shows them.
   public static let all: [SystemEntry] = [.nocturne, .threePhase, .signedVote, .replicatedCounter]
 
-  /// The schemas of some systems, for the reading of scenario files.
   public static func schemas(_ entries: [SystemEntry]) -> [SystemSchema] { entries.map(\.schema) }
 }

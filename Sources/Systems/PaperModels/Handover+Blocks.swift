@@ -3,20 +3,18 @@ extension Handover {
   struct BlockQueue {
     let word: UInt32
 
-    init(_ word: UInt32) { self.word = word }
-
     var count: Int { (34 - word.leadingZeroBitCount) / 3 }
 
     subscript(index: Int) -> UInt32 { word &>> UInt32(3 * index) & 7 }
 
     func appending(_ block: UInt32) -> BlockQueue {
       precondition(count < 10, "a link with more than ten blocks")
-      return BlockQueue(word | block &<< UInt32(3 * count))
+      return BlockQueue(word: word | block &<< UInt32(3 * count))
     }
 
     func removing(_ index: Int) -> BlockQueue {
       let below: UInt32 = 1 &<< UInt32(3 * index) - 1
-      return BlockQueue(word & below | word &>> 3 & ~below)
+      return BlockQueue(word: word & below | word &>> 3 & ~below)
     }
   }
 

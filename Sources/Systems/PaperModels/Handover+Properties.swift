@@ -53,7 +53,7 @@ extension Handover {
   }
 
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
-    let queue = BlockQueue(row[Layout.q])
+    let queue = BlockQueue(word: row[Layout.q])
     let held = (1...blocks).filter { row[Layout.held] &>> UInt32($0 - 1) & 1 == 1 }
     return [
       ModelVariable("head", "\(row[Layout.head])"),

@@ -46,7 +46,7 @@ public struct Handover: CompiledModel {
   }
 
   enum ActionID {
-    // `HonestFetch` is a fetch that yields new blocks. It is separate because only it is fair.
+    // `HonestFetch` is a fetch that returns new blocks. Unlike `Fetch`, it has weak fairness.
     static let names = [
       "Commit", "Lose", "Duplicate", "Subscribe", "ReadHistory", "DeliverLive", "Receive", "Fetch",
       "HonestFetch", "Deliver",
@@ -88,7 +88,7 @@ public struct Handover: CompiledModel {
 
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     let pc = row[Layout.pc]
-    let queue = BlockQueue(row[Layout.q])
+    let queue = BlockQueue(word: row[Layout.q])
     if row[Layout.head] < blocks {
       let isSubscribed = pc == Phase.live || pc == Phase.holding
       buffer.emit(ActionID.commit, copying: row) {
@@ -140,7 +140,7 @@ public struct Handover: CompiledModel {
     0..<(environment.isFifo ? min(queue.count, 1) : queue.count)
   }
 
-  // MARK: Published
+  // MARK: The subscriber as the paper describes it
 
   private func appendHistoryReads(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     let head = Int(row[Layout.head])
@@ -168,7 +168,7 @@ public struct Handover: CompiledModel {
     }
   }
 
-  // MARK: Repaired
+  // MARK: The repaired subscriber
 
   /// Fetches the blocks after the last accepted one, from a source that may lag behind.
   private func appendFetches(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {

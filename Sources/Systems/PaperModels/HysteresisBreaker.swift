@@ -18,11 +18,12 @@ public struct HysteresisBreaker: CompiledModel {
     public var tooMany = 2
     /// A window with at most this number of failures counts as calm.
     public var calm = 1
-    /// Published only: the time since the last failure after which `DEGRADED` is entered.
+    /// In the paper's variant, the time from the last failure until the breaker enters `DEGRADED`.
     public var duration = 2
-    /// Published: the failure-free time before `SYNC_FV`. Repaired: the calm time before recovery.
+    /// The time before recovery: without failures in the paper's variant, and with at most `calm`
+    /// failures per window in the repaired variant.
     public var recovery = 3
-    /// Repaired only: the minimum time between two mode changes.
+    /// The minimum time between two mode changes. Only the repaired variant enforces it.
     public var hold = 2
 
     public init() {}

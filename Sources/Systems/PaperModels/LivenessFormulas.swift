@@ -17,7 +17,7 @@ public struct LivenessFormulas: CompiledModel {
     case published
     /// A command is discarded if a conflicting command is final.
     case repaired
-    /// A planted bug: `Finalise` and `Discard` ignore earlier outcomes.
+    /// A planted bug: a command can be finalised or discarded regardless of earlier outcomes.
     case unguarded
   }
 

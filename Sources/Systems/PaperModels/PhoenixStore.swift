@@ -16,8 +16,8 @@ public struct PhoenixStore: CompiledModel {
     /// Stores acknowledge from their cache. One acknowledgement makes an event visible, and later
     /// final.
     case published
-    /// Stores acknowledge from disk. An event is visible with F + 1 ANCHORs, and final with a
-    /// quorum.
+    /// Stores acknowledge from disk. An event is visible after F + 1 replicas confirm that they
+    /// have stored it, and final after a quorum does.
     case repaired
     /// A planted bug: the replica shows an event before its store acknowledges it.
     case showFirst
@@ -136,16 +136,18 @@ public struct PhoenixStore: CompiledModel {
     if certs < size.events { buffer.emit(0, copying: row) { $0[1] += 1 } }
     if shown < size.events {
       // TLC generates one successor per witness of `\E r`. Do the same, so that the counts agree.
-      for _ in 0..<showStepCount(row, certs, shown) { buffer.emit(1, copying: row) { $0[1] += 4 } }
+      for _ in 0..<enabledShowStepCount(row, certs, shown) {
+        buffer.emit(1, copying: row) { $0[1] += 4 }
+      }
     }
-    if final < shown, variant != .repaired || anchorCount(row, final + 1) >= size.quorum {
+    if final < shown, variant != .repaired || storageAckCount(row, final + 1) >= size.quorum {
       buffer.emit(2, copying: row) { $0[1] += 16 }
     }
     for replica in 0..<size.correct { appendReplicaSteps(of: row, replica, certs, &buffer) }
   }
 
   @inlinable
-  func showStepCount(_ row: Span<UInt32>, _ certs: UInt32, _ shown: UInt32) -> Int {
+  func enabledShowStepCount(_ row: Span<UInt32>, _ certs: UInt32, _ shown: UInt32) -> Int {
     switch variant {
     case .published:
       var count = 0
@@ -155,13 +157,14 @@ public struct PhoenixStore: CompiledModel {
       }
       return count
     case .showFirst: return certs > shown && row[0] & 0x4040_4040 != 0 ? 1 : 0
-    case .repaired: return anchorCount(row, shown + 1) >= size.faults + 1 ? 1 : 0
+    case .repaired: return storageAckCount(row, shown + 1) >= size.faults + 1 ? 1 : 0
     }
   }
 
-  /// The number of replicas that have anchored at least `height` events, including Byzantine ones.
+  /// Counts the replicas that claim to have stored at least `height` events, Byzantine ones
+  /// included.
   @inlinable
-  func anchorCount(_ row: Span<UInt32>, _ height: UInt32) -> Int {
+  func storageAckCount(_ row: Span<UInt32>, _ height: UInt32) -> Int {
     var count = size.byzantine
     for replica in 0..<UInt32(size.correct) where row[0] >> (8 * replica + 4) & 3 >= height {
       count += 1
@@ -213,7 +216,7 @@ public struct PhoenixStore: CompiledModel {
   public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     let (certs, shown, final) = (row[1] & 3, row[1] >> 2 & 3, row[1] >> 4 & 3)
     let (sound, all) = (size.faultyStores, size.correct + size.byzantine)
-    var letter: UInt64 = shown == 0 || anchorCount(row, shown) > size.byzantine ? 1 : 0
+    var letter: UInt64 = shown == 0 || storageAckCount(row, shown) > size.byzantine ? 1 : 0
     if shown == 0 || durableCopyCount(row, shown, from: sound) > 0 { letter |= 2 }
     if final == 0 || durableCopyCount(row, final, from: sound) >= size.quorum - size.faults {
       letter |= 4

@@ -52,7 +52,7 @@ extension ReadModelProjector {
     ]
     var letter: UInt64 = 0
     for (bit, isTrue) in invariants.enumerated() where isTrue { letter |= 1 << UInt64(bit) }
-    // Bit sets of the slots up to `head` and up to `cur`.
+    // The bit sets of the committed slots, and of the slots that the projector has processed.
     let committed: UInt64 = 1 << UInt64(head) - 1
     let projected: UInt64 = 1 << UInt64(cur) - 1
     return letter | committed << 6 | projected << UInt64(6 + slots)

@@ -9,7 +9,7 @@ extension Teleport {
     let code: UInt32
 
     static let bits: UInt32 = 3
-    /// Word 0 of the initial state: the first two nodes hold one object each, at version 0.
+    /// The packed initial state of all nodes: the first two hold one object each, at version 0.
     static let initial = 1 | 1 &<< (Layout.holds[1].shift + bits)
 
     init(_ code: UInt32) { self.code = code }
@@ -78,14 +78,8 @@ extension Teleport {
 
   /// A log entry which proves that an operation wrote a state to a node.
   struct TeleportProof {
-    let (op, to): (Int, Int)
+    let op, to: Int
     let state: HeldObjects
-
-    init(op: Int, to: Int, state: HeldObjects) { (self.op, self.to, self.state) = (op, to, state) }
-
-    init(_ op: Int, _ request: Request) {
-      self.init(op: op, to: request.to, state: request.read)
-    }
 
     func append(to row: inout MutableSpan<UInt32>) {
       let position = Int(row[Layout.logCount])

@@ -103,7 +103,8 @@ public struct Teleport: CompiledModel {
         appendCrash(op, of: row, to: &buffer)
       case Phase.written:
         emitStep(ActionID.log + op, of: row, to: &buffer) {
-          TeleportProof(op, Request(op, of: row)).append(to: &$0)
+          let request = Request(op, of: row)
+          TeleportProof(op: op, to: request.to, state: request.read).append(to: &$0)
           $0[Layout.pc[op]] = Phase.done
         }
         appendCrash(op, of: row, to: &buffer)

@@ -16,8 +16,8 @@ public struct WritePath: CompiledModel {
     case published
     /// Validate, sign, persist, broadcast. A crash can lose the broadcast.
     case appendixB
-    /// A record is certified before it is stored. Recovery anchors and broadcasts all certified
-    /// records.
+    /// Consensus certifies a record before it is stored. After a crash, the gateway confirms and
+    /// broadcasts all stored records that are certified.
     case repaired
     /// The published order, but recovery signs every unsigned record in the store.
     case signOnRestart
@@ -184,7 +184,7 @@ public struct WritePath: CompiledModel {
     switch variant {
     case .repaired:
       for command in 0..<UInt32(commands) where row[0] >> (8 * command) & 24 == 24 {
-        words.0 |= 3 << (8 * command)  // Resume at `sign`, which creates the ANCHOR.
+        words.0 |= 3 << (8 * command)  // Resume at the step `sign`.
       }
     case .signOnRestart:
       words.0 = words.0 & ~0x1010_1010 | (words.0 & 0x0808_0808) << 1

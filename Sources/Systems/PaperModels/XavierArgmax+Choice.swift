@@ -30,15 +30,17 @@ extension XavierArgmax {
     return numbers.filter { utility($0, utilities) == greatest }
   }
 
-  /// Every result that resolving the set of candidates can give.
+  /// Returns every candidate that a replica may choose from `set`, or a failure code if there is
+  /// none.
   func possibleResults(_ set: UInt32, _ utilities: UInt32) -> [UInt32] {
     let best = bestCandidates(set, utilities).map { UInt32($0) }
     if best.isEmpty { return [variant == .published ? Self.panic : Self.noCandidate] }
     return variant == .noTieBreak ? best : [best[0]]
   }
 
-  /// The paper's S5: if any two candidates tie, the one with the smaller hash must be the result.
-  private func satisfiesPublishedS5(_ result: Int, _ set: UInt32, _ utilities: UInt32) -> Bool {
+  /// Checks the paper's tie-break rule (invariant S5): if any two candidates have equal utility,
+  /// the one with the smaller hash must be the result.
+  private func obeysPaperTieBreak(_ result: Int, _ set: UInt32, _ utilities: UInt32) -> Bool {
     let all = candidatesInSet(set)
     return all.allSatisfy { small in
       let value = utility(small, utilities)
@@ -56,9 +58,7 @@ extension XavierArgmax {
 
   func isCandidate(_ number: UInt32) -> Bool { proposals.candidates.contains(Int(number)) }
 
-  // MARK: Invariants
-
-  func satisfiesS5(_ row: Span<UInt32>) -> Bool {
+  func allChoseBestCandidate(_ row: Span<UInt32>) -> Bool {
     let words = (1...Self.replicas).map { row[$0] }.filter(hasResult)
     return words.allSatisfy { word in
       let from = Layout.from.read(word)
@@ -68,17 +68,17 @@ extension XavierArgmax {
     }
   }
 
-  func satisfiesPublishedS5(_ row: Span<UInt32>) -> Bool {
+  func obeysPaperTieBreak(_ row: Span<UInt32>) -> Bool {
     (1...Self.replicas).map { row[$0] }.filter(hasResult).allSatisfy {
-      satisfiesPublishedS5(Int(Layout.result.read($0)), Layout.from.read($0), row[0])
+      obeysPaperTieBreak(Int(Layout.result.read($0)), Layout.from.read($0), row[0])
     }
   }
 
-  /// Whether every set of candidates has a result that satisfies the paper's S5.
-  func isPublishedS5Satisfiable(_ utilities: UInt32) -> Bool {
+  /// Whether every set of candidates has a result that satisfies the paper's tie-break rule.
+  func isPaperTieBreakSatisfiable(_ utilities: UInt32) -> Bool {
     let all = proposals.candidates.reduce(0 as UInt32) { $0 | 1 &<< UInt32($1 - 1) }
     return (1...all).allSatisfy { set in
-      set & ~all != 0 || candidatesInSet(set).contains { satisfiesPublishedS5($0, set, utilities) }
+      set & ~all != 0 || candidatesInSet(set).contains { obeysPaperTieBreak($0, set, utilities) }
     }
   }
 

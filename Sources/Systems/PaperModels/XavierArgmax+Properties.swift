@@ -44,8 +44,8 @@ extension XavierArgmax {
     let decisions = (1...Self.replicas).map { Layout.decision.read(row[$0]) }
     let decided = decisions.filter(isCandidate)
     let facts: [Bool] = [
-      satisfiesS5(row),
-      satisfiesPublishedS5(row),
+      allChoseBestCandidate(row),
+      obeysPaperTieBreak(row),
       satisfiable >> UInt64(row[0]) & 1 == 1,
       decided.allSatisfy { $0 == decided[0] },
       !decided.contains { proposals.forged.contains(Int($0)) },

@@ -23,7 +23,7 @@ public struct XavierArgmax: CompiledModel {
     public var candidates = [1, 2, 3]
     /// The candidates that a Byzantine replica has forged. Their utility is 1 or infinite.
     public var forged: [Int] = []
-    /// Honest candidates take their utility from this many of the values 1, 0 and NaN.
+    /// The number of utilities that an honest candidate can have, taken in order from 1, 0 and NaN.
     public var utilities = 2
     /// The number of Byzantine replicas. They vote for every candidate.
     public var byzantine = 0
@@ -38,7 +38,7 @@ public struct XavierArgmax: CompiledModel {
   public let proposals: Proposals
   /// The quorum size.
   public let votesNeeded: Int
-  /// A lookup table for `isPublishedS5Satisfiable`, with one bit per assignment of utilities.
+  /// A lookup table for `isPaperTieBreakSatisfiable`, with one bit per assignment of utilities.
   private(set) var satisfiable: UInt64 = 0
   public let fairness: [ActionFairness]
 
@@ -55,7 +55,7 @@ public struct XavierArgmax: CompiledModel {
       ? (0..<Self.replicas).map {
         ActionFairness(.weak("WF Decide r\($0 + 1)"), actions: [4 * $0 + ActionID.decide])
       } : []
-    for utilities in 0..<UInt32(64) where isPublishedS5Satisfiable(utilities) {
+    for utilities in 0..<UInt32(64) where isPaperTieBreakSatisfiable(utilities) {
       satisfiable |= 1 << UInt64(utilities)
     }
   }

@@ -67,7 +67,8 @@ extension XavierPBFT {
     size.byzantine == 0 ? 0 : prepared >> voteOffset(0, slot) & (1 << UInt32(3 * view) - 1)
   }
 
-  /// The union of `plans` over the adversary's choices: report no certificate, or any single one.
+  /// Calls `plans` for each certificate that the adversary can report, and for no certificate.
+  /// Returns the union of the resulting bit sets.
   @inlinable
   @inline(__always)
   func unionOverByzantineReports(_ certificates: UInt32, _ plans: (UInt32) -> UInt32) -> UInt32 {

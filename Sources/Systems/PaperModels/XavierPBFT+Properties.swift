@@ -1,8 +1,8 @@
-import ModelChecking
+public import ModelChecking
 
 extension XavierPBFT {
-  var safety: [ModelProperty] {
-    [
+  public var properties: [ModelProperty] {
+    let common = [
       ModelProperty(
         "Agreement", .always, "agreement", about: "no two batches are ordered at one slot",
         tla: "XavierPBFT!Agreement"),
@@ -23,14 +23,8 @@ extension XavierPBFT {
         "L1t", .always, "!setsBack",
         about: "in the last view, every step reduces the remaining work",
         tla: "XavierPBFT!L1t"),
-    ]
-  }
-
-  /// The liveness and reachability properties.
-  var progress: [ModelProperty] {
-    [
       ModelProperty(
-        // Ordering is permanent, so "each eventually" equals "eventually all".
+        // An ordered batch stays ordered, so it is enough that eventually all are ordered.
         "L1", .temporal, "F submittedOrdered",
         about: "every submitted batch is eventually ordered, if there is a slot for each batch",
         tla: "XavierPBFT!L1"),
@@ -46,12 +40,12 @@ extension XavierPBFT {
         about: "a prepared batch can be carried into a new view",
         tla: "XavierPBFT!NeverCarried"),
     ]
-  }
-
-  /// The empty batch only fills gaps, so this property needs at least two slots.
-  var emptyBatchOrdered: ModelProperty {
-    ModelProperty(
-      "EmptyOrdered", .sometimes, "emptyOrdered", about: "the empty batch can be ordered",
-      tla: "XavierPBFT!NeverNull")
+    // The empty batch only fills gaps, so ordering it needs at least two slots.
+    if size.slots == 1 { return common }
+    return common + [
+      ModelProperty(
+        "EmptyOrdered", .sometimes, "emptyOrdered", about: "the empty batch can be ordered",
+        tla: "XavierPBFT!NeverNull")
+    ]
   }
 }

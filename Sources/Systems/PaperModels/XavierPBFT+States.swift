@@ -5,8 +5,8 @@ extension XavierPBFT {
   public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     let prepared = preparedCertificates(row)
     let needed = size.quorum - size.byzantine.nonzeroBitCount
-    let certified = commonVotes(row, from: 12, by: needed)
-    let byCorrect = commonVotes(row, from: 12, by: size.quorum)
+    let certified = votesReachingCount(row, from: 12, by: needed)
+    let byCorrect = votesReachingCount(row, from: 12, by: size.quorum)
     let valid: UInt32 = 1 << UInt32(size.submitted) - 1 | 4
     var (isAgreed, isValid, isUnique, isAll) = (true, true, true, true)
     var (isLate, isEmpty, all): (Bool, Bool, UInt32) = (false, false, 0)
@@ -86,7 +86,7 @@ extension XavierPBFT {
     }
     // A COMMIT step is fair only if correct replicas alone form its prepared certificate.
     let committed = (new & ~word) >> 12 & 0xFFF
-    return committed & ~commonVotes(row, from: 0, by: size.quorum) == 0 ? bit : 0
+    return committed & ~votesReachingCount(row, from: 0, by: size.quorum) == 0 ? bit : 0
   }
 
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {

@@ -50,8 +50,7 @@ extension XavierPBFT {
     }
   }
 
-  /// The number of steps that a replica still has to take in the last view. It is L1t's ranking
-  /// function.
+  /// Returns the number of steps that a replica has left in the last view: a ranking function.
   @inlinable
   func remainingSteps(_ word: UInt32) -> Int {
     var count = isActive(word) ? 0 : 1

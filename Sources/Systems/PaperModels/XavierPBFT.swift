@@ -106,13 +106,9 @@ public struct XavierPBFT: CompiledModel {
       "emptyOrdered", "viewFalls", "setsBack", "allOrdered", "submittedOrdered",
     ]
   }
-  /// `viewFalls` and `setsBack` describe transitions rather than states.
+  /// The bits of the propositions that describe transitions rather than states.
   @inlinable public var pulses: UInt64 { 3 << 7 }
   public var mayTerminate: Bool { true }
-
-  public var properties: [ModelProperty] {
-    safety + progress + (size.slots == 1 ? [] : [emptyBatchOrdered])
-  }
 
   public func appendInitialStates(to buffer: inout SuccessorBuffer) {
     buffer.emit(0, (0..<size.replicas).map { isByzantine($0) ? 0 : 1 << 26 } + [0])
@@ -166,7 +162,7 @@ public struct XavierPBFT: CompiledModel {
   /// The votes that at least `count` correct replicas have cast. `bit` is 0 for PREPARE, 12 for
   /// COMMIT.
   @inlinable
-  func commonVotes(_ row: Span<UInt32>, from bit: UInt32, by count: Int) -> UInt32 {
+  func votesReachingCount(_ row: Span<UInt32>, from bit: UInt32, by count: Int) -> UInt32 {
     if count <= 0 { return 0xFFF }
     if count > 5 { return 0 }
     // A bit-sliced 3-bit counter for each vote.
@@ -196,7 +192,8 @@ public struct XavierPBFT: CompiledModel {
       let mask = voteMask(of: view)
       proposed |= isByzantine(number) ? mask : row[number] & mask
     }
-    return proposed & commonVotes(row, from: 0, by: size.quorum - size.byzantine.nonzeroBitCount)
+    return proposed
+      & votesReachingCount(row, from: 0, by: size.quorum - size.byzantine.nonzeroBitCount)
   }
 
   /// The bit mask of all votes in a view.

@@ -71,9 +71,9 @@ struct Replica: Node {
 
 extension Replica: Forging {
   /// The messages that a Byzantine replica can sign. `run` samples them; `check` tries them all.
-  func signableMessages(given _: [Voting.Message], _ context: inout Context<Voting>) -> [Voting
-    .Message]
-  {
+  func signableMessages(
+    given _: [Voting.Message], _ context: inout Context<Voting>
+  ) -> [Voting.Message] {
     [0, 1].flatMap { value in [propose(value, &context), vote(value, &context)] }
   }
 }

@@ -146,29 +146,6 @@ struct DocumentTests {
       try Self.read(plain) == Self.read(document.json(command: "run", isPretty: true)))
   }
 
-  @Test("A list has only the requested sections")
-  func list() throws {
-    var document = ListDocument()
-    document.systems = ["ledger", "phold"]
-    #expect(try Self.read(document.json()).keys == Self.envelope + ["systems", "findings"])
-    document.scenarios = [
-      ListDocument.ScenarioEntry(
-        name: "noc-happy-160", system: "ledger", variants: ["repaired"], cases: [])
-    ]
-    document.mutants = [
-      ListDocument.MutantEntry(name: "quorumOfThree", system: "ledger", breaks: "Agreement")
-    ]
-    document.propositions = ["bound"]
-    let json = try Self.read(document.json())
-    #expect(
-      json.keys == Self.envelope + [
-        "scenarios", "systems", "mutants", "propositions", "findings",
-      ])
-    #expect(json["scenarios"][0].keys == ["name", "system", "variants", "cases"])
-    #expect(json["mutants"][0].keys == ["name", "system", "breaks"])
-    #expect(json["systems"] == .array([.string("ledger"), .string("phold")]))
-  }
-
   @Test("Measurements with and without a peer have the same keys")
   func bench() throws {
     var row = BenchDocument.Row(name: "queue", unit: "events/CPU s", ours: 12_000_000)
@@ -188,14 +165,5 @@ struct DocumentTests {
     }
     #expect(alone["rows"][0]["met"] == .null)
     #expect(beside["rows"][0]["ratioMilli"] == .number("1200"))
-  }
-
-  @Test("The version names the build")
-  func version() throws {
-    let document = VersionDocument(configuration: "debug", processor: "arm64", system: "macOS")
-    let json = try Self.read(document.json())
-    #expect(
-      json.keys == Self.envelope + ["configuration", "processor", "system", "findings"])
-    #expect(json["version"] == .string(ProductVersion.text))
   }
 }

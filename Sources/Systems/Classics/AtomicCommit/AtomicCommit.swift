@@ -54,12 +54,10 @@ public enum CommitMessage: UInt8, Labelled, CaseIterable {
 }
 
 /// The timer that makes a manager or the coordinator decide.
+@Labelled
 @frozen
 public enum CommitTimer: UInt8, Labelled, CaseIterable {
   case decide
-
-  public static let labels = ["decide"]
-  public var label: UInt8 { rawValue }
 }
 
 /// The events that the properties of two-phase commit observe. Each holds a manager's index.

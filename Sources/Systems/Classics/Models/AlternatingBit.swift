@@ -98,7 +98,7 @@ public struct AlternatingBit: CompiledModel {
     }
   }
 
-  /// Returns word 0 of the state after the receiver has handled `frame`.
+  /// Returns the packed state of sender and receiver after the receiver has handled `frame`.
   @inlinable
   func stateAfterReceiving(_ frame: UInt32, _ word: UInt32) -> UInt32 {
     let (next, awaited) = (word >> 3 & 3, word >> 5 & 1)

@@ -100,9 +100,8 @@ public struct Philosophers: CompiledModel {
 
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
     let names = ["thinks", "has one fork", "eats"]
-    let taken = (0..<seats).filter { row[1] >> UInt32($0) & 1 == 1 }.map(String.init)
     return (0..<seats).map {
       ModelVariable("philosopher \($0)", names[Int(row[0] >> UInt32(2 * $0) & 3)])
-    } + [ModelVariable("forks taken", "{" + taken.joined(separator: ", ") + "}")]
+    } + [ModelVariable("forks taken", formatBitSet(row[1]))]
   }
 }

@@ -126,10 +126,10 @@ public struct TwoPhaseCommit: CompiledModel {
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
     TwoPhaseCommitShared.stateVariables(row, managers)
       + [
-        ModelVariable("prepared", TwoPhaseCommitShared.formatManagers(row[1] & 0xFFFF, managers)),
+        ModelVariable("prepared", formatBitSet(row[1] & 0xFFFF)),
         ModelVariable(
           "sent",
-          "prepared of " + TwoPhaseCommitShared.formatManagers(row[1] >> 16, managers)
+          "prepared of " + formatBitSet(row[1] >> 16)
             + (row[0] >> 22 & 1 == 1 ? ", commit" : "") + (row[0] >> 23 & 1 == 1 ? ", abort" : "")),
       ]
   }
@@ -164,10 +164,4 @@ enum TwoPhaseCommitShared {
       }
   }
 
-  /// Formats a bit set of managers, such as `{0, 2}`.
-  static func formatManagers(_ bits: UInt32, _ managers: Int) -> String {
-    "{"
-      + (0..<managers).filter { bits >> UInt32($0) & 1 == 1 }.map(String.init)
-      .joined(separator: ", ") + "}"
-  }
 }

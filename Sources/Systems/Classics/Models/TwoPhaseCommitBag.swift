@@ -115,7 +115,7 @@ public struct TwoPhaseCommitBag: CompiledModel {
     ]
     return TwoPhaseCommitShared.stateVariables(row, managers)
       + lists.map { name, bits in
-        ModelVariable(name, TwoPhaseCommitShared.formatManagers(bits, managers))
+        ModelVariable(name, formatBitSet(bits))
       }
   }
 }

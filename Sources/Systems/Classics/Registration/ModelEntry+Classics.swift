@@ -41,7 +41,7 @@ extension ModelEntry {
   static let atomicCommit = ModelEntry(
     "atomic-commit", about: "two-phase commit among nodes, as they are simulated",
     bounds: [
-      ModelBound("managers", 2...9, defaultValue: 3, about: "resource managers"),
+      managers,
       ModelBound("drops", 0...3, defaultValue: 0, about: "messages that may be lost"),
     ],
     variants: [

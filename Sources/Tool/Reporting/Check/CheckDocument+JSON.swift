@@ -5,49 +5,35 @@ import TemporalLogic
 extension CheckDocument {
   /// The output of `--json` for a model or a single case.
   public func json(exit: Int, diagnostics: [Diagnostic] = []) -> String {
-    var json = JSONWriter()
-    json.envelope(command: "check", exit: exit, diagnostics: diagnostics, writeFields)
-    return json.text
+    JSONWriter.document(command: "check", exit: exit, diagnostics: diagnostics, writeFields)
   }
 
-  /// The output of `--json`. Several cases stand under `cases`, each with the fields of one check.
+  /// Renders the output of `--json`. Several cases are written as the array `cases`.
   public static func json(_ cases: [Self], exit: Int, diagnostics: [Diagnostic]) -> String {
     if cases.count == 1 { return cases[0].json(exit: exit, diagnostics: diagnostics) }
-    var json = JSONWriter()
-    json.envelope(command: "check", exit: exit, diagnostics: diagnostics) { json in
+    return JSONWriter.document(command: "check", exit: exit, diagnostics: diagnostics) { json in
       guard let first = cases.first else { return }
       json.field("model", first.record.model)
       json.field("complete", cases.allSatisfy(\.record.isComplete))
-      json.array("cases") { json in
-        for document in cases { json.object(document.writeFields) }
-      }
+      json.objects("cases", cases) { $1.writeFields(to: &$0) }
     }
-    return json.text
   }
 
   private func writeFields(to json: inout JSONWriter) {
     json.writeFields(of: record)
-    json.array("properties") { json in
-      for property in record.properties {
-        json.object { json in
-          json.writeFields(of: property)
-          json.field("saved", saved?.property == property.name ? saved?.path : nil)
-          json.field("replay", property.verdict == .holds ? nil : replayCommand(for: property))
-          json.writeFields(of: property.example)
-          json.field("explanation", property.example?.cluster?.explanation)
-          json.field("premise", property.premise)
-          json.field("tla", property.tla)
-        }
-      }
+    json.objects("properties", record.properties) { json, property in
+      json.writeFields(of: property)
+      json.field("saved", saved?.property == property.name ? saved?.path : nil)
+      json.field("replay", property.verdict == .holds ? nil : replayCommand(for: property))
+      json.writeFields(of: property.example)
+      json.field("explanation", property.example?.cluster?.explanation)
+      json.field("premise", property.premise)
+      json.field("tla", property.tla)
     }
-    json.array("actions") { json in
-      for action in record.counts.actions {
-        json.object { json in
-          json.field("name", action.name)
-          json.field("taken", action.taken)
-          json.field("distinct", action.distinct)
-        }
-      }
+    json.objects("actions", record.counts.actions) { json, action in
+      json.field("name", action.name)
+      json.field("taken", action.taken)
+      json.field("distinct", action.distinct)
     }
     json.field("cpuUs", cpuUs)
     json.object("memory") { json in
@@ -56,9 +42,7 @@ extension CheckDocument {
       json.field("peakBytes", peakBytes)
       json.field("spilledBytes", record.counts.spilledBytes)
     }
-    json.array("figures") { json in
-      for figure in record.figures { json.object { $0.writeFields(of: figure) } }
-    }
+    json.objects("figures", record.figures) { $0.writeFields(of: $1) }
     json.array("unchecked", of: record.unchecked)
     json.field("case", record.caseName)
     json.field("met", record.outcome == .met)

@@ -22,7 +22,7 @@ extension CheckDocument {
       rows.append(
         record.properties.contains { $0.name == "NoDeadlock" }
           ? ("deadlocks", NumberFormat.count(count))
-          : ("terminal", NumberFormat.pluralised(count, "state", "states") + " without a next step")
+          : ("terminal", NumberFormat.pluralised(count, "state") + " without a next step")
       )
       rows.append(("collision", "probability at most \(record.collisionProbability)"))
     }
@@ -89,7 +89,7 @@ extension CheckDocument {
       let text = CounterexampleText(run, of: record, indent: 6)
       return ["    \(text.title):"] + text.allLines
     case (_, let witness?):
-      return ["    seen after " + NumberFormat.pluralised(witness.steps.count, "step", "steps")]
+      return ["    seen after " + NumberFormat.pluralised(witness.steps.count, "step")]
     case (.violated, nil): return ["    not reachable"]
     case (.vacuous, nil): return ["    none of its events happens within these bounds"]
     case (.notFound, nil) where !property.isExercised:

@@ -27,11 +27,11 @@ public struct CheckDocument: Sendable {
     switch record.outcome {
     case .met: "all expectations are met"
     case .unmet: "NOT as expected"
-    case .inconclusive: "UNDECIDED, because " + reasonForNoDecision
+    case .inconclusive: "UNDECIDED, because " + undecidedReason
     }
   }
 
-  private var reasonForNoDecision: String {
+  private var undecidedReason: String {
     if record.isSkipped { return "the search did not finish" }
     if record.limit == "interrupt" { return "the search was interrupted" }
     if let limit = record.limit { return "the limit of \(limit) came first" }
@@ -47,7 +47,7 @@ public struct CheckDocument: Sendable {
 
   var violations: [CheckRecord.Property] { notableProperties.filter { $0.verdict == .violated } }
 
-  /// One sentence for each missed figure and notable property, with the command that shows it.
+  /// One sentence for each violation or unmet expectation, with the command that reproduces it.
   var notableResults: [(sentence: String, replay: String)] {
     let figures = record.figures.filter { !$0.isMet }.map { figure in
       let value = figure.value.map { NumberFormat.count($0) } ?? "not known"
@@ -58,7 +58,7 @@ public struct CheckDocument: Sendable {
     return figures + notableProperties.map { ($0.verdictSentence, replayCommand(for: $0)) }
   }
 
-  /// The answer if there are no notable results.
+  /// The report's opening sentence if nothing is violated and no expectation is unmet.
   var noViolationSentence: String {
     if record.properties.allSatisfy({ $0.verdict == .vacuous }) {
       return "No property was exercised."
@@ -72,7 +72,7 @@ public struct CheckDocument: Sendable {
     "\(command) --property \(ShellQuoting.quoted(property.name))"
   }
 
-  /// `1 violated, 11 proved, 5 not exercised`.
+  /// The number of properties by verdict, such as `1 violated, 11 proved, 5 not exercised`.
   var verdictCounts: String {
     let labels: [(Verdict, String)] = [
       (.violated, "violated"), (.inconclusive, "undecided"), (.notFound, "not found"),
@@ -85,7 +85,7 @@ public struct CheckDocument: Sendable {
     return parts.isEmpty ? "none are checked" : parts.joined(separator: ", ")
   }
 
-  /// The table under the answer: the scope of the search, and its size.
+  /// The rows of the summary table: verdict counts, bounds, search method and state counts.
   var summaryRows: [(title: String, text: String)] {
     let counts = record.counts
     let bounds =
@@ -112,7 +112,7 @@ public struct CheckDocument: Sendable {
     }
     text += record.isComplete ? ", complete" : ", partial"
     if let around = record.around {
-      text += ": around a run of " + NumberFormat.pluralised(around, "step", "steps")
+      text += ": around a run of " + NumberFormat.pluralised(around, "step")
     }
     if let limit = record.limit {
       text += limit == "interrupt" ? ": interrupted" : ": it ended at its limit of \(limit)"
@@ -124,7 +124,7 @@ public struct CheckDocument: Sendable {
 }
 
 extension CheckRecord.Property {
-  /// `Agreement is violated, as expected: replicas 1 and 3 decided different batches for slot 1.`
+  /// Describes the verdict, such as `Agreement is violated, as expected: replicas 1 and 3 …`.
   var verdictSentence: String {
     var text =
       name
@@ -139,6 +139,6 @@ extension CheckRecord.Property {
       ? text + "." : "\(text). It requires: \(about)\(about.hasSuffix(".") ? "" : ".")"
   }
 
-  /// The line that scripts search for.
+  /// The machine-readable line `verdict: NAME VERDICT`.
   var verdictLine: String { "verdict: \(Text.printable(name)) \(verdict.rawValue)" }
 }

@@ -16,7 +16,6 @@ public struct CheckSummary: Sendable {
     (self.cases, self.folder) = (cases, folder)
   }
 
-  /// Ends in a newline.
   public var text: String {
     let head = [headline, ""] + answerLines
     let footer = folder.map { ["More: --verbose, or report.html under \($0)"] } ?? []

@@ -10,9 +10,9 @@ struct CounterexampleText {
     (self.run, self.record, self.indent) = (run, record, indent)
   }
 
-  /// `a run of 8 steps; none is shorter`.
+  /// Describes the counterexample's length, such as `a run of 8 steps; none is shorter`.
   var title: String {
-    let length = "a run of " + NumberFormat.pluralised(run.steps.count, "step", "steps")
+    let length = "a run of " + NumberFormat.pluralised(run.steps.count, "step")
     if let stem = run.stem {
       let cycle = run.steps.count - stem
       let last = cycle == 1 ? "one is" : "\(NumberFormat.count(cycle)) are"
@@ -35,7 +35,7 @@ struct CounterexampleText {
       + steps.joined().prefix(height - 1)
   }
 
-  /// Element 0 describes the initial state.
+  /// Returns the printed lines of each step. Element 0 describes the initial state.
   private func linesByStep(isBrief: Bool) -> [[String]] {
     let steps = [.init(action: "begins", changes: run.initial)] + run.steps
     let width = "\(run.steps.count)".count

@@ -12,10 +12,6 @@ struct CSV {
     let value = isFormula ? "'" + value : value
     let special = ",\"\n\r".utf8
     guard value.utf8.contains(where: special.contains) else { return value }
-    var quoted = "\""
-    for scalar in value.unicodeScalars {
-      if scalar == "\"" { quoted += "\"\"" } else { quoted.unicodeScalars.append(scalar) }
-    }
-    return quoted + "\""
+    return "\"" + value.unicodeScalars.map { $0 == "\"" ? "\"\"" : String($0) }.joined() + "\""
   }
 }

@@ -103,7 +103,7 @@ enum HistogramLog {
         let numbers = [0, item.virtualUs / 1_000, latency.all.max ?? 0].map {
           NumberFormat.threeDecimals($0).filter { $0 != "," }
         }
-        let line = (numbers + [base64(encoded(latency.all))]).joined(separator: ",") + "\n"
+        let line = (numbers + [base64(encodeHistogram(latency.all))]).joined(separator: ",") + "\n"
         if latency.stage == item.measured.clientLatency?.stage { text += line }
         text +=
           "Tag=\(String("\(item.name)/\(latency.stage)".map { $0 == "," || $0.isWhitespace ? "_" : $0 })),\(line)"
@@ -112,7 +112,7 @@ enum HistogramLog {
     return text
   }
 
-  private static func encoded(_ histogram: Histogram) -> [UInt8] {
+  private static func encodeHistogram(_ histogram: Histogram) -> [UInt8] {
     var (counts, next) = ([UInt8](), 0)
     // Zigzag LEB128. The value -n encodes n empty cells.
     func appendVarint(_ zigzag: UInt64) {

@@ -16,41 +16,20 @@ public enum FileName {
   ///   - empty: The name that is reserved for the empty text.
   public static func encode(_ text: String, empty: String = "default") -> String {
     if text.isEmpty { return empty }
-    var bytes: [UInt8] = []
+    var name = ""
     var previous = UInt8(ascii: ".")
     for byte in text.utf8 {
-      let isDot = byte == UInt8(ascii: ".")
-      let isHidden = isDot && previous == UInt8(ascii: ".")
+      let isHidden = byte == UInt8(ascii: ".") && previous == byte
+      let isReserved = name.isEmpty && text == empty
+      let isSafe = byte.isAlphanumeric || "-_=,+.".utf8.contains(byte)
       previous = byte
-      if (isSafeCharacter(byte) || isDot) && !isHidden {
-        bytes.append(byte)
+      if isSafe, !isHidden, !isReserved {
+        name.unicodeScalars.append(Unicode.Scalar(byte))
       } else {
-        appendPercentEncoded(byte, to: &bytes)
+        name += "%" + [byte].hex.uppercased()
       }
     }
-    var name = String(decoding: bytes, as: UTF8.self)
-    if name == empty {
-      bytes.removeFirst()
-      var first: [UInt8] = []
-      appendPercentEncoded(empty.utf8.first ?? 0, to: &first)
-      name = String(decoding: first + bytes, as: UTF8.self)
-    }
-    guard bytes.count > maxLength else { return name }
-    let hash = Array(SHA256.hash(text.utf8).prefix(16)).hex
-    return String(decoding: bytes.prefix(maxLength - 40), as: UTF8.self) + "~" + hash
-  }
-
-  private static func isSafeCharacter(_ byte: UInt8) -> Bool {
-    switch byte {
-    case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-      UInt8(ascii: "0")...UInt8(ascii: "9"):
-      true
-    default: "-_=,+".utf8.contains(byte)
-    }
-  }
-
-  private static func appendPercentEncoded(_ byte: UInt8, to bytes: inout [UInt8]) {
-    let digits = Array("0123456789ABCDEF".utf8)
-    bytes += [UInt8(ascii: "%"), digits[Int(byte >> 4)], digits[Int(byte & 15)]]
+    guard name.count > maxLength else { return name }
+    return name.prefix(maxLength - 40) + "~" + Array(SHA256.hash(text.utf8).prefix(16)).hex
   }
 }

@@ -27,7 +27,7 @@ public struct ResultFolder: Sendable {
   public static let otherFiles =
     ["result.json", "report.txt", "report.html", "figures.csv", recordFile]
     + TraceFormat.allCases.map(\.fileName)
-  /// The file that holds the plan and the whole result, histograms included.
+  /// The binary file with the planned runs and their full results, including histograms.
   public static let recordFile = "record.bin"
 
   /// Creates a folder that holds only ``recordFile`` and ``commandFile``.

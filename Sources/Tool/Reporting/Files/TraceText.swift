@@ -22,7 +22,7 @@ public enum TraceText {
           entry.label.isEmpty ? entry.action : "\(entry.action) \(entry.label)\(entry.values)"),
         from + Text.printable(entry.node),
         entry.view == 0 && entry.slot == 0 ? "" : "view \(entry.view) slot \(entry.slot)",
-        isEmpty ? "" : NumberFormat.pluralised(entry.length, "byte", "bytes"),
+        isEmpty ? "" : NumberFormat.pluralised(entry.length, "byte"),
         isEmpty ? "" : String(hexadecimal(entry.payload).prefix(12)),
       ]
     }

@@ -31,25 +31,17 @@ public struct BenchDocument: Sendable {
   }
 
   public func json(exit: Int, diagnostics: [Diagnostic] = []) -> String {
-    var json = JSONWriter()
-    json.envelope(command: "bench", exit: exit, diagnostics: diagnostics) { json in
-      json.array("rows") { json in
-        for row in rows { json.object { $0.writeFields(of: row) } }
+    JSONWriter.document(command: "bench", exit: exit, diagnostics: diagnostics) { json in
+      json.objects("rows", rows) { json, row in
+        json.field("name", row.name)
+        json.field("unit", row.unit)
+        json.field("ours", row.ours)
+        json.field("peer", row.peer)
+        json.field("peerName", row.peerName)
+        json.field("ratioMilli", row.ratioMilli)
+        json.field("gateMilli", row.gateMilli)
+        if let isMet = row.isMet { json.field("met", isMet) } else { json.null("met") }
       }
     }
-    return json.text
-  }
-}
-
-extension JSONWriter {
-  fileprivate mutating func writeFields(of row: BenchDocument.Row) {
-    field("name", row.name)
-    field("unit", row.unit)
-    field("ours", row.ours)
-    field("peer", row.peer)
-    field("peerName", row.peerName)
-    field("ratioMilli", row.ratioMilli)
-    field("gateMilli", row.gateMilli)
-    if let isMet = row.isMet { field("met", isMet) } else { null("met") }
   }
 }

@@ -9,20 +9,19 @@ extension JSONWriter {
     object("parameters") { json in
       for parameter in item.parameters { json.field(parameter.name, parameter.value) }
     }
-    array("properties") { json in
-      for property in item.properties { json.object { $0.writeFields(of: property) } }
-    }
-    array("figures") { json in
-      for figure in item.figures { json.object { $0.writeFields(of: figure) } }
-    }
+    objects("properties", item.properties) { $0.writeFields(of: $1) }
+    objects("figures", item.figures) { $0.writeFields(of: $1) }
     object("latencyUs") { json in
       for latency in item.latencies + item.details {
         json.object(latency.stage) { $0.writeFields(of: latency) }
       }
     }
     object("load") { $0.writeLoad(of: item) }
-    array("faults") { json in
-      for fault in item.faults { json.object { $0.writeFields(of: fault) } }
+    objects("faults", item.faults) { json, fault in
+      json.field("kind", fault.kind)
+      json.field("requested", fault.requested)
+      json.field("injected", fault.injected)
+      json.field("effective", fault.effective)
     }
     object("messages") { $0.writeFields(of: item.messages) }
     object("crypto") { json in
@@ -30,9 +29,7 @@ extension JSONWriter {
       json.field("verifies", item.crypto.verifies)
       json.field("distinct", item.crypto.distinct)
     }
-    array("each") { json in
-      for seed in item.listedSeeds { json.object { $0.writeFields(of: seed) } }
-    }
+    objects("each", item.listedSeeds) { $0.writeFields(of: $1) }
     field("digest", item.digest)
     field("distinctDigests", item.distinctDigests)
     field("runs", item.runs)
@@ -77,19 +74,13 @@ extension JSONWriter {
       ("busyUs", item.busy),
     ]
     for (name, counts) in lists {
-      array(name) { json in
-        for count in counts {
-          json.object { json in
-            json.field("name", count.name)
-            if !count.node.isEmpty { json.field("node", count.node) }
-            json.field("value", count.value)
-          }
-        }
+      objects(name, counts) { json, count in
+        json.field("name", count.name)
+        if !count.node.isEmpty { json.field("node", count.node) }
+        json.field("value", count.value)
       }
     }
-    array("faultWindows") { json in
-      for window in item.windows ?? [] { json.object { $0.writeFields(of: window) } }
-    }
+    objects("faultWindows", item.windows ?? []) { $0.writeFields(of: $1) }
     object("intervalsUs") { json in
       for (index, percentile) in LatencyRecord.percentiles.enumerated() {
         guard let range = item.confidenceInterval(ofPercentile: index) else { continue }
@@ -98,16 +89,12 @@ extension JSONWriter {
         }
       }
     }
-    array("traps") { json in
-      for trap in item.traps {
-        json.object { json in
-          json.field("seed", trap.seed)
-          json.field("step", trap.event?.step)
-          json.field("node", trap.event?.node)
-          json.field("input", trap.event?.input)
-          json.field("replay", trap.replay)
-        }
-      }
+    objects("traps", item.traps) { json, trap in
+      json.field("seed", trap.seed)
+      json.field("step", trap.event?.step)
+      json.field("node", trap.event?.node)
+      json.field("input", trap.event?.input)
+      json.field("replay", trap.replay)
     }
     field("realSignaturesAgree", item.agreesWithRealSignatures.map { $0 ? "yes" : "no" })
     object("series") { $0.writeFields(of: item.series) }
@@ -164,9 +151,7 @@ extension JSONWriter {
     field("explanation", violation?.explanation)
     field("headline", violation?.headline)
     guard let past = property.past else { return }
-    array("past") { json in
-      for step in past.steps { json.object { $0.writeFields(of: step, in: past) } }
-    }
+    objects("past", past.steps) { $0.writeFields(of: $1, in: past) }
     field("pastLeftOut", past.noEffectCount)
     field("pastCut", past.truncatedCount)
   }
@@ -186,14 +171,10 @@ extension JSONWriter {
     if let forged = step.forged { field("forged", forged) }
     field("violates", past.violating.contains(step.step))
     array("facts", of: step.facts)
-    array("changes") { json in
-      for change in step.changes {
-        json.object { json in
-          json.field("path", change.path)
-          json.field("before", change.before)
-          json.field("after", change.after)
-        }
-      }
+    objects("changes", step.changes) { json, change in
+      json.field("path", change.path)
+      json.field("before", change.before)
+      json.field("after", change.after)
     }
   }
 
@@ -219,28 +200,17 @@ extension JSONWriter {
     field("unfinished", latency.unfinished.count)
   }
 
-  private mutating func writeFields(of fault: FaultRecord) {
-    field("kind", fault.kind)
-    field("requested", fault.requested)
-    field("injected", fault.injected)
-    field("effective", fault.effective)
-  }
-
   private mutating func writeFields(of messages: MessageRecord) {
     field("sent", messages.sent)
     field("delivered", messages.delivered)
     field("dropped", messages.dropped)
     field("duplicated", messages.duplicated)
     field("bytes", messages.bytes)
-    array("byType") { json in
-      for type in messages.byType {
-        json.object { json in
-          json.field("type", type.label)
-          json.field("sent", type.sent)
-          json.field("delivered", type.delivered)
-          json.field("bytes", type.bytes)
-        }
-      }
+    objects("byType", messages.byType) { json, type in
+      json.field("type", type.label)
+      json.field("sent", type.sent)
+      json.field("delivered", type.delivered)
+      json.field("bytes", type.bytes)
     }
     object("droppedBy") { json in
       for drop in MessageRecord.DropReason.allCases {

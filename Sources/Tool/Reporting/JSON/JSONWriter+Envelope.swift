@@ -7,6 +7,15 @@ public enum ProductVersion {
 }
 
 extension JSONWriter {
+  /// Returns a command's whole `--json` output on one line. `body` writes the command's own keys.
+  static func document(
+    command: String, exit: Int, diagnostics: [Diagnostic] = [], _ body: (inout JSONWriter) -> Void
+  ) -> String {
+    var json = JSONWriter()
+    json.envelope(command: command, exit: exit, diagnostics: diagnostics, body)
+    return json.text
+  }
+
   /// Writes the top-level object that every command prints with `--json`.
   ///
   /// - Parameters:

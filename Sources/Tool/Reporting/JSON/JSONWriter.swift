@@ -5,7 +5,7 @@
 /// ```swift
 /// var json = JSONWriter()
 /// json.object { json in
-///   json.member("schema", 1)
+///   json.field("schema", 1)
 ///   json.array("seeds") { json in
 ///     for seed in seeds { json.element(seed) }
 ///   }
@@ -45,11 +45,6 @@ public struct JSONWriter: Sendable {
     writeQuoted(value)
   }
 
-  public mutating func element(_ value: String?) {
-    guard let value else { return null() }
-    element(value)
-  }
-
   public mutating func element(_ value: Bool) {
     writeSeparator()
     text += value ? "true" : "false"
@@ -70,6 +65,15 @@ public struct JSONWriter: Sendable {
   public mutating func array(_ key: String, _ elements: (inout JSONWriter) -> Void) {
     writeKey(key)
     writeNested("[", "]", elements)
+  }
+
+  /// Writes an array with one object for each of `items`.
+  mutating func objects<Item>(
+    _ key: String, _ items: [Item], _ fields: (inout JSONWriter, Item) -> Void
+  ) {
+    array(key) { json in
+      for item in items { json.object { fields(&$0, item) } }
+    }
   }
 
   public mutating func array(_ key: String, of values: [String]) {

@@ -15,22 +15,16 @@ public struct QueryResult: Sendable {
 
   /// A JSON document with an object for each row.
   public var json: String {
-    var json = JSONWriter()
-    json.envelope(command: "results", exit: 0, diagnostics: []) { json in
-      json.array("rows") { json in
-        for row in rows {
-          json.object { json in
-            for (name, cell) in zip(columns, row) {
-              if let number = cell.flatMap({ Int($0) }) {
-                json.field(name, number)
-              } else {
-                json.field(name, cell)
-              }
-            }
+    JSONWriter.document(command: "results", exit: 0) { json in
+      json.objects("rows", rows) { json, row in
+        for (name, cell) in zip(columns, row) {
+          if let number = cell.flatMap({ Int($0) }) {
+            json.field(name, number)
+          } else {
+            json.field(name, cell)
           }
         }
       }
-    }
-    return json.text + "\n"
+    } + "\n"
   }
 }

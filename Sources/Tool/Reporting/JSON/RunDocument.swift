@@ -47,9 +47,7 @@ public struct RunDocument: Sendable {
         json.writeFields(of: reports[0], isMet: exit == 0 && reports[0].isMet)
       } else {
         json.field("met", exit == 0 && reports.allSatisfy(\.isMet))
-        json.array("runs") { json in
-          for report in reports { json.object { $0.writeFields(of: report, isMet: report.isMet) } }
-        }
+        json.objects("runs", reports) { $0.writeFields(of: $1, isMet: $1.isMet) }
       }
       guard let stop else { return }
       json.field("step", stop.step)
@@ -75,23 +73,17 @@ extension JSONWriter {
       json.field("mismatches", report.mismatches)
     }
     field("met", isMet)
-    array("cases") { json in
-      for item in report.cases { json.object { $0.writeFields(of: item) } }
-    }
+    objects("cases", report.cases) { $0.writeFields(of: $1) }
     field("complete", report.isComplete)
     if !report.missing.isEmpty { array("missing", of: report.missing) }
     if report.canaries.isEmpty { return }
-    array("canaries") { json in
-      for canary in report.canaries {
-        json.object { json in
-          json.field("case", canary.caseName)
-          json.field("set", canary.overrides)
-          json.field("caught", canary.isCaught)
-          json.field("seed", canary.seed)
-          json.field("property", canary.property)
-          json.field("replay", canary.replay)
-        }
-      }
+    objects("canaries", report.canaries) { json, canary in
+      json.field("case", canary.caseName)
+      json.field("set", canary.overrides)
+      json.field("caught", canary.isCaught)
+      json.field("seed", canary.seed)
+      json.field("property", canary.property)
+      json.field("replay", canary.replay)
     }
   }
 }

@@ -18,6 +18,10 @@ public struct ShrinkDocument: Sendable {
       self.steps = steps
       self.messages = messages
     }
+
+    fileprivate var counts: [(name: String, value: UInt64)] {
+      [("nodes", UInt64(nodes)), ("faults", faults), ("steps", steps), ("messages", messages)]
+    }
   }
 
   public var scenario: String
@@ -56,40 +60,36 @@ public struct ShrinkDocument: Sendable {
 
   /// Renders the JSON. `text` is the shrunk scenario, and is included if no file was written.
   public func json(exit: Int, text: String, diagnostics: [Diagnostic] = []) -> String {
-    var json = JSONWriter()
-    json.envelope(command: "shrink", exit: exit, diagnostics: diagnostics) { json in
+    JSONWriter.document(command: "shrink", exit: exit, diagnostics: diagnostics) { json in
       json.field("scenario", scenario)
       json.field("case", caseName)
       json.field("seed", seed)
       json.field("property", property)
       json.field("scripted", isScripted)
-      json.object("before") { $0.writeFields(of: before) }
-      json.object("after") { $0.writeFields(of: after) }
+      for (key, size) in [("before", before), ("after", after)] {
+        json.object(key) { json in
+          for (name, value) in size.counts { json.field(name, value) }
+        }
+      }
       json.field("candidates", candidates)
       json.field("complete", !isIncomplete)
       json.field("out", out)
       if out == nil { json.field("text", text) }
     }
-    return json.text
   }
 
   /// Renders the JSON for a run that cannot be shrunk.
   public static func errorJSON(exit: Int, diagnostics: [Diagnostic]) -> String {
-    var json = JSONWriter()
-    json.envelope(command: "shrink", exit: exit, diagnostics: diagnostics)
-    return json.text
+    JSONWriter.document(command: "shrink", exit: exit, diagnostics: diagnostics) { _ in }
   }
 
   /// The summary for the terminal, with the sizes before and after shrinking.
   public var text: String {
     var table = TextTable([.left(""), .right("before"), .right("after")])
-    table.rows = [
-      ["nodes", NumberFormat.count(before.nodes), NumberFormat.count(after.nodes)],
-      ["faults", NumberFormat.count(before.faults), NumberFormat.count(after.faults)],
-      ["steps", NumberFormat.count(before.steps), NumberFormat.count(after.steps)],
-      ["messages", NumberFormat.count(before.messages), NumberFormat.count(after.messages)],
-    ]
-    let tried = NumberFormat.pluralised(candidates, "candidate", "candidates")
+    table.rows = zip(before.counts, after.counts).map {
+      [$0.name, NumberFormat.count($0.value), NumberFormat.count($1.value)]
+    }
+    let tried = NumberFormat.pluralised(candidates, "candidate")
     var lines = ["\(property) of \(scenario), \(caseName), seed \(seed): \(tried) tried"]
     lines += table.lines()
     if !isScripted {
@@ -101,14 +101,5 @@ public struct ShrinkDocument: Sendable {
     if isIncomplete { lines.append("stopped before the run was minimal") }
     if let out { lines.append("run: nocturne run \(ShellQuoting.quoted(out))") }
     return lines.map { $0 + "\n" }.joined()
-  }
-}
-
-extension JSONWriter {
-  fileprivate mutating func writeFields(of size: ShrinkDocument.Size) {
-    field("nodes", size.nodes)
-    field("faults", size.faults)
-    field("steps", size.steps)
-    field("messages", size.messages)
   }
 }

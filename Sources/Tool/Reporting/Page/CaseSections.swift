@@ -42,7 +42,7 @@ struct CaseSections {
       "<div class='pair'>\(waits)\(rates)</div>\(HTMLReport.collapsible("Percentiles, and where the time goes", more, isOpen: isOnlyCase))"
   }
 
-  /// The time series without its idle tail. Windows are widened to hold a few requests per run.
+  /// The time series up to the end of activity. Sparse time windows are merged into wider ones.
   private var series: TimeSeries {
     var series = item.series
     var whole: Int {
@@ -219,10 +219,10 @@ struct CaseSections {
 
   var verdicts: Markup {
     var html: Markup = ""
-    let news = item.headlines.prefix(20)
-    for (position, entry) in news.enumerated() {
+    let sentences = item.headlines.prefix(20)
+    for (position, entry) in sentences.enumerated() {
       html += "<p class='bad'>\(Text.abbreviatingHashes(entry.sentence))</p>"
-      if position == news.count - 1 || news[position + 1].replay != entry.replay {
+      if position == sentences.count - 1 || sentences[position + 1].replay != entry.replay {
         html += "<pre>\(entry.replay)</pre>"
       }
     }

@@ -50,8 +50,9 @@ public struct HTMLReport {
   }
 
   private var answer: Markup {
-    let news = report.headlines.map { Text.abbreviatingHashes($0.sentence) }
-    let lead = news.first ?? (report.isMet ? "No property is violated." : report.conclusion + ".")
+    let sentences = report.headlines.map { Text.abbreviatingHashes($0.sentence) }
+    let lead =
+      sentences.first ?? (report.isMet ? "No property is violated." : report.conclusion + ".")
     var html: Markup =
       "<p class='lead \(report.isMet ? "met" : "unmet")'>\(lead) \(performanceSummary)</p>"
     let seeds = (report.seeds.count == 1 ? "Seed " : "Seeds ") + report.seeds.description
@@ -95,21 +96,21 @@ public struct HTMLReport {
 
   /// Renders one section for each case, failed cases first. More than four cases start collapsed.
   private func renderEachCase(_ part: (CaseSections) -> Markup) -> Markup {
-    let views = report.cases.enumerated().map {
+    let sections = report.cases.enumerated().map {
       CaseSections(item: $1, index: $0, isOnlyCase: report.cases.count == 1)
     }
-    if views.count == 1 { return part(views[0]) }
-    let shown = (views.filter { !$0.item.isMet } + views.filter(\.item.isMet)).prefix(
+    if sections.count == 1 { return part(sections[0]) }
+    let shown = (sections.filter { !$0.item.isMet } + sections.filter(\.item.isMet)).prefix(
       Self.maxCases)
     let parts = shown.map {
       Self.collapsible(
         $0.item.name + ($0.item.isMet ? "" : ": not as expected"), part($0),
-        isOpen: views.count <= 4)
+        isOpen: sections.count <= 4)
     }
-    if views.count <= 4 { return "\(parts)" }
+    if sections.count <= 4 { return "\(parts)" }
     let title =
-      shown.count == views.count
-      ? "Each of the \(views.count) cases" : "\(shown.count) of the \(views.count) cases"
+      shown.count == sections.count
+      ? "Each of the \(sections.count) cases" : "\(shown.count) of the \(sections.count) cases"
     return Self.collapsible(title, "\(parts)", isOpen: !report.isMet)
   }
 

@@ -15,12 +15,12 @@ public struct SpaceTimeDiagram {
   private let caption: [String]
   private let nodes: [String]
   /// Pixels between two nodes.
-  private let pitch: Int
+  private let nodeSpacing: Int
 
   /// The row at which the loop of a lasso starts.
   var loop: Int?
 
-  private static let (rowHeight, left, wordsWidth) = (22, 92, 500)
+  private static let (rowHeight, left, labelWidth) = (22, 92, 500)
 
   /// The kind of a message arrow. Each kind has its own colour and dash pattern.
   private enum ArrowKind: String, CaseIterable {
@@ -43,7 +43,7 @@ public struct SpaceTimeDiagram {
       (name.prefix { $0 != " " }, Int(name.filter(\.isNumber)) ?? 0, name)
     }
     nodes = names.union(senders.compactMap(\.from)).sorted { key($0) < key($1) }
-    pitch = max(nodes.count <= 5 ? 92 : 76, 8 * (nodes.map(\.count).max() ?? 0) + 4)
+    nodeSpacing = max(nodes.count <= 5 ? 92 : 76, 8 * (nodes.map(\.count).max() ?? 0) + 4)
   }
 
   /// Draws the causal history of a violation; nil if it was not computed.
@@ -62,11 +62,11 @@ public struct SpaceTimeDiagram {
   public var svg: String { markup.text }
 
   private var top: Int { 58 + 18 * caption.count }
-  private var right: Int { Self.left + pitch * nodes.count }
-  private var width: Int { max(right + Self.wordsWidth, 860) }
+  private var right: Int { Self.left + nodeSpacing * nodes.count }
+  private var width: Int { max(right + Self.labelWidth, 860) }
 
   private func x(_ node: String) -> Int {
-    Self.left + pitch * (nodes.firstIndex(of: node) ?? 0) + pitch / 2
+    Self.left + nodeSpacing * (nodes.firstIndex(of: node) ?? 0) + nodeSpacing / 2
   }
 
   private func y(_ row: Int) -> Int { top + Self.rowHeight * row + Self.rowHeight / 2 }
@@ -85,7 +85,7 @@ public struct SpaceTimeDiagram {
     if let loop {
       svg +=
         "<g class='late'><path d='M\(Self.left + 20) \(bottom - 14)H\(Self.left - 10)V\(y(loop))'/></g>"
-      svg += Self.arrow(from: (Self.left - 10, y(loop)), to: (Self.left + 24, y(loop)), .late)
+      svg += Self.renderArrow(from: (Self.left - 10, y(loop)), to: (Self.left + 24, y(loop)), .late)
       svg += "<text class='dim end' x='\(Self.left - 16)' y='\(y(loop) + 4)'>for ever</text>"
     }
     for node in nodes {
@@ -98,12 +98,12 @@ public struct SpaceTimeDiagram {
     }
     for row in entries.indices { svg += renderArrows(row) }
     for row in entries.indices { svg += renderEvent(row) }
-    let fates =
+    let kinds =
       entries.indices.compactMap(arrowKind) + entries.flatMap(\.dropped).map { _ in .dropped }
-    for (index, fate) in ArrowKind.allCases.filter(fates.contains).enumerated() {
+    for (index, kind) in ArrowKind.allCases.filter(kinds.contains).enumerated() {
       let start = 14 + 135 * index
-      svg += Self.arrow(from: (start, bottom + 20), to: (start + 42, bottom + 20), fate)
-      svg += "<text class='dim' x='\(start + 48)' y='\(bottom + 24)'>\(fate.rawValue)</text>"
+      svg += Self.renderArrow(from: (start, bottom + 20), to: (start + 42, bottom + 20), kind)
+      svg += "<text class='dim' x='\(start + 48)' y='\(bottom + 24)'>\(kind.rawValue)</text>"
     }
     svg += "</svg>"
     return svg
@@ -142,21 +142,22 @@ public struct SpaceTimeDiagram {
     let here = (x(entry.node), y(row))
     var arrows = entry.dropped.map { lost in
       let side = (x(lost.to) - here.0).signum()
-      return Self.arrow(from: here, to: (x(lost.to) - side * pitch / 3, here.1 + 11), .dropped)
+      return Self.renderArrow(
+        from: here, to: (x(lost.to) - side * nodeSpacing / 3, here.1 + 11), .dropped)
     }
-    if let sender = entry.from, let fate = arrowKind(row) {
+    if let sender = entry.from, let kind = arrowKind(row) {
       let origin = entry.causes?.origin ?? 0
       // A message sent before the first row starts at the top. An injected message has no send
       // event, and starts just above its delivery.
       let start =
         entries.firstIndex { $0.step == origin }.map { (x(entries[$0].node), y($0)) }
         ?? (x(sender), origin == 0 ? here.1 - 8 : top)
-      if start.0 != here.0 { arrows.append(Self.arrow(from: start, to: here, fate)) }
+      if start.0 != here.0 { arrows.append(Self.renderArrow(from: start, to: here, kind)) }
     }
     return "\(arrows)"
   }
 
-  private static func arrow(from: (Int, Int), to: (Int, Int), _ fate: ArrowKind) -> Markup {
+  private static func renderArrow(from: (Int, Int), to: (Int, Int), _ kind: ArrowKind) -> Markup {
     let (across, down) = (Double(to.0 - from.0), Double(to.1 - from.1))
     let length = max((across * across + down * down).squareRoot(), 1)
     func point(back: Double, aside: Double) -> String {
@@ -165,11 +166,11 @@ public struct SpaceTimeDiagram {
       return "\((x * 10).rounded() / 10) \((y * 10).rounded() / 10)"
     }
     let head =
-      fate == .dropped
+      kind == .dropped
       ? "M\(to.0 - 3) \(to.1 - 3)l6 6m0 -6l-6 6"
       : "M\(point(back: 5, aside: 0))L\(point(back: 12, aside: 2.5))L\(point(back: 12, aside: -2.5))Z"
     return
-      "<g class='\(fate.rawValue)'><path d='M\(from.0) \(from.1)L\(point(back: 5, aside: 0))'/><path class='head' d='\(head)'/></g>"
+      "<g class='\(kind.rawValue)'><path d='M\(from.0) \(from.1)L\(point(back: 5, aside: 0))'/><path class='head' d='\(head)'/></g>"
   }
 
   private func renderEvent(_ row: Int) -> Markup {

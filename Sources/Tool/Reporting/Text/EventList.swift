@@ -6,7 +6,7 @@ struct EventList {
 
   let events: [TraceEntry]
   private let violating: [UInt64]
-  /// The columns of the step number with its indentation, and of the time.
+  /// The widths of the step number column, including its indentation, and of the time column.
   private let numberWidth, timeWidth: Int
 
   init(_ events: [TraceEntry], violating: [UInt64], hasTimes: Bool, indent: Int) {
@@ -38,7 +38,7 @@ struct EventList {
     var lines = event.logLines + event.facts.prefix(Self.maxFacts)
     if event.facts.count > Self.maxFacts {
       lines.append(
-        "… and \(NumberFormat.pluralised(event.facts.count - Self.maxFacts, "fact", "facts")) more")
+        "… and \(NumberFormat.pluralised(event.facts.count - Self.maxFacts, "fact")) more")
     }
     // Modified fields are more informative than new fields, so they come first.
     let changes =
@@ -65,7 +65,7 @@ struct EventList {
 }
 
 extension StateChange {
-  /// `votes[1]: {0} → {0, 3}`.
+  /// The field's path with its old and new value, such as `votes[1]: {0} → {0, 3}`.
   var text: String {
     let values = [before, after].compactMap {
       $0.map { Text.truncated(Text.abbreviatingHashes($0), to: 20) }
@@ -80,7 +80,7 @@ extension TraceEntry {
 }
 
 extension [TraceEntry] {
-  /// Replaces digests in facts, logs and state changes with the names that the messages use.
+  /// Replaces hexadecimal digests in facts, logs and state changes with short names like `batch A`.
   func withDigestsNamed() -> Self {
     let names = Dictionary(compactMap(\.namedDigest).map { ($0.hex, $0) }) { first, _ in first }
     if names.isEmpty { return self }

@@ -7,7 +7,6 @@ public struct RunSummary: Sendable {
   /// The maximum number of lines.
   public static let height = 40
 
-  /// The text; ends in a newline.
   public var text: String { lines.joined(separator: "\n") + "\n" }
 
   private let report: RunReport
@@ -40,15 +39,17 @@ public struct RunSummary: Sendable {
       + report.settings.filter { $0 != name }
       + [(report.seeds.count == 1 ? "seed " : "seeds ") + report.seeds.description]
     lines += [Text.printable(subject.joined(separator: ", ") + ": " + report.conclusion), ""]
-    let news = report.headlines
-    if news.isEmpty { lines.append("No property is violated.") }
-    for (index, item) in news.prefix(3).enumerated() {
+    let sentences = report.headlines
+    if sentences.isEmpty { lines.append("No property is violated.") }
+    for (index, item) in sentences.prefix(3).enumerated() {
       lines += Self.wrappedLines(item.sentence, hanging: 2)
-      if index == 0 || item.replay != news[index - 1].replay {
+      if index == 0 || item.replay != sentences[index - 1].replay {
         lines.append("replay: " + Text.printable(item.replay))
       }
     }
-    if news.count > 3 { lines.append("… and \(NumberFormat.count(news.count - 3)) more.") }
+    if sentences.count > 3 {
+      lines.append("… and \(NumberFormat.count(sentences.count - 3)) more.")
+    }
     if let item = report.cases.first(where: { $0.loadWarning != nil }), let text = item.loadWarning
     {
       lines += Self.wrappedLines(

@@ -45,8 +45,8 @@ extension FaultWindow {
 }
 
 extension CaseReport {
-  /// The properties that summaries name. Unexpected verdicts come first, then violations with a
-  /// headline, then other violations. Ties go to the earliest step.
+  /// The violated, undecided or unexpected properties, most important first. Unexpected verdicts
+  /// precede expected ones, and ties go to the earliest step.
   var notable: [PropertySummary] {
     func sortKey(_ property: PropertySummary) -> (Int, Int, UInt64) {
       let violation = property.result.violation
@@ -61,10 +61,10 @@ extension CaseReport {
 
   /// The case's failures and violations, most important first, each with its replay command.
   var headlines: [(sentence: String, replay: String)] {
-    var news = traps.map { ("\($0).", $0.replay) }
-    if runs == 0, !traps.isEmpty { return news }
+    var sentences = traps.map { ("\($0).", $0.replay) }
+    if runs == 0, !traps.isEmpty { return sentences }
     if agreesWithRealSignatures == false {
-      news.append(
+      sentences.append(
         ("The first seed has other verdicts with real signatures: use --crypto memo.", replay))
     }
     func verdictSentences(_ isExpected: Bool) -> [(String, String)] {
@@ -72,7 +72,7 @@ extension CaseReport {
         ($0.verdictSentence(runs: runs), $0.replay ?? replay)
       }
     }
-    if let limit { news.append(("The run was cut short by 'limits.\(limit)'.", replay)) }
+    if let limit { sentences.append(("The run was cut short by 'limits.\(limit)'.", replay)) }
     let missed = figures.filter { !$0.isMet && limit == nil }.map {
       (
         "\($0.name) is \(TextReport.formatValue($0)), but the scenario expects \(TextReport.formatLimit($0))."
@@ -85,7 +85,7 @@ extension CaseReport {
         replay
       )
     }
-    return news + verdictSentences(false) + missed + verdictSentences(true)
+    return sentences + verdictSentences(false) + missed + verdictSentences(true)
   }
 
   /// The number of properties by verdict, such as `18 hold, 3 were not exercised`.
@@ -123,7 +123,7 @@ extension CaseReport {
       ? "Most requests were NOT SERVED: \(requestsText)." : nil
   }
 
-  /// The fault windows, sorted by their longest gap in service, descending.
+  /// The periods with an active fault, sorted by their longest service outage, descending.
   var windowsByGap: [FaultWindow] {
     (measured.windows ?? []).sorted { $0.longestGap ?? .zero > $1.longestGap ?? .zero }
   }
@@ -226,7 +226,8 @@ extension RunReport {
     }
   }
 
-  /// The failures and violations, failed cases first. With several cases, only the first of each.
+  /// One sentence and replay command per failure or violation. With several cases, only each case's
+  /// first is listed, and failed cases come first.
   var headlines: [(sentence: String, replay: String)] {
     let uncaught = canaries.filter { !$0.isCaught }.map {
       (

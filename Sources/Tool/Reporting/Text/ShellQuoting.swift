@@ -8,22 +8,9 @@ public enum ShellQuoting {
     if word.unicodeScalars.contains(where: { $0.properties.generalCategory == .control }) {
       return escaped(word)
     }
-    let isPlain =
-      !word.isEmpty
-      && word.utf8.allSatisfy { byte in
-        switch byte {
-        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-          UInt8(ascii: "0")...UInt8(ascii: "9"):
-          true
-        default: "-_./:,+@%".utf8.contains(byte) || byte == UInt8(ascii: "=")
-        }
-      }
-    if isPlain { return word }
-    var text = "'"
-    for character in word.unicodeScalars {
-      if character == "'" { text += #"'\''"# } else { text.unicodeScalars.append(character) }
-    }
-    return text + "'"
+    let isPlain = word.utf8.allSatisfy { $0.isAlphanumeric || "-_./:,+@%=".utf8.contains($0) }
+    if isPlain, !word.isEmpty { return word }
+    return "'" + word.unicodeScalars.map { $0 == "'" ? #"'\''"# : String($0) }.joined() + "'"
   }
 
   /// Quotes the arguments and joins them into a command line.

@@ -3,7 +3,6 @@ enum Text {
   /// The maximum line width of reports. Commands and digests may exceed it.
   static let width = 100
 
-  /// The display width of `text`.
   static func displayWidth(_ text: String) -> Int { text.count }
 
   /// Makes `text` safe to print on one line. Non-printing characters become a space or U+FFFD.
@@ -72,4 +71,11 @@ enum Text {
   }
 
   static func spaces(_ count: Int) -> String { String(repeating: " ", count: max(count, 0)) }
+}
+
+extension UInt8 {
+  /// Whether the byte is an ASCII letter or digit.
+  var isAlphanumeric: Bool {
+    ["a"..."z", "A"..."Z", "0"..."9"].contains { $0.contains(Unicode.Scalar(self)) }
+  }
 }

@@ -11,8 +11,8 @@ extension TextReport {
       add(title + String(repeating: "─", count: max(Text.width - Text.displayWidth(title), 0)))
     }
     addParameters(item)
-    addDrawnValues(item)
-    addDerivedValues(item)
+    addValues(item.drawn, title: "Drawn from the seed")
+    addValues(item.computed, title: "Derived from other fields")
     addVerdicts(item)
     addFigures(item)
     addLatencies(item)
@@ -39,18 +39,11 @@ extension TextReport {
     add(Text.wrapped("with " + text, hanging: 2))
   }
 
-  private mutating func addDrawnValues(_ item: CaseReport) {
-    if item.drawn.isEmpty { return }
+  private mutating func addValues(_ values: [ScenarioValue], title: String) {
+    if values.isEmpty { return }
     var table = TextTable([.left("field"), .left("value")])
-    table.rows = item.drawn.map { [Text.printable($0.path), Text.printable($0.value)] }
-    add("Drawn from the seed", table)
-  }
-
-  private mutating func addDerivedValues(_ item: CaseReport) {
-    if item.computed.isEmpty { return }
-    var table = TextTable([.left("field"), .left("value")])
-    table.rows = item.computed.map { [Text.printable($0.path), Text.printable($0.value)] }
-    add("Derived from other fields", table)
+    table.rows = values.map { [Text.printable($0.path), Text.printable($0.value)] }
+    add(title, table)
   }
 
   private mutating func addFigures(_ item: CaseReport) {
@@ -168,13 +161,13 @@ extension TextReport {
     let crypto = item.crypto
     if crypto != CryptoRecord() {
       add(
-        "Cryptography: \(NumberFormat.pluralised(crypto.signs, "signature", "signatures")) made, "
-          + "\(NumberFormat.pluralised(crypto.verifies, "verification", "verifications")), "
+        "Cryptography: \(NumberFormat.pluralised(crypto.signs, "signature")) made, "
+          + "\(NumberFormat.pluralised(crypto.verifies, "verification")), "
           + "\(NumberFormat.count(crypto.distinct)) of them distinct")
     }
-    let head = item.runs == 1 ? "Run" : NumberFormat.pluralised(item.runs, "run", "runs")
+    let head = item.runs == 1 ? "Run" : NumberFormat.pluralised(item.runs, "run")
     let text =
-      "\(head): \(NumberFormat.pluralised(item.events, "event", "events")) in "
+      "\(head): \(NumberFormat.pluralised(item.events, "event")) in "
       + "\(NumberFormat.milliseconds(item.virtualUs)) of virtual time, longest queue of a node "
       + NumberFormat.count(item.longestQueue) + Self.describe(item.endings)
     add(Text.wrapped(text, hanging: 2))

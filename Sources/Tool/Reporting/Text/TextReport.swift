@@ -7,7 +7,6 @@ import TemporalLogic
 /// Lines are wrapped at 100 columns. The lines that begin with `verdict:`, `digest:` or `replay:`
 /// are never wrapped, so that scripts can search for them.
 public struct TextReport: Sendable {
-  /// The text; ends in a newline.
   public var text: String { lines.joined(separator: "\n") + "\n" }
 
   let report: RunReport
@@ -27,7 +26,6 @@ public struct TextReport: Sendable {
   mutating func add(_ line: String = "") { lines.append(line) }
   mutating func add(_ more: [String]) { lines += more }
 
-  /// Adds a table with a title.
   mutating func add(_ title: String, _ table: TextTable) {
     add()
     add(title)
@@ -55,7 +53,7 @@ public struct TextReport: Sendable {
     let seeds = report.seeds
     if seeds.first == seeds.last { return String(seeds.first) }
     let each = report.cases.count > 1 ? " of each case" : ""
-    return "\(seeds.first) to \(seeds.last), \(formatRunsPerCase("run", "runs"))\(each)"
+    return "\(seeds.first) to \(seeds.last), \(formatRunsPerCase("run"))\(each)"
   }
 
   /// The range of the number of runs per case. The numbers differ if the sweep ended early.
@@ -66,14 +64,14 @@ public struct TextReport: Sendable {
   }
 
   /// Formats the number of runs per case, such as `3 to 5 runs`.
-  private func formatRunsPerCase(_ singular: String, _ plural: String) -> String {
-    let maximum = NumberFormat.pluralised(runs.upperBound, singular, plural)
+  private func formatRunsPerCase(_ noun: String) -> String {
+    let maximum = NumberFormat.pluralised(runs.upperBound, noun)
     return runs.count == 1 ? maximum : "\(NumberFormat.count(runs.lowerBound)) to \(maximum)"
   }
 
   private var verification: String {
     let repeated =
-      NumberFormat.pluralised(report.verified, "run", "runs") + " repeated in another process: "
+      NumberFormat.pluralised(report.verified, "run") + " repeated in another process: "
     let mismatches = report.mismatches
     return repeated
       + (mismatches == 0
@@ -134,8 +132,8 @@ public struct TextReport: Sendable {
   private var expectations: String {
     let verdicts = report.cases.reduce(0) { $0 + $1.properties.count }
     let figures = report.cases.reduce(0) { $0 + $1.figures.count }
-    var text = NumberFormat.pluralised(verdicts, "verdict", "verdicts")
-    if figures > 0 { text += " and " + NumberFormat.pluralised(figures, "figure", "figures") }
+    var text = NumberFormat.pluralised(verdicts, "verdict")
+    if figures > 0 { text += " and " + NumberFormat.pluralised(figures, "figure") }
     return report.cases.count > 1
       ? text + " in \(NumberFormat.count(report.cases.count)) cases" : text
   }
@@ -159,7 +157,7 @@ public struct TextReport: Sendable {
     let samples =
       runs.upperBound == 1
       ? "one seed is one sample; nothing is proved about others."
-      : "\(formatRunsPerCase("seed", "seeds"))\(each) are samples; nothing is proved about others."
+      : "\(formatRunsPerCase("seed"))\(each) are samples; nothing is proved about others."
     let ideal =
       report.crypto == "ideal" ? " Signatures are ideal: they are assumed to be unforgeable." : ""
     return "Limits: \(samples) Times are computed from the delays, costs and faults that the "

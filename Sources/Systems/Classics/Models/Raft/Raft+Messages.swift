@@ -1,7 +1,7 @@
 import ModelChecking
 
 extension Raft {
-  /// One server's broadcasts in one term, and a receiver that is not yet in a later term.
+  /// The messages that `sender` broadcast in `term`, and a receiver whose term is not higher.
   struct Delivery {
     let sender: Int
     let term: UInt32

@@ -1,12 +1,32 @@
 public import ModelChecking
 import TemporalLogic
 
-/// The proposition bits of Raft's four safety invariants.
+/// Raft's four safety invariants, with their proposition bits.
 enum RaftInvariant {
   static let electionSafety: UInt64 = 1 << 0
   static let logMatching: UInt64 = 1 << 1
   static let leaderCompleteness: UInt64 = 1 << 2
   static let stateMachineSafety: UInt64 = 1 << 3
+
+  static func properties(tlaModule: String) -> [ModelProperty] {
+    [
+      ModelProperty(
+        "ElectionSafety", .always, "oneLeader", about: "a term has one leader at most",
+        tla: "\(tlaModule)!ElectionSafety"),
+      ModelProperty(
+        "LogMatching", .always, "logsMatch",
+        about: "logs that have an entry in common are the same up to it",
+        tla: "\(tlaModule)!LogMatching"),
+      ModelProperty(
+        "LeaderCompleteness", .always, "leadersComplete",
+        about: "a committed entry is in the log of every leader of a later term",
+        tla: "\(tlaModule)!LeaderCompleteness"),
+      ModelProperty(
+        "StateMachineSafety", .always, "committedAgree",
+        about: "no two servers commit different entries at an index",
+        tla: "\(tlaModule)!StateMachineSafety"),
+    ]
+  }
 }
 
 extension Raft {
@@ -18,21 +38,7 @@ extension Raft {
   }
 
   public var properties: [ModelProperty] {
-    [
-      ModelProperty(
-        "ElectionSafety", .always, "oneLeader", about: "a term has one leader at most",
-        tla: "Raft!ElectionSafety"),
-      ModelProperty(
-        "LogMatching", .always, "logsMatch",
-        about: "logs that have an entry in common are the same up to it", tla: "Raft!LogMatching"),
-      ModelProperty(
-        "LeaderCompleteness", .always, "leadersComplete",
-        about: "a committed entry is in the log of every leader of a later term",
-        tla: "Raft!LeaderCompleteness"),
-      ModelProperty(
-        "StateMachineSafety", .always, "committedAgree",
-        about: "no two servers commit different entries at an index",
-        tla: "Raft!StateMachineSafety"),
+    RaftInvariant.properties(tlaModule: "Raft") + [
       ModelProperty(
         "Elected", .sometimes, "elected", about: "a leader can be elected",
         tla: "Raft!NeverElected"),
@@ -100,16 +106,11 @@ extension Raft {
   }
 
   private func describe(_ replies: RaftReplies) -> String {
-    let votes = replies.votes == 0 ? [] : ["votes of \(formatServers(replies.votes))"]
+    let votes = replies.votes == 0 ? [] : ["votes of \(formatBitSet(replies.votes, from: 1))"]
     let entries = (1...entries).filter { replies.acknowledgers($0) != 0 }
-      .map { "entry \($0) at \(formatServers(replies.acknowledgers($0)))" }
+      .map { "entry \($0) at \(formatBitSet(replies.acknowledgers($0), from: 1))" }
     return votes.isEmpty && entries.isEmpty
       ? "nothing" : (votes + entries).joined(separator: ", ")
-  }
-
-  private func formatServers(_ servers: UInt32) -> String {
-    let numbers = (0..<self.servers).filter { servers >> UInt32($0) & 1 == 1 }
-    return "{" + numbers.map { String($0 + 1) }.joined(separator: ", ") + "}"
   }
 
   private func describeBroadcasts(_ row: Span<UInt32>, by server: Int) -> String {

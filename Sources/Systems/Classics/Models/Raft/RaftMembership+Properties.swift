@@ -7,25 +7,10 @@ extension RaftMembership {
   }
 
   public var properties: [ModelProperty] {
-    [
-      ModelProperty(
-        "ElectionSafety", .always, "oneLeader", about: "a term has one leader at most",
-        tla: "RaftMembership!ElectionSafety"),
-      ModelProperty(
-        "LogMatching", .always, "logsMatch",
-        about: "logs that have an entry in common are the same up to it",
-        tla: "RaftMembership!LogMatching"),
-      ModelProperty(
-        "LeaderCompleteness", .always, "leadersComplete",
-        about: "a committed entry is in the log of every leader of a later term",
-        tla: "RaftMembership!LeaderCompleteness"),
-      ModelProperty(
-        "StateMachineSafety", .always, "committedAgree",
-        about: "no two servers commit different entries at an index",
-        tla: "RaftMembership!StateMachineSafety"),
+    RaftInvariant.properties(tlaModule: "RaftMembership") + [
       ModelProperty(
         "Changed", .sometimes, "changed", about: "a membership change can be committed",
-        tla: "RaftMembership!NeverChanged"),
+        tla: "RaftMembership!NeverChanged")
     ]
   }
 
@@ -66,7 +51,7 @@ extension RaftMembership {
     (0..<Self.servers).map { number in
       let own = RaftMembershipServer(row[number])
       let entries = (0..<own.count).map { position in
-        "\(own.term(at: position + 1)): \(formatServers(own.configuration(at: position + 1)))"
+        "\(own.term(at: position + 1)): \(formatBitSet(own.configuration(at: position + 1), from: 1))"
       }
       return ModelVariable(
         "server \(number + 1)",
@@ -75,8 +60,4 @@ extension RaftMembership {
     }
   }
 
-  private func formatServers(_ configuration: UInt32) -> String {
-    let numbers = (0..<Self.servers).filter { configuration >> UInt32($0) & 1 == 1 }
-    return "{" + numbers.map { String($0 + 1) }.joined(separator: ", ") + "}"
-  }
 }

@@ -66,7 +66,8 @@ public struct BaselineComparison: Sendable {
         if !pairs.isEmpty {
           testSignificance(&row, pairs, level: 0.05 / Double(figures.count * cases.count))
         }
-        // More seeds without any completed request than in the baseline counts as slower.
+        // A result is slower if it has more seeds without a completed request than the baseline
+        // has.
         if both.count(where: { $0.0 == nil }) > both.count(where: { $0.1 == nil }) {
           row.answer = .slower
         }
@@ -132,31 +133,25 @@ public struct BaselineComparison: Sendable {
   }
 
   public func json(exit: Int) -> String {
-    var json = JSONWriter()
-    json.envelope(command: "report", exit: exit, diagnostics: []) { json in
+    JSONWriter.document(command: "report", exit: exit) { json in
       json.field("answer", overridingAnswer?.answer ?? answer.rawValue)
       if let overridingAnswer { json.field("reason", overridingAnswer.reason) }
       json.field("thresholdPercent", percent)
-      json.array("rows") { json in
-        for row in rows {
-          json.object { json in
-            json.field("case", row.name)
-            json.field("figure", row.figure)
-            json.field("seeds", row.seeds)
-            let numbers = [
-              ("valueUs", row.value / 1_000), ("baselineUs", row.baseline / 1_000),
-              ("ratioMilli", row.ratio),
-              ("lowMilli", row.low), ("highMilli", row.high), ("pMicro", row.p * 1_000),
-            ]
-            for (name, value) in numbers {
-              json.field(name, row.seeds == 0 ? nil : Self.thousandths(value))
-            }
-            json.field("answer", row.answer.rawValue)
-            if row.isRate { json.field("unit", FigureUnit.perSecondMilli.rawValue) }
-          }
+      json.objects("rows", rows) { json, row in
+        json.field("case", row.name)
+        json.field("figure", row.figure)
+        json.field("seeds", row.seeds)
+        let numbers = [
+          ("valueUs", row.value / 1_000), ("baselineUs", row.baseline / 1_000),
+          ("ratioMilli", row.ratio),
+          ("lowMilli", row.low), ("highMilli", row.high), ("pMicro", row.p * 1_000),
+        ]
+        for (name, value) in numbers {
+          json.field(name, row.seeds == 0 ? nil : Self.thousandths(value))
         }
+        json.field("answer", row.answer.rawValue)
+        if row.isRate { json.field("unit", FigureUnit.perSecondMilli.rawValue) }
       }
     }
-    return json.text
   }
 }

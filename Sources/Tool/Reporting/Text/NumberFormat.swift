@@ -46,9 +46,9 @@ enum NumberFormat {
   }
 
   /// Formats a count with the singular or plural noun: `1 run`, `2 runs`.
-  static func pluralised(_ number: some BinaryInteger, _ singular: String, _ plural: String)
+  static func pluralised(_ number: some BinaryInteger, _ singular: String, _ plural: String? = nil)
     -> String
   {
-    count(number) + " " + (number == 1 ? singular : plural)
+    count(number) + " " + (number == 1 ? singular : plural ?? singular + "s")
   }
 }
