@@ -94,7 +94,7 @@ extension CheckSettings {
 
 extension Scenario {
   /// Returns the first field that the model checker does not support, if any.
-  func firstUnsupportedField(to check: CheckSettings) -> UnsupportedField? {
+  func firstUnsupportedField(in check: CheckSettings) -> UnsupportedField? {
     if case .ticks = check.time {
       return UnsupportedField("check.time", "exploration has no clock: only 'untimed' is explored")
     }
@@ -202,7 +202,7 @@ extension Blueprint {
     _ scenario: Scenario, _ check: CheckSettings, _ names: [String], isAround: Bool = false,
     usesHints: Bool = false
   ) throws(CheckFailure) -> ClusterSystem {
-    if let unsupported = scenario.firstUnsupportedField(to: check) {
+    if let unsupported = scenario.firstUnsupportedField(in: check) {
       throw .unsupported(unsupported)
     }
     let properties = try formulaProperties(scenario, names)
