@@ -102,7 +102,7 @@ public enum AtomicFile {
   private static func create(
     _ temporary: String, holding bytes: [UInt8], named path: String
   ) throws(FileError) {
-    // The C call only borrows the path.
+    // Safe: the C call only borrows the path.
     let descriptor = unsafe nocturne_open_new(temporary)
     guard descriptor >= 0 else { throw FileError("write", path, code: descriptor) }
     defer { close(descriptor) }
@@ -111,20 +111,20 @@ public enum AtomicFile {
   }
 
   private static func move(_ temporary: String, to path: String) throws(FileError) {
-    // The C call only borrows the paths.
+    // Safe: the C call only borrows the paths.
     if unsafe rename(temporary, path) != 0 { throw FileError("replace", path, code: errno) }
   }
 
   /// Uses `link`, which fails on an existing path where `rename` would overwrite it.
   private static func moveWithoutReplacing(_ temporary: String, to path: String) throws(FileError) {
-    // The C call only borrows the paths.
+    // Safe: the C call only borrows the paths.
     if unsafe link(temporary, path) != 0 { throw FileError("create", path, code: errno) }
     try FileSystem.remove(temporary)
   }
 
   private static func replaceFolder(_ temporary: String, _ folder: String) throws(FileError) {
     guard FileSystem.kind(of: folder) != nil else { return try move(temporary, to: folder) }
-    // The C call only borrows the paths.
+    // Safe: the C call only borrows the paths.
     if unsafe nocturne_exchange(temporary, folder) == 0 {
       // After the swap, `temporary` holds the old content. The next writer retries a failed
       // removal.
@@ -149,7 +149,7 @@ public enum AtomicFile {
       try? FileSystem.remove(temporary.path)
       temporary.unlock()
     }
-    // rmdir only borrows the path. It keeps a folder that another process has filled.
+    // Safe: rmdir only borrows the path. It keeps a folder that another process has filled.
     for folder in created.reversed() { unsafe rmdir(folder) }
   }
 }

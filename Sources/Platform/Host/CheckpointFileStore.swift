@@ -42,7 +42,7 @@ public struct CheckpointFileStore: BlockStore {
   /// - Returns: Nil if another process holds the lock.
   package func lock() throws(FileError) -> FolderLock? {
     try FileSystem.makeFolders(folder)
-    // The C call only borrows the path.
+    // Safe: the C call only borrows the path.
     let descriptor = unsafe nocturne_open_locked(Path.join(folder, Self.marker))
     if descriptor == -EWOULDBLOCK { return nil }
     if descriptor < 0 { throw FileError("write", folder, code: descriptor) }

@@ -14,7 +14,7 @@ public struct FileError: Error, Hashable, Sendable, CustomStringConvertible {
 
   /// Creates an error from an `errno` value, which may be negated.
   public init(_ action: String, _ path: String, code: CInt) {
-    // strerror gives a static or thread-owned string that is copied at once.
+    // Safe: strerror returns a static or thread-local string, which is copied at once.
     let words = unsafe String(cString: strerror(abs(code)))
     self.init(action, path, reason: words)
   }

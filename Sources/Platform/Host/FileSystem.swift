@@ -24,7 +24,7 @@ public enum FileSystem {
   /// The kind of the entry at a path; nil if there is none.
   public static func kind(of path: String, followsLink: Bool = true) -> Kind? {
     var status = stat()
-    // stat only fills the structure that we own.
+    // Safe: stat writes only to `status`.
     guard unsafe (followsLink ? stat(path, &status) : lstat(path, &status)) == 0 else { return nil }
     switch status.st_mode & S_IFMT {
     case S_IFREG: return .file
@@ -46,7 +46,7 @@ public enum FileSystem {
 
   /// Reads at most `bytes` bytes from the start of a file.
   package static func readPrefix(of path: String, bytes: Int) throws(FileError) -> [UInt8] {
-    // The C call only borrows the path.
+    // Safe: the C call only borrows the path.
     let descriptor = unsafe nocturne_open_read(path)
     guard descriptor >= 0 else { throw FileError("read", path, code: descriptor) }
     defer { close(descriptor) }
@@ -63,7 +63,7 @@ public enum FileSystem {
   static func readChunk(_ descriptor: CInt) throws(SystemError) -> [UInt8]? {
     while true {
       var failure: CInt = 0
-      // read fills at most the capacity of the array's own buffer.
+      // Safe: read writes at most `buffer.count` bytes.
       let chunk = unsafe [UInt8](unsafeUninitializedCapacity: 1 << 16) { buffer, count in
         let got = unsafe read(descriptor, buffer.baseAddress, buffer.count)
         if got < 0 { failure = errno }
@@ -115,7 +115,7 @@ public enum FileSystem {
 
   /// Calls `fsync` on a folder, so that a rename in it survives a power failure.
   static func synchronise(folder: String) throws(FileError) {
-    // The C call only borrows the path.
+    // Safe: the C call only borrows the path.
     let descriptor = unsafe nocturne_open_read(folder.isEmpty ? "." : folder)
     guard descriptor >= 0 else { throw FileError("write", folder, code: descriptor) }
     defer { close(descriptor) }
@@ -141,7 +141,7 @@ public enum FileSystem {
   package static func writeAll(_ bytes: [UInt8], to descriptor: CInt) throws(SystemError) {
     var written = 0
     while written < bytes.count {
-      // The pointer stays within the array: written < count.
+      // Safe: the pointer stays within the array, because `written < bytes.count`.
       let count = unsafe bytes.withUnsafeBytes { buffer in
         unsafe write(descriptor, buffer.baseAddress! + written, buffer.count - written)
       }
@@ -151,7 +151,7 @@ public enum FileSystem {
         // A non-blocking pipe is full. Wait for its reader.
         if code == EAGAIN {
           var request = pollfd(fd: descriptor, events: Int16(POLLOUT), revents: 0)
-          _ = unsafe poll(&request, 1, -1)  // poll writes only to `request`.
+          _ = unsafe poll(&request, 1, -1)  // Safe: poll writes only to `request`.
         }
       }
       written += max(0, count)

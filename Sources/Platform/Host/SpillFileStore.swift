@@ -37,7 +37,7 @@ public final class SpillFileStore: ScratchStore {
     if let name = names.first(where: { $0 != Self.marker && !(isMarked && Self.isBlockName($0)) }) {
       throw .occupied(name: name)
     }
-    // The C call only borrows the path.
+    // Safe: the C call only borrows the path.
     descriptor = unsafe nocturne_open_locked(Path.join(folder, Self.marker))
     if descriptor == -EWOULDBLOCK { throw .taken }
     if descriptor < 0 { throw .file(FileError("write", folder, code: descriptor)) }
@@ -55,7 +55,7 @@ public final class SpillFileStore: ScratchStore {
     precondition(Self.isBlockName(name), "a block named \(name)")
     let path = Path.join(folder, name)
     do throws(FileError) {
-      // The C call only borrows the path.
+      // Safe: the C call only borrows the path.
       let file = unsafe nocturne_open_new(path)
       guard file >= 0 else { throw FileError("write", path, code: file) }
       do throws(SystemError) {
@@ -89,7 +89,7 @@ public final class SpillFileStore: ScratchStore {
     }
     try? FileSystem.remove(Path.join(folder, Self.marker))
     closeDescriptor(descriptor)
-    // rmdir only borrows the path. It keeps a folder that another process has filled.
+    // Safe: rmdir only borrows the path. It keeps a folder that another process has filled.
     for folder in created.reversed() { unsafe rmdir(folder) }
   }
 

@@ -63,7 +63,7 @@ public struct Subprocess: Sendable {
   /// Waits for a child, and returns its exit code or 128 plus its signal; nil after an error.
   static func wait(for child: pid_t) -> CInt? {
     var status: CInt = 0
-    // waitpid writes only to `status`.
+    // Safe: waitpid writes only to `status`.
     while unsafe waitpid(child, &status, 0) < 0 {
       if errno != EINTR { return nil }
     }
@@ -72,11 +72,11 @@ public struct Subprocess: Sendable {
 
   /// Starts the process. By default it inherits the standard streams.
   func spawn(output: CInt = -1, errors: CInt = -1) throws(FileError) -> pid_t {
-    // A null-terminated `argv` of C string copies, which are freed on return.
+    // Safe: this `argv` is null-terminated, and its strings are freed only on return.
     var words = unsafe ([executable] + arguments).map { unsafe strdup($0) } + [nil]
-    defer { unsafe words.forEach { unsafe free($0) } }  // Each string came from strdup.
+    defer { unsafe words.forEach { unsafe free($0) } }  // Safe: each string came from strdup.
     var child: pid_t = 0
-    // The strings outlive the call, and the child gets its own copy.
+    // Safe: the strings outlive the call, and the child gets its own copy.
     let code = unsafe nocturne_spawn(executable, &words, output, errors, &child)
     guard code == 0 else { throw FileError("run", executable, code: code) }
     return child
@@ -90,7 +90,7 @@ public struct Subprocess: Sendable {
     var pipes = [output, errors].map { pollfd(fd: $0, events: Int16(POLLIN), revents: 0) }
     do throws(SystemError) {
       while pipes.contains(where: { $0.fd >= 0 }) {
-        // poll writes only to the two entries. It skips a descriptor of -1.
+        // Safe: poll writes only to the two entries. It skips a descriptor of -1.
         while unsafe poll(&pipes, 2, -1) < 0 {
           if errno != EINTR { throw SystemError(code: errno) }
         }
@@ -113,7 +113,7 @@ final class Pipe {
 
   init(_ purpose: String) throws(FileError) {
     var ends: [CInt] = [0, 0]
-    // The call fills exactly two descriptors.
+    // Safe: the call writes exactly two descriptors.
     let code = unsafe nocturne_pipe(&ends)
     guard code == 0 else { throw FileError("run", purpose, code: code) }
     reading = ends[0]

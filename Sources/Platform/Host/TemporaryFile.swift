@@ -19,7 +19,7 @@ struct TemporaryFile {
     nocturne_extend_grace_period()
     let parent = Path.parent(of: target)
     // Lock the parent, so that no process removes the new file before it is locked.
-    // The C calls only borrow their paths.
+    // Safe: the C calls only borrow their paths.
     let parentLock = unsafe nocturne_open_read(parent.isEmpty ? "." : parent)
     if parentLock >= 0 { _ = nocturne_lock(parentLock, 1) }
     defer { if parentLock >= 0 { close(parentLock) } }
@@ -49,7 +49,7 @@ struct TemporaryFile {
     for name in try FileSystem.names(in: folder) where isTemporaryName(name) {
       let path = Path.join(folder, name)
       if FileSystem.kind(of: path) == .other { continue }
-      // The C call only borrows the path.
+      // Safe: the C call only borrows the path.
       let descriptor = unsafe nocturne_open_read(path)
       if descriptor < 0 { continue }
       defer { close(descriptor) }

@@ -9,33 +9,33 @@ struct Thread {
   /// The number of threads that are started and not yet joined.
   static let liveCount = Atomic(0)
 
-  // The C code owns this memory until `join`.
+  // Safe: the C code owns this memory until `join`.
   private let handle: UnsafeMutableRawPointer
 
   /// Starts a thread; returns nil if the system cannot create it.
   init?(_ body: @escaping @Sendable () -> Void) {
-    // Retained here, released by the thread once it has run.
+    // Safe: the box is retained here, and the new thread releases it.
     let box = unsafe Unmanaged.passRetained(Box(body))
     var handle: UnsafeMutableRawPointer?
-    // The closure captures nothing; the argument is the box from above.
+    // Safe: the closure captures nothing, and its argument is the retained box.
     let code = unsafe nocturne_start_thread(
       { argument in
-        // Balances `passRetained`.
+        // Safe: this release balances `passRetained`.
         let box = unsafe Unmanaged<Box>.fromOpaque(argument!).takeRetainedValue()
         box.body()
       }, box.toOpaque(), 8 << 20, &handle)
-    // The call sets the handle on success.
+    // Safe: the call sets the handle on success.
     guard code == 0, let started = unsafe handle else {
-      unsafe box.release()  // No thread will release the box.
+      unsafe box.release()  // Safe: no thread will release the box.
       return nil
     }
-    unsafe self.handle = started  // Valid until `join`.
+    unsafe self.handle = started  // Safe: valid until `join`.
     Self.liveCount.add(1, ordering: .relaxed)
   }
 
   /// Waits for the thread to end. Call it once.
   func join() {
-    unsafe nocturne_join(handle)  // The handle is valid until here.
+    unsafe nocturne_join(handle)  // Safe: the handle is valid until here.
     Self.liveCount.subtract(1, ordering: .relaxed)
   }
 

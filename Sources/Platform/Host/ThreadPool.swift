@@ -75,7 +75,7 @@ private final class SharedTask: @unchecked Sendable {
   /// Wakes the threads to call `body`. Nil makes them exit.
   func begin(_ body: (@Sendable (Int) -> Void)?, by threads: Int) {
     self.body = body
-    unsafe trapLabel = nocturne_trap_label()  // Valid until `finish`.
+    unsafe trapLabel = nocturne_trap_label()  // Safe: valid until `finish`.
     working.store(threads, ordering: .relaxed)
     begun.increment()
   }
@@ -92,7 +92,7 @@ private final class SharedTask: @unchecked Sendable {
     while true {
       task = begun.wait(after: task)
       guard let body else { return }
-      // The label is valid until this thread reports that it has finished.
+      // Safe: the label is valid until this thread reports that it has finished.
       unsafe nocturne_set_trap_label(trapLabel)
       body(number)
       nocturne_set_trap_label(nil)
@@ -103,24 +103,24 @@ private final class SharedTask: @unchecked Sendable {
   }
 }
 
-/// A counter whose next increment threads can wait for. Safe, because the C code is thread-safe.
+/// A counter on which threads can wait for an increment. Safe: the C code is thread-safe.
 @safe
 private final class EventCounter: @unchecked Sendable {
-  // Valid until `deinit`.
+  // Safe: the handle is valid until `deinit`.
   private let handle: UnsafeMutableRawPointer
 
   init() {
-    // Freed in `deinit`.
+    // Safe: only `deinit` frees the counter.
     guard let handle = unsafe nocturne_make_counter() else {
       preconditionFailure("no memory for a thread")
     }
     unsafe self.handle = handle
   }
 
-  deinit { unsafe nocturne_free_counter(handle) }  // No thread waits any more.
+  deinit { unsafe nocturne_free_counter(handle) }  // Safe: no thread waits any more.
 
-  func increment() { unsafe nocturne_increment_counter(handle) }  // Valid until `deinit`.
+  func increment() { unsafe nocturne_increment_counter(handle) }  // Safe: valid until `deinit`.
 
-  // Valid until `deinit`.
+  // Safe: the handle is valid until `deinit`.
   func wait(after last: UInt32) -> UInt32 { unsafe nocturne_await_counter(handle, last) }
 }

@@ -32,7 +32,7 @@ public enum Traps {
   /// Returns the result of `body`, or nil without calling it if `label` is known to trap.
   public static func unlessTrapped<Value>(_ label: String, _ body: () -> Value) -> Value? {
     if trappedLabels.withLock({ $0.contains(label) }) { return nil }
-    // The outer label is restored before the C string ends.
+    // Safe: the outer label is restored before the C string is freed.
     return unsafe label.withCString { text in
       let outer = unsafe nocturne_trap_label()
       unsafe nocturne_set_trap_label(text)
@@ -61,7 +61,7 @@ public enum Traps {
   ) -> [UInt8]? {
     guard canProbe else { return nil }
     let probe = Probe {
-      // In this probe, every label comes from strdup, and is freed after it is replaced.
+      // Safe: every label here comes from strdup, and is freed only after it is replaced.
       unsafe nocturne_set_trap_label(strdup(""))
       body { bytes in
         let old = unsafe nocturne_trap_label()

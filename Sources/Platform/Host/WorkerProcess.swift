@@ -40,7 +40,7 @@ public enum WorkerProcess {
   public static func supervise(backtrace: Bool, onTrap: (String) -> Void) -> Role {
     if supervisorState == ["off"] || attachToSupervisor(backtrace: backtrace) { return .worker }
     let style = "interactive=no,threads=crashed,registers=none,images=none,limit=12,top=0"
-    if backtrace { unsafe setenv("SWIFT_BACKTRACE", style, 0) }  // setenv copies its arguments.
+    if backtrace { unsafe setenv("SWIFT_BACKTRACE", style, 0) }  // Safe: setenv copies strings.
     signal(SIGCHLD, SIG_DFL)  // An inherited SIG_IGN would discard the worker's exit code.
     var (trapped, writes) = ([String](), 0)
     for _ in 0...maxRestarts {
@@ -81,7 +81,7 @@ public enum WorkerProcess {
     else { return nil }
     let inherited = dup(pipe.writing)  // The copy stays open across exec.
     let state = ["\(getpid())", "\(inherited)", "\(writesToSkip)"] + trapped
-    // Both calls only borrow their strings, and no other thread reads the environment.
+    // Safe: both calls only borrow their strings, and no other thread reads the environment.
     unsafe setenv(variable, state.joined(separator: separator), 1)
     defer { unsafe unsetenv(variable) }
     let arguments = Array(CommandLine.arguments.dropFirst())
@@ -100,7 +100,7 @@ public enum WorkerProcess {
     guard hasSupervisor, let parent = pid_t(state[0]), let pipe = CInt(state[1]),
       let writesToSkip = Int(state[2])
     else { return false }
-    unsafe unsetenv(variable)  // The name is only borrowed. Our children are not workers.
+    unsafe unsetenv(variable)  // Safe: the name is only borrowed. Our children are not workers.
     nocturne_become_worker(parent, pipe, backtrace)
     output.withLock { $0 = (pipe, writesToSkip) }
     if state.count > 3 { Traps.resume(after: state[3...]) }

@@ -7,21 +7,23 @@ enum SpinModel {
     func anyManagerIn(_ state: Int) -> String {
       (0..<managers).map { "manager[\($0)] == \(state)" }.joined(separator: " || ")
     }
-    func step(_ text: String) -> String { "  :: d_step { \(text); CONSISTENT }" }
+    func atomicStep(_ text: String) -> String { "  :: d_step { \(text); CONSISTENT }" }
     var lines = [
       "byte manager[\(managers)]; byte coordinator; short prepared, sent; bit commit, abort;",
       "#define CONSISTENT assert(!((\(anyManagerIn(2))) && (\(anyManagerIn(3)))))",
       "active proctype protocol() {", "  do",
-      step("coordinator == 0 && prepared == \(1 << managers - 1) -> coordinator = 1; commit = 1"),
-      step("coordinator == 0 -> coordinator = 2; abort = 1"),
+      atomicStep(
+        "coordinator == 0 && prepared == \(1 << managers - 1) -> coordinator = 1; commit = 1"),
+      atomicStep("coordinator == 0 -> coordinator = 2; abort = 1"),
     ]
     for manager in 0..<managers {
       let bit = 1 << manager
       lines += [
-        step("coordinator == 0 && (sent & \(bit)) != 0 -> prepared = prepared | \(bit)"),
-        step("manager[\(manager)] == 0 -> manager[\(manager)] = 1; sent = sent | \(bit)"),
-        step("manager[\(manager)] == 0 -> manager[\(manager)] = 3"),
-        step("commit -> manager[\(manager)] = 2"), step("abort -> manager[\(manager)] = 3"),
+        atomicStep("coordinator == 0 && (sent & \(bit)) != 0 -> prepared = prepared | \(bit)"),
+        atomicStep("manager[\(manager)] == 0 -> manager[\(manager)] = 1; sent = sent | \(bit)"),
+        atomicStep("manager[\(manager)] == 0 -> manager[\(manager)] = 3"),
+        atomicStep("commit -> manager[\(manager)] = 2"),
+        atomicStep("abort -> manager[\(manager)] = 3"),
       ]
     }
     return (lines + ["  od", "}"]).joined(separator: "\n") + "\n"

@@ -51,16 +51,16 @@ private func runCheck(
 
 extension CheckOptions {
   fileprivate init(_ arguments: ParsedArguments) {
-    func list(_ option: Option) -> [String]? {
+    func commaSeparatedValues(_ option: Option) -> [String]? {
       arguments.text(option)?.split(separator: ",", omittingEmptySubsequences: false).map(
         String.init)
     }
     self.init(properties: arguments.texts(.property), variant: arguments.text(.variant))
-    bounds = (list(.bounds) ?? []).map { text in
+    bounds = (commaSeparatedValues(.bounds) ?? []).map { text in
       let key = text.prefix { $0 != "=" }
       return Setting(key: String(key), value: String(text.dropFirst(key.count + 1)))
     }
-    reductions = list(.reduce)?.compactMap(CheckSettings.Reduction.init)
+    reductions = commaSeparatedValues(.reduce)?.compactMap(CheckSettings.Reduction.init)
     search = arguments.text(.search).flatMap(ModelRequest.Search.init) ?? search
     walks = RandomWalks(
       seed: arguments.number(.seed).flatMap { try? Seed($0) } ?? walks.seed,

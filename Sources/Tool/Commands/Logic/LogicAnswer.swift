@@ -75,12 +75,12 @@ enum LogicAnswer {
 
   private static func lines(_ check: FormulaAnalysis) -> [String] {
     let undecided = "undecided, as its automata would be too large"
-    func word(_ isTrue: Bool) -> String { isTrue ? "yes" : "no" }
+    func yesOrNo(_ isTrue: Bool) -> String { isTrue ? "yes" : "no" }
     return [
-      "satisfiable: " + word(check.isSatisfiable),
-      "valid: " + word(check.isValid),
+      "satisfiable: " + yesOrNo(check.isSatisfiable),
+      "valid: " + yesOrNo(check.isValid),
       "class: " + (check.propertyClass?.rawValue ?? undecided),
-      "stutter-invariant: " + (check.isStutterInvariant.map(word) ?? undecided),
+      "stutter-invariant: " + (check.isStutterInvariant.map(yesOrNo) ?? undecided),
     ]
   }
 

@@ -79,12 +79,12 @@ package struct LogicBatch {
       let bytes = line <= text.lineCount ? text.lineBytes(line) : []
       if bytes.isEmpty { continue }
       let fields = Self.fields(bytes)
-      func value(_ index: Int) -> String { index < fields.count ? fields[index] : "" }
+      func fieldInColumn(_ index: Int) -> String { index < fields.count ? fields[index] : "" }
       var json = JSONWriter()
       let (answer, diagnostics) =
         fields.count > width
         ? (nil, [tooManyFieldsError(line, fields.count)])
-        : answer(columnIndices.map(value), dialectColumn.map(value))
+        : answer(columnIndices.map(fieldInColumn), dialectColumn.map(fieldInColumn))
       json.object { json in
         json.field("row", line - 1)
         answer?.write(&json)

@@ -46,12 +46,14 @@ enum LogicQuestion {
   private static func parseWord(
     _ verb: String, _ names: [String], _ arguments: ParsedArguments
   ) throws(Problem) -> Word {
-    func letters(_ option: Option) throws(Problem) -> [[String]] {
+    func parseLetters(_ option: Option) throws(Problem) -> [[String]] {
       let text = arguments.text(option) ?? ""
       if let letters = Word.parseLetters(text, among: names) { return letters }
       throw Problem(reason: "'\(text)' of '--\(option.name)' is no word")
     }
-    let (finite, prefix, cycle) = try (letters(.finite), letters(.prefix), letters(.cycle))
+    let (finite, prefix, cycle) = try (
+      parseLetters(.finite), parseLetters(.prefix), parseLetters(.cycle)
+    )
     if arguments.has(.finite), !finite.isEmpty { return Word(prefix: finite) }
     if !cycle.isEmpty { return Word(prefix: prefix, cycle: cycle) }
     let infinite = verb == "monitor" ? "" : "--cycle W, with --prefix W before it, or "

@@ -8,14 +8,17 @@ enum IneffectiveOptions {
 
   static func rules(for line: ParsedArguments, _ program: Program) -> [Rule] {
     let verb = line.operands.first ?? ""
-    func sets(_ key: String) -> Bool {
+    func overridesField(_ key: String) -> Bool {
       line.settings.contains { $0.key == key || $0.key.hasPrefix(key + ".") }
     }
     let common: [Rule] = [
       (line.has(.json), [.verbose], "the JSON document is always complete"),
-      (line.has(.variant) && sets("variant"), [.set], "'--variant' replaces the field 'variant'"),
       (
-        line.command != .check && sets("check"), [.set],
+        line.has(.variant) && overridesField("variant"), [.set],
+        "'--variant' replaces the field 'variant'"
+      ),
+      (
+        line.command != .check && overridesField("check"), [.set],
         "only 'check' reads the fields under 'check'"
       ),
     ]

@@ -2,7 +2,7 @@ public import Determinism
 import Diagnostics
 public import Runner
 
-/// The value of an option, checked against its ``Option/Form-swift.enum``.
+/// The value of an option, checked against the format that the option requires.
 public enum OptionValue: Hashable, Sendable {
   case text(String)
   case number(UInt64)

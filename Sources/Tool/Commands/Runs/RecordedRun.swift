@@ -69,7 +69,7 @@ struct RecordedRun {
   func discrepancy(with replay: RunReport, isWhole: Bool) -> (
     exit: ExitCode, diagnostic: Diagnostic
   )? {
-    func warning(_ message: String, hint: String) -> Diagnostic {
+    func makeWarning(_ message: String, hint: String) -> Diagnostic {
       Diagnostic(
         file: folder, position: SourcePosition(line: 1, column: 1),
         code: RecordDiagnostic.otherResult,
@@ -84,11 +84,12 @@ struct RecordedRun {
         "the run of seed \(seed) differs from the recorded one: its digest is \(digest) now"
       return (
         .unmet,
-        warning(message, hint: "the scenario is the same, so the result was made by another build")
+        makeWarning(
+          message, hint: "the scenario is the same, so the result was made by another build")
       )
     }
     guard isWhole, !report.isMet, replay.isMet else { return nil }
     let message = "seed \(seed) passes, but the recorded result is \(report.conclusion)"
-    return (ExitCode(report), warning(message, hint: "report.txt in the folder says why"))
+    return (ExitCode(report), makeWarning(message, hint: "report.txt in the folder says why"))
   }
 }

@@ -10,7 +10,7 @@ import Reporting
     let message: String
   }
 
-  // Closed by `deinit`.
+  // Safe: the handle is valid until `deinit` closes it.
   private var handle: OpaquePointer?
 
   private static let schema = [
@@ -35,10 +35,12 @@ import Reporting
 
   /// Builds the index. Damaged results get the exit code 65, and unfinished runs get 2.
   init(_ root: String, _ console: any Console) throws(Failure) {
-    // If opening fails, SQLite still returns a handle, and the first statement reports the error.
+    // Safe: SQLite returns a handle even if opening fails; the first statement reports the error.
     unsafe sqlite3_open(":memory:", &handle)
     for statement in Self.schema { try run(statement) }
-    func add(_ path: String, _ exit: ExitCode?, _ command: String, _ json: String) throws(Failure) {
+    func insertResultRow(_ path: String, _ exit: ExitCode?, _ command: String, _ json: String)
+      throws(Failure)
+    {
       try run(
         """
         REPLACE INTO folders SELECT ?1, iif(json_valid(?4), coalesce(nullif(?2, ''), ?4->>'exit', 65), 65), ?3,
@@ -55,24 +57,24 @@ import Reporting
         console.writeErrorLine("warning: '\(entry.path)' is damaged, or of another version")
       }
       let command = String(entry.text(ResultFolder.commandFile).prefix { $0 != "\n" })
-      try add(
+      try insertResultRow(
         entry.path, entry.report.map { ExitCode($0) }, command,
         entry.isDamaged ? "" : entry.text("result.json"))
     }
     for gap in tree.gaps {
       let exit = ExitCode(gap.report)
       let json = RunDocument([gap.report], exit: Int(exit.rawValue)).json(command: "plan")
-      try add(gap.path, exit, ShellQuoting.commandLine(gap.plan.command), json)
+      try insertResultRow(gap.path, exit, ShellQuoting.commandLine(gap.plan.command), json)
     }
     try run("PRAGMA query_only = 1")
   }
 
-  deinit { unsafe sqlite3_close(handle) }  // Every statement is finalised.
+  deinit { unsafe sqlite3_close(handle) }  // Safe: every statement is finalised.
 
   /// Runs one statement.
   @discardableResult
   func run(_ sql: String, _ values: [String] = []) throws(Failure) -> QueryResult {
-    // The statement lives within this call, and every text is copied at once.
+    // Safe: the statement lives only within this call, and every string is copied at once.
     var statement: OpaquePointer?
     defer { unsafe sqlite3_finalize(statement) }
     var code = unsafe sqlite3_prepare_v2(handle, sql, -1, &statement, nil)

@@ -34,7 +34,7 @@ struct Shard: Canonical {
 }
 
 extension ScenarioRun {
-  /// Runs a part of the seeds of every case, given as `3/16`, and writes it for `merge`.
+  /// Runs one shard, such as `3/16`, of every case, and saves the result for `merge`.
   func perform(shard text: String) throws(RunFailure) -> ExitCode {
     let numbers = text.split(separator: "/", omittingEmptySubsequences: false).map { Int($0) ?? 0 }
     var shard = Shard(number: numbers[0], count: numbers.last ?? 0)

@@ -143,7 +143,7 @@ enum ChecksummedFile {
       hint: "name another file, or remove this one first")
   }
 
-  /// Whether `path` exists and is not an unmodified output file with this comment marker.
+  /// Whether `path` exists but lacks a valid checksum line that starts with `comment`.
   static func belongsToUser(_ path: String, comment: String = "#") -> Bool {
     guard let kind = FileSystem.kind(of: path) else { return false }
     guard kind == .file, let bytes = try? FileSystem.content(of: path, limit: 1 << 26) else {
@@ -171,8 +171,8 @@ extension ResultFolder {
 }
 
 extension Subcommand {
-  /// Wraps an action that reads stored records, and turns a trap into a diagnostic. Anyone can
-  /// recompute a checksum, so the numbers may overflow or contradict each other.
+  /// Wraps an action that reads stored results, and reports a trap as a damaged result. A forged
+  /// file can have a valid checksum, but numbers that overflow or contradict each other.
   static func readingRecords(
     _ body:
       @escaping @Sendable (ParsedArguments, any Console, Program) throws(RunFailure) ->

@@ -20,15 +20,15 @@ private func listAll(
   if let name = arguments.text(.propositions) {
     return listing.showPropositions(of: name, arguments, console)
   }
-  func shows(_ part: Option) -> Bool { chosen.isEmpty || arguments.has(part) }
+  func isSectionShown(_ part: Option) -> Bool { chosen.isEmpty || arguments.has(part) }
   if arguments.has(.json) {
-    console.writeLine(listing.jsonDocument(shows))
+    console.writeLine(listing.jsonDocument(isSectionShown))
     return .met
   }
-  if shows(.scenarios) { listing.showScenarios(console) }
-  if shows(.systems) { listing.showSystems(console) }
-  if shows(.models) { listing.showModels(console) }
-  if shows(.mutants) { listing.showMutants(console) }
+  if isSectionShown(.scenarios) { listing.showScenarios(console) }
+  if isSectionShown(.systems) { listing.showSystems(console) }
+  if isSectionShown(.models) { listing.showModels(console) }
+  if isSectionShown(.mutants) { listing.showMutants(console) }
   return .met
 }
 
@@ -100,18 +100,18 @@ struct Listing {
   }
 
   /// The document of `list --json`. Parts that are not shown are empty.
-  func jsonDocument(_ shows: (Option) -> Bool) -> String {
+  func jsonDocument(_ isSectionShown: (Option) -> Bool) -> String {
     var json = JSONWriter()
     json.envelope(command: "list", exit: 0) { json in
-      json.objects("scenarios", of: shows(.scenarios) ? scenarios : []) { json, line in
+      json.objects("scenarios", of: isSectionShown(.scenarios) ? scenarios : []) { json, line in
         json.field("name", line.name)
         json.field("system", line.system)
         json.array("variants", of: line.variants)
         json.array("cases", of: line.cases)
       }
-      json.array("systems", of: shows(.systems) ? systems.map(\.schema.name) : [])
+      json.array("systems", of: isSectionShown(.systems) ? systems.map(\.schema.name) : [])
       json.array("mutants") { json in
-        for system in systems where shows(.mutants) {
+        for system in systems where isSectionShown(.mutants) {
           for mutant in system.schema.mutants {
             json.object { json in
               json.field("name", mutant.name)
@@ -122,7 +122,7 @@ struct Listing {
         }
       }
       json.array("behaviours") { json in
-        for system in systems where shows(.systems) {
+        for system in systems where isSectionShown(.systems) {
           for behaviour in system.schema.behaviours {
             json.object { json in
               json.field("name", behaviour.name)
@@ -134,7 +134,7 @@ struct Listing {
           }
         }
       }
-      json.objects("models", of: shows(.models) ? models : []) { $0.writeFields(of: $1) }
+      json.objects("models", of: isSectionShown(.models) ? models : []) { $0.writeFields(of: $1) }
       json.array("propositions", of: [])
     }
     return json.text

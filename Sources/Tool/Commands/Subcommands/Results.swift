@@ -13,7 +13,7 @@ extension Subcommand {
       "list [TEXT] | show PATH | query SQL", count: 1...2, kind: .verb(["list", "show", "query"]))
   ) { arguments, console, _ in
     let (verb, word) = (arguments.operands[0], arguments.operands.dropFirst().first ?? "")
-    func refuse(_ message: String, hint: String) -> ExitCode {
+    func failWithQueryError(_ message: String, hint: String) -> ExitCode {
       let diagnostic = CommandLineText(["results"] + arguments.operands)
         .diagnostic(RecordDiagnostic.badQuery, at: arguments.operands.count, message, hint: hint)
       return Command.refuse([diagnostic], word.isEmpty ? .usage : .badInput, arguments, console)
@@ -24,7 +24,7 @@ extension Subcommand {
         let root = places.first { FileSystem.kind(of: $0) == .folder } ?? ""
         let rows = try ResultIndex(root, console).run("SELECT path, exit FROM results").rows
         guard rows.count == 1 else {
-          return refuse(
+          return failWithQueryError(
             "'show' needs the path of exactly one result",
             hint: "'nocturne results list' prints the paths")
         }
@@ -32,7 +32,8 @@ extension Subcommand {
         if result.isDamaged { return RunFailure.damaged(result.path).report(arguments, console) }
         let text = result.text(arguments.has(.json) ? "result.json" : "report.txt")
         if text.isEmpty {
-          return refuse("the run has no result yet", hint: "run it again, or merge its shards")
+          return failWithQueryError(
+            "the run has no result yet", hint: "run it again, or merge its shards")
         }
         console.write(text)
         return rows[0][1].flatMap { Int32($0) }.flatMap(ExitCode.init(rawValue:)) ?? .badInput
@@ -42,7 +43,7 @@ extension Subcommand {
       console.write(arguments.has(.json) ? result.json : result.text)
       return .met
     } catch {
-      return refuse(error.message, hint: indexViews)
+      return failWithQueryError(error.message, hint: indexViews)
     }
   }
 

@@ -6,13 +6,16 @@ extension Template {
   ///
   /// - Parameter package: The absolute path of this package's sources.
   static func system(from package: String) throws(FileError) -> Template {
-    func renamed(_ path: String) throws(FileError) -> String {
+    func readAsTemplate(_ path: String) throws(FileError) -> String {
       String(decoding: try FileSystem.content(of: Path.join(package, path)), as: UTF8.self)
         .replacing("signed-vote", with: "{{DASHED}}").replacing("signedVote", with: "mine")
     }
     return Template(files: [
-      ("Sources/{{NAME}}/Protocol.swift", try renamed("Sources/Systems/SignedVote/Protocol.swift")),
-      ("scenarios/{{DASHED}}.yaml", try renamed("scenarios/examples/signed-vote.yaml")),
+      (
+        "Sources/{{NAME}}/Protocol.swift",
+        try readAsTemplate("Sources/Systems/SignedVote/Protocol.swift")
+      ),
+      ("scenarios/{{DASHED}}.yaml", try readAsTemplate("scenarios/examples/signed-vote.yaml")),
       ("Sources/{{NAME}}/main.swift", "import Commands\n\nCommand.main(systems: [.mine]).exit()\n"),
       ("Tests/{{NAME}}Tests/ScenarioTests.swift", tests),
       ("Package.swift", manifest), ("nocturne", launcher), ("README.md", readme),

@@ -128,7 +128,7 @@ package struct CheckJob {
   }
 
   private func failure(for error: CheckFailure) -> RunFailure {
-    func diagnose(_ reason: String, hint: String? = nil) -> [Diagnostic] {
+    func engineError(_ reason: String, hint: String? = nil) -> [Diagnostic] {
       .atCheck(
         [name], CheckDiagnostic.engineFailure, "'\(name)' cannot be checked: \(reason)", hint: hint)
     }
@@ -136,20 +136,20 @@ package struct CheckJob {
     case .unsupported(let obstacle): .diagnostics(diagnostics(for: obstacle))
     case .engine(.checkpoint(let error)):
       options.checkpoint?.failure(for: error, subject: name)
-        ?? .internalFault(diagnose("the search cannot be saved"))
+        ?? .internalFault(engineError("the search cannot be saved"))
     case .engine(.spill(let error)):
-      spillFolder?.failure(for: error) ?? .internalFault(diagnose("the search cannot spill"))
+      spillFolder?.failure(for: error) ?? .internalFault(engineError("the search cannot spill"))
     case .engine(.tooMany(let kind, let count)):
       .diagnostics(
-        diagnose(
+        engineError(
           "it has \(count) \(kind), and the maximum is 64",
           hint: "make it smaller, or check fewer properties with '--property'"))
     case .engine(.notRepeatable):
-      .internalFault(diagnose("it gives different steps for the same state"))
-    case .engine(.failed): .internalFault(diagnose("it reported an error in some state"))
-    case .engine(.unsound(let reason)): .internalFault(diagnose(reason))
+      .internalFault(engineError("it gives different steps for the same state"))
+    case .engine(.failed): .internalFault(engineError("it reported an error in some state"))
+    case .engine(.unsound(let reason)): .internalFault(engineError(reason))
     case .engine(.graph(let reason)):
-      .internalFault(diagnose("a formula cannot be checked: \(reason)"))
+      .internalFault(engineError("a formula cannot be checked: \(reason)"))
     }
   }
 

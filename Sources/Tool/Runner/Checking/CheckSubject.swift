@@ -5,18 +5,17 @@ package import Scenarios
 
 /// A compiled model or one case of a scenario, validated and ready for the model checker.
 package protocol CheckSubject {
-  /// The arguments after `nocturne check` that select the subject. The first is its name or path.
+  /// The arguments after `nocturne check` that select the target. The first is its name or path.
   var arguments: [String] { get }
   /// The names of the properties to check.
   var properties: [String] { get }
   var reductions: [CheckSettings.Reduction] { get }
   var warnings: [Diagnostic] { get }
 
-  /// Sets the subject's variant, bounds and default limits.
+  /// Sets the target's variant, bounds and default limits.
   func configure(_ request: inout ModelRequest)
   func search(_ request: ModelRequest) throws(CheckFailure) -> CheckOutcome
   func startWalk() throws(CheckFailure) -> any ModelWalk
-  /// Writes the subject's name and settings to a record.
   func label(_ record: inout CheckRecord)
   func addExpectations(to record: inout CheckRecord)
 }

@@ -66,7 +66,7 @@ public struct CheckpointFolder: Sendable {
   }
 
   func failure(for error: CheckpointError, subject: String) -> RunFailure {
-    func diagnose(_ file: String, _ code: CheckpointDiagnostic, _ message: String, hint: String)
+    func fileError(_ file: String, _ code: CheckpointDiagnostic, _ message: String, hint: String)
       -> [Diagnostic]
     {
       .inFile(Path.join(path, file), code, message, hint: hint)
@@ -78,20 +78,20 @@ public struct CheckpointFolder: Sendable {
       : "make room, or name a folder on another disk, and start again"
     return switch error {
     case .writeFailed(.missing(let file)):
-      .storage(diagnose(file, .writeFailed, "it is missing", hint: makeRoom))
+      .storage(fileError(file, .writeFailed, "it is missing", hint: makeRoom))
     case .writeFailed(.ioFailure(let file, let reason)):
-      .storage(diagnose(file, .writeFailed, reason, hint: makeRoom))
+      .storage(fileError(file, .writeFailed, reason, hint: makeRoom))
     case .store(.ioFailure(let file, let reason)):
-      .storage(diagnose(file, .damaged, reason, hint: "check the file's permissions"))
+      .storage(fileError(file, .damaged, reason, hint: "check the file's permissions"))
     case .store(.missing(let file)):
       .diagnostics(
-        diagnose(file, .damaged, "this part of the checkpoint is missing", hint: restart))
+        fileError(file, .damaged, "this part of the checkpoint is missing", hint: restart))
     case .damaged(let file):
       .diagnostics(
-        diagnose(file, .damaged, "this part of the checkpoint is damaged", hint: restart))
+        fileError(file, .damaged, "this part of the checkpoint is damaged", hint: restart))
     case .mismatch(let owner):
       .diagnostics(
-        diagnose(
+        fileError(
           "head", .fromAnotherSearch, "the checkpoint belongs to another search",
           hint: "it belongs to: \(owner.isEmpty ? "an unknown search" : owner)"))
     case .unsupportedForCompoundSearch:

@@ -36,13 +36,15 @@ extension LoadedScenario {
       return input
     } catch {
       guard case .diagnostics(var diagnostics) = error else { throw error }
-      // The user did not write these as `--set`, so point to their real source.
+      // These overrides come from `--bounds` or `check.with`, so point the errors there.
       for (index, diagnostic) in diagnostics.enumerated() {
-        func isCause(_ setting: Setting) -> Bool { diagnostic.file == "--set \(setting.argument)" }
-        if bounds.contains(where: isCause) {
+        func causedDiagnostic(_ setting: Setting) -> Bool {
+          diagnostic.file == "--set \(setting.argument)"
+        }
+        if bounds.contains(where: causedDiagnostic) {
           throw badBound(options, diagnostic.message, hint: diagnostic.hint)
         }
-        if let setting = fileOverrides.first(where: isCause),
+        if let setting = fileOverrides.first(where: causedDiagnostic),
           let source = scenarioCase.location(of: ["check", "with", setting.key])
         {
           diagnostics[index].relocate(to: source.range, in: source.text)

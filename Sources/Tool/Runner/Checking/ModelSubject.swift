@@ -102,7 +102,7 @@ extension ModelEntry {
 
   /// Returns the values of all bounds, in the model's order.
   fileprivate func chooseBounds(_ options: CheckOptions) throws(RunFailure) -> [Int] {
-    func failure(_ message: String, nearest: String? = nil) -> RunFailure {
+    func invalidBoundError(_ message: String, nearest: String? = nil) -> RunFailure {
       let known = bounds.map { "\($0.name) from \($0.range.lowerBound) to \($0.range.upperBound)" }
       let allowed = known.isEmpty ? "it has none" : "bounds: \(known.joined(separator: ", "))"
       return .usage(
@@ -113,14 +113,14 @@ extension ModelEntry {
     var values = [Int?](repeating: nil, count: bounds.count)
     for setting in options.bounds {
       guard let index = bounds.firstIndex(where: { $0.name == setting.key }) else {
-        throw failure(
+        throw invalidBoundError(
           "'\(name)' has no bound '\(setting.key)'",
           nearest: DidYouMean.nearest(to: setting.key, among: bounds.map(\.name)))
       }
       guard setting.value.allSatisfy(\.isNumber), let value = Int(setting.value),
         bounds[index].range.contains(value)
-      else { throw failure("'\(setting.argument)' is not a bound of '\(name)'") }
-      if values[index] != nil { throw failure("'\(setting.key)' is given twice") }
+      else { throw invalidBoundError("'\(setting.argument)' is not a bound of '\(name)'") }
+      if values[index] != nil { throw invalidBoundError("'\(setting.key)' is given twice") }
       values[index] = value
     }
     return zip(values, bounds).map { $0 ?? $1.defaultValue }

@@ -44,27 +44,27 @@ package enum ScenarioLocator {
 
   /// Explains why `find` returned nil for `word`.
   static func notFoundError(_ word: String, _ line: CommandLineText, at index: Int) -> Diagnostic {
-    func error(_ message: String, hint: String?) -> Diagnostic {
+    func makeError(_ message: String, hint: String?) -> Diagnostic {
       line.diagnostic(RunDiagnostic.unknownScenario, at: index, message, hint: hint)
     }
     switch FileSystem.kind(of: word) {
     case .folder:
       let isResult = FileSystem.kind(of: Path.join(word, ResultFolder.commandFile)) == .file
-      return error(
+      return makeError(
         "'\(word)' is a folder, not a scenario",
         hint: isResult
           ? "it holds results; 'nocturne replay' repeats them, and its run.txt holds the command"
           : "name the file of a scenario")
     case .other:
-      return error(
+      return makeError(
         "'\(word)' is a device or a pipe, not a file",
         hint: "name the file of a scenario")
     case nil where paths(named: word).count > 1:
-      return error(
+      return makeError(
         "several scenarios are named '\(word)'",
         hint: "give a path: " + paths(named: word).joined(separator: " or "))
     case .file, nil:
-      return error(
+      return makeError(
         "there is no scenario '\(word)'",
         hint: DidYouMean.hint(for: word, among: names, kind: "scenarios"))
     }

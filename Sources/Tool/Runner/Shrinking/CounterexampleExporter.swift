@@ -94,8 +94,8 @@ package struct CounterexampleExporter {
       + (expected.isEmpty ? "" : "\nexpect: {\(expected.joined(separator: ", "))}\n")
   }
 
-  /// Variants of a path to try, simplest first: without and with duplicated messages, and then both
-  /// with every step at time 0, because the model checker's clock stays at 0.
+  /// The schedules to try, simplest first: without and with duplicated messages. Both are then
+  /// repeated with every step at time 0, because the model checker's clock stays at 0.
   private static func replayVariants(of steps: [Schedule.Step]) -> [[Schedule.Step]] {
     let timed = [steps.map { $0.with { $0.keepsCopy = false } }, steps]
     return timed + timed.map { steps in steps.map { $0.with { $0.at = .zero } } }

@@ -178,8 +178,8 @@ struct Shrinker {
     return documents.contains { tryCandidate($0, steps) }
   }
 
-  /// Adds a placeholder schedule with only the client crashes and GST, which validation must see.
-  /// The real steps are passed to each run separately.
+  /// Adds a placeholder schedule, because validation must see the client crashes and GST. The real
+  /// steps are passed to each run separately.
   private func addPlaceholderSchedule(of document: inout ScenarioDocument, isHealed: Bool) {
     let steps = crashingClients.map { "{crash: \($0)}" } + (isHealed ? ["{heal: core}"] : [])
     if !steps.isEmpty { document.set("schedule", "[\(steps.joined(separator: ", "))]") }

@@ -33,7 +33,7 @@ package struct ScenarioSweep {
     UInt64(clamping: UInt128(seeds.count) * UInt128(input.cases.count))
   }
 
-  /// Runs the scenario. If shards have already run its seeds, `sums` holds their results by case.
+  /// Runs the scenario. If shards have already run its seeds, pass their totals, one per case.
   package func perform(sums: [CaseTotals]? = nil) throws(RunFailure) -> RunReport {
     var report = RunReport(input, seeds, [])
     for (index, scenarioCase) in input.cases.enumerated() {
@@ -89,7 +89,7 @@ package struct ScenarioSweep {
     return aggregator.report { input.replayLine(scenarioCase, seed: $0) }
   }
 
-  /// Returns the report with the cases marked that did not run or were not fully tested.
+  /// Marks the cases that did not run or were not fully tested.
   package func markingMissingWork(_ report: RunReport) -> RunReport {
     var report = report
     report.missing = input.cases.dropFirst(report.cases.count).map(\.name)
