@@ -13,35 +13,35 @@ public struct BLAKE2bStream: ~Copyable {
     Sodium.ensureInitialised()
     // Round up to the alignment, so that the second state is aligned too.
     stateSize = (crypto_generichash_statebytes() + 63) & ~63
-    // The type is noncopyable, so `deinit` frees this memory exactly once.
+    // Safe: the type is noncopyable, so `deinit` frees this memory exactly once.
     unsafe state = UnsafeMutableRawPointer.allocate(byteCount: 2 * stateSize, alignment: 64)
-    // libsodium's state is opaque, and requires only 64-byte alignment.
+    // Safe: libsodium's state is opaque, and requires only 64-byte alignment.
     _ = unsafe crypto_generichash_init(OpaquePointer(state), nil, 0, Bytes32.count)
   }
 
   deinit {
-    // This value is the only owner of the memory.
+    // Safe: this value is the only owner of the memory.
     unsafe state.deallocate()
   }
 
   public mutating func update(_ bytes: UnsafeRawBufferPointer) {
-    // The state is initialised and exclusively owned. libsodium does not keep `bytes`.
+    // Safe: the state is initialised and exclusively owned. libsodium does not keep `bytes`.
     _ = unsafe crypto_generichash_update(
       OpaquePointer(state), bytes.baseAddress?.assumingMemoryBound(to: UInt8.self),
       UInt64(bytes.count))
   }
 
   public mutating func update(_ bytes: [UInt8]) {
-    // The pointer does not outlive the call.
+    // Safe: the pointer does not outlive the call.
     unsafe bytes.withUnsafeBytes { unsafe update($0) }
   }
 
   /// The digest of the bytes so far. The stream remains usable.
   public mutating func snapshot() -> Digest {
-    // Finalising destroys a state, so finalise a copy. Both states are within the allocation.
+    // Safe: the allocation holds two states. Finalising destroys a state, so use a copy.
     let copy = unsafe state + stateSize
     unsafe copy.copyMemory(from: state, byteCount: stateSize)
-    // `digest` has room for 32 bytes, the output length set in `init`.
+    // Safe: `digest` has room for 32 bytes, the output length set in `init`.
     return unsafe Digest(
       Bytes32 { digest in
         _ = unsafe crypto_generichash_final(OpaquePointer(copy), digest, Bytes32.count)

@@ -21,10 +21,10 @@ public struct Bytes32: Hashable, Comparable, Canonical {
   /// - Precondition: `bytes.count == 32`.
   public init(bytes: [UInt8]) {
     precondition(bytes.count == Self.count, "\(bytes.count) bytes where 32 are needed")
-    func word(_ index: Int) -> UInt64 {
+    func bigEndianWord(_ index: Int) -> UInt64 {
       bytes[index * 8..<index * 8 + 8].reduce(0) { $0 << 8 | UInt64($1) }
     }
-    self.init(word(0), word(1), word(2), word(3))
+    self.init(bigEndianWord(0), bigEndianWord(1), bigEndianWord(2), bigEndianWord(3))
   }
 
   /// Parses exactly 64 hexadecimal digits, in either case.
@@ -41,7 +41,7 @@ public struct Bytes32: Hashable, Comparable, Canonical {
   }
 
   public var bytes: [UInt8] {
-    // The bytes are copied while the pointer is valid.
+    // Safe: the bytes are copied while the pointer is valid.
     unsafe withPointer { unsafe Array(UnsafeBufferPointer(start: $0, count: Self.count)) }
   }
 
@@ -72,7 +72,7 @@ public struct Bytes32: Hashable, Comparable, Canonical {
   /// Calls `body` with a temporary pointer to the 32 bytes.
   func withPointer<R>(_ body: (UnsafePointer<UInt8>) -> R) -> R {
     let words = (word0.bigEndian, word1.bigEndian, word2.bigEndian, word3.bigEndian)
-    // The tuple has no padding, and outlives the call.
+    // Safe: the tuple has no padding, and outlives the call.
     return unsafe Swift.withUnsafeBytes(of: words) {
       unsafe body($0.baseAddress.unsafelyUnwrapped.assumingMemoryBound(to: UInt8.self))
     }
@@ -81,7 +81,7 @@ public struct Bytes32: Hashable, Comparable, Canonical {
   /// Creates a value from the 32 bytes that `fill` writes.
   init(filledBy fill: (UnsafeMutablePointer<UInt8>) -> Void) {
     var words: (UInt64, UInt64, UInt64, UInt64) = (0, 0, 0, 0)
-    // The tuple has no padding and outlives the call. `UInt8` may alias any memory.
+    // Safe: the tuple has no padding and outlives the call. `UInt8` may alias any memory.
     unsafe withUnsafeMutableBytes(of: &words) {
       unsafe fill($0.baseAddress.unsafelyUnwrapped.assumingMemoryBound(to: UInt8.self))
     }

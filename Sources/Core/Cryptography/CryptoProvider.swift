@@ -111,7 +111,7 @@ public final class CryptoProvider {
     _ label: StaticString, _ seed: UInt64, role: String, index: UInt32
   ) -> Digest {
     var writer = CanonicalWriter()
-    // A static string is never freed. Seed and index have fixed widths, so no length is needed.
+    // Safe: a static string is never freed.
     label.withUTF8Buffer { unsafe writer.put(raw: UnsafeRawBufferPointer($0)) }
     writer.put(seed)
     writer.put(raw: Array(role.utf8))
@@ -171,7 +171,7 @@ public final class CryptoProvider {
     var fingerprint = base
     fingerprint.absorb(tag.word, 0)
     fingerprint.absorb(key.raw)
-    // The pointer does not outlive the call.
+    // Safe: the pointer does not outlive the call.
     unsafe scratch.withUnsafeBytes { unsafe fingerprint.absorb($0) }
     let words = fingerprint.words
     return Signature(
@@ -187,7 +187,7 @@ public final class CryptoProvider {
       counts.hits += 1
       return signature
     }
-    // The pointer does not outlive the call.
+    // Safe: the pointer does not outlive the call.
     let signature = unsafe scratch.withUnsafeBytes {
       unsafe Ed25519.sign($0, seed: record.seed, publicKey: record.publicKey)
     }
@@ -208,7 +208,7 @@ public final class CryptoProvider {
       counts.hits += 1
       return known
     }
-    // The pointer does not outlive the call.
+    // Safe: the pointer does not outlive the call.
     let isValid = unsafe scratch.withUnsafeBytes {
       unsafe Ed25519.verify(signature, of: $0, by: key)
     }
@@ -224,7 +224,7 @@ public final class CryptoProvider {
   private func fingerprint(by key: PublicKey) -> KeyedFingerprint {
     var fingerprint = base
     fingerprint.absorb(key.raw)
-    // The pointer does not outlive the call.
+    // Safe: the pointer does not outlive the call.
     unsafe scratch.withUnsafeBytes { unsafe fingerprint.absorb($0) }
     return fingerprint
   }

@@ -10,8 +10,8 @@ enum Ed25519 {
   static func publicKey(seed: Bytes32) -> PublicKey {
     Sodium.ensureInitialised()
     var secretKey = [UInt8](repeating: 0, count: Int(crypto_sign_SECRETKEYBYTES))
-    // The buffers have the sizes that libsodium expects. The secret key is discarded: it is just
-    // the seed followed by the public key.
+    // Safe: the buffers have the sizes that libsodium expects. The secret key is discarded: it is
+    // just the seed followed by the public key.
     return unsafe PublicKey(
       Bytes32 { publicKey in
         unsafe seed.withPointer { seed in
@@ -25,7 +25,7 @@ enum Ed25519 {
     _ message: UnsafeRawBufferPointer, seed: Bytes32, publicKey: PublicKey
   ) -> Signature {
     let secretKey = Signature(head: seed, tail: publicKey.raw)
-    // Both buffers have the 64 bytes that libsodium expects.
+    // Safe: both buffers have the 64 bytes that libsodium expects.
     return unsafe Signature { signature in
       unsafe secretKey.withPointer { secretKey in
         _ = unsafe crypto_sign_detached(
@@ -38,7 +38,7 @@ enum Ed25519 {
   static func verify(
     _ signature: Signature, of message: UnsafeRawBufferPointer, by key: PublicKey
   ) -> Bool {
-    // libsodium reads 64 bytes of signature and 32 bytes of key, which are the buffers' sizes.
+    // Safe: libsodium reads 64 bytes of signature and 32 bytes of key, the sizes of the buffers.
     unsafe signature.withPointer { signature in
       unsafe key.raw.withPointer { key in
         unsafe crypto_sign_verify_detached(
@@ -57,7 +57,7 @@ extension Signature {
       head.word0.bigEndian, head.word1.bigEndian, head.word2.bigEndian, head.word3.bigEndian,
       tail.word0.bigEndian, tail.word1.bigEndian, tail.word2.bigEndian, tail.word3.bigEndian
     )
-    // The tuple has no padding, and outlives the call.
+    // Safe: the tuple has no padding, and outlives the call.
     return unsafe Swift.withUnsafeBytes(of: words) {
       unsafe body($0.baseAddress.unsafelyUnwrapped.assumingMemoryBound(to: UInt8.self))
     }
@@ -66,7 +66,7 @@ extension Signature {
   /// Makes a signature of the 64 bytes that `fill` writes.
   init(filledBy fill: (UnsafeMutablePointer<UInt8>) -> Void) {
     var halves = (Bytes32(0, 0, 0, 0), Bytes32(0, 0, 0, 0))
-    // The tuple has no padding and outlives the call. `UInt8` may alias any memory.
+    // Safe: the tuple has no padding and outlives the call. `UInt8` may alias any memory.
     unsafe withUnsafeMutableBytes(of: &halves) {
       unsafe fill($0.baseAddress.unsafelyUnwrapped.assumingMemoryBound(to: UInt8.self))
     }

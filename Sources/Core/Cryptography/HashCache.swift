@@ -24,7 +24,7 @@ public final class HashCache {
         repeating: CacheEntry(high: 0, low: 0, digest: .zero), count: Self.size)
     }
     var fingerprint = base
-    // The pointer does not outlive the call.
+    // Safe: the pointer does not outlive the call.
     unsafe writer.withUnsafeBytes { unsafe fingerprint.absorb($0) }
     let (high, low) = fingerprint.words
     let index = Int(truncatingIfNeeded: low) & (Self.size - 1)

@@ -7,12 +7,12 @@ public enum Hashing {
   ///
   /// - Source: NIST, *Secure Hash Standard* (FIPS 180-4), §6.2.
   public static func sha256(_ bytes: [UInt8]) -> Digest {
-    // The pointer does not outlive the call.
+    // Safe: the pointer does not outlive the call.
     unsafe bytes.withUnsafeBytes { unsafe sha256($0) }
   }
 
   public static func sha256(_ bytes: UnsafeRawBufferPointer) -> Digest {
-    // `digest` has room for 32 bytes. libsodium accepts a null pointer for an empty message.
+    // Safe: `digest` has room for 32 bytes. libsodium accepts a null pointer for an empty message.
     unsafe Digest(
       Bytes32 { digest in
         _ = unsafe crypto_hash_sha256(
@@ -21,7 +21,7 @@ public enum Hashing {
   }
 
   public static func sha256(_ writer: borrowing CanonicalWriter) -> Digest {
-    // The pointer does not outlive the call.
+    // Safe: the pointer does not outlive the call.
     unsafe writer.withUnsafeBytes { unsafe sha256($0) }
   }
 
@@ -30,7 +30,7 @@ public enum Hashing {
   /// - Source: Saarinen and Aumasson, *The BLAKE2 Cryptographic Hash* (RFC 7693).
   public static func blake2b(_ bytes: [UInt8]) -> Digest {
     Sodium.ensureInitialised()
-    // `digest` has room for 32 bytes. libsodium accepts a null pointer for an empty message.
+    // Safe: `digest` has room for 32 bytes. libsodium accepts a null pointer for an empty message.
     return unsafe Digest(
       Bytes32 { digest in
         _ = unsafe crypto_generichash(digest, Bytes32.count, bytes, UInt64(bytes.count), nil, 0)

@@ -47,18 +47,18 @@ struct KeyedFingerprint: Hashable, Sendable {
     absorb(UInt64(count), 0)
     var offset = 0
     while count - offset >= 16 {
-      // The loop condition keeps both loads in bounds.
+      // Safe: the loop condition keeps both loads in bounds.
       unsafe absorb(Self.load(bytes, offset), Self.load(bytes, offset + 8))
       offset += 16
     }
     if offset == count { return }
     if count >= 8 {
-      // Both loads are in bounds. They may overlap earlier bytes, which is unambiguous because the
-      // length was hashed.
+      // Safe: both loads are in bounds. They may reread earlier bytes; this causes no collisions,
+      // because the length was hashed.
       unsafe absorb(Self.load(bytes, max(count - 16, 0)), Self.load(bytes, count - 8))
     } else {
       var rest: UInt64 = 0
-      // `index` is below `count`, so it is in bounds.
+      // Safe: `index` is below `count`, so it is in bounds.
       for index in 0..<count { rest = unsafe rest << 8 | UInt64(bytes[index]) }
       absorb(rest, 0)
     }
@@ -68,7 +68,7 @@ struct KeyedFingerprint: Hashable, Sendable {
   @inlinable
   @inline(__always)
   static func load(_ bytes: UnsafeRawBufferPointer, _ offset: Int) -> UInt64 {
-    // The callers stay in bounds.
+    // Safe: every caller passes an offset at least eight bytes before the end.
     unsafe bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self).littleEndian
   }
 

@@ -17,7 +17,7 @@ public struct Tag: Hashable, Sendable, CustomStringConvertible {
   /// - Precondition: The text is 1 to 8 printable ASCII bytes, without a space.
   @inlinable
   public init(_ text: StaticString) {
-    // A static string is never freed.
+    // Safe: a static string is never freed.
     let packed = text.withUTF8Buffer { unsafe Self.pack($0) }
     precondition(packed != 0, "a tag is 1 to 8 printable ASCII characters")
     word = packed

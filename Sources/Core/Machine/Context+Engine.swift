@@ -38,7 +38,7 @@ extension Context {
   @inlinable
   @inline(__always)
   public mutating func takeEffect(at position: Int) -> Effect<S> {
-    // The engine moves each initialised element out exactly once.
+    // Safe: the engine moves each initialised element out exactly once.
     unsafe (buffer + position).move()
   }
 

@@ -62,13 +62,13 @@ public struct Context<S: System>: ~Copyable {
     self.costs = costs
     self.choices = choices
     capacity = 64
-    // The context owns this memory, and `deinit` frees it.
+    // Safe: the context owns this memory, and `deinit` frees it.
     unsafe buffer = UnsafeMutablePointer<Effect<S>>.allocate(capacity: 64)
   }
 
   @inlinable
   deinit {
-    // The first `count` effects are initialised.
+    // Safe: the first `count` effects are initialised.
     unsafe buffer.deinitialize(count: effectCount)
     unsafe buffer.deallocate()
   }
@@ -181,13 +181,13 @@ public struct Context<S: System>: ~Copyable {
 
   /// The effects of the step so far, in order; for wrappers and tests.
   public var effects: [Effect<S>] {
-    // The first `count` effects are initialised.
+    // Safe: the first `count` effects are initialised.
     (0..<effectCount).map { unsafe buffer[$0] }
   }
 
   /// Removes and returns the effects from index `mark` on. ``perform(_:)`` puts an effect back.
   public mutating func removeEffects(since mark: Int) -> [Effect<S>] {
-    // The elements from `mark` on are initialised, and each is moved out once.
+    // Safe: the elements from `mark` on are initialised, and each is moved out once.
     let withdrawn = (mark..<effectCount).map { unsafe (buffer + $0).move() }
     effectCount = mark
     return withdrawn
@@ -201,7 +201,7 @@ public struct Context<S: System>: ~Copyable {
   @inline(__always)
   mutating func append(_ effect: consuming Effect<S>) {
     if effectCount == capacity { grow() }
-    // `effectCount` is below the capacity, and that element is uninitialised.
+    // Safe: `effectCount` is below the capacity, and that element is uninitialised.
     unsafe (buffer + effectCount).initialize(to: effect)
     effectCount += 1
   }
@@ -210,7 +210,7 @@ public struct Context<S: System>: ~Copyable {
   @inline(never)
   mutating func grow() {
     let larger = UnsafeMutablePointer<Effect<S>>.allocate(capacity: capacity * 2)
-    // The move leaves the old buffer uninitialised, so it can be freed.
+    // Safe: the move leaves the old buffer uninitialised, so it can be freed.
     unsafe larger.moveInitialize(from: buffer, count: effectCount)
     unsafe buffer.deallocate()
     unsafe buffer = larger

@@ -67,10 +67,11 @@ public struct Partition: Equatable, Sendable {
 
   /// Whether the partition, while active, blocks a directed link.
   public func blocks(from sender: NodeID, to receiver: NodeID) -> Bool {
-    func isBefore(_ one: NodeID, _ other: NodeID) -> Bool {
+    func isOnEarlierSide(_ one: NodeID, _ other: NodeID) -> Bool {
       sides.drop { !$0.contains(one) }.dropFirst().contains { $0.contains(other) }
     }
-    return isBefore(sender, receiver) || shape != .oneWay && isBefore(receiver, sender)
+    return isOnEarlierSide(sender, receiver)
+      || shape != .oneWay && isOnEarlierSide(receiver, sender)
   }
 }
 

@@ -100,7 +100,7 @@ public struct CaseAggregator: Sendable {
     return report
   }
 
-  /// The seeds in ascending order. If there are several, `totals.excusedSeeds` count as passing.
+  /// The seeds, ascending. In a sweep, a vacuous seed or one without an expected violation passes.
   private var sortedSeeds: [SeedSummary] {
     var seeds = totals.seeds.sorted { $0.seed < $1.seed }
     guard seeds.count > 1 else { return seeds }

@@ -1,8 +1,8 @@
-/// The verdicts and figures that a scenario expects of one case.
+/// The verdicts and metric values that a scenario expects of one case.
 public struct CaseExpectations: Sendable {
   /// Properties that are not listed get ``VerdictExpectation/implicit``.
   public var properties: [(name: String, expectation: VerdictExpectation)] = []
-  /// The limit on each figure, and the unit of the limit.
+  /// The bound on each metric, and the unit of the bound.
   public var figures: [(name: String, unit: String, limit: FigureLimit)] = []
 
   public init() {}

@@ -1,7 +1,7 @@
 import Determinism
 
 extension CaseReport {
-  /// Returns the figure with the given name, or nil if it has no value.
+  /// Returns the metric with the given name, or nil if it has no value.
   ///
   /// - `<stage>.min`, `.mean`, `.p50`, `.p90`, `.p95`, `.p99`, `.p999`, `.p9999`, `.max`, `.count`:
   ///   latencies over all seeds, in microseconds. A percentile with fewer than ten samples above it
@@ -29,25 +29,26 @@ extension CaseReport {
     }
   }
 
-  /// The names of the case's figures, in the order of `figures.csv`.
+  /// The names of the case's metrics, in the order of `figures.csv`.
   public var figureNames: [String] {
     var names: [String] = []
-    func add(_ prefix: String, _ parts: [String]) { names += parts.map { prefix + $0 } }
+    func addNames(_ prefix: String, _ parts: [String]) { names += parts.map { prefix + $0 } }
     for latency in measured.latencies + measured.details {
-      add("\(latency.stage).", LatencyRecord.figureNames)
+      addNames("\(latency.stage).", LatencyRecord.figureNames)
     }
-    add("", ["offered", "admitted", "completed", "rejected", "censored", "missed", "throughput"])
-    add("", ["virtualTime", "events", "queue.longest"])
-    add("memory.", ["peak", "quarter1", "quarter2", "quarter3", "quarter4", "history"])
-    add("messages.", ["sent", "delivered", "dropped", "duplicated", "bytes"])
+    addNames(
+      "", ["offered", "admitted", "completed", "rejected", "censored", "missed", "throughput"])
+    addNames("", ["virtualTime", "events", "queue.longest"])
+    addNames("memory.", ["peak", "quarter1", "quarter2", "quarter3", "quarter4", "history"])
+    addNames("messages.", ["sent", "delivered", "dropped", "duplicated", "bytes"])
     for type in measured.messages.byType {
-      add("messages.\(type.label).", ["sent", "delivered", "bytes"])
+      addNames("messages.\(type.label).", ["sent", "delivered", "bytes"])
     }
     for fault in measured.faults {
-      add("faults.\(fault.kind).", ["requested", "injected", "effective"])
+      addNames("faults.\(fault.kind).", ["requested", "injected", "effective"])
     }
-    add("crypto.", ["signs", "verifies", "distinct"])
-    add("", ["runs", "digest.distinct"])
+    addNames("crypto.", ["signs", "verifies", "distinct"])
+    addNames("", ["runs", "digest.distinct"])
     return names
   }
 

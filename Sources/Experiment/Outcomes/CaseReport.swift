@@ -23,7 +23,7 @@ public struct CaseReport: HasMeasurements, Canonical {
   /// The number of runs for each ``RunRecord/EndReason`` that occurred.
   public var endings: [EndReasonCount] = []
   public var properties: [PropertySummary] = []
-  /// The figures for which the scenario has an expectation.
+  /// The metrics for which the scenario has an expectation.
   public var figures: [FigureSummary] = []
   /// `open` for open-loop load, `closed` for closed-loop load.
   public var loadModel = "open"
@@ -69,7 +69,7 @@ public struct CaseReport: HasMeasurements, Canonical {
 
   /// Whether a result contradicts an expectation.
   ///
-  /// Figures are ignored if a limit stopped a run early: the full run might have met them.
+  /// Metrics are ignored if a limit stopped a run early: the full run might have met them.
   public var hasFailed: Bool {
     !traps.isEmpty || agreesWithRealSignatures == false
       || properties.contains { !$0.isExpected && $0.verdict != .inconclusive }

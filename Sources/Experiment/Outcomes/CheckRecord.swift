@@ -34,8 +34,8 @@ public struct CheckRecord: Sendable {
   /// Whether partial-order reduction trusted the system's unverified hints. Such a search can find
   /// bugs, but proves nothing.
   public var usesHints: Bool { reductions.contains("hints") }
-  /// Whether "no violation found" in an incomplete search passes for properties without an
-  /// expectation. True if the scenario expects `not-found` of any property.
+  /// Whether an incomplete search that finds no violation counts as a pass by default. True if the
+  /// scenario expects the verdict `not-found` for any property.
   public var acceptsNotFound = false
   /// If the search explored only variations of a recorded run, the length of that run; else nil.
   public var around: Int?
@@ -203,7 +203,7 @@ extension CheckRecord {
       || figures.contains { $0.value == nil } || isSkipped
   }
 
-  /// Whether a verdict or a figure contradicts its expectation.
+  /// Whether a verdict or a metric contradicts its expectation.
   public var isRefuted: Bool {
     properties.contains(where: \.isRefuted) || figures.contains { $0.value != nil && !$0.isMet }
   }

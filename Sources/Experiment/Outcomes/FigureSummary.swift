@@ -1,7 +1,7 @@
 public import Determinism
 import Machine
 
-/// A measured figure, compared with the scenario's expectation.
+/// A measured metric, compared with the scenario's expectation.
 @Canonical
 public struct FigureSummary: Canonical {
   /// The name of the metric, such as `visible.p50`.
@@ -17,7 +17,7 @@ public struct FigureSummary: Canonical {
   /// Whether the expectation cannot be evaluated, because requests are unfinished, samples are too
   /// few, or a resource limit stopped the run.
   public var isUndecided = false
-  /// Whether the figure is a percentile with too few samples. It is then only known to be between
+  /// Whether the metric is a percentile with too few samples. It is then only known to be between
   /// the minimum and the maximum.
   public var hasFewSamples = false
 
@@ -29,7 +29,7 @@ public struct FigureSummary: Canonical {
     self.isMet = isMet
   }
 
-  /// Evaluates an expectation on `report`. `unit` is used only if the report lacks the figure.
+  /// Evaluates an expectation on `report`. `unit` is used only if the report lacks the metric.
   public init(name: String, unit: String, limit: FigureLimit, in report: CaseReport) {
     let figure = report.figure(name)
     self.init(
@@ -46,7 +46,7 @@ public struct FigureSummary: Canonical {
         range.meets(limit), range.isUndecided(against: limit), true
       )
     }
-    // If a limit stopped the run, counts are lower bounds, and other figures could move either way.
+    // If a limit stopped the run, counts are lower bounds, and other metrics could rise or fall.
     if report.limit != nil, figure?.unit != .count || !limit.isMet(by: .max) {
       (isMet, isUndecided) = (false, true)
     }

@@ -1,4 +1,4 @@
-/// The value of a figure, such as a percentile or a count per run.
+/// The value of a metric, such as a percentile or a count per run.
 public struct FigureValue: Equatable, Sendable {
   public let unit: FigureUnit
   /// The exact value is `numerator / denominator`.
@@ -36,7 +36,7 @@ public struct FigureValue: Equatable, Sendable {
   }
 }
 
-/// The unit of a figure.
+/// The unit of a metric.
 public enum FigureUnit: String, CaseIterable, Sendable {
   case microseconds = "us"
   case count

@@ -69,7 +69,7 @@ public struct Measurements: Canonical {
   public mutating func merge(_ other: Self) {
     events &+= other.events
     virtualUs &+= other.virtualUs
-    // Runs that complete no request default to the last stage. The minimum ignores that default.
+    // A run without completed requests reports the last stage as a placeholder; take the minimum.
     completingStage =
       [self, other].filter { !$0.latencies.isEmpty }.map(\.completingStage).min() ?? 0
     latencies.merge(other.latencies, by: \.stage) { $0.merge($1) }

@@ -29,7 +29,7 @@ public struct RunReport: Canonical {
   public var canaries: [CanaryReport] = []
   /// Whether the sweep ended early because enough seeds had failed.
   public var hasFailedFast = false
-  /// Whether the run was interrupted before all seeds, canaries and verification were done.
+  /// Whether an interrupt came before all seeds, planted-bug runs and determinism checks finished.
   public var isInterrupted = false
   /// The planned cases that have no result.
   public var missing: [String] = []

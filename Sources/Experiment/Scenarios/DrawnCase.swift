@@ -1,17 +1,17 @@
 public import Diagnostics
 
-/// A scenario case with one seed's random draws applied.
+/// A scenario case whose random fields have been sampled for one seed.
 public struct DrawnCase: Sendable {
   public let scenario: Scenario
-  /// The drawn values by field path, in the syntax of `--set`.
+  /// The sampled values by field path, in the syntax of `--set`.
   public let drawn: [Named<String>]
   /// The effective value of every field, by path. May be empty unless requested.
   public let settings: [Named<String>]
-  /// The editable source with the drawn values. May be nil unless the settings were requested.
+  /// The editable YAML with the sampled values. May be nil unless `listsSettings` was true.
   public let document: ScenarioDocument?
 }
 
-/// An error for a seed whose drawn values make the scenario invalid.
+/// An error for a seed whose randomly sampled values make the scenario invalid.
 public struct DrawError: Error {
   public let seed: UInt64
   public let diagnostics: [Diagnostic]

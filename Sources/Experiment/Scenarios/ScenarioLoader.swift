@@ -16,7 +16,7 @@ struct ScenarioLoader {
   private var budget = CaseSizeBudget()
   /// The size limit for validating `draw:`. Once it is reached, further combinations are skipped.
   private var sampleBudget = CaseSizeBudget()
-  /// The number of draw combinations validated so far.
+  /// The number of combinations of random field values validated so far.
   private var samples = 0
 
   init(text: SourceText, systems: [SystemSchema]) {
@@ -182,10 +182,10 @@ struct ScenarioLoader {
       breaks: spec.breaks)
   }
 
-  /// The maximum number of draw combinations to validate at load time.
+  /// The maximum number of combinations of random field values to validate at load time.
   private static let maxSamples = 2_000
 
-  /// Validates the case with the boundary values of its draws, to find errors before any seed runs.
+  /// Validates the boundary values of the case's random fields, before any seed runs.
   private mutating func validateDraws(_ drawPlan: DrawPlan, _ reader: CaseReader) {
     var seen: [Diagnostic] = []
     for sample in drawPlan.boundarySamples {

@@ -19,8 +19,8 @@ struct CaseReader {
     var drawPlan: DrawPlan?
   }
 
-  /// Parses a case without applying `draw:`. If the file's cases grow too large, reports an error
-  /// at `location`.
+  /// Parses a case without sampling its random fields. If the file's cases grow too large, reports
+  /// an error at `location`.
   func read(
     _ expanded: CaseExpansion.ExpandedCase, _ budget: inout CaseSizeBudget, at location: SourceRange
   ) -> ParsedCase {
@@ -46,7 +46,7 @@ struct CaseReader {
       drawPlan: drawPlan)
   }
 
-  /// Parses a case with the drawn values applied.
+  /// Parses a case with its random fields set to the sampled `values`.
   func read(_ drawPlan: DrawPlan, _ values: [FieldOverride], listsSettings: Bool) -> ParsedCase {
     let problems = ParseContext(drawPlan.tree, texts: texts, systems: systems)
     guard let tree = drawPlan.applying(values, problems) else {

@@ -38,7 +38,7 @@ extension DrawPlan {
   private static func makeSource(
     _ source: DrawRule.Source, _ node: YAMLNode, _ context: ParseContext
   ) -> ValueSource? {
-    func names(_ nodes: some Sequence<NodeID>) -> [String] {
+    func nodeNames(_ nodes: some Sequence<NodeID>) -> [String] {
       nodes.map { context.groups.name(of: $0) }
     }
     switch source {
@@ -64,8 +64,8 @@ extension DrawPlan {
       }
       return .range(range)
     case .some(let pool, let count):
-      return count.upperBound > pool.count ? nil : .some(names(pool), count)
-    case .split(let nodes): return nodes.count < 2 ? nil : .split(names(nodes))
+      return count.upperBound > pool.count ? nil : .some(nodeNames(pool), count)
+    case .split(let nodes): return nodes.count < 2 ? nil : .split(nodeNames(nodes))
     }
   }
 
@@ -81,7 +81,7 @@ extension DrawPlan {
   /// of sibling fields, such as a partition's start and end.
   var boundarySamples: [BoundarySample] {
     let extremes = rules.map { rule in rule.boundaryValues.map(rule.makeOverride) }
-    func sample(_ tried: (rule: Int, value: FieldOverride)...) -> BoundarySample {
+    func makeCombination(_ tried: (rule: Int, value: FieldOverride)...) -> BoundarySample {
       let others = rules.indices.filter { index in
         rules[index].isAlwaysDrawn && !tried.contains { $0.rule == index }
       }
@@ -89,14 +89,14 @@ extension DrawPlan {
     }
     var samples: [BoundarySample] = []
     for index in rules.indices {
-      for value in extremes[index] { samples.append(sample((index, value))) }
+      for value in extremes[index] { samples.append(makeCombination((index, value))) }
     }
     for (index, rule) in rules.enumerated() where rule.isRange {
       for other in rules.indices.dropFirst(index + 1)
       where rules[other].isRange && rules[other].path.dropLast() == rule.path.dropLast() {
         for value in extremes[index] {
           for neighbour in extremes[other] {
-            samples.append(sample((index, value), (other, neighbour)))
+            samples.append(makeCombination((index, value), (other, neighbour)))
           }
         }
       }

@@ -6,10 +6,10 @@ extension Scenario {
   /// The intervals of the planned faults, sorted by start time and limited in number.
   public var faultWindows: [FaultWindow] {
     var windows: [FaultWindow] = []
-    func add(_ kind: String, _ sides: [NodeSet], _ from: Ticks, _ until: Ticks) {
+    func appendWindow(_ kind: String, _ sides: [NodeSet], _ from: Ticks, _ until: Ticks) {
       var until = until
-      // After GST, the faults of clients and of the quorum `phase.core` end. Others become
-      // permanent.
+      // At GST, faults end for the clients and for the quorum that must make progress. The faults
+      // of other nodes become permanent.
       if let phase = liveness, let start = phase.after, kind != "Byzantine", until > start {
         let touched = sides.count { !$0.intersection(phase.core.union(clientNodes)).isEmpty }
         until = touched >= min(sides.count, 2) ? start : .never
@@ -21,23 +21,23 @@ extension Scenario {
       windows.append(FaultWindow(kind, names.joined(separator: " | "), from: from, until: until))
     }
     for partition in partitions {
-      add("partition", partition.sides, partition.from, partition.until)
+      appendWindow("partition", partition.sides, partition.from, partition.until)
     }
     for crash in crashes {
       for round in 0..<UInt64(crash.every == .never ? 1 : FaultWindow.maxPerRun) {
-        add(
+        appendWindow(
           "crash", [crash.nodes], crash.from + crash.every * round,
           crash.until + crash.every * round)
       }
     }
-    for pause in pauses { add("pause", [pause.nodes], pause.from, pause.until) }
-    for group in byzantine { add("Byzantine", [group.nodes], group.from, group.until) }
+    for pause in pauses { appendWindow("pause", [pause.nodes], pause.from, pause.until) }
+    for group in byzantine { appendWindow("Byzantine", [group.nodes], group.from, group.until) }
     for store in stores {
       for fault in store.value.faults {
-        add("\(store.name) \(fault.kind.rawValue)", [fault.nodes], fault.from, fault.until)
+        appendWindow("\(store.name) \(fault.kind.rawValue)", [fault.nodes], fault.from, fault.until)
       }
     }
-    for clock in clocks { add("clock", [clock.nodes], clock.from, .never) }
+    for clock in clocks { appendWindow("clock", [clock.nodes], clock.from, .never) }
     return Array(windows.sorted { $0.from < $1.from }.prefix(FaultWindow.maxPerRun))
   }
 }

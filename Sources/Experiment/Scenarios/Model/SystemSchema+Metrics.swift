@@ -35,7 +35,7 @@ extension SystemSchema {
     } + Self.commonFigures + behaviourFigures + figures
   }
 
-  /// The metrics that count Byzantine behaviours, except Twins, which `commonFigures` covers.
+  /// The fault counts of each Byzantine behaviour. Those of Twins are in `commonFigures`.
   private var behaviourFigures: [MetricDefinition] {
     behaviours.filter { $0.isAvailable && $0.name != "twins" }.flatMap { behaviour in
       Self.faultFigures.map { MetricDefinition("faults.\(behaviour.name).\($0)", .count) }

@@ -117,7 +117,7 @@ enum ExpectationParser {
       absent: "0", isRequired: false, about: "The maximum deviation from the value."),
   ]
 
-  // MARK: Figures
+  // MARK: Metrics
 
   private static func parseBound(
     _ node: YAMLNode, _ unit: FigureUnit, _ context: ParseContext

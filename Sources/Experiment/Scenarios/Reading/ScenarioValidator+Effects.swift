@@ -65,7 +65,7 @@ extension ScenarioValidator {
     let names = BandwidthFields.movingDefaultFirst(written, \.key).map(\.key)
     var (incoming, outgoing) = (NodeSet(), NodeSet())
     for (name, rule) in zip(names, scenario.bandwidth).reversed() {
-      func check(_ key: String, _ covered: inout NodeSet) {
+      func reportIfOverridden(_ key: String, _ covered: inout NodeSet) {
         defer { covered = covered.union(rule.nodes) }
         guard rule.nodes.subtracting(covered).isEmpty else { return }
         let path = ["bandwidth", name, key]
@@ -80,8 +80,8 @@ extension ScenarioValidator {
         )
         continue
       }
-      if rule.incoming != nil { check("in", &incoming) }
-      if rule.outgoing != nil { check("out", &outgoing) }
+      if rule.incoming != nil { reportIfOverridden("in", &incoming) }
+      if rule.outgoing != nil { reportIfOverridden("out", &outgoing) }
     }
   }
 
@@ -104,13 +104,13 @@ extension ScenarioValidator {
         let later = rules.indices.filter { $0 > index && fields[$0].contains(entry.key) }.map {
           rules[$0]
         }
-        func reachesLink(despite others: [LinkRule]) -> Bool {
+        func affectsAnyLink(despite others: [LinkRule]) -> Bool {
           rule.from.contains { sender in
             let covering = others.filter { $0.from.contains(sender) }
             return !covering.reduce(rule.to.subtracting([sender])) { $0.subtracting($1.to) }.isEmpty
           }
         }
-        guard !reachesLink(despite: later), reachesLink(despite: []) else { continue }
+        guard !affectsAnyLink(despite: later), affectsAnyLink(despite: []) else { continue }
         context.report(
           .noEffect, entry.location,
           severity: context.overriddenPaths.contains(["links", rule.name, entry.key])

@@ -25,7 +25,7 @@ struct ScenarioValidator {
     if !context.diagnostics.hasErrors, !context.system.isUnknown { runSystemValidation() }
   }
 
-  /// A group's name is a prefix of figures such as `writers.p99`, so it must be unambiguous.
+  /// A group's name is a prefix of metrics such as `writers.p99`, so it must be unambiguous.
   private func checkClientGroupNames() {
     for entry in reader.node.descendant(["clients", "groups"])?.entries ?? []
     where context.system.stages.count(where: { $0 == entry.key }) > 1

@@ -28,7 +28,7 @@ struct LatencyTable: Sendable {
 
   /// The built-in measurements between AWS regions.
   static let aws: LatencyTable? = {
-    // The C string is static and null-terminated.
+    // Safe: the C string is static and null-terminated.
     let text = unsafe String(cString: nocturne_aws_round_trips())
     return try? LatencyTable(text.split(separator: "\n").map(String.init))
   }()

@@ -69,7 +69,7 @@ struct YAMLParser {
   }
 
   private mutating func parseEvents() -> YAMLNode? {
-    // The pointers in these C structs are nil or outlive their use. Each libfyaml object is
+    // Safe: the pointers in these C structs are nil or outlive their use. Each libfyaml object is
     // destroyed by a `defer`, after its last use.
     var quiet = unsafe fy_diag_cfg()
     unsafe fy_diag_cfg_default(&quiet)
@@ -89,16 +89,16 @@ struct YAMLParser {
     defer { unsafe fy_parser_destroy(parser) }
     // Without a last newline libfyaml 0.7.12 reads past the end of some block scalars.
     let ended = source.bytes + [UInt8(ascii: "\n")]
-    // libfyaml reads the buffer only within this closure.
+    // Safe: libfyaml reads the buffer only within this closure.
     let root = unsafe ended.withUnsafeBytes { buffer -> YAMLNode? in
       guard let start = buffer.baseAddress else { return nil }
-      // `CChar` and `UInt8` have the same layout.
+      // Safe: `CChar` and `UInt8` have the same layout.
       let characters = unsafe start.assumingMemoryBound(to: CChar.self)
-      // The buffer and the parser stay valid until the closure ends.
+      // Safe: the buffer and the parser stay valid until the closure ends.
       guard unsafe fy_parser_set_string(parser, characters, buffer.count) == 0 else { return nil }
       return unsafe buildTree(from: parser)
     }
-    // `errorLog` is valid until this function returns.
+    // Safe: `errorLog` is valid until this function returns.
     if !hasFatalError { unsafe reportSyntaxError(from: errorLog) }
     guard !hasFatalError else { return nil }
     return root ?? makeNode(.mapping([]), 0..<0)
@@ -110,7 +110,7 @@ struct YAMLParser {
     var documents = 0
     var hasAlias = false
     defer { hasFatalError = hasFatalError || hasAlias }  // Aliases leave the tree incomplete.
-    // Each event is valid until it is freed at the end of its iteration.
+    // Safe: each event is valid until it is freed at the end of its iteration.
     while !hasFatalError, let event = unsafe fy_parser_parse(parser) {
       defer { unsafe fy_parser_event_free(parser, event) }
       let range = unsafe byteRange(of: event)
@@ -156,7 +156,7 @@ struct YAMLParser {
   }
 
   private mutating func byteRange(of event: UnsafeMutablePointer<fy_event>) -> Range<Int> {
-    // The caller keeps the event valid. Missing positions are nil, and offsets are clamped.
+    // Safe: the caller keeps the event valid. Missing positions are nil, and offsets are clamped.
     guard let start = unsafe fy_event_start_mark(event)?.pointee.input_pos else {
       return lastEnd..<lastEnd
     }
@@ -170,10 +170,10 @@ struct YAMLParser {
   private func readScalar(
     of event: UnsafeMutablePointer<fy_event>
   ) -> (text: String, isPlain: Bool) {
-    // The caller passes a scalar event, so this field of the union is valid.
+    // Safe: the caller passes a scalar event, so this field of the union is valid.
     guard let token = unsafe event.pointee.scalar.value else { return ("", true) }
     var length = 0
-    // The token owns `length` bytes of text, which are copied before it is freed.
+    // Safe: the token owns `length` bytes of text, which are copied before it is freed.
     guard let start = unsafe fy_token_get_text(token, &length) else { return ("", true) }
     let bytes = unsafe UnsafeRawBufferPointer(start: start, count: length)
     let isPlain = unsafe fy_scalar_token_get_style(token) == FYSS_PLAIN
@@ -184,7 +184,7 @@ struct YAMLParser {
   private mutating func rejectAnchorAndTag(
     of event: UnsafeMutablePointer<fy_event>, at range: Range<Int>
   ) {
-    // The caller keeps the event, and therefore its anchor and tag tokens, valid during this call.
+    // Safe: the caller keeps the event, with its anchor and tag tokens, valid during this call.
     let kind = unsafe event.pointee.type
     guard [FYET_SCALAR, FYET_SEQUENCE_START, FYET_MAPPING_START].contains(kind) else { return }
     if let token = unsafe fy_event_get_anchor_token(event) {
@@ -201,7 +201,7 @@ struct YAMLParser {
 
   /// Returns the byte range of an anchor or a tag, including its `&` or `!`.
   private func tokenRange(of token: OpaquePointer, before node: Range<Int>) -> Range<Int> {
-    // The token belongs to a valid event. A missing position is nil.
+    // Safe: the token belongs to a valid event. A missing position is nil.
     guard let mark = unsafe fy_token_start_mark(token) else { return node }
     return wordRange(at: Int(clamping: unsafe mark.pointee.input_pos))
   }
@@ -220,7 +220,7 @@ struct YAMLParser {
 
   /// Reports libfyaml's first error. Later errors are mostly its consequences.
   private mutating func reportSyntaxError(from errorLog: OpaquePointer?) {
-    // `errorLog` owns the errors and their strings, and outlives this call.
+    // Safe: `errorLog` owns the errors and their strings, and outlives this call.
     var previous: UnsafeMutableRawPointer?
     guard let error = unsafe fy_diag_errors_iterate(errorLog, &previous) else { return }
     let message = unsafe error.pointee.msg.map { unsafe String(cString: $0) } ?? "malformed"
