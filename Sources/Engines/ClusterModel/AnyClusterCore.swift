@@ -19,7 +19,7 @@ protocol AnyClusterCore: AnyObject, Sendable {
   func unstartedState(_ nodeIndex: Int) -> UInt32
 
   var permutations: Permutations { get }
-  /// Returns the image of a local state under each permutation; empty if the symmetry check failed.
+  /// Returns the local state's ID under each node permutation; empty if the symmetry check failed.
   func permutedStates(of local: UInt32) -> [UInt32]
   func permutedStates(ofMonitorState state: UInt32) -> [UInt32]
   /// Two nodes that were declared interchangeable but behave differently.

@@ -135,7 +135,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   ) {
     let first = forgeries.count
     var groups: [(label: UInt8, view: UInt32, slot: UInt64, key: UInt64)] = []
-    func add(_ message: N.S.Message, _ cost: Budgets.Cost, group: Int) {
+    func appendForgery(_ message: N.S.Message, _ cost: Budgets.Cost, group: Int) {
       if !setting.adversaryMaySend(message) { return }
       let input = intern(.message(message, from: sender.index))
       if exceedsViewBound(input) || forgeries[first...].contains(where: { $0.input == input }) {
@@ -148,7 +148,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
         let kind = (message.label, message.view, message.slot, message.conflictKey)
         let group = groups.firstIndex { $0 == kind } ?? groups.count
         if group == groups.count { groups.append(kind) }
-        add(message, cost, group: first + group)
+        appendForgery(message, cost, group: first + group)
       }
     }
     for index in first..<forgeries.count {
@@ -157,7 +157,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     }
     for (messages, cost) in zip(badlySigned, Budgets.Cost.overheard) {
       // Badly signed messages are exempt from the per-slot limit.
-      for message in messages { add(message, cost, group: .max) }
+      for message in messages { appendForgery(message, cost, group: .max) }
     }
   }
 

@@ -212,7 +212,7 @@ public struct ClusterSystem: CompiledModel {
     draft[sumWord + 1] = UInt32(truncatingIfNeeded: sum >> 32)
   }
 
-  /// Returns the row with its fingerprint sum computed from scratch.
+  /// Returns the state with its fingerprint sum computed from scratch.
   private func withFingerprintSum(_ row: [UInt32]) -> [UInt32] {
     var sum = cache.monitorKeys[Int(row[monitorWord])].low
     for nodeIndex in 0..<nodeCount { sum &+= cache.localKeys[Int(row[nodeIndex])].low }
@@ -244,7 +244,7 @@ public struct ClusterSystem: CompiledModel {
 
   // MARK: States
 
-  /// Refreshes the cache if the row contains an ID that this worker has not seen.
+  /// Refreshes the cache if the state contains an ID that this worker has not seen.
   @inline(__always)
   private mutating func refreshCacheIfStale(_ row: Span<UInt32>) {
     for nodeIndex in 0..<nodeCount where row[nodeIndex] >= cache.localKeys.count {
@@ -289,7 +289,7 @@ public struct ClusterSystem: CompiledModel {
   }
 
   public mutating func fingerprint128(of row: Span<UInt32>) -> Fingerprint128 {
-    // The condensed search has one worker, so its IDs are deterministic. `UInt32` has no padding.
+    // Safe: `UInt32` has no padding. IDs are deterministic, as a condensed search has one worker.
     if condensedSteps != nil { return unsafe Fingerprint.hash128(row.bytes) }
     refreshCacheIfStale(row)
     var high = UInt64(row[budgetWord]) &* 0xD134_2543_DE82_EF95

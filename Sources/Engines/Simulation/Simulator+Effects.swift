@@ -39,7 +39,7 @@ extension Simulator {
     case .deleteRecords(let ticket, let store): deleteRecords(ticket, host, store)
     case .observe(let fact, let latch): observe(fact, latch, host, due: due, step: step)
     case .measure(.milestone(let milestone, let slot)):
-      // The host index is in bounds.
+      // Safe: the host index is in bounds.
       if unsafe hosts[host].isCorrect { measure(milestone, slot: slot, host, due: due) }
     case .measure(let metric): meter.record(metric, host: host, now: now)
     case .byzantine(let effects): perform(byzantineEffects: effects, of: host)
@@ -69,7 +69,7 @@ extension Simulator {
   @inlinable
   @inline(__always)
   mutating func freeIfUnreferenced(_ number: UInt32) {
-    // The caller has just inserted the message into the slab.
+    // Safe: the caller has just inserted the message into the slab.
     if unsafe slab.base[Int(number)].references == 0 { slab.remove(number) }
   }
 
@@ -77,10 +77,10 @@ extension Simulator {
   @inlinable
   @inline(__always)
   mutating func transmit(_ number: UInt32, from host: Int, to receiver: NodeID) {
-    // The host index is in bounds, and the message is in the slab.
+    // Safe: the host index is in bounds, and the message is in the slab.
     let sender = unsafe Int(hosts[host].identity.index)
     let slot = unsafe slab.base + Int(number)
-    // The profile index was checked when the link was created.
+    // Safe: the profile index was checked when the link was created.
     let link = unsafe network.link(from: sender, to: receiver)
     let kind = unsafe Int(link.pointee.profile)
     guard unsafe link.pointee.partitionCount == 0, !alwaysUsesSlowPath,
@@ -107,7 +107,7 @@ extension Simulator {
   @inlinable
   @inline(__always)
   mutating func countSentCopies(of number: UInt32, copies: Int) {
-    // The message is in the slab.
+    // Safe: the message is in the slab.
     let slot = unsafe slab.base + Int(number)
     let (label, length) = unsafe (Int(slot.pointee.label), UInt64(slot.pointee.length))
     tally.byType[label].sent += UInt64(copies)
@@ -150,7 +150,7 @@ extension Simulator {
       stores[host][position].faultSources.isEmpty
       ? stores[host][position].write(write, at: now)
       : stores[host][position].writeWithFaults(write, at: now, &tally)
-    // The host index is in bounds. The incarnation identifies writes that a crash cancels.
+    // Safe: the host index is in bounds. The incarnation identifies writes that a crash cancels.
     enqueue(
       .stored, at: time, slot: unsafe hosts[host].incarnation, to: UInt16(host),
       from: UInt16(store.index))
@@ -167,7 +167,7 @@ extension Simulator {
   @usableFromInline
   mutating func completeWrite(_ entry: EventQueue.Entry) {
     let host = Int(entry.to)
-    // The host index is in bounds. Ignore a write from before the last crash.
+    // Safe: the host index is in bounds. Ignore a write from before the last crash.
     guard unsafe hosts[host].incarnation == entry.slot else { return }
     let (ticket, isStored) = stores[host][Int(entry.from)].completeOldestWrite(at: now)
     dispatchNotInlined(
@@ -208,7 +208,7 @@ extension Simulator {
   mutating func observe(
     _ fact: N.S.Fact, _ latch: FactChange, _ host: Int, due: UInt64, step: UInt64
   ) {
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     guard unsafe hosts[host].isCorrect else { return }
     if let milestone = N.S.milestone(of: fact) {
       measure(milestone, slot: fact.slot, host, due: due)

@@ -23,7 +23,7 @@ extension Simulator {
     tally[.clock].effective = UInt64(clocks.count { $0?.hadEffect ?? false })
     recordStateChanges()
     var record = RunRecord(seed: plan.seed)
-    // `init` has initialised every host and node.
+    // Safe: `init` has initialised every host and node.
     let members = (0..<hostCount).map {
       (name(ofHost: $0), unsafe Int(hosts[$0].cores), unsafe hosts[$0].isCorrect)
     }
@@ -131,7 +131,7 @@ extension Simulator {
     isFinished = true
     for host in 0..<hostCount {
       scratch.reset()
-      // `init` has initialised every host and node.
+      // Safe: `init` has initialised every host and node.
       unsafe digestState(nodes[host], &scratch)
       recorder.appendState(scratch.fingerprint, host: host)
     }

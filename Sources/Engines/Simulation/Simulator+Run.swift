@@ -126,7 +126,7 @@ extension Simulator {
   @inlinable
   @inline(__always)
   func isReady(_ host: UInt16) -> Bool {
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     unsafe hosts[Int(host)].blockedBy.rawValue == 0
   }
 
@@ -135,12 +135,12 @@ extension Simulator {
   @inline(never)
   mutating func queueInput(_ entry: EventQueue.Entry) {
     let host = Int(entry.to)
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     if unsafe hosts[host].blockedBy.contains(.down) { return discardInput(entry) }
     if unsafe hosts[host].blockedBy.contains(.paused) { markPauseEffective(host) }
     unsafe hosts[host].inputQueue.append(entry)
     meter.recordQueueLength(unsafe hosts[host].inputQueue.count, at: now)
-    // The host index is in bounds. The limit bounds the backlog of an overloaded node.
+    // Safe: the host index is in bounds. The limit bounds the backlog of an overloaded node.
     if unsafe hosts[host].inputQueue.count >= InputQueue.limit { stopAtMemoryLimit() }
   }
 
@@ -181,7 +181,7 @@ extension Simulator {
   mutating func receiveMessage(_ entry: EventQueue.Entry) -> N.S.Message {
     let host = Int(entry.to)
     let number = Int(entry.slot)
-    // The entry holds a reference to the slot, which is therefore initialised.
+    // Safe: the entry holds a reference to the slot, which is therefore initialised.
     let slot = unsafe slab.base + number
     unsafe recorder.record(
       time: now, class: .delivery, label: slot.pointee.label, to: entry.to, from: entry.from,
@@ -240,13 +240,13 @@ extension Simulator {
   @inlinable
   @inline(__always)
   mutating func callNodeStep(_ host: Int, _ input: Input<N.S>) {
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     let identity = unsafe hosts[host].identity
     context.beginStep(
       as: identity, at: hasClocks ? localTime(of: host) : Ticks(now),
       key: cluster.members[Int(identity.index)].key,
       nextTicket: unsafe hosts[host].nextTicket)
-    // Use a local pointer: ThreadSanitizer treats `nodes[host]` as an access to all of `self`.
+    // Safe: the index is in bounds. ThreadSanitizer would treat `nodes[host]` as all of `self`.
     let node = unsafe nodes + host
     unsafe node.pointee.step(input, &context)
     if context.logLines != nil { captureLog() }
@@ -291,7 +291,7 @@ extension Simulator {
     effects.reserveCapacity(context.count)
     for position in 0..<context.count { effects.append(context.takeEffect(at: position)) }
     context.markEffectsTaken()
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     let work = DeferredEffects(
       effects: effects, incarnation: unsafe hosts[host].incarnation, due: due,
       step: recorder.events,
@@ -319,7 +319,7 @@ extension Simulator {
   mutating func completeDeferredStep(_ entry: EventQueue.Entry) {
     let host = Int(entry.to)
     let work = deferredSteps[Int(entry.slot)]
-    // The host index is in bounds. A crash since the step began discards its effects.
+    // Safe: the host index is in bounds. A crash since the step began discards its effects.
     let isLost = unsafe hosts[host].incarnation != work.incarnation
     if !isLost, unsafe hosts[host].blockedBy.contains(.paused) {
       markPauseEffective(host)
@@ -344,7 +344,7 @@ extension Simulator {
   @usableFromInline
   mutating func postponeCompletion(_ entry: EventQueue.Entry) {
     let host = Int(entry.to)
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     let stalled = unsafe hosts[host].totalPausedTime
     let time = Ticks(entry.time) + Ticks(stalled - deferredSteps[Int(entry.slot)].totalPausedTime)
     deferredSteps[Int(entry.slot)].totalPausedTime = stalled
@@ -356,7 +356,7 @@ extension Simulator {
   /// At a limit, the inputs return to the event queue, so that the run does not seem quiescent.
   @usableFromInline
   mutating func drainInputQueue(_ host: Int) {
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     while isReady(UInt16(host)), let entry = unsafe hosts[host].inputQueue.popFirst() {
       if isWithinLimits() { dispatchNotInlined(entry) } else { queue.push(entry) }
     }

@@ -133,7 +133,7 @@ public struct Simulator<N: Node>: ~Copyable {
     context = Context(
       cryptographer: cryptographer, costs: plan.costs,
       choices: .streams(seed: plan.seed, nodes: members.count))
-    // The simulator owns both buffers. They are initialised below and freed in `deinit`.
+    // Safe: the simulator owns both buffers. They are initialised below and freed in `deinit`.
     unsafe nodes = .allocate(capacity: count)
     unsafe hosts = .allocate(capacity: count)
     network = Network(
@@ -167,7 +167,7 @@ public struct Simulator<N: Node>: ~Copyable {
   }
 
   deinit {
-    // `init` has initialised every host and node.
+    // Safe: `init` has initialised every host and node.
     unsafe nodes.deinitialize(count: hostCount)
     unsafe nodes.deallocate()
     unsafe hosts.deinitialize(count: hostCount)
@@ -212,7 +212,7 @@ public struct Simulator<N: Node>: ~Copyable {
   /// The current state of a node.
   public subscript(node: NodeID) -> N {
     precondition(Int(node.index) < hostCount, "node \(node) of \(hostCount)")
-    // `init` has initialised every host and node.
+    // Safe: `init` has initialised every host and node.
     return unsafe nodes[Int(node.index)]
   }
 

@@ -313,7 +313,7 @@ extension ClusterCore {
   /// A fast, conservative equality test. Most forged messages change nothing, and encoding a
   /// snapshot takes longer than the step itself.
   private func isBitwiseEqual(_ snapshot: NodeSnapshot<N>, to before: NodeSnapshot<N>) -> Bool {
-    // Both values outlive the closures, which only read their bytes.
+    // Safe: both values outlive the closures, which only read their bytes.
     unsafe withUnsafeBytes(of: snapshot) { bytes in
       unsafe withUnsafeBytes(of: before) { unsafe $0.elementsEqual(bytes) }
     }

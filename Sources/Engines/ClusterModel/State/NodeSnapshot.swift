@@ -42,7 +42,7 @@ struct NodeSnapshot<N: Node>: Sendable {
   var nextTicket: UInt32 = 0
   /// The sorted indices of received forged messages that count against `maxForgeriesPerSlot`.
   var receivedForgeries: [UInt16] = []
-  /// Whether the node has restarted. A reduced search uses it to see that no crash is left.
+  /// Whether the node has restarted. With a budget of one crash, it then cannot crash again.
   var hasRestarted = false
   /// The remaining number of firings in each timer budget.
   var timerBudgets: [UInt8]

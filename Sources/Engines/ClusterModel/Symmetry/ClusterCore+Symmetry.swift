@@ -34,9 +34,9 @@ extension ClusterCore {
     }
   }
 
-  /// Repeats a transition under every swap, and records the images of its results or an asymmetry.
+  /// Repeats a transition under every node swap, and records the swapped results or an asymmetry.
   ///
-  /// - Precondition: The images of the transition's source state and input are already recorded.
+  /// - Precondition: The swapped forms of the source state and the input are already recorded.
   func verifySymmetry(_ transition: Transition) {
     if symmetry.swaps.isEmpty || symmetry.asymmetry != nil { return }
     var waiting = [transition]
@@ -71,7 +71,7 @@ extension ClusterCore {
     }
   }
 
-  /// Pairs the results of a transition and its image. Returns false if they are not symmetric.
+  /// Pairs the results of a transition and its swapped form. Returns false if they are asymmetric.
   private func pairOutcomes(_ transition: Transition, _ image: Transition, by swapIndex: Int)
     -> Bool
   {
@@ -207,12 +207,12 @@ extension ClusterCore {
     }
   }
 
-  /// Returns the ID of a monitor state's image under each permutation.
+  /// Returns the monitor state's ID under each node permutation.
   func permutedStates(ofMonitorState state: UInt32) -> [UInt32] {
     withLock { permutedStates(of: state) { symmetry.swaps[$1].monitorStates[$0] } }
   }
 
-  /// - Returns: An empty array if an image is missing because the symmetry check failed.
+  /// - Returns: An empty array if the symmetry check failed.
   private func permutedStates(
     of id: UInt32, by swap: (UInt32, Int) -> UInt32?
   ) -> [UInt32] {

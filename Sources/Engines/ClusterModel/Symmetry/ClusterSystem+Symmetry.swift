@@ -14,7 +14,7 @@ struct PermutationCache: Sendable {
     return index < offsets.count && offsets[index] >= 0 ? offsets[index] : nil
   }
 
-  /// Caches an ID's images and their fingerprints, and returns their offset.
+  /// Caches the IDs and fingerprints of a state's permutations, and returns their offset.
   mutating func add(_ images: [UInt32], of id: UInt32, _ all: [Fingerprint128]) -> Int {
     let count = Int(id) + 1
     if offsets.count < count { offsets += repeatElement(-1, count: count - offsets.count) }

@@ -49,7 +49,7 @@ struct Permutations: Sendable {
   struct Permutation: Sendable {
     /// The new index of each node.
     var indices: [Int]
-    /// The index of the permutation that gives this permutation when followed by `swap`.
+    /// This permutation equals `all[parent]` followed by `swaps[swap]`.
     var parent = 0
     var swap = 0
   }
@@ -97,7 +97,7 @@ struct SymmetryTables: Sendable {
   var verified = LookupTable<Fingerprint128, Bool>()
   /// Two nodes that were declared interchangeable but behave differently.
   var asymmetry: (String, String)?
-  /// The images of each local state under all permutations.
+  /// Each local state's ID under every node permutation.
   var images = LookupTable<UInt64, [UInt32]>()
 
   init(_ permutations: Permutations) {

@@ -5,7 +5,7 @@ extension SearchWorker {
   /// on the order of expansion or on the number of workers.
   func applyReduction(from first: Int, _ reduction: ReductionContext<Visited>) {
     let actions = (first..<buffer.count).map { buffer.action($0) }
-    // `lists` has an extra last entry, which holds the lookups that await reduction.
+    // Safe: `lists` has an extra last entry, which holds the lookups that await reduction.
     let undecided = unsafe lists[workerCount]
     let chosen = reduction.sets.candidateSets(among: actions).first { choice in
       let steps = actions.count { choice.contains($0) }
@@ -24,10 +24,10 @@ extension SearchWorker {
     for index in 0..<undecided.count {
       let (key, step) = undecided[index]
       if let chosen, !chosen.contains(action(step)) { continue }
-      // `lists` has an entry for each worker.
+      // Safe: `lists` has an entry for each worker.
       unsafe lists[Self.owningWorker(of: key, workerCount)].append(key, step: step)
     }
-    // `lists` has `workers + 1` entries.
+    // Safe: `lists` has `workerCount + 1` entries.
     unsafe lists[workerCount].clear()
   }
 

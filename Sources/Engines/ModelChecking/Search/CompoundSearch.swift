@@ -97,7 +97,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
     if buckets[length] == nil {
       buckets[length] = Bucket(rows: RowBlocks(width: system.width))
     }
-    let link = unsafe buffer.links[index]  // The index is below `buffer.count`.
+    let link = unsafe buffer.links[index]  // Safe: the index is below `buffer.count`.
     buffer.withRow(index) { buckets[length]?.rows.append($0) }
     buckets[length]?.links.append(link)
     buckets[length]?.actions.append(UInt32(buffer.action(index)))

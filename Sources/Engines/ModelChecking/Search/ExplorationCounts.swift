@@ -11,7 +11,7 @@ public struct ExplorationCounts: Hashable, Sendable {
   /// The number of states without a successor.
   public var deadlocks = 0
   public var actions: [ActionCount]
-  /// The size of the visited table when it and the parent links were largest together.
+  /// The size of the visited table, measured when `tableBytes + linkBytes` was at its peak.
   public var tableBytes = 0
   /// The size of the parent links, measured at the same time as ``tableBytes``.
   public var linkBytes = 0

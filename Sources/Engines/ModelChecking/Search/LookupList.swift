@@ -15,14 +15,14 @@ struct LookupList<Key: BitwiseCopyable> {
   private var (newBitWords, newBitCapacity) = (0, 0)
 
   init() {
-    // Freed in `free` or on growth. The element types are trivial.
+    // Safe: the element types are trivial, and `free` or `grow` frees the memory.
     unsafe (keys, steps) = (.allocate(capacity: capacity), .allocate(capacity: capacity))
     unsafe newBits = .allocate(capacity: 0)
   }
 
   /// Frees the memory. The list must not be used afterwards.
   func free() {
-    // The list owns these allocations.
+    // Safe: the list owns these allocations.
     unsafe keys.deallocate()
     unsafe steps.deallocate()
     unsafe newBits.deallocate()
@@ -36,7 +36,7 @@ struct LookupList<Key: BitwiseCopyable> {
   @inline(__always)
   mutating func append(_ key: Key, step: Int32, times: Int = 1) {
     if count == capacity { grow() }
-    // `count` is now below `capacity`.
+    // Safe: `count` is now below `capacity`.
     unsafe keys[count] = key
     unsafe steps[count] = step
     count &+= times
@@ -46,14 +46,14 @@ struct LookupList<Key: BitwiseCopyable> {
   @inline(__always)
   subscript(index: Int) -> (key: Key, step: Int32) {
     assert(index < count)
-    // Callers pass an index below `count`.
+    // Safe: callers pass an index below `count`.
     return unsafe (keys[index], steps[index])
   }
 
   @inline(__always)
   func key(_ index: Int) -> Key {
     assert(index < count)
-    // Callers pass an index below `count`.
+    // Safe: callers pass an index below `count`.
     return unsafe keys[index]
   }
 
@@ -62,7 +62,7 @@ struct LookupList<Key: BitwiseCopyable> {
     let larger = 2 * capacity
     let newKeys = UnsafeMutablePointer<Key>.allocate(capacity: larger)
     let newSteps = UnsafeMutablePointer<Int32>.allocate(capacity: larger)
-    // The new allocations are larger. The old ones are freed after the copy.
+    // Safe: the new allocations are larger. The old ones are freed after the copy.
     unsafe newKeys.update(from: keys, count: count)
     unsafe newSteps.update(from: steps, count: count)
     unsafe keys.deallocate()
@@ -77,25 +77,25 @@ struct LookupList<Key: BitwiseCopyable> {
     newBitWords = (steps + 63) / 64
     if newBitWords > newBitCapacity {
       newBitCapacity = 2 * newBitWords
-      // The list owns the old allocation, and replaces the pointer immediately.
+      // Safe: the list owns the old allocation, and replaces the pointer immediately.
       unsafe newBits.deallocate()
       unsafe newBits = .allocate(capacity: newBitCapacity)
     }
-    // The capacity was ensured above.
+    // Safe: the capacity was ensured above.
     for word in 0..<newBitWords { unsafe newBits[word] = 0 }
   }
 
   @inline(__always)
   func markNew(_ step: Int) {
     assert(step < 64 * newBitWords)
-    // The bit set was sized for every step in the producer's buffer.
+    // Safe: the bit set was sized for every step in the producer's buffer.
     unsafe newBits[step >> 6] |= 1 << UInt64(truncatingIfNeeded: step & 63)
   }
 
   /// Returns one word of the bit set of steps that reach new states.
   @inline(__always)
   func newSteps(_ word: Int) -> UInt64 {
-    // The index is checked. Words beyond the end count as 0.
+    // Safe: the index is checked. Words beyond the end count as 0.
     word < newBitWords ? unsafe newBits[word] : 0
   }
 }

@@ -10,14 +10,14 @@ struct RecentKeys<Key: StateKey> {
   private let keys: UnsafeMutablePointer<Key>
 
   init() {
-    // Freed in `free`; the type is trivial.
+    // Safe: the key type is trivial, and `free` frees the memory.
     unsafe keys = .allocate(capacity: Self.slots)
     unsafe keys.initialize(repeating: .unused, count: Self.slots)
   }
 
   /// Frees the memory. The cache must not be used afterwards.
   func free() {
-    // The cache owns this allocation.
+    // Safe: the cache owns this allocation.
     unsafe keys.deallocate()
   }
 
@@ -26,7 +26,7 @@ struct RecentKeys<Key: StateKey> {
   /// - Returns: Whether the key was already cached.
   @inline(__always)
   func testAndInsert(_ key: Key) -> Bool {
-    // The mask keeps the index below `slots`.
+    // Safe: the mask keeps the index below `slots`.
     let slot = unsafe keys + Int(truncatingIfNeeded: key.word) & (Self.slots - 1)
     let isKnown = unsafe slot.pointee == key
     unsafe slot.pointee = key

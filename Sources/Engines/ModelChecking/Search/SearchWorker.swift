@@ -49,15 +49,15 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     found = Array(repeating: nil, count: properties)
     taken = Array(repeating: 0, count: system.actions.count)
     distinct = taken
-    // Freed in `deinit`.
+    // Safe: `deinit` frees the memory.
     unsafe lists = .allocate(capacity: workers + 1)
     for list in 0...workers { unsafe (lists + list).initialize(to: LookupList()) }
-    // Freed in `growCanonicalRows` or `deinit`.
+    // Safe: the memory is freed on growth or in `deinit`.
     unsafe canonical = .allocate(capacity: 0)
   }
 
   deinit {
-    // The worker owns these allocations, and `lists` has `workers + 1` entries.
+    // Safe: the worker owns these allocations, and `lists` has `workerCount + 1` entries.
     for list in 0...workerCount { unsafe lists[list].free() }
     unsafe lists.deallocate()
     recent.free()
@@ -103,7 +103,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   private func clear() {
     buffer.clear()
     generated = 0
-    // `lists` has `workers + 1` entries.
+    // Safe: `lists` has `workerCount + 1` entries.
     for list in 0...workerCount { unsafe lists[list].clear() }
   }
 
@@ -132,7 +132,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
       let isKnown = skipsKnown && !isOutside && recent.testAndInsert(key)
       // Skip self-loops and recent states. Use arithmetic, since a branch would be unpredictable.
       let times = (buffer.rowEquals(index, parent) ? 0 : 1) & (isKnown ? 0 : 1)
-      // `lists` has `workers + 1` entries.
+      // Safe: `lists` has `workerCount + 1` entries.
       unsafe lists[
         isOutside || reduction != nil ? workerCount : Self.owningWorker(of: key, workerCount)
       ]
@@ -154,7 +154,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     _ steps: Range<Int>, of buffer: borrowing SuccessorBuffer, in taken: inout [Int]
   ) {
     var taken = taken.mutableSpan
-    // The indices are below `buffer.count`.
+    // Safe: the indices are below `buffer.count`.
     for index in steps { unsafe taken[Int(truncatingIfNeeded: buffer.actions[index])] &+= 1 }
   }
 
@@ -169,7 +169,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   private func growCanonicalRows(_ count: Int) {
     let larger = max(2 * capacity, count, 256)
     let newRows = UnsafeMutablePointer<UInt32>.allocate(capacity: larger * buffer.width)
-    // The old block, which holds `capacity` rows, is moved and freed.
+    // Safe: the old block, which holds `capacity` rows, is moved and freed.
     unsafe newRows.update(from: canonical, count: capacity * buffer.width)
     unsafe canonical.deallocate()
     unsafe (canonical, capacity) = (newRows, larger)
@@ -191,7 +191,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
 
   private func canonicalKey(_ index: Int) -> Visited.Key {
     let width = buffer.width
-    // `canonical` was grown to hold a row for every step in the buffer.
+    // Safe: `canonical` was grown to hold a row for every step in the buffer.
     let target = unsafe canonical + index * width
     buffer.withRow(index) { row in
       for word in 0..<width { unsafe target[word] = row[word] }
@@ -206,7 +206,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   /// Inserts the keys that `other` queued for this worker, and marks those that are new. No other
   /// thread may access this worker's segments meanwhile.
   func performLookups(_ other: SearchWorker, _ visited: Visited) {
-    // `lists` has an entry for each worker. In this phase, only this worker uses its entry.
+    // Safe: `lists` has an entry for each worker. In this phase, only this worker uses its entry.
     let list = unsafe other.lists + workerIndex
     unsafe list.pointee.clearNewMarks(steps: other.buffer.count)
     let lookups = unsafe list.pointee
@@ -245,8 +245,8 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
 
   /// Checks the properties on new states, and removes all other successors from the buffer.
   func keepNewStates() {
-    // The extra last list holds states outside the constraint. As in TLC, they are checked but not
-    // explored.
+    // Safe: `lists` has an extra last entry. It holds the states outside the constraint, which are
+    // checked but not explored, as in TLC.
     let outside = unsafe lists + workerCount
     if isConstrained {
       unsafe outside.pointee.clearNewMarks(steps: buffer.count)
@@ -257,7 +257,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     var kept = 0
     for word in 0..<(buffer.count + 63) / 64 {
       var found: UInt64 = 0
-      // `lists` has an entry for each worker.
+      // Safe: `lists` has an entry for each worker.
       for list in 0..<workerCount { found |= unsafe lists[list].newSteps(word) }
       var unchecked = isConstrained ? unsafe found | outside.pointee.newSteps(word) : found
       while unchecked != 0 {
@@ -266,7 +266,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
         unchecked ^= bit
         if evaluator.undecided != 0 { checkStateProperties(step) }
         if found & bit == 0 { continue }
-        // `step` is below `buffer.count`.
+        // Safe: `step` is below `buffer.count`.
         distinct[unsafe Int(truncatingIfNeeded: buffer.actions[step])] &+= 1
         buffer.move(step, to: kept)
         kept &+= 1
@@ -278,7 +278,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   @inline(__always)
   func withCanonicalRow<R>(_ index: Int, _ body: (Span<UInt32>) -> R) -> R {
     if !isSymmetric { return buffer.withRow(index, body) }
-    // `canonicalKey` has already written this row.
+    // Safe: this state was written when its fingerprint was computed.
     return unsafe body(
       Span(_unsafeStart: canonical + index * buffer.width, count: buffer.width))
   }
@@ -298,7 +298,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
       let property = bits.trailingZeroBitCount
       bits &= bits - 1
       evaluator.undecided &= ~(1 << UInt64(property))
-      // The index is below `buffer.count`.
+      // Safe: the index is below `buffer.count`.
       let link = unsafe buffer.links[index]
       found[property] = Discovery(link: link, row: buffer.row(index))
     }

@@ -44,7 +44,7 @@ struct DiskKeySet<Key: BitwiseCopyable & Comparable & Sendable> {
     var merged = Self()
     var waiting: [Key] = []
     waiting.reserveCapacity(blockKeys)
-    func append(_ key: Key) throws(SpillError) {
+    func appendMergedKey(_ key: Key) throws(SpillError) {
       waiting.append(key)
       if waiting.count == blockKeys { try merged.flushBlock(&waiting, to: scratch) }
     }
@@ -54,14 +54,14 @@ struct DiskKeySet<Key: BitwiseCopyable & Comparable & Sendable> {
       try scratch.remove(part.block)
       for key in known {
         while position < keys.count, keys[position] < key {
-          try append(keys[position])
+          try appendMergedKey(keys[position])
           position += 1
         }
         if position < keys.count, keys[position] == key { position += 1 }
-        try append(key)
+        try appendMergedKey(key)
       }
     }
-    for key in keys[position...] { try append(key) }
+    for key in keys[position...] { try appendMergedKey(key) }
     try merged.flushBlock(&waiting, to: scratch)
     self = merged
   }

@@ -20,7 +20,8 @@ final class ScratchBlocks {
   init(_ store: any ScratchStore) { self.store = store }
 
   func write<Word: BitwiseCopyable>(_ words: [Word]) throws(SpillError) -> Block {
-    // `Word` is an integer or a pair of integers, without padding. The pointer does not escape.
+    // Safe: `Word` is an integer or a pair of integers, without padding. The pointer does not
+    // escape.
     let bytes = unsafe words.withUnsafeBytes { unsafe Array($0) }
     let block = Block(
       number: written, bytes: bytes.count, fingerprint: Fingerprint.hash64(bytes))
@@ -43,7 +44,7 @@ final class ScratchBlocks {
       throw .damaged(block.name)
     }
     let count = bytes.count / MemoryLayout<Word>.stride
-    // The bytes are exactly `count` words, and every bit pattern is a valid `Word`.
+    // Safe: the bytes are exactly `count` words, and every bit pattern is a valid `Word`.
     return unsafe [Word](unsafeUninitializedCapacity: count) { buffer, initialised in
       unsafe bytes.withUnsafeBytes {
         unsafe UnsafeMutableRawBufferPointer(buffer).copyMemory(from: $0)

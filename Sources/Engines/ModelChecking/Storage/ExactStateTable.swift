@@ -18,12 +18,12 @@ final class ExactStateTable: VisitedStates, @unchecked Sendable {
 
     init(capacity: UInt64, rows: RowBlocks) {
       (self.capacity, self.rows) = (capacity, rows)
-      // Freed by the table, or when the segment grows.
+      // Safe: the table frees the slots in `grow` or `deinit`.
       unsafe slots = Self.allocateSlots(capacity)
     }
 
     static func allocateSlots(_ capacity: UInt64) -> UnsafeMutablePointer<UInt64> {
-      // All slots are initialised here. The caller owns the allocation.
+      // Safe: all slots are initialised here. The caller owns the allocation.
       let slots = UnsafeMutablePointer<UInt64>.allocate(capacity: Int(capacity))
       unsafe slots.initialize(repeating: 0, count: Int(capacity))
       return unsafe slots
@@ -33,7 +33,7 @@ final class ExactStateTable: VisitedStates, @unchecked Sendable {
     func findSlot(of key: UInt64, _ row: Span<UInt32>) -> Int {
       var position = Segments.homePosition(key, Int(capacity))
       while true {
-        // The index is below `capacity`. The loop ends, because some slot is free.
+        // Safe: the index is below `capacity`. The loop ends, because some slot is free.
         let slot = unsafe Int(slots[position])
         if slot == 0 || keys[slot - 1] == key && matches(slot - 1, row) { return position }
         position += 1
@@ -47,7 +47,7 @@ final class ExactStateTable: VisitedStates, @unchecked Sendable {
   }
 
   init(width: Int) {
-    // Freed in `deinit`.
+    // Safe: `deinit` frees the memory.
     unsafe segments = .allocate(capacity: Segments.count)
     for index in 0..<Segments.count {
       unsafe (segments + index).initialize(
@@ -56,7 +56,7 @@ final class ExactStateTable: VisitedStates, @unchecked Sendable {
   }
 
   deinit {
-    // The table owns the segments and their slots.
+    // Safe: the table owns the segments and their slots.
     for index in 0..<Segments.count { unsafe segments[index].slots.deallocate() }
     unsafe segments.deinitialize(count: Segments.count)
     unsafe segments.deallocate()
@@ -72,7 +72,7 @@ final class ExactStateTable: VisitedStates, @unchecked Sendable {
   func secondProbe(_ key: UInt64) -> UInt64 { 0 }
 
   func insert(_ key: UInt64, _ row: Span<UInt32>) -> Bool {
-    // The segment index is in range, and only the owning worker inserts into the segment.
+    // Safe: the segment index is in range, and only the owning worker inserts into the segment.
     let segment = unsafe segments + Segments.index(key)
     let position = unsafe segment.pointee.findSlot(of: key, row)
     if unsafe segment.pointee.slots[position] != 0 { return false }
@@ -85,18 +85,18 @@ final class ExactStateTable: VisitedStates, @unchecked Sendable {
   }
 
   func contains(_ key: UInt64, _ row: Span<UInt32>) -> Bool {
-    // The segment index and the slot index are both in range.
+    // Safe: the segment index and the slot index are both in range.
     let segment = unsafe segments[Segments.index(key)]
     return unsafe segment.slots[segment.findSlot(of: key, row)] != 0
   }
 
   var count: Int {
-    // `init` initialised all segments.
+    // Safe: `init` initialised all segments.
     (0..<Segments.count).reduce(0) { unsafe $0 + segments[$1].rows.count }
   }
 
   var bytes: Int {
-    // `init` initialised all segments.
+    // Safe: `init` initialised all segments.
     (0..<Segments.count).reduce(0) {
       unsafe $0 + 8 * (Int(segments[$1].capacity) + segments[$1].keys.count)
         + segments[$1].rows.bytes
@@ -108,14 +108,14 @@ final class ExactStateTable: VisitedStates, @unchecked Sendable {
   func keys(of segment: Int) -> [UInt64] { [] }
 
   func forEachRow(of segment: Int, _ body: (Span<UInt32>) -> Void) {
-    // Callers pass a segment index below `Segments.count`.
+    // Safe: callers pass a segment index below `Segments.count`.
     let rows = unsafe segments[segment].rows
     for index in 0..<rows.count { rows.withRow(index, body) }
   }
   func insert(words: [UInt64], into segment: Int) -> Bool { false }
 
   private static func grow(_ segment: UnsafeMutablePointer<Segment>) {
-    // Rehash into a larger allocation, then free the old slots. The rows do not move.
+    // Safe: the old slots are freed only after rehashing, and the states do not move.
     let capacity = unsafe segment.pointee.capacity + segment.pointee.capacity * 2 / 5
     let slots = unsafe Segment.allocateSlots(capacity)
     for (index, key) in unsafe segment.pointee.keys.enumerated() {

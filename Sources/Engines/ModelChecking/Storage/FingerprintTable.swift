@@ -28,7 +28,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
     init(lines: Int) {
       self.lines = lines
       let count = lines * lineSlots
-      // Aligned to cache lines. Freed by the table, or when the segment grows.
+      // Safe: the table frees this cache-aligned block in `grow` or `deinit`.
       let block = UnsafeMutableRawPointer.allocate(byteCount: 64 * lines, alignment: 64)
       unsafe slots = block.initializeMemory(as: Key.self, repeating: .unused, count: count)
     }
@@ -48,7 +48,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
     @inlinable
     @inline(__always)
     func matches(_ key: Key, in line: Int) -> UInt64 {
-      // `line` is below `lines`.
+      // Safe: `line` is below `lines`.
       let slots = unsafe self.slots + line &* lineSlots
       var found: UInt64 = 0
       for slot in 0..<lineSlots {
@@ -62,7 +62,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
     @inlinable
     @inline(__always)
     func isFull(_ line: Int) -> Bool {
-      // `line` is below `lines`. A line fills from its start, so test its last slot.
+      // Safe: `line` is below `lines`. A line fills from its start, so test its last slot.
       unsafe slots[(line &+ 1) &* lineSlots &- 1] != .unused
     }
 
@@ -73,7 +73,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
       var line = line
       // The loop ends, because the load is at most 3/4.
       while isFull(line) { line = self.line(after: line) }
-      // A binary search for the first free slot, which stays within the line.
+      // Safe: this binary search for the first free slot stays within the cache line.
       var slot = unsafe slots + line &* lineSlots
       var half = lineSlots / 2
       while half > 0 {
@@ -86,7 +86,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
 
   @usableFromInline
   init(width: Int) {
-    // Freed in `deinit`.
+    // Safe: `deinit` frees the memory.
     unsafe segments = .allocate(capacity: Segments.count)
     for index in 0..<Segments.count {
       unsafe (segments + index).initialize(to: Segment(lines: 8))
@@ -94,7 +94,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   }
 
   deinit {
-    // The table owns the segments and their slots.
+    // Safe: the table owns the segments and their slots.
     for index in 0..<Segments.count { unsafe segments[index].slots.deallocate() }
     unsafe segments.deallocate()
   }
@@ -108,7 +108,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   @inlinable
   @inline(__always)
   func firstProbe(_ key: Key) -> UInt64 {
-    // A segment index is always below `Segments.count`.
+    // Safe: a segment index is always below `Segments.count`.
     let segment = unsafe segments + Segments.index(key.word)
     return unsafe segment.pointee.matches(key, in: segment.pointee.homeLine(of: key))
   }
@@ -116,7 +116,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   @inlinable
   @inline(__always)
   func secondProbe(_ key: Key) -> UInt64 {
-    // A segment index is always below `Segments.count`.
+    // Safe: a segment index is always below `Segments.count`.
     let segment = unsafe segments + Segments.index(key.word)
     let line = unsafe segment.pointee.homeLine(of: key)
     let next = unsafe segment.pointee.line(after: line)
@@ -127,7 +127,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   @inlinable
   @inline(__always)
   func insert(_ key: Key, _ row: Span<UInt32>) -> Bool {
-    // The segment index is in range, and only the owning worker inserts into the segment.
+    // Safe: the segment index is in range, and only the owning worker inserts into the segment.
     let segment = unsafe segments + Segments.index(key.word)
     let line = unsafe segment.pointee.homeLine(of: key)
     if unsafe Self.contains(key, segment.pointee, from: line) { return false }
@@ -141,7 +141,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
 
   @usableFromInline
   func contains(_ key: Key, _ row: Span<UInt32>) -> Bool {
-    // A segment index is always below `Segments.count`.
+    // Safe: a segment index is always below `Segments.count`.
     let segment = unsafe segments[Segments.index(key.word)]
     return Self.contains(key, segment, from: segment.homeLine(of: key))
   }
@@ -158,12 +158,12 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   }
 
   @usableFromInline var count: Int {
-    // `init` initialised all segments.
+    // Safe: `init` initialised all segments.
     (0..<Segments.count).reduce(0) { unsafe $0 + segments[$1].used }
   }
 
   @usableFromInline var bytes: Int {
-    // `init` initialised all segments.
+    // Safe: `init` initialised all segments.
     (0..<Segments.count).reduce(0) { unsafe $0 + 64 * segments[$1].lines }
   }
 
@@ -172,7 +172,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
 
   @usableFromInline
   func keys(of segment: Int) -> [Key] {
-    // The segment index is in range, and all slots are initialised.
+    // Safe: the segment index is in range, and all slots are initialised.
     let slots = unsafe UnsafeBufferPointer(
       start: segments[segment].slots, count: segments[segment].capacity)
     return unsafe slots.filter { $0 != .unused }
@@ -182,8 +182,8 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   func insert(words: [UInt64], into segment: Int) -> Bool {
     let none: [UInt32] = []
     if words.count % Self.keyWords != 0 { return false }
-    // Grow first: the keys are nearly sorted, so they would cluster in a small segment. The segment
-    // index is in range.
+    // Safe: the segment index is in range. Grow first, because the nearly sorted keys would cluster
+    // in a small segment.
     while unsafe words.count / Self.keyWords * 4 > segments[segment].capacity * 3 {
       unsafe Self.grow(segments + segment)
     }
@@ -196,7 +196,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   @usableFromInline
   @inline(never)
   static func grow(_ segment: UnsafeMutablePointer<Segment>) {
-    // The fingerprints move to a larger block, and the old one is freed.
+    // Safe: the fingerprints move to a larger block, and the old one is freed.
     let old = unsafe segment.pointee
     var new = Segment(lines: old.lines + old.lines * 2 / 5)
     new.used = old.used

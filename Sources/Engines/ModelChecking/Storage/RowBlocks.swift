@@ -20,11 +20,11 @@ final class RowBlocks: @unchecked Sendable {
     var shift = 4
     while (width << (shift + 1)) * 4 <= blockBytes { shift += 1 }
     self.shift = shift
-    unsafe blocks = []  // Pointers make an array unsafe, even an empty one.
+    unsafe blocks = []  // Safe: the array holds no pointers yet.
   }
 
   deinit {
-    // `addBlock` allocated each block. Freed blocks are nil, so none is freed twice.
+    // Safe: `addBlock` allocated each block. Freed blocks are nil, so none is freed twice.
     for index in 0..<blockCount { unsafe blocks[index]?.deallocate() }
   }
 
@@ -38,7 +38,7 @@ final class RowBlocks: @unchecked Sendable {
       if count == blockCount << shift { addBlock() }
       let position = count & (1 << shift - 1)
       let words = min(rows.count - taken, (1 << shift - position) * width)
-      // The last block is never freed before it is full, and it has room for `words` words.
+      // Safe: the last block is never freed before it is full, and it has room for `words` words.
       let target = unsafe blocks[count >> shift].unsafelyUnwrapped + position * width
       for word in 0..<words { unsafe target[word] = rows[unchecked: taken + word] }
       taken += words
@@ -49,18 +49,18 @@ final class RowBlocks: @unchecked Sendable {
   @inline(__always)
   func withRow<R>(_ index: Int, _ body: (Span<UInt32>) -> R) -> R {
     precondition(index < count, "row \(index) of \(count)")
-    // A freed block is nil, so the pointer cannot dangle.
+    // Safe: a freed block is nil, so the pointer cannot dangle.
     guard let block = unsafe blocks[index >> shift] else {
       preconditionFailure("row \(index) is gone")
     }
-    // The row is within the block, which lives as long as the call.
+    // Safe: the row is within the block, which lives as long as the call.
     return unsafe body(
       Span(_unsafeStart: block + (index & (1 << shift - 1)) &* width, count: width))
   }
 
   @inline(never)
   func addBlock() {
-    // Freed in `release` or `deinit`.
+    // Safe: the list owns the block, and frees it at the latest in `deinit`.
     unsafe blocks.append(.allocate(capacity: width << shift))
     blockCount += 1
   }
@@ -68,7 +68,7 @@ final class RowBlocks: @unchecked Sendable {
   /// Frees the blocks whose rows all precede an index.
   func release(before index: Int) {
     while released < index >> shift {
-      // The pointer is set to nil, so the block is freed only once.
+      // Safe: the pointer is set to nil, so the block is freed only once.
       unsafe blocks[released]?.deallocate()
       unsafe blocks[released] = nil
       released += 1

@@ -34,7 +34,7 @@ struct WordLog<Word: BitwiseCopyable & Sendable>: Sendable {
     while taken < words.count {
       append(words[taken])
       let rest = words.extracting(taken + 1..<min(words.count, taken + 1 + freeCount))
-      // The pointer does not escape the closure.
+      // Safe: the pointer does not escape the closure.
       unsafe rest.withUnsafeBufferPointer { unsafe blocks[blocks.count - 1].append(contentsOf: $0) }
       count += rest.count
       taken += 1 + rest.count

@@ -27,7 +27,7 @@ public struct SuccessorBuffer: ~Copyable {
   public init(width: Int, capacity: Int = 64) {
     precondition(width > 0 && capacity > 0, "width \(width), capacity \(capacity)")
     (self.width, self.capacity) = (width, capacity)
-    // The element types are trivial. Each allocation is freed in `deinit` or `grow`.
+    // Safe: the element types are trivial. Each allocation is freed in `deinit` or `grow`.
     unsafe rows = .allocate(capacity: width * capacity)
     unsafe links = .allocate(capacity: capacity)
     unsafe actions = .allocate(capacity: capacity)
@@ -35,7 +35,7 @@ public struct SuccessorBuffer: ~Copyable {
   }
 
   deinit {
-    // The buffer owns these allocations, and cannot be copied.
+    // Safe: the buffer owns these allocations, and cannot be copied.
     unsafe rows.deallocate()
     unsafe links.deallocate()
     unsafe actions.deallocate()
@@ -57,7 +57,7 @@ public struct SuccessorBuffer: ~Copyable {
   ) {
     precondition(row.count == width, "a row of \(row.count) words where \(width) are expected")
     if emittedCount == capacity { grow() }
-    // `grow` has made room for an entry at `count`.
+    // Safe: `grow` has made room for an entry at `count`.
     let target = unsafe rows + emittedCount &* width
     for index in 0..<width { unsafe target[index] = row[unchecked: index] }
     var draft = unsafe MutableSpan(_unsafeStart: target, count: width)
@@ -93,7 +93,7 @@ public struct SuccessorBuffer: ~Copyable {
   @inlinable
   @inline(__always)
   mutating func commitStep(_ action: Int, _ pulses: UInt64) {
-    // `emit` has made room for this entry.
+    // Safe: `emit` has made room for this entry.
     unsafe links[emittedCount] = linkBase &+ UInt64(truncatingIfNeeded: emittedCount)
     unsafe actions[emittedCount] = UInt32(truncatingIfNeeded: action)
     unsafe self.pulses[emittedCount] = pulses
@@ -116,7 +116,7 @@ public struct SuccessorBuffer: ~Copyable {
   mutating func move(_ index: Int, to position: Int) {
     assert(
       position <= index && index < emittedCount, "step \(index) to \(position) of \(emittedCount)")
-    // Callers pass indices below `count`.
+    // Safe: callers pass indices below `count`.
     let (source, target) = unsafe (rows + index &* width, rows + position &* width)
     for word in 0..<width { unsafe target[word] = source[word] }
     unsafe links[position] = links[index]
@@ -134,18 +134,18 @@ public struct SuccessorBuffer: ~Copyable {
   @inline(__always)
   func withRow<R>(_ index: Int, _ body: (Span<UInt32>) -> R) -> R {
     precondition(index < count, "step \(index) of \(count)")
-    // The row is within the block, which lives as long as the call.
+    // Safe: the row is within the block, which lives as long as the call.
     return unsafe body(Span(_unsafeStart: rows + index &* width, count: width))
   }
 
   /// Calls `body` with all emitted rows as one contiguous span.
   func withRows<R>(_ body: (Span<UInt32>) -> R) -> R {
-    // The rows are within the block, which lives as long as the call.
+    // Safe: the rows are within the block, which lives as long as the call.
     unsafe body(Span(_unsafeStart: rows, count: count * width))
   }
 
   func withLinks<R>(_ body: (Span<UInt64>) -> R) -> R {
-    // The first `count` links are initialised, and the span does not outlive the call.
+    // Safe: the first `count` links are initialised, and the span does not outlive the call.
     unsafe body(Span(_unsafeStart: links, count: count))
   }
 
@@ -157,21 +157,21 @@ public struct SuccessorBuffer: ~Copyable {
   /// Returns the action index of a step.
   public func action(_ index: Int) -> Int {
     precondition(index < count, "step \(index) of \(count)")
-    // The precondition checked the index.
+    // Safe: the precondition checked the index.
     return unsafe Int(actions[index])
   }
 
   /// Returns the propositions true of a step itself, as a bit set.
   public func pulses(_ index: Int) -> UInt64 {
     precondition(index < count, "step \(index) of \(count)")
-    // The precondition checked the index.
+    // Safe: the precondition checked the index.
     return unsafe pulses[index]
   }
 
   @inline(__always)
   func rowEquals(_ index: Int, _ other: Span<UInt32>) -> Bool {
     if other.count != width { return false }
-    // Callers pass an index below `count`, and both rows have `width` words.
+    // Safe: callers pass an index below `count`, and both rows have `width` words.
     let row = unsafe rows + index &* width
     var differences: UInt32 = 0
     for word in 0..<width { unsafe differences |= row[word] ^ other[unchecked: word] }
@@ -183,7 +183,7 @@ public struct SuccessorBuffer: ~Copyable {
   mutating func grow() {
     let larger = capacity * 2
     precondition(larger < Int(Int32.max), "too many steps for one buffer")
-    // Each pointer is replaced as soon as its old allocation is freed.
+    // Safe: each pointer is replaced as soon as its old allocation is freed.
     unsafe rows = Self.reallocate(rows, width * capacity, to: width * larger)
     unsafe links = Self.reallocate(links, capacity, to: larger)
     unsafe actions = Self.reallocate(actions, capacity, to: larger)
@@ -195,7 +195,7 @@ public struct SuccessorBuffer: ~Copyable {
     _ old: UnsafeMutablePointer<Word>, _ count: Int, to larger: Int
   ) -> UnsafeMutablePointer<Word> {
     let new = UnsafeMutablePointer<Word>.allocate(capacity: larger)
-    // The element type is trivial, and the new allocation holds at least `count` elements.
+    // Safe: the element type is trivial, and the new allocation holds at least `count` elements.
     unsafe new.update(from: old, count: count)
     unsafe old.deallocate()
     return unsafe new

@@ -133,14 +133,14 @@ extension TransitionSystem {
   @inlinable
   @inline(__always)
   public mutating func fingerprint(of row: Span<UInt32>) -> UInt64 {
-    // `UInt32` has no padding, so every byte is initialised.
+    // Safe: `UInt32` has no padding, so every byte is initialised.
     unsafe Fingerprint.hash64(row.bytes)
   }
 
   @inlinable
   @inline(__always)
   public mutating func fingerprint128(of row: Span<UInt32>) -> Fingerprint128 {
-    // `UInt32` has no padding, so every byte is initialised.
+    // Safe: `UInt32` has no padding, so every byte is initialised.
     unsafe Fingerprint.hash128(row.bytes)
   }
 

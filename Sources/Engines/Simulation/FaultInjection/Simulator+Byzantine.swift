@@ -18,7 +18,7 @@ extension Simulator {
   @usableFromInline
   @inline(never)
   mutating func perform(byzantineEffects: [ByzantineEffect<N.S>], of host: Int) {
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     precondition(
       unsafe !hosts[host].isCorrect,
       "\(name(ofHost: host)) misbehaves, but is not Byzantine in the plan")
@@ -26,7 +26,7 @@ extension Simulator {
       switch effect {
       case .message(let message, let receivers, let delay, let behaviours):
         let number = storeMessage(message)
-        // The message was just inserted into the slab.
+        // Safe: the message was just inserted into the slab.
         unsafe slab.base[Int(number)].forgeryID = tally.internBehaviours(behaviours)
         for receiver in receivers {
           tally.count(behaviours)
@@ -50,7 +50,7 @@ extension Simulator {
   /// Counts the network's duplicate of a forged message as another injected fault.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func countDuplicatedForgery(of number: UInt32) {
-    // The message is in the slab.
+    // Safe: the message is in the slab.
     let mark = unsafe slab.base[Int(number)].forgeryID
     if mark > 0 { tally.count(tally.behaviourSets[Int(mark) - 1]) }
   }
@@ -59,7 +59,7 @@ extension Simulator {
   @usableFromInline
   @inline(never)
   mutating func countDeliveredForgery(_ mark: UInt16, at host: Int) {
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     if unsafe hosts[host].isCorrect { tally.countEffective(tally.behaviourSets[Int(mark) - 1]) }
   }
 
@@ -71,7 +71,7 @@ extension Simulator {
   }
 
   private func isCorrect(_ node: NodeID) -> Bool {
-    // The bounds check comes first, because a behaviour may name nodes that do not exist.
+    // Safe: the bounds check comes first, because a behaviour may name nodes that do not exist.
     unsafe Int(node.index) < cluster.members.count && hosts[Int(node.index)].isCorrect
   }
 }

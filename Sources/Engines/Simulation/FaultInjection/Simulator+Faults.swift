@@ -60,7 +60,7 @@ extension Simulator {
   @usableFromInline
   mutating func scheduleNextRequest(_ entry: EventQueue.Entry) {
     let (index, host) = (Int(entry.slot), Int(entry.to))
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     if unsafe hosts[host].isCorrect { meter.recordDueRequest(at: entry.time, host: host) }
     if meter.nodes[host].unreported.count + meter.missed.count > InputQueue.limit {
       stopAtMemoryLimit()
@@ -86,7 +86,7 @@ extension Simulator {
     case .start: startNode(slot)
     case .crash: performPlannedCrash(slot)
     case .restart:
-      // The host index is in bounds.
+      // Safe: the host index is in bounds.
       unsafe hosts[slot].crashes -= 1
       if unsafe hosts[slot].crashes == 0 { restart(slot) }
     case .pause: pause(plan.faults.pauses[slot])
@@ -101,7 +101,7 @@ extension Simulator {
   @usableFromInline
   @inline(never)
   mutating func localTime(of host: Int) -> Ticks {
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     Ticks(clocks[unsafe Int(hosts[host].identity.index)]?.read(at: now) ?? now)
   }
 
@@ -109,7 +109,7 @@ extension Simulator {
   @usableFromInline
   @inline(never)
   mutating func timerDeadline(after delay: Ticks, _ host: Int) -> UInt64 {
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     let exact = (Ticks(now) + delay).microseconds
     let node = unsafe Int(hosts[host].identity.index)
     return clocks[node]?.deadline(after: delay.microseconds, at: now) ?? exact
@@ -130,7 +130,7 @@ extension Simulator {
 
   /// Starts a node. If the node is paused, its `start` input is queued.
   private mutating func startNode(_ host: Int) {
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     unsafe hosts[host].blockedBy = hosts[host].pauses > 0 ? .paused : []
     unsafe hosts[host].incarnation += 1
     meter.countMissedRequests(host: host, now: now)
@@ -154,7 +154,7 @@ extension Simulator {
       .start, host: host, length: UInt32(clamping: writes.count),
       payload: writes.isEmpty ? 0 : fingerprints.value.high)
     let records = writes.map(\.record)
-    // The host index is in bounds. Only a restart can recover records.
+    // Safe: the host index is in bounds. Only a restart can recover records.
     if unsafe hosts[host].incarnation > 1 { observeRecoveredRecords(records, host) }
     runStepNotInlined(host, .start(durable: records), due: entry.time)
   }
@@ -162,7 +162,7 @@ extension Simulator {
   /// Emits the facts about the records that a correct node has recovered.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func observeRecoveredRecords(_ records: [N.S.Record], _ host: Int) {
-    // The host index is in bounds. Skip Byzantine nodes, including Twins copies.
+    // Safe: the host index is in bounds. Skip Byzantine nodes, including Twins copies.
     guard unsafe hosts[host].isCorrect, host < cluster.members.count else { return }
     for fact in N.S.facts(recoveredBy: NodeID(host), records) {
       observe(fact, .latch, host, due: now, step: recorder.events)
@@ -173,7 +173,7 @@ extension Simulator {
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func performPlannedCrash(_ position: Int) {
     let crash = plan.faults.crashes[position]
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     unsafe hosts[Int(crash.node.index)].crashes += 1
     crashNode(Int(crash.node.index))
     if crash.every == .never {
@@ -195,7 +195,7 @@ extension Simulator {
   /// Crashes a node. Only its durable records survive.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func crashNode(_ host: Int) {
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     let wasUp = unsafe !hosts[host].blockedBy.contains(.down)
     record(.crash, host: host)
     guard wasUp else { return }
@@ -209,12 +209,12 @@ extension Simulator {
     for store in stores[host].indices { stores[host][store].crash(at: now, &tally) }
     while let entry = unsafe hosts[host].inputQueue.popFirst() { discardInput(entry) }
     unsafe nodes[host] = cluster.members[Int(hosts[host].identity.index)].node
-    // The host index is in bounds. A new incarnation cancels pending writes and steps.
+    // Safe: the host index is in bounds. A new incarnation cancels pending writes and steps.
     unsafe hosts[host].incarnation += 1
   }
 
   mutating func restart(_ host: Int) {
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     guard unsafe hosts[host].blockedBy.contains(.down) else { return }
     tally[.restart].injected += 1
     tally[.restart].effective += 1
@@ -226,7 +226,7 @@ extension Simulator {
     let host = Int(pause.node.index)
     record(.pause, host: host)
     tally[.pause].injected += 1
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     if unsafe hosts[host].pauses == 0 {
       unsafe hosts[host].pausedSince = now
       unsafe hosts[host].pauseHadEffect = false
@@ -238,7 +238,7 @@ extension Simulator {
 
   mutating func resume(_ host: Int) {
     record(.resume, host: host)
-    // The host index is in bounds. Every resume follows a pause, so the count is positive.
+    // Safe: the host index is in bounds. Every resume follows a pause, so the count is positive.
     unsafe hosts[host].pauses -= 1
     guard unsafe hosts[host].pauses == 0 else { return }
     unsafe hosts[host].blockedBy.remove(.paused)
@@ -253,7 +253,7 @@ extension Simulator {
   /// Counts a pause as effective the first time that it delays an input or a step.
   @usableFromInline
   mutating func markPauseEffective(_ host: Int) {
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     if unsafe hosts[host].pauseHadEffect { return }
     unsafe hosts[host].pauseHadEffect = true
     tally[.pause].effective += 1

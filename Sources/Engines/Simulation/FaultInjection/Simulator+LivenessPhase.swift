@@ -15,7 +15,7 @@ extension Simulator {
     livenessPhaseStart = Ticks(now)
     for node in phase.nodes {
       let host = Int(node.index)
-      // The node IDs were validated in `init`, so the index is in bounds.
+      // Safe: the node IDs were validated in `init`, so the index is in bounds.
       if unsafe hosts[host].pauses > 0 {
         unsafe hosts[host].pauses = 1
         resume(host)
@@ -33,16 +33,16 @@ extension Simulator {
   /// Drops all messages in flight, except those from a node to itself.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func dropMessagesInFlight() {
-    // Copy the pointer, so that the closure does not access `self` while the queue is mutated.
+    // Safe: `self` owns the memory. The copy avoids an access to `self` while the queue changes.
     let hosts = unsafe hosts
-    func isLost(_ entry: EventQueue.Entry) -> Bool {
-      // The host index is in bounds.
+    func isMessageBetweenNodes(_ entry: EventQueue.Entry) -> Bool {
+      // Safe: the host index is in bounds.
       unsafe EventClass(order: entry.order) == .delivery
         && hosts[Int(entry.to)].identity.index != entry.from
     }
     var lost: [UInt32] = []
-    queue.forEach { if isLost($0) { lost.append($0.slot) } }
-    queue.removeAll(where: isLost)
+    queue.forEach { if isMessageBetweenNodes($0) { lost.append($0.slot) } }
+    queue.removeAll(where: isMessageBetweenNodes)
     for number in lost {
       slab.release(number)
       meter.recordDrop(.schedule, at: now)

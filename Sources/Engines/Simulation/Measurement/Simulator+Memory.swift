@@ -29,7 +29,7 @@ extension Simulator {
     stateBytes = 0
     for host in 0..<hostCount {
       scratch.reset()
-      // `init` has initialised every host and node.
+      // Safe: `init` has initialised every host and node.
       unsafe nodes[host].encode(into: &scratch)
       stateBytes += UInt64(scratch.count)
     }
@@ -47,7 +47,7 @@ extension Simulator {
     for work in deferredSteps { rows += work.effects.count * MemoryLayout<Effect<N.S>>.stride }
     var bytes: UInt64 = 0
     for host in 0..<hostCount {
-      // `init` has initialised every host and node.
+      // Safe: `init` has initialised every host and node.
       rows += unsafe hosts[host].inputQueue.count * entry
       for store in stores[host] {
         rows += (store.durable.count + store.pending.count) * store.stride

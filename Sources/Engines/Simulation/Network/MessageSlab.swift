@@ -61,7 +61,7 @@ struct MessageSlab<Message: Sendable>: ~Copyable {
 
   @inlinable
   init() {
-    // The slab owns both allocations, and `deinit` frees them.
+    // Safe: the slab owns both allocations, and `deinit` frees them.
     unsafe base = UnsafeMutablePointer<InFlightMessage<Message>>.allocate(capacity: 256)
     unsafe free = UnsafeMutablePointer<UInt32>.allocate(capacity: 256)
   }
@@ -69,9 +69,10 @@ struct MessageSlab<Message: Sendable>: ~Copyable {
   @inlinable
   deinit {
     var isFree = [Bool](repeating: false, count: highWaterMark)
-    // The first `freeCount` entries of the free list are initialised and below `highWaterMark`.
+    // Safe: the first `freeCount` entries of the free list are initialised and below
+    // `highWaterMark`.
     for index in 0..<freeCount { isFree[Int(unsafe free[index])] = true }
-    // A slot below `highWaterMark` that is not free holds a message.
+    // Safe: a slot below `highWaterMark` that is not free holds a message.
     for index in 0..<highWaterMark where !isFree[index] {
       unsafe (base + index).deinitialize(count: 1)
     }
@@ -89,13 +90,13 @@ struct MessageSlab<Message: Sendable>: ~Copyable {
     bytes += UInt64(slot.length)
     if freeCount > 0 {
       freeCount -= 1
-      // A free slot is not initialised.
+      // Safe: a free slot is not initialised.
       let number = unsafe free[freeCount]
       unsafe (base + Int(number)).initialize(to: slot)
       return number
     }
     if highWaterMark == capacity { grow() }
-    // The slot is within the capacity and uninitialised.
+    // Safe: the slot is within the capacity and uninitialised.
     unsafe (base + highWaterMark).initialize(to: slot)
     highWaterMark += 1
     return UInt32(highWaterMark - 1)
@@ -105,7 +106,7 @@ struct MessageSlab<Message: Sendable>: ~Copyable {
   @inlinable
   @inline(__always)
   mutating func takeCopy(_ number: UInt32) -> Message {
-    // The caller holds a reference, so the slot is initialised. The free list can hold every slot.
+    // Safe: a referenced slot is initialised, and the free list can hold every slot.
     let slot = unsafe base + Int(number)
     unsafe slot.pointee.references -= 1
     guard unsafe slot.pointee.references == 0 else { return unsafe slot.pointee.message }
@@ -119,7 +120,7 @@ struct MessageSlab<Message: Sendable>: ~Copyable {
   @inlinable
   @inline(__always)
   mutating func release(_ number: UInt32) {
-    // The caller holds a reference, so the slot is initialised.
+    // Safe: the caller holds a reference, so the slot is initialised.
     let slot = unsafe base + Int(number)
     unsafe slot.pointee.references -= 1
     if unsafe slot.pointee.references == 0 { remove(number) }
@@ -128,7 +129,7 @@ struct MessageSlab<Message: Sendable>: ~Copyable {
   @inlinable
   @inline(__always)
   mutating func remove(_ number: UInt32) {
-    // The slot is initialised and unreferenced. The free list can hold every slot.
+    // Safe: the slot is initialised and unreferenced. The free list can hold every slot.
     bytes -= unsafe UInt64(base[Int(number)].length)
     unsafe (base + Int(number)).deinitialize(count: 1)
     unsafe free[freeCount] = number
@@ -139,11 +140,11 @@ struct MessageSlab<Message: Sendable>: ~Copyable {
   @inline(never)
   mutating func grow() {
     let larger = UnsafeMutablePointer<InFlightMessage<Message>>.allocate(capacity: capacity * 2)
-    // The slab is full, so all its slots are initialised.
+    // Safe: the slab is full, so all its slots are initialised.
     unsafe larger.moveInitialize(from: base, count: highWaterMark)
     unsafe base.deallocate()
     unsafe base = larger
-    // The free list is empty, so it needs no copying.
+    // Safe: the free list is empty, so it needs no copying.
     unsafe free.deallocate()
     unsafe free = UnsafeMutablePointer<UInt32>.allocate(capacity: capacity * 2)
     capacity *= 2

@@ -90,7 +90,7 @@ struct Network: ~Copyable {
     while bucketCount < min(size * size, 4_096) { bucketCount *= 2 }
     mask = bucketCount - 1
     stride = Self.stride(bucketCount: bucketCount, size: size)
-    // The network owns the three allocations, and `deinit` frees them.
+    // Safe: the network owns the three allocations, and `deinit` frees them.
     unsafe links = Self.allocateEmptyTable(bucketCount)
     unsafe profiles = .allocate(capacity: list.count)
     unsafe fastPaths = .allocate(capacity: list.count)
@@ -101,7 +101,8 @@ struct Network: ~Copyable {
   }
 
   deinit {
-    // All three buffers are fully initialised. Links are trivial and need no deinitialisation.
+    // Safe: all three buffers are fully initialised. Links are trivial and need no
+    // deinitialisation.
     unsafe profiles.deinitialize(count: profileCount)
     unsafe fastPaths.deinitialize(count: profileCount)
     unsafe links.deallocate()
@@ -118,7 +119,7 @@ struct Network: ~Copyable {
   mutating func link(from: Int, to receiver: NodeID) -> UnsafeMutablePointer<Link> {
     let to = Int(receiver.index)
     let ends = UInt32(truncatingIfNeeded: from &<< 16 | to)
-    // The mask keeps the index in bounds.
+    // Safe: the mask keeps the index in bounds.
     let link = unsafe links + ((from &* stride &+ to) & mask)
     return unsafe link.pointee.ends == ends ? link : findOrCreateLink(ends)
   }
@@ -126,7 +127,7 @@ struct Network: ~Copyable {
   @usableFromInline
   @inline(never)
   mutating func findOrCreateLink(_ ends: UInt32) -> UnsafeMutablePointer<Link> {
-    // Probing returns only pointers into the table.
+    // Safe: probing returns only pointers into the table.
     let found = unsafe findBucket(of: ends)
     if unsafe found.pointee.ends == ends { return unsafe found }
     var link = Link(stream: RandomStream(seed: seed, name: "link", index: UInt64(ends)), ends: ends)
@@ -148,7 +149,7 @@ struct Network: ~Copyable {
   private func findBucket(of ends: UInt32) -> UnsafeMutablePointer<Link> {
     var bucket = (Int(ends >> 16) &* stride &+ Int(ends & 0xFFFF)) & mask
     let step = Int((UInt64(ends) &* 0x9E37_79B9_7F4A_7C15) >> 32) | 1
-    // The mask keeps the index in bounds.
+    // Safe: the mask keeps the index in bounds.
     for _ in 0..<mask {
       if unsafe links[bucket].ends == ends || links[bucket].ends == .max { break }
       bucket = (bucket &+ step) & mask
@@ -157,7 +158,7 @@ struct Network: ~Copyable {
   }
 
   private mutating func grow() {
-    // The links are copied to the new table before the old table is freed.
+    // Safe: the links are copied to the new table before the old table is freed.
     let old = unsafe links
     let bucketCount = mask + 1
     unsafe links = Self.allocateEmptyTable(2 * bucketCount)
@@ -177,7 +178,7 @@ struct Network: ~Copyable {
   private static func allocateEmptyTable(_ bucketCount: Int) -> UnsafeMutablePointer<Link> {
     let table = UnsafeMutablePointer<Link>.allocate(capacity: bucketCount)
     let link = Link(stream: RandomStream(seed: 0, name: "unused", index: 0))
-    // The caller owns the memory.
+    // Safe: the caller owns the memory.
     unsafe table.initialize(repeating: link, count: bucketCount)
     return unsafe table
   }
@@ -189,7 +190,7 @@ struct Network: ~Copyable {
     } else if let index = partitions.firstIndex(of: partition) {
       partitions.remove(at: index)
     }
-    // All buckets are initialised.
+    // Safe: all buckets are initialised.
     for index in 0...mask where unsafe links[index].ends != .max {
       let link = unsafe links[index]
       guard partition.blocks(from: link.from, to: link.to) else { continue }

@@ -11,7 +11,7 @@ extension Simulator {
     -> Transfer?
   {
     if profile.bytesPerSecond == 0, bandwidth.rates(from: host, to: target) == (0, 0) { return nil }
-    // The message is in the slab.
+    // Safe: the message is in the slab.
     return Transfer(
       message: message, length: unsafe slab.base[Int(message)].length, sender: host,
       receiver: target, linkRate: profile.bytesPerSecond, isOrdered: profile.isOrdered)
@@ -42,7 +42,7 @@ extension Simulator {
     {
       return receiveTransfer(sequence)
     }
-    // After the queues are reset, a reception in progress must get its reservation back first.
+    // After a reset of the queues, a partly received message must be first on the downlink.
     let time =
       transfer.downlink != nil ? 0 : transfer.isLost ? transfer.lastByte : transfer.firstByte
     queue.push(
@@ -57,7 +57,7 @@ extension Simulator {
     guard var transfer = bandwidth.transfers[sequence], !transfer.isLost else { return }
     // Event times are rounded up to microseconds. Use the exact time unless it has passed.
     let ready = transfer.firstByte.microseconds < now ? .init(Ticks(now)) : transfer.firstByte
-    // The receiver's host index is in bounds. A node that is down does not start to receive.
+    // Safe: the receiver's host index is in bounds. A node that is down does not start to receive.
     if !isScripted, transfer.downlink == nil,
       unsafe hosts[transfer.receiver].blockedBy.contains(.down),
       bandwidth.rates(from: transfer.sender, to: transfer.receiver).downlink > 0
@@ -107,7 +107,7 @@ extension Simulator {
   }
 
   private func isPartitioned(_ transfer: Transfer) -> Bool {
-    // Both host indices are in bounds.
+    // Safe: both host indices are in bounds.
     let (from, to) = unsafe (hosts[transfer.sender].identity, hosts[transfer.receiver].identity)
     return network.partitions.contains { $0.blocks(from: from, to: to) }
       && !deliveryDeadline(from: from, to: to).isAfterGST
@@ -121,7 +121,7 @@ extension Simulator {
       isCrash ? .crash : .partition, transfer.message, to: transfer.receiver, order: sequence)
     slab.release(transfer.message)
     if isCrash { return }
-    // Both host indices are in bounds.
+    // Safe: both host indices are in bounds.
     unsafe markPartitionEffective(
       from: hosts[transfer.sender].identity, to: hosts[transfer.receiver].identity)
   }

@@ -16,7 +16,7 @@ extension Simulator {
   mutating func transmitOnSlowPath(
     _ number: UInt32, from host: Int, to receiver: NodeID, late delay: Ticks = .zero
   ) {
-    // The host index is in bounds, and the link pointer is valid until the next lookup.
+    // Safe: the host index is in bounds, and the link pointer is valid until the next lookup.
     let identity = unsafe hosts[host].identity
     let sender = Int(identity.index)
     let link = unsafe network.link(from: sender, to: receiver)
@@ -62,7 +62,7 @@ extension Simulator {
     _ copies: [SentCopy], _ group: UInt64, of number: UInt32, to target: Int
   ) {
     guard journal != nil else { return }
-    // The message is in the slab.
+    // Safe: the message is in the slab.
     let slot = unsafe slab.base + Int(number)
     let original = unsafe Schedule.InputKey(
       view: slot.pointee.view, slot: slot.pointee.slot, payload: slot.pointee.fingerprint,
@@ -80,20 +80,20 @@ extension Simulator {
   func deliveryDeadline(
     from sender: NodeID, to receiver: NodeID
   ) -> (arrival: Ticks, isAfterGST: Bool) {
-    // A node ID is also a valid host index.
+    // Safe: a node ID is also a valid host index.
     let isCorrect =
       unsafe hosts[Int(sender.index)].isCorrect && hosts[Int(receiver.index)].isCorrect
     guard isCorrect else { return (.never, false) }
     var (arrival, isAfterGST) = (Ticks.never, false)
-    func applyBound(_ synchrony: PartialSynchrony) {
+    func applySynchronyBound(_ synchrony: PartialSynchrony) {
       guard synchrony.nodes?.contains(sender) ?? true, synchrony.nodes?.contains(receiver) ?? true
       else { return }
       arrival = min(arrival, max(Ticks(now), synchrony.from) + synchrony.bound)
       if now >= synchrony.from.microseconds { isAfterGST = true }
     }
-    if let synchrony = plan.synchrony { applyBound(synchrony) }
+    if let synchrony = plan.synchrony { applySynchronyBound(synchrony) }
     if let phase = plan.livenessPhase, let time = livenessPhaseStart {
-      applyBound(phase.synchrony(from: time))
+      applySynchronyBound(phase.synchrony(from: time))
     }
     return (arrival, isAfterGST)
   }
@@ -103,7 +103,7 @@ extension Simulator {
   /// - Returns: Nil if a Twins copy sends to a peer of the other copy.
   func route(from host: Int, to receiver: NodeID) -> Int? {
     let members = cluster.members.count
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     let sender = unsafe hosts[host].identity
     if receiver == sender { return host }
     for twin in plan.faults.twins where twin.node == sender {
@@ -134,7 +134,7 @@ extension Simulator {
   ) -> SentCopy? {
     var flipped: Int?
     var number = number
-    // The link table outlives this call, and the message is in the slab.
+    // Safe: the link table outlives this call, and the message is in the slab.
     let transfer = makeTransfer(of: number, from: host, to: target, profile)
     var arrival = Ticks(now)
     arrival = arrival + Ticks(unsafe profile.delay.draw(from: &link.pointee.stream))
@@ -181,7 +181,7 @@ extension Simulator {
   private mutating func corrupt(
     _ number: UInt32, over link: UnsafeMutablePointer<Network.Link>
   ) -> (UInt32, Int?)? {
-    // The message is in the slab, and the link table outlives this call.
+    // Safe: the message is in the slab, and the link table outlives this call.
     let length = unsafe slab.base[Int(number)].message.canonicalBytes.count
     guard length > 0 else {
       tally[.corrupt].requested += 1
@@ -199,7 +199,7 @@ extension Simulator {
   /// Stores a copy of a message with one bit flipped; nil if the result does not decode.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func flipBit(_ bit: Int, of number: UInt32) -> UInt32? {
-    // The message is in the slab.
+    // Safe: the message is in the slab.
     var bytes = unsafe slab.base[Int(number)].message.canonicalBytes
     guard bit >= 0, bit < bytes.count * 8 else { return nil }
     bytes[bit >> 3] ^= 1 << UInt8(bit & 7)

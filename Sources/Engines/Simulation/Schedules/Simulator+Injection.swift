@@ -23,7 +23,7 @@ extension Simulator {
     let number = storeMessage(message)
     let behaviours = BehaviourSet(behaviour)
     tally.count(behaviours)
-    // The message was just inserted into the slab.
+    // Safe: the message was just inserted into the slab.
     unsafe slab.base[Int(number)].forgeryID = tally.internBehaviours(behaviours)
     unsafe slab.base[Int(number)].references += 1
     countSentCopies(of: number, copies: 1)
@@ -45,7 +45,7 @@ extension Simulator {
       return nil
     }
     let host = Int(sender.index)
-    // The caller checked that the node ID is in bounds.
+    // Safe: the caller checked that the node ID is in bounds.
     context.beginStep(
       as: sender, at: hasClocks ? localTime(of: host) : Ticks(now), key: cluster.members[host].key,
       nextTicket: unsafe hosts[host].nextTicket)

@@ -93,7 +93,7 @@ extension Simulator {
         tally.count(.corrupt)
         number = altered
       }
-      // Both the original and a corrupted copy are in the slab.
+      // Safe: both the original and a corrupted copy are in the slab.
       unsafe slab.base[Int(number)].references += 1
       if step.keepsCopy {
         tally.count(.duplicate)
@@ -187,7 +187,7 @@ extension Simulator {
   func inputKey(of entry: EventQueue.Entry) -> Schedule.InputKey {
     switch EventClass(order: entry.order) {
     case .delivery:
-      // A queued delivery keeps its message in the slab.
+      // Safe: a queued delivery keeps its message in the slab.
       let slot = unsafe slab.base + Int(entry.slot)
       return unsafe Schedule.InputKey(
         view: slot.pointee.view, slot: slot.pointee.slot, payload: slot.pointee.fingerprint,
@@ -208,7 +208,7 @@ extension Simulator {
 
   /// Whether an input is addressed to `node`, or to either copy of a Twins node.
   private func isAddressedTo(_ node: NodeID, _ entry: EventQueue.Entry) -> Bool {
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     unsafe entry.to == node.index || hosts[Int(entry.to)].identity == node
   }
 
@@ -216,7 +216,7 @@ extension Simulator {
     let kind = EventClass(order: entry.order)
     switch action {
     case .deliver(let label, let from, let to, _):
-      // A queued delivery keeps its message in the slab.
+      // Safe: a queued delivery keeps its message in the slab.
       return unsafe kind == .delivery && entry.from == from.index && isAddressedTo(to, entry)
         && slab.base[Int(entry.slot)].label == label
     case .timer(let label, let node, _):
@@ -232,7 +232,7 @@ extension Simulator {
 
   /// Whether the node has not crashed since it began a write.
   private func isFromCurrentIncarnation(_ write: EventQueue.Entry) -> Bool {
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     unsafe hosts[Int(write.to)].incarnation == write.slot
   }
 
@@ -261,7 +261,7 @@ extension Simulator {
       let node = kind == .fault ? "" : name(ofHost: Int(entry.to))
       switch kind {
       case .delivery:
-        // A queued delivery keeps its message in the slab.
+        // Safe: a queued delivery keeps its message in the slab.
         let label = unsafe N.S.Message.labels[Int(slab.base[Int(entry.slot)].label)]
         return "deliver \(label) from \(name(ofHost: Int(entry.from))) to \(node)"
       case .timer: return "timer \(timers.slots[Int(entry.slot)].timer.labelText) of \(node)"
@@ -276,7 +276,7 @@ extension Simulator {
 
   @_semantics("optimize.sil.specialize.generic.never")
   func storeName(_ store: UInt16, ofHost host: Int) -> String {
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     let identity = unsafe Int(hosts[host].identity.index)
     return cluster.members[identity].stores[Int(store)]
   }

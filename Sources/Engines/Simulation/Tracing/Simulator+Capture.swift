@@ -117,7 +117,7 @@ extension Simulator {
     guard let event = journal?.causingEvent(of: order.map(Self.sequenceNumber) ?? .max),
       let position = traceIndex(ofEvent: event), isCaptured
     else { return }
-    // The message is still in the slab.
+    // Safe: the message is still in the slab.
     let label = N.S.Message.labels[unsafe Int(slab.base[Int(number)].label)]
     captured[position].dropped.append(.init(label: label, to: name(ofHost: host), reason: drop))
   }
@@ -160,7 +160,7 @@ extension Simulator {
   private mutating func beginTracedStep(_ host: Int) {
     context.logLines = []
     guard diffStates != nil else { return }
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     stateBeforeStep = StateSnapshot(
       entry: captured.count - 1, host: host, state: unsafe nodes[host])
   }
@@ -170,7 +170,7 @@ extension Simulator {
   mutating func recordStateChanges() {
     guard let before = stateBeforeStep, let diffStates else { return }
     stateBeforeStep = nil
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     captured[before.entry].changes = diffStates(before.state, unsafe nodes[before.host])
   }
 }

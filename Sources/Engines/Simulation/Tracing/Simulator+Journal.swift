@@ -96,7 +96,7 @@ extension Simulator {
 
   /// Returns the ID of the node that receives an input.
   private func receiverID(of entry: EventQueue.Entry) -> NodeID {
-    // The host index is in bounds.
+    // Safe: the host index is in bounds.
     unsafe hosts[Int(entry.to)].identity
   }
 }

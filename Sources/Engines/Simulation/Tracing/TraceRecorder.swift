@@ -36,13 +36,13 @@ struct TraceRecorder: ~Copyable {
   @inlinable
   init(isOn: Bool) {
     self.isOn = isOn
-    // The recorder owns this buffer, and `deinit` frees it.
+    // Safe: the recorder owns this buffer, and `deinit` frees it.
     unsafe buffer = .allocate(capacity: Self.bufferedRecords * 4)
   }
 
   @inlinable
   deinit {
-    // Words are trivial and need no deinitialisation.
+    // Safe: words are trivial and need no deinitialisation.
     unsafe buffer.deallocate()
   }
 
@@ -58,7 +58,7 @@ struct TraceRecorder: ~Copyable {
     let head =
       kind.rawValue << 40 | UInt64(label) << 32 | UInt64(to) << 16 | UInt64(from)
     let extent = UInt64(view) << 32 | UInt64(length)
-    // `flush` leaves room for a whole record.
+    // Safe: `flush` leaves room for a whole record.
     unsafe buffer[buffered] = time.littleEndian
     unsafe buffer[buffered + 1] = head.littleEndian
     unsafe buffer[buffered + 2] = extent.littleEndian
@@ -79,14 +79,14 @@ struct TraceRecorder: ~Copyable {
   }
 
   private mutating func hashBuffer() {
-    // The first `buffered` words are initialised.
+    // Safe: the first `buffered` words are initialised.
     unsafe digest.update(UnsafeRawBufferPointer(start: buffer, count: buffered * 8))
     buffered = 0
   }
 
   /// Adds a node's final state to the trace digest, but not to the shape digest.
   mutating func appendState(_ fingerprint: UInt64, host: Int) {
-    // `flush` leaves room for a whole record.
+    // Safe: `flush` leaves room for a whole record.
     unsafe buffer[buffered] = UInt64.max
     unsafe buffer[buffered + 1] = UInt64(host).littleEndian
     unsafe buffer[buffered + 2] = 0

@@ -2,7 +2,7 @@ import Determinism
 import Faults
 import Machine
 
-// The moves of a node apart from its inbox. `CondensedSteps` tracks the inboxes itself.
+// Computes a node's moves without its inbox, because `CondensedSteps` tracks the inboxes.
 extension ClusterCore {
   /// Splits a local state into the same state with an empty inbox, and the inbox's inputs.
   func splitInbox(of local: UInt32) -> (local: UInt32, inputs: [UInt32]) {

@@ -57,7 +57,7 @@ struct CondensedSteps: Sendable {
     row = Array(repeating: 0, count: 2 * nodeCount + 2)
   }
 
-  /// A row holds a state ID per node, the budgets, the monitor state ID, and an inbox ID per node.
+  /// The words in a state: two IDs per node (state and inbox), the budgets and the monitor ID.
   var width: Int { row.count }
 
   // MARK: States
@@ -108,7 +108,7 @@ struct CondensedSteps: Sendable {
     for node in 0..<nodeCount {
       expandNode(nodeState(node, in: row), of: node, counting: nil, row, &buffer)
     }
-    // This may be the last expansion of the search.
+    // Check for overflow again, because the search may not call this function another time.
     if inputTables.contains(where: \.isFull) { buffer.fail() }
   }
 
