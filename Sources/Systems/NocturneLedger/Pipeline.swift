@@ -102,7 +102,7 @@ extension Pipeline: ReplicatedApplication {
     magneto.digest(ofTransferred: state, &context)
   }
 
-  // MARK: Nightcrawler binds
+  // MARK: Nightcrawler executes
 
   public var state: LedgerState { nightcrawler.state }
 

@@ -48,7 +48,7 @@ extension Client {
     }
   }
 
-  /// Ignores a NACK, because a Byzantine replica could send one. The client retries as usual.
+  /// Ignores a NACK, because a Byzantine replica could send one. The client still retries.
   mutating func receive(_ refusal: Refusal, _ context: inout Context<Ledger>) {
     if setup.mutant(.obeyRefusals), let (lane, position) = findRequest(refusal.body.command) {
       completeRequest(lane, position, &context)

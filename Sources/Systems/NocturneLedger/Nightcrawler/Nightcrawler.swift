@@ -70,7 +70,7 @@ struct Nightcrawler: Canonical {
     }
   }
 
-  // MARK: Binding
+  // MARK: Execution
 
   /// Applies the next slot. Returns its events and receipts, and the digest of the new state.
   mutating func execute(

@@ -320,7 +320,7 @@ public struct LedgerProjection: FactProjection {
     }
   }
 
-  /// Updates which outcomes are stored by replicas and accepted by clients.
+  /// Records which replicas store each outcome, and which outcomes the clients have accepted.
   private mutating func trackOutcomes(_ fact: LedgerFact, _ base: inout FactBase) {
     switch fact {
     case .bound(let durable):

@@ -15,18 +15,18 @@ extension LedgerConfiguration {
     let (delta, timeouts) = (scenario.delta, timing.consensus)
     let gst = scenario.liveness?.after ?? scenario.duration
     /// The longest that a timeout can be after backing off until GST, and `count` more times.
-    func backedOff(_ base: Ticks, upTo limit: Ticks, moreDoublings count: Int = 0) -> Ticks {
+    func maxTimeout(_ base: Ticks, upTo limit: Ticks, moreDoublings count: Int = 0) -> Ticks {
       max(base, min((base + gst) * (1 << UInt64(min(count, 30))), limit))
     }
     func maxWriteDelay(_ store: String) -> Ticks {
       let settings = scenario.stores.first { $0.name == store }?.value
       return Ticks(settings?.delay.sampler.quantile(at: .max) ?? 0)
     }
-    let resend = backedOff(timeouts.resend, upTo: timeouts.resendLimit)
-    var bound = backedOff(timing.clientRetry, upTo: timeouts.resendLimit) + delta
+    let resend = maxTimeout(timeouts.resend, upTo: timeouts.resendLimit)
+    var bound = maxTimeout(timing.clientRetry, upTo: timeouts.resendLimit) + delta
     for view in 0...faults {
-      let request = backedOff(timeouts.request, upTo: timeouts.limit, moreDoublings: view)
-      let viewChange = backedOff(timeouts.viewChange, upTo: timeouts.limit, moreDoublings: view)
+      let request = maxTimeout(timeouts.request, upTo: timeouts.limit, moreDoublings: view)
+      let viewChange = maxTimeout(timeouts.viewChange, upTo: timeouts.limit, moreDoublings: view)
       bound = bound + request * 2 + viewChange + resend + delta * 2
     }
     let ledger = maxWriteDelay("ledger")

@@ -1,6 +1,6 @@
 import NocturneKit
 
-// State-space reduction hints for requests and clients. The PBFT library has those for consensus.
+// State-space reduction hints for requests and clients. The consensus hints are in module PBFT.
 extension ReductionHints where N == LedgerNode {
   static func ledger(_ cluster: Cluster<LedgerNode>) -> ReductionHints {
     let hasOneRequest = cluster.hasOneRequestAtATime

@@ -17,7 +17,7 @@ public struct Offer: Canonical {
   }
 
   public let subject: Subject
-  /// The sender's count of served offers at the time of this offer. It detects stale answers.
+  /// The number of offers that the sender had served so far. It identifies an outdated WANT.
   let serial: UInt64
 }
 
@@ -39,7 +39,7 @@ public struct ServedOffers: Canonical {
 
   public func offer(_ subject: Offer.Subject) -> Offer { Offer(subject: subject, serial: count) }
 
-  /// Records a request for offered data. Returns false if the node was sent it since the offer.
+  /// Records a WANT. Returns false if the data was already sent to this node after the offer.
   public mutating func admit(_ offer: Offer, from receiver: NodeID) -> Bool {
     let body = SentBody(subject: offer.subject, receiver: receiver)
     if latest.suffix(Int(clamping: count - min(count, offer.serial))).contains(body) {

@@ -143,7 +143,7 @@ extension PBFTReplica {
     return true
   }
 
-  /// Binds the replica to a proposal for this view and slot. It votes once the proposal is logged.
+  /// Accepts a proposal for this view and slot. The replica votes once the proposal is logged.
   mutating func accept(
     _ proposal: Proposal<S>, hashes: [Digest], at index: Int, _ context: inout Context<S>
   ) {

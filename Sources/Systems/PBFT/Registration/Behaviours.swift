@@ -5,7 +5,7 @@ extension BehaviourDefinition where N: PBFTNode {
   ///
   /// - Parameter embed: Wraps an attack in the host's forger; `{ $0 }` if it has no other attacks.
   public static func pbft(_ embed: @escaping @Sendable (PBFTAttack<N>) -> N.Forgery) -> [Self] {
-    func define(
+    func defineAttack(
       _ name: String, _ about: String, _ options: [SystemSchema.Parameter] = [],
       attack: @escaping @Sendable (Parameters) -> PBFTAttack<N>
     ) -> Self {
@@ -19,42 +19,44 @@ extension BehaviourDefinition where N: PBFTNode {
       "favour", .nodes, "[]",
       about: "clients whose commands come first; with none, batches are reversed")
     return [
-      define("equivocatePrePrepare", "proposes two batches for a slot, as primary", split) {
+      defineAttack("equivocatePrePrepare", "proposes two batches for a slot, as primary", split) {
         .equivocate(ReceiverSplit($0))
       },
-      define("doublePrepare", "signs a PREPARE for whatever others have accepted") { _ in
+      defineAttack("doublePrepare", "signs a PREPARE for whatever others have accepted") { _ in
         .doublePrepare(VoteRateLimiter())
       },
-      define("doubleCommit", "signs a COMMIT for whatever others have accepted") { _ in
+      defineAttack("doubleCommit", "signs a COMMIT for whatever others have accepted") { _ in
         .doubleCommit(VoteRateLimiter())
       },
-      define(
+      defineAttack(
         "wrongDigest", "votes for made-up digests; as primary, gives batches wrong digests", split
       ) { .wrongDigest(ReceiverSplit($0)) },
-      define("lieState", "sends peers records of slots that nobody decided") { _ in .forgeTransfers
+      defineAttack("lieState", "sends peers records of slots that nobody decided") { _ in
+        .forgeTransfers
       },
-      define("reorderBatch", "reorders commands, as primary", [favour]) {
+      defineAttack("reorderBatch", "reorders commands, as primary", [favour]) {
         .reorderBatch(favouring: $0.nodes("favour") ?? NodeSet())
       },
-      define("lieViewChange", "omits its prepared certificates in a view change") { _ in
+      defineAttack("lieViewChange", "omits its prepared certificates in a view change") { _ in
         .hidePrepared
       },
-      define("staleCheckpoint", "presents an old checkpoint as its latest") { _ in
+      defineAttack("staleCheckpoint", "presents an old checkpoint as its latest") { _ in
         .staleCheckpoint(first: nil)
       },
-      define("spamViewChange", "asks for ever higher views", [every]) {
+      defineAttack("spamViewChange", "asks for ever higher views", [every]) {
         .spamViewChange(ViewChangeSpam(minInterval: $0.duration("every") ?? .zero))
       },
-      define("equivocateNewView", "sends two different NEWVIEWs, as the new primary", split) {
+      defineAttack("equivocateNewView", "sends two different NEWVIEWs, as the new primary", split) {
         .equivocateNewView(ReceiverSplit($0))
       },
-      define("forgeNewView", "sends NEWVIEWs without valid proof, as the new primary") { _ in
+      defineAttack("forgeNewView", "sends NEWVIEWs without valid proof, as the new primary") { _ in
         .forgeNewView
       },
-      define("claimPrepared", "falsely claims to be prepared in a view change") { _ in
+      defineAttack("claimPrepared", "falsely claims to be prepared in a view change") { _ in
         .claimPrepared(claimed: OrderedMap())
       },
-      define("usurp", "proposes in the primary's place, as a backup") { _ in .proposeAsBackup },
+      defineAttack("usurp", "proposes in the primary's place, as a backup") { _ in .proposeAsBackup
+      },
     ]
   }
 }

@@ -56,7 +56,7 @@ extension PBFTReplica {
     context.send(pbft: .slots(transfer), to: peer)
   }
 
-  /// Returns the stable snapshot, if the peer's next slot is compacted or a whole window older.
+  /// The stable snapshot, if `slot` is compacted or is a whole window below the checkpoint.
   private func snapshot(forPeerMissing slot: UInt64) -> Snapshot<S>? {
     guard slot <= log.base || window.lowMark >= slot.saturated(adding: configuration.window),
       let proof = checkpoints.stable, let saved = snapshots[proof.slot]
@@ -96,7 +96,7 @@ extension PBFTReplica {
 
   // MARK: Offers
 
-  /// Asks for the data that a peer offers, if it is missing. Otherwise handles a retransmission.
+  /// Asks for offered data that is missing here. An offer of an old proposal is a stale vote.
   mutating func receive(have offer: Offer, from sender: NodeID, _ context: inout Context<S>) {
     switch offer.subject {
     case .request: return

@@ -37,13 +37,13 @@ extension PBFTReplica {
     // A backfill writes slots out of order.
     slots.sort { $0.batch.slot < $1.batch.slot }
     stored.sort { $0.proof.slot < $1.proof.slot }
-    func lastReachable(from start: UInt64) -> UInt64 {
+    func lastReplayableSlot(from start: UInt64) -> UInt64 {
       slots.reduce(start) { $1.batch.slot == $0 + 1 ? $0 + 1 : $0 }
     }
     let best = stored.max {
-      lastReachable(from: $0.proof.slot) < lastReachable(from: $1.proof.slot)
+      lastReplayableSlot(from: $0.proof.slot) < lastReplayableSlot(from: $1.proof.slot)
     }
-    if let best, lastReachable(from: best.proof.slot) > lastReachable(from: 0) {
+    if let best, lastReplayableSlot(from: best.proof.slot) > lastReplayableSlot(from: 0) {
       install(best, &context)
       log.markSnapshotDurable(at: best.proof.slot)
     }

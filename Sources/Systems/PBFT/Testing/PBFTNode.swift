@@ -10,7 +10,7 @@ public protocol AttackableApplication: ReplicatedApplication {
   func isInjectable(_ command: S.Command, _ context: inout Context<S>) -> Bool
 }
 
-/// A node that may host a PBFT replica. It gets PBFT's adversary for `run` and `check`.
+/// A node that may host a PBFT replica. Conforming provides PBFT's adversary for `run` and `check`.
 ///
 /// The default implementations of `Forging` cover PBFT's messages. To cover the host's messages
 /// too, implement a requirement and call ``ByzantineReplica`` from it.

@@ -39,7 +39,7 @@ struct Backoff: Canonical {
   mutating func record(wait: Ticks) { longestWait = max(longestWait, wait) }
 
   mutating func recordExecution(timerStart: Ticks?, at now: Ticks, _ timeouts: PBFTTimeouts) {
-    // The model checker's clock stands still, and measures nothing.
+    // Under the model checker the clock does not advance, so there is no wait to measure.
     guard doublings > 0, now != periodStart else { return }
     func elapsed(since time: Ticks) -> Ticks { max(now, time) - min(now, time) }
     periodSlots += 1

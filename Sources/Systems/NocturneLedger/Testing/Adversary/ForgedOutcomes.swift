@@ -24,7 +24,7 @@ extension ByzantineReplica<Pipeline> {
     let forged = forgeReportForSlot(genuine.header.slot, contradicting: genuine, &context)
     let body = anchorBody(for: forged.header, &context)
     let anchors = colludersEndorsements(.anchor, &context, body: body)
-    // The duplicate tests that a client counts each replica once.
+    // `forged` is sent twice, to test that a client counts each replica once.
     return [
       forged, forged, forged.with(anchors: anchors),
       forged.with(anchors: paddedWithInvalidSignatures(anchors)),

@@ -37,7 +37,7 @@ public struct ByzantineReplica<Application: AttackableApplication> {
   /// votes in that name. The signatures are invalid.
   public func impersonate(_ other: NodeID, in message: PBFTMessage<S>) -> [PBFTMessage<S>] {
     guard configuration.isReplica(other) else { return [] }
-    func renamed<Body>(_ vote: Signed<Body>, _ author: WritableKeyPath<Body, UInt16>)
+    func withForgedAuthor<Body>(_ vote: Signed<Body>, _ author: WritableKeyPath<Body, UInt16>)
       -> Signed<Body>
     {
       var vote = vote
@@ -50,11 +50,11 @@ public struct ByzantineReplica<Application: AttackableApplication> {
         body: proposal.body.ballot(of: other.index), signature: proposal.signature)
       if configuration.primary(of: message.view) == other.index { return [.commit(ballot)] }
       return [.prepare(ballot), .commit(ballot)]
-    case .prepare(let ballot): return [.prepare(renamed(ballot, \.replica))]
-    case .commit(let ballot): return [.commit(renamed(ballot, \.replica))]
-    case .anchor(let anchor): return [.anchor(renamed(anchor, \.replica))]
-    case .checkpoint(let vote): return [.checkpoint(renamed(vote, \.replica))]
-    case .viewChange(let change): return [.viewChange(renamed(change, \.replica))]
+    case .prepare(let ballot): return [.prepare(withForgedAuthor(ballot, \.replica))]
+    case .commit(let ballot): return [.commit(withForgedAuthor(ballot, \.replica))]
+    case .anchor(let anchor): return [.anchor(withForgedAuthor(anchor, \.replica))]
+    case .checkpoint(let vote): return [.checkpoint(withForgedAuthor(vote, \.replica))]
+    case .viewChange(let change): return [.viewChange(withForgedAuthor(change, \.replica))]
     case .newView, .fetchBatch, .batch, .fetch, .slots, .state, .have, .want: return []
     }
   }

@@ -92,15 +92,15 @@ extension ByzantineReplica {
   func possibleBatches(_ commands: CommandsBySlot, _ context: inout Context<S>) -> [Batch<S>] {
     var batches: [Batch<S>] = []
     for (index, (current, previous)) in zip(commands, [[]] + commands).enumerated() {
-      func add(_ commands: [S.Command], delay: UInt64 = 0) {
+      func addBatch(_ commands: [S.Command], delay: UInt64 = 0) {
         let sorted = commands.sorted { $0.digest(&context) < $1.digest(&context) }
         batches.append(
           Batch(
             slot: UInt64(index + 1), time: context.now.microseconds + delay, epoch: replica.epoch,
             commands: sorted))
       }
-      for subset in current.subsets().dropFirst() { add(subset) }
-      if current.count == 1 { add(previous + current, delay: previous.isEmpty ? 1 : 0) }
+      for subset in current.subsets().dropFirst() { addBatch(subset) }
+      if current.count == 1 { addBatch(previous + current, delay: previous.isEmpty ? 1 : 0) }
     }
     return batches
   }

@@ -4,7 +4,7 @@ import NocturneKit
 extension ByzantineReplica {
   // MARK: VIEWCHANGE
 
-  /// Omits its prepared certificates. As new primary, picks the VIEWCHANGEs with the fewest.
+  /// Omits its prepared certificates. Its NEWVIEW uses the VIEWCHANGEs with fewest certificates.
   func hidePrepared(_ effects: inout InterceptedEffects<S>, _ context: inout Context<S>) {
     effects.replacePBFT { message in
       if let body = ownViewChange(in: message), !body.prepared.isEmpty {
