@@ -20,8 +20,7 @@ final class ScratchBlocks {
   init(_ store: any ScratchStore) { self.store = store }
 
   func write<Word: BitwiseCopyable>(_ words: [Word]) throws(SpillError) -> Block {
-    // Safe: `Word` is an integer or a pair of integers, without padding. The pointer does not
-    // escape.
+    // Safe: `Word` consists of integers without padding, and the pointer does not escape.
     let bytes = unsafe words.withUnsafeBytes { unsafe Array($0) }
     let block = Block(
       number: written, bytes: bytes.count, fingerprint: Fingerprint.hash64(bytes))

@@ -69,8 +69,7 @@ struct MessageSlab<Message: Sendable>: ~Copyable {
   @inlinable
   deinit {
     var isFree = [Bool](repeating: false, count: highWaterMark)
-    // Safe: the first `freeCount` entries of the free list are initialised and below
-    // `highWaterMark`.
+    // Safe: the first `freeCount` entries of `free` are initialised and below `highWaterMark`.
     for index in 0..<freeCount { isFree[Int(unsafe free[index])] = true }
     // Safe: a slot below `highWaterMark` that is not free holds a message.
     for index in 0..<highWaterMark where !isFree[index] {

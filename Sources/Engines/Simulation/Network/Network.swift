@@ -101,8 +101,7 @@ struct Network: ~Copyable {
   }
 
   deinit {
-    // Safe: all three buffers are fully initialised. Links are trivial and need no
-    // deinitialisation.
+    // Safe: all three buffers are initialised, and links need no deinitialisation.
     unsafe profiles.deinitialize(count: profileCount)
     unsafe fastPaths.deinitialize(count: profileCount)
     unsafe links.deallocate()
