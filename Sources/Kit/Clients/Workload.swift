@@ -33,7 +33,7 @@ extension Workload {
 public struct ClientRequest: Sendable {
   /// Unique within the run. Replies must carry it.
   public let id: UInt64
-  /// The lane that carries the request. A lane has one request in flight at a time.
+  /// The index of the client's request stream. Each stream has one request in flight at a time.
   public let lane: UInt16
   /// The sequence number within the request stream `lane`, from 1. It identifies duplicates.
   public let sequence: UInt64

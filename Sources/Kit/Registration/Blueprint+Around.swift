@@ -52,7 +52,7 @@ extension Blueprint {
     _ scenario: Scenario, _ cluster: Cluster<N>, _ cryptographer: CryptoProvider
   ) throws(CheckFailure) -> Adversary? {
     var injected: [(forger: NodeID, message: N.S.Message)] = []
-    // Only the signatures that nodes make at their start exist in every reordering.
+    // A forgery may reuse only signatures made at start-up. A reordered run may lack later ones.
     let table = CryptoProvider(mode: .ideal, seed: CheckOutcome.seed)
     table.trackIssuedSignatures()
     let beginning = self.cluster(scenario, table)

@@ -26,8 +26,8 @@ public enum CheckFailure: Error, Sendable {
 
 /// The result of model checking a scenario.
 public struct CheckOutcome: Sendable {
-  /// The seed of the keys; nothing else is random. Forged messages may contain other nodes'
-  /// signatures, which are valid only for this seed.
+  /// The seed that generates the signing keys. A replay must use it too, because forged messages
+  /// may contain other nodes' signatures.
   public static let seed: UInt64 = 0
 
   public let record: CheckRecord
@@ -111,7 +111,7 @@ extension Scenario {
         "check.commands",
         "only an open load takes 'commands' from here; the clients send \(offered)")
     }
-    // Files are validated, so only bounds that `--around` derives from a schedule can be too large.
+    // Scenario files are already validated. This catches bounds that `--around` has derived.
     for (name, value) in check.namedBounds where name != "views" && value > ClusterBounds.maxBudget
     {
       return UnsupportedField(
@@ -232,18 +232,19 @@ extension Blueprint {
   ) throws(CheckFailure) -> Adversary? {
     let nodes = check.byzantine.nodes
     if nodes.isEmpty { return nil }
-    func unsupported(_ text: String) -> CheckFailure {
+    func unsupportedError(_ text: String) -> CheckFailure {
       .unsupported(UnsupportedField("check.byzantine", text))
     }
     guard scenario.faultPlan.byzantine.isEmpty else {
-      throw unsupported("it has nodes under 'byzantine:' too; only one of the two can be explored")
+      throw unsupportedError(
+        "it has nodes under 'byzantine:' too; only one of the two can be explored")
     }
     // A limit of 0 makes the nodes silent, so their forgeries need not be known.
     let perSlot = check.byzantine.messageBounds.perTypeViewSlot
     if perSlot == 0 { return Adversary(forgers: nodes.map { ($0, nil) }, perSlot: 0) }
     let made = nodes.map { forger in (forger, forgeries?(scenario, cryptographer, forger)) }
     if let (forger, _) = made.first(where: { $0.1?.messages.first?.isEmpty ?? true }) {
-      throw unsupported(
+      throw unsupportedError(
         "the messages that \(scenario.name(of: forger)) could forge are unknown, or too many")
     }
     let types = check.byzantine.messageBounds.types.compactMap { name in

@@ -17,7 +17,7 @@ struct ForgeableMessages<S: System>: Sendable {
 
   init(_ fixed: [S.Message]) { (messages, badlySigned, observed) = ([fixed], [[]], []) }
 
-  /// Asks the node for its forgeries. The lists are empty if they are unknown or too long.
+  /// Lists the messages that `forger` can forge; none if they are unknown or too many.
   @_semantics("optimize.sil.specialize.generic.never")
   init<N: Forging>(
     by forger: NodeID, in cluster: Cluster<N>, _ cryptographer: CryptoProvider
@@ -36,7 +36,7 @@ struct ForgeableMessages<S: System>: Sendable {
       }
       overheard += other.predictedMessages(&context).map { ($0, node) }
     }
-    // The checker tracks at most two overheard messages, and knows their order only for one sender.
+    // The checker supports at most two overheard messages, which must have the same sender.
     if Set(overheard.map(\.sender)).count > 1 || overheard.count > 2 { overheard = [] }
     for count in 0...overheard.count {
       if count > 0 { observed.append(overheard[count - 1].message) }

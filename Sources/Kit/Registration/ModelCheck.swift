@@ -4,7 +4,7 @@ import ModelChecking
 import Outcomes
 import TemporalLogic
 
-/// Runs the searches for one model, and turns their evidence into a `CheckRecord`.
+/// Runs the searches for one model, and collects their results in a `CheckRecord`.
 struct ModelCheck {
   private let searches: ModelSearches
   private var model: any CompiledModel { searches.model }
@@ -71,7 +71,7 @@ struct ModelCheck {
     return record
   }
 
-  /// Weakens the evidence about a liveness property if the cluster's bounds affected the search.
+  /// Weakens a liveness verdict if the search skipped steps because of the cluster's bounds.
   ///
   /// - Returns: The assumptions behind the verdict, in words.
   private func applyBounds(

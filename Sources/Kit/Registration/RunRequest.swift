@@ -13,8 +13,8 @@ public struct RunRequest: Sendable {
   public var captured: Range<UInt64>
   /// The event after which the run stops and reports the nodes' states; nil for the whole run.
   public var until: UInt64?
-  /// The numbers of the captured events for which state changes are recorded; the others are
-  /// dropped. Nil keeps all captured events, without state changes.
+  /// If set, the trace holds only the events with these numbers, each with its state changes. If
+  /// nil, it holds all events in `captured`, without state changes.
   public var keptEvents: [UInt64]?
   /// Whether the causes of all events are recorded.
   public var isJournalled = false

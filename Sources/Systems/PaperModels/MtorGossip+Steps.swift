@@ -148,7 +148,7 @@ extension MtorGossip {
 
   @inlinable
   public func truePropositions(in row: Span<UInt32>) -> UInt64 {
-    // Intent `i` is bit `2 * i` of these sets, to line up with the 2-bit counters of a node's log.
+    // In these bit sets, intent `i` is bit `2 * i`. That matches the log's 2-bit counters.
     let issued = row[3] >> 16 & 1 | (row[3] >> 16 & 2) << 1
     let wanted: UInt32 = size.intents == 1 ? 1 : 5
     var (isApplied, isDuplicate) = (true, false)

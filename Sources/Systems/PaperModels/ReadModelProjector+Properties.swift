@@ -70,7 +70,7 @@ extension ReadModelProjector {
   }
 
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
-    func formatView(_ field: BitField) -> String {
+    func formatReadModel(_ field: BitField) -> String {
       TLASyntax.sequence((0..<slots).map { "\(row[field[$0]])" })
     }
     func formatSkippedSlots(_ word: Int) -> String {
@@ -83,12 +83,13 @@ extension ReadModelProjector {
       ModelVariable("pc", ProgramCounter.names[Int(row[Layout.pc])]),
       ModelVariable("up", TLASyntax.boolean(row[Layout.up] == 1)),
       ModelVariable("looping", TLASyntax.boolean(row[Layout.looping] == 1)),
-      ModelVariable("cur", "\(row[Layout.cur])"), ModelVariable("view", formatView(Layout.view)),
+      ModelVariable("cur", "\(row[Layout.cur])"),
+      ModelVariable("view", formatReadModel(Layout.view)),
       ModelVariable("passed", formatSkippedSlots(1)),
       ModelVariable(
         "durable",
         TLASyntax.record([
-          ("cur", "\(row[Layout.durableCur])"), ("view", formatView(Layout.durableView)),
+          ("cur", "\(row[Layout.durableCur])"), ("view", formatReadModel(Layout.durableView)),
           ("passed", formatSkippedSlots(2)),
         ])),
       ModelVariable("cached", "\(Int(row[Layout.cached]) - 1)"),

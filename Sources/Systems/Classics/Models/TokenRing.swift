@@ -50,7 +50,7 @@ public struct TokenRing: CompiledModel {
     var row = [UInt32](repeating: 0, count: machines)
     while true {
       buffer.emit(0, row)
-      // Increment the row as a little-endian number in base `values`.
+      // Increment the state vector as a little-endian number in base `values`.
       var digit = 0
       while digit < machines, row[digit] == UInt32(values - 1) {
         row[digit] = 0

@@ -17,7 +17,7 @@ extension CheckDocument {
   private var summaryLines: [String] {
     var rows = summaryRows
     if record.search != "random" {
-      // Runs may end by design, so such a state is called a deadlock only where it is an error.
+      // A state without successors is called a deadlock only if `NoDeadlock` is checked.
       let count = record.counts.deadlocks
       rows.append(
         record.properties.contains { $0.name == "NoDeadlock" }

@@ -39,7 +39,7 @@ public struct CheckDocument: Sendable {
     return record.isComplete ? "the bounds leave a property open" : "this search proves nothing"
   }
 
-  /// The properties that contradict their expectations, then the expected violations.
+  /// The properties with an unexpected verdict, followed by those violated as expected.
   var notableProperties: [CheckRecord.Property] {
     record.properties.filter(\.isRefuted)
       + record.properties.filter { !$0.isRefuted && $0.verdict == .violated }

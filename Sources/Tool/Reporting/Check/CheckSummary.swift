@@ -100,7 +100,7 @@ public struct CheckSummary: Sendable {
     return lines + others.map(\.verdictLine)
   }
 
-  /// One row for each case. Only cases that passed are omitted for lack of room.
+  /// Renders a table with one row per case. If it exceeds `height`, passed cases are omitted.
   private func caseLines(height: Int) -> [String] {
     var unchecked: [String] = []
     for name in cases.flatMap(\.record.unchecked) where !unchecked.contains(name) {

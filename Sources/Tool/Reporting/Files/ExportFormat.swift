@@ -4,7 +4,7 @@ import TemporalLogic
 
 /// The output formats of `report --format`.
 public enum ExportFormat: String, CaseIterable, Sendable {
-  /// One row for each figure of each case.
+  /// One row for each metric of each case.
   case csv
   /// One line of JSON for each case.
   case jsonl

@@ -1,6 +1,6 @@
 public import Outcomes
 
-/// Renders `figures.csv`, which has one row for each figure of each case.
+/// Renders `figures.csv`, which has one row for each metric of each case.
 public enum FigureTable {
   public static let columns = [
     "case", "figure", "unit", "value", "bound", "expected", "tolerance", "met",

@@ -101,7 +101,7 @@ public struct TraceWriter: Sendable {
   }
 
   private mutating func renderPerfetto(_ entry: TraceEntry) -> String {
-    func event(_ phase: String, _ node: Int, _ time: UInt64, _ name: String, _ more: String)
+    func eventJSON(_ phase: String, _ node: Int, _ time: UInt64, _ name: String, _ more: String)
       -> String
     {
       ",\n"
@@ -111,16 +111,16 @@ public struct TraceWriter: Sendable {
     let (node, origin) = record(entry)
     var text =
       node < known
-      ? "" : event("M", node, 0, "thread_name", #""args":{"name":\#(Self.quoted(entry.node))}"#)
+      ? "" : eventJSON("M", node, 0, "thread_name", #""args":{"name":\#(Self.quoted(entry.node))}"#)
     let facts = Self.quoted((entry.logLines + entry.facts).joined(separator: "; "))
-    text += event(
+    text += eventJSON(
       "X", node, entry.microseconds, entry.input,
       #""dur":1,"args":{"step":\#(entry.step),"facts":\#(facts)}"#)
     guard let origin else { return text }
     return text
-      + event(
+      + eventJSON(
         "s", past[origin].node, past[origin].microseconds, entry.label, #""id":\#(entry.step)"#)
-      + event("f", node, entry.microseconds, entry.label, #""id":\#(entry.step),"bp":"e""#)
+      + eventJSON("f", node, entry.microseconds, entry.label, #""id":\#(entry.step),"bp":"e""#)
   }
 
   private mutating func renderShiViz(_ entry: TraceEntry) -> String {

@@ -51,7 +51,7 @@ struct CaseSections {
     while whole > 12, item.load.offered / max(item.runs, 1) < 2 * whole {
       series.doubleWindowWidth()
     }
-    // An incomplete last window has too few requests for a rate, so it joins the previous one.
+    // Merge an incomplete last time window into the previous one: it is too short for a rate.
     let count = whole
     series.shorten(to: count)
     return series

@@ -39,10 +39,10 @@ public struct SpaceTimeDiagram {
     self.caption = Array(Text.wrapped(Text.abbreviatingHashes(caption)).prefix(3))
     let names = Set(entries.flatMap { [$0.node] + $0.dropped.map(\.to) }).subtracting(["network"])
     let senders = entries.filter { entry in !entries.contains { $0.step == entry.causes?.origin } }
-    func key(_ name: String) -> (Substring, Int, String) {
+    func sortKey(_ name: String) -> (Substring, Int, String) {
       (name.prefix { $0 != " " }, Int(name.filter(\.isNumber)) ?? 0, name)
     }
-    nodes = names.union(senders.compactMap(\.from)).sorted { key($0) < key($1) }
+    nodes = names.union(senders.compactMap(\.from)).sorted { sortKey($0) < sortKey($1) }
     nodeSpacing = max(nodes.count <= 5 ? 92 : 76, 8 * (nodes.map(\.count).max() ?? 0) + 4)
   }
 
@@ -160,7 +160,7 @@ public struct SpaceTimeDiagram {
   private static func renderArrow(from: (Int, Int), to: (Int, Int), _ kind: ArrowKind) -> Markup {
     let (across, down) = (Double(to.0 - from.0), Double(to.1 - from.1))
     let length = max((across * across + down * down).squareRoot(), 1)
-    func point(back: Double, aside: Double) -> String {
+    func pointNearTip(back: Double, aside: Double) -> String {
       let x = Double(to.0) - (across * back + down * aside) / length
       let y = Double(to.1) - (down * back - across * aside) / length
       return "\((x * 10).rounded() / 10) \((y * 10).rounded() / 10)"
@@ -168,9 +168,9 @@ public struct SpaceTimeDiagram {
     let head =
       kind == .dropped
       ? "M\(to.0 - 3) \(to.1 - 3)l6 6m0 -6l-6 6"
-      : "M\(point(back: 5, aside: 0))L\(point(back: 12, aside: 2.5))L\(point(back: 12, aside: -2.5))Z"
+      : "M\(pointNearTip(back: 5, aside: 0))L\(pointNearTip(back: 12, aside: 2.5))L\(pointNearTip(back: 12, aside: -2.5))Z"
     return
-      "<g class='\(kind.rawValue)'><path d='M\(from.0) \(from.1)L\(point(back: 5, aside: 0))'/><path class='head' d='\(head)'/></g>"
+      "<g class='\(kind.rawValue)'><path d='M\(from.0) \(from.1)L\(pointNearTip(back: 5, aside: 0))'/><path class='head' d='\(head)'/></g>"
   }
 
   private func renderEvent(_ row: Int) -> Markup {

@@ -13,13 +13,13 @@ public struct BaselineComparison: Sendable {
     case faster
     /// The seeds neither show a difference beyond the threshold nor rule it out.
     case tooFewSeeds = "too few seeds"
-    /// Unfinished requests hide the tail of the latency.
+    /// The tail latency is unknown, because some requests did not finish.
     case undecided
     /// Significantly slower, and by more than the threshold.
     case slower
   }
 
-  /// The comparison of one figure in one case.
+  /// The comparison of one metric in one case.
   struct Row: Sendable {
     var name: String
     var figure: String
@@ -32,7 +32,7 @@ public struct BaselineComparison: Sendable {
     var p = 1.0
     var answer = Answer.tooFewSeeds
 
-    /// Whether the figure is a rate, for which more is better.
+    /// Whether the metric is a rate, for which more is better.
     var isRate: Bool { figure == "throughput" }
   }
 
@@ -66,8 +66,7 @@ public struct BaselineComparison: Sendable {
         if !pairs.isEmpty {
           testSignificance(&row, pairs, level: 0.05 / Double(figures.count * cases.count))
         }
-        // A result is slower if it has more seeds without a completed request than the baseline
-        // has.
+        // Report `slower` if more seeds completed no request than in the baseline.
         if both.count(where: { $0.0 == nil }) > both.count(where: { $0.1 == nil }) {
           row.answer = .slower
         }
@@ -79,7 +78,7 @@ public struct BaselineComparison: Sendable {
     }
   }
 
-  /// The worst answer over all cases and figures.
+  /// The worst result over all cases and metrics.
   public var answer: Answer {
     let answers = rows.map(\.answer)
     return Answer.allCases.last(where: answers.contains) ?? .tooFewSeeds
@@ -108,7 +107,7 @@ public struct BaselineComparison: Sendable {
     UInt64(min(value * 1_000, 1e18).rounded())
   }
 
-  /// Renders the overall answer, then a table with one row per figure.
+  /// Renders the overall result, then a table with one row per metric.
   public func text(of subject: String, against baseline: String) -> String {
     var table = TextTable(
       [.left("case"), .left("figure")]

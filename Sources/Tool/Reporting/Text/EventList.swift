@@ -84,7 +84,7 @@ extension [TraceEntry] {
   func withDigestsNamed() -> Self {
     let names = Dictionary(compactMap(\.namedDigest).map { ($0.hex, $0) }) { first, _ in first }
     if names.isEmpty { return self }
-    func substitute(_ text: String) -> String {
+    func nameDigests(_ text: String) -> String {
       Text.replacingHashes(in: text) { hex, prefix in
         guard let name = names[hex] else { return hex }
         let hasNoun = prefix.hasSuffix(name.noun + ": ") || prefix.hasSuffix(name.noun + " ")
@@ -93,10 +93,11 @@ extension [TraceEntry] {
     }
     return map { event in
       var event = event
-      (event.facts, event.log) = (event.facts.map(substitute), event.log.map(substitute))
+      (event.facts, event.log) = (event.facts.map(nameDigests), event.log.map(nameDigests))
       event.changes = event.changes.map {
         StateChange(
-          substitute($0.path), before: $0.before.map(substitute), after: $0.after.map(substitute))
+          nameDigests($0.path), before: $0.before.map(nameDigests), after: $0.after.map(nameDigests)
+        )
       }
       return event
     }

@@ -2,7 +2,7 @@ import Determinism
 public import Outcomes
 import TemporalLogic
 
-/// The one-screen summary that `run` prints: the result, the main figures, and how to see more.
+/// The one-screen summary that `run` prints: the result, the main metrics, and how to see more.
 public struct RunSummary: Sendable {
   /// The maximum number of lines.
   public static let height = 40
