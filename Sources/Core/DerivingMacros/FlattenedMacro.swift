@@ -14,7 +14,7 @@ struct FlattenedMacro: ExtensionMacro {
     guard !cases.isEmpty, cases.allSatisfy({ $0.labels == [nil] }) else {
       throw MacroError("@Flattened is for enumerations with one unlabelled value in each case")
     }
-    func dispatch(_ body: (Int) -> String) -> String {
+    func switchCode(_ body: (Int) -> String) -> String {
       let lines = cases.enumerated().map { "case .\($1.name)(let inner): \(body($0))\n" }
       return "{\nswitch self {\n\(lines.joined())}\n}"
     }
@@ -25,12 +25,12 @@ struct FlattenedMacro: ExtensionMacro {
     let members = """
       private static let flatLabels = FlatLabels([\(groups)], order: [\(order)])
       \(access)static var labels: [String] { flatLabels.names }
-      \(access)var label: UInt8 \(dispatch { "Self.flatLabels[\($0), inner.label]" })
-      \(access)var view: UInt32 \(dispatch { _ in "inner.view" })
-      \(access)var slot: UInt64 \(dispatch { _ in "inner.slot" })
-      \(access)var conflictKey: UInt64 \(dispatch { _ in "inner.conflictKey" })
+      \(access)var label: UInt8 \(switchCode { "Self.flatLabels[\($0), inner.label]" })
+      \(access)var view: UInt32 \(switchCode { _ in "inner.view" })
+      \(access)var slot: UInt64 \(switchCode { _ in "inner.slot" })
+      \(access)var conflictKey: UInt64 \(switchCode { _ in "inner.conflictKey" })
       \(access)func encode(into writer: inout CanonicalWriter) \
-      \(dispatch { _ in "writer.encode(inner, replacingTagWith: label)" })
+      \(switchCode { _ in "writer.encode(inner, replacingTagWith: label)" })
       \(access)init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
       switch try Self.flatLabels.readGroup(from: &reader) {
       \(decode.joined())default: preconditionFailure("each group has a case")

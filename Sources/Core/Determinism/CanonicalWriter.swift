@@ -21,13 +21,13 @@ public struct CanonicalWriter: ~Copyable {
   @inlinable
   public init(capacity: Int = 256) {
     self.capacity = max(capacity, 16)
-    // The writer owns this memory, and frees it in `deinit`.
+    // Safe: the writer owns this memory, and frees it in `deinit`.
     unsafe base = UnsafeMutableRawPointer.allocate(byteCount: self.capacity, alignment: 16)
   }
 
   @inlinable
   deinit {
-    // The type is noncopyable, so the buffer has no other owner.
+    // Safe: the type is noncopyable, so the buffer has no other owner.
     unsafe base.deallocate()
   }
 
@@ -41,7 +41,7 @@ public struct CanonicalWriter: ~Copyable {
   public mutating func put<T: FixedWidthInteger & UnsignedInteger>(_ value: T) {
     let size = MemoryLayout<T>.size
     if written + size > capacity { grow(by: size) }
-    // `grow` has made room for `size` bytes at `written`.
+    // Safe: the line above ensures room for `size` more bytes.
     unsafe base.storeBytes(of: value.bigEndian, toByteOffset: written, as: T.self)
     written += size
   }
@@ -51,7 +51,7 @@ public struct CanonicalWriter: ~Copyable {
   @inline(__always)
   public mutating func put(_ word0: UInt64, _ word1: UInt64, _ word2: UInt64, _ word3: UInt64) {
     if written + 32 > capacity { grow(by: 32) }
-    // `grow` has made room for 32 bytes at `written`.
+    // Safe: the line above ensures room for 32 more bytes.
     let start = unsafe base + written
     unsafe start.storeBytes(of: word0.bigEndian, toByteOffset: 0, as: UInt64.self)
     unsafe start.storeBytes(of: word1.bigEndian, toByteOffset: 8, as: UInt64.self)
@@ -85,7 +85,7 @@ public struct CanonicalWriter: ~Copyable {
   /// Appends bytes without a count, for fields of fixed length.
   @inlinable
   public mutating func put(raw bytes: [UInt8]) {
-    // The pointer does not outlive the call.
+    // Safe: the pointer does not outlive the call.
     unsafe bytes.withUnsafeBytes { unsafe put(raw: $0) }
   }
 
@@ -94,18 +94,18 @@ public struct CanonicalWriter: ~Copyable {
   public mutating func put(raw bytes: UnsafeRawBufferPointer) {
     guard let start = bytes.baseAddress else { return }
     if written + bytes.count > capacity { grow(by: bytes.count) }
-    // The capacity was checked above. The source cannot overlap the writer's private buffer.
+    // Safe: the capacity was checked above, and the source cannot overlap the private buffer.
     unsafe (base + written).copyMemory(from: start, byteCount: bytes.count)
     written += bytes.count
   }
 
-  /// A copy of the written bytes, made while the pointer is valid.
+  /// A copy of the written bytes. Safe: the pointer does not escape.
   public var bytes: [UInt8] { unsafe withUnsafeBytes { unsafe Array($0) } }
 
   /// Calls `body` with the written bytes. The pointer must not escape.
   @inlinable
   public borrowing func withUnsafeBytes<R>(_ body: (UnsafeRawBufferPointer) -> R) -> R {
-    // `written` bytes from `base` are initialised.
+    // Safe: the first `written` bytes of the buffer are initialised.
     unsafe body(UnsafeRawBufferPointer(start: base, count: written))
   }
 
@@ -114,7 +114,7 @@ public struct CanonicalWriter: ~Copyable {
   mutating func grow(by size: Int) {
     let larger = max(capacity * 2, written + size)
     let moved = UnsafeMutableRawPointer.allocate(byteCount: larger, alignment: 16)
-    // Both buffers hold at least `written` bytes. The old buffer is not used after it is freed.
+    // Safe: both buffers hold at least `written` bytes, and the freed buffer is not used again.
     unsafe moved.copyMemory(from: base, byteCount: written)
     unsafe base.deallocate()
     unsafe base = moved

@@ -18,14 +18,14 @@ extension EventQueue {
       let keyCount = capacity + 8
       let padding = 3 * MemoryLayout<UInt128>.stride
       let keyBytes = keyCount * MemoryLayout<UInt128>.stride
-      // The block holds the padding, keyCount keys and as many payloads, and `deallocate` frees it.
+      // Safe: the block fits the padding, keys and payloads, and `deallocate` frees it.
       unsafe block = UnsafeMutableRawPointer.allocate(
         byteCount: padding + keyBytes + keyCount * MemoryLayout<UInt64>.stride, alignment: 64)
-      // Both ranges are inside the allocation, disjoint and aligned.
+      // Safe: both ranges are inside the allocation, disjoint and aligned.
       unsafe keys = (block + padding).bindMemory(to: UInt128.self, capacity: keyCount)
       unsafe payloads = (block + padding + keyBytes).bindMemory(
         to: UInt64.self, capacity: keyCount)
-      // Every cell is initialised before it is read.
+      // Safe: both arrays have `keyCount` cells, which are not initialised yet.
       unsafe keys.initialize(repeating: .max, count: keyCount)
       unsafe payloads.initialize(repeating: 0, count: keyCount)
     }
@@ -33,14 +33,14 @@ extension EventQueue {
     /// Frees the memory. The storage must not be used afterwards.
     @inlinable
     func deallocate() {
-      // The types are trivial, and the owner calls this once.
+      // Safe: the elements need no cleanup, and the queue calls this only once.
       unsafe block.deallocate()
     }
 
     /// Copies the first `count` cells of `others`. Both must have at least that capacity.
     @inlinable
     func copy(_ count: Int, from others: HeapStorage) {
-      // Two blocks never overlap, and both hold `count` cells.
+      // Safe: the two allocations do not overlap, and both hold `count` cells.
       unsafe keys.update(from: others.keys, count: count)
       unsafe payloads.update(from: others.payloads, count: count)
     }
@@ -48,7 +48,7 @@ extension EventQueue {
     @inlinable
     @inline(__always)
     func key(_ index: Int) -> UInt128 {
-      // The heap reads only used cells and their siblings, which are all allocated.
+      // Safe: the heap reads only used cells and their siblings, which are all allocated.
       unsafe keys[index]
     }
 
@@ -56,7 +56,7 @@ extension EventQueue {
     @inlinable
     @inline(__always)
     func move(_ source: Int, key: UInt128, to target: Int) {
-      // Both indices refer to used cells, so they are in bounds.
+      // Safe: both indices refer to used cells, so they are in bounds.
       unsafe keys[target] = key
       unsafe payloads[target] = payloads[source]
     }
@@ -65,11 +65,11 @@ extension EventQueue {
     @inline(__always)
     subscript(index: Int) -> Entry {
       get {
-        // The queue reads only used cells, so the index is in bounds.
+        // Safe: the queue reads only used cells, so the index is in bounds.
         unsafe Entry(key: keys[index], payload: payloads[index])
       }
       nonmutating set {
-        // The queue writes only below its capacity.
+        // Safe: the queue writes only at indices below its capacity.
         unsafe keys[index] = newValue.key
         unsafe payloads[index] = newValue.payload
       }
@@ -78,7 +78,7 @@ extension EventQueue {
     /// Marks a cell as unused.
     @inlinable
     func clear(_ index: Int) {
-      // The queue clears only used cells, so the index is in bounds.
+      // Safe: the queue clears only used cells, so the index is in bounds.
       unsafe keys[index] = .max
     }
   }

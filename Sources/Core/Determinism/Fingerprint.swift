@@ -17,7 +17,7 @@ public enum Fingerprint {
 
   @inlinable
   public static func hash64(_ bytes: [UInt8], seed: UInt64 = 0) -> UInt64 {
-    // An array of bytes has no padding to read.
+    // Safe: an array of bytes has no uninitialised padding.
     unsafe hash64(bytes.span.bytes, seed: seed)
   }
 
@@ -25,7 +25,7 @@ public enum Fingerprint {
   @inlinable
   @unsafe
   public static func hash64(_ bytes: UnsafeRawBufferPointer, seed: UInt64 = 0) -> UInt64 {
-    // The span does not outlive the call.
+    // Safe: the span does not outlive the call.
     unsafe hash64(bytes.bytes, seed: seed)
   }
 
@@ -47,7 +47,7 @@ public enum Fingerprint {
 
   @inlinable
   public static func hash128(_ bytes: [UInt8]) -> Fingerprint128 {
-    // An array of bytes has no padding to read.
+    // Safe: an array of bytes has no uninitialised padding.
     unsafe hash128(bytes.span.bytes)
   }
 
@@ -55,7 +55,7 @@ public enum Fingerprint {
   @inlinable
   @unsafe
   public static func hash128(_ bytes: UnsafeRawBufferPointer) -> Fingerprint128 {
-    // The span does not outlive the call.
+    // Safe: the span does not outlive the call.
     unsafe hash128(bytes.bytes)
   }
 
@@ -114,7 +114,7 @@ public enum Fingerprint {
   @inlinable
   @inline(__always)
   static func load64(_ bytes: RawSpan, _ offset: Int) -> UInt64 {
-    // Every bit pattern is a valid integer, and `wyhash` passes only offsets that are in bounds.
+    // Safe: every bit pattern is a valid integer, and `wyhash` passes only offsets in bounds.
     UInt64(
       littleEndian: unsafe bytes.unsafeLoadUnaligned(
         fromUncheckedByteOffset: offset, as: UInt64.self))
@@ -123,7 +123,7 @@ public enum Fingerprint {
   @inlinable
   @inline(__always)
   static func load32(_ bytes: RawSpan, _ offset: Int) -> UInt64 {
-    // Every bit pattern is a valid integer, and this load checks its bounds.
+    // Safe: every bit pattern is a valid integer, and this load checks its bounds.
     let half = unsafe bytes.unsafeLoadUnaligned(fromByteOffset: offset, as: UInt32.self)
     return UInt64(UInt32(littleEndian: half))
   }
@@ -131,7 +131,7 @@ public enum Fingerprint {
   @inlinable
   @inline(__always)
   static func load8(_ bytes: RawSpan, _ offset: Int) -> UInt64 {
-    // Every bit pattern is a valid byte, and this load checks its bounds.
+    // Safe: every bit pattern is a valid byte, and this load checks its bounds.
     UInt64(unsafe bytes.unsafeLoad(fromByteOffset: offset, as: UInt8.self))
   }
 }

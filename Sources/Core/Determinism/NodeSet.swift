@@ -204,7 +204,7 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
   /// The node indices in braces, such as `{0, 2}`.
   public var description: String { "{\(map(\.description).joined(separator: ", "))}" }
 
-  /// Has no children, so that state dumps print `description` instead of the bit set.
+  /// An empty mirror, so that state dumps print `description` instead of the bit set.
   public var customMirror: Mirror { Mirror(self, children: []) }
 
   /// Appends a `u32` count and the node indices in ascending order.

@@ -5,7 +5,7 @@ public struct SHA256: Sendable {
   private var state = crypto_hash_sha256_state()
 
   public init() {
-    // The pointer does not outlive the call. SHA-256 needs no `sodium_init`.
+    // Safe: the pointer does not outlive the call, and SHA-256 needs no `sodium_init`.
     unsafe crypto_hash_sha256_init(&state)
   }
 
@@ -18,14 +18,14 @@ public struct SHA256: Sendable {
 
   public mutating func update(_ bytes: some Sequence<UInt8>) {
     let bytes = Array(bytes)
-    // The pointers do not outlive the call.
+    // Safe: the pointers do not outlive the call.
     unsafe crypto_hash_sha256_update(&state, bytes, UInt64(bytes.count))
   }
 
   /// Returns the 32-byte digest of the input so far. More input may follow.
   public func digest() -> [UInt8] {
     var (state, digest) = (state, [UInt8](repeating: 0, count: 32))
-    // libsodium writes exactly 32 bytes.
+    // Safe: libsodium writes exactly 32 bytes, the size of `digest`.
     unsafe crypto_hash_sha256_final(&state, &digest)
     return digest
   }

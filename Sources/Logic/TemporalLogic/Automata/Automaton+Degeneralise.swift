@@ -17,7 +17,7 @@ extension Automaton {
     var stateIDs = LookupTable<UInt64, Int>()
     var copies: [(state: Int, level: Int)] = []
     var entry = [Int](repeating: -1, count: stateCount)
-    func nextLevel(_ level: Int, _ marks: UInt64) -> Int {
+    func countMarks(_ level: Int, _ marks: UInt64) -> Int {
       var level = level == order.count ? 0 : level
       while level < order.count, marks >> UInt64(order[level]) & 1 == 1 { level += 1 }
       return level
@@ -30,13 +30,13 @@ extension Automaton {
       copies.append((state, level))
       return copies.count - 1
     }
-    func enterComponent(_ state: Int) -> Int {
+    func sccEntryState(_ state: Int) -> Int {
       if !isAccepting(components.componentOf[state], of: components) {
         return internState(state, 0)
       }
-      return internState(state, entry[state] >= 0 ? entry[state] : nextLevel(0, common[state]))
+      return internState(state, entry[state] >= 0 ? entry[state] : countMarks(0, common[state]))
     }
-    result.initial = enterComponent(initial)
+    result.initial = sccEntryState(initial)
     while result.edges.count < copies.count {
       let (state, level) = copies[result.edges.count]
       let isAcceptingState =
@@ -47,9 +47,9 @@ extension Automaton {
         if components.componentOf[edge.target] == components.componentOf[state],
           isAccepting(components.componentOf[state], of: components)
         {
-          target = internState(edge.target, nextLevel(level, edge.marks | common[edge.target]))
+          target = internState(edge.target, countMarks(level, edge.marks | common[edge.target]))
         } else {
-          target = enterComponent(edge.target)
+          target = sccEntryState(edge.target)
         }
         result.edges[result.edges.count - 1].append(
           .init(edge.label, isAcceptingState ? 1 : 0, to: target))
@@ -73,17 +73,17 @@ extension Automaton {
         deepest[state] = copy
       }
     }
-    func deepestCopy(_ copy: Int) -> Int {
+    func lastCopyOfState(_ copy: Int) -> Int {
       let other = deepest[originals[copy]]
       return other >= 0 && components.componentOf[other] < components.componentOf[copy]
         ? other : copy
     }
     for state in edges.indices {
       for edge in edges[state].indices {
-        edges[state][edge].target = deepestCopy(edges[state][edge].target)
+        edges[state][edge].target = lastCopyOfState(edges[state][edge].target)
       }
     }
-    initial = deepestCopy(initial)
+    initial = lastCopyOfState(initial)
   }
 
   /// Returns, for each state, the acceptance marks common to its edges that stay in its SCC.
@@ -116,7 +116,7 @@ extension Automaton {
     restrictToStates(kept)
     let components = computeSCCs()
     for (index, state) in kept.enumerated() {
-      // A state on no cycle need not be accepting.
+      // A run visits a state outside all cycles at most once, so its acceptance is irrelevant.
       let number = components.componentOf[index]
       let isMarked = isAccepting[state] && number >= 0 && components.isCyclic[number]
       for edge in edges[index].indices { edges[index][edge].marks = isMarked ? 1 : 0 }

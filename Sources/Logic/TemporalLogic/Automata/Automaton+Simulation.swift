@@ -34,7 +34,7 @@ private struct SimulationRelation {
   /// An edge of the automaton, reversed for backward simulation.
   private struct SampledEdge {
     let edge: Automaton.Edge
-    /// Bit i is set if the label matches sample letter i. A cheap filter before BDD operations.
+    /// Bit i is set if sample input i enables the edge. Checked first, because BDDs are slower.
     let sample: UInt64
   }
 
@@ -163,7 +163,7 @@ private struct SimulationRelation {
     return result
   }
 
-  /// Narrows each edge's label to the inputs for which no better edge exists (see `dominates`).
+  /// Removes an input from an edge's label if another edge subsumes the edge on that input.
   private mutating func removingDominatedLetters(_ edges: [Automaton.Edge]) -> [Automaton.Edge] {
     edges.map { edge in
       var edge = edge
@@ -188,7 +188,7 @@ extension Automaton {
     return reversed
   }
 
-  /// Picks up to 64 sample letters, and maps each label to the bit set of samples it matches.
+  /// Picks up to 64 sample inputs. Returns, for each edge label, the samples that satisfy it.
   fileprivate func labelSamples() -> LookupTable<UInt64, UInt64> {
     let labels = edges.joined().map(\.label).sorted().reduce(into: [BDD]()) { labels, label in
       if labels.last != label { labels.append(label) }

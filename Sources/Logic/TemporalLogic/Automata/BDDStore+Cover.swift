@@ -7,7 +7,7 @@ extension BDDStore {
 
   /// A sum of products under construction.
   private struct SumOfProductsBuilder {
-    /// The maximum number of cubes; nil for no limit.
+    /// The maximum number of product terms; nil for no limit.
     let limit: Int?
     var cubes: [Cube] = []
     var path: Cube = []

@@ -53,7 +53,7 @@ struct TableauTranslator {
     diagrams.limit = Self.maxNodes
     numberOfAtom = store.atoms.map { atoms.firstIndex(of: $0) ?? -1 }
     variableOfAtom = Array(repeating: -1, count: atoms.count)
-    // Splitting by letter needs the atoms first in the variable order.
+    // Splitting edges by input needs the propositions first in the BDD variable order.
     if byLetter { for number in atoms.indices { _ = variable(ofAtom: number) } }
   }
 

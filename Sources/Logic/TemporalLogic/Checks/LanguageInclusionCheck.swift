@@ -29,7 +29,7 @@ struct LanguageInclusionCheck {
   private typealias Step = (target: Int, isMarked: Bool)
 
   private let atoms: [String]
-  /// The alphabet, with only one of any letters that no edge label distinguishes.
+  /// One input from each group of inputs that enable the same edges.
   private var letters: [[Bool]] = []
   /// The transitions by letter and state: `steps` for the left automaton, `rows` for the right.
   private var steps: [[[Step]]] = []

@@ -24,7 +24,7 @@ public struct FactBase: Sendable {
     case released
   }
 
-  /// The insertion, removal or release of a tuple.
+  /// The insertion, removal or garbage collection of a tuple.
   struct TupleChange: Sendable {
     let projectionID: Int
     let tuple: FactValues
@@ -37,13 +37,13 @@ public struct FactBase: Sendable {
   var projections: [ProjectedTable]
   /// For each proposition, the indices of its tables. Tables with more columns come first.
   private let projectionIDs: [[Int]]
-  /// The changes since the last `takeChanges()`.
+  /// The changes that the monitors have not processed yet.
   private var changes: [TupleChange] = []
-  /// Whether `changes` includes a released tuple.
+  /// Whether `changes` includes a garbage-collected tuple.
   private var hasReleases = false
   /// The value of each parameter; nil until it is set.
   var parameters: [UInt64?]
-  /// Whether a parameter changed since the last `consumeParameterChange()`.
+  /// Whether a parameter has changed since the monitors last checked.
   private var hasNewParameter = false
   /// For each proposition, the first fact that arrived after its slot was garbage-collected.
   private(set) var lateFacts: [(proposition: Int, slot: UInt64, step: UInt64)] = []
@@ -100,7 +100,7 @@ public struct FactBase: Sendable {
     return taken
   }
 
-  /// Reuses the array from `takeChanges()`, to avoid an allocation.
+  /// Reuses the array of processed changes, to avoid an allocation.
   mutating func recycleBuffer(_ taken: consuming [TupleChange]) {
     if !changes.isEmpty { return }
     taken.removeAll(keepingCapacity: true)
@@ -122,7 +122,7 @@ public struct FactBase: Sendable {
   /// Returns the fingerprint that represents `text` in tuples, and keeps the text for reports.
   public mutating func internName(_ text: String) -> UInt64 {
     var copy = text
-    // The pointer does not escape the closure.
+    // Safe: the pointer does not escape the closure.
     let value = copy.withUTF8 { unsafe Fingerprint.hash64(UnsafeRawBufferPointer($0)) }
     if names[value] == nil { names.insert(value, text) }
     return value
@@ -157,7 +157,7 @@ public struct FactBase: Sendable {
         isNew = projections[projectionID].fingerprints.insert(tuple.hash)
       } else {
         isNew = projections[projectionID].table.insert(tuple, slot: slot, origin)
-        // The row is now kept until a later slot. The tables with fewer columns must do the same.
+        // The row's lifetime was extended. Also extend it in the tables with fewer columns.
         if !isNew, let slot, projections[projectionID].table.extendLifetime(tuple, until: slot) {
           continue
         }

@@ -8,21 +8,21 @@ extension HOAReader {
   }
 
   func checkDeclaredProperties(of automaton: inout Automaton, starts: Int) throws(ParseError) {
-    func check(_ name: String, _ holds: @autoclosure () -> Bool) throws(ParseError) {
+    func checkProperty(_ name: String, _ holds: @autoclosure () -> Bool) throws(ParseError) {
       guard let claim = declaredProperties.first(where: { $0.kind == .word(name) }), !holds() else {
         return
       }
       if automaton.diagrams.isExhausted { throw labelsTooLargeError() }
       throw malformedError("the body contradicts the property '\(name)'", at: claim.range)
     }
-    try check("state-labels", !usage.edgeLabels && !usage.implicitLabels)
-    try check("trans-labels", !usage.stateLabels)
-    try check("implicit-labels", !usage.stateLabels && !usage.edgeLabels)
-    try check("explicit-labels", !usage.implicitLabels)
-    try check("state-acc", !usage.edgeMarks)
-    try check("trans-acc", !usage.stateMarks)
-    try check("deterministic", starts <= 1 && automaton.isDeterministic())
-    try check("complete", starts == 0 || automaton.isComplete())
+    try checkProperty("state-labels", !usage.edgeLabels && !usage.implicitLabels)
+    try checkProperty("trans-labels", !usage.stateLabels)
+    try checkProperty("implicit-labels", !usage.stateLabels && !usage.edgeLabels)
+    try checkProperty("explicit-labels", !usage.implicitLabels)
+    try checkProperty("state-acc", !usage.edgeMarks)
+    try checkProperty("trans-acc", !usage.stateMarks)
+    try checkProperty("deterministic", starts <= 1 && automaton.isDeterministic())
+    try checkProperty("complete", starts == 0 || automaton.isComplete())
   }
 
   /// - Parameter sets: The mark bit of each acceptance set; 0 if the condition does not use the

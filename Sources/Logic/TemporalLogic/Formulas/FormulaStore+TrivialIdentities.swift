@@ -66,7 +66,7 @@ extension FormulaStore {
     if left == right || right == Self.false && op != .weakUntil
       || right == Self.true && op != .strongRelease
     {
-      // The condition excludes `p W 0`, which is `G p`, and `p M 1`, which is `F p`.
+      // `p W false` and `p M true` do not reach this line: they equal `G p` and `F p`.
       return right
     }
     switch op {

@@ -45,11 +45,11 @@ public struct LassoPath: Hashable, Sendable {
   ///
   /// - Parameter propositions: The name of each bit of ``GraphStep/letter``.
   public func word(_ propositions: [String]) -> Word {
-    func letter(_ step: Step) -> [String] {
+    func truePropositions(_ step: Step) -> [String] {
       if step.step.letter == 0 { return [] }
       return propositions.indices.filter { step.step.letter >> UInt64($0) & 1 == 1 }
         .map { propositions[$0] }
     }
-    return Word(prefix: stem.map(letter), cycle: cycle.map(letter))
+    return Word(prefix: stem.map(truePropositions), cycle: cycle.map(truePropositions))
   }
 }

@@ -97,10 +97,10 @@ struct FormulaProgression {
   ) -> BDD {
     let op = store.topOperator(part)
     let operands = store.operands(part).map { now[Int($0.index)] }
-    func constant(_ value: Bool) -> BDD { value ? .always : .never }
+    func constantBDD(_ value: Bool) -> BDD { value ? .always : .never }
     switch op {
-    case .true, .false: return constant(op == .true)
-    case .atom: return constant(holds(store.atoms[store.atomIndex(part) ?? 0]))
+    case .true, .false: return constantBDD(op == .true)
+    case .atom: return constantBDD(holds(store.atoms[store.atomIndex(part) ?? 0]))
     case .not: return diagrams.not(operands[0])
     case .and: return operands.reduce(.always) { diagrams.and($0, $1) }
     case .or: return operands.reduce(.never) { diagrams.or($0, $1) }

@@ -19,7 +19,7 @@ extension FactBase {
     case .exists(let query):
       return !hasMatch(query, bindings) && mayMatchCollectedRows(query, bindings)
     case .compare(let left, let relation, let right):
-      // The number of garbage-collected rows is unknown, so try the lowest and the highest.
+      // The number of garbage-collected rows is unknown, so compare with both extreme counts.
       guard let leftExtra = maxContributionOfDeletedRows(left, bindings),
         let rightExtra = maxContributionOfDeletedRows(right, bindings)
       else { return true }
@@ -27,12 +27,12 @@ extension FactBase {
       let (low, high) = (evaluate(left, bindings), evaluate(right, bindings))
       let baseline = relation.holds(low, high)
       // For `=` and `!=`, the sides may also be equal somewhere between the extremes.
-      func differs(_ left: Int128, _ right: Int128) -> Bool {
+      func flipsResult(_ left: Int128, _ right: Int128) -> Bool {
         relation.holds(left, right) != baseline
           || (left - right).signum() * (low - high).signum() < 0
       }
-      return differs(low + leftExtra, high + rightExtra) || differs(low + leftExtra, high)
-        || differs(low, high + rightExtra)
+      return flipsResult(low + leftExtra, high + rightExtra) || flipsResult(low + leftExtra, high)
+        || flipsResult(low, high + rightExtra)
     }
   }
 

@@ -9,7 +9,7 @@ struct MonotonicityChecker: Sendable {
     let step: UInt64
   }
 
-  /// The lowest and highest y for one x, and the highest log slot that emitted this x.
+  /// For one x: the lowest and highest y, and the highest log slot in which x occurred.
   private struct ValueRange: Sendable {
     var low: Pair
     var high: Pair

@@ -93,7 +93,7 @@ struct PremiseAndGoalTruthTables: Sendable {
 /// Lets a monitor skip the remaining propositions of a formula once they cannot affect the result.
 struct ShortCircuitTable: Sendable {
   private let atoms: Int
-  /// The answers, indexed by monitor state and by the truth values so far, with a leading 1 bit.
+  /// Whether skipping is allowed, by monitor state and known truth values (after a 1 bit).
   private let settled: [Bool]
 
   /// Formulas with more atoms are not short-circuited.
