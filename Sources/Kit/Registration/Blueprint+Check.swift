@@ -78,7 +78,7 @@ extension CheckSettings {
     return bounds
   }
 
-  /// The bounds with the names that reports print.
+  /// The bounds with the names that reports print. The first is `commands`.
   var namedBounds: [(name: String, value: Int)] {
     let timerBounds =
       switch timers {
@@ -93,6 +93,17 @@ extension CheckSettings {
 }
 
 extension Scenario {
+  /// The bounds of a search. `commands` includes closed loads, and is absent if one is unlimited.
+  func reportedBounds(_ check: CheckSettings) -> [(name: String, value: Int)] {
+    var bounds = check.namedBounds
+    if loadModelName == "closed" { bounds[0].value = 0 }
+    for group in activeClientGroups where group.load.model == .closed {
+      guard let count = group.load.commands else { return Array(bounds.dropFirst()) }
+      bounds[0].value += count * group.count
+    }
+    return bounds
+  }
+
   /// Returns the first field that the model checker does not support, if any.
   func firstUnsupportedField(in check: CheckSettings) -> UnsupportedField? {
     if case .ticks = check.time {
@@ -245,7 +256,8 @@ extension Blueprint {
     let made = nodes.map { forger in (forger, forgeries?(scenario, cryptographer, forger)) }
     if let (forger, _) = made.first(where: { $0.1?.messages.first?.isEmpty ?? true }) {
       throw unsupportedError(
-        "the messages that \(scenario.name(of: forger)) could forge are unknown, or too many")
+        "the messages that \(scenario.name(of: forger)) could forge are unknown, or too many: "
+          + "'signableMessages(given:_:)' returned none")
     }
     let types = check.byzantine.messageBounds.types.compactMap { name in
       N.S.Message.labels.firstIndex(of: name).map { UInt8($0) }
@@ -283,8 +295,16 @@ extension Blueprint {
       scenario, isSymmetric ? check : check.withoutSymmetry, request.properties,
       isAround: request.isAroundSchedule, usesHints: request.usesHints)
     if request.isAroundSchedule { system = try restrictToSchedule(scenario, system) }
+    let adversary = try makeAdversary(scenario, check, .init(mode: .ideal, seed: CheckOutcome.seed))
+    let isWeakened = adversary?.forgers.contains { $0.forgeries?.omitsPredictions == true } == true
     do throws(ExplorationError) {
-      var (record, scripts) = try system.search(request, scenario.name, check.namedBounds)
+      var (record, scripts) = try system.search(
+        request, scenario.name, scenario.reportedBounds(check))
+      for (index, property) in record.properties.enumerated()
+      where isWeakened && property.verdict != .violated {
+        record.properties[index].premise =
+          (property.premise.map { $0 + "; " } ?? "") + "forgeries use only the first requests"
+      }
       if request.isAroundSchedule { record.around = scenario.schedule?.steps.count }
       return CheckOutcome(record: record, scripts: scripts)
     } catch {

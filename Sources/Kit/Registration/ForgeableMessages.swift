@@ -11,6 +11,8 @@ struct ForgeableMessages<S: System>: Sendable {
   var messages: [[S.Message]] = []
   /// Forgeries with invalid signatures of other nodes, indexed like `messages`.
   var badlySigned: [[S.Message]] = []
+  /// Whether predicted messages were left out of `overheard`, which weakens the adversary.
+  var omitsPredictions = false
 
   /// The messages that the other nodes send at their start, followed by `overheard`.
   let observed: [S.Message]
@@ -37,7 +39,8 @@ struct ForgeableMessages<S: System>: Sendable {
       overheard += other.predictedMessages(&context).map { ($0, node) }
     }
     // The checker supports at most two overheard messages, which must have the same sender.
-    if Set(overheard.map(\.sender)).count > 1 || overheard.count > 2 { overheard = [] }
+    omitsPredictions = Set(overheard.map(\.sender)).count > 1 || overheard.count > 2
+    if omitsPredictions { overheard = [] }
     for count in 0...overheard.count {
       if count > 0 { observed.append(overheard[count - 1].message) }
       let node = members[Int(forger.index)].node

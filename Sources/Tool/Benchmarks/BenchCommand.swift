@@ -39,10 +39,10 @@ package func runBenchmarks(
         + "use 'swift build -c release' in the package itself")
     return .unmet
   }
-  let results = measureMedians(
+  let (results, hasFailedPeer) = measureMedians(
     chosen.isEmpty ? BenchmarkTable.all : chosen, rounds: arguments.count(.rounds) ?? 5,
     peers: arguments.text(.peers), console)
-  let exit: ExitCode = results.contains { $0.isMet == false } ? .unmet : .met
+  let exit: ExitCode = hasFailedPeer || results.contains { $0.isMet == false } ? .unmet : .met
   if arguments.has(.json) {
     let document = BenchDocument(rows: results.map(BenchDocument.Row.init))
     console.writeLine(document.json(exit: Int(exit.rawValue)))
@@ -52,9 +52,10 @@ package func runBenchmarks(
   return exit
 }
 
-private func measureMedians(
+func measureMedians(
   _ benchmarks: [Benchmark], rounds: Int, peers: String?, _ console: any Console
-) -> [BenchmarkResult] {
+) -> (results: [BenchmarkResult], hasFailedPeer: Bool) {
+  var hasFailedPeer = false
   var ours = benchmarks.map { _ in [UInt64]() }
   var theirs = benchmarks.map { _ in [UInt64]() }
   for round in 1...rounds {
@@ -63,7 +64,12 @@ private func measureMedians(
       ours[index].append(benchmark.run())
       switch benchmark.baseline {
       case .program(let peer):
-        if let peers, let figure = peer.run(in: peers) { theirs[index].append(figure) }
+        if let peers, let figure = peer.run(in: peers) {
+          theirs[index].append(figure)
+        } else if peers != nil {
+          console.writeErrorLine("error: \(benchmark.name): the peer '\(peer.program)' failed")
+          hasFailedPeer = true
+        }
       case .kernel(_, let run): theirs[index].append(run())
       case .spin(let peer):
         if let figure = peer.run({ console.writeErrorLine("\(benchmark.name): \($0)") }) {
@@ -74,11 +80,12 @@ private func measureMedians(
     }
     console.writeErrorLine("round \(round) of \(rounds) done")
   }
-  return benchmarks.indices.compactMap { index in
+  let results = benchmarks.indices.compactMap { index -> BenchmarkResult? in
     guard let median = BenchmarkText.median(ours[index]) else { return nil }
     return BenchmarkResult(
       benchmark: benchmarks[index], ours: median, peer: BenchmarkText.median(theirs[index]))
   }
+  return (results, hasFailedPeer)
 }
 
 #if NOCTURNE_CROSS_MODULE

@@ -35,7 +35,9 @@ struct TranscriptTests {
     let console = CapturedConsole()
     let code = Command.main(words, console: console)
     // The folder of results depends on the environment.
-    var text = console.output.replacing(/html under .*\//, with: "html under results/")
+    var text = console.output.replacing(/--verbose, or .*((?:\/[^\/\n]+){4}\/report\.html)/) {
+      "--verbose, or results\($0.1)"
+    }
     for line in console.errors.split(separator: "\n") { text += "! \(line)\n" }
     return text + "= \(code.rawValue)\n"
   }

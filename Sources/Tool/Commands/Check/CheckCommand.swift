@@ -47,6 +47,7 @@ struct CheckCommand {
   private func searchAllCases() throws(RunFailure) -> ExitCode {
     let writers = jobs.map { CheckResultWriter(starting: $0, below: arguments.resultsFolder) }
     var documents = jobs.map(\.unfinishedDocument)
+    var pages = [String?](repeating: nil, count: jobs.count)
     var failures: [RunFailure] = []
     for (index, job) in jobs.enumerated() where index == 0 || !Interrupt.isRequested {
       let counterexamples: [ScriptedCounterexample]
@@ -66,9 +67,10 @@ struct CheckCommand {
       do { try save(counterexamples.first, of: &documents[index]) } catch {
         failures.append(.file(error))
       }
-      do { try writers[index].finish(documents[index]) } catch { failures.append(.file(error)) }
+      let writer = writers[index]
+      do { pages[index] = try writer.finish(documents[index]) } catch { failures += [.file(error)] }
     }
-    return report(documents, failures)
+    return report(documents, pages, failures)
   }
 
   private func search(_ job: CheckJob) throws(RunFailure) -> (
@@ -88,7 +90,9 @@ struct CheckCommand {
     }
   }
 
-  private func report(_ documents: [CheckDocument], _ failures: [RunFailure]) -> ExitCode {
+  private func report(_ documents: [CheckDocument], _ pages: [String?], _ failures: [RunFailure])
+    -> ExitCode
+  {
     let errors = failures.map { $0.writeDiagnostics(console) }
     let exit = (documents.map { ExitCode($0.record.outcome) } + errors.map(\.exit)).reduce(
       ExitCode.met
@@ -103,8 +107,7 @@ struct CheckCommand {
       console.write((overview + documents.map(\.text)).joined(separator: "\n"))
       if console.isTerminal { documents.filter { $0.cpuUs > 0 }.forEach(printResourceUse) }
     } else {
-      let folder = Path.join(arguments.resultsFolder, FileName.encode(documents[0].record.model))
-      console.write(CheckSummary(documents, folder: folder).text)
+      console.write(CheckSummary(documents, pages: pages).text)
     }
     if Interrupt.isRequested { console.writeErrorLine("interrupted before the end") }
     return exit

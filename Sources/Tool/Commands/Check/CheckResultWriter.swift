@@ -24,12 +24,15 @@ struct CheckResultWriter {
     if !wasAlreadyMarked { try? FileSystem.remove(markerPath) }
   }
 
-  func finish(_ document: CheckDocument) throws(FileError) {
-    try folder(for: document).write(below: root)
+  /// Writes the result, and returns the path of its page.
+  func finish(_ document: CheckDocument) throws(FileError) -> String {
+    let result = folder(for: document)
+    try result.write(below: root)
     if document.record.limit != "interrupt", (try? StoredResult.checkReplaceable(markerPath)) != nil
     {
       try? FileSystem.remove(markerPath)
     }
+    return Path.join(root, result.path + "/report.html")
   }
 
   private var markerPath: String { Path.join(root, folder(for: job.unfinishedDocument).path) }

@@ -8,17 +8,18 @@ public struct CheckSummary: Sendable {
   private static let (maxSentences, minTraceLines) = (3, 12)
 
   private let cases: [CheckDocument]
-  private let folder: String?
+  private let pages: [String?]
 
-  /// - Parameter folder: The folder of the full reports; nil if none were written.
+  /// - Parameter pages: The path of each case's `report.html`, if it was written.
   /// - Precondition: There is at least one case.
-  public init(_ cases: [CheckDocument], folder: String? = nil) {
-    (self.cases, self.folder) = (cases, folder)
+  public init(_ cases: [CheckDocument], pages: [String?]? = nil) {
+    (self.cases, self.pages) = (cases, pages ?? cases.map { _ in nil })
   }
 
   public var text: String {
     let head = [headline, ""] + answerLines
-    let footer = folder.map { ["More: --verbose, or report.html under \($0)"] } ?? []
+    let shown = worstFirst.first { cases[$0].violations.contains { $0.example != nil } }
+    let footer = pages[shown ?? worstFirst[0]].map { ["More: --verbose, or \($0)"] } ?? []
     let height = RunSummary.height - head.count - footer.count - 1
     let tableHeight = height - counterexampleLines(height: Self.minTraceLines).count
     let table = cases.count == 1 ? scopeLines(height: tableHeight) : caseLines(height: tableHeight)
@@ -86,8 +87,10 @@ public struct CheckSummary: Sendable {
     let document = cases[0]
     var rows = document.summaryRows
     var others = document.record.properties.filter { !$0.isRefuted && $0.verdict != .violated }
-    for property in document.record.properties where property.verdict != .vacuous {
-      if let premise = property.premise { rows.append(("premise", "\(property.name): \(premise)")) }
+    let decided = document.record.properties.filter { $0.verdict != .vacuous }
+    for premise in Set(decided.compactMap(\.premise)).sorted() {
+      let names = decided.filter { $0.premise == premise }.map(\.name).joined(separator: ", ")
+      rows.append(("premise", "\(names): \(premise)"))
     }
     let undecided = others.filter { $0.verdict == .inconclusive }
     if !document.violations.isEmpty, !undecided.isEmpty {
@@ -106,9 +109,11 @@ public struct CheckSummary: Sendable {
     for name in cases.flatMap(\.record.unchecked) where !unchecked.contains(name) {
       unchecked.append(name)
     }
-    let notes = Text.wrapped(
+    var notes = Text.wrapped(
       unchecked.isEmpty
         ? "" : "NOT checked in some or all cases: " + unchecked.joined(separator: ", "), hanging: 2)
+    let decided = cases.flatMap(\.record.properties).filter { $0.verdict != .vacuous }
+    if decided.contains(where: { $0.premise != nil }) { notes += ["Premises apply; see --verbose"] }
     let rowCount = max(height - notes.count - 4, cases.count { $0.record.outcome != .met })
     var table = TextTable([
       .left("case"), .left("met"), .right("states"), .left("search"), .left("properties"),

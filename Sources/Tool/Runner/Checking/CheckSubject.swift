@@ -29,6 +29,13 @@ extension [Diagnostic] {
     return [line.diagnostic(code, at: arguments.count, message, hint: hint)]
   }
 
+  /// A warning that the last of the arguments after `nocturne check` is ignored, or partly so.
+  static func noEffect(_ arguments: [String], _ message: String, hint: String? = nil) -> Self {
+    var warnings = atCheck(arguments, ScenarioDiagnostic.noEffect, message, hint: hint)
+    warnings[0].severity = .warning
+    return warnings
+  }
+
   /// An error about a whole file.
   static func inFile(_ path: String, _ code: some DiagnosticCode, _ message: String, hint: String)
     -> Self

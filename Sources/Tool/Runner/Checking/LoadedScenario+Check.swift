@@ -8,32 +8,30 @@ extension LoadedScenario {
   func loadForCheck(
     _ scenarioCase: ScenarioCase, _ options: CheckOptions, _ systems: [SystemEntry]
   ) throws(RunFailure) -> LoadedScenario {
-    let scenario = scenarioCase.scenario
     let bounds = try boundSettings(options)
-    let fileOverrides = (scenario.check?.overrides ?? []).map {
+    let fileOverrides = (scenarioCase.scenario.check?.overrides ?? []).map {
       Setting(key: $0.name, value: $0.value)
     }
     var overrides = settings
-    if scenario.check == nil { overrides.append(Setting(key: "check", value: "{}")) }
+    if scenarioCase.scenario.check == nil { overrides.append(Setting(key: "check", value: "{}")) }
     if !fileOverrides.isEmpty {
       // The caller's overrides win over `check.with`, so they are applied again.
       overrides += [Setting(key: "check.with", value: "{}")] + fileOverrides
       overrides += settings.filter { !$0.key.hasPrefix("check") }
     }
-    // A search has no clock, and a client's think time would use up the timer budget.
-    for group in scenario.clientGroups where scenario.schedule == nil {
-      let keepsLoadModel = !fileOverrides.contains { "\(group.path).load.model".hasPrefix($0.key) }
-      if keepsLoadModel, group.load.thinkTime.sampler != .instant {
-        overrides.append(Setting(key: "\(group.path).load.think", value: "0 ms"))
-      }
+    func load(_ overrides: [Setting]) throws(RunFailure) -> LoadedScenario {
+      if cases.count == 1, overrides + bounds == settings { return self }
+      let selection = ScenarioSelection(
+        reference, caseName: hasSingleCase ? nil : scenarioCase.name, settings: overrides + bounds)
+      return try LoadedScenario(selection, systems, command: "check")
     }
-    if cases.count == 1, overrides + bounds == settings { return self }
-    let selection = ScenarioSelection(
-      reference, caseName: hasSingleCase ? nil : scenarioCase.name, settings: overrides + bounds)
     do throws(RunFailure) {
-      let input = try LoadedScenario(selection, systems, command: "check")
-      _ = try input.onlyCase("check")
-      return input
+      let input = try load(overrides)
+      let checked = try input.onlyCase("check").scenario
+      // A search has no clock, and a client's think time would use up the timer budget.
+      let zeroed = checked.clientGroups.filter { $0.load.thinkTime.sampler != .instant }
+        .map { Setting(key: "\($0.path).load.think", value: "0 ms") }
+      return checked.schedule != nil || zeroed.isEmpty ? input : try load(overrides + zeroed)
     } catch {
       guard case .diagnostics(var diagnostics) = error else { throw error }
       // These overrides come from `--bounds` or `check.with`, so point the errors there.

@@ -50,7 +50,6 @@ extension ScenarioCase {
 
   private static let simulationFields = [
     "links", "bandwidth", "regions", "stores", "clocks", "costs", "cores", "partitions", "crashes",
-    "pauses",
-    "gst", "duration", "warmup", "limits", "seeds", "crypto",
+    "pauses", "expect", "gst", "duration", "warmup", "limits", "seeds", "crypto",
   ]
 }

@@ -70,9 +70,32 @@ extension ScenarioRunner {
         "'--\(option)' needs a single case, but '\(name)' has \(input.cases.count)",
         hint: "choose one with --case: " + input.cases.map(\.name).joined(separator: ", "))
     }
-    return try input.cases.map { scenarioCase throws(RunFailure) in
-      let loaded = try input.loadForCheck(scenarioCase, options, systems)
-      return try CheckJob(ScenarioSubject(loaded, overrides: overrides, options), options)
+    let loaded = try input.cases.map { scenarioCase throws(RunFailure) in
+      try input.loadForCheck(scenarioCase, options, systems)
     }
+    let cases = loaded.map { $0.cases[0] }
+    let known = options.properties.filter(cases.flatMap(\.scenario.properties).contains)
+    let fields = cases.map { $0.settings.filter { !$0.name.hasPrefix("expect") } }
+    var warnings: [Diagnostic] = []
+    var planned: [(ScenarioSubject, CheckOptions)] = []
+    for (index, current) in cases.enumerated() {
+      var own = options
+      // A property that no case has is kept, so that the subject refuses it.
+      for absent in known where !current.scenario.properties.contains(absent) {
+        own.properties.removeAll { $0 == absent }
+        warnings += .noEffect(
+          [name], "case '\(current.name)' is skipped for '\(absent)': not listed")
+      }
+      if own.properties.isEmpty, !options.properties.isEmpty { continue }
+      let hasOverrides = input.cases[index].scenario.check?.overrides.isEmpty == false
+      if hasOverrides, let first = fields[..<index].firstIndex(of: fields[index]) {
+        warnings += .noEffect(
+          [input.reference], "cases '\(cases[first].name)' and '\(current.name)' are identical",
+          hint: "'check.with' overrides a case's 'set'; set 'check.with.FIELD' in the case")
+      }
+      planned.append((try ScenarioSubject(loaded[index], overrides: overrides, own), own))
+    }
+    planned[0].0.warnings += warnings
+    return try planned.map(CheckJob.init)
   }
 }

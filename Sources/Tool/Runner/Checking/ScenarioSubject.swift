@@ -12,11 +12,13 @@ package struct ScenarioSubject: CheckSubject {
   package let arguments: [String]
   package private(set) var properties: [String] = []
   package let reductions: [CheckSettings.Reduction]
-  package let warnings: [Diagnostic]
+  package var warnings: [Diagnostic]
   private let check: CheckSettings
   private let settings: [String]
   /// The scenario's properties that are not checked by default.
   private var unchecked: [String] = []
+  /// The expected counts that do not apply, because an option changed the search.
+  private var skippedFigures: [String] = []
 
   private var scenario: Scenario { input.cases[0].scenario }
 
@@ -52,6 +54,20 @@ package struct ScenarioSubject: CheckSubject {
     properties = chosen
     if options.properties.isEmpty {
       unchecked = scenario.properties.filter { !chosen.contains($0) }
+    }
+    for expectation in check.expectations where !options.ignoresExpectations {
+      let name = expectation.subject
+      if case .figure = expectation.content {
+        let lacksDepth = name == "depth" && options.search != .bfs && options.search != .iddfs
+        guard lacksDepth || reductions.first != check.reduction else { continue }
+        skippedFigures.append(name)
+        warnings += .noEffect([input.reference], "'check.expect.\(name)' is skipped in this search")
+      } else if unchecked.contains(name) {
+        if options.isAroundSchedule, input.system.classifyProperty(scenario, name).1 { continue }
+        let text = "'\(name)' has no formula, or needs a timer that may not fire"
+        let hint = "remove it from 'check.expect', or allow its timer in 'check.timers'"
+        throw .diagnostics(.atCheck(arguments, CheckDiagnostic.unsupportedField, text, hint: hint))
+      }
     }
   }
 
@@ -124,8 +140,7 @@ package struct ScenarioSubject: CheckSubject {
     (record.settings, record.unchecked) = (settings, unchecked)
   }
 
-  /// Adds `check.expect` to the record. State counts are compared only without reductions, and
-  /// counterexample lengths only if the search finds shortest ones.
+  /// Adds `check.expect` to the record. Trace lengths are compared only if they are the shortest.
   package func addExpectations(to record: inout CheckRecord) {
     for index in record.properties.indices
     where record.properties[index].verdict == .vacuous && check.timers == .all(0) {
@@ -145,10 +160,7 @@ package struct ScenarioSubject: CheckSubject {
             "\(expectation.subject).steps", steps, of: example.steps.count)
         }
       case .figure(_, let bound):
-        if !record.reductions.isEmpty || expectation.subject == "depth" && !record.hasShortestTraces
-        {
-          continue
-        }
+        if skippedFigures.contains(expectation.subject) { continue }
         let counts = record.counts
         let value =
           switch expectation.subject {
