@@ -23,8 +23,9 @@ formulas:
   # No two increments (operation 0) return the same value.
   UniqueValues: "forall v: G (count q: executed(operation: 0, request: q, result: v) <= 1)"
 
-# `check` explores one increment in one view, with conflicting proposals and forged replies.
+# `check` explores one increment in one slot and one view, with conflicting proposals and forged replies.
 # To keep the search small it leaves out the fourth replica; the quorum is still 3.
+# AtMostOnce and UniqueValues cannot fail within these bounds, so only `run` checks them.
 check:
   with:
     n: 3
@@ -40,6 +41,8 @@ cases:
   - name: byzantine-primary
     set:
       formulas.ViewChange: "F view(view: 1)"
+      check.with.properties: [Agreement, SameState, CorrectResult]
+      check.with.expect: {}
       check.expect: {Agreement: holds, CorrectResult: holds}
     expect:
       Agreement: holds

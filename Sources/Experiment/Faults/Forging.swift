@@ -3,10 +3,9 @@ public import Machine
 
 /// A node that can be made Byzantine. It describes how its messages can be forged.
 ///
-/// Every requirement has a default. `extension MyNode: Forging {}` is enough to withhold, delay and
-/// replay messages. Implement `signableMessages(given:_:)` next: equivocation and the model
-/// checker's adversary both use it. For an attack that needs knowledge of the protocol, write a
-/// ``Forger``.
+/// Only `signableMessages(given:_:)` has no default, because equivocation and the model checker's
+/// adversary do nothing without it. An empty list is enough to withhold, delay and replay
+/// messages. For an attack that needs knowledge of the protocol, write a ``Forger``.
 public protocol Forging: Node {
   /// The protocol-specific attacks.
   associatedtype Forgery: Forger = NoForgery<Self> where Forgery.N == Self
@@ -65,9 +64,6 @@ public protocol Forging: Node {
 extension Forging {
   public static func withBrokenSignature(_ message: S.Message) -> S.Message? { nil }
   public func impersonations(of message: S.Message, as other: NodeID) -> [S.Message] { [] }
-  public func signableMessages(
-    given observed: [S.Message], _ context: inout Context<S>
-  ) -> [S.Message] { [] }
   public func badlySignedMessages(
     given observed: [S.Message], _ context: inout Context<S>
   ) -> [S.Message] { [] }

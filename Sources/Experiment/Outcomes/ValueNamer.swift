@@ -13,6 +13,12 @@ public struct NamedDigest: Canonical {
   public var symbol: String
 }
 
+/// A message that describes its own values in traces, where reflection does not find them.
+public protocol TraceDescribable {
+  /// The text after the message's type, such as `result 1`; nil to use reflection.
+  var traceDescription: String? { get }
+}
+
 /// Describes the values that messages carry, by reflection.
 ///
 /// It prints the labelled numbers and flags of a message's enum case. If the message holds exactly
@@ -28,6 +34,7 @@ public struct ValueNamer: Sendable {
   @_semantics("optimize.sil.specialize.generic.never")
   public mutating func describe(_ message: some Labelled) -> (text: String, digest: NamedDigest?) {
     if labelsWithoutValues.contains(message.label) { return ("", nil) }
+    if let text = (message as? any TraceDescribable)?.traceDescription { return (" " + text, nil) }
     // Skip `view` and `slot`, which every trace line already shows.
     let printed = (message.view > 0 ? ["view"] : []) + (message.slot > 0 ? ["slot"] : [])
     let (numbers, digests) = (

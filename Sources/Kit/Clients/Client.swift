@@ -16,6 +16,10 @@ public struct Client<W: Workload>: Node, LoadGenerator {
   public var load: ClientLoad
   /// The request streams opened so far. Each has at most one request in flight.
   var lanes: [RequestLane<W>] = []
+  /// The lane of each request in flight, by request ID.
+  var busyLanes = OrderedMap<UInt64, Int>()
+  /// The open lanes without a request, in descending order.
+  var idleLanes: [Int] = []
   /// The index in `configuration.replicas` of the replica that gets new requests.
   var contact = 0
 
@@ -44,7 +48,7 @@ public struct Client<W: Workload>: Node, LoadGenerator {
   }
 
   public var freeLane: Int? {
-    let lane = lanes.firstIndex { $0.pending == nil } ?? lanes.count
+    let lane = idleLanes.last ?? lanes.count
     return lane < configuration.lanes ? lane : nil
   }
 
@@ -56,13 +60,15 @@ public struct Client<W: Workload>: Node, LoadGenerator {
 
   public mutating func send(_ request: UInt64, lane: Int, _ context: inout Context<S>) {
     if lane == lanes.count { lanes.append(RequestLane()) }
+    if let index = idleLanes.lastIndex(of: lane) { idleLanes.remove(at: index) }
+    busyLanes[request] = lane
     lanes[lane].sequence += 1
     let kind = configuration.mix.isEmpty ? 0 : context.choose(weights: configuration.mix)
     let message = workload.makeMessage(
       for: ClientRequest(
         id: request, lane: UInt16(lane), sequence: lanes[lane].sequence, kind: kind,
         payloadBytes: configuration.payloadBytes), &context)
-    lanes[lane].pending = InFlightRequest(id: request, message: message, contact: contact)
+    lanes[lane].pending = InFlightRequest(message: message, contact: contact)
     if configuration.sendsToAllReplicas {
       context.broadcast(message, to: NodeSet(configuration.replicas))
     } else {
@@ -87,11 +93,13 @@ public struct Client<W: Workload>: Node, LoadGenerator {
 
   private mutating func receive(_ reply: ClientReply<W.Result>, _ context: inout Context<S>) {
     guard configuration.replicas.contains(reply.replica),
-      let lane = lanes.firstIndex(where: { $0.pending?.id == reply.request }),
+      let lane = busyLanes[reply.request],
       let matching = lanes[lane].pending?.tally.add(reply.result, from: reply.replica.index),
       matching >= configuration.matchingReplies
     else { return }
     lanes[lane].pending = nil
+    busyLanes[reply.request] = nil
+    idleLanes.insert(lane, at: idleLanes.firstIndex { $0 < lane } ?? idleLanes.count)
     context.cancelTimer(S.wrap(.retry(lane: UInt16(lane))))
     context.measure(
       .milestone(.reached(request: reply.request, stage: 0, completes: true), slot: reply.slot))
@@ -111,7 +119,6 @@ struct RequestLane<W: Workload>: Canonical {
 /// A request that waits for matching replies.
 @Canonical
 struct InFlightRequest<W: Workload>: Canonical {
-  let id: UInt64
   let message: W.S.Message
   /// The index of the replica that got the first attempt.
   let contact: Int

@@ -36,14 +36,15 @@ struct Replica: Node {
     case .start where context.me == Self.leader:
       context.broadcast(propose(0, &context), to: everyone)
 
-    case .received(.propose(let value, let signature), from: Self.leader):
+    case .received(.propose(let value, let signature), from: Self.leader) where value <= 1:
       guard context.verify(signature, of: value, Tag("propose"), by: keys[0]) else { return }
       if votesOnce ? hasVoted : votes[Int(value)].contains(context.me) { return }
       hasVoted = true
       context.broadcast(vote(value, &context), to: everyone.subtracting([context.me]))
       countVote(value, by: context.me, &context)
 
-    case .received(.vote(let value, let signature), from: let voter) where !hasDecided:
+    case .received(.vote(let value, let signature), from: let voter)
+    where value <= 1 && !hasDecided:
       let key = keys[Int(voter.index)]
       guard context.verify(signature, of: value, Tag("vote"), by: key) else { return }
       countVote(value, by: voter, &context)

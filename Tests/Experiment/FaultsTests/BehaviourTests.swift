@@ -14,6 +14,8 @@ private struct Mute: Node, Forging {
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     _ = try reader.take(UInt8.self)
   }
+
+  func signableMessages(given _: [S.Message], _: inout Context<S>) -> [S.Message] { [] }
 }
 
 private enum Nothing: System {

@@ -77,6 +77,7 @@ enum SampleSystems {
   /// A minimal system that supports few features.
   static let counter: SystemSchema = {
     var system = SystemSchema(name: "counter", about: "Counts.")
+    system.implements = [.deadline]
     system.groups = [.init("node", "nodes", count: .replicas)]
     system.supportedFeatures = [.crashes]
     system.defaults = [Named("n", "1"), Named("links.default.delay", "1 ms")]

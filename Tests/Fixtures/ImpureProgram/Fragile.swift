@@ -20,6 +20,10 @@ enum Fragile: System {
     }
 
     private func recurse(_ depth: UInt64) -> UInt8 { depth == 0 ? 1 : recurse(depth - 1) | 1 }
+
+    func signableMessages(given _: [Fragile.Message], _: inout Context<Fragile>) -> [Fragile
+      .Message]
+    { [] }
   }
 
   static let systems = [

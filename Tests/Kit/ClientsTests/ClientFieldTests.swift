@@ -16,6 +16,7 @@ struct ClientFieldTests {
       ("clients: {groups: {reply: {}}}", "bad-name"),
       ("clients: {groups: {messages: {}}}", "bad-name"),
       ("clients: {load: {model: closed, think: {uniform: [1 ms, 2 ms]}}}", "system-check"),
+      ("liveness: {after: 1 s, within: 10 ms}", "no-effect"),
       ("parameters: {retry: 0 ms}", "system-check"),
       ("parameters: {retryLimit: 1 ms}", "system-check"),
       ("crashes: [{node: client 0, at: 1 s, restart: 2 s}]", "system-check"),

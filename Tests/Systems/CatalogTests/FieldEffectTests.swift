@@ -163,7 +163,7 @@ struct FieldEffectTests {
       SystemSchema.NodeSetting.allCases,
       [
         "quorum=3", "clients.lanes=2", "clients.payload=1 B", closed + "; clients.load.think=1 s",
-        "clients.load.rate=2/s", closed,
+        "clients.load.rate=2/s", closed, "liveness={after: 1 s, within: 1 s}",
       ]))
   func own(setting: SystemSchema.NodeSetting, values: String) {
     var schema = SystemSchema(name: "own", about: "")

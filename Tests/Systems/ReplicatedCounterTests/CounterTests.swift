@@ -1,4 +1,5 @@
 import Diagnostics
+import ModelChecking
 import NocturneKit
 import Outcomes
 import Testing
@@ -112,8 +113,54 @@ struct CounterTests {
     #expect(replies == [reply, nil])
   }
 
-  @Test("An adversary that could not know the requests is refused")
-  func unknownRequests() {
-    #expect(load("check: {byzantine: {nodes: 0}}").diagnostics.map(\.code) == ["system-check"])
+  @Test("A Byzantine primary can fill one slot per request")
+  func slots() throws {
+    let file = load(
+      """
+      n: 2
+      mutant: quorumOffByOne  # A proposal alone decides, which keeps the search small.
+      parameters: {window: 4, checkpoint: 2}
+      unsafe: true
+      formulas: {One: "G (count k: decided(slot: k) <= 1)"}
+      properties: [One]
+      clients: {count: 2, mix: {increment: 1}, load: {model: closed, commands: 1}}
+      check: {views: 1, byzantine: {nodes: 0, closure: {types: [PREPREPARE]}}}
+      """)
+    let scenario = try #require(file.cases.first).scenario
+    var request = ModelRequest(
+      variant: "repaired", bounds: [], properties: ["One"],
+      walks: RandomWalks(seed: .standard, walks: 1, steps: 1))
+    request.options.stopsAtViolation = true
+    let outcome = try SystemEntry.replicatedCounter.explore(
+      scenario, #require(scenario.check), request)
+    #expect(outcome.record.properties.map(\.verdict) == [.violated])
+  }
+
+  @Test("Traces show the operation and the result")
+  func traceText() {
+    let provider = CryptoProvider(mode: .ideal, seed: 1)
+    let key = provider.publicKey(of: provider.makeKey(role: "client", index: 0))
+    let body = Service.Command.Body(
+      id: 1, lane: LaneKey(client: key, lane: 0), sequence: 1, operation: .read)
+    let messages: [Service.Message] = [
+      .request(.init(body: body, signature: .zero)),
+      .reply(ClientReply(request: 1, replica: NodeID(0), result: 7), .zero),
+    ]
+    var namer = ValueNamer()
+    #expect(messages.map { namer.describe($0).text } == [" read", " result 7"])
+  }
+
+  @Test("A liveness phase needs no deadline")
+  func livenessPhase() throws {
+    let record = try run(Self.faultyNetwork + "liveness: {after: 500 ms}")
+    #expect(names(in: record) { $0 != .holds } == [])
+  }
+
+  @Test(
+    "An adversary that could not know the requests is refused",
+    arguments: ["{}", "{count: 2, mix: {read: 1}, load: {model: closed, commands: 1, think: 1 s}}"])
+  func unknownRequests(clients: String) {
+    let file = load("clients: \(clients)\ncheck: {byzantine: {nodes: 0}}")
+    #expect(file.diagnostics.map(\.code) == ["system-check"])
   }
 }

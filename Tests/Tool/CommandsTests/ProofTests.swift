@@ -143,6 +143,8 @@ struct Pacemaker: Forging {
     context.observe(.entered(view: view), .latch)
     if view < 3 { context.setTimer(.timeout(view: view), after: Ticks(1)) }
   }
+
+  func signableMessages(given _: [Views.Message], _: inout Context<Views>) -> [Views.Message] { [] }
 }
 
 @Suite("The larger proofs of the ledger")

@@ -126,6 +126,10 @@ enum Loopback: System {
       if case .received(let fact, _) = input { return context.observe(fact) }
       for total: UInt8 in [1, 2] { context.send(.counted(total: total), to: context.me) }
     }
+
+    func signableMessages(given _: [Loopback.Message], _: inout Context<Loopback>) -> [Loopback
+      .Message]
+    { [] }
   }
 
 }

@@ -100,4 +100,6 @@ struct ViewSkipper<Logger: TestLogger>: Forging {
     context.observe(.entered(view: view))
     if view < 4 { context.setTimer(.timeout(view: view), after: Ticks(1)) }
   }
+
+  func signableMessages(given _: [Views.Message], _: inout Context<Views>) -> [Views.Message] { [] }
 }

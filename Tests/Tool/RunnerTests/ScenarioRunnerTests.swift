@@ -3,9 +3,10 @@ import NocturneKit
 import Outcomes
 import Reporting
 import Runner
-import SignedVote
 import Synchronization
 import Testing
+
+@testable import SignedVote
 
 @Suite("Scenarios as library calls")
 struct ScenarioRunnerTests {
@@ -27,6 +28,20 @@ struct ScenarioRunnerTests {
     let seed = try #require(error.report.cases[0].mainViolation?.firstSeed)
     #expect("\(error)".contains("replay: nocturne replay \(drawnFork) --seed \(seed)"))
     #expect(throws: UnmetExpectations.self) { try runner.run(drawnFork, seeds: seed...seed) }
+  }
+
+  @Test("The signed-vote example ignores signed values above 1")
+  func valueOutOfRange() {
+    let provider = CryptoProvider(mode: .ideal, seed: 1)
+    let key = provider.makeKey(role: "replica", index: 0)
+    var context = Context<Voting>(
+      cryptographer: provider, costs: CostModel(), choices: .streams(seed: 1, nodes: 1))
+    context.beginStep(as: NodeID(0), at: .zero, key: key, nextTicket: 0)
+    var replica = Replica(keys: [provider.publicKey(of: key)], quorum: 1, votesOnce: true)
+    for message in [replica.propose(2, &context), replica.vote(2, &context)] {
+      replica.step(.received(message, from: NodeID(0)), &context)
+    }
+    #expect(!replica.hasVoted && !replica.hasDecided)
   }
 
   @Test("An inconclusive run throws")
@@ -91,5 +106,9 @@ enum Trapping: System {
     func step(_ input: Input<Trapping>, _ context: inout Context<Trapping>) {
       preconditionFailure()
     }
+
+    func signableMessages(given _: [Trapping.Message], _: inout Context<Trapping>) -> [Trapping
+      .Message]
+    { [] }
   }
 }

@@ -18,9 +18,10 @@ enum LivenessFields {
   static let kind = FieldType<LivenessSettings>.object("a liveness phase", [core, after, within]) {
     reader in
     let bound = reader[within]
+    reader.requireSupport(.deadline, for: [within])
     return LivenessSettings(
       core: reader[core] ?? NodeSet(), after: reader[after], within: bound ?? Ticks(1),
-      isDeadlineComputed: bound == nil)
+      isDeadlineComputed: bound == nil && reader.context.system.implements.contains(.deadline))
   }
 
   /// Removes Byzantine nodes from `core`, then adds correct replicas until it is a quorum.

@@ -81,6 +81,8 @@ extension SystemSchema {
     case openLoad
     /// `clients.load` with `model: closed`, `outstanding` and `commands`.
     case closedLoad
+    /// `liveness.within`. A property must enforce the bound that `networkDidStabilise` receives.
+    case deadline
   }
 
   /// A role of nodes, such as replica or client.

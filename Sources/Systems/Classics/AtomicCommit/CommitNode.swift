@@ -96,4 +96,6 @@ public enum CommitNode: Node, Forging {
       self = .coordinator(coordinator)
     }
   }
+
+  public func signableMessages(given _: [S.Message], _: inout Context<S>) -> [S.Message] { [] }
 }

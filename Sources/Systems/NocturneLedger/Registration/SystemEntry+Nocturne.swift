@@ -24,7 +24,7 @@ extension SystemEntry {
     schema.groups = [
       .init("replica", "replicas", count: .replicas), .init("client", "clients", count: .clients),
     ]
-    schema.implements = [.lanes, .payload, .closedLoad, .think]
+    schema.implements = [.lanes, .payload, .closedLoad, .think, .deadline]
     schema.addSignatureCosts([
       ("cmd", "a client's command"), ("nack", "a NACK"), ("rs", "a REJECTSUMMARY"),
     ])

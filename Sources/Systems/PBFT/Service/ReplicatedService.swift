@@ -1,4 +1,5 @@
 import NocturneKit
+import Outcomes
 
 /// The system in which PBFT replicas run a ``StateMachine`` for generic clients.
 enum ReplicatedService<M: StateMachine>: PBFTSystem, ClientSystem {
@@ -48,7 +49,7 @@ enum ServiceFact: Facts {
 }
 
 @Canonical
-enum ServiceMessage<M: StateMachine>: Labelled {
+enum ServiceMessage<M: StateMachine>: Labelled, TraceDescribable {
   case request(ServiceRequest<M>)
   case reply(ClientReply<M.Result>, Signature)
   case consensus(PBFTMessage<ReplicatedService<M>>)
@@ -66,6 +67,14 @@ enum ServiceMessage<M: StateMachine>: Labelled {
   var view: UInt32 { if case .consensus(let message) = self { message.view } else { 0 } }
   var slot: UInt64 { if case .consensus(let message) = self { message.slot } else { 0 } }
   var conflictKey: UInt64 { if case .reply(let reply, _) = self { reply.request } else { 0 } }
+
+  var traceDescription: String? {
+    switch self {
+    case .request(let request): "\(request.body.operation)"
+    case .reply(let reply, _): "result \(reply.result)"
+    case .consensus: nil
+    }
+  }
 
   static func signed(
     _ reply: ClientReply<M.Result>, _ context: inout Context<ReplicatedService<M>>

@@ -49,12 +49,18 @@ extension ServiceNode: PBFTNode {
     if case .request(let request) = message { request } else { nil }
   }
 
+  /// Allows one slot per request, and any request in any slot, also repeatedly.
+  static func commandsBySlot(given observed: [S.Message]) -> [[S.Command]]? {
+    let requests = distinctCommands(in: observed)
+    return requests.count <= 2 ? requests.map { _ in requests } : nil
+  }
+
   /// PBFT's messages, and two replies to each request: its result in the initial state, and a
   /// falsified result.
   func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S.Message] {
     guard let adversary, let requests = Self.commandsBySlot(given: observed) else { return [] }
     var messages = adversary.signableMessages(requests, &context).map(S.wrap(message:))
-    for request in requests.joined() {
+    for request in Self.distinctCommands(in: observed) {
       var machine = adversary.replica.application.state.machine
       let result = machine.apply(request.body.operation)
       messages += [result, M.falsify(result)].map {

@@ -62,7 +62,7 @@ enum ServiceChecks {
     /// Replicas that have executed a slot have the same state.
     property SameState = forall k: G (count d: state(slot: k, digest: d) <= 1)
 
-    /// No request is executed in two slots.
+    /// No request is executed in two slots. `check` needs two requests to reach a second slot.
     property AtMostOnce = forall q: G (count k: executed(request: q, slot: k) <= 1)
 
     /// A client accepts only a result that a correct replica has computed.
@@ -83,6 +83,7 @@ enum ServiceChecks {
     let isKnown = scenario.activeClientGroups.allSatisfy { group in
       group.load.model == .closed && group.mix.count { $0 > 0 } == 1
         && group.load.commands ?? .max <= min(group.load.outstanding, group.lanes)
+        && group.load.thinkTime.sampler.quantile(at: 0) == 0
     }
     if isKnown { return [] }
     return [

@@ -31,10 +31,7 @@ public protocol PBFTNode: Forging where S == Application.S {
 extension PBFTNode where S.Command: LaneCommand {
   /// Assigns the k-th command of each lane to slot k.
   public static func commandsBySlot(given observed: [S.Message]) -> [[S.Command]]? {
-    var commands: [S.Command] = []
-    for command in observed.compactMap(command(in:)) where !commands.contains(command) {
-      commands.append(command)
-    }
+    let commands = distinctCommands(in: observed)
     guard commands.count <= 16, commands.count(where: { $0.sequence == 1 }) <= 2 else { return nil }
     let last = commands.map { $0.sequence }.max() ?? 0
     return (0..<last).map { index in commands.filter { $0.sequence == index + 1 } }
@@ -42,6 +39,14 @@ extension PBFTNode where S.Command: LaneCommand {
 }
 
 extension PBFTNode {
+  static func distinctCommands(in observed: [S.Message]) -> [S.Command] {
+    var commands: [S.Command] = []
+    for command in observed.compactMap(command(in:)) where !commands.contains(command) {
+      commands.append(command)
+    }
+    return commands
+  }
+
   /// The hosted replica as a Byzantine node without colluders.
   public var adversary: ByzantineReplica<Application>? {
     consensus.map { ByzantineReplica($0, colluders: [NodeID(Int($0.id))]) }

@@ -21,6 +21,8 @@ extension ToyNode: Forging {
   func carriesRequest(_ message: ToyMessage, of nodes: NodeSet) -> Bool {
     message.number == 7 && nodes.contains(NodeID(3))
   }
+
+  func signableMessages(given _: [S.Message], _: inout Context<S>) -> [S.Message] { [] }
 }
 
 /// The Byzantine behaviours of a toy node, and their time window.
