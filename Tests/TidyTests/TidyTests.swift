@@ -47,7 +47,8 @@ struct TidyTests {
   func anyModel() throws {
     func members(_ path: String) throws -> [String: Int] {
       let file = try #require(Repository.files.first { $0.path == path })
-      let names = file.lines.compactMap { line in
+      let names = file.lines.prefix { !$0.hasPrefix("extension TransitionSystem") }.compactMap {
+        line in
         line.firstMatch(of: /^  (?:mutating )?(?:func|var|let) (\w+)/).map { String($0.1) }
       }
       return names.reduce(into: [:]) { $0[$1, default: 0] += 1 }

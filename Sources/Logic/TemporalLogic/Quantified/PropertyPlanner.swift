@@ -36,6 +36,10 @@ struct PropertyPlanner {
   }
 
   private mutating func compileProperty() -> (plan: PropertyPlan?, diagnostics: [Diagnostic]) {
+    if text.hasFixedBindings, text.quantifiedCount > FactValues.maxCount {
+      return rejectProperty(
+        .formulaTooLarge, "'forall' has more than \(FactValues.maxCount) variables")
+    }
     guard let table = text.table ?? MonitorTable(text.formula, in: text.store) else {
       return rejectProperty(
         .formulaTooLarge,
@@ -55,6 +59,12 @@ struct PropertyPlanner {
         "write G (p -> F[<=500ms] q) or G (p -> G[<=500ms] q), and anything else in another property"
       )
     }
+    return makePlan(table)
+  }
+
+  private mutating func makePlan(_ table: MonitorTable) -> (
+    plan: PropertyPlan?, diagnostics: [Diagnostic]
+  ) {
     let numbers = table.atoms.compactMap { text.store.atoms.firstIndex(of: $0) }
     let atoms = numbers.map { compileAtom(text.atoms[$0]) }
     let after = text.bound?.after.map { pattern in
@@ -64,10 +74,6 @@ struct PropertyPlanner {
     let full = watched.joined().map(\.pattern).filter(bindsAllVariables)
     let idleState: UInt16
     if text.hasFixedBindings {
-      if text.quantifiedCount > FactValues.maxCount {
-        return rejectProperty(
-          .formulaTooLarge, "'forall' has more than \(FactValues.maxCount) variables")
-      }
       idleState = table.initial
     } else {
       if full.isEmpty {

@@ -10,7 +10,7 @@ extension Listing {
       for bound in model.bounds {
         let range = "\(bound.range.lowerBound) to \(bound.range.upperBound)"
         console.writeWrapped(
-          "bound \(bound.name): \(bound.about), \(range), usually \(bound.defaultValue)", indent: 4)
+          "bound \(bound.name): \(bound.about), \(range), default \(bound.defaultValue)", indent: 4)
       }
       for variant in model.variants {
         let violates =

@@ -31,7 +31,7 @@ extension Template {
     # Reuse the libraries that a checkout of Nocturne has built.
     build=${NOCTURNE_SOURCES:-$(cat "$here/.nocturne-sources" 2>/dev/null)}/.build
     [ -w "$build" ] || build=$here/.build
-    [ -d "$build" ] || echo "The first build takes a few minutes." >&2
+    [ -d "$build/${NOCTURNE_BUILD:-debug}" ] || echo "The first build takes a few minutes." >&2
     exec swift run --quiet -c "${NOCTURNE_BUILD:-debug}" --package-path "$here" \
       --scratch-path "$build" {{NAME}} "$@"
 
@@ -47,7 +47,8 @@ extension Template {
     let candidates = Context.environment["NOCTURNE_SOURCES"].map { [$0] }
       ?? [note?.trimmingCharacters(in: .newlines) ?? ""]
       + (Context.environment["PATH"] ?? "").split(separator: ":")
-        .flatMap { ["\($0)/../share/nocturne", "\($0)/../.."] }.map { URL(filePath: $0).standardized.path }
+        .map { URL(filePath: "\($0)/nocturne").resolvingSymlinksInPath().deletingLastPathComponent() }
+        .flatMap { bin in ["../share/nocturne", "../../.."].map { bin.appending(path: $0).standardized.path } }
     guard let nocturne = candidates.first(where: { FileManager.default.fileExists(atPath: $0 + "/Sources/Kit/NocturneKit") })
     else {
       print("Nocturne was not found: put 'nocturne' on the PATH, or set NOCTURNE_SOURCES to its checkout.")

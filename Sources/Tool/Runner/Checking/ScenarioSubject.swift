@@ -55,15 +55,26 @@ package struct ScenarioSubject: CheckSubject {
     if options.properties.isEmpty {
       unchecked = scenario.properties.filter { !chosen.contains($0) }
     }
-    for expectation in check.expectations where !options.ignoresExpectations {
+    if !options.ignoresExpectations { try validateExpectations(options) }
+  }
+
+  /// Reports each entry of `check.expect` that this search would skip.
+  private mutating func validateExpectations(_ options: CheckOptions) throws(RunFailure) {
+    for expectation in check.expectations {
       let name = expectation.subject
       if case .figure = expectation.content {
         let lacksDepth = name == "depth" && options.search != .bfs && options.search != .iddfs
         guard lacksDepth || reductions.first != check.reduction else { continue }
         skippedFigures.append(name)
         warnings += .noEffect([input.reference], "'check.expect.\(name)' is skipped in this search")
+      } else if !scenario.properties.contains(name) {
+        let text = "'check.expect' names '\(name)', which is not under 'properties'"
+        throw .diagnostics(
+          .atCheck(arguments, RunDiagnostic.unknownProperty, text, hint: "add it there"))
       } else if unchecked.contains(name) {
-        if options.isAroundSchedule, input.system.classifyProperty(scenario, name).1 { continue }
+        if options.isAroundSchedule, input.system.classifyProperty(scenario, name).isLiveness {
+          continue
+        }
         let text = "'\(name)' has no formula, or needs a timer that may not fire"
         let hint = "remove it from 'check.expect', or allow its timer in 'check.timers'"
         throw .diagnostics(.atCheck(arguments, CheckDiagnostic.unsupportedField, text, hint: hint))
