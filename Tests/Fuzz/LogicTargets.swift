@@ -20,7 +20,9 @@ enum LogicTargets {
     }
     precondition(!diagnostics.hasErrors, "parsed despite an error")
     checkSourceRanges(text, dialect, isLenient: choice >= 128, store.text(formula))
-    for style in [FormulaStore.TextStyle.readable, .full] { checkRoundTrip(formula, style, store) }
+    for style in [FormulaStore.ParenthesisStyle.readable, .full] {
+      checkRoundTrip(formula, style, store)
+    }
     if store.subformulas(of: formula).count <= 10 { checkEvaluation(formula, store, bytes) }
   }
 
@@ -64,7 +66,8 @@ enum LogicTargets {
   private static func checkSourceRanges(
     _ text: SourceText, _ dialect: Dialect, isLenient: Bool, _ formula: String
   ) {
-    let (located, _) = FormulaParser.readLocated(text, dialect: dialect, isLenient: isLenient)
+    let (located, _) = FormulaParser.parseWithSourceRanges(
+      text, dialect: dialect, isLenient: isLenient)
     guard let located else { preconditionFailure("only the located parser rejects it") }
     for occurrence in located.occurrences {
       precondition(
@@ -80,7 +83,7 @@ enum LogicTargets {
     _ formula: FormulaID, _ store: FormulaStore, _ word: Word, _ holds: Bool
   ) {
     guard store.atoms.count <= 6,
-      let verdict = RunVerdict.forEachPrefix(word.prefix, of: formula, in: store)?.last
+      let verdict = RunVerdict.verdictsOfAllPrefixes(word.prefix, of: formula, in: store)?.last
     else { return }
     let endless = Word(prefix: word.prefix, cycle: [[]])
     let expected =
@@ -90,7 +93,7 @@ enum LogicTargets {
   }
 
   private static func checkRoundTrip(
-    _ formula: FormulaID, _ style: FormulaStore.TextStyle, _ store: FormulaStore
+    _ formula: FormulaID, _ style: FormulaStore.ParenthesisStyle, _ store: FormulaStore
   ) {
     var store = store
     let written = SourceText(name: "again", text: store.text(formula, style))

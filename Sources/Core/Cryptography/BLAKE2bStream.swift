@@ -37,7 +37,7 @@ public struct BLAKE2bStream: ~Copyable {
   }
 
   /// The digest of the bytes so far. The stream remains usable.
-  public mutating func snapshot() -> Digest {
+  public mutating func currentDigest() -> Digest {
     // Safe: the allocation holds two states. Finalising destroys a state, so use a copy.
     let copy = unsafe state + stateSize
     unsafe copy.copyMemory(from: state, byteCount: stateSize)

@@ -32,19 +32,19 @@ public struct CostModel: Hashable, Sendable {
 
   public init() {}
 
-  /// - Throws: ``CostError`` for the first invalid or duplicate name.
-  public init(_ costs: [(name: String, cost: Ticks)]) throws(CostError) {
+  /// - Throws: ``CostNameError`` for the first invalid or duplicate name.
+  public init(_ costs: [(name: String, cost: Ticks)]) throws(CostNameError) {
     for (name, cost) in costs {
-      let (operation, tag) = try Self.parse(name)
+      let (operation, tag) = try Self.parseCostName(name)
       if entries.contains(where: { $0.operation == operation && $0.tag == tag }) {
         throw .duplicate(name)
       }
-      set(operation, tag, to: cost)
+      setCost(operation, tag, to: cost)
     }
   }
 
   /// Adds or replaces a cost.
-  public mutating func set(_ operation: Operation, _ tag: Tag? = nil, to cost: Ticks) {
+  public mutating func setCost(_ operation: Operation, _ tag: Tag? = nil, to cost: Ticks) {
     if let index = entries.firstIndex(where: { $0.operation == operation && $0.tag == tag }) {
       entries[index].cost = cost
     } else {
@@ -69,7 +69,7 @@ public struct CostModel: Hashable, Sendable {
     return general
   }
 
-  private static func parse(_ name: String) throws(CostError) -> (Operation, Tag?) {
+  private static func parseCostName(_ name: String) throws(CostNameError) -> (Operation, Tag?) {
     let parts = name.split(separator: ".", maxSplits: 1, omittingEmptySubsequences: false)
     guard let operation = Operation(rawValue: String(parts[0])) else {
       throw .unknownOperation(name)

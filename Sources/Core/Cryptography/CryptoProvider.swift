@@ -12,8 +12,8 @@ public import Determinism
 /// Not thread-safe. Results depend only on the mode, the seed and the sequence of calls.
 public final class CryptoProvider {
   public let mode: CryptoMode
-  /// The domain separator for hashes and signatures. Its chain ID is zero until ``bind(chain:)`` is
-  /// called.
+  /// The domain separator for hashes and signatures. Its chain ID is zero until ``setChainID(to:)``
+  /// is called.
   public private(set) var domain = DomainSeparator()
   public var counters: CryptoCounters {
     var counters = counts
@@ -70,7 +70,7 @@ public final class CryptoProvider {
     hashCache = mode == .full ? nil : HashCache(base: base)
     signatureCache = TwoGenerationCache(limit: cacheLimit)
     verificationCache = TwoGenerationCache(limit: cacheLimit)
-    bind(chain: .zero)
+    setChainID(to: .zero)
   }
 
   /// Accepts only the signatures that this object issues from now on. This rejects signatures
@@ -79,18 +79,20 @@ public final class CryptoProvider {
 
   /// Records the signature as issued if tracking is on, and returns it.
   @inlinable
-  func recordIssued(_ signature: Signature) -> Signature {
-    if issuedSignatures != nil { issuedSignatures?.insert(Self.trackingKey(of: signature), true) }
+  func recordIssuedSignature(_ signature: Signature) -> Signature {
+    if issuedSignatures != nil {
+      issuedSignatures?.insert(Self.signatureLookupKey(of: signature), true)
+    }
     return signature
   }
 
   @inlinable
-  static func trackingKey(of signature: Signature) -> Fingerprint128 {
+  static func signatureLookupKey(of signature: Signature) -> Fingerprint128 {
     Fingerprint128(high: signature.head.word0, low: signature.head.word1)
   }
 
   /// Sets the chain ID for all later hashes and signatures. Call once the genesis is known.
-  public func bind(chain: Digest) {
+  public func setChainID(to chain: Digest) {
     domain = DomainSeparator(chain: chain)
     base = KeyedFingerprint(secret: secret)
     base.absorb(chain.raw)
@@ -136,11 +138,11 @@ public final class CryptoProvider {
     case .ideal:
       body.encode(into: &scratch)
       counts.signs += 1
-      return recordIssued(idealSignature(tag, of: publicKey(of: key)))
+      return recordIssuedSignature(idealSignature(tag, of: publicKey(of: key)))
     case .memo, .full:
       domain.writePrefix(tag, into: &scratch)
       body.encode(into: &scratch)
-      return recordIssued(signEd25519(with: key))
+      return recordIssuedSignature(signEd25519(with: key))
     }
   }
 
@@ -149,7 +151,7 @@ public final class CryptoProvider {
   public func verify(
     _ signature: Signature, of body: some Canonical, _ tag: Tag, by key: PublicKey
   ) -> Bool {
-    if issuedSignatures != nil, issuedSignatures?[Self.trackingKey(of: signature)] == nil {
+    if issuedSignatures != nil, issuedSignatures?[Self.signatureLookupKey(of: signature)] == nil {
       return false
     }
     scratch.reset()
@@ -182,8 +184,8 @@ public final class CryptoProvider {
   @usableFromInline
   func signEd25519(with key: SigningKey) -> Signature {
     let record = keys[Int(key.position)]
-    let fingerprint = fingerprint(by: record.publicKey).words
-    if mode == .memo, let signature = signatureCache.find(fingerprint) {
+    let fingerprint = cacheKeyHasher(for: record.publicKey).words
+    if mode == .memo, let signature = signatureCache.lookUpAndPromote(fingerprint) {
       counts.hits += 1
       return signature
     }
@@ -199,11 +201,11 @@ public final class CryptoProvider {
   /// Verifies an Ed25519 signature of the bytes in `scratch`.
   @usableFromInline
   func verifyEd25519(_ signature: Signature, by key: PublicKey) -> Bool {
-    var fingerprint = fingerprint(by: key)
+    var fingerprint = cacheKeyHasher(for: key)
     fingerprint.absorb(signature.head)
     fingerprint.absorb(signature.tail)
     let words = fingerprint.words
-    let known = verificationCache.find(words)
+    let known = verificationCache.lookUpAndPromote(words)
     if mode == .memo, let known {
       counts.hits += 1
       return known
@@ -221,7 +223,7 @@ public final class CryptoProvider {
   }
 
   /// Returns a hasher that has absorbed `key` and the bytes in `scratch`, to make a cache key.
-  private func fingerprint(by key: PublicKey) -> KeyedFingerprint {
+  private func cacheKeyHasher(for key: PublicKey) -> KeyedFingerprint {
     var fingerprint = base
     fingerprint.absorb(key.raw)
     // Safe: the pointer does not outlive the call.

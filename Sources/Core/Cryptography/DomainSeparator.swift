@@ -22,7 +22,7 @@ public struct DomainSeparator: Hashable, Sendable {
   @inlinable
   public func writePrefix(_ tag: Tag, into writer: inout CanonicalWriter) {
     writer.put(Self.magic)
-    tag.put(into: &writer)
+    tag.writeLengthPrefixed(into: &writer)
     chain.encode(into: &writer)
   }
 

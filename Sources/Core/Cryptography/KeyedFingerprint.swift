@@ -48,14 +48,17 @@ struct KeyedFingerprint: Hashable, Sendable {
     var offset = 0
     while count - offset >= 16 {
       // Safe: the loop condition keeps both loads in bounds.
-      unsafe absorb(Self.load(bytes, offset), Self.load(bytes, offset + 8))
+      unsafe absorb(
+        Self.loadLittleEndianWord(bytes, offset), Self.loadLittleEndianWord(bytes, offset + 8))
       offset += 16
     }
     if offset == count { return }
     if count >= 8 {
       // Safe: both loads are in bounds. They may reread earlier bytes; this causes no collisions,
       // because the length was hashed.
-      unsafe absorb(Self.load(bytes, max(count - 16, 0)), Self.load(bytes, count - 8))
+      unsafe absorb(
+        Self.loadLittleEndianWord(bytes, max(count - 16, 0)),
+        Self.loadLittleEndianWord(bytes, count - 8))
     } else {
       var rest: UInt64 = 0
       // Safe: `index` is below `count`, so it is in bounds.
@@ -67,7 +70,7 @@ struct KeyedFingerprint: Hashable, Sendable {
   /// Loads eight bytes as a little-endian integer.
   @inlinable
   @inline(__always)
-  static func load(_ bytes: UnsafeRawBufferPointer, _ offset: Int) -> UInt64 {
+  static func loadLittleEndianWord(_ bytes: UnsafeRawBufferPointer, _ offset: Int) -> UInt64 {
     // Safe: every caller passes an offset at least eight bytes before the end.
     unsafe bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self).littleEndian
   }

@@ -37,7 +37,7 @@ public struct MerkleTree: Hashable, Sendable {
   /// The inclusion proof for a leaf.
   ///
   /// - Precondition: The index is below ``count``.
-  public func path(to index: Int) -> MerklePath {
+  public func inclusionProof(forLeaf index: Int) -> MerklePath {
     precondition(index >= 0 && index < count, "leaf \(index) of \(count)")
     var siblings: [Digest] = []
     var position = index

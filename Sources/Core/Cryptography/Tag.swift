@@ -18,20 +18,20 @@ public struct Tag: Hashable, Sendable, CustomStringConvertible {
   @inlinable
   public init(_ text: StaticString) {
     // Safe: a static string is never freed.
-    let packed = text.withUTF8Buffer { unsafe Self.pack($0) }
+    let packed = text.withUTF8Buffer { unsafe Self.packIntoWord($0) }
     precondition(packed != 0, "a tag is 1 to 8 printable ASCII characters")
     word = packed
   }
 
   /// Reads a tag that a user wrote; nil unless it is 1 to 8 printable ASCII bytes without a space.
   public init?(parsing text: some StringProtocol) {
-    word = Self.pack(text.utf8)
+    word = Self.packIntoWord(text.utf8)
     if word == 0 { return nil }
   }
 
   /// Packs the bytes into a word; returns 0 if they are not a valid tag.
   @inlinable
-  static func pack(_ bytes: some Collection<UInt8>) -> UInt64 {
+  static func packIntoWord(_ bytes: some Collection<UInt8>) -> UInt64 {
     var word: UInt64 = 0
     var count = 0
     for byte in bytes {
@@ -52,7 +52,7 @@ public struct Tag: Hashable, Sendable, CustomStringConvertible {
 
   /// Appends a `u8` length and the bytes.
   @inlinable
-  func put(into writer: inout CanonicalWriter) {
+  func writeLengthPrefixed(into writer: inout CanonicalWriter) {
     let count = count
     writer.put(UInt8(count))
     for index in 0..<count {

@@ -55,7 +55,7 @@ struct TwoGenerationCache<Value> {
   var count: Int { young.count + old.count }
 
   /// Returns the cached value, and promotes it to the young generation.
-  mutating func find(_ key: (high: UInt64, low: UInt64)) -> Value? {
+  mutating func lookUpAndPromote(_ key: (high: UInt64, low: UInt64)) -> Value? {
     if let entry = young.buckets[young.findBucket(key.high, key.low)] { return entry.value }
     guard let entry = old.buckets[old.findBucket(key.high, key.low)] else { return nil }
     insert(key, entry.value)

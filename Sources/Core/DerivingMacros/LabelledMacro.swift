@@ -26,7 +26,7 @@ struct LabelledMacro: ExtensionMacro {
     var extraProperties = ""
     for (name, kind) in [("view", "UInt32"), ("slot", "UInt64")]
     where typeName == "Message" || typeName == "Timer" && name == "view" {
-      extraProperties += try labelledValueProperty(name, kind, of: cases, in: declaration)
+      extraProperties += try generateViewOrSlotGetter(name, kind, of: cases, in: declaration)
     }
     return [
       try ExtensionDeclSyntax(
@@ -46,7 +46,7 @@ struct LabelledMacro: ExtensionMacro {
 
   /// Generates the `view` or `slot` property from the associated values with that label. Returns an
   /// empty string if there are none, or if the enum already declares the property.
-  private static func labelledValueProperty(
+  private static func generateViewOrSlotGetter(
     _ name: String, _ kind: String, of cases: [EnumCases.Case], in declaration: some DeclGroupSyntax
   ) throws -> String {
     let variables = declaration.memberBlock.members.compactMap {

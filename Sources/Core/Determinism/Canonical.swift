@@ -26,7 +26,7 @@ extension Canonical {
   public init(canonicalBytes bytes: [UInt8]) throws(CanonicalError) {
     var reader = CanonicalReader(bytes)
     try self.init(decoding: &reader)
-    try reader.finish()
+    try reader.requireEndOfInput()
   }
 }
 
@@ -84,7 +84,7 @@ extension Array: Canonical where Element: Canonical {
   /// Does not reserve capacity, so that a forged count cannot exhaust memory.
   @inlinable
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    let count = try reader.takeCount()
+    let count = try reader.readElementCount()
     self = []
     for _ in 0..<count { append(try Element(decoding: &reader)) }
   }
@@ -126,7 +126,7 @@ extension String: Canonical {
 
   /// Rejects invalid UTF-8.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    guard let text = String(validating: try reader.takeBytes(), as: UTF8.self) else {
+    guard let text = String(validating: try reader.readLengthPrefixedBytes(), as: UTF8.self) else {
       throw .notCanonical("a text that is not UTF-8", at: reader.offset)
     }
     self = text

@@ -30,7 +30,7 @@ public struct CanonicalReader: ~Copyable {
 
   /// Reads a `u32` element count. Throws if it exceeds the number of remaining bytes.
   @inlinable
-  public mutating func takeCount() throws(CanonicalError) -> Int {
+  public mutating func readElementCount() throws(CanonicalError) -> Int {
     let count = Int(try take(UInt32.self))
     guard count <= remaining else { throw .truncated(at: bytes.count) }
     return count
@@ -46,27 +46,27 @@ public struct CanonicalReader: ~Copyable {
   @inlinable
   @inline(__always)
   public mutating func decode(_: [UInt8].Type = [UInt8].self) throws(CanonicalError) -> [UInt8] {
-    try takeBytes()
+    try readLengthPrefixedBytes()
   }
 
   /// Reads a length-prefixed byte string.
   @inlinable
-  public mutating func takeBytes() throws(CanonicalError) -> [UInt8] {
-    try takeRaw(takeCount())
+  public mutating func readLengthPrefixedBytes() throws(CanonicalError) -> [UInt8] {
+    try readRawBytes(readElementCount())
   }
 
   /// Reads `count` bytes without a length prefix.
   @inlinable
-  public mutating func takeRaw(_ count: Int) throws(CanonicalError) -> [UInt8] {
+  public mutating func readRawBytes(_ count: Int) throws(CanonicalError) -> [UInt8] {
     guard remaining >= count else { throw .truncated(at: bytes.count) }
     defer { position += count }
     return Array(bytes[position..<position + count])
   }
 
   /// Reads a length-prefixed ASCII string. ASCII avoids any dependence on Unicode normalisation.
-  public mutating func takeText() throws(CanonicalError) -> String {
+  public mutating func readASCIIString() throws(CanonicalError) -> String {
     let start = position
-    let text = try takeBytes()
+    let text = try readLengthPrefixedBytes()
     guard text.allSatisfy({ $0 < 0x80 }) else {
       throw .notCanonical("text is not ASCII", at: start)
     }
@@ -75,7 +75,7 @@ public struct CanonicalReader: ~Copyable {
 
   /// Throws ``CanonicalError/trailingBytes(_:)`` unless all bytes have been consumed.
   @inlinable
-  public func finish() throws(CanonicalError) {
+  public func requireEndOfInput() throws(CanonicalError) {
     guard remaining == 0 else { throw .trailingBytes(remaining) }
   }
 

@@ -40,7 +40,7 @@ public struct CanonicalWriter: ~Copyable {
   @inline(__always)
   public mutating func put<T: FixedWidthInteger & UnsignedInteger>(_ value: T) {
     let size = MemoryLayout<T>.size
-    if written + size > capacity { grow(by: size) }
+    if written + size > capacity { growBuffer(by: size) }
     // Safe: the line above ensures room for `size` more bytes.
     unsafe base.storeBytes(of: value.bigEndian, toByteOffset: written, as: T.self)
     written += size
@@ -50,7 +50,7 @@ public struct CanonicalWriter: ~Copyable {
   @inlinable
   @inline(__always)
   public mutating func put(_ word0: UInt64, _ word1: UInt64, _ word2: UInt64, _ word3: UInt64) {
-    if written + 32 > capacity { grow(by: 32) }
+    if written + 32 > capacity { growBuffer(by: 32) }
     // Safe: the line above ensures room for 32 more bytes.
     let start = unsafe base + written
     unsafe start.storeBytes(of: word0.bigEndian, toByteOffset: 0, as: UInt64.self)
@@ -93,7 +93,7 @@ public struct CanonicalWriter: ~Copyable {
   @inlinable
   public mutating func put(raw bytes: UnsafeRawBufferPointer) {
     guard let start = bytes.baseAddress else { return }
-    if written + bytes.count > capacity { grow(by: bytes.count) }
+    if written + bytes.count > capacity { growBuffer(by: bytes.count) }
     // Safe: the capacity was checked above, and the source cannot overlap the private buffer.
     unsafe (base + written).copyMemory(from: start, byteCount: bytes.count)
     written += bytes.count
@@ -111,7 +111,7 @@ public struct CanonicalWriter: ~Copyable {
 
   @usableFromInline
   @inline(never)
-  mutating func grow(by size: Int) {
+  mutating func growBuffer(by size: Int) {
     let larger = max(capacity * 2, written + size)
     let moved = UnsafeMutableRawPointer.allocate(byteCount: larger, alignment: 16)
     // Safe: both buffers hold at least `written` bytes, and the freed buffer is not used again.

@@ -28,7 +28,7 @@ extension EventQueue {
     /// - Precondition: `insertion` is below 2^56.
     @inlinable
     @inline(__always)
-    public static func order(class: UInt8, insertion: UInt64) -> UInt64 {
+    public static func makeTieBreaker(class: UInt8, insertion: UInt64) -> UInt64 {
       UInt64(`class`) << 56 | insertion
     }
 

@@ -39,7 +39,7 @@ extension EventQueue {
 
     /// Copies the first `count` cells of `others`. Both must have at least that capacity.
     @inlinable
-    func copy(_ count: Int, from others: HeapStorage) {
+    func copyEntries(_ count: Int, from others: HeapStorage) {
       // Safe: the two allocations do not overlap, and both hold `count` cells.
       unsafe keys.update(from: others.keys, count: count)
       unsafe payloads.update(from: others.payloads, count: count)
@@ -47,7 +47,7 @@ extension EventQueue {
 
     @inlinable
     @inline(__always)
-    func key(_ index: Int) -> UInt128 {
+    func sortKey(_ index: Int) -> UInt128 {
       // Safe: the heap reads only used cells and their siblings, which are all allocated.
       unsafe keys[index]
     }
@@ -55,7 +55,7 @@ extension EventQueue {
     /// Copies the event at `source` to `target`. `key` must be the key at `source`.
     @inlinable
     @inline(__always)
-    func move(_ source: Int, key: UInt128, to target: Int) {
+    func moveEntry(_ source: Int, key: UInt128, to target: Int) {
       // Safe: both indices refer to used cells, so they are in bounds.
       unsafe keys[target] = key
       unsafe payloads[target] = payloads[source]
@@ -77,7 +77,7 @@ extension EventQueue {
 
     /// Marks a cell as unused.
     @inlinable
-    func clear(_ index: Int) {
+    func markCellUnused(_ index: Int) {
       // Safe: the queue clears only used cells, so the index is in bounds.
       unsafe keys[index] = .max
     }

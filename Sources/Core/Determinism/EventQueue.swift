@@ -53,7 +53,7 @@ public struct EventQueue: ~Copyable {
       hasHole = false
       siftDown(entry, from: 0)
     } else {
-      if used == capacity { grow() }
+      if used == capacity { doubleCapacity() }
       used += 1
       siftUp(entry)
     }
@@ -65,7 +65,7 @@ public struct EventQueue: ~Copyable {
   @inlinable
   @inline(__always)
   public mutating func pop() -> Entry? {
-    if hasHole { refillRoot() }
+    if hasHole { moveLastEntryToRoot() }
     guard used > 0 else { return nil }
     hasHole = true
     return cells[0]
@@ -78,7 +78,7 @@ public struct EventQueue: ~Copyable {
 
   /// Removes the matching events, in O(count) time. The predicate is called in heap order.
   public mutating func removeAll(where isRemoved: (Entry) -> Bool) {
-    if hasHole { refillRoot() }
+    if hasHole { moveLastEntryToRoot() }
     let before = used
     used = 0
     for index in 0..<before {
@@ -87,7 +87,7 @@ public struct EventQueue: ~Copyable {
       cells[used] = entry
       used += 1
     }
-    for index in used..<before { cells.clear(index) }
+    for index in used..<before { cells.markCellUnused(index) }
     // Restore the heap bottom-up (Floyd's method).
     for index in stride(from: (used + 2) / 4 - 1, through: 0, by: -1) {
       siftDown(cells[index], from: index)
@@ -97,11 +97,11 @@ public struct EventQueue: ~Copyable {
   /// Fills the hole that `pop` left at the heap's root with the last event.
   @usableFromInline
   @inline(never)
-  mutating func refillRoot() {
+  mutating func moveLastEntryToRoot() {
     hasHole = false
     used -= 1
     let last = cells[used]
-    cells.clear(used)
+    cells.markCellUnused(used)
     if used > 0 { siftDown(last, from: 0) }
   }
 
@@ -111,10 +111,10 @@ public struct EventQueue: ~Copyable {
   @inline(__always)
   func smallestChild(of parent: Int, in cells: HeapStorage) -> Int {
     let first = 4 &* parent &+ 1
-    let key0 = cells.key(first)
-    let key1 = cells.key(first &+ 1)
-    let key2 = cells.key(first &+ 2)
-    let key3 = cells.key(first &+ 3)
+    let key0 = cells.sortKey(first)
+    let key1 = cells.sortKey(first &+ 1)
+    let key2 = cells.sortKey(first &+ 2)
+    let key3 = cells.sortKey(first &+ 3)
     let left = first &+ (key1 < key0 ? 1 : 0)
     let right = first &+ 2 &+ (key3 < key2 ? 1 : 0)
     let isRight = (key3 < key2 ? key3 : key2) < (key1 < key0 ? key1 : key0)
@@ -131,9 +131,9 @@ public struct EventQueue: ~Copyable {
     var index = start
     while 4 &* index &+ 1 < used {
       let child = smallestChild(of: index, in: cells)
-      let childKey = cells.key(child)
+      let childKey = cells.sortKey(child)
       if childKey >= key { break }
-      cells.move(child, key: childKey, to: index)
+      cells.moveEntry(child, key: childKey, to: index)
       index = child
     }
     cells[index] = entry
@@ -148,9 +148,9 @@ public struct EventQueue: ~Copyable {
     var index = used &- 1
     while index > 0 {
       let parent = (index &- 1) >> 2
-      let parentKey = cells.key(parent)
+      let parentKey = cells.sortKey(parent)
       if parentKey <= key { break }
-      cells.move(parent, key: parentKey, to: index)
+      cells.moveEntry(parent, key: parentKey, to: index)
       index = parent
     }
     cells[index] = entry
@@ -158,9 +158,9 @@ public struct EventQueue: ~Copyable {
 
   @usableFromInline
   @inline(never)
-  mutating func grow() {
+  mutating func doubleCapacity() {
     let larger = HeapStorage(capacity: 2 * capacity)
-    larger.copy(used, from: cells)
+    larger.copyEntries(used, from: cells)
     cells.deallocate()
     cells = larger
     capacity *= 2

@@ -62,18 +62,18 @@ public enum Fingerprint {
   /// The XOR of the two halves of the 128-bit product.
   @inlinable
   @inline(__always)
-  static func foldedMultiply(_ left: UInt64, _ right: UInt64) -> UInt64 {
+  static func multiplyAndXorHalves(_ left: UInt64, _ right: UInt64) -> UInt64 {
     let product = left.multipliedFullWidth(by: right)
     return product.high ^ product.low
   }
 
-  @usableFromInline typealias Secrets = (UInt64, UInt64, UInt64, UInt64)
+  @usableFromInline typealias WyhashConstants = (UInt64, UInt64, UInt64, UInt64)
 
   @inlinable
   @inline(__always)
-  static func wyhash(_ bytes: RawSpan, seed: UInt64, secrets: Secrets) -> UInt64 {
+  static func wyhash(_ bytes: RawSpan, seed: UInt64, secrets: WyhashConstants) -> UInt64 {
     let count = bytes.byteCount
-    var state = seed ^ foldedMultiply(seed ^ secrets.0, secrets.1)
+    var state = seed ^ multiplyAndXorHalves(seed ^ secrets.0, secrets.1)
     var first: UInt64 = 0
     var second: UInt64 = 0
     if count <= 16 {
@@ -90,25 +90,26 @@ public enum Fingerprint {
       if count >= 48 {
         var (state1, state2) = (state, state)
         repeat {
-          state = foldedMultiply(
+          state = multiplyAndXorHalves(
             load64(bytes, offset) ^ secrets.1, load64(bytes, offset + 8) ^ state)
-          state1 = foldedMultiply(
+          state1 = multiplyAndXorHalves(
             load64(bytes, offset + 16) ^ secrets.2, load64(bytes, offset + 24) ^ state1)
-          state2 = foldedMultiply(
+          state2 = multiplyAndXorHalves(
             load64(bytes, offset + 32) ^ secrets.3, load64(bytes, offset + 40) ^ state2)
           offset += 48
         } while count - offset >= 48
         state ^= state1 ^ state2
       }
       while count - offset > 16 {
-        state = foldedMultiply(load64(bytes, offset) ^ secrets.1, load64(bytes, offset + 8) ^ state)
+        state = multiplyAndXorHalves(
+          load64(bytes, offset) ^ secrets.1, load64(bytes, offset + 8) ^ state)
         offset += 16
       }
       first = load64(bytes, count - 16)
       second = load64(bytes, count - 8)
     }
     let product = (first ^ secrets.1).multipliedFullWidth(by: second ^ state)
-    return foldedMultiply(product.low ^ secrets.0 ^ UInt64(count), product.high ^ secrets.1)
+    return multiplyAndXorHalves(product.low ^ secrets.0 ^ UInt64(count), product.high ^ secrets.1)
   }
 
   @inlinable

@@ -12,9 +12,10 @@ public struct FingerprintAccumulator: Hashable, Sendable {
 
   @inlinable
   @inline(__always)
-  public mutating func absorb(_ word: UInt64) {
-    lane0 = Fingerprint.foldedMultiply(lane0 ^ word, 0x9E37_79B9_7F4A_7C15)
-    lane1 = Fingerprint.foldedMultiply(lane1 ^ (word << 32 | word >> 32), 0xD134_2543_DE82_EF95)
+  public mutating func combine(_ word: UInt64) {
+    lane0 = Fingerprint.multiplyAndXorHalves(lane0 ^ word, 0x9E37_79B9_7F4A_7C15)
+    lane1 = Fingerprint.multiplyAndXorHalves(
+      lane1 ^ (word << 32 | word >> 32), 0xD134_2543_DE82_EF95)
     count &+= 1
   }
 

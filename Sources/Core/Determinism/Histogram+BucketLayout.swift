@@ -40,7 +40,7 @@ extension Histogram {
     }
 
     @inlinable
-    func index(of value: UInt64) -> Int {
+    func bucketIndex(of value: UInt64) -> Int {
       let width = log2BucketWidth(of: value)
       return width << (magnitude - 1) + Int(value >> UInt64(width))
     }
@@ -60,7 +60,7 @@ extension Histogram {
 
     /// The highest value in the same bucket as `value`.
     @inlinable
-    func highestEquivalent(_ value: UInt64) -> UInt64 {
+    func highestValueInSameBucket(_ value: UInt64) -> UInt64 {
       value | (1 << UInt64(log2BucketWidth(of: value)) - 1)
     }
   }

@@ -41,7 +41,7 @@ public struct Histogram: Hashable, Sendable {
   public mutating func record(_ value: UInt64, count times: UInt64 = 1) {
     guard times > 0 else { return }
     let value = Swift.min(value, Self.maxTrackableValue)
-    let index = layout.index(of: value)
+    let index = layout.bucketIndex(of: value)
     let page = index >> Self.pageBits
     if page >= pages.count || pages[page].isEmpty { allocatePage(page) }
     pages[page][index & (Self.pageSize - 1)] += times
@@ -96,7 +96,7 @@ extension Histogram {
   }
 
   /// The number of samples that rank above a percentile. With few samples, it is unreliable.
-  public func samplesAbove(_ percentile: Percentile) -> UInt64 {
+  public func sampleCountAbove(_ percentile: Percentile) -> UInt64 {
     isEmpty ? 0 : count - percentile.rank(among: count)
   }
 }
@@ -128,7 +128,7 @@ extension Histogram: Sequence {
         defer { index += 1 }
         if count > 0 {
           let lowest = histogram.layout.lowerBound(at: index)
-          let highest = histogram.layout.highestEquivalent(lowest)
+          let highest = histogram.layout.highestValueInSameBucket(lowest)
           return Bucket(lowest: lowest, highest: highest, count: count)
         }
       }
@@ -144,7 +144,7 @@ extension Histogram: Sequence {
 // Written by hand, to encode only the nonempty buckets.
 extension Histogram: Canonical {
   /// The index of the value's bucket, as in HdrHistogram's array of counts.
-  public func index(of value: UInt64) -> Int { layout.index(of: value) }
+  public func bucketIndex(of value: UInt64) -> Int { layout.bucketIndex(of: value) }
 
   public func encode(into writer: inout CanonicalWriter) {
     let buckets = Array(self)
@@ -159,11 +159,11 @@ extension Histogram: Canonical {
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     self.init(digits: try reader.decode())
-    for _ in 0..<(try reader.takeCount()) {
+    for _ in 0..<(try reader.readElementCount()) {
       let (value, times): (UInt64, UInt64) = (try reader.take(), try reader.take())
       guard isEmpty || value > maxRecorded, value <= Self.maxTrackableValue, times > 0,
         times <= .max - count,
-        layout.lowerBound(at: index(of: value)) == value
+        layout.lowerBound(at: bucketIndex(of: value)) == value
       else { throw .notCanonical("invalid histogram bucket", at: reader.offset - 16) }
       record(value, count: times)
     }

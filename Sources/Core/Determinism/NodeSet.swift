@@ -82,7 +82,7 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
 
   @inlinable
   public func contains(_ node: NodeID) -> Bool {
-    guard node.index < Self.inlineCount else { return searchOverflow(node.index).isFound }
+    guard node.index < Self.inlineCount else { return searchOverflowArray(node.index).isFound }
     return words[Int(node.index) >> 6] >> UInt64(node.index & 63) & 1 == 1
   }
 
@@ -92,7 +92,7 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
   @discardableResult
   @inlinable
   public mutating func insert(_ node: NodeID) -> Bool {
-    guard node.index < Self.inlineCount else { return insertIntoOverflow(node.index) }
+    guard node.index < Self.inlineCount else { return insertIntoOverflowArray(node.index) }
     let bit: UInt64 = 1 << UInt64(node.index & 63)
     let isNew = words[Int(node.index) >> 6] & bit == 0
     words[Int(node.index) >> 6] |= bit
@@ -101,7 +101,7 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
 
   @inlinable
   public mutating func remove(_ node: NodeID) {
-    guard node.index < Self.inlineCount else { return removeFromOverflow(node.index) }
+    guard node.index < Self.inlineCount else { return removeFromOverflowArray(node.index) }
     words[Int(node.index) >> 6] &= ~(1 << UInt64(node.index & 63))
   }
 
@@ -119,7 +119,7 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
     var result = Self()
     for index in 0..<4 { result.words[index] = operation(words[index], other.words[index]) }
     if overflow != nil || other.overflow != nil {
-      result.overflow = mergeOverflowNodes(with: other, operation)
+      result.overflow = mergeOverflowArrays(with: other, operation)
     }
     return result
   }
@@ -127,7 +127,7 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
   /// Binary search in `overflow`: returns the offset of the node, or its insertion point.
   @usableFromInline
   @inline(never)
-  func searchOverflow(_ position: UInt16) -> (offset: Int, isFound: Bool) {
+  func searchOverflowArray(_ position: UInt16) -> (offset: Int, isFound: Bool) {
     guard let overflow else { return (0, false) }
     let offset = overflow.prefixCount { $0 < position }
     return (offset, offset < overflow.count && overflow[offset] == position)
@@ -135,9 +135,9 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
 
   @usableFromInline
   @inline(never)
-  mutating func insertIntoOverflow(_ position: UInt16) -> Bool {
+  mutating func insertIntoOverflowArray(_ position: UInt16) -> Bool {
     precondition(position < Self.capacity, "node \(position) does not fit a NodeSet")
-    let (offset, isFound) = searchOverflow(position)
+    let (offset, isFound) = searchOverflowArray(position)
     if isFound { return false }
     if overflow == nil { overflow = [position] } else { overflow?.insert(position, at: offset) }
     return true
@@ -145,15 +145,15 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
 
   @usableFromInline
   @inline(never)
-  mutating func removeFromOverflow(_ position: UInt16) {
-    let (offset, isFound) = searchOverflow(position)
+  mutating func removeFromOverflowArray(_ position: UInt16) {
+    let (offset, isFound) = searchOverflowArray(position)
     guard isFound else { return }
     if overflow?.count == 1 { overflow = nil } else { overflow?.remove(at: offset) }
   }
 
   @usableFromInline
   @inline(never)
-  func mergeOverflowNodes(with other: Self, _ operation: (UInt64, UInt64) -> UInt64) -> [UInt16]? {
+  func mergeOverflowArrays(with other: Self, _ operation: (UInt64, UInt64) -> UInt64) -> [UInt16]? {
     var (left, right) = ((overflow ?? [])[...], (other.overflow ?? [])[...])
     var merged: [UInt16] = []
     while !left.isEmpty || !right.isEmpty {
@@ -217,7 +217,7 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     self.init()
     var next = 0
-    for _ in 0..<(try reader.takeCount()) {
+    for _ in 0..<(try reader.readElementCount()) {
       let node = try NodeID(decoding: &reader)
       guard node.index >= next, node.index < Self.capacity else {
         throw .notCanonical("node positions out of order", at: reader.offset - 2)

@@ -27,11 +27,11 @@ public struct OrderedMap<Key: Comparable, Value> {
   @inlinable
   public subscript(key: Key) -> Value? {
     get {
-      let index = position(of: key)
+      let index = lowerBoundIndex(of: key)
       return hasKey(key, at: index) ? storage[index].value : nil
     }
     set {
-      let index = position(of: key)
+      let index = lowerBoundIndex(of: key)
       switch (newValue, hasKey(key, at: index)) {
       case (let value?, true): storage[index].value = value
       case (let value?, false): storage.insert(Element(key: key, value: value), at: index)
@@ -50,7 +50,7 @@ public struct OrderedMap<Key: Comparable, Value> {
       self[key] ?? defaultValue()
     }
     _modify {
-      let index = position(of: key)
+      let index = lowerBoundIndex(of: key)
       if !hasKey(key, at: index) {
         storage.insert(Element(key: key, value: defaultValue()), at: index)
       }
@@ -62,7 +62,7 @@ public struct OrderedMap<Key: Comparable, Value> {
   @inlinable
   @discardableResult
   public mutating func remove(_ key: Key) -> Value? {
-    let index = position(of: key)
+    let index = lowerBoundIndex(of: key)
     return hasKey(key, at: index) ? storage.remove(at: index).value : nil
   }
 
@@ -75,14 +75,14 @@ public struct OrderedMap<Key: Comparable, Value> {
   /// Removes every key below `bound`, in O(count) time.
   @inlinable
   public mutating func removeAll(below bound: Key) {
-    storage.removeFirst(position(of: bound))
+    storage.removeFirst(lowerBoundIndex(of: bound))
   }
 
   /// The index of the first key that is at least `key`; `count` if there is none.
   ///
   /// - Complexity: O(log(count))
   @inlinable
-  public func position(of key: Key) -> Int {
+  public func lowerBoundIndex(of key: Key) -> Int {
     var (low, high) = (0, storage.count)
     while low < high {
       let middle = (low + high) / 2
@@ -148,7 +148,7 @@ extension OrderedMap: Canonical where Key: Canonical, Value: Canonical {
   /// Reads pairs whose keys are strictly ascending.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     self.init()
-    for _ in 0..<(try reader.takeCount()) {
+    for _ in 0..<(try reader.readElementCount()) {
       let offset = reader.offset
       let key = try reader.decode(Key.self)
       if let last, last.key >= key { throw .notCanonical("map keys out of order", at: offset) }

@@ -28,7 +28,7 @@ public struct Probability: Hashable, Sendable, Comparable, CustomStringConvertib
 
   /// Returns whether an event with this probability occurs, given 64 random bits.
   @inlinable
-  func isSuccess(_ word: UInt64) -> Bool {
+  func occursGivenRandomBits(_ word: UInt64) -> Bool {
     word < threshold || partsPerBillion == 1_000_000_000
   }
 

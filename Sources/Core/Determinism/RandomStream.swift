@@ -43,7 +43,7 @@ public struct RandomStream: Hashable, Sendable {
   /// - Source: Lemire, *Fast random integer generation in an interval* (ACM TOMACS 29, 2019),
   ///   algorithm 5.
   @inlinable
-  public mutating func below(_ bound: UInt64) -> UInt64 {
+  public mutating func randomBelow(_ bound: UInt64) -> UInt64 {
     precondition(bound != 0, "the bound must be positive")
     var product = next().multipliedFullWidth(by: bound)
     if product.low < bound {
@@ -59,8 +59,8 @@ public struct RandomStream: Hashable, Sendable {
   ///
   /// Always consumes one random word, so changing the probability does not affect later draws.
   @inlinable
-  public mutating func chance(_ probability: Probability) -> Bool {
-    probability.isSuccess(next())
+  public mutating func randomBool(_ probability: Probability) -> Bool {
+    probability.occursGivenRandomBits(next())
   }
 
   /// Shuffles the array uniformly.
@@ -71,7 +71,7 @@ public struct RandomStream: Hashable, Sendable {
   public mutating func shuffle<Element>(_ array: inout [Element]) {
     var last = array.count - 1
     while last > 0 {
-      array.swapAt(last, Int(below(UInt64(last + 1))))
+      array.swapAt(last, Int(randomBelow(UInt64(last + 1))))
       last -= 1
     }
   }

@@ -3,7 +3,7 @@ extension Sampler {
   @inlinable
   public func draw(from stream: inout RandomStream) -> UInt64 {
     if samples.isEmpty { return formula.draw(from: &stream) }
-    return samples[Int(stream.below(UInt64(samples.count)))]
+    return samples[Int(stream.randomBelow(UInt64(samples.count)))]
   }
 
   /// The inverse distribution function at probability `word` / 2^64, in microseconds.
@@ -20,7 +20,7 @@ extension Sampler.ParametricDistribution {
   public func draw(from stream: inout RandomStream) -> UInt64 {
     switch kind {
     case .constant: location
-    case .uniform: location + stream.below(scale)
+    case .uniform: location + stream.randomBelow(scale)
     case .exponential, .normal, .lognormal, .pareto: quantile(at: stream.next())
     }
   }
@@ -45,7 +45,7 @@ extension Sampler.ParametricDistribution {
       let kept = word + (~word).multipliedFullWidth(by: floor).high
       // A sign mask, all ones above the median, avoids an unpredictable branch.
       let side = Int64(bitPattern: kept) >> 63
-      let size = Int64(normalDeviation(tail: kept ^ UInt64(bitPattern: side)))
+      let size = Int64(normalDistanceFromMean(tail: kept ^ UInt64(bitPattern: side)))
       let time = Int64(location) + size - 2 * (size & ~side)
       return Swift.min(UInt64(Swift.max(time, 0)), Sampler.maxDuration)
     case .lognormal:
@@ -63,7 +63,7 @@ extension Sampler.ParametricDistribution {
 
   /// The rounded distance from the mean at which the normal tail probability is `tail` / 2^64.
   @inlinable
-  func normalDeviation(tail: UInt64) -> UInt64 {
+  func normalDistanceFromMean(tail: UInt64) -> UInt64 {
     let product = FixedPoint.normalQuantile(tail: tail).multipliedFullWidth(by: scale)
     return product.high << 36 + product.low >> 28 + (product.low >> 27) & 1
   }

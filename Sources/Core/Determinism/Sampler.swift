@@ -80,7 +80,7 @@ public struct Sampler: Hashable, Sendable {
     var (low, high) = (UInt64(0), UInt64(1) << 63)
     while low < high {
       let middle = low + (high - low) / 2
-      let below = whole.formula.normalDeviation(tail: middle) > mean
+      let below = whole.formula.normalDistanceFromMean(tail: middle) > mean
       (low, high) = below ? (middle + 1, high) : (low, middle)
     }
     return try Sampler(.normal, mean, scale: standardDeviation, floor: low)

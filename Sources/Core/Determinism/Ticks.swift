@@ -26,7 +26,7 @@ public struct Ticks: Hashable, Comparable, Canonical, CustomStringConvertible {
   /// Adds, saturating at ``never``.
   @inlinable
   public static func + (left: Self, right: Self) -> Self {
-    Ticks(left.microseconds.saturated(adding: right.microseconds))
+    Ticks(left.microseconds.saturatingSum(with: right.microseconds))
   }
 
   /// Subtracts, saturating at zero.

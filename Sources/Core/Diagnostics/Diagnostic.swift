@@ -47,11 +47,11 @@ public struct Diagnostic: Hashable, Sendable {
     self.init(
       file: text.name, position: SourcePosition(line: 1, column: 1), code: code,
       severity: severity, message: message, hint: hint)
-    relocate(to: range, in: text)
+    setSourceRange(to: range, in: text)
   }
 
   /// Points the diagnostic at a byte range. Only the range's first line is underlined.
-  public mutating func relocate(to range: Range<Int>, in text: SourceText) {
+  public mutating func setSourceRange(to range: Range<Int>, in text: SourceText) {
     file = text.name
     position = text.position(at: range.lowerBound)
     let line = text.lineBytes(position.line)

@@ -21,7 +21,7 @@ public struct DiagnosticRegistry: Sendable {
   }
 
   /// The page that `nocturne explain` prints; ends in a newline.
-  public func page(for code: String) -> String? {
+  public func explanationText(for code: String) -> String? {
     guard let explanation = explanation(of: code) else { return nil }
     var page = "\(code): \(explanation.summary)\n\n\(explanation.text)\n\nExample:\n"
     for line in explanation.example.split(separator: "\n", omittingEmptySubsequences: false) {

@@ -8,7 +8,7 @@ public enum DidYouMean {
   /// The closest candidate within an edit distance of `max(1, length / 3)`, ignoring case.
   ///
   /// Ties are broken by case-sensitive distance, then by the order of `candidates`.
-  public static func nearest(to word: String, among candidates: [String]) -> String? {
+  public static func closestSpelling(to word: String, among candidates: [String]) -> String? {
     let letters = Array(word.unicodeScalars)
     guard !letters.isEmpty, letters.count <= maxWordLength else { return nil }
     let lowered = letters.map(lowercased)
@@ -16,9 +16,9 @@ public enum DidYouMean {
     for candidate in candidates {
       let other = Array(candidate.unicodeScalars)
       guard other.count <= maxWordLength else { continue }
-      let distance = Self.distance(lowered, other.map(lowercased))
+      let distance = Self.editDistance(lowered, other.map(lowercased))
       guard distance <= max(1, letters.count / 3), distance < other.count else { continue }
-      let exact = Self.distance(letters, other)
+      let exact = Self.editDistance(letters, other)
       if let best, (best.distance, best.exact) <= (distance, exact) { continue }
       best = (candidate, distance, exact)
     }
@@ -28,12 +28,13 @@ public enum DidYouMean {
   /// A hint such as `did you mean 'x'? Known faults: a, b, x`, where `kind` is `faults`.
   public static func hint(for word: String, among candidates: [String], kind: String) -> String {
     guard !candidates.isEmpty else { return "there are no \(kind) here" }
-    let suggestion = nearest(to: word, among: candidates).map { "did you mean '\($0)'? " } ?? ""
-    return suggestion + list(candidates, kind: kind)
+    let suggestion =
+      closestSpelling(to: word, among: candidates).map { "did you mean '\($0)'? " } ?? ""
+    return suggestion + formatKnownNames(candidates, kind: kind)
   }
 
   /// A list such as `Known faults: a, b, x`, truncated after 40 names.
-  public static func list(_ candidates: [String], kind: String) -> String {
+  public static func formatKnownNames(_ candidates: [String], kind: String) -> String {
     let shown = candidates.prefix(maxListedNames).joined(separator: ", ")
     let rest = candidates.count - maxListedNames
     return "Known \(kind): \(shown)" + (rest > 0 ? " and \(rest) more" : "")
@@ -45,11 +46,11 @@ public enum DidYouMean {
   /// - Source: F. J. Damerau, *A technique for computer detection and correction of spelling
   ///   errors* (CACM 1964).
   /// - Complexity: O(product of the lengths).
-  public static func distance(_ left: String, _ right: String) -> Int {
-    distance(Array(left.unicodeScalars), Array(right.unicodeScalars))
+  public static func editDistance(_ left: String, _ right: String) -> Int {
+    editDistance(Array(left.unicodeScalars), Array(right.unicodeScalars))
   }
 
-  private static func distance(_ left: [Unicode.Scalar], _ right: [Unicode.Scalar]) -> Int {
+  private static func editDistance(_ left: [Unicode.Scalar], _ right: [Unicode.Scalar]) -> Int {
     var beforeLast: [Int] = []
     var last = Array(0...right.count)
     for (row, letter) in left.enumerated() {

@@ -8,7 +8,7 @@ extension Context {
   @inlinable
   public mutating func sign(_ body: some Canonical, _ tag: Tag) -> Signature {
     guard let key else { preconditionFailure("node \(me) has no key to sign with") }
-    charge(.sign, tag)
+    addCPUCost(.sign, tag)
     return cryptographer.sign(body, tag, with: key)
   }
 
@@ -21,7 +21,7 @@ extension Context {
     guard let grant = grants.first(where: { $0.holder == node && $0.owner == owner }) else {
       preconditionFailure("node \(me) has no key of node \(owner)")
     }
-    charge(.sign, tag)
+    addCPUCost(.sign, tag)
     return cryptographer.sign(body, tag, with: grant.key)
   }
 
@@ -30,14 +30,14 @@ extension Context {
   public mutating func verify(
     _ signature: Signature, of body: some Canonical, _ tag: Tag, by key: PublicKey
   ) -> Bool {
-    charge(.verify, tag)
+    addCPUCost(.verify, tag)
     return cryptographer.verify(signature, of: body, tag, by: key)
   }
 
   /// Returns the hash of `body`, domain-separated by `tag` and the run's chain ID.
   @inlinable
   public mutating func hash(_ body: some Canonical, _ tag: Tag) -> Digest {
-    charge(.hash, tag)
+    addCPUCost(.hash, tag)
     return cryptographer.hash(body, tag)
   }
 
@@ -47,7 +47,7 @@ extension Context {
 
   @inlinable
   @inline(__always)
-  mutating func charge(_ operation: CostModel.Operation, _ tag: Tag) {
+  mutating func addCPUCost(_ operation: CostModel.Operation, _ tag: Tag) {
     if costs.isFree { return }
     accumulatedCost = accumulatedCost + costs.cost(of: operation, tag)
   }

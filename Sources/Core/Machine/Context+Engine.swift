@@ -20,7 +20,7 @@ extension Context {
 
   /// Gives the Byzantine node `holder` the signing key of `owner` for the rest of the run.
   public mutating func grantKey(_ key: SigningKey, of owner: NodeID, to holder: NodeID) {
-    grants.append(KeyGrant(holder: holder, owner: owner, key: key))
+    grants.append(SharedSigningKey(holder: holder, owner: owner, key: key))
   }
 
   /// The number of options in each call of ``choose(_:)`` so far. Empty if choices are random.
@@ -34,10 +34,10 @@ extension Context {
 
   /// Moves one effect out of the buffer.
   ///
-  /// Take each position in `0..<count` exactly once, then call ``markEffectsTaken()``.
+  /// Take each position in `0..<count` exactly once, then call ``markEffectBufferEmpty()``.
   @inlinable
   @inline(__always)
-  public mutating func takeEffect(at position: Int) -> Effect<S> {
+  public mutating func moveEffectOut(at position: Int) -> Effect<S> {
     // Safe: the engine moves each initialised element out exactly once.
     unsafe (buffer + position).move()
   }
@@ -45,12 +45,12 @@ extension Context {
   /// Marks the buffer as empty, after all effects have been moved out.
   @inlinable
   @inline(__always)
-  public mutating func markEffectsTaken() { effectCount = 0 }
+  public mutating func markEffectBufferEmpty() { effectCount = 0 }
 }
 
 /// A key that a Byzantine node holds besides its own.
 @usableFromInline
-struct KeyGrant: Sendable {
+struct SharedSigningKey: Sendable {
   @usableFromInline
   let holder: NodeID
   @usableFromInline
@@ -68,7 +68,7 @@ public enum ChoiceSource: Sendable {
   case scripted(answers: [Int], alternatives: [Int])
 
   /// Creates one random stream per node.
-  public static func streams(seed: UInt64, nodes: Int) -> Self {
+  public static func randomPerNode(seed: UInt64, nodes: Int) -> Self {
     .drawn((0..<nodes).map { RandomStream(seed: seed, name: "node", index: UInt64($0)) })
   }
 
@@ -77,7 +77,7 @@ public enum ChoiceSource: Sendable {
     switch self {
     case .drawn(var streams):
       self = .scripted(answers: [], alternatives: [])  // Avoids a copy-on-write.
-      let answer = streams[Int(node.index)].below(UInt64(count))
+      let answer = streams[Int(node.index)].randomBelow(UInt64(count))
       self = .drawn(streams)
       return Int(answer)
     case .scripted(let answers, var alternatives):

@@ -34,7 +34,7 @@ public struct Context<S: System>: ~Copyable {
   @usableFromInline
   var key: SigningKey?
   @usableFromInline
-  var grants: [KeyGrant] = []
+  var grants: [SharedSigningKey] = []
   @usableFromInline
   var nextTicket: UInt32 = 0
   @usableFromInline
@@ -49,7 +49,7 @@ public struct Context<S: System>: ~Copyable {
   var capacity: Int
   /// Whether ``measure(_:)`` has an effect; the simulator turns it on.
   public var collectsMetrics = false
-  /// The lines from ``log(_:)``; nil unless the engine traces this step.
+  /// The lines from ``naturalLogarithm(_:)``; nil unless the engine traces this step.
   public var logLines: [String]?
   /// The number of effects that the step has produced so far.
   @inlinable
@@ -106,8 +106,8 @@ public struct Context<S: System>: ~Copyable {
   ///
   /// - Returns: The ticket that ``Input/stored(_:)`` or ``Input/storeFailed(_:)`` will carry.
   @inlinable
-  public mutating func write(_ record: consuming S.Record, to store: StoreID) -> Ticket {
-    let ticket = Ticket(nextTicket)
+  public mutating func write(_ record: consuming S.Record, to store: StoreID) -> WriteTicket {
+    let ticket = WriteTicket(nextTicket)
     nextTicket += 1
     append(.write(record, to: store, ticket: ticket))
     return ticket
@@ -119,7 +119,7 @@ public struct Context<S: System>: ~Copyable {
   /// acknowledged. A pending write is still acknowledged, but not kept. Records from before a
   /// restart have earlier tickets.
   @inlinable
-  public mutating func deleteRecords(upTo ticket: Ticket, in store: StoreID) {
+  public mutating func deleteRecords(upTo ticket: WriteTicket, in store: StoreID) {
     append(.deleteRecords(upTo: ticket, in: store))
   }
 
@@ -177,7 +177,7 @@ public struct Context<S: System>: ~Copyable {
 
   /// Adds the cost of a named operation, from the cost model, to the cost of the step.
   @inlinable
-  public mutating func work(_ operation: Tag) { charge(.work, operation) }
+  public mutating func work(_ operation: Tag) { addCPUCost(.work, operation) }
 
   /// The effects of the step so far, in order; for wrappers and tests.
   public var effects: [Effect<S>] {
@@ -185,7 +185,7 @@ public struct Context<S: System>: ~Copyable {
     (0..<effectCount).map { unsafe buffer[$0] }
   }
 
-  /// Removes and returns the effects from index `mark` on. ``perform(_:)`` puts an effect back.
+  /// Removes and returns the effects from index `mark` on. ``runSeeds(_:)`` puts an effect back.
   public mutating func removeEffects(since mark: Int) -> [Effect<S>] {
     // Safe: the elements from `mark` on are initialised, and each is moved out once.
     let withdrawn = (mark..<effectCount).map { unsafe (buffer + $0).move() }
@@ -200,7 +200,7 @@ public struct Context<S: System>: ~Copyable {
   @inlinable
   @inline(__always)
   mutating func append(_ effect: consuming Effect<S>) {
-    if effectCount == capacity { grow() }
+    if effectCount == capacity { growEffectBuffer() }
     // Safe: `effectCount` is below the capacity, and that element is uninitialised.
     unsafe (buffer + effectCount).initialize(to: effect)
     effectCount += 1
@@ -208,7 +208,7 @@ public struct Context<S: System>: ~Copyable {
 
   @usableFromInline
   @inline(never)
-  mutating func grow() {
+  mutating func growEffectBuffer() {
     let larger = UnsafeMutablePointer<Effect<S>>.allocate(capacity: capacity * 2)
     // Safe: the move leaves the old buffer uninitialised, so it can be freed.
     unsafe larger.moveInitialize(from: buffer, count: effectCount)

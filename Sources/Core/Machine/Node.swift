@@ -22,9 +22,9 @@ public enum Input<S: System> {
   /// A timer fired, or a client's next request is due.
   case timerFired(S.Timer)
   /// A write is durable.
-  case stored(Ticket)
+  case stored(WriteTicket)
   /// A write failed. The record was not stored.
-  case storeFailed(Ticket)
+  case storeFailed(WriteTicket)
 }
 
 /// An output of a node's step, which the engine performs.
@@ -37,9 +37,9 @@ public enum Effect<S: System> {
   /// Cancels a timer, if it is set.
   case cancelTimer(S.Timer)
   /// Writes a record to one of the node's own stores.
-  case write(S.Record, to: StoreID, ticket: Ticket)
+  case write(S.Record, to: StoreID, ticket: WriteTicket)
   /// Deletes a store's records up to and including the write that the ticket identifies.
-  case deleteRecords(upTo: Ticket, in: StoreID)
+  case deleteRecords(upTo: WriteTicket, in: StoreID)
   /// Emits a fact for the properties to check.
   case observe(S.Fact, FactChange)
   /// Reports a performance metric.
@@ -66,7 +66,7 @@ public struct StoreID: Hashable, Canonical {
 /// The ID of a write to a store, which its acknowledgement repeats. A node never reuses an ID.
 @frozen
 @Canonical
-public struct Ticket: Hashable, Comparable, Canonical {
+public struct WriteTicket: Hashable, Comparable, Canonical {
   /// The sequence number of the write at its node, from 0.
   public let number: UInt32
 

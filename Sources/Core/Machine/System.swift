@@ -7,9 +7,9 @@ public protocol System: Sendable {
   /// The messages between nodes. Keep a large payload in one array, which receivers can share.
   associatedtype Message: Labelled
   /// The names of the timers that nodes set.
-  associatedtype Timer: Labelled = Unused
+  associatedtype Timer: Labelled = NoTimerOrRecord
   /// The records that nodes write to their durable stores.
-  associatedtype Record: Labelled = Unused
+  associatedtype Record: Labelled = NoTimerOrRecord
   /// The events that nodes emit and properties check, such as "replica r committed batch b".
   associatedtype Fact: Labelled
 
@@ -66,7 +66,7 @@ extension Labelled {
 
 /// A placeholder for the `Timer` or `Record` type of a system that has no timers or stores.
 @frozen
-public struct Unused: Labelled {
+public struct NoTimerOrRecord: Labelled {
   public static let labels = ["unused"]
 
   @inlinable

@@ -25,25 +25,25 @@ protocol AnyClusterCore: AnyObject, Sendable {
   /// Two nodes that were declared interchangeable but behave differently.
   var asymmetry: (String, String)? { get }
 
-  func header(of input: UInt32) -> (label: UInt8, view: UInt32, slot: UInt64)
+  func inputHeader(of input: UInt32) -> (label: UInt8, view: UInt32, slot: UInt64)
   /// Identifies a move by its kind, node, store, sender and input header. The payload is ignored.
-  func restrictionKey(of move: Move, at nodeIndex: Int) -> Fingerprint128
+  func moveKeyWithoutPayload(of move: Move, at nodeIndex: Int) -> Fingerprint128
   /// Disables every move whose key is not in the table. The nodes' first starts stay enabled.
   func restrictMoves(to kinds: LookupTable<Fingerprint128, Bool>)
   func deliversForgery(_ move: Move) -> Bool
   /// Whether a node only sends forged messages, instead of running the protocol.
   func isAdversary(_ nodeIndex: UInt16) -> Bool
   /// The canonical bytes of a message, and its sender.
-  func message(of input: UInt32) -> (bytes: [UInt8], sender: NodeID)
+  func encodedMessage(of input: UInt32) -> (bytes: [UInt8], sender: NodeID)
   func describeInput(of move: Move) -> String?
   /// Describes a node's state and inbox for traces.
-  func describe(local: UInt32) -> (snapshot: String, inbox: String)
+  func describeNodeAndInbox(local: UInt32) -> (snapshot: String, inbox: String)
   /// Lists the node's fields that differ; nil if the node is down or the system cannot compare
   /// them.
-  func differences(from local: UInt32, to other: UInt32) -> [StateChange]?
+  func nodeStateChanges(from local: UInt32, to other: UInt32) -> [StateChange]?
   func describeNewInputs(from local: UInt32, to other: UInt32) -> [String]
   /// Converts the moves of a counterexample to events.
-  func trace(_ moves: [TracedMove], explaining property: String) -> ClusterTrace
+  func buildTrace(_ moves: [TracedMove], explaining property: String) -> ClusterTrace
   func encodeTables() -> [UInt8]
   func restoreTables(_ bytes: [UInt8]) -> Bool
   /// The approximate size of all tables.
@@ -52,7 +52,7 @@ protocol AnyClusterCore: AnyObject, Sendable {
   var exercised: [Bool] { get }
   var skippedSteps: SkippedSteps { get }
   /// Merges another search's vacuity flags and skipped steps into this search.
-  func mergeCoverage(_ properties: [Bool], skipped other: SkippedSteps)
+  func mergeCoverageFlags(_ properties: [Bool], skipped other: SkippedSteps)
 }
 
 /// One worker's copy of the shared tables, indexed by ID. Reading it needs no lock.
@@ -66,17 +66,19 @@ struct WorkerCache: Sendable {
 }
 
 extension ClusterCore {
-  func unstartedState(_ nodeIndex: Int) -> UInt32 { withLock { internUnstarted(at: nodeIndex) } }
+  func unstartedState(_ nodeIndex: Int) -> UInt32 {
+    withLock { internUnstartedState(at: nodeIndex) }
+  }
 
   /// Interns a node's local state before its first start. The caller holds the lock.
-  func internUnstarted(at nodeIndex: Int) -> UInt32 {
+  func internUnstartedState(at nodeIndex: Int) -> UInt32 {
     let snapshot = NodeSnapshot<N>(
       nodeIndex: nodeIndex, stores: nodes[nodeIndex].stores.count, timerBudgets: bounds.timerBudgets
     )
-    return internLocal(snapshot: intern(snapshot), inbox: internInbox([], at: nodeIndex))
+    return internLocalState(snapshot: intern(snapshot), inbox: internInbox([], at: nodeIndex))
   }
 
-  func refreshCache(_ cache: inout WorkerCache) {
+  func refreshWorkerCache(_ cache: inout WorkerCache) {
     // The tables only grow, so copy just the new entries.
     func appendNewEntries<Value>(_ list: inout [Value], _ all: [Value]) {
       if list.count < all.count { list += all[list.count...] }
@@ -99,39 +101,39 @@ extension ClusterCore {
     }
   }
 
-  func mergeCoverage(_ properties: [Bool], skipped other: SkippedSteps) {
+  func mergeCoverageFlags(_ properties: [Bool], skipped other: SkippedSteps) {
     withLock {
-      monitors.markExercised(properties)
+      monitors.markPropertiesExercised(properties)
       if other.discardedFacts { monitors.hasDiscarded = true }
       if other.laterViews { skipped.laterViews = true }
       if other.choicesAfterGST { skipped.choicesAfterGST = true }
     }
   }
 
-  func header(of input: UInt32) -> (label: UInt8, view: UInt32, slot: UInt64) {
-    withLock { readHeader(input) }
+  func inputHeader(of input: UInt32) -> (label: UInt8, view: UInt32, slot: UInt64) {
+    withLock { readInputHeader(input) }
   }
 
-  private func readHeader(_ input: UInt32) -> (label: UInt8, view: UInt32, slot: UInt64) {
+  private func readInputHeader(_ input: UInt32) -> (label: UInt8, view: UInt32, slot: UInt64) {
     switch inputs[input] {
     case .message(let message, _): (message.label, message.view, message.slot)
     case .timer(let timer): (timer.label, timer.view, timer.slot)
     }
   }
 
-  func restrictionKey(of move: Move, at nodeIndex: Int) -> Fingerprint128 {
-    withLock { computeRestrictionKey(move, at: nodeIndex) }
+  func moveKeyWithoutPayload(of move: Move, at nodeIndex: Int) -> Fingerprint128 {
+    withLock { computeKeyWithoutPayload(move, at: nodeIndex) }
   }
 
-  /// Implements `restrictionKey(of:at:)`. The caller holds the lock.
-  func computeRestrictionKey(_ move: Move, at nodeIndex: Int) -> Fingerprint128 {
+  /// Implements `moveKeyWithoutPayload(of:at:)`. The caller holds the lock.
+  func computeKeyWithoutPayload(_ move: Move, at nodeIndex: Int) -> Fingerprint128 {
     var writer = CanonicalWriter(capacity: 32)
     writer.put(UInt8(move.kind.rawValue))
     writer.put(UInt16(nodeIndex))
     writer.put(move.store)
     if move.input != .max {
-      writer.put(sender(move.input))
-      let header = readHeader(move.input)
+      writer.put(senderOfInput(move.input))
+      let header = readInputHeader(move.input)
       writer.put(header.label)
       writer.put(header.view)
       writer.put(header.slot)
@@ -147,10 +149,10 @@ extension ClusterCore {
   }
 
   func deliversForgery(_ move: Move) -> Bool {
-    withLock { move.kind == .deliver && isAdversary(sender(move.input)) }
+    withLock { move.kind == .deliver && isAdversary(senderOfInput(move.input)) }
   }
 
-  func reduced(to level: ReductionLevel) -> ClusterCore {
+  func makeReducedCore(to level: ReductionLevel) -> ClusterCore {
     withLock {
       let core = ClusterCore(setting, actionTable, level)
       core.allowedMoves = allowedMoves
@@ -180,7 +182,7 @@ extension ClusterCore {
   private func effectFingerprint(of move: Move, without omissions: OmittedState) -> Fingerprint128 {
     let snapshot = snapshots[locals[Int(move.local)].snapshot]
     var writer = CanonicalWriter(capacity: 256)
-    writer.omissions = validOmissions(omissions, for: snapshot)
+    writer.omissions = omissibleFields(omissions, for: snapshot)
     writer.encode(snapshot.node)
     for sentMessage in sentMessages[move.sends] {
       writer.put(sentMessage.receiver)
@@ -189,7 +191,7 @@ extension ClusterCore {
     return Fingerprint.hash128(writer.bytes)
   }
 
-  func message(of input: UInt32) -> (bytes: [UInt8], sender: NodeID) {
+  func encodedMessage(of input: UInt32) -> (bytes: [UInt8], sender: NodeID) {
     withLock {
       guard case .message(let message, let sender) = inputs[input] else {
         preconditionFailure("the input is a timer")
@@ -218,7 +220,7 @@ extension ClusterCore {
     return text
   }
 
-  func describe(local: UInt32) -> (snapshot: String, inbox: String) {
+  func describeNodeAndInbox(local: UInt32) -> (snapshot: String, inbox: String) {
     withLock {
       let snapshot = snapshots[locals[Int(local)].snapshot]
       var text =
@@ -253,7 +255,7 @@ extension ClusterCore {
     }
   }
 
-  func differences(from local: UInt32, to other: UInt32) -> [StateChange]? {
+  func nodeStateChanges(from local: UInt32, to other: UInt32) -> [StateChange]? {
     withLock {
       guard let before = snapshots[locals[Int(local)].snapshot].node,
         let after = snapshots[locals[Int(other)].snapshot].node

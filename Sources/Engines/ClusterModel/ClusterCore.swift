@@ -66,7 +66,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   // Stored separately, because reading it through `setting` would copy the whole setting.
   let views: ViewStructure<N>?
   var skipped = SkippedSteps()
-  var valueNamer = ValueNamer()
+  var valueNamer = MessageFieldFormatter()
   /// Whether fairness forces each message to be delivered, and delivery consumes the message.
   let mustConsumeMessages: Bool
   var symmetry: SymmetryTables
@@ -162,10 +162,10 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   }
 
   /// The options for the condensed search; nil if this cluster does not support that search.
-  var condensedOptions: CondensedOptions? {
+  var condensedOptions: CondensedSearchOptions? {
     // A Byzantine node that runs protocol code may depend on the order of its inputs.
     if hints == nil || byzantineNodes != adversary || nodes.count > 64 { return nil }
-    return CondensedOptions(
+    return CondensedSearchOptions(
       isSetNetwork: bounds.network == .set, hasAdversary: !adversary.isEmpty,
       mayDrop: bounds.network != .set && bounds.drops > 0)
   }
@@ -254,17 +254,18 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   /// signers of a certificate.
   func encoding(of pending: PendingInput<N.S>, without omissions: OmittedState) -> [UInt8] {
     guard case .message(let message, let sender) = pending else {
-      return pending.bytes(without: omissions)
+      return pending.canonicalEncoding(without: omissions)
     }
     if isByzantine(Int(sender)) {
       guard let kind = setting.signatureReuse?.certificateKind(message) else {
-        return pending.bytes()
+        return pending.canonicalEncoding()
       }
-      return [.max, kind] + pending.bytes(without: omissions.intersection(.certificateSignatures))
+      return [.max, kind]
+        + pending.canonicalEncoding(without: omissions.intersection(.certificateSignatures))
     }
     return
       (!omissions.isEmpty && isSenderIndependent(pending) ? .message(message, from: .max) : pending)
-      .bytes(without: omissions)
+      .canonicalEncoding(without: omissions)
   }
 
   /// Whether the input is a correct node's message whose meaning does not depend on the sender.
@@ -282,19 +283,20 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   /// Encodes a snapshot for state comparison. With hints, durable records count only if the node
   /// may still recover from them.
   private func encoding(of snapshot: NodeSnapshot<N>) -> [UInt8] {
-    var omissions = validOmissions(omissions, for: snapshot)
+    var omissions = omissibleFields(omissions, for: snapshot)
     if mayCrash(snapshot) {
       // Recovery state affects liveness: it decides which lagging peers the node helps.
       if mustConsumeMessages { omissions.remove(.recoveryState) }
       // Keep the timer budgets, because the node may restart in an earlier view.
-      return snapshot.bytes(without: omissions, keepsTimers: true)
+      return snapshot.canonicalEncoding(without: omissions, keepsTimers: true)
     }
     let isRead = hints == nil || snapshot.node == nil || isByzantine(Int(snapshot.nodeIndex))
-    return (isRead ? snapshot : snapshot.withoutDurableRecords).bytes(without: omissions)
+    return (isRead ? snapshot : snapshot.withoutDurableRecords).canonicalEncoding(
+      without: omissions)
   }
 
   /// Returns the kinds of fields in `omissions` that comparison may ignore in this node state.
-  func validOmissions(_ omissions: OmittedState, for snapshot: NodeSnapshot<N>) -> OmittedState {
+  func omissibleFields(_ omissions: OmittedState, for snapshot: NodeSnapshot<N>) -> OmittedState {
     if adversary.contains(NodeID(Int(snapshot.nodeIndex))) {
       return omissions.intersection(.certificateSignatures)
     }
@@ -329,26 +331,26 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     return id
   }
 
-  func internLocal(snapshot: UInt32, inbox: UInt32) -> UInt32 {
+  func internLocalState(snapshot: UInt32, inbox: UInt32) -> UInt32 {
     let key = UInt64(snapshot) << 32 | UInt64(inbox)
     if let known = localIDs[key] { return known }
     let id = UInt32(locals.count)
     localIDs.insert(key, id)
     locals.append(LocalState(snapshot: snapshot, inbox: inbox))
-    let (own, waiting) = (snapshots.key(snapshot), inboxes.key(inbox))
+    let (own, waiting) = (snapshots.fingerprintOfValue(snapshot), inboxes.fingerprintOfValue(inbox))
     localKeys.append(
       Fingerprint128(high: own.high &+ waiting.high, low: own.low &+ waiting.low))
     localLetters.append(snapshotLetters[Int(snapshot)])
     return id
   }
 
-  func inbox(of local: UInt32) -> [UInt32] { inbox(locals[Int(local)].inbox) }
+  func inbox(of local: UInt32) -> [UInt32] { inboxContents(locals[Int(local)].inbox) }
 
   func internInbox(_ inbox: [UInt32], at nodeIndex: Int) -> UInt32 {
     var writer = CanonicalWriter(capacity: 16 * inbox.count + 8)
     writer.put(UInt16(nodeIndex))
     for input in inbox {
-      let key = inputs.key(input)
+      let key = inputs.fingerprintOfValue(input)
       writer.put(key.high)
       writer.put(key.low)
     }
@@ -356,6 +358,6 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   }
 
   /// Returns an inbox's input IDs, in canonical order.
-  func inbox(_ id: UInt32) -> [UInt32] { inboxes[id] }
+  func inboxContents(_ id: UInt32) -> [UInt32] { inboxes[id] }
 
 }

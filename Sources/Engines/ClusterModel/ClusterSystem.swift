@@ -55,7 +55,7 @@ public struct ClusterSystem: CompiledModel {
   private var addInputCache = LookupTable<UInt64, UInt32>()
   var dropObsoleteCache = LookupTable<UInt64, UInt32>()
   private var monitorCache = LookupTable<UInt64, UInt32>()
-  var canonicaliser: Canonicaliser
+  var canonicaliser: SymmetryCanonicaliser
   /// Generates the successors if this system is the ``condensed`` reduction; otherwise nil.
   var condensedSteps: CondensedSteps?
 
@@ -65,13 +65,13 @@ public struct ClusterSystem: CompiledModel {
     let actionTable = setting.actionTable
     self.actionTable = actionTable
     specialised = SpecialisedCore(ClusterCore(setting, actionTable))
-    canonicaliser = Canonicaliser(specialised.erased.permutations)
+    canonicaliser = SymmetryCanonicaliser(specialised.erased.permutations)
     usesHints = setting.hints != nil
     nodeCount = actionTable.nodeNames.count
     routes = TwinsRouting(originalCount: setting.cluster.members.count, twins: setting.twins)
     width = nodeCount + 4
     actions = actionTable.names
-    initialBudgets = Budgets.pack(setting.bounds)
+    initialBudgets = Budgets.packIntoWord(setting.bounds)
     overhears = !setting.overheard.isEmpty
     firstMonitorBit = UInt64(setting.propositions.count)
     stabilises = setting.stabilises
@@ -94,7 +94,7 @@ public struct ClusterSystem: CompiledModel {
   mutating func clearCaches() {
     (cache, moveCache, dropObsoleteCache) = (WorkerCache(), [], LookupTable())
     (addInputCache, monitorCache) = (LookupTable(), LookupTable())
-    canonicaliser = Canonicaliser(core.permutations)
+    canonicaliser = SymmetryCanonicaliser(core.permutations)
   }
 
   // MARK: Steps
@@ -123,8 +123,8 @@ public struct ClusterSystem: CompiledModel {
     }
     for row in rows {
       buffer.emit(
-        Int(actionTable.index(.start, at: 0)),
-        condensedSteps?.condensedRow(of: row) ?? withFingerprintSum(row))
+        Int(actionTable.actionIndex(.start, at: 0)),
+        condensedSteps?.convertToCondensedState(of: row) ?? recomputingFingerprintSum(row))
     }
   }
 
@@ -132,7 +132,7 @@ public struct ClusterSystem: CompiledModel {
     of row: Span<UInt32>, to buffer: inout SuccessorBuffer
   ) {
     if condensedSteps?.appendSuccessors(of: row, to: &buffer) != nil { return }
-    if canonicaliser.foundAsymmetry { return buffer.fail() }
+    if canonicaliser.foundAsymmetry { return buffer.reportFailure() }
     let left = row[budgetWord]
     for nodeIndex in 0..<nodeCount {
       let moveIDs = moves(of: row[nodeIndex])
@@ -157,11 +157,11 @@ public struct ClusterSystem: CompiledModel {
     if index < moveCache.count, moveCache[index].count != IndexRange.unknown.count {
       return moveCache[index]
     }
-    return fetchMoves(of: local)
+    return fetchAndCacheMoves(of: local)
   }
 
   @inline(never)
-  private mutating func fetchMoves(of local: UInt32) -> IndexRange {
+  private mutating func fetchAndCacheMoves(of local: UInt32) -> IndexRange {
     let moveIDs = isCompound ? specialised.compoundMoves(local) : specialised.moves(local)
     refreshCache()
     moveCache += repeatElement(.unknown, count: cache.localKeys.count - moveCache.count)
@@ -180,7 +180,7 @@ public struct ClusterSystem: CompiledModel {
       for index in sent {
         let sentMessage = cache.sentMessages[index]
         let receiver = Int(sentMessage.receiver)
-        let after = addInput(sentMessage.input, to: draft[receiver])
+        let after = addInputToInbox(sentMessage.input, to: draft[receiver])
         setLocalState(receiver, to: after, &draft)
       }
       if isCompound && !isInitial {
@@ -189,7 +189,7 @@ public struct ClusterSystem: CompiledModel {
     }
     if isCompound && !isInitial { dropObsoleteMessages(nodeIndex, &draft) }
     if move.factBatch == 0 { return }
-    let monitorState = observeFacts(move.factBatch, in: draft[monitorWord])
+    let monitorState = monitorStateAfterFacts(move.factBatch, in: draft[monitorWord])
     addToFingerprintSum(
       cache.monitorKeys[Int(monitorState)].low &- cache.monitorKeys[Int(draft[monitorWord])].low,
       &draft)
@@ -213,7 +213,7 @@ public struct ClusterSystem: CompiledModel {
   }
 
   /// Returns the state with its fingerprint sum computed from scratch.
-  private func withFingerprintSum(_ row: [UInt32]) -> [UInt32] {
+  private func recomputingFingerprintSum(_ row: [UInt32]) -> [UInt32] {
     var sum = cache.monitorKeys[Int(row[monitorWord])].low
     for nodeIndex in 0..<nodeCount { sum &+= cache.localKeys[Int(row[nodeIndex])].low }
     return row[..<sumWord] + [
@@ -222,7 +222,7 @@ public struct ClusterSystem: CompiledModel {
   }
 
   @inline(__always)
-  private mutating func addInput(_ input: UInt32, to local: UInt32) -> UInt32 {
+  private mutating func addInputToInbox(_ input: UInt32, to local: UInt32) -> UInt32 {
     let key = UInt64(local) << 32 | UInt64(input)
     if let after = addInputCache[key] { return after }
     let after = specialised.addInput(input, local)
@@ -231,7 +231,7 @@ public struct ClusterSystem: CompiledModel {
     return after
   }
 
-  private mutating func observeFacts(_ factBatch: UInt32, in state: UInt32) -> UInt32 {
+  private mutating func monitorStateAfterFacts(_ factBatch: UInt32, in state: UInt32) -> UInt32 {
     let key = UInt64(state) << 32 | UInt64(factBatch)
     if let after = monitorCache[key] { return after }
     let after = specialised.observeFacts(factBatch, state)
@@ -272,7 +272,7 @@ public struct ClusterSystem: CompiledModel {
     let open = MonitorFlags.open << firstMonitorBit
     if !stabilises || letter & open == 0 { return letter }
     let parts =
-      condensedSteps?.splitInboxes(of: row)
+      condensedSteps?.nodeStatesAndInboxes(of: row)
       ?? (0..<nodeCount).map { specialised.splitInbox(row[$0]) }
     let afterGST = Int(core.runAfterGST(parts, row[monitorWord]))
     refreshCache()
@@ -318,7 +318,7 @@ public struct ClusterSystem: CompiledModel {
   public var memoryBytes: Int { core.memoryBytes }
 
   public mutating func mergeCoverage(of other: Self) {
-    core.mergeCoverage(other.core.exercised, skipped: other.skippedSteps)
+    core.mergeCoverageFlags(other.core.exercised, skipped: other.skippedSteps)
   }
 
   /// Whether any event of a fact property has occurred in the search so far; nil for other names.

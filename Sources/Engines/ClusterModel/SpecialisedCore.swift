@@ -15,7 +15,7 @@ struct SpecialisedCore: Sendable {
   // MARK: Condensed search
 
   /// Nil if the cluster does not support the condensed search.
-  let condensedOptions: CondensedOptions?
+  let condensedOptions: CondensedSearchOptions?
   let splitInbox: @Sendable (_ local: UInt32) -> (local: UInt32, inputs: [UInt32])
   let inputTraits: @Sendable (_ input: UInt32) -> InputTraits
   let mayCrash: @Sendable (_ local: UInt32) -> Bool
@@ -31,19 +31,19 @@ struct SpecialisedCore: Sendable {
     moves = { core.moves(of: $0) }
     compoundMoves = { core.compoundMoves(of: $0) }
     droppingObsoleteMessages = { core.droppingObsoleteMessages($0) }
-    addInput = { core.addInput($0, to: $1) }
+    addInput = { core.addInputToInbox($0, to: $1) }
     observeFacts = { core.observeFacts($0, in: $1) }
-    refreshCache = { core.refreshCache(&$0) }
-    reduced = { SpecialisedCore(core.reduced(to: $0)) }
+    refreshCache = { core.refreshWorkerCache(&$0) }
+    reduced = { SpecialisedCore(core.makeReducedCore(to: $0)) }
     condensedOptions = core.condensedOptions
-    splitInbox = { core.splitInbox(of: $0) }
+    splitInbox = { core.separateStateAndInbox(of: $0) }
     inputTraits = { core.inputTraits(of: $0) }
     mayCrash = { core.mayCrash($0) }
-    relevance = { core.relevance(of: $0, for: $1) }
+    relevance = { core.classifyInput(of: $0, for: $1) }
     isOrderSensitive = { core.isOrderSensitive($0, for: $1) }
-    inputMoves = { core.inputMoves(for: $0, at: $1) }
+    inputMoves = { core.deliveryOrTimerMoves(for: $0, at: $1) }
     messageLossMoves = { core.messageLossMoves(for: $0, at: $1) }
-    localMoves = { core.localMoves(of: $0) }
-    forgeryMoves = { core.forgeryMoves(to: $0) }
+    localMoves = { core.movesWithoutInput(of: $0) }
+    forgeryMoves = { core.forgedDeliveryMoves(to: $0) }
   }
 }

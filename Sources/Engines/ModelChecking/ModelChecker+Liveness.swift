@@ -26,13 +26,13 @@ extension ModelChecker {
       throw .unsound("a state constraint is unsound for temporal formulas")
     }
     if options.usesPartialOrderReduction, system.compound != nil {
-      return try checkReduced(properties, stuttering, options)
+      return try checkTemporalWithReduction(properties, stuttering, options)
     }
-    return try checkOnGraph(properties, stuttering, options, nil)
+    return try checkTemporalOnStateGraph(properties, stuttering, options, nil)
   }
 
   /// - Parameter condensed: The reduced system to build the graph from; nil for the original.
-  func checkOnGraph(
+  func checkTemporalOnStateGraph(
     _ properties: [TemporalProperty], _ stuttering: StutteringPolicy, _ options: SearchOptions,
     _ condensed: System?
   ) throws(ExplorationError) -> TemporalExploration {

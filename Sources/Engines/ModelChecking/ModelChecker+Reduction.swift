@@ -13,7 +13,7 @@ extension ModelChecker {
   }
 
   /// Returns the options for the short unreduced search that precedes a reduced search.
-  private static func probeOptions(_ options: SearchOptions) -> SearchOptions {
+  private static func unreducedSearchOptions(_ options: SearchOptions) -> SearchOptions {
     var probing = options
     probing.usesPartialOrderReduction = false
     probing.limits = SearchLimits(
@@ -26,10 +26,10 @@ extension ModelChecker {
   ///
   /// - Returns: The breadth-first result if it has a path, or else that of the walks; nil if
   ///   neither has one.
-  private func probeUnreducedSystem(
+  private func runShortUnreducedSearch(
     _ properties: [StateProperty], _ options: SearchOptions
   ) throws(ExplorationError) -> Exploration? {
-    var probing = Self.probeOptions(options)
+    var probing = Self.unreducedSearchOptions(options)
     let walked = try walk(Self.probeWalks, properties, probing)
     probing.limits.states = min(options.limits.states, 10 * walked.counts.generated, 10_000)
     probing.limits.transitions = 50_000
@@ -39,23 +39,23 @@ extension ModelChecker {
 
   /// Searches with partial-order reduction, after a short unreduced search. The strongest reduction
   /// (`condensed`) finds any counterexample; `compound` then looks for a shorter one.
-  func exploreReduced(
+  func exploreWithReduction(
     _ compound: System, _ properties: [StateProperty], _ options: SearchOptions
   ) throws(ExplorationError) -> Exploration {
-    var earlier = try probeUnreducedSystem(properties, options)
+    var earlier = try runShortUnreducedSearch(properties, options)
     // The condensed search throws if its tables overflow. The compound search still runs.
     if let condensed = system.condensed,
-      let result = try? search(condensed, improving: earlier, properties, options)
+      let result = try? searchReducedSystem(condensed, improving: earlier, properties, options)
     {
       if !result.hasPath { return result }
       earlier = result
     }
     var shortening = options
-    if system.usesHints, options.stopsAtViolation, earlier?.isViolated(options) == true {
+    if system.usesHints, options.stopsAtViolation, earlier?.foundViolation(options) == true {
       // With hints, a shortest counterexample is not guaranteed, so limit the effort to find one.
       shortening.limits.states = min(options.limits.states, 50_000)
     }
-    var result = try search(compound, improving: earlier, properties, shortening)
+    var result = try searchReducedSystem(compound, improving: earlier, properties, shortening)
     if result.limit == .states, shortening.limits.states < options.limits.states {
       result.limit = nil
     }
@@ -63,7 +63,7 @@ extension ModelChecker {
   }
 
   /// Searches a reduced system. Keeps each path in `earlier`, unless it finds a shorter one.
-  private func search(
+  private func searchReducedSystem(
     _ form: System, improving earlier: Exploration?, _ properties: [StateProperty],
     _ options: SearchOptions
   ) throws(ExplorationError) -> Exploration {
@@ -78,12 +78,12 @@ extension ModelChecker {
     var search = CompoundSearch(form, of: system, properties, bounded)
     var result = try search.run()
     // A sound search that ends by itself has found the shortest violation.
-    let isShortest = !system.usesHints && options.stopsAtViolation && result.isViolated(options)
+    let isShortest = !system.usesHints && options.stopsAtViolation && result.foundViolation(options)
     guard let earlier, !isShortest else { return result }
     if result.limit == .depth, bounded.limits.depth < options.limits.depth { result.limit = nil }
     for (index, known) in earlier.properties.enumerated()
     where known.path?.steps.count ?? .max < result.properties[index].path?.steps.count ?? .max {
-      result = result.markedPartial(by: result.limit)
+      result = result.withPartialCoverage(by: result.limit)
       result.properties[index] = known
     }
     return result
@@ -91,17 +91,17 @@ extension ModelChecker {
 
   /// Checks formulas on the condensed form if possible, otherwise on the full graph. Also checks
   /// them on random walks that terminate.
-  func checkReduced(
+  func checkTemporalWithReduction(
     _ properties: [TemporalProperty], _ stuttering: StutteringPolicy, _ options: SearchOptions
   ) throws(ExplorationError) -> TemporalExploration {
-    let ends = try Self.probeWalks.terminatedWalks(on: system, Self.probeOptions(options))
+    let ends = try Self.probeWalks.terminatedWalks(on: system, Self.unreducedSearchOptions(options))
     let condensed = properties.contains(where: \.usesNext) ? nil : system.condensed
     var outcome: TemporalExploration
     do {
-      outcome = try checkOnGraph(properties, stuttering, options, condensed)
+      outcome = try checkTemporalOnStateGraph(properties, stuttering, options, condensed)
     } catch .failed where condensed != nil, .unsound where condensed != nil {
       // The condensed form overflowed, or its counterexample does not replay.
-      outcome = try checkOnGraph(properties, stuttering, options, nil)
+      outcome = try checkTemporalOnStateGraph(properties, stuttering, options, nil)
     }
     for (index, property) in properties.enumerated() where outcome.properties[index].run == nil {
       for end in ends.sorted(by: { $0.steps.count < $1.steps.count }) {

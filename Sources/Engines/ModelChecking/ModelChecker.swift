@@ -38,7 +38,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
     _ properties: [StateProperty], _ options: SearchOptions, from saved: (any BlockStore)?
   ) throws(ExplorationError) -> Exploration {
     try validate(properties, options)
-    try validateSpill(options, resumes: saved != nil)
+    try validateSpillOptions(options, resumes: saved != nil)
     let isSymmetric = options.usesSymmetry && system.hasSymmetry
     if options.usesPartialOrderReduction, !isSymmetric, let compound = system.compound {
       if options.checksDeadlock {
@@ -47,7 +47,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
       if options.checkpoints != nil || saved != nil {
         throw .checkpoint(.unsupportedForCompoundSearch)
       }
-      return try exploreReduced(compound, properties, options)
+      return try exploreWithReduction(compound, properties, options)
     }
     switch options.stateComparison {
     case .fingerprint64:
@@ -64,7 +64,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
     }
   }
 
-  private func validateSpill(
+  private func validateSpillOptions(
     _ options: SearchOptions, resumes: Bool
   ) throws(ExplorationError) {
     if options.spill == nil { return }
@@ -106,7 +106,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
       let result = try search.run()
       if result.limit != .depth || depth >= options.limits.depth { return result }
       // The violation ended the search, so do not report the depth limit.
-      if result.isViolated(options) { return result.markedPartial(by: nil) }
+      if result.foundViolation(options) { return result.withPartialCoverage(by: nil) }
       depth += 1
     }
   }
@@ -142,7 +142,7 @@ extension Exploration {
   }
 
   /// Whether the search found a violated property, a forbidden deadlock or a system failure.
-  func isViolated(_ options: SearchOptions) -> Bool {
+  func foundViolation(_ options: SearchOptions) -> Bool {
     failure != nil || options.checksDeadlock && deadlock != nil
       || properties.contains { $0.verdict == .violated }
   }

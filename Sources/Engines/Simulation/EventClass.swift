@@ -10,7 +10,7 @@ enum EventClass: UInt64 {
   /// Returns the tie-breaker for simultaneous events: class in the top byte, then sequence number.
   @inlinable
   @inline(__always)
-  func order(_ sequence: UInt64) -> UInt64 { rawValue << 56 | sequence }
+  func tieBreakKey(_ sequence: UInt64) -> UInt64 { rawValue << 56 | sequence }
 
   /// Extracts the class from a queue entry's `order`.
   @inlinable

@@ -49,8 +49,8 @@ struct PropertyMonitors<Fact: Sendable> {
     collectViolations()
   }
 
-  var memory: MonitorMemory {
-    monitors.reduce(into: formulas?.memory ?? MonitorMemory()) { sum, monitor in
+  var memory: MonitorMemoryUsage {
+    monitors.reduce(into: formulas?.memory ?? MonitorMemoryUsage()) { sum, monitor in
       let part = monitor.memory
       sum.window += part.window
       sum.history += part.history
@@ -82,7 +82,7 @@ struct PropertyMonitors<Fact: Sendable> {
   }
 
   private mutating func collectViolations() {
-    while let (number, violation) = formulas?.takeViolation() {
+    while let (number, violation) = formulas?.popUnreportedViolation() {
       violations[formulaProperties[number]] = violation
     }
   }
@@ -96,7 +96,7 @@ struct PropertyMonitors<Fact: Sendable> {
   }
 
   /// Returns the final verdicts. If a limit ended the run, unviolated properties are inconclusive.
-  mutating func verdicts(end: RunPosition, reachedLimit: Bool) -> [PropertyRecord] {
+  mutating func verdicts(end: RunPosition, reachedLimit: Bool) -> [PropertyRunResult] {
     formulas?.advance(to: end)
     evaluateFormulas()
     return properties.indices.map { index in
@@ -108,7 +108,7 @@ struct PropertyMonitors<Fact: Sendable> {
       } else {
         result = self.finalVerdict(index, end)
       }
-      return PropertyRecord(
+      return PropertyRunResult(
         name: properties[index].name, tla: properties[index].tla, result: result)
     }
   }

@@ -15,33 +15,35 @@ extension Simulator {
   @inlinable
   @inline(__always)
   mutating func performEffect(at position: Int, of host: Int, due: UInt64, step: UInt64) {
-    switch context.takeEffect(at: position) {
+    switch context.moveEffectOut(at: position) {
     case .send(let message, let receiver):
       let number = storeMessage(message)
-      countSentCopies(of: number, copies: 1)
-      transmit(number, from: host, to: receiver)
-      freeIfUnreferenced(number)
+      countSentMessages(of: number, copies: 1)
+      transmitMessage(number, from: host, to: receiver)
+      freeMessageIfUnreferenced(number)
     case .broadcast(let message, let receivers):
       let number = storeMessage(message)
-      countSentCopies(of: number, copies: receivers.count)
-      for receiver in receivers { transmit(number, from: host, to: receiver) }
-      freeIfUnreferenced(number)
+      countSentMessages(of: number, copies: receivers.count)
+      for receiver in receivers { transmitMessage(number, from: host, to: receiver) }
+      freeMessageIfUnreferenced(number)
     case .setTimer(let timer, let delay):
       lastSequenceNumber += 1
-      let order = EventClass.timer.order(lastSequenceNumber)
+      let order = EventClass.timer.tieBreakKey(lastSequenceNumber)
       let time = hasClocks ? timerDeadline(after: delay, host) : (Ticks(now) + delay).microseconds
       let number = timers.set(timer, host: host, order: order, due: time)
       queue.push(
         EventQueue.Entry(time: time, order: order, slot: number, to: UInt16(host), from: 0))
       if timers.staleCount > 4_096, timers.staleCount * 2 > queue.count { dropStaleTimers() }
     case .cancelTimer(let timer): timers.cancel(timer, host: host)
-    case .write(let record, let store, let ticket): write(record, host, store, ticket)
+    case .write(let record, let store, let ticket): beginStoreWrite(record, host, store, ticket)
     case .deleteRecords(let ticket, let store): deleteRecords(ticket, host, store)
-    case .observe(let fact, let latch): observe(fact, latch, host, due: due, step: step)
+    case .observe(let fact, let latch): passFactToMonitors(fact, latch, host, due: due, step: step)
     case .measure(.milestone(let milestone, let slot)):
       // Safe: the host index is in bounds.
-      if unsafe hosts[host].isCorrect { measure(milestone, slot: slot, host, due: due) }
-    case .measure(let metric): meter.record(metric, host: host, now: now)
+      if unsafe hosts[host].isCorrect {
+        recordRequestMilestone(milestone, slot: slot, host, due: due)
+      }
+    case .measure(let metric): meter.recordMetric(metric, host: host, now: now)
     case .byzantine(let effects): perform(byzantineEffects: effects, of: host)
     }
   }
@@ -68,7 +70,7 @@ extension Simulator {
   /// Frees a message if no copy of it is in flight.
   @inlinable
   @inline(__always)
-  mutating func freeIfUnreferenced(_ number: UInt32) {
+  mutating func freeMessageIfUnreferenced(_ number: UInt32) {
     // Safe: the caller has just inserted the message into the slab.
     if unsafe slab.base[Int(number)].references == 0 { slab.remove(number) }
   }
@@ -76,7 +78,7 @@ extension Simulator {
   /// Sends one copy of a message over a link.
   @inlinable
   @inline(__always)
-  mutating func transmit(_ number: UInt32, from host: Int, to receiver: NodeID) {
+  mutating func transmitMessage(_ number: UInt32, from host: Int, to receiver: NodeID) {
     // Safe: the host index is in bounds, and the message is in the slab.
     let sender = unsafe Int(hosts[host].identity.index)
     let slot = unsafe slab.base + Int(number)
@@ -89,7 +91,7 @@ extension Simulator {
       transmitOnSlowPath(number, from: host, to: receiver)
       return
     }
-    if path.loss != .never, unsafe link.pointee.stream.chance(path.loss) {
+    if path.loss != .never, unsafe link.pointee.stream.randomBool(path.loss) {
       recordRandomLoss(number, to: receiver)
       return
     }
@@ -98,7 +100,7 @@ extension Simulator {
       delay += unsafe jitter.draw(from: &link.pointee.stream)
     }
     unsafe slot.pointee.references += 1
-    enqueue(
+    enqueueEvent(
       .delivery, at: (Ticks(now) + Ticks(delay)).microseconds, slot: number, to: receiver.index,
       from: UInt16(sender))
   }
@@ -106,7 +108,7 @@ extension Simulator {
   /// Adds to the counts of sent messages and bytes.
   @inlinable
   @inline(__always)
-  mutating func countSentCopies(of number: UInt32, copies: Int) {
+  mutating func countSentMessages(of number: UInt32, copies: Int) {
     // Safe: the message is in the slab.
     let slot = unsafe slab.base + Int(number)
     let (label, length) = unsafe (Int(slot.pointee.label), UInt64(slot.pointee.length))
@@ -117,7 +119,7 @@ extension Simulator {
   @inlinable
   mutating func recordRandomLoss(_ number: UInt32, to receiver: NodeID) {
     recordDrop(.loss, number, to: Int(receiver.index))
-    tally.count(.drop)
+    tally.countInjectedFault(.drop)
   }
 
   /// Counts a dropped message and adds it to the trace.
@@ -125,15 +127,17 @@ extension Simulator {
   /// - Parameter order: The `order` of its queue entry; nil if it is dropped while being sent.
   @inlinable
   mutating func recordDrop(
-    _ reason: MessageRecord.DropReason, _ number: UInt32, to host: Int, order: UInt64? = nil
+    _ reason: MessageStatistics.DropReason, _ number: UInt32, to host: Int, order: UInt64? = nil
   ) {
     meter.recordDrop(reason, at: now)
-    if plan.isJournalled { capture(drop: reason, number, to: host, order: order) }
+    if plan.isJournalled { addToTrace(drop: reason, number, to: host, order: order) }
   }
 
   /// Starts a write and schedules its completion.
   @inlinable
-  mutating func write(_ record: N.S.Record, _ host: Int, _ store: StoreID, _ ticket: Ticket) {
+  mutating func beginStoreWrite(
+    _ record: N.S.Record, _ host: Int, _ store: StoreID, _ ticket: WriteTicket
+  ) {
     precondition(
       Int(store.index) < stores[host].count, "\(name(ofHost: host)) has no store \(store.index)")
     var (length, fingerprint): (UInt32, UInt64) = (0, 0)
@@ -148,16 +152,16 @@ extension Simulator {
     let position = Int(store.index)
     let time =
       stores[host][position].faultSources.isEmpty
-      ? stores[host][position].write(write, at: now)
+      ? stores[host][position].beginWrite(write, at: now)
       : stores[host][position].writeWithFaults(write, at: now, &tally)
     // Safe: the host index is in bounds. The incarnation identifies writes that a crash cancels.
-    enqueue(
+    enqueueEvent(
       .stored, at: time, slot: unsafe hosts[host].incarnation, to: UInt16(host),
       from: UInt16(store.index))
   }
 
   @usableFromInline
-  mutating func deleteRecords(_ ticket: Ticket, _ host: Int, _ store: StoreID) {
+  mutating func deleteRecords(_ ticket: WriteTicket, _ host: Int, _ store: StoreID) {
     precondition(
       Int(store.index) < stores[host].count, "\(name(ofHost: host)) has no store \(store.index)")
     stores[host][Int(store.index)].deleteRecords(upTo: ticket, at: now)
@@ -170,7 +174,7 @@ extension Simulator {
     // Safe: the host index is in bounds. Ignore a write from before the last crash.
     guard unsafe hosts[host].incarnation == entry.slot else { return }
     let (ticket, isStored) = stores[host][Int(entry.from)].completeOldestWrite(at: now)
-    dispatchNotInlined(
+    handleOrQueueInput(
       EventQueue.Entry(
         time: entry.time, order: entry.order, slot: ticket.number, to: entry.to,
         from: isStored ? entry.from : entry.from | Self.failedWriteFlag))
@@ -183,37 +187,39 @@ extension Simulator {
   /// Delivers `stored` or `storeFailed` to a node.
   @inlinable
   mutating func acknowledgeWrite(_ entry: EventQueue.Entry) {
-    let ticket = Ticket(entry.slot)
+    let ticket = WriteTicket(entry.slot)
     let isStored = entry.from < Self.failedWriteFlag
     let store = Int(entry.from & (Self.failedWriteFlag - 1))
-    recorder.record(
+    recorder.recordEvent(
       time: now, class: .stored, label: UInt8(store), to: entry.to, from: isStored ? 0 : 1,
       view: 0, length: 0, slot: UInt64(entry.slot),
       payload: stores[Int(entry.to)][store].fingerprint(of: ticket))
-    if isCaptured { capture(acknowledgement: entry) }
+    if isCaptured { addToTrace(acknowledgement: entry) }
     if !isStored { tally[.storeUnavailable].effective += 1 }
-    runStepNotInlined(
+    runNodeStepNotInlined(
       Int(entry.to), isStored ? .stored(ticket) : .storeFailed(ticket), due: entry.time)
   }
 
   @inlinable
-  mutating func measure(_ milestone: RequestMilestone, slot: UInt64, _ host: Int, due: UInt64) {
-    meter.record(milestone, slot: slot, host: host, due: due, now: now)
+  mutating func recordRequestMilestone(
+    _ milestone: RequestMilestone, slot: UInt64, _ host: Int, due: UInt64
+  ) {
+    meter.recordMilestone(milestone, slot: slot, host: host, due: due, now: now)
     // The backlog of an overloaded system must not exhaust the memory.
     if meter.open.count > plan.requestLimit { stopAtMemoryLimit() }
   }
 
   /// Passes a fact to the monitors and the latency statistics. Ignores Byzantine nodes.
   @inlinable
-  mutating func observe(
+  mutating func passFactToMonitors(
     _ fact: N.S.Fact, _ latch: FactChange, _ host: Int, due: UInt64, step: UInt64
   ) {
     // Safe: the host index is in bounds.
     guard unsafe hosts[host].isCorrect else { return }
     if let milestone = N.S.milestone(of: fact) {
-      measure(milestone, slot: fact.slot, host, due: due)
+      recordRequestMilestone(milestone, slot: fact.slot, host, due: due)
     }
-    if plan.captured.contains(step) { capture(fact: fact, latch, step: step) }
+    if plan.captured.contains(step) { addToTrace(fact: fact, latch, step: step) }
     if monitors.properties.isEmpty { return }
     monitors.observe(
       fact, latch,
@@ -235,7 +241,8 @@ extension Simulator {
   mutating func dropStaleTimers() {
     let table = timers
     queue.removeAll { entry in
-      EventClass(order: entry.order) == .timer && !table.isCurrent(entry.slot, order: entry.order)
+      EventClass(order: entry.order) == .timer
+        && !table.isStillPending(entry.slot, order: entry.order)
     }
     timers.staleCount = 0
   }

@@ -31,11 +31,11 @@ extension Simulator {
     // A quiescent system stays idle for the rest of the planned duration.
     let isIdleUntilEnd = ending == .quiet && plan.duration != .never
     let end = isIdleUntilEnd ? max(now, plan.duration.microseconds) : now
-    record.measured = meter.finish(
+    record.measured = meter.finishMeasurements(
       at: meter.load.offered > 0 || meter.hasUnsentCommands ? end : now, hosts: members)
     record.measured.virtualUs = now
-    record.measured.series.extend(to: max(now, record.idleFrom.microseconds, 1) - 1)
-    meter.fillLatencies(
+    record.measured.series.appendWindows(through: max(now, record.idleFrom.microseconds, 1) - 1)
+    meter.writeLatencyHistograms(
       of: &record.measured, stages: N.S.stages, phases: N.S.phases, decisionStage: N.S.decisionStage
     )
     recorder.finish(into: &record)
@@ -50,7 +50,7 @@ extension Simulator {
     record.measured.faults = zip(faultNames, tally.faults + tally.byBehaviour).compactMap {
       name, count in
       guard count != FaultCount() else { return nil }
-      return FaultRecord(
+      return FaultStatistics(
         kind: name, requested: count.requested, injected: count.injected,
         effective: count.effective)
     }
@@ -68,7 +68,7 @@ extension Simulator {
     record.measured.crypto.verifies = counters.verifies
     record.measured.crypto.distinct = counters.distinct
     nextStateMeasurement = 0
-    _ = countMemory()
+    _ = measureMemoryUse()
     record.measured.memory = memory
     return record
   }
@@ -120,7 +120,7 @@ extension Simulator {
     for shift in [6, 3, 1, 0] where record.measured.clientLatency?.unfinished.isEmpty == false {
       plan.duration = end + Ticks(longest.microseconds >> shift)
       if run().reachedLimit { return }
-      meter.fillLatencies(
+      meter.writeLatencyHistograms(
         of: &record.measured, stages: N.S.stages, phases: N.S.phases,
         decisionStage: N.S.decisionStage)
     }
@@ -133,7 +133,7 @@ extension Simulator {
       scratch.reset()
       // Safe: `init` has initialised every host and node.
       unsafe digestState(nodes[host], &scratch)
-      recorder.appendState(scratch.fingerprint, host: host)
+      recorder.addFinalStateToDigest(scratch.fingerprint, host: host)
     }
   }
 }

@@ -16,10 +16,10 @@ extension Simulator {
     while let entry = queue.pop() {
       if entry.time > end || recorder.events >= eventBudget {
         queue.push(entry)
-        if entry.time <= end, isWithinLimits() { continue }
-        return endReason()
+        if entry.time <= end, checkRunIsWithinLimits() { continue }
+        return determineEndReason()
       }
-      process(entry, at: max(now, entry.time))
+      processEvent(entry, at: max(now, entry.time))
     }
     return .quiet
   }
@@ -27,10 +27,10 @@ extension Simulator {
   /// Returns false if a limit is reached. Expensive checks run only every `checkInterval` events.
   @usableFromInline
   @inline(never)
-  mutating func isWithinLimits() -> Bool {
+  mutating func checkRunIsWithinLimits() -> Bool {
     if recorder.events < eventBudget { return true }
     guard eventBudget > 0, recorder.events < plan.eventLimit else { return false }
-    guard queue.count <= plan.queueLimit, countMemory() <= plan.memoryLimit else {
+    guard queue.count <= plan.queueLimit, measureMemoryUse() <= plan.memoryLimit else {
       stopAtMemoryLimit()
       return false
     }
@@ -43,7 +43,7 @@ extension Simulator {
   /// Returns the reason why the run ends although the event queue is not empty.
   @usableFromInline
   @inline(never)
-  mutating func endReason() -> RunRecord.EndReason {
+  mutating func determineEndReason() -> RunRecord.EndReason {
     dropStaleTimers()
     guard let entry = queue.peek, entry.time < Ticks.never.microseconds else { return .quiet }
     let end = min(plan.duration, plan.timeLimit)
@@ -58,19 +58,19 @@ extension Simulator {
   /// `…NotInlined` variants, and rarely called functions opt out of generic specialisation.
   @inlinable
   @inline(__always)
-  mutating func process(_ entry: EventQueue.Entry, at time: UInt64) {
+  mutating func processEvent(_ entry: EventQueue.Entry, at time: UInt64) {
     let kind = EventClass(order: entry.order)
-    if kind == .timer, !timers.isCurrent(entry.slot, order: entry.order) {
+    if kind == .timer, !timers.isStillPending(entry.slot, order: entry.order) {
       timers.staleCount -= 1
       return
     }
     now = time
     switch kind {
     case .delivery, .timer:
-      if isReady(entry.to) { handleInput(entry) } else { queueInput(entry) }
+      if canHandleInput(entry.to) { handleInput(entry) } else { queueInput(entry) }
     case .client:
       scheduleNextRequest(entry)
-      dispatchNotInlined(entry)
+      handleOrQueueInput(entry)
     case .stored: completeWrite(entry)
     case .completion: completeDeferredStep(entry)
     case .fault: injectFault(entry)
@@ -80,18 +80,18 @@ extension Simulator {
   /// A non-inlined variant of `process`, for cold paths.
   @usableFromInline
   @inline(never)
-  mutating func processNotInlined(_ entry: EventQueue.Entry, at time: UInt64) {
+  mutating func processEventNotInlined(_ entry: EventQueue.Entry, at time: UInt64) {
     let kind = EventClass(order: entry.order)
-    if kind == .timer, !timers.isCurrent(entry.slot, order: entry.order) {
+    if kind == .timer, !timers.isStillPending(entry.slot, order: entry.order) {
       timers.staleCount -= 1
       return
     }
     now = time
     switch kind {
-    case .delivery, .timer: dispatchNotInlined(entry)
+    case .delivery, .timer: handleOrQueueInput(entry)
     case .client:
       scheduleNextRequest(entry)
-      dispatchNotInlined(entry)
+      handleOrQueueInput(entry)
     case .stored: completeWrite(entry)
     case .completion: completeDeferredStep(entry)
     case .fault: injectFault(entry)
@@ -101,11 +101,11 @@ extension Simulator {
   /// Passes an input to its node, or queues it until the node is ready.
   @usableFromInline
   @inline(never)
-  mutating func dispatchNotInlined(_ entry: EventQueue.Entry) {
-    if !isReady(entry.to) { return queueInput(entry) }
+  mutating func handleOrQueueInput(_ entry: EventQueue.Entry) {
+    if !canHandleInput(entry.to) { return queueInput(entry) }
     if EventClass(order: entry.order) != .delivery { return handleNonMessageInput(entry) }
     let message = receiveMessage(entry)
-    runStepNotInlined(
+    runNodeStepNotInlined(
       Int(entry.to), .received(consume message, from: NodeID(Int(entry.from))), due: entry.time)
   }
 
@@ -117,7 +117,7 @@ extension Simulator {
     case .timer: fireTimer(entry)
     case .client: triggerClientRequest(entry)
     case .stored: acknowledgeWrite(entry)
-    case .fault: deliverStart(entry)
+    case .fault: deliverStartInput(entry)
     case .completion, .delivery: preconditionFailure("not an input of a node")
     }
   }
@@ -125,7 +125,7 @@ extension Simulator {
   /// Whether a node can handle an input: it is up, and neither busy nor paused.
   @inlinable
   @inline(__always)
-  func isReady(_ host: UInt16) -> Bool {
+  func canHandleInput(_ host: UInt16) -> Bool {
     // Safe: the host index is in bounds.
     unsafe hosts[Int(host)].blockedBy.rawValue == 0
   }
@@ -137,7 +137,7 @@ extension Simulator {
     let host = Int(entry.to)
     // Safe: the host index is in bounds.
     if unsafe hosts[host].blockedBy.contains(.down) { return discardInput(entry) }
-    if unsafe hosts[host].blockedBy.contains(.paused) { markPauseEffective(host) }
+    if unsafe hosts[host].blockedBy.contains(.paused) { recordPauseHadEffect(host) }
     unsafe hosts[host].inputQueue.append(entry)
     meter.recordQueueLength(unsafe hosts[host].inputQueue.count, at: now)
     // Safe: the host index is in bounds. The limit bounds the backlog of an overloaded node.
@@ -152,7 +152,7 @@ extension Simulator {
     switch EventClass(order: entry.order) {
     case .delivery:
       recordDrop(.crash, entry.slot, to: Int(entry.to), order: entry.order)
-      slab.release(entry.slot)
+      slab.releaseReference(entry.slot)
     case .timer, .stored, .client, .completion, .fault: break
     }
   }
@@ -162,7 +162,7 @@ extension Simulator {
   @inline(__always)
   mutating func handleInput(_ entry: EventQueue.Entry) {
     switch EventClass(order: entry.order) {
-    case .delivery: deliver(entry)
+    case .delivery: deliverMessage(entry)
     case .timer: fireTimer(entry)
     case .client, .stored, .fault, .completion: handleNonMessageInput(entry)
     }
@@ -170,9 +170,10 @@ extension Simulator {
 
   @inlinable
   @inline(__always)
-  mutating func deliver(_ entry: EventQueue.Entry) {
+  mutating func deliverMessage(_ entry: EventQueue.Entry) {
     let message = receiveMessage(entry)
-    step(Int(entry.to), .received(consume message, from: NodeID(Int(entry.from))), due: entry.time)
+    runNodeStep(
+      Int(entry.to), .received(consume message, from: NodeID(Int(entry.from))), due: entry.time)
   }
 
   /// Records a delivery, and takes the message out of the slab.
@@ -183,43 +184,44 @@ extension Simulator {
     let number = Int(entry.slot)
     // Safe: the entry holds a reference to the slot, which is therefore initialised.
     let slot = unsafe slab.base + number
-    unsafe recorder.record(
+    unsafe recorder.recordEvent(
       time: now, class: .delivery, label: slot.pointee.label, to: entry.to, from: entry.from,
       view: slot.pointee.view, length: slot.pointee.length, slot: slot.pointee.slot,
       payload: slot.pointee.fingerprint)
     unsafe tally.delivered[Int(slot.pointee.label)] += 1
-    if isCaptured { unsafe capture(delivery: slot.pointee, entry) }
+    if isCaptured { unsafe addToTrace(delivery: slot.pointee, entry) }
     if unsafe slot.pointee.forgeryID != 0 {
       unsafe countDeliveredForgery(slot.pointee.forgeryID, at: host)
     }
-    return slab.takeCopy(entry.slot)
+    return slab.readAndReleaseMessage(entry.slot)
   }
 
   @inlinable
   mutating func fireTimer(_ entry: EventQueue.Entry) {
     // The timer may have been cancelled while this input was queued.
-    guard timers.isCurrent(entry.slot, order: entry.order) else { return }
+    guard timers.isStillPending(entry.slot, order: entry.order) else { return }
     let timer = timers.removeFired(entry.slot, host: Int(entry.to))
-    record(timer, .timer, entry)
-    runStepNotInlined(Int(entry.to), .timerFired(timer), due: entry.time)
+    recordTimerEvent(timer, .timer, entry)
+    runNodeStepNotInlined(Int(entry.to), .timerFired(timer), due: entry.time)
   }
 
   @inlinable
   mutating func triggerClientRequest(_ entry: EventQueue.Entry) {
     let timer = loads[Int(entry.slot)].plan.timer
-    record(timer, .client, entry)
-    runStepNotInlined(Int(entry.to), .timerFired(timer), due: entry.time)
+    recordTimerEvent(timer, .client, entry)
+    runNodeStepNotInlined(Int(entry.to), .timerFired(timer), due: entry.time)
   }
 
   @inlinable
-  mutating func record(_ timer: N.S.Timer, _ kind: EventClass, _ entry: EventQueue.Entry) {
+  mutating func recordTimerEvent(_ timer: N.S.Timer, _ kind: EventClass, _ entry: EventQueue.Entry)
+  {
     scratch.reset()
     timer.encode(into: &scratch)
     let fingerprint = scratch.fingerprint
-    recorder.record(
+    recorder.recordEvent(
       time: now, class: kind, label: timer.label, to: entry.to, from: 0, view: timer.view,
       length: UInt32(scratch.count), slot: timer.slot, payload: fingerprint)
-    if isCaptured { capture(timer: timer, kind, entry) }
+    if isCaptured { addToTrace(timer: timer, kind, entry) }
   }
 
   /// Runs a node's step. Performs its effects now, or defers them if the step costs CPU time.
@@ -227,7 +229,7 @@ extension Simulator {
   /// - Parameter due: The input's due time, which is before now if the input was queued.
   @inlinable
   @inline(__always)
-  mutating func step(_ host: Int, _ input: Input<N.S>, due: UInt64) {
+  mutating func runNodeStep(_ host: Int, _ input: Input<N.S>, due: UInt64) {
     callNodeStep(host, input)
     if context.cost == .zero {
       performEffects(of: host, due: due, step: recorder.events)
@@ -249,14 +251,14 @@ extension Simulator {
     // Safe: the index is in bounds. ThreadSanitizer would treat `nodes[host]` as all of `self`.
     let node = unsafe nodes + host
     unsafe node.pointee.step(input, &context)
-    if context.logLines != nil { captureLog() }
+    if context.logLines != nil { addLogLinesToTrace() }
     unsafe hosts[host].nextTicket = context.nextTicketNumber
   }
 
   /// A non-inlined variant of `step`, for cold paths.
   @inlinable
   @inline(never)
-  mutating func runStepNotInlined(_ host: Int, _ input: Input<N.S>, due: UInt64) {
+  mutating func runNodeStepNotInlined(_ host: Int, _ input: Input<N.S>, due: UInt64) {
     callNodeStep(host, input)
     if context.cost == .zero {
       performEffectsNotInlined(of: host, due: due, step: recorder.events)
@@ -279,7 +281,7 @@ extension Simulator {
     let count = context.count
     if count == 0 { return }
     for position in 0..<count { performEffect(at: position, of: host, due: due, step: step) }
-    context.markEffectsTaken()
+    context.markEffectBufferEmpty()
     if monitors.needsEvaluation { evaluateFormulas() }
   }
 
@@ -289,8 +291,8 @@ extension Simulator {
   mutating func deferEffects(of host: Int, due: UInt64) {
     var effects = ContiguousArray<Effect<N.S>>()
     effects.reserveCapacity(context.count)
-    for position in 0..<context.count { effects.append(context.takeEffect(at: position)) }
-    context.markEffectsTaken()
+    for position in 0..<context.count { effects.append(context.moveEffectOut(at: position)) }
+    context.markEffectBufferEmpty()
     // Safe: the host index is in bounds.
     let work = DeferredEffects(
       effects: effects, incarnation: unsafe hosts[host].incarnation, due: due,
@@ -309,7 +311,7 @@ extension Simulator {
     if unsafe hosts[host].busyCores >= hosts[host].cores {
       unsafe hosts[host].blockedBy.insert(.busy)
     }
-    enqueue(
+    enqueueEvent(
       .completion, at: (Ticks(now) + context.cost).microseconds, slot: number, to: UInt16(host),
       from: 0)
   }
@@ -322,11 +324,11 @@ extension Simulator {
     // Safe: the host index is in bounds. A crash since the step began discards its effects.
     let isLost = unsafe hosts[host].incarnation != work.incarnation
     if !isLost, unsafe hosts[host].blockedBy.contains(.paused) {
-      markPauseEffective(host)
+      recordPauseHadEffect(host)
       return unsafe hosts[host].pausedCompletions.append(entry)
     }
     if !isLost, unsafe hosts[host].totalPausedTime > work.totalPausedTime {
-      return postponeCompletion(entry)
+      return postponeStepCompletion(entry)
     }
     deferredSteps[Int(entry.slot)] = DeferredEffects(
       effects: [], incarnation: 0, due: 0, step: 0, totalPausedTime: 0)
@@ -334,7 +336,7 @@ extension Simulator {
     if isLost { return }
     unsafe hosts[host].busyCores -= 1
     unsafe hosts[host].blockedBy.remove(.busy)
-    journal?.setCause(work.step, lastSequenceNumber: lastSequenceNumber)
+    journal?.setCauseOfNextEvents(work.step, lastSequenceNumber: lastSequenceNumber)
     for effect in work.effects { context.perform(effect) }
     performEffectsNotInlined(of: host, due: work.due, step: work.step)
     drainInputQueue(host)
@@ -342,13 +344,13 @@ extension Simulator {
 
   /// Delays a step's completion by the time for which its node was paused.
   @usableFromInline
-  mutating func postponeCompletion(_ entry: EventQueue.Entry) {
+  mutating func postponeStepCompletion(_ entry: EventQueue.Entry) {
     let host = Int(entry.to)
     // Safe: the host index is in bounds.
     let stalled = unsafe hosts[host].totalPausedTime
     let time = Ticks(entry.time) + Ticks(stalled - deferredSteps[Int(entry.slot)].totalPausedTime)
     deferredSteps[Int(entry.slot)].totalPausedTime = stalled
-    enqueue(.completion, at: time.microseconds, slot: entry.slot, to: entry.to, from: 0)
+    enqueueEvent(.completion, at: time.microseconds, slot: entry.slot, to: entry.to, from: 0)
   }
 
   /// Handles a node's queued inputs for as long as the node is ready.
@@ -357,19 +359,19 @@ extension Simulator {
   @usableFromInline
   mutating func drainInputQueue(_ host: Int) {
     // Safe: the host index is in bounds.
-    while isReady(UInt16(host)), let entry = unsafe hosts[host].inputQueue.popFirst() {
-      if isWithinLimits() { dispatchNotInlined(entry) } else { queue.push(entry) }
+    while canHandleInput(UInt16(host)), let entry = unsafe hosts[host].inputQueue.popFirst() {
+      if checkRunIsWithinLimits() { handleOrQueueInput(entry) } else { queue.push(entry) }
     }
   }
 
   @inlinable
   @inline(__always)
-  mutating func enqueue(
+  mutating func enqueueEvent(
     _ kind: EventClass, at time: UInt64, slot: UInt32, to: UInt16, from: UInt16
   ) {
     lastSequenceNumber += 1
     queue.push(
       EventQueue.Entry(
-        time: time, order: kind.order(lastSequenceNumber), slot: slot, to: to, from: from))
+        time: time, order: kind.tieBreakKey(lastSequenceNumber), slot: slot, to: to, from: from))
   }
 }

@@ -78,7 +78,7 @@ public struct Simulator<N: Node>: ~Copyable {
   var partitionsWithoutDrops: [Int] = []
   /// For each Twins node, whether its second copy has exchanged a message with another node.
   var effectiveTwins: [Bool]
-  var valueNamer = ValueNamer()
+  var valueNamer = MessageFieldFormatter()
   var isFinished = false
   /// The limit that ended the run; nil for the event limit.
   @usableFromInline
@@ -86,7 +86,7 @@ public struct Simulator<N: Node>: ~Copyable {
   /// The total encoded size of the node states, when last measured.
   var stateBytes: UInt64 = 0
   var nextStateMeasurement: UInt64 = 0
-  var memory = MemoryRecord()
+  var memory = MemoryUsage()
   var isInLivenessPhase = false
   /// The start of the liveness phase; nil if there is none, or a schedule has yet to start it.
   var livenessPhaseStart: Ticks?
@@ -132,7 +132,7 @@ public struct Simulator<N: Node>: ~Copyable {
     eventBudget = min(plan.eventLimit, Self.checkInterval)
     context = Context(
       cryptographer: cryptographer, costs: plan.costs,
-      choices: .streams(seed: plan.seed, nodes: members.count))
+      choices: .randomPerNode(seed: plan.seed, nodes: members.count))
     // Safe: the simulator owns both buffers. They are initialised below and freed in `deinit`.
     unsafe nodes = .allocate(capacity: count)
     unsafe hosts = .allocate(capacity: count)
@@ -161,7 +161,7 @@ public struct Simulator<N: Node>: ~Copyable {
     tally.byBehaviour = plan.behaviours.map { _ in FaultCount() }
     beginMeasuring()
     shareColludersKeys()
-    tally.byType = N.S.Message.labels.map(MessageRecord.TypeCounts.init)
+    tally.byType = N.S.Message.labels.map(MessageStatistics.MessageTypeCounts.init)
     if plan.isJournalled { journal = RunJournal(hosts: count) }
     scheduleInitialEvents()
   }

@@ -47,7 +47,7 @@ public struct Behaviour<N: Forging>: Canonical {
   func isActive(at now: Ticks) -> Bool { from <= now && now < until }
 
   /// Filters or changes an input before the honest node gets it. Returns false to drop the input.
-  mutating func allowsInput(
+  mutating func filterInput(
     _ input: inout Input<N.S>, at node: N, _ output: inout InterceptedEffects<N.S>,
     _ context: inout Context<N.S>
   ) -> Bool {
@@ -62,17 +62,17 @@ public struct Behaviour<N: Forging>: Canonical {
       if case .received(let message, let sender) = input,
         nodes.contains(sender) || node.carriesRequest(message, of: nodes)
       {
-        output.recordWithheld(from: nodes.contains(sender) ? [sender] : nodes)
+        output.recordDroppedMessage(from: nodes.contains(sender) ? [sender] : nodes)
         return false
       }
     case .replay(var replay):
-      if case .received(let message, _) = input { replay.remember(message) }
+      if case .received(let message, _) = input { replay.storeForReplay(message) }
       attack = .replay(replay)
     case .forge(var forgery):
-      let isAdmitted = forgery.allowsInput(input, at: node, &context)
+      let isAdmitted = forgery.filterInput(input, at: node, &context)
       attack = .forge(forgery)
       if !isAdmitted, case .received(_, let sender) = input {
-        output.recordWithheld(from: [sender])
+        output.recordDroppedMessage(from: [sender])
       }
       return isAdmitted
     case .silent, .delay, .badSignature, .equivocate: break  // These change only the output.
@@ -81,7 +81,7 @@ public struct Behaviour<N: Forging>: Canonical {
   }
 
   /// Rewrites the effects of the honest node's step.
-  mutating func rewrite(
+  mutating func rewriteEffects(
     _ output: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
     among colluders: NodeSet,
     _ context: inout Context<N.S>
@@ -90,44 +90,44 @@ public struct Behaviour<N: Forging>: Canonical {
     switch attack {
     case .silent(let nodes):
       let me = context.me
-      output.rewrite { outgoing, output in
+      output.rewriteMessages { outgoing, output in
         var lost = outgoing.receivers.intersection(nodes)
         lost.remove(me)
-        output.recordWithheld(from: lost)
+        output.recordDroppedMessage(from: lost)
         return [outgoing.withReceivers(outgoing.receivers.subtracting(lost))]
       }
     case .delay(let nodes, let delay):
-      output.rewrite { outgoing, output in
+      output.rewriteMessages { outgoing, output in
         let late = outgoing.receivers.intersection(nodes)
         return [
           outgoing.withReceivers(outgoing.receivers.subtracting(late)),
-          output.delay(outgoing.withReceivers(late), by: delay),
+          output.delayedMessage(outgoing.withReceivers(late), by: delay),
         ]
       }
     case .replay(var replay):
-      replay.rewrite(&output, &context)
+      replay.replayRandomMessage(&output, &context)
       attack = .replay(replay)
     case .badSignature(let others):
-      output.rewrite { outgoing, output in
+      output.rewriteMessages { outgoing, output in
         var forged = others.flatMap { other in
           node.impersonations(of: outgoing.message, as: other).map { output.forge(outgoing, $0) }
         }
         if let broken = N.withBrokenSignature(outgoing.message) {
           if others.isEmpty { return [output.forge(outgoing, broken)] }
         } else if forged.isEmpty {
-          output.recordNoEffect()
+          output.recordIneffectiveAttack()
         }
         forged.insert(outgoing, at: 0)
         return forged
       }
     case .censor(let nodes):
-      output.rewrite { outgoing, output in
+      output.rewriteMessages { outgoing, output in
         guard node.carriesRequest(outgoing.message, of: nodes) else { return [outgoing] }
-        output.recordWithheld(from: outgoing.receivers)
+        output.recordDroppedMessage(from: outgoing.receivers)
         return []
       }
     case .forge(var forgery):
-      forgery.rewrite(&output, after: input, at: node, among: colluders, &context)
+      forgery.rewriteEffects(&output, after: input, at: node, among: colluders, &context)
       attack = .forge(forgery)
     case .equivocate: equivocate(&output, at: node, &context)
     case .amnesia: break  // Amnesia changes only the `start` input.
@@ -138,14 +138,14 @@ public struct Behaviour<N: Forging>: Canonical {
   private func equivocate(
     _ output: inout InterceptedEffects<N.S>, at node: N, _ context: inout Context<N.S>
   ) {
-    output.rewrite { outgoing, output in
+    output.rewriteMessages { outgoing, output in
       let honest = outgoing.message
       let versions = node.signableMessages(given: [], &context).filter {
         ($0.label, $0.view, $0.slot) == (honest.label, honest.view, honest.slot)
           && $0.conflictKey == honest.conflictKey
       }
       guard versions.count > 1 else {
-        output.recordNoEffect()
+        output.recordIneffectiveAttack()
         return [outgoing]
       }
       return outgoing.receivers.flatMap { receiver in

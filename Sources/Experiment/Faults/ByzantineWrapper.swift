@@ -43,13 +43,13 @@ public struct ByzantineWrapper<N: Forging>: Node {
     var before = InterceptedEffects<N.S>([])
     var isAllowed = true
     for position in active where isAllowed {
-      isAllowed = behaviours[position].allowsInput(&filteredInput, at: node, &before, &context)
+      isAllowed = behaviours[position].filterInput(&filteredInput, at: node, &before, &context)
     }
     let mark = context.count
     if isAllowed { node.step(filteredInput, &context) }
     var output = InterceptedEffects(context.removeEffects(since: mark))
     for position in active {
-      behaviours[position].rewrite(
+      behaviours[position].rewriteEffects(
         &output, after: filteredInput, at: node, among: colluders, &context)
     }
     for effect in before.effects { context.perform(effect) }

@@ -8,7 +8,7 @@ public import Machine
 /// messages. For an attack that needs knowledge of the protocol, write a ``Forger``.
 public protocol Forging: Node {
   /// The protocol-specific attacks.
-  associatedtype Forgery: Forger = NoForgery<Self> where Forgery.N == Self
+  associatedtype Forgery: Forger = NoProtocolAttack<Self> where Forgery.N == Self
 
   /// The message with an invalid signature; nil if it is unsigned.
   static func withBrokenSignature(_ message: S.Message) -> S.Message?
@@ -91,7 +91,7 @@ public protocol Forger: Canonical {
   associatedtype N: Node
 
   /// Returns false to drop an input before the honest node gets it.
-  mutating func allowsInput(_ input: Input<N.S>, at node: N, _ context: inout Context<N.S>) -> Bool
+  mutating func filterInput(_ input: Input<N.S>, at node: N, _ context: inout Context<N.S>) -> Bool
 
   /// Rewrites the effects of the honest node's step.
   ///
@@ -101,21 +101,21 @@ public protocol Forger: Canonical {
   ///   - node: The honest node, after the step.
   ///   - colluders: The nodes whose keys it holds, including itself.
   ///   - context: Signs messages and makes choices.
-  mutating func rewrite(
+  mutating func rewriteEffects(
     _ output: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
     among colluders: NodeSet,
     _ context: inout Context<N.S>)
 }
 
 extension Forger {
-  public mutating func allowsInput(
+  public mutating func filterInput(
     _ input: Input<N.S>, at node: N, _ context: inout Context<N.S>
   ) -> Bool { true }
 }
 
 /// The uninhabited ``Forger`` of a system without protocol-specific attacks.
-public enum NoForgery<N: Node>: Forger {
-  public mutating func rewrite(
+public enum NoProtocolAttack<N: Node>: Forger {
+  public mutating func rewriteEffects(
     _ output: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
     among colluders: NodeSet,
     _ context: inout Context<N.S>

@@ -21,7 +21,7 @@ public struct InterceptedEffects<S: System> {
   }
 
   /// Records that a message to or from these nodes was dropped.
-  public mutating func recordWithheld(from nodes: NodeSet) {
+  public mutating func recordDroppedMessage(from nodes: NodeSet) {
     if nodes.isEmpty { return }
     effects.append(.byzantine([.withheld(from: nodes, by: behaviour)]))
   }
@@ -30,15 +30,17 @@ public struct InterceptedEffects<S: System> {
   mutating func recordTampering() { effects.append(.byzantine([.tampered(by: behaviour)])) }
 
   /// Records that the Byzantine behaviour was triggered, but changed nothing.
-  public mutating func recordNoEffect() { effects.append(.byzantine([.noEffect(by: behaviour)])) }
+  public mutating func recordIneffectiveAttack() {
+    effects.append(.byzantine([.noEffect(by: behaviour)]))
+  }
 
   public var outgoingMessages: [OutgoingMessage<S>] { effects.compactMap(OutgoingMessage.init) }
 
   /// Replaces each outgoing message with the messages that `edit` returns.
   ///
   /// The closure must mark its changes: use ``forge(_:_:)`` for a changed message, and
-  /// ``recordWithheld(from:)`` for removed receivers.
-  public mutating func rewrite(
+  /// ``recordDroppedMessage(from:)`` for removed receivers.
+  public mutating func rewriteMessages(
     _ edit: (_ outgoing: OutgoingMessage<S>, _ output: inout InterceptedEffects<S>) ->
       [OutgoingMessage<S>]
   ) {
@@ -119,7 +121,8 @@ extension InterceptedEffects {
   }
 
   /// Returns an outgoing message with an extra delay, attributed to the current behaviour.
-  public func delay(_ outgoing: OutgoingMessage<S>, by delay: Ticks) -> OutgoingMessage<S> {
+  public func delayedMessage(_ outgoing: OutgoingMessage<S>, by delay: Ticks) -> OutgoingMessage<S>
+  {
     var delayed = outgoing
     delayed.delay = outgoing.delay + delay
     delayed.behaviours.formUnion(behaviour)

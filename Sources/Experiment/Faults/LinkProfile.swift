@@ -45,10 +45,10 @@ public struct LinkProfile: Equatable, Sendable {
 
 extension Sampler {
   /// A constant delay of zero.
-  public static var instant: Sampler { .always(.zero) }
+  public static var instant: Sampler { .constantDelay(.zero) }
 
   /// A constant delay, capped at `Sampler.maxDuration`.
-  public static func always(_ time: Ticks) -> Sampler {
+  public static func constantDelay(_ time: Ticks) -> Sampler {
     guard let sampler = try? Sampler.constant(min(time.microseconds, maxDuration)) else {
       preconditionFailure("a capped constant is always valid")
     }

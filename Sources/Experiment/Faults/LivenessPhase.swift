@@ -28,7 +28,7 @@ public struct LivenessPhase: Equatable, Sendable {
   /// The replicas and clients that are free of faults after GST.
   public var nodes: NodeSet { core.union(clients) }
   /// Returns the bound on message delays between ``nodes``, with `time` as GST.
-  public func synchrony(from time: Ticks) -> PartialSynchrony {
+  public func partialSynchrony(gst time: Ticks) -> PartialSynchrony {
     PartialSynchrony(from: time, bound: bound, among: nodes)
   }
 }

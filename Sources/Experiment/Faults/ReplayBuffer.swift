@@ -11,21 +11,23 @@ public struct ReplayBuffer<S: System>: Canonical {
   /// Remembers up to `limit` messages.
   public init(last limit: Int) { self.limit = UInt32(clamping: limit) }
 
-  mutating func remember(_ message: S.Message) {
+  mutating func storeForReplay(_ message: S.Message) {
     if remembered.count >= Int(limit) { remembered.removeFirst(remembered.count - Int(limit) + 1) }
     if limit > 0 { remembered.append(message) }
   }
 
   /// Resends a random remembered message to the receivers of the step's first outgoing message.
-  mutating func rewrite(_ output: inout InterceptedEffects<S>, _ context: inout Context<S>) {
+  mutating func replayRandomMessage(
+    _ output: inout InterceptedEffects<S>, _ context: inout Context<S>
+  ) {
     let outgoingMessages = output.outgoingMessages
     guard let first = outgoingMessages.first else { return }
     if remembered.isEmpty {
-      output.recordNoEffect()
+      output.recordIneffectiveAttack()
     } else {
       output.send(remembered[context.choose(remembered.count)], to: first.receivers)
     }
-    for outgoing in outgoingMessages { remember(outgoing.message) }
+    for outgoing in outgoingMessages { storeForReplay(outgoing.message) }
   }
 
   public func encode(into writer: inout CanonicalWriter) {

@@ -39,7 +39,7 @@ public struct Schedule: Equatable, Sendable {
     public var flippedBit: Int?
     /// Identifies the message or timer by content, because its position in the queue can change
     /// when earlier steps are skipped.
-    public var inputKey: InputKey?
+    public var inputKey: PendingInputKey?
 
     public init(
       _ action: Action, at time: Ticks? = nil, keepsCopy: Bool = false, flippedBit: Int? = nil
@@ -51,7 +51,7 @@ public struct Schedule: Equatable, Sendable {
   }
 
   /// Distinguishes pending inputs that have the same type, sender and receiver.
-  public struct InputKey: Equatable, Sendable {
+  public struct PendingInputKey: Equatable, Sendable {
     public var view: UInt32
     public var slot: UInt64
     /// The fingerprint of the encoded message or timer.
@@ -157,7 +157,7 @@ extension Schedule.Action {
   }
 
   /// Returns a copy of the action that selects the `nth` matching input.
-  package func selecting(nth: Int) -> Schedule.Action {
+  package func selectingPendingInput(nth: Int) -> Schedule.Action {
     switch self {
     case .deliver(let label, let from, let to, _):
       .deliver(label: label, from: from, to: to, nth: nth)

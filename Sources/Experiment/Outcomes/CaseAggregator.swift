@@ -40,12 +40,12 @@ public struct CaseAggregator: Sendable {
   /// - Returns: Whether this run alone makes a seed sweep fail. A vacuous run does not: another
   ///   seed may exercise the property.
   @discardableResult
-  public mutating func add(_ record: RunRecord) -> Bool {
+  public mutating func addRun(_ record: RunRecord) -> Bool {
     let unmet = record.properties.filter {
-      !expectations.expectation($0.name).isMet(by: $0.result)
+      !expectations.expectedVerdict($0.name).isMet(by: $0.result)
     }
     let isExcused = unmet.allSatisfy { property in
-      let verdicts = expectations.expectation(property.name).verdicts
+      let verdicts = expectations.expectedVerdict(property.name).verdicts
       // An expected violation need not occur in every seed.
       if verdicts.contains(.violated), VerdictExpectation.implicit.isMet(by: property.result) {
         return true
@@ -53,7 +53,7 @@ public struct CaseAggregator: Sendable {
       return property.result.verdict == .vacuous
         && (verdicts.contains(.holds) || verdicts.contains(.presumablyHolds))
     }
-    totals.add(record, isMet: unmet.isEmpty)
+    totals.addRun(record, meetsExpectations: unmet.isEmpty)
     if !unmet.isEmpty, isExcused { totals.excusedSeeds.append(record.seed) }
     return !isExcused
   }
@@ -67,7 +67,7 @@ public struct CaseAggregator: Sendable {
   /// Builds the report of the runs so far.
   ///
   /// - Parameter replay: Returns the command that replays a seed.
-  public func report(replay: (_ seed: UInt64) -> String) -> CaseReport {
+  public func makeReport(replay: (_ seed: UInt64) -> String) -> CaseReport {
     let seeds = sortedSeeds
     for (previous, next) in zip(seeds, seeds.dropFirst()) {
       precondition(previous.seed < next.seed, "seed \(previous.seed) was added twice")
@@ -76,10 +76,10 @@ public struct CaseAggregator: Sendable {
     report.loadModel = loadModel
     report.point = point
     report.runs = UInt64(seeds.count)
-    addMeasurements(&report)
+    copyMeasurementsToReport(&report)
     report.properties = propertySummaries(first: seeds.first?.seed, replay)
     report.figures = expectations.figures.map {
-      FigureSummary(name: $0.name, unit: $0.unit, limit: $0.limit, in: report)
+      MetricCheckResult(name: $0.name, unit: $0.unit, limit: $0.limit, in: report)
     }
     if seeds.count == 1 { report.drawn = seeds[0].drawn }
     if let first = seeds.first, seeds.allSatisfy({ $0.computed == first.computed }) {
@@ -87,7 +87,7 @@ public struct CaseAggregator: Sendable {
     }
     report.listedSeeds = keepsEverySeed ? seeds : seeds.filter { !$0.isMet }
     report.samples = seeds.compactMap(\.sample)
-    report.digest = Self.digest(of: seeds)
+    report.digest = Self.combinedTraceDigest(of: seeds)
     report.distinctDigests = Self.countDistinctDigests(seeds)
     report.agreesWithRealSignatures = totals.agreesWithRealSignatures
     report.traps = totals.traps.sorted { $0.seed < $1.seed }
@@ -113,7 +113,7 @@ public struct CaseAggregator: Sendable {
     return seeds
   }
 
-  private func addMeasurements(_ report: inout CaseReport) {
+  private func copyMeasurementsToReport(_ report: inout CaseReport) {
     report.endings = RunRecord.EndReason.allCases.map { ending in
       CaseReport.EndReasonCount(
         ending: ending, runs: UInt64(totals.seeds.count { $0.ending == ending }))
@@ -133,7 +133,7 @@ public struct CaseAggregator: Sendable {
   ) -> [PropertySummary] {
     let checked = totals.tallies.map { tally in
       var summary = PropertySummary(
-        name: tally.name, tla: tally.tla, expectation: expectations.expectation(tally.name),
+        name: tally.name, tla: tally.tla, expectation: expectations.expectedVerdict(tally.name),
         result: tally.result)
       summary.violations = tally.violations
       summary.firstSeed = tally.result.verdict == .holds ? nil : tally.seed
@@ -166,7 +166,7 @@ public struct CaseAggregator: Sendable {
   /// The trace digest of a single seed, or the SHA-256 of the trace digests of several.
   ///
   /// The hash input has one hexadecimal digest per line, so `sha256sum` can recompute it.
-  private static func digest(of seeds: [SeedSummary]) -> String {
+  private static func combinedTraceDigest(of seeds: [SeedSummary]) -> String {
     if seeds.count < 2 { return seeds.first?.traceDigest ?? "" }
     var hash = SHA256()
     for seed in seeds {

@@ -3,11 +3,11 @@ public struct CaseExpectations: Sendable {
   /// Properties that are not listed get ``VerdictExpectation/implicit``.
   public var properties: [(name: String, expectation: VerdictExpectation)] = []
   /// The bound on each metric, and the unit of the bound.
-  public var figures: [(name: String, unit: String, limit: FigureLimit)] = []
+  public var figures: [(name: String, unit: String, limit: MetricBound)] = []
 
   public init() {}
 
-  public func expectation(_ name: String) -> VerdictExpectation {
+  public func expectedVerdict(_ name: String) -> VerdictExpectation {
     properties.first { $0.name == name }?.expectation ?? .implicit
   }
 }

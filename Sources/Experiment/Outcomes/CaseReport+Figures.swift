@@ -6,26 +6,26 @@ extension CaseReport {
   /// - `<stage>.min`, `.mean`, `.p50`, `.p90`, `.p95`, `.p99`, `.p999`, `.p9999`, `.max`, `.count`:
   ///   latencies over all seeds, in microseconds. A percentile with fewer than ten samples above it
   ///   has no value, unless all samples are equal.
-  /// - The counts of ``LoadRecord``, `events`, `virtualTime` (or `virtual`), `messages.*`,
+  /// - The counts of ``RequestCounts``, `events`, `virtualTime` (or `virtual`), `messages.*`,
   ///   `messages.<TYPE>.*`, `faults.<kind>.*`, `crypto.*`: the mean per run, so that an expectation
   ///   works for any number of seeds.
   /// - `throughput` (or `perSecond`): completed requests per 1,000 s of the measurement window.
   /// - `queue.longest`, `memory.peak`, `memory.quarter1` to `4`, `memory.history`: the maximum over
   ///   all runs.
   /// - `runs`, `digest.distinct`: the number of runs, and of distinct trace digests.
-  public func figure(_ name: String) -> FigureValue? {
+  public func metricValue(_ name: String) -> MetricValue? {
     let parts = name.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
     if let stage = (measured.latencies + measured.details).first(where: { $0.stage == parts[0] }),
       parts.count == 2
     {
-      return stage.figure(parts[1])
+      return stage.metricValue(parts[1])
     }
     switch (parts[0], parts.count) {
-    case ("messages", 2), ("messages", 3): return messageFigure(parts[1...])
-    case ("faults", 3): return faultFigure(kind: parts[1], parts[2])
-    case ("crypto", 2): return cryptoFigure(parts[1])
-    case ("memory", 2): return memoryFigure(parts[1])
-    default: return commonFigure(name)
+    case ("messages", 2), ("messages", 3): return messageMetric(parts[1...])
+    case ("faults", 3): return faultMetric(kind: parts[1], parts[2])
+    case ("crypto", 2): return cryptoMetric(parts[1])
+    case ("memory", 2): return memoryMetric(parts[1])
+    default: return topLevelMetric(name)
     }
   }
 
@@ -52,7 +52,7 @@ extension CaseReport {
     return names
   }
 
-  private func commonFigure(_ name: String) -> FigureValue? {
+  private func topLevelMetric(_ name: String) -> MetricValue? {
     switch name {
     case "offered": meanPerRun(measured.load.offered)
     case "admitted": meanPerRun(measured.load.admitted)
@@ -64,15 +64,15 @@ extension CaseReport {
     case "virtual", "virtualTime": meanPerRun(measured.virtualUs, .microseconds)
     case "perSecond", "throughput":
       measured.throughput.time == .zero
-        ? nil : FigureValue(.perSecondMilli, measured.perSecondMilli)
-    case "queue.longest": FigureValue(.count, measured.longestQueue)
-    case "runs": FigureValue(.count, runs)
-    case "digest.distinct": FigureValue(.count, distinctDigests)
+        ? nil : MetricValue(.perSecondMilli, measured.perSecondMilli)
+    case "queue.longest": MetricValue(.count, measured.longestQueue)
+    case "runs": MetricValue(.count, runs)
+    case "digest.distinct": MetricValue(.count, distinctDigests)
     default: nil
     }
   }
 
-  private func messageFigure(_ parts: ArraySlice<String>) -> FigureValue? {
+  private func messageMetric(_ parts: ArraySlice<String>) -> MetricValue? {
     guard let last = parts.last else { return nil }
     if parts.count == 1 {
       switch last {
@@ -87,7 +87,7 @@ extension CaseReport {
     // A message type that was never sent has no entry, and counts as 0.
     let type =
       measured.messages.byType.first { $0.label == parts.first }
-      ?? MessageRecord.TypeCounts(label: last)
+      ?? MessageStatistics.MessageTypeCounts(label: last)
     switch last {
     case "sent": return meanPerRun(type.sent)
     case "delivered": return meanPerRun(type.delivered)
@@ -96,11 +96,11 @@ extension CaseReport {
     }
   }
 
-  private func faultFigure(kind: String, _ part: String) -> FigureValue? {
+  private func faultMetric(kind: String, _ part: String) -> MetricValue? {
     // A fault kind that was never requested has no entry, and counts as 0.
     let fault =
       measured.faults.first { $0.kind == kind }
-      ?? FaultRecord(kind: kind, requested: 0, injected: 0, effective: 0)
+      ?? FaultStatistics(kind: kind, requested: 0, injected: 0, effective: 0)
     return switch part {
     case "requested": meanPerRun(fault.requested)
     case "injected": meanPerRun(fault.injected)
@@ -109,19 +109,19 @@ extension CaseReport {
     }
   }
 
-  private func memoryFigure(_ part: String) -> FigureValue? {
+  private func memoryMetric(_ part: String) -> MetricValue? {
     switch part {
-    case "peak": FigureValue(.bytes, measured.memory.peak)
-    case "quarter1": FigureValue(.bytes, measured.memory.quarters[0])
-    case "quarter2": FigureValue(.bytes, measured.memory.quarters[1])
-    case "quarter3": FigureValue(.bytes, measured.memory.quarters[2])
-    case "quarter4": FigureValue(.bytes, measured.memory.quarters[3])
-    case "history": FigureValue(.bytes, measured.memory.history)
+    case "peak": MetricValue(.bytes, measured.memory.peak)
+    case "quarter1": MetricValue(.bytes, measured.memory.quarters[0])
+    case "quarter2": MetricValue(.bytes, measured.memory.quarters[1])
+    case "quarter3": MetricValue(.bytes, measured.memory.quarters[2])
+    case "quarter4": MetricValue(.bytes, measured.memory.quarters[3])
+    case "history": MetricValue(.bytes, measured.memory.history)
     default: nil
     }
   }
 
-  private func cryptoFigure(_ part: String) -> FigureValue? {
+  private func cryptoMetric(_ part: String) -> MetricValue? {
     switch part {
     case "signs": meanPerRun(measured.crypto.signs)
     case "verifies": meanPerRun(measured.crypto.verifies)
@@ -130,7 +130,7 @@ extension CaseReport {
     }
   }
 
-  private func meanPerRun(_ total: UInt64, _ unit: FigureUnit = .count) -> FigureValue? {
-    runs == 0 ? nil : FigureValue(unit, UInt128(total), over: runs)
+  private func meanPerRun(_ total: UInt64, _ unit: MetricUnit = .count) -> MetricValue? {
+    runs == 0 ? nil : MetricValue(unit, UInt128(total), over: runs)
   }
 }

@@ -9,12 +9,12 @@ public struct CaseReport: HasMeasurements, Canonical {
   public var name: String
   /// The parameters of the case, as written in the scenario file.
   public var parameters: [(name: String, value: String)] { values.map { ($0.path, $0.value) } }
-  private var values: [ScenarioValue]
+  private var values: [ScenarioFieldValue]
   public var point = SweepPoint()
   /// The index of the case in the scenario file.
   public var position = 0
   /// Latency and throughput of each seed with requests.
-  public var samples: [SeedSample] = []
+  public var samples: [SeedPerformance] = []
   /// The ``LatencyRecord/percentiles`` of client latency in each of up to ten groups of seeds.
   /// Confidence intervals are computed from their spread.
   public var seedGroupPercentiles: [[UInt64]] = []
@@ -24,14 +24,14 @@ public struct CaseReport: HasMeasurements, Canonical {
   public var endings: [EndReasonCount] = []
   public var properties: [PropertySummary] = []
   /// The metrics for which the scenario has an expectation.
-  public var figures: [FigureSummary] = []
+  public var figures: [MetricCheckResult] = []
   /// `open` for open-loop load, `closed` for closed-loop load.
   public var loadModel = "open"
   public var measured = Measurements()
   /// The scenario fields that were drawn at random. Empty unless there is exactly one run.
-  public var drawn: [ScenarioValue] = []
+  public var drawn: [ScenarioFieldValue] = []
   /// The defaults that the system derived from other fields. Empty if they differ between seeds.
-  public var computed: [ScenarioValue] = []
+  public var computed: [ScenarioFieldValue] = []
   /// The failing seeds, or all seeds if ``CaseAggregator/keepsEverySeed`` is set.
   public var listedSeeds: [SeedSummary] = []
   public var distinctDigests: UInt64 = 0
@@ -41,7 +41,7 @@ public struct CaseReport: HasMeasurements, Canonical {
   public var replay = ""
 
   /// The seeds that ended in a runtime error. They are not counted in ``runs``.
-  public var traps: [Trap] = []
+  public var traps: [RuntimeFailure] = []
   /// Whether the first seed has the same verdicts with real signatures; nil if not tested.
   public var agreesWithRealSignatures: Bool?
   /// Whether passing seeds cannot be trusted: runs are missing, a planted bug was not detected, or
@@ -50,7 +50,7 @@ public struct CaseReport: HasMeasurements, Canonical {
 
   public init(name: String, parameters: [(name: String, value: String)]) {
     self.name = name
-    values = parameters.map { ScenarioValue(path: $0.name, value: $0.value) }
+    values = parameters.map { ScenarioFieldValue(path: $0.name, value: $0.value) }
   }
 
   /// Whether every expectation was met.

@@ -5,11 +5,11 @@ import Machine
 @Canonical
 public struct CaseTotals: Canonical {
   /// The seeds that ended in a runtime error, such as a failed precondition.
-  public var traps: [Trap] = []
+  public var traps: [RuntimeFailure] = []
   /// Whether the first seed has the same verdicts with real signatures; nil if not tested.
   public var agreesWithRealSignatures: Bool?
   var measured = Measurements()
-  var tallies: [PropertyTally] = []
+  var tallies: [VerdictAccumulator] = []
   var seeds: [SeedSummary] = []
   /// The seeds that miss an expectation only because a property was not exercised, or an expected
   /// violation did not occur.
@@ -22,10 +22,10 @@ public struct CaseTotals: Canonical {
   /// All seeds that were run, ascending, including those that ended in a runtime error.
   public var coveredSeeds: [UInt64] { (seeds.map(\.seed) + traps.map(\.seed)).sorted() }
 
-  mutating func add(_ record: RunRecord, isMet: Bool) {
-    seeds.append(SeedSummary(record, isMet: isMet))
+  mutating func addRun(_ record: RunRecord, meetsExpectations: Bool) {
+    seeds.append(SeedSummary(record, isMet: meetsExpectations))
     measured.merge(record.measured)
-    tallies.merge(record.properties.map { PropertyTally($0, seed: record.seed) }, by: \.name) {
+    tallies.merge(record.properties.map { VerdictAccumulator($0, seed: record.seed) }, by: \.name) {
       $0.merge($1)
     }
     if record.load.offered > 0, let latency = record.measured.clientLatency {

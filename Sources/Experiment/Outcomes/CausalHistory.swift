@@ -7,7 +7,7 @@ import Machine
 public struct CausalHistory: Equatable, Sendable {
   /// The direct predecessors of an event; 0 means none.
   @Canonical
-  public struct Causes: Canonical {
+  public struct DirectCauses: Canonical {
     /// The previous event at the same node.
     public var previous: UInt64
     /// The event whose step sent the message, set the timer or began the write.
@@ -20,7 +20,7 @@ public struct CausalHistory: Equatable, Sendable {
   }
 
   /// The causes of event `n` are at index `n - 1`.
-  public private(set) var causes: [Causes] = []
+  public private(set) var causes: [DirectCauses] = []
 
   public init() {}
 
@@ -30,15 +30,15 @@ public struct CausalHistory: Equatable, Sendable {
   /// Adds the next event.
   ///
   /// - Precondition: Its causes are already in the history.
-  public mutating func append(_ next: Causes) {
+  public mutating func append(_ next: DirectCauses) {
     precondition(next.previous <= count && next.origin <= count, "a cause after its effect")
     causes.append(next)
   }
 
   /// The causes of an event. An unknown event has none.
-  public subscript(event: UInt64) -> Causes {
+  public subscript(event: UInt64) -> DirectCauses {
     event > 0 && event <= count
-      ? causes[Int(event - 1)] : Causes(previous: 0, origin: 0)
+      ? causes[Int(event - 1)] : DirectCauses(previous: 0, origin: 0)
   }
 
   /// Returns `events` and all events that happen before them, in order. Ignores unknown events.

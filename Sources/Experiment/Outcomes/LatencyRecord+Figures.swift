@@ -18,13 +18,13 @@ extension LatencyRecord {
   }
 
   /// The percentile in microseconds; nil if fewer than ``samplesNeeded`` samples are above it.
-  public func reliablePercentile(_ percentile: Percentile) -> UInt64? {
+  public func percentileIfEnoughSamples(_ percentile: Percentile) -> UInt64? {
     let all = all
-    return all.samplesAbove(percentile) >= Self.samplesNeeded ? all.value(at: percentile) : nil
+    return all.sampleCountAbove(percentile) >= Self.samplesNeeded ? all.value(at: percentile) : nil
   }
 
   /// Returns the percentile in the worst case, in which unfinished requests never finish.
-  func upperBound(_ percentile: Percentile) -> UInt64 {
+  func worstCasePercentile(_ percentile: Percentile) -> UInt64 {
     var worst = self
     worst.unfinished = Histogram(digits: histogram.digits)
     worst.unfinished.record(.max, count: unfinished.count)
@@ -34,7 +34,7 @@ extension LatencyRecord {
   /// The mean, rounded to the nearest microsecond.
   public var mean: UInt64? {
     let all = all
-    return all.isEmpty ? nil : FigureValue(.microseconds, all.sum, over: all.count).value
+    return all.isEmpty ? nil : MetricValue(.microseconds, all.sum, over: all.count).value
   }
 
   mutating func merge(_ other: Self) {
@@ -44,26 +44,26 @@ extension LatencyRecord {
 
   static let figureNames = ["count", "min", "mean"] + percentiles.map(\.name) + ["max"]
 
-  func figure(_ name: String) -> FigureValue? {
-    if name == "count" { return FigureValue(.count, histogram.count) }
+  func metricValue(_ name: String) -> MetricValue? {
+    if name == "count" { return MetricValue(.count, histogram.count) }
     guard let minimum = histogram.min else { return nil }
     switch name {
-    case "min": return latencyFigure(all.min, atMost: minimum)
-    case "mean": return latencyFigure(mean, atMost: .max)
-    case "max": return latencyFigure(all.max, atMost: .max)
+    case "min": return makeLatencyMetric(all.min, atMost: minimum)
+    case "mean": return makeLatencyMetric(mean, atMost: .max)
+    case "max": return makeLatencyMetric(all.max, atMost: .max)
     default:
       guard let rank = Self.percentiles.first(where: { $0.name == name })?.percentile else {
         return nil
       }
       // If all samples are equal, every percentile is known, even with few samples.
-      return latencyFigure(
-        minimum == histogram.max ? all.value(at: rank) : reliablePercentile(rank),
-        atMost: upperBound(rank))
+      return makeLatencyMetric(
+        minimum == histogram.max ? all.value(at: rank) : percentileIfEnoughSamples(rank),
+        atMost: worstCasePercentile(rank))
     }
   }
 
-  private func latencyFigure(_ value: UInt64?, atMost upperBound: UInt64) -> FigureValue? {
-    var figure = value.map { FigureValue(.microseconds, $0) }
+  private func makeLatencyMetric(_ value: UInt64?, atMost upperBound: UInt64) -> MetricValue? {
+    var figure = value.map { MetricValue(.microseconds, $0) }
     if !unfinished.isEmpty, upperBound != value { figure?.upperBound = upperBound }
     return figure
   }

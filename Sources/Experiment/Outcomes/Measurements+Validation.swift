@@ -10,7 +10,7 @@ extension Measurements {
       && (0...42).contains { TimeSeries().widthUs << $0 == series.widthUs }
       && series.windows.count <= TimeSeries.maxWindows
       && series.windows.allSatisfy { $0.latency.isMergeable(.two) }
-      && messages.drops.count == MessageRecord.DropReason.allCases.count
+      && messages.drops.count == MessageStatistics.DropReason.allCases.count
       && memory.quarters.count == 4
   }
 }

@@ -12,14 +12,14 @@ public struct Measurements: Canonical {
   public var virtualUs: UInt64 = 0
   /// The latencies of each stage that requests pass through.
   public var latencies: [LatencyRecord] = []
-  public var load = LoadRecord()
+  public var load = RequestCounts()
   /// The fault counts by kind. Kinds that were never requested have no entry.
-  public var faults: [FaultRecord] = []
-  public var messages = MessageRecord()
-  public var crypto = CryptoRecord()
+  public var faults: [FaultStatistics] = []
+  public var messages = MessageStatistics()
+  public var crypto = SignatureCounts()
   /// The longest queue of waiting inputs that any node had.
   public var longestQueue: UInt64 = 0
-  public var memory = MemoryRecord()
+  public var memory = MemoryUsage()
   /// Load, latency, queues and faults over virtual time.
   public var series = TimeSeries()
 
@@ -57,11 +57,11 @@ public struct Measurements: Canonical {
 
   /// Completed requests per thousand seconds of the measurement window.
   public var perSecondMilli: UInt64 {
-    Self.perSecondMilli(throughput.completed, in: throughput.time.microseconds)
+    Self.ratePerThousandSeconds(throughput.completed, in: throughput.time.microseconds)
   }
 
   /// Returns the rate per second, multiplied by 1,000; 0 if no time has passed.
-  public static func perSecondMilli(_ count: UInt64, in microseconds: UInt64) -> UInt64 {
+  public static func ratePerThousandSeconds(_ count: UInt64, in microseconds: UInt64) -> UInt64 {
     microseconds == 0 ? 0 : UInt64(clamping: UInt128(count) * 1_000_000_000 / UInt128(microseconds))
   }
 
@@ -109,7 +109,8 @@ public struct Measurements: Canonical {
     clientResources.sort()
     phases.merge(other.phases, by: \.name) { $0.value &+= $1.value }
     for path in [\Self.refusals, \.counters, \.busy] {
-      self[keyPath: path] = NamedCount.summed(self[keyPath: path] + other[keyPath: path])
+      self[keyPath: path] = NamedCount.summedByNameAndNode(
+        self[keyPath: path] + other[keyPath: path])
     }
   }
 
@@ -154,7 +155,7 @@ public struct NamedCount: Canonical {
   }
 
   /// Sums the counts for each name and node, and sorts them: `replica 9` before `replica 10`.
-  static func summed(_ counts: [NamedCount]) -> [NamedCount] {
+  static func summedByNameAndNode(_ counts: [NamedCount]) -> [NamedCount] {
     let sorted = counts.sorted {
       ($0.name, $0.node.utf8.count, $0.node) < ($1.name, $1.node.utf8.count, $1.node)
     }

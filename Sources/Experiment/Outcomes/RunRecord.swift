@@ -13,12 +13,12 @@ public struct RunRecord: HasMeasurements {
   public var shapeDigest = ""
   public var ending: EndReason = .quiet
   /// One result per property, in the order in which the system lists them.
-  public var properties: [PropertyRecord] = []
+  public var properties: [PropertyRunResult] = []
   public var measured = Measurements()
   /// The defaults that the system derived from other scenario fields.
-  public var computed: [ScenarioValue] = []
+  public var computed: [ScenarioFieldValue] = []
   /// The scenario fields that were drawn at random.
-  public var drawn: [ScenarioValue] = []
+  public var drawn: [ScenarioFieldValue] = []
   /// The running digest after every 4,096 events, used to find where two runs diverge.
   public var digestCheckpoints: [UInt64] = []
 
@@ -57,7 +57,7 @@ public struct RunRecord: HasMeasurements {
 }
 
 /// The result for one property in one run.
-public struct PropertyRecord: Equatable, Sendable {
+public struct PropertyRunResult: Equatable, Sendable {
   public var name: String
   /// The equivalent TLA+ operator.
   public var tla: String?
@@ -89,7 +89,7 @@ public struct LatencyRecord: Canonical {
 
 /// The number of requests by outcome.
 @Canonical
-public struct LoadRecord: Canonical {
+public struct RequestCounts: Canonical {
   /// Requests that the workload scheduled.
   public var offered: UInt64 = 0
   /// Requests that a client sent.
@@ -117,7 +117,7 @@ public struct LoadRecord: Canonical {
 
 /// The counts for one kind of fault.
 @Canonical
-public struct FaultRecord: Canonical {
+public struct FaultStatistics: Canonical {
   /// The kind of fault, such as `drop`.
   public var kind: String
   /// The number of times that the fault plan or a random draw requested the fault.
@@ -137,7 +137,7 @@ public struct FaultRecord: Canonical {
 
 /// The message counts, in total and by type.
 @Canonical
-public struct MessageRecord: Canonical {
+public struct MessageStatistics: Canonical {
   /// Why a message never arrived.
   @Canonical
   public enum DropReason: Int, CaseIterable, Canonical {
@@ -157,7 +157,7 @@ public struct MessageRecord: Canonical {
 
   /// The counts for one message type.
   @Canonical
-  public struct TypeCounts: Canonical {
+  public struct MessageTypeCounts: Canonical {
     public var label: String
     /// The number of messages sent. A broadcast counts once per receiver.
     public var sent: UInt64 = 0
@@ -179,14 +179,14 @@ public struct MessageRecord: Canonical {
   /// The encoded size of the messages sent.
   public var bytes: UInt64 = 0
   /// The message types that were sent, in the order in which the system lists them.
-  public var byType: [TypeCounts] = []
+  public var byType: [MessageTypeCounts] = []
 
   public init() {}
 }
 
 /// The counts of signature operations.
 @Canonical
-public struct CryptoRecord: Canonical {
+public struct SignatureCounts: Canonical {
   public var signs: UInt64 = 0
   /// The number of verifications that were computed, not answered from a cache.
   public var verifies: UInt64 = 0

@@ -26,7 +26,7 @@ public struct RunReport: Canonical {
   public var mismatches: UInt64 = 0
   public var cases: [CaseReport]
   /// The runs with planted bugs. Only seed sweeps have them.
-  public var canaries: [CanaryReport] = []
+  public var canaries: [PlantedBugReport] = []
   /// Whether the sweep ended early because enough seeds had failed.
   public var hasFailedFast = false
   /// Whether an interrupt came before all seeds, planted-bug runs and determinism checks finished.

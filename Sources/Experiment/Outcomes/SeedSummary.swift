@@ -13,13 +13,13 @@ public struct SeedSummary: Canonical {
   /// Whether the seed by itself meets the expectations on properties.
   public var isMet: Bool
   /// The scenario fields that were drawn at random.
-  public var drawn: [ScenarioValue]
+  public var drawn: [ScenarioFieldValue]
 
   /// The defaults that the system derived from other scenario fields.
-  public var computed: [ScenarioValue]
+  public var computed: [ScenarioFieldValue]
 
   /// The run's latency and throughput; nil if it had no requests.
-  public var sample: SeedSample?
+  public var sample: SeedPerformance?
 
   public init(_ record: RunRecord, isMet: Bool) {
     seed = record.seed
@@ -33,9 +33,10 @@ public struct SeedSummary: Canonical {
     computed = record.computed
     guard record.load.offered > 0, let latency = record.measured.clientLatency else { return }
     let all = latency.histogram.isEmpty ? nil : latency.all
-    sample = SeedSample(seed: seed, p50: all?.value(at: .p50), p99: all?.value(at: .p99))
+    sample = SeedPerformance(seed: seed, p50: all?.value(at: .p50), p99: all?.value(at: .p99))
     sample?.hasOpenTail =
-      !latency.unfinished.isEmpty && latency.upperBound(.p99) == Histogram.maxTrackableValue
+      !latency.unfinished.isEmpty
+      && latency.worstCasePercentile(.p99) == Histogram.maxTrackableValue
     sample?.perSecondMilli = record.throughput.time == .zero ? nil : record.perSecondMilli
     sample?.offeredMilli = record.load.offered * 1_000 / max(record.load.completed, 1)
   }
@@ -45,7 +46,7 @@ public struct SeedSummary: Canonical {
 ///
 /// Percentiles are in microseconds, and nil if no request completed.
 @Canonical
-public struct SeedSample: Canonical {
+public struct SeedPerformance: Canonical {
   public var seed: UInt64
   public var p50: UInt64?
   public var p99: UInt64?

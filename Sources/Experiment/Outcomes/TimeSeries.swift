@@ -51,18 +51,18 @@ public struct TimeSeries: Canonical {
   /// The window that contains `time`, in microseconds. The series grows if necessary.
   public subscript(at time: UInt64) -> Window {
     mutating get {
-      let index = extend(to: time)
+      let index = appendWindows(through: time)
       return windows[index]
     }
     _modify {
-      let index = extend(to: time)
+      let index = appendWindows(through: time)
       yield &windows[index]
     }
   }
 
   /// Adds empty windows up to `time`, in microseconds, and returns the index of its window.
   @discardableResult
-  public mutating func extend(to time: UInt64) -> Int {
+  public mutating func appendWindows(through time: UInt64) -> Int {
     while time / widthUs >= Self.maxWindows { doubleWindowWidth() }
     let index = Int(time / widthUs)
     while windows.count <= index { windows.append(Window()) }
@@ -78,7 +78,7 @@ public struct TimeSeries: Canonical {
   }
 
   /// Keeps `count` windows, at least one, and merges the later ones into the last.
-  public mutating func shorten(to count: Int) {
+  public mutating func mergeTrailingWindows(keeping count: Int) {
     while windows.count > max(count, 1) {
       let last = windows.removeLast()
       windows[windows.count - 1].merge(last)

@@ -29,7 +29,7 @@ public struct TraceEntry: Canonical {
   /// The changes to the node's state, if they were recorded.
   public var changes: [StateChange] = []
   /// The event's direct predecessors in the happens-before relation, if they were recorded.
-  public var causes: CausalHistory.Causes?
+  public var causes: CausalHistory.DirectCauses?
   /// Whether the event delivers a message from a Byzantine node.
   public var isFromByzantineNode = false
 
@@ -53,9 +53,9 @@ public struct TraceEntry: Canonical {
     /// The message type.
     public var label: String
     public var to: String
-    public var reason: MessageRecord.DropReason
+    public var reason: MessageStatistics.DropReason
 
-    public init(label: String, to: String, reason: MessageRecord.DropReason) {
+    public init(label: String, to: String, reason: MessageStatistics.DropReason) {
       (self.label, self.to, self.reason) = (label, to, reason)
     }
   }

@@ -10,12 +10,12 @@ public struct VerdictExpectation: Canonical {
   /// Whether the scenario states the expectation. False for the default.
   public let isExplicit: Bool
   /// The steps at which the violation is expected; nil for any step.
-  public let steps: FigureLimit?
+  public let steps: MetricBound?
 
   /// Creates an explicit expectation.
   ///
   /// - Precondition: `verdicts` is not empty.
-  public init(_ verdicts: [Verdict], steps: FigureLimit? = nil) {
+  public init(_ verdicts: [Verdict], steps: MetricBound? = nil) {
     precondition(!verdicts.isEmpty, "an expectation needs at least one verdict")
     self.verdicts = verdicts
     self.steps = steps

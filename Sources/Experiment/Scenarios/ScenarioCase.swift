@@ -13,24 +13,26 @@ public struct ScenarioCase: Sendable {
   /// The editable source of the case.
   public let document: ScenarioDocument?
   /// The variations of this case that are known to fail.
-  public let canaries: [Canary]
+  public let canaries: [PlantedBugCase]
   /// The rules of `draw:`, if any.
-  let drawPlan: DrawPlan?
+  let drawPlan: RandomFieldPlan?
   /// The source texts, kept to parse the case again for each seed.
   let texts: [SourceText]
   let systems: [SystemSchema]
 
   /// Returns the source location of a schedule step. Steps are counted from 0.
   public func location(ofStep step: Int) -> (text: SourceText, range: Range<Int>)? {
-    resolveSource(at: document?.location(ofStep: step))
+    sourceTextAndRange(at: document?.location(ofStep: step))
   }
 
   /// Returns the source location of a field or its nearest ancestor; nil if neither is written.
   public func location(of path: [String]) -> (text: SourceText, range: Range<Int>)? {
-    resolveSource(at: document?.location(of: path))
+    sourceTextAndRange(at: document?.location(of: path))
   }
 
-  private func resolveSource(at location: SourceRange?) -> (text: SourceText, range: Range<Int>)? {
+  private func sourceTextAndRange(at location: SourceRange?) -> (
+    text: SourceText, range: Range<Int>
+  )? {
     guard let location, texts.indices.contains(location.text) else { return nil }
     return (texts[location.text], location.range)
   }

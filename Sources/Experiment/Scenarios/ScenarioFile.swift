@@ -24,7 +24,7 @@ public struct ScenarioFile: Sendable {
   ///   - systems: The schemas of the registered systems.
   ///   - readFile: Reads a file that the scenario refers to; nil if it cannot be read.
   public static func load(
-    _ text: SourceText, overrides: [Override] = [], only name: String? = nil,
+    _ text: SourceText, overrides: [CommandLineOverride] = [], only name: String? = nil,
     systems: [SystemSchema], readFile: @escaping (String) -> SourceText? = { _ in nil }
   ) -> ScenarioFile {
     var loader = ScenarioLoader(text: text, systems: systems)
@@ -33,7 +33,7 @@ public struct ScenarioFile: Sendable {
   }
 
   /// Loads only the case names and the first case. Does not validate the other cases.
-  public static func loadOutline(
+  public static func loadNamesAndFirstCase(
     _ text: SourceText, systems: [SystemSchema], readFile: @escaping (String) -> SourceText?
   ) -> ScenarioFile {
     var loader = ScenarioLoader(text: text, systems: systems)

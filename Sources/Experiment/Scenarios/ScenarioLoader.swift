@@ -25,43 +25,43 @@ struct ScenarioLoader {
   }
 
   /// Loads the case called `name` if it exists, and all cases otherwise.
-  mutating func load(_ overrides: [Override], only name: String?) -> ScenarioFile {
+  mutating func load(_ overrides: [CommandLineOverride], only name: String?) -> ScenarioFile {
     texts += overrides.map(\.source)
     let (parsed, problems) = YAMLParser.parse(texts[0], textIndex: 0)
-    add(problems)
-    guard var tree = parsed else { return makeFile([]) }
+    appendUniqueDiagnostics(problems)
+    guard var tree = parsed else { return makeScenarioFile([]) }
     guard case .mapping = tree.content else {
-      add([
+      appendUniqueDiagnostics([
         Diagnostic(
           in: texts[0], at: tree.location.range, code: ScenarioDiagnostic.wrongShape,
           message: "a scenario is a mapping, found \(tree.noun)",
           hint: "begin with 'name: my-experiment'")
       ])
-      return makeFile([])
+      return makeScenarioFile([])
     }
     let original = tree
     var values = applyOverrides(overrides, to: &tree)
-    guard inlineLatencyTable(in: &tree) else { return makeFile([]) }
+    guard inlineLatencyTable(in: &tree) else { return makeScenarioFile([]) }
     for index in values.indices where ["regions", "table"].starts(with: values[index].path) {
       values[index].value = tree.descendant(values[index].path[...]) ?? values[index].value
     }
     canonicalText = tree.flowText
     let context = ParseContext(tree, texts: texts, systems: systems)
     guard VariableExpansionCheck.countAddedNodes(in: tree, context) != nil else {
-      add(context.diagnostics)
-      return makeFile([])
+      appendUniqueDiagnostics(context.diagnostics)
+      return makeScenarioFile([])
     }
     let expansion = CaseExpansion(tree, overrides: values, context: context)
     let location = ["sweep", "cases"].lazy.compactMap { tree[$0]?.location }.first ?? tree.location
     guard expansion.checkCaseCount(at: location) else {
-      add(context.diagnostics)
-      return makeFile([])
+      appendUniqueDiagnostics(context.diagnostics)
+      return makeScenarioFile([])
     }
     expansion.reportUnusedOverrides(in: tree, original: original)
-    expansion.forEach { each, _ in caseNames.append(each) }
+    expansion.forEachCase { each, _ in caseNames.append(each) }
     let only = name.flatMap { caseNames.contains($0) ? $0 : nil }
     var cases: [ScenarioCase] = []
-    expansion.forEach { each, expand in
+    expansion.forEachCase { each, expand in
       if isOutline, !cases.isEmpty { return }
       guard !hasTooManyErrors, !budget.isExceeded, only == nil || only == each,
         let expanded = expand(),
@@ -69,8 +69,8 @@ struct ScenarioLoader {
       else { return }
       cases.append(read)
     }
-    add(context.diagnostics)
-    return makeFile(cases)
+    appendUniqueDiagnostics(context.diagnostics)
+    return makeScenarioFile(cases)
   }
 
   /// Replaces the path in `regions.table` with the file's rows, so that the digest covers them.
@@ -79,7 +79,7 @@ struct ScenarioLoader {
       return true
     }
     let context = ParseContext(tree, texts: texts, systems: systems)
-    defer { add(context.diagnostics) }
+    defer { appendUniqueDiagnostics(context.diagnostics) }
     guard let file = readFile(path) else {
       context.report(
         .badValue, node.location, "the table '\(path.prefix(200))' cannot be read",
@@ -92,7 +92,7 @@ struct ScenarioLoader {
     do throws(LatencyTable.ParseError) {
       _ = try LatencyTable(lines)
     } catch {
-      context.add(
+      context.appendDiagnostic(
         Diagnostic(
           file: file.name, position: SourcePosition(line: error.line + 1, column: 1),
           code: ScenarioDiagnostic.badValue,
@@ -111,25 +111,25 @@ struct ScenarioLoader {
   }
 
   /// Parses the `--set` overrides and applies them to the tree.
-  private mutating func applyOverrides(_ overrides: [Override], to tree: inout YAMLNode)
+  private mutating func applyOverrides(_ overrides: [CommandLineOverride], to tree: inout YAMLNode)
     -> [FieldOverride]
   {
     let context = ParseContext(tree, texts: texts, systems: systems)
     var values: [FieldOverride] = []
     for (index, override) in overrides.enumerated() {
       let keyLocation = SourceRange(text: index + 1, range: 0..<override.key.utf8.count)
-      let (value, problems) = override.parse(textIndex: index + 1)
-      add(problems)
+      let (value, problems) = override.parseValue(textIndex: index + 1)
+      appendUniqueDiagnostics(problems)
       guard let value else { continue }
       let entry = YAMLEntry(key: override.key, location: keyLocation, value: value)
-      guard context.checkPath(entry) else { continue }
+      guard context.validateFieldPath(entry) else { continue }
       let target = FieldOverride(
         key: override.key, path: context.pathComponents(override.key), location: keyLocation,
         value: value
       )
       if tree.applyOverride(target, context) { values.append(target) }
     }
-    add(context.diagnostics)
+    appendUniqueDiagnostics(context.diagnostics)
     return values
   }
 
@@ -138,14 +138,14 @@ struct ScenarioLoader {
     _ expanded: CaseExpansion.ExpandedCase, at location: SourceRange
   ) -> ScenarioCase? {
     let reader = CaseReader(texts: texts, systems: systems)
-    let outcome = reader.read(expanded, &budget, at: location)
-    add(outcome.diagnostics)
+    let outcome = reader.parseCase(expanded, &budget, at: location)
+    appendUniqueDiagnostics(outcome.diagnostics)
     guard let scenario = outcome.scenario else { return nil }
     if let drawPlan = outcome.drawPlan, errorCount == 0, !isOutline {
-      validateDraws(drawPlan, reader)
+      validateRandomFields(drawPlan, reader)
     }
     let canaries = (isOutline ? [] : scenario.canaries).compactMap {
-      readCanary($0, of: expanded, reader)
+      readPlantedBugCase($0, of: expanded, reader)
     }
     return ScenarioCase(
       name: expanded.name, parameters: expanded.parameters, scenario: scenario,
@@ -155,20 +155,20 @@ struct ScenarioLoader {
   }
 
   /// Builds the variation of a case that has a planted bug, from an entry of `canary:`.
-  private mutating func readCanary(
-    _ spec: CanarySpec, of expanded: CaseExpansion.ExpandedCase, _ reader: CaseReader
-  ) -> Canary? {
+  private mutating func readPlantedBugCase(
+    _ spec: PlantedBugEntry, of expanded: CaseExpansion.ExpandedCase, _ reader: CaseReader
+  ) -> PlantedBugCase? {
     guard !budget.isExceeded else { return nil }
     var expanded = expanded
     let context = ParseContext(expanded.tree, texts: texts, systems: systems)
     var isValid = true
     for value in spec.values { isValid = expanded.tree.applyOverride(value, context) && isValid }
-    add(context.diagnostics)
+    appendUniqueDiagnostics(context.diagnostics)
     guard isValid else { return nil }
     expanded.overriddenPaths += spec.values.map(\.path)
     let location = expanded.tree["canary"]?.location ?? expanded.tree.location
-    let outcome = reader.read(expanded, &budget, at: location)
-    add(outcome.diagnostics)
+    let outcome = reader.parseCase(expanded, &budget, at: location)
+    appendUniqueDiagnostics(outcome.diagnostics)
     guard let scenario = outcome.scenario else { return nil }
     let one = ScenarioCase(
       name: expanded.name, parameters: expanded.parameters, scenario: scenario,
@@ -176,7 +176,7 @@ struct ScenarioLoader {
       drawPlan: outcome.drawPlan,
       texts: texts,
       systems: systems)
-    return Canary(
+    return PlantedBugCase(
       values: spec.values.map { Named($0.key, $0.value.flowText) }, scenarioCase: one,
       seeds: spec.seeds,
       breaks: spec.breaks)
@@ -186,23 +186,24 @@ struct ScenarioLoader {
   private static let maxSamples = 2_000
 
   /// Validates the boundary values of the case's random fields, before any seed runs.
-  private mutating func validateDraws(_ drawPlan: DrawPlan, _ reader: CaseReader) {
+  private mutating func validateRandomFields(_ drawPlan: RandomFieldPlan, _ reader: CaseReader) {
     var seen: [Diagnostic] = []
     for sample in drawPlan.boundarySamples {
       guard samples < Self.maxSamples, !hasTooManyErrors, !sampleBudget.isExceeded else { return }
       samples += 1
-      let outcome = reader.read(drawPlan, sample.others + sample.tried, listsSettings: false)
-      sampleBudget.charge(drawPlan.tree, expanded: outcome.expanded)
+      let outcome = reader.parseSampledCase(
+        drawPlan, sample.others + sample.tried, listsSettings: false)
+      sampleBudget.addCaseSize(drawPlan.tree, addedNodes: outcome.expanded)
       guard let diagnostic = outcome.diagnostics.first(where: { $0.severity == .error }),
         !seen.contains(diagnostic)
       else { continue }
       seen.append(diagnostic)
-      add([Self.moveToDrawEntry(diagnostic, to: sample.tried, texts)])
+      appendUniqueDiagnostics([Self.relocatedDiagnostic(diagnostic, to: sample.tried, texts)])
     }
   }
 
   /// Moves a diagnostic to the `draw:` entry that caused it, unless it already points there.
-  private static func moveToDrawEntry(
+  private static func relocatedDiagnostic(
     _ diagnostic: Diagnostic, to values: [FieldOverride], _ texts: [SourceText]
   ) -> Diagnostic {
     guard let last = values.last, texts.indices.contains(last.location.text) else {
@@ -224,7 +225,7 @@ struct ScenarioLoader {
   }
 
   /// Adds diagnostics without duplicates, since many cases report the same error.
-  private mutating func add(_ more: [Diagnostic]) {
+  private mutating func appendUniqueDiagnostics(_ more: [Diagnostic]) {
     for diagnostic in more {
       let isError = diagnostic.severity == .error
       guard isError ? !hasTooManyErrors : diagnostics.count - errorCount < ParseContext.maxWarnings
@@ -237,7 +238,7 @@ struct ScenarioLoader {
     }
   }
 
-  private func makeFile(_ cases: [ScenarioCase]) -> ScenarioFile {
+  private func makeScenarioFile(_ cases: [ScenarioCase]) -> ScenarioFile {
     let order = texts.map(\.name)
     let ranked = diagnostics.map { (rank: order.firstIndex(of: $0.file) ?? 0, diagnostic: $0) }
     let sorted = ranked.sorted {

@@ -15,7 +15,7 @@ public struct Client<W: Workload>: Node, LoadGenerator {
   public var workload: W
   public var load: ClientLoad
   /// The request streams opened so far. Each has at most one request in flight.
-  var lanes: [RequestLane<W>] = []
+  var lanes: [RequestStream<W>] = []
   /// The lane of each request in flight, by request ID.
   var busyLanes = OrderedMap<UInt64, Int>()
   /// The open lanes without a request, in descending order.
@@ -34,13 +34,13 @@ public struct Client<W: Workload>: Node, LoadGenerator {
     case .start: startLoad(clientCount: configuration.clientCount, &context)
     case .received(let message, let sender):
       if let reply = workload.readReply(message, from: sender, &context) {
-        receive(reply, &context)
+        handleReply(reply, &context)
       }
     case .timerFired(let timer):
       switch S.clientTimer(in: timer) {
-      case .due: offerRequest(&context)
-      case .think: finishThinking(&context)
-      case .retry(let lane): retry(lane: Int(lane), &context)
+      case .due: generateRequest(&context)
+      case .think: handleThinkTimer(&context)
+      case .retry(let lane): retryRequest(lane: Int(lane), &context)
       case nil: break
       }
     case .stored, .storeFailed: break
@@ -54,12 +54,12 @@ public struct Client<W: Workload>: Node, LoadGenerator {
 
   public func thinkTimer(after request: UInt64) -> S.Timer { S.wrap(.think(request: request)) }
 
-  public func reportOffered(_ request: UInt64, _ context: inout Context<S>) {
+  public func recordRequestDue(_ request: UInt64, _ context: inout Context<S>) {
     context.measure(.milestone(.offered(request: request)))
   }
 
-  public mutating func send(_ request: UInt64, lane: Int, _ context: inout Context<S>) {
-    if lane == lanes.count { lanes.append(RequestLane()) }
+  public mutating func sendRequest(_ request: UInt64, lane: Int, _ context: inout Context<S>) {
+    if lane == lanes.count { lanes.append(RequestStream()) }
     if let index = idleLanes.lastIndex(of: lane) { idleLanes.remove(at: index) }
     busyLanes[request] = lane
     lanes[lane].sequence += 1
@@ -78,7 +78,7 @@ public struct Client<W: Workload>: Node, LoadGenerator {
     context.measure(.milestone(.admitted(request: request)))
   }
 
-  private mutating func retry(lane: Int, _ context: inout Context<S>) {
+  private mutating func retryRequest(lane: Int, _ context: inout Context<S>) {
     guard lane < lanes.count, var request = lanes[lane].pending else { return }
     if request.retries == 0, request.contact == contact, !configuration.sendsToAllReplicas {
       contact = (contact + 1) % configuration.replicas.count
@@ -91,10 +91,11 @@ public struct Client<W: Workload>: Node, LoadGenerator {
       after: configuration.retry.delay(afterRetries: request.retries))
   }
 
-  private mutating func receive(_ reply: ClientReply<W.Result>, _ context: inout Context<S>) {
+  private mutating func handleReply(_ reply: ClientReply<W.Result>, _ context: inout Context<S>) {
     guard configuration.replicas.contains(reply.replica),
       let lane = busyLanes[reply.request],
-      let matching = lanes[lane].pending?.tally.add(reply.result, from: reply.replica.index),
+      let matching = lanes[lane].pending?.tally.addAndCountMatching(
+        reply.result, from: reply.replica.index),
       matching >= configuration.matchingReplies
     else { return }
     lanes[lane].pending = nil
@@ -104,13 +105,13 @@ public struct Client<W: Workload>: Node, LoadGenerator {
     context.measure(
       .milestone(.reached(request: reply.request, stage: 0, completes: true), slot: reply.slot))
     workload.didAccept(reply.result, for: reply.request, &context)
-    continueLoad(after: reply.request, &context)
+    scheduleNextRequests(after: reply.request, &context)
   }
 }
 
 /// A stream of requests, of which one is in flight at a time.
 @Canonical
-struct RequestLane<W: Workload>: Canonical {
+struct RequestStream<W: Workload>: Canonical {
   /// The sequence number of the last request sent.
   var sequence: UInt64 = 0
   var pending: InFlightRequest<W>?

@@ -42,8 +42,8 @@ public struct ClientConfiguration: Canonical {
   }
 
   /// Returns an error for each scenario setting that the generic client does not support.
-  fileprivate static func validate(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
-    var errors = Arrivals.validate(scenario)
+  fileprivate static func validationErrors(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
+    var errors = Arrivals.thinkTimeErrors(scenario)
     let retry = scenario.parameters.duration("retry") ?? .zero
     if retry == .zero {
       errors.append(.init("parameters.retry", "'retry' is 0", hint: "write, for example, '400 ms'"))
@@ -92,6 +92,6 @@ extension SystemSchema {
       .init(
         "askAll", .boolean, "false", about: "whether clients send new requests to all replicas"),
     ]
-    check = { [check] in check($0) + ClientConfiguration.validate($0) }
+    check = { [check] in check($0) + ClientConfiguration.validationErrors($0) }
   }
 }

@@ -10,7 +10,7 @@ public enum Arrivals: Hashable, Canonical {
   /// for the time `think` and sends another, up to `commands` requests in total.
   case closed(outstanding: UInt16, think: Ticks, commands: UInt64)
 
-  public init(_ load: Load) {
+  public init(_ load: ClientLoadSettings) {
     self =
       load.model == .open
       ? .open
@@ -21,7 +21,7 @@ public enum Arrivals: Hashable, Canonical {
   }
 
   /// Returns an error for each client group with a random think time, which is not supported.
-  public static func validate(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
+  public static func thinkTimeErrors(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
     scenario.clientGroups.compactMap { group in
       let think = group.load.thinkTime.sampler
       if think.quantile(at: 0) == think.quantile(at: .max) { return nil }
@@ -63,5 +63,5 @@ public struct ClientLoad: Canonical {
   public func requestID(_ count: UInt64) -> UInt64 { UInt64(client) << 40 | count }
 
   /// The index of the client that made a request.
-  public static func client(ofRequest id: UInt64) -> UInt64 { id >> 40 }
+  public static func clientIndex(ofRequest id: UInt64) -> UInt64 { id >> 40 }
 }

@@ -10,12 +10,12 @@ public protocol LoadGenerator {
   /// The index of a request stream (lane) with no request in flight; nil if all are busy.
   var freeLane: Int? { get }
 
-  /// The timer for the think time after a request. When it fires, call ``finishThinking(_:)``.
+  /// The timer for the think time after a request. When it fires, call ``handleThinkTimer(_:)``.
   func thinkTimer(after request: UInt64) -> S.Timer
   /// Records that a request has become due. Its latency is measured from this time.
-  func reportOffered(_ request: UInt64, _ context: inout Context<S>)
+  func recordRequestDue(_ request: UInt64, _ context: inout Context<S>)
   /// Sends a new request on the request stream `lane`, and marks that stream as busy.
-  mutating func send(_ request: UInt64, lane: Int, _ context: inout Context<S>)
+  mutating func sendRequest(_ request: UInt64, lane: Int, _ context: inout Context<S>)
 }
 
 extension LoadGenerator {
@@ -25,7 +25,7 @@ extension LoadGenerator {
     guard case .closed(let outstanding, let think, let commands) = load.arrivals else { return }
     let delay = Ticks(think.microseconds / UInt64(clientCount)) * UInt64(load.client)
     for number in 0..<min(UInt64(outstanding), commands) {
-      offerRequest(after: delay, timer: number, &context)
+      scheduleRequest(after: delay, timer: number, &context)
     }
   }
 
@@ -36,39 +36,39 @@ extension LoadGenerator {
     sendWaitingRequests(&context)
     guard case .closed(let outstanding, _, let commands) = load.arrivals else { return }
     for _ in stride(from: unfinished, to: Int(outstanding), by: 1) where load.offered < commands {
-      offerRequest(&context)
+      generateRequest(&context)
     }
   }
 
   /// Makes the next request due, and sends it unless too many requests are in flight.
   @inlinable
-  public mutating func offerRequest(_ context: inout Context<S>) {
+  public mutating func generateRequest(_ context: inout Context<S>) {
     load.offered += 1
-    reportOffered(load.requestID(load.offered), &context)
+    recordRequestDue(load.requestID(load.offered), &context)
     sendWaitingRequests(&context)
   }
 
   /// Handles a think timer: the next request becomes due.
   @inlinable
-  public mutating func finishThinking(_ context: inout Context<S>) {
+  public mutating func handleThinkTimer(_ context: inout Context<S>) {
     load.thinking -= min(load.thinking, 1)
-    offerRequest(&context)
+    generateRequest(&context)
   }
 
   /// Schedules or sends the next requests after `request` has completed.
   @inlinable
-  public mutating func continueLoad(after request: UInt64, _ context: inout Context<S>) {
+  public mutating func scheduleNextRequests(after request: UInt64, _ context: inout Context<S>) {
     if case .closed(_, let think, let commands) = load.arrivals,
       load.offered + load.thinking < commands
     {
-      offerRequest(after: think, timer: request, &context)
+      scheduleRequest(after: think, timer: request, &context)
     }
     sendWaitingRequests(&context)
   }
 
   @inlinable
-  mutating func offerRequest(after delay: Ticks, timer: UInt64, _ context: inout Context<S>) {
-    if delay == .zero { return offerRequest(&context) }
+  mutating func scheduleRequest(after delay: Ticks, timer: UInt64, _ context: inout Context<S>) {
+    if delay == .zero { return generateRequest(&context) }
     load.thinking += 1
     context.setTimer(thinkTimer(after: timer), after: delay)
   }
@@ -77,7 +77,7 @@ extension LoadGenerator {
   mutating func sendWaitingRequests(_ context: inout Context<S>) {
     while load.sent < load.offered, let lane = freeLane {
       load.sent += 1
-      send(load.requestID(load.sent), lane: lane, &context)
+      sendRequest(load.requestID(load.sent), lane: lane, &context)
     }
     context.measure(.saturated("lanes", load.sent < load.offered))
   }

@@ -17,7 +17,7 @@ public struct ReplyTally<Reply: Canonical>: Canonical {
   ///
   /// - Returns: The number of replicas that have sent an equal reply, including this replica.
   @inlinable
-  public mutating func add(_ reply: Reply, from replica: UInt16) -> Int {
+  public mutating func addAndCountMatching(_ reply: Reply, from replica: UInt16) -> Int {
     replies[replica] = reply
     return replies.count { $0.value == reply }
   }

@@ -25,7 +25,7 @@ extension SystemEntry {
   @inlinable
   public init<N: Forging>(
     replicated name: String, about: String, parameters: [SystemSchema.Parameter] = [],
-    stores: [String] = [], implements: [SystemSchema.NodeSetting] = [],
+    stores: [String] = [], implements: [SystemSchema.OptionalNodeSetting] = [],
     faultModel: FaultModel = .byzantine,
     replica: @escaping @Sendable (Scenario, _ keys: [PublicKey]) -> N
   ) where N.S.Fact: Facts {
@@ -52,7 +52,7 @@ extension SystemEntry {
   @inlinable
   public init<N: Forging, W: Workload>(
     replicated name: String, about: String, parameters: [SystemSchema.Parameter] = [],
-    stores: [String] = [], implements: [SystemSchema.NodeSetting] = [],
+    stores: [String] = [], implements: [SystemSchema.OptionalNodeSetting] = [],
     faultModel: FaultModel = .byzantine,
     replica: @escaping @Sendable (Scenario, ClusterKeys) -> N,
     workload: @escaping @Sendable (Scenario, ClusterKeys) -> W
@@ -79,7 +79,7 @@ extension SystemSchema {
   @usableFromInline
   init(
     replicated name: String, _ about: String, _ parameters: [Parameter], _ stores: [String],
-    _ implements: [NodeSetting], _ faultModel: FaultModel
+    _ implements: [OptionalNodeSetting], _ faultModel: FaultModel
   ) {
     self.init(name: name, about: about)
     groups = [.init("replica", "replicas", count: .replicas)]

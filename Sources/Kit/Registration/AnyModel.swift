@@ -58,7 +58,7 @@ struct AnyModel: CompiledModel {
     model.satisfiesConstraint(row, from: parent)
   }
 
-  mutating func singleSteps(
+  mutating func splitIntoSingleSteps(
     ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>
   ) -> [Int]? {
     Self.singleSteps(ofStep: ordinal, from: before, in: &compound, at: row, of: &model)
@@ -70,7 +70,7 @@ struct AnyModel: CompiledModel {
   ) -> [Int]? {
     guard var other = compound.model as? Model else { return nil }
     defer { compound.model = other }
-    return model.singleSteps(ofStep: ordinal, from: before, in: &other, at: row)
+    return model.splitIntoSingleSteps(ofStep: ordinal, from: before, in: &other, at: row)
   }
 
   mutating func fairActions(
@@ -94,10 +94,12 @@ struct AnyModel: CompiledModel {
 
   mutating func describe(_ row: Span<UInt32>) -> String { model.describe(row) }
 
-  func variables(of row: Span<UInt32>) -> [ModelVariable] { model.variables(of: row) }
+  func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
+    model.describeVariables(of: row)
+  }
 
-  func changes(from row: Span<UInt32>, to next: Span<UInt32>) -> [ModelVariable] {
-    model.changes(from: row, to: next)
+  func changedVariables(from row: Span<UInt32>, to next: Span<UInt32>) -> [ModelVariable] {
+    model.changedVariables(from: row, to: next)
   }
 
   mutating func describeStep(

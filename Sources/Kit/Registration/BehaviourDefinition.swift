@@ -95,7 +95,7 @@ extension Cluster {
   /// Wraps each node, and gives the scenario's Byzantine nodes their behaviours.
   ///
   /// - Parameter behaviours: The system's behaviours. Traces identify each by its index here.
-  func withBehaviours(
+  func withByzantineBehaviours(
     of scenario: Scenario, _ behaviours: [BehaviourDefinition<N>]
   ) -> Cluster<ByzantineWrapper<N>> where N: Forging {
     let faults = scenario.faultPlan

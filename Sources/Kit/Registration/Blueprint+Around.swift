@@ -11,7 +11,7 @@ extension Blueprint {
   @_semantics("optimize.sil.specialize.generic.never")
   func restrictToSchedule(
     _ scenario: Scenario, _ system: ClusterSystem
-  ) throws(CheckFailure) -> ClusterSystem {
+  ) throws(ModelCheckError) -> ClusterSystem {
     guard let script = scenario.schedule else {
       throw .unsupported(UnsupportedField("schedule", "there is no schedule to look around"))
     }
@@ -25,7 +25,7 @@ extension Blueprint {
       guard case .inject(let label, let forger, let receiver, let bytes) = step.action else {
         continue
       }
-      guard let message = signInjected(bytes, by: forger, cluster, cryptographer) else {
+      guard let message = signInjectedMessage(bytes, by: forger, cluster, cryptographer) else {
         throw .unsupported(unsupported)
       }
       taken[number].action = .inject(
@@ -50,7 +50,7 @@ extension Blueprint {
   @_semantics("optimize.sil.specialize.generic.never")
   func scriptedAdversary(
     _ scenario: Scenario, _ cluster: Cluster<N>, _ cryptographer: CryptoProvider
-  ) throws(CheckFailure) -> Adversary? {
+  ) throws(ModelCheckError) -> Adversary? {
     var injected: [(forger: NodeID, message: N.S.Message)] = []
     // A forgery may reuse only signatures made at start-up. A reordered run may lack later ones.
     let table = CryptoProvider(mode: .ideal, seed: CheckOutcome.seed)
@@ -58,15 +58,15 @@ extension Blueprint {
     let beginning = self.cluster(scenario, table)
     for (index, member) in beginning.members.enumerated() {
       var node = member.node
-      var context = beginning.context(of: NodeID(index), table)
+      var context = beginning.makeInitialContext(of: NodeID(index), table)
       node.step(.start(durable: []), &context)
     }
     for (number, step) in (scenario.schedule?.steps ?? []).enumerated() {
       guard case .inject(_, let forger, _, let bytes) = step.action else { continue }
-      guard let message = signInjected(bytes, by: forger, cluster, cryptographer) else {
+      guard let message = signInjectedMessage(bytes, by: forger, cluster, cryptographer) else {
         return nil
       }
-      guard signInjected(bytes, by: forger, beginning, table) != nil else {
+      guard signInjectedMessage(bytes, by: forger, beginning, table) != nil else {
         throw .unsupported(
           UnsupportedField(
             "schedule.\(number)",
@@ -85,12 +85,12 @@ extension Blueprint {
       }, perSlot: injected.count)
   }
 
-  private func signInjected(
+  private func signInjectedMessage(
     _ bytes: [UInt8], by forger: NodeID, _ cluster: Cluster<N>, _ cryptographer: CryptoProvider
   ) -> N.S.Message? {
     guard let inject = injector?(cluster), let message = try? N.S.Message(canonicalBytes: bytes)
     else { return nil }
-    var context = cluster.context(of: forger, cryptographer)
+    var context = cluster.makeInitialContext(of: forger, cryptographer)
     return inject(forger, message, &context)
   }
 }

@@ -19,7 +19,7 @@ public struct UnsupportedField: Error, Hashable, Sendable {
 }
 
 /// An error that prevents the model checking of a scenario.
-public enum CheckFailure: Error, Sendable {
+public enum ModelCheckError: Error, Sendable {
   case unsupported(UnsupportedField)
   case engine(ExplorationError)
 }
@@ -30,11 +30,11 @@ public struct CheckOutcome: Sendable {
   /// may contain other nodes' signatures.
   public static let seed: UInt64 = 0
 
-  public let record: CheckRecord
+  public let record: ModelCheckResult
   /// The counterexamples that a simulation can replay.
   public let scripts: [ScriptedCounterexample]
 
-  public init(record: CheckRecord, scripts: [ScriptedCounterexample]) {
+  public init(record: ModelCheckResult, scripts: [ScriptedCounterexample]) {
     (self.record, self.scripts) = (record, scripts)
   }
 
@@ -135,11 +135,11 @@ extension Scenario {
 extension ClusterSystem {
   /// Runs the searches. It is not generic, so it is compiled once for all systems.
   @inline(never)
-  mutating func search(
-    _ request: ModelRequest, _ name: String, _ bounds: [(name: String, value: Int)]
-  ) throws(ExplorationError) -> (record: CheckRecord, scripts: [ScriptedCounterexample]) {
-    var run = ModelCheck(.shared(self), request)
-    let record = try run.run(name, network: nil, bounds)
+  mutating func runModelCheck(
+    _ request: ModelCheckRequest, _ name: String, _ bounds: [(name: String, value: Int)]
+  ) throws(ExplorationError) -> (record: ModelCheckResult, scripts: [ScriptedCounterexample]) {
+    var run = ModelCheckRunner(.makeTypeErased(self), request)
+    let record = try run.checkProperties(name, network: nil, bounds)
     var scripts: [ScriptedCounterexample] = []
     for (name, path, isLiveness) in run.paths {
       guard let steps = schedule(for: path) else { continue }
@@ -166,7 +166,7 @@ extension Blueprint {
   /// - Parameter hints: The hints for `--reduce hints`; nil for a sound search.
   /// - Parameter unwrap: Returns the protocol's node without its wrapper, for printing.
   @usableFromInline
-  static func model<Wrapped: Node>(
+  static func makeTransitionSystem<Wrapped: Node>(
     of cluster: Cluster<Wrapped>, _ cryptographer: CryptoProvider, _ scenario: Scenario,
     _ check: CheckSettings, _ properties: [Property<Wrapped.S.Fact>], due: Wrapped.S.Timer?,
     views: ViewStructure<Wrapped>?, hints: ReductionHints<Wrapped>?, adversary: Adversary? = nil,
@@ -174,9 +174,9 @@ extension Blueprint {
     unwrap: @escaping @Sendable (Wrapped) -> Any
   ) -> ClusterSystem where Wrapped.S == N.S {
     var setting = ClusterSetting(cluster, cryptographer, check.bounds) {
-      StateText.line(of: unwrap($0))
+      NodeStatePrinter.singleLineText(of: unwrap($0))
     }
-    setting.differences = { StateDifference.between(unwrap($0), unwrap($1)) }
+    setting.differences = { StateDifference.changedFields(unwrap($0), unwrap($1)) }
     let plan = scenario.faultPlan
     setting.byzantineNodes = plan.byzantine
     setting.twins = plan.twins
@@ -209,14 +209,14 @@ extension Blueprint {
   }
 
   /// Builds the transition system of a scenario, with monitors for the named properties.
-  func clusterSystem(
+  func makeTransitionSystem(
     _ scenario: Scenario, _ check: CheckSettings, _ names: [String], isAround: Bool = false,
     usesHints: Bool = false
-  ) throws(CheckFailure) -> ClusterSystem {
+  ) throws(ModelCheckError) -> ClusterSystem {
     if let unsupported = scenario.firstUnsupportedField(in: check) {
       throw .unsupported(unsupported)
     }
-    let properties = try formulaProperties(scenario, names)
+    let properties = try lookUpCheckableProperties(scenario, names)
     if check.network == .set, check.budgets.drop > 0, properties.contains(where: \.isLiveness) {
       throw .unsupported(
         UnsupportedField(
@@ -231,7 +231,7 @@ extension Blueprint {
     if scripted == nil, let modelWithBehaviours, !scenario.faultPlan.coalitions.isEmpty {
       return modelWithBehaviours(cryptographer, scenario, check, properties, hints)
     }
-    return Self.model(
+    return Self.makeTransitionSystem(
       of: cluster, cryptographer, scenario, check, properties,
       due: requestTimer, views: views?(cluster), hints: hints, adversary: scripted ?? adversary,
       signatureReuse: adversary.flatMap { scripted == nil ? signatureReuse?(cluster, $0) : nil }
@@ -240,10 +240,10 @@ extension Blueprint {
 
   private func makeAdversary(
     _ scenario: Scenario, _ check: CheckSettings, _ cryptographer: CryptoProvider
-  ) throws(CheckFailure) -> Adversary? {
+  ) throws(ModelCheckError) -> Adversary? {
     let nodes = check.byzantine.nodes
     if nodes.isEmpty { return nil }
-    func unsupportedError(_ text: String) -> CheckFailure {
+    func unsupportedError(_ text: String) -> ModelCheckError {
       .unsupported(UnsupportedField("check.byzantine", text))
     }
     guard scenario.faultPlan.byzantine.isEmpty else {
@@ -269,36 +269,36 @@ extension Blueprint {
   ///
   /// Liveness weakens partial-order reduction, so it gets a separate search. The counts are those
   /// of the safety search.
-  func explore(
-    _ scenario: Scenario, _ check: CheckSettings, _ request: ModelRequest
-  ) throws(CheckFailure) -> CheckOutcome {
+  func modelCheck(
+    _ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest
+  ) throws(ModelCheckError) -> CheckOutcome {
     let livenessNames = request.properties.filter { classifyProperty(scenario, $0).isLiveness }
     if !request.options.usesPartialOrderReduction || request.search != .bfs || livenessNames.isEmpty
       || livenessNames.count == request.properties.count
     {
-      return try searchOnce(scenario, check, request)
+      return try runSingleSearch(scenario, check, request)
     }
     var (safety, liveness) = (request, request)
     (safety.properties, liveness.properties) = (
       request.properties.filter { !livenessNames.contains($0) }, livenessNames
     )
-    let first = try searchOnce(scenario, check, safety)
+    let first = try runSingleSearch(scenario, check, safety)
     return first.merged(
-      with: try searchOnce(scenario, check, liveness), inOrder: request.properties)
+      with: try runSingleSearch(scenario, check, liveness), inOrder: request.properties)
   }
 
-  private func searchOnce(
-    _ scenario: Scenario, _ check: CheckSettings, _ request: ModelRequest
-  ) throws(CheckFailure) -> CheckOutcome {
+  private func runSingleSearch(
+    _ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest
+  ) throws(ModelCheckError) -> CheckOutcome {
     let isSymmetric = request.options.usesSymmetry && !request.isAroundSchedule
-    var system = try clusterSystem(
+    var system = try makeTransitionSystem(
       scenario, isSymmetric ? check : check.withoutSymmetry, request.properties,
       isAround: request.isAroundSchedule, usesHints: request.usesHints)
     if request.isAroundSchedule { system = try restrictToSchedule(scenario, system) }
     let adversary = try makeAdversary(scenario, check, .init(mode: .ideal, seed: CheckOutcome.seed))
     let isWeakened = adversary?.forgers.contains { $0.forgeries?.omitsPredictions == true } == true
     do throws(ExplorationError) {
-      var (record, scripts) = try system.search(
+      var (record, scripts) = try system.runModelCheck(
         request, scenario.name, scenario.reportedBounds(check))
       for (index, property) in record.properties.enumerated()
       where isWeakened && property.verdict != .violated {
@@ -324,9 +324,9 @@ extension Blueprint {
   }
 
   /// Looks up the named properties, and refuses any that cannot be model checked.
-  private func formulaProperties(
+  private func lookUpCheckableProperties(
     _ scenario: Scenario, _ names: [String]
-  ) throws(CheckFailure) -> [Property<N.S.Fact>] {
+  ) throws(ModelCheckError) -> [Property<N.S.Fact>] {
     let all = formulas + compileFormulas(scenario.formulas)
     var chosen: [Property<N.S.Fact>] = []
     for name in names {

@@ -77,7 +77,7 @@ public struct Blueprint<N: Node>: Sendable {
     _ views: (@Sendable (Cluster<N>) -> ViewStructure<N>)?,
     _ hints: (@Sendable (Cluster<N>) -> ReductionHints<N>)?,
     _ cluster: @escaping @Sendable (Scenario, CryptoProvider) -> Cluster<N>,
-    simulate: @escaping Simulate<ByzantineWrapper<N>>
+    simulate: @escaping SimulateFunction<ByzantineWrapper<N>>
   ) where N: Forging {
     self.properties = properties
     self.requestTimer = requestTimer
@@ -86,13 +86,14 @@ public struct Blueprint<N: Node>: Sendable {
     let names = self.behaviours.map(\.name)
     // Correct nodes are wrapped too. A second specialised simulator would add 30 s to the build.
     runSeed = { scenario, request, properties throws(ScheduleError) in
-      let cryptographer = request.cryptographer(for: scenario)
+      let cryptographer = request.makeCryptoProvider(for: scenario)
       let honest = cluster(scenario, cryptographer)
       var setup = SimulationSetup(
-        scenario, honest.withBehaviours(of: scenario, behaviours), cryptographer, properties,
+        scenario, honest.withByzantineBehaviours(of: scenario, behaviours), cryptographer,
+        properties,
         due: requestTimer
       ) { $0.node }
-      setup.injector = Self.injector(for: honest)
+      setup.injector = Self.makeMessageInjector(for: honest)
       if scenario.faultPlan.coalitions.isEmpty {
         setup.digestState = { $0.node.encode(into: &$1) }
       } else {
@@ -100,11 +101,12 @@ public struct Blueprint<N: Node>: Sendable {
       }
       return try simulate(setup, request)
     }
-    injector = { Self.injector(for: $0) }
+    injector = { Self.makeMessageInjector(for: $0) }
     modelWithBehaviours = { cryptographer, scenario, check, properties, hints in
       let honest = cluster(scenario, cryptographer)
-      return Self.model(
-        wrapped: honest.withBehaviours(of: scenario, behaviours), cryptographer, scenario, check,
+      return Self.makeTransitionSystem(
+        wrapped: honest.withByzantineBehaviours(of: scenario, behaviours), cryptographer, scenario,
+        check,
         properties,
         due: requestTimer, views: views?(honest), hints: hints)
     }
@@ -130,13 +132,13 @@ public struct Blueprint<N: Node>: Sendable {
   /// Not specialised, to save build time. The checker caches each step, so speed matters little.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  private static func model(
+  private static func makeTransitionSystem(
     wrapped: Cluster<ByzantineWrapper<N>>, _ cryptographer: CryptoProvider, _ scenario: Scenario,
     _ check: CheckSettings,
     _ properties: [Property<N.S.Fact>], due: N.S.Timer?, views: ViewStructure<N>?,
     hints: ReductionHints<N>?
   ) -> ClusterSystem where N: Forging {
-    model(
+    makeTransitionSystem(
       of: wrapped, cryptographer, scenario, check, properties, due: due,
       views: views?.adaptedToWrapper { $0.node },
       hints: hints?.adaptedToWrapper { (member: ByzantineWrapper<N>) in
@@ -145,7 +147,8 @@ public struct Blueprint<N: Node>: Sendable {
     ) { $0.node }
   }
 
-  private static func injector(for cluster: Cluster<N>) -> SimulationPlan<N.S>.MessageInjector
+  private static func makeMessageInjector(for cluster: Cluster<N>)
+    -> SimulationPlan<N.S>.MessageInjector
   where N: Forging {
     { forger, message, context in
       cluster.members[Int(forger.index)].node.signedForInjection(message, &context)
@@ -167,14 +170,14 @@ public struct Blueprint<N: Node>: Sendable {
   init(
     _ properties: [Property<N.S.Fact>], _ requestTimer: N.S.Timer?,
     _ cluster: @escaping @Sendable (Scenario, CryptoProvider) -> Cluster<N>,
-    simulate: @escaping Simulate<N>
+    simulate: @escaping SimulateFunction<N>
   ) {
     self.properties = properties
     self.requestTimer = requestTimer
     self.cluster = cluster
     behaviours = []
     runSeed = { scenario, request, properties throws(ScheduleError) in
-      let cryptographer = request.cryptographer(for: scenario)
+      let cryptographer = request.makeCryptoProvider(for: scenario)
       let setup = SimulationSetup(
         scenario, cluster(scenario, cryptographer), cryptographer, properties, due: requestTimer
       ) { $0 }
@@ -193,12 +196,13 @@ public struct Blueprint<N: Node>: Sendable {
   where Projection.Fact == N.S.Fact {
     var blueprint = self
     blueprint.facts = Projection.schema
-    blueprint.compileFormulas = { formulas in formulas.map { $0.property(projection) } }
+    blueprint.compileFormulas = { formulas in formulas.map { $0.makeProperty(projection) } }
     return blueprint
   }
 
   @usableFromInline
-  func run(_ scenario: Scenario, _ request: RunRequest) throws(ScheduleError) -> RunOutcome {
+  func simulateSeed(_ scenario: Scenario, _ request: RunRequest) throws(ScheduleError) -> RunOutcome
+  {
     try runSeed(scenario, request, properties + compileFormulas(scenario.formulas))
   }
 }

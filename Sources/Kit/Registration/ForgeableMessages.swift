@@ -28,7 +28,7 @@ struct ForgeableMessages<S: System>: Sendable {
     var observed: [S.Message] = []
     for node in members.indices.map({ NodeID($0) }) where node != forger {
       var other = members[Int(node.index)].node
-      var context = cluster.context(of: node, cryptographer)
+      var context = cluster.makeInitialContext(of: node, cryptographer)
       other.step(.start(durable: []), &context)
       for effect in context.effects {
         switch effect {
@@ -44,7 +44,7 @@ struct ForgeableMessages<S: System>: Sendable {
     for count in 0...overheard.count {
       if count > 0 { observed.append(overheard[count - 1].message) }
       let node = members[Int(forger.index)].node
-      var own = cluster.context(of: forger, cryptographer)
+      var own = cluster.makeInitialContext(of: forger, cryptographer)
       messages.append(node.signableMessages(given: observed, &own))
       badlySigned.append(node.badlySignedMessages(given: observed, &own))
     }
@@ -54,7 +54,7 @@ struct ForgeableMessages<S: System>: Sendable {
 
 extension Cluster {
   /// Makes a context for a node at time 0, outside any engine.
-  func context(of node: NodeID, _ cryptographer: CryptoProvider) -> Context<N.S> {
+  func makeInitialContext(of node: NodeID, _ cryptographer: CryptoProvider) -> Context<N.S> {
     var context = Context<N.S>(
       cryptographer: cryptographer, costs: CostModel(),
       choices: .scripted(answers: [], alternatives: []))

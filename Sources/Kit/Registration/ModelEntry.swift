@@ -19,9 +19,9 @@ public struct ModelEntry: Sendable {
   public let reductions: [String]
   /// Whether the model is a cluster of nodes.
   public let isCluster: Bool
-  public let run: @Sendable (ModelRequest) throws(ExplorationError) -> CheckRecord
+  public let run: @Sendable (ModelCheckRequest) throws(ExplorationError) -> ModelCheckResult
   /// Starts an interactive walk, given a variant's name and the values of all bounds.
-  public let walk: @Sendable (_ variant: String, _ bounds: [Int]) -> any ModelWalk
+  public let walk: @Sendable (_ variant: String, _ bounds: [Int]) -> any SteppableModel
 
   /// Registers a model.
   ///
@@ -30,7 +30,7 @@ public struct ModelEntry: Sendable {
   /// - Precondition: There is at least one variant.
   public init<Model: CompiledModel>(
     _ name: String, about: String, network: String? = nil, bounds: [ModelBound],
-    variants: [ModelVariant], engine: Engine<Model> = .shared,
+    variants: [ModelVariant], engine: SearchSpecialisation<Model> = .shared,
     make: @escaping @Sendable (_ variant: String, _ bounds: [Int]) -> Model
   ) {
     (self.name, self.about, self.network) = (name, about, network)
@@ -41,31 +41,33 @@ public struct ModelEntry: Sendable {
       (sample.independence == nil && sample.compound == nil ? [] : ["por"])
       + (sample.hasSymmetry ? ["symmetry"] : [])
     isCluster = sample is ClusterSystem
-    walk = { ModelWalker(make($0, $1)) }
+    walk = { ModelStepper(make($0, $1)) }
     run = { request throws(ExplorationError) in
       let model = make(request.variant, request.bounds)
       let named = zip(bounds, request.bounds).map { ($0.0.name, $0.1) }
-      var run = ModelCheck(engine.searches(model), request)
-      return try run.run(name, network: network, named)
+      var run = ModelCheckRunner(engine.searches(model), request)
+      return try run.checkProperties(name, network: network, named)
     }
   }
 }
 
 extension ModelEntry {
   /// Selects whether the search code is shared by all models, or compiled for one model's type.
-  public struct Engine<Model: CompiledModel>: Sendable {
-    let searches: @Sendable (Model) -> ModelSearches
+  public struct SearchSpecialisation<Model: CompiledModel>: Sendable {
+    let searches: @Sendable (Model) -> ModelSearchFunctions
 
     @usableFromInline
-    init(_ searches: @escaping @Sendable (Model) -> ModelSearches) { self.searches = searches }
+    init(_ searches: @escaping @Sendable (Model) -> ModelSearchFunctions) {
+      self.searches = searches
+    }
 
     /// The default engine, whose search code is compiled once for all models.
-    public static var shared: Self { Self { .shared($0) } }
+    public static var shared: Self { Self { .makeTypeErased($0) } }
 
     /// An engine specialised for this model, for benchmarks. It takes half a minute more to
     /// compile, and saves some nanoseconds a step.
     @inlinable
-    public static var specialised: Self { Self { ModelSearches($0) } }
+    public static var specialised: Self { Self { ModelSearchFunctions($0) } }
   }
 }
 
@@ -96,7 +98,7 @@ public struct ModelVariant: Hashable, Sendable {
 }
 
 /// The settings for one check of a model.
-public struct ModelRequest: Sendable {
+public struct ModelCheckRequest: Sendable {
   /// The search order.
   public enum Search: String, CaseIterable, Sendable {
     /// Breadth first, depth first, iterative deepening, and random walks.

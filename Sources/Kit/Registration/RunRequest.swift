@@ -39,7 +39,7 @@ public struct RunRequest: Sendable {
   /// Makes the run's signer. If the schedule injects messages, it records all signatures, so that
   /// an injected message can reuse only signatures that exist.
   @usableFromInline
-  func cryptographer(for scenario: Scenario) -> CryptoProvider {
+  func makeCryptoProvider(for scenario: Scenario) -> CryptoProvider {
     let cryptographer = CryptoProvider(mode: crypto, seed: seed)
     if (schedule ?? scenario.schedule)?.injectsMessages == true {
       cryptographer.trackIssuedSignatures()

@@ -13,7 +13,7 @@ extension SimulationPlan {
   @usableFromInline
   package init(_ scenario: Scenario, seed: UInt64, due: S.Timer?, stores: [String]) {
     self.init(seed: seed)
-    let table = LinkTable(scenario)
+    let table = LinkProfileTable(scenario)
     profiles = table.profiles
     bandwidth = scenario.bandwidth
     profile = { table.profileIndex(from: $0, to: $1) }
@@ -45,13 +45,15 @@ extension SimulationPlan {
     memoryLimit = scenario.limits.memory
     schedule = scenario.schedule
     faultWindows = scenario.faultWindows
-    planLoad(scenario, due: due)
+    configureClientLoad(scenario, due: due)
   }
 
   /// Plans the open-loop arrivals, and the measurement of all clients.
-  private mutating func planLoad(_ scenario: Scenario, due: S.Timer?) {
+  private mutating func configureClientLoad(_ scenario: Scenario, due: S.Timer?) {
     let (groups, clients) = (scenario.activeClientGroups, scenario.clientNodes)
-    if let due { loads = groups.flatMap { Self.loads(of: $0, scenario, seed: seed, due: due) } }
+    if let due {
+      loads = groups.flatMap { Self.openLoopLoadPlans(of: $0, scenario, seed: seed, due: due) }
+    }
     regions = scenario.regions.map { ($0.name, $0.value.intersection(clients)) }
       .filter { !$0.1.isEmpty }
     regions += groups.compactMap { group in group.name.map { ($0, group.nodes) } }
@@ -66,7 +68,7 @@ extension SimulationPlan {
   }
 
   private static func costModel(_ scenario: Scenario) -> CostModel {
-    do throws(CostError) {
+    do throws(CostNameError) {
       return try CostModel(scenario.costs.map { ($0.name, $0.value) })
     } catch {
       preconditionFailure("the schema names an operation that has no cost: \(error)")
@@ -84,7 +86,7 @@ extension SimulationPlan {
     }
   }
 
-  private static func loads(
+  private static func openLoopLoadPlans(
     of group: ClientGroup, _ scenario: Scenario, seed: UInt64, due: S.Timer
   ) -> [LoadPlan<S.Timer>] {
     let load = group.load
@@ -122,7 +124,7 @@ extension SimulationPlan {
 
 /// Maps each pair of nodes to its link profile. Nodes that match the same link rules share a class,
 /// which keeps the table small.
-struct LinkTable: Sendable {
+struct LinkProfileTable: Sendable {
   private(set) var profiles: [LinkProfile] = []
   /// For each node, the index of its group of nodes that match the same link rules.
   private var classes: [Int] = []
@@ -145,12 +147,14 @@ struct LinkTable: Sendable {
     }
     classCount = representatives.count
     for from in representatives {
-      for to in representatives { profileIndices.append(add(scenario.link(from: from, to: to))) }
+      for to in representatives {
+        profileIndices.append(internProfile(scenario.linkProfile(from: from, to: to)))
+      }
     }
-    profileIndices.append(add(LinkProfile()))
+    profileIndices.append(internProfile(LinkProfile()))
   }
 
-  private mutating func add(_ profile: LinkProfile) -> Int {
+  private mutating func internProfile(_ profile: LinkProfile) -> Int {
     if let known = profiles.firstIndex(of: profile) { return known }
     profiles.append(profile)
     return profiles.count - 1

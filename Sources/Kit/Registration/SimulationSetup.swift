@@ -8,7 +8,7 @@ public import Simulation
 public import TemporalLogic
 
 @usableFromInline
-typealias Simulate<N: Node> =
+typealias SimulateFunction<N: Node> =
   @Sendable (SimulationSetup<N>, RunRequest) throws(ScheduleError) -> RunOutcome
 
 /// A scenario's cluster, built and ready for the simulator.
@@ -57,13 +57,14 @@ struct SimulationSetup<N: Node> {
       })
     if let digestState { simulator.digestState = digestState }
     if request.keptEvents != nil {
-      simulator.diffStates = { [unwrap] in StateDifference.between(unwrap($0), unwrap($1)) }
+      simulator.diffStates = { [unwrap] in StateDifference.changedFields(unwrap($0), unwrap($1)) }
     }
     let record = try simulator.runToCompletion()
     var states: [(node: String, text: String)] = []
     if request.until != nil {
       for (index, member) in cluster.members.enumerated() {
-        states.append((member.name, StateText.of(unwrap(simulator[NodeID(index)]))))
+        states.append(
+          (member.name, NodeStatePrinter.multilineText(unwrap(simulator[NodeID(index)]))))
       }
     }
     var outcome = RunOutcome(record: record, captured: simulator.captured, states: states)

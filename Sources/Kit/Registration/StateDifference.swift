@@ -16,60 +16,65 @@ struct StateDifference {
 
   /// The changes from one state to another, in the order of the fields.
   @usableFromInline
-  static func between(_ before: Any, _ after: Any) -> [StateChange] {
+  static func changedFields(_ before: Any, _ after: Any) -> [StateChange] {
     var difference = StateDifference()
-    difference.compare(before, after, at: "", depth: 0)
+    difference.recordDifferences(before, after, at: "", depth: 0)
     return difference.changes
   }
 
-  private mutating func add(_ path: String, _ before: Any?, _ after: Any?) {
+  private mutating func recordChange(_ path: String, _ before: Any?, _ after: Any?) {
     guard changes.count < Self.maxChanges else { return }
     changes.append(
       StateChange(
-        path, before: before.map(StateText.line(of:)), after: after.map(StateText.line(of:))))
+        path, before: before.map(NodeStatePrinter.singleLineText(of:)),
+        after: after.map(NodeStatePrinter.singleLineText(of:))))
   }
 
-  private mutating func compare(_ before: Any, _ after: Any, at path: String, depth: Int) {
+  private mutating func recordDifferences(_ before: Any, _ after: Any, at path: String, depth: Int)
+  {
     if Self.areEqual(before, after) { return }
-    if let old = StateText.scalarText(before), let new = StateText.scalarText(after), old == new {
+    if let old = NodeStatePrinter.scalarText(before), let new = NodeStatePrinter.scalarText(after),
+      old == new
+    {
       return
     }
-    if let old = before as? any KeyedEntries, let new = after as? any KeyedEntries {
-      return compareEntries(old.entries, new.entries, at: path, depth)
+    if let old = before as? any PrintableMap, let new = after as? any PrintableMap {
+      return recordMapDifferences(old.entries, new.entries, at: path, depth)
     }
     let (old, new) = (Mirror(reflecting: before), Mirror(reflecting: after))
     guard depth < Self.maxDepth, old.displayStyle == new.displayStyle,
-      StateText.scalarText(before) == nil, StateText.scalarText(after) == nil
-    else { return add(path, before, after) }
+      NodeStatePrinter.scalarText(before) == nil, NodeStatePrinter.scalarText(after) == nil
+    else { return recordChange(path, before, after) }
     switch new.displayStyle {
     case .collection, .set, .dictionary:
-      compareElements(old.children.map(\.value), new.children.map(\.value), at: path, depth)
+      recordListDifferences(old.children.map(\.value), new.children.map(\.value), at: path, depth)
     case .optional where old.children.first != nil && new.children.first != nil:
-      compareFields(old, new, at: path, depth, isNamed: false)
-    case .optional: add(path, before, after)
+      recordFieldDifferences(old, new, at: path, depth, isNamed: false)
+    case .optional: recordChange(path, before, after)
     case .enum where old.children.first?.label != new.children.first?.label || new.children.isEmpty:
-      add(path, before, after)
+      recordChange(path, before, after)
     default:
       // Omit the name of a wrapper's only field, or of the top-level enum case, from the path.
       let isWrapper =
         new.children.count == 1 && (depth == 0 || new.displayStyle == .struct && !path.isEmpty)
-      compareFields(old, new, at: path, depth, isNamed: !isWrapper)
+      recordFieldDifferences(old, new, at: path, depth, isNamed: !isWrapper)
     }
   }
 
   /// Compares values that have the same fields.
-  private mutating func compareFields(
+  private mutating func recordFieldDifferences(
     _ old: Mirror, _ new: Mirror, at path: String, _ depth: Int, isNamed: Bool
   ) {
     for (index, (before, after)) in zip(old.children, new.children).enumerated() {
-      let name = StateText.name(of: after, at: index)
-      compare(
-        before.value, after.value, at: isNamed ? Self.join(path, name) : path, depth: depth + 1)
+      let name = NodeStatePrinter.fieldName(of: after, at: index)
+      recordDifferences(
+        before.value, after.value, at: isNamed ? Self.joinFieldPath(path, name) : path,
+        depth: depth + 1)
     }
   }
 
   /// Compares two maps key by key.
-  private mutating func compareEntries(
+  private mutating func recordMapDifferences(
     _ old: [(key: String, value: Any)], _ new: [(key: String, value: Any)], at path: String,
     _ depth: Int
   ) {
@@ -77,18 +82,18 @@ struct StateDifference {
     for (key, value) in old { removed[key] = value }
     for (key, value) in new {
       if let before = removed[key] {
-        compare(before, value, at: "\(path)[\(key)]", depth: depth + 1)
+        recordDifferences(before, value, at: "\(path)[\(key)]", depth: depth + 1)
       } else {
-        add("\(path)[\(key)]", nil, value)
+        recordChange("\(path)[\(key)]", nil, value)
       }
       removed[key] = nil
     }
-    for entry in removed { add("\(path)[\(entry.key)]", entry.value, nil) }
+    for entry in removed { recordChange("\(path)[\(entry.key)]", entry.value, nil) }
   }
 
   /// Compares two lists. An added element is named by its new index, a removed one by its old
   /// index.
-  private mutating func compareElements(
+  private mutating func recordListDifferences(
     _ old: [Any], _ new: [Any], at path: String, _ depth: Int
   ) {
     var head = 0
@@ -108,18 +113,20 @@ struct StateDifference {
         return true
       }
     }
-    if old.count != new.count { add(Self.join(path, "count"), old.count, new.count) }
+    if old.count != new.count {
+      recordChange(Self.joinFieldPath(path, "count"), old.count, new.count)
+    }
     if before.count == after.count {
       for (first, second) in zip(before, after) {
-        compare(old[first], new[second], at: "\(path)[\(second)]", depth: depth + 1)
+        recordDifferences(old[first], new[second], at: "\(path)[\(second)]", depth: depth + 1)
       }
     } else {
-      for index in before { add("\(path)[\(index)]", old[index], nil) }
-      for index in after { add("\(path)[\(index)]", nil, new[index]) }
+      for index in before { recordChange("\(path)[\(index)]", old[index], nil) }
+      for index in after { recordChange("\(path)[\(index)]", nil, new[index]) }
     }
   }
 
-  private static func join(_ path: String, _ name: String) -> String {
+  private static func joinFieldPath(_ path: String, _ name: String) -> String {
     path.isEmpty ? name : path + "." + name
   }
 

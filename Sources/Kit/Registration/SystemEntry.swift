@@ -18,10 +18,10 @@ public struct SystemEntry: Sendable {
 
   /// Model checks a scenario within the given bounds.
   public let explore:
-    @Sendable (Scenario, CheckSettings, ModelRequest) throws(CheckFailure) -> CheckOutcome
+    @Sendable (Scenario, CheckSettings, ModelCheckRequest) throws(ModelCheckError) -> CheckOutcome
   /// Starts an interactive walk through a scenario's states, with the named properties monitored.
   public let walk:
-    @Sendable (Scenario, CheckSettings, [String]) throws(CheckFailure) -> any ModelWalk
+    @Sendable (Scenario, CheckSettings, [String]) throws(ModelCheckError) -> any SteppableModel
   /// Returns whether the named property is a formula, and whether it is a liveness property.
   public let classifyProperty: @Sendable (Scenario, String) -> (isFormula: Bool, isLiveness: Bool)
 
@@ -57,12 +57,14 @@ public struct SystemEntry: Sendable {
     }
     facts = N.S.Fact.labels
     hasHints = blueprint.hints != nil
-    runSeed = { scenario, request throws(ScheduleError) in try blueprint.run(scenario, request) }
-    explore = { scenario, check, request throws(CheckFailure) in
-      try blueprint.explore(scenario, check, request)
+    runSeed = { scenario, request throws(ScheduleError) in
+      try blueprint.simulateSeed(scenario, request)
     }
-    walk = { scenario, check, properties throws(CheckFailure) in
-      ModelWalker(try blueprint.clusterSystem(scenario, check.withoutSymmetry, properties))
+    explore = { scenario, check, request throws(ModelCheckError) in
+      try blueprint.modelCheck(scenario, check, request)
+    }
+    walk = { scenario, check, properties throws(ModelCheckError) in
+      ModelStepper(try blueprint.makeTransitionSystem(scenario, check.withoutSymmetry, properties))
     }
     classifyProperty = { scenario, name in blueprint.classifyProperty(scenario, name) }
   }

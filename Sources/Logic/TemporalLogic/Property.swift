@@ -86,7 +86,7 @@ struct SingleFormulaMonitor<Fact: Sendable>: Monitor {
   mutating func observe(_ fact: Fact, _ change: FactChange, at moment: RunPosition) -> Violation? {
     monitor.observe(fact, change, at: moment)
     monitor.evaluateStep()
-    return monitor.takeViolation()?.violation
+    return monitor.popUnreportedViolation()?.violation
   }
 
   mutating func networkDidStabilise(core: NodeSet, within bound: UInt64, at moment: RunPosition) {
@@ -100,7 +100,7 @@ struct SingleFormulaMonitor<Fact: Sendable>: Monitor {
     return monitor.finalResult(0, end: moment)
   }
 
-  var memory: MonitorMemory { monitor.memory }
+  var memory: MonitorMemoryUsage { monitor.memory }
 }
 
 /// Checks one property on one run, fact by fact.
@@ -127,13 +127,13 @@ public protocol Monitor<Fact> {
   func finalResult(end moment: RunPosition) -> MonitorResult
 
   /// The monitor's memory use; zero by default.
-  var memory: MonitorMemory { get }
+  var memory: MonitorMemoryUsage { get }
 }
 
 extension Monitor {
   public mutating func runDidStart(correct: NodeSet) {}
 
-  public var memory: MonitorMemory { MonitorMemory() }
+  public var memory: MonitorMemoryUsage { MonitorMemoryUsage() }
 
   public mutating func networkDidStabilise(
     core: NodeSet, within bound: UInt64, at moment: RunPosition

@@ -118,7 +118,7 @@ extension Verdict: Canonical {
   public func encode(into writer: inout CanonicalWriter) { writer.encode(rawValue) }
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    guard let verdict = Verdict(rawValue: try reader.takeText()) else {
+    guard let verdict = Verdict(rawValue: try reader.readASCIIString()) else {
       throw .notCanonical("no verdict", at: reader.offset)
     }
     self = verdict

@@ -15,7 +15,7 @@ public enum AtomicFile {
   public static func write(
     _ bytes: [UInt8], to path: String, existing: OverwritePolicy = .replace
   ) throws(FileError) {
-    try withTemporary(for: path, isFolder: false, existing) { unfinished throws(FileError) in
+    try withTemporaryFile(for: path, isFolder: false, existing) { unfinished throws(FileError) in
       try unfinished.writeAndSync(with: bytes)
       switch existing {
       case .replace: try move(unfinished.path, to: path)
@@ -35,11 +35,11 @@ public enum AtomicFile {
     _ files: [(path: String, bytes: [UInt8])], to folder: String,
     existing: OverwritePolicy = .replace
   ) throws(FileError) {
-    try withTemporary(for: folder, isFolder: true, existing) { unfinished throws(FileError) in
+    try withTemporaryFile(for: folder, isFolder: true, existing) { unfinished throws(FileError) in
       for file in files {
         let path = Path.join(unfinished.path, file.path)
         try FileSystem.makeFolders(Path.parent(of: path))
-        try create(path, holding: file.bytes, named: Path.join(folder, file.path))
+        try createAndSyncFile(path, holding: file.bytes, named: Path.join(folder, file.path))
         try FileSystem.synchronise(folder: Path.parent(of: path))
       }
       try replaceFolder(unfinished.path, folder)
@@ -47,14 +47,14 @@ public enum AtomicFile {
   }
 
   /// Creates a temporary file or folder for `body` to fill and rename. Removes it after an error.
-  private static func withTemporary(
+  private static func withTemporaryFile(
     for path: String, isFolder: Bool, _ existing: OverwritePolicy,
     _ body: (TemporaryFile) throws(FileError) -> Void
   ) throws(FileError) {
     let created = try FileSystem.makeFolders(Path.parent(of: path))
     var temporary: TemporaryFile?
     do {
-      try checkTarget(path, existing)
+      try checkOverwriteAllowed(path, existing)
       let unfinished = try TemporaryFile(for: path, isFolder: isFolder)
       temporary = unfinished
       try body(unfinished)
@@ -84,7 +84,9 @@ public enum AtomicFile {
     }
   }
 
-  private static func checkTarget(_ path: String, _ existing: OverwritePolicy) throws(FileError) {
+  private static func checkOverwriteAllowed(_ path: String, _ existing: OverwritePolicy)
+    throws(FileError)
+  {
     switch existing {
     case .replace:
       // Refuse to replace a device or a pipe, such as `/dev/null`.
@@ -99,7 +101,7 @@ public enum AtomicFile {
   }
 
   /// Creates and syncs the file `temporary`. Errors report the final `path`.
-  private static func create(
+  private static func createAndSyncFile(
     _ temporary: String, holding bytes: [UInt8], named path: String
   ) throws(FileError) {
     // Safe: the C call only borrows the path.

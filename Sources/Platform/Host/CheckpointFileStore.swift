@@ -18,7 +18,7 @@ public struct CheckpointFileStore: BlockStore {
 
   /// The name of a user's file in the folder; nil if the folder is empty or holds a checkpoint.
   package var unrelatedFile: String? {
-    let names = (try? FileSystem.names(in: folder)) ?? []
+    let names = (try? FileSystem.entryNames(in: folder)) ?? []
     return names.contains(Self.marker) ? nil : names.first { !TemporaryFile.isTemporaryName($0) }
   }
 

@@ -95,7 +95,7 @@ public enum FileSystem {
   }
 
   /// The names in a folder, in byte order, without `.` and `..`.
-  public static func names(in folder: String) throws(FileError) -> [String] {
+  public static func entryNames(in folder: String) throws(FileError) -> [String] {
     do {
       return try FileManager.default.contentsOfDirectory(atPath: folder.isEmpty ? "." : folder)
         .sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }

@@ -28,7 +28,7 @@ public final class SpillFileStore: ScratchStore {
     let names: [String]
     do throws(FileError) {
       created = try FileSystem.makeFolders(folder)
-      names = try FileSystem.names(in: folder)
+      names = try FileSystem.entryNames(in: folder)
     } catch {
       throw .file(error)
     }
@@ -84,7 +84,7 @@ public final class SpillFileStore: ScratchStore {
 
   /// Removes the blocks and the created folders, and ignores errors. Call it once.
   public func close() {
-    for name in (try? FileSystem.names(in: folder)) ?? [] where Self.isBlockName(name) {
+    for name in (try? FileSystem.entryNames(in: folder)) ?? [] where Self.isBlockName(name) {
       try? FileSystem.remove(Path.join(folder, name))
     }
     try? FileSystem.remove(Path.join(folder, Self.marker))

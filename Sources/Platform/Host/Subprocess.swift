@@ -41,13 +41,13 @@ public struct Subprocess: Sendable {
   /// - Throws: ``FileError`` when it cannot be started or its output cannot be read.
   public func run() throws(FileError) -> Outcome {
     let output = try Pipe(executable)
-    defer { output.closeBoth() }
+    defer { output.closeBothEnds() }
     let errors = try Pipe(executable)
-    defer { errors.closeBoth() }
+    defer { errors.closeBothEnds() }
     let child = try spawn(output: output.writing, errors: errors.writing)
-    output.closeWriting()
-    errors.closeWriting()
-    let read = readBoth(output.reading, errors.reading)
+    output.closeWriteEnd()
+    errors.closeWriteEnd()
+    let read = readOutputAndErrors(output.reading, errors.reading)
     guard let exitCode = Self.wait(for: child) else {
       throw FileError("run", executable, code: errno)
     }
@@ -56,7 +56,7 @@ public struct Subprocess: Sendable {
   }
 
   /// The value of an environment variable; nil if it is unset or empty.
-  package static func environment(_ name: String) -> String? {
+  package static func environmentVariable(_ name: String) -> String? {
     ProcessInfo.processInfo.environment[name].flatMap { $0.isEmpty ? nil : $0 }
   }
 
@@ -83,7 +83,7 @@ public struct Subprocess: Sendable {
   }
 
   /// Reads both pipes as they fill, so that neither blocks the child.
-  private func readBoth(
+  private func readOutputAndErrors(
     _ output: CInt, _ errors: CInt
   ) -> (output: [UInt8], errors: [UInt8], failure: CInt) {
     var bytes: [[UInt8]] = [[], []]
@@ -121,23 +121,23 @@ final class Pipe {
   }
 
   /// The reader sees the end of the file only after every write end is closed.
-  func closeWriting() {
+  func closeWriteEnd() {
     if writing >= 0 { close(writing) }
     writing = -1
   }
 
   /// Reads zero-terminated strings until all writers have exited, and closes the pipe.
   func drainMessages() -> [String] {
-    closeWriting()
-    defer { closeBoth() }
+    closeWriteEnd()
+    defer { closeBothEnds() }
     var bytes: [UInt8] = []
     while let chunk = try? FileSystem.readChunk(reading) { bytes += chunk }
     return bytes.split(separator: 0, omittingEmptySubsequences: false).dropLast()
       .map { String(decoding: $0, as: UTF8.self) }
   }
 
-  func closeBoth() {
-    closeWriting()
+  func closeBothEnds() {
+    closeWriteEnd()
     close(reading)
   }
 }

@@ -46,7 +46,7 @@ struct TemporaryFile {
 
   /// Removes the temporary files that killed processes left in `folder`.
   static func removeAbandoned(in folder: String) throws(FileError) {
-    for name in try FileSystem.names(in: folder) where isTemporaryName(name) {
+    for name in try FileSystem.entryNames(in: folder) where isTemporaryName(name) {
       let path = Path.join(folder, name)
       if FileSystem.kind(of: path) == .other { continue }
       // Safe: the C call only borrows the path.

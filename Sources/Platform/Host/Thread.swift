@@ -15,13 +15,13 @@ struct Thread {
   /// Starts a thread; returns nil if the system cannot create it.
   init?(_ body: @escaping @Sendable () -> Void) {
     // Safe: the box is retained here, and the new thread releases it.
-    let box = unsafe Unmanaged.passRetained(Box(body))
+    let box = unsafe Unmanaged.passRetained(ClosureBox(body))
     var handle: UnsafeMutableRawPointer?
     // Safe: the closure captures nothing, and its argument is the retained box.
     let code = unsafe nocturne_start_thread(
       { argument in
         // Safe: this release balances `passRetained`.
-        let box = unsafe Unmanaged<Box>.fromOpaque(argument!).takeRetainedValue()
+        let box = unsafe Unmanaged<ClosureBox>.fromOpaque(argument!).takeRetainedValue()
         box.body()
       }, box.toOpaque(), 8 << 20, &handle)
     // Safe: the call sets the handle on success.
@@ -39,7 +39,7 @@ struct Thread {
     Self.liveCount.subtract(1, ordering: .relaxed)
   }
 
-  private final class Box: Sendable {
+  private final class ClosureBox: Sendable {
     let body: @Sendable () -> Void
 
     init(_ body: @escaping @Sendable () -> Void) { self.body = body }

@@ -17,7 +17,7 @@ public final class ThreadPool: WorkerPool {
     started = Mutex(nil)
   }
 
-  deinit { started.withLock { $0?.end() } }
+  deinit { started.withLock { $0?.stopAndJoin() } }
 
   /// Calls `body` for each number in `0..<count` in parallel, and waits for all calls.
   public func run(_ body: @escaping @Sendable (Int) -> Void) {
@@ -47,13 +47,13 @@ private struct PoolThreads {
 
   /// Calls `body(0)` on this thread, and `body(i)` on thread `i`.
   func run(_ body: @escaping @Sendable (Int) -> Void) {
-    work.begin(body, by: threads.count)
+    work.wakeThreads(body, count: threads.count)
     body(0)
-    work.finish(by: threads.count)
+    work.waitForThreads(count: threads.count)
   }
 
-  func end() {
-    work.begin(nil, by: threads.count)
+  func stopAndJoin() {
+    work.wakeThreads(nil, count: threads.count)
     for thread in threads { thread.join() }
   }
 }
@@ -73,7 +73,7 @@ private final class SharedTask: @unchecked Sendable {
   private var finishedTasks: UInt32 = 0
 
   /// Wakes the threads to call `body`. Nil makes them exit.
-  func begin(_ body: (@Sendable (Int) -> Void)?, by threads: Int) {
+  func wakeThreads(_ body: (@Sendable (Int) -> Void)?, count threads: Int) {
     self.body = body
     unsafe trapLabel = nocturne_trap_label()  // Safe: valid until `finish`.
     working.store(threads, ordering: .relaxed)
@@ -81,7 +81,7 @@ private final class SharedTask: @unchecked Sendable {
   }
 
   /// Waits until all threads have returned from `body`.
-  func finish(by threads: Int) {
+  func waitForThreads(count threads: Int) {
     if threads > 0 { finishedTasks = finished.wait(after: finishedTasks) }
     body = nil
   }

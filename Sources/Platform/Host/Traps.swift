@@ -24,13 +24,14 @@ public enum Traps {
 
   /// Records the tasks that trapped in earlier workers. Enables forking if there is only one
   /// thread.
-  static func resume(after labels: some Sequence<String>) {
+  static func registerEarlierTraps(labels: some Sequence<String>) {
     trappedLabels.withLock { $0.formUnion(labels) }
-    usesProbes.store((try? FileSystem.names(in: "/proc/self/task"))?.count == 1, ordering: .relaxed)
+    usesProbes.store(
+      (try? FileSystem.entryNames(in: "/proc/self/task"))?.count == 1, ordering: .relaxed)
   }
 
   /// Returns the result of `body`, or nil without calling it if `label` is known to trap.
-  public static func unlessTrapped<Value>(_ label: String, _ body: () -> Value) -> Value? {
+  public static func runUnlessKnownToTrap<Value>(_ label: String, _ body: () -> Value) -> Value? {
     if trappedLabels.withLock({ $0.contains(label) }) { return nil }
     // Safe: the outer label is restored before the C string is freed.
     return unsafe label.withCString { text in
@@ -45,9 +46,10 @@ public enum Traps {
   ///
   /// Does nothing unless an earlier worker trapped. `body` must have no effect outside the process,
   /// except for printing.
-  public static func probe(count: Int = 1, jobs: Int = 1, _ body: (Int) -> Void) {
+  public static func detectTrapsInForks(count: Int = 1, jobs: Int = 1, _ body: (Int) -> Void) {
     for start in stride(from: 0, to: count, by: jobs) where canProbe && !Interrupt.isRequested {
-      let probes = (start..<min(start + jobs, count)).map { index in Probe { body(index) } }
+      let probes = (start..<min(start + jobs, count)).map { index in ForkedTrapProbe { body(index) }
+      }
       let labels = probes.compactMap { $0?.waitForTrap() }
       trappedLabels.withLock { $0.formUnion(labels) }
     }
@@ -56,11 +58,11 @@ public enum Traps {
   /// Runs `body` in a forked child, and returns the last bytes that it recorded before it trapped.
   ///
   /// Returns nil if it does not trap, or if this process cannot fork safely.
-  public static func lastRecord(
-    of body: (_ record: @escaping @Sendable ([UInt8]) -> Void) -> Void
+  public static func lastRecordBeforeTrap(
+    in body: (_ record: @escaping @Sendable ([UInt8]) -> Void) -> Void
   ) -> [UInt8]? {
     guard canProbe else { return nil }
-    let probe = Probe {
+    let probe = ForkedTrapProbe {
       // Safe: every label here comes from strdup, and is freed only after it is replaced.
       unsafe nocturne_set_trap_label(strdup(""))
       body { bytes in
@@ -74,7 +76,7 @@ public enum Traps {
 }
 
 /// A forked process that runs a closure only to see whether it traps.
-private struct Probe {
+private struct ForkedTrapProbe {
   private let process: pid_t
   private let pipe: Pipe
 
@@ -85,7 +87,7 @@ private struct Probe {
       body()
       _exit(0)
     }
-    pipe.closeWriting()
+    pipe.closeWriteEnd()
   }
 
   /// Waits for the process to end, and returns the label of its trap, if any.

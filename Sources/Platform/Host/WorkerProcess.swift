@@ -27,7 +27,7 @@ public enum WorkerProcess {
   public static var hasSupervisor: Bool { supervisorState.count >= 3 }
 
   private static var supervisorState: [String] {
-    Subprocess.environment(variable)?.split(separator: separator).map(String.init) ?? []
+    Subprocess.environmentVariable(variable)?.split(separator: separator).map(String.init) ?? []
   }
 
   /// Starts workers with this program's arguments, until a worker ends without a trap.
@@ -65,7 +65,7 @@ public enum WorkerProcess {
   }
 
   /// Counts one write to standard output. Returns false if the text was printed before a restart.
-  public static func claimOutputWrite() -> Bool {
+  public static func registerWriteIfNew() -> Bool {
     output.withLock { output in
       guard let (pipe, writesToSkip) = output else { return true }
       output?.writesToSkip -= 1
@@ -103,7 +103,7 @@ public enum WorkerProcess {
     unsafe unsetenv(variable)  // Safe: the name is only borrowed. Our children are not workers.
     nocturne_become_worker(parent, pipe, backtrace)
     output.withLock { $0 = (pipe, writesToSkip) }
-    if state.count > 3 { Traps.resume(after: state[3...]) }
+    if state.count > 3 { Traps.registerEarlierTraps(labels: state[3...]) }
     return true
   }
 }

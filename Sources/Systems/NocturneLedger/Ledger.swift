@@ -48,7 +48,7 @@ public enum Ledger: System {
         }
       case .consensus(.snapshot(let snapshot)): last = max(last, snapshot.proof.slot)
       case .local(.rejections(let summary)):
-        interval = max(interval, summary.body.interval.saturated(adding: 1))
+        interval = max(interval, summary.body.interval.saturatingSum(with: 1))
       case .consensus, .local(.client): break
       }
     }

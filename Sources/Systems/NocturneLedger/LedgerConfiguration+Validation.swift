@@ -2,12 +2,12 @@ import NocturneKit
 
 extension LedgerConfiguration {
   /// Rejects settings that could make a cluster block, fork or trap. Returns the selected mutant.
-  func validated() throws(LedgerConfigurationError) -> PlantedBug? {
-    try check("replicas", replicas, 1...128)
-    try check("faults", faults, 0...64)
-    try check("clients", clients, 0...(256 - replicas))
-    try check("governors", governors, 0...64)
-    try check("governorThreshold", governorThreshold, 0...governors)
+  func validateAndResolveMutant() throws(LedgerConfigurationError) -> PlantedBug? {
+    try requireInRange("replicas", replicas, 1...128)
+    try requireInRange("faults", faults, 0...64)
+    try requireInRange("clients", clients, 0...(256 - replicas))
+    try requireInRange("governors", governors, 0...64)
+    try requireInRange("governorThreshold", governorThreshold, 0...governors)
     try checkQuorum()
     try checkLimits()
     try checkWorkload()
@@ -17,7 +17,7 @@ extension LedgerConfiguration {
     return known
   }
 
-  private func check(
+  private func requireInRange(
     _ name: String, _ value: Int, _ allowed: ClosedRange<Int>
   ) throws(LedgerConfigurationError) {
     guard allowed.contains(value) else {
@@ -26,7 +26,7 @@ extension LedgerConfiguration {
   }
 
   private func checkQuorum() throws(LedgerConfigurationError) {
-    if let quorum { try check("quorum", quorum, 1...replicas) }
+    if let quorum { try requireInRange("quorum", quorum, 1...replicas) }
     if isUnsafe { return }
     guard replicas > 3 * faults else {
       throw .tooFewReplicas(replicas: replicas, faults: faults)
@@ -41,10 +41,10 @@ extension LedgerConfiguration {
   }
 
   private func checkLimits() throws(LedgerConfigurationError) {
-    try check("window", Int(parameters.window), 1...65_536)
-    try check("batchLimit", Int(parameters.batchLimit), 1...Batch<Ledger>.commandLimit)
-    try check("checkpointInterval", Int(parameters.checkpointInterval), 1...65_536)
-    try check("lanes", Int(parameters.lanes), 1...4_096)
+    try requireInRange("window", Int(parameters.window), 1...65_536)
+    try requireInRange("batchLimit", Int(parameters.batchLimit), 1...Batch<Ledger>.commandLimit)
+    try requireInRange("checkpointInterval", Int(parameters.checkpointInterval), 1...65_536)
+    try requireInRange("lanes", Int(parameters.lanes), 1...4_096)
     guard parameters.window % parameters.checkpointInterval == 0 else {
       throw .intervalDoesNotDivideWindow(
         interval: Int(parameters.checkpointInterval), window: Int(parameters.window))
@@ -55,16 +55,18 @@ extension LedgerConfiguration {
       ("viewTimeout", timing.consensus.viewChange),
     ]
     for (name, duration) in durations {
-      try check(name, Int(clamping: duration.microseconds), 1...Int.max)
+      try requireInRange(name, Int(clamping: duration.microseconds), 1...Int.max)
     }
   }
 
   private func checkWorkload() throws(LedgerConfigurationError) {
-    try check("workload.lanes", Int(workload.lanes), 1...Int(parameters.lanes))
-    try check("workload.perLane", Int(workload.perLane), 1...RequestPool<SignedCommand>.maxPerLane)
-    try check("workload.keys", Int(workload.keys), 1...1_000_000)
-    try check("workload.valueBytes", Int(workload.valueBytes), 0...Command.payloadLimit - 256)
-    try check("workload.sessions", workload.sessions.count, 1...65_536)
+    try requireInRange("workload.lanes", Int(workload.lanes), 1...Int(parameters.lanes))
+    try requireInRange(
+      "workload.perLane", Int(workload.perLane), 1...RequestPool<SignedCommand>.maxPerLane)
+    try requireInRange("workload.keys", Int(workload.keys), 1...1_000_000)
+    try requireInRange(
+      "workload.valueBytes", Int(workload.valueBytes), 0...Command.payloadLimit - 256)
+    try requireInRange("workload.sessions", workload.sessions.count, 1...65_536)
   }
 
   private func checkNames() throws(LedgerConfigurationError) {
@@ -78,7 +80,7 @@ extension LedgerConfiguration {
     }
     for subscription in subscriptions {
       try requireDeclared(subscription.session, sessions.map(\.name))
-      try check("subscription.client", Int(subscription.client), 0...max(clients - 1, 0))
+      try requireInRange("subscription.client", Int(subscription.client), 0...max(clients - 1, 0))
     }
     // Names are map keys, so they must be unique.
     for names in [sessions.map(\.name), domains.map(\.name)] {
@@ -90,5 +92,5 @@ extension LedgerConfiguration {
   }
 
   /// Throws the first error in the configuration.
-  public func validate() throws(LedgerConfigurationError) { _ = try validated() }
+  public func validate() throws(LedgerConfigurationError) { _ = try validateAndResolveMutant() }
 }

@@ -76,7 +76,7 @@ public struct LedgerConfiguration: Sendable {
   public static func cluster(
     _ configuration: LedgerConfiguration, cryptographer: CryptoProvider
   ) throws(LedgerConfigurationError) -> Cluster<LedgerNode> {
-    let plantedBug = try configuration.validated()
+    let plantedBug = try configuration.validateAndResolveMutant()
     let replicaKeys = (0..<configuration.replicas).map {
       cryptographer.makeKey(role: "replica", index: UInt32($0))
     }
@@ -99,7 +99,7 @@ public struct LedgerConfiguration: Sendable {
       genesis: genesis, plantedBug: plantedBug, quorum: configuration.quorum,
       timing: configuration.timing,
       retention: configuration.retention, subscriptions: configuration.subscriptions)
-    cryptographer.bind(chain: setup.chain)
+    cryptographer.setChainID(to: setup.chain)
     var crypto = cryptographer
     let state = LedgerState(setup: setup, crypto: &crypto)
     let replicas = replicaKeys.enumerated().map { (index, key) -> Cluster<LedgerNode>.Member in

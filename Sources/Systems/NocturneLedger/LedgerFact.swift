@@ -16,7 +16,7 @@ public enum LedgerFact: Labelled {
   /// A client signed a command. `again` marks a possible repetition after a restart.
   case submitted(request: UInt64, command: Digest, again: Bool = false)
   /// A replica refused a request before ordering it.
-  case rejected(replica: UInt16, command: Digest, reason: Refusal.Reason)
+  case rejected(replica: UInt16, command: Digest, reason: RequestNack.Reason)
   /// A replica decided a batch for a slot.
   case ordered(replica: UInt16, slot: UInt64, batch: Digest)
   case executed(replica: UInt16, slot: UInt64, execution: Digest)
@@ -50,9 +50,9 @@ public enum LedgerFact: Labelled {
   /// A snapshot is durable at a replica. If `forgets`, the replica deletes the slots up to it.
   case snapshot(replica: UInt16, slot: UInt64, forgets: Bool = true)
   /// A replica chose the batch that a new view carries over for a slot.
-  indirect case resolved(CarriedBatch)
+  indirect case resolved(ReproposalChoice)
   /// A replica has stored a rejection of the command with this sequence number.
-  indirect case declined(NumberedCommand)
+  indirect case declined(SequencedCommand)
   /// A replica sent its PREPREPARE or PREPARE for the first time.
   case voted(replica: UInt16, view: UInt32, slot: UInt64)
 
@@ -150,7 +150,7 @@ extension LedgerFact {
 
   /// A replica's choice among the prepared batches of a slot, for a new view.
   @Canonical
-  public struct CarriedBatch: Hashable, Canonical {
+  public struct ReproposalChoice: Hashable, Canonical {
     public var replica: UInt16
     public var view: UInt32
     public var slot: UInt64
@@ -167,7 +167,7 @@ extension LedgerFact {
 
   /// A command's hash with its position in its client's lane.
   @Canonical
-  public struct NumberedCommand: Hashable, Canonical {
+  public struct SequencedCommand: Hashable, Canonical {
     public var client: PublicKey
     public var lane: UInt16
     public var number: UInt64

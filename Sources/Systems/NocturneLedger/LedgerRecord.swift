@@ -11,6 +11,6 @@ public enum LedgerRecord: Labelled {
 @Canonical
 @Labelled("REJECTSUMMARY", "CLIENT")
 public enum LocalRecord: Labelled {
-  case rejections(RejectSummary)
+  case rejections(RejectionSummary)
   case client(ClientSnapshot)
 }

@@ -81,7 +81,7 @@ public final class LedgerSetup: Canonical {
     self.init(
       genesis: try reader.decode(), plantedBug: try reader.decode(PlantedBug?.self),
       quorum: try reader.decode(Int.self), timing: try reader.decode(),
-      retention: try reader.take(), subscriptions: try reader.takeAscending())
+      retention: try reader.take(), subscriptions: try reader.decodeAscendingList())
   }
 }
 

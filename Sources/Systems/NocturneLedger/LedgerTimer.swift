@@ -12,7 +12,7 @@ public enum LedgerTimer: Labelled {
   case think(request: UInt64)
   case resend
   /// The delay before a replica sends a slot's outcomes to clients is over.
-  case fanOut(slot: UInt64, level: OutcomeReport.Level)
+  case fanOut(slot: UInt64, level: OutcomeReport.FinalityLevel)
   case request
   case viewChange
   /// The replica must write its periodic summary of rejected requests.

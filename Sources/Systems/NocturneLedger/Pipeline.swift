@@ -24,13 +24,13 @@ public struct Pipeline: Canonical {
     _ log: inout ExecutionLog<Ledger>, _ context: inout Context<Ledger>
   ) -> AdmissionResult {
     let (hash, lane) = (request.digest(&context), request.laneKey)
-    func refuse(_ reason: Refusal.Reason) -> AdmissionResult {
-      magneto.refuse(hash, reason, from: sender, epoch: nightcrawler.state.epoch, &context)
+    func refuse(_ reason: RequestNack.Reason) -> AdmissionResult {
+      magneto.refuseRequest(hash, reason, from: sender, epoch: nightcrawler.state.epoch, &context)
       return .finished
     }
     guard magneto.isWellFormed(request.command) else { return refuse(.malformed) }
     guard nightcrawler.state.keys[lane.client] != nil else { return refuse(.unknownKey) }
-    if let intake = handleDuplicate(hash, of: lane, from: sender, status, &log, &context) {
+    if let intake = handleDuplicateRequest(hash, of: lane, from: sender, status, &log, &context) {
       return intake
     }
     if nightcrawler.isSequencePruned(request) { return .finished }
@@ -39,12 +39,12 @@ public struct Pipeline: Canonical {
     if isFromClient { phoenix.recordAddress(sender, of: lane.client) }
     let queued = QueuedRequest(hash: hash, command: request)
     guard nightcrawler.enqueue(queued) else { return refuse(.busy) }
-    if isFromClient { nightcrawler.relayAndAwait(queued, status, &context) }
+    if isFromClient { nightcrawler.relayAndAwaitExecution(queued, status, &context) }
     return .queued
   }
 
   /// Handles a request that is already executed or queued. Returns nil for an unknown request.
-  mutating func handleDuplicate(
+  mutating func handleDuplicateRequest(
     _ hash: Digest, of lane: LaneKey, from sender: NodeID, _ status: ReplicaStatus,
     _ log: inout ExecutionLog<Ledger>, _ context: inout Context<Ledger>
   ) -> AdmissionResult? {
@@ -63,7 +63,7 @@ public struct Pipeline: Canonical {
     guard let queued = nightcrawler.pool.request(hash, of: lane) else { return nil }
     guard client != nil, !nightcrawler.isSequencePruned(queued.command) else { return .finished }
     // Relay again: the primary may lack the request, and the request timer may not be running.
-    nightcrawler.relayAndAwait(queued, status, &context)
+    nightcrawler.relayAndAwaitExecution(queued, status, &context)
     return .retried
   }
 }
@@ -111,12 +111,12 @@ extension Pipeline: ReplicatedApplication {
     _ context: inout Context<Ledger>
   ) -> (outcomes: [OutcomeDigest], state: Digest) {
     let (outcomes, state) = nightcrawler.execute(batch, hashes: hashes, status, &context)
-    phoenix.hold(outcomes.bodies, of: batch.slot)
+    phoenix.bufferOutcomes(outcomes.bodies, of: batch.slot)
     return (outcomes.digests, state)
   }
 
   public mutating func install(_ snapshot: Snapshot<Ledger>, _ status: ReplicaStatus) {
-    nightcrawler.install(snapshot.state, status)
+    nightcrawler.installState(snapshot.state, status)
     phoenix.restoreReplies(from: snapshot)
   }
 

@@ -20,13 +20,13 @@ public struct Replica: Canonical {
     case .received(.consensus(.have(let offer)), let sender) where offer.isForRequest:
       receive(have: offer, from: sender, &context)
     case .received(.consensus(.want(let offer)), let sender) where offer.isForRequest:
-      xavier.application.nightcrawler.sendWantedRequest(offer, to: sender, &context)
+      xavier.application.nightcrawler.sendOfferedRequest(offer, to: sender, &context)
     case .timerFired(.fanOut(let slot, let level)):
-      xavier.withApplication { $0.phoenix.publish(slot, level, &$1, &context) }
+      xavier.withApplication { $0.phoenix.publishOutcomes(slot, level, &$1, &context) }
     case .timerFired(.summary):
-      xavier.application.magneto.writeRejectSummary(epoch: xavier.configuration.epoch, &context)
+      xavier.application.magneto.writeRejectionSummary(epoch: xavier.configuration.epoch, &context)
     case .start(let durable):
-      xavier.application.magneto.recover(from: durable)
+      xavier.application.magneto.restoreSummaryInterval(from: durable)
       xavier.step(input, &context)
     case .received(.consensus, _), .timerFired, .stored, .storeFailed:
       xavier.step(input, &context)
@@ -44,12 +44,12 @@ public struct Replica: Canonical {
 
   /// Handles a request's hash: asks for the request if it is unknown, or else treats it as a retry.
   private mutating func receive(
-    have offer: Offer, from sender: NodeID, _ context: inout Context<Ledger>
+    have offer: DataOffer, from sender: NodeID, _ context: inout Context<Ledger>
   ) {
     guard case .request(let lane, let hash) = offer.subject else { return }
     let status = xavier.status
     let intake = xavier.withApplication {
-      $0.handleDuplicate(hash, of: lane, from: sender, status, &$1, &context)
+      $0.handleDuplicateRequest(hash, of: lane, from: sender, status, &$1, &context)
     }
     if intake == nil { context.send(.consensus(.want(offer)), to: sender) }
     if intake == .retried { xavier.updateRequestTimer(&context) }

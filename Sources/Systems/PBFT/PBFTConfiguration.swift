@@ -38,7 +38,7 @@ public struct PBFTConfiguration: Canonical {
   public func mutant(_ bug: PBFTMutant) -> Bool { plantedBug == bug }
   public func primary(of view: UInt32) -> UInt16 { UInt16(Int(view) % replicaCount) }
   public func isReplica(_ node: NodeID) -> Bool { Int(node.index) < replicaCount }
-  func isCheckpoint(_ slot: UInt64) -> Bool { slot % checkpointInterval == 0 }
+  func isCheckpointSlot(_ slot: UInt64) -> Bool { slot % checkpointInterval == 0 }
 
   /// The votes that prepare or commit a batch. The PREPREPARE counts as the primary's PREPARE.
   var voteQuorum: Int {

@@ -16,16 +16,16 @@ public struct PBFTReplica<Application: ReplicatedApplication>: Canonical {
 
   // Ordering.
   var window: SlotWindow<S>
-  var futureMessages: FutureMessages<S>
+  var futureMessages: FutureMessageBuffer<S>
 
   // View change.
   var views: ViewState
-  @Omissible(.timeoutState) var backoff = Backoff()
+  @Omissible(.timeoutState) var backoff = TimeoutBackoff()
 
   // Execution and checkpoints.
   public internal(set) var log: ExecutionLog<S>
-  var checkpoints = Checkpoints()
-  var snapshots = Snapshots<S>()
+  var checkpoints = CheckpointTracker()
+  var snapshots = SnapshotCache<S>()
 
   // State transfer.
   var peerProgress: PeerProgress
@@ -40,7 +40,7 @@ public struct PBFTReplica<Application: ReplicatedApplication>: Canonical {
     self.id = id
     self.application = application
     window = SlotWindow(size: Int(configuration.window))
-    futureMessages = FutureMessages(replicaCount: configuration.replicaCount)
+    futureMessages = FutureMessageBuffer(replicaCount: configuration.replicaCount)
     views = ViewState(replicaCount: configuration.replicaCount)
     log = ExecutionLog(configuration, replica: id)
     peerProgress = PeerProgress(replicaCount: configuration.replicaCount)
@@ -63,7 +63,7 @@ public struct PBFTReplica<Application: ReplicatedApplication>: Canonical {
     case .received(let wrapped, let sender):
       guard let message = S.unwrap(message: wrapped) else { return }
       if message.slot > window.highMark {
-        futureMessages.add(message, from: sender, windowSize: window.slots.count)
+        futureMessages.bufferMessage(message, from: sender, windowSize: window.slots.count)
       }
       receive(message, from: sender, &context)
     case .timerFired(let timer):

@@ -10,7 +10,7 @@ public protocol PBFTSystem: System {
   associatedtype State: Canonical
   associatedtype OutcomeHash: OutcomeCommitment = Digest
   /// A reply that a snapshot preserves when log compaction deletes its slot.
-  associatedtype CachedReply: Canonical = Unused
+  associatedtype CachedReply: Canonical = NoTimerOrRecord
 
   static func wrap(message: PBFTMessage<Self>) -> Message
   static func unwrap(message: Message) -> PBFTMessage<Self>?

@@ -27,31 +27,31 @@ extension Handover {
     /// The number of the parent block.
     var previous: Int { number > 0 ? number - 1 : number + 1 }
 
-    private static func field(_ index: Int) -> BitField { Layout.got[index % 8] }
+    private static func bitFieldOfBlock(_ index: Int) -> BitField { StateBitLayout.got[index % 8] }
 
-    func append(to row: inout MutableSpan<UInt32>) {
-      let index = Int(row[Layout.gotCount])
+    func append(toState row: inout MutableSpan<UInt32>) {
+      let index = Int(row[StateBitLayout.gotCount])
       precondition(index < 16, "more than sixteen blocks were taken")
       let code = UInt32(number > 0 ? number : -number | 8)
-      Self.field(index).write(code, into: &row[2 + index / 8])
-      row[Layout.gotCount] += 1
+      Self.bitFieldOfBlock(index).write(code, into: &row[2 + index / 8])
+      row[StateBitLayout.gotCount] += 1
     }
 
     /// Reads the accepted block at `index`, counted from 0.
     init(at index: Int, of row: Span<UInt32>) {
-      let code = Int(Self.field(index).read(row[2 + index / 8]))
+      let code = Int(Self.bitFieldOfBlock(index).read(row[2 + index / 8]))
       self.init(code & 7, isForged: code & 8 != 0)
     }
 
     /// The number of the last accepted block; 0 if there is none.
-    static func last(of row: Span<UInt32>) -> Int {
-      let count = Int(row[Layout.gotCount])
+    static func lastBlockNumber(inState row: Span<UInt32>) -> Int {
+      let count = Int(row[StateBitLayout.gotCount])
       return count == 0 ? 0 : AcceptedBlock(at: count - 1, of: row).number
     }
 
     /// The numbers of all accepted blocks, in order.
-    static func decodeAll(from row: Span<UInt32>) -> [Int] {
-      (0..<Int(row[Layout.gotCount])).map { AcceptedBlock(at: $0, of: row).number }
+    static func decodeBlockNumbers(fromState row: Span<UInt32>) -> [Int] {
+      (0..<Int(row[StateBitLayout.gotCount])).map { AcceptedBlock(at: $0, of: row).number }
     }
   }
 }

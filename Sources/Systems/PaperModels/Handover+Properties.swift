@@ -35,37 +35,41 @@ extension Handover {
   }
 
   public func truePropositions(in row: Span<UInt32>) -> UInt64 {
-    let got = AcceptedBlock.decodeAll(from: row)
+    let got = AcceptedBlock.decodeBlockNumbers(fromState: row)
     let isLinked = got.indices.allSatisfy {
       got[$0] < 0 || got[$0] - 1 == ($0 == 0 ? 0 : got[$0 - 1])
     }
     let differ = got.indices.allSatisfy { !got[..<$0].contains(got[$0]) }
-    let held = (1...blocks).filter { row[Layout.held] &>> UInt32($0 - 1) & 1 == 1 }
+    let held = (1...blocks).filter { row[StateBitLayout.held] &>> UInt32($0 - 1) & 1 == 1 }
     let isOldAndNew =
       held.contains { $0 <= got.count } && held.contains { $0 > got.count + 1 }
     var letter: UInt64 =
       (isLinked ? 1 : 0) | (got.allSatisfy { $0 > 0 } ? 2 : 0) | (differ ? 4 : 0)
-      | (row[Layout.halted] == 0 ? 8 : 0) | (isOldAndNew ? 16 : 0) | (got.count >= blocks ? 32 : 0)
+      | (row[StateBitLayout.halted] == 0 ? 8 : 0) | (isOldAndNew ? 16 : 0)
+      | (got.count >= blocks ? 32 : 0)
     // Set the propositions `committed1` to `committed<head>`.
-    letter |= (1 << UInt64(row[Layout.head]) - 1) << 6
+    letter |= (1 << UInt64(row[StateBitLayout.head]) - 1) << 6
     for block in got where block > 0 { letter |= 1 << UInt64(5 + blocks + block) }
     return letter
   }
 
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
-    let queue = BlockQueue(word: row[Layout.q])
-    let held = (1...blocks).filter { row[Layout.held] &>> UInt32($0 - 1) & 1 == 1 }
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
+    let queue = BlockQueue(word: row[StateBitLayout.q])
+    let held = (1...blocks).filter { row[StateBitLayout.held] &>> UInt32($0 - 1) & 1 == 1 }
     return [
-      ModelVariable("head", "\(row[Layout.head])"),
-      ModelVariable("pc", Phase.names[Int(row[Layout.pc])]),
-      ModelVariable("q", TLASyntax.sequence((0..<queue.count).map { "\(queue[$0])" })),
-      ModelVariable("held", TLASyntax.set(held.map(String.init))),
-      ModelVariable("got", TLASyntax.sequence(AcceptedBlock.decodeAll(from: row).map(String.init))),
-      ModelVariable("halted", TLASyntax.boolean(row[Layout.halted] == 1)),
+      ModelVariable("head", "\(row[StateBitLayout.head])"),
+      ModelVariable("pc", SubscriberPhase.names[Int(row[StateBitLayout.pc])]),
+      ModelVariable("q", TLASyntax.formatSequence((0..<queue.count).map { "\(queue[$0])" })),
+      ModelVariable("held", TLASyntax.formatSet(held.map(String.init))),
+      ModelVariable(
+        "got",
+        TLASyntax.formatSequence(AcceptedBlock.decodeBlockNumbers(fromState: row).map(String.init))),
+      ModelVariable("halted", TLASyntax.formatBoolean(row[StateBitLayout.halted] == 1)),
       ModelVariable(
         "budget",
-        TLASyntax.record([
-          ("losses", "\(row[Layout.losses])"), ("duplicates", "\(row[Layout.duplicates])"),
+        TLASyntax.formatRecord([
+          ("losses", "\(row[StateBitLayout.losses])"),
+          ("duplicates", "\(row[StateBitLayout.duplicates])"),
         ])),
     ]
   }

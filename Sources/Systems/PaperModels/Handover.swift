@@ -17,7 +17,7 @@ public struct Handover: CompiledModel {
   }
 
   /// The faults of the network and of the history sources. By default there are none.
-  public struct Environment: Hashable, Sendable {
+  public struct FaultAssumptions: Hashable, Sendable {
     /// Whether live blocks arrive in order.
     public var isFifo = true
     /// Whether a history source may forge a block in its answer.
@@ -31,10 +31,10 @@ public struct Handover: CompiledModel {
   /// The number of blocks to commit, from 1 to 6.
   public let blocks: Int
   public let variant: Variant
-  public let environment: Environment
+  public let environment: FaultAssumptions
   public let fairness: [ActionFairness]
 
-  public init(blocks: Int, variant: Variant, environment: Environment = Environment()) {
+  public init(blocks: Int, variant: Variant, environment: FaultAssumptions = FaultAssumptions()) {
     precondition((1...6).contains(blocks), "\(blocks) blocks")
     let budgets = [environment.losses, environment.duplicates]
     precondition(budgets.allSatisfy { (0...2).contains($0) }, "\(environment)")
@@ -55,12 +55,12 @@ public struct Handover: CompiledModel {
     static let (deliverLive, receive, fetch, honestFetch, deliver) = (5, 6, 7, 8, 9)
   }
 
-  enum Phase {
+  enum SubscriberPhase {
     static let names = ["new", "read", "holding", "live"]
     static let (new, read, holding, live): (UInt32, UInt32, UInt32, UInt32) = (0, 1, 2, 3)
   }
 
-  enum Layout {
+  enum StateBitLayout {
     static let head = BitField(0, from: 0, bits: 3)
     static let pc = BitField(0, from: 3, bits: 2)
     static let halted = BitField(0, from: 5, bits: 1)
@@ -81,57 +81,60 @@ public struct Handover: CompiledModel {
 
   public func appendInitialStates(to buffer: inout SuccessorBuffer) {
     buffer.emit(ActionID.commit, copying: [0, 0, 0, 0].span) {
-      $0[Layout.losses] = UInt32(environment.losses)
-      $0[Layout.duplicates] = UInt32(environment.duplicates)
+      $0[StateBitLayout.losses] = UInt32(environment.losses)
+      $0[StateBitLayout.duplicates] = UInt32(environment.duplicates)
     }
   }
 
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    let pc = row[Layout.pc]
-    let queue = BlockQueue(word: row[Layout.q])
-    if row[Layout.head] < blocks {
-      let isSubscribed = pc == Phase.live || pc == Phase.holding
+    let pc = row[StateBitLayout.pc]
+    let queue = BlockQueue(word: row[StateBitLayout.q])
+    if row[StateBitLayout.head] < blocks {
+      let isSubscribed = pc == SubscriberPhase.live || pc == SubscriberPhase.holding
       buffer.emit(ActionID.commit, copying: row) {
-        $0[Layout.head] += 1
-        if isSubscribed { $0[Layout.q] = queue.appending(row[Layout.head] + 1).word }
+        $0[StateBitLayout.head] += 1
+        if isSubscribed {
+          $0[StateBitLayout.q] = queue.appending(row[StateBitLayout.head] + 1).word
+        }
       }
     }
-    appendNetworkFaults(of: row, queue, to: &buffer)
-    if pc == (variant == .published ? Phase.read : Phase.new) {
+    appendNetworkFaultSteps(of: row, queue, to: &buffer)
+    if pc == (variant == .published ? SubscriberPhase.read : SubscriberPhase.new) {
       buffer.emit(ActionID.subscribe, copying: row) {
-        $0[Layout.pc] = variant == .published ? Phase.live : Phase.holding
+        $0[StateBitLayout.pc] =
+          variant == .published ? SubscriberPhase.live : SubscriberPhase.holding
       }
     }
     if variant == .published {
-      if pc == Phase.new { appendHistoryReads(of: row, to: &buffer) }
-      if pc == Phase.live, row[Layout.halted] == 0 {
-        appendLiveDeliveries(of: row, queue, to: &buffer)
+      if pc == SubscriberPhase.new { appendReadHistorySteps(of: row, to: &buffer) }
+      if pc == SubscriberPhase.live, row[StateBitLayout.halted] == 0 {
+        appendLiveDeliverySteps(of: row, queue, to: &buffer)
       }
-    } else if pc == Phase.holding || pc == Phase.live {
+    } else if pc == SubscriberPhase.holding || pc == SubscriberPhase.live {
       for index in deliverableIndices(queue) {
         buffer.emit(ActionID.receive, copying: row) {
-          $0[Layout.q] = queue.removing(index).word
-          $0[Layout.held] |= 1 &<< (queue[index] - 1)
+          $0[StateBitLayout.q] = queue.removing(index).word
+          $0[StateBitLayout.held] |= 1 &<< (queue[index] - 1)
         }
       }
-      appendFetches(of: row, to: &buffer)
-      if pc == Phase.live { appendDeliveries(of: row, to: &buffer) }
+      appendFetchBlockSteps(of: row, to: &buffer)
+      if pc == SubscriberPhase.live { appendBufferedDeliverySteps(of: row, to: &buffer) }
     }
   }
 
-  private func appendNetworkFaults(
+  private func appendNetworkFaultSteps(
     of row: Span<UInt32>, _ queue: BlockQueue, to buffer: inout SuccessorBuffer
   ) {
-    for index in 0..<queue.count where row[Layout.losses] > 0 {
+    for index in 0..<queue.count where row[StateBitLayout.losses] > 0 {
       buffer.emit(ActionID.lose, copying: row) {
-        $0[Layout.q] = queue.removing(index).word
-        $0[Layout.losses] -= 1
+        $0[StateBitLayout.q] = queue.removing(index).word
+        $0[StateBitLayout.losses] -= 1
       }
     }
-    for index in 0..<queue.count where row[Layout.duplicates] > 0 {
+    for index in 0..<queue.count where row[StateBitLayout.duplicates] > 0 {
       buffer.emit(ActionID.duplicate, copying: row) {
-        $0[Layout.q] = queue.appending(queue[index]).word
-        $0[Layout.duplicates] -= 1
+        $0[StateBitLayout.q] = queue.appending(queue[index]).word
+        $0[StateBitLayout.duplicates] -= 1
       }
     }
   }
@@ -142,28 +145,32 @@ public struct Handover: CompiledModel {
 
   // MARK: The subscriber as the paper describes it
 
-  private func appendHistoryReads(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    let head = Int(row[Layout.head])
+  private func appendReadHistorySteps(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
+    let head = Int(row[StateBitLayout.head])
     // `forged` is the number of the forged block, or 0 for an honest answer.
     for forged in 0...(environment.hasByzantineSources ? head : 0) {
       buffer.emit(ActionID.readHistory, copying: row) {
         for block in 0..<head {
-          AcceptedBlock(block + 1, isForged: block + 1 == forged).append(to: &$0)
+          AcceptedBlock(block + 1, isForged: block + 1 == forged).append(toState: &$0)
         }
-        $0[Layout.pc] = Phase.read
+        $0[StateBitLayout.pc] = SubscriberPhase.read
       }
     }
   }
 
-  private func appendLiveDeliveries(
+  private func appendLiveDeliverySteps(
     of row: Span<UInt32>, _ queue: BlockQueue, to buffer: inout SuccessorBuffer
   ) {
-    let last = AcceptedBlock.last(of: row)
+    let last = AcceptedBlock.lastBlockNumber(inState: row)
     for index in deliverableIndices(queue) {
       let block = AcceptedBlock(Int(queue[index]))
       buffer.emit(ActionID.deliverLive, copying: row) {
-        $0[Layout.q] = queue.removing(index).word
-        if block.previous == last { block.append(to: &$0) } else { $0[Layout.halted] = 1 }
+        $0[StateBitLayout.q] = queue.removing(index).word
+        if block.previous == last {
+          block.append(toState: &$0)
+        } else {
+          $0[StateBitLayout.halted] = 1
+        }
       }
     }
   }
@@ -171,13 +178,13 @@ public struct Handover: CompiledModel {
   // MARK: The repaired subscriber
 
   /// Fetches the blocks after the last accepted one, from a source that may lag behind.
-  private func appendFetches(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    let (first, head) = (Int(row[Layout.gotCount]), Int(row[Layout.head]))
+  private func appendFetchBlockSteps(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
+    let (first, head) = (Int(row[StateBitLayout.gotCount]), Int(row[StateBitLayout.head]))
     if first > head { return }
-    for end in first...head where end > first || row[Layout.pc] == Phase.holding {
+    for end in first...head where end > first || row[StateBitLayout.pc] == SubscriberPhase.holding {
       buffer.emit(end > first ? ActionID.honestFetch : ActionID.fetch, copying: row) {
-        for block in first..<end { AcceptedBlock(block + 1).append(to: &$0) }
-        $0[Layout.pc] = Phase.live
+        for block in first..<end { AcceptedBlock(block + 1).append(toState: &$0) }
+        $0[StateBitLayout.pc] = SubscriberPhase.live
       }
       // Each forged answer is rejected. These stuttering steps keep the counts equal to TLC's.
       if environment.hasByzantineSources {
@@ -186,13 +193,13 @@ public struct Handover: CompiledModel {
     }
   }
 
-  private func appendDeliveries(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    let last = AcceptedBlock.last(of: row)
-    for block in 1...blocks where row[Layout.held] &>> UInt32(block - 1) & 1 == 1 {
+  private func appendBufferedDeliverySteps(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
+    let last = AcceptedBlock.lastBlockNumber(inState: row)
+    for block in 1...blocks where row[StateBitLayout.held] &>> UInt32(block - 1) & 1 == 1 {
       if block > last + 1 { continue }
       buffer.emit(ActionID.deliver, copying: row) {
-        $0[Layout.held] &= ~(1 &<< UInt32(block - 1))
-        if block == last + 1 || variant == .noDrop { AcceptedBlock(block).append(to: &$0) }
+        $0[StateBitLayout.held] &= ~(1 &<< UInt32(block - 1))
+        if block == last + 1 || variant == .noDrop { AcceptedBlock(block).append(toState: &$0) }
       }
     }
   }

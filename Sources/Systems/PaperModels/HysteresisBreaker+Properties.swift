@@ -38,22 +38,26 @@ extension HysteresisBreaker {
   }
 
   public func truePropositions(in row: Span<UInt32>) -> UInt64 {
-    let mode = row[Layout.mode]
-    let hasBurst = row[Layout.polled] == 1 && failureCount(of: row[1]) > thresholds.tooMany
-    let isLate = hasBurst && row[Layout.dwell] >= thresholds.hold && mode == Mode.synced
-    return (isLate ? 0 : 16) | (row[Layout.fails] > 0 || mode == Mode.synced ? 32 : 0)
+    let mode = row[StateBitLayout.mode]
+    let hasBurst =
+      row[StateBitLayout.polled] == 1 && failureCount(inWindow: row[1]) > thresholds.tooMany
+    let isLate = hasBurst && row[StateBitLayout.dwell] >= thresholds.hold && mode == Mode.synced
+    return (isLate ? 0 : 16) | (row[StateBitLayout.fails] > 0 || mode == Mode.synced ? 32 : 0)
       | (mode == Mode.degraded ? 64 : 0) | (mode == Mode.synced ? 128 : 0)
   }
 
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     [
-      ModelVariable("mode", Mode.names[Int(row[Layout.mode])]),
-      ModelVariable("fails", "\(row[Layout.fails])"), ModelVariable("age", "\(row[Layout.age])"),
+      ModelVariable("mode", Mode.names[Int(row[StateBitLayout.mode])]),
+      ModelVariable("fails", "\(row[StateBitLayout.fails])"),
+      ModelVariable("age", "\(row[StateBitLayout.age])"),
       ModelVariable(
-        "window", TLASyntax.sequence((0..<window).map { "\(row[Layout.window[$0]])" })),
-      ModelVariable("dwell", "\(row[Layout.dwell])"), ModelVariable("calm", "\(row[Layout.calm])"),
-      ModelVariable("quiet", "\(row[Layout.quiet])"),
-      ModelVariable("polled", TLASyntax.boolean(row[Layout.polled] == 1)),
+        "window", TLASyntax.formatSequence((0..<window).map { "\(row[StateBitLayout.window[$0]])" })
+      ),
+      ModelVariable("dwell", "\(row[StateBitLayout.dwell])"),
+      ModelVariable("calm", "\(row[StateBitLayout.calm])"),
+      ModelVariable("quiet", "\(row[StateBitLayout.quiet])"),
+      ModelVariable("polled", TLASyntax.formatBoolean(row[StateBitLayout.polled] == 1)),
     ]
   }
 }

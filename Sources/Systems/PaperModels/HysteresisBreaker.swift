@@ -64,7 +64,7 @@ public struct HysteresisBreaker: CompiledModel {
     static let (synced, verified, degraded): (UInt32, UInt32, UInt32) = (0, 1, 2)
   }
 
-  enum Layout {
+  enum StateBitLayout {
     static let mode = BitField(0, from: 0, bits: 2)
     static let fails = BitField(0, from: 2, bits: 3)
     static let age = BitField(0, from: 5, bits: 3)
@@ -88,70 +88,81 @@ public struct HysteresisBreaker: CompiledModel {
   private var maxAge: UInt32 { UInt32(max(thresholds.duration, thresholds.recovery)) + 1 }
 
   /// The number of failures in the sliding window.
-  func failureCount(of word: UInt32) -> UInt32 {
-    (0..<window).reduce(0) { $0 + Layout.window[$1].read(word) }
+  func failureCount(inWindow word: UInt32) -> UInt32 {
+    (0..<window).reduce(0) { $0 + StateBitLayout.window[$1].read(word) }
   }
 
   public func appendInitialStates(to buffer: inout SuccessorBuffer) {
-    buffer.emit(ActionID.poll, copying: [0, 0].span) { $0[Layout.age] = maxAge }
+    buffer.emit(ActionID.poll, copying: [0, 0].span) { $0[StateBitLayout.age] = maxAge }
   }
 
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     let calmest = UInt32(thresholds.calm)
-    if row[Layout.fails] < failures {
+    if row[StateBitLayout.fails] < failures {
       buffer.emit(ActionID.fail, copying: row) {
-        $0[Layout.fails] += 1
-        $0[Layout.age] = 0
-        $0[Layout.window] += 1
-        if failureCount(of: $0[1]) > calmest { $0[Layout.calm] = 0 }
-        ($0[Layout.quiet], $0[Layout.polled]) = (0, 0)
+        $0[StateBitLayout.fails] += 1
+        $0[StateBitLayout.age] = 0
+        $0[StateBitLayout.window] += 1
+        if failureCount(inWindow: $0[1]) > calmest { $0[StateBitLayout.calm] = 0 }
+        ($0[StateBitLayout.quiet], $0[StateBitLayout.polled]) = (0, 0)
       }
     }
-    if row[Layout.polled] == 1 {
+    if row[StateBitLayout.polled] == 1 {
       buffer.emit(ActionID.tick, copying: row) {
-        $0[Layout.age] = min(row[Layout.age] + 1, maxAge)
+        $0[StateBitLayout.age] = min(row[StateBitLayout.age] + 1, maxAge)
         let past: UInt32 = window == 8 ? ~0 : 1 &<< UInt32(4 * window) - 1
         $0[1] = row[1] &<< 4 & past
-        let weight = failureCount(of: $0[1])
+        let weight = failureCount(inWindow: $0[1])
         let recovery = UInt32(thresholds.recovery)
-        $0[Layout.dwell] = min(row[Layout.dwell] + 1, UInt32(thresholds.hold))
-        $0[Layout.calm] = weight > calmest ? 0 : min(row[Layout.calm] + 1, recovery)
-        $0[Layout.quiet] = weight > 0 ? 0 : min(row[Layout.quiet] + 1, recovery)
-        $0[Layout.polled] = 0
+        $0[StateBitLayout.dwell] = min(row[StateBitLayout.dwell] + 1, UInt32(thresholds.hold))
+        $0[StateBitLayout.calm] = weight > calmest ? 0 : min(row[StateBitLayout.calm] + 1, recovery)
+        $0[StateBitLayout.quiet] = weight > 0 ? 0 : min(row[StateBitLayout.quiet] + 1, recovery)
+        $0[StateBitLayout.polled] = 0
       }
     } else {
       let mode = isRepaired ? nextModeAsRepaired(row) : nextModeAsPublished(row)
       buffer.emit(ActionID.poll, copying: row, pulses: transitionPropositions(row, to: mode)) {
-        if mode != row[Layout.mode] { ($0[Layout.mode], $0[Layout.dwell]) = (mode, 0) }
-        $0[Layout.polled] = 1
+        if mode != row[StateBitLayout.mode] {
+          ($0[StateBitLayout.mode], $0[StateBitLayout.dwell]) = (mode, 0)
+        }
+        $0[StateBitLayout.polled] = 1
       }
     }
   }
 
   private func nextModeAsPublished(_ row: Span<UInt32>) -> UInt32 {
-    if row[Layout.fails] > thresholds.tooMany, row[Layout.age] > thresholds.duration {
+    if row[StateBitLayout.fails] > thresholds.tooMany, row[StateBitLayout.age] > thresholds.duration
+    {
       return Mode.degraded
     }
-    if row[Layout.fails] == 0, row[Layout.age] > thresholds.recovery { return Mode.verified }
-    return row[Layout.mode]
+    if row[StateBitLayout.fails] == 0, row[StateBitLayout.age] > thresholds.recovery {
+      return Mode.verified
+    }
+    return row[StateBitLayout.mode]
   }
 
   private func nextModeAsRepaired(_ row: Span<UInt32>) -> UInt32 {
-    let mode = row[Layout.mode]
-    if row[Layout.dwell] < thresholds.hold { return mode }
-    if mode != Mode.degraded, failureCount(of: row[1]) > thresholds.tooMany { return Mode.degraded }
-    if mode == Mode.degraded, row[Layout.calm] >= thresholds.recovery { return Mode.verified }
-    if mode == Mode.verified, row[Layout.quiet] >= thresholds.recovery { return Mode.synced }
+    let mode = row[StateBitLayout.mode]
+    if row[StateBitLayout.dwell] < thresholds.hold { return mode }
+    if mode != Mode.degraded, failureCount(inWindow: row[1]) > thresholds.tooMany {
+      return Mode.degraded
+    }
+    if mode == Mode.degraded, row[StateBitLayout.calm] >= thresholds.recovery {
+      return Mode.verified
+    }
+    if mode == Mode.verified, row[StateBitLayout.quiet] >= thresholds.recovery {
+      return Mode.synced
+    }
     return mode
   }
 
   /// The propositions that hold on the transition to mode `next`.
   private func transitionPropositions(_ row: Span<UInt32>, to next: UInt32) -> UInt64 {
-    let mode = row[Layout.mode]
+    let mode = row[StateBitLayout.mode]
     if mode == next { return 0 }
-    let isCalm = failureCount(of: row[1]) <= thresholds.tooMany
+    let isCalm = failureCount(inWindow: row[1]) <= thresholds.tooMany
     return (next == Mode.degraded && isCalm ? TransitionProposition.trips : 0)
-      | (row[Layout.dwell] < thresholds.hold ? TransitionProposition.flaps : 0)
+      | (row[StateBitLayout.dwell] < thresholds.hold ? TransitionProposition.flaps : 0)
       | (mode == Mode.degraded ? TransitionProposition.leaves : 0)
       | (next == Mode.synced ? TransitionProposition.returns : 0)
   }

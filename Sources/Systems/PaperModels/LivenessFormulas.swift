@@ -123,10 +123,10 @@ public struct LivenessFormulas: CompiledModel {
     return letter
   }
 
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     let names = TLASyntax.numberedNames("m", commands)
     return ["submitting", "submitted", "final", "discarded"].enumerated().map { part, name in
-      ModelVariable(name, TLASyntax.set(row[0] >> UInt32(8 * part), of: names))
+      ModelVariable(name, TLASyntax.formatSet(row[0] >> UInt32(8 * part), of: names))
     }
   }
 }

@@ -5,16 +5,18 @@ extension MtorGossip {
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     let all = size.intents + size.forged
     for intent in 0..<size.intents {
-      let origin = nodeState(row, intent)
+      let origin = packedNodeState(row, intent)
       // Issue each intent once, when its origin is up and has no pending update.
       if row[3] >> UInt32(16 + intent) & 1 == 1 || origin & 0x7000 != 0x4000 { continue }
-      emitLogAndForward(intent, intent, from: intent, removing: 0, row, &buffer, action: intent)
+      appendLogAndForwardStep(
+        intent, intent, from: intent, removing: 0, row, &buffer, action: intent)
     }
     for intent in size.intents..<all where messagesInTransit(row, intent) == 0 {
-      for target in 0..<size.nodes where !hasLogged(nodeState(row, target), intent) {
+      for target in 0..<size.nodes where !hasLogged(packedNodeState(row, target), intent) {
         for sender in 0..<size.nodes where areNeighbours(target, sender) {
           buffer.emit(intent, copying: row) {
-            updateMessages(&$0, intent, removing: 0, adding: 1 << UInt32(4 * target + sender))
+            updateMessagesInTransit(
+              &$0, intent, removing: 0, adding: 1 << UInt32(4 * target + sender))
           }
         }
       }
@@ -27,7 +29,7 @@ extension MtorGossip {
         let message = rest & (~rest &+ 1)
         rest ^= message
         buffer.emit(all + 5 * size.nodes, copying: row) {
-          updateMessages(&$0, intent, removing: message, adding: 0)
+          updateMessagesInTransit(&$0, intent, removing: message, adding: 0)
           $0[3] -= 1 << 18
         }
       }
@@ -46,7 +48,7 @@ extension MtorGossip {
     of row: Span<UInt32>, _ number: Int, _ action: Int, _ buffer: inout SuccessorBuffer
   ) {
     let (word, shift) = (number >> 1, UInt32(16 * (number & 1)))
-    let state = nodeState(row, number)
+    let state = packedNodeState(row, number)
     if state & 0x4000 == 0 {
       buffer.emit(action + 4, copying: row) { $0[word] |= 0x4000 << shift }
       return
@@ -59,7 +61,7 @@ extension MtorGossip {
         $0[word] = $0[word] & ~(0x3000 << shift) + 1 << (shift + 4 + 2 * busy)
       }
     }
-    if variant == .repaired { appendPulls(of: row, number, action + 2, &buffer) }
+    if variant == .repaired { appendAntiEntropySteps(of: row, number, action + 2, &buffer) }
     if row[3] >> 20 & 3 != 0 {
       buffer.emit(action + 3, copying: row) {
         $0[word] &= ~(0x7000 << shift)
@@ -72,7 +74,7 @@ extension MtorGossip {
   func appendReceiveSteps(
     of row: Span<UInt32>, _ number: Int, _ action: Int, _ buffer: inout SuccessorBuffer
   ) {
-    let state = nodeState(row, number)
+    let state = packedNodeState(row, number)
     for intent in 0..<(size.intents + size.forged) {
       let senders = messagesInTransit(row, intent) >> UInt32(4 * number) & 15
       if senders == 0 { continue }
@@ -82,10 +84,10 @@ extension MtorGossip {
         let message: UInt32 = 1 << UInt32(4 * number + sender)
         if isDropped {
           buffer.emit(action, copying: row) {
-            updateMessages(&$0, intent, removing: message, adding: 0)
+            updateMessagesInTransit(&$0, intent, removing: message, adding: 0)
           }
         } else {
-          emitLogAndForward(
+          appendLogAndForwardStep(
             intent, number, from: sender, removing: message, row, &buffer, action: action)
         }
       }
@@ -95,20 +97,20 @@ extension MtorGossip {
   /// Anti-entropy: a node requests a missing intent from a neighbour, unless it is already in
   /// transit.
   @inlinable
-  func appendPulls(
+  func appendAntiEntropySteps(
     of row: Span<UInt32>, _ number: Int, _ action: Int, _ buffer: inout SuccessorBuffer
   ) {
-    let state = nodeState(row, number)
+    let state = packedNodeState(row, number)
     for intent in 0..<size.intents {
       if hasLogged(state, intent) || messagesInTransit(row, intent) >> UInt32(4 * number) & 15 != 0
       {
         continue
       }
       for other in 0..<size.nodes where areNeighbours(number, other) {
-        let neighbour = nodeState(row, other)
+        let neighbour = packedNodeState(row, other)
         guard neighbour & 0x4000 != 0, hasLogged(neighbour, intent) else { continue }
         buffer.emit(action, copying: row) {
-          updateMessages(&$0, intent, removing: 0, adding: 1 << UInt32(4 * number + other))
+          updateMessagesInTransit(&$0, intent, removing: 0, adding: 1 << UInt32(4 * number + other))
         }
       }
     }
@@ -119,7 +121,7 @@ extension MtorGossip {
   /// `message` is the bit of the consumed message. If the node issues the intent itself, `message`
   /// is 0 and `sender` is the node.
   @inlinable
-  func emitLogAndForward(
+  func appendLogAndForwardStep(
     _ intent: Int, _ number: Int, from sender: Int, removing message: UInt32, _ row: Span<UInt32>,
     _ buffer: inout SuccessorBuffer, action: Int
   ) {
@@ -128,7 +130,7 @@ extension MtorGossip {
     switch variant {
     case .published:
       // The published algorithm reads its neighbours' logs directly.
-      for other in 0..<size.nodes where hasLogged(nodeState(row, other), intent) {
+      for other in 0..<size.nodes where hasLogged(packedNodeState(row, other), intent) {
         targets &= ~(1 << UInt32(other))
       }
       added += UInt32(intent + 1) << 12
@@ -141,7 +143,7 @@ extension MtorGossip {
     let isIssued = action < size.intents
     buffer.emit(action, copying: row) {
       $0[number >> 1] += added << UInt32(16 * (number & 1))
-      updateMessages(&$0, intent, removing: message, adding: spread << UInt32(number))
+      updateMessagesInTransit(&$0, intent, removing: message, adding: spread << UInt32(number))
       if isIssued { $0[3] |= 1 << UInt32(16 + intent) }
     }
   }
@@ -154,7 +156,7 @@ extension MtorGossip {
     var (isApplied, isDuplicate) = (true, false)
     var (common, union): (UInt32, UInt32) = (~0, 0)
     for number in 0..<size.nodes {
-      let state = nodeState(row, number)
+      let state = packedNodeState(row, number)
       let store = (state | state >> 1) & 0x15
       (common, union) = (common & store, union | store)
       var difference = (state ^ state >> 6) & 63
@@ -190,34 +192,34 @@ extension MtorGossip {
     return kind == 3 ? 0 : 1 << UInt64(4 * number + (kind == 4 ? 3 : kind))
   }
 
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     let issued = TLASyntax.numberedNames("i", size.intents)
     let intents = issued + (size.forged == 0 ? [] : ["x"])
     let names = Array(Self.names.prefix(size.nodes))
-    let states = names.indices.map { nodeState(row, $0) }
+    let states = names.indices.map { packedNodeState(row, $0) }
     func formatCounts(_ word: UInt32) -> String {
-      TLASyntax.record(intents.enumerated().map { ($1, "\(word >> UInt32(2 * $0) & 3)") })
+      TLASyntax.formatRecord(intents.enumerated().map { ($1, "\(word >> UInt32(2 * $0) & 3)") })
     }
     func variablePerNode(_ name: String, _ value: (UInt32) -> String) -> [ModelVariable] {
       names.indices.map { ModelVariable("\(name)[\(names[$0])]", value(states[$0])) }
     }
     let sent = intents.indices.flatMap { intent -> [String] in
       (0..<16).filter { messagesInTransit(row, intent) >> UInt32($0) & 1 == 1 }.map {
-        TLASyntax.sequence([names[$0 & 3], names[$0 >> 2], intents[intent]])
+        TLASyntax.formatSequence([names[$0 & 3], names[$0 >> 2], intents[intent]])
       }
     }
     let up = states.indices.reduce(0 as UInt32) { $0 | (states[$1] >> 14 & 1) << UInt32($1) }
     let budget = [
       (name: "losses", value: "\(row[3] >> 18 & 3)"), ("crashes", "\(row[3] >> 20 & 3)"),
     ]
-    return [ModelVariable("issued", TLASyntax.set(row[3] >> 16, of: issued))]
+    return [ModelVariable("issued", TLASyntax.formatSet(row[3] >> 16, of: issued))]
       + variablePerNode("log") { formatCounts($0) }
       + variablePerNode("app") { formatCounts($0 >> 6) }
-      + variablePerNode("busy") { TLASyntax.set((1 << ($0 >> 12 & 3)) >> 1, of: intents) }
+      + variablePerNode("busy") { TLASyntax.formatSet((1 << ($0 >> 12 & 3)) >> 1, of: intents) }
       + [
-        ModelVariable("net", TLASyntax.set(sent)),
-        ModelVariable("up", TLASyntax.set(up, of: names)),
-        ModelVariable("budget", TLASyntax.record(budget)),
+        ModelVariable("net", TLASyntax.formatSet(sent)),
+        ModelVariable("up", TLASyntax.formatSet(up, of: names)),
+        ModelVariable("budget", TLASyntax.formatRecord(budget)),
       ]
   }
 }

@@ -134,7 +134,7 @@ public struct MtorGossip: CompiledModel {
 
   @inlinable
   @inline(__always)
-  func nodeState(_ row: Span<UInt32>, _ node: Int) -> UInt32 {
+  func packedNodeState(_ row: Span<UInt32>, _ node: Int) -> UInt32 {
     row[node >> 1] >> UInt32(16 * (node & 1)) & 0xFFFF
   }
 
@@ -147,7 +147,7 @@ public struct MtorGossip: CompiledModel {
 
   @inlinable
   @inline(__always)
-  func updateMessages(
+  func updateMessagesInTransit(
     _ row: inout MutableSpan<UInt32>, _ intent: Int, removing old: UInt32, adding new: UInt32
   ) {
     let (word, shift) = (2 + intent >> 1, UInt32(16 * (intent & 1)))

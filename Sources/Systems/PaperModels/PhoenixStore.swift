@@ -136,7 +136,7 @@ public struct PhoenixStore: CompiledModel {
     if certs < size.events { buffer.emit(0, copying: row) { $0[1] += 1 } }
     if shown < size.events {
       // TLC generates one successor per witness of `\E r`. Do the same, so that the counts agree.
-      for _ in 0..<enabledShowStepCount(row, certs, shown) {
+      for _ in 0..<countShowToClientSteps(row, certs, shown) {
         buffer.emit(1, copying: row) { $0[1] += 4 }
       }
     }
@@ -147,7 +147,7 @@ public struct PhoenixStore: CompiledModel {
   }
 
   @inlinable
-  func enabledShowStepCount(_ row: Span<UInt32>, _ certs: UInt32, _ shown: UInt32) -> Int {
+  func countShowToClientSteps(_ row: Span<UInt32>, _ certs: UInt32, _ shown: UInt32) -> Int {
     switch variant {
     case .published:
       var count = 0
@@ -238,12 +238,12 @@ public struct PhoenixStore: CompiledModel {
   /// Symmetry reduction: sorts the replicas with faulty stores, and separately the other replicas.
   @inlinable
   public func canonicalise(_ row: inout MutableSpan<UInt32>) {
-    row[0] = sortingReplicas(
-      sortingReplicas(row[0], 0..<size.faultyStores), size.faultyStores..<size.correct)
+    row[0] = sortedReplicaStates(
+      sortedReplicaStates(row[0], 0..<size.faultyStores), size.faultyStores..<size.correct)
   }
 
   @inlinable
-  func sortingReplicas(_ word: UInt32, _ replicas: Range<Int>) -> UInt32 {
+  func sortedReplicaStates(_ word: UInt32, _ replicas: Range<Int>) -> UInt32 {
     var word = word
     for end in replicas.dropFirst() {
       for position in (replicas.lowerBound..<end).reversed() {
@@ -272,7 +272,7 @@ public struct PhoenixStore: CompiledModel {
     }
   }
 
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     let replicas = (0..<size.correct).map { (number: $0 + 1, state: row[0] >> UInt32(8 * $0)) }
     let up = replicas.reduce(0 as UInt32) { up, replica in
       up | (replica.state >> 6 & 1) << UInt32(replica.number - 1)
@@ -284,7 +284,8 @@ public struct PhoenixStore: CompiledModel {
       + [
         ModelVariable("shown", "\(row[1] >> 2 & 3)"),
         ModelVariable("shownFinal", "\(row[1] >> 4 & 3)"),
-        ModelVariable("up", TLASyntax.set(up, of: TLASyntax.numberedNames("r", size.correct))),
+        ModelVariable(
+          "up", TLASyntax.formatSet(up, of: TLASyntax.numberedNames("r", size.correct))),
         ModelVariable("crashes", "\(row[1] >> 6)"),
       ]
   }

@@ -41,14 +41,16 @@ extension ReadModelProjector {
 
   public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     let indices = 0..<slots
-    let (head, cur) = (Int(row[Layout.head]), Int(row[Layout.cur]))
+    let (head, cur) = (Int(row[StateBitLayout.head]), Int(row[StateBitLayout.cur]))
     let invariants: [Bool] = [
-      indices.allSatisfy { row[Layout.view[$0]] <= 1 },
-      (0..<cur).allSatisfy { row[Layout.view[$0]] > 0 || row[Layout.passed[$0]] == 1 },
-      viewMatchesLedger(row),
-      row[Layout.at] >= row[Layout.min],
-      row[1] >> Layout.passed.shift != 0 && row[Layout.min] == slots,
-      row[Layout.crashes] == 0 && cur == slots,
+      indices.allSatisfy { row[StateBitLayout.view[$0]] <= 1 },
+      (0..<cur).allSatisfy {
+        row[StateBitLayout.view[$0]] > 0 || row[StateBitLayout.passed[$0]] == 1
+      },
+      readModelMatchesLedger(row),
+      row[StateBitLayout.at] >= row[StateBitLayout.min],
+      row[1] >> StateBitLayout.passed.shift != 0 && row[StateBitLayout.min] == slots,
+      row[StateBitLayout.crashes] == 0 && cur == slots,
     ]
     var letter: UInt64 = 0
     for (bit, isTrue) in invariants.enumerated() where isTrue { letter |= 1 << UInt64(bit) }
@@ -58,47 +60,54 @@ extension ReadModelProjector {
     return letter | committed << 6 | projected << UInt64(6 + slots)
   }
 
-  private func viewMatchesLedger(_ row: Span<UInt32>) -> Bool {
+  private func readModelMatchesLedger(_ row: Span<UInt32>) -> Bool {
     func expectedApplyCount(_ slot: Int, _ cursor: UInt32) -> UInt32 {
       slot <= cursor && !unknown.contains(slot) ? 1 : 0
     }
-    let isBetween = row[Layout.up] == 1 && row[Layout.pc] == ProgramCounter.next
+    let isBetween = row[StateBitLayout.up] == 1 && row[StateBitLayout.pc] == ProgramCounter.next
     return (0..<slots).allSatisfy {
-      row[Layout.durableView[$0]] == expectedApplyCount($0 + 1, row[Layout.durableCur])
-        && (!isBetween || row[Layout.view[$0]] == expectedApplyCount($0 + 1, row[Layout.cur]))
+      row[StateBitLayout.durableView[$0]]
+        == expectedApplyCount($0 + 1, row[StateBitLayout.durableCur])
+        && (!isBetween
+          || row[StateBitLayout.view[$0]] == expectedApplyCount($0 + 1, row[StateBitLayout.cur]))
     }
   }
 
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     func formatReadModel(_ field: BitField) -> String {
-      TLASyntax.sequence((0..<slots).map { "\(row[field[$0]])" })
+      TLASyntax.formatSequence((0..<slots).map { "\(row[field[$0]])" })
     }
     func formatSkippedSlots(_ word: Int) -> String {
-      TLASyntax.set(
-        (0..<slots).filter { row[word] >> (Layout.passed.shift + UInt32($0)) & 1 == 1 }
+      TLASyntax.formatSet(
+        (0..<slots).filter { row[word] >> (StateBitLayout.passed.shift + UInt32($0)) & 1 == 1 }
           .map { "\($0 + 1)" })
     }
     return [
-      ModelVariable("head", "\(row[Layout.head])"),
-      ModelVariable("pc", ProgramCounter.names[Int(row[Layout.pc])]),
-      ModelVariable("up", TLASyntax.boolean(row[Layout.up] == 1)),
-      ModelVariable("looping", TLASyntax.boolean(row[Layout.looping] == 1)),
-      ModelVariable("cur", "\(row[Layout.cur])"),
-      ModelVariable("view", formatReadModel(Layout.view)),
+      ModelVariable("head", "\(row[StateBitLayout.head])"),
+      ModelVariable("pc", ProgramCounter.names[Int(row[StateBitLayout.pc])]),
+      ModelVariable("up", TLASyntax.formatBoolean(row[StateBitLayout.up] == 1)),
+      ModelVariable("looping", TLASyntax.formatBoolean(row[StateBitLayout.looping] == 1)),
+      ModelVariable("cur", "\(row[StateBitLayout.cur])"),
+      ModelVariable("view", formatReadModel(StateBitLayout.view)),
       ModelVariable("passed", formatSkippedSlots(1)),
       ModelVariable(
         "durable",
-        TLASyntax.record([
-          ("cur", "\(row[Layout.durableCur])"), ("view", formatReadModel(Layout.durableView)),
+        TLASyntax.formatRecord([
+          ("cur", "\(row[StateBitLayout.durableCur])"),
+          ("view", formatReadModel(StateBitLayout.durableView)),
           ("passed", formatSkippedSlots(2)),
         ])),
-      ModelVariable("cached", "\(Int(row[Layout.cached]) - 1)"),
+      ModelVariable("cached", "\(Int(row[StateBitLayout.cached]) - 1)"),
       ModelVariable(
-        "answer", TLASyntax.record([("min", "\(row[Layout.min])"), ("at", "\(row[Layout.at])")])),
+        "answer",
+        TLASyntax.formatRecord([
+          ("min", "\(row[StateBitLayout.min])"), ("at", "\(row[StateBitLayout.at])"),
+        ])),
       ModelVariable(
         "budget",
-        TLASyntax.record([
-          ("crashes", "\(row[Layout.crashes])"), ("errors", "\(row[Layout.errors])"),
+        TLASyntax.formatRecord([
+          ("crashes", "\(row[StateBitLayout.crashes])"),
+          ("errors", "\(row[StateBitLayout.errors])"),
         ])),
     ]
   }

@@ -39,7 +39,7 @@ public struct ReadModelProjector: CompiledModel {
     static let (ack, crash, restart, query) = (4, 5, 6, 7)
   }
 
-  enum Layout {
+  enum StateBitLayout {
     static let head = BitField(0, from: 0, bits: 3)
     static let pc = BitField(0, from: 3, bits: 2)
     static let up = BitField(0, from: 5, bits: 1)
@@ -69,86 +69,89 @@ public struct ReadModelProjector: CompiledModel {
 
   public func appendInitialStates(to buffer: inout SuccessorBuffer) {
     buffer.emit(ActionID.commit, copying: [0, 0, 0].span) {
-      ($0[Layout.up], $0[Layout.looping]) = (1, 1)
-      ($0[Layout.crashes], $0[Layout.errors]) = (UInt32(crashes), UInt32(errors))
+      ($0[StateBitLayout.up], $0[StateBitLayout.looping]) = (1, 1)
+      ($0[StateBitLayout.crashes], $0[StateBitLayout.errors]) = (UInt32(crashes), UInt32(errors))
     }
   }
 
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    if row[Layout.head] < slots {
-      buffer.emit(ActionID.commit, copying: row) { $0[Layout.head] += 1 }
+    if row[StateBitLayout.head] < slots {
+      buffer.emit(ActionID.commit, copying: row) { $0[StateBitLayout.head] += 1 }
     }
-    if row[Layout.up] == 1 {
-      if row[Layout.looping] == 1 { appendProjectorSteps(of: row, to: &buffer) }
-      if row[Layout.crashes] > 0 {
+    if row[StateBitLayout.up] == 1 {
+      if row[StateBitLayout.looping] == 1 { appendProjectorSteps(of: row, to: &buffer) }
+      if row[StateBitLayout.crashes] > 0 {
         buffer.emit(ActionID.crash, copying: row) {
-          $0[Layout.up] = 0
-          $0[Layout.crashes] -= 1
+          $0[StateBitLayout.up] = 0
+          $0[StateBitLayout.crashes] -= 1
         }
       }
-      appendQueries(of: row, to: &buffer)
+      appendClientQuerySteps(of: row, to: &buffer)
     } else {
       buffer.emit(ActionID.restart, copying: row) {
-        ($0[Layout.up], $0[Layout.looping], $0[Layout.pc]) = (1, 1, ProgramCounter.next)
-        $0[Layout.cur] = row[Layout.durableCur]
+        ($0[StateBitLayout.up], $0[StateBitLayout.looping], $0[StateBitLayout.pc]) = (
+          1, 1, ProgramCounter.next
+        )
+        $0[StateBitLayout.cur] = row[StateBitLayout.durableCur]
         $0[1] = row[2]
       }
     }
   }
 
   private func appendProjectorSteps(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    let slot = Int(row[Layout.cur])  // The zero-based index of the next slot to apply.
-    switch row[Layout.pc] {
-    case ProgramCounter.next where row[Layout.cur] < row[Layout.head]:
+    let slot = Int(row[StateBitLayout.cur])  // The zero-based index of the next slot to apply.
+    switch row[StateBitLayout.pc] {
+    case ProgramCounter.next where row[StateBitLayout.cur] < row[StateBitLayout.head]:
       buffer.emit(ActionID.apply, copying: row) {
         if !unknown.contains(slot + 1) {
-          $0[Layout.view[slot]] += 1
+          $0[StateBitLayout.view[slot]] += 1
         } else if isRepaired {
-          $0[Layout.passed[slot]] = 1
+          $0[StateBitLayout.passed[slot]] = 1
         }
-        $0[Layout.pc] = ProgramCounter.applied
+        $0[StateBitLayout.pc] = ProgramCounter.applied
       }
     case ProgramCounter.applied:
       buffer.emit(ActionID.persist, copying: row) {
-        isRepaired ? commitViewAndCursor(&$0) : commitView(&$0)
+        isRepaired ? persistReadModelAndCursor(&$0) : persistReadModel(&$0)
       }
-      if row[Layout.errors] > 0 {
+      if row[StateBitLayout.errors] > 0 {
         buffer.emit(ActionID.persistFails, copying: row) {
-          $0[Layout.looping] = isRepaired ? 1 : 0
-          $0[Layout.errors] -= 1
+          $0[StateBitLayout.looping] = isRepaired ? 1 : 0
+          $0[StateBitLayout.errors] -= 1
         }
       }
     case ProgramCounter.persisted:
       buffer.emit(ActionID.ack, copying: row) {
-        $0[Layout.cur] += 1
-        $0[Layout.durableCur] = row[Layout.cur] + 1
-        $0[Layout.pc] = ProgramCounter.next
+        $0[StateBitLayout.cur] += 1
+        $0[StateBitLayout.durableCur] = row[StateBitLayout.cur] + 1
+        $0[StateBitLayout.pc] = ProgramCounter.next
       }
     default: break  // The projector has caught up.
     }
   }
 
-  private func commitView(_ row: inout MutableSpan<UInt32>) {
-    for slot in 0..<slots { row[Layout.durableView[slot]] = row[Layout.view[slot]] }
-    row[Layout.pc] = ProgramCounter.persisted
+  private func persistReadModel(_ row: inout MutableSpan<UInt32>) {
+    for slot in 0..<slots { row[StateBitLayout.durableView[slot]] = row[StateBitLayout.view[slot]] }
+    row[StateBitLayout.pc] = ProgramCounter.persisted
   }
 
-  private func commitViewAndCursor(_ row: inout MutableSpan<UInt32>) {
-    row[Layout.cur] += 1
-    row[Layout.durableCur] = row[Layout.cur]
+  private func persistReadModelAndCursor(_ row: inout MutableSpan<UInt32>) {
+    row[StateBitLayout.cur] += 1
+    row[StateBitLayout.durableCur] = row[StateBitLayout.cur]
     row[2] = row[1]
-    row[Layout.cached] = 0
-    row[Layout.pc] = ProgramCounter.next
+    row[StateBitLayout.cached] = 0
+    row[StateBitLayout.pc] = ProgramCounter.next
   }
 
   /// A client queries the read model, and expects it to include a given committed slot.
-  private func appendQueries(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    for slot in 0..<row[Layout.head] where !isRepaired || row[Layout.durableCur] > slot {
-      let fresh = isRepaired ? row[Layout.durableCur] : row[Layout.cur]
-      let seen = row[Layout.cached] > 0 ? row[Layout.cached] - 1 : fresh
+  private func appendClientQuerySteps(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
+    for slot in 0..<row[StateBitLayout.head]
+    where !isRepaired || row[StateBitLayout.durableCur] > slot {
+      let fresh = isRepaired ? row[StateBitLayout.durableCur] : row[StateBitLayout.cur]
+      let seen = row[StateBitLayout.cached] > 0 ? row[StateBitLayout.cached] - 1 : fresh
       buffer.emit(ActionID.query, copying: row) {
-        ($0[Layout.min], $0[Layout.at]) = (slot + 1, seen)
-        $0[Layout.cached] = seen + 1
+        ($0[StateBitLayout.min], $0[StateBitLayout.at]) = (slot + 1, seen)
+        $0[StateBitLayout.cached] = seen + 1
       }
     }
   }

@@ -16,16 +16,20 @@ extension Teleport {
 
   func transitionPropositions(from row: Span<UInt32>, to next: Span<UInt32>) -> UInt64 {
     let isStale = Self.ops.indices.contains { op in
-      guard next[Layout.applied[op]] > row[Layout.applied[op]] else { return false }
+      guard next[StateBitLayout.applied[op]] > row[StateBitLayout.applied[op]] else { return false }
       let request = Request(op, of: row)
       let taken = isRepaired ? request.expected : request.read
-      return !HeldObjects(row[Layout.holds[request.from]]).contains(taken)
+      return !NodeObjectVersions(row[StateBitLayout.holds[request.from]]).contains(taken)
     }
-    let isUpdate = next[Layout.updates] < row[Layout.updates]
+    let isUpdate = next[StateBitLayout.updates] < row[StateBitLayout.updates]
     let touchesOthers = Self.nodes.indices.contains { node in
-      if next[Layout.holds[node]] == row[Layout.holds[node]] || isUpdate { return false }
+      if next[StateBitLayout.holds[node]] == row[StateBitLayout.holds[node]] || isUpdate {
+        return false
+      }
       return !Self.ops.indices.contains { op in
-        guard row[Layout.pc[op]] == Phase.read, next[Layout.pc[op]] != Phase.read else {
+        guard row[StateBitLayout.pc[op]] == OperationPhase.read,
+          next[StateBitLayout.pc[op]] != OperationPhase.read
+        else {
           return false
         }
         let request = Request(op, of: row)
@@ -87,62 +91,69 @@ extension Teleport {
   }
 
   public func truePropositions(in row: Span<UInt32>) -> UInt64 {
-    let log = TeleportProof.decodeAll(from: row)
+    let log = TeleportProof.decodeAll(fromState: row)
     let proofs = Self.ops.indices.map { op in log.count { $0.op == op } }
-    let pcs = Self.ops.indices.map { row[Layout.pc[$0]] }
-    let inFlight = pcs.map { $0 == Phase.read || $0 == Phase.written }
-    let states = Self.nodes.indices.map { HeldObjects(row[Layout.holds[$0]]) }
-    let effects = Effect.decodeAll(from: row)
+    let pcs = Self.ops.indices.map { row[StateBitLayout.pc[$0]] }
+    let inFlight = pcs.map { $0 == OperationPhase.read || $0 == OperationPhase.written }
+    let states = Self.nodes.indices.map { NodeObjectVersions(row[StateBitLayout.holds[$0]]) }
+    let effects = TransactionEffect.decodeAll(fromState: row)
     let facts: [Bool] = [
       false,
       false,
-      pcs.indices.allSatisfy { inFlight[$0] || row[Layout.applied[$0]] == 0 || proofs[$0] > 0 },
+      pcs.indices.allSatisfy {
+        inFlight[$0] || row[StateBitLayout.applied[$0]] == 0 || proofs[$0] > 0
+      },
       proofs.allSatisfy { $0 <= 1 },
-      pcs.indices.allSatisfy { row[Layout.applied[$0]] <= 1 },
+      pcs.indices.allSatisfy { row[StateBitLayout.applied[$0]] <= 1 },
       Self.objects.indices.allSatisfy { object in states.count { $0[object] != nil } == 1 },
       Self.hasSerialOrder(
-        of: effects, left: 1 &<< UInt32(effects.count) - 1, from: HeldObjects.initial, to: row[0]),
-      pcs.contains(Phase.refused),
-      pcs.indices.contains { pcs[$0] == Phase.read && proofs[$0] > 0 },
-      pcs.allSatisfy { $0 == Phase.done },
+        of: effects, left: 1 &<< UInt32(effects.count) - 1, from: NodeObjectVersions.initial,
+        to: row[0]),
+      pcs.contains(OperationPhase.refused),
+      pcs.indices.contains { pcs[$0] == OperationPhase.read && proofs[$0] > 0 },
+      pcs.allSatisfy { $0 == OperationPhase.done },
     ]
     var letter: UInt64 = 0
     for (bit, isTrue) in (facts + inFlight).enumerated() where isTrue { letter |= 1 << UInt64(bit) }
     return letter
   }
 
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     func formatPerOperation(_ value: (Int) -> String) -> String {
-      TLASyntax.record(Self.ops.indices.map { (Self.ops[$0], value($0)) })
+      TLASyntax.formatRecord(Self.ops.indices.map { (Self.ops[$0], value($0)) })
     }
     let states = Self.nodes.indices.map {
-      (Self.nodes[$0], HeldObjects(row[Layout.holds[$0]]).text)
+      (Self.nodes[$0], NodeObjectVersions(row[StateBitLayout.holds[$0]]).text)
     }
     let requests = formatPerOperation { op in
-      if row[Layout.request[op]] == 0 { return "None" }
+      if row[StateBitLayout.request[op]] == 0 { return "None" }
       let request = Request(op, of: row)
-      return TLASyntax.record([
+      return TLASyntax.formatRecord([
         ("from", Self.nodes[request.from]), ("to", Self.nodes[request.to]),
         ("object", Self.objects[request.object]), ("read", request.read.text),
       ])
     }
-    let log = TeleportProof.decodeAll(from: row).map {
-      TLASyntax.record([
+    let log = TeleportProof.decodeAll(fromState: row).map {
+      TLASyntax.formatRecord([
         ("op", Self.ops[$0.op]), ("to", Self.nodes[$0.to]), ("state", $0.state.text),
       ])
     }
     return [
-      ModelVariable("holds", TLASyntax.record(states)),
-      ModelVariable("pc", formatPerOperation { Phase.names[Int(row[Layout.pc[$0]])] }),
+      ModelVariable("holds", TLASyntax.formatRecord(states)),
+      ModelVariable(
+        "pc", formatPerOperation { OperationPhase.names[Int(row[StateBitLayout.pc[$0]])] }),
       ModelVariable("request", requests),
-      ModelVariable("log", TLASyntax.sequence(log)),
-      ModelVariable("applied", formatPerOperation { "\(row[Layout.applied[$0]])" }),
-      ModelVariable("effects", TLASyntax.sequence(Effect.decodeAll(from: row).map(\.text))),
+      ModelVariable("log", TLASyntax.formatSequence(log)),
+      ModelVariable("applied", formatPerOperation { "\(row[StateBitLayout.applied[$0]])" }),
+      ModelVariable(
+        "effects", TLASyntax.formatSequence(TransactionEffect.decodeAll(fromState: row).map(\.text))
+      ),
       ModelVariable(
         "budget",
-        TLASyntax.record([
-          ("updates", "\(row[Layout.updates])"), ("retries", "\(row[Layout.retries])"),
-          ("replays", "\(row[Layout.replays])"),
+        TLASyntax.formatRecord([
+          ("updates", "\(row[StateBitLayout.updates])"),
+          ("retries", "\(row[StateBitLayout.retries])"),
+          ("replays", "\(row[StateBitLayout.replays])"),
         ])),
     ]
   }

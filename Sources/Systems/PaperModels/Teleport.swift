@@ -53,14 +53,14 @@ public struct Teleport: CompiledModel {
     static let (update, replay) = (12, 13)
   }
 
-  enum Phase {
+  enum OperationPhase {
     static let names = ["idle", "read", "written", "done", "refused", "crashed"]
     static let (idle, read, written): (UInt32, UInt32, UInt32) = (0, 1, 2)
     static let (done, refused, crashed): (UInt32, UInt32, UInt32) = (3, 4, 5)
   }
 
-  enum Layout {
-    /// One ``HeldObjects`` per node.
+  enum StateBitLayout {
+    /// One ``NodeObjectVersions`` per node.
     static let holds = BitField(0, from: 0, bits: 6)
     static let pc = BitField(0, from: 18, bits: 3)
     static let applied = BitField(0, from: 24, bits: 2)
@@ -72,7 +72,7 @@ public struct Teleport: CompiledModel {
     /// An array of ``TeleportProof`` values, of length `logCount`.
     static let log = BitField(2, from: 0, bits: 9)
     static let logCount = BitField(2, from: 27, bits: 2)
-    /// An array of ``Effect`` values, three per word, of length `effectCount`.
+    /// An array of ``TransactionEffect`` values, three per word, of length `effectCount`.
     static let effects = BitField(3, from: 0, bits: 10)
     static let effectCount = BitField(1, from: 24, bits: 3)
   }
@@ -84,40 +84,44 @@ public struct Teleport: CompiledModel {
   public var mayTerminate: Bool { true }
 
   public func appendInitialStates(to buffer: inout SuccessorBuffer) {
-    buffer.emit(0, copying: [HeldObjects.initial, 0, 0, 0, 0].span) {
-      $0[Layout.updates] = UInt32(budget.updates)
-      ($0[Layout.retries], $0[Layout.replays]) = (UInt32(budget.retries), UInt32(budget.replays))
+    buffer.emit(0, copying: [NodeObjectVersions.initial, 0, 0, 0, 0].span) {
+      $0[StateBitLayout.updates] = UInt32(budget.updates)
+      ($0[StateBitLayout.retries], $0[StateBitLayout.replays]) = (
+        UInt32(budget.retries), UInt32(budget.replays)
+      )
     }
   }
 
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     for op in Self.ops.indices {
-      switch row[Layout.pc[op]] {
-      case Phase.idle: appendReads(op, of: row, to: &buffer)
-      case Phase.read:
+      switch row[StateBitLayout.pc[op]] {
+      case OperationPhase.idle: appendReadSourceSteps(op, of: row, to: &buffer)
+      case OperationPhase.read:
         if isRepaired {
-          appendExecute(op, of: row, to: &buffer)
+          appendAtomicMoveStep(op, of: row, to: &buffer)
         } else {
-          appendWrite(op, of: row, to: &buffer)
+          appendWriteTargetStep(op, of: row, to: &buffer)
         }
-        appendCrash(op, of: row, to: &buffer)
-      case Phase.written:
-        emitStep(ActionID.log + op, of: row, to: &buffer) {
+        appendCrashStep(op, of: row, to: &buffer)
+      case OperationPhase.written:
+        emitSuccessor(ActionID.log + op, of: row, to: &buffer) {
           let request = Request(op, of: row)
-          TeleportProof(op: op, to: request.to, state: request.read).append(to: &$0)
-          $0[Layout.pc[op]] = Phase.done
+          TeleportProof(op: op, to: request.to, state: request.read).append(toState: &$0)
+          $0[StateBitLayout.pc[op]] = OperationPhase.done
         }
-        appendCrash(op, of: row, to: &buffer)
-      case Phase.done, Phase.crashed: appendRetry(op, of: row, to: &buffer)
+        appendCrashStep(op, of: row, to: &buffer)
+      case OperationPhase.done, OperationPhase.crashed: appendRetryStep(op, of: row, to: &buffer)
       default: break  // A refused operation is not retried.
       }
     }
-    if row[Layout.updates] > 0 { appendUpdates(of: row, to: &buffer) }
-    if !isRepaired, row[Layout.replays] > 0 { appendReplays(of: row, to: &buffer) }
+    if row[StateBitLayout.updates] > 0 { appendObjectUpdateSteps(of: row, to: &buffer) }
+    if !isRepaired, row[StateBitLayout.replays] > 0 {
+      appendReplayAttackSteps(of: row, to: &buffer)
+    }
   }
 
   /// Emits a successor state, with the propositions that hold on the transition.
-  private func emitStep(
+  private func emitSuccessor(
     _ action: Int, of row: Span<UInt32>, to buffer: inout SuccessorBuffer,
     _ change: (inout MutableSpan<UInt32>) -> Void
   ) {
@@ -128,17 +132,19 @@ public struct Teleport: CompiledModel {
   }
 
   /// Starts an operation. A retry keeps the original source, target and object.
-  private func appendReads(_ op: Int, of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    let known = row[Layout.request[op]] == 0 ? nil : Request(op, of: row)
+  private func appendReadSourceSteps(
+    _ op: Int, of row: Span<UInt32>, to buffer: inout SuccessorBuffer
+  ) {
+    let known = row[StateBitLayout.request[op]] == 0 ? nil : Request(op, of: row)
     for from in Self.nodes.indices {
-      let state = HeldObjects(row[Layout.holds[from]])
+      let state = NodeObjectVersions(row[StateBitLayout.holds[from]])
       for to in Self.nodes.indices where to != from {
         for object in Self.objects.indices where state[object] != nil {
           let request = Request(from: from, to: to, object: object, read: state)
           if let known, !request.hasSameArguments(as: known) { continue }
-          emitStep(ActionID.read + op, of: row, to: &buffer) {
-            $0[Layout.request[op]] = request.code
-            $0[Layout.pc[op]] = Phase.read
+          emitSuccessor(ActionID.read + op, of: row, to: &buffer) {
+            $0[StateBitLayout.request[op]] = request.code
+            $0[StateBitLayout.pc[op]] = OperationPhase.read
           }
         }
       }
@@ -147,74 +153,81 @@ public struct Teleport: CompiledModel {
 
   // MARK: The steps of a teleport
 
-  private func appendWrite(_ op: Int, of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
+  private func appendWriteTargetStep(
+    _ op: Int, of row: Span<UInt32>, to buffer: inout SuccessorBuffer
+  ) {
     let request = Request(op, of: row)
-    emitStep(ActionID.write + op, of: row, to: &buffer) {
-      $0[Layout.holds[request.to]] = request.read.code
-      $0[Layout.applied[op]] += 1
-      Effect.overwrite(from: request.from, to: request.to).append(to: &$0)
-      $0[Layout.pc[op]] = Phase.written
+    emitSuccessor(ActionID.write + op, of: row, to: &buffer) {
+      $0[StateBitLayout.holds[request.to]] = request.read.code
+      $0[StateBitLayout.applied[op]] += 1
+      TransactionEffect.overwrite(from: request.from, to: request.to).append(toState: &$0)
+      $0[StateBitLayout.pc[op]] = OperationPhase.written
     }
   }
 
   /// The repaired teleport: checks the version and moves the object atomically. A duplicate
   /// succeeds without effect.
-  private func appendExecute(_ op: Int, of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
+  private func appendAtomicMoveStep(
+    _ op: Int, of row: Span<UInt32>, to buffer: inout SuccessorBuffer
+  ) {
     let request = Request(op, of: row)
-    let isExecuted = TeleportProof.decodeAll(from: row).contains { $0.op == op }
-    let isExpected = HeldObjects(row[Layout.holds[request.from]]).contains(request.expected)
-    emitStep(ActionID.execute + op, of: row, to: &buffer) {
+    let isExecuted = TeleportProof.decodeAll(fromState: row).contains { $0.op == op }
+    let isExpected = NodeObjectVersions(row[StateBitLayout.holds[request.from]]).contains(
+      request.expected)
+    emitSuccessor(ActionID.execute + op, of: row, to: &buffer) {
       if isExecuted || !isExpected {
-        $0[Layout.pc[op]] = isExecuted ? Phase.done : Phase.refused
+        $0[StateBitLayout.pc[op]] = isExecuted ? OperationPhase.done : OperationPhase.refused
         return
       }
-      let move = Effect.move(from: request.from, to: request.to, object: request.object)
-      move.apply(to: &$0[0])
-      move.append(to: &$0)
-      TeleportProof(op: op, to: request.to, state: request.expected).append(to: &$0)
-      $0[Layout.applied[op]] += 1
-      $0[Layout.pc[op]] = Phase.done
+      let move = TransactionEffect.move(from: request.from, to: request.to, object: request.object)
+      move.apply(toNodeStates: &$0[0])
+      move.append(toState: &$0)
+      TeleportProof(op: op, to: request.to, state: request.expected).append(toState: &$0)
+      $0[StateBitLayout.applied[op]] += 1
+      $0[StateBitLayout.pc[op]] = OperationPhase.done
     }
   }
 
-  private func appendCrash(_ op: Int, of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    emitStep(ActionID.crash + op, of: row, to: &buffer) { $0[Layout.pc[op]] = Phase.crashed }
+  private func appendCrashStep(_ op: Int, of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
+    emitSuccessor(ActionID.crash + op, of: row, to: &buffer) {
+      $0[StateBitLayout.pc[op]] = OperationPhase.crashed
+    }
   }
 
   /// The client retries after a crash or a lost reply.
-  private func appendRetry(_ op: Int, of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    if row[Layout.retries] == 0 { return }
-    emitStep(ActionID.retry + op, of: row, to: &buffer) {
-      $0[Layout.pc[op]] = Phase.idle
-      $0[Layout.retries] -= 1
+  private func appendRetryStep(_ op: Int, of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
+    if row[StateBitLayout.retries] == 0 { return }
+    emitSuccessor(ActionID.retry + op, of: row, to: &buffer) {
+      $0[StateBitLayout.pc[op]] = OperationPhase.idle
+      $0[StateBitLayout.retries] -= 1
     }
   }
 
   // MARK: The environment
 
-  private func appendUpdates(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
+  private func appendObjectUpdateSteps(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     for node in Self.nodes.indices {
-      let state = HeldObjects(row[Layout.holds[node]])
+      let state = NodeObjectVersions(row[StateBitLayout.holds[node]])
       for object in Self.objects.indices where state[object] != nil {
-        let update = Effect.update(node: node, object: object)
-        emitStep(ActionID.update, of: row, to: &buffer) {
-          update.apply(to: &$0[0])
-          update.append(to: &$0)
-          $0[Layout.updates] -= 1
+        let update = TransactionEffect.update(node: node, object: object)
+        emitSuccessor(ActionID.update, of: row, to: &buffer) {
+          update.apply(toNodeStates: &$0[0])
+          update.append(toState: &$0)
+          $0[StateBitLayout.updates] -= 1
         }
       }
     }
   }
 
   /// A replay attack: a proof does not name its target, so any node accepts it.
-  private func appendReplays(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    for proof in TeleportProof.decodeAll(from: row) {
+  private func appendReplayAttackSteps(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
+    for proof in TeleportProof.decodeAll(fromState: row) {
       for node in Self.nodes.indices where node != proof.to {
-        emitStep(ActionID.replay, of: row, to: &buffer) {
-          $0[Layout.holds[node]] = proof.state.code
-          $0[Layout.applied[proof.op]] += 1
-          Effect.replay(to: node, state: proof.state).append(to: &$0)
-          $0[Layout.replays] -= 1
+        emitSuccessor(ActionID.replay, of: row, to: &buffer) {
+          $0[StateBitLayout.holds[node]] = proof.state.code
+          $0[StateBitLayout.applied[proof.op]] += 1
+          TransactionEffect.replay(to: node, state: proof.state).append(toState: &$0)
+          $0[StateBitLayout.replays] -= 1
         }
       }
     }

@@ -27,7 +27,7 @@ public struct WritePath: CompiledModel {
 
   /// A stage in the processing of a command.
   @usableFromInline
-  enum Step: Int, CaseIterable, Sendable {
+  enum CommandStage: Int, CaseIterable, Sendable {
     case validate, order, persist, sign, broadcast
   }
 
@@ -39,7 +39,7 @@ public struct WritePath: CompiledModel {
   public let maxCrashes: Int
   public let variant: Variant
   public let fairness: [ActionFairness]
-  @usableFromInline let steps: [Step]
+  @usableFromInline let steps: [CommandStage]
 
   public init(
     commands: Int = 3, forgeries: Int = 1, maxCrashes: Int = 2, variant: Variant = .repaired
@@ -126,7 +126,7 @@ public struct WritePath: CompiledModel {
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     let isUp = row[1] >> 16 & 1 == 1
     if isUp {
-      for command in 0..<commands { appendNextStep(of: row, command, &buffer) }
+      for command in 0..<commands { appendNextCommandStep(of: row, command, &buffer) }
     }
     let forge = 5 * commands
     for forgery in 0..<forgeries where row[1] >> UInt32(4 * forgery) & 1 == 0 {
@@ -149,7 +149,8 @@ public struct WritePath: CompiledModel {
 
   /// Emits the next step of a command, if it has one.
   @inlinable
-  func appendNextStep(of row: Span<UInt32>, _ command: Int, _ buffer: inout SuccessorBuffer) {
+  func appendNextCommandStep(of row: Span<UInt32>, _ command: Int, _ buffer: inout SuccessorBuffer)
+  {
     let shift = UInt32(8 * command)
     var state = row[0] >> shift & 255
     let done = Int(state & 7)
@@ -228,11 +229,11 @@ public struct WritePath: CompiledModel {
     return action == 5 * commands + forgeries + 1 ? 1 : 0
   }
 
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     func formatRecord(_ bits: UInt32) -> String {
       let names = ["committed", "signed", "anchored"]
-      return TLASyntax.record(
-        names.enumerated().map { ($1, TLASyntax.boolean(bits >> UInt32($0) & 1 == 1)) })
+      return TLASyntax.formatRecord(
+        names.enumerated().map { ($1, TLASyntax.formatBoolean(bits >> UInt32($0) & 1 == 1)) })
     }
     let states = (0..<commands).map { row[0] >> UInt32(8 * $0) & 255 }
     let shown = states.indices.reduce(0 as UInt32) { $0 | (states[$1] >> 6 & 1) << UInt32($1) }
@@ -242,8 +243,9 @@ public struct WritePath: CompiledModel {
         ModelVariable("record[x\($0 + 1)]", formatRecord(row[1] >> UInt32(4 * $0) & 3))
       }
       + [
-        ModelVariable("shown", TLASyntax.set(shown, of: TLASyntax.numberedNames("c", commands))),
-        ModelVariable("up", TLASyntax.boolean(row[1] >> 16 & 1 == 1)),
+        ModelVariable(
+          "shown", TLASyntax.formatSet(shown, of: TLASyntax.numberedNames("c", commands))),
+        ModelVariable("up", TLASyntax.formatBoolean(row[1] >> 16 & 1 == 1)),
         ModelVariable("crashes", "\(row[1] >> 17)"),
       ]
   }

@@ -6,7 +6,7 @@ extension UInt32 {
 // Conflict resolution: choosing one candidate from a set.
 extension XavierArgmax {
   private func utility(_ candidate: Int, _ utilities: UInt32) -> UInt32 {
-    Layout.utility[candidate - 1].read(utilities)
+    StateBitLayout.utility[candidate - 1].read(utilities)
   }
 
   private func candidatesInSet(_ set: UInt32) -> [Int] {
@@ -17,14 +17,14 @@ extension XavierArgmax {
   private func eligibleCandidates(_ set: UInt32, _ utilities: UInt32) -> [Int] {
     if variant == .published { return candidatesInSet(set) }
     return candidatesInSet(set).filter {
-      !proposals.forged.contains($0) && utility($0, utilities) < Utility.infinite
+      !proposals.forged.contains($0) && utility($0, utilities) < UtilityCode.infinite
     }
   }
 
   /// The eligible candidates with maximum utility, sorted by hash. NaN is ignored.
   func bestCandidates(_ set: UInt32, _ utilities: UInt32) -> [Int] {
     let numbers = eligibleCandidates(set, utilities).filter {
-      utility($0, utilities) != Utility.notANumber
+      utility($0, utilities) != UtilityCode.notANumber
     }
     let greatest = numbers.map { utility($0, utilities) }.max()
     return numbers.filter { utility($0, utilities) == greatest }
@@ -32,7 +32,7 @@ extension XavierArgmax {
 
   /// Returns every candidate that a replica may choose from `set`, or a failure code if there is
   /// none.
-  func possibleResults(_ set: UInt32, _ utilities: UInt32) -> [UInt32] {
+  func possibleWinningCandidates(_ set: UInt32, _ utilities: UInt32) -> [UInt32] {
     let best = bestCandidates(set, utilities).map { UInt32($0) }
     if best.isEmpty { return [variant == .published ? Self.panic : Self.noCandidate] }
     return variant == .noTieBreak ? best : [best[0]]
@@ -45,32 +45,34 @@ extension XavierArgmax {
     return all.allSatisfy { small in
       let value = utility(small, utilities)
       let isTied =
-        value != Utility.notANumber
+        value != UtilityCode.notANumber
         && all.contains { $0 > small && utility($0, utilities) == value }
       return !isTied || result == small
     }
   }
 
   /// Whether the replica whose state is `word` has chosen a candidate.
-  private func hasResult(_ word: UInt32) -> Bool {
-    Layout.isResolved.read(word) == 1 && isCandidate(Layout.result.read(word))
+  private func hasChosenCandidate(_ word: UInt32) -> Bool {
+    StateBitLayout.isResolved.read(word) == 1 && isCandidate(StateBitLayout.result.read(word))
   }
 
   func isCandidate(_ number: UInt32) -> Bool { proposals.candidates.contains(Int(number)) }
 
   func allChoseBestCandidate(_ row: Span<UInt32>) -> Bool {
-    let words = (1...Self.replicas).map { row[$0] }.filter(hasResult)
+    let words = (1...Self.replicas).map { row[$0] }.filter(hasChosenCandidate)
     return words.allSatisfy { word in
-      let from = Layout.from.read(word)
-      let result = Layout.result.read(word)
+      let from = StateBitLayout.from.read(word)
+      let result = StateBitLayout.result.read(word)
       return bestCandidates(from, row[0]).first.map { UInt32($0) } == result
-        && words.allSatisfy { Layout.from.read($0) != from || Layout.result.read($0) == result }
+        && words.allSatisfy {
+          StateBitLayout.from.read($0) != from || StateBitLayout.result.read($0) == result
+        }
     }
   }
 
   func obeysPaperTieBreak(_ row: Span<UInt32>) -> Bool {
-    (1...Self.replicas).map { row[$0] }.filter(hasResult).allSatisfy {
-      obeysPaperTieBreak(Int(Layout.result.read($0)), Layout.from.read($0), row[0])
+    (1...Self.replicas).map { row[$0] }.filter(hasChosenCandidate).allSatisfy {
+      obeysPaperTieBreak(Int(StateBitLayout.result.read($0)), StateBitLayout.from.read($0), row[0])
     }
   }
 
@@ -84,10 +86,10 @@ extension XavierArgmax {
 
   /// Whether a replica has decided although another replica resolved a different set of candidates.
   func hasDecidedWithDifferentCandidates(_ row: Span<UInt32>) -> Bool {
-    let words = (1...Self.replicas).map { row[$0] }.filter(hasResult)
+    let words = (1...Self.replicas).map { row[$0] }.filter(hasChosenCandidate)
     return words.contains { word in
-      isCandidate(Layout.decision.read(word))
-        && words.contains { Layout.from.read($0) != Layout.from.read(word) }
+      isCandidate(StateBitLayout.decision.read(word))
+        && words.contains { StateBitLayout.from.read($0) != StateBitLayout.from.read(word) }
     }
   }
 }

@@ -41,7 +41,7 @@ extension XavierArgmax {
   }
 
   public func truePropositions(in row: Span<UInt32>) -> UInt64 {
-    let decisions = (1...Self.replicas).map { Layout.decision.read(row[$0]) }
+    let decisions = (1...Self.replicas).map { StateBitLayout.decision.read(row[$0]) }
     let decided = decisions.filter(isCandidate)
     let facts: [Bool] = [
       allChoseBestCandidate(row),
@@ -59,34 +59,35 @@ extension XavierArgmax {
     return letter
   }
 
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     let words = (1...Self.replicas).map { row[$0] }
     func formatResult(_ number: UInt32) -> String {
       number == Self.panic ? "Panic" : number == Self.noCandidate ? "NoCandidate" : "\(number)"
     }
     func formatSet(_ bits: UInt32) -> String {
-      TLASyntax.set(proposals.candidates.filter(bits.hasCandidate).map(String.init))
+      TLASyntax.formatSet(proposals.candidates.filter(bits.hasCandidate).map(String.init))
     }
     func formatPerReplica(_ value: (UInt32) -> String) -> String {
-      TLASyntax.record(words.enumerated().map { ("r\($0 + 1)", value($1)) })
+      TLASyntax.formatRecord(words.enumerated().map { ("r\($0 + 1)", value($1)) })
     }
     let resolved = formatPerReplica { word in
-      Layout.isResolved.read(word) == 0
+      StateBitLayout.isResolved.read(word) == 0
         ? "None"
-        : TLASyntax.record([
-          ("from", formatSet(Layout.from.read(word))),
-          ("result", formatResult(Layout.result.read(word))),
+        : TLASyntax.formatRecord([
+          ("from", formatSet(StateBitLayout.from.read(word))),
+          ("result", formatResult(StateBitLayout.result.read(word))),
         ])
     }
     let utilities = proposals.candidates.map { candidate in
-      let value = Layout.utility[candidate - 1].read(row[0])
-      return ("\(candidate)", Utility.names[Int(value)])
+      let value = StateBitLayout.utility[candidate - 1].read(row[0])
+      return ("\(candidate)", UtilityCode.names[Int(value)])
     }
     return [
-      ModelVariable("utility", TLASyntax.record(utilities)),
-      ModelVariable("seen", formatPerReplica { formatSet(Layout.seen.read($0)) }),
+      ModelVariable("utility", TLASyntax.formatRecord(utilities)),
+      ModelVariable("seen", formatPerReplica { formatSet(StateBitLayout.seen.read($0)) }),
       ModelVariable("resolved", resolved),
-      ModelVariable("decision", formatPerReplica { formatResult(Layout.decision.read($0)) }),
+      ModelVariable(
+        "decision", formatPerReplica { formatResult(StateBitLayout.decision.read($0)) }),
     ]
   }
 }

@@ -18,7 +18,7 @@ public struct XavierArgmax: CompiledModel {
   }
 
   /// The candidate states, and the adversary.
-  public struct Proposals: Hashable, Sendable {
+  public struct CandidateSettings: Hashable, Sendable {
     /// The hashes of the candidates, from 1 to 3, in ascending order.
     public var candidates = [1, 2, 3]
     /// The candidates that a Byzantine replica has forged. Their utility is 1 or infinite.
@@ -35,7 +35,7 @@ public struct XavierArgmax: CompiledModel {
   static let replicas = 3
 
   public let variant: Variant
-  public let proposals: Proposals
+  public let proposals: CandidateSettings
   /// The quorum size.
   public let votesNeeded: Int
   /// A lookup table for `isPaperTieBreakSatisfiable`, with one bit per assignment of utilities.
@@ -43,7 +43,7 @@ public struct XavierArgmax: CompiledModel {
   public let fairness: [ActionFairness]
 
   public init(
-    variant: Variant, proposals: Proposals, votesNeeded: Int = 3, isFair: Bool = true
+    variant: Variant, proposals: CandidateSettings, votesNeeded: Int = 3, isFair: Bool = true
   ) {
     let candidates = proposals.candidates
     precondition(candidates.allSatisfy { (1...3).contains($0) }, "\(candidates)")
@@ -67,7 +67,7 @@ public struct XavierArgmax: CompiledModel {
   }
 
   /// The codes of the utility values. Except for NaN, they are in numeric order.
-  enum Utility {
+  enum UtilityCode {
     static let names = ["0", "1", "Inf", "NaN"]
     static let (zero, one, infinite, notANumber): (UInt32, UInt32, UInt32, UInt32) = (0, 1, 2, 3)
   }
@@ -76,7 +76,7 @@ public struct XavierArgmax: CompiledModel {
   ///
   /// In a set, candidate `c` is bit `c - 1`. A result or a decision is a candidate, `noCandidate`
   /// or `panic`.
-  enum Layout {
+  enum StateBitLayout {
     static let utility = BitField(0, from: 0, bits: 2)
     static let seen = BitField(0, from: 0, bits: 3)
     static let isResolved = BitField(0, from: 3, bits: 1)
@@ -101,8 +101,9 @@ public struct XavierArgmax: CompiledModel {
     for candidate in proposals.candidates {
       let utilities =
         proposals.forged.contains(candidate)
-        ? [Utility.one, Utility.infinite]
-        : Array([Utility.one, Utility.zero, Utility.notANumber].prefix(proposals.utilities))
+        ? [UtilityCode.one, UtilityCode.infinite]
+        : Array(
+          [UtilityCode.one, UtilityCode.zero, UtilityCode.notANumber].prefix(proposals.utilities))
       let position = UInt32(2 * (candidate - 1))
       words = words.flatMap { word in utilities.map { word | $0 &<< position } }
     }
@@ -113,27 +114,29 @@ public struct XavierArgmax: CompiledModel {
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     for replica in 0..<Self.replicas {
       let (word, action) = (row[1 + replica], 4 * replica)
-      if Layout.isResolved.read(word) == 0 {
-        let seen = Layout.seen.read(word)
+      if StateBitLayout.isResolved.read(word) == 0 {
+        let seen = StateBitLayout.seen.read(word)
         for candidate in proposals.candidates where !seen.hasCandidate(candidate) {
           let isForged = proposals.forged.contains(candidate)
           buffer.emit(action + (isForged ? ActionID.byzPropose : ActionID.receive), copying: row) {
-            Layout.seen.write(seen | 1 &<< UInt32(candidate - 1), into: &$0[1 + replica])
+            StateBitLayout.seen.write(seen | 1 &<< UInt32(candidate - 1), into: &$0[1 + replica])
           }
         }
-        for result in possibleResults(seen, row[0]) where result != Self.noCandidate {
+        for result in possibleWinningCandidates(seen, row[0]) where result != Self.noCandidate {
           buffer.emit(action + ActionID.resolve, copying: row) {
-            Layout.isResolved.write(1, into: &$0[1 + replica])
-            Layout.from.write(seen, into: &$0[1 + replica])
-            Layout.result.write(result, into: &$0[1 + replica])
-            if variant == .published { Layout.decision.write(result, into: &$0[1 + replica]) }
+            StateBitLayout.isResolved.write(1, into: &$0[1 + replica])
+            StateBitLayout.from.write(seen, into: &$0[1 + replica])
+            StateBitLayout.result.write(result, into: &$0[1 + replica])
+            if variant == .published {
+              StateBitLayout.decision.write(result, into: &$0[1 + replica])
+            }
           }
         }
       }
-      if variant != .published, Layout.decision.read(word) == Self.noCandidate {
+      if variant != .published, StateBitLayout.decision.read(word) == Self.noCandidate {
         for candidate in proposals.candidates where voteCount(candidate, row) >= votesNeeded {
           buffer.emit(action + ActionID.decide, copying: row) {
-            Layout.decision.write(UInt32(candidate), into: &$0[1 + replica])
+            StateBitLayout.decision.write(UInt32(candidate), into: &$0[1 + replica])
           }
         }
       }
@@ -141,7 +144,8 @@ public struct XavierArgmax: CompiledModel {
   }
 
   func voteCount(_ candidate: Int, _ row: Span<UInt32>) -> Int {
-    proposals.byzantine + (1...Self.replicas).count { Layout.result.read(row[$0]) == candidate }
+    proposals.byzantine
+      + (1...Self.replicas).count { StateBitLayout.result.read(row[$0]) == candidate }
   }
 
   /// Symmetry reduction: sorts the replicas by state.

@@ -5,8 +5,8 @@ extension XavierPBFT {
   @inlinable
   func possibleNewViews(_ row: Span<UInt32>, _ view: Int, _ prepared: UInt32) -> UInt32 {
     var arrived: UInt32 = 0
-    for replica in 0..<size.replicas where !isByzantine(replica) && self.view(row[replica]) >= view
-    {
+    for replica in 0..<size.replicas
+    where !isByzantine(replica) && self.currentView(row[replica]) >= view {
       arrived |= 1 << UInt32(replica)
     }
     let needed = size.quorum - size.byzantine.nonzeroBitCount
@@ -32,15 +32,17 @@ extension XavierPBFT {
     let first = reportedCertificates(row, view, 0, senders)
     let firstClaims = byzantineCertificates(view, 0, prepared)
     if size.slots == 1 {
-      return unionOverByzantineReports(firstClaims) { newViewValues(first | $0, isFollowed: false) }
+      return unionOverByzantineReports(firstClaims) {
+        allowedNewViewValues(first | $0, isFollowed: false)
+      }
     }
     let second = reportedCertificates(row, view, 1, senders)
     let secondClaims = byzantineCertificates(view, 1, prepared)
     return unionOverByzantineReports(secondClaims) { later in
       let certificates = second | later
-      let high = newViewValues(certificates, isFollowed: false)
+      let high = allowedNewViewValues(certificates, isFollowed: false)
       let low = unionOverByzantineReports(firstClaims) {
-        newViewValues(first | $0, isFollowed: certificates != 0)
+        allowedNewViewValues(first | $0, isFollowed: certificates != 0)
       }
       // Combine each choice for the second slot with all choices for the first slot.
       var plans: UInt32 = 0
@@ -56,7 +58,9 @@ extension XavierPBFT {
   {
     var certificates: UInt32 = 0
     for replica in 0..<size.replicas where senders >> UInt32(replica) & 1 == 1 {
-      if !isForgetful(replica) { certificates |= row[replica] >> (12 + voteOffset(0, slot)) }
+      if !losesVotesOnCrash(replica) {
+        certificates |= row[replica] >> (12 + voteBitOffset(0, slot))
+      }
     }
     return certificates & (1 << UInt32(3 * view) - 1)
   }
@@ -64,7 +68,7 @@ extension XavierPBFT {
   /// The prepared certificates for `slot` that a Byzantine replica can report.
   @inlinable
   func byzantineCertificates(_ view: Int, _ slot: Int, _ prepared: UInt32) -> UInt32 {
-    size.byzantine == 0 ? 0 : prepared >> voteOffset(0, slot) & (1 << UInt32(3 * view) - 1)
+    size.byzantine == 0 ? 0 : prepared >> voteBitOffset(0, slot) & (1 << UInt32(3 * view) - 1)
   }
 
   /// Calls `plans` for each certificate that the adversary can report, and for no certificate.
@@ -84,7 +88,7 @@ extension XavierPBFT {
   ///
   /// `isFollowed` is true if a later slot has a prepared certificate.
   @inlinable
-  func newViewValues(_ certificates: UInt32, isFollowed: Bool) -> UInt32 {
+  func allowedNewViewValues(_ certificates: UInt32, isFollowed: Bool) -> UInt32 {
     // A gap before a prepared slot is filled with the empty batch, PBFT's null request.
     if certificates == 0 { return isFollowed ? 8 : 1 }
     if variant == .anyCert {

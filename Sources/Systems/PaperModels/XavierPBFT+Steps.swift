@@ -5,25 +5,28 @@ extension XavierPBFT {
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     let prepared = preparedCertificates(row)
     let isSettled = (0..<size.replicas).allSatisfy {
-      isByzantine($0) || view(row[$0]) == size.views - 1
+      isByzantine($0) || currentView(row[$0]) == size.views - 1
     }
     let forget = actionsPerReplica * (size.replicas - size.byzantine.nonzeroBitCount)
     for replica in 0..<size.replicas where !isByzantine(replica) {
-      let (word, action) = (row[replica], actionsPerReplica * rank(replica, among: ~size.byzantine))
-      let view = self.view(word)
+      let (word, action) = (
+        row[replica], actionsPerReplica * indexOfReplica(replica, among: ~size.byzantine)
+      )
+      let view = self.currentView(word)
       if view + 1 < size.views {
-        emitStep(action, row, replica, (word + 1 << 24) & ~(1 << 26), isSettled, &buffer)
+        emitReplicaStep(action, row, replica, (word + 1 << 24) & ~(1 << 26), isSettled, &buffer)
       }
-      if isForgetful(replica), view > 0 {
-        emitStep(
-          forget + rank(replica, among: size.forgetful), row, replica, word & 0xFF_FFFF | 1 << 26,
+      if losesVotesOnCrash(replica), view > 0 {
+        emitReplicaStep(
+          forget + indexOfReplica(replica, among: size.forgetful), row, replica,
+          word & 0xFF_FFFF | 1 << 26,
           isSettled, &buffer)
       }
-      if isActive(word) {
+      if isViewActive(word) {
         for slot in 0..<size.slots {
           let number = action + 3 + 3 * slot
-          appendVotes(of: row, replica, slot, number, isSettled, &buffer)
-          appendCommits(of: row, replica, slot, number + 2, prepared, isSettled, &buffer)
+          appendProposeOrPrepareSteps(of: row, replica, slot, number, isSettled, &buffer)
+          appendCommitSteps(of: row, replica, slot, number + 2, prepared, isSettled, &buffer)
         }
       } else {
         appendNewViewSteps(of: row, replica, action + 1, prepared, isSettled, &buffer)
@@ -35,13 +38,14 @@ extension XavierPBFT {
   /// it sends.
   @inlinable
   @inline(__always)
-  func emitStep(
+  func emitReplicaStep(
     _ action: Int, _ row: Span<UInt32>, _ replica: Int, _ next: UInt32, _ isSettled: Bool,
     starting views: UInt32 = 0, _ buffer: inout SuccessorBuffer
   ) {
     let word = row[replica]
-    var pulses: UInt64 = view(next) < view(word) ? 1 << 7 : 0
-    if isSettled, next != word || views != 0, remainingSteps(next) >= remainingSteps(word) {
+    var pulses: UInt64 = currentView(next) < currentView(word) ? 1 << 7 : 0
+    if isSettled, next != word || views != 0, stepsLeftInLastView(next) >= stepsLeftInLastView(word)
+    {
       pulses |= 1 << 8
     }
     buffer.emit(action, copying: row, pulses: pulses) {
@@ -52,10 +56,10 @@ extension XavierPBFT {
 
   /// Returns the number of steps that a replica has left in the last view: a ranking function.
   @inlinable
-  func remainingSteps(_ word: UInt32) -> Int {
-    var count = isActive(word) ? 0 : 1
+  func stepsLeftInLastView(_ word: UInt32) -> Int {
+    var count = isViewActive(word) ? 0 : 1
     for slot in 0..<size.slots {
-      let offset = voteOffset(size.views - 1, slot)
+      let offset = voteBitOffset(size.views - 1, slot)
       if word >> offset & 7 == 0 { count += 1 }
       if word >> (12 + offset) & 7 == 0 { count += 1 }
     }
@@ -64,15 +68,15 @@ extension XavierPBFT {
 
   /// Emits the PREPREPARE steps of a primary, or the PREPARE steps of a backup.
   @inlinable
-  func appendVotes(
+  func appendProposeOrPrepareSteps(
     of row: Span<UInt32>, _ replica: Int, _ slot: Int, _ action: Int, _ isSettled: Bool,
     _ buffer: inout SuccessorBuffer
   ) {
     let word = row[replica]
-    let view = self.view(word)
-    let offset = voteOffset(view, slot)
-    if word >> offset & 7 != 0 && !isForgetful(replica) { return }
-    if slot > 0, word >> voteOffset(view, slot - 1) & 7 == 0 { return }
+    let view = self.currentView(word)
+    let offset = voteBitOffset(view, slot)
+    if word >> offset & 7 != 0 && !losesVotesOnCrash(replica) { return }
+    if slot > 0, word >> voteBitOffset(view, slot - 1) & 7 == 0 { return }
     let number = primary(view)
     let batches = variant == .noSignatures ? size.batches : size.submitted
     // A backup must follow a correct primary's proposal. A Byzantine primary offers every batch.
@@ -80,23 +84,23 @@ extension XavierPBFT {
       replica == number || isByzantine(number)
       ? 1 << UInt32(batches) - 1 : row[number] >> offset & 7
     for value: UInt32 in 0..<3 where proposals >> value & 1 == 1 {
-      emitStep(
+      emitReplicaStep(
         replica == number ? action : action + 1, row, replica, word | 1 << (offset + value),
         isSettled, &buffer)
     }
   }
 
   @inlinable
-  func appendCommits(
+  func appendCommitSteps(
     of row: Span<UInt32>, _ replica: Int, _ slot: Int, _ action: Int, _ prepared: UInt32,
     _ isSettled: Bool, _ buffer: inout SuccessorBuffer
   ) {
     let word = row[replica]
-    let offset = voteOffset(view(word), slot)
-    if word >> (12 + offset) & 7 != 0 && !isForgetful(replica) { return }
+    let offset = voteBitOffset(currentView(word), slot)
+    if word >> (12 + offset) & 7 != 0 && !losesVotesOnCrash(replica) { return }
     let values = (word & prepared) >> offset & 7
     for value: UInt32 in 0..<3 where values >> value & 1 == 1 {
-      emitStep(action, row, replica, word | 1 << (12 + offset + value), isSettled, &buffer)
+      emitReplicaStep(action, row, replica, word | 1 << (12 + offset + value), isSettled, &buffer)
     }
   }
 
@@ -106,17 +110,17 @@ extension XavierPBFT {
     of row: Span<UInt32>, _ replica: Int, _ action: Int, _ prepared: UInt32, _ isSettled: Bool,
     _ buffer: inout SuccessorBuffer
   ) {
-    let view = self.view(row[replica])
+    let view = self.currentView(row[replica])
     let number = primary(view)
-    let started = sentNewView(row, view)
+    let started = sentNewViewContents(row, view)
     if replica == number {
       if started != 16 { return }
       var plans = possibleNewViews(row, view, prepared)
       while plans != 0 {
         let plan = UInt32(plans.trailingZeroBitCount)
         plans &= plans - 1
-        emitStep(
-          action, row, replica, enteringView(row[replica], plan), isSettled,
+        emitReplicaStep(
+          action, row, replica, stateAfterNewView(row[replica], plan), isSettled,
           starting: 1 << UInt32(view) | plan << UInt32(4 + 4 * view), &buffer)
       }
       return
@@ -130,18 +134,19 @@ extension XavierPBFT {
     while plans != 0 {
       let plan = UInt32(plans.trailingZeroBitCount)
       plans &= plans - 1
-      emitStep(action + 1, row, replica, enteringView(row[replica], plan), isSettled, &buffer)
+      emitReplicaStep(
+        action + 1, row, replica, stateAfterNewView(row[replica], plan), isSettled, &buffer)
     }
   }
 
   /// Returns a replica's state after it enters its view and votes for the NEWVIEW's proposals.
   @inlinable
-  func enteringView(_ word: UInt32, _ plan: UInt32) -> UInt32 {
+  func stateAfterNewView(_ word: UInt32, _ plan: UInt32) -> UInt32 {
     var next = word | 1 << 26
     for slot in 0..<size.slots {
       let choice = plan >> UInt32(2 * slot) & 3
       if choice == 0 { continue }
-      let offset = voteOffset(view(word), slot)
+      let offset = voteBitOffset(currentView(word), slot)
       next = next & ~(7 << offset) | 1 << (offset + choice - 1)
     }
     return next

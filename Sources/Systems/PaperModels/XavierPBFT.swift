@@ -98,7 +98,7 @@ public struct XavierPBFT: CompiledModel {
           ["PrePrepare", "Prepare", "Commit"].map { "\($0)(\(replica), \(slot))" }
         }
     }
-    return each + replicas.filter { isForgetful($0) }.map { "Forget(\($0))" }
+    return each + replicas.filter { losesVotesOnCrash($0) }.map { "Forget(\($0))" }
   }
   public var propositions: [String] {
     [
@@ -122,7 +122,7 @@ public struct XavierPBFT: CompiledModel {
 
   @inlinable
   @inline(__always)
-  func isForgetful(_ replica: Int) -> Bool { size.forgetful >> UInt32(replica) & 1 == 1 }
+  func losesVotesOnCrash(_ replica: Int) -> Bool { size.forgetful >> UInt32(replica) & 1 == 1 }
 
   /// The number of actions per correct replica.
   @inlinable var actionsPerReplica: Int { 3 + 3 * size.slots }
@@ -130,7 +130,7 @@ public struct XavierPBFT: CompiledModel {
   /// The index of `replica` within the bit set `replicas`.
   @inlinable
   @inline(__always)
-  func rank(_ replica: Int, among replicas: UInt32) -> Int {
+  func indexOfReplica(_ replica: Int, among replicas: UInt32) -> Int {
     (replicas & (1 << UInt32(replica) - 1)).nonzeroBitCount
   }
 
@@ -140,21 +140,21 @@ public struct XavierPBFT: CompiledModel {
 
   @inlinable
   @inline(__always)
-  func view(_ word: UInt32) -> Int { Int(word >> 24 & 3) }
+  func currentView(_ word: UInt32) -> Int { Int(word >> 24 & 3) }
 
   @inlinable
   @inline(__always)
-  func isActive(_ word: UInt32) -> Bool { word >> 26 & 1 == 1 }
+  func isViewActive(_ word: UInt32) -> Bool { word >> 26 & 1 == 1 }
 
   /// The bit offset of the votes for a view and a zero-based slot.
   @inlinable
   @inline(__always)
-  func voteOffset(_ view: Int, _ slot: Int) -> UInt32 { UInt32(3 * (slot * size.views + view)) }
+  func voteBitOffset(_ view: Int, _ slot: Int) -> UInt32 { UInt32(3 * (slot * size.views + view)) }
 
   /// The contents of the NEWVIEW that a correct primary sent for `view`; 16 if there is none.
   @inlinable
   @inline(__always)
-  func sentNewView(_ row: Span<UInt32>, _ view: Int) -> UInt32 {
+  func sentNewViewContents(_ row: Span<UInt32>, _ view: Int) -> UInt32 {
     let word = row[size.replicas]
     return word >> UInt32(view) & 1 == 0 ? 16 : word >> UInt32(4 + 4 * view) & 15
   }
@@ -162,7 +162,7 @@ public struct XavierPBFT: CompiledModel {
   /// The votes that at least `count` correct replicas have cast. `bit` is 0 for PREPARE, 12 for
   /// COMMIT.
   @inlinable
-  func votesReachingCount(_ row: Span<UInt32>, from bit: UInt32, by count: Int) -> UInt32 {
+  func votesCast(_ row: Span<UInt32>, atBitOffset bit: UInt32, byAtLeast count: Int) -> UInt32 {
     if count <= 0 { return 0xFFF }
     if count > 5 { return 0 }
     // A bit-sliced 3-bit counter for each vote.
@@ -193,14 +193,14 @@ public struct XavierPBFT: CompiledModel {
       proposed |= isByzantine(number) ? mask : row[number] & mask
     }
     return proposed
-      & votesReachingCount(row, from: 0, by: size.quorum - size.byzantine.nonzeroBitCount)
+      & votesCast(row, atBitOffset: 0, byAtLeast: size.quorum - size.byzantine.nonzeroBitCount)
   }
 
   /// The bit mask of all votes in a view.
   @inlinable
   func voteMask(of view: Int) -> UInt32 {
     var mask: UInt32 = 0
-    for slot in 0..<size.slots { mask |= 7 << voteOffset(view, slot) }
+    for slot in 0..<size.slots { mask |= 7 << voteBitOffset(view, slot) }
     return mask
   }
 }

@@ -24,7 +24,7 @@ package func runBenchmarks(
           hint: DidYouMean.hint(for: word, among: names, kind: "benchmarks")))
     }
   }
-  if let folder = arguments.text(.peers),
+  if let folder = arguments.stringValue(.peers),
     ["phold", "pbft"].contains(where: { FileSystem.kind(of: Path.join(folder, $0)) != .file })
   {
     diagnostics.append(
@@ -32,7 +32,9 @@ package func runBenchmarks(
         UsageDiagnostic.unknownWord, at: 2, "'\(folder)' lacks the program 'phold' or 'pbft'",
         hint: "'.ci/bench' builds them"))
   }
-  if !diagnostics.isEmpty { return Command.refuse(diagnostics, .badInput, arguments, console) }
+  if !diagnostics.isEmpty {
+    return Command.failWithDiagnostics(diagnostics, .badInput, arguments, console)
+  }
   guard isCrossModuleOptimised else {
     console.writeErrorLine(
       "error: this build was made without cross-module optimisation, so its speed says nothing; "
@@ -40,14 +42,15 @@ package func runBenchmarks(
     return .unmet
   }
   let (results, hasFailedPeer) = measureMedians(
-    chosen.isEmpty ? BenchmarkTable.all : chosen, rounds: arguments.count(.rounds) ?? 5,
-    peers: arguments.text(.peers), console)
+    chosen.isEmpty ? BenchmarkTable.all : chosen, rounds: arguments.intValue(.rounds) ?? 5,
+    peers: arguments.stringValue(.peers), console)
   let exit: ExitCode = hasFailedPeer || results.contains { $0.isMet == false } ? .unmet : .met
   if arguments.has(.json) {
-    let document = BenchDocument(rows: results.map(BenchDocument.Row.init))
+    let document = BenchmarkJSONDocument(
+      rows: results.map(BenchmarkJSONDocument.BenchmarkResultRow.init))
     console.writeLine(document.json(exit: Int(exit.rawValue)))
   } else {
-    for line in BenchmarkText.table(results) { console.writeLine(line) }
+    for line in BenchmarkFormatter.formatTable(results) { console.writeLine(line) }
   }
   return exit
 }
@@ -64,7 +67,7 @@ func measureMedians(
       ours[index].append(benchmark.run())
       switch benchmark.baseline {
       case .program(let peer):
-        if let peers, let figure = peer.run(in: peers) {
+        if let peers, let figure = peer.measurePicosecondsPerItem(in: peers) {
           theirs[index].append(figure)
         } else if peers != nil {
           console.writeErrorLine("error: \(benchmark.name): the peer '\(peer.program)' failed")
@@ -72,7 +75,9 @@ func measureMedians(
         }
       case .kernel(_, let run): theirs[index].append(run())
       case .spin(let peer):
-        if let figure = peer.run({ console.writeErrorLine("\(benchmark.name): \($0)") }) {
+        if let figure = peer.measurePicosecondsPerItem({
+          console.writeErrorLine("\(benchmark.name): \($0)")
+        }) {
           theirs[index].append(figure)
         }
       case nil: break
@@ -81,9 +86,9 @@ func measureMedians(
     console.writeErrorLine("round \(round) of \(rounds) done")
   }
   let results = benchmarks.indices.compactMap { index -> BenchmarkResult? in
-    guard let median = BenchmarkText.median(ours[index]) else { return nil }
+    guard let median = BenchmarkFormatter.median(ours[index]) else { return nil }
     return BenchmarkResult(
-      benchmark: benchmarks[index], ours: median, peer: BenchmarkText.median(theirs[index]))
+      benchmark: benchmarks[index], ours: median, peer: BenchmarkFormatter.median(theirs[index]))
   }
   return (results, hasFailedPeer)
 }
@@ -94,13 +99,13 @@ func measureMedians(
   private let isCrossModuleOptimised = false
 #endif
 
-extension BenchDocument.Row {
+extension BenchmarkJSONDocument.BenchmarkResultRow {
   init(_ result: BenchmarkResult) {
     let benchmark = result.benchmark
     self.init(
-      name: benchmark.name, unit: BenchmarkText.unit(of: benchmark), ours: result.ours)
-    peer = result.peer ?? BenchmarkText.limit(of: benchmark)
-    peerName = BenchmarkText.peerName(of: benchmark)
+      name: benchmark.name, unit: BenchmarkFormatter.unit(of: benchmark), ours: result.ours)
+    peer = result.peer ?? BenchmarkFormatter.performanceTarget(of: benchmark)
+    peerName = BenchmarkFormatter.baselineName(of: benchmark)
     ratioMilli = result.ratioMilli
     gateMilli = benchmark.gateMilli
     isMet = result.isMet

@@ -3,7 +3,7 @@ import Host
 /// One row of `nocturne bench`: a workload that is compared with a baseline or a limit.
 struct Benchmark: Sendable {
   /// The measured quantity, and its conversion to a speed ratio in which larger is better.
-  enum Measure: Sendable {
+  enum MeasuredQuantity: Sendable {
     /// CPU time per item. The ratio is the baseline's time divided by ours.
     case nanoseconds
     /// Items per CPU second. The ratio is our rate divided by the limit.
@@ -33,7 +33,7 @@ struct Benchmark: Sendable {
   let name: String
   /// The name of one item of work, such as "message".
   let unit: String
-  let measure: Measure
+  let measure: MeasuredQuantity
   /// The minimum acceptable ratio, in thousandths; nil if there is no requirement.
   let gateMilli: UInt64?
   var baseline: Baseline?
@@ -76,7 +76,7 @@ struct ProgramBaseline: Sendable {
   let name: String
 
   /// Returns picoseconds per item; nil if the program is missing or fails.
-  func run(in folder: String) -> UInt64? {
+  func measurePicosecondsPerItem(in folder: String) -> UInt64? {
     let executable = Path.join(folder, program)
     guard FileSystem.kind(of: executable) == .file,
       let outcome = try? Subprocess(executable: executable, arguments: arguments).run(),

@@ -18,7 +18,9 @@ enum BenchmarkTable {
       baseline: pholdBaseline(population),
       run: {
         var clock = CPUStopwatch()
-        _ = QueuePhold.run(population: population, events: 2_000_000) { clock = CPUStopwatch() }
+        _ = EventQueueBenchmark.run(population: population, events: 2_000_000) {
+          clock = CPUStopwatch()
+        }
         return clock.picoseconds(per: 2_000_000)
       })
   }
@@ -58,7 +60,7 @@ enum BenchmarkTable {
 
   private static let idle = Benchmark(
     name: "idle-4", unit: "virtual second", measure: .perSecond(limit: 5_800), gateMilli: 1_000,
-    run: { SimulatorBenchmarks.measureIdle(seconds: 20_000) })
+    run: { SimulatorBenchmarks.measureIdleCluster(seconds: 20_000) })
 
   private static let seedSweep = Benchmark(
     name: "sweep-1000", unit: "run", measure: .perSecond(limit: 200), gateMilli: 1_000,

@@ -92,7 +92,9 @@ enum LedgerBenchmarks {
     for seed in seeds {
       do throws(SeedFailure) {
         let run = SeedRunner(system: system, scenarioCase: scenarioCase, replay: "bench")
-        events += try run.outcome(of: RunRequest(seed: seed, crypto: .ideal))?.record.events ?? 0
+        events +=
+          try run.runUnlessKnownToTrap(request: RunRequest(seed: seed, crypto: .ideal))?.record
+          .events ?? 0
       } catch {
         preconditionFailure("a benchmark's scenario cannot run: \(error)")
       }

@@ -68,7 +68,7 @@ enum ModelBenchmarks {
     guard let entry = Models.all.first(where: { $0.name == name }) else {
       preconditionFailure("there is no model \(name)")
     }
-    var request = ModelRequest(
+    var request = ModelCheckRequest(
       variant: variant, bounds: size, properties: [property],
       walks: RandomWalks(seed: .standard, walks: 0, steps: 0))
     if workers > 1 { request.options.workers = ThreadPool(count: workers) }

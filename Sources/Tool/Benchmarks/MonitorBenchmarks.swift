@@ -12,7 +12,7 @@ package enum MonitorBenchmarks {
       let table = MonitorTable(formula, in: store)
     else { preconditionFailure("a formula of our own has a table") }
     var random = RandomStream(seed: 1, name: "letters", index: 0)
-    let letters: [UInt64] = (0..<4_096).map { _ in random.below(16) | 2 }
+    let letters: [UInt64] = (0..<4_096).map { _ in random.randomBelow(16) | 2 }
     let rounds: UInt64 = 20_000
     var state = table.initial
     var open: UInt64 = 0

@@ -8,11 +8,11 @@ import Simulation
 /// Benchmarks of the simulator, with nodes that do almost no work.
 package enum SimulatorBenchmarks {
   /// Returns virtual seconds per CPU second, for four nodes that only set timers.
-  package static func measureIdle(seconds: UInt64) -> UInt64 {
+  package static func measureIdleCluster(seconds: UInt64) -> UInt64 {
     var plan = SimulationPlan<Idle>(seed: 1)
     plan.duration = .seconds(seconds)
     var simulator = Simulator(
-      Idle.cluster(nodes: 4), cryptographer: CryptoProvider(mode: .ideal, seed: 1), plan: plan,
+      Idle.makeCluster(nodes: 4), cryptographer: CryptoProvider(mode: .ideal, seed: 1), plan: plan,
       properties: [])
     let clock = CPUStopwatch()
     _ = simulator.run()
@@ -26,7 +26,7 @@ package enum SimulatorBenchmarks {
       var plan = SimulationPlan<Idle>(seed: seed)
       plan.duration = Idle.interval
       var simulator = Simulator(
-        Idle.cluster(nodes: 1), cryptographer: CryptoProvider(mode: .ideal, seed: seed),
+        Idle.makeCluster(nodes: 1), cryptographer: CryptoProvider(mode: .ideal, seed: seed),
         plan: plan, properties: [])
       _ = simulator.finish(simulator.run())
     }
@@ -36,13 +36,15 @@ package enum SimulatorBenchmarks {
   /// Returns picoseconds per event of the PHOLD benchmark, with `population` messages in flight.
   package static func measurePhold(population: Int, events: UInt64) -> UInt64 {
     var plan = SimulationPlan<Phold>(seed: 1)
-    var link = LinkProfile(delay: .always(Ticks(100_000)))
-    link.jitter = sampler { () throws(SamplerError) in try .exponential(mean: 1_000_000) }
+    var link = LinkProfile(delay: .constantDelay(Ticks(100_000)))
+    link.jitter = requireValidSampler { () throws(SamplerError) in try .exponential(mean: 1_000_000)
+    }
     plan.profiles = [link]
     plan.computesDigest = false
     plan.eventLimit = events
     var simulator = Simulator(
-      Phold.cluster(population: population), cryptographer: CryptoProvider(mode: .ideal, seed: 1),
+      Phold.makeCluster(population: population),
+      cryptographer: CryptoProvider(mode: .ideal, seed: 1),
       plan: plan, properties: [])
     let clock = CPUStopwatch()
     _ = simulator.run()
@@ -61,9 +63,9 @@ package enum SimulatorBenchmarks {
     var plan = SimulationPlan<ThreePhase>(seed: 1)
     var medians = RandomStream(seed: 1, name: "median", index: 0)
     plan.profiles = (0..<replicas * replicas).map { _ in
-      let median = 10_000 + medians.below(20_000)
+      let median = 10_000 + medians.randomBelow(20_000)
       var link = LinkProfile(
-        delay: sampler { () throws(SamplerError) in
+        delay: requireValidSampler { () throws(SamplerError) in
           try .lognormal(median: median, sigmaMillionths: 400_000)
         })
       link.loss = Probability(partsPerBillion: 10_000_000) ?? .never
@@ -73,7 +75,7 @@ package enum SimulatorBenchmarks {
     plan.eventLimit = messages
     let cryptographer = CryptoProvider(mode: mode ?? .ideal, seed: 1)
     let configuration = ThreePhase.Configuration(replicas: replicas, isSigned: mode != nil)
-    let cluster = ThreePhase.cluster(configuration, cryptographer)
+    let cluster = ThreePhase.makeCluster(configuration, cryptographer)
     let properties = isMonitored ? ThreePhase.properties : []
     guard hasByzantineNode else {
       var simulator = Simulator(
@@ -95,7 +97,7 @@ package enum SimulatorBenchmarks {
     return clock.picoseconds(per: messages)
   }
 
-  private static func sampler(_ make: () throws(SamplerError) -> Sampler) -> Sampler {
+  private static func requireValidSampler(_ make: () throws(SamplerError) -> Sampler) -> Sampler {
     do throws(SamplerError) {
       return try make()
     } catch {

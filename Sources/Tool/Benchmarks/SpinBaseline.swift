@@ -16,7 +16,7 @@ struct SpinBaseline: Sendable {
   static let name = "SPIN"
 
   /// Returns picoseconds per item. If SPIN is missing or disagrees, calls `warn` and returns nil.
-  func run(_ warn: (String) -> Void) -> UInt64? {
+  func measurePicosecondsPerItem(_ warn: (String) -> Void) -> UInt64? {
     do throws(FileError) {
       let made = try runShell("mktemp -d", [])
       let folder = String(made.outputText.prefix { $0 != "\n" })

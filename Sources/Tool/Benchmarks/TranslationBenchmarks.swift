@@ -16,7 +16,7 @@ enum TranslationBenchmarks {
   static let formulas: [String] = {
     let bytes = try? FileSystem.content(of: path)
     let rows = (bytes ?? []).split(separator: UInt8(ascii: "\n")).dropFirst()
-    return rows.compactMap { LogicBatch.fields($0).dropFirst(2).first }
+    return rows.compactMap { LTLBatchCommand.splitCSVLine($0).dropFirst(2).first }
   }()
 
   private static let table = [
@@ -30,17 +30,17 @@ enum TranslationBenchmarks {
 
   /// Formulas for which a naive translation takes exponential time.
   private static let families = [
-    formulaBenchmark("u-right-40", rightNested(40, "U"), states: 40, limit: 50_000),
-    formulaBenchmark("r-left-40", leftNested(40, "R"), states: 40, limit: 50_000),
+    formulaBenchmark("u-right-40", rightNestedFormula(40, "U"), states: 40, limit: 50_000),
+    formulaBenchmark("r-left-40", leftNestedFormula(40, "R"), states: 40, limit: 50_000),
     formulaBenchmark(
       "recurring-premise-24", "(" + conjunction(24) { "G F p\($0)" } + ") -> G F z", states: 26,
       limit: 50_000),
     formulaBenchmark(
       "no-response-24", "!(" + conjunction(24) { "G (p\($0) -> F q\($0))" } + ")", states: 25,
       limit: 50_000),
-    formulaBenchmark("r-right-15", rightNested(15, "R"), states: 15, limit: 1_500_000),
+    formulaBenchmark("r-right-15", rightNestedFormula(15, "R"), states: 15, limit: 1_500_000),
     formulaBenchmark("recurring-13", conjunction(13) { "G F p\($0)" }, states: 1, limit: 4_000_000),
-    formulaBenchmark("u-left-11", leftNested(11, "U"), states: 1_024, limit: 4_000_000),
+    formulaBenchmark("u-left-11", leftNestedFormula(11, "U"), states: 1_024, limit: 4_000_000),
     formulaBenchmark(
       "eventual-11", conjunction(11) { "F p\($0)" }, states: 2_048, limit: 4_000_000),
   ]
@@ -80,12 +80,12 @@ enum TranslationBenchmarks {
   }
 
   /// `((p1 U p2) U p3)` and so on.
-  private static func leftNested(_ count: Int, _ form: String) -> String {
+  private static func leftNestedFormula(_ count: Int, _ form: String) -> String {
     (2...count).reduce("p1") { "(\($0) \(form) p\($1))" }
   }
 
   /// `(p1 U (p2 U p3))` and so on.
-  private static func rightNested(_ count: Int, _ form: String) -> String {
+  private static func rightNestedFormula(_ count: Int, _ form: String) -> String {
     (1..<count).reversed().reduce("p\(count)") { "(p\($1) \(form) \($0))" }
   }
 }

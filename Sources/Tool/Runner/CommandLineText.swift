@@ -4,7 +4,7 @@ import Host
 /// A command line as text, so that diagnostics can point into it.
 package struct CommandLineText {
   /// The program's name in printed commands. A user's package overrides it in its launcher script.
-  package static let program = Subprocess.environment("NOCTURNE_PROGRAM") ?? "nocturne"
+  package static let program = Subprocess.environmentVariable("NOCTURNE_PROGRAM") ?? "nocturne"
 
   /// The words after `nocturne`.
   package let words: [String]

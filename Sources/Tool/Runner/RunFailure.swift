@@ -17,7 +17,7 @@ public enum RunFailure: Error, CustomStringConvertible {
   /// The second process of a verification failed.
   case child(String)
   /// A node trapped.
-  case trap(Trap)
+  case trap(RuntimeFailure)
   /// A node or a model trapped during model checking.
   case searchTrap(Diagnostic, replay: String)
   /// The run that should be shrunk violates no property.
@@ -50,14 +50,17 @@ public enum RunFailure: Error, CustomStringConvertible {
     case .diagnostics(let diagnostics), .usage(let diagnostics), .storage(let diagnostics),
       .internalFault(let diagnostics):
       diagnostics
-    case .step(let scenarioCase, let path, let error): [Self.diagnostic(scenarioCase, path, error)]
+    case .step(let scenarioCase, let path, let error):
+      [Self.scheduleDiagnostic(scenarioCase, path, error)]
     case .nothingToShrink(let diagnostic), .searchTrap(let diagnostic, _): [diagnostic]
     case .file, .child, .trap: []
     }
   }
 
   /// Converts the error of a single seed.
-  package static func seed(_ scenarioCase: ScenarioCase, path: String, _ failure: SeedFailure)
+  package static func fromSeedFailure(
+    _ scenarioCase: ScenarioCase, path: String, _ failure: SeedFailure
+  )
     -> RunFailure
   {
     switch failure {
@@ -67,18 +70,23 @@ public enum RunFailure: Error, CustomStringConvertible {
   }
 
   /// An error in a stored result.
-  package static func badRecord(_ path: String, _ message: String, hint: String) -> RunFailure {
-    .diagnostics(.inFile(path, RecordDiagnostic.unreadableRecord, message, hint: hint))
+  package static func storedResultError(_ path: String, _ message: String, hint: String)
+    -> RunFailure
+  {
+    .diagnostics(
+      .wholeFileError(path, StoredResultDiagnostic.unreadableRecord, message, hint: hint))
   }
 
   /// A stored result or plan cannot be trusted.
-  package static func damaged(_ path: String) -> RunFailure {
-    .badRecord(
+  package static func damagedResultError(_ path: String) -> RunFailure {
+    .storedResultError(
       path, "the result is damaged: it was changed, or another version wrote it",
       hint: "remove it, and run the scenario again")
   }
 
-  private static func hint(_ reason: ScheduleError.Reason, _ pending: [String]) -> String {
+  private static func scheduleErrorHint(_ reason: ScheduleError.Reason, _ pending: [String])
+    -> String
+  {
     switch reason {
     case .timeInPast: "steps come in the order of time; leave out 'at' for the earliest instant"
     case .noLivenessPhase: "one 'heal' in a schedule, and only where the scenario has 'liveness'"
@@ -93,7 +101,7 @@ public enum RunFailure: Error, CustomStringConvertible {
   /// The maximum number of pending inputs in a hint.
   private static let maxPending = 6
 
-  private static func diagnostic(
+  private static func scheduleDiagnostic(
     _ scenarioCase: ScenarioCase, _ path: String, _ impossible: ScheduleError
   ) -> Diagnostic {
     var pending = impossible.pending
@@ -108,6 +116,6 @@ public enum RunFailure: Error, CustomStringConvertible {
       code: RunDiagnostic.impossibleStep,
       message:
         "step \(impossible.step + 1) of the schedule of case '\(scenarioCase.name)' \(impossible.reason)",
-      hint: hint(impossible.reason, pending))
+      hint: scheduleErrorHint(impossible.reason, pending))
   }
 }

@@ -32,10 +32,10 @@ struct CostModelTests {
     var list = try CostModel([("sign", .zero), ("work.fanout", .zero)])
     #expect(list.isFree)
     #expect(CostModel().isFree)
-    list.set(.sign, to: Ticks(1))
+    list.setCost(.sign, to: Ticks(1))
     #expect(!list.isFree)
     #expect(list.cost(of: .sign, Tag("a")) == Ticks(1))
-    list.set(.sign, to: .zero)
+    list.setCost(.sign, to: .zero)
     #expect(list.isFree)
     #expect(list.entries.count == 2, "setting a cost again replaces it")
   }
@@ -43,21 +43,21 @@ struct CostModelTests {
   @Test(
     "An invalid cost name is rejected",
     arguments: [
-      ("", CostError.unknownOperation("")), (".a", .unknownOperation(".a")),
+      ("", CostNameError.unknownOperation("")), (".a", .unknownOperation(".a")),
       ("signs", .unknownOperation("signs")), ("Sign", .unknownOperation("Sign")),
       ("sign.", .badTag("sign.")), ("sign.ninechars", .badTag("sign.ninechars")),
       ("work.a b", .badTag("work.a b")), ("work.é", .badTag("work.é")),
     ])
-  func badNames(name: String, error: CostError) {
+  func badNames(name: String, error: CostNameError) {
     #expect(throws: error) { try CostModel([(name, Ticks(1))]) }
   }
 
   @Test("A duplicate cost is rejected")
   func duplicates() {
-    #expect(throws: CostError.duplicate("sign.a")) {
+    #expect(throws: CostNameError.duplicate("sign.a")) {
       try CostModel([("sign.a", Ticks(1)), ("sign.b", Ticks(1)), ("sign.a", Ticks(1))])
     }
-    #expect(throws: CostError.duplicate("sign")) {
+    #expect(throws: CostNameError.duplicate("sign")) {
       try CostModel([("sign", Ticks(1)), ("sign", Ticks(2))])
     }
   }
@@ -65,7 +65,7 @@ struct CostModelTests {
   @Test("The error lists the valid operations")
   func errorText() {
     #expect(
-      CostError.unknownOperation("sing.a").description
+      CostNameError.unknownOperation("sing.a").description
         == "'sing.a' names no operation; the operations are sign, verify, hash, work")
   }
 }

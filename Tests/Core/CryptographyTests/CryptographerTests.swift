@@ -24,7 +24,7 @@ struct CryptographerTests {
 
   static func make(_ mode: CryptoMode, seed: UInt64 = 42) -> CryptoProvider {
     let crypto = CryptoProvider(mode: mode, seed: seed)
-    crypto.bind(chain: .ascending)
+    crypto.setChainID(to: .ascending)
     return crypto
   }
 
@@ -140,10 +140,10 @@ struct CryptographerTests {
     for position in 0..<32 {
       var chain = Digest.ascending.bytes
       chain[position] ^= 1
-      crypto.bind(chain: Digest(bytes: chain))
+      crypto.setChainID(to: Digest(bytes: chain))
       #expect(!crypto.verify(signature, of: Vote(), Tag("p"), by: publicKey))
     }
-    crypto.bind(chain: .ascending)
+    crypto.setChainID(to: .ascending)
     #expect(crypto.verify(signature, of: Vote(), Tag("p"), by: publicKey))
   }
 
@@ -156,10 +156,10 @@ struct CryptographerTests {
     let publicKey = crypto.publicKey(of: key)
     for pair in Collision.pairs {
       for (from, to) in [(pair.left, pair.right), (pair.right, pair.left)] {
-        crypto.bind(chain: from.chain)
+        crypto.setChainID(to: from.chain)
         let signature = crypto.sign(RawBody(from.body), from.tag, with: key)
         #expect(crypto.verify(signature, of: RawBody(from.body), from.tag, by: publicKey))
-        crypto.bind(chain: to.chain)
+        crypto.setChainID(to: to.chain)
         #expect(!crypto.verify(signature, of: RawBody(to.body), to.tag, by: publicKey))
       }
     }
@@ -174,7 +174,7 @@ struct CryptographerTests {
       crypto.sign(Vote(), Tag("p"), with: alice), crypto.sign(Vote(), Tag("p"), with: bob),
       crypto.sign(Vote(), Tag("c"), with: alice), crypto.sign(Vote(slot: 8), Tag("p"), with: alice),
     ]
-    crypto.bind(chain: .zero)
+    crypto.setChainID(to: .zero)
     signatures.append(crypto.sign(Vote(), Tag("p"), with: alice))
     signatures.append(Self.make(mode, seed: 43).signOnce())
     for (index, signature) in signatures.enumerated() {

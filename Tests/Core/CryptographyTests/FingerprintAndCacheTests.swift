@@ -83,7 +83,7 @@ struct TwoGenerationCacheTests {
       let number = generator.pick(3_000)
       let key = (high: UInt64(number), low: UInt64(number % 5))
       let recent = touched.suffix(limit).contains(number)
-      if let value = table.find(key) {
+      if let value = table.lookUpAndPromote(key) {
         #expect(value == number * 7)
       } else {
         #expect(!recent, "step \(step) forgot \(number) among the latest \(limit)")
@@ -98,9 +98,9 @@ struct TwoGenerationCacheTests {
   @Test("The all-zero fingerprint is a valid key")
   func zero() {
     var table = TwoGenerationCache<Bool>(limit: 4)
-    #expect(table.find((0, 0)) == nil)
+    #expect(table.lookUpAndPromote((0, 0)) == nil)
     table.insert((0, 0), false)
-    #expect(table.find((0, 0)) == false)
-    #expect(table.find((0, 64)) == nil)
+    #expect(table.lookUpAndPromote((0, 0)) == false)
+    #expect(table.lookUpAndPromote((0, 64)) == nil)
   }
 }

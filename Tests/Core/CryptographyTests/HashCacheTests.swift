@@ -11,7 +11,7 @@ struct HashCacheTests {
     var stream = RandomStream(seed: 7, name: "hashes", index: 0)
     var writer = CanonicalWriter()
     for _ in 0..<60_000 {
-      let number = stream.below(40_000)
+      let number = stream.randomBelow(40_000)
       writer.reset()
       for word in 0...(number % 9) { writer.put(number &* 31 &+ word) }
       if number % 2 == 0 { writer.put(UInt8(truncatingIfNeeded: number)) }
@@ -31,7 +31,7 @@ struct HashCacheTests {
       let tree = MerkleTree(of: leaves, in: DomainSeparator(), cryptographer.hashCache)
       #expect(tree == plain)
       for index in 0..<7 {
-        let path = tree.path(to: index)
+        let path = tree.inclusionProof(forLeaf: index)
         #expect(
           path.verify(leaves[index], root: plain.root, count: 7, cryptographer.hashCache)
             && !path.verify(.zero, root: plain.root, count: 7, cryptographer.hashCache))

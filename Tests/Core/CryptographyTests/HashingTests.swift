@@ -68,16 +68,17 @@ struct HashingTests {
       stream.update(piece)
       whole += piece
       if generator.pick(2) == 0 {
-        #expect(stream.snapshot() == Hashing.blake2b(whole))
-        #expect(stream.snapshot() == Hashing.blake2b(whole), "a snapshot must not end the stream")
+        #expect(stream.currentDigest() == Hashing.blake2b(whole))
+        #expect(
+          stream.currentDigest() == Hashing.blake2b(whole), "a snapshot must not end the stream")
       }
     }
-    #expect(stream.snapshot() == Hashing.blake2b(whole))
+    #expect(stream.currentDigest() == Hashing.blake2b(whole))
   }
 
   @Test("An empty stream has the digest of the empty input")
   func emptyStream() {
     var stream = BLAKE2bStream()
-    #expect(stream.snapshot().hex == Self.blake2b[0].1)
+    #expect(stream.currentDigest().hex == Self.blake2b[0].1)
   }
 }

@@ -62,7 +62,7 @@ struct MerkleTests {
     let tree = MerkleTree(of: digests, in: Self.domain)
     #expect(tree.root == Self.slowRoot(digests[...]))
     for index in 0..<count {
-      let path = tree.path(to: index)
+      let path = tree.inclusionProof(forLeaf: index)
       #expect(path.siblings == Self.slowPath(index, digests[...]))
       #expect(path.verify(digests[index], root: tree.root, count: count))
     }
@@ -73,7 +73,7 @@ struct MerkleTests {
     let digests = Self.digests(count + 1)
     let tree = MerkleTree(of: Array(digests[..<count]), in: Self.domain)
     for index in 0..<count {
-      let path = tree.path(to: index)
+      let path = tree.inclusionProof(forLeaf: index)
       for other in 0...count where other != index {
         #expect(!path.verify(digests[other], root: tree.root, count: count))
       }
@@ -88,7 +88,7 @@ struct MerkleTests {
     let digests = Self.digests(count)
     let tree = MerkleTree(of: digests, in: Self.domain)
     for index in 0..<count {
-      let path = tree.path(to: index)
+      let path = tree.inclusionProof(forLeaf: index)
       func verify(_ altered: MerklePath) -> Bool {
         altered.verify(digests[index], root: tree.root, count: count)
       }
@@ -124,7 +124,7 @@ struct MerkleTests {
   func unboundCount() {
     let digests = Self.digests(3)
     let tree = MerkleTree(of: digests, in: Self.domain)
-    let claim = MerklePath(index: 1, count: 2, siblings: tree.path(to: 2).siblings)
+    let claim = MerklePath(index: 1, count: 2, siblings: tree.inclusionProof(forLeaf: 2).siblings)
     #expect(claim.verify(digests[2], root: tree.root, count: 2))
     #expect(!claim.verify(digests[2], root: tree.root, count: 3))
   }
@@ -143,7 +143,7 @@ struct MerkleTests {
   func canonicalRoundTrip(count: Int) throws {
     let tree = MerkleTree(of: Self.digests(count), in: Self.domain)
     for index in 0..<count {
-      let path = tree.path(to: index)
+      let path = tree.inclusionProof(forLeaf: index)
       let encoded = path.canonicalBytes
       #expect(encoded.count == 12 + 32 * path.siblings.count)
       #expect(try MerklePath(canonicalBytes: encoded) == path)

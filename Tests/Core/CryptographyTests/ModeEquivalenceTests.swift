@@ -64,7 +64,7 @@ struct ModeEquivalenceTests {
     var (signatures, verdicts) = ([Signature](), [Bool]())
     for operation in script {
       switch operation {
-      case .bind(let chain): crypto.bind(chain: Operation.chains[chain])
+      case .bind(let chain): crypto.setChainID(to: Operation.chains[chain])
       case .sign(let key, let tag, let body):
         signatures.append(
           crypto.sign(Operation.bodies[body], Operation.tags[tag], with: keys[key]))

@@ -35,7 +35,7 @@ struct RawBody: Canonical {
   func encode(into writer: inout CanonicalWriter) { writer.put(raw: bytes) }
 
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    bytes = try reader.takeRaw(reader.remaining)
+    bytes = try reader.readRawBytes(reader.remaining)
   }
 }
 

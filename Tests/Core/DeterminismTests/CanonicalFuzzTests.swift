@@ -5,28 +5,29 @@ import Testing
 @Suite("Fuzzing the canonical encoding")
 struct CanonicalFuzzTests {
   static func random(_ stream: inout RandomStream) -> AllFieldKinds {
-    let nodes = (0..<stream.below(6)).map { _ in NodeID(Int(stream.below(256))) }
-    let lists = (0..<stream.below(5)).map { _ in
-      (0..<stream.below(5)).map { _ in UInt16(stream.below(65_536)) }
+    let nodes = (0..<stream.randomBelow(6)).map { _ in NodeID(Int(stream.randomBelow(256))) }
+    let lists = (0..<stream.randomBelow(5)).map { _ in
+      (0..<stream.randomBelow(5)).map { _ in UInt16(stream.randomBelow(65_536)) }
     }
     return AllFieldKinds(
-      number: stream.next() >> stream.below(64), small: UInt8(stream.below(256)),
-      flag: stream.below(2) == 0, maybe: stream.below(2) == 0 ? nil : UInt32(stream.below(1 << 32)),
+      number: stream.next() >> stream.randomBelow(64), small: UInt8(stream.randomBelow(256)),
+      flag: stream.randomBelow(2) == 0,
+      maybe: stream.randomBelow(2) == 0 ? nil : UInt32(stream.randomBelow(1 << 32)),
       nodes: NodeSet(nodes), lists: lists,
-      bytes: (0..<stream.below(40)).map { _ in UInt8(stream.below(256)) },
-      suit: stream.below(2) == 0 ? .hearts : .spades)
+      bytes: (0..<stream.randomBelow(40)).map { _ in UInt8(stream.randomBelow(256)) },
+      suit: stream.randomBelow(2) == 0 ? .hearts : .spades)
   }
 
   /// Changes, removes, repeats or adds bytes.
   static func mutate(_ bytes: [UInt8], _ stream: inout RandomStream) -> [UInt8] {
     var bytes = bytes
-    for _ in 0...stream.below(3) {
-      let offset = bytes.isEmpty ? 0 : Int(stream.below(UInt64(bytes.count)))
-      switch stream.below(5) {
-      case 0 where !bytes.isEmpty: bytes[offset] ^= 1 << UInt8(stream.below(8))
-      case 1 where !bytes.isEmpty: bytes[offset] = UInt8(stream.below(256))
+    for _ in 0...stream.randomBelow(3) {
+      let offset = bytes.isEmpty ? 0 : Int(stream.randomBelow(UInt64(bytes.count)))
+      switch stream.randomBelow(5) {
+      case 0 where !bytes.isEmpty: bytes[offset] ^= 1 << UInt8(stream.randomBelow(8))
+      case 1 where !bytes.isEmpty: bytes[offset] = UInt8(stream.randomBelow(256))
       case 2 where !bytes.isEmpty: bytes.remove(at: offset)
-      case 3: bytes.insert(UInt8(stream.below(3)), at: offset)
+      case 3: bytes.insert(UInt8(stream.randomBelow(3)), at: offset)
       default: bytes = Array(bytes.prefix(offset)) + Array(bytes.suffix(bytes.count - offset / 2))
       }
     }
@@ -72,8 +73,8 @@ struct CanonicalFuzzTests {
     var stream = RandomStream(seed: 5, name: "canonical", index: 2)
     for _ in 0..<20_000 {
       // Favour small bytes, so that some length prefixes are valid.
-      let bytes = (0..<stream.below(16)).map { _ in
-        UInt8(stream.below(stream.below(2) == 0 ? 4 : 256))
+      let bytes = (0..<stream.randomBelow(16)).map { _ in
+        UInt8(stream.randomBelow(stream.randomBelow(2) == 0 ? 4 : 256))
       }
       check(NodeSet.self, bytes)
       check([[UInt8]].self, bytes)
@@ -88,7 +89,7 @@ struct CanonicalFuzzTests {
     var stream = RandomStream(seed: 6, name: "canonical", index: 3)
     var reused = CanonicalWriter(capacity: 0)
     for _ in 0..<300 {
-      let values = (0..<stream.below(20)).map { _ in Self.random(&stream) }
+      let values = (0..<stream.randomBelow(20)).map { _ in Self.random(&stream) }
       reused.reset()
       for value in values { reused.encode(value) }
       let whole = values.flatMap(\.canonicalBytes)

@@ -119,7 +119,9 @@ struct CanonicalTests {
         try NodeSet(canonicalBytes: bytes)
       }
       var reader = CanonicalReader(bytes)
-      #expect(throws: CanonicalError.truncated(at: bytes.count)) { try reader.takeBytes() }
+      #expect(throws: CanonicalError.truncated(at: bytes.count)) {
+        try reader.readLengthPrefixedBytes()
+      }
     }
     // The count is possible at one byte an element, but not for elements of eight.
     #expect(throws: CanonicalError.truncated(at: 8)) {
@@ -150,10 +152,10 @@ struct CanonicalTests {
     writer.encode("ab~")
     #expect(writer.bytes == [0, 0, 0, 3, 0x61, 0x62, 0x7E])
     var reader = CanonicalReader(writer.bytes)
-    #expect(try reader.takeText() == "ab~")
+    #expect(try reader.readASCIIString() == "ab~")
     var wrong = CanonicalReader([0, 0, 0, 2, 0xC3, 0xA9])
     #expect(throws: CanonicalError.notCanonical("text is not ASCII", at: 0)) {
-      try wrong.takeText()
+      try wrong.readASCIIString()
     }
   }
 
@@ -211,7 +213,7 @@ struct AllFieldKinds: Canonical {
     maybe = try reader.decode()
     nodes = try reader.decode()
     lists = try reader.decode()
-    bytes = try reader.takeBytes()
+    bytes = try reader.readLengthPrefixedBytes()
     suit = try reader.decode()
   }
 }

@@ -22,7 +22,7 @@ struct EventQueueTests {
   /// An entry whose other fields follow from its insertion number, so that a mix-up shows.
   static func entry(_ time: UInt64, _ insertion: UInt64, class: UInt8 = 0) -> EventQueue.Entry {
     EventQueue.Entry(
-      time: time, order: EventQueue.Entry.order(class: `class`, insertion: insertion),
+      time: time, order: EventQueue.Entry.makeTieBreaker(class: `class`, insertion: insertion),
       slot: UInt32(insertion &* 2_654_435_761 & 0xFFFF_FFFF),
       to: UInt16(insertion & 0xFFFF), from: UInt16((insertion >> 3) & 0xFFFF))
   }
@@ -77,20 +77,20 @@ struct EventQueueTests {
     var oracle: [EventQueue.Entry] = []
     var insertion: UInt64 = 0
     // Some histories mostly grow, some mostly shrink.
-    let pushes = 3 + stream.below(5)
+    let pushes = 3 + stream.randomBelow(5)
     for _ in 0..<400 {
-      switch stream.below(10) {
+      switch stream.randomBelow(10) {
       case 0..<pushes:
-        for _ in 0...stream.below(3) {
+        for _ in 0...stream.randomBelow(3) {
           let entry = Self.entry(
-            stream.below(times), insertion, class: UInt8(stream.below(3)))
+            stream.randomBelow(times), insertion, class: UInt8(stream.randomBelow(3)))
           queue.push(entry)
           let offset = oracle.firstIndex { ($0.time, $0.order) < (entry.time, entry.order) }
           oracle.insert(entry, at: offset ?? oracle.count)
           insertion += 1
         }
-      case 9 where stream.below(8) == 0:
-        let remainder = stream.below(3)
+      case 9 where stream.randomBelow(8) == 0:
+        let remainder = stream.randomBelow(3)
         queue.removeAll { UInt64($0.to) % 3 == remainder }
         oracle.removeAll { UInt64($0.to) % 3 == remainder }
       default:

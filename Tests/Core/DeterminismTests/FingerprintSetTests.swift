@@ -5,11 +5,11 @@ import Testing
 struct FingerprintSetTests {
   /// Generates fingerprints that often collide, also in the last slot, and that include 0.
   static func fingerprint(_ stream: inout RandomStream) -> UInt64 {
-    switch stream.below(4) {
-    case 0: stream.below(8)
-    case 1: .max - stream.below(40)
-    case 2: stream.below(4) << 62 | stream.below(60)
-    default: mix64(stream.below(3_000))
+    switch stream.randomBelow(4) {
+    case 0: stream.randomBelow(8)
+    case 1: .max - stream.randomBelow(40)
+    case 2: stream.randomBelow(4) << 62 | stream.randomBelow(60)
+    default: mix64(stream.randomBelow(3_000))
     }
   }
 
@@ -20,7 +20,7 @@ struct FingerprintSetTests {
     var oracle = Set<UInt64>()
     for step in 0..<4_000 {
       let fingerprint = Self.fingerprint(&stream)
-      if stream.below(2) == 0 {
+      if stream.randomBelow(2) == 0 {
         #expect(members.insert(fingerprint) == oracle.insert(fingerprint).inserted, "step \(step)")
       } else {
         #expect(members.contains(fingerprint) == oracle.contains(fingerprint), "step \(step)")

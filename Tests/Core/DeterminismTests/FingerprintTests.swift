@@ -110,7 +110,7 @@ struct FingerprintTests {
 
   static func accumulated(_ words: [UInt64]) -> Fingerprint128 {
     var accumulator = FingerprintAccumulator()
-    for word in words { accumulator.absorb(word) }
+    for word in words { accumulator.combine(word) }
     return accumulator.value
   }
 

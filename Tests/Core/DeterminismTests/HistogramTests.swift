@@ -11,10 +11,10 @@ struct HistogramTests {
   /// Values of every size, some of them often.
   static func values(count: Int, stream: inout RandomStream) -> [UInt64] {
     (0..<count).map { _ in
-      switch stream.below(4) {
-      case 0: stream.below(50)
-      case 1: stream.next() >> (1 + stream.below(63))
-      case 2: 1 << stream.below(63)
+      switch stream.randomBelow(4) {
+      case 0: stream.randomBelow(50)
+      case 1: stream.next() >> (1 + stream.randomBelow(63))
+      case 2: 1 << stream.randomBelow(63)
       default: 160_064
       }
     }
@@ -46,7 +46,7 @@ struct HistogramTests {
         let exact = sorted[(rank ?? count) - 1]
         let value = histogram.value(at: percentile) ?? 0
         #expect(value >= exact && value - exact <= exact / tolerance, "\(percentile) of \(count)")
-        #expect(histogram.samplesAbove(percentile) == UInt64(count - (rank ?? count)))
+        #expect(histogram.sampleCountAbove(percentile) == UInt64(count - (rank ?? count)))
       }
     }
   }
@@ -109,7 +109,7 @@ struct HistogramTests {
         if cell.highest < Histogram.maxTrackableValue {
           #expect(next.first(where: { _ in true })?.lowest == cell.highest + 1)
         }
-        value = cell.highest + 1 + stream.below(cell.highest / 8 + 2)
+        value = cell.highest + 1 + stream.randomBelow(cell.highest / 8 + 2)
       }
     }
   }
@@ -122,7 +122,7 @@ struct HistogramTests {
     var parts = [Histogram](repeating: Histogram(digits: .two), count: 5)
     for value in values {
       whole.record(value)
-      parts[Int(stream.below(4))].record(value)
+      parts[Int(stream.randomBelow(4))].record(value)
     }
     var forwards = Histogram(digits: .two)
     for part in parts { forwards.merge(part) }
@@ -152,7 +152,7 @@ struct HistogramTests {
     var histogram = Histogram()
     #expect(histogram.isEmpty)
     #expect(histogram.min == nil && histogram.max == nil && histogram.value(at: .p50) == nil)
-    #expect(histogram.samplesAbove(.p50) == 0)
+    #expect(histogram.sampleCountAbove(.p50) == 0)
     histogram.record(7, count: 0)
     #expect(histogram == Histogram())
     histogram.record(.max)

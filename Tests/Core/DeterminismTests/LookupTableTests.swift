@@ -5,16 +5,16 @@ import Testing
 struct LookupTableTests {
   /// Generates keys that often collide, including 0.
   static func key64(_ stream: inout RandomStream) -> UInt64 {
-    switch stream.below(3) {
-    case 0: stream.below(64)
-    case 1: mix64(stream.below(64))
-    default: stream.below(64) << 58
+    switch stream.randomBelow(3) {
+    case 0: stream.randomBelow(64)
+    case 1: mix64(stream.randomBelow(64))
+    default: stream.randomBelow(64) << 58
     }
   }
 
   /// Generates fingerprints that often have the same hash but different high halves.
   static func key128(_ stream: inout RandomStream) -> Fingerprint128 {
-    Fingerprint128(high: stream.below(24), low: stream.below(4) * 7)
+    Fingerprint128(high: stream.randomBelow(24), low: stream.randomBelow(4) * 7)
   }
 
   static func differential<Key: LookupKey & Hashable>(
@@ -25,19 +25,19 @@ struct LookupTableTests {
     var oracle: [Key: UInt32] = [:]
     for step in 0..<3_000 as Range<UInt32> {
       let key = key(&stream)
-      switch stream.below(16) {
+      switch stream.randomBelow(16) {
       case 0..<5:
         let before = table.insert(key, step)
         #expect(before == oracle.updateValue(step, forKey: key), "seed \(seed), step \(step)")
       case 5..<7:
-        let value = table.intern(key, step)
+        let value = table.getOrInsert(key, step)
         let expected = oracle[key, default: step]
         oracle[key] = expected
         #expect(value == expected, "seed \(seed), step \(step)")
       case 7..<13:
         let before = table.remove(key)
         #expect(before == oracle.removeValue(forKey: key), "seed \(seed), step \(step)")
-      case 13 where stream.below(100) == 0:
+      case 13 where stream.randomBelow(100) == 0:
         table.removeAll()
         oracle.removeAll()
       default: break  // This step only reads.

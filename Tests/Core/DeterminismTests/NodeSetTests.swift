@@ -4,8 +4,8 @@ import Testing
 @Suite("Node sets")
 struct NodeSetTests {
   static func random(_ stream: inout RandomStream) -> Set<Int> {
-    let span: UInt64 = [256, 260, 400, 16_384][Int(stream.below(4))]
-    return Set((0..<stream.below(80)).map { _ in Int(stream.below(span)) })
+    let span: UInt64 = [256, 260, 400, 16_384][Int(stream.randomBelow(4))]
+    return Set((0..<stream.randomBelow(80)).map { _ in Int(stream.randomBelow(span)) })
   }
 
   static func nodes(_ positions: Set<Int>) -> NodeSet { NodeSet(positions.map { NodeID($0) }) }
@@ -25,7 +25,7 @@ struct NodeSetTests {
       #expect((0..<300).allSatisfy { one.contains(NodeID($0)) == left.contains($0) })
       var changed = one
       #expect((try? NodeSet(canonicalBytes: one.canonicalBytes)) == one)
-      let offset = Int(stream.below(400))
+      let offset = Int(stream.randomBelow(400))
       #expect(changed.insert(NodeID(offset)) == !left.contains(offset))
       #expect(changed.contains(NodeID(offset)))
       changed.remove(NodeID(offset))

@@ -9,8 +9,8 @@ struct OrderedMapTests {
     var map = OrderedMap<UInt16, UInt64>()
     var oracle: [UInt16: UInt64] = [:]
     for step in 0..<600 as Range<UInt64> {
-      let key = UInt16(stream.below(40))
-      switch stream.below(10) {
+      let key = UInt16(stream.randomBelow(40))
+      switch stream.randomBelow(10) {
       case 0..<3:
         map[key] = step
         oracle[key] = step
@@ -23,10 +23,10 @@ struct OrderedMapTests {
       case 6..<8:
         let removed = map.remove(key)
         #expect(removed == oracle.removeValue(forKey: key))
-      case 8 where stream.below(10) == 0:
+      case 8 where stream.randomBelow(10) == 0:
         map.removeAll(below: key)
         oracle = oracle.filter { $0.key >= key }
-      case 9 where stream.below(10) == 0:
+      case 9 where stream.randomBelow(10) == 0:
         map.removeAll { $0.value % 3 == 0 }
         oracle = oracle.filter { $0.value % 3 != 0 }
       default: break  // This step only reads.
@@ -48,7 +48,7 @@ struct OrderedMapTests {
     #expect(map[0] == nil)
     #expect(map[10] == "ten")
     #expect(map.map(\.key) == [-3, 10])
-    #expect(map.position(of: 5) == 1)
+    #expect(map.lowerBoundIndex(of: 5) == 1)
   }
 
   @Test("Equality does not depend on insertion order")

@@ -66,7 +66,7 @@ struct RandomStreamTests {
     var stream = RandomStream(seed: 7, name: "bounded", index: 0)
     let bounds: [UInt64] = [1, 2, 3, 10, 1_000, 1 << 63, 1 << 63 + 1, .max]
     #expect(
-      bounds.map { stream.below($0) } == [
+      bounds.map { stream.randomBelow($0) } == [
         0, 1, 1, 5, 220, 8_518_473_731_834_199_210, 3_688_230_883_544_704_755,
         434_454_187_905_409_286,
       ])
@@ -77,7 +77,7 @@ struct RandomStreamTests {
     var stream = RandomStream(seed: 11, name: "uniform", index: bound)
     var counts = [Int](repeating: 0, count: Int(bound))
     let draws = 40_000
-    for _ in 0..<draws { counts[Int(stream.below(bound))] += 1 }
+    for _ in 0..<draws { counts[Int(stream.randomBelow(bound))] += 1 }
     let expected = Double(draws) / Double(bound)
     let chiSquare = counts.reduce(0) { sum, count in
       sum + (Double(count) - expected) * (Double(count) - expected) / expected
@@ -94,7 +94,7 @@ struct RandomStreamTests {
     var stream = RandomStream(seed: 13, name: "rejection", index: 0)
     let draws = 30_000
     var divisible = 0
-    for _ in 0..<draws where stream.below(bound) % 3 == 0 { divisible += 1 }
+    for _ in 0..<draws where stream.randomBelow(bound) % 3 == 0 { divisible += 1 }
     #expect(abs(divisible - draws / 3) < 500)
   }
 
@@ -129,7 +129,7 @@ struct RandomStreamTests {
     var stream = RandomStream(seed: 17, name: "chance", index: parts)
     var hits = 0
     let draws = 40_000
-    for _ in 0..<draws where stream.chance(probability) { hits += 1 }
+    for _ in 0..<draws where stream.randomBool(probability) { hits += 1 }
     let expected = Double(draws) * Double(parts) / 1e9
     #expect(abs(Double(hits) - expected) <= 6 * max(1, expected).squareRoot())
   }
@@ -139,8 +139,8 @@ struct RandomStreamTests {
     var stream = RandomStream(seed: 19, name: "certainty", index: 0)
     var other = stream
     let draws = 1_000
-    #expect((0..<draws).count { _ in stream.chance(.always) } == draws)
-    #expect((0..<draws).count { _ in other.chance(.never) } == 0)
+    #expect((0..<draws).count { _ in stream.randomBool(.always) } == draws)
+    #expect((0..<draws).count { _ in other.randomBool(.never) } == 0)
     #expect(stream == other)
     #expect(Probability(partsPerBillion: 1_000_000_001) == nil)
     #expect(Probability(partsPerBillion: 1_000_000_000) == .always)

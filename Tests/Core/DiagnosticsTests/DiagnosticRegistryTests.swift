@@ -9,13 +9,13 @@ struct DiagnosticRegistryTests {
   func complete() {
     #expect(registry.entries.map(\.code) == ["too-salty", "unknown-fault"])
     #expect(registry.explanation(of: "too-sweet") == nil)
-    #expect(registry.page(for: "too-sweet") == nil)
+    #expect(registry.explanationText(for: "too-sweet") == nil)
   }
 
   @Test("A page has the summary, the paragraph and the example")
   func page() {
     #expect(
-      registry.page(for: "too-salty") == """
+      registry.explanationText(for: "too-salty") == """
         too-salty: Too much salt
 
         Mind the sea.

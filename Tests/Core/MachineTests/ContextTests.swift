@@ -37,7 +37,7 @@ struct ContextTests {
     let box = ContextBox()
     box.context.beginStep(as: NodeID(0), at: .zero, key: nil, nextTicket: 41)
     let tickets = (0..<3).map { box.context.write(BellMessage($0), to: StoreID(0)) }
-    #expect(tickets == [Ticket(41), Ticket(42), Ticket(43)])
+    #expect(tickets == [WriteTicket(41), WriteTicket(42), WriteTicket(43)])
     let next = box.context.nextTicketNumber
     #expect(next == 44)
   }
@@ -81,13 +81,13 @@ struct ContextTests {
 
   @Test("Drawn choices come from each node's own stream")
   func drawn() {
-    let box = ContextBox(choices: .streams(seed: 5, nodes: 3))
+    let box = ContextBox(choices: .randomPerNode(seed: 5, nodes: 3))
     var streams = (0..<3).map { RandomStream(seed: 5, name: "node", index: UInt64($0)) }
     for round in 0..<60 {
       let node = round * 7 % 3
       box.context.beginStep(as: NodeID(node), at: .zero, key: nil, nextTicket: 0)
       let answer = box.context.choose(1 + round * round)
-      #expect(answer == Int(streams[node].below(UInt64(1 + round * round))))
+      #expect(answer == Int(streams[node].randomBelow(UInt64(1 + round * round))))
     }
   }
 

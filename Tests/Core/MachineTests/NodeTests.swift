@@ -19,10 +19,10 @@ struct NodeTests {
       node.effects(of: .timerFired(BellMessage(8))) == [
         .setTimer(BellMessage(8), after: Ticks(5)), .cancelTimer(BellMessage(9)),
       ])
-    #expect(node.effects(of: .stored(Ticket(6))) == [.observe(BellMessage(6), .latch)])
+    #expect(node.effects(of: .stored(WriteTicket(6))) == [.observe(BellMessage(6), .latch)])
     #expect(
-      node.effects(of: .storeFailed(Ticket(0))) == [
-        .write(BellMessage(5), to: StoreID(1), ticket: Ticket(0))
+      node.effects(of: .storeFailed(WriteTicket(0))) == [
+        .write(BellMessage(5), to: StoreID(1), ticket: WriteTicket(0))
       ])
   }
 
@@ -44,21 +44,21 @@ struct NodeTests {
   @Test("Store names, tickets and unused values are canonical")
   func values() throws {
     #expect(StoreID(9).canonicalBytes == [9])
-    #expect(Ticket(258).canonicalBytes == [0, 0, 1, 2])
-    #expect(Unused().canonicalBytes == [])
+    #expect(WriteTicket(258).canonicalBytes == [0, 0, 1, 2])
+    #expect(NoTimerOrRecord().canonicalBytes == [])
     #expect(try StoreID(canonicalBytes: [9]) == StoreID(9))
-    #expect(try Ticket(canonicalBytes: [0, 0, 1, 2]) == Ticket(258))
-    #expect(try Unused(canonicalBytes: []) == Unused())
-    #expect(throws: CanonicalError.trailingBytes(1)) { try Unused(canonicalBytes: [0]) }
-    #expect(throws: CanonicalError.truncated(at: 3)) { try Ticket(canonicalBytes: [0, 0, 1]) }
-    #expect(Ticket(1) < Ticket(2))
+    #expect(try WriteTicket(canonicalBytes: [0, 0, 1, 2]) == WriteTicket(258))
+    #expect(try NoTimerOrRecord(canonicalBytes: []) == NoTimerOrRecord())
+    #expect(throws: CanonicalError.trailingBytes(1)) { try NoTimerOrRecord(canonicalBytes: [0]) }
+    #expect(throws: CanonicalError.truncated(at: 3)) { try WriteTicket(canonicalBytes: [0, 0, 1]) }
+    #expect(WriteTicket(1) < WriteTicket(2))
   }
 
   @Test("Labels name cases; views and slots are 0 unless a type has them")
   func labels() {
     #expect([BellMessage(2), BellMessage(3)].map(\.labelText) == ["ding", "dong"])
     #expect(BellMessage(2).view == 0 && BellMessage(2).slot == 0)
-    #expect(Unused().labelText == "unused")
+    #expect(NoTimerOrRecord().labelText == "unused")
     #expect(Bell.stages == [] && Bell.milestone(of: BellMessage(1)) == nil)
   }
 }

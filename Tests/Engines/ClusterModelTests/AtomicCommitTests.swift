@@ -14,7 +14,7 @@ struct AtomicCommitTests {
     isFair: Bool = false
   ) -> ClusterSystem {
     var setting = ClusterSetting(
-      AtomicCommit.cluster(managers: managers, preparedNeeded: preparedNeeded),
+      AtomicCommit.makeCluster(managers: managers, preparedNeeded: preparedNeeded),
       CryptoProvider(mode: .ideal, seed: 0), ClusterBounds(network: network)
     ) { "\($0)" }
     setting.isFair = isFair

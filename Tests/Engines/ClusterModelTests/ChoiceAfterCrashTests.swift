@@ -8,10 +8,10 @@ import Testing
 
 /// A node writes a record, and tosses a coin if it finds the record after a restart.
 private enum Toss: System {
-  typealias Message = Unused
-  typealias Timer = Unused
+  typealias Message = NoTimerOrRecord
+  typealias Timer = NoTimerOrRecord
   typealias Record = Line
-  typealias Fact = Unused
+  typealias Fact = NoTimerOrRecord
 }
 
 private struct Line: Labelled {

@@ -68,7 +68,7 @@ struct ClusterPropertyTests {
     var bounds = ClusterBounds(network: .bag)
     (bounds.drops, bounds.duplicates, bounds.crashes, bounds.restarts) = (1, 1, 1, 1)
     var setting = ClusterSetting(
-      AtomicCommit.cluster(managers: 2), CryptoProvider(mode: .ideal, seed: 0), bounds
+      AtomicCommit.makeCluster(managers: 2), CryptoProvider(mode: .ideal, seed: 0), bounds
     ) { "\($0)" }
     setting.properties = AtomicCommit.properties
     setting.isFair = true

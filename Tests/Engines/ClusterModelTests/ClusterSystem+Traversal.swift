@@ -48,7 +48,7 @@ extension ClusterSystem {
     for _ in 0..<600 {
       let after = successors(row)
       if after.isEmpty { break }
-      row = after[Int(random.below(UInt64(after.count)))]
+      row = after[Int(random.randomBelow(UInt64(after.count)))]
     }
     return monitorState(row)
   }
@@ -73,12 +73,12 @@ extension ClusterSystem {
   private mutating func initialRow() -> [UInt32] {
     var buffer = SuccessorBuffer(width: width)
     appendInitialStates(to: &buffer)
-    return buffer.row(0)
+    return buffer.successorState(0)
   }
 
   private mutating func successors(_ row: [UInt32]) -> [[UInt32]] {
     var buffer = SuccessorBuffer(width: width)
     appendSuccessors(of: row.span, to: &buffer)
-    return (0..<buffer.count).map { buffer.row($0) }
+    return (0..<buffer.count).map { buffer.successorState($0) }
   }
 }

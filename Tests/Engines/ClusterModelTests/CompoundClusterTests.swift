@@ -41,7 +41,7 @@ struct CompoundClusterTests {
 
   static func commit(_ bounds: ClusterBounds, preparedNeeded: Int?) -> ClusterSystem {
     var setting = ClusterSetting(
-      AtomicCommit.cluster(managers: 2, preparedNeeded: preparedNeeded),
+      AtomicCommit.makeCluster(managers: 2, preparedNeeded: preparedNeeded),
       CryptoProvider(mode: .ideal, seed: 0), bounds
     ) { "\($0)" }
     setting.properties = AtomicCommit.properties
@@ -106,7 +106,7 @@ struct CompoundClusterTests {
   @Test("A move that changes a proposition is visible")
   func propositions() throws {
     var setting = ClusterSetting(
-      AtomicCommit.cluster(managers: 3), CryptoProvider(mode: .ideal, seed: 0),
+      AtomicCommit.makeCluster(managers: 3), CryptoProvider(mode: .ideal, seed: 0),
       ClusterBounds(network: .bag)
     ) { "\($0)" }
     // The second vote has no effect on other nodes.

@@ -10,9 +10,9 @@ import Testing
 /// One node sends a secret when another node asks for it.
 private enum SecretSharing: System {
   typealias Message = SecretMessage
-  typealias Timer = Unused
-  typealias Record = Unused
-  typealias Fact = Unused
+  typealias Timer = NoTimerOrRecord
+  typealias Record = NoTimerOrRecord
+  typealias Fact = NoTimerOrRecord
 }
 
 private enum SecretMessage: UInt8, Labelled, Canonical {
@@ -105,7 +105,7 @@ struct OverhearingTests {
     try #require(path.steps.count == 2)
     // The trace shows that the message was overheard.
     let (first, second) = (path.initial, path.steps[0].row)
-    let changes = model.changes(from: first.span, to: second.span)
+    let changes = model.changedVariables(from: first.span, to: second.span)
     #expect(changes.contains { $0.name == "overheard" && $0.value == "1" })
     let early = try CompoundClusterTests.Comparison(Self.model([[.question, .secret]]))
     early.expectAgreement()

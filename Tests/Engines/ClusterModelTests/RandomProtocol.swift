@@ -27,11 +27,12 @@ enum RandomProtocol: System {
   /// Generates a cluster and its bounds.
   static func setting(seed: UInt64) -> ClusterSetting<RandomNode> {
     var random = RandomStream(seed: seed, name: "protocol", index: 0)
-    let nodes = 2 + Int(random.below(2))
+    let nodes = 2 + Int(random.randomBelow(2))
     let networks = NetworkSemantics.allCases
     var bounds = ClusterBounds(
-      network: networks[Int(random.below(UInt64(networks.count)))], timers: Int(random.below(2)))
-    switch random.below(6) {
+      network: networks[Int(random.randomBelow(UInt64(networks.count)))],
+      timers: Int(random.randomBelow(2)))
+    switch random.randomBelow(6) {
     case 0: (bounds.crashes, bounds.restarts) = (1, 1)
     case 1 where bounds.network != .set: bounds.drops = 1
     case 2 where bounds.network != .set: bounds.duplicates = 1
@@ -145,33 +146,33 @@ struct RandomNode: Node {
       seed: table, name: "entry",
       index: UInt64(context.me.index) << 16 | UInt64(state) << 8 | UInt64(input))
     let before = state
-    switch entry.below(6) {
+    switch entry.randomBelow(6) {
     case 0, 1: if input < 8 { return }
     case 2, 3: state |= 1 << (input & 3)
-    case 4: state = UInt8(entry.below(16))
-    default: state = UInt8(entry.below(16)) | UInt8(context.choose(2))
+    case 4: state = UInt8(entry.randomBelow(16))
+    default: state = UInt8(entry.randomBelow(16)) | UInt8(context.choose(2))
     }
     if state == before, input < 8 { return }
     // The output depends on the new state, not on the last input.
     var outcome = RandomStream(
       seed: table, name: "outcome", index: UInt64(context.me.index) << 8 | UInt64(state))
-    if outputsLeft > 0, outcome.below(2) == 0 || input == 8 {
+    if outputsLeft > 0, outcome.randomBelow(2) == 0 || input == 8 {
       outputsLeft -= 1
-      let message = RandomMessage(UInt8(outcome.below(4)))
-      let receiver = NodeID(Int(outcome.below(UInt64(nodes))))
-      if outcome.below(3) == 0 {
+      let message = RandomMessage(UInt8(outcome.randomBelow(4)))
+      let receiver = NodeID(Int(outcome.randomBelow(UInt64(nodes))))
+      if outcome.randomBelow(3) == 0 {
         context.broadcast(message, to: NodeSet(0..<Int(nodes)))
       } else {
         context.send(message, to: receiver)
       }
     }
-    if outcome.below(3) == 0 {
-      let fact = RandomFact(UInt8(outcome.below(3)), context.me.index)
-      context.observe(fact, outcome.below(2) == 0 ? .latch : .pulse)
+    if outcome.randomBelow(3) == 0 {
+      let fact = RandomFact(UInt8(outcome.randomBelow(3)), context.me.index)
+      context.observe(fact, outcome.randomBelow(2) == 0 ? .latch : .pulse)
     }
-    if outputsLeft > 0, outcome.below(6) == 0 {
+    if outputsLeft > 0, outcome.randomBelow(6) == 0 {
       outputsLeft -= 1
-      _ = context.write(RandomMessage(UInt8(outcome.below(4))), to: StoreID(0))
+      _ = context.write(RandomMessage(UInt8(outcome.randomBelow(4))), to: StoreID(0))
     }
   }
 }

@@ -28,7 +28,7 @@ struct ReferenceClusterTests {
 
   @Test("Two-phase commit has the same state count", arguments: bounds)
   func commit(bounds: ClusterBounds) throws {
-    let cluster = AtomicCommit.cluster(managers: 2)
+    let cluster = AtomicCommit.makeCluster(managers: 2)
     let slow = try ReferenceCluster(cluster: cluster, bounds: bounds).count()
     #expect(try Self.distinct(cluster, bounds) == slow)
     #expect(slow > 50)
@@ -56,6 +56,6 @@ enum ThreePhaseCase {
     var configuration = ThreePhase.Configuration(
       replicas: replicas, payload: 4, isSigned: false, slots: slots)
     (configuration.quorum, configuration.payloads) = (quorum, payloads)
-    return ThreePhase.cluster(configuration, cryptographer)
+    return ThreePhase.makeCluster(configuration, cryptographer)
   }
 }

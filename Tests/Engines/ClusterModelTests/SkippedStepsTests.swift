@@ -7,10 +7,10 @@ import ModelChecking
 import Testing
 
 private enum Timeouts: System {
-  typealias Message = Unused
+  typealias Message = NoTimerOrRecord
   typealias Timer = Timeout
-  typealias Record = Unused
-  typealias Fact = Unused
+  typealias Record = NoTimerOrRecord
+  typealias Fact = NoTimerOrRecord
 }
 
 private struct Timeout: Labelled {

@@ -29,7 +29,7 @@ struct SymmetryTests {
     var (seen, waiting, all) = (Set<[UInt32]>(), [[UInt32]](), 0)
     func add(_ buffer: borrowing SuccessorBuffer) {
       for step in 0..<buffer.count {
-        var row = buffer.row(step)
+        var row = buffer.successorState(step)
         var draft = row.mutableSpan
         system.canonicalise(&draft)
         guard seen.insert(row).inserted else { continue }
@@ -60,7 +60,7 @@ struct SymmetryTests {
       + NetworkSemantics.allCases.map { (3, ClusterBounds(network: $0)) })
   func commit(managers: Int, bounds: ClusterBounds) throws {
     let (plain, symmetric) = Self.both(
-      AtomicCommit.cluster(managers: managers), bounds, [NodeSet(0..<managers)])
+      AtomicCommit.makeCluster(managers: managers), bounds, [NodeSet(0..<managers)])
     let (few, all) = Self.orbits(symmetric)
     #expect(try Self.count(plain) == all)
     #expect(try Self.count(symmetric) == few)
@@ -70,7 +70,7 @@ struct SymmetryTests {
   @Test("The state count equals that of a hand-written symmetric model", arguments: 2...5)
   func compiled(managers: Int) throws {
     let (_, symmetric) = Self.both(
-      AtomicCommit.cluster(managers: managers), ClusterBounds(network: .set),
+      AtomicCommit.makeCluster(managers: managers), ClusterBounds(network: .set),
       [NodeSet(0..<managers)])
     let compiled = TwoPhaseCommit(managers: managers, isSymmetric: true)
     #expect(try Self.count(symmetric) == ModelChecker(compiled).explore().counts.distinct)
@@ -97,7 +97,7 @@ struct SymmetryTests {
 
   @Test("A false symmetry declaration is detected")
   func refused() throws {
-    let commit = AtomicCommit.cluster(managers: 3)
+    let commit = AtomicCommit.makeCluster(managers: 3)
     let bounds = ClusterBounds(network: .set)
     func refused<N: Node>(
       _ cluster: Cluster<N>, _ group: NodeSet,
@@ -131,7 +131,7 @@ struct SymmetryTests {
   @Test("A checkpoint restores the symmetry tables")
   func memory() throws {
     let bounds = ClusterBounds(network: .bag)
-    let cluster = AtomicCommit.cluster(managers: 3)
+    let cluster = AtomicCommit.makeCluster(managers: 3)
     let (_, first) = Self.both(cluster, bounds, [NodeSet(0..<3)])
     let all = Self.orbits(first)
     var (_, second) = Self.both(cluster, bounds, [NodeSet(0..<3)])
@@ -158,7 +158,7 @@ struct SymmetryTests {
   @Test("A symmetric cluster passes the audit")
   func passesAudit() {
     let (_, symmetric) = Self.both(
-      AtomicCommit.cluster(managers: 3), ClusterBounds(network: .bag), [NodeSet(0..<3)]
+      AtomicCommit.makeCluster(managers: 3), ClusterBounds(network: .bag), [NodeSet(0..<3)]
     ) { $0.properties = AtomicCommit.properties }
     #expect(SystemAudit(symmetric, limit: 3_000).violations == [])
   }

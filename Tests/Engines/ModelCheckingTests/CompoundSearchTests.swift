@@ -27,7 +27,7 @@ struct WeightedGraph: TransitionSystem {
 
   init(seed: UInt64, states: Int = 30) {
     var stream = RandomStream(seed: seed, name: "lengths", index: 0)
-    func below(_ bound: Int) -> Int { Int(stream.below(UInt64(bound))) }
+    func below(_ bound: Int) -> Int { Int(stream.randomBelow(UInt64(bound))) }
     letters = (0..<states).map { state in
       // Rare propositions make the paths to them long.
       state > 0 && below(8) == 0 ? UInt64(below(4)) : 0
@@ -57,7 +57,7 @@ struct WeightedGraph: TransitionSystem {
   /// A row holds a vertex, the edge being traversed, and the steps left on that edge.
   func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     if isCondensed {
-      if condensedForm == .failing { return buffer.fail() }
+      if condensedForm == .failing { return buffer.reportFailure() }
       if condensedForm == .forgetful, row[0] % 3 == 1 { return }
     } else if isCompound && misses && row[0] % 3 == 1 {
       return
@@ -81,7 +81,7 @@ struct WeightedGraph: TransitionSystem {
     }
   }
 
-  func singleSteps(
+  func splitIntoSingleSteps(
     ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>
   ) -> [Int]? {
     let length = edges[Int(before[0])][ordinal].length

@@ -8,9 +8,9 @@ import Testing
 struct ReductionTests {
   /// Generates properties that read few propositions, so that some actions are invisible.
   static func properties(_ random: inout RandomStream) -> [StateProperty] {
-    (0..<(1 + Int(random.below(2)))).map { number in
-      let all: UInt64 = 1 << random.below(5)
-      return random.below(2) == 0
+    (0..<(1 + Int(random.randomBelow(2)))).map { number in
+      let all: UInt64 = 1 << random.randomBelow(5)
+      return random.randomBelow(2) == 0
         ? .sometimes("\(number)", PropositionalFormula(all: all))
         : .always("\(number)", PropositionalFormula(reads: all) { $0 & all != all })
     }

@@ -68,7 +68,7 @@ struct ReferenceLiveness<System: TransitionSystem> {
   }
 
   private func takes(_ label: BDD, _ letter: UInt64) -> Bool {
-    automaton.diagrams.isTrue(label) { variable in
+    automaton.diagrams.evaluate(label) { variable in
       guard let bit = system.propositions.firstIndex(of: automaton.atoms[variable]) else {
         return false
       }

@@ -28,7 +28,9 @@ struct ReferenceSearch<System: TransitionSystem> {
 
   private static func all(_ buffer: borrowing SuccessorBuffer) -> [Successor] {
     (0..<buffer.count).map { index in
-      Successor(action: buffer.action(index), row: buffer.row(index), pulses: buffer.pulses(index))
+      Successor(
+        action: buffer.actionIndex(index), row: buffer.successorState(index),
+        pulses: buffer.stepPropositions(index))
     }
   }
 

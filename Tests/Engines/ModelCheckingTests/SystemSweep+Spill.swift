@@ -16,22 +16,26 @@ extension SystemSweep {
   static func spills(_ seed: UInt64, _ tally: inout Tally) throws {
     var random = RandomStream(seed: seed, name: "sweep", index: 4)
     var options = SearchOptions()
-    options.stopsAtViolation = random.below(2) == 0
-    options.stateComparison = random.below(3) == 0 ? .fingerprint128 : .fingerprint64
-    (options.round, options.batch) = (1 + Int(random.below(16)), 1 + Int(random.below(4)))
-    if random.below(4) == 0 { options.limits.states = Int(random.below(60)) }
-    if random.below(8) == 0 { options.limits.depth = 1 + Int(random.below(6)) }
-    if random.below(2) == 0 {
+    options.stopsAtViolation = random.randomBelow(2) == 0
+    options.stateComparison = random.randomBelow(3) == 0 ? .fingerprint128 : .fingerprint64
+    (options.round, options.batch) = (
+      1 + Int(random.randomBelow(16)), 1 + Int(random.randomBelow(4))
+    )
+    if random.randomBelow(4) == 0 { options.limits.states = Int(random.randomBelow(60)) }
+    if random.randomBelow(8) == 0 { options.limits.depth = 1 + Int(random.randomBelow(6)) }
+    if random.randomBelow(2) == 0 {
       let system = RandomSystem(
-        seed: seed, states: 4 + Int(random.below(400)), branching: 1 + Int(random.below(5)),
-        hasConstraint: random.below(3) == 0)
+        seed: seed, states: 4 + Int(random.randomBelow(400)),
+        branching: 1 + Int(random.randomBelow(5)),
+        hasConstraint: random.randomBelow(3) == 0)
       let properties = properties(&random, propositions: 4)
       try spill(system, properties, options, "seed \(seed), system", &random, &tally)
     } else {
       let program = RandomProgram(
-        seed: seed, processes: 2 + Int(random.below(3)), locals: 2 + Int(random.below(3)),
-        isSymmetric: random.below(2) == 0, rarity: 2 + Int(random.below(7)))
-      options.usesSymmetry = random.below(2) == 0
+        seed: seed, processes: 2 + Int(random.randomBelow(3)),
+        locals: 2 + Int(random.randomBelow(3)),
+        isSymmetric: random.randomBelow(2) == 0, rarity: 2 + Int(random.randomBelow(7)))
+      options.usesSymmetry = random.randomBelow(2) == 0
       let properties = properties(&random, propositions: 5)
       try spill(program, properties, options, "seed \(seed), program", &random, &tally)
     }
@@ -45,14 +49,14 @@ extension SystemSweep {
     let plain = try checker.explore(properties, options)
     tally.violated += plain.properties.count { $0.verdict == .violated }
     // An empty table takes 32 KiB, so a lower limit spills in every round.
-    let tight = Int(random.below(60_000))
+    let tight = Int(random.randomBelow(60_000))
     for limit in [0, tight] {
       for workers in 1...2 {
         var options = options
         let scratch = MemoryScratch()
         options.spill = SpillOptions(scratch)
         options.limits.bytes = limit
-        options.workers = TestPool(count: workers, isReversed: random.below(2) == 0)
+        options.workers = TestPool(count: workers, isReversed: random.randomBelow(2) == 0)
         let spilled = try checker.explore(properties, options)
         tally.searches += 1
         tally.compare(

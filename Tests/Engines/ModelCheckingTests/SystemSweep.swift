@@ -61,10 +61,10 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
 
   /// Generates properties, each a random Boolean function of a random subset of the propositions.
   static func properties(_ random: inout RandomStream, propositions: Int) -> [StateProperty] {
-    (0..<(1 + Int(random.below(4)))).map { number in
-      let reads = 1 + random.below(1 << UInt64(propositions) - 1)
-      var isMet = (0..<32).map { _ in random.below(8) == 0 }
-      let isSometimes = random.below(2) == 0
+    (0..<(1 + Int(random.randomBelow(4)))).map { number in
+      let reads = 1 + random.randomBelow(1 << UInt64(propositions) - 1)
+      var isMet = (0..<32).map { _ in random.randomBelow(8) == 0 }
+      let isSometimes = random.randomBelow(2) == 0
       if !isSometimes { isMet = isMet.map { !$0 } }
       let answers = isMet
       let condition = PropositionalFormula(reads: reads) { answers[Int($0 & reads & 31)] }
@@ -75,8 +75,9 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
   private static func searches(_ seed: UInt64, _ tally: inout Tally) throws {
     var random = RandomStream(seed: seed, name: "sweep", index: 0)
     let system = RandomSystem(
-      seed: seed, states: 4 + Int(random.below(60)), branching: 1 + Int(random.below(5)),
-      hasConstraint: random.below(3) == 0)
+      seed: seed, states: 4 + Int(random.randomBelow(60)),
+      branching: 1 + Int(random.randomBelow(5)),
+      hasConstraint: random.randomBelow(3) == 0)
     let properties = properties(&random, propositions: 4)
     for stops in [false, true] {
       let slow = ReferenceSearch(system, properties, stopsAtViolation: stops)
@@ -172,13 +173,13 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
 
   private static func reductions(_ seed: UInt64, _ tally: inout Tally) throws {
     var random = RandomStream(seed: seed, name: "sweep", index: 1)
-    let isSymmetric = random.below(2) == 0
+    let isSymmetric = random.randomBelow(2) == 0
     let program = RandomProgram(
-      seed: seed, processes: 2 + Int(random.below(2)), locals: 2 + Int(random.below(3)),
-      isSymmetric: isSymmetric, rarity: 2 + Int(random.below(7)))
+      seed: seed, processes: 2 + Int(random.randomBelow(2)), locals: 2 + Int(random.randomBelow(3)),
+      isSymmetric: isSymmetric, rarity: 2 + Int(random.randomBelow(7)))
     // Properties that read fewer propositions allow more reduction.
     let properties =
-      random.below(4) == 0
+      random.randomBelow(4) == 0
       ? properties(&random, propositions: 5) : ReductionTests.properties(&random)
     let slow = ReferenceSearch(program, properties, stopsAtViolation: false)
     let orbits = ReferenceSearch(Quotient(program), properties, stopsAtViolation: false)
@@ -187,7 +188,8 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
       let reference = symmetry ? (orbits.counts, orbits.deciding) : (slow.counts, slow.deciding)
       for workers in 1...2 {
         var options = ReductionTests.options(orders: orders, symmetry: symmetry)
-        options.stateComparison = [.fingerprint64, .fingerprint128, .exact][Int(random.below(3))]
+        options.stateComparison =
+          [.fingerprint64, .fingerprint128, .exact][Int(random.randomBelow(3))]
         options.workers = TestPool(count: workers)
         if workers > 1 { (options.round, options.batch) = (8, 3) }
         let less = try ModelChecker(program).explore(properties, options)
@@ -222,10 +224,10 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
     // Shrink the system until the product fits the reference's limit of 64 states.
     for states in [30, 16, 8, 3, 1] {
       var system = RandomSystem(seed: seed, states: states, branching: 3)
-      system.letters = system.letters.map { $0 | random.below(8) }
-      if random.below(2) == 0 { system.keepUpperHalf() }
+      system.letters = system.letters.map { $0 | random.randomBelow(8) }
+      if random.randomBelow(2) == 0 { system.keepUpperHalf() }
       system.addRandomFairness(&random)
-      let stuttering: StutteringPolicy = random.below(2) == 0 ? .inDeadlocks : .everywhere
+      let stuttering: StutteringPolicy = random.randomBelow(2) == 0 ? .inDeadlocks : .everywhere
       guard let slow = ReferenceLiveness(system, automaton, stuttering) else { continue }
       let fast = try ModelChecker(system).checkTemporal([property], stuttering: stuttering)
       compareVerdict(fast, isViolated: slow.hasRun(), "seed \(seed), \(states) states", &tally)
@@ -236,12 +238,12 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
   private static func reducedFormulas(_ seed: UInt64, _ tally: inout Tally) throws {
     var random = RandomStream(seed: seed, name: "sweep", index: 3)
     var formulas = RandomFormula()
-    let property = formulas.property(&random, next: random.below(8) == 0)
+    let property = formulas.property(&random, next: random.randomBelow(8) == 0)
     let automaton = try automaton(against: property)
     let program = RandomProgram(
-      seed: seed, processes: 2 + Int(random.below(2)), locals: 2 + Int(random.below(2)),
-      rarity: 2 + Int(random.below(7)))
-    let stuttering: StutteringPolicy = random.below(2) == 0 ? .inDeadlocks : .everywhere
+      seed: seed, processes: 2 + Int(random.randomBelow(2)), locals: 2 + Int(random.randomBelow(2)),
+      rarity: 2 + Int(random.randomBelow(7)))
+    let stuttering: StutteringPolicy = random.randomBelow(2) == 0 ? .inDeadlocks : .everywhere
     let full = try ModelChecker(program).checkTemporal([property], stuttering: stuttering)
     let isViolated = full.properties[0].verdict == .violated
     if let slow = ReferenceLiveness(program, automaton, stuttering) {

@@ -49,14 +49,14 @@ struct AllFaultsTests {
   static func faults(_ seed: UInt64) -> FaultPlan {
     var stream = RandomStream(seed: seed, name: "all faults", index: 0)
     var plan = FaultPlan()
-    let instant = { (stream: inout RandomStream) in stream.below(span * 3 / 4) }
-    let node = { (stream: inout RandomStream) in NodeID(Int(stream.below(UInt64(size)))) }
+    let instant = { (stream: inout RandomStream) in stream.randomBelow(span * 3 / 4) }
+    let node = { (stream: inout RandomStream) in NodeID(Int(stream.randomBelow(UInt64(size)))) }
     for _ in 0..<3 {
       let (at, other) = (instant(&stream), instant(&stream))
       plan.crashes.append(
-        Crash(node(&stream), at: Ticks(at), restart: Ticks(at + 1 + stream.below(400))))
+        Crash(node(&stream), at: Ticks(at), restart: Ticks(at + 1 + stream.randomBelow(400))))
       plan.pauses.append(
-        Pause(node(&stream), at: Ticks(other), until: Ticks(other + stream.below(300))))
+        Pause(node(&stream), at: Ticks(other), until: Ticks(other + stream.randomBelow(300))))
     }
     let partition = instant(&stream)
     let shapes: [Partition.Shape] = [
@@ -64,18 +64,19 @@ struct AllFaultsTests {
     ]
     plan.partitions = [
       Partition(
-        shapes[Int(stream.below(3))], sides: [NodeSet(0, 1), NodeSet(2, 3)], from: Ticks(partition),
+        shapes[Int(stream.randomBelow(3))], sides: [NodeSet(0, 1), NodeSet(2, 3)],
+        from: Ticks(partition),
         until: Ticks(partition + 700))
     ]
     plan.twins = [Twin(NodeID(4), side: NodeSet(0, 2))]
     let victim = plan.crashes[0].node
     plan.stores = StoreFault.Kind.allCases.map { kind in
       StoreFault(
-        kind, of: StoreID(UInt8(stream.below(2))), at: [victim, NodeID(4)],
-        chance: .percent(kind.isTriggeredByCrash ? 60 : 15), by: Ticks(stream.below(500)))
+        kind, of: StoreID(UInt8(stream.randomBelow(2))), at: [victim, NodeID(4)],
+        chance: .percent(kind.isTriggeredByCrash ? 60 : 15), by: Ticks(stream.randomBelow(500)))
     }
     plan.clocks = [
-      ClockFault([node(&stream)], skew: Int64(stream.below(400)) - 200, drift: 100_000),
+      ClockFault([node(&stream)], skew: Int64(stream.randomBelow(400)) - 200, drift: 100_000),
       ClockFault([node(&stream)], skew: 77, from: Ticks(instant(&stream))),
     ]
     return plan

@@ -78,7 +78,7 @@ struct BandwidthTests {
     let sender = ToyNode([.start: [.flood(1, to: 2)]])
     let outcome = simulate([sender, sender, ToyNode()]) { plan in
       Bottleneck.downlink.apply(to: &plan)
-      plan.profiles.append(LinkProfile(delay: .always(Ticks(50))))
+      plan.profiles.append(LinkProfile(delay: .constantDelay(Ticks(50))))
       plan.profile = { from, _ in from == NodeID(0) ? 1 : 0 }
     }
     #expect(outcome.nodes[2].arrivals == [110, 210])
@@ -90,7 +90,7 @@ struct BandwidthTests {
   func partlyReceived(crash: UInt64) {
     let outcome = simulate([ToyNode([.start: [.flood(1, to: 1)]]), ToyNode()]) { plan in
       Bottleneck.downlink.apply(to: &plan)
-      plan.profiles[0].delay = .always(Ticks(1_000))
+      plan.profiles[0].delay = .constantDelay(Ticks(1_000))
       plan.faults.crashes = [Crash(NodeID(1), at: Ticks(crash), restart: Ticks(1_090))]
     }
     #expect(outcome.record.messages.delivered == 0)

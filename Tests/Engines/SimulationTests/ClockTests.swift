@@ -102,7 +102,7 @@ struct ClockTests {
   func others() {
     let outcome = simulate([ToyNode([.anyTimer: [.send(1, to: 1), .write(1, to: 0)]]), ToyNode()]) {
       plan in
-      plan.stores = { _, _ in .init(delay: .always(Ticks(6))) }
+      plan.stores = { _, _ in .init(delay: .constantDelay(Ticks(6))) }
       plan.loads = [
         LoadPlan(
           node: NodeID(0), timer: ToyTimer(9), arrivals: .steady(1, per: Ticks(50)), count: 2)

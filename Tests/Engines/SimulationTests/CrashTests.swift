@@ -82,7 +82,7 @@ struct CrashTests {
         .timer(3): [.write(16, to: 1), .write(17, to: 0)],
       ])
     ]) { plan in
-      plan.stores = { _, store in .init(delay: .always(Ticks(store.index == 0 ? 50 : 5))) }
+      plan.stores = { _, store in .init(delay: .constantDelay(Ticks(store.index == 0 ? 50 : 5))) }
       plan.faults.crashes = [Crash(NodeID(0), at: Ticks(53), restart: Ticks(54))]
       plan.duration = Ticks(54)
     }
@@ -100,7 +100,7 @@ struct CrashTests {
         .timer(3): [.forget(1, in: 0), .write(16, to: 0)],
       ])
     ]) { plan in
-      plan.stores = { _, _ in .init(delay: .always(Ticks(10))) }
+      plan.stores = { _, _ in .init(delay: .constantDelay(Ticks(10))) }
       plan.faults.crashes = [Crash(NodeID(0), at: Ticks(60), restart: Ticks(70))]
       plan.duration = Ticks(70)
     }
@@ -117,7 +117,7 @@ struct CrashTests {
         .timer(1): [.forget(1, in: 0)],
       ])
     ]) { plan in
-      plan.stores = { _, _ in .init(delay: .always(Ticks(5))) }
+      plan.stores = { _, _ in .init(delay: .constantDelay(Ticks(5))) }
       plan.faults.crashes = [
         Crash(NodeID(0), at: Ticks(10), restart: Ticks(20)),
         Crash(NodeID(0), at: Ticks(50), restart: Ticks(60)),
@@ -144,7 +144,8 @@ struct CrashTests {
   @Test("Tickets are never used again")
   func tickets() {
     let outcome = simulate([ToyNode([.start: [.write(1, to: 0), .write(2, to: 1)]])]) { plan in
-      plan.stores = { _, store in .init(delay: .always(Ticks(store.index == 0 ? 1_000 : 5))) }
+      plan.stores = { _, store in .init(delay: .constantDelay(Ticks(store.index == 0 ? 1_000 : 5)))
+      }
       plan.faults.crashes = [Crash(NodeID(0), at: Ticks(10), restart: Ticks(20))]
     }
     #expect(outcome.log(0) == ["20: start [2]", "25: stored 3", "1020: stored 2"])
@@ -199,7 +200,7 @@ struct CrashTests {
     let outcome = simulate([
       ToyNode([.start: [.write(1, to: 0), .set(1, after: 5)], .timer(1): [.work(100)]])
     ]) { plan in
-      plan.stores = { _, _ in .init(delay: .always(Ticks(10))) }
+      plan.stores = { _, _ in .init(delay: .constantDelay(Ticks(10))) }
       plan.faults.crashes = [Crash(NodeID(0), at: Ticks(50), restart: Ticks(60))]
       plan.duration = Ticks(60)
     }

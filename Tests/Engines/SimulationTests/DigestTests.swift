@@ -23,7 +23,9 @@ struct DigestTests {
     ])
     return simulate([node, node, node], seed: seed, properties: properties) { plan in
       plan.duration = Ticks(60_000)
-      plan.profiles = [profile, profile, LinkProfile(delay: .always(Ticks(55)), loss: .percent(5))]
+      plan.profiles = [
+        profile, profile, LinkProfile(delay: .constantDelay(Ticks(55)), loss: .percent(5)),
+      ]
       plan.profiles[1].isOrdered = true
       plan.profiles[1].bytesPerSecond = 1_000_000
       plan.profile = { from, to in Int(from.index + 2 * to.index) % 3 }

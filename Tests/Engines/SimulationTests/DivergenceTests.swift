@@ -11,7 +11,7 @@ struct DivergenceTests {
 
   static func run(_ node: ImpureNode, captured: Range<UInt64> = 0..<0) -> Outcome<ImpureNode> {
     var plan = SimulationPlan<Toy>(seed: 1)
-    plan.profiles = [.init(delay: .always(Ticks(10)))]
+    plan.profiles = [.init(delay: .constantDelay(Ticks(10)))]
     plan.eventLimit = events
     plan.captured = captured
     do {

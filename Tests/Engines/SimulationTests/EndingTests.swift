@@ -129,7 +129,7 @@ struct EndingTests {
     let run = { (limit: Int) in
       simulate([flood]) { plan in
         plan.captured = 0..<0
-        plan.profiles = [LinkProfile(delay: .always(.seconds(1)))]
+        plan.profiles = [LinkProfile(delay: .constantDelay(.seconds(1)))]
         plan.profile = { _, _ in 0 }
         plan.queueLimit = limit
         plan.duration = Ticks(10_000)
@@ -163,7 +163,9 @@ struct EndingTests {
     let run = { (limit: UInt64) in
       simulate([node, sender]) { plan in
         plan.captured = 0..<0
-        plan.profiles = [LinkProfile(delay: .always(Ticks(what == "messages" ? 1 << 40 : 1)))]
+        plan.profiles = [
+          LinkProfile(delay: .constantDelay(Ticks(what == "messages" ? 1 << 40 : 1)))
+        ]
         plan.memoryLimit = limit
         plan.cores = { _ in what == "effects" ? 65_000 : 1 }
         plan.duration = Ticks(5_000)

@@ -45,8 +45,8 @@ struct ExtremePlanTests {
     let loads = (0..<2).map { _ in load(&stream) }
     let (delay, duration) = (sampler(&stream), time(&stream))
     let synchrony = PartialSynchrony(from: Ticks(time(&stream)), bound: Ticks(time(&stream)))
-    let (isBound, hasChecksums) = (stream.below(2) == 0, stream.below(2) == 0)
-    let (cores, prefersDigest) = (Int(stream.below(4)) - 1, stream.below(4) > 0)
+    let (isBound, hasChecksums) = (stream.randomBelow(2) == 0, stream.randomBelow(2) == 0)
+    let (cores, prefersDigest) = (Int(stream.randomBelow(4)) - 1, stream.randomBelow(4) > 0)
     return simulate([node, node, node], seed: seed) { plan in
       plan.faults = faults
       plan.profiles = profiles
@@ -63,12 +63,12 @@ struct ExtremePlanTests {
 
   /// Returns a random time: zero, short, long or near overflow.
   static func time(_ stream: inout RandomStream) -> UInt64 {
-    switch stream.below(6) {
+    switch stream.randomBelow(6) {
     case 0: 0
-    case 1: .max - stream.below(3)
+    case 1: .max - stream.randomBelow(3)
     case 2: stream.next()
     case 3: stream.next() >> 12
-    default: stream.below(500)
+    default: stream.randomBelow(500)
     }
   }
 
@@ -81,23 +81,23 @@ struct ExtremePlanTests {
       try? .lognormal(median: first, sigmaMillionths: 1_000_000_000),
       try? .pareto(minimum: first, alphaMillionths: 1 + second % 2_000_000),
     ]
-    return samplers[Int(stream.below(6))] ?? .instant
+    return samplers[Int(stream.randomBelow(6))] ?? .instant
   }
 
   static func chance(_ stream: inout RandomStream) -> Probability {
-    stream.below(2) == 0 ? .never : .percent(stream.below(101))
+    stream.randomBelow(2) == 0 ? .never : .percent(stream.randomBelow(101))
   }
 
   static func profile(_ stream: inout RandomStream) -> LinkProfile {
     var profile = LinkProfile(delay: sampler(&stream), loss: chance(&stream))
-    if stream.below(2) == 0 { return profile }
+    if stream.randomBelow(2) == 0 { return profile }
     profile.jitter = sampler(&stream)
     profile.duplicate = chance(&stream)
     profile.reorder = chance(&stream)
     profile.reorderBy = Ticks(time(&stream))
     profile.corrupt = chance(&stream)
     profile.bytesPerSecond = time(&stream)
-    profile.isOrdered = stream.below(2) == 0
+    profile.isOrdered = stream.randomBelow(2) == 0
     return profile
   }
 
@@ -108,35 +108,36 @@ struct ExtremePlanTests {
       .bursts(of: count, time(&stream), per: span),
     ]
     return LoadPlan(
-      node: NodeID(Int(stream.below(3))), timer: ToyTimer(9),
-      arrivals: arrivals[Int(stream.below(3))], first: Ticks(time(&stream)),
-      count: 1 + stream.below(1_000))
+      node: NodeID(Int(stream.randomBelow(3))), timer: ToyTimer(9),
+      arrivals: arrivals[Int(stream.randomBelow(3))], first: Ticks(time(&stream)),
+      count: 1 + stream.randomBelow(1_000))
   }
 
   static func faults(_ stream: inout RandomStream) -> FaultPlan {
     var plan = FaultPlan()
-    let node = { (stream: inout RandomStream) in NodeID(Int(stream.below(3))) }
+    let node = { (stream: inout RandomStream) in NodeID(Int(stream.randomBelow(3))) }
     let side = { (stream: inout RandomStream) in
-      NodeSet((0..<3).map(NodeID.init).filter { _ in stream.below(2) == 0 })
+      NodeSet((0..<3).map(NodeID.init).filter { _ in stream.randomBelow(2) == 0 })
     }
-    for _ in 0..<stream.below(4) {
+    for _ in 0..<stream.randomBelow(4) {
       let shapes: [Partition.Shape] = [
         .symmetric, .oneWay, .flapping(closed: Ticks(time(&stream)), open: Ticks(time(&stream))),
       ]
       plan.partitions.append(
         Partition(
-          shapes[Int(stream.below(3))], sides: (0..<3).map { _ in side(&stream) },
+          shapes[Int(stream.randomBelow(3))], sides: (0..<3).map { _ in side(&stream) },
           from: Ticks(time(&stream)), until: Ticks(time(&stream))))
       plan.crashes.append(
         Crash(node(&stream), at: Ticks(time(&stream)), restart: Ticks(time(&stream))))
       plan.pauses.append(
         Pause(node(&stream), at: Ticks(time(&stream)), until: Ticks(time(&stream))))
     }
-    if stream.below(2) == 0 { plan.twins = [Twin(NodeID(2), side: side(&stream))] }
-    for _ in 0..<stream.below(6) {
+    if stream.randomBelow(2) == 0 { plan.twins = [Twin(NodeID(2), side: side(&stream))] }
+    for _ in 0..<stream.randomBelow(6) {
       plan.stores.append(
         StoreFault(
-          StoreFault.Kind.allCases[Int(stream.below(7))], of: StoreID(UInt8(stream.below(4))),
+          StoreFault.Kind.allCases[Int(stream.randomBelow(7))],
+          of: StoreID(UInt8(stream.randomBelow(4))),
           at: side(&stream), from: Ticks(time(&stream)), until: Ticks(time(&stream)),
           chance: chance(&stream), by: Ticks(time(&stream))))
       plan.clocks.append(

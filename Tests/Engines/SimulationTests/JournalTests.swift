@@ -14,7 +14,7 @@ struct JournalTests {
     _ nodes: [ToyNode], _ change: (inout SimulationPlan<Toy>) -> Void = { _ in }
   ) throws(ScheduleError) -> (outcome: Outcome<ToyNode>, journal: RunJournal?) {
     var plan = SimulationPlan<Toy>(seed: 1)
-    plan.profiles = [LinkProfile(delay: .always(Ticks(10)))]
+    plan.profiles = [LinkProfile(delay: .constantDelay(Ticks(10)))]
     plan.captured = 1..<100_000
     plan.isJournalled = true
     change(&plan)
@@ -46,7 +46,7 @@ struct JournalTests {
       ]), ToyNode([.message(4): [.reply], .message(6): [.set(1, after: 1)]]),
     ]
     let outcome = try Self.run(nodes) { plan in
-      plan.stores = { _, _ in .init(delay: .always(Ticks(30))) }
+      plan.stores = { _, _ in .init(delay: .constantDelay(Ticks(30))) }
     }.outcome
     #expect(
       Self.causes(outcome) == [
@@ -153,21 +153,21 @@ struct JournalTests {
   private static func nodes(_ seed: UInt64) -> [ToyNode] {
     var stream = RandomStream(seed: seed, name: "test", index: 0)
     return (0..<3).map { _ in
-      var acts: [ToyNode.Act] = [.send(stream.below(6), to: Int(stream.below(3)))]
-      for _ in 0..<stream.below(4) {
-        switch stream.below(5) {
-        case 0: acts.append(.send(stream.below(1_000), to: Int(stream.below(3))))
-        case 1: acts.append(.set(stream.below(3), after: stream.below(200)))
-        case 2: acts.append(.write(stream.below(9), to: UInt8(stream.below(2))))
-        case 3: acts.append(.broadcast(stream.below(1_000), to: [0, 1, 2]))
-        default: acts.append(.choose(Int(stream.below(9)) + 1))
+      var acts: [ToyNode.Act] = [.send(stream.randomBelow(6), to: Int(stream.randomBelow(3)))]
+      for _ in 0..<stream.randomBelow(4) {
+        switch stream.randomBelow(5) {
+        case 0: acts.append(.send(stream.randomBelow(1_000), to: Int(stream.randomBelow(3))))
+        case 1: acts.append(.set(stream.randomBelow(3), after: stream.randomBelow(200)))
+        case 2: acts.append(.write(stream.randomBelow(9), to: UInt8(stream.randomBelow(2))))
+        case 3: acts.append(.broadcast(stream.randomBelow(1_000), to: [0, 1, 2]))
+        default: acts.append(.choose(Int(stream.randomBelow(9)) + 1))
         }
       }
       return ToyNode([
         .start: acts + [.set(5, after: 50), .write(3, to: 0)],
         .anyTimer: acts + [.set(5, after: 90)],
-        .stored: [.send(stream.below(1_000), to: Int(stream.below(3)))],
-        .message(stream.below(6)): acts,
+        .stored: [.send(stream.randomBelow(1_000), to: Int(stream.randomBelow(3)))],
+        .message(stream.randomBelow(6)): acts,
       ])
     }
   }
@@ -181,7 +181,7 @@ struct JournalTests {
     plan.profiles[0].loss = .percent(10)
     plan.profiles[0].duplicate = .percent(30)
     plan.profiles[0].corrupt = .percent(20)
-    plan.stores = { _, _ in .init(delay: .always(Ticks(70))) }
+    plan.stores = { _, _ in .init(delay: .constantDelay(Ticks(70))) }
     plan.faults.pauses = [Pause(NodeID(1), at: Ticks(100), until: Ticks(300))]
     plan.faults.crashes = [Crash(NodeID(2), at: Ticks(150), restart: Ticks(260))]
     plan.faults.partitions = [

@@ -34,7 +34,7 @@ struct LinkTests {
   func loss() {
     let outcome = Self.flood { $0.loss = .percent(10) }
     var stream = Self.stream()
-    let expected = Self.expected { _ -> [UInt64] in stream.chance(.percent(10)) ? [] : [10] }
+    let expected = Self.expected { _ -> [UInt64] in stream.randomBool(.percent(10)) ? [] : [10] }
     #expect(outcome.log(1) == expected)
     let dropped = Self.count - UInt64(expected.count - 1)
     #expect((140...260).contains(dropped), "about 200 of 2,000")
@@ -55,7 +55,7 @@ struct LinkTests {
     var copies: UInt64 = 0
     let expected = Self.expected { _ in
       let first = delay.draw(from: &stream)
-      guard stream.chance(.percent(20)) else { return [first] }
+      guard stream.randomBool(.percent(20)) else { return [first] }
       copies += 1
       return [first, delay.draw(from: &stream)]
     }
@@ -92,7 +92,7 @@ struct LinkTests {
     var stream = Self.stream()
     var held: UInt64 = 0
     let expected = Self.expected { _ in
-      guard stream.chance(.percent(10)) else { return [10] }
+      guard stream.randomBool(.percent(10)) else { return [10] }
       held += 1
       return [10 + time]
     }
@@ -108,13 +108,13 @@ struct LinkTests {
     var (altered, lost, corrupted) = (UInt64(0), UInt64(0), UInt64(0))
     var expected = ["0: start"]
     for number in 0..<Self.count {
-      guard stream.chance(.percent(50)) else {
+      guard stream.randomBool(.percent(50)) else {
         expected.append("10: \(number) from 0")
         continue
       }
       corrupted += 1
       // 8 bytes of number, then 4 bytes of length. A corrupted length never decodes.
-      let bit = stream.below(96)
+      let bit = stream.randomBelow(96)
       if bit >= 64 {
         lost += 1
         continue
@@ -217,7 +217,7 @@ struct LinkTests {
         ToyNode([.start: [.flood(20, to: 1)]]), ToyNode(),
         ToyNode([.start: others.map { .flood(20, to: $0) }]),
       ]) { plan in
-        plan.profiles = [LinkProfile(delay: delay), LinkProfile(delay: .always(Ticks(7)))]
+        plan.profiles = [LinkProfile(delay: delay), LinkProfile(delay: .constantDelay(Ticks(7)))]
         plan.profile = { from, to in from == NodeID(2) && to == NodeID(1) ? 1 : 0 }
       }
     }

@@ -18,7 +18,7 @@ struct LivenessPhaseTests {
       ToyNode(), .beacon(at: [10, 60, 110, 190], to: 0), .beacon(at: [20, 120, 195], to: 3),
       ToyNode(),
     ]) { plan in
-      plan.profiles = [LinkProfile(delay: .always(Ticks(45)))]
+      plan.profiles = [LinkProfile(delay: .constantDelay(Ticks(45)))]
       plan.livenessPhase = Self.healing
       plan.faults.partitions = [
         Partition(.symmetric, sides: [NodeSet(0), NodeSet(1)], from: Ticks(50), until: .never),
@@ -37,7 +37,7 @@ struct LivenessPhaseTests {
       ToyNode(), .beacon(at: [90], to: 0), .beacon(at: [91], to: 3), ToyNode(),
     ]) {
       plan in
-      plan.profiles = [LinkProfile(delay: .always(Ticks(500)))]
+      plan.profiles = [LinkProfile(delay: .constantDelay(Ticks(500)))]
       plan.livenessPhase = Self.healing
     }
     #expect(outcome.log(0) == ["0: start", "120: 90 from 1"])

@@ -36,7 +36,7 @@ struct LivenessStepTests {
   func loss() throws {
     let outcome = try Self.run([
       .init(ScheduleTests.deliver(1, 0, 1)), .init(.heal, at: Ticks(38)),
-    ]) { $0.profiles = [LinkProfile(delay: .always(Ticks(35)))] }
+    ]) { $0.profiles = [LinkProfile(delay: .constantDelay(Ticks(35)))] }
     // The reply to 1 and message 3 are in flight at 35. The timer sends 5.
     #expect(outcome.log(1) == ["0: start", "35: 1 from 0", "60: 5 from 0"])
     #expect(outcome.log(0).last == "80: 6 from 1")

@@ -11,7 +11,7 @@ struct MemoryTests {
   private struct MemoryHungryMonitor: Monitor {
     private var bytes = 0
 
-    var memory: MonitorMemory { MonitorMemory(window: bytes, history: 7) }
+    var memory: MonitorMemoryUsage { MonitorMemoryUsage(window: bytes, history: 7) }
 
     mutating func observe(_ fact: ToyFact, _ change: FactChange, at moment: RunPosition)
       -> Violation?

@@ -19,7 +19,7 @@ struct OrderTests {
         ToyNode([.timer(8): [.work(25), .send(3, to: 2)]]),
       ]
     ) { plan in
-      plan.stores = { _, _ in .init(delay: .always(Ticks(30))) }
+      plan.stores = { _, _ in .init(delay: .constantDelay(Ticks(30))) }
       plan.loads = [
         .init(
           node: NodeID(0), timer: ToyTimer(4), arrivals: .steady(1, per: .zero),

@@ -13,7 +13,7 @@ struct PauseTests {
       ToyNode([.start: [.set(1, after: 55), .write(1, to: 0)]]),
       .beacon(at: [10, 45, 50, 95], to: 0),
     ]) { plan in
-      plan.stores = { _, _ in .init(delay: .always(Ticks(52))) }
+      plan.stores = { _, _ in .init(delay: .constantDelay(Ticks(52))) }
       plan.faults.pauses = [Pause(NodeID(0), at: Ticks(50), until: Ticks(100))]
     }
     #expect(

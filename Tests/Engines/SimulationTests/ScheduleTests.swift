@@ -19,7 +19,7 @@ struct ScheduleTests {
     _ change: (inout SimulationPlan<Toy>) -> Void = { _ in }
   ) throws(ScheduleError) -> Outcome<ToyNode> {
     var plan = SimulationPlan<Toy>(seed: 1)
-    plan.profiles = [LinkProfile(delay: .always(Ticks(10)))]
+    plan.profiles = [LinkProfile(delay: .constantDelay(Ticks(10)))]
     plan.captured = 1..<10_000
     plan.schedule = Schedule(steps, continuesAfterLastStep: goesOn)
     change(&plan)
@@ -95,7 +95,7 @@ struct ScheduleTests {
         .init(.restart(NodeID(0)), at: Ticks(90)), .init(.client(node: NodeID(0))),
       ]
     ) { plan in
-      plan.stores = { _, _ in .init(delay: .always(Ticks(70))) }
+      plan.stores = { _, _ in .init(delay: .constantDelay(Ticks(70))) }
       plan.loads = [
         LoadPlan(node: NodeID(0), timer: ToyTimer(9), arrivals: .steady(1, per: Ticks(100)))
       ]
@@ -219,7 +219,7 @@ struct ScheduleTests {
     ]
     for nth in 1...4 {
       var step = Schedule.Step(Self.deliver(1, 0, 1, nth: nth))
-      step.inputKey = Schedule.InputKey(view: 0, slot: 1, payload: 7, host: 1)
+      step.inputKey = Schedule.PendingInputKey(view: 0, slot: 1, payload: 7, host: 1)
       var plan = SimulationPlan<Toy>(seed: 1)
       plan.schedule = Schedule([step])
       plan.schedule?.isLenient = true

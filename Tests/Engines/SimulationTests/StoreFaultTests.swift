@@ -17,7 +17,7 @@ struct StoreFaultTests {
   ) -> Outcome<ToyNode> {
     simulate([.writer(at: 1...9)]) { plan in
       plan.stores = { _, _ in
-        StoreProfile(delay: .always(Ticks(delay)), hasChecksums: hasChecksums)
+        StoreProfile(delay: .constantDelay(Ticks(delay)), hasChecksums: hasChecksums)
       }
       plan.faults.crashes = [Crash(NodeID(0), at: Ticks(crash), restart: Ticks(10))]
       plan.faults.stores = faults
@@ -52,7 +52,7 @@ struct StoreFaultTests {
       .anyTimer: [.writeNumber(to: 0), .write(7, to: 1)], .failed: [.write(50, to: 0)],
     ])
     let outcome = simulate([node]) { plan in
-      plan.stores = { _, _ in .init(delay: .always(Ticks(3))) }
+      plan.stores = { _, _ in .init(delay: .constantDelay(Ticks(3))) }
       plan.faults.stores = [fault]
       plan.faults.crashes = [Crash(NodeID(0), at: Ticks(20), restart: Ticks(30))]
       plan.duration = Ticks(30)
@@ -79,7 +79,7 @@ struct StoreFaultTests {
     let fault = StoreFault(
       .ackBeforeDurable, of: Self.first, at: Self.me, from: Ticks(2), until: Ticks(3))
     let outcome = simulate([.writer(at: 1...3)]) { plan in
-      plan.stores = { _, _ in .init(delay: .always(Ticks(10))) }
+      plan.stores = { _, _ in .init(delay: .constantDelay(Ticks(10))) }
       plan.faults.stores = [fault]
     }
     #expect(
@@ -134,7 +134,7 @@ struct StoreFaultTests {
     ])
     let run = { (by: UInt64) in
       simulate([node]) { plan in
-        plan.stores = { _, _ in .init(delay: .always(Ticks(1))) }
+        plan.stores = { _, _ in .init(delay: .constantDelay(Ticks(1))) }
         plan.faults.crashes = [Crash(NodeID(0), at: Ticks(9), restart: Ticks(10))]
         plan.faults.stores = [
           StoreFault(.rollback, of: Self.first, at: Self.me, by: Ticks(by))

@@ -10,7 +10,9 @@ struct StoreTests {
   func pipelined() {
     let outcome = simulate([
       ToyNode([.start: [.write(1, to: 0), .write(2, to: 0), .write(3, to: 1), .write(4, to: 0)]])
-    ]) { $0.stores = { _, store in .init(delay: .always(Ticks(store.index == 0 ? 30 : 20))) } }
+    ]) {
+      $0.stores = { _, store in .init(delay: .constantDelay(Ticks(store.index == 0 ? 30 : 20))) }
+    }
     #expect(
       outcome.log(0) == [
         "0: start", "20: stored 2", "30: stored 0", "30: stored 1", "30: stored 3",
@@ -49,7 +51,7 @@ struct StoreTests {
   func never() {
     let outcome = simulate([
       ToyNode([.start: [.write(1, to: 0), .set(1, after: .max)]])
-    ]) { $0.stores = { _, _ in .init(delay: .always(.never)) } }
+    ]) { $0.stores = { _, _ in .init(delay: .constantDelay(.never)) } }
     // The longest delay of a sampler is 2^53 − 1 µs.
     #expect(outcome.log(0) == ["0: start", "9007199254740991: stored 0"])
   }

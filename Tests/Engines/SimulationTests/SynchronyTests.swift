@@ -22,16 +22,18 @@ struct SynchronyTests {
   @Test("A message in flight at GST arrives within the bound after GST")
   func inFlight() {
     let outcome = Self.run([0, 40, 99, 100, 101]) {
-      $0.profiles = [LinkProfile(delay: .always(Ticks(70)))]
+      $0.profiles = [LinkProfile(delay: .constantDelay(Ticks(70)))]
     }
     #expect(outcome.nodes[0].arrivals == [70, 110, 120, 120, 121])
-    let short = Self.run([0, 99, 100]) { $0.profiles = [LinkProfile(delay: .always(Ticks(5)))] }
+    let short = Self.run([0, 99, 100]) {
+      $0.profiles = [LinkProfile(delay: .constantDelay(Ticks(5)))]
+    }
     #expect(short.nodes[0].arrivals == [5, 104, 105])
   }
 
   @Test("Earlier losses remain; after GST nothing is lost, duplicated, corrupted or reordered")
   func calm() {
-    var bad = LinkProfile(delay: .always(Ticks(1)))
+    var bad = LinkProfile(delay: .constantDelay(Ticks(1)))
     bad.reorder = .always
     bad.reorderBy = Ticks(500)
     for kind in [FaultKind.drop, .duplicate, .corrupt] {
@@ -72,7 +74,7 @@ struct SynchronyTests {
   func among() {
     let run = { (nodes: NodeSet) in
       Self.run([50, 100]) { plan in
-        plan.profiles = [LinkProfile(delay: .always(Ticks(70)))]
+        plan.profiles = [LinkProfile(delay: .constantDelay(Ticks(70)))]
         plan.synchrony?.nodes = nodes
       }
     }
@@ -110,7 +112,7 @@ struct SynchronyTests {
   @Test("The bound also holds for FIFO links with limited bandwidth")
   func queued() {
     let outcome = Self.run([97, 98, 99, 100, 101, 102]) { plan in
-      var link = LinkProfile(delay: .always(Ticks(3)))
+      var link = LinkProfile(delay: .constantDelay(Ticks(3)))
       // A toy's message has 12 bytes, which take 12 µs.
       link.bytesPerSecond = 1_000_000
       link.isOrdered = true

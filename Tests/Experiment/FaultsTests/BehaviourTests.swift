@@ -19,10 +19,10 @@ private struct Mute: Node, Forging {
 }
 
 private enum Nothing: System {
-  typealias Message = Unused
-  typealias Timer = Unused
-  typealias Record = Unused
-  typealias Fact = Unused
+  typealias Message = NoTimerOrRecord
+  typealias Timer = NoTimerOrRecord
+  typealias Record = NoTimerOrRecord
+  typealias Fact = NoTimerOrRecord
 }
 
 @Suite("Behaviours")
@@ -31,7 +31,7 @@ struct BehaviourTests {
   func encoding() throws {
     let nodes = NodeSet([NodeID(2), NodeID(5)])
     var replay = ReplayBuffer<Nothing>(last: 2)
-    for _ in 0..<5 { replay.remember(Unused()) }
+    for _ in 0..<5 { replay.storeForReplay(NoTimerOrRecord()) }
     #expect(replay.remembered.count == 2)
     let acts: [Behaviour<Mute>.Attack] = [
       .silent(to: nodes), .delay(to: nodes, by: Ticks(7)), .replay(replay),

@@ -64,7 +64,7 @@ struct FaultPlanTests {
 
   @Test("Only links with just delay and loss take the fast path")
   func plain() {
-    var jittery = LinkProfile(delay: .always(Ticks(3)), loss: .always)
+    var jittery = LinkProfile(delay: .constantDelay(Ticks(3)), loss: .always)
     jittery.jitter = .instant
     #expect(LinkProfile().allowsFastPath && jittery.allowsFastPath)
     let changes: [(inout LinkProfile) -> Void] = [
@@ -81,7 +81,7 @@ struct FaultPlanTests {
   @Test("A constant delay is capped at the sampler's maximum")
   func constant() {
     var stream = RandomStream(seed: 1, name: "test", index: 0)
-    let draws = [Sampler.instant, .always(Ticks(7)), .always(.never)].map {
+    let draws = [Sampler.instant, .constantDelay(Ticks(7)), .constantDelay(.never)].map {
       $0.draw(from: &stream)
     }
     #expect(draws == [0, 7, Sampler.maxDuration])

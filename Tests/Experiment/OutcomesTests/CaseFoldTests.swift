@@ -12,7 +12,7 @@ struct CaseFoldTests {
     expectations.figures = [("visible.max", "us", .atMost(300_000))]
     var fold = CaseAggregator(name: "n=4", parameters: [("n", "4")], expectations: expectations)
     fold.messageTypes = ["PREPREPARE", "PREPARE"]
-    for record in records { fold.add(record) }
+    for record in records { fold.addRun(record) }
     return fold
   }
 
@@ -20,13 +20,15 @@ struct CaseFoldTests {
     verdicts.enumerated().map { index, verdict in
       var record = RunRecord(seed: UInt64(index) + 10)
       record.properties = [
-        PropertyRecord(name: "Agreement", tla: "M!A", result: MonitorResult(verdict))
+        PropertyRunResult(name: "Agreement", tla: "M!A", result: MonitorResult(verdict))
       ]
       return record
     }
   }
 
-  private static func report(_ fold: CaseAggregator) -> CaseReport { fold.report { "again \($0)" } }
+  private static func report(_ fold: CaseAggregator) -> CaseReport {
+    fold.makeReport { "again \($0)" }
+  }
 
   @Test("A property that must hold may be vacuous in some seeds, but not in all")
   func vacuousSeeds() {
@@ -34,7 +36,7 @@ struct CaseFoldTests {
       var expectations = CaseExpectations()
       expectations.properties = [("Agreement", VerdictExpectation([.holds]))]
       var fold = CaseAggregator(name: "", parameters: [], expectations: expectations)
-      let fails = Self.recordsWithVerdicts(verdicts).map { fold.add($0) }
+      let fails = Self.recordsWithVerdicts(verdicts).map { fold.addRun($0) }
       return (Self.report(fold), fails)
     }
     let some = fold([.vacuous, .holds, .vacuous])
@@ -139,10 +141,10 @@ struct CaseFoldTests {
   func order() {
     var record = RunRecord(seed: 1)
     record.messages.byType = ["ZZ", "PREPARE", "AA", "PREPREPARE"].map {
-      MessageRecord.TypeCounts(label: $0)
+      MessageStatistics.MessageTypeCounts(label: $0)
     }
     record.faults = ["pause", "drop"].map {
-      FaultRecord(kind: $0, requested: 1, injected: 1, effective: 1)
+      FaultStatistics(kind: $0, requested: 1, injected: 1, effective: 1)
     }
     let report = Self.report(Self.fold([record]))
     #expect(report.messages.byType.map(\.label) == ["PREPREPARE", "PREPARE", "AA", "ZZ"])
@@ -155,8 +157,8 @@ struct CaseFoldTests {
       zip(agreement, l2).enumerated().map { index, verdicts in
         var record = RunRecord(seed: UInt64(index) + 10)
         record.properties = [
-          PropertyRecord(name: "L2", tla: nil, result: MonitorResult(verdicts.1)),
-          PropertyRecord(name: "Agreement", tla: nil, result: MonitorResult(verdicts.0)),
+          PropertyRunResult(name: "L2", tla: nil, result: MonitorResult(verdicts.1)),
+          PropertyRunResult(name: "Agreement", tla: nil, result: MonitorResult(verdicts.0)),
         ]
         return record
       }

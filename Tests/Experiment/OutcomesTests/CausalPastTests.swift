@@ -10,7 +10,7 @@ struct CausalPastTests {
     var stream = RandomStream(seed: seed, name: "test", index: 0)
     var history = CausalHistory()
     for event in 1...UInt64(40) {
-      history.append(.init(previous: stream.below(event), origin: stream.below(event)))
+      history.append(.init(previous: stream.randomBelow(event), origin: stream.randomBelow(event)))
     }
     return history
   }

@@ -8,7 +8,7 @@ struct RandomRecords {
 
   init(_ seed: UInt64) { stream = RandomStream(seed: seed, name: "records", index: 0) }
 
-  mutating func below(_ bound: UInt64) -> UInt64 { stream.below(bound) }
+  mutating func below(_ bound: UInt64) -> UInt64 { stream.randomBelow(bound) }
   mutating func shuffle<Element>(_ elements: inout [Element]) { stream.shuffle(&elements) }
 
   mutating func record(seed: UInt64) -> RunRecord {
@@ -26,7 +26,7 @@ struct RandomRecords {
         let moment = RunPosition(step: below(100), microseconds: below(100), node: 0)
         result.violation = Violation(at: moment, "seed \(seed)")
       }
-      return PropertyRecord(name: name, tla: nil, result: result)
+      return PropertyRunResult(name: name, tla: nil, result: result)
     }
     record.latencies = ["visible", "final"].map { stage in
       var histogram = Histogram(digits: .five)
@@ -38,10 +38,10 @@ struct RandomRecords {
     record.load.unfinished = below(50)
     for kind in ["drop", "crash", "pause"] where below(2) == 0 {
       record.faults.append(
-        FaultRecord(kind: kind, requested: below(9), injected: below(9), effective: below(9)))
+        FaultStatistics(kind: kind, requested: below(9), injected: below(9), effective: below(9)))
     }
     for label in ["PREPREPARE", "PREPARE", "COMMIT"] where below(2) == 0 {
-      var type = MessageRecord.TypeCounts(label: label)
+      var type = MessageStatistics.MessageTypeCounts(label: label)
       type.sent = below(9)
       type.delivered = below(9)
       type.bytes = below(900)

@@ -6,14 +6,14 @@ import Testing
 struct RecordTests {
   @Test("Loads, and cryptographic work, add up over runs")
   func sums() {
-    var load = LoadRecord()
+    var load = RequestCounts()
     (load.offered, load.admitted, load.completed, load.rejected, load.unfinished) = (5, 4, 3, 1, 2)
     var sum = load
     sum += load
     sum += load
     #expect((sum.offered, sum.admitted, sum.completed) == (15, 12, 9))
     #expect((sum.rejected, sum.unfinished) == (3, 6))
-    var crypto = CryptoRecord()
+    var crypto = SignatureCounts()
     (crypto.signs, crypto.verifies, crypto.distinct) = (1, 2, 3)
     crypto += crypto
     #expect((crypto.signs, crypto.verifies, crypto.distinct) == (2, 4, 6))

@@ -57,7 +57,7 @@ struct RunReportTests {
   func figure() {
     var report = Self.report([(.inconclusive, .implicit)])
     report.cases[0].figures = [
-      FigureSummary(
+      MetricCheckResult(
         name: "completed", unit: "count", limit: .equal(3, tolerance: 0), in: report.cases[0])
     ]
     #expect(report.outcome == .unmet)
@@ -73,7 +73,7 @@ struct RunReportTests {
     ]
     #expect(report.outcome == .met)
     report.cases[0].figures = [
-      FigureSummary(
+      MetricCheckResult(
         name: "completed", unit: "count", limit: .equal(3, tolerance: 0), in: report.cases[0])
     ]
     #expect(report.outcome == (ending.reachedLimit ? .inconclusive : .unmet))

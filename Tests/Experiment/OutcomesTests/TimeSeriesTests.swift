@@ -11,10 +11,10 @@ struct TimeSeriesTests {
     var times: [UInt64] = []
     let parts = (0..<4).map { _ in
       var part = TimeSeries()
-      let end = UInt64(1) << (10 + stream.below(25))
+      let end = UInt64(1) << (10 + stream.randomBelow(25))
       for _ in 0..<50 {
-        times.append(stream.below(end))
-        part[at: times[times.count - 1]].latency.record(stream.below(9_000))
+        times.append(stream.randomBelow(end))
+        part[at: times[times.count - 1]].latency.record(stream.randomBelow(9_000))
       }
       return part
     }

@@ -36,12 +36,13 @@ struct BrokenFileTests {
   }
 
   /// Comments of the form `# --set KEY=VALUE` at the start of a file.
-  static func overrides(in text: SourceText) -> [Override] {
+  static func overrides(in text: SourceText) -> [CommandLineOverride] {
     (1...text.lineCount).compactMap { number in
       let line = text.line(number)
       guard line.hasPrefix("# --set "), let equals = line.firstIndex(of: "=") else { return nil }
       let key = line[line.index(line.startIndex, offsetBy: 8)..<equals]
-      return Override(key: String(key), value: String(line[line.index(after: equals)...]))
+      return CommandLineOverride(
+        key: String(key), value: String(line[line.index(after: equals)...]))
     }
   }
 }

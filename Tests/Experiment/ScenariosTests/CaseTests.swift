@@ -48,17 +48,22 @@ struct CaseTests {
       ])
     #expect(file.cases[1].parameters == [Named("n", "4"), Named("replicaDelay", "13.3 ms")])
     #expect(file.cases[3].scenario.cluster.faults == 2, "f follows n where it is not given")
-    let link = file.cases[3].scenario.link(from: NodeID(0), to: NodeID(1))
-    #expect(link.delay == .always(Ticks(13_300)))
+    let link = file.cases[3].scenario.linkProfile(from: NodeID(0), to: NodeID(1))
+    #expect(link.delay == .constantDelay(Ticks(13_300)))
   }
 
   @Test("`--set` fixes a swept field to one value")
   func pinned() {
     let file = ScenarioTests.load(
-      Self.sweep, [Override(key: "n", value: "10"), Override(key: "replicaDelay", value: "5 ms")])
+      Self.sweep,
+      [
+        CommandLineOverride(key: "n", value: "10"),
+        CommandLineOverride(key: "replicaDelay", value: "5 ms"),
+      ])
     #expect(file.cases.map(\.name) == ["n=10,replicaDelay=5ms"])
     #expect(file.cases[0].scenario.cluster.replicas == 10)
-    let whole = ScenarioTests.load(Self.sweep, [Override(key: "sweep", value: "{n: [4]}")])
+    let whole = ScenarioTests.load(
+      Self.sweep, [CommandLineOverride(key: "sweep", value: "{n: [4]}")])
     #expect(whole.cases.map(\.name) == ["n=4"], "the sweep itself is a field too")
   }
 
@@ -78,7 +83,9 @@ struct CaseTests {
         "one,n=4", "one,n=7", "two,n=4", "two,n=7",
       ])
     #expect(ScenarioTests.load(text).cases.map(\.scenario.cores) == [2, 2, 1, 1])
-    let set = [Override(key: "cores", value: "3"), Override(key: "cores", value: "4")]
+    let set = [
+      CommandLineOverride(key: "cores", value: "3"), CommandLineOverride(key: "cores", value: "4"),
+    ]
     #expect(ScenarioTests.load(text, set).cases.map(\.scenario.cores) == [4, 4, 4, 4])
   }
 
@@ -91,11 +98,12 @@ struct CaseTests {
       cases: [{name: one, expect: {S1: violated}}]
       """
     let set = [
-      Override(key: "expect.S1", value: "holds"), Override(key: "clients.lanes", value: "3"),
+      CommandLineOverride(key: "expect.S1", value: "holds"),
+      CommandLineOverride(key: "clients.lanes", value: "3"),
     ]
     let one = try #require(ScenarioTests.load(text, set).cases.first)
     #expect(one.settings.contains(Named("expect.S1", "holds")))
-    #expect(try one.applyingDraws(seed: 1).scenario.clientGroups[0].lanes == 3)
+    #expect(try one.samplingRandomFields(seed: 1).scenario.clientGroups[0].lanes == 3)
   }
 
   @Test("An override needs to be valid only for the selected case")
@@ -111,7 +119,8 @@ struct CaseTests {
       """
     func load(_ name: String?, _ key: String = "n", _ value: String = "4") -> ScenarioFile {
       ScenarioFile.load(
-        SourceText(name: "only.yaml", text: text), overrides: [Override(key: key, value: value)],
+        SourceText(name: "only.yaml", text: text),
+        overrides: [CommandLineOverride(key: key, value: value)],
         only: name, systems: SampleSystems.all)
     }
     #expect(load(nil).diagnostics.hasErrors, "there is no replica 6 to crash")
@@ -137,12 +146,12 @@ struct CaseTests {
     let file = ScenarioTests.load(
       text,
       [
-        Override(key: "crashes.0.at", value: "2 s"),
-        Override(key: "links.default.delay", value: "{uniform: [1 ms, 2 ms]}"),
-        Override(key: "expect.visible.p50", value: "7 ms"),
-        Override(key: "costs.hash.3p", value: "2 us"),
-        Override(key: "let.x", value: "9 ms"),
-        Override(key: "stores.wal.delay", value: "$x"),
+        CommandLineOverride(key: "crashes.0.at", value: "2 s"),
+        CommandLineOverride(key: "links.default.delay", value: "{uniform: [1 ms, 2 ms]}"),
+        CommandLineOverride(key: "expect.visible.p50", value: "7 ms"),
+        CommandLineOverride(key: "costs.hash.3p", value: "2 us"),
+        CommandLineOverride(key: "let.x", value: "9 ms"),
+        CommandLineOverride(key: "stores.wal.delay", value: "$x"),
       ])
     let scenario = try #require(file.cases.first?.scenario, "\(file.diagnostics.rendered)")
     #expect(scenario.crashes[0].from == .seconds(2))
@@ -163,7 +172,9 @@ struct CaseTests {
       !lists.contains { setting.name == $0 || setting.name.hasPrefix($0 + ".") }
     }
     let overrides =
-      plain.map { Override(key: $0.name, value: $0.value) } + [Override(key: "cases", value: "[]")]
+      plain.map { CommandLineOverride(key: $0.name, value: $0.value) } + [
+        CommandLineOverride(key: "cases", value: "[]")
+      ]
     let again = ScenarioFile.load(
       SourceText(name: "again.yaml", text: body), overrides: overrides,
       systems: SampleSystems.all)

@@ -27,9 +27,10 @@ struct DrawTests {
       pauses: {chance: 30 %, oneOf: [[{node: replica 5, at: 1 s, until: 2 s}]]}
     """
 
-  static func drawn(_ text: String, by seed: UInt64) throws -> DrawnCase {
+  static func drawn(_ text: String, by seed: UInt64) throws -> SampledCase {
     let file = ScenarioTests.load(text)
-    return try #require(file.cases.first, "\(file.diagnostics.rendered)").applyingDraws(seed: seed)
+    return try #require(file.cases.first, "\(file.diagnostics.rendered)").samplingRandomFields(
+      seed: seed)
   }
 
   @Test("Over many seeds every value occurs about as often as it should, and no other")
@@ -37,9 +38,9 @@ struct DrawTests {
     let one = try #require(ScenarioTests.load(Self.swarm).cases.first)
     var (partitionCount, losses, victims, delays, pauses) = (0, [0, 0, 0], [Int](), [UInt64](), 0)
     for seed in 1...1_000 as ClosedRange<UInt64> {
-      let scenario = try one.applyingDraws(seed: seed).scenario
+      let scenario = try one.samplingRandomFields(seed: seed).scenario
       partitionCount += scenario.partitions.count - 1
-      let link = scenario.link(from: NodeID(0), to: NodeID(1))
+      let link = scenario.linkProfile(from: NodeID(0), to: NodeID(1))
       losses[Int(link.loss.partsPerBillion / 10_000_000) - 1] += 1
       delays.append(link.delay.quantile(at: 0))
       let crash = try #require(scenario.crashes.first)
@@ -67,13 +68,13 @@ struct DrawTests {
   func reproducible() throws {
     let one = try #require(ScenarioTests.load(Self.swarm).cases.first)
     for seed in 1...50 as ClosedRange<UInt64> {
-      let drawn = try one.applyingDraws(seed: seed, listsSettings: true)
+      let drawn = try one.samplingRandomFields(seed: seed, listsSettings: true)
       let again = ScenarioTests.load(
-        Self.swarm, drawn.drawn.map { Override(key: $0.name, value: $0.value) })
+        Self.swarm, drawn.drawn.map { CommandLineOverride(key: $0.name, value: $0.value) })
       let fixed = try #require(again.cases.first, "\(again.diagnostics.rendered)")
       // Draw rules for removed fields remain, without effect.
       let values = drawn.settings.filter { !$0.name.hasPrefix("draw") }
-      let settings = try fixed.applyingDraws(seed: seed, listsSettings: true).settings
+      let settings = try fixed.samplingRandomFields(seed: seed, listsSettings: true).settings
       #expect(settings.filter { !$0.name.hasPrefix("draw") } == values, "seed \(seed)")
     }
   }
@@ -95,22 +96,25 @@ struct DrawTests {
   @Test("A field set by a case, a sweep or `--set` is not drawn")
   func pinned() throws {
     let set = [
-      Override(key: "partitions", value: "[]"), Override(key: "links.default.loss", value: "9 %"),
+      CommandLineOverride(key: "partitions", value: "[]"),
+      CommandLineOverride(key: "links.default.loss", value: "9 %"),
     ]
     let one = try #require(ScenarioTests.load(Self.swarm, set).cases.first)
     for seed in 1...20 as ClosedRange<UInt64> {
-      let drawn = try one.applyingDraws(seed: seed)
+      let drawn = try one.samplingRandomFields(seed: seed)
       #expect(drawn.scenario.partitions.isEmpty)
       #expect(
-        drawn.scenario.link(from: NodeID(0), to: NodeID(1)).loss.partsPerBillion == 90_000_000)
+        drawn.scenario.linkProfile(from: NodeID(0), to: NodeID(1)).loss.partsPerBillion
+          == 90_000_000)
       #expect(!drawn.drawn.contains { $0.name.hasPrefix("partitions") })
     }
     let sweep = ScenarioTests.load(Self.swarm + "\nsweep: {links.default.delay: [5 ms, 6 ms]}")
     #expect(
       try sweep.cases.map {
-        try $0.applyingDraws(seed: 1).scenario.link(from: NodeID(0), to: NodeID(1)).delay
+        try $0.samplingRandomFields(seed: 1).scenario.linkProfile(from: NodeID(0), to: NodeID(1))
+          .delay
       }
-        == [.always(Ticks(5_000)), .always(Ticks(6_000))])
+        == [.constantDelay(Ticks(5_000)), .constantDelay(Ticks(6_000))])
   }
 
   @Test("Ranges support durations, probabilities, sizes, rates, counts and nodes")
@@ -134,7 +138,7 @@ struct DrawTests {
     let one = try #require(ScenarioTests.load(text).cases.first)
     var seen: [String: Set<String>] = [:]
     for seed in 1...300 as ClosedRange<UInt64> {
-      for value in try one.applyingDraws(seed: seed).drawn {
+      for value in try one.samplingRandomFields(seed: seed).drawn {
         seen[value.name, default: []].insert(value.value)
       }
     }
@@ -160,8 +164,8 @@ struct DrawTests {
     let one = try #require(ScenarioTests.load(text).cases.first)
     var failures = 0
     for seed in 1...100 as ClosedRange<UInt64> {
-      do throws(DrawError) {
-        _ = try one.applyingDraws(seed: seed)
+      do throws(RandomSamplingError) {
+        _ = try one.samplingRandomFields(seed: seed)
       } catch {
         failures += 1
         #expect(error.seed == seed)
@@ -177,18 +181,19 @@ struct DrawTests {
     let text = "name: a\nsystem: ledger\nmutant: rawBatchTime\n"
     let broken = try #require(ScenarioTests.load(text).cases.first).scenario
     #expect(broken.mutant == "rawBatchTime")
-    let sound = ScenarioTests.load(text, [Override(key: "mutant", value: "none")])
+    let sound = ScenarioTests.load(text, [CommandLineOverride(key: "mutant", value: "none")])
     #expect(try #require(sound.cases.first).scenario.mutant == nil)
   }
 
   @Test("An unquoted `off` removes a field")
   func off() throws {
     let set = [
-      Override(key: "crashes.0", value: "off"), Override(key: "links.default.loss", value: "off"),
+      CommandLineOverride(key: "crashes.0", value: "off"),
+      CommandLineOverride(key: "links.default.loss", value: "off"),
     ]
     let file = ScenarioTests.load(Self.swarm, set)
     let scenario = try #require(file.cases.first, "\(file.diagnostics.rendered)").scenario
     #expect(scenario.crashes.isEmpty)
-    #expect(scenario.link(from: NodeID(0), to: NodeID(1)).loss == .never)
+    #expect(scenario.linkProfile(from: NodeID(0), to: NodeID(1)).loss == .never)
   }
 }

@@ -47,7 +47,7 @@ struct FuzzTests {
       for _ in 0...generator.next() % 4 { mutate(&value, &generator) }
       var key = Array(keys[Int(generator.next() % UInt64(keys.count))].utf8)
       if generator.next() % 4 == 0 { mutate(&key, &generator) }
-      let override = Override(
+      let override = CommandLineOverride(
         key: String(decoding: key, as: UTF8.self), value: String(decoding: value, as: UTF8.self))
       let file = ScenarioFile.load(text, overrides: [override], systems: SampleSystems.all)
       #expect(!file.cases.isEmpty || file.diagnostics.hasErrors, "\(override)")
@@ -97,7 +97,8 @@ struct FuzzTests {
   func bombOfOverrides() throws {
     let names = (1..<40).map { "a\($0): [$a\($0 - 1), $a\($0 - 1)]" }.joined(separator: ", ")
     let file = ScenarioTests.load(
-      "name: bomb\nsystem: ledger\n", [Override(key: "let", value: "{a0: [1, 1], \(names)}")])
+      "name: bomb\nsystem: ledger\n",
+      [CommandLineOverride(key: "let", value: "{a0: [1, 1], \(names)}")])
     let diagnostic = try #require(file.diagnostics.first)
     #expect(diagnostic.code == "too-large")
     #expect(diagnostic.file.hasPrefix("--set let="))

@@ -29,7 +29,9 @@ struct LatencyTableTests {
   func forms(table: String) throws {
     let file = Self.load(table)
     let scenario = try #require(file.cases.first, "\(file.diagnostics.rendered)").scenario
-    #expect(scenario.link(from: NodeID(0), to: NodeID(4)).delay == .always(.milliseconds(50)))
+    #expect(
+      scenario.linkProfile(from: NodeID(0), to: NodeID(4)).delay
+        == .constantDelay(.milliseconds(50)))
   }
 
   @Test("Each direction has its own time, and an unused column gets a warning")

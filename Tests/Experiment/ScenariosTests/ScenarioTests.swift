@@ -10,7 +10,7 @@ import Testing
 
 @Suite("A valid file gives scenarios with every default filled in")
 struct ScenarioTests {
-  static func load(_ text: String, _ overrides: [Override] = []) -> ScenarioFile {
+  static func load(_ text: String, _ overrides: [CommandLineOverride] = []) -> ScenarioFile {
     ScenarioFile.load(
       SourceText(name: "test.yaml", text: text), overrides: overrides,
       systems: SampleSystems.all)
@@ -46,7 +46,7 @@ struct ScenarioTests {
     #expect(one.scenario.cluster.replicas == 1, "the system's own default")
     #expect(one.scenario.seeds.description == "1")
     #expect(one.scenario.expectations == [])
-    let link = one.scenario.link(from: NodeID(0), to: NodeID(0))
+    let link = one.scenario.linkProfile(from: NodeID(0), to: NodeID(0))
     #expect(link == LinkProfile(delay: try .constant(1_000)), "1 ms is the system's default")
   }
 
@@ -64,7 +64,7 @@ struct ScenarioTests {
         - $back
         - then: run
       """
-    let override = Override(key: "schedule.1.at", value: "2 s")
+    let override = CommandLineOverride(key: "schedule.1.at", value: "2 s")
     let file = Self.load(text, [override])
     let one = try #require(file.cases.first, "\(file.diagnostics.rendered)")
     #expect(one.scenario.schedule?.steps.count == 3)
@@ -72,7 +72,8 @@ struct ScenarioTests {
     #expect(places.map { $0.text.position(at: $0.range.lowerBound).line } == [5, 6, 9])
     #expect(places.map { $0.text.position(at: $0.range.lowerBound).column } == [5, 5, 5])
     #expect(one.location(ofStep: 3) == nil)
-    let given = Self.load(text, [Override(key: "schedule", value: "[{crash: replica 0}]")])
+    let given = Self.load(
+      text, [CommandLineOverride(key: "schedule", value: "[{crash: replica 0}]")])
     let place = try #require(given.cases.first?.location(ofStep: 0))
     #expect(place.text.name == "--set schedule=[{crash: replica 0}]")
     #expect(place.range.lowerBound == 10)
@@ -108,12 +109,13 @@ struct ScenarioTests {
     }
     let client = NodeID(4)
     #expect(scenario.name(of: client) == "client 0")
-    #expect(scenario.link(from: client, to: NodeID(0)).delay == .always(Ticks(5_000)))
-    #expect(scenario.link(from: client, to: NodeID(3)).loss == (try loss(1)))
-    #expect(scenario.link(from: NodeID(0), to: NodeID(3)).delay == .always(Ticks(10_000)))
-    #expect(scenario.link(from: NodeID(0), to: NodeID(2)).loss == (try loss(2)))
-    let last = scenario.link(from: NodeID(3), to: NodeID(0))
-    #expect(last.delay == .always(Ticks(20_000)))
+    #expect(scenario.linkProfile(from: client, to: NodeID(0)).delay == .constantDelay(Ticks(5_000)))
+    #expect(scenario.linkProfile(from: client, to: NodeID(3)).loss == (try loss(1)))
+    #expect(
+      scenario.linkProfile(from: NodeID(0), to: NodeID(3)).delay == .constantDelay(Ticks(10_000)))
+    #expect(scenario.linkProfile(from: NodeID(0), to: NodeID(2)).loss == (try loss(2)))
+    let last = scenario.linkProfile(from: NodeID(3), to: NodeID(0))
+    #expect(last.delay == .constantDelay(Ticks(20_000)))
     #expect(last.jitter == (try Sampler.uniform(low: 0, high: 1_000)))
   }
 
@@ -156,7 +158,7 @@ struct ScenarioTests {
     let file = try Self.everything()
     let slow = try #require(
       file.cases.first { $0.name == "large,replicaDelay=13.3ms,outstanding=1" })
-    func content(_ subject: String) -> ScenarioExpectation.Content? {
+    func content(_ subject: String) -> ScenarioExpectation.VerdictOrBound? {
       slow.scenario.expectations.first { $0.subject == subject }?.content
     }
     #expect(content("Agreement") == .verdict([.holds], steps: nil))
@@ -230,7 +232,7 @@ struct ScenarioTests {
 
 extension ScenarioExpectation {
   fileprivate static func figure(
-    _ subject: String, _ unit: FigureUnit, _ bound: FigureLimit
+    _ subject: String, _ unit: MetricUnit, _ bound: MetricBound
   ) -> ScenarioExpectation {
     ScenarioExpectation(subject: subject, content: .figure(unit, bound))
   }

@@ -29,7 +29,7 @@ struct SchemaTests {
   func words() {
     func visit(_ shape: ValueSyntax, _ path: String) {
       for field in shape.fields {
-        #expect(FieldPath.isName(field.name), "\(path).\(field.name)")
+        #expect(FieldPath.isValidName(field.name), "\(path).\(field.name)")
         #expect(field.about.hasSuffix("."), "\(path).\(field.name): \(field.about)")
         #expect(!field.absent.isEmpty, "\(path).\(field.name)")
         visit(field.shape, "\(path).\(field.name)")

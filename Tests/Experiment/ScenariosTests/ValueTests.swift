@@ -14,7 +14,7 @@ struct ValueTests {
       ("1.5 min", 90_000_000), ("1 d", 86_400_000_000), ("0 ms", 0), ("025 ms", 25_000),
     ] as [(String, Int64)])
   func durations(text: String, microseconds: Int64) throws {
-    #expect(try Dimension.duration.parse(text) == microseconds)
+    #expect(try QuantityKind.duration.parse(text) == microseconds)
   }
 
   @Test(
@@ -25,15 +25,15 @@ struct ValueTests {
       "0x10 ms", "½ ms", "２５ ms", "1.0000001 s", "25 ms 3", "1,5 ms", "NaN ms", "_1 ms", "1_ ms",
     ])
   func notDurations(text: String) {
-    #expect(throws: ValueError.self) { try Dimension.duration.parse(text) }
+    #expect(throws: ScalarParseError.self) { try QuantityKind.duration.parse(text) }
   }
 
   @Test("The longest duration fits, one more does not, and nothing overflows on the way")
   func limits() {
-    #expect((try? Dimension.duration.parse("9007199254740991 us")) == 9_007_199_254_740_991)
-    #expect((try? Dimension.duration.parse("9007199254740992 us")) == nil)
-    #expect((try? Dimension.duration.parse("999999999999999999 d")) == nil)
-    #expect((try? Dimension.duration.parse("9999999999999999999999 us")) == nil)
+    #expect((try? QuantityKind.duration.parse("9007199254740991 us")) == 9_007_199_254_740_991)
+    #expect((try? QuantityKind.duration.parse("9007199254740992 us")) == nil)
+    #expect((try? QuantityKind.duration.parse("999999999999999999 d")) == nil)
+    #expect((try? QuantityKind.duration.parse("9999999999999999999999 us")) == nil)
   }
 
   @Test("A duration is written so that it reads back the same")
@@ -43,7 +43,7 @@ struct ValueTests {
       step = step &* 6_364_136_223_846_793_005 &+ UInt64(count)
       let duration = Ticks(step >> UInt64(11 + count % 50))
       let text = Scenarios.durationText(duration)
-      #expect(try Dimension.duration.parse(text) == Int64(duration.microseconds), "\(text)")
+      #expect(try QuantityKind.duration.parse(text) == Int64(duration.microseconds), "\(text)")
     }
     #expect(Scenarios.durationText(Ticks(13_300)) == "13.3 ms")
     #expect(Scenarios.durationText(Ticks(160_064)) == "160.064 ms")
@@ -68,7 +68,7 @@ struct ValueTests {
   @Test(
     "Invalid probabilities", arguments: ["1/2/3", "/2", "1/", "-1/2", "0.5/1", "50", "1 /"])
   func notProbabilities(text: String) {
-    #expect(throws: ValueError.self) { try Probability(parsing: text) }
+    #expect(throws: ScalarParseError.self) { try Probability(parsing: text) }
   }
 
   @Test(
@@ -86,7 +86,7 @@ struct ValueTests {
 
   @Test("Invalid rates", arguments: ["0/s", "1/0 s", "1 per 0 s", "200", "/s", "1/x", "1/"])
   func notRates(text: String) {
-    #expect(throws: ValueError.self) { try Rate(parsing: text) }
+    #expect(throws: ScalarParseError.self) { try Rate(parsing: text) }
   }
 
   @Test(
@@ -95,20 +95,20 @@ struct ValueTests {
       ("500 B", 500), ("4 KiB", 4_096), ("4 GiB", 4_294_967_296), ("1.5 kB", 1_500),
     ] as [(String, Int64)])
   func sizes(text: String, bytes: Int64) throws {
-    #expect(try Dimension.size.parse(text) == bytes)
-    #expect(try Dimension.size.parse(sizeText(UInt64(bytes))) == bytes)
-    #expect(try Dimension.bandwidth.parse("20 Mbit/s") == 2_500_000)
-    #expect(try Dimension.bandwidth.parse(bandwidthText(2_500_000)) == 2_500_000)
+    #expect(try QuantityKind.size.parse(text) == bytes)
+    #expect(try QuantityKind.size.parse(formatByteSize(UInt64(bytes))) == bytes)
+    #expect(try QuantityKind.bandwidth.parse("20 Mbit/s") == 2_500_000)
+    #expect(try QuantityKind.bandwidth.parse(bandwidthText(2_500_000)) == 2_500_000)
     #expect(bandwidthText(2_500_000) == "20 Mbit/s")
   }
 
   @Test("Counts accept the suffixes k, M and G")
   func counts() throws {
-    let count = Dimension.count(0...(1 << 53 - 1))
+    let count = QuantityKind.integerInRange(0...(1 << 53 - 1))
     #expect(try count.parse("50M") == 50_000_000)
     #expect(try count.parse("1.5k") == 1_500)
     #expect(try count.parse("2 G") == 2_000_000_000)
-    #expect(throws: ValueError.self) { try count.parse("1.5") }
+    #expect(throws: ScalarParseError.self) { try count.parse("1.5") }
   }
 
   @Test(
@@ -131,13 +131,15 @@ struct ValueTests {
   func otherExpressions() throws {
     let names = [Named("n", "7"), Named("rate", "200/s"), Named("body", "500 B")]
     #expect(
-      try ExpressionEvaluator.evaluate(of: "2 * n - 1", in: .count(0...100), names: names) == 13)
+      try ExpressionEvaluator.evaluate(of: "2 * n - 1", in: .integerInRange(0...100), names: names)
+        == 13)
     #expect(
       try ExpressionEvaluator.evaluate(of: "n * $rate", in: .throughput, names: names) == 1_400_000)
     #expect(
       try ExpressionEvaluator.evaluate(of: "$body * n + 1 KiB", in: .size, names: names) == 4_524)
     #expect(
-      try ExpressionEvaluator.evaluate(of: "1k", in: .count(0...9_999), names: names) == 1_000)
+      try ExpressionEvaluator.evaluate(of: "1k", in: .integerInRange(0...9_999), names: names)
+        == 1_000)
     #expect(try ExpressionEvaluator.evaluate(of: "-5 ms", in: .duration, names: names) == -5_000)
   }
 
@@ -149,19 +151,19 @@ struct ValueTests {
       String(repeating: "1 * ", count: 200) + "1 ms",
     ])
   func notExpressions(text: String) {
-    #expect(throws: ValueError.self) {
+    #expect(throws: ScalarParseError.self) {
       try ExpressionEvaluator.evaluate(of: text, in: .duration, names: [Named("n", "4")])
     }
   }
 
   @Test("Bounds are exact at their boundary")
   func bounds() {
-    #expect(FigureLimit.equal(100, tolerance: 2).isMet(by: 98))
-    #expect(!FigureLimit.equal(100, tolerance: 2).isMet(by: 97))
-    #expect(FigureLimit.equal(.max, tolerance: 0).isMet(by: .max))
-    #expect(!FigureLimit.equal(.max, tolerance: 5).isMet(by: 0))
-    #expect(FigureLimit.atLeast(10).isMet(by: 10) && !FigureLimit.above(10).isMet(by: 10))
-    #expect(FigureLimit.atMost(10).isMet(by: 10) && !FigureLimit.below(10).isMet(by: 10))
-    #expect(!FigureLimit.atLeast(10).isMet(by: 9) && !FigureLimit.atMost(10).isMet(by: 11))
+    #expect(MetricBound.equal(100, tolerance: 2).isMet(by: 98))
+    #expect(!MetricBound.equal(100, tolerance: 2).isMet(by: 97))
+    #expect(MetricBound.equal(.max, tolerance: 0).isMet(by: .max))
+    #expect(!MetricBound.equal(.max, tolerance: 5).isMet(by: 0))
+    #expect(MetricBound.atLeast(10).isMet(by: 10) && !MetricBound.above(10).isMet(by: 10))
+    #expect(MetricBound.atMost(10).isMet(by: 10) && !MetricBound.below(10).isMet(by: 10))
+    #expect(!MetricBound.atLeast(10).isMet(by: 9) && !MetricBound.atMost(10).isMet(by: 11))
   }
 }

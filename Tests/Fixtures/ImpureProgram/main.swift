@@ -14,9 +14,9 @@ import Scenarios
 /// Two nodes pass a number to and fro; after many rounds one of them reads the process's number.
 enum Impure: System {
   typealias Message = Number
-  typealias Timer = Unused
-  typealias Record = Unused
-  typealias Fact = Unused
+  typealias Timer = NoTimerOrRecord
+  typealias Record = NoTimerOrRecord
+  typealias Fact = NoTimerOrRecord
 }
 
 struct Number: Labelled {

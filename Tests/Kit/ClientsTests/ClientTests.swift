@@ -153,7 +153,7 @@ struct ClientTests {
       formulas: {OnlyZero: "forall v: G (accepted(result: v) -> v = 0)"}
       check: {commands: 1, timers: 0, byzantine: {nodes: \(byzantine)}}
       """)
-    let request = ModelRequest(
+    let request = ModelCheckRequest(
       variant: "repaired", bounds: [], properties: ["OnlyZero"],
       walks: RandomWalks(seed: .standard, walks: 1, steps: 1))
     let outcome = try Echo.entry().explore(scenario, #require(scenario.check), request)

@@ -16,13 +16,13 @@ struct AutomatonComparisonTests {
     var store = store
     var automaton = try #require(Automaton.translateToGeneralised(other, in: store, effort: effort))
     if !automaton.isDeterministic() { tally.searched += 1 }
-    let context = "\(store.text(formula)) and \(store.text(other))"
+    let context = "\(store.formatFormula(formula)) and \(store.formatFormula(other))"
     func isPossible(_ one: FormulaID, _ other: FormulaID) throws -> Bool {
       let difference = store.make(.and, one, store.make(.not, other))
       return try #require(Automaton.translateToGeneralised(difference, in: store)).isEmpty == false
     }
     let (missing, extra) = (try isPossible(formula, other), try isPossible(other, formula))
-    switch automaton.compared(with: formula, in: store) {
+    switch automaton.checkEquivalence(with: formula, in: store) {
     case .same:
       tally.same += 1
       #expect(!missing && !extra, "\(context)")
@@ -67,24 +67,25 @@ struct AutomatonComparisonTests {
       State: 0 [t] 0 [0] 1 State: 1 [0] 1 {0} --END--
       """
     let automaton = try AutomatonFormatTests.read(text)
-    guard case .same = automaton.compared(with: persistent, in: store) else {
+    guard case .same = automaton.checkEquivalence(with: persistent, in: store) else {
       Issue.record("F G a is what it accepts")
       return
     }
     let again = try Vectors.formula("G F a", into: &store)
-    guard case .missing(let word) = automaton.compared(with: again, in: store) else {
+    guard case .missing(let word) = automaton.checkEquivalence(with: again, in: store) else {
       Issue.record("it does not accept all words of G F a")
       return
     }
     #expect(WordEvaluator(again, in: store, on: word).holds && !automaton.accepts(word))
     let none = try AutomatonFormatTests.read("HOA: v1 Acceptance: 0 t --BODY-- --END--")
-    guard case .same = none.compared(with: FormulaStore.false, in: store) else {
+    guard case .same = none.checkEquivalence(with: FormulaStore.false, in: store) else {
       Issue.record("nothing is accepted")
       return
     }
     // Propositions that the automaton does not name.
     guard
-      case .missing = none.compared(with: try Vectors.formula("x & F y", into: &store), in: store)
+      case .missing = none.checkEquivalence(
+        with: try Vectors.formula("x & F y", into: &store), in: store)
     else {
       Issue.record("something is missing")
       return
@@ -101,7 +102,7 @@ struct AutomatonComparisonTests {
     let automaton = try AutomatonFormatTests.read(
       "HOA: v1 States: 70 Start: 0 AP: 1 \"a\" Acceptance: 1 Inf(0) --BODY-- \(states.joined(separator: " ")) --END--"
     )
-    guard case .undecided = automaton.compared(with: formula, in: store) else {
+    guard case .undecided = automaton.checkEquivalence(with: formula, in: store) else {
       Issue.record("more than 64 states that are not deterministic")
       return
     }

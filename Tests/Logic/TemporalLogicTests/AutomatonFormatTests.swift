@@ -33,7 +33,7 @@ struct AutomatonFormatTests {
   func hoa() throws {
     for (random, formula) in try Self.formulas() {
       var random = random
-      let text = random.store.text(formula)
+      let text = random.store.formatFormula(formula)
       let (general, buchi) = try #require(Automaton.translate(formula, in: random.store))
       for automaton in [general, buchi] {
         let written = automaton.hoaText(.init(name: text))
@@ -52,9 +52,10 @@ struct AutomatonFormatTests {
   func neverClaims() throws {
     for (random, formula) in try Self.formulas() {
       var random = random
-      let text = random.store.text(formula)
+      let text = random.store.formatFormula(formula)
       let (_, buchi) = try #require(Automaton.translate(formula, in: random.store))
-      let again = try NeverClaim.read(buchi.neverClaim(.init(name: text)), random.store.atoms)
+      let again = try NeverClaim.read(
+        buchi.spinNeverClaimText(.init(name: text)), random.store.atoms)
       for _ in 0..<4 {
         let word = TranslationTests.word(random.store.atoms, &random)
         let holds = WordEvaluator(formula, in: random.store, on: word).holds
@@ -106,7 +107,7 @@ struct AutomatonFormatTests {
   @Test("A never claim ends in the accepting sink, and parenthesises expressions")
   func claims() throws {
     #expect(
-      try Self.translation("F \"x > 0\"").1.neverClaim(.init(name: "F */")) == """
+      try Self.translation("F \"x > 0\"").1.spinNeverClaimText(.init(name: "F */")) == """
         never { /* F * / */
         T0_init:
           do
@@ -118,8 +119,8 @@ struct AutomatonFormatTests {
         }
 
         """)
-    #expect(try Self.translation("1").1.neverClaim().contains("accept_init:\n  skip\n"))
-    #expect(try Self.translation("0").1.neverClaim().contains("T0_init:\n  false;\n"))
+    #expect(try Self.translation("1").1.spinNeverClaimText().contains("accept_init:\n  skip\n"))
+    #expect(try Self.translation("0").1.spinNeverClaimText().contains("T0_init:\n  false;\n"))
     // Of two accepting sinks, only one can come last.
     let twice = try Self.read(
       """
@@ -127,7 +128,7 @@ struct AutomatonFormatTests {
       State: 0 [0] 1 [!0] 2 State: 1 [t] 1 State: 2 [t] 2 --END--
       """)
     #expect(
-      twice.neverClaim().hasSuffix(
+      twice.spinNeverClaimText().hasSuffix(
         "accept_S1:\n  do\n  :: (1) -> goto accept_S1\n  od;\naccept_all:\n  skip\n}\n"))
   }
 
@@ -152,7 +153,7 @@ struct AutomatonFormatTests {
   }
 }
 
-/// Reads never claims that ``Automaton/neverClaim(_:)`` writes.
+/// Reads never claims that ``Automaton/spinNeverClaimText(_:)`` writes.
 enum NeverClaim {
   static func read(_ text: String, _ atoms: [String]) throws -> Automaton {
     let lines = text.split(separator: "\n").dropFirst().dropLast()
@@ -199,7 +200,7 @@ extension Automaton {
       return store.topOperator(formula) == .and ? diagrams.and(one, other) : diagrams.or(one, other)
     default:
       let name = store.atomIndex(formula).map { store.atoms[$0] } ?? ""
-      return diagrams.literal(atoms.firstIndex(of: name) ?? atoms.count)
+      return diagrams.makeLiteral(atoms.firstIndex(of: name) ?? atoms.count)
     }
   }
 }

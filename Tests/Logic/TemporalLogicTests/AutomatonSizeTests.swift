@@ -48,8 +48,9 @@ struct AutomatonSizeTests {
       automaton.removeUselessStates()
       let simulationClassCount = Self.simulationClassCount(automaton)
       let before = automaton
-      automaton.mergeBySimulation(.forward)
-      #expect(automaton.stateCount == simulationClassCount, "\(random.store.text(formula))")
+      automaton.mergeSimilarStates(.forward)
+      #expect(
+        automaton.stateCount == simulationClassCount, "\(random.store.formatFormula(formula))")
       merged += before.stateCount - simulationClassCount
       for _ in 0..<6 {
         let word = random.word()
@@ -66,7 +67,7 @@ struct AutomatonSizeTests {
       automaton.atoms.indices.map { bits >> $0 & 1 == 1 }
     }
     func steps(_ state: Int, _ letter: [Bool]) -> [Automaton.Edge] {
-      automaton.edges[state].filter { automaton.diagrams.isTrue($0.label) { letter[$0] } }
+      automaton.edges[state].filter { automaton.diagrams.evaluate($0.label) { letter[$0] } }
     }
     var above = states.map { _ in states.map { _ in true } }
     func simulates(_ upper: Int, _ lower: Int) -> Bool {

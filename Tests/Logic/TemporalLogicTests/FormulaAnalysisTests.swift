@@ -51,7 +51,7 @@ struct FormulaAnalysisTests {
       let one = try #require(FormulaAnalysis(formula, in: random.store)?.propertyClass)
       let other = try #require(FormulaAnalysis(opposite, in: random.store)?.propertyClass)
       seen.append(one)
-      let text = random.store.text(formula)
+      let text = random.store.formatFormula(formula)
       switch one {
       case .safety: #expect([.safety, .guarantee].contains(other), "\(text)")
       case .guarantee: #expect(other == .safety, "\(text)")
@@ -113,7 +113,7 @@ struct FormulaAnalysisTests {
       var random = RandomFormulas(seed: seed)
       let formula = random.formula(size: 8)
       let check = try #require(FormulaAnalysis(formula, in: random.store))
-      let text = random.store.text(formula)
+      let text = random.store.formatFormula(formula)
       func holds(_ word: Word) -> Bool {
         WordEvaluator(formula, in: random.store, on: word).holds
       }
@@ -149,8 +149,8 @@ struct FormulaAnalysisTests {
     var store = FormulaStore()
     let formula = try Vectors.formula("G F a & F G b", into: &store)
     let opposite = store.make(.not, formula)
-    let holds = try #require(Automaton.translateUnreduced(formula, in: store))
-    let fails = try #require(Automaton.translateUnreduced(opposite, in: store))
+    let holds = try #require(Automaton.translateWithoutMinimising(formula, in: store))
+    let fails = try #require(Automaton.translateWithoutMinimising(opposite, in: store))
     let few = Automaton.ClassificationLimits(obligationSets: 1, sets: 1)
     #expect(holds.propertyClass(negation: fails, limits: few) == nil)
     #expect(holds.propertyClass(negation: fails) == .reactivity)

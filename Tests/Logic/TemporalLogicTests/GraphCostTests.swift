@@ -27,7 +27,7 @@ struct Counters: FairGraph {
   }
 
   func enabledActions(in state: Int) -> UInt64 { 1 << UInt64(count) - 1 }
-  func stutteringLetter(in state: Int) -> UInt64? { letter(state) }
+  func propositionsWhileStuttering(in state: Int) -> UInt64? { letter(state) }
 }
 
 /// A ring of stations with two states each. A strongly fair `serve` leads from a station's first
@@ -56,7 +56,7 @@ struct Ring: FairGraph {
   func enabledActions(in state: Int) -> UInt64 {
     pass | (state % 2 == 0 ? 1 << UInt64(state / 2) : 0)
   }
-  func stutteringLetter(in state: Int) -> UInt64? { letter(state) }
+  func propositionsWhileStuttering(in state: Int) -> UInt64? { letter(state) }
 }
 
 /// States one after the other, and a loop in the last one.
@@ -72,7 +72,7 @@ struct Line: FairGraph {
   }
 
   func enabledActions(in state: Int) -> UInt64 { 0 }
-  func stutteringLetter(in state: Int) -> UInt64? { nil }
+  func propositionsWhileStuttering(in state: Int) -> UInt64? { nil }
 }
 
 @Suite("The cost of checking graphs")

@@ -34,7 +34,7 @@ struct GraphOracle {
   }
 
   private func takes(_ label: BDD, _ letter: UInt64) -> Bool {
-    automaton.diagrams.isTrue(label) { variable in
+    automaton.diagrams.evaluate(label) { variable in
       guard let bit = graph.propositions.firstIndex(of: automaton.atoms[variable]) else {
         return false
       }

@@ -191,7 +191,7 @@ struct HOAReaderTests {
   @Test("Mutated input never traps, and accepted input round-trips")
   func mutations() throws {
     var random = RandomStream(seed: 1, name: "mutations", index: 0)
-    func below(_ count: Int) -> Int { Int(random.below(UInt64(count))) }
+    func below(_ count: Int) -> Int { Int(random.randomBelow(UInt64(count))) }
     var store = FormulaStore()
     let formula = try Vectors.formula("G (a -> F b) & F G c", into: &store)
     let (general, buchi) = try #require(Automaton.translate(formula, in: store))

@@ -103,10 +103,15 @@ struct LassoTests {
 
   @Test("Shortening minimises the cycle and the stem")
   func shortened() {
-    #expect(Self.walk([0, 2, 0], [2, 0, 2, 0]).shortened() == Self.walk([], [0, 2]))
-    #expect(Self.walk([0, 1, 0, 2], [0, 1, 0, 2]).shortened() == Self.walk([], [0, 1, 0, 2]))
-    #expect(Self.walk([0, 1, 0], [2, 0]).shortened() == Self.walk([0, 1], [0, 2]))
-    #expect(Self.walk([0], [1, 0]).shortened() == Self.walk([], [0, 1]))
-    #expect(LassoPath(stem: [], cycle: []).shortened() == LassoPath(stem: [], cycle: []))
+    #expect(
+      Self.walk([0, 2, 0], [2, 0, 2, 0]).withShortestStemAndCycle() == Self.walk([], [0, 2]))
+    #expect(
+      Self.walk([0, 1, 0, 2], [0, 1, 0, 2]).withShortestStemAndCycle()
+        == Self.walk([], [0, 1, 0, 2]))
+    #expect(
+      Self.walk([0, 1, 0], [2, 0]).withShortestStemAndCycle() == Self.walk([0, 1], [0, 2]))
+    #expect(Self.walk([0], [1, 0]).withShortestStemAndCycle() == Self.walk([], [0, 1]))
+    #expect(
+      LassoPath(stem: [], cycle: []).withShortestStemAndCycle() == LassoPath(stem: [], cycle: []))
   }
 }

@@ -54,7 +54,7 @@ enum LogicSweep: String, CaseIterable, CustomTestStringConvertible {
       let word = random.word(isFinite: isFinite)
       let one = WordEvaluator(formula, in: random.store, on: word).holds
       if WordEvaluator(opposite, in: random.store, on: word).holds == one {
-        tally.different.append("\(random.store.text(formula)) on \(word)")
+        tally.different.append("\(random.store.formatFormula(formula)) on \(word)")
       }
       tally.cases += 1
     }
@@ -62,9 +62,9 @@ enum LogicSweep: String, CaseIterable, CustomTestStringConvertible {
 
   private static func printing(_ random: inout RandomFormulas, _ tally: inout Tally) {
     let formula = random.formula(size: 14, past: true)
-    for style in [FormulaStore.TextStyle.readable, .full] {
+    for style in [FormulaStore.ParenthesisStyle.readable, .full] {
       var store = random.store
-      let text = store.text(formula, style)
+      let text = store.formatFormula(formula, style)
       if (try? Vectors.formula(text, into: &store)) != formula { tally.different.append(text) }
       tally.cases += 1
     }
@@ -76,9 +76,9 @@ enum LogicSweep: String, CaseIterable, CustomTestStringConvertible {
     let table = MonitorTable(formula, in: store)
     for _ in 0..<2 {
       let letters = random.letters(6)
-      let verdicts = try #require(RunVerdict.forEachPrefix(letters, of: formula, in: store))
+      let verdicts = try #require(RunVerdict.verdictsOfAllPrefixes(letters, of: formula, in: store))
       if let looked = table?.verdicts(along: letters) {
-        if looked != verdicts { tally.different.append("table of \(store.text(formula))") }
+        if looked != verdicts { tally.different.append("table of \(store.formatFormula(formula))") }
         tally.verdicts.formUnion(looked)
       }
       for (last, verdict) in verdicts.enumerated() {
@@ -88,7 +88,7 @@ enum LogicSweep: String, CaseIterable, CustomTestStringConvertible {
         let holds = WordEvaluator(formula, in: store, on: word).holds
         let isKept = !verdict.isFinal || verdicts.last == verdict
         if [.true, .presumablyTrue].contains(verdict) != holds || !isKept {
-          tally.different.append("\(store.text(formula)) on \(word)")
+          tally.different.append("\(store.formatFormula(formula)) on \(word)")
         }
         tally.cases += 1
       }
@@ -106,7 +106,7 @@ enum LogicSweep: String, CaseIterable, CustomTestStringConvertible {
       let word = random.word()
       let holds = WordEvaluator(formula, in: random.store, on: word).holds
       if made.contains(where: { $0.accepts(word) != holds }) {
-        tally.different.append("\(random.store.text(formula)) on \(word)")
+        tally.different.append("\(random.store.formatFormula(formula)) on \(word)")
       }
       tally.cases += 1
     }

@@ -14,15 +14,15 @@ struct MonitorInstanceTableTests {
     var peakBytes = 0
     for number in 0..<20_000 {
       let values = FactValues(UInt64(number))
-      table.upsert(values, at: -1, state: 1, isOpen: true, Self.moment(number))
+      table.insertOrUpdate(values, at: -1, state: 1, isPending: true, Self.moment(number))
       // Ten obligations are pending at any time.
       let old = number - 10
-      if old >= 0 { table.remove(table.find(FactValues(UInt64(old)))) }
+      if old >= 0 { table.remove(table.indexOfInstance(FactValues(UInt64(old)))) }
       peakBytes = max(peakBytes, table.bytes)
     }
     #expect(peakBytes < 16_384)
     #expect(table.count == 10)
-    #expect(table.oldestPending()?.values == FactValues(19_990))
+    #expect(table.oldestPendingInstance()?.values == FactValues(19_990))
   }
 
   @Test("The oldest pending obligation survives removals and compaction")
@@ -30,16 +30,17 @@ struct MonitorInstanceTableTests {
     var table = MonitorInstanceTable()
     for number in 0..<1_000 {
       let values = FactValues(UInt64(number))
-      table.upsert(values, at: -1, state: 1, isOpen: true, Self.moment(number))
+      table.insertOrUpdate(values, at: -1, state: 1, isPending: true, Self.moment(number))
     }
     for number in 0..<999 where number != 500 {
-      table.remove(table.find(FactValues(UInt64(number))))
+      table.remove(table.indexOfInstance(FactValues(UInt64(number))))
     }
     for number in 1_000..<3_000 {
       let values = FactValues(UInt64(number))
-      table.upsert(values, at: -1, state: 1, isOpen: true, Self.moment(number))
-      table.upsert(values, at: table.find(values), state: 2, isOpen: false, Self.moment(number))
+      table.insertOrUpdate(values, at: -1, state: 1, isPending: true, Self.moment(number))
+      table.insertOrUpdate(
+        values, at: table.indexOfInstance(values), state: 2, isPending: false, Self.moment(number))
     }
-    #expect(table.oldestPending()?.values == FactValues(500))
+    #expect(table.oldestPendingInstance()?.values == FactValues(500))
   }
 }

@@ -27,7 +27,8 @@ struct MonitorTableTests {
       let verdicts = table.verdicts(along: letters)
       #expect(verdicts.last?.rawValue == row["rvltl"], "\(row)")
       #expect(verdicts.last?.prefix.rawValue == row["ltl3"], "\(row)")
-      #expect(RunVerdict.forEachPrefix(letters, of: formula, in: store) == verdicts, "\(row)")
+      #expect(
+        RunVerdict.verdictsOfAllPrefixes(letters, of: formula, in: store) == verdicts, "\(row)")
     }
   }
 
@@ -52,10 +53,12 @@ struct MonitorTableTests {
     let many = try Vectors.formula("G (\(wide))", into: &store)
     #expect(MonitorTable(many, in: store) == nil)
     #expect(
-      RunVerdict.forEachPrefix([[], ["p"], []], of: mixed, in: store) == [
+      RunVerdict.verdictsOfAllPrefixes([[], ["p"], []], of: mixed, in: store) == [
         .presumablyFalse, .true, .true,
       ])
     #expect(
-      RunVerdict.forEachPrefix([store.atoms, []], of: many, in: store) == [.presumablyTrue, .false])
+      RunVerdict.verdictsOfAllPrefixes([store.atoms, []], of: many, in: store) == [
+        .presumablyTrue, .false,
+      ])
   }
 }

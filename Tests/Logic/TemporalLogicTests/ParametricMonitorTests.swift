@@ -13,7 +13,7 @@ struct ParametricMonitorTests {
     #expect(diagnostics == [], "\(diagnostics.map(\.description))")
     var read = try #require(property)
     var layout = FactTableLayout(ToyProjection.schema)
-    let (plan, refused) = PropertyPlanner.plan(read, &layout)
+    let (plan, refused) = PropertyPlanner.makePlan(read, &layout)
     #expect(refused == [], "\(refused.map(\.description))")
     read.table = try #require(plan).table
     return read
@@ -36,7 +36,7 @@ struct ParametricMonitorTests {
       let moment = RunPosition(step: step, microseconds: step * microseconds, node: 0)
       for fact in facts { monitor.observe(fact, .latch, at: moment) }
       if !facts.isEmpty { monitor.evaluateStep() }
-      if let (_, violation) = monitor.takeViolation() {
+      if let (_, violation) = monitor.popUnreportedViolation() {
         return (violation, monitor.finalResult(0, end: moment))
       }
     }
@@ -44,7 +44,7 @@ struct ParametricMonitorTests {
     let end = RunPosition(step: count, microseconds: count * microseconds, node: 0)
     monitor.advance(to: end)
     monitor.evaluateStep()
-    let violation = monitor.takeViolation()?.violation
+    let violation = monitor.popUnreportedViolation()?.violation
     return (violation, monitor.finalResult(0, end: end))
   }
 
@@ -97,11 +97,11 @@ struct ParametricMonitorTests {
           : proposition.name == "q" || formula.contains("\(proposition.name)(")
     }
     while true {
-      let number = Int(random.below(UInt64(schema.propositions.count)))
+      let number = Int(random.randomBelow(UInt64(schema.propositions.count)))
       let declaration = schema.propositions[number]
       guard isUsed[number] else { continue }
-      let values = declaration.fields.map { _ in random.below(3) }
-      let isRevoked = declaration.lifetime == .revocable && random.below(3) == 0
+      let values = declaration.fields.map { _ in random.randomBelow(3) }
+      let isRevoked = declaration.lifetime == .revocable && random.randomBelow(3) == 0
       return ToyFact(proposition: number, values: values, isRevoked: isRevoked)
     }
   }
@@ -116,7 +116,7 @@ struct ParametricMonitorTests {
     for seed in seeds {
       var random = RandomStream(seed: seed, name: "watch", index: 0)
       let steps = (0..<6).map { _ in
-        (0..<random.below(3)).map { _ in Self.randomFact(formula, &random) }
+        (0..<random.randomBelow(3)).map { _ in Self.randomFact(formula, &random) }
       }
       var slow = ReferenceMonitor(text)
       for facts in steps { slow.step(facts) }
@@ -174,7 +174,7 @@ struct ParametricMonitorTests {
     let (property, diagnostics) = PropertyParser.read(
       text, name: "P", summary: "", ToyProjection.schema)
     var layout = FactTableLayout(ToyProjection.schema)
-    let refused = property.map { PropertyPlanner.plan($0, &layout).diagnostics } ?? []
+    let refused = property.map { PropertyPlanner.makePlan($0, &layout).diagnostics } ?? []
     let diagnostic = try #require((diagnostics + refused).first, "\(formula)")
     #expect(diagnostic.code == code && diagnostic.position.column == column, "\(diagnostic)")
   }

@@ -161,12 +161,14 @@ struct PropertyParserTests {
     var kept = 0
     for _ in 0..<500 {
       var bytes = Array(Self.file.utf8)
-      for _ in 0...random.below(3) {
-        let offset = Int(random.below(UInt64(bytes.count)))
-        switch random.below(3) {
-        case 0: bytes.removeSubrange(offset..<min(bytes.count, offset + Int(random.below(9)) + 1))
+      for _ in 0...random.randomBelow(3) {
+        let offset = Int(random.randomBelow(UInt64(bytes.count)))
+        switch random.randomBelow(3) {
+        case 0:
+          bytes.removeSubrange(offset..<min(bytes.count, offset + Int(random.randomBelow(9)) + 1))
         case 1:
-          bytes.insert(contentsOf: pieces[Int(random.below(UInt64(pieces.count)))], at: offset)
+          bytes.insert(
+            contentsOf: pieces[Int(random.randomBelow(UInt64(pieces.count)))], at: offset)
         default: bytes[offset] = UInt8(truncatingIfNeeded: random.next())
         }
       }

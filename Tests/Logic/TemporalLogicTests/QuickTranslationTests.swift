@@ -63,7 +63,7 @@ struct QuickTranslationTests {
       let pair = try Pair(formula, random.store)
       let negation = try #require(
         Automaton.translateToGeneralised(random.store.make(.not, formula), in: random.store))
-      #expect(pair.isSame(negation), "\(random.store.text(formula))")
+      #expect(pair.isSame(negation), "\(random.store.formatFormula(formula))")
       if pair.quick.stateCount > pair.full.stateCount { larger += 1 }
       for leaving in pair.quickBuchi.edges {
         #expect(leaving.allSatisfy { $0.marks == leaving[0].marks })

@@ -9,14 +9,14 @@ struct RandomFormulas {
 
   init(seed: UInt64) { random = RandomStream(seed: seed, name: "formulas", index: 0) }
 
-  mutating func below(_ count: Int) -> Int { Int(random.below(UInt64(count))) }
+  mutating func below(_ count: Int) -> Int { Int(random.randomBelow(UInt64(count))) }
 
   /// A random formula with at most `size` operators.
   mutating func formula(size: Int, past: Bool = false) -> FormulaID {
     if size <= 1 {
       let pick = below(names.count + 1)
       return pick < names.count
-        ? store.atom(names[pick]) : below(2) == 0 ? FormulaStore.true : FormulaStore.false
+        ? store.makeAtom(names[pick]) : below(2) == 0 ? FormulaStore.true : FormulaStore.false
     }
     let forms = Operator.allCases.filter { $0.arity > 0 && (past || !$0.isPast) }
     let form = forms[below(forms.count)]

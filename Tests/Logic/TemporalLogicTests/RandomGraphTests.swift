@@ -32,7 +32,7 @@ enum RandomGraphs {
       }
       let result = try checker.check(&graph)
       let isViolated = result.verdict == .violated
-      let index = "seed \(seed), graph \(number), \(random.store.text(formula))"
+      let index = "seed \(seed), graph \(number), \(random.store.formatFormula(formula))"
       if isViolated != oracle.hasRun() { tally.different.append(index) }
       if isViolated { tally.violated += 1 } else { tally.holds += 1 }
       if result.counts.decompositions > 0 { tally.decomposed += 1 }

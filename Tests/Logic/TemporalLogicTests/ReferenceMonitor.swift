@@ -147,7 +147,7 @@ struct ReferenceMonitor {
   }
 
   private func aggregated(
-    _ aggregate: Aggregate, _ variable: Int, _ answers: [[UInt64?]]
+    _ aggregate: AggregateFunction, _ variable: Int, _ answers: [[UInt64?]]
   ) -> Int128 {
     let all = answers.map { Int128($0[variable] ?? 0) }
     return switch aggregate {
@@ -167,7 +167,7 @@ struct ReferenceMonitor {
       text.atoms.indices.filter { holds(text.atoms[$0], values, step) }.map { text.store.atoms[$0] }
     }
     guard var monitor = PrefixMonitor(text.formula, in: text.store) else { return nil }
-    for letter in word { monitor.consume(letter) }
+    for letter in word { monitor.observeStep(letter) }
     let isKept = WordEvaluator(text.formula, in: text.store, on: Word(prefix: word)).holds
     return RunVerdict(monitor.verdict, holdsSoFar: isKept)
   }

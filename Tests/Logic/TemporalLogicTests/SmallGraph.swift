@@ -25,7 +25,7 @@ struct SmallGraph: FairGraph {
   }
 
   mutating func enabledActions(in state: Int) -> UInt64 { enabled[state] }
-  mutating func stutteringLetter(in state: Int) -> UInt64? { stutters[state] }
+  mutating func propositionsWhileStuttering(in state: Int) -> UInt64? { stutters[state] }
 }
 
 extension SmallGraph {

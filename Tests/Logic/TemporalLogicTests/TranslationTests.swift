@@ -86,7 +86,7 @@ struct TranslationTests {
       var random = RandomFormulas(seed: seed)
       let formula = random.formula(size: 8)
       let (general, _) = try #require(Automaton.translate(formula, in: random.store))
-      let word = general.acceptedWord()
+      let word = general.findAcceptedWord()
       #expect((word == nil) == general.isEmpty)
       guard let word else { continue }
       found += 1
@@ -132,12 +132,12 @@ struct TranslationTests {
   func covers() {
     var diagrams = BDDStore()
     // The parity of twelve variables needs 2,048 cubes.
-    let even = (1..<12).reduce(diagrams.literal(0, false)) {
-      diagrams.xor($0, diagrams.literal($1))
+    let even = (1..<12).reduce(diagrams.makeLiteral(0, false)) {
+      diagrams.xor($0, diagrams.makeLiteral($1))
     }
-    #expect(diagrams.irredundantCover(even)?.count == 2_048)
-    #expect(diagrams.irredundantCover(even, limit: 2_048)?.count == 2_048)
-    #expect(diagrams.irredundantCover(even, limit: 2_047) == nil)
+    #expect(diagrams.irredundantSumOfProducts(even)?.count == 2_048)
+    #expect(diagrams.irredundantSumOfProducts(even, limit: 2_048)?.count == 2_048)
+    #expect(diagrams.irredundantSumOfProducts(even, limit: 2_047) == nil)
   }
 
   @Test("Simplification preserves the language")
@@ -153,7 +153,8 @@ struct TranslationTests {
         let holds = WordEvaluator(formula, in: random.store, on: word).holds
         #expect(
           WordEvaluator(simple, in: simplifier.store, on: word).holds == holds,
-          "\(random.store.text(formula)) as \(simplifier.store.text(simple)) on \(word)")
+          "\(random.store.formatFormula(formula)) as \(simplifier.store.formatFormula(simple)) on \(word)"
+        )
         #expect(WordEvaluator(normal.negation, in: random.store, on: word).holds != holds)
       }
     }

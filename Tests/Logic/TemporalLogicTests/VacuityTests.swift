@@ -8,7 +8,7 @@ struct VacuityTests {
   private static func read(_ text: String, _ dialect: Dialect = .nocturne) throws -> LocatedFormula
   {
     let source = SourceText(name: "formula", text: text)
-    let (located, diagnostics) = FormulaParser.readLocated(
+    let (located, diagnostics) = FormulaParser.parseWithSourceRanges(
       source, dialect: dialect, isLenient: true)
     #expect(diagnostics.isEmpty, "\(diagnostics.rendered)")
     return try #require(located)
@@ -30,12 +30,14 @@ struct VacuityTests {
       var store = FormulaStore()
       let formula = try Vectors.formula("a && b -> c U d -> e", dialect, into: &store)
       #expect(
-        chain.store.text(chain.formula, .full) == store.text(formula, .full) || dialect == .spot)
+        chain.store.formatFormula(chain.formula, .full) == store.formatFormula(formula, .full)
+          || dialect == .spot)
       for occurrence in chain.occurrences {
         let text = String(decoding: chain.text.bytes[occurrence.range], as: UTF8.self)
         let again = try Self.read(text, dialect)
         #expect(
-          again.store.text(again.formula, .full) == chain.store.text(occurrence.formula, .full))
+          again.store.formatFormula(again.formula, .full)
+            == chain.store.formatFormula(occurrence.formula, .full))
       }
     }
   }
@@ -52,7 +54,7 @@ struct VacuityTests {
 
   private static func idle(_ text: String, _ graph: SmallGraph) throws -> [String] {
     var graph = graph
-    switch try Self.read(text).vacuity(on: &graph, stuttering: .never) {
+    switch try Self.read(text).checkVacuity(on: &graph, stuttering: .never) {
     case .vacuous(let parts): return parts.map { "\($0.range.lowerBound) \($0.text) \($0.meaning)" }
     case .notVacuous: return ["matters"]
     case .fails: return ["fails"]
@@ -82,11 +84,12 @@ struct VacuityTests {
         "8 F r premiseNeverHolds", "3 p conclusionAlwaysHolds",
       ])
     let located = try Self.read("G (p -> F q)")
-    guard case .vacuous(let parts) = located.vacuity(on: [Word(prefix: [], cycle: [["r"]])]) else {
+    guard case .vacuous(let parts) = located.checkVacuity(on: [Word(prefix: [], cycle: [["r"]])])
+    else {
       Issue.record("p never holds")
       return
     }
-    let diagnostic = located.diagnostic(parts[0])
+    let diagnostic = located.vacuityWarning(parts[0])
     #expect(
       diagnostic.description.hasPrefix("formula:1:9: warning: 'F q' is never required [idle-part]")
     )
@@ -108,7 +111,8 @@ struct VacuityTests {
     #expect(try Self.idle("F q", none) == ["0 F q noRuns"])
     var limited = Self.ring(1, 2, 0, 4)
     guard
-      case .undecided = try Self.read("F q").vacuity(on: &limited, stuttering: .never, maxStates: 1)
+      case .undecided = try Self.read("F q").checkVacuity(
+        on: &limited, stuttering: .never, maxStates: 1)
     else {
       Issue.record("a limit was reached")
       return
@@ -131,13 +135,13 @@ struct VacuityTests {
     for seed in UInt64(1)...120 {
       var random = RandomFormulas(seed: seed)
       let formula = random.formula(size: 5, past: seed % 3 == 0)
-      let located = try Self.read(random.store.text(formula))
+      let located = try Self.read(random.store.formatFormula(formula))
       for _ in 0..<3 {
         var graph = SmallGraph.random(&random)
         graph.stutters = graph.stutters.map { $0 ?? 0 }
         guard try Self.holds(located.formula, located.store, graph) == true else { continue }
         var parts: [Int] = []
-        let found = try located.vacuity(on: &graph, stuttering: .everywhere)
+        let found = try located.checkVacuity(on: &graph, stuttering: .everywhere)
         if case .vacuous(let reported) = found { parts = reported.map(\.occurrence) }
         var expected: [Int] = []
         var pending = [located.occurrences.count - 1]
@@ -149,7 +153,7 @@ struct VacuityTests {
           var kept: [Bool] = []
           for constant in [FormulaStore.false, FormulaStore.true] {
             var store = located.store
-            let changed = located.replacing(number, by: constant, in: &store)
+            let changed = located.replacingSubformula(number, by: constant, in: &store)
             kept.append(try Self.holds(changed, store, graph) ?? false)
           }
           if kept == [true, true] {

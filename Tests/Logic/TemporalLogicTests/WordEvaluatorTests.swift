@@ -50,7 +50,7 @@ struct WordEvaluatorTests {
   @Test("Handles a letter with 20,000 propositions")
   func wideLetter() throws {
     var store = FormulaStore()
-    let parts = (0..<20_000).map { store.atom("q\($0)") }
+    let parts = (0..<20_000).map { store.makeAtom("q\($0)") }
     let formula = store.make(.or, parts)
     let word = Word(prefix: [(0..<20_000).map { "p\($0)" } + ["q19999"]])
     #expect(WordEvaluator(formula, in: store, on: word).holds)
@@ -122,7 +122,7 @@ struct WordEvaluatorTests {
             ? word.prefix[index] : word.cycle[(index - word.prefix.count) % word.cycle.count]
         }, end: end)
       let holds = WordEvaluator(formula, in: random.store, on: word).holds
-      #expect(holds == expected, "\(random.store.text(formula)) on \(word)")
+      #expect(holds == expected, "\(random.store.formatFormula(formula)) on \(word)")
     }
   }
 

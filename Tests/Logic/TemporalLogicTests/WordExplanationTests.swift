@@ -19,7 +19,7 @@ struct WordExplanationTests {
     let explanation = try Self.explain(
       "G (a -> F b)", Word(prefix: Self.letters("-.b"), cycle: Self.letters("-.a")))
     #expect(
-      explanation.lines()
+      explanation.renderTruthTable()
         == [
           "false",
           "               0   1  |:   2   3  :|",
@@ -30,7 +30,7 @@ struct WordExplanationTests {
           "      b        .   1  |:   .   .  :|",
           "positions 2 to 3 repeat for ever",
           "G (a -> F b) fails at 0, as a -> F b fails at 3, as F b fails at 3: b holds at no position from 3 on",
-        ], "\(explanation.lines().joined(separator: "\n"))")
+        ], "\(explanation.renderTruthTable().joined(separator: "\n"))")
   }
 
   @Test(
@@ -77,7 +77,7 @@ struct WordExplanationTests {
       let explanation = WordExplanation(formula, in: random.store, on: word)
       #expect(explanation.holds == evaluator.holds && explanation.positions == evaluator.positions)
       #expect(explanation.rows.first?.values.first == explanation.holds)
-      #expect(explanation.lines().allSatisfy { !$0.isEmpty })
+      #expect(explanation.renderTruthTable().allSatisfy { !$0.isEmpty })
       guard let failure = explanation.failure else { continue }
       failures += 1
       #expect(failure.causes.first?.position == 0 && failure.causes.first?.expectedValue == true)
@@ -100,11 +100,12 @@ struct WordExplanationTests {
     let explanation = try Self.explain(
       "G (p -> X q)", Word(prefix: quiet + [["p"], ["q"], ["p"]] + quiet))
     #expect(
-      explanation.lines()[1].split(separator: " ") == [
+      explanation.renderTruthTable()[1].split(separator: " ") == [
         "0", "1-499", "500", "501", "502", "503", "504-1002",
       ])
     let restless = (0..<400).map { $0 % 2 == 0 ? ["p"] : ["q"] } + [["p"], [], ["q"]]
-    let many = try Self.explain("G (p -> X q)", Word(prefix: restless)).lines(maxColumns: 12)
+    let many = try Self.explain("G (p -> X q)", Word(prefix: restless)).renderTruthTable(
+      maxColumns: 12)
     #expect(
       many[1].split(separator: " ").suffix(7) == ["7", "…", "399", "400", "401", "…", "402"]
         || many[1].contains("401"), "\(many[1])")
@@ -118,7 +119,7 @@ struct WordExplanationTests {
     #expect(
       explanation.rows.count == WordExplanation.maxRows && explanation.omittedRowCount > 4_000)
     #expect(explanation.rows.allSatisfy { $0.text.count <= WordExplanation.maxTextLength + 1 })
-    #expect(explanation.lines().count < 220)
+    #expect(explanation.renderTruthTable().count < 220)
     let deep = String(repeating: "X ", count: 900) + "p"
     let nested = try Self.explain(deep, Word(prefix: Array(repeating: ["p"], count: 20)))
     #expect(nested.failure?.sentence.contains("…") == true)

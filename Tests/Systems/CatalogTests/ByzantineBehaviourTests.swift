@@ -92,9 +92,9 @@ struct ByzantineBehaviourTests {
     record.properties.filter { $0.result.verdict == .violated }.map(\.name)
   }
 
-  static func fault(_ name: String, _ record: RunRecord) -> FaultRecord {
+  static func fault(_ name: String, _ record: RunRecord) -> FaultStatistics {
     record.faults.first { $0.kind == name }
-      ?? FaultRecord(kind: name, requested: 0, injected: 0, effective: 0)
+      ?? FaultStatistics(kind: name, requested: 0, injected: 0, effective: 0)
   }
 
   /// The further faults that a behaviour needs: a failed primary, or an equivocating one.
@@ -115,7 +115,7 @@ struct ByzantineBehaviourTests {
     let scenario = try Self.scenario(
       nodes: setting.nodes, behaviours: others + [setting.behaviour], fields: fields,
       replicas: replicas)
-    var sum = FaultRecord(kind: setting.name, requested: 0, injected: 0, effective: 0)
+    var sum = FaultStatistics(kind: setting.name, requested: 0, injected: 0, effective: 0)
     for seed in UInt64(1)...2 {
       let record = try Self.run(scenario, seed: seed)
       #expect(Self.violated(record) == [], "seed \(seed)")

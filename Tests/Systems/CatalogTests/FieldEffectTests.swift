@@ -101,15 +101,17 @@ struct FieldEffectTests {
     "name", "about", "seeds", "draw", "canary", "check", "cases", "sweep", "expect",
   ]
 
-  private static func overrides(_ text: String) -> [Override] {
+  private static func overrides(_ text: String) -> [CommandLineOverride] {
     text.split(separator: "; ").map {
       let parts = $0.split(separator: "=", maxSplits: 1).map(String.init)
-      return Override(key: parts[0], value: parts[1])
+      return CommandLineOverride(key: parts[0], value: parts[1])
     }
   }
 
   /// The record of a short run; nil if the scenario is refused.
-  private static func run(_ overrides: [Override], system: String = "nocturne") throws -> String? {
+  private static func run(_ overrides: [CommandLineOverride], system: String = "nocturne") throws
+    -> String?
+  {
     var text =
       "name: f\nsystem: \(system)\ncrypto: ideal\nduration: 300 ms\nlinks: {default: {delay: 5 ms}}\n"
     if system == "nocturne" { text += "clients: {lanes: 2, load: {rate: 100/s, commands: 2}}" }
@@ -160,16 +162,16 @@ struct FieldEffectTests {
   @Test(
     "A system of one's own gets only the settings that it implements",
     arguments: zip(
-      SystemSchema.NodeSetting.allCases,
+      SystemSchema.OptionalNodeSetting.allCases,
       [
         "quorum=3", "clients.lanes=2", "clients.payload=1 B", closed + "; clients.load.think=1 s",
         "clients.load.rate=2/s", closed, "liveness={after: 1 s, within: 1 s}",
       ]))
-  func own(setting: SystemSchema.NodeSetting, values: String) {
+  func own(setting: SystemSchema.OptionalNodeSetting, values: String) {
     var schema = SystemSchema(name: "own", about: "")
     schema.groups = Systems.all[0].schema.groups
     for isImplemented in [true, false] {
-      schema.implements = SystemSchema.NodeSetting.allCases.filter {
+      schema.implements = SystemSchema.OptionalNodeSetting.allCases.filter {
         isImplemented || $0 != setting
       }
       let file = ScenarioFile.load(

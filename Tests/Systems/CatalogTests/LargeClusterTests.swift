@@ -11,10 +11,10 @@ import Testing
 
 /// Flooding: node 0 starts a rumour, and every node passes it on once.
 private enum Gossip: System {
-  typealias Message = Unused
-  typealias Timer = Unused
-  typealias Record = Unused
-  typealias Fact = Unused
+  typealias Message = NoTimerOrRecord
+  typealias Timer = NoTimerOrRecord
+  typealias Record = NoTimerOrRecord
+  typealias Fact = NoTimerOrRecord
 
   /// A circulant graph of degree 8.
   static func cluster(_ size: Int) -> Cluster<GossipNode> {
@@ -41,7 +41,7 @@ private struct GossipNode: Node {
 
   mutating func step(_ input: Input<Gossip>, _ context: inout Context<Gossip>) {
     if case .start = input, context.me != NodeID(0) { return }
-    if !hasHeard { context.broadcast(Unused(), to: peers) }
+    if !hasHeard { context.broadcast(NoTimerOrRecord(), to: peers) }
     hasHeard = true
   }
 }
@@ -73,7 +73,7 @@ struct LargeClusterTests {
     let messages = try Gossip.entry.run(scenario, RunRequest(seed: 1, crypto: .ideal)).record
       .messages
     #expect(messages.sent == 32_760)
-    #expect(messages.drops[MessageRecord.DropReason.partition.rawValue] == 8)
+    #expect(messages.drops[MessageStatistics.DropReason.partition.rawValue] == 8)
   }
 
   @Test(

@@ -10,8 +10,8 @@ import Testing
 struct ModelListTests {
   private static func request(
     _ entry: ModelEntry, _ variant: ModelVariant, _ bounds: [Int]
-  ) -> ModelRequest {
-    ModelRequest(
+  ) -> ModelCheckRequest {
+    ModelCheckRequest(
       variant: variant.name, bounds: bounds, properties: entry.properties.map(\.name),
       walks: RandomWalks(seed: .standard, walks: 200, steps: 60))
   }
@@ -76,7 +76,7 @@ struct ModelListTests {
     for variant in entry.variants {
       var request = Self.request(entry, variant, entry.bounds.map(\.range.lowerBound))
       let broad = try entry.run(request)
-      for search in [ModelRequest.Search.dfs, .iddfs] {
+      for search in [ModelCheckRequest.Search.dfs, .iddfs] {
         request.search = search
         let other = try entry.run(request)
         for (mine, theirs) in zip(broad.properties, other.properties) {

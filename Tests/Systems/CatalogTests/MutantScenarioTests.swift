@@ -30,7 +30,7 @@ struct MutantScenarioTests {
       guard let bytes = try? Data(contentsOf: URL(filePath: path)) else { return [] }
       let file = ScenarioFile.load(
         SourceText(name: path, bytes: Array(bytes)),
-        overrides: mutant.map { [Override(key: "mutant", value: $0)] } ?? [],
+        overrides: mutant.map { [CommandLineOverride(key: "mutant", value: $0)] } ?? [],
         systems: [SystemEntry.nocturne.schema])
       return file.cases.map { Case(file: name, scenario: $0) }
     }

@@ -39,7 +39,7 @@ struct StateDifferenceTests {
     after.slots = (0..<5).map { Inner(number: $0) }
     let before = after
     change(&after)
-    return StateDifference.between(Role.replica(before), Role.replica(after))
+    return StateDifference.changedFields(Role.replica(before), Role.replica(after))
   }
 
   private static func lines(_ changes: [StateChange]) -> [String] {
@@ -70,7 +70,7 @@ struct StateDifferenceTests {
       Self.lines(Self.changes { $0.slots.append(Inner(number: 8)) })
         == ["slots.count: 5 → 6", "slots[5]: - → {number: 8, mood: calm, due: nil}"])
     #expect(
-      Self.lines(StateDifference.between(Role.client(1), Role.replica(State()))).first?
+      Self.lines(StateDifference.changedFields(Role.client(1), Role.replica(State()))).first?
         .hasPrefix(": {client: 1} → {replica: {round: 0, ") == true)
   }
 
@@ -92,13 +92,14 @@ struct StateDifferenceTests {
   @Test("Long values are truncated")
   func cut() {
     let after = (0..<1_000).map { Inner(number: $0) }
-    let changes = StateDifference.between([after[0]], after)
+    let changes = StateDifference.changedFields([after[0]], after)
     #expect(changes.map(\.path) == ["count"] + (1..<64).map { "[\($0)]" })
     #expect(
-      Self.lines(StateDifference.between([Inner](), [after[0]])).first?.hasPrefix(": none → [{")
+      Self.lines(StateDifference.changedFields([Inner](), [after[0]])).first?.hasPrefix(
+        ": none → [{")
         == true)
-    #expect(StateText.line(of: after).utf8.count < 200)
-    #expect(StateText.line(of: after).hasSuffix(", …]"))
+    #expect(NodeStatePrinter.singleLineText(of: after).utf8.count < 200)
+    #expect(NodeStatePrinter.singleLineText(of: after).hasSuffix(", …]"))
   }
 
   @Test("A map's entries are named by key, without the fields of its storage")
@@ -107,9 +108,9 @@ struct StateDifferenceTests {
     (before.votes[5], before.votes[7]) = (Inner(), Inner())
     var after = before
     (after.votes[5], after.votes[7], after.votes[9]) = (nil, Inner(number: 1), Inner())
-    let changes = StateDifference.between(before, after)
+    let changes = StateDifference.changedFields(before, after)
     #expect(changes.map(\.path) == ["votes[7].number", "votes[9]", "votes[5]"])
-    #expect(StateText.line(of: after.votes).hasPrefix("{7: {number: 1,"))
+    #expect(NodeStatePrinter.singleLineText(of: after.votes).hasPrefix("{7: {number: 1,"))
   }
 
   // MARK: Against every leaf, compared one by one
@@ -135,12 +136,13 @@ struct StateDifferenceTests {
   private static func state(_ stream: inout RandomStream) -> State {
     func inner() -> Inner {
       Inner(
-        number: stream.below(3),
-        mood: stream.below(2) == 0 ? .calm : .busy(with: stream.below(2), since: 1),
-        due: stream.below(2) == 0 ? nil : stream.below(2))
+        number: stream.randomBelow(3),
+        mood: stream.randomBelow(2) == 0 ? .calm : .busy(with: stream.randomBelow(2), since: 1),
+        due: stream.randomBelow(2) == 0 ? nil : stream.randomBelow(2))
     }
     return State(
-      round: stream.below(2), pair: (stream.below(2), stream.below(2)), inner: inner(),
+      round: stream.randomBelow(2), pair: (stream.randomBelow(2), stream.randomBelow(2)),
+      inner: inner(),
       slots: [inner(), inner()])
   }
 
@@ -154,7 +156,7 @@ struct StateDifferenceTests {
       let differing =
         new.filter { leaf in !old.contains { $0 == leaf } }
         + old.filter { leaf in !new.contains { $0.path == leaf.path } }
-      let changes = StateDifference.between(Role.replica(before), Role.replica(after))
+      let changes = StateDifference.changedFields(Role.replica(before), Role.replica(after))
       // An element that moved is no change, though leaves at its place are.
       let moved = before.slots[0] == after.slots[1] || before.slots[1] == after.slots[0]
       for leaf in differing where !moved || !leaf.path.hasPrefix("slots") {

@@ -25,7 +25,7 @@ struct StateTextTests {
 
   @Test("Each field takes one line, including bytes, digests and times")
   func fields() {
-    let text = StateText.of(State())
+    let text = NodeStatePrinter.multilineText(State())
     #expect(
       text == """
           State:
@@ -46,7 +46,7 @@ struct StateTextTests {
 
   @Test("Long collections are truncated")
   func cut() {
-    let lines = StateText.of([UInt64](0..<1_000)).split(separator: "\n")
+    let lines = NodeStatePrinter.multilineText([UInt64](0..<1_000)).split(separator: "\n")
     #expect(lines.count == 18)
     #expect(lines.last == "    … and 984 more")
   }

@@ -15,11 +15,11 @@ struct PholdTests {
     let cryptographer = CryptoProvider(mode: .ideal, seed: 1)
     var plan = SimulationPlan<Phold>(seed: 1)
     var link = LinkProfile(delay: try .exponential(mean: 1_000_000), loss: loss)
-    link.jitter = .always(Ticks(100_000))
+    link.jitter = .constantDelay(Ticks(100_000))
     plan.profiles = [link]
     plan.eventLimit = events
     var simulator = Simulator(
-      Phold.cluster(population: population), cryptographer: cryptographer, plan: plan,
+      Phold.makeCluster(population: population), cryptographer: cryptographer, plan: plan,
       properties: [])
     let record = try simulator.runToCompletion()
     return (record, (0..<Phold.nodes).map { simulator[NodeID($0)].arrivals })
@@ -65,7 +65,7 @@ struct PholdTests {
     var plan = SimulationPlan<Idle>(seed: 1)
     plan.duration = .seconds(5)
     var simulator = Simulator(
-      Idle.cluster(nodes: 4), cryptographer: cryptographer, plan: plan, properties: [])
+      Idle.makeCluster(nodes: 4), cryptographer: cryptographer, plan: plan, properties: [])
     let record = try simulator.runToCompletion()
     let ticks = (0..<4).map { simulator[NodeID($0)].ticks }
     #expect(ticks == [500, 500, 500, 500])

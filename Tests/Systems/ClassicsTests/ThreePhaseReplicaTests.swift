@@ -12,7 +12,7 @@ struct ThreePhaseReplicaTests {
 
   static func replica() -> ThreePhaseReplica {
     let cryptographer = CryptoProvider(mode: .ideal, seed: 1)
-    return ThreePhase.cluster(.init(replicas: 4, payload: 4), cryptographer).members[1].node
+    return ThreePhase.makeCluster(.init(replicas: 4, payload: 4), cryptographer).members[1].node
   }
 
   static func input(
@@ -56,7 +56,7 @@ struct ThreePhaseReplicaTests {
   @Test("A Byzantine node signs injected messages with its own key", arguments: [true, false])
   func signsInjectedMessages(isSigned: Bool) throws {
     let cryptographer = CryptoProvider(mode: .ideal, seed: 1)
-    let members = ThreePhase.cluster(
+    let members = ThreePhase.makeCluster(
       .init(replicas: 4, payload: 4, isSigned: isSigned), cryptographer
     ).members
     var context = Context<ThreePhase>(
@@ -148,7 +148,8 @@ struct ThreePhaseReplicaTests {
   @Test("The leader proposes at its start, after a decision, and after a timeout")
   func leader() {
     let cryptographer = CryptoProvider(mode: .ideal, seed: 1)
-    var leader = ThreePhase.cluster(.init(replicas: 4, payload: 4), cryptographer).members[0].node
+    var leader = ThreePhase.makeCluster(.init(replicas: 4, payload: 4), cryptographer).members[0]
+      .node
     func proposal(_ slot: UInt64) -> [Effect<ThreePhase>] {
       [
         .observe(.proposed(slot: slot), .pulse),

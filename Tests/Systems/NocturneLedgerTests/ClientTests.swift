@@ -122,7 +122,7 @@ struct ClientTests {
     forgeries[5].backing = .proof(
       FinalityProof(chain: [], kind: .checkpoints, endorsements: proof.endorsements))
     forgeries[6].backing = .anchor(
-      Endorsement(replica: (anchor.replica + 1) % 4, signature: anchor.signature))
+      ReplicaSignature(replica: (anchor.replica + 1) % 4, signature: anchor.signature))
     for forged in forgeries {
       #expect(harness.effects(4, .received(.client(.outcome(forged)), from: NodeID(0))) == [])
     }

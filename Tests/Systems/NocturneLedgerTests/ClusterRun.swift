@@ -22,7 +22,7 @@ final class ClusterRun: @unchecked Sendable {
   private(set) var facts: [(fact: LedgerFact, at: RunPosition)] = []
   private(set) var delivered: [LedgerMessage] = []
   /// What each node has written and not released.
-  private(set) var written: [[(record: LedgerRecord, store: StoreID, ticket: Ticket)]]
+  private(set) var written: [[(record: LedgerRecord, store: StoreID, ticket: WriteTicket)]]
   private(set) var record = RunRecord(seed: 0)
 
   init(
@@ -35,7 +35,9 @@ final class ClusterRun: @unchecked Sendable {
     plan = SimulationPlan(seed: seed)
     plan.profiles[0].delay = try .uniform(
       low: delay.lowerBound * 1_000, high: delay.upperBound * 1_000)
-    plan.stores = { StoreProfile(delay: .always(.milliseconds($1.index == 0 ? wal : ledger))) }
+    plan.stores = {
+      StoreProfile(delay: .constantDelay(.milliseconds($1.index == 0 ? wal : ledger)))
+    }
     plan.duration = .seconds(400)
     plan.eventLimit = 400_000
   }

@@ -52,7 +52,8 @@ struct CommandKindTests {
     #expect(send(6, fixture.teleport(version: 1)) == "TELEPORT_VERSION 9")
     #expect(send(7, fixture.teleport("o", "b", "c", version: 1)) == "TELEPORT_NOT_OWNER 9")
     #expect(send(8, fixture.teleport()) == "event")
-    let owner = try #require(fixture.state.owner(of: fixture.name("o"), in: fixture.name("d")))
+    let owner = try #require(
+      fixture.state.objectPlacement(of: fixture.name("o"), in: fixture.name("d")))
     #expect(owner == (fixture.name("b"), 1))
     #expect(send(9, fixture.teleport()) == "TELEPORT_NOT_OWNER 9")
     #expect(send(10, fixture.teleport("o", "b", "a", version: 1)) == "event")
@@ -127,8 +128,8 @@ struct CommandKindTests {
   func opening() {
     var fixture = StateFixture()
     let access = [fixture.publicKey(fixture.clients[0])]
-    let payload = SessionOpening(domain: fixture.name("e"), access: access).canonicalBytes
-    let nowhere = SessionOpening(domain: fixture.name("zz")).canonicalBytes
+    let payload = OpenSessionPayload(domain: fixture.name("e"), access: access).canonicalBytes
+    let nowhere = OpenSessionPayload(domain: fixture.name("zz")).canonicalBytes
     func open(_ sequence: UInt64, _ payload: [UInt8]) -> String {
       fixture.verdict(
         fixture.command(sequence, session: "new", kind: .openSession, payload: payload))
@@ -159,12 +160,12 @@ struct CommandKindTests {
     #expect(
       send(3, fixture.quarantine("zz", on: true, version: 1, signers: [0, 1])) == "FORBIDDEN 9")
     #expect(send(4, [1]) == "INVARIANT_VIOLATION 9")
-    let twice = QuarantineOrder(
+    let twice = QuarantinePayload(
       body: .init(domain: fixture.name("d"), isOn: true, version: 1),
       endorsements: [
-        Endorsement(
+        ReplicaSignature(
           replica: 0, signature: fixture.crypto.sign([UInt8](), Tag("qd"), with: governor)),
-        Endorsement(
+        ReplicaSignature(
           replica: 9, signature: fixture.crypto.sign([UInt8](), Tag("qd"), with: governor)),
       ])
     #expect(send(5, twice.canonicalBytes) == "FORBIDDEN 9")

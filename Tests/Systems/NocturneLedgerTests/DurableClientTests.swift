@@ -24,7 +24,7 @@ struct DurableClientTests {
     #expect(
       !effects.contains { if case .send = $0 { true } else { false } }, "nothing leaves before that"
     )
-    let sent = harness.effects(4, .stored(Ticket(0)))
+    let sent = harness.effects(4, .stored(WriteTicket(0)))
     let record = try #require(writes.first)
     guard case .broadcast(.client(.request(let signed)), [NodeID(0)])? = sent.last else {
       throw CanonicalError.notCanonical("no request leaves: \(sent)", at: 0)
@@ -87,7 +87,7 @@ struct DurableClientTests {
   func failure() throws {
     var harness = try Self.harness()
     _ = harness.effects(4, .start(durable: []))
-    let effects = harness.effects(4, .storeFailed(Ticket(0)))
+    let effects = harness.effects(4, .storeFailed(WriteTicket(0)))
     #expect(effects.count == 1)
     guard case .write(.local(.client), StoreID(0), _)? = effects.first else {
       Issue.record("\(effects)")

@@ -75,7 +75,7 @@ struct EncodingTests {
     let command = Command(
       client: PublicKey(bytes: Array(repeating: 7, count: 32)), lane: 0x0102, sequence: 3,
       session: Name(known: "s"), kind: .teleport, payload: [9, 8],
-      expectedHead: SessionHead(sequence: 4, hash: .zero), expireSlot: 5, clientTime: 6)
+      expectedHead: LatestSessionEvent(sequence: 4, hash: .zero), expireSlot: 5, clientTime: 6)
     let expected: [UInt8] =
       Array(repeating: 7, count: 32) + [1, 2] + [0, 0, 0, 0, 0, 0, 0, 3] + [0, 0, 0, 1, 0x73] + [1]
       + [0, 0, 0, 2, 9, 8] + [1, 0, 0, 0, 0, 0, 0, 0, 4] + Array(repeating: 0, count: 32)
@@ -114,18 +114,18 @@ struct EncodingTests {
     let signed = (0..<3).map { _ in samples.signedCommand() }
       .sorted { crypto.hash($0.command, Tag("cmd")) < crypto.hash($1.command, Tag("cmd")) }
     var batch = Batch<Ledger>(slot: 1, time: 1, epoch: 0, commands: signed)
-    #expect(batch.orderedHashes(&crypto)?.count == 3)
+    #expect(batch.commandHashesIfSorted(&crypto)?.count == 3)
     batch.commands.swapAt(0, 1)
-    #expect(batch.orderedHashes(&crypto) == nil)
+    #expect(batch.commandHashesIfSorted(&crypto) == nil)
     batch.commands = [signed[0], signed[0]]
-    #expect(batch.orderedHashes(&crypto) == nil)
+    #expect(batch.commandHashesIfSorted(&crypto) == nil)
   }
 
   @Test("Unsorted lists do not decode")
   func unsortedLists() {
     var samples = Samples(seed: 3)
     let endorsements = [UInt16(2), 1].map {
-      Endorsement(replica: $0, signature: samples.signature())
+      ReplicaSignature(replica: $0, signature: samples.signature())
     }
     let certificate = CommitCertificate(view: 0, endorsements: endorsements)
     #expect(throws: CanonicalError.self) {
@@ -150,16 +150,17 @@ struct EncodingTests {
       .add(samples.name(), Int64(bitPattern: samples.number())),
     ]
     #expect(try [StateOperation](canonicalBytes: operations.canonicalBytes) == operations)
-    let teleport = TeleportOrder(
+    let teleport = MoveObjectPayload(
       domain: samples.name(), object: samples.name(), from: samples.name(), to: samples.name(),
       expectedVersion: samples.number())
-    #expect(try TeleportOrder(canonicalBytes: teleport.canonicalBytes) == teleport)
-    let opening = SessionOpening(domain: samples.name(), access: [samples.key(), samples.key()])
-    #expect(try SessionOpening(canonicalBytes: opening.canonicalBytes) == opening)
-    let order = QuarantineOrder(
+    #expect(try MoveObjectPayload(canonicalBytes: teleport.canonicalBytes) == teleport)
+    let opening = OpenSessionPayload(
+      domain: samples.name(), access: [samples.key(), samples.key()])
+    #expect(try OpenSessionPayload(canonicalBytes: opening.canonicalBytes) == opening)
+    let order = QuarantinePayload(
       body: .init(domain: samples.name(), isOn: samples.flag(), version: samples.number()),
       endorsements: samples.endorsements())
-    #expect(try QuarantineOrder(canonicalBytes: order.canonicalBytes) == order)
+    #expect(try QuarantinePayload(canonicalBytes: order.canonicalBytes) == order)
     let registration = KeyRegistration(key: samples.key(), signature: samples.signature())
     #expect(try KeyRegistration(canonicalBytes: registration.canonicalBytes) == registration)
   }
@@ -184,7 +185,7 @@ struct EncodingTests {
 
   @Test("An event's identifier is a version 8 UUID")
   func identifier() {
-    let bytes = LedgerEvent.identifier(of: Digest(bytes: Array(repeating: 0xFF, count: 32)))
+    let bytes = LedgerEvent.uuidBytes(of: Digest(bytes: Array(repeating: 0xFF, count: 32)))
     #expect(bytes.count == 16)
     #expect(bytes[6] == 0x8F)
     #expect(bytes[8] == 0xBF)

@@ -11,7 +11,7 @@ struct ForgeryTests {
   @Test("Attacks survive an encoding round trip")
   func roundTrip() throws {
     var spam = RequestSpam(every: .milliseconds(1))
-    _ = spam.takeDue(at: .milliseconds(7))
+    _ = spam.consumeDueRequestCount(at: .milliseconds(7))
     var claimed = OrderedMap<UInt64, Batch<Ledger>>()
     claimed[1] = .null(slot: 1, epoch: 0)
     let consensus: [PBFTAttack<LedgerNode>] = [
@@ -31,17 +31,17 @@ struct ForgeryTests {
   @Test("A flood with an interval of zero is finite")
   func zeroInterval() {
     var spam = RequestSpam(every: .zero)
-    #expect(spam.takeDue(at: Ticks(5)) == 5)
+    #expect(spam.consumeDueRequestCount(at: Ticks(5)) == 5)
   }
 
   @Test("A flood keeps its rate, and limits the burst after a long pause")
   func rate() {
     var spam = RequestSpam(every: .milliseconds(3))
-    #expect(spam.takeDue(at: .milliseconds(2)) == 0)
-    #expect(spam.takeDue(at: .milliseconds(7)) == 2)
-    #expect(spam.takeDue(at: .milliseconds(8)) == 0)
-    #expect(spam.takeDue(at: .milliseconds(9)) == 1)
-    #expect(spam.takeDue(at: .seconds(60)) == RequestSpam.maxBurst)
-    #expect(spam.takeDue(at: .seconds(60)) == 0)
+    #expect(spam.consumeDueRequestCount(at: .milliseconds(2)) == 0)
+    #expect(spam.consumeDueRequestCount(at: .milliseconds(7)) == 2)
+    #expect(spam.consumeDueRequestCount(at: .milliseconds(8)) == 0)
+    #expect(spam.consumeDueRequestCount(at: .milliseconds(9)) == 1)
+    #expect(spam.consumeDueRequestCount(at: .seconds(60)) == RequestSpam.maxBurst)
+    #expect(spam.consumeDueRequestCount(at: .seconds(60)) == 0)
   }
 }

@@ -126,7 +126,7 @@ struct MessageFuzzer {
     switch samples.below(5) {
     case 0: return [StateOperation.add(name, .max), .add(name, 1)].canonicalBytes
     case 1: return [StateOperation.add(name, .min), .delete(name)].canonicalBytes
-    case 2: return SessionOpening(domain: name).canonicalBytes
+    case 2: return OpenSessionPayload(domain: name).canonicalBytes
     case 3: return samples.key().canonicalBytes
     default: return samples.bytes(samples.below(60))
     }
@@ -151,12 +151,12 @@ struct MessageFuzzer {
   }
 
   private mutating func ballot(
-    _ model: Ballot, _ tag: Cryptography.Tag
-  ) -> Ballot {
-    let body = Ballot.Body(
+    _ model: PhaseVote, _ tag: Cryptography.Tag
+  ) -> PhaseVote {
+    let body = PhaseVote.Body(
       epoch: 0, view: number(near: 0), slot: number(near: model.body.slot),
       batch: samples.flag() ? model.body.batch : samples.digest(), replica: who())
-    return Ballot(body: body, signature: sign(body, tag))
+    return PhaseVote(body: body, signature: sign(body, tag))
   }
 
   private mutating func anchor(_ model: Anchor.Body) -> Anchor {
@@ -176,7 +176,7 @@ struct MessageFuzzer {
 
   private mutating func transfer(_ model: Anchor) -> SlotTransfer<Ledger> {
     let first: UInt64 = number(near: model.body.slot)
-    let endorsement = Endorsement(replica: UInt16(replica), signature: model.signature)
+    let endorsement = ReplicaSignature(replica: UInt16(replica), signature: model.signature)
     return SlotTransfer<Ledger>(
       records: (0..<UInt64(samples.below(4))).map { samples.record(slot: first &+ $0) },
       anchors: samples.flag() ? [model, anchor(model.body)] : [],
@@ -198,12 +198,12 @@ struct MessageFuzzer {
     let leaf = report.outcome.digest(&crypto).leaf
     let leaves = Array(repeating: leaf, count: Int(event.index % 64) + 1)
     let tree = MerkleTree(of: leaves, in: DomainSeparator())
-    report.path = tree.path(to: tree.count - 1)
+    report.path = tree.inclusionProof(forLeaf: tree.count - 1)
     report.header.outcomes = tree.root
     let execution = report.header.digest(&crypto)
     let body = Anchor.Body(
       epoch: report.header.epoch, slot: report.header.slot, execution: execution, replica: who())
-    let own = Endorsement(replica: body.replica, signature: sign(body, .anchor))
+    let own = ReplicaSignature(replica: body.replica, signature: sign(body, .anchor))
     var next = report.header
     next.slot &+= 1
     next.previous = execution

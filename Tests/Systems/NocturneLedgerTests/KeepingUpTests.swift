@@ -51,8 +51,8 @@ struct KeepingUpTests {
   func offers() {
     var served = ServedOffers()
     let answers = [(0, 1), (0, 1), (0, 2), (2, 1)].map { serial, peer in
-      served.admit(
-        Offer(subject: .slots(SlotRange(first: 1, last: 1)), serial: UInt64(serial)),
+      served.markServedIfNew(
+        DataOffer(subject: .slots(SlotRange(first: 1, last: 1)), serial: UInt64(serial)),
         from: NodeID(peer))
     }
     #expect(answers == [true, false, true, true])
@@ -74,12 +74,12 @@ struct KeepingUpTests {
     "Timeouts shrink after a period, to four times its longest wait",
     arguments: [(0, 0), (125, 0), (126, 1), (900, 3)] as [(UInt64, UInt32)])
   func shrinks(wait: UInt64, doublings: UInt32) {
-    var backoff = Backoff()
-    backoff.recordFailure(views: 3, at: .zero)
+    var backoff = TimeoutBackoff()
+    backoff.doubleTimeouts(views: 3, at: .zero)
     for slot in 1...UInt64(16) {
       #expect(backoff.doublings == 3)
       let now = Ticks.seconds(slot)
-      backoff.recordExecution(
+      backoff.shrinkTimeoutsIfFast(
         timerStart: slot == 2 ? now - .milliseconds(wait) : nil, at: now, PBFTTimeouts())
     }
     #expect(backoff.doublings == doublings)

@@ -9,7 +9,7 @@ struct LedgerStateTests {
   @Test("Events of a session are chained, numbered and timed")
   func chain() throws {
     var fixture = StateFixture()
-    var previous = try #require(fixture.state.head(of: fixture.name("s")))
+    var previous = try #require(fixture.state.latestEvent(of: fixture.name("s")))
     #expect(previous.hash == fixture.crypto.hash(fixture.name("s"), Tag("session")))
     var time: UInt64 = 0
     for slot in 0..<5 {
@@ -23,12 +23,12 @@ struct LedgerStateTests {
         #expect(event.previous == previous.hash)
         #expect(event.sequence == previous.sequence + 1)
         #expect(event.time > time)
-        previous = SessionHead(
+        previous = LatestSessionEvent(
           sequence: event.sequence, hash: fixture.crypto.hash(event, Tag("event")))
         time = event.time
       }
     }
-    #expect(fixture.state.head(of: fixture.name("s")) == previous)
+    #expect(fixture.state.latestEvent(of: fixture.name("s")) == previous)
   }
 
   @Test("A batch's time is its clock, or one above the last event's")
@@ -89,12 +89,12 @@ struct LedgerStateTests {
     var sequences = [UInt64](repeating: 0, count: 16)
     for _ in 0..<40 {
       var commands: [Command] = []
-      for lane in 0..<16 where stream.below(3) == 0 {
+      for lane in 0..<16 where stream.randomBelow(3) == 0 {
         sequences[lane] += 1
-        let key = fixture.name("k\(stream.below(30))")
+        let key = fixture.name("k\(stream.randomBelow(30))")
         let operation: StateOperation =
-          switch stream.below(3) {
-          case 0: .put(key, [UInt8(stream.below(256))])
+          switch stream.randomBelow(3) {
+          case 0: .put(key, [UInt8(stream.randomBelow(256))])
           case 1: .delete(key)
           default: .add(key, 3)
           }
@@ -117,9 +117,9 @@ struct LedgerStateTests {
     var stream = RandomStream(seed: seed, name: "test", index: 0)
     var map = MerkleMap<UInt16, UInt64>()
     for _ in 0..<60 {
-      for _ in 0..<stream.below(4) {
-        let key = UInt16(stream.below(24))
-        map[key] = stream.below(3) == 0 ? nil : stream.next()
+      for _ in 0..<stream.randomBelow(4) {
+        let key = UInt16(stream.randomBelow(24))
+        map[key] = stream.randomBelow(3) == 0 ? nil : stream.next()
       }
       let entries = zip(map.keys, map.values).map { key, value in
         var writer = CanonicalWriter()
@@ -128,7 +128,8 @@ struct LedgerStateTests {
         return DomainSeparator().hash(encoded: writer.bytes, Tag("entry"))
       }
       #expect(
-        map.root(&crypto, empty: empty) == MerkleTree(of: entries, in: DomainSeparator()).root)
+        map.computeRootHash(&crypto, empty: empty)
+          == MerkleTree(of: entries, in: DomainSeparator()).root)
       #expect(map.keys == map.keys.sorted())
     }
   }

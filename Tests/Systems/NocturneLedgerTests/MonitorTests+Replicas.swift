@@ -9,7 +9,7 @@ extension MonitorTests {
   }
 
   static func rejected(
-    _ replica: UInt16 = 0, _ reason: Refusal.Reason = .badSignature
+    _ replica: UInt16 = 0, _ reason: RequestNack.Reason = .badSignature
   ) -> LedgerFact {
     .rejected(replica: replica, command: digest(1), reason: reason)
   }

@@ -51,11 +51,11 @@ struct NodeHarness {
     return Proposal<Ledger>(body: body, signature: sign(body, Tag("pp"), by: primary), batch: batch)
   }
 
-  func ballot(_ proposal: Proposal<Ledger>, _ tag: Tag, by replica: Int) -> Ballot {
-    let body = Ballot.Body(
+  func ballot(_ proposal: Proposal<Ledger>, _ tag: Tag, by replica: Int) -> PhaseVote {
+    let body = PhaseVote.Body(
       epoch: 0, view: 0, slot: proposal.body.slot, batch: proposal.body.batch,
       replica: UInt16(replica))
-    return Ballot(body: body, signature: sign(body, tag, by: replica))
+    return PhaseVote(body: body, signature: sign(body, tag, by: replica))
   }
 
   func viewChange(
@@ -73,9 +73,11 @@ struct NodeHarness {
     return Anchor(body: body, signature: sign(body, Tag("a"), by: replica))
   }
 
-  func refusal(_ signed: SignedCommand, _ reason: Refusal.Reason, by replica: Int) -> Refusal {
-    let body = Refusal.Body(
+  func refusal(_ signed: SignedCommand, _ reason: RequestNack.Reason, by replica: Int)
+    -> RequestNack
+  {
+    let body = RequestNack.Body(
       epoch: 0, command: hash(signed), reason: reason, mode: 0, replica: UInt16(replica))
-    return Refusal(body: body, signature: sign(body, Tag("nack"), by: replica))
+    return RequestNack(body: body, signature: sign(body, Tag("nack"), by: replica))
   }
 }

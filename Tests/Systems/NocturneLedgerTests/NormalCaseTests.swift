@@ -46,7 +46,7 @@ struct NormalCaseTests {
     configuration.timing.fanOut = .milliseconds(10)
     let run = try ClusterRun(configuration, delay: 25...25, wal: 0, ledger: 100)
     run.plan.costs = try CostModel([("sign.a", Ticks(64))])
-    run.plan.profiles.append(LinkProfile(delay: .always(Ticks(exchange))))
+    run.plan.profiles.append(LinkProfile(delay: .constantDelay(Ticks(exchange))))
     run.plan.profile = { max($0.index, $1.index) < replicas ? 1 : 0 }
     try run.complete(20)
     let hop = replicas == 1 ? 0 : exchange
@@ -95,9 +95,9 @@ struct NormalCaseTests {
     let run = try ClusterRun(configuration, seed: seed, delay: 1...4, ledger: 30)
     var stream = RandomStream(seed: seed, name: "crashes", index: 0)
     for round in 0..<UInt64(6) {
-      for node in 0..<run.replicas where stream.below(2) == 0 {
-        let time = round * 1_000 + 100 + stream.below(300)
-        run.crash(node, at: time, restart: time + 1 + stream.below(400))
+      for node in 0..<run.replicas where stream.randomBelow(2) == 0 {
+        let time = round * 1_000 + 100 + stream.randomBelow(300)
+        run.crash(node, at: time, restart: time + 1 + stream.randomBelow(400))
       }
     }
     try run.complete(150)

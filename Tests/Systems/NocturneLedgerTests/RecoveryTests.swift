@@ -15,7 +15,7 @@ struct RecoveryTests {
     _ = harness.effects(0, .received(.client(.request(signed)), from: client))
     var slot: LedgerRecord?
     for _ in 0..<2 {
-      for case .write(let record, let store, _) in harness.effects(0, .stored(Ticket(0)))
+      for case .write(let record, let store, _) in harness.effects(0, .stored(WriteTicket(0)))
       where store == ReplicaTests.ledger {
         slot = record
       }

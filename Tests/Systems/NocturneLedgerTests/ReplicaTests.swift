@@ -30,7 +30,7 @@ struct ReplicaTests {
     var harness = try Self.harness(1)
     let signed = harness.request(1)
     let proposal = harness.proposal([signed])
-    let (ticket, client) = (Ticket(0), NodeID(1))
+    let (ticket, client) = (WriteTicket(0), NodeID(1))
     #expect(
       harness.effects(0, .received(.client(.request(signed)), from: client))
         == [Self.armed, .write(.consensus(.accepted(proposal)), to: Self.log, ticket: ticket)])
@@ -55,7 +55,7 @@ struct ReplicaTests {
     #expect(
       record.certificate
         == CommitCertificate(
-          view: 0, endorsements: [Endorsement(replica: 0, signature: commit.signature)]))
+          view: 0, endorsements: [ReplicaSignature(replica: 0, signature: commit.signature)]))
     Self.checkDurable(&harness, signed, record.outcomes[0].hash, execution)
   }
 
@@ -64,9 +64,9 @@ struct ReplicaTests {
     _ harness: inout NodeHarness, _ signed: SignedCommand, _ hash: Digest, _ execution: Digest
   ) {
     let client = NodeID(1)
-    let durable = harness.effects(0, .stored(Ticket(0)))
+    let durable = harness.effects(0, .stored(WriteTicket(0)))
     let anchor = harness.anchor(1, execution, by: 0)
-    let own = Endorsement(replica: 0, signature: anchor.signature)
+    let own = ReplicaSignature(replica: 0, signature: anchor.signature)
     guard durable.count == 7,
       case .send(.client(.outcome(let committed)), client) = durable[3],
       case .event(let event) = committed.outcome
@@ -100,7 +100,7 @@ struct ReplicaTests {
   func backup() throws {
     var harness = try Self.harness(4)
     let proposal = harness.proposal([harness.request(4)])
-    let ticket = Ticket(0)
+    let ticket = WriteTicket(0)
     let peers: NodeSet = [NodeID(0), NodeID(2), NodeID(3)]
     #expect(
       harness.effects(1, .received(.consensus(.prePrepare(proposal)), from: NodeID(0)))
@@ -116,8 +116,8 @@ struct ReplicaTests {
     let prepared = PreparedCertificate(
       body: proposal.body, signature: proposal.signature,
       endorsements: [
-        Endorsement(replica: 1, signature: own.signature),
-        Endorsement(replica: 2, signature: second.signature),
+        ReplicaSignature(replica: 1, signature: own.signature),
+        ReplicaSignature(replica: 2, signature: second.signature),
       ])
     #expect(
       harness.effects(1, .received(.consensus(.prepare(second)), from: NodeID(2)))
@@ -144,7 +144,7 @@ struct ReplicaTests {
     var harness = try Self.harness(4)
     let proposal = harness.proposal([harness.request(4)])
     _ = harness.effects(1, .received(.consensus(.prePrepare(proposal)), from: NodeID(0)))
-    _ = harness.effects(1, .stored(Ticket(0)))
+    _ = harness.effects(1, .stored(WriteTicket(0)))
     var forged = harness.ballot(proposal, Tag("p"), by: 2)
     forged.signature = harness.ballot(proposal, Tag("c"), by: 2).signature
     var stranger = harness.ballot(proposal, Tag("p"), by: 3)
@@ -171,7 +171,9 @@ struct ReplicaTests {
     let right = harness.proposal([good])
     #expect(
       harness.effects(1, .received(.consensus(.prePrepare(right)), from: NodeID(0)))
-        == [Self.armed, .write(.consensus(.accepted(right)), to: Self.log, ticket: Ticket(0))],
+        == [
+          Self.armed, .write(.consensus(.accepted(right)), to: Self.log, ticket: WriteTicket(0)),
+        ],
       "nothing bad was kept in its place")
   }
 
@@ -186,10 +188,10 @@ struct ReplicaTests {
     let change = harness.viewChange(1, by: 1)
     #expect(
       harness.effects(1, .received(.consensus(.prePrepare(proposal)), from: NodeID(0))) == [
-        Self.armed, .write(.consensus(.viewChange(change)), to: Self.log, ticket: Ticket(0)),
+        Self.armed, .write(.consensus(.viewChange(change)), to: Self.log, ticket: WriteTicket(0)),
       ])
     #expect(
-      harness.effects(1, .stored(Ticket(0))) == [
+      harness.effects(1, .stored(WriteTicket(0))) == [
         .observe(.view(replica: 1, view: 1), .latch),
         .broadcast(.consensus(.viewChange(change)), to: [NodeID(0), NodeID(2), NodeID(3)]),
       ])
@@ -211,7 +213,7 @@ struct ReplicaTests {
         let change = harness.viewChange(view, by: replica)
         _ = harness.effects(3, .received(.consensus(.viewChange(change)), from: NodeID(replica)))
       }
-      _ = harness.effects(3, .stored(Ticket(0)))
+      _ = harness.effects(3, .stored(WriteTicket(0)))
       #expect(harness.nodes[3].consensus?.view == view)
       #expect(
         harness.effects(3, .received(.consensus(.fetchBatch(name)), from: peer))
@@ -237,7 +239,7 @@ struct ReplicaTests {
         == [Self.armed])
     #expect(
       harness.effects(1, .timerFired(.resend), at: 1_499_999) == [
-        Self.armed, .write(.consensus(.accepted(early)), to: Self.log, ticket: Ticket(0)),
+        Self.armed, .write(.consensus(.accepted(early)), to: Self.log, ticket: WriteTicket(0)),
       ])
   }
 
@@ -251,15 +253,15 @@ struct ReplicaTests {
     #expect(harness.effects(1, .received(.consensus(.prePrepare(second)), from: NodeID(0))) == [])
     #expect(
       harness.effects(1, .received(.consensus(.prePrepare(first)), from: NodeID(0))) == [
-        Self.armed, .write(.consensus(.accepted(first)), to: Self.log, ticket: Ticket(0)),
-        .write(.consensus(.accepted(second)), to: Self.log, ticket: Ticket(1)),
+        Self.armed, .write(.consensus(.accepted(first)), to: Self.log, ticket: WriteTicket(0)),
+        .write(.consensus(.accepted(second)), to: Self.log, ticket: WriteTicket(1)),
       ])
   }
 
   @Test("Requests that cannot be taken are refused, with the reason")
   func refusals() throws {
     var harness = try Self.harness(4)
-    func refused(_ signed: SignedCommand, _ reason: Refusal.Reason, at node: Int = 0) {
+    func refused(_ signed: SignedCommand, _ reason: RequestNack.Reason, at node: Int = 0) {
       let effects = harness.effects(node, .received(.client(.request(signed)), from: NodeID(4)))
         .filter { if case .setTimer(.summary, _) = $0 { false } else { true } }
       let expected: [Effect<Ledger>] = [
@@ -325,16 +327,16 @@ struct ReplicaTests {
     var harness = try Self.harness(4)
     let proposal = harness.proposal([harness.request(4)])
     _ = harness.effects(1, .received(.consensus(.prePrepare(proposal)), from: NodeID(0)))
-    #expect(harness.effects(1, .storeFailed(Ticket(0))) == [])
+    #expect(harness.effects(1, .storeFailed(WriteTicket(0))) == [])
     let again = harness.effects(1, .timerFired(.resend))
     #expect(
       again == [
-        .write(.consensus(.accepted(proposal)), to: Self.log, ticket: Ticket(0)),
+        .write(.consensus(.accepted(proposal)), to: Self.log, ticket: WriteTicket(0)),
         .setTimer(.resend, after: .milliseconds(1_000)),
       ])
     let own = harness.ballot(proposal, Tag("p"), by: 1)
     #expect(
-      harness.effects(1, .stored(Ticket(0)))
+      harness.effects(1, .stored(WriteTicket(0)))
         == [
           Self.voted(1),
           .broadcast(.consensus(.prepare(own)), to: [NodeID(0), NodeID(2), NodeID(3)]),

@@ -40,9 +40,9 @@ extension Samples {
     case 8:
       return .client(
         .refusal(
-          Refusal(
+          RequestNack(
             body: .init(
-              epoch: number(), command: digest(), reason: Refusal.Reason.allCases[below(6)],
+              epoch: number(), command: digest(), reason: RequestNack.Reason.allCases[below(6)],
               mode: number(), replica: number()), signature: signature())))
     case 9: return .client(.outcome(report()))
     case 10: return .client(.deliver(report()))
@@ -56,15 +56,15 @@ extension Samples {
     }
   }
 
-  private mutating func offer() -> Offer {
+  private mutating func offer() -> DataOffer {
     let first: UInt64 = number()
-    let subjects: [Offer.Subject] = [
+    let subjects: [DataOffer.ContentID] = [
       .request(LaneKey(command()), digest()),
       .proposal(.init(epoch: 0, view: number(), slot: first, batch: digest())),
       .batch(BatchID(slot: first, batch: digest())),
       .slots(SlotRange(first: first, last: max(first, number()), wantsHeaders: flag())),
     ]
-    return Offer(subject: subjects[below(4)], serial: number())
+    return DataOffer(subject: subjects[below(4)], serial: number())
   }
 
   mutating func proof(slot: UInt64? = nil) -> CheckpointProof {
@@ -157,7 +157,7 @@ extension Samples {
     default:
       return .local(
         .rejections(
-          RejectSummary(
+          RejectionSummary(
             body: .init(
               epoch: number(), replica: number(), interval: number(), count: number(),
               root: digest()), signature: signature())))

@@ -10,11 +10,11 @@ struct Samples {
   init(seed: UInt64) { stream = RandomStream(seed: seed, name: "samples", index: 0) }
 
   mutating func number<T: FixedWidthInteger & UnsignedInteger>() -> T {
-    T(truncatingIfNeeded: stream.next() >> stream.below(64))
+    T(truncatingIfNeeded: stream.next() >> stream.randomBelow(64))
   }
 
   mutating func bytes(_ count: Int) -> [UInt8] { (0..<count).map { _ in number() } }
-  mutating func below(_ bound: Int) -> Int { Int(stream.below(UInt64(bound))) }
+  mutating func below(_ bound: Int) -> Int { Int(stream.randomBelow(UInt64(bound))) }
   mutating func flag() -> Bool { below(2) == 0 }
   mutating func digest() -> Digest { Digest(bytes: bytes(32)) }
   mutating func key() -> PublicKey { PublicKey(bytes: bytes(32)) }
@@ -39,8 +39,10 @@ struct Samples {
     return values
   }
 
-  mutating func endorsements() -> [Endorsement] {
-    ascending(4) { $0.number() as UInt16 }.map { Endorsement(replica: $0, signature: signature()) }
+  mutating func endorsements() -> [ReplicaSignature] {
+    ascending(4) { $0.number() as UInt16 }.map {
+      ReplicaSignature(replica: $0, signature: signature())
+    }
   }
 
   mutating func kind() -> CommandKind { CommandKind.allCases[below(CommandKind.allCases.count)] }
@@ -49,7 +51,7 @@ struct Samples {
     Command(
       client: key(), lane: number(), sequence: number(), session: name(), kind: kind(),
       payload: bytes(below(40)),
-      expectedHead: flag() ? SessionHead(sequence: number(), hash: digest()) : nil,
+      expectedHead: flag() ? LatestSessionEvent(sequence: number(), hash: digest()) : nil,
       expireSlot: flag() ? number() : nil, clientTime: number())
   }
 
@@ -71,13 +73,13 @@ struct Samples {
       payload: digest(), time: number())
   }
 
-  mutating func receipt(slot: UInt64? = nil, index: UInt32? = nil) -> Receipt {
+  mutating func receipt(slot: UInt64? = nil, index: UInt32? = nil) -> RejectionReceipt {
     let line = UInt8(2 + below(8))
-    return Receipt(
+    return RejectionReceipt(
       epoch: number(), slot: slot ?? number(), index: index ?? number(), command: digest(),
       client: key(), lane: number(), clientSequence: number(), session: name(),
       attemptedSequence: line >= 8 ? number() : nil,
-      reason: ReceiptReason.allCases[below(ReceiptReason.allCases.count)], failedRule: line,
+      reason: RejectionReason.allCases[below(RejectionReason.allCases.count)], failedRule: line,
       time: number())
   }
 
@@ -107,7 +109,8 @@ struct Samples {
 
   mutating func path() -> MerklePath {
     let leaves = (0...below(9)).map { _ in digest() }
-    return MerkleTree(of: leaves, in: DomainSeparator()).path(to: below(leaves.count))
+    return MerkleTree(of: leaves, in: DomainSeparator()).inclusionProof(
+      forLeaf: below(leaves.count))
   }
 
   mutating func report() -> OutcomeReport {
@@ -117,14 +120,14 @@ struct Samples {
     return OutcomeReport(
       outcome: outcome(slot: header.slot, index: path.index), path: path, header: header,
       backing: flag()
-        ? .anchor(Endorsement(replica: number(), signature: signature()))
+        ? .anchor(ReplicaSignature(replica: number(), signature: signature()))
         : .proof(
           FinalityProof(
             chain: chain, kind: flag() ? .anchors : .checkpoints, endorsements: endorsements())))
   }
 
-  mutating func ballot() -> Ballot {
-    Ballot(
+  mutating func ballot() -> PhaseVote {
+    PhaseVote(
       body: .init(
         epoch: number(), view: number(), slot: number(), batch: digest(), replica: number()),
       signature: signature())

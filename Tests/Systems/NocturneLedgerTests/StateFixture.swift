@@ -39,7 +39,7 @@ struct StateFixture {
           objects: [.init(object: Name(known: "p"), node: nodes[0])]),
       ], parameters: parameters)
     setup = LedgerSetup(genesis: genesis, plantedBug: mutant.map(PlantedBug.ledger))
-    crypto.bind(chain: setup.chain)
+    crypto.setChainID(to: setup.chain)
     state = LedgerState(setup: setup, crypto: &crypto)
   }
 
@@ -49,7 +49,7 @@ struct StateFixture {
   /// A command of a client; by default the next of a lane of its own, adding 1 to a counter.
   func command(
     _ sequence: UInt64 = 1, by signer: SigningKey? = nil, lane: UInt16 = 0, session: String = "s",
-    kind: CommandKind = .stateTransition, payload: [UInt8]? = nil, head: SessionHead? = nil,
+    kind: CommandKind = .stateTransition, payload: [UInt8]? = nil, head: LatestSessionEvent? = nil,
     expire: UInt64? = nil
   ) -> Command {
     Command(
@@ -94,18 +94,19 @@ struct StateFixture {
   mutating func pass(_ slots: Int) { for _ in 0..<slots { _ = execute(slot: [], time: 0) } }
 
   func registration(_ key: SigningKey, by registrar: SigningKey) -> [UInt8] {
-    let proof = KeyRegistration.Proof(key: publicKey(key), registrar: publicKey(registrar))
+    let proof = KeyRegistration.PossessionProofBody(
+      key: publicKey(key), registrar: publicKey(registrar))
     return KeyRegistration(
       key: publicKey(key), signature: crypto.sign(proof, Tag("rk"), with: key)
     ).canonicalBytes
   }
 
   func quarantine(_ domain: String, on: Bool, version: UInt64, signers: [Int]) -> [UInt8] {
-    let body = QuarantineOrder.Body(domain: name(domain), isOn: on, version: version)
-    return QuarantineOrder(
+    let body = QuarantinePayload.Body(domain: name(domain), isOn: on, version: version)
+    return QuarantinePayload(
       body: body,
       endorsements: signers.map {
-        Endorsement(
+        ReplicaSignature(
           replica: UInt16($0), signature: crypto.sign(body, Tag("qd"), with: governors[$0]))
       }
     ).canonicalBytes
@@ -115,7 +116,7 @@ struct StateFixture {
     _ object: String = "o", _ from: String = "a", _ to: String = "b", version: UInt64 = 0,
     domain: String = "d"
   ) -> [UInt8] {
-    TeleportOrder(
+    MoveObjectPayload(
       domain: name(domain), object: name(object), from: name(from), to: name(to),
       expectedVersion: version
     ).canonicalBytes

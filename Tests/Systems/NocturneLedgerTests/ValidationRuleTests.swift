@@ -84,7 +84,7 @@ struct ValidationRuleTests {
     #expect(fixture.verdict(order) == "event")
     #expect(fixture.verdict(fixture.command(1)) == "DOMAIN_QUARANTINED 7")
     #expect(fixture.verdict(fixture.command(2, session: "t")) == "event")
-    let opening = SessionOpening(domain: fixture.name("d")).canonicalBytes
+    let opening = OpenSessionPayload(domain: fixture.name("d")).canonicalBytes
     #expect(
       fixture.verdict(fixture.command(3, session: "new", kind: .openSession, payload: opening))
         == "DOMAIN_QUARANTINED 7")
@@ -102,7 +102,7 @@ struct ValidationRuleTests {
   @Test("Rule 8: the session's head is not the expected one")
   func rule8() throws {
     var fixture = StateFixture()
-    let first = try #require(fixture.state.head(of: fixture.name("s")))
+    let first = try #require(fixture.state.latestEvent(of: fixture.name("s")))
     #expect(first.sequence == 0)
     #expect(fixture.verdict(fixture.command(1, head: first)) == "event")
     guard case .receipt(let receipt) = fixture.execute(fixture.command(2, head: first))[0] else {
@@ -111,7 +111,7 @@ struct ValidationRuleTests {
     }
     #expect(receipt.reason == .staleHead)
     #expect(receipt.attemptedSequence == 2)
-    let head = try #require(fixture.state.head(of: fixture.name("s")))
+    let head = try #require(fixture.state.latestEvent(of: fixture.name("s")))
     #expect(fixture.verdict(fixture.command(3, head: head)) == "event")
   }
 
@@ -130,7 +130,7 @@ struct ValidationRuleTests {
   func firstMatch() {
     var fixture = StateFixture()
     let malformed: [UInt8] = [1]
-    let stale = SessionHead(sequence: 7, hash: .zero)
+    let stale = LatestSessionEvent(sequence: 7, hash: .zero)
     let governor = fixture.governors[0]
     #expect(fixture.verdict(fixture.command(1, kind: .closeSession, payload: [])) == "event")
     // 2 before 5, 3 before 5, 5 before 6, 6 (unknown) before 9, 6 (closed) before 8.

@@ -62,9 +62,10 @@ struct ViewChangeTests {
     try run.lose(oneIn: 5, until: 30_000)
     var stream = RandomStream(seed: seed, name: "crashes", index: 0)
     for round in 0..<UInt64(8) {
-      let time = round * 2_000 + stream.below(1_000)
+      let time = round * 2_000 + stream.randomBelow(1_000)
       run.crash(
-        Int(stream.below(UInt64(replicas))), at: time, restart: time + 1 + stream.below(1_500))
+        Int(stream.randomBelow(UInt64(replicas))), at: time,
+        restart: time + 1 + stream.randomBelow(1_500))
     }
     try run.complete(80)
   }

@@ -41,9 +41,9 @@ struct BackupTests {
       body: body, signature: crypto.sign(body, .prePrepare, with: keys[0]), batch: batch)
   }
 
-  private func commits(for proposal: Proposal<Toy>) -> [Ballot] {
-    (0..<3).map(proposal.body.ballot).map {
-      Ballot(body: $0, signature: crypto.sign($0, .commit, with: keys[Int($0.replica)]))
+  private func commits(for proposal: Proposal<Toy>) -> [PhaseVote] {
+    (0..<3).map(proposal.body.voteBody).map {
+      PhaseVote(body: $0, signature: crypto.sign($0, .commit, with: keys[Int($0.replica)]))
     }
   }
 
@@ -54,7 +54,7 @@ struct BackupTests {
     #expect(receive(.prePrepare(proposal(item: 2, slot: 2))) == ["pull"])
     #expect(step(.timerFired(.resend)) == ["pull"])
     #expect(supply(item: 1) == ["write ACCEPTED", "write ACCEPTED"])
-    #expect(step(.stored(Ticket(0))) == ["PREPARE"])
+    #expect(step(.stored(WriteTicket(0))) == ["PREPARE"])
   }
 
   @Test("A primary that withholds the data is replaced after the request timeout")
@@ -74,7 +74,7 @@ struct BackupTests {
     let votes = commits(for: proposal)
     let record = SlotRecord(
       unexecuted: proposal.batch,
-      commits: votes.map { Endorsement(replica: $0.body.replica, signature: $0.signature) })
+      commits: votes.map { ReplicaSignature(replica: $0.body.replica, signature: $0.signature) })
     let messages: [PBFTMessage<Toy>] =
       isFetched
       ? [.slots(SlotTransfer(records: [record]))]

@@ -36,7 +36,7 @@ struct AgreementTests {
   /// TLC 2.15's counts for `published_S3` (with four blocks) and `noDrop_S3`, checking only
   /// `TypeOK`.
   @Test func handover() throws {
-    var environment = Handover.Environment()
+    var environment = Handover.FaultAssumptions()
     environment.hasByzantineSources = true
     let published = Handover(blocks: 4, variant: .published, environment: environment)
     #expect(try graphCounts(of: published) == [131, 153, 8])
@@ -80,7 +80,7 @@ struct AgreementTestsSlow {
   /// TLC 2.15's counts for `repaired`, `published_S5`, `noTieBreak_S5` and (with candidates 1 and
   /// 2) `twoByzantine_AgreementArgmax`, checking only `TypeOK` and without symmetry.
   @Test func xavierArgmax() throws {
-    var proposals = XavierArgmax.Proposals()
+    var proposals = XavierArgmax.CandidateSettings()
     (proposals.forged, proposals.utilities, proposals.byzantine) = ([3], 3, 1)
     let repaired = XavierArgmax(variant: .repaired, proposals: proposals)
     #expect(try graphCounts(of: repaired) == [100_864, 357_906, 16])

@@ -14,7 +14,7 @@ struct ModelAuditTests {
 
   @Test(arguments: Handover.Variant.allCases)
   func handover(variant: Handover.Variant) {
-    var environment = Handover.Environment()
+    var environment = Handover.FaultAssumptions()
     (environment.isFifo, environment.hasByzantineSources) = (false, true)
     (environment.losses, environment.duplicates) = (1, 1)
     let model = Handover(blocks: 3, variant: variant, environment: environment)
@@ -29,7 +29,7 @@ struct ModelAuditTests {
 
   @Test(arguments: XavierArgmax.Variant.allCases)
   func xavierArgmax(variant: XavierArgmax.Variant) {
-    var proposals = XavierArgmax.Proposals()
+    var proposals = XavierArgmax.CandidateSettings()
     (proposals.forged, proposals.utilities, proposals.byzantine) = ([3], 3, 1)
     let model = XavierArgmax(variant: variant, proposals: proposals)
     #expect(SystemAudit(model, limit: 1_000).violations == [])

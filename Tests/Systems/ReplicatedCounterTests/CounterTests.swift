@@ -72,7 +72,7 @@ struct CounterTests {
 
   @Test(
     "Each mutant violates its property",
-    arguments: zip(ServiceChecks.mutants, ["equivocatePrePrepare, doubleCommit", "silent"]))
+    arguments: zip(ServiceProperties.mutants, ["equivocatePrePrepare, doubleCommit", "silent"]))
   func mutants(mutant: (bug: PBFTMutant, property: String), behaviours: String) throws {
     let record = try run(
       Self.faultyNetwork
@@ -87,7 +87,7 @@ struct CounterTests {
     let secret = cryptographer.makeKey(role: "client", index: 0)
     let key = cryptographer.publicKey(of: secret)
     var context = Context<Service>(
-      cryptographer: cryptographer, costs: CostModel(), choices: .streams(seed: 1, nodes: 1))
+      cryptographer: cryptographer, costs: CostModel(), choices: .randomPerNode(seed: 1, nodes: 1))
     context.beginStep(as: NodeID(0), at: .zero, key: secret, nextTicket: 0)
     var application = ServiceApplication(
       keys: ClusterKeys(replicas: [], clients: [key]), batchLimit: 1,
@@ -127,7 +127,7 @@ struct CounterTests {
       check: {views: 1, byzantine: {nodes: 0, closure: {types: [PREPREPARE]}}}
       """)
     let scenario = try #require(file.cases.first).scenario
-    var request = ModelRequest(
+    var request = ModelCheckRequest(
       variant: "repaired", bounds: [], properties: ["One"],
       walks: RandomWalks(seed: .standard, walks: 1, steps: 1))
     request.options.stopsAtViolation = true
@@ -146,7 +146,7 @@ struct CounterTests {
       .request(.init(body: body, signature: .zero)),
       .reply(ClientReply(request: 1, replica: NodeID(0), result: 7), .zero),
     ]
-    var namer = ValueNamer()
+    var namer = MessageFieldFormatter()
     #expect(messages.map { namer.describe($0).text } == [" read", " result 7"])
   }
 

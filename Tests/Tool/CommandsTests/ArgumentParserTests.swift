@@ -32,7 +32,7 @@ struct ArgumentParserTests {
       arguments.settings == [Setting(key: "k.x", value: "1=2"), Setting(key: "y", value: "z")])
     #expect(arguments.has(.verify))
     #expect(!arguments.has(.quiet))
-    #expect(arguments.text(.variant) == nil)
+    #expect(arguments.stringValue(.variant) == nil)
   }
 
   @Test("After two dashes everything is an operand; a single dash is one anyway")

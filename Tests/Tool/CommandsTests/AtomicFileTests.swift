@@ -36,7 +36,7 @@ struct AtomicFileTests {
     try AtomicFile.write("first, and longer", to: path)
     try AtomicFile.write("second", to: path)
     #expect(try text(path) == "second")
-    #expect(try FileSystem.names(in: Path.parent(of: path)) == ["c.txt"])
+    #expect(try FileSystem.entryNames(in: Path.parent(of: path)) == ["c.txt"])
   }
 
   @Test("'.refuse' keeps an existing file")
@@ -49,7 +49,7 @@ struct AtomicFileTests {
     }
     #expect(error?.description == "cannot create '\(path)': it exists already")
     #expect(try text(path) == "first")
-    #expect(try FileSystem.names(in: folder.path) == ["c.txt"])
+    #expect(try FileSystem.entryNames(in: folder.path) == ["c.txt"])
   }
 
   @Test("A folder is written whole, and replaced with all it held")
@@ -58,14 +58,14 @@ struct AtomicFileTests {
     let path = Path.join(folder.path, "results/seed-1")
     try AtomicFile.writeFolder(
       [("run.txt", Array("one".utf8)), ("old/x", [])], to: path, existing: .refuse)
-    #expect(try FileSystem.names(in: path) == ["old", "run.txt"])
+    #expect(try FileSystem.entryNames(in: path) == ["old", "run.txt"])
     try AtomicFile.writeFolder([("run.txt", Array("two".utf8))], to: path)
-    #expect(try FileSystem.names(in: path) == ["run.txt"])
+    #expect(try FileSystem.entryNames(in: path) == ["run.txt"])
     #expect(try text(Path.join(path, "run.txt")) == "two")
     #expect(throws: FileError.self) {
       try AtomicFile.writeFolder([("y", [])], to: path, existing: .refuse)
     }
-    #expect(try FileSystem.names(in: Path.parent(of: path)) == ["seed-1"])
+    #expect(try FileSystem.entryNames(in: Path.parent(of: path)) == ["seed-1"])
   }
 
   @Test("A path through a file is refused, with its name and the reason, and leaves nothing")
@@ -77,7 +77,7 @@ struct AtomicFileTests {
       try AtomicFile.write("y", to: Path.join(file, "below/it"))
     }
     #expect(error?.description == "cannot create '\(file)': Not a directory")
-    #expect(try FileSystem.names(in: folder.path) == ["file"])
+    #expect(try FileSystem.entryNames(in: folder.path) == ["file"])
   }
 
   /// A limit on file sizes stands in for a full disk: the write stops in the middle of the content.
@@ -108,7 +108,7 @@ struct AtomicFileTests {
         try AtomicFile.write(large, to: Path.join(folder.path, "new/folder/c.txt"))
       }
       #expect(String(decoding: try FileSystem.content(of: path), as: UTF8.self) == "first")
-      #expect(try FileSystem.names(in: folder.path) == ["c.txt"])
+      #expect(try FileSystem.entryNames(in: folder.path) == ["c.txt"])
     }
   }
 

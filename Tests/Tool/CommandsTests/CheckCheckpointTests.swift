@@ -81,7 +81,7 @@ struct CheckCheckpointTests {
         expect(other + ["--resume", folder], .badInput, "other-checkpoint")
       }
       // Damage one non-empty segment of the 64.
-      for name in try FileSystem.names(in: folder)
+      for name in try FileSystem.entryNames(in: folder)
       where !name.hasPrefix("visited") || name.hasSuffix("-7") {
         let path = Path.join(folder, name)
         let whole = try FileSystem.content(of: path)
@@ -118,7 +118,7 @@ struct CheckCheckpointTests {
       try FileSystem.remove(obstacle)
       try AtomicFile.write([1], to: Path.join(folder, ".nocturne.writing-1"))
       #expect(Self.document(words + ["--resume", folder]) == plain)
-      let names = try FileSystem.names(in: folder)
+      let names = try FileSystem.entryNames(in: folder)
       #expect(!names.contains(".nocturne.writing-1"))
     }
   }

@@ -36,6 +36,8 @@ struct CheckOmissionTests {
     let timed = try check("check: {expect: {SummaryRate: violated}}", base: "system: nocturne\n")
     #expect(timed.exit == .badInput && timed.errors.contains("needs a timer"), "\(timed)")
     #expect(try check("", "--set", "expect={Agreement: violated}").exit == .badInput)
+    let unlisted = "properties: [Agreement]\ncheck: {expect: {NoTwo: violated}}"
+    #expect(try check(unlisted).exit == .badInput)
   }
 
   @Test(

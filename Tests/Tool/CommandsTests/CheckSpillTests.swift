@@ -93,12 +93,12 @@ struct CheckSpillTests {
       (BlockStoreError.ioFailure(name: "block-3", reason: "full"), SpillDiagnostic.writeFailed),
       (.missing("block-3"), .damaged),
     ] {
-      let refusal = folder.failure(for: .store(error)).writeDiagnostics(CapturedConsole())
+      let refusal = folder.runFailure(for: .store(error)).writeDiagnostics(CapturedConsole())
       #expect(refusal.exit == .inputOutput)
       #expect(refusal.diagnostics.map(\.file) == ["folder/block-3"])
       #expect(refusal.diagnostics.rendered.contains("[\(code.rawValue)]"))
     }
-    let damaged = folder.failure(for: .damaged("block-3")).writeDiagnostics(CapturedConsole())
+    let damaged = folder.runFailure(for: .damaged("block-3")).writeDiagnostics(CapturedConsole())
     #expect(damaged.exit == .inputOutput)
   }
 }
@@ -113,7 +113,7 @@ struct FolderScratchTests {
     try AtomicFile.write([], to: Path.join(folder, ".nocturne-spill"))
     try AtomicFile.write([1, 2], to: Path.join(folder, "block-7"))
     let scratch = try SpillFileStore(folder: folder)
-    #expect(try FileSystem.names(in: folder) == [".nocturne-spill"])
+    #expect(try FileSystem.entryNames(in: folder) == [".nocturne-spill"])
     #expect(throws: SpillFileStore.OpenError.taken) { try SpillFileStore(folder: folder) }
     try scratch.write([3, 4, 5], to: "block-7")
     #expect(try scratch.read("block-7") == [3, 4, 5])
@@ -127,7 +127,7 @@ struct FolderScratchTests {
     #expect(throws: BlockStoreError.missing("block-7")) { try scratch.read("block-7") }
     // The folder was there before.
     scratch.close()
-    #expect(try FileSystem.names(in: folder) == [])
+    #expect(try FileSystem.entryNames(in: folder) == [])
     try FileSystem.makeFolders(Path.join(folder, "block-1"))
     #expect(throws: SpillFileStore.OpenError.occupied(name: "block-1")) {
       try SpillFileStore(folder: folder)

@@ -134,7 +134,9 @@ struct CheckTests {
 
   @Test("Amounts are parsed with their units")
   func amounts() {
-    func value(_ amount: Amount, _ text: String) -> UInt64? { try? amount.read(text).get() }
+    func value(_ amount: QuantitySyntax, _ text: String) -> UInt64? {
+      try? amount.parse(text).get()
+    }
     #expect(value(.memory, "4 GiB") == 4 << 30 && value(.memory, "2MB") == 2_000_000)
     #expect(value(.states, "50M") == 50_000_000 && value(.states, "7") == 7)
     #expect(value(.time, "2min") == 120_000 && value(.time, "30 s") == 30_000)

@@ -39,7 +39,7 @@ struct NewTests {
       if path.contains("/Sources/") { lines += text.count { $0 == "\n" } }
     }
     #expect((50...130).contains(lines))
-    #expect(try FileSystem.names(in: folder.path) == ["PingPong"])
+    #expect(try FileSystem.entryNames(in: folder.path) == ["PingPong"])
     #expect(Command.main(words, console: console) == .inputOutput)
   }
 
@@ -47,7 +47,7 @@ struct NewTests {
     "Names that would not work are refused",
     arguments: ["", "-", "a-", "-a", "a--b", "A", "a_b", "ä", "a/b", "..", "a b"])
   func badScenarios(name: String) {
-    #expect(NameValidator.problem(scenario: name) != nil)
+    #expect(NameValidator.violatedNamingRule(scenario: name) != nil)
   }
 
   @Test(
@@ -55,16 +55,17 @@ struct NewTests {
     arguments: ["", "pingPong", "Ping-Pong", "1Ping", "Äpfel", "Type", "Catalog", "A/B", "A.B"])
   func badSystems(name: String) {
     #expect(
-      NameValidator.problem(system: name, modules: SourceTree.modules(in: ReferenceTests.root))
+      NameValidator.violatedNamingRule(
+        system: name, modules: SourceTree.modules(in: ReferenceTests.root))
         != nil)
   }
 
   @Test("Lengths end at 64")
   func lengths() {
-    #expect(NameValidator.problem(scenario: String(repeating: "a", count: 64)) == nil)
-    #expect(NameValidator.problem(scenario: String(repeating: "a", count: 65)) != nil)
-    #expect(NameValidator.problem(system: String(repeating: "A", count: 64)) == nil)
-    #expect(NameValidator.problem(system: String(repeating: "A", count: 65)) != nil)
+    #expect(NameValidator.violatedNamingRule(scenario: String(repeating: "a", count: 64)) == nil)
+    #expect(NameValidator.violatedNamingRule(scenario: String(repeating: "a", count: 65)) != nil)
+    #expect(NameValidator.violatedNamingRule(system: String(repeating: "A", count: 64)) == nil)
+    #expect(NameValidator.violatedNamingRule(system: String(repeating: "A", count: 65)) != nil)
   }
 
   @Test(
@@ -74,7 +75,7 @@ struct NewTests {
       ("PBFTNode", "pbft-node"), ("Raft2Log", "raft2-log"), ("A", "a"),
     ])
   func dashes(name: String, dashed: String) {
-    #expect(NameValidator.dashed(name) == dashed)
-    #expect(NameValidator.problem(scenario: dashed) == nil)
+    #expect(NameValidator.kebabCased(name) == dashed)
+    #expect(NameValidator.violatedNamingRule(scenario: dashed) == nil)
   }
 }

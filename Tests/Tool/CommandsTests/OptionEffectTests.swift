@@ -55,7 +55,9 @@ struct OptionEffectTests {
   }
 
   private func contents(_ path: String) -> [String] {
-    guard let names = try? FileSystem.names(in: path) else { return [(try? fileText(path)) ?? ""] }
+    guard let names = try? FileSystem.entryNames(in: path) else {
+      return [(try? fileText(path)) ?? ""]
+    }
     return names.flatMap { [$0] + contents(path + "/" + $0) }
   }
 

@@ -28,9 +28,9 @@ struct OutputCheckTests {
   func check() throws {
     let folder = try TemporaryFolder()
     try AtomicFile.checkWritable(folder: Path.join(folder.path, "a/b"))
-    #expect(try FileSystem.names(in: folder.path).isEmpty)
+    #expect(try FileSystem.entryNames(in: folder.path).isEmpty)
     try AtomicFile.checkWritable(folder: folder.path)
-    #expect(try FileSystem.names(in: folder.path).isEmpty)
+    #expect(try FileSystem.entryNames(in: folder.path).isEmpty)
   }
 
   @Test("'shrink' overwrites only its own output")

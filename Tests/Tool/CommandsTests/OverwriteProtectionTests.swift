@@ -70,15 +70,15 @@ struct OverwriteProtectionTests {
     let folder = try TemporaryFolder()
     try AtomicFile.write("x", to: folder.path + "/.nocturne.writing-1")
     let busy = try TemporaryFile(for: folder.path + "/busy", isFolder: true)
-    #expect(try FileSystem.names(in: folder.path) == [Path.name(of: busy.path)])
+    #expect(try FileSystem.entryNames(in: folder.path) == [Path.name(of: busy.path)])
     try AtomicFile.write("y", to: folder.path + "/file")
-    #expect(try FileSystem.names(in: folder.path) == [Path.name(of: busy.path), "file"])
+    #expect(try FileSystem.entryNames(in: folder.path) == [Path.name(of: busy.path), "file"])
     busy.unlock()
     try AtomicFile.write("z", to: folder.path + "/file")
-    #expect(try FileSystem.names(in: folder.path) == ["file"])
+    #expect(try FileSystem.entryNames(in: folder.path) == ["file"])
     let mine = [".my.writing-1", ".nocturne.writing-notes", ".paper.writing-plan.md.swp", "file"]
     for name in mine { _ = try folder.file(name, "mine") }
-    #expect(try FileSystem.names(in: folder.path) == mine)
+    #expect(try FileSystem.entryNames(in: folder.path) == mine)
   }
 
   @Test("One process at a time saves to a folder of checkpoints")
@@ -107,6 +107,6 @@ struct OverwriteProtectionTests {
     let outcome = try Subprocess(executable: "/bin/bash", arguments: ["-c", script]).run()
     let lines = outcome.outputText.split(separator: "\n")
     #expect(lines.count == 4 && lines.contains("plain") && lines.contains("a\\ b"), "\(lines)")
-    #expect(!(try FileSystem.names(in: folder.path)).contains("ran"))
+    #expect(!(try FileSystem.entryNames(in: folder.path)).contains("ran"))
   }
 }

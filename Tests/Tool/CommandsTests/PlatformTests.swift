@@ -73,13 +73,13 @@ struct ProcessTests {
   @Test("Many processes at once, from several threads, leave no descriptor open")
   func concurrent() throws {
     let folder = FileSystem.kind(of: "/proc/self/fd") == .folder ? "/proc/self/fd" : "/dev/fd"
-    let before = try FileSystem.names(in: folder).count
+    let before = try FileSystem.entryNames(in: folder).count
     let texts = parallelMap(count: 40, jobs: 4, shouldStop: { false }) { index in
       (try? shell("echo \(index)").outputText) ?? "failed"
     }
     #expect(texts == (0..<40).map { "\($0)\n" })
     // Other tests run beside this one and hold a few.
-    #expect(try FileSystem.names(in: folder).count < before + 40)
+    #expect(try FileSystem.entryNames(in: folder).count < before + 40)
   }
 
   @Test("A program that is not there is an error with its path")
@@ -222,6 +222,7 @@ struct ProgressBarTests {
       [0, 999, 1000, 1_234_567].map(ProgressBar.withThousandsSeparators) == [
         "0", "999", "1,000", "1,234,567",
       ])
-    #expect([59, 200, 7500].map(ProgressBar.duration) == ["59 s", "3 min 20 s", "2 h 5 min"])
+    #expect(
+      [59, 200, 7500].map(ProgressBar.formatDuration) == ["59 s", "3 min 20 s", "2 h 5 min"])
   }
 }

@@ -54,7 +54,7 @@ final class ProgressBoundTests {
   }
 
   private func bound(_ changes: [(String, String)] = []) throws -> Ticks {
-    let overrides = changes.map { Override(key: $0.0, value: $0.1) }
+    let overrides = changes.map { CommandLineOverride(key: $0.0, value: $0.1) }
     let result = ScenarioFile.load(
       SourceText(name: file, text: Self.scenario), overrides: overrides,
       systems: Systems.schemas(Systems.all))

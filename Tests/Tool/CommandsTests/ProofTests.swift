@@ -128,8 +128,8 @@ struct ProofTests {
 }
 
 enum Views: System {
-  typealias Message = Unused
-  typealias Record = Unused
+  typealias Message = NoTimerOrRecord
+  typealias Record = NoTimerOrRecord
   @Canonical @Labelled enum Timer: Labelled { case timeout(view: UInt32) }
   @Canonical @Labelled @Facts enum Fact: Facts { case entered(view: UInt32) }
 }

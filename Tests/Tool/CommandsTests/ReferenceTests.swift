@@ -14,7 +14,7 @@ struct ReferenceTests {
 
   static let folder = Path.join(root, "scenarios")
 
-  static let scenarios = ScenarioLocator.files(in: folder)
+  static let scenarios = ScenarioLocator.scenarioFiles(in: folder)
 
   /// The lines of the reference file.
   private static let record: [Substring] = {

@@ -128,7 +128,7 @@ struct ReportTests {
     #expect(
       nocturne(["run", "signed-vote", "--case", "broken", "--fail-fast", "1", "--out", root]).exit
         == .met)
-    #expect(try FileSystem.names(in: root + "/signed-vote/repaired/broken") == ["1-200"])
+    #expect(try FileSystem.entryNames(in: root + "/signed-vote/repaired/broken") == ["1-200"])
     #expect(nocturne(["replay", root + "/signed-vote/repaired/broken/1-200"]).exit == .met)
   }
 

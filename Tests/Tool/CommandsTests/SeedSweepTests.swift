@@ -135,7 +135,7 @@ final class SeedSweepTests {
   @Test("Three failing seeds of a sweep get their own folders")
   func kept() throws {
     _ = run("--seeds", "1..60", "--set", "mutant=skipWAL")
-    let names = try FileSystem.names(
+    let names = try FileSystem.entryNames(
       in: Path.join(folder.path, "results/swarm/repaired/mutant=skipWAL"))
     #expect(names.count == 4 && names.contains("1-60"))
   }

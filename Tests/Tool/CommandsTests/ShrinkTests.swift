@@ -44,7 +44,7 @@ struct ShrinkTests {
         systems: Systems.all, seed: seed, crypto: nil, property: property, budget: 1_500
       ) {}
       let one = input.cases[0]
-      let run = trial.run(one)
+      let run = trial.reproduceFailure(one)
       return (try #require(run), trial)
     }
   }
@@ -95,7 +95,7 @@ struct ShrinkTests {
     let (run, trial) = try subject.failing()
     var shrinker = Shrinker(run, trial)
     guard run.scenario.scenario.schedule == nil else { return }
-    let isMade = shrinker.makeSchedule()
+    let isMade = shrinker.tryConvertToSchedule()
     #expect(isMade)
     #expect(shrinker.best.violation.explanation == run.violation.explanation)
     // With CPU costs, the violation is observed after its step.
@@ -153,7 +153,7 @@ struct ShrinkTests {
       var fewer = steps
       fewer.remove(at: position)
       run = shrinker.best
-      let still = trial.run(run.document, run.scenario, fewer)
+      let still = trial.reproduceFailure(run.document, run.scenario, fewer)
       #expect(still == nil, "step \(position + 1)")
     }
   }
@@ -235,28 +235,28 @@ struct ShrinkTests {
       SourceText(name: "faulty", text: yaml), systems: Systems.schemas(Systems.all))
     #expect(file.diagnostics.isEmpty)
     let one = try #require(file.cases.first)
-    let drawn = try one.applyingDraws(seed: 1, listsSettings: true)
+    let drawn = try one.samplingRandomFields(seed: 1, listsSettings: true)
     let document = try #require(drawn.document)
     #expect(document.faults == ["byzantine.0.behaviours.0", "crashes.0"])
     var trial = CandidateRunner(
       systems: Systems.all, seed: 1, crypto: nil, property: "Agreement", budget: 200
     ) {}
-    let run = FewerFaultsSearch(of: document, below: 3).find(&trial)
+    let run = FewerFaultsSearch(of: document, below: 3).findFailingRun(&trial)
     let reduced = try #require(run)
     #expect(reduced.faultCount == 0)
     #expect(reduced.document.itemCount("byzantine") == 0)
     #expect(reduced.violation.explanation.contains("ordered"))
     // The run is that of its own seed.
-    let again = trial.events(of: reduced)
+    let again = trial.captureTrace(of: reduced)
     #expect(again.contains { $0.step == reduced.violation.step })
     trial.seed = reduced.seed
-    #expect(trial.run(reduced.document, nil)?.violation == reduced.violation)
+    #expect(trial.reproduceFailure(reduced.document, nil)?.violation == reduced.violation)
 
     // Without the mutant no seed shows it.
     var sound = document
-    sound.remove("mutant")
+    sound.removeField("mutant")
     trial.count = 0
-    #expect(FewerFaultsSearch(of: sound, below: 3).find(&trial) == nil)
+    #expect(FewerFaultsSearch(of: sound, below: 3).findFailingRun(&trial) == nil)
     #expect(trial.count == 200)
   }
 

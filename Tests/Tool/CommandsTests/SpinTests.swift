@@ -20,12 +20,12 @@ struct SpinTests {
     let peer = SpinBaseline(
       model: SpinModel.twoPhaseCommit(managers: managers), defines: ["-DSAFETY", "-DNOREDUCE"],
       arguments: ["-m100000"], expectedOutput: " \(states) states, stored", items: states)
-    #expect(peer.run { warnings.append($0) } != nil, "\(warnings)")
+    #expect(peer.measurePicosecondsPerItem { warnings.append($0) } != nil, "\(warnings)")
     // A wrong state count is rejected.
     let wrong = SpinBaseline(
       model: peer.model, defines: peer.defines, arguments: peer.arguments,
       expectedOutput: " \(states + 1) states, stored", items: states)
-    #expect(wrong.run { warnings.append($0) } == nil && warnings.count == 1)
+    #expect(wrong.measurePicosecondsPerItem { warnings.append($0) } == nil && warnings.count == 1)
   }
 
   @Test("SPIN confirms that some philosopher eats infinitely often", .enabled(if: isInstalled))
@@ -34,12 +34,12 @@ struct SpinTests {
     let peer = SpinBaseline(
       model: SpinModel.philosophers(count: 4), defines: [], arguments: ["-a", "-f", "-m100000"],
       expectedOutput: "errors: 0", items: 1)
-    #expect(peer.run { warnings.append($0) } != nil, "\(warnings)")
+    #expect(peer.measurePicosecondsPerItem { warnings.append($0) } != nil, "\(warnings)")
     // Guard against vacuity: a false property must fail.
     let wrong = SpinBaseline(
       model: peer.model.replacing("[] <> EATING", with: "<> [] EATING"), defines: peer.defines,
       arguments: peer.arguments, expectedOutput: "errors: 0", items: 1)
-    #expect(wrong.run { warnings.append($0) } == nil)
+    #expect(wrong.measurePicosecondsPerItem { warnings.append($0) } == nil)
   }
 
   @Test("A failing baseline gives a warning and no figure")
@@ -47,7 +47,7 @@ struct SpinTests {
     var warnings: [String] = []
     let peer = SpinBaseline(
       model: "no such language", defines: [], arguments: [], expectedOutput: "errors: 0", items: 1)
-    #expect(peer.run { warnings.append($0) } == nil)
+    #expect(peer.measurePicosecondsPerItem { warnings.append($0) } == nil)
     #expect(warnings.count == 1 && warnings[0].hasPrefix("SPIN is left out: "))
   }
 }

@@ -74,7 +74,7 @@ final class StatusTests {
     let line = try ArgumentParser.parse(["run", folder.file("v.yaml", text), "--out", root])
     let run = try ScenarioRun(
       LoadedScenario(line.operands[0], line, Systems.all), line, CapturedConsole())
-    try run.begin()
+    try run.validateAndWritePlan()
     return run
   }
 
@@ -121,10 +121,10 @@ final class StatusTests {
   @Test("A case is undecided if Ctrl-C came before its canary")
   func interrupted() throws {
     let run = try planned(sound + "canary: {set: {parameters.votesOnce: false}, seeds: 1..4}")
-    var report = try run.perform()
+    var report = try run.runAllCases()
     #expect(report.isMet)
     (report.isInterrupted, report.canaries) = (true, [])
-    try run.writeFolders(run.sweep.markingMissingWork(report))
+    try run.writeResultFolders(run.sweep.markingIncompleteCases(report))
     expectEverywhere(.inconclusive)
     #expect(call("replay \(good).interrupted").exit == .inconclusive)
   }
@@ -213,7 +213,7 @@ final class StatusTests {
     }
     #expect(call("results list --out @/r").output.split(separator: "\n").count == 3)
     #expect(try run(sound, "--set name=w --out @/r").exit == .inputOutput)
-    #expect(try FileSystem.names(in: folder.path + "/outside").isEmpty)
+    #expect(try FileSystem.entryNames(in: folder.path + "/outside").isEmpty)
   }
 
   @Test("The file of --out has the form that its name says, and a page replaces only a page")

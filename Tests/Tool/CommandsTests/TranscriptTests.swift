@@ -9,7 +9,7 @@ import Testing
 struct TranscriptTests {
   static let folder = Path.join(ReferenceTests.root, "Tests/Fixtures/Transcripts")
 
-  static let files: [String] = (try? FileSystem.names(in: folder)) ?? []
+  static let files: [String] = (try? FileSystem.entryNames(in: folder)) ?? []
 
   @Test("There are transcripts")
   func exist() {

@@ -25,12 +25,12 @@ struct DocumentTests {
   @Test("One seed of one case")
   func happy() throws {
     try expectGolden(
-      RunDocument([Samples.happy], exit: 0).json(command: "run", isPretty: true), "happy.json")
+      RunJSONDocument([Samples.happy], exit: 0).json(command: "run", isPretty: true), "happy.json")
   }
 
   @Test("The keys of a run are in the documented order, with newer keys last")
   func order() throws {
-    let json = try Self.read(RunDocument([Samples.sweep], exit: 1).json(command: "run"))
+    let json = try Self.read(RunJSONDocument([Samples.sweep], exit: 1).json(command: "run"))
     #expect(
       json.keys == Self.envelope + [
         "scenario", "scenarioDigest", "variant", "crypto", "seeds", "met", "cases", "complete",
@@ -74,7 +74,7 @@ struct DocumentTests {
 
   @Test("Values are those of the report")
   func values() throws {
-    let json = try Self.read(RunDocument([Samples.sweep], exit: 1).json(command: "run"))
+    let json = try Self.read(RunJSONDocument([Samples.sweep], exit: 1).json(command: "run"))
     #expect(json["exit"] == .number("1"))
     #expect(json["met"] == .bool(false))
     let item = json["cases"][5]
@@ -101,7 +101,7 @@ struct DocumentTests {
 
   @Test("A usage or input error gives only the envelope and its diagnostics", arguments: [64, 65])
   func refusal(exit: Int) throws {
-    let text = RunDocument([Samples.happy], exit: exit, diagnostics: [Self.diagnostic()])
+    let text = RunJSONDocument([Samples.happy], exit: exit, diagnostics: [Self.diagnostic()])
       .json(command: "run")
     let json = try Self.read(text)
     #expect(json.keys == Self.envelope + ["findings"])
@@ -114,10 +114,10 @@ struct DocumentTests {
 
   @Test("A replay that stops shows the state of each node")
   func stop() throws {
-    let stop = RunDocument.ClusterSnapshot(
+    let stop = RunJSONDocument.ClusterSnapshot(
       step: 12, state: [("replica 1", "view 0"), ("replica 0", "\"x\"\n")])
     let json = try Self.read(
-      RunDocument([Samples.happy], exit: 0, stop: stop).json(command: "replay"))
+      RunJSONDocument([Samples.happy], exit: 0, stop: stop).json(command: "replay"))
     #expect(json["command"] == .string("replay"))
     #expect(json.keys.suffix(3) == ["step", "state", "findings"])
     #expect(json["step"] == .number("12"))
@@ -128,7 +128,7 @@ struct DocumentTests {
   @Test("Several scenarios still make one document")
   func several() throws {
     let json = try Self.read(
-      RunDocument([Samples.happy, Samples.sweep], exit: 1).json(command: "run"))
+      RunJSONDocument([Samples.happy, Samples.sweep], exit: 1).json(command: "run"))
     #expect(json.keys == Self.envelope + ["met", "runs", "findings"])
     #expect(json["met"] == .bool(false))
     #expect(
@@ -139,7 +139,7 @@ struct DocumentTests {
 
   @Test("Pretty and compact output have the same content")
   func pretty() throws {
-    let document = RunDocument([Samples.sweep], exit: 1)
+    let document = RunJSONDocument([Samples.sweep], exit: 1)
     let plain = document.json(command: "run")
     #expect(!plain.contains("\n"))
     #expect(
@@ -148,14 +148,15 @@ struct DocumentTests {
 
   @Test("Measurements with and without a peer have the same keys")
   func bench() throws {
-    var row = BenchDocument.Row(name: "queue", unit: "events/CPU s", ours: 12_000_000)
-    let alone = try Self.read(BenchDocument(rows: [row]).json(exit: 0))
+    var row = BenchmarkJSONDocument.BenchmarkResultRow(
+      name: "queue", unit: "events/CPU s", ours: 12_000_000)
+    let alone = try Self.read(BenchmarkJSONDocument(rows: [row]).json(exit: 0))
     row.peer = 10_000_000
     row.peerName = "C++ heap"
     row.ratioMilli = 1_200
     row.gateMilli = 900
     row.isMet = true
-    let beside = try Self.read(BenchDocument(rows: [row]).json(exit: 0))
+    let beside = try Self.read(BenchmarkJSONDocument(rows: [row]).json(exit: 0))
     for json in [alone, beside] {
       #expect(json.keys == Self.envelope + ["rows", "findings"])
       #expect(

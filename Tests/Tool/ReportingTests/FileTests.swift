@@ -11,26 +11,26 @@ struct FileTests {
     settings: [("cluster.n", "4"), ("network.delay", "25 ms"), ("note", "two\nlines")])
 
   @Test("A text trace has aligned columns, with facts below each event")
-  func traceText() throws { try expectGolden(TraceText.plainText(Samples.trace), "trace.txt") }
+  func traceText() throws { try expectGolden(TraceFormatter.plainText(Samples.trace), "trace.txt") }
 
   @Test("Events as JSON Lines")
   func traceLines() throws {
-    let text = TraceText.jsonLines(Samples.trace)
+    let text = TraceFormatter.jsonLines(Samples.trace)
     try expectGolden(text, "trace.jsonl")
     let lines = text.split(separator: "\n")
     #expect(lines.count == 3)
     for line in lines { #expect(JSONValue(String(line)) != nil) }
-    #expect(TraceText.plainText([]) == "")
-    #expect(TraceText.jsonLines([]) == "")
+    #expect(TraceFormatter.plainText([]) == "")
+    #expect(TraceFormatter.jsonLines([]) == "")
   }
 
   @Test("Figures as a table")
-  func figures() throws { try expectGolden(FigureTable.csv(Samples.happy), "figures.csv") }
+  func figures() throws { try expectGolden(MetricsCSV.render(Samples.happy), "figures.csv") }
 
   @Test("A field with commas, quotes or lines is quoted, and only then")
   func csv() {
     var csv = CSV()
-    csv.add(["n=4,byzantine=2", "a \"b\"", "c\nd", "plain", ""])
+    csv.appendRow(["n=4,byzantine=2", "a \"b\"", "c\nd", "plain", ""])
     #expect(csv.text == "\"n=4,byzantine=2\",\"a \"\"b\"\"\",\"c\nd\",plain,\n")
   }
 
@@ -78,7 +78,7 @@ struct FileTests {
       ("a/b\\c", "a%2Fb%5Cc"), ("100 %", "100%20%25"), ("é", "%C3%A9"), ("\0\n", "%00%0A"),
     ])
   func fileName(text: String, name: String) {
-    #expect(FileName.encode(text) == name)
+    #expect(FileName.percentEncoded(text) == name)
   }
 
   /// Two cases in one folder would overwrite each other.
@@ -91,11 +91,13 @@ struct FileTests {
     ]
     var texts: [[UInt8]] = []
     for _ in 0..<3_000 {
-      let parts = (0..<stream.below(5)).map { _ in pieces[Int(stream.below(UInt64(pieces.count)))] }
+      let parts = (0..<stream.randomBelow(5)).map { _ in
+        pieces[Int(stream.randomBelow(UInt64(pieces.count)))]
+      }
       texts.append(Array(parts.joined().utf8))
     }
     let distinct = Set(texts)
-    let names = distinct.map { FileName.encode(String(decoding: $0, as: UTF8.self)) }
+    let names = distinct.map { FileName.percentEncoded(String(decoding: $0, as: UTF8.self)) }
     #expect(Set(names).count == distinct.count)
     #expect(distinct.count > 1_000)
     for name in names {
@@ -123,9 +125,9 @@ struct FileTests {
       (.max, "18,446,744,073,709,551,615", "18,446,744,073,709,551.615"),
     ] as [(UInt64, String, String)])
   func quantity(value: UInt64, count: String, thousandths: String) {
-    #expect(NumberFormat.count(value) == count)
-    #expect(NumberFormat.threeDecimals(value) == thousandths)
-    #expect(NumberFormat.count(-1_234) == "-1,234")
-    #expect(NumberFormat.count(-123) == "-123")
+    #expect(NumberFormat.withCommas(value) == count)
+    #expect(NumberFormat.milliTo3Decimals(value) == thousandths)
+    #expect(NumberFormat.withCommas(-1_234) == "-1,234")
+    #expect(NumberFormat.withCommas(-123) == "-123")
   }
 }

@@ -26,8 +26,8 @@ enum Samples {
     record.throughput.completed = requests
     record.longestQueue = 3
     record.properties = [
-      PropertyRecord(name: "S1", tla: "EventLedger!S1", result: MonitorResult(.holds)),
-      PropertyRecord(name: "L2", tla: nil, result: MonitorResult(.presumablyHolds)),
+      PropertyRunResult(name: "S1", tla: "EventLedger!S1", result: MonitorResult(.holds)),
+      PropertyRunResult(name: "L2", tla: nil, result: MonitorResult(.presumablyHolds)),
     ]
     for (stage, delay) in [("visible", 0), ("final", 25_000)] as [(String, UInt64)] {
       var histogram = Histogram(digits: .five)
@@ -38,7 +38,7 @@ enum Samples {
     record.load.admitted = requests
     record.load.completed = requests
     for (label, copies) in [("REQUEST", 1), ("EVENT", 2)] as [(String, UInt64)] {
-      var type = MessageRecord.TypeCounts(label: label)
+      var type = MessageStatistics.MessageTypeCounts(label: label)
       type.sent = copies * requests
       type.delivered = copies * requests
       type.bytes = 132 * copies * requests
@@ -72,8 +72,8 @@ enum Samples {
       ("visible.p50", "us", .equal(160_064, tolerance: 0)), ("completed", "count", .atLeast(1)),
     ]
     var fold = CaseAggregator(name: "", parameters: [], expectations: expectations)
-    fold.add(record(seed: 1, requests: 3, visible: 160_064, step: 0))
-    let item = fold.report { "nocturne replay noc-happy-160 --seed \($0)" }
+    fold.addRun(record(seed: 1, requests: 3, visible: 160_064, step: 0))
+    let item = fold.makeReport { "nocturne replay noc-happy-160 --seed \($0)" }
     return Self.report(
       "noc-happy-160", about: "The headline write path: one client, one gateway.", seeds: 1...1,
       cases: [item])
@@ -120,13 +120,13 @@ enum Samples {
         record.load.unfinished = 2
         record.messages.drops[1] = 31
         record.faults = [
-          FaultRecord(kind: "drop", requested: 31, injected: 31, effective: 30),
-          FaultRecord(kind: "partition", requested: 1, injected: 1, effective: 1),
+          FaultStatistics(kind: "drop", requested: 31, injected: 31, effective: 30),
+          FaultStatistics(kind: "partition", requested: 1, injected: 1, effective: 1),
         ]
       }
-      fold.add(record)
+      fold.addRun(record)
     }
-    return fold.report { "nocturne replay noc-write-pbft-sweep --seed \($0) --case '\(name)'" }
+    return fold.makeReport { "nocturne replay noc-write-pbft-sweep --seed \($0) --case '\(name)'" }
   }
 
   /// A grid of forty cases with long names.
@@ -139,8 +139,8 @@ enum Samples {
       let name = parameters.map { "\($0.0)=\($0.1)" }.joined(separator: ",")
       var fold = CaseAggregator(
         name: name, parameters: parameters, expectations: CaseExpectations())
-      fold.add(record(seed: 9, requests: 1_200, visible: 40_000_000))
-      return fold.report { "nocturne replay grid --seed \($0) --case '\(name)'" }
+      fold.addRun(record(seed: 9, requests: 1_200, visible: 40_000_000))
+      return fold.makeReport { "nocturne replay grid --seed \($0) --case '\(name)'" }
     }
     return Self.report("grid", about: "", seeds: 9...9, cases: cases)
   }()

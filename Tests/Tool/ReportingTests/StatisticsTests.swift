@@ -8,15 +8,16 @@ import Testing
 struct StatisticsTests {
   /// Counts how many of 1,000 comparisons give `answer`. The two sides have independent noise.
   private func count(
-    _ answer: BaselineComparison.Answer, slowdown: UInt64, noise: UInt64, seeds: UInt64 = 10,
+    _ answer: BaselineComparison.ComparisonVerdict, slowdown: UInt64, noise: UInt64,
+    seeds: UInt64 = 10,
     threshold: Int = 2
   ) -> Int {
     var stream = RandomStream(seed: 1, name: "latencies", index: 0)
-    func samples(_ percent: UInt64) -> [SeedSample] {
+    func samples(_ percent: UInt64) -> [SeedPerformance] {
       (1...seeds).map {
-        SeedSample(
-          seed: $0, p50: (1_000 + stream.below(10 * noise)) * percent,
-          p99: (2_000 + stream.below(40 * noise)) * percent)
+        SeedPerformance(
+          seed: $0, p50: (1_000 + stream.randomBelow(10 * noise)) * percent,
+          p99: (2_000 + stream.randomBelow(40 * noise)) * percent)
       }
     }
     return (0..<1_000).count { _ in
@@ -39,11 +40,13 @@ struct StatisticsTests {
   @Test("Throughput and the tail count, and an undecided row is not 'no difference'")
   func worstRow() {
     let baseline = (1...10 as ClosedRange<UInt64>).map { seed in
-      var sample = SeedSample(seed: seed, p50: 30, p99: 30)
+      var sample = SeedPerformance(seed: seed, p50: 30, p99: 30)
       sample.perSecondMilli = 1_600
       return sample
     }
-    func answer(seeds: Int, _ change: (inout SeedSample) -> Void) -> BaselineComparison.Answer {
+    func answer(seeds: Int, _ change: (inout SeedPerformance) -> Void)
+      -> BaselineComparison.ComparisonVerdict
+    {
       var samples = baseline
       for index in 0..<seeds { change(&samples[index]) }
       return BaselineComparison([("", samples, baseline)], percent: 2).answer
@@ -58,7 +61,7 @@ struct StatisticsTests {
   @Test("Fisher's example of Darwin's plants has his p-value, 5.267 %")
   func darwin() {
     let differences = [49, -67, 8, 16, 6, 23, 28, 41, 14, 29, 56, 24, 75, 60, -48]
-    let p = PairedTest(differences.map { (UInt64(100 + $0), 100) }).p
+    let p = PairedSignificanceTest(differences.map { (UInt64(100 + $0), 100) }).p
     #expect((48_000...57_000).contains(p))
   }
 
@@ -69,9 +72,10 @@ struct StatisticsTests {
       var fold = CaseAggregator(name: "", parameters: [], expectations: CaseExpectations())
       // All requests of a seed have the same offset, so they are strongly correlated.
       for seed in 1...10 as ClosedRange<UInt64> {
-        fold.add(Samples.record(seed: seed, requests: 101, visible: stream.below(101), step: 2))
+        fold.addRun(
+          Samples.record(seed: seed, requests: 101, visible: stream.randomBelow(101), step: 2))
       }
-      return fold.report { _ in "" }.confidenceInterval(ofPercentile: 0)?.contains(150) == true
+      return fold.makeReport { _ in "" }.confidenceInterval(ofPercentile: 0)?.contains(150) == true
     }
     #expect((180...198).contains(hits))
   }
@@ -100,6 +104,6 @@ struct StatisticsTests {
   @Test("Exports match their golden files", arguments: [ExportFormat.markdown, .junit, .hlog])
   func exports(form: ExportFormat) throws {
     try expectGolden(
-      form.text(form == .hlog ? Samples.happy : Samples.sweep), "export.\(form.rawValue)")
+      form.render(form == .hlog ? Samples.happy : Samples.sweep), "export.\(form.rawValue)")
   }
 }

@@ -65,8 +65,8 @@ struct TextReportTests {
   func transposed() throws {
     var report = Samples.happy
     var fold = CaseAggregator(name: "", parameters: [], expectations: CaseExpectations())
-    fold.add(Samples.record(seed: 1, requests: 200_000, visible: 1_234_567_890, step: 100))
-    report.cases = [fold.report { _ in "" }]
+    fold.addRun(Samples.record(seed: 1, requests: 200_000, visible: 1_234_567_890, step: 100))
+    report.cases = [fold.makeReport { _ in "" }]
     let lines = Self.lines(report)
     let title = try #require(lines.firstIndex { $0.hasPrefix("Latency") })
     #expect(lines[title + 1].split(separator: " ") == ["stage", "visible", "final"])
@@ -109,7 +109,7 @@ struct TextReportTests {
     report.cases[0].properties[0].tla = "\u{1B}c"
     report.cases[0].latencies[0].stage = "v\u{9B}"
     report.cases[0].messages.byType[0].label = "\u{1B}"
-    report.cases[0].computed = [ScenarioValue(path: "x", value: "\u{1B}")]
+    report.cases[0].computed = [ScenarioFieldValue(path: "x", value: "\u{1B}")]
     let text = TextReport(report).text
     let isClean = text.unicodeScalars.allSatisfy {
       $0 == "\n" || ![.control, .format].contains($0.properties.generalCategory)

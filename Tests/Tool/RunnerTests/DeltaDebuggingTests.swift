@@ -22,9 +22,11 @@ struct DeltaDebuggingTests {
   @Test("Exactly the needed items remain, in order", arguments: UInt64(1)...30)
   func minimal(seed: UInt64) {
     var stream = RandomStream(seed: seed, name: "test", index: 0)
-    let count = Int(stream.below(200))
-    let needed = Set((0..<stream.below(9)).map { _ in Int(stream.below(UInt64(count + 1))) })
-      .filter { $0 < count }
+    let count = Int(stream.randomBelow(200))
+    let needed = Set(
+      (0..<stream.randomBelow(9)).map { _ in Int(stream.randomBelow(UInt64(count + 1))) }
+    )
+    .filter { $0 < count }
     let tries = Tries()
     #expect(Self.minimise(count, needing: needed, tries: tries) == needed.sorted())
     #expect(tries.count <= 4 * count + 20)

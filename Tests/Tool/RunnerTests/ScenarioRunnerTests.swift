@@ -35,7 +35,7 @@ struct ScenarioRunnerTests {
     let provider = CryptoProvider(mode: .ideal, seed: 1)
     let key = provider.makeKey(role: "replica", index: 0)
     var context = Context<Voting>(
-      cryptographer: provider, costs: CostModel(), choices: .streams(seed: 1, nodes: 1))
+      cryptographer: provider, costs: CostModel(), choices: .randomPerNode(seed: 1, nodes: 1))
     context.beginStep(as: NodeID(0), at: .zero, key: key, nextTicket: 0)
     var replica = Replica(keys: [provider.publicKey(of: key)], quorum: 1, votesOnce: true)
     for message in [replica.propose(2, &context), replica.vote(2, &context)] {

@@ -34,7 +34,7 @@ public struct FingerprintSet: Sendable {
       defer { hasZero = true }
       return !hasZero
     }
-    if 8 &* (used &+ 1) > 7 &* slots.count { grow() }
+    if 8 &* (used &+ 1) > 7 &* slots.count { growAndRehash() }
     let slot = findSlot(of: fingerprint)
     if slots[slot] != 0 { return false }
     slots[slot] = fingerprint
@@ -56,7 +56,7 @@ public struct FingerprintSet: Sendable {
 
   @usableFromInline
   @inline(never)
-  mutating func grow() {
+  mutating func growAndRehash() {
     let before = slots
     slots = [UInt64](repeating: 0, count: Swift.max(64, before.count + before.count / 4))
     for fingerprint in before where fingerprint != 0 {

@@ -12,7 +12,7 @@ extension UInt64: LookupKey {
 
   @inlinable
   @inline(__always)
-  public var stableHash: UInt64 { Fingerprint.foldedMultiply(self, 0x9E37_79B9_7F4A_7C15) }
+  public var stableHash: UInt64 { Fingerprint.multiplyAndXorHalves(self, 0x9E37_79B9_7F4A_7C15) }
 }
 
 extension Fingerprint128: LookupKey {

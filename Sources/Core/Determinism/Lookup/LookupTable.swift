@@ -60,7 +60,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
       defer { vacantValue = value }
       return vacantValue
     }
-    if 4 &* (used &+ 1) > 3 &* slots.count { grow() }
+    if 4 &* (used &+ 1) > 3 &* slots.count { growAndRehash() }
     let index = findSlot(of: key)
     let before = slots[index].value
     if before == nil { used += 1 }
@@ -70,7 +70,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
 
   /// Returns the key's value, after inserting `value` if the key is absent.
   @inlinable
-  public mutating func intern(_ key: Key, _ value: Value) -> Value {
+  public mutating func getOrInsert(_ key: Key, _ value: Value) -> Value {
     if let known = self[key] { return known }
     insert(key, value)
     return value
@@ -126,7 +126,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
 
   @usableFromInline
   @inline(never)
-  mutating func grow() {
+  mutating func growAndRehash() {
     let before = slots
     let vacant = Slot(key: Key.emptySentinel, value: nil)
     slots = [Slot](repeating: vacant, count: Swift.max(8, 2 * before.count))

@@ -14,38 +14,40 @@ extension ClusterCore {
     if adversary.contains(NodeID(list.nodeIndex)) {
       for (position, input) in list.inbox.enumerated() {
         appendMoves(
-          Event(kind: .deliver, sender: sender(input), input: input), &list, removing: position)
+          Event(kind: .deliver, sender: senderOfInput(input), input: input), &list,
+          removing: position)
       }
-      return storeMoves(list.moves, as: key)
+      return cacheMoves(list.moves, as: key)
     }
     appendNetworkMoves(&list)
     if list.isUp {
       for forgery in effectiveForgeries(at: list.snapshot) { appendMoves(forgery.event, &list) }
-      for (position, input) in list.inbox.enumerated() where canFire(input, at: list.snapshot) {
+      for (position, input) in list.inbox.enumerated() where canTimerFire(input, at: list.snapshot)
+      {
         appendMoves(Event(kind: .timer, input: input), &list, removing: position)
       }
     }
-    for event in localEvents(at: list.snapshot) { appendMoves(event, &list) }
-    if list.isUp, snapshotSummaries[Int(list.snapshot)].mayCrash { appendCrash(&list) }
+    for event in enabledLocalEvents(at: list.snapshot) { appendMoves(event, &list) }
+    if list.isUp, snapshotSummaries[Int(list.snapshot)].mayCrash { appendCrashMove(&list) }
     let nodeIndex = list.nodeIndex
-    list.moves.removeAll { !isAllowed($0, at: nodeIndex) }
-    return storeMoves(list.moves, as: key)
+    list.moves.removeAll { !isAllowedByScript($0, at: nodeIndex) }
+    return cacheMoves(list.moves, as: key)
   }
 
-  func isAllowed(_ move: Move, at nodeIndex: Int) -> Bool {
-    allowedMoves.map { $0[computeRestrictionKey(move, at: nodeIndex)] != nil } ?? true
+  func isAllowedByScript(_ move: Move, at nodeIndex: Int) -> Bool {
+    allowedMoves.map { $0[computeKeyWithoutPayload(move, at: nodeIndex)] != nil } ?? true
   }
 
   /// Returns the moves that start a node: one for each outcome of its nondeterministic choices.
   func startMoves(of nodeIndex: Int) -> IndexRange {
     withLock {
-      var list = makeMoveList(of: internUnstarted(at: nodeIndex))
+      var list = makeMoveList(of: internUnstartedState(at: nodeIndex))
       if adversary.contains(NodeID(nodeIndex)) {
         list.moves = [Move(action: 0, local: list.local, kind: .start)]
       } else {
         appendMoves(Event(kind: .start), &list)
       }
-      return storeMoves(list.moves, as: nil)
+      return cacheMoves(list.moves, as: nil)
     }
   }
 
@@ -67,7 +69,7 @@ extension ClusterCore {
       isUp: summary.isUp)
   }
 
-  func storeMoves(_ found: [Move], as key: UInt64?) -> IndexRange {
+  func cacheMoves(_ found: [Move], as key: UInt64?) -> IndexRange {
     let moveIDs = IndexRange(first: UInt32(moves.count), count: UInt32(found.count))
     moves += found
     if let key { moveCache.insert(key, moveIDs) }
@@ -79,7 +81,7 @@ extension ClusterCore {
     var before: UInt32?
     var senders = NodeSet()
     for (position, input) in list.inbox.enumerated() where isMessage(input) {
-      let sender = sender(input)
+      let sender = senderOfInput(input)
       // Skip identical copies. On a FIFO link, only the oldest message can arrive.
       if before == input { continue }
       before = input
@@ -101,18 +103,20 @@ extension ClusterCore {
         rest.remove(at: position)
         list.moves.append(
           Move(
-            action: actionTable.index(.drop, at: list.nodeIndex, from: Int(sender)), cost: .drop,
+            action: actionTable.actionIndex(.drop, at: list.nodeIndex, from: Int(sender)),
+            cost: .drop,
             local: replaceInbox(of: list.local, with: rest), input: input, kind: .drop))
       }
     }
   }
 
-  private func appendCrash(_ list: inout MoveList) {
+  private func appendCrashMove(_ list: inout MoveList) {
     let inbox = internInbox(list.inbox.filter(isMessage), at: list.nodeIndex)
     list.moves.append(
       Move(
-        action: actionTable.index(.crash, at: list.nodeIndex), cost: .crash,
-        local: internLocal(snapshot: snapshotAfterCrash(list.snapshot), inbox: inbox), kind: .crash)
+        action: actionTable.actionIndex(.crash, at: list.nodeIndex), cost: .crash,
+        local: internLocalState(snapshot: snapshotAfterCrash(list.snapshot), inbox: inbox),
+        kind: .crash)
     )
   }
 
@@ -127,8 +131,8 @@ extension ClusterCore {
     if !mustExploreDelivery(pending, for: hint, in: list) { return }
     var rest = list.inbox
     if let position, kind != .deliver || bounds.network != .set { rest.remove(at: position) }
-    for result in copyResults(of: event, at: list.snapshot) {
-      let isSilent = event.cost == .free && isSilent(result, at: list.snapshot)
+    for result in copyStepResults(of: event, at: list.snapshot) {
+      let isSilent = event.cost == .free && isInvisibleStep(result, at: list.snapshot)
       var inbox = rest
       for edit in result.edits {
         switch edit {
@@ -138,7 +142,7 @@ extension ClusterCore {
       }
       // Discard timers that can no longer fire.
       if hints != nil {
-        inbox.removeAll { !isMessage($0) && !canFire($0, at: result.snapshot) }
+        inbox.removeAll { !isMessage($0) && !canTimerFire($0, at: result.snapshot) }
       }
       // Skip a premature message, unless it has a visible effect or changes a timer.
       if hint == .buffered, isSilent, inbox == rest { continue }
@@ -148,7 +152,7 @@ extension ClusterCore {
         }
       }
       var move = makeMove(event, result, at: list.snapshot)
-      move.local = internLocal(
+      move.local = internLocalState(
         snapshot: result.snapshot, inbox: internInbox(inbox, at: list.nodeIndex))
       let isIdle =
         move.local == list.local && move.sendCount == 0 && move.factBatch == 0

@@ -42,7 +42,7 @@ extension ClusterCore {
     return forgeries.indices.compactMap { id in
       let forgery = forgeries[id]
       let ofGroup = receivedForgeries.count { forgeries[Int($0)].group == forgery.group }
-      if countsAgainstLimit(id, given: receivedForgeries), ofGroup >= maxForgeriesPerSlot {
+      if countsAgainstForgeryLimit(id, given: receivedForgeries), ofGroup >= maxForgeriesPerSlot {
         return nil
       }
       let event = Event(
@@ -61,7 +61,7 @@ extension ClusterCore {
     }
     if let known = forgeryCache[UInt64(snapshot)] { return known }
     let effective = allowedForgeries(at: snapshot).compactMap { event, group -> ForgedDelivery? in
-      let use = relevance(of: computeMessageRelevance(of: event.input, at: snapshot))
+      let use = convertToInputRelevance(of: computeMessageRelevance(of: event.input, at: snapshot))
       if use == .obsolete || use == .ignored { return nil }
       return hasEffect(event, at: snapshot)
         ? ForgedDelivery(event: event, relevance: use, group: group) : nil
@@ -84,12 +84,12 @@ extension ClusterCore {
   }
 
   /// Whether delivering a forged message would count against `maxForgeriesPerSlot`.
-  private func countsAgainstLimit(_ id: Int, given receivedForgeries: [UInt16]) -> Bool {
+  private func countsAgainstForgeryLimit(_ id: Int, given receivedForgeries: [UInt16]) -> Bool {
     forgeries[id].isCounted && !receivedForgeries.contains(UInt16(id))
   }
 
   /// Returns the restart, client request and storage events that are possible at a node.
-  func localEvents(at snapshot: UInt32) -> [Event] {
+  func enabledLocalEvents(at snapshot: UInt32) -> [Event] {
     let summary = snapshotSummaries[Int(snapshot)]
     if !summary.isUp { return bounds.restarts > 0 ? [Event(kind: .start, cost: .restart)] : [] }
     var events: [Event] = []
@@ -108,11 +108,11 @@ extension ClusterCore {
   /// Returns the snapshot after a crash, which loses volatile state and writes in flight.
   func snapshotAfterCrash(_ id: UInt32) -> UInt32 {
     verifySymmetry(.crash(id))
-    return applyCrash(id)
+    return computeCrashedSnapshot(id)
   }
 
   /// Computes the snapshot after a crash, without the symmetry check.
-  func applyCrash(_ id: UInt32) -> UInt32 {
+  func computeCrashedSnapshot(_ id: UInt32) -> UInt32 {
     var snapshot = snapshots[id]
     snapshot.node = nil
     for store in snapshot.stores.indices { snapshot.stores[store].pending = [] }
@@ -123,16 +123,16 @@ extension ClusterCore {
   func makeMove(_ event: Event, _ result: StepResult, at snapshot: UInt32) -> Move {
     let nodeIndex = snapshotSummaries[Int(snapshot)].nodeIndex
     return Move(
-      action: actionTable.index(event.kind, at: nodeIndex, from: Int(event.sender)),
+      action: actionTable.actionIndex(event.kind, at: nodeIndex, from: Int(event.sender)),
       cost: event.cost,
       local: 0, factBatch: result.factBatch, overheard: result.overheard,
       firstSend: result.firstSend,
       sendCount: result.sendCount, input: event.input, kind: event.kind, store: event.store,
-      isSilent: event.cost == .free && isSilent(result, at: snapshot), choice: result.choice)
+      isSilent: event.cost == .free && isInvisibleStep(result, at: snapshot), choice: result.choice)
   }
 
   /// Whether a result is invisible to other nodes and to properties.
-  func isSilent(_ result: StepResult, at snapshot: UInt32) -> Bool {
+  func isInvisibleStep(_ result: StepResult, at snapshot: UInt32) -> Bool {
     result.sendCount == 0 && result.factBatch == 0 && result.overheard == 0
       && snapshotLetters[Int(result.snapshot)] == snapshotLetters[Int(snapshot)]
   }
@@ -140,11 +140,11 @@ extension ClusterCore {
   /// Returns a step's results, one for each outcome of the node's nondeterministic choices.
   func stepResults(of event: Event, at id: UInt32) -> IndexRange {
     verifySymmetry(.step(event, at: id))
-    return computeResults(of: event, at: id)
+    return computeStepResults(of: event, at: id)
   }
 
   /// Computes or looks up a step's results, without the symmetry check.
-  func computeResults(of event: Event, at id: UInt32) -> IndexRange {
+  func computeStepResults(of event: Event, at id: UInt32) -> IndexRange {
     // Cache deliveries, timer firings and completed writes.
     let isCacheable = event.input != .max || event.kind == .stored
     let eventKey = event.kind == .stored ? .max - UInt32(event.store) : event.input
@@ -152,7 +152,7 @@ extension ClusterCore {
     if isCacheable, let known = resultCache[key] { return known }
     let input = nodeInput(of: event, at: id)
     var snapshot = snapshots[id]
-    prepareSnapshot(&snapshot, id, for: event)
+    updateSnapshotBeforeStep(&snapshot, id, for: event)
     let (order, first) = (commutativity(input, at: id), results.count)
     let mayCrash = snapshotSummaries[Int(id)].mayCrash
     var recovered: [N.S.Fact] = []
@@ -195,17 +195,19 @@ extension ClusterCore {
   }
 
   /// Updates a snapshot's stores, timer budgets and forgery record before the node's step runs.
-  private func prepareSnapshot(_ snapshot: inout NodeSnapshot<N>, _ id: UInt32, for event: Event) {
+  private func updateSnapshotBeforeStep(
+    _ snapshot: inout NodeSnapshot<N>, _ id: UInt32, for event: Event
+  ) {
     let store = Int(event.store)
     switch event.kind {
     case .deliver:
       if !isAdversary(event.sender) { return }
       let forgery = forgeries.firstIndex { $0.input == event.input }
-      if let forgery, countsAgainstLimit(forgery, given: snapshot.receivedForgeries) {
+      if let forgery, countsAgainstForgeryLimit(forgery, given: snapshot.receivedForgeries) {
         snapshot.receivedForgeries = (snapshot.receivedForgeries + [UInt16(forgery)]).sorted()
       }
     case .timer:
-      let count = bounds.timerBudget(of: inputSummaries[Int(event.input)].timerLabel).index
+      let count = bounds.timerBudgetIndex(of: inputSummaries[Int(event.input)].timerLabel).index
       if let count { snapshot.timerBudgets[count] -= 1 }
     case .stored: completeOldestWrite(&snapshot.stores[store], of: id)
     case .storeFailed: snapshot.stores[store].pending.removeFirst()
@@ -268,17 +270,18 @@ extension ClusterCore {
     var result = StepResult(snapshot: 0, firstSend: UInt32(sentMessages.count))
     for effect in outcome.effects {
       switch effect {
-      case .send(let message, let receiver): send(message, [receiver], from: nodeIndex, &result)
+      case .send(let message, let receiver):
+        addSentMessages(message, [receiver], from: nodeIndex, &result)
       case .broadcast(let message, let receivers):
-        send(message, receivers, from: nodeIndex, &result)
+        addSentMessages(message, receivers, from: nodeIndex, &result)
       case .byzantine(let effects):
         for case .message(let message, let receivers, _, _) in effects {
-          send(message, receivers, from: nodeIndex, &result)
+          addSentMessages(message, receivers, from: nodeIndex, &result)
         }
       case .setTimer(let timer, _): result.edits.append(.insert(intern(.timer(timer))))
       case .cancelTimer(let timer):
         result.edits.append(.remove(intern(.timer(timer))))
-        if bounds.timerKinds != nil, let count = bounds.timerBudget(of: timer.label).index {
+        if bounds.timerKinds != nil, let count = bounds.timerBudgetIndex(of: timer.label).index {
           snapshot.timerBudgets[count] = bounds.timerBudgets[count]
         }
       case .write(let record, let store, let ticket):
@@ -300,7 +303,7 @@ extension ClusterCore {
     if isInvisible { snapshot.receivedForgeries = snapshotSummaries[Int(before)].receivedForgeries }
     if isInvisible,
       isBitwiseEqual(snapshot, to: snapshots[before])
-        || fingerprint(of: snapshot) == snapshots.key(before)
+        || fingerprint(of: snapshot) == snapshots.fingerprintOfValue(before)
     {
       result.snapshot = before
     } else {
@@ -326,7 +329,7 @@ extension ClusterCore {
     return schemes.canForge(nodes[nodeIndex].node, message)
   }
 
-  private func send(
+  private func addSentMessages(
     _ message: N.S.Message, _ receivers: NodeSet, from nodeIndex: Int, _ result: inout StepResult
   ) {
     if adversary.contains(NodeID(nodeIndex)), !setting.adversaryMaySend(message) { return }

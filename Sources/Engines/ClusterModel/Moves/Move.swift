@@ -88,7 +88,7 @@ struct ActionTable: Sendable {
       let hasSender = kind.rawValue < Kind.timer.rawValue
       for sender in nodeNames.indices.prefix(hasSender ? nodeNames.count : 1) {
         for node in nodeNames.indices where isPossible(kind, node, sender) {
-          indices[offset(kind, node, sender)] = UInt32(names.count)
+          indices[tableOffset(kind, node, sender)] = UInt32(names.count)
           let link = "\(nodeNames[sender]) -> \(nodeNames[node])"
           names.append("\(verbs[kind.rawValue]) \(hasSender ? link : nodeNames[node])")
         }
@@ -96,12 +96,12 @@ struct ActionTable: Sendable {
     }
   }
 
-  private func offset(_ kind: Kind, _ node: Int, _ sender: Int) -> Int {
+  private func tableOffset(_ kind: Kind, _ node: Int, _ sender: Int) -> Int {
     (kind.rawValue * nodeNames.count + sender) * nodeNames.count + node
   }
 
   /// Returns the index of an action at a node, or on the link from `sender` to the node.
-  func index(_ kind: Kind, at node: Int, from sender: Int = 0) -> UInt32 {
-    indices[offset(kind, node, sender)]
+  func actionIndex(_ kind: Kind, at node: Int, from sender: Int = 0) -> UInt32 {
+    indices[tableOffset(kind, node, sender)]
   }
 }

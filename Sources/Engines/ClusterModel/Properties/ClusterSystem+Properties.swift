@@ -30,7 +30,7 @@ extension ClusterSystem {
     }
     func weakFairness(_ kind: ActionTable.Kind, _ node: Int, from sender: Int = 0) -> ActionFairness
     {
-      let action = Int(actionTable.index(kind, at: node, from: sender))
+      let action = Int(actionTable.actionIndex(kind, at: node, from: sender))
       let name = actionTable.names[action]
       return ActionFairness(Fairness("WF \(name)", .weak), actions: [action])
     }
@@ -51,7 +51,7 @@ extension ClusterSystem {
       ActionFairness(
         Fairness("WF deliver to \(actionTable.nodeNames[receiver])", .weak),
         actions: senders(to: receiver).map {
-          Int(actionTable.index(.deliver, at: receiver, from: $0))
+          Int(actionTable.actionIndex(.deliver, at: receiver, from: $0))
         })
     } + conditions
   }

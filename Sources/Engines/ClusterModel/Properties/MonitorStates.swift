@@ -67,12 +67,12 @@ struct MonitorStates<Fact: Canonical & Sendable> {
     // ID 0 is reserved for the empty batch and for the initial state.
     _ = batches.intern(bytes: []) { FactBatch(facts: [], node: 0) }
     var monitor = FormulaProperty.makeMonitor(self.properties)
-    monitor?.storeFullTuples()
+    monitor?.disableFingerprintStorage()
     monitor?.runDidStart(correct: correct)
     _ = intern(State(monitor: monitor, letter: 0))
   }
 
-  mutating func markExercised(_ properties: [Bool]) {
+  mutating func markPropertiesExercised(_ properties: [Bool]) {
     for index in exercised.indices where properties[index] { exercised[index] = true }
   }
 
@@ -99,7 +99,7 @@ struct MonitorStates<Fact: Canonical & Sendable> {
   private func orderSensitivity(of fact: Fact) -> OrderSensitivity {
     orderSensitive.map { property, monitor -> OrderSensitivity in
       guard monitor.isRelevant(fact) else { return .insensitive }
-      guard factsArePermanent, let pulse = monitor.singleStepProposition(of: fact) else {
+      guard factsArePermanent, let pulse = monitor.transientPropositionIndex(of: fact) else {
         return .sensitive
       }
       let isHardest =
@@ -115,7 +115,7 @@ struct MonitorStates<Fact: Canonical & Sendable> {
   func orderSensitivity(of id: UInt32) -> OrderSensitivity { batches[id].order }
 
   /// Returns the monitor state after observing a batch of facts.
-  mutating func observe(_ id: UInt32, in state: UInt32) -> UInt32 {
+  mutating func stateAfterFactBatch(_ id: UInt32, in state: UInt32) -> UInt32 {
     let before = states[state]
     guard id != 0, var monitor = before.monitor else { return state }
     let (factBatch, length) = (batches[id], before.depth + 1)
@@ -147,7 +147,7 @@ struct MonitorStates<Fact: Canonical & Sendable> {
         writer = CanonicalWriter(capacity: 256)
         var known = state
         while known.depth > 0 {
-          let key = batches.key(known.lastBatch)
+          let key = batches.fingerprintOfValue(known.lastBatch)
           writer.put(key.high)
           writer.put(key.low)
           known = states[known.parent]
@@ -182,10 +182,10 @@ struct MonitorStates<Fact: Canonical & Sendable> {
   /// - Returns: Whether every state received the ID that it had when saved.
   mutating func decode(_ reader: inout CanonicalReader) throws(CanonicalError) -> Bool {
     var steps: [UInt32] = []
-    for _ in 0..<(try reader.takeCount()) {
+    for _ in 0..<(try reader.readElementCount()) {
       let node = try reader.take(UInt16.self)
       var facts: [(Fact, FactChange)] = []
-      for _ in 0..<(try reader.takeCount()) {
+      for _ in 0..<(try reader.readElementCount()) {
         let fact: Fact = try reader.decode()
         let latch = try reader.take(UInt8.self)
         guard let latch = FactChange(rawValue: latch) else {
@@ -195,10 +195,11 @@ struct MonitorStates<Fact: Canonical & Sendable> {
       }
       steps.append(intern(facts, at: Int(node)))
     }
-    for state in 0..<UInt32(try reader.takeCount()) {
+    for state in 0..<UInt32(try reader.readElementCount()) {
       let (last, before) = (try reader.take(UInt32.self), try reader.take(UInt32.self))
       guard state > 0 else { continue }
-      guard before < state, Int(last) < steps.count, observe(steps[Int(last)], in: before) == state
+      guard before < state, Int(last) < steps.count,
+        stateAfterFactBatch(steps[Int(last)], in: before) == state
       else { return false }
     }
     return true

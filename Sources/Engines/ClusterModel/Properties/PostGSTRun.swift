@@ -35,7 +35,7 @@ struct PostGSTRun<N: Node> {
     (self.core, self.monitorState) = (core, monitorState)
     snapshots = nodes.map { core.snapshots[$0.snapshot] }
     if core.hints != nil {
-      for case .timer(let timer) in core.inputs.values where isResend(timer) {
+      for case .timer(let timer) in core.inputs.values where isResendTimer(timer) {
         assumedTimers.append(timer)
       }
     }
@@ -59,7 +59,7 @@ struct PostGSTRun<N: Node> {
         inputs += assumedTimers.map { (nodeIndex, .timerFired($0)) }
       }
       fireTimers(resends: true)
-      let isResending = !assumedTimers.isEmpty || activeTimers.contains { isResend($0.timer) }
+      let isResending = !assumedTimers.isEmpty || activeTimers.contains { isResendTimer($0.timer) }
       if !isResending && inputs.isEmpty || round.isMultiple(of: Self.roundsPerTimeout) {
         fireTimers(resends: false)
       }
@@ -68,14 +68,14 @@ struct PostGSTRun<N: Node> {
     return monitorState
   }
 
-  private func isResend(_ timer: N.S.Timer) -> Bool {
+  private func isResendTimer(_ timer: N.S.Timer) -> Bool {
     core.views?.resendTimers.contains(timer.label) ?? false
   }
 
   /// Fires the resend timers of correct nodes, or their other timers.
   private mutating func fireTimers(resends: Bool) {
     let due = activeTimers.filter {
-      !core.isByzantine($0.nodeIndex) && isResend($0.timer) == resends
+      !core.isByzantine($0.nodeIndex) && isResendTimer($0.timer) == resends
         && (resends || core.viewsLeft(for: snapshots[$0.nodeIndex]) > 0)
     }
     // An earlier timer's step may cancel a later one.
@@ -129,7 +129,7 @@ struct PostGSTRun<N: Node> {
       case .deleteRecords, .byzantine, .measure: break
       }
     }
-    monitorState = core.monitors.observe(
+    monitorState = core.monitors.stateAfterFactBatch(
       core.monitors.intern(facts, at: nodeIndex), in: monitorState)
   }
 

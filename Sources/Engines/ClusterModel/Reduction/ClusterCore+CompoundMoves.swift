@@ -9,7 +9,7 @@ import Machine
 // there is none. If the visible move does not need it, it can be postponed further.
 extension ClusterCore {
   /// A sequence of one node's moves that other nodes and properties cannot observe.
-  private struct SilentPath {
+  private struct InvisibleMovePath {
     let local: UInt32
     /// The index of the path that this path extends by `move`; -1 for the empty path.
     let parent: Int
@@ -30,7 +30,7 @@ extension ClusterCore {
   func compoundMoves(of local: UInt32) -> IndexRange {
     withLock {
       if let known = compoundMoveCache[UInt64(local)] { return known }
-      let moveIDs = storeMoves(computeCompoundMoves(from: local), as: nil)
+      let moveIDs = cacheMoves(computeCompoundMoves(from: local), as: nil)
       compoundMoveCache.insert(UInt64(local), moveIDs)
       return moveIDs
     }
@@ -38,7 +38,7 @@ extension ClusterCore {
 
   /// Returns a node's visible moves, each joined with the silent moves that it needs first.
   private func computeCompoundMoves(from local: UInt32) -> [Move] {
-    let (paths, expanded) = silentPaths(from: local, within: .max)
+    let (paths, expanded) = invisibleMovePaths(from: local, within: .max)
     var groups: [[CandidateMove]] = []
     // Paths beyond the search limit become moves of their own, so that no behaviour is lost.
     let ended = paths[expanded...].map {
@@ -47,7 +47,7 @@ extension ClusterCore {
     if !ended.isEmpty { groups.append(ended) }
     for (index, path) in paths[..<expanded].enumerated() {
       for moveID in singleMoves(of: path.local).range
-      where !moves[moveID].isSilent && canExtendPath(moveID, path) {
+      where !moves[moveID].isSilent && canAppendMoveToPath(moveID, path) {
         let candidate = CandidateMove(path: index, move: UInt32(moveID), length: path.length + 1)
         let group = groups.firstIndex {
           haveSameVisibleEffect(moves[Int($0[0].move)], moves[moveID])
@@ -72,7 +72,7 @@ extension ClusterCore {
   }
 
   /// Returns the relevance of the message that a move delivers; `.actionable` for other moves.
-  private func messageRelevance(of move: Move, at path: SilentPath) -> MessageRelevance {
+  private func messageRelevance(of move: Move, at path: InvisibleMovePath) -> MessageRelevance {
     move.kind == .deliver
       ? messageRelevance(of: move.input, at: locals[Int(path.local)].snapshot) : .actionable
   }
@@ -126,7 +126,7 @@ extension ClusterCore {
     case .vote(let subject, let kind, let missing):
       // The adversary can add its votes at any time.
       let forgeable = forgeableVoteCount(for: subject, at: list.snapshot)
-      var (found, isReached) = (0, isAdversary(sender(input)))
+      var (found, isReached) = (0, isAdversary(senderOfInput(input)))
       for other in list.inbox where isMessage(other) {
         guard
           case .vote(subject, let otherKind, _) = self.messageRelevance(
@@ -143,7 +143,7 @@ extension ClusterCore {
   }
 
   /// Whether a move may extend a path. A node that is collecting a quorum must complete it first.
-  private func canExtendPath(_ moveID: Int, _ path: SilentPath) -> Bool {
+  private func canAppendMoveToPath(_ moveID: Int, _ path: InvisibleMovePath) -> Bool {
     guard let subject = path.quorumSubject else { return true }
     guard case .vote(subject, _, _) = messageRelevance(of: moves[moveID], at: path) else {
       return false
@@ -158,9 +158,11 @@ extension ClusterCore {
   }
 
   /// Extends a path by one move. `position` is the index of the original path.
-  private func extendPath(by move: UInt32, from path: SilentPath, at position: Int) -> SilentPath {
+  private func extendPath(by move: UInt32, from path: InvisibleMovePath, at position: Int)
+    -> InvisibleMovePath
+  {
     let taken = moves[Int(move)]
-    var after = SilentPath(
+    var after = InvisibleMovePath(
       local: removingObsoleteMessages(taken.local), parent: position, move: move,
       length: path.length + 1)
     if taken.isSilent,
@@ -178,10 +180,10 @@ extension ClusterCore {
   /// Finds a shortest silent path to each reachable local state, breadth first.
   ///
   /// - Returns: The paths, and how many of them were expanded before the limit was reached.
-  private func silentPaths(
+  private func invisibleMovePaths(
     from local: UInt32, within length: UInt32
-  ) -> (paths: [SilentPath], expanded: Int) {
-    var paths = [SilentPath(local: local, parent: -1, move: 0, length: 0)]
+  ) -> (paths: [InvisibleMovePath], expanded: Int) {
+    var paths = [InvisibleMovePath(local: local, parent: -1, move: 0, length: 0)]
     var known = LookupTable<UInt64, Bool>()
     known.insert(paths[0].key, true)
     var next = 0
@@ -189,7 +191,7 @@ extension ClusterCore {
       let path = paths[next]
       if path.length < length {
         for moveID in singleMoves(of: path.local).range
-        where moves[moveID].isSilent && canExtendPath(moveID, path) {
+        where moves[moveID].isSilent && canAppendMoveToPath(moveID, path) {
           let after = self.extendPath(by: UInt32(moveID), from: path, at: next)
           let isComplete = after.quorumSubject == nil
           let before = known[after.key]
@@ -223,7 +225,7 @@ extension ClusterCore {
       let move = moves[Int(candidate.move)]
       if let length = known[UInt64(move.local)], length <= candidate.length { continue }
       kept.append(candidate)
-      let paths = silentPaths(from: move.local, within: longest - candidate.length)
+      let paths = invisibleMovePaths(from: move.local, within: longest - candidate.length)
       for path in paths.paths {
         let length = candidate.length + path.length
         if known[path.key].map({ $0 > length }) ?? true { known.insert(path.key, length) }
@@ -232,7 +234,7 @@ extension ClusterCore {
     return kept
   }
 
-  private func makeCompoundMove(_ candidate: CandidateMove, _ paths: [SilentPath]) -> Move {
+  private func makeCompoundMove(_ candidate: CandidateMove, _ paths: [InvisibleMovePath]) -> Move {
     var (parts, path) = ([candidate.move], candidate.path)
     while paths[path].parent >= 0 {
       parts.append(paths[path].move)

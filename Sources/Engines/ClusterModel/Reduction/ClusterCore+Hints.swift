@@ -9,8 +9,8 @@ extension ClusterCore {
     -> MessageRelevance
   {
     if hint == .actionable { return hint }
-    let event = Event(kind: .deliver, sender: sender(input), input: input)
-    let found = copyResults(of: event, at: snapshot)
+    let event = Event(kind: .deliver, sender: senderOfInput(input), input: input)
+    let found = copyStepResults(of: event, at: snapshot)
     if found.allSatisfy({ isNoOp($0, at: snapshot) }) {
       return hint == .obsolete ? hint : .discarded
     }
@@ -20,10 +20,10 @@ extension ClusterCore {
     case .buffered, .vote: break
     }
     let isOnlyBuffered = found.allSatisfy { result in
-      if !isSilent(result, at: snapshot) { return false }
+      if !isInvisibleStep(result, at: snapshot) { return false }
       // A repeated Byzantine message must have no further effect.
       return !isAdversary(event.sender)
-        || copyResults(of: event, at: result.snapshot).allSatisfy {
+        || copyStepResults(of: event, at: result.snapshot).allSatisfy {
           isNoOp($0, at: result.snapshot)
         }
     }
@@ -32,17 +32,17 @@ extension ClusterCore {
 
   /// Returns a step's results as a new array. Holding a slice instead would make every later append
   /// copy the whole table.
-  func copyResults(of event: Event, at snapshot: UInt32) -> [StepResult] {
+  func copyStepResults(of event: Event, at snapshot: UInt32) -> [StepResult] {
     Array(results[stepResults(of: event, at: snapshot).range])
   }
 
   /// Whether a step leaves the node unchanged and has no visible effect.
   private func isNoOp(_ result: StepResult, at snapshot: UInt32) -> Bool {
-    if !isSilent(result, at: snapshot) { return false }
+    if !isInvisibleStep(result, at: snapshot) { return false }
     let changesInbox = result.edits.contains { edit in
       switch edit {
-      case .insert(let input): isMessage(input) || canFire(input, at: snapshot)
-      case .remove(let input): canFire(input, at: snapshot)
+      case .insert(let input): isMessage(input) || canTimerFire(input, at: snapshot)
+      case .remove(let input): canTimerFire(input, at: snapshot)
       }
     }
     return !changesInbox && result.snapshot == snapshot
@@ -57,7 +57,7 @@ extension ClusterCore {
       return snapshot
     }
     var simple = snapshot
-    simple.node = hints.simplified(node, validOmissions(omissions, for: snapshot))
+    simple.node = hints.simplified(node, omissibleFields(omissions, for: snapshot))
     return simple
   }
 }

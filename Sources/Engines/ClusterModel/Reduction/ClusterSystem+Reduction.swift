@@ -37,11 +37,11 @@ extension ClusterSystem {
     setLocalState(nodeIndex, to: after, &draft)
   }
 
-  public mutating func singleSteps(
+  public mutating func splitIntoSingleSteps(
     ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>
   ) -> [Int]? {
     var (row, ordinals) = (row.indices.map { row[$0] }, [Int]())
-    for (move, nodeIndex) in compound.singleMoves(ofStep: ordinal, from: before) {
+    for (move, nodeIndex) in compound.splitIntoSingleMoves(ofStep: ordinal, from: before) {
       let signature = compound.core.fingerprint(of: move, without: compound.core.omissions)
       guard
         let ordinal = applyMatchingMove(
@@ -53,7 +53,7 @@ extension ClusterSystem {
   }
 
   /// Returns the single moves of a reduced step in order, each with its node's index.
-  private mutating func singleMoves(
+  private mutating func splitIntoSingleMoves(
     ofStep ordinal: Int, from row: Span<UInt32>
   ) -> [(Move, nodeIndex: Int)] {
     if let moves = condensedSteps?.singleMoves(ofStep: ordinal, from: row) { return moves }

@@ -57,21 +57,21 @@ extension ClusterBounds {
   /// Finds the budget that a timer is charged to.
   ///
   /// - Returns: The budget's index, or nil if there is none; and whether the timer may ever fire.
-  func timerBudget(of label: UInt8) -> (index: Int?, mayFire: Bool) {
+  func timerBudgetIndex(of label: UInt8) -> (index: Int?, mayFire: Bool) {
     guard let timerKinds else { return (timers == nil ? nil : 0, true) }
     let index = timerKinds.firstIndex { $0.label == label }
     return (index, index != nil)
   }
 
   /// Whether the remaining budgets allow a timer to fire.
-  func canFire(_ label: UInt8, with left: [UInt8]) -> Bool {
-    let (index, mayFire) = timerBudget(of: label)
+  func canTimerFire(_ label: UInt8, with left: [UInt8]) -> Bool {
+    let (index, mayFire) = timerBudgetIndex(of: label)
     return mayFire && (index.map { left[$0] > 0 } ?? true)
   }
 
   /// Returns the fields that state comparison may ignore for correct nodes that never crash.
   func ignorableFields(resendTimers: [UInt8]) -> OmittedState {
-    let mayResend = resendTimers.contains { canFire($0, with: timerBudgets) }
+    let mayResend = resendTimers.contains { canTimerFire($0, with: timerBudgets) }
     let always: OmittedState = [.certificateSignatures, .recoveryState, .timeoutState]
     return mayResend ? always : always.union(.retransmissionState)
   }
@@ -114,7 +114,7 @@ struct Budgets {
 
   static let maxBudget = 31
 
-  static func pack(_ bounds: ClusterBounds) -> UInt32 {
+  static func packIntoWord(_ bounds: ClusterBounds) -> UInt32 {
     let counts: [(Cost, Int)] = [
       (.drop, bounds.drops), (.duplicate, bounds.duplicates), (.crash, bounds.crashes),
       (.restart, bounds.restarts), (.storeFault, bounds.storeFaults),
@@ -126,10 +126,10 @@ struct Budgets {
     }
   }
 
-  static func overheardCount(_ word: UInt32) -> Int { (word >> 30).nonzeroBitCount }
+  static func overheardMessageCount(_ word: UInt32) -> Int { (word >> 30).nonzeroBitCount }
 
   /// Describes the remaining budgets, with the names used in scenario files.
-  static func describe(_ word: UInt32) -> String {
+  static func describeRemaining(_ word: UInt32) -> String {
     let names: [(Cost, String)] = [
       (.drop, "drop"), (.duplicate, "duplicate"), (.crash, "crash"), (.restart, "restart"),
       (.storeFault, "store"), (.request, "request"),

@@ -156,16 +156,16 @@ public struct ClusterSetting<N: Node> {
     func isAdversary(_ nodeIndex: Int) -> Bool { adversary.contains(NodeID(nodeIndex)) }
     return { [bounds, requests] kind, receiver, sender in
       if kind == .deliver, signatureReusers.contains(NodeID(receiver)), !isAdversary(sender) {
-        return routes.connects(sender, with: receiver)
+        return routes.canSend(sender, to: receiver)
       }
       if isAdversary(receiver), kind != .start || receiver > 0 { return false }
       return switch kind {
-      case .deliver: routes.connects(sender, with: receiver)
+      case .deliver: routes.canSend(sender, to: receiver)
       case .drop:
-        !isAdversary(sender) && lossy && bounds.drops > 0 && routes.connects(sender, with: receiver)
+        !isAdversary(sender) && lossy && bounds.drops > 0 && routes.canSend(sender, to: receiver)
       case .duplicate:
         !isAdversary(sender) && lossy && bounds.duplicates > 0
-          && routes.connects(sender, with: receiver)
+          && routes.canSend(sender, to: receiver)
       case .timer: bounds.timerBudgets.isEmpty || bounds.timerBudgets.contains { $0 > 0 }
       case .request:
         bounds.requests > 0 && requests.contains { $0.node == routes.nodeID(receiver) }
@@ -202,7 +202,7 @@ struct TwinsRouting: Sendable {
   }
 
   /// Whether messages from the sender reach the node with this index.
-  func connects(_ sender: Int, with nodeIndex: Int) -> Bool {
+  func canSend(_ sender: Int, to nodeIndex: Int) -> Bool {
     self.receiverIndex(from: sender, to: nodeID(nodeIndex)) == nodeIndex
   }
 }

@@ -8,13 +8,13 @@ extension ClusterCore {
       writer.encode(monitors.exercised)
       monitors.encode(into: &writer)
       writer.put(UInt32(inputs.count))
-      for input in inputs.values { writer.put(bytes: input.bytes()) }
+      for input in inputs.values { writer.put(bytes: input.canonicalEncoding()) }
       writer.put(UInt32(snapshots.count))
-      for snapshot in snapshots.values { writer.put(bytes: snapshot.bytes()) }
+      for snapshot in snapshots.values { writer.put(bytes: snapshot.canonicalEncoding()) }
       writer.put(UInt32(locals.count))
       for local in locals {
         writer.put(local.snapshot)
-        writer.encode(inbox(local.inbox))
+        writer.encode(inboxContents(local.inbox))
       }
       for swap in symmetry.swaps {
         for map in [swap.inputs, swap.snapshots, swap.factBatches, swap.monitorStates] {
@@ -50,15 +50,15 @@ extension ClusterCore {
     guard exercised.count == monitors.exercised.count, try monitors.decode(&reader) else {
       return false
     }
-    monitors.markExercised(exercised)
+    monitors.markPropertiesExercised(exercised)
     // Inputs and snapshots may get new IDs, because saved states do not refer to them directly.
     var (inputs, snapshots): ([UInt32], [UInt32]) = ([], [])
-    for _ in 0..<(try reader.takeCount()) {
-      var input = CanonicalReader(try reader.takeBytes())
+    for _ in 0..<(try reader.readElementCount()) {
+      var input = CanonicalReader(try reader.readLengthPrefixedBytes())
       inputs.append(intern(try PendingInput<N.S>(decoding: &input)))
     }
-    for _ in 0..<(try reader.takeCount()) {
-      var bytes = CanonicalReader(try reader.takeBytes())
+    for _ in 0..<(try reader.readElementCount()) {
+      var bytes = CanonicalReader(try reader.readLengthPrefixedBytes())
       let snapshot = try NodeSnapshot<N>(decoding: &bytes)
       guard Int(snapshot.nodeIndex) < nodes.count,
         snapshot.timerBudgets.count == bounds.timerBudgets.count
@@ -67,7 +67,7 @@ extension ClusterCore {
       }
       snapshots.append(intern(snapshot))
     }
-    for local in 0..<(try reader.takeCount()) {
+    for local in 0..<(try reader.readElementCount()) {
       let snapshot = Int(try reader.take(UInt32.self))
       let inbox: [UInt32] = try reader.decode()
       guard snapshot < snapshots.count, inbox.allSatisfy({ Int($0) < inputs.count }) else {
@@ -75,7 +75,7 @@ extension ClusterCore {
       }
       let waiting = internInbox(
         inbox.map { inputs[Int($0)] }, at: snapshotSummaries[Int(snapshots[snapshot])].nodeIndex)
-      if internLocal(snapshot: snapshots[snapshot], inbox: waiting) != local { return false }
+      if internLocalState(snapshot: snapshots[snapshot], inbox: waiting) != local { return false }
     }
     let (batches, states) = (0..<UInt32(monitors.batchCount), 0..<UInt32(monitors.keys.count))
     for swap in symmetry.swaps.indices {

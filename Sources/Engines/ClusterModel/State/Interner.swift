@@ -13,7 +13,7 @@ struct Interner<Value> {
 
   subscript(id: UInt32) -> Value { values[Int(id)] }
 
-  func key(_ id: UInt32) -> Fingerprint128 { keys[Int(id)] }
+  func fingerprintOfValue(_ id: UInt32) -> Fingerprint128 { keys[Int(id)] }
 
   /// Returns the ID for a canonical encoding. Calls `make` only if the encoding is new.
   mutating func intern(bytes: [UInt8], make: () -> Value) -> UInt32 {

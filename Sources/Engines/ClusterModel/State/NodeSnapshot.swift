@@ -6,9 +6,11 @@ struct NodeSnapshot<N: Node>: Sendable {
   @Canonical
   struct Write: Canonical {
     let record: N.S.Record
-    @Omissible(.recoveryState) let ticket: Ticket
+    @Omissible(.recoveryState) let ticket: WriteTicket
 
-    init(_ record: N.S.Record, _ ticket: Ticket) { (self.record, self.ticket) = (record, ticket) }
+    init(_ record: N.S.Record, _ ticket: WriteTicket) {
+      (self.record, self.ticket) = (record, ticket)
+    }
   }
 
   /// A store's durable records and writes in flight.
@@ -16,7 +18,7 @@ struct NodeSnapshot<N: Node>: Sendable {
     var durable: [Write] = []
     var pending: [Write] = []
     /// The ticket (write number) up to which the node has deleted its records.
-    var deletedUpTo: Ticket?
+    var deletedUpTo: WriteTicket?
 
     init() {}
 
@@ -31,7 +33,7 @@ struct NodeSnapshot<N: Node>: Sendable {
       durable = try reader.decode()
       pending = try reader.decode()
       let number = try reader.take(UInt32.self)
-      deletedUpTo = number == 0 ? nil : Ticket(number - 1)
+      deletedUpTo = number == 0 ? nil : WriteTicket(number - 1)
     }
   }
 
@@ -56,7 +58,8 @@ struct NodeSnapshot<N: Node>: Sendable {
   /// Returns the canonical encoding, which includes the node's index.
   ///
   /// - Parameter keepsTimers: Whether to encode the timer budgets regardless of `omissions`.
-  func bytes(without omissions: OmittedState = [], keepsTimers: Bool = false) -> [UInt8] {
+  func canonicalEncoding(without omissions: OmittedState = [], keepsTimers: Bool = false) -> [UInt8]
+  {
     var writer = CanonicalWriter(capacity: 256)
     writer.omissions = omissions
     writer.put(nodeIndex)
@@ -83,7 +86,7 @@ struct NodeSnapshot<N: Node>: Sendable {
     stores = try reader.decode()
     nextTicket = try reader.take()
     hasRestarted = try reader.decode()
-    timerBudgets = try reader.takeBytes()
+    timerBudgets = try reader.readLengthPrefixedBytes()
     receivedForgeries = try reader.decode()
   }
 }
@@ -105,7 +108,7 @@ struct SnapshotSummary {
   let viewsLeft: UInt32
   let receivedForgeries: [UInt16]
   /// The oldest write in flight to each store.
-  let pendingWrites: [Ticket?]
+  let pendingWrites: [WriteTicket?]
 
   /// Whether the node is in the last view, where no timer fires.
   var isInLastView: Bool { viewsLeft == 0 }
@@ -126,7 +129,7 @@ enum PendingInput<S: System>: Sendable {
   case timer(S.Timer)
 
   /// Returns the canonical encoding. It sorts messages by sender, and timers last.
-  func bytes(without omissions: OmittedState = []) -> [UInt8] {
+  func canonicalEncoding(without omissions: OmittedState = []) -> [UInt8] {
     var writer = CanonicalWriter(capacity: 128)
     writer.omissions = omissions
     switch self {

@@ -44,7 +44,7 @@ extension ClusterCore {
       if symmetry.verified.insert(transition.key, true) != nil { continue }
       for swapIndex in symmetry.swaps.indices {
         guard let other = swappedTransition(of: transition, by: swapIndex),
-          pairOutcomes(transition, other, by: swapIndex)
+          recordSymmetricOutcomes(transition, other, by: swapIndex)
         else {
           return recordAsymmetry(symmetry.swaps[swapIndex])
         }
@@ -60,7 +60,7 @@ extension ClusterCore {
       if event.input != .max {
         guard let pending = swap.inputs[event.input] else { return nil }
         event = Event(
-          kind: event.kind, cost: event.cost, sender: sender(pending), input: pending,
+          kind: event.kind, cost: event.cost, sender: senderOfInput(pending), input: pending,
           store: event.store)
       }
       return swap.snapshots[snapshot].map { .step(event, at: $0) }
@@ -72,22 +72,26 @@ extension ClusterCore {
   }
 
   /// Pairs the results of a transition and its swapped form. Returns false if they are asymmetric.
-  private func pairOutcomes(_ transition: Transition, _ image: Transition, by swapIndex: Int)
+  private func recordSymmetricOutcomes(
+    _ transition: Transition, _ image: Transition, by swapIndex: Int
+  )
     -> Bool
   {
     switch (transition, image) {
     case (.step(let event, let snapshot), .step(let otherEvent, let otherSnapshot)):
-      let ours = computeResults(of: event, at: snapshot)
-      let theirs = computeResults(of: otherEvent, at: otherSnapshot)
+      let ours = computeStepResults(of: event, at: snapshot)
+      let theirs = computeStepResults(of: otherEvent, at: otherSnapshot)
       return ours.count == theirs.count
         && zip(ours.range, theirs.range).allSatisfy {
           recordSymmetricPair(results[$0], results[$1], by: swapIndex)
         }
     case (.crash(let snapshot), .crash(let other)):
-      return recordSymmetricPair(snapshot: applyCrash(snapshot), applyCrash(other), by: swapIndex)
+      return recordSymmetricPair(
+        snapshot: computeCrashedSnapshot(snapshot), computeCrashedSnapshot(other), by: swapIndex)
     case (.observe(let factBatch, let state), .observe(let otherBatch, let other)):
       return recordSymmetricPair(
-        facts: monitors.observe(factBatch, in: state), monitors.observe(otherBatch, in: other),
+        facts: monitors.stateAfterFactBatch(factBatch, in: state),
+        monitors.stateAfterFactBatch(otherBatch, in: other),
         by: swapIndex)
     default: return false
     }
@@ -159,7 +163,7 @@ extension ClusterCore {
   /// Records how each node swap maps the unstarted nodes and the adversary's messages.
   func recordInitialSymmetricPairs() {
     if symmetry.swaps.isEmpty { return }
-    let localIDs = nodes.indices.map { internUnstarted(at: $0) }
+    let localIDs = nodes.indices.map { internUnstartedState(at: $0) }
     let unstarted = localIDs.map { locals[Int($0)].snapshot }
     for swapIndex in symmetry.swaps.indices {
       var agrees =
@@ -195,12 +199,13 @@ extension ClusterCore {
         let (swap, known) = (symmetry.swaps[swapIndex], locals[Int(local)])
         guard let snapshot = swap.snapshots[known.snapshot] else { return nil }
         var waiting: [UInt32] = []
-        for input in inbox(known.inbox) {
+        for input in inboxContents(known.inbox) {
           guard let image = swap.inputs[input] else { return nil }
           insert(image, into: &waiting)
         }
         let nodeIndex = snapshotSummaries[Int(snapshot)].nodeIndex
-        return self.internLocal(snapshot: snapshot, inbox: self.internInbox(waiting, at: nodeIndex))
+        return self.internLocalState(
+          snapshot: snapshot, inbox: self.internInbox(waiting, at: nodeIndex))
       }
       symmetry.images.insert(UInt64(local), images)
       return images
@@ -230,7 +235,7 @@ extension ClusterCore {
   func observeFacts(_ factBatch: UInt32, in state: UInt32) -> UInt32 {
     withLock {
       verifySymmetry(.observe(factBatch, to: state))
-      return monitors.observe(factBatch, in: state)
+      return monitors.stateAfterFactBatch(factBatch, in: state)
     }
   }
 }

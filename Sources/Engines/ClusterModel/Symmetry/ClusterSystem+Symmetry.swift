@@ -15,7 +15,9 @@ struct PermutationCache: Sendable {
   }
 
   /// Caches the IDs and fingerprints of a state's permutations, and returns their offset.
-  mutating func add(_ images: [UInt32], of id: UInt32, _ all: [Fingerprint128]) -> Int {
+  mutating func storePermutedStates(_ images: [UInt32], of id: UInt32, _ all: [Fingerprint128])
+    -> Int
+  {
     let count = Int(id) + 1
     if offsets.count < count { offsets += repeatElement(-1, count: count - offsets.count) }
     offsets[Int(id)] = ids.count
@@ -26,7 +28,7 @@ struct PermutationCache: Sendable {
 }
 
 /// Finds a state's canonical permutation: the one with the smallest fingerprint sum.
-struct Canonicaliser: Sendable {
+struct SymmetryCanonicaliser: Sendable {
   let permutations: Permutations
   var locals = PermutationCache()
   var monitorStates = PermutationCache()
@@ -47,7 +49,7 @@ struct Canonicaliser: Sendable {
   }
 
   /// Adds the fingerprint of a node's permuted local state to each sum.
-  mutating func addNode(_ nodeIndex: Int, _ first: Int) {
+  mutating func addNodeToFingerprintSums(_ nodeIndex: Int, _ first: Int) {
     offsets[nodeIndex] = first
     for permutation in sums.indices { sums[permutation] &+= locals.keys[first &+ permutation] }
   }
@@ -78,15 +80,15 @@ extension ClusterSystem {
   public mutating func canonicalise(_ row: inout MutableSpan<UInt32>) {
     let facts = row[monitorWord]
     guard
-      let first = canonicaliser.monitorStates[facts] ?? fetchPermutedStates(ofMonitorState: facts)
+      let first = canonicaliser.monitorStates[facts] ?? cachePermutedStates(ofMonitorState: facts)
     else { return }
     canonicaliser.resetFingerprintSums(at: first)
     for nodeIndex in 0..<nodeCount {
       let local = row[nodeIndex]
-      guard let first = canonicaliser.locals[local] ?? fetchPermutedStates(of: local) else {
+      guard let first = canonicaliser.locals[local] ?? cachePermutedStates(of: local) else {
         return
       }
-      canonicaliser.addNode(nodeIndex, first)
+      canonicaliser.addNodeToFingerprintSums(nodeIndex, first)
     }
     let minimal = canonicaliser.minimalPermutation
     if minimal == 0 { return }
@@ -100,21 +102,21 @@ extension ClusterSystem {
   }
 
   @inline(never)
-  private mutating func fetchPermutedStates(of local: UInt32) -> Int? {
+  private mutating func cachePermutedStates(of local: UInt32) -> Int? {
     let images = core.permutedStates(of: local)
-    return acceptPermutedStates(images)
-      ? canonicaliser.locals.add(images, of: local, cache.localKeys) : nil
+    return recordAsymmetryIfEmpty(images)
+      ? canonicaliser.locals.storePermutedStates(images, of: local, cache.localKeys) : nil
   }
 
   @inline(never)
-  private mutating func fetchPermutedStates(ofMonitorState state: UInt32) -> Int? {
+  private mutating func cachePermutedStates(ofMonitorState state: UInt32) -> Int? {
     let images = core.permutedStates(ofMonitorState: state)
-    return acceptPermutedStates(images)
-      ? canonicaliser.monitorStates.add(images, of: state, cache.monitorKeys) : nil
+    return recordAsymmetryIfEmpty(images)
+      ? canonicaliser.monitorStates.storePermutedStates(images, of: state, cache.monitorKeys) : nil
   }
 
   /// Refreshes the worker's cache. Records an asymmetry and returns false if `images` is empty.
-  private mutating func acceptPermutedStates(_ images: [UInt32]) -> Bool {
+  private mutating func recordAsymmetryIfEmpty(_ images: [UInt32]) -> Bool {
     refreshCache()
     canonicaliser.foundAsymmetry = canonicaliser.foundAsymmetry || images.isEmpty
     return !images.isEmpty

@@ -1,7 +1,7 @@
 import Determinism
 
 /// A partial map of IDs that is its own inverse.
-struct Involution: Sendable {
+struct SelfInverseIDMap: Sendable {
   private var images: [UInt32] = []
 
   /// The image of an ID; nil if none is recorded.
@@ -34,10 +34,10 @@ struct Involution: Sendable {
 struct NodeSwap: Sendable {
   let first: Int
   let second: Int
-  var snapshots = Involution()
-  var inputs = Involution()
-  var factBatches = Involution()
-  var monitorStates = Involution()
+  var snapshots = SelfInverseIDMap()
+  var inputs = SelfInverseIDMap()
+  var factBatches = SelfInverseIDMap()
+  var monitorStates = SelfInverseIDMap()
 
   func swappedIndex(_ nodeIndex: Int) -> Int {
     nodeIndex == first ? second : nodeIndex == second ? first : nodeIndex

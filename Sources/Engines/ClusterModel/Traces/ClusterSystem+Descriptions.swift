@@ -4,9 +4,9 @@ import Outcomes
 extension ClusterSystem {
   /// Describes each node's state and inbox, the remaining budgets, and the number of messages that
   /// the adversary has overheard.
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     let all = (0..<nodeCount).flatMap { nodeIndex in
-      let text = core.describe(local: row[nodeIndex])
+      let text = core.describeNodeAndInbox(local: row[nodeIndex])
       return [
         ModelVariable(actionTable.nodeNames[nodeIndex], text.snapshot),
         ModelVariable("for \(actionTable.nodeNames[nodeIndex])", text.inbox),
@@ -14,13 +14,14 @@ extension ClusterSystem {
     }
     // Test the initial budgets, so that every state lists the same variables.
     let word = row[budgetWord]
-    return all + (initialBudgets == 0 ? [] : [ModelVariable("budget left", Budgets.describe(word))])
-      + (overhears ? [ModelVariable("overheard", String(Budgets.overheardCount(word)))] : [])
+    return all
+      + (initialBudgets == 0 ? [] : [ModelVariable("budget left", Budgets.describeRemaining(word))])
+      + (overhears ? [ModelVariable("overheard", String(Budgets.overheardMessageCount(word)))] : [])
   }
 
   /// Describes a step's changes: new inbox entries, changed node fields, and changed budgets.
-  public func changes(from row: Span<UInt32>, to next: Span<UInt32>) -> [ModelVariable] {
-    let (before, after) = (variables(of: row), variables(of: next))
+  public func changedVariables(from row: Span<UInt32>, to next: Span<UInt32>) -> [ModelVariable] {
+    let (before, after) = (describeVariables(of: row), describeVariables(of: next))
     let changed = (0..<nodeCount).filter { row[$0] != next[$0] }
     let newInputs = changed.compactMap { nodeIndex -> ModelVariable? in
       let new = core.describeNewInputs(from: row[nodeIndex], to: next[nodeIndex])
@@ -30,7 +31,8 @@ extension ClusterSystem {
     let nodeChanges = changed.flatMap { nodeIndex -> [ModelVariable] in
       let variable = after[2 * nodeIndex]
       // If no listed field differs, compare the node's whole description.
-      guard let parts = core.differences(from: row[nodeIndex], to: next[nodeIndex]), !parts.isEmpty
+      guard let parts = core.nodeStateChanges(from: row[nodeIndex], to: next[nodeIndex]),
+        !parts.isEmpty
       else { return variable == before[2 * nodeIndex] ? [] : [variable] }
       return parts.map { ModelVariable("\(variable.name) \($0.path)", $0.after ?? "gone") }
     }

@@ -20,7 +20,7 @@ extension ClusterSystem {
   {
     var buffer = SuccessorBuffer(width: width)
     appendInitialStates(to: &buffer)
-    let rows = (0..<buffer.count).map { buffer.row($0) }
+    let rows = (0..<buffer.count).map { buffer.successorState($0) }
     var runs = rows.indices.map { start in
       var run = ScriptedRun(row: rows[start])
       for (nodeIndex, move) in startMoves(of: start).enumerated() {
@@ -64,7 +64,7 @@ extension ClusterSystem {
           _ = next.links.recordDelivery(move.input, at: node, label, keeps: step.keepsCopy)
         }
         recordSentMessages(move, from: nodeIndex, &next.links)
-        next.moveKeys.append(core.restrictionKey(of: move, at: nodeIndex))
+        next.moveKeys.append(core.moveKeyWithoutPayload(of: move, at: nodeIndex))
         runs.append(next)
       }
     }
@@ -79,10 +79,10 @@ extension ClusterSystem {
     case (.deliver(let label, let from, let to, let nth), let kind):
       (kind == .duplicate
         ? step.keepsCopy : kind == .deliver && (!step.keepsCopy || network == .set))
-        && move.input == links.input(label, from: from, to: to, nth: nth)
+        && move.input == links.findMessageID(label, from: from, to: to, nth: nth)
     case (.inject(_, _, _, let message), .deliver):
-      core.deliversForgery(move) && core.message(of: move.input).bytes == message
-    case (.timer(let label, _, _), .timer): core.header(of: move.input).label == label
+      core.deliversForgery(move) && core.encodedMessage(of: move.input).bytes == message
+    case (.timer(let label, _, _), .timer): core.inputHeader(of: move.input).label == label
     case (.stored(_, let store, _), .stored): move.store == store.index
     case (.client, .request), (.crash, .crash), (.restart, .start): true
     default: false

@@ -18,7 +18,7 @@ extension ClusterSystem {
       guard let (move, nodeIndex) = enabledMoves(from: row.span).dropFirst(step.ordinal).first,
         move.kind != .storeFailed
       else { return nil }
-      if let step = self.scheduleStep(move, at: nodeIndex, &links) { steps.append(step) }
+      if let step = self.makeScheduleStep(move, at: nodeIndex, &links) { steps.append(step) }
       recordSentMessages(move, from: nodeIndex, &links)
       row = step.row
     }
@@ -55,19 +55,19 @@ extension ClusterSystem {
     for sentMessage in cache.sentMessages[move.sends] {
       let receiver = routes.nodeID(Int(sentMessage.receiver))
       links.recordSend(
-        sentMessage.input, sender, receiver, core.header(of: sentMessage.input).label)
+        sentMessage.input, sender, receiver, core.inputHeader(of: sentMessage.input).label)
     }
   }
 
-  private func scheduleStep(
+  private func makeScheduleStep(
     _ move: Move, at nodeIndex: Int, _ links: inout InFlightMessages
   ) -> Schedule.Step? {
     let node = routes.nodeID(nodeIndex)
-    let label = move.input == .max ? 0 : core.header(of: move.input).label
+    let label = move.input == .max ? 0 : core.inputHeader(of: move.input).label
     // The simulator does not deliver messages to adversary nodes.
     if core.isAdversary(UInt16(nodeIndex)) { return nil }
     if core.deliversForgery(move) {
-      let (message, sender) = core.message(of: move.input)
+      let (message, sender) = core.encodedMessage(of: move.input)
       return .init(.inject(label: label, from: sender, to: node, message: message))
     }
     switch move.kind {
@@ -78,7 +78,9 @@ extension ClusterSystem {
         .deliver(label: label, from: sender ?? node, to: node, nth: nth), keepsCopy: keeps)
       if sender == nil {
         // A node's messages to itself are not tracked, so identify this message by its content.
-        let (header, bytes) = (core.header(of: move.input), core.message(of: move.input).bytes)
+        let (header, bytes) = (
+          core.inputHeader(of: move.input), core.encodedMessage(of: move.input).bytes
+        )
         step.inputKey = .init(
           view: header.view, slot: header.slot, payload: Fingerprint.hash64(bytes),
           host: UInt16(nodeIndex))
@@ -110,7 +112,8 @@ struct InFlightMessages {
   }
 
   /// Returns the ID of the nth message with this label on a link, counting from 1.
-  func input(_ label: UInt8, from sender: NodeID, to receiver: NodeID, nth: Int) -> UInt32? {
+  func findMessageID(_ label: UInt8, from sender: NodeID, to receiver: NodeID, nth: Int) -> UInt32?
+  {
     let alike = entries.filter {
       $0.sender == sender && $0.receiver == receiver && $0.label == label
     }

@@ -16,7 +16,8 @@ extension ClusterSystem {
   ) -> ClusterTrace? {
     var buffer = SuccessorBuffer(width: width)
     appendInitialStates(to: &buffer)
-    guard let start = (0..<buffer.count).first(where: { buffer.row($0) == initial }) else {
+    guard let start = (0..<buffer.count).first(where: { buffer.successorState($0) == initial })
+    else {
       return nil
     }
     var moves = startMoves(of: start).enumerated().map {
@@ -30,7 +31,7 @@ extension ClusterSystem {
       moves.append(TracedMove(step: number, before: row[nodeIndex], move: move))
       row = step.row
     }
-    return core.trace(moves, explaining: property)
+    return core.buildTrace(moves, explaining: property)
   }
 }
 
@@ -43,7 +44,7 @@ struct TracedMove {
 
 extension ClusterCore {
   @_semantics("optimize.sil.specialize.generic.never")
-  func trace(_ moves: [TracedMove], explaining property: String) -> ClusterTrace {
+  func buildTrace(_ moves: [TracedMove], explaining property: String) -> ClusterTrace {
     withLock {
       var builder = TraceBuilder(self, property: property)
       for move in moves { builder.append(move) }
@@ -57,7 +58,7 @@ private struct TraceBuilder<N: Node> {
   /// A message, timer or write that will cause a later event at a node.
   private enum Cause: Equatable {
     case input(UInt32, at: Int)
-    case write(Ticket?, at: Int)
+    case write(WriteTicket?, at: Int)
   }
 
   private let core: ClusterCore<N>
@@ -75,7 +76,7 @@ private struct TraceBuilder<N: Node> {
   mutating func append(_ traced: TracedMove) {
     let (move, id) = (traced.move, core.locals[Int(traced.before)].snapshot)
     let nodeIndex = core.snapshotSummaries[Int(id)].nodeIndex
-    var event = describeInput(of: traced, at: nodeIndex)
+    var event = makeTraceEntry(of: traced, at: nodeIndex)
     let cause: Cause =
       move.kind == .stored || move.kind == .storeFailed
       ? .write(core.snapshotSummaries[Int(id)].pendingWrites[Int(move.store)], at: nodeIndex)
@@ -89,12 +90,12 @@ private struct TraceBuilder<N: Node> {
       pendingCauses.append((.input(sent.input, at: Int(sent.receiver)), traced.step))
     }
     if move.kind != .drop, move.kind != .crash, !core.isAdversary(UInt16(nodeIndex)) {
-      repeatStep(of: move, at: id, &event)
+      replayStepIntoEntry(of: move, at: id, &event)
     }
     trace.events.append(event)
   }
 
-  private func describeInput(of traced: TracedMove, at nodeIndex: Int) -> TraceEntry {
+  private func makeTraceEntry(of traced: TracedMove, at nodeIndex: Int) -> TraceEntry {
     let (move, names) = (traced.move, core.actionTable.nodeNames)
     var event = TraceEntry(
       step: traced.step, microseconds: 0, action: move.kind.traceAction, node: names[nodeIndex],
@@ -114,7 +115,8 @@ private struct TraceBuilder<N: Node> {
     return event
   }
 
-  private mutating func repeatStep(of move: Move, at id: UInt32, _ event: inout TraceEntry) {
+  private mutating func replayStepIntoEntry(of move: Move, at id: UInt32, _ event: inout TraceEntry)
+  {
     let before = core.snapshots[id]
     let nodeIndex = Int(before.nodeIndex)
     let input = core.nodeInput(
@@ -160,7 +162,7 @@ private struct TraceBuilder<N: Node> {
     let end = RunPosition(step: (trace.events.last?.step ?? 0) + 1, microseconds: 0, node: 0)
     monitor?.advance(to: end)
     monitor?.evaluateStep()
-    if var violation = monitor?.takeViolation()?.violation {
+    if var violation = monitor?.popUnreportedViolation()?.violation {
       violation.substituteNodeNames(core.actionTable.nodeNames)
       trace.explanation = violation.headline ?? violation.explanation
       trace.violatingSteps = (violation.against + [violation.step]).filter { $0 > 0 }

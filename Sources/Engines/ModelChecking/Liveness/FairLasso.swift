@@ -48,7 +48,7 @@ extension FairLasso {
     replaying walk: LassoPath, of graph: StateGraph, on system: System
   ) throws(ExplorationError) {
     var (system, graph) = (system, graph)
-    let choices = try graph.successorIndices(of: walk)
+    let choices = try graph.pathAsSuccessorIndices(of: walk)
     let path = try StatePath(replaying: choices.steps, from: choices.start, on: &system)
     var steps: [Step] = []
     var (row, next) = (path.initial, 0)

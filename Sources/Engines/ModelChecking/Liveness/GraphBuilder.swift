@@ -6,7 +6,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
   private let limits: SearchLimits
   private var graph: StateGraph
   private var ids = LookupTable<Fingerprint128, UInt32>()
-  private var rows: RowBlocks
+  private var rows: StateVectorList
   private var buffer: SuccessorBuffer
   private(set) var counts: ExplorationCounts
   private(set) var limit: SearchLimits.Reason?
@@ -16,7 +16,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
   init(_ system: System, _ limits: SearchLimits, reduction: StubbornSets?) {
     (self.system, self.limits, self.reduction) = (system, limits, reduction)
     graph = StateGraph(of: system, isReduced: reduction != nil)
-    rows = RowBlocks(width: system.width)
+    rows = StateVectorList(width: system.width)
     buffer = SuccessorBuffer(width: system.width)
     counts = ExplorationCounts(actions: system.actions)
   }
@@ -30,7 +30,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
       let target = internSuccessor(at: index)
       graph.addStep(to: target, pulses: 0, taken: 0, ordinal: index)
     }
-    graph.endSteps(of: 0, enabled: 0)
+    graph.finishOutgoingSteps(of: 0, enabled: 0)
     counts.initial = graph.count
     // Initial states do not count towards any action.
     counts.actions = system.actions.map { ActionCount(name: $0) }
@@ -44,10 +44,10 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
           break
         }
       }
-      try expand(state, newFrom: end)
+      try expandState(state, newFrom: end)
       state += 1
       let isDue = state & 0xFF == 0 || state == end || graph.count > limits.states
-      if isDue, isBeyondLimits() { break }
+      if isDue, recordLimitIfExceeded() { break }
     }
     counts.distinct = graph.count
     counts.tableBytes = ids.bytes
@@ -58,50 +58,51 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
   /// Adds a state's outgoing steps.
   ///
   /// - Parameter newFrom: The first state ID of the next depth.
-  private mutating func expand(_ state: Int, newFrom: Int) throws(ExplorationError) {
+  private mutating func expandState(_ state: Int, newFrom: Int) throws(ExplorationError) {
     buffer.clear()
-    rows.withRow(state - 1) { system.appendSuccessors(of: $0, to: &buffer) }
+    rows.withState(state - 1) { system.appendSuccessors(of: $0, to: &buffer) }
     if buffer.hasFailed { throw .failed }
     counts.generated += buffer.count
     if buffer.count == 0 { counts.deadlocks += 1 }
-    let kept = reducedActions(newFrom)
+    let kept = stubbornSetActions(newFrom)
     var enabled: UInt64 = 0
     for index in 0..<buffer.count {
-      counts.actions[buffer.action(index)].taken += 1
+      counts.actions[buffer.actionIndex(index)].taken += 1
       var taken: UInt64 = 0
       if !graph.fairness.isEmpty {
-        taken = rows.withRow(state - 1) { row in
-          buffer.withRow(index) { next in
-            system.fairActions(takenBy: buffer.action(index), from: row, to: next)
+        taken = rows.withState(state - 1) { row in
+          buffer.withState(index) { next in
+            system.fairActions(takenBy: buffer.actionIndex(index), from: row, to: next)
           }
         }
         enabled |= taken
       }
-      if let kept, !kept.contains(buffer.action(index)) { continue }
+      if let kept, !kept.contains(buffer.actionIndex(index)) { continue }
       let target = internSuccessor(at: index)
       graph.addStep(
-        to: target, pulses: buffer.pulses(index) & system.pulses, taken: taken, ordinal: index)
+        to: target, pulses: buffer.stepPropositions(index) & system.pulses, taken: taken,
+        ordinal: index)
     }
     if !graph.fairness.isEmpty {
-      enabled |= rows.withRow(state - 1) { system.fairActions(enabledIn: $0, taken: enabled) }
+      enabled |= rows.withState(state - 1) { system.fairActions(enabledIn: $0, taken: enabled) }
       if enabled == 0 {
         graph.setTruePropositions(
-          of: state, to: rows.withRow(state - 1) { system.truePropositions(whenQuiescent: $0) })
+          of: state, to: rows.withState(state - 1) { system.truePropositions(whenQuiescent: $0) })
       }
     }
-    graph.endSteps(of: state, enabled: enabled)
-    rows.release(before: state)
+    graph.finishOutgoingSteps(of: state, enabled: enabled)
+    rows.freeBlocks(before: state)
   }
 
   /// Returns the actions that partial-order reduction keeps; nil to keep all steps in the buffer.
-  private mutating func reducedActions(_ newFrom: Int) -> [Int]? {
+  private mutating func stubbornSetActions(_ newFrom: Int) -> [Int]? {
     guard let reduction, buffer.count > 1 else { return nil }
-    let stepActions = (0..<buffer.count).map { buffer.action($0) }
+    let stepActions = (0..<buffer.count).map { buffer.actionIndex($0) }
     return reduction.candidateSets(among: stepActions).first { actions in
       // The cycle condition: a step back to an earlier state could postpone other actions forever.
       stepActions.indices.allSatisfy { index in
         if !actions.contains(stepActions[index]) { return true }
-        let key = buffer.withRow(index) { system.fingerprint128(of: $0) }
+        let key = buffer.withState(index) { system.fingerprint128(of: $0) }
         guard let known = ids[key] else { return true }
         return known >= newFrom
       }
@@ -110,21 +111,21 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
 
   /// Returns the ID of a successor in the buffer, and adds the state to the graph if it is new.
   private mutating func internSuccessor(at index: Int) -> Int {
-    let key = buffer.withRow(index) { system.fingerprint128(of: $0) }
+    let key = buffer.withState(index) { system.fingerprint128(of: $0) }
     if let known = ids[key] { return Int(known) }
-    let letter = buffer.withRow(index) { system.truePropositions(in: $0) }
+    let letter = buffer.withState(index) { system.truePropositions(in: $0) }
     graph.addState(letter: letter)
     ids.insert(key, UInt32(graph.count))
-    counts.actions[buffer.action(index)].distinct += 1
-    buffer.withRow(index) { rows.append($0) }
+    counts.actions[buffer.actionIndex(index)].distinct += 1
+    buffer.withState(index) { rows.append($0) }
     return graph.count
   }
 
-  private mutating func isBeyondLimits() -> Bool {
+  private mutating func recordLimitIfExceeded() -> Bool {
     counts.frontierBytes = max(counts.frontierBytes, rows.bytes)
     limits.onProgress(graph.count)
     let bytes = graph.bytes + rows.bytes + ids.bytes + system.memoryBytes
-    limit = limits.firstExceeded(states: graph.count, bytes: bytes)
+    limit = limits.firstExceededLimit(states: graph.count, bytes: bytes)
     return limit != nil
   }
 }

@@ -28,7 +28,7 @@ struct LassoExpander<System: TransitionSystem> {
     _ walk: LassoPath, of graph: StateGraph, in condensed: System, on system: System
   ) throws(ExplorationError) {
     (self.condensed, self.system) = (condensed, system)
-    let choices = try graph.successorIndices(of: walk)
+    let choices = try graph.pathAsSuccessorIndices(of: walk)
     reducedPath = try StatePath(replaying: choices.steps, from: choices.start, on: &self.condensed)
     stemLength = walk.stem.dropFirst().count { !$0.isStutter }
     path = try StatePath(replaying: [], from: choices.start, on: &self.system)
@@ -49,7 +49,7 @@ struct LassoExpander<System: TransitionSystem> {
   mutating func expandCounterexample(
     to property: TemporalProperty, stuttering: StutteringPolicy
   ) throws(ExplorationError) -> FairLasso {
-    guard let first = try? closeCycle() else {
+    guard let first = try? repeatUntilStateRecurs() else {
       throw .unsound("a cycle of the reduced system does not replay as a cycle")
     }
     var (walk, graph) = makeLasso(returningTo: first)
@@ -69,15 +69,15 @@ struct LassoExpander<System: TransitionSystem> {
   /// Repeats the cycle until two rounds end in the same state.
   ///
   /// - Returns: The number of steps to the first visit of that state.
-  private mutating func closeCycle() throws(ExplorationError) -> Int {
+  private mutating func repeatUntilStateRecurs() throws(ExplorationError) -> Int {
     let cycleStart = stemLength == 0 ? reducedPath.initial : reducedPath.steps[stemLength - 1].row
     var ends = [path.steps.count]
     for _ in 0..<Self.maxRounds {
       try path.appendExpandedSteps(
         reducedPath.steps[stemLength...], after: cycleStart, in: &condensed, on: &system)
-      try takeStarvedActions(since: ends[ends.count - 1])
+      try appendStarvedFairActions(since: ends[ends.count - 1])
       let last = path.last
-      if let first = ends.first(where: { row($0) == last }) { return first }
+      if let first = ends.first(where: { stateVectorAtIndex($0) == last }) { return first }
       ends.append(path.steps.count)
     }
     throw .notRepeatable
@@ -86,12 +86,12 @@ struct LassoExpander<System: TransitionSystem> {
   /// Each round catches up on skipped steps, so few rounds are needed.
   private static var maxRounds: Int { 64 }
 
-  private func row(_ state: Int) -> [UInt32] {
+  private func stateVectorAtIndex(_ state: Int) -> [UInt32] {
     state == 0 ? path.initial : path.steps[state - 1].row
   }
 
   /// Takes each fair action that was continuously enabled since `start` but never taken.
-  private mutating func takeStarvedActions(since start: Int) throws(ExplorationError) {
+  private mutating func appendStarvedFairActions(since start: Int) throws(ExplorationError) {
     var starved = UInt64.max
     for state in start..<path.steps.count {
       starved &= enabledFairActions(in: state) & ~takenFairActions(after: state)
@@ -108,12 +108,12 @@ struct LassoExpander<System: TransitionSystem> {
   private mutating func enabledFairActions(in state: Int) -> UInt64 {
     var buffer = SuccessorBuffer(width: system.width)
     while fairnessMasks.count <= state {
-      let row = row(fairnessMasks.count)
+      let row = stateVectorAtIndex(fairnessMasks.count)
       buffer.clear()
       system.appendSuccessors(of: row.span, to: &buffer)
       let steps = (0..<buffer.count).map { index in
-        buffer.withRow(index) {
-          system.fairActions(takenBy: buffer.action(index), from: row.span, to: $0)
+        buffer.withState(index) {
+          system.fairActions(takenBy: buffer.actionIndex(index), from: row.span, to: $0)
         }
       }
       let taken = steps.reduce(0, |)
@@ -136,9 +136,9 @@ struct LassoExpander<System: TransitionSystem> {
     var graph = StateGraph(of: system, isReduced: true)
     let end = path.steps.count
     graph.addStep(to: 1, pulses: 0, taken: 0, ordinal: path.start)
-    graph.endSteps(of: 0, enabled: 0)
+    graph.finishOutgoingSteps(of: 0, enabled: 0)
     for state in 0..<max(end, first + 1) {
-      let (enabled, row) = (enabledFairActions(in: state), row(state))
+      let (enabled, row) = (enabledFairActions(in: state), stateVectorAtIndex(state))
       graph.addState(
         letter: enabled == 0
           ? system.truePropositions(whenQuiescent: row.span) : system.truePropositions(in: row.span)
@@ -149,10 +149,10 @@ struct LassoExpander<System: TransitionSystem> {
           to: state + 1 < end ? state + 2 : first + 1, pulses: step.pulses & system.pulses,
           taken: takenFairActions(after: state), ordinal: step.ordinal)
       }
-      graph.endSteps(of: state + 1, enabled: enabled)
+      graph.finishOutgoingSteps(of: state + 1, enabled: enabled)
     }
     // Each state has one outgoing step, so a step's index is also its source state.
-    var steps = graph.targets.indices.map { LassoPath.Step(from: $0, graph.step($0)) }
+    var steps = graph.targets.indices.map { LassoPath.Step(from: $0, graph.stepAtIndex($0)) }
     if first == end {
       let stay = GraphStep(to: end + 1, letter: graph.letters[end + 1])
       steps.append(LassoPath.Step(from: end + 1, stay, isStutter: true))

@@ -56,7 +56,7 @@ struct StateGraph: FairGraph, Sendable {
   /// Completes a state's list of steps. States must be completed in ID order.
   ///
   /// - Parameter enabled: The fairness conditions whose action is enabled in the state.
-  mutating func endSteps(of state: Int, enabled: UInt64) {
+  mutating func finishOutgoingSteps(of state: Int, enabled: UInt64) {
     precondition(starts.count == state + 1, "steps of state \(state)")
     starts.append(targets.count)
     self.enabled[state] = enabled
@@ -64,7 +64,7 @@ struct StateGraph: FairGraph, Sendable {
 
   // MARK: FairGraph
 
-  func step(_ index: Int) -> GraphStep {
+  func stepAtIndex(_ index: Int) -> GraphStep {
     let target = Int(targets[index])
     return GraphStep(
       to: target, letter: letters[target] | (hasPulses ? pulses[index] : 0),
@@ -72,22 +72,28 @@ struct StateGraph: FairGraph, Sendable {
   }
 
   mutating func appendSteps(of state: Int, to steps: inout [GraphStep]) {
-    for index in starts[state]..<starts[state + 1] { steps.append(step(index)) }
+    for index in starts[state]..<starts[state + 1] { steps.append(stepAtIndex(index)) }
   }
 
   mutating func enabledActions(in state: Int) -> UInt64 { enabled[state] }
 
-  mutating func stutteringLetter(in state: Int) -> UInt64? { state == 0 ? nil : letters[state] }
+  mutating func propositionsWhileStuttering(in state: Int) -> UInt64? {
+    state == 0 ? nil : letters[state]
+  }
 
   /// Converts a walk to the index of its initial state and the successor index of each step.
   /// Stuttering steps are skipped.
   ///
   /// - Throws: ``ExplorationError/notRepeatable`` if a step is not in the graph.
-  func successorIndices(of walk: LassoPath) throws(ExplorationError) -> (start: Int, steps: [Int]) {
+  func pathAsSuccessorIndices(of walk: LassoPath) throws(ExplorationError) -> (
+    start: Int, steps: [Int]
+  ) {
     var ordinals: [Int] = []
     for taken in walk.stem + walk.cycle where !taken.isStutter {
       let range = starts[taken.source]..<starts[taken.source + 1]
-      guard let index = range.first(where: { step($0) == taken.step }) else { throw .notRepeatable }
+      guard let index = range.first(where: { stepAtIndex($0) == taken.step }) else {
+        throw .notRepeatable
+      }
       ordinals.append(isReduced ? Int(self.ordinals[index]) : index - range.lowerBound)
     }
     guard let start = ordinals.first else { throw .notRepeatable }

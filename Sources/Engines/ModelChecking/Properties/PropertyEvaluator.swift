@@ -19,7 +19,7 @@ struct PropertyEvaluator: Sendable {
     }
     (letters, answers) = ([], [])
     letters = Array(repeating: 0, count: 64)
-    answers = Array(repeating: evaluate(0), count: 64)
+    answers = Array(repeating: evaluateAllProperties(0), count: 64)
   }
 
   /// Given the true propositions, returns the violated invariants and reached goals as a bit set.
@@ -27,12 +27,12 @@ struct PropertyEvaluator: Sendable {
     let position = Int(truncatingIfNeeded: (letter &* 0x9E37_79B9_7F4A_7C15) >> 58)
     if letters[position] != letter {
       letters[position] = letter
-      answers[position] = evaluate(letter)
+      answers[position] = evaluateAllProperties(letter)
     }
     return answers[position]
   }
 
-  private func evaluate(_ letter: UInt64) -> UInt64 {
+  private func evaluateAllProperties(_ letter: UInt64) -> UInt64 {
     properties.indices.reduce(0) {
       let isMet = properties[$1].condition.isMet(letter)
       return $0 | (isMet == (properties[$1].quantifier == .sometimes) ? 1 << UInt64($1) : 0)

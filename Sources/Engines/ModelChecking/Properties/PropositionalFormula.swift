@@ -20,7 +20,7 @@ public struct PropositionalFormula: Sendable {
   /// Compiles a formula, given the proposition names in bit order. Returns nil if the formula has a
   /// temporal operator or an unknown proposition.
   public init?(_ formula: FormulaID, in store: FormulaStore, propositions: [String]) {
-    guard store.isBoolean(formula) else { return nil }
+    guard store.isPropositional(formula) else { return nil }
     let parts = store.subformulas(of: formula)
     var steps: [(form: Operator, bit: UInt64, operands: [Int])] = []
     var reads: UInt64 = 0
@@ -38,13 +38,13 @@ public struct PropositionalFormula: Sendable {
       var values: [Bool] = []
       for step in steps {
         let operands = step.operands.map { values[$0] }
-        values.append(Self.evaluate(step.form, operands, letter & step.bit != 0))
+        values.append(Self.evaluateOperator(step.form, operands, letter & step.bit != 0))
       }
       return values[values.count - 1]
     }
   }
 
-  private static func evaluate(_ form: Operator, _ operands: [Bool], _ atom: Bool) -> Bool {
+  private static func evaluateOperator(_ form: Operator, _ operands: [Bool], _ atom: Bool) -> Bool {
     switch form {
     case .true: true
     case .false: false

@@ -25,7 +25,7 @@ struct StubbornSets: Sendable {
   ///
   /// - Parameter stepActions: The action of each outgoing step. Actions may repeat.
   func candidateSets(among stepActions: [Int]) -> [[Int]] {
-    let enabled = Self.unique(stepActions)
+    let enabled = Self.sortedDistinctActions(stepActions)
     if enabled.count < 2 { return [] }
     var choices: [[Int]] = []
     for seed in enabled where isInvisible[seed] {
@@ -55,7 +55,7 @@ struct StubbornSets: Sendable {
     return isInSet
   }
 
-  private static func unique(_ actions: [Int]) -> [Int] {
+  private static func sortedDistinctActions(_ actions: [Int]) -> [Int] {
     var unique: [Int] = []
     for action in actions where !unique.contains(action) { unique.append(action) }
     return unique.sorted()

@@ -5,7 +5,7 @@ extension BreadthFirstSearch {
   private struct CheckpointHeader {
     var (frontier, next, links) = (0, 0, 0)
     var number: UInt64 = 0
-    var blocks: [BlockList.Block] = []
+    var blocks: [CheckpointBlockList.Block] = []
   }
 
   /// Restores the search from a checkpoint.
@@ -19,7 +19,9 @@ extension BreadthFirstSearch {
       hash == Fingerprint.hash64(body)
     else { throw .damaged("head") }
     var reader = CanonicalReader(body)
-    guard (try? reader.takeBytes()) == Self.magic, let subjectBytes = try? reader.takeBytes() else {
+    guard (try? reader.readLengthPrefixedBytes()) == Self.magic,
+      let subjectBytes = try? reader.readLengthPrefixedBytes()
+    else {
       throw .damaged("head")
     }
     let subject = String(decoding: subjectBytes, as: UTF8.self)
@@ -31,9 +33,9 @@ extension BreadthFirstSearch {
     let memory = try Self.readBlock(&blocks, store)
     guard workers[0].system.restoreCheckpointData(memory.bytes) else { throw .damaged(memory.name) }
     try restoreVisited(&blocks, store)
-    try restoreLinks(head.links, &blocks, store)
-    frontier = try restoreRows(head.frontier, &blocks, store)
-    next = try restoreRows(head.next, &blocks, store)
+    try restoreParentPointers(head.links, &blocks, store)
+    frontier = try restoreQueuedStates(head.frontier, &blocks, store)
+    next = try restoreQueuedStates(head.next, &blocks, store)
     guard blocks.isEmpty, visited.count == links.count,
       head.number + UInt64(head.frontier + head.next) == UInt64(links.count)
     else { throw .damaged("head") }
@@ -51,7 +53,7 @@ extension BreadthFirstSearch {
   }
 
   private static func readBlock(
-    _ blocks: inout ArraySlice<BlockList.Block>, _ store: any BlockStore
+    _ blocks: inout ArraySlice<CheckpointBlockList.Block>, _ store: any BlockStore
   ) throws(CheckpointError) -> (name: String, bytes: [UInt8]) {
     guard let block = blocks.popFirst() else { throw .damaged("head") }
     let bytes = try readBlock(block.name, store)
@@ -87,12 +89,12 @@ extension BreadthFirstSearch {
       let row: [UInt32] = try reader.decode()
       guard link != .max else { continue }
       guard row.count == system.width else { throw .truncated(at: reader.offset) }
-      found[property] = SearchWorker.Discovery(link: link, row: row)
+      found[property] = SearchWorker.ViolationOrWitnessState(link: link, row: row)
     }
-    for _ in 0..<(try reader.takeCount()) {
-      let name = String(decoding: try reader.takeBytes(), as: UTF8.self)
+    for _ in 0..<(try reader.readElementCount()) {
+      let name = String(decoding: try reader.readLengthPrefixedBytes(), as: UTF8.self)
       head.blocks.append(
-        BlockList.Block(name: name, fingerprint: try reader.take(UInt64.self)))
+        CheckpointBlockList.Block(name: name, fingerprint: try reader.take(UInt64.self)))
     }
     guard reader.remaining == 0, hasValidStateIDs(head) else { throw .truncated(at: reader.offset) }
     return head
@@ -101,30 +103,31 @@ extension BreadthFirstSearch {
   private func hasValidStateIDs(_ head: CheckpointHeader) -> Bool {
     func isValidID(_ number: UInt64?) -> Bool { number.map { $0 < UInt64(head.links) } ?? true }
     func hasValidParent(_ link: UInt64) -> Bool {
-      ParentLink.parent(link) == ParentLink.root || isValidID(ParentLink.parent(link))
+      PackedParentPointer.parentStateID(link) == PackedParentPointer.root
+        || isValidID(PackedParentPointer.parentStateID(link))
     }
-    return isValidID(deadlock) && (failure == ParentLink.root || isValidID(failure))
+    return isValidID(deadlock) && (failure == PackedParentPointer.root || isValidID(failure))
       && found.allSatisfy { $0.map { hasValidParent($0.link) } ?? true }
   }
 
   private func restoreVisited(
-    _ blocks: inout ArraySlice<BlockList.Block>, _ store: any BlockStore
+    _ blocks: inout ArraySlice<CheckpointBlockList.Block>, _ store: any BlockStore
   ) throws(CheckpointError) {
-    for segment in 0..<Segments.count {
+    for segment in 0..<VisitedSetSegments.count {
       let (name, bytes) = try Self.readBlock(&blocks, store)
       let isValid =
         Visited.keyWords > 0
         ? Self.decodeWords(bytes).map { visited.insert(words: $0, into: segment) } ?? false
-        : insert(bytes, into: segment)
+        : restoreVisitedSegment(bytes, into: segment)
       if !isValid { throw .damaged(name) }
     }
   }
 
   /// Inserts states that were saved in full. Returns false if the data is invalid.
-  private func insert(_ bytes: [UInt8], into segment: Int) -> Bool {
-    Self.decodeRows(bytes, width: system.width)?.allSatisfy { row in
+  private func restoreVisitedSegment(_ bytes: [UInt8], into segment: Int) -> Bool {
+    Self.decodeStateVectors(bytes, width: system.width)?.allSatisfy { row in
       let key = Visited.key(of: row.span, in: &workers[0].system)
-      return Segments.index(key.word) == segment && visited.insert(key, row.span)
+      return VisitedSetSegments.segmentIndex(key.word) == segment && visited.insert(key, row.span)
     } ?? false
   }
 
@@ -134,8 +137,8 @@ extension BreadthFirstSearch {
     for position in stride(from: 0, to: count, by: max(1, count / 8)) {
       let (rows, index) =
         position < frontier.count ? (frontier, position) : (next, position - frontier.count)
-      let row = rows.withRow(index) { row in row.indices.map { row[$0] } }
-      guard let (start, ordinals) = try? successorIndices(to: links[number + position]),
+      let row = rows.withState(index) { row in row.indices.map { row[$0] } }
+      guard let (start, ordinals) = try? pathFromInitialState(to: links[number + position]),
         let path = try? StatePath(replaying: ordinals, from: start, on: &workers[0].system),
         path.last == row
       else { return false }
@@ -143,8 +146,8 @@ extension BreadthFirstSearch {
     return true
   }
 
-  private func restoreLinks(
-    _ count: Int, _ blocks: inout ArraySlice<BlockList.Block>, _ store: any BlockStore
+  private func restoreParentPointers(
+    _ count: Int, _ blocks: inout ArraySlice<CheckpointBlockList.Block>, _ store: any BlockStore
   ) throws(CheckpointError) {
     while links.count < count {
       let block = blocks.first
@@ -152,8 +155,10 @@ extension BreadthFirstSearch {
       guard let words = Self.decodeWords(bytes), !words.isEmpty else { throw .damaged(name) }
       for link in words {
         // A parent's ID is always smaller than its child's.
-        let parent = ParentLink.parent(link)
-        guard parent == ParentLink.root || parent < links.count else { throw .damaged(name) }
+        let parent = PackedParentPointer.parentStateID(link)
+        guard parent == PackedParentPointer.root || parent < links.count else {
+          throw .damaged(name)
+        }
         links.append(link)
       }
       if words.count == links.blockWords, let block { savedLinks.append(block) }
@@ -161,13 +166,13 @@ extension BreadthFirstSearch {
     if links.count != count { throw .damaged("head") }
   }
 
-  private func restoreRows(
-    _ count: Int, _ blocks: inout ArraySlice<BlockList.Block>, _ store: any BlockStore
-  ) throws(CheckpointError) -> RowBlocks {
-    let rows = RowBlocks(width: system.width)
+  private func restoreQueuedStates(
+    _ count: Int, _ blocks: inout ArraySlice<CheckpointBlockList.Block>, _ store: any BlockStore
+  ) throws(CheckpointError) -> StateVectorList {
+    let rows = StateVectorList(width: system.width)
     while rows.count < count {
       let (name, bytes) = try Self.readBlock(&blocks, store)
-      guard let more = Self.decodeRows(bytes, width: system.width), !more.isEmpty else {
+      guard let more = Self.decodeStateVectors(bytes, width: system.width), !more.isEmpty else {
         throw .damaged(name)
       }
       for row in more { rows.append(row.span) }
@@ -176,7 +181,7 @@ extension BreadthFirstSearch {
     return rows
   }
 
-  private static func decodeRows(_ bytes: [UInt8], width: Int) -> [[UInt32]]? {
+  private static func decodeStateVectors(_ bytes: [UInt8], width: Int) -> [[UInt32]]? {
     if bytes.count % (4 * width) != 0 { return nil }
     return stride(from: 0, to: bytes.count, by: 4 * width).map { start in
       (0..<width).map { word in

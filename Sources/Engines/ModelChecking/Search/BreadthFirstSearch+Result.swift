@@ -4,8 +4,8 @@ extension BreadthFirstSearch {
   /// Appends a worker's new states to the next frontier.
   func collectNewStates(from worker: SearchWorker<System, Visited>) {
     if let spilled { return collectNewStates(from: worker, spilled) }
-    worker.buffer.withRows { next.append($0) }
-    worker.buffer.withLinks { links.append($0) }
+    worker.buffer.withAllStates { next.append($0) }
+    worker.buffer.withParentPointers { links.append($0) }
   }
 
   /// Merges the workers' counterexamples, witnesses and statistics since the last call.
@@ -55,29 +55,29 @@ extension BreadthFirstSearch {
   }
 
   /// Follows parent links to the root. Returns the initial state's index and each successor index.
-  func successorIndices(
+  func pathFromInitialState(
     to link: UInt64
   ) throws(ExplorationError) -> (start: Int, ordinals: [Int]) {
     var (link, ordinals) = (link, [Int]())
-    while ParentLink.parent(link) != ParentLink.root {
-      ordinals.append(ParentLink.ordinal(link))
-      link = try self.parentLink(of: ParentLink.parent(link))
+    while PackedParentPointer.parentStateID(link) != PackedParentPointer.root {
+      ordinals.append(PackedParentPointer.successorIndex(link))
+      link = try self.readParentPointer(of: PackedParentPointer.parentStateID(link))
     }
-    return (ParentLink.ordinal(link), ordinals.reversed())
+    return (PackedParentPointer.successorIndex(link), ordinals.reversed())
   }
 
-  private func parentLink(of number: UInt64) throws(ExplorationError) -> UInt64 {
+  private func readParentPointer(of number: UInt64) throws(ExplorationError) -> UInt64 {
     guard let spilled else { return links[Int(number)] }
     do throws(SpillError) {
-      return try links.word(Int(number), from: spilled.scratch)
+      return try links.readWord(Int(number), from: spilled.scratch)
     } catch {
       throw .spill(error)
     }
   }
 
-  private func path(to link: UInt64) throws(ExplorationError) -> StatePath {
+  private func replayPath(to link: UInt64) throws(ExplorationError) -> StatePath {
     var replayed = system
-    let (start, ordinals) = try successorIndices(to: link)
+    let (start, ordinals) = try pathFromInitialState(to: link)
     return try StatePath(replaying: ordinals, from: start, on: &replayed)
   }
 
@@ -98,7 +98,7 @@ extension BreadthFirstSearch {
       let discovery = found[number]
       var path: StatePath?
       if let discovery {
-        let replayed = try self.path(to: discovery.link)
+        let replayed = try self.replayPath(to: discovery.link)
         if replayed.last != discovery.row { throw .notRepeatable }
         path = replayed
       }
@@ -107,13 +107,13 @@ extension BreadthFirstSearch {
     return Exploration(
       counts: counts, limit: limit, coverage: coverage, properties: results,
       deadlock: try deadlock.map { number throws(ExplorationError) in
-        try path(to: try parentLink(of: number))
+        try replayPath(to: try readParentPointer(of: number))
       },
       failure: try failure.map { number throws(ExplorationError) in
         // A failure among the initial states has no source state, so use the first of them.
-        try path(
-          to: number == ParentLink.root
-            ? number << ParentLink.ordinalBits : try parentLink(of: number))
+        try replayPath(
+          to: number == PackedParentPointer.root
+            ? number << PackedParentPointer.ordinalBits : try readParentPointer(of: number))
       },
       fingerprintBits: visited.fingerprintBits)
   }

@@ -28,12 +28,12 @@ extension BreadthFirstSearch {
   /// - Parameters:
   ///   - first: The frontier index of the first unexpanded state.
   ///   - isLast: Whether the search ends here, which forces a checkpoint.
-  func saveIfDue(from first: Int, isLast: Bool = false) throws(CheckpointError) {
+  func saveCheckpointIfDue(from first: Int, isLast: Bool = false) throws(CheckpointError) {
     guard let checkpoints = options.checkpoints else { return }
     guard isLast || checkpoints.isDue(links.count - savedStates) else { return }
     savedStates = links.count
     do throws(BlockStoreError) {
-      try save(from: first, to: checkpoints.store)
+      try saveCheckpoint(from: first, to: checkpoints.store)
     } catch {
       throw .writeFailed(error)
     }
@@ -41,14 +41,14 @@ extension BreadthFirstSearch {
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
-  private func save(from first: Int, to store: any BlockStore) throws(BlockStoreError) {
+  private func saveCheckpoint(from first: Int, to store: any BlockStore) throws(BlockStoreError) {
     checkpointCount += 1
-    var head = BlockList()
-    try head.add(
+    var head = CheckpointBlockList()
+    try head.writeAndListBlock(
       workers[0].system.encodeCheckpointData(), named: "memory-\(checkpointCount % 2)", store)
-    for segment in 0..<Segments.count {
-      try head.add(
-        encodeSegment(segment), named: "visited-\(checkpointCount % 2)-\(segment)", store)
+    for segment in 0..<VisitedSetSegments.count {
+      try head.writeAndListBlock(
+        encodeVisitedSegment(segment), named: "visited-\(checkpointCount % 2)-\(segment)", store)
     }
     for block in 0..<links.blockCount {
       // Full blocks never change, so each is written only once.
@@ -58,35 +58,38 @@ extension BreadthFirstSearch {
         continue
       }
       let name = isFull ? "links-\(block)" : "links-\(checkpointCount % 2)-last"
-      try head.add(Self.encode(links.words(of: block)), named: name, store)
+      try head.writeAndListBlock(Self.encode(links.words(of: block)), named: name, store)
       if isFull, let last = head.blocks.last { savedLinks.append(last) }
     }
-    try saveRows(of: frontier, from: first, "frontier", to: store, &head)
-    try saveRows(of: next, from: 0, "next", to: store, &head)
-    try store.write(encodeHeader(listing: head, from: first), to: "head")
+    try saveQueuedStates(of: frontier, from: first, "frontier", to: store, &head)
+    try saveQueuedStates(of: next, from: 0, "next", to: store, &head)
+    try store.write(encodeCheckpointHeader(listing: head, from: first), to: "head")
   }
 
-  private func saveRows(
-    of rows: RowBlocks, from first: Int, _ name: String, to store: any BlockStore,
-    _ head: inout BlockList
+  private func saveQueuedStates(
+    of rows: StateVectorList, from first: Int, _ name: String, to store: any BlockStore,
+    _ head: inout CheckpointBlockList
   ) throws(BlockStoreError) {
     for (block, start) in stride(from: first, to: rows.count, by: rowsPerBlock).enumerated() {
       let end = min(start + rowsPerBlock, rows.count)
       var writer = CanonicalWriter(capacity: 4 * system.width * (end - start))
-      for index in start..<end { rows.withRow(index) { Self.put($0, into: &writer) } }
-      try head.add(writer.bytes, named: "\(name)-\(checkpointCount % 2)-\(block)", store)
+      for index in start..<end {
+        rows.withState(index) { Self.encodeStateVector($0, into: &writer) }
+      }
+      try head.writeAndListBlock(
+        writer.bytes, named: "\(name)-\(checkpointCount % 2)-\(block)", store)
     }
   }
 
   /// Encodes a segment of the visited set: fingerprints, or full states in exact mode.
-  private func encodeSegment(_ segment: Int) -> [UInt8] {
+  private func encodeVisitedSegment(_ segment: Int) -> [UInt8] {
     if Visited.keyWords > 0 { return Self.encode(visited.keys(of: segment).flatMap(\.words)) }
     var writer = CanonicalWriter(capacity: 1 << 16)
-    visited.forEachRow(of: segment) { Self.put($0, into: &writer) }
+    visited.forEachState(of: segment) { Self.encodeStateVector($0, into: &writer) }
     return writer.bytes
   }
 
-  private static func put(_ row: Span<UInt32>, into writer: inout CanonicalWriter) {
+  private static func encodeStateVector(_ row: Span<UInt32>, into writer: inout CanonicalWriter) {
     for index in row.indices { writer.put(row[index]) }
   }
 
@@ -100,7 +103,9 @@ extension BreadthFirstSearch {
   static var magic: [UInt8] { Array("nocturne checkpoint 2\n".utf8) }
 
   /// Encodes the `head` block: the search's identity, counters, results so far and block list.
-  private func encodeHeader(listing blocks: BlockList, from first: Int) -> [UInt8] {
+  private func encodeCheckpointHeader(listing blocks: CheckpointBlockList, from first: Int)
+    -> [UInt8]
+  {
     var writer = CanonicalWriter(capacity: 1 << 14)
     writer.put(bytes: Self.magic)
     writer.put(bytes: Array(options.subject.utf8))
@@ -133,7 +138,7 @@ extension BreadthFirstSearch {
 }
 
 /// The blocks of a checkpoint, in order, with their fingerprints.
-struct BlockList {
+struct CheckpointBlockList {
   struct Block: Sendable {
     var name: String
     var fingerprint: UInt64
@@ -141,7 +146,7 @@ struct BlockList {
 
   var blocks: [Block] = []
 
-  mutating func add(
+  mutating func writeAndListBlock(
     _ bytes: [UInt8], named name: String, _ store: any BlockStore
   ) throws(BlockStoreError) {
     try store.write(bytes, to: name)

@@ -18,19 +18,19 @@ extension BreadthFirstSearch {
       spilled.advanceDepth()
       var stateID = UInt64(links.count - spilled.frontier.count)
       while limit == nil, spilled.frontier.count > 0 {
-        frontier = RowBlocks(width: system.width)
+        frontier = StateVectorList(width: system.width)
         try spilled.frontier.dequeue(
-          roundSize(from: stateID), into: frontier, from: spilled.scratch)
-        expandRound(0..<frontier.count, from: stateID)
+          statesBetweenLimitChecks(from: stateID), into: frontier, from: spilled.scratch)
+        expandFrontierRange(0..<frontier.count, from: stateID)
         stateID += UInt64(frontier.count)
         try spillIfNeeded(spilled)
         // Count exactly near the state limit, to stop in the same round as a search in memory.
         if links.count + spilled.candidates.count > options.limits.states {
-          try resolveCandidates(spilled)
+          try deduplicateAgainstDisk(spilled)
         }
         _ = isBeyondLimits
       }
-      try resolveCandidates(spilled)
+      try deduplicateAgainstDisk(spilled)
     }
     if limit != nil, spilled.next.count > 0 { counts.depth += 1 }
   }
@@ -38,23 +38,23 @@ extension BreadthFirstSearch {
   /// Queues the states that a worker did not find in the in-memory table.
   func collectNewStates(from worker: SearchWorker<System, Visited>, _ spilled: Spilled) {
     for step in 0..<worker.buffer.count {
-      let link = worker.buffer.withLinks { $0[step] }
+      let link = worker.buffer.withParentPointers { $0[step] }
       if spilled.hasKeysOnDisk {
-        let key = worker.key(step)
-        let action = UInt32(worker.buffer.action(step))
-        worker.buffer.withRow(step) {
-          spilled.append(Spilled.Candidate(key: key, link: link, action: action), $0)
+        let key = worker.successorFingerprint(step)
+        let action = UInt32(worker.buffer.actionIndex(step))
+        worker.buffer.withState(step) {
+          spilled.append(Spilled.PossiblyNewState(key: key, link: link, action: action), $0)
         }
       } else {
-        worker.buffer.withRow(step) { spilled.next.append($0) }
+        worker.buffer.withState(step) { spilled.next.append($0) }
         links.append(link)
       }
     }
   }
 
   /// Assigns IDs to the candidates that are new, and discards those already on disk.
-  private func resolveCandidates(_ spilled: Spilled) throws(SpillError) {
-    try spilled.resolveCandidates { candidate, isNew in
+  private func deduplicateAgainstDisk(_ spilled: Spilled) throws(SpillError) {
+    try spilled.deduplicateAgainstDisk { candidate, isNew in
       if isNew {
         links.append(candidate.link)
       } else {
@@ -70,8 +70,8 @@ extension BreadthFirstSearch {
     try links.spillFullBlocks(to: spilled.scratch)
     try spilled.spillQueues()
     if !exceedsMemoryLimit(spilled) { return }
-    try resolveCandidates(spilled)
-    for segment in 0..<Segments.count {
+    try deduplicateAgainstDisk(spilled)
+    for segment in 0..<VisitedSetSegments.count {
       try spilled.spillKeys(visited.keys(of: segment), of: segment)
     }
     visited = Visited(width: system.width)

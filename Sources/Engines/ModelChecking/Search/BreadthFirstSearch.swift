@@ -19,18 +19,18 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
   let workers: [SearchWorker<System, Visited>]
   /// Nil without partial-order reduction.
   private let stubbornSets: StubbornSets?
-  var frontier: RowBlocks
-  var next: RowBlocks
-  /// Each state's parent and successor index (a `ParentLink`), by state ID.
-  var links: WordLog<UInt64>
+  var frontier: StateVectorList
+  var next: StateVectorList
+  /// Each state's parent and successor index (a `PackedParentPointer`), by state ID.
+  var links: SpillableList<UInt64>
   var counts: ExplorationCounts
-  var found: [SearchWorker<System, Visited>.Discovery?]
+  var found: [SearchWorker<System, Visited>.ViolationOrWitnessState?]
   var deadlock: UInt64?
   var failure: UInt64?
   var limit: SearchLimits.Reason?
   /// The number of checkpoints written, and the number of states in the latest checkpoint.
   var (checkpointCount, savedStates) = (0, 0)
-  var savedLinks: [BlockList.Block] = []
+  var savedLinks: [CheckpointBlockList.Block] = []
   /// The data on disk; nil if spilling is off.
   let spilled: SpillStorage<Visited.Key>?
 
@@ -41,15 +41,15 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     spilled = options.spill.map {
       SpillStorage($0, width: width, limit: options.limits.bytes)
     }
-    links = spilled?.links ?? WordLog()
-    (frontier, next) = (RowBlocks(width: width), RowBlocks(width: width))
+    links = spilled?.links ?? SpillableList()
+    (frontier, next) = (StateVectorList(width: width), StateVectorList(width: width))
     counts = ExplorationCounts(actions: system.actions)
     found = Array(repeating: nil, count: properties.count)
     let reads = properties.reduce(0 as UInt64) { $0 | $1.condition.reads }
     let independence = options.usesPartialOrderReduction ? system.independence : nil
     stubbornSets = independence.map { StubbornSets($0, reads: reads) }
     let evaluator = PropertyEvaluator(properties, pulses: system.pulses)
-    let count = max(1, min(options.workers.count, Segments.count))
+    let count = max(1, min(options.workers.count, VisitedSetSegments.count))
     workers = (0..<count).map {
       SearchWorker(system, evaluator, properties: properties.count, workerIndex: $0, of: count)
     }
@@ -96,15 +96,15 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     while limit == nil, next.count > 0 {
       guard advanceDepth() else {
         if limit == nil { return }
-        try saveIfDue(from: frontier.count, isLast: true)
+        try saveCheckpointIfDue(from: frontier.count, isLast: true)
         break
       }
       frontier = next
-      next = RowBlocks(width: system.width)
+      next = StateVectorList(width: system.width)
       try expandFrontier(from: UInt64(links.count - frontier.count))
     }
     if limit != nil, next.count > 0 { counts.depth += 1 }
-    if limit == nil { try saveIfDue(from: frontier.count, isLast: true) }
+    if limit == nil { try saveCheckpointIfDue(from: frontier.count, isLast: true) }
   }
 
   /// Advances to the next depth. Returns false if the depth limit or a violation ends the search.
@@ -130,26 +130,26 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
   /// - Parameter stateID: The ID of the frontier's first state.
   private func expandFrontier(from stateID: UInt64) throws(CheckpointError) {
     if let stubbornSets {
-      let reduction = ReductionContext(
+      let reduction = PartialOrderContext(
         sets: stubbornSets, visited: visited, fresh: Visited(width: system.width))
       for worker in workers { worker.reduction = reduction }
-      workers[0].insert(next, into: reduction.fresh)
+      workers[0].markStatesVisited(next, into: reduction.fresh)
     }
     var first = 0
     while first < frontier.count {
-      let end = min(first + roundSize(from: stateID + UInt64(first)), frontier.count)
-      expandRound(first..<end, from: stateID)
+      let end = min(first + statesBetweenLimitChecks(from: stateID + UInt64(first)), frontier.count)
+      expandFrontierRange(first..<end, from: stateID)
       first = end
-      frontier.release(before: first)
-      if isBeyondLimits { return try saveIfDue(from: first, isLast: true) }
-      try saveIfDue(from: first)
+      frontier.freeBlocks(before: first)
+      if isBeyondLimits { return try saveCheckpointIfDue(from: first, isLast: true) }
+      try saveCheckpointIfDue(from: first)
     }
   }
 
   /// Expands a range of the frontier, and merges the workers' results.
   ///
   /// - Parameter stateID: The ID of the frontier's first state.
-  func expandRound(_ range: Range<Int>, from stateID: UInt64) {
+  func expandFrontierRange(_ range: Range<Int>, from stateID: UInt64) {
     if workers.count > 1 && range.count >= 4 * options.batch {
       let share = statesPerWorker * workers.count
       for start in stride(from: range.lowerBound, to: range.upperBound, by: share) {
@@ -158,7 +158,7 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     } else {
       for start in stride(from: range.lowerBound, to: range.upperBound, by: options.batch) {
         let stop = min(start + options.batch, range.upperBound)
-        workers[0].expand(start..<stop, of: frontier, from: stateID)
+        workers[0].expandStates(start..<stop, of: frontier, from: stateID)
         counts.generated += workers[0].generated
         deduplicateSequentially()
       }
@@ -167,8 +167,8 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
   }
 
   private func deduplicateSequentially() {
-    for worker in workers { worker.performLookups(workers[0], visited) }
-    workers[0].keepNewStates()
+    for worker in workers { worker.insertQueuedFingerprints(workers[0], visited) }
+    workers[0].checkAndKeepNewStates()
     collectNewStates(from: workers[0])
   }
 
@@ -176,7 +176,7 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
   ///
   /// Rounds grow with the search, to amortise synchronisation. The size depends only on the first
   /// state's ID, so a limit stops the search at the same state with any number of workers.
-  func roundSize(from stateID: UInt64) -> Int {
+  func statesBetweenLimitChecks(from stateID: UInt64) -> Int {
     min(max(options.round, Int(stateID / 64)), 4 * options.round)
   }
 
@@ -193,15 +193,15 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
       guard index < workers.count else { return }
       let first = min(range.lowerBound + index * share, range.upperBound)
       let end = min(first + share, range.upperBound)
-      workers[index].expand(first..<end, of: frontier, from: stateID)
+      workers[index].expandStates(first..<end, of: frontier, from: stateID)
     }
     options.workers.run { index in
       guard index < workers.count else { return }
-      for other in workers { workers[index].performLookups(other, visited) }
+      for other in workers { workers[index].insertQueuedFingerprints(other, visited) }
     }
     for worker in workers { counts.generated += worker.generated }
     options.workers.run { index in
-      if index < workers.count { workers[index].keepNewStates() }
+      if index < workers.count { workers[index].checkAndKeepNewStates() }
     }
     for worker in workers { collectNewStates(from: worker) }
   }

@@ -10,8 +10,8 @@ import TemporalLogic
 /// - Source: Dial, *Algorithm 360: shortest-path forest with topological ordering* (CACM 12, 1969).
 struct CompoundSearch<System: TransitionSystem>: ~Copyable {
   /// The states queued at one distance. An entry is stale if a shorter path was found later.
-  private struct Bucket {
-    let rows: RowBlocks
+  private struct StatesAtDistance {
+    let rows: StateVectorList
     var links: [UInt64] = []
     var actions: [UInt32] = []
   }
@@ -24,9 +24,9 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
   /// The shortest known distance to each state.
   private var distances = LookupTable<Fingerprint128, UInt32>()
   /// The queue, indexed by distance; nil for an empty bucket.
-  private var buckets: [Bucket?] = []
+  private var buckets: [StatesAtDistance?] = []
   /// The parent link of each dequeued state, by state ID.
-  private var links = WordLog<UInt64>()
+  private var links = SpillableList<UInt64>()
   private var buffer: SuccessorBuffer
   private var counts: ExplorationCounts
   private var found: [UInt64?]
@@ -66,13 +66,13 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
           limit = .depth
           break
         }
-        let frontier = visitBucket(states, length)
+        let frontier = visitStatesAtDistance(states, length)
         if frontier.count > 0 { counts.depth = length + 1 }
         if length == 0 { counts.initial = frontier.count }
         if mustStopAtViolation {
           stoppedEarly = frontier.count > 0
         } else {
-          expand(frontier, length)
+          expandFrontier(frontier, length)
         }
       }
       length += 1
@@ -81,33 +81,35 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
   }
 
   private mutating func addInitialStates() {
-    buffer.setParent(ParentLink.root)
+    buffer.setParent(PackedParentPointer.root)
     system.appendInitialStates(to: &buffer)
-    if buffer.hasFailed { failure = ParentLink.root << ParentLink.ordinalBits }
+    if buffer.hasFailed { failure = PackedParentPointer.root << PackedParentPointer.ordinalBits }
     counts.generated = buffer.count
     for index in 0..<buffer.count { enqueueSuccessor(index, length: 0) }
   }
 
   /// Queues a successor from the buffer, unless an equally short path to it is known.
   private mutating func enqueueSuccessor(_ index: Int, length: Int) {
-    let key = buffer.withRow(index) { system.fingerprint128(of: $0) }
+    let key = buffer.withState(index) { system.fingerprint128(of: $0) }
     if let known = distances[key], known <= length { return }
     distances.insert(key, UInt32(length))
     while buckets.count <= length { buckets.append(nil) }
     if buckets[length] == nil {
-      buckets[length] = Bucket(rows: RowBlocks(width: system.width))
+      buckets[length] = StatesAtDistance(rows: StateVectorList(width: system.width))
     }
     let link = unsafe buffer.links[index]  // Safe: the index is below `buffer.count`.
-    buffer.withRow(index) { buckets[length]?.rows.append($0) }
+    buffer.withState(index) { buckets[length]?.rows.append($0) }
     buckets[length]?.links.append(link)
-    buckets[length]?.actions.append(UInt32(buffer.action(index)))
+    buckets[length]?.actions.append(UInt32(buffer.actionIndex(index)))
   }
 
   /// Assigns IDs to a bucket's states and checks their properties. Skips stale entries.
-  private mutating func visitBucket(_ states: Bucket, _ length: Int) -> RowBlocks {
-    let frontier = RowBlocks(width: system.width)
+  private mutating func visitStatesAtDistance(_ states: StatesAtDistance, _ length: Int)
+    -> StateVectorList
+  {
+    let frontier = StateVectorList(width: system.width)
     for index in 0..<states.rows.count {
-      states.rows.withRow(index) { row in
+      states.rows.withState(index) { row in
         let key = system.fingerprint128(of: row)
         guard distances[key] == UInt32(length) else { return }
         frontier.append(row)
@@ -122,28 +124,28 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
     return frontier
   }
 
-  private mutating func expand(_ frontier: RowBlocks, _ length: Int) {
+  private mutating func expandFrontier(_ frontier: StateVectorList, _ length: Int) {
     let first = links.count - frontier.count
     for position in 0..<frontier.count {
       buffer.clear()
       buffer.setParent(UInt64(first + position))
-      frontier.withRow(position) { system.appendSuccessors(of: $0, to: &buffer) }
+      frontier.withState(position) { system.appendSuccessors(of: $0, to: &buffer) }
       counts.generated += buffer.count
       if buffer.hasFailed, failure == nil { failure = links[first + position] }
       if buffer.count == 0 {
         counts.deadlocks += 1
       }
       for index in 0..<buffer.count {
-        counts.actions[buffer.action(index)].taken += 1
+        counts.actions[buffer.actionIndex(index)].taken += 1
         enqueueSuccessor(index, length: length + Int(buffer.lengths[index]))
       }
       // One state can take milliseconds, so check the clock more often than the other limits.
       if position & 0xFFF == 0 || position & 0xF == 0 && options.limits.shouldStop() {
-        if isBeyondLimits() { return }
-        frontier.release(before: position)
+        if recordLimitIfExceeded() { return }
+        frontier.freeBlocks(before: position)
       }
     }
-    _ = isBeyondLimits()
+    _ = recordLimitIfExceeded()
   }
 
   // MARK: Termination and results
@@ -156,7 +158,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
     }
   }
 
-  private mutating func isBeyondLimits() -> Bool {
+  private mutating func recordLimitIfExceeded() -> Bool {
     counts.tableBytes = distances.bytes
     counts.linkBytes = links.bytes
     let waiting = buckets.reduce(0) { sum, states in
@@ -165,7 +167,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
     counts.frontierBytes = max(counts.frontierBytes, waiting)
     options.limits.onProgress(links.count)
     let bytes = counts.bytes + system.memoryBytes
-    limit = options.limits.firstExceeded(states: links.count, bytes: bytes)
+    limit = options.limits.firstExceededLimit(states: links.count, bytes: bytes)
     return limit != nil
   }
 
@@ -173,11 +175,11 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
   private func replayPath(_ link: UInt64?) throws(ExplorationError) -> StatePath? {
     guard var link else { return nil }
     var ordinals: [Int] = []
-    while ParentLink.parent(link) != ParentLink.root {
-      ordinals.append(ParentLink.ordinal(link))
-      link = links[Int(ParentLink.parent(link))]
+    while PackedParentPointer.parentStateID(link) != PackedParentPointer.root {
+      ordinals.append(PackedParentPointer.successorIndex(link))
+      link = links[Int(PackedParentPointer.parentStateID(link))]
     }
-    let start = ParentLink.ordinal(link)
+    let start = PackedParentPointer.successorIndex(link)
     var (compound, original) = (system, original)
     let path = try StatePath(replaying: ordinals.reversed(), from: start, on: &compound)
     return try StatePath(path, in: &compound, on: &original)

@@ -68,8 +68,8 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
   private mutating func countInitialStates() {
     var seen = LookupTable<Fingerprint128, Bool>()
     for index in 0..<buffer.count {
-      let row = buffer.row(index)
-      if satisfiesConstraint(row) { seen.insert(key(of: row), true) }
+      let row = buffer.successorState(index)
+      if satisfiesConstraint(row) { seen.insert(canonicalFingerprint(of: row), true) }
     }
     counts.initial = seen.count
   }
@@ -78,15 +78,15 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
   private mutating func visitSuccessor(_ index: Int) {
     let depth = frames.count
     counts.generated += 1
-    let action = buffer.action(index)
+    let action = buffer.actionIndex(index)
     if depth > 1 { counts.actions[action].taken += 1 }
-    let row = buffer.row(index)
+    let row = buffer.successorState(index)
     let satisfiesConstraint = satisfiesConstraint(row)
-    let key = key(of: row)
+    let key = canonicalFingerprint(of: row)
     let known = satisfiesConstraint ? depths[key] : nil
     let isNew = known == nil
     let decided = checker.checkProperties(
-      by: row.span, pulses: buffer.pulses(index), isNew: isNew, in: &system)
+      by: row.span, pulses: buffer.stepPropositions(index), isNew: isNew, in: &system)
     for property in properties.indices where decided >> UInt64(property) & 1 == 1 {
       choices[property] = currentPath()
     }
@@ -99,11 +99,11 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
       limit = .depth
       return
     }
-    expand(row, key)
+    pushSuccessors(row, key)
   }
 
   /// Pushes a state's successors onto the stack, or records a deadlock.
-  private mutating func expand(_ row: [UInt32], _ key: Fingerprint128) {
+  private mutating func pushSuccessors(_ row: [UInt32], _ key: Fingerprint128) {
     let first = buffer.count
     buffer.setParent(0)
     system.appendSuccessors(of: row.span, to: &buffer)
@@ -120,11 +120,11 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
   private mutating func satisfiesConstraint(_ row: [UInt32]) -> Bool {
     if !system.hasConstraint { return true }
     // The parent is the successor that the previous frame visited last.
-    let parent = frames.count < 2 ? [] : buffer.row(frames[frames.count - 2].next - 1)
+    let parent = frames.count < 2 ? [] : buffer.successorState(frames[frames.count - 2].next - 1)
     return system.satisfiesConstraint(row.span, from: parent.span)
   }
 
-  private mutating func key(of row: [UInt32]) -> Fingerprint128 {
+  private mutating func canonicalFingerprint(of row: [UInt32]) -> Fingerprint128 {
     let row = system.hasSymmetry && options.usesSymmetry ? system.canonicalised(row) : row
     return system.fingerprint128(of: row.span)
   }

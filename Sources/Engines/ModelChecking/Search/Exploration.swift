@@ -25,7 +25,7 @@ public struct Exploration: Sendable {
   public var isComplete: Bool { coverage == .complete }
 
   /// A copy with partial coverage, for a search that stopped early.
-  func markedPartial(by limit: SearchLimits.Reason?) -> Self {
+  func withPartialCoverage(by limit: SearchLimits.Reason?) -> Self {
     var result = self
     (result.limit, result.coverage) = (limit, .partial)
     for index in properties.indices { result.properties[index].evidence.coverage = .partial }

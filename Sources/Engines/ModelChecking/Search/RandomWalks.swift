@@ -19,7 +19,7 @@ public struct RandomWalks: Sendable {
   func run<System: TransitionSystem>(
     on system: System, _ properties: [StateProperty], _ options: SearchOptions
   ) throws(ExplorationError) -> Exploration {
-    try search(system, properties, options).result()
+    try runAllWalks(system, properties, options).result()
   }
 
   /// Returns the walks that ended in a state without successors.
@@ -28,17 +28,19 @@ public struct RandomWalks: Sendable {
   ) throws(ExplorationError) -> [StatePath] {
     var options = options
     (options.checksDeadlock, options.stopsAtViolation) = (false, false)
-    return try search(system, [], options).terminatedWalks()
+    return try runAllWalks(system, [], options).terminatedWalks()
   }
 
-  private func search<System: TransitionSystem>(
+  private func runAllWalks<System: TransitionSystem>(
     _ system: System, _ properties: [StateProperty], _ options: SearchOptions
-  ) -> WalkSearch<System> {
-    var search = WalkSearch(system, properties, options)
+  ) -> RandomWalkSearch<System> {
+    var search = RandomWalkSearch(system, properties, options)
     for walk in 0..<walks {
       var random = RandomStream(seed: seed.value, name: "walk", index: UInt64(walk))
-      search.walk(steps, &random)
-      if search.isFinished || search.successorCount > maxSuccessors || search.isBeyondLimits() {
+      search.runOneWalk(steps, &random)
+      if search.isFinished || search.successorCount > maxSuccessors
+        || search.recordLimitIfExceeded()
+      {
         break
       }
     }
@@ -47,7 +49,7 @@ public struct RandomWalks: Sendable {
 }
 
 /// Runs random walks and accumulates their results.
-private struct WalkSearch<System: TransitionSystem>: ~Copyable {
+private struct RandomWalkSearch<System: TransitionSystem>: ~Copyable {
   private var system: System
   private let properties: [StateProperty]
   private let options: SearchOptions
@@ -70,7 +72,7 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
     found = properties.map { _ in nil }
   }
 
-  mutating func walk(_ steps: Int, _ random: inout RandomStream) {
+  mutating func runOneWalk(_ steps: Int, _ random: inout RandomStream) {
     var choices: [Int] = []
     var row: [UInt32] = []
     for _ in 0...steps {
@@ -87,15 +89,15 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
         return
       }
       successorCount += buffer.count
-      let choice = Int(random.below(UInt64(buffer.count)))
+      let choice = Int(random.randomBelow(UInt64(buffer.count)))
       let before = row
       choices.append(choice)
-      row = buffer.row(choice)
+      row = buffer.successorState(choice)
       counts.generated += 1
-      if choices.count > 1 { counts.actions[buffer.action(choice)].taken += 1 }
+      if choices.count > 1 { counts.actions[buffer.actionIndex(choice)].taken += 1 }
       counts.depth = max(counts.depth, choices.count)
       let decided = checker.checkProperties(
-        by: row.span, pulses: buffer.pulses(choice), isNew: true, in: &system)
+        by: row.span, pulses: buffer.stepPropositions(choice), isNew: true, in: &system)
       for property in properties.indices where decided >> UInt64(property) & 1 == 1 {
         found[property] = choices
       }
@@ -106,12 +108,12 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
         return
       }
       let isDue = counts.generated & 0xFF == 0 || counts.generated >= options.limits.states
-      if isDue, isBeyondLimits() { return }
+      if isDue, recordLimitIfExceeded() { return }
     }
   }
 
   /// Checks the limits, and sets `limit`. Walks store no states, so each visit counts as a state.
-  mutating func isBeyondLimits() -> Bool {
+  mutating func recordLimitIfExceeded() -> Bool {
     if counts.generated >= options.limits.states {
       limit = .states
     } else if system.memoryBytes > options.limits.bytes {

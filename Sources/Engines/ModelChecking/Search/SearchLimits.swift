@@ -31,7 +31,7 @@ public struct SearchLimits: Sendable {
   }
 
   /// Returns the first of the state, memory and time limits that a search has exceeded.
-  func firstExceeded(states count: Int, bytes used: Int) -> Reason? {
+  func firstExceededLimit(states count: Int, bytes used: Int) -> Reason? {
     count > states ? .states : used > bytes ? .memory : shouldStop() ? .time : nil
   }
 }

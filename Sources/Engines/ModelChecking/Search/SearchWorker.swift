@@ -9,8 +9,8 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   var buffer: SuccessorBuffer
   /// One lookup list per worker. An extra last list holds the successors that violate the state
   /// constraint or await partial-order reduction.
-  let lists: UnsafeMutablePointer<LookupList<Visited.Key>>
-  let recent = RecentKeys<Visited.Key>()
+  let lists: UnsafeMutablePointer<VisitedLookupBatch<Visited.Key>>
+  let recent = RecentFingerprintCache<Visited.Key>()
   /// The number of workers, and this worker's index.
   let (workerCount, workerIndex): (Int, Int)
   /// The canonical form of each successor under symmetry reduction. Holds `capacity` rows.
@@ -20,18 +20,18 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   let isConstrained: Bool
   var evaluator: PropertyEvaluator
   /// The first counterexample or witness found for each property.
-  var found: [Discovery?]
+  var found: [ViolationOrWitnessState?]
   var deadlock: UInt64?
   var failure: UInt64?
   var deadlocks = 0
   var taken: [Int]
   var distinct: [Int]
-  var reduction: ReductionContext<Visited>?
+  var reduction: PartialOrderContext<Visited>?
   /// The number of successors in the latest expansion, after reduction.
   var generated = 0
 
   /// A state that violates an invariant or witnesses a reachability property.
-  struct Discovery {
+  struct ViolationOrWitnessState {
     /// The state's parent link.
     var link: UInt64
     var row: [UInt32]
@@ -51,7 +51,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     distinct = taken
     // Safe: `deinit` frees the memory.
     unsafe lists = .allocate(capacity: workers + 1)
-    for list in 0...workers { unsafe (lists + list).initialize(to: LookupList()) }
+    for list in 0...workers { unsafe (lists + list).initialize(to: VisitedLookupBatch()) }
     // Safe: the memory is freed on growth or in `deinit`.
     unsafe canonical = .allocate(capacity: 0)
   }
@@ -73,34 +73,34 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   /// Generates the successors of a range of the frontier, and queues their lookups.
   ///
   /// - Parameter stateID: The ID of the frontier's first state.
-  func expand(_ range: Range<Int>, of frontier: RowBlocks, from stateID: UInt64) {
-    clear()
+  func expandStates(_ range: Range<Int>, of frontier: StateVectorList, from stateID: UInt64) {
+    clearSuccessorsAndLookups()
     for position in range {
       let before = buffer.count
       let stateID = stateID &+ UInt64(truncatingIfNeeded: position)
       buffer.setParent(stateID)
-      frontier.withRow(position) { row in
+      frontier.withState(position) { row in
         system.appendSuccessors(of: row, to: &buffer)
         if buffer.hasFailed { recordFailure(stateID) }
         if buffer.count == before {
           recordDeadlock(stateID)
         } else {
-          queueLookups(from: before, parent: row)
+          queueVisitedSetLookups(from: before, parent: row)
         }
       }
     }
   }
 
   func generateInitialStates() {
-    clear()
-    buffer.setParent(ParentLink.root)
+    clearSuccessorsAndLookups()
+    buffer.setParent(PackedParentPointer.root)
     system.appendInitialStates(to: &buffer)
-    if buffer.hasFailed { recordFailure(ParentLink.root) }
+    if buffer.hasFailed { recordFailure(PackedParentPointer.root) }
     let none: [UInt32] = []
-    queueLookups(from: 0, parent: none.span)
+    queueVisitedSetLookups(from: 0, parent: none.span)
   }
 
-  private func clear() {
+  private func clearSuccessorsAndLookups() {
     buffer.clear()
     generated = 0
     // Safe: `lists` has `workerCount + 1` entries.
@@ -118,20 +118,21 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
 
   /// Queues the lookups for one state's successors, and checks the step properties.
   @inline(__always)
-  func queueLookups(from first: Int, parent: Span<UInt32>) {
-    precondition(buffer.count - first < 1 << ParentLink.ordinalBits, "a state has too many steps")
+  func queueVisitedSetLookups(from first: Int, parent: Span<UInt32>) {
+    precondition(
+      buffer.count - first < 1 << PackedParentPointer.ordinalBits, "a state has too many steps")
     Self.countActions(first..<buffer.count, of: buffer, in: &taken)
-    if isSymmetric && buffer.count > capacity { growCanonicalRows(buffer.count) }
+    if isSymmetric && buffer.count > capacity { growCanonicalStateBuffer(buffer.count) }
     if evaluator.undecided & evaluator.stepProperties != 0 { checkStepProperties(from: first) }
     generated &+= buffer.count - first
     // Partial-order reduction needs every successor, even one seen recently.
     let skipsKnown = Visited.keyWords > 0 && reduction == nil
     for index in first..<buffer.count {
-      let key = key(index)
+      let key = successorFingerprint(index)
       let isOutside = isConstrained && !satisfiesConstraint(index, parent)
       let isKnown = skipsKnown && !isOutside && recent.testAndInsert(key)
       // Skip self-loops and recent states. Use arithmetic, since a branch would be unpredictable.
-      let times = (buffer.rowEquals(index, parent) ? 0 : 1) & (isKnown ? 0 : 1)
+      let times = (buffer.successorEquals(index, parent) ? 0 : 1) & (isKnown ? 0 : 1)
       // Safe: `lists` has `workerCount + 1` entries.
       unsafe lists[
         isOutside || reduction != nil ? workerCount : Self.owningWorker(of: key, workerCount)
@@ -139,13 +140,13 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
       .append(
         key, step: Int32(truncatingIfNeeded: index), times: times)
     }
-    if let reduction { applyReduction(from: first, reduction) }
+    if let reduction { applyPartialOrderReduction(from: first, reduction) }
   }
 
   /// Returns the worker that owns the key's segment of the visited table.
   @inline(__always)
   static func owningWorker(of key: Visited.Key, _ workers: Int) -> Int {
-    (Segments.index(key.word) &* workers) / Segments.count
+    (VisitedSetSegments.segmentIndex(key.word) &* workers) / VisitedSetSegments.count
   }
 
   /// Counts the steps of each action. The span avoids a copy-on-write check per step.
@@ -160,13 +161,14 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
 
   /// Returns the key of a step's target state.
   @inline(__always)
-  func key(_ step: Int) -> Visited.Key {
+  func successorFingerprint(_ step: Int) -> Visited.Key {
     isSymmetric
-      ? canonicalKey(step) : buffer.withRow(step) { Visited.key(of: $0, in: &system) }
+      ? canonicaliseAndFingerprint(step)
+      : buffer.withState(step) { Visited.key(of: $0, in: &system) }
   }
 
   @inline(never)
-  private func growCanonicalRows(_ count: Int) {
+  private func growCanonicalStateBuffer(_ count: Int) {
     let larger = max(2 * capacity, count, 256)
     let newRows = UnsafeMutablePointer<UInt32>.allocate(capacity: larger * buffer.width)
     // Safe: the old block, which holds `capacity` rows, is moved and freed.
@@ -176,24 +178,24 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   }
 
   func satisfiesConstraint(_ index: Int, _ parent: Span<UInt32>) -> Bool {
-    buffer.withRow(index) { system.satisfiesConstraint($0, from: parent) }
+    buffer.withState(index) { system.satisfiesConstraint($0, from: parent) }
   }
 
   func checkStepProperties(from first: Int) {
     for index in first..<buffer.count {
-      let letter = buffer.withRow(index) { system.truePropositions(in: $0) }
+      let letter = buffer.withState(index) { system.truePropositions(in: $0) }
       recordCounterexampleOrWitness(
-        evaluator.violatedOrReachedProperties(by: letter | buffer.pulses(index))
+        evaluator.violatedOrReachedProperties(by: letter | buffer.stepPropositions(index))
           & evaluator.stepProperties,
         index)
     }
   }
 
-  private func canonicalKey(_ index: Int) -> Visited.Key {
+  private func canonicaliseAndFingerprint(_ index: Int) -> Visited.Key {
     let width = buffer.width
     // Safe: `canonical` was grown to hold a row for every step in the buffer.
     let target = unsafe canonical + index * width
-    buffer.withRow(index) { row in
+    buffer.withState(index) { row in
       for word in 0..<width { unsafe target[word] = row[word] }
     }
     var draft = unsafe MutableSpan(_unsafeStart: target, count: width)
@@ -205,10 +207,10 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
 
   /// Inserts the keys that `other` queued for this worker, and marks those that are new. No other
   /// thread may access this worker's segments meanwhile.
-  func performLookups(_ other: SearchWorker, _ visited: Visited) {
+  func insertQueuedFingerprints(_ other: SearchWorker, _ visited: Visited) {
     // Safe: `lists` has an entry for each worker. In this phase, only this worker uses its entry.
     let list = unsafe other.lists + workerIndex
-    unsafe list.pointee.clearNewMarks(steps: other.buffer.count)
+    unsafe list.pointee.resetNewStateFlags(steps: other.buffer.count)
     let lookups = unsafe list.pointee
     var first = 0
     while first < lookups.count {
@@ -216,17 +218,18 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
       // Probing 32 keys together lets their cache misses overlap.
       var unseen: UInt64 = 0
       for index in (first..<end).reversed() {
-        unseen = unseen &<< 1 | (1 ^ visited.firstProbe(lookups.key(index)))
+        unseen = unseen &<< 1 | (1 ^ visited.isFoundByFirstProbe(lookups.keyAtIndex(index)))
       }
       // Probe the next cache line for the keys that were not found.
       var others = unseen
       while others != 0 {
         let position = UInt64(truncatingIfNeeded: others.trailingZeroBitCount)
         others &= others &- 1
-        unseen ^= visited.secondProbe(lookups.key(first &+ Int(position))) &<< position
+        unseen ^=
+          visited.isFoundBySecondProbe(lookups.keyAtIndex(first &+ Int(position))) &<< position
       }
       while unseen != 0 {
-        insertIfNew(other, lookups, first &+ unseen.trailingZeroBitCount, visited)
+        markVisitedIfNew(other, lookups, first &+ unseen.trailingZeroBitCount, visited)
         unseen &= unseen &- 1
       }
       first = end
@@ -234,32 +237,34 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   }
 
   @inline(__always)
-  private func insertIfNew(
-    _ other: SearchWorker, _ lookups: LookupList<Visited.Key>, _ index: Int, _ visited: Visited
+  private func markVisitedIfNew(
+    _ other: SearchWorker, _ lookups: VisitedLookupBatch<Visited.Key>, _ index: Int,
+    _ visited: Visited
   ) {
     let (key, step) = lookups[index]
-    if !other.withCanonicalRow(Int(step), { visited.insert(key, $0) }) { return }
-    if let reduction { _ = other.withCanonicalRow(Int(step)) { reduction.fresh.insert(key, $0) } }
-    lookups.markNew(Int(step))
+    if !other.withCanonicalState(Int(step), { visited.insert(key, $0) }) { return }
+    if let reduction { _ = other.withCanonicalState(Int(step)) { reduction.fresh.insert(key, $0) } }
+    lookups.flagAsNewState(Int(step))
   }
 
   /// Checks the properties on new states, and removes all other successors from the buffer.
-  func keepNewStates() {
+  func checkAndKeepNewStates() {
     // Safe: `lists` has an extra last entry. It holds the states outside the constraint, which are
     // checked but not explored, as in TLC.
     let outside = unsafe lists + workerCount
     if isConstrained {
-      unsafe outside.pointee.clearNewMarks(steps: buffer.count)
+      unsafe outside.pointee.resetNewStateFlags(steps: buffer.count)
       for index in 0..<(unsafe outside.pointee.count) {
-        unsafe outside.pointee.markNew(Int(outside.pointee[index].step))
+        unsafe outside.pointee.flagAsNewState(Int(outside.pointee[index].step))
       }
     }
     var kept = 0
     for word in 0..<(buffer.count + 63) / 64 {
       var found: UInt64 = 0
       // Safe: `lists` has an entry for each worker.
-      for list in 0..<workerCount { found |= unsafe lists[list].newSteps(word) }
-      var unchecked = isConstrained ? unsafe found | outside.pointee.newSteps(word) : found
+      for list in 0..<workerCount { found |= unsafe lists[list].newStateFlagsInWord(word) }
+      var unchecked =
+        isConstrained ? unsafe found | outside.pointee.newStateFlagsInWord(word) : found
       while unchecked != 0 {
         let bit = unchecked & (0 &- unchecked)
         let step = word &* 64 &+ unchecked.trailingZeroBitCount
@@ -268,7 +273,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
         if found & bit == 0 { continue }
         // Safe: `step` is below `buffer.count`.
         distinct[unsafe Int(truncatingIfNeeded: buffer.actions[step])] &+= 1
-        buffer.move(step, to: kept)
+        buffer.moveSuccessor(step, to: kept)
         kept &+= 1
       }
     }
@@ -276,15 +281,15 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   }
 
   @inline(__always)
-  func withCanonicalRow<R>(_ index: Int, _ body: (Span<UInt32>) -> R) -> R {
-    if !isSymmetric { return buffer.withRow(index, body) }
+  func withCanonicalState<R>(_ index: Int, _ body: (Span<UInt32>) -> R) -> R {
+    if !isSymmetric { return buffer.withState(index, body) }
     // Safe: this state was written when its fingerprint was computed.
     return unsafe body(
       Span(_unsafeStart: canonical + index * buffer.width, count: buffer.width))
   }
 
   private func checkStateProperties(_ step: Int) {
-    let letter = buffer.withRow(step) { system.truePropositions(in: $0) }
+    let letter = buffer.withState(step) { system.truePropositions(in: $0) }
     let decided =
       evaluator.violatedOrReachedProperties(by: letter) & evaluator.undecided & ~evaluator
       .stepProperties
@@ -300,7 +305,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
       evaluator.undecided &= ~(1 << UInt64(property))
       // Safe: the index is below `buffer.count`.
       let link = unsafe buffer.links[index]
-      found[property] = Discovery(link: link, row: buffer.row(index))
+      found[property] = ViolationOrWitnessState(link: link, row: buffer.successorState(index))
     }
   }
 }

@@ -36,7 +36,7 @@ public struct StatePath: Hashable, Sendable {
     system.appendInitialStates(to: &buffer)
     guard start < buffer.count else { throw .notRepeatable }
     self.start = start
-    initial = buffer.row(start)
+    initial = buffer.successorState(start)
     for ordinal in ordinals { try appendStep(ordinal, on: &system) }
   }
 
@@ -49,8 +49,9 @@ public struct StatePath: Hashable, Sendable {
     var buffer = SuccessorBuffer(width: system.width)
     system.appendSuccessors(of: last.span, to: &buffer)
     guard ordinal < buffer.count else { throw .notRepeatable }
-    let (action, pulses) = (buffer.action(ordinal), buffer.pulses(ordinal))
-    steps.append(Step(action: action, ordinal: ordinal, pulses: pulses, row: buffer.row(ordinal)))
+    let (action, pulses) = (buffer.actionIndex(ordinal), buffer.stepPropositions(ordinal))
+    steps.append(
+      Step(action: action, ordinal: ordinal, pulses: pulses, row: buffer.successorState(ordinal)))
   }
 }
 
@@ -78,7 +79,7 @@ extension StatePath {
   ) throws(ExplorationError) {
     var before = first
     for step in steps {
-      let single = system.singleSteps(
+      let single = system.splitIntoSingleSteps(
         ofStep: step.ordinal, from: before.span, in: &compound, at: last.span)
       guard let single else { throw .notRepeatable }
       for ordinal in single { try appendStep(ordinal, on: &system) }

@@ -4,7 +4,7 @@
 struct DiskKeySet<Key: BitwiseCopyable & Comparable & Sendable> {
   private struct IndexEntry {
     let first: Key
-    let block: ScratchBlocks.Block
+    let block: SpilledBlockStore.Block
   }
 
   private var entries: [IndexEntry] = []
@@ -13,8 +13,8 @@ struct DiskKeySet<Key: BitwiseCopyable & Comparable & Sendable> {
   var bytes: Int { entries.capacity * MemoryLayout<IndexEntry>.stride }
 
   /// Calls `onMatch` with the index of each given key that is on disk. `keys` must be sorted.
-  func lookUp(
-    _ keys: [Key], in scratch: ScratchBlocks, _ onMatch: (_ position: Int) -> Void
+  func forEachKeyFoundOnDisk(
+    _ keys: [Key], in scratch: SpilledBlockStore, _ onMatch: (_ position: Int) -> Void
   ) throws(SpillError) {
     var position = 0
     var number = 0
@@ -39,7 +39,7 @@ struct DiskKeySet<Key: BitwiseCopyable & Comparable & Sendable> {
   ///
   /// - Parameter blockKeys: The number of keys in a full block.
   mutating func merge(
-    _ keys: [Key], blockKeys: Int, in scratch: ScratchBlocks
+    _ keys: [Key], blockKeys: Int, in scratch: SpilledBlockStore
   ) throws(SpillError) {
     var merged = Self()
     var waiting: [Key] = []
@@ -67,7 +67,7 @@ struct DiskKeySet<Key: BitwiseCopyable & Comparable & Sendable> {
   }
 
   private mutating func flushBlock(
-    _ keys: inout [Key], to scratch: ScratchBlocks
+    _ keys: inout [Key], to scratch: SpilledBlockStore
   ) throws(SpillError) {
     guard let first = keys.first else { return }
     entries.append(IndexEntry(first: first, block: try scratch.write(keys)))

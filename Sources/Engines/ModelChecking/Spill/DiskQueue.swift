@@ -5,7 +5,7 @@ final class DiskQueue {
   private struct Block {
     /// The rows in memory; empty once they are written to disk or dequeued.
     var words: [UInt32]
-    var written: ScratchBlocks.Block?
+    var written: SpilledBlockStore.Block?
     /// A bit set of the discarded rows; empty if there are none.
     var discarded: [UInt64] = []
   }
@@ -50,7 +50,7 @@ final class DiskQueue {
   }
 
   /// Marks a queued row as discarded, given its index among all rows ever appended.
-  func discard(_ position: Int) {
+  func markDiscarded(_ position: Int) {
     let (block, row) = (position >> shift, position & (1 << shift - 1))
     if blocks[block].discarded.isEmpty {
       blocks[block].discarded = [UInt64](repeating: 0, count: (1 << shift + 63) / 64)
@@ -66,12 +66,12 @@ final class DiskQueue {
 
   /// Moves up to `maxCount` rows from the front of the queue to `rows`.
   func dequeue(
-    _ maxCount: Int, into rows: RowBlocks, from scratch: ScratchBlocks
+    _ maxCount: Int, into rows: StateVectorList, from scratch: SpilledBlockStore
   ) throws(SpillError) {
     let end = rows.count + maxCount
     while rows.count < end, dequeued < added {
       let block = dequeued >> shift
-      if dequeued & (1 << shift - 1) == 0 { try load(block, from: scratch) }
+      if dequeued & (1 << shift - 1) == 0 { try loadBlock(block, from: scratch) }
       let words = current
       let span = words.span
       let last = min((block + 1) << shift, added)
@@ -91,7 +91,7 @@ final class DiskQueue {
     }
   }
 
-  private func load(_ block: Int, from scratch: ScratchBlocks) throws(SpillError) {
+  private func loadBlock(_ block: Int, from scratch: SpilledBlockStore) throws(SpillError) {
     if let written = blocks[block].written {
       current = try scratch.read(written, as: UInt32.self)
       try scratch.remove(written)
@@ -103,7 +103,7 @@ final class DiskQueue {
     unwritten = block + 1
   }
 
-  func spillFullBlocks(to scratch: ScratchBlocks) throws(SpillError) {
+  func spillFullBlocks(to scratch: SpilledBlockStore) throws(SpillError) {
     while unwritten < added >> shift {
       blocks[unwritten].written = try scratch.write(blocks[unwritten].words)
       blocks[unwritten].words = []

@@ -13,10 +13,10 @@ final class ExactStateTable: VisitedStates, @unchecked Sendable {
     /// Holds `capacity` slots. Each is a row's index plus 1, or 0 if free.
     var slots: UnsafeMutablePointer<UInt64>
     var capacity: UInt64
-    let rows: RowBlocks
+    let rows: StateVectorList
     var keys: [UInt64] = []
 
-    init(capacity: UInt64, rows: RowBlocks) {
+    init(capacity: UInt64, rows: StateVectorList) {
       (self.capacity, self.rows) = (capacity, rows)
       // Safe: the table frees the slots in `grow` or `deinit`.
       unsafe slots = Self.allocateSlots(capacity)
@@ -31,34 +31,36 @@ final class ExactStateTable: VisitedStates, @unchecked Sendable {
 
     /// Returns the slot that holds a row, or the free slot where the row belongs.
     func findSlot(of key: UInt64, _ row: Span<UInt32>) -> Int {
-      var position = Segments.homePosition(key, Int(capacity))
+      var position = VisitedSetSegments.firstProbePosition(key, Int(capacity))
       while true {
         // Safe: the index is below `capacity`. The loop ends, because some slot is free.
         let slot = unsafe Int(slots[position])
-        if slot == 0 || keys[slot - 1] == key && matches(slot - 1, row) { return position }
+        if slot == 0 || keys[slot - 1] == key && storedStateEquals(slot - 1, row) {
+          return position
+        }
         position += 1
         if position == Int(capacity) { position = 0 }
       }
     }
 
-    private func matches(_ index: Int, _ row: Span<UInt32>) -> Bool {
-      rows.withRow(index) { known in row.indices.allSatisfy { row[$0] == known[$0] } }
+    private func storedStateEquals(_ index: Int, _ row: Span<UInt32>) -> Bool {
+      rows.withState(index) { known in row.indices.allSatisfy { row[$0] == known[$0] } }
     }
   }
 
   init(width: Int) {
     // Safe: `deinit` frees the memory.
-    unsafe segments = .allocate(capacity: Segments.count)
-    for index in 0..<Segments.count {
+    unsafe segments = .allocate(capacity: VisitedSetSegments.count)
+    for index in 0..<VisitedSetSegments.count {
       unsafe (segments + index).initialize(
-        to: Segment(capacity: 64, rows: RowBlocks(width: width, blockBytes: 1 << 13)))
+        to: Segment(capacity: 64, rows: StateVectorList(width: width, blockBytes: 1 << 13)))
     }
   }
 
   deinit {
     // Safe: the table owns the segments and their slots.
-    for index in 0..<Segments.count { unsafe segments[index].slots.deallocate() }
-    unsafe segments.deinitialize(count: Segments.count)
+    for index in 0..<VisitedSetSegments.count { unsafe segments[index].slots.deallocate() }
+    unsafe segments.deinitialize(count: VisitedSetSegments.count)
     unsafe segments.deallocate()
   }
 
@@ -68,12 +70,12 @@ final class ExactStateTable: VisitedStates, @unchecked Sendable {
     system.fingerprint(of: row)
   }
 
-  func firstProbe(_ key: UInt64) -> UInt64 { 0 }
-  func secondProbe(_ key: UInt64) -> UInt64 { 0 }
+  func isFoundByFirstProbe(_ key: UInt64) -> UInt64 { 0 }
+  func isFoundBySecondProbe(_ key: UInt64) -> UInt64 { 0 }
 
   func insert(_ key: UInt64, _ row: Span<UInt32>) -> Bool {
     // Safe: the segment index is in range, and only the owning worker inserts into the segment.
-    let segment = unsafe segments + Segments.index(key)
+    let segment = unsafe segments + VisitedSetSegments.segmentIndex(key)
     let position = unsafe segment.pointee.findSlot(of: key, row)
     if unsafe segment.pointee.slots[position] != 0 { return false }
     unsafe segment.pointee.rows.append(row)
@@ -86,18 +88,18 @@ final class ExactStateTable: VisitedStates, @unchecked Sendable {
 
   func contains(_ key: UInt64, _ row: Span<UInt32>) -> Bool {
     // Safe: the segment index and the slot index are both in range.
-    let segment = unsafe segments[Segments.index(key)]
+    let segment = unsafe segments[VisitedSetSegments.segmentIndex(key)]
     return unsafe segment.slots[segment.findSlot(of: key, row)] != 0
   }
 
   var count: Int {
     // Safe: `init` initialised all segments.
-    (0..<Segments.count).reduce(0) { unsafe $0 + segments[$1].rows.count }
+    (0..<VisitedSetSegments.count).reduce(0) { unsafe $0 + segments[$1].rows.count }
   }
 
   var bytes: Int {
     // Safe: `init` initialised all segments.
-    (0..<Segments.count).reduce(0) {
+    (0..<VisitedSetSegments.count).reduce(0) {
       unsafe $0 + 8 * (Int(segments[$1].capacity) + segments[$1].keys.count)
         + segments[$1].rows.bytes
     }
@@ -107,10 +109,10 @@ final class ExactStateTable: VisitedStates, @unchecked Sendable {
   static var keyWords: Int { 0 }
   func keys(of segment: Int) -> [UInt64] { [] }
 
-  func forEachRow(of segment: Int, _ body: (Span<UInt32>) -> Void) {
-    // Safe: callers pass a segment index below `Segments.count`.
+  func forEachState(of segment: Int, _ body: (Span<UInt32>) -> Void) {
+    // Safe: callers pass a segment index below `VisitedSetSegments.count`.
     let rows = unsafe segments[segment].rows
-    for index in 0..<rows.count { rows.withRow(index, body) }
+    for index in 0..<rows.count { rows.withState(index, body) }
   }
   func insert(words: [UInt64], into segment: Int) -> Bool { false }
 
@@ -119,7 +121,7 @@ final class ExactStateTable: VisitedStates, @unchecked Sendable {
     let capacity = unsafe segment.pointee.capacity + segment.pointee.capacity * 2 / 5
     let slots = unsafe Segment.allocateSlots(capacity)
     for (index, key) in unsafe segment.pointee.keys.enumerated() {
-      var position = Segments.homePosition(key, Int(capacity))
+      var position = VisitedSetSegments.firstProbePosition(key, Int(capacity))
       while unsafe slots[position] != 0 {
         position += 1
         if position == Int(capacity) { position = 0 }

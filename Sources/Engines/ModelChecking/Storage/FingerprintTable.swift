@@ -38,21 +38,23 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
     /// Returns the line at which probing for a key starts.
     @inlinable
     @inline(__always)
-    func homeLine(of key: Key) -> Int { Segments.homePosition(key.word, lines) }
+    func firstCacheLineToProbe(of key: Key) -> Int {
+      VisitedSetSegments.firstProbePosition(key.word, lines)
+    }
 
     @inlinable
     @inline(__always)
-    func line(after line: Int) -> Int { line &+ 1 == lines ? 0 : line &+ 1 }
+    func nextCacheLine(after line: Int) -> Int { line &+ 1 == lines ? 0 : line &+ 1 }
 
     /// Returns 1 if a line contains the key, else 0. Compares all slots without branching.
     @inlinable
     @inline(__always)
-    func matches(_ key: Key, in line: Int) -> UInt64 {
+    func cacheLineContains(_ key: Key, in line: Int) -> UInt64 {
       // Safe: `line` is below `lines`.
       let slots = unsafe self.slots + line &* lineSlots
       var found: UInt64 = 0
       for slot in 0..<lineSlots {
-        let difference = unsafe slots[slot].difference(from: key)
+        let difference = unsafe slots[slot].differingBits(from: key)
         // Sets the top bit only if `difference` is 0.
         found |= (difference &- 1) & ~difference
       }
@@ -61,7 +63,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
 
     @inlinable
     @inline(__always)
-    func isFull(_ line: Int) -> Bool {
+    func isCacheLineFull(_ line: Int) -> Bool {
       // Safe: `line` is below `lines`. A line fills from its start, so test its last slot.
       unsafe slots[(line &+ 1) &* lineSlots &- 1] != .unused
     }
@@ -69,10 +71,10 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
     /// Stores a new key in the first free slot at or after a line.
     @inlinable
     @inline(__always)
-    func put(_ key: Key, from line: Int) {
+    func storeInFirstFreeSlot(_ key: Key, from line: Int) {
       var line = line
       // The loop ends, because the load is at most 3/4.
-      while isFull(line) { line = self.line(after: line) }
+      while isCacheLineFull(line) { line = self.nextCacheLine(after: line) }
       // Safe: this binary search for the first free slot stays within the cache line.
       var slot = unsafe slots + line &* lineSlots
       var half = lineSlots / 2
@@ -87,15 +89,15 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   @usableFromInline
   init(width: Int) {
     // Safe: `deinit` frees the memory.
-    unsafe segments = .allocate(capacity: Segments.count)
-    for index in 0..<Segments.count {
+    unsafe segments = .allocate(capacity: VisitedSetSegments.count)
+    for index in 0..<VisitedSetSegments.count {
       unsafe (segments + index).initialize(to: Segment(lines: 8))
     }
   }
 
   deinit {
     // Safe: the table owns the segments and their slots.
-    for index in 0..<Segments.count { unsafe segments[index].slots.deallocate() }
+    for index in 0..<VisitedSetSegments.count { unsafe segments[index].slots.deallocate() }
     unsafe segments.deallocate()
   }
 
@@ -107,31 +109,32 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
 
   @inlinable
   @inline(__always)
-  func firstProbe(_ key: Key) -> UInt64 {
-    // Safe: a segment index is always below `Segments.count`.
-    let segment = unsafe segments + Segments.index(key.word)
-    return unsafe segment.pointee.matches(key, in: segment.pointee.homeLine(of: key))
+  func isFoundByFirstProbe(_ key: Key) -> UInt64 {
+    // Safe: a segment index is always below `VisitedSetSegments.count`.
+    let segment = unsafe segments + VisitedSetSegments.segmentIndex(key.word)
+    return unsafe segment.pointee.cacheLineContains(
+      key, in: segment.pointee.firstCacheLineToProbe(of: key))
   }
 
   @inlinable
   @inline(__always)
-  func secondProbe(_ key: Key) -> UInt64 {
-    // Safe: a segment index is always below `Segments.count`.
-    let segment = unsafe segments + Segments.index(key.word)
-    let line = unsafe segment.pointee.homeLine(of: key)
-    let next = unsafe segment.pointee.line(after: line)
-    let isFull = unsafe segment.pointee.isFull(line)
-    return unsafe segment.pointee.matches(key, in: isFull ? next : line)
+  func isFoundBySecondProbe(_ key: Key) -> UInt64 {
+    // Safe: a segment index is always below `VisitedSetSegments.count`.
+    let segment = unsafe segments + VisitedSetSegments.segmentIndex(key.word)
+    let line = unsafe segment.pointee.firstCacheLineToProbe(of: key)
+    let next = unsafe segment.pointee.nextCacheLine(after: line)
+    let isFull = unsafe segment.pointee.isCacheLineFull(line)
+    return unsafe segment.pointee.cacheLineContains(key, in: isFull ? next : line)
   }
 
   @inlinable
   @inline(__always)
   func insert(_ key: Key, _ row: Span<UInt32>) -> Bool {
     // Safe: the segment index is in range, and only the owning worker inserts into the segment.
-    let segment = unsafe segments + Segments.index(key.word)
-    let line = unsafe segment.pointee.homeLine(of: key)
+    let segment = unsafe segments + VisitedSetSegments.segmentIndex(key.word)
+    let line = unsafe segment.pointee.firstCacheLineToProbe(of: key)
     if unsafe Self.contains(key, segment.pointee, from: line) { return false }
-    unsafe segment.pointee.put(key, from: line)
+    unsafe segment.pointee.storeInFirstFreeSlot(key, from: line)
     unsafe segment.pointee.used &+= 1
     if unsafe segment.pointee.used &* 4 > segment.pointee.capacity &* 3 {
       unsafe Self.grow(segment)
@@ -141,9 +144,9 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
 
   @usableFromInline
   func contains(_ key: Key, _ row: Span<UInt32>) -> Bool {
-    // Safe: a segment index is always below `Segments.count`.
-    let segment = unsafe segments[Segments.index(key.word)]
-    return Self.contains(key, segment, from: segment.homeLine(of: key))
+    // Safe: a segment index is always below `VisitedSetSegments.count`.
+    let segment = unsafe segments[VisitedSetSegments.segmentIndex(key.word)]
+    return Self.contains(key, segment, from: segment.firstCacheLineToProbe(of: key))
   }
 
   @inlinable
@@ -151,20 +154,20 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   static func contains(_ key: Key, _ segment: Segment, from line: Int) -> Bool {
     var line = line
     while true {
-      if segment.matches(key, in: line) == 1 { return true }
-      if !segment.isFull(line) { return false }
-      line = segment.line(after: line)
+      if segment.cacheLineContains(key, in: line) == 1 { return true }
+      if !segment.isCacheLineFull(line) { return false }
+      line = segment.nextCacheLine(after: line)
     }
   }
 
   @usableFromInline var count: Int {
     // Safe: `init` initialised all segments.
-    (0..<Segments.count).reduce(0) { unsafe $0 + segments[$1].used }
+    (0..<VisitedSetSegments.count).reduce(0) { unsafe $0 + segments[$1].used }
   }
 
   @usableFromInline var bytes: Int {
     // Safe: `init` initialised all segments.
-    (0..<Segments.count).reduce(0) { unsafe $0 + 64 * segments[$1].lines }
+    (0..<VisitedSetSegments.count).reduce(0) { unsafe $0 + 64 * segments[$1].lines }
   }
 
   @usableFromInline var fingerprintBits: Int? { 8 * MemoryLayout<Key>.size }
@@ -189,7 +192,8 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
     }
     return stride(from: 0, to: words.count, by: Self.keyWords).allSatisfy { position in
       let key = Key(words: words[position..<position + Self.keyWords])
-      return key != .unused && Segments.index(key.word) == segment && insert(key, none.span)
+      return key != .unused && VisitedSetSegments.segmentIndex(key.word) == segment
+        && insert(key, none.span)
     }
   }
 
@@ -202,7 +206,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
     new.used = old.used
     for slot in 0..<old.capacity {
       let key = unsafe old.slots[slot]
-      if key != .unused { new.put(key, from: new.homeLine(of: key)) }
+      if key != .unused { new.storeInFirstFreeSlot(key, from: new.firstCacheLineToProbe(of: key)) }
     }
     unsafe old.slots.deallocate()
     unsafe segment.pointee = new
@@ -211,17 +215,19 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
 
 /// The division of a visited table into segments, by the top 6 bits of the fingerprint.
 @usableFromInline
-enum Segments {
+enum VisitedSetSegments {
   @usableFromInline static var count: Int { 64 }
 
   @inlinable
   @inline(__always)
-  static func index(_ fingerprint: UInt64) -> Int { Int(truncatingIfNeeded: fingerprint >> 58) }
+  static func segmentIndex(_ fingerprint: UInt64) -> Int {
+    Int(truncatingIfNeeded: fingerprint >> 58)
+  }
 
   /// Maps a fingerprint to `0..<capacity`, using the bits below the segment index.
   @inlinable
   @inline(__always)
-  static func homePosition(_ fingerprint: UInt64, _ capacity: Int) -> Int {
+  static func firstProbePosition(_ fingerprint: UInt64, _ capacity: Int) -> Int {
     let capacity = UInt64(truncatingIfNeeded: capacity)
     return Int(truncatingIfNeeded: (fingerprint << 6).multipliedFullWidth(by: capacity).high)
   }

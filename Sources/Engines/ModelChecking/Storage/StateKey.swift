@@ -12,7 +12,7 @@ protocol StateKey: BitwiseCopyable, Comparable, Sendable {
   /// The 64 bits that select the key's segment and slot.
   var word: UInt64 { get }
   /// Returns 0 exactly if the keys are equal, without branching.
-  func difference(from other: Self) -> UInt64
+  func differingBits(from other: Self) -> UInt64
   /// The key as 64-bit words, most significant first.
   var words: [UInt64] { get }
   /// The inverse of ``words``.
@@ -34,7 +34,7 @@ extension UInt64: StateKey {
   @inlinable var word: UInt64 { self }
   @inlinable
   @inline(__always)
-  func difference(from other: UInt64) -> UInt64 { self ^ other }
+  func differingBits(from other: UInt64) -> UInt64 { self ^ other }
 
   @usableFromInline var words: [UInt64] { [self] }
   @usableFromInline
@@ -56,7 +56,7 @@ extension Fingerprint128: StateKey {
   @inlinable var word: UInt64 { low }
   @inlinable
   @inline(__always)
-  func difference(from other: Fingerprint128) -> UInt64 { high ^ other.high | low ^ other.low }
+  func differingBits(from other: Fingerprint128) -> UInt64 { high ^ other.high | low ^ other.low }
 
   @usableFromInline var words: [UInt64] { [high, low] }
   @usableFromInline

@@ -13,9 +13,9 @@ protocol VisitedStates: AnyObject, Sendable {
 
   /// Returns 1 if the first probe finds the key, else 0. It has no branches, so the cache misses of
   /// consecutive calls overlap.
-  func firstProbe(_ key: Key) -> UInt64
+  func isFoundByFirstProbe(_ key: Key) -> UInt64
   /// Returns 1 if the second probe finds the key, else 0.
-  func secondProbe(_ key: Key) -> UInt64
+  func isFoundBySecondProbe(_ key: Key) -> UInt64
   /// Inserts a state, and returns whether it is new.
   func insert(_ key: Key, _ row: Span<UInt32>) -> Bool
   func contains(_ key: Key, _ row: Span<UInt32>) -> Bool
@@ -30,7 +30,7 @@ protocol VisitedStates: AnyObject, Sendable {
   func insert(words: [UInt64], into segment: Int) -> Bool
 
   /// Calls `body` with each state of a segment. Does nothing if the set stores only fingerprints.
-  func forEachRow(of segment: Int, _ body: (Span<UInt32>) -> Void)
+  func forEachState(of segment: Int, _ body: (Span<UInt32>) -> Void)
 
   var count: Int { get }
   /// The memory used by the set.
@@ -41,5 +41,5 @@ protocol VisitedStates: AnyObject, Sendable {
 
 extension VisitedStates {
   @usableFromInline
-  func forEachRow(of segment: Int, _ body: (Span<UInt32>) -> Void) {}
+  func forEachState(of segment: Int, _ body: (Span<UInt32>) -> Void) {}
 }

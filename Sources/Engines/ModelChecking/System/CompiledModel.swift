@@ -11,10 +11,10 @@ public protocol CompiledModel: TransitionSystem {
   var networkName: String? { get }
 
   /// Describes a state. Every state must list the same variables in the same order.
-  func variables(of row: Span<UInt32>) -> [ModelVariable]
+  func describeVariables(of row: Span<UInt32>) -> [ModelVariable]
 
   /// Describes the changes between two states. By default, lists the variables that differ.
-  func changes(from row: Span<UInt32>, to next: Span<UInt32>) -> [ModelVariable]
+  func changedVariables(from row: Span<UInt32>, to next: Span<UInt32>) -> [ModelVariable]
 
   /// Describes a step. By default, returns the action's name.
   mutating func describeStep(action: Int, from row: Span<UInt32>, to next: Span<UInt32>) -> String
@@ -91,8 +91,8 @@ extension CompiledModel {
 
   public var networkName: String? { nil }
 
-  public func changes(from row: Span<UInt32>, to next: Span<UInt32>) -> [ModelVariable] {
-    zip(variables(of: row), variables(of: next)).filter { $0 != $1 }.map(\.1)
+  public func changedVariables(from row: Span<UInt32>, to next: Span<UInt32>) -> [ModelVariable] {
+    zip(describeVariables(of: row), describeVariables(of: next)).filter { $0 != $1 }.map(\.1)
   }
 
   public mutating func describeStep(
@@ -108,6 +108,6 @@ extension CompiledModel {
   public var temporalProperties: [TemporalProperty] { properties.compactMap(\.asTemporalProperty) }
 
   public mutating func describe(_ row: Span<UInt32>) -> String {
-    variables(of: row).map { "\($0.name) = \($0.value)" }.joined(separator: ", ")
+    describeVariables(of: row).map { "\($0.name) = \($0.value)" }.joined(separator: ", ")
   }
 }

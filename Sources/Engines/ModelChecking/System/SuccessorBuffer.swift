@@ -9,13 +9,13 @@ public struct SuccessorBuffer: ~Copyable {
   /// The number of steps emitted since the buffer was cleared.
   @inlinable public var count: Int { emittedCount }
   @usableFromInline var emittedCount = 0
-  /// Whether the system reported an error in a state, see ``fail()``.
+  /// Whether the system reported an error in a state, see ``reportFailure()``.
   public internal(set) var hasFailed = false
 
   @usableFromInline var capacity: Int
   /// Holds `capacity` rows of `width` words.
   @usableFromInline var rows: UnsafeMutablePointer<UInt32>
-  /// The `ParentLink` of each row.
+  /// The `PackedParentPointer` of each row.
   @usableFromInline var links: UnsafeMutablePointer<UInt64>
   @usableFromInline var actions: UnsafeMutablePointer<UInt32>
   @usableFromInline var pulses: UnsafeMutablePointer<UInt64>
@@ -62,7 +62,7 @@ public struct SuccessorBuffer: ~Copyable {
     for index in 0..<width { unsafe target[index] = row[unchecked: index] }
     var draft = unsafe MutableSpan(_unsafeStart: target, count: width)
     change(&draft)
-    commitStep(action, pulses)
+    appendStepMetadata(action, pulses)
   }
 
   /// Emits `row` as a successor or an initial state.
@@ -88,11 +88,11 @@ public struct SuccessorBuffer: ~Copyable {
   }
 
   /// Reports an error in the state being expanded, such as an undefined expression.
-  public mutating func fail() { hasFailed = true }
+  public mutating func reportFailure() { hasFailed = true }
 
   @inlinable
   @inline(__always)
-  mutating func commitStep(_ action: Int, _ pulses: UInt64) {
+  mutating func appendStepMetadata(_ action: Int, _ pulses: UInt64) {
     // Safe: `emit` has made room for this entry.
     unsafe links[emittedCount] = linkBase &+ UInt64(truncatingIfNeeded: emittedCount)
     unsafe actions[emittedCount] = UInt32(truncatingIfNeeded: action)
@@ -113,7 +113,7 @@ public struct SuccessorBuffer: ~Copyable {
 
   /// Overwrites an earlier step with the row, parent link and action at `index`.
   @inline(__always)
-  mutating func move(_ index: Int, to position: Int) {
+  mutating func moveSuccessor(_ index: Int, to position: Int) {
     assert(
       position <= index && index < emittedCount, "step \(index) to \(position) of \(emittedCount)")
     // Safe: callers pass indices below `count`.
@@ -127,49 +127,49 @@ public struct SuccessorBuffer: ~Copyable {
   @inline(__always)
   mutating func setParent(_ stateID: UInt64) {
     hasFailed = false
-    linkBase = (stateID << ParentLink.ordinalBits) &- UInt64(truncatingIfNeeded: count)
+    linkBase = (stateID << PackedParentPointer.ordinalBits) &- UInt64(truncatingIfNeeded: count)
   }
 
   @inlinable
   @inline(__always)
-  func withRow<R>(_ index: Int, _ body: (Span<UInt32>) -> R) -> R {
+  func withState<R>(_ index: Int, _ body: (Span<UInt32>) -> R) -> R {
     precondition(index < count, "step \(index) of \(count)")
     // Safe: the row is within the block, which lives as long as the call.
     return unsafe body(Span(_unsafeStart: rows + index &* width, count: width))
   }
 
   /// Calls `body` with all emitted rows as one contiguous span.
-  func withRows<R>(_ body: (Span<UInt32>) -> R) -> R {
+  func withAllStates<R>(_ body: (Span<UInt32>) -> R) -> R {
     // Safe: the rows are within the block, which lives as long as the call.
     unsafe body(Span(_unsafeStart: rows, count: count * width))
   }
 
-  func withLinks<R>(_ body: (Span<UInt64>) -> R) -> R {
+  func withParentPointers<R>(_ body: (Span<UInt64>) -> R) -> R {
     // Safe: the first `count` links are initialised, and the span does not outlive the call.
     unsafe body(Span(_unsafeStart: links, count: count))
   }
 
   /// Returns the target state of the step at `index`.
-  public func row(_ index: Int) -> [UInt32] {
-    withRow(index) { row in row.indices.map { row[$0] } }
+  public func successorState(_ index: Int) -> [UInt32] {
+    withState(index) { row in row.indices.map { row[$0] } }
   }
 
   /// Returns the action index of a step.
-  public func action(_ index: Int) -> Int {
+  public func actionIndex(_ index: Int) -> Int {
     precondition(index < count, "step \(index) of \(count)")
     // Safe: the precondition checked the index.
     return unsafe Int(actions[index])
   }
 
   /// Returns the propositions true of a step itself, as a bit set.
-  public func pulses(_ index: Int) -> UInt64 {
+  public func stepPropositions(_ index: Int) -> UInt64 {
     precondition(index < count, "step \(index) of \(count)")
     // Safe: the precondition checked the index.
     return unsafe pulses[index]
   }
 
   @inline(__always)
-  func rowEquals(_ index: Int, _ other: Span<UInt32>) -> Bool {
+  func successorEquals(_ index: Int, _ other: Span<UInt32>) -> Bool {
     if other.count != width { return false }
     // Safe: callers pass an index below `count`, and both rows have `width` words.
     let row = unsafe rows + index &* width
@@ -204,14 +204,14 @@ public struct SuccessorBuffer: ~Copyable {
 
 /// Packs the ID of a state's parent, and the state's index among that parent's successors.
 @usableFromInline
-enum ParentLink {
+enum PackedParentPointer {
   /// The number of low bits that hold the successor index.
   @usableFromInline static var ordinalBits: UInt64 { 24 }
   /// The parent ID of an initial state.
   @usableFromInline static var root: UInt64 { 1 << 40 - 1 }
 
   @usableFromInline
-  static func parent(_ link: UInt64) -> UInt64 { link >> ordinalBits }
+  static func parentStateID(_ link: UInt64) -> UInt64 { link >> ordinalBits }
   @usableFromInline
-  static func ordinal(_ link: UInt64) -> Int { Int(link & (1 << ordinalBits - 1)) }
+  static func successorIndex(_ link: UInt64) -> Int { Int(link & (1 << ordinalBits - 1)) }
 }

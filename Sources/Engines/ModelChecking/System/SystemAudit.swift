@@ -19,13 +19,13 @@ public struct SystemAudit: Sendable {
     var system = system
     var buffer = SuccessorBuffer(width: system.width)
     system.appendInitialStates(to: &buffer)
-    var waiting = (0..<buffer.count).map { buffer.row($0) }
+    var waiting = (0..<buffer.count).map { buffer.successorState($0) }
     let independence = system.independence
     let seen = ExactStateTable(width: system.width)
     while let row = waiting.popLast(), states < limit, violations.count < 10 {
       guard seen.insert(system.fingerprint(of: row.span), row.span) else { continue }
       states += 1
-      let steps = Self.steps(of: row, &system)
+      let steps = Self.outgoingSteps(of: row, &system)
       waiting += steps.map(\.row)
       checkState(row, steps, &system)
       checkFairness(row, steps, &system)
@@ -34,13 +34,15 @@ public struct SystemAudit: Sendable {
     }
   }
 
-  private static func steps<System: TransitionSystem>(
+  private static func outgoingSteps<System: TransitionSystem>(
     of row: [UInt32], _ system: inout System
   ) -> [Step] {
     var buffer = SuccessorBuffer(width: system.width)
     system.appendSuccessors(of: row.span, to: &buffer)
     return (0..<buffer.count).map {
-      Step(action: buffer.action($0), row: buffer.row($0), pulses: buffer.pulses($0))
+      Step(
+        action: buffer.actionIndex($0), row: buffer.successorState($0),
+        pulses: buffer.stepPropositions($0))
     }
   }
 
@@ -50,14 +52,17 @@ public struct SystemAudit: Sendable {
     let letter = system.truePropositions(in: row.span)
     let known: UInt64 =
       system.propositions.count >= 64 ? ~0 : 1 << UInt64(system.propositions.count) - 1
-    expect(
-      Self.steps(of: row, &system) == steps, "the successors are not deterministic", row, &system)
-    expect(letter & system.pulses == 0, "a state sets a step proposition", row, &system)
-    expect(letter & ~known == 0, "a state sets an undeclared proposition", row, &system)
-    expect(
+    recordViolationUnless(
+      Self.outgoingSteps(of: row, &system) == steps, "the successors are not deterministic", row,
+      &system)
+    recordViolationUnless(
+      letter & system.pulses == 0, "a state sets a step proposition", row, &system)
+    recordViolationUnless(
+      letter & ~known == 0, "a state sets an undeclared proposition", row, &system)
+    recordViolationUnless(
       steps.allSatisfy { $0.pulses & ~(system.pulses & known) == 0 },
       "a step sets an undeclared step proposition", row, &system)
-    expect(
+    recordViolationUnless(
       steps.allSatisfy { system.actions.indices.contains($0.action) },
       "a step has an undeclared action", row, &system)
   }
@@ -71,9 +76,11 @@ public struct SystemAudit: Sendable {
       taken |= system.fairActions(takenBy: step.action, from: row.span, to: step.row.span)
     }
     let enabled = system.fairActions(enabledIn: row.span, taken: taken)
-    expect(taken & ~enabled == 0, "a step takes a disabled fair action", row, &system)
+    recordViolationUnless(
+      taken & ~enabled == 0, "a step takes a disabled fair action", row, &system)
     let known: UInt64 = system.fairness.count >= 64 ? ~0 : 1 << UInt64(system.fairness.count) - 1
-    expect(enabled & ~known == 0, "an undeclared fair action is enabled", row, &system)
+    recordViolationUnless(
+      enabled & ~known == 0, "an undeclared fair action is enabled", row, &system)
   }
 
   private mutating func checkIndependence<System: TransitionSystem>(
@@ -84,26 +91,30 @@ public struct SystemAudit: Sendable {
       let name = system.actions[first.action]
       let changed = letter ^ system.truePropositions(in: first.row.span) | first.pulses
       let unlisted = changed & ~independence.changes[first.action]
-      expect(unlisted == 0, "\(name) changes an unlisted proposition", row, &system)
-      let after = Self.steps(of: first.row, &system)
+      recordViolationUnless(unlisted == 0, "\(name) changes an unlisted proposition", row, &system)
+      let after = Self.outgoingSteps(of: first.row, &system)
       for later in after
       where !steps.contains(where: { $0.action == later.action })
         && !independence.enablers[later.action].contains(first.action)
       {
-        expect(false, "\(name) enables \(system.actions[later.action])", row, &system)
+        recordViolationUnless(
+          false, "\(name) enables \(system.actions[later.action])", row, &system)
       }
       for other in system.actions.indices
       where !independence.dependent[first.action].contains(other)
         && steps.contains(where: { $0.action == other })
       {
         let ends = after.filter { $0.action == other }.map(\.row)
-        expect(!ends.isEmpty, "\(name) disables \(system.actions[other])", row, &system)
+        recordViolationUnless(
+          !ends.isEmpty, "\(name) disables \(system.actions[other])", row, &system)
         // Independent actions must reach the same states in the opposite order.
         let others = steps.filter { $0.action == other }.flatMap { second in
-          Self.steps(of: second.row, &system).filter { $0.action == first.action }.map(\.row)
+          Self.outgoingSteps(of: second.row, &system).filter { $0.action == first.action }.map(
+            \.row)
         }
         let commute = ends.allSatisfy(others.contains)
-        expect(commute, "\(name) and \(system.actions[other]) do not commute", row, &system)
+        recordViolationUnless(
+          commute, "\(name) and \(system.actions[other]) do not commute", row, &system)
       }
     }
   }
@@ -113,13 +124,13 @@ public struct SystemAudit: Sendable {
     _ row: [UInt32], _ steps: [Step], _ system: inout System
   ) {
     let canonical = system.canonicalised(row)
-    expect(
+    recordViolationUnless(
       system.canonicalised(canonical) == canonical, "canonicalise is not idempotent", row,
       &system)
-    expect(
+    recordViolationUnless(
       system.truePropositions(in: canonical.span) == system.truePropositions(in: row.span),
       "canonicalise changes the propositions", row, &system)
-    let others = Self.steps(of: canonical, &system)
+    let others = Self.outgoingSteps(of: canonical, &system)
     func canonicalTargets(_ steps: [Step]) -> [(row: [UInt32], pulses: UInt64)] {
       steps.map { (system.canonicalised($0.row), $0.pulses) }
     }
@@ -129,10 +140,10 @@ public struct SystemAudit: Sendable {
       && mine.allSatisfy { step in
         mine.count { $0 == step } == theirs.count { $0 == step }
       }
-    expect(isSame, "canonicalise changes the successors", row, &system)
+    recordViolationUnless(isSame, "canonicalise changes the successors", row, &system)
   }
 
-  private mutating func expect<System: TransitionSystem>(
+  private mutating func recordViolationUnless<System: TransitionSystem>(
     _ condition: Bool, _ text: String, _ row: [UInt32], _ system: inout System
   ) {
     if !condition, violations.count < 10 {

@@ -78,7 +78,7 @@ public protocol TransitionSystem: Sendable {
   ///   - row: The corresponding state of this system.
   /// - Returns: The successor index of each single step, by default `[ordinal]`; nil if the step
   ///   cannot be replayed.
-  mutating func singleSteps(
+  mutating func splitIntoSingleSteps(
     ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>
   ) -> [Int]?
 
@@ -154,7 +154,7 @@ extension TransitionSystem {
     return row
   }
 
-  public mutating func singleSteps(
+  public mutating func splitIntoSingleSteps(
     ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>
   ) -> [Int]? { [ordinal] }
 

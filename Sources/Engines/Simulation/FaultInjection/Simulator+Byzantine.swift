@@ -29,20 +29,20 @@ extension Simulator {
         // Safe: the message was just inserted into the slab.
         unsafe slab.base[Int(number)].forgeryID = tally.internBehaviours(behaviours)
         for receiver in receivers {
-          tally.count(behaviours)
-          countSentCopies(of: number, copies: 1)
+          tally.countAttemptedFault(behaviours)
+          countSentMessages(of: number, copies: 1)
           transmitOnSlowPath(number, from: host, to: receiver, late: delay)
         }
-        freeIfUnreferenced(number)
+        freeMessageIfUnreferenced(number)
       case .withheld(let nodes, let behaviours):
         for node in nodes {
-          tally.count(behaviours)
-          if isCorrect(node) { tally.countEffective(behaviours) }
+          tally.countAttemptedFault(behaviours)
+          if isCorrect(node) { tally.countEffectiveFault(behaviours) }
         }
       case .tampered(let behaviours):
-        tally.count(behaviours)
-        tally.countEffective(behaviours)
-      case .noEffect(let behaviours): tally.count(behaviours, isInjected: false)
+        tally.countAttemptedFault(behaviours)
+        tally.countEffectiveFault(behaviours)
+      case .noEffect(let behaviours): tally.countAttemptedFault(behaviours, isInjected: false)
       }
     }
   }
@@ -52,7 +52,7 @@ extension Simulator {
   mutating func countDuplicatedForgery(of number: UInt32) {
     // Safe: the message is in the slab.
     let mark = unsafe slab.base[Int(number)].forgeryID
-    if mark > 0 { tally.count(tally.behaviourSets[Int(mark) - 1]) }
+    if mark > 0 { tally.countAttemptedFault(tally.behaviourSets[Int(mark) - 1]) }
   }
 
   /// Counts a delivered forgery as an effective fault if its receiver is correct.
@@ -60,7 +60,9 @@ extension Simulator {
   @inline(never)
   mutating func countDeliveredForgery(_ mark: UInt16, at host: Int) {
     // Safe: the host index is in bounds.
-    if unsafe hosts[host].isCorrect { tally.countEffective(tally.behaviourSets[Int(mark) - 1]) }
+    if unsafe hosts[host].isCorrect {
+      tally.countEffectiveFault(tally.behaviourSets[Int(mark) - 1])
+    }
   }
 
   /// Returns the names of the behaviours that forged a message; nil for a genuine message.
@@ -86,7 +88,7 @@ extension RunCounters {
   }
 
   /// Counts one attempted fault for each Byzantine behaviour in the set.
-  mutating func count(_ behaviours: BehaviourSet, isInjected: Bool = true) {
+  mutating func countAttemptedFault(_ behaviours: BehaviourSet, isInjected: Bool = true) {
     for number in behaviours.numbers {
       byBehaviour[number].requested += 1
       if isInjected { byBehaviour[number].injected += 1 }
@@ -94,7 +96,7 @@ extension RunCounters {
   }
 
   /// Counts one fault that had an effect, for each Byzantine behaviour in the set.
-  mutating func countEffective(_ behaviours: BehaviourSet) {
+  mutating func countEffectiveFault(_ behaviours: BehaviourSet) {
     for number in behaviours.numbers { byBehaviour[number].effective += 1 }
   }
 }

@@ -9,7 +9,7 @@ extension Simulator {
   /// Schedules the start of every node, the first requests and the planned faults.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func scheduleInitialEvents() {
-    for host in 0..<hostCount { schedule(.start, host, at: .zero) }
+    for host in 0..<hostCount { scheduleFault(.start, host, at: .zero) }
     let faults = plan.faults
     tally[.twin].requested = UInt64(faults.twins.count)
     tally[.twin].injected = UInt64(faults.twins.count)
@@ -18,17 +18,17 @@ extension Simulator {
     for (position, crash) in faults.crashes.enumerated() {
       tally[.crash].requested += 1
       if crash.restart != .never { tally[.restart].requested += 1 }
-      schedule(.crash, position, at: crash.at)
+      scheduleFault(.crash, position, at: crash.at)
     }
     for (position, pause) in faults.pauses.enumerated() {
       tally[.pause].requested += 1
-      schedule(.pause, position, at: pause.at)
+      scheduleFault(.pause, position, at: pause.at)
     }
     for (position, partition) in faults.partitions.enumerated() {
       tally[.partition].requested += 1
-      schedule(.beginPartition, position, at: partition.from)
+      scheduleFault(.beginPartition, position, at: partition.from)
     }
-    if let time = livenessPhaseStart { schedule(.beginLivenessPhase, 0, at: time) }
+    if let time = livenessPhaseStart { scheduleFault(.beginLivenessPhase, 0, at: time) }
     for load in plan.loads {
       // Each load of a client gets its own random stream, numbered in the bits above the node ID.
       let earlier = loads.count { $0.plan.node == load.node }
@@ -44,15 +44,15 @@ extension Simulator {
   }
 
   /// Schedules a planned fault. A time in the past means now.
-  private mutating func schedule(_ action: FaultAction, _ slot: Int, at time: Ticks) {
-    enqueue(
+  private mutating func scheduleFault(_ action: FaultAction, _ slot: Int, at time: Ticks) {
+    enqueueEvent(
       .fault, at: max(time.microseconds, now), slot: UInt32(slot), to: 0,
       from: UInt16(action.rawValue))
   }
 
   private mutating func enqueueRequest(_ index: Int, at time: UInt64) {
     loads[index].scheduledCount += 1
-    enqueue(
+    enqueueEvent(
       .client, at: time, slot: UInt32(index), to: loads[index].plan.node.index, from: 0)
   }
 
@@ -61,7 +61,7 @@ extension Simulator {
   mutating func scheduleNextRequest(_ entry: EventQueue.Entry) {
     let (index, host) = (Int(entry.slot), Int(entry.to))
     // Safe: the host index is in bounds.
-    if unsafe hosts[host].isCorrect { meter.recordDueRequest(at: entry.time, host: host) }
+    if unsafe hosts[host].isCorrect { meter.recordOpenLoopArrival(at: entry.time, host: host) }
     if meter.nodes[host].unreported.count + meter.missed.count > InputQueue.limit {
       stopAtMemoryLimit()
     }
@@ -88,9 +88,9 @@ extension Simulator {
     case .restart:
       // Safe: the host index is in bounds.
       unsafe hosts[slot].crashes -= 1
-      if unsafe hosts[slot].crashes == 0 { restart(slot) }
-    case .pause: pause(plan.faults.pauses[slot])
-    case .resume: resume(slot)
+      if unsafe hosts[slot].crashes == 0 { restartNode(slot) }
+    case .pause: pauseNode(plan.faults.pauses[slot])
+    case .resume: resumeNode(slot)
     case .beginPartition: beginPartition(slot)
     case .endPartition: endPartition(slot)
     case .beginLivenessPhase: beginLivenessPhase()
@@ -102,7 +102,7 @@ extension Simulator {
   @inline(never)
   mutating func localTime(of host: Int) -> Ticks {
     // Safe: the host index is in bounds.
-    Ticks(clocks[unsafe Int(hosts[host].identity.index)]?.read(at: now) ?? now)
+    Ticks(clocks[unsafe Int(hosts[host].identity.index)]?.readLocalTime(at: now) ?? now)
   }
 
   /// Returns the true time at which a timer fires, allowing for the node's clock drift.
@@ -116,16 +116,16 @@ extension Simulator {
   }
 
   /// Records a fault in the trace.
-  mutating func record(
+  mutating func recordFaultEvent(
     _ action: FaultAction, host: Int?, length: UInt32 = 0, payload: UInt64 = 0
   ) {
-    recorder.record(
+    recorder.recordEvent(
       time: now, class: .fault, label: action.rawValue, to: UInt16(host ?? 0), from: 0, view: 0,
       length: length, slot: 0, payload: payload)
     if action == .crash || action == .pause || action == .beginPartition {
       meter.series[at: now].faults += 1
     }
-    if isCaptured { capture(fault: action, host: host, length: length, payload: payload) }
+    if isCaptured { addToTrace(fault: action, host: host, length: length, payload: payload) }
   }
 
   /// Starts a node. If the node is paused, its `start` input is queued.
@@ -134,38 +134,39 @@ extension Simulator {
     unsafe hosts[host].blockedBy = hosts[host].pauses > 0 ? .paused : []
     unsafe hosts[host].incarnation += 1
     meter.countMissedRequests(host: host, now: now)
-    dispatchNotInlined(
+    handleOrQueueInput(
       EventQueue.Entry(
-        time: now, order: EventClass.fault.order(lastSequenceNumber), slot: 0, to: UInt16(host),
+        time: now, order: EventClass.fault.tieBreakKey(lastSequenceNumber), slot: 0,
+        to: UInt16(host),
         from: 0))
   }
 
   /// Delivers the `start` input, with the records recovered from the node's stores.
   @usableFromInline
-  mutating func deliverStart(_ entry: EventQueue.Entry) {
+  mutating func deliverStartInput(_ entry: EventQueue.Entry) {
     let host = Int(entry.to)
     for store in stores[host].indices where !stores[host][store].faultSources.isEmpty {
       stores[host][store].applyBitRot(&tally)
     }
     let writes = stores[host].flatMap(\.durable).sorted { $0.ticket < $1.ticket }
     var fingerprints = FingerprintAccumulator()
-    for write in writes { fingerprints.absorb(write.fingerprint) }
-    record(
+    for write in writes { fingerprints.combine(write.fingerprint) }
+    recordFaultEvent(
       .start, host: host, length: UInt32(clamping: writes.count),
       payload: writes.isEmpty ? 0 : fingerprints.value.high)
     let records = writes.map(\.record)
     // Safe: the host index is in bounds. Only a restart can recover records.
-    if unsafe hosts[host].incarnation > 1 { observeRecoveredRecords(records, host) }
-    runStepNotInlined(host, .start(durable: records), due: entry.time)
+    if unsafe hosts[host].incarnation > 1 { emitRecoveryFacts(records, host) }
+    runNodeStepNotInlined(host, .start(durable: records), due: entry.time)
   }
 
   /// Emits the facts about the records that a correct node has recovered.
   @_semantics("optimize.sil.specialize.generic.never")
-  mutating func observeRecoveredRecords(_ records: [N.S.Record], _ host: Int) {
+  mutating func emitRecoveryFacts(_ records: [N.S.Record], _ host: Int) {
     // Safe: the host index is in bounds. Skip Byzantine nodes, including Twins copies.
     guard unsafe hosts[host].isCorrect, host < cluster.members.count else { return }
     for fact in N.S.facts(recoveredBy: NodeID(host), records) {
-      observe(fact, .latch, host, due: now, step: recorder.events)
+      passFactToMonitors(fact, .latch, host, due: now, step: recorder.events)
     }
   }
 
@@ -178,18 +179,18 @@ extension Simulator {
     crashNode(Int(crash.node.index))
     if crash.every == .never {
       if crash.restart != .never {
-        schedule(.restart, Int(crash.node.index), at: crash.restart)
+        scheduleFault(.restart, Int(crash.node.index), at: crash.restart)
       }
       return
     }
     if crash.restart != .never {
-      schedule(.restart, Int(crash.node.index), at: Ticks(now) + (crash.restart - crash.at))
+      scheduleFault(.restart, Int(crash.node.index), at: Ticks(now) + (crash.restart - crash.at))
     }
     let next = Ticks(now) + crash.every
     guard next <= plan.duration else { return }
     tally[.crash].requested += 1
     if crash.restart != .never { tally[.restart].requested += 1 }
-    schedule(.crash, position, at: next)
+    scheduleFault(.crash, position, at: next)
   }
 
   /// Crashes a node. Only its durable records survive.
@@ -197,7 +198,7 @@ extension Simulator {
   mutating func crashNode(_ host: Int) {
     // Safe: the host index is in bounds.
     let wasUp = unsafe !hosts[host].blockedBy.contains(.down)
-    record(.crash, host: host)
+    recordFaultEvent(.crash, host: host)
     guard wasUp else { return }
     tally[.crash].injected += 1
     tally[.crash].effective += 1
@@ -205,7 +206,7 @@ extension Simulator {
     unsafe hosts[host].busyCores = 0
     timers.removeAll(host: host)
     interruptTransfers(crashed: host)
-    meter.clearSaturation(host: host, now: now)
+    meter.endResourceSaturation(host: host, now: now)
     for store in stores[host].indices { stores[host][store].crash(at: now, &tally) }
     while let entry = unsafe hosts[host].inputQueue.popFirst() { discardInput(entry) }
     unsafe nodes[host] = cluster.members[Int(hosts[host].identity.index)].node
@@ -213,7 +214,7 @@ extension Simulator {
     unsafe hosts[host].incarnation += 1
   }
 
-  mutating func restart(_ host: Int) {
+  mutating func restartNode(_ host: Int) {
     // Safe: the host index is in bounds.
     guard unsafe hosts[host].blockedBy.contains(.down) else { return }
     tally[.restart].injected += 1
@@ -222,9 +223,9 @@ extension Simulator {
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func pause(_ pause: Pause) {
+  private mutating func pauseNode(_ pause: Pause) {
     let host = Int(pause.node.index)
-    record(.pause, host: host)
+    recordFaultEvent(.pause, host: host)
     tally[.pause].injected += 1
     // Safe: the host index is in bounds.
     if unsafe hosts[host].pauses == 0 {
@@ -233,26 +234,26 @@ extension Simulator {
       unsafe hosts[host].blockedBy.insert(.paused)
     }
     unsafe hosts[host].pauses += 1
-    if pause.until != .never { schedule(.resume, host, at: pause.until) }
+    if pause.until != .never { scheduleFault(.resume, host, at: pause.until) }
   }
 
-  mutating func resume(_ host: Int) {
-    record(.resume, host: host)
+  mutating func resumeNode(_ host: Int) {
+    recordFaultEvent(.resume, host: host)
     // Safe: the host index is in bounds. Every resume follows a pause, so the count is positive.
     unsafe hosts[host].pauses -= 1
     guard unsafe hosts[host].pauses == 0 else { return }
     unsafe hosts[host].blockedBy.remove(.paused)
-    if unsafe hosts[host].busyCores > 0 { markPauseEffective(host) }
+    if unsafe hosts[host].busyCores > 0 { recordPauseHadEffect(host) }
     unsafe hosts[host].totalPausedTime += now - hosts[host].pausedSince
     let parked = unsafe hosts[host].pausedCompletions
     unsafe hosts[host].pausedCompletions = []
-    for entry in parked { postponeCompletion(entry) }
+    for entry in parked { postponeStepCompletion(entry) }
     drainInputQueue(host)
   }
 
   /// Counts a pause as effective the first time that it delays an input or a step.
   @usableFromInline
-  mutating func markPauseEffective(_ host: Int) {
+  mutating func recordPauseHadEffect(_ host: Int) {
     // Safe: the host index is in bounds.
     if unsafe hosts[host].pauseHadEffect { return }
     unsafe hosts[host].pauseHadEffect = true
@@ -262,37 +263,37 @@ extension Simulator {
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func beginPartition(_ position: Int) {
     let partition = plan.faults.partitions[position]
-    record(.beginPartition, host: nil)
+    recordFaultEvent(.beginPartition, host: nil)
     tally[.partition].injected += 1
     network.setPartition(partition, isActive: true)
     partitionsWithoutDrops.append(position)
     interruptTransfers(crashed: nil)
     switch partition.shape {
     case .symmetric, .oneWay:
-      if partition.until != .never { schedule(.endPartition, position, at: partition.until) }
+      if partition.until != .never { scheduleFault(.endPartition, position, at: partition.until) }
     case .flapping(let closed, _):
       let end = min(Ticks(now) + closed, partition.until)
-      if end != .never { schedule(.endPartition, position, at: end) }
+      if end != .never { scheduleFault(.endPartition, position, at: end) }
     }
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func endPartition(_ position: Int) {
     let partition = plan.faults.partitions[position]
-    record(.endPartition, host: nil)
+    recordFaultEvent(.endPartition, host: nil)
     network.setPartition(partition, isActive: false)
     partitionsWithoutDrops.removeAll { $0 == position }
     guard case .flapping(_, let open) = partition.shape else { return }
     let again = Ticks(now) + open
     if again < partition.until {
       tally[.partition].requested += 1
-      schedule(.beginPartition, position, at: again)
+      scheduleFault(.beginPartition, position, at: again)
     }
   }
 
   /// Counts a partition as effective when it drops its first message.
   @_semantics("optimize.sil.specialize.generic.never")
-  mutating func markPartitionEffective(from sender: NodeID, to receiver: NodeID) {
+  mutating func recordPartitionHadEffect(from sender: NodeID, to receiver: NodeID) {
     let partitions = plan.faults.partitions
     let before = partitionsWithoutDrops.count
     partitionsWithoutDrops.removeAll { partitions[$0].blocks(from: sender, to: receiver) }

@@ -10,7 +10,7 @@ extension Simulator {
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func beginLivenessPhase() {
     guard let phase = plan.livenessPhase else { return }
-    record(.beginLivenessPhase, host: nil)
+    recordFaultEvent(.beginLivenessPhase, host: nil)
     isInLivenessPhase = true
     livenessPhaseStart = Ticks(now)
     for node in phase.nodes {
@@ -18,10 +18,10 @@ extension Simulator {
       // Safe: the node IDs were validated in `init`, so the index is in bounds.
       if unsafe hosts[host].pauses > 0 {
         unsafe hosts[host].pauses = 1
-        resume(host)
+        resumeNode(host)
       }
       if unsafe hosts[host].blockedBy.contains(.down) { tally[.restart].requested += 1 }
-      restart(host)
+      restartNode(host)
       clocks[host] = nil
       for store in stores[host].indices { stores[host][store].removeFaults() }
     }
@@ -44,7 +44,7 @@ extension Simulator {
     queue.forEach { if isMessageBetweenNodes($0) { lost.append($0.slot) } }
     queue.removeAll(where: isMessageBetweenNodes)
     for number in lost {
-      slab.release(number)
+      slab.releaseReference(number)
       meter.recordDrop(.schedule, at: now)
     }
   }

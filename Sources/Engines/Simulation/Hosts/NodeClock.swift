@@ -45,8 +45,8 @@ struct NodeClock {
 
   /// Returns the local time at true time `now`, clamped at zero.
   @usableFromInline
-  mutating func read(at now: UInt64) -> UInt64 {
-    let skew = interval(at: now).skew
+  mutating func readLocalTime(at now: UInt64) -> UInt64 {
+    let skew = rateInterval(at: now).skew
     let elapsed = elapsedLocalTime(at: now)
     let (sum, overflow) = elapsed.addingReportingOverflow(skew.magnitude)
     let shown =
@@ -75,7 +75,7 @@ struct NodeClock {
     return max(due, now)
   }
 
-  private func interval(at now: UInt64) -> RateInterval {
+  private func rateInterval(at now: UInt64) -> RateInterval {
     guard let interval = intervals.last(where: { $0.start <= now }) else {
       preconditionFailure("a clock begins at zero")
     }
@@ -83,7 +83,7 @@ struct NodeClock {
   }
 
   private func elapsedLocalTime(at now: UInt64) -> UInt64 {
-    let interval = interval(at: now)
+    let interval = rateInterval(at: now)
     let product = (now - interval.start).multipliedFullWidth(by: interval.rate)
     guard product.high < Self.billion else { return .max }
     let (sum, overflow) = interval.localStart.addingReportingOverflow(

@@ -64,7 +64,7 @@ struct TimerTable<Timer: Labelled> {
 
   /// Whether a queue entry's timer has been neither cancelled nor replaced.
   @inlinable
-  func isCurrent(_ number: UInt32, order: UInt64) -> Bool { slots[Int(number)].order == order }
+  func isStillPending(_ number: UInt32, order: UInt64) -> Bool { slots[Int(number)].order == order }
 
   @inlinable
   mutating func cancel(_ timer: Timer, host: Int) {

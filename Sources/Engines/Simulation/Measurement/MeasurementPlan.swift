@@ -19,7 +19,7 @@ public struct MeasurementPlan: Sendable {
   }
 
   /// Whether an instant in microseconds is in the window.
-  func contains(_ time: UInt64) -> Bool {
+  func windowContains(_ time: UInt64) -> Bool {
     !hasWarmup || from <= Ticks(time) && Ticks(time) < loadEnd ?? .never
   }
 }

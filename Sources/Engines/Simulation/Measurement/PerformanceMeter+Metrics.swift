@@ -7,18 +7,18 @@ struct NodeMetrics {
   /// The total CPU time of the node's steps.
   var work = Ticks.zero
   var counters = OrderedMap<String, UInt64>()
-  var gauges = OrderedMap<String, Gauge>()
+  var gauges = OrderedMap<String, SaturationTimer>()
   /// The due times of requests that this client has not handled yet, or has lost.
   var unreported: ArraySlice<UInt64> = []
   var wait = ReplyWait()
   var offered = 0
 
   /// Accumulates the time for which a resource is saturated, in microseconds.
-  struct Gauge {
+  struct SaturationTimer {
     var total: UInt64 = 0
     var since: UInt64?
 
-    mutating func set(_ isFull: Bool, now: UInt64) {
+    mutating func setSaturated(_ isFull: Bool, now: UInt64) {
       total += now - (since ?? now)
       since = isFull ? now : nil
     }
@@ -39,13 +39,13 @@ extension PerformanceMeter {
 
   @usableFromInline
   @inline(never)
-  mutating func record(_ metric: Metric, host: Int, now: UInt64) {
+  mutating func recordMetric(_ metric: Metric, host: Int, now: UInt64) {
     switch metric {
     case .milestone: break  // Handled in `Simulator.performEffect`.
     case .count(let name, let step): nodes[host].counters[name, default: 0] += UInt64(step)
     case .refused(let reason): refusals[reason, default: 0] += 1
     case .saturated(let name, let isFull):
-      nodes[host].gauges[name, default: .init()].set(isFull, now: now)
+      nodes[host].gauges[name, default: .init()].setSaturated(isFull, now: now)
     case .phase(0, let slot):
       // A new proposal for a slot resets its phase times.
       slots.insert(slot, SlotPhaseTimes(ends: [now], proposer: host))
@@ -76,14 +76,14 @@ extension PerformanceMeter {
   }
 
   /// Marks all resources of a node as available, after a crash or at the end of the run.
-  mutating func clearSaturation(host: Int, now: UInt64) {
-    for name in nodes[host].gauges.keys { nodes[host].gauges[name]?.set(false, now: now) }
+  mutating func endResourceSaturation(host: Int, now: UInt64) {
+    for name in nodes[host].gauges.keys { nodes[host].gauges[name]?.setSaturated(false, now: now) }
   }
 
   /// Writes the latency histograms of a finished run. An unfinished request is recorded with its
   /// age, even if it began during the warm-up.
   @inline(never)
-  func fillLatencies(
+  func writeLatencyHistograms(
     of measured: inout Measurements, stages: [String], phases: [String], decisionStage: String?
   ) {
     measured.latencies = zip(stages, histograms).map(LatencyRecord.init)
@@ -163,7 +163,7 @@ extension PerformanceMeter {
   ///
   /// Counters of Byzantine nodes are left out.
   @inline(never)
-  mutating func finish(
+  mutating func finishMeasurements(
     at now: UInt64, hosts: [(name: String, cores: Int, isCorrect: Bool)]
   ) -> Measurements {
     var measured = Measurements()
@@ -180,7 +180,7 @@ extension PerformanceMeter {
     measured.messages.drops = drops
     measured.series = series
     // Avoid an extra time-series bucket when the run ends exactly on a bucket boundary.
-    measured.series.shorten(to: Int((max(now, 1) - 1) / series.widthUs) + 1)
+    measured.series.mergeTrailingWindows(keeping: Int((max(now, 1) - 1) / series.widthUs) + 1)
     measured.longestQueue = series.windows.map(\.longestQueue).max() ?? 0
     measured.refusals = refusals.map { NamedCount($0.key, $0.value) }
     var busiest = OrderedMap<String, NamedCount>()
@@ -189,7 +189,7 @@ extension PerformanceMeter {
       busiest[resource] = NamedCount(resource, min(time, span), at: node())
     }
     for (host, (name, cores, isCorrect)) in hosts.enumerated() {
-      clearSaturation(host: host, now: now)
+      endResourceSaturation(host: host, now: now)
       if isCorrect {
         measured.counters += nodes[host].counters.map { NamedCount($0.key, $0.value, at: name) }
       }

@@ -8,14 +8,14 @@ public import Outcomes
 @usableFromInline
 struct PerformanceMeter {
   @usableFromInline
-  var load = LoadRecord()
+  var load = RequestCounts()
   @usableFromInline
   var histograms: [Histogram]
   @usableFromInline
   var series = TimeSeries()
   /// Dropped messages, by reason.
   @usableFromInline
-  var drops = MessageRecord().drops
+  var drops = MessageStatistics().drops
   /// The outstanding requests, by request number.
   @usableFromInline
   var open = LookupTable<UInt64, Request>()
@@ -24,7 +24,7 @@ struct PerformanceMeter {
   var missed: [Request] = []
   var plan = MeasurementPlan()
   /// The numbers of offered, completed and rejected requests within the measurement window.
-  var inWindow = LoadRecord()
+  var inWindow = RequestCounts()
   /// When the first and the last request were due, in microseconds.
   var dueTimes: (first: UInt64, last: UInt64)?
   /// The end of the run, once it is known. Later requests are not measured.
@@ -74,7 +74,7 @@ struct PerformanceMeter {
 
   @usableFromInline
   @inline(never)
-  mutating func recordDrop(_ reason: MessageRecord.DropReason, at now: UInt64) {
+  mutating func recordDrop(_ reason: MessageStatistics.DropReason, at now: UInt64) {
     drops[reason.rawValue] += 1
     series[at: now].dropped += 1
   }
@@ -91,17 +91,17 @@ struct PerformanceMeter {
   ///   - host: The client's host.
   ///   - due: The due time of the input that the client was handling, in microseconds.
   @usableFromInline
-  mutating func record(
+  mutating func recordMilestone(
     _ milestone: RequestMilestone, slot: UInt64, host: Int, due instant: UInt64, now: UInt64
   ) {
     switch milestone {
     case .offered(let request):
       guard open[request] == nil else { return }
-      let due = takeDueTime(instant, host: host)
+      let due = popRequestArrivalTime(instant, host: host)
       open.insert(request, Request(due: due, sent: due, host: UInt16(host)))
     case .started(let request):
-      record(.offered(request: request), slot: slot, host: host, due: instant, now: now)
-      record(.admitted(request: request), slot: slot, host: host, due: instant, now: now)
+      recordMilestone(.offered(request: request), slot: slot, host: host, due: instant, now: now)
+      recordMilestone(.admitted(request: request), slot: slot, host: host, due: instant, now: now)
     case .admitted(let request):
       guard var start = open[request], !start.isAdmitted else { return }
       load.admitted += 1
@@ -124,7 +124,7 @@ struct PerformanceMeter {
     case .rejected(let request):
       guard let start = open.remove(request), !start.isAnswered else { return }
       load.rejected += 1
-      if plan.contains(now) { inWindow.rejected += 1 }
+      if plan.windowContains(now) { inWindow.rejected += 1 }
       recordReply(start, at: now)
     }
   }
@@ -135,7 +135,7 @@ struct PerformanceMeter {
   }
 
   /// Counts an open-loop request as offered, even if its client is busy or down.
-  mutating func recordDueRequest(at instant: UInt64, host: Int) {
+  mutating func recordOpenLoopArrival(at instant: UInt64, host: Int) {
     if histograms.isEmpty { return }
     recordOfferedRequest(at: instant, host: host)
     nodes[host].unreported.append(instant)
@@ -150,7 +150,7 @@ struct PerformanceMeter {
       load.missed += 1
       for index in recoveries.indices {
         recoveries[index].recordMissedRequest(due: due)
-        recoveries[index].recordWait(nodes[host].wait.since, now)
+        recoveries[index].recordClientWait(nodes[host].wait.since, now)
       }
       nodes[host].wait.open -= 1
       wait.open -= 1
@@ -161,7 +161,7 @@ struct PerformanceMeter {
   /// Matches a request that a client reports with an unhandled arrival, and returns its due time.
   /// Prefers the arrival at `instant`, then the oldest. Without any, the request is due at
   /// `instant`.
-  private mutating func takeDueTime(_ instant: UInt64, host: Int) -> UInt64 {
+  private mutating func popRequestArrivalTime(_ instant: UInt64, host: Int) -> UInt64 {
     guard let latest = nodes[host].unreported.last else {
       recordOfferedRequest(at: instant, host: host)
       return instant
@@ -175,7 +175,7 @@ struct PerformanceMeter {
 
   private mutating func recordCompletion(_ request: Request, slot: UInt64, at now: UInt64) {
     load.completed += 1
-    if plan.contains(now) { inWindow.completed += 1 }
+    if plan.windowContains(now) { inWindow.completed += 1 }
     recordReply(request, at: now)
     series[at: now].latency.record(now - request.due)
     if Ticks(now - request.sent) < minLatency ?? .never,
@@ -193,7 +193,7 @@ struct PerformanceMeter {
   private mutating func recordReply(_ request: Request, at now: UInt64) {
     for index in recoveries.indices {
       recoveries[index].recordReply(due: request.due, now: now)
-      recoveries[index].recordWait(nodes[Int(request.host)].wait.since, now)
+      recoveries[index].recordClientWait(nodes[Int(request.host)].wait.since, now)
     }
     recordServiceGap(until: now)
     wait.recordReply(at: now)
@@ -209,7 +209,7 @@ struct PerformanceMeter {
   private mutating func recordOfferedRequest(at instant: UInt64, host: Int) {
     load.offered += 1
     nodes[host].offered += 1
-    if plan.contains(instant) { inWindow.offered += 1 }
+    if plan.windowContains(instant) { inWindow.offered += 1 }
     dueTimes = (dueTimes?.first ?? instant, instant)
     wait.recordRequest(at: instant)
     nodes[host].wait.recordRequest(at: instant)

@@ -4,27 +4,28 @@ import Outcomes
 /// Measures the recovery time after one fault, and the longest service gap during it.
 struct RecoveryTracker {
   private(set) var window: FaultWindow
-  /// The number of unanswered requests that recovery waits for; see `tracksRequest(due:)`.
+  /// The number of unanswered requests that recovery waits for; see
+  /// `recoveryWaitsForRequest(due:)`.
   private var open = 0
 
   init(_ window: FaultWindow) { self.window = window }
 
   private var isPermanent: Bool { window.until == .never }
 
-  private func tracksRequest(due: UInt64) -> Bool {
+  private func recoveryWaitsForRequest(due: UInt64) -> Bool {
     isPermanent ? Ticks(due) >= window.from : Ticks(due) < window.until
   }
 
   mutating func recordOfferedRequest(due: UInt64) {
-    if tracksRequest(due: due) { open += 1 }
+    if recoveryWaitsForRequest(due: due) { open += 1 }
   }
 
   mutating func recordMissedRequest(due: UInt64) {
-    if tracksRequest(due: due) { open -= 1 }
+    if recoveryWaitsForRequest(due: due) { open -= 1 }
   }
 
   mutating func recordReply(due: UInt64, now: UInt64) {
-    guard tracksRequest(due: due) else { return }
+    guard recoveryWaitsForRequest(due: due) else { return }
     open -= 1
     window.recovery =
       isPermanent ? window.recovery ?? Ticks(now) - window.from : Ticks(now) - window.until
@@ -39,7 +40,7 @@ struct RecoveryTracker {
   }
 
   /// Records an interval in which a client waited without a reply.
-  mutating func recordWait(_ since: UInt64, _ now: UInt64) {
+  mutating func recordClientWait(_ since: UInt64, _ now: UInt64) {
     if overlapsFault(since, now) {
       window.longestGap = max(window.longestGap ?? .zero, Ticks(now - since))
     }
@@ -54,7 +55,7 @@ struct RecoveryTracker {
       window.recovery = .never
     }
     let longest = window.longestGap
-    recordWait(client.since, end)
+    recordClientWait(client.since, end)
     if window.longestGap != longest { window.isGapOpen = true }
   }
 

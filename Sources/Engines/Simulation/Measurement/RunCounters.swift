@@ -9,7 +9,7 @@ struct RunCounters {
   var duplicated: UInt64 = 0
   /// The sent messages and bytes, by message type.
   @usableFromInline
-  var byType: [MessageRecord.TypeCounts] = []
+  var byType: [MessageStatistics.MessageTypeCounts] = []
   /// The number of deliveries by message type. Stored inline, because every delivery updates it.
   @usableFromInline
   var delivered = InlineArray<256, UInt64>(repeating: 0)
@@ -34,7 +34,7 @@ struct RunCounters {
 
   /// Counts a randomly drawn fault, such as a lost message.
   @inlinable
-  mutating func count(_ kind: FaultKind, isEffective: Bool = true) {
+  mutating func countInjectedFault(_ kind: FaultKind, isEffective: Bool = true) {
     self[kind].requested += 1
     self[kind].injected += 1
     if isEffective { self[kind].effective += 1 }

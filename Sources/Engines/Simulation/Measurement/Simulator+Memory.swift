@@ -9,7 +9,7 @@ extension Simulator {
   ///
   /// Encoding all node states is expensive. So their size is updated only when the event count has
   /// grown by a factor of two, or by 2²⁰.
-  mutating func countMemory() -> UInt64 {
+  mutating func measureMemoryUse() -> UInt64 {
     if recorder.events >= nextStateMeasurement {
       nextStateMeasurement = recorder.events + min(recorder.events, 1 << 20)
       measureStateSizes()

@@ -2,7 +2,7 @@ import Determinism
 import Faults
 
 /// A copy of a message on a path with limited bandwidth.
-struct Transfer: Sendable {
+struct MessageTransfer: Sendable {
   /// Picoseconds, so that the rounding of sending times does not add up.
   typealias Time = UInt128
 
@@ -27,7 +27,7 @@ struct Transfer: Sendable {
   var interruption: (time: Time, isCrash: Bool)?
 }
 
-extension Transfer.Time {
+extension MessageTransfer.Time {
   init(_ time: Ticks) { self = Self(time.microseconds) * 1_000_000 }
 
   /// The time in microseconds, rounded up.
@@ -39,7 +39,7 @@ extension Transfer.Time {
 /// A message streams through them as packets do, so on an idle path only the slowest queue counts.
 @usableFromInline
 struct BandwidthQueues {
-  typealias Time = Transfer.Time
+  typealias Time = MessageTransfer.Time
 
   /// Identifies a queue by its hosts. An uplink has only a sender, and a downlink only a receiver.
   struct Queue {
@@ -56,7 +56,7 @@ struct BandwidthQueues {
   /// The arrival times of the latest transfer on each FIFO link.
   private var latest = LookupTable<UInt64, (firstByte: Time, lastByte: Time)>()
   /// The transfers in flight, by event sequence number. Delivered transfers are removed lazily.
-  var transfers = LookupTable<UInt64, Transfer>()
+  var transfers = LookupTable<UInt64, MessageTransfer>()
 
   /// - Parameter hosts: The ID of the node on each host.
   init(_ rules: [NodeBandwidth], hosts: @autoclosure () -> [NodeID]) {
@@ -68,25 +68,28 @@ struct BandwidthQueues {
   }
 
   /// The bandwidth of the sender's uplink and the receiver's downlink. Loopback is unlimited (0).
-  func rates(from sender: Int, to receiver: Int) -> (uplink: UInt64, downlink: UInt64) {
+  func uplinkAndDownlinkRates(from sender: Int, to receiver: Int) -> (
+    uplink: UInt64, downlink: UInt64
+  ) {
     rates.isEmpty || sender == receiver
       ? (0, 0) : (rates[sender].outgoing, rates[receiver].incoming)
   }
 
   /// Reserves transmission time on the sender's uplink and on the link.
-  mutating func send(_ transfer: inout Transfer, now: Time) {
+  mutating func reserveUplinkAndLink(_ transfer: inout MessageTransfer, now: Time) {
     let (sender, receiver) = (transfer.sender, transfer.receiver)
     let path = Queue(sender: sender, receiver: receiver)
     let uplink =
       transfer.uplink
       ?? nextFreeInterval(
-        Queue(sender: sender), transfer, rates(from: sender, to: receiver).uplink, from: now)
+        Queue(sender: sender), transfer, uplinkAndDownlinkRates(from: sender, to: receiver).uplink,
+        from: now)
     let link =
       transfer.link
       ?? nextFreeInterval(path, transfer, transfer.linkRate, from: max(now, uplink.lowerBound))
     (transfer.uplink, transfer.link) = (uplink, link)
-    reserve(uplink, in: Queue(sender: sender))
-    reserve(link, in: path)
+    reserveInterval(uplink, in: Queue(sender: sender))
+    reserveInterval(link, in: path)
     var first = min(link.lowerBound + transfer.delay, transfer.latestArrival)
     var last = min(max(uplink.upperBound, link.upperBound) + transfer.delay, transfer.latestArrival)
     if transfer.isOrdered {
@@ -101,9 +104,9 @@ struct BandwidthQueues {
   /// Reserves transmission time on the receiver's downlink.
   ///
   /// - Returns: The arrival time; nil if a crash or partition interrupts the transfer.
-  mutating func receive(_ transfer: inout Transfer, from ready: Time) -> Time? {
+  mutating func reserveDownlink(_ transfer: inout MessageTransfer, from ready: Time) -> Time? {
     let queue = Queue(receiver: transfer.receiver)
-    let rate = rates(from: transfer.sender, to: transfer.receiver).downlink
+    let rate = uplinkAndDownlinkRates(from: transfer.sender, to: transfer.receiver).downlink
     let turn = transfer.downlink ?? nextFreeInterval(queue, transfer, rate, from: ready)
     // Backpressure: the last byte leaves the sender one propagation delay before it is received.
     if let interruption = transfer.interruption, rate > 0,
@@ -112,7 +115,7 @@ struct BandwidthQueues {
       return nil
     }
     transfer.downlink = turn
-    reserve(turn, in: queue)
+    reserveInterval(turn, in: queue)
     return max(transfer.lastByte, min(turn.upperBound, transfer.latestArrival))
   }
 
@@ -137,7 +140,7 @@ struct BandwidthQueues {
   }
 
   private func nextFreeInterval(
-    _ queue: Queue, _ transfer: Transfer, _ rate: UInt64, from ready: Time
+    _ queue: Queue, _ transfer: MessageTransfer, _ rate: UInt64, from ready: Time
   )
     -> Range<Time>
   {
@@ -146,9 +149,9 @@ struct BandwidthQueues {
     return start..<start + max(1, Time(transfer.length) * 1_000_000_000_000 / Time(rate))
   }
 
-  private mutating func reserve(_ turn: Range<Time>, in queue: Queue) {
+  private mutating func reserveInterval(_ turn: Range<Time>, in queue: Queue) {
     if turn.isEmpty { return }
-    let index = positions.intern(queue.key, usage.count)
+    let index = positions.getOrInsert(queue.key, usage.count)
     if index == usage.count { usage.append((queue, 0, 0)) }
     guard turn.upperBound > usage[index].freeAt else { return }
     usage[index].busy += turn.upperBound - max(turn.lowerBound, usage[index].freeAt)

@@ -104,7 +104,7 @@ struct MessageSlab<Message: Sendable>: ~Copyable {
   /// Returns the message and releases one reference. The last reference frees the slot.
   @inlinable
   @inline(__always)
-  mutating func takeCopy(_ number: UInt32) -> Message {
+  mutating func readAndReleaseMessage(_ number: UInt32) -> Message {
     // Safe: a referenced slot is initialised, and the free list can hold every slot.
     let slot = unsafe base + Int(number)
     unsafe slot.pointee.references -= 1
@@ -118,7 +118,7 @@ struct MessageSlab<Message: Sendable>: ~Copyable {
   /// Releases one reference. The last reference frees the slot.
   @inlinable
   @inline(__always)
-  mutating func release(_ number: UInt32) {
+  mutating func releaseReference(_ number: UInt32) {
     // Safe: the caller holds a reference, so the slot is initialised.
     let slot = unsafe base + Int(number)
     unsafe slot.pointee.references -= 1

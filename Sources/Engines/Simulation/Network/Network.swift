@@ -89,7 +89,7 @@ struct Network: ~Copyable {
     var bucketCount = 1
     while bucketCount < min(size * size, 4_096) { bucketCount *= 2 }
     mask = bucketCount - 1
-    stride = Self.stride(bucketCount: bucketCount, size: size)
+    stride = Self.hashMultiplier(bucketCount: bucketCount, size: size)
     // Safe: the network owns the three allocations, and `deinit` frees them.
     unsafe links = Self.allocateEmptyTable(bucketCount)
     unsafe profiles = .allocate(capacity: list.count)
@@ -162,7 +162,7 @@ struct Network: ~Copyable {
     let bucketCount = mask + 1
     unsafe links = Self.allocateEmptyTable(2 * bucketCount)
     mask = 2 * bucketCount - 1
-    stride = Self.stride(bucketCount: 2 * bucketCount, size: size)
+    stride = Self.hashMultiplier(bucketCount: 2 * bucketCount, size: size)
     for index in 0..<bucketCount where unsafe old[index].ends != .max {
       unsafe findBucket(of: old[index].ends).pointee = old[index]
     }
@@ -170,7 +170,7 @@ struct Network: ~Copyable {
   }
 
   /// Uses a dense matrix if all pairs of nodes fit, and Fibonacci hashing otherwise.
-  private static func stride(bucketCount: Int, size: Int) -> Int {
+  private static func hashMultiplier(bucketCount: Int, size: Int) -> Int {
     bucketCount >= size * size ? size : (bucketCount * 40_503) >> 16 | 1
   }
 

@@ -8,25 +8,29 @@ import Outcomes
 extension Simulator {
   /// Describes a copy of a message for the bandwidth queues; nil if nothing limits its path.
   func makeTransfer(of message: UInt32, from host: Int, to target: Int, _ profile: LinkProfile)
-    -> Transfer?
+    -> MessageTransfer?
   {
-    if profile.bytesPerSecond == 0, bandwidth.rates(from: host, to: target) == (0, 0) { return nil }
+    if profile.bytesPerSecond == 0,
+      bandwidth.uplinkAndDownlinkRates(from: host, to: target) == (0, 0)
+    {
+      return nil
+    }
     // Safe: the message is in the slab.
-    return Transfer(
+    return MessageTransfer(
       message: message, length: unsafe slab.base[Int(message)].length, sender: host,
       receiver: target, linkRate: profile.bytesPerSecond, isOrdered: profile.isOrdered)
   }
 
   /// Spends the sender's bandwidth on a message that is lost on the way.
-  mutating func sendLostTransfer(_ transfer: Transfer?) {
+  mutating func spendBandwidthOnLostMessage(_ transfer: MessageTransfer?) {
     guard var transfer else { return }
     transfer.isLost = true
     lastSequenceNumber += 1
-    send(transfer, sequence: lastSequenceNumber)
+    enqueueTransfer(transfer, sequence: lastSequenceNumber)
   }
 
   /// Puts a transfer into the sender's queues.
-  mutating func send(_ transfer: Transfer, sequence: UInt64) {
+  mutating func enqueueTransfer(_ transfer: MessageTransfer, sequence: UInt64) {
     if bandwidth.transfers.count > 2 * queue.count + 1_024 {
       // Deliveries do not remove their transfers: that would slow down every run.
       let pending = pendingTransfers()
@@ -34,11 +38,13 @@ extension Simulator {
       for (sequence, transfer) in pending { bandwidth.transfers.insert(sequence, transfer) }
     }
     var transfer = transfer
-    bandwidth.send(&transfer, now: .init(Ticks(now)))
+    bandwidth.reserveUplinkAndLink(&transfer, now: .init(Ticks(now)))
     bandwidth.transfers.insert(sequence, transfer)
     // A schedule selects among pending deliveries, so the delivery must be queued immediately.
     if !transfer.isLost,
-      isScripted || bandwidth.rates(from: transfer.sender, to: transfer.receiver).downlink == 0
+      isScripted
+        || bandwidth.uplinkAndDownlinkRates(from: transfer.sender, to: transfer.receiver).downlink
+          == 0
     {
       return receiveTransfer(sequence)
     }
@@ -48,7 +54,7 @@ extension Simulator {
     queue.push(
       EventQueue.Entry(
         time: time.microseconds,
-        order: EventClass.fault.order(sequence), slot: 0, to: 0,
+        order: EventClass.fault.tieBreakKey(sequence), slot: 0, to: 0,
         from: UInt16(FaultAction.reachDownlink.rawValue)))
   }
 
@@ -60,19 +66,19 @@ extension Simulator {
     // Safe: the receiver's host index is in bounds. A node that is down does not start to receive.
     if !isScripted, transfer.downlink == nil,
       unsafe hosts[transfer.receiver].blockedBy.contains(.down),
-      bandwidth.rates(from: transfer.sender, to: transfer.receiver).downlink > 0
+      bandwidth.uplinkAndDownlinkRates(from: transfer.sender, to: transfer.receiver).downlink > 0
     {
       transfer.interruption = (ready, true)
-      return dropInterrupted(transfer, sequence)
+      return dropInterruptedTransfer(transfer, sequence)
     }
-    guard let arrival = bandwidth.receive(&transfer, from: ready) else {
-      return dropInterrupted(transfer, sequence)
+    guard let arrival = bandwidth.reserveDownlink(&transfer, from: ready) else {
+      return dropInterruptedTransfer(transfer, sequence)
     }
     bandwidth.transfers.insert(sequence, transfer)
     // The host index is in bounds.
     queue.push(
       EventQueue.Entry(
-        time: arrival.microseconds, order: EventClass.delivery.order(sequence),
+        time: arrival.microseconds, order: EventClass.delivery.tieBreakKey(sequence),
         slot: transfer.message, to: UInt16(transfer.receiver),
         from: unsafe hosts[transfer.sender].identity.index))
   }
@@ -83,8 +89,8 @@ extension Simulator {
   mutating func interruptTransfers(crashed host: Int?) {
     if bandwidth.transfers.isEmpty { return }
     let (pending, known) = (pendingTransfers(), bandwidth.transfers)
-    let time = Transfer.Time(Ticks(now))
-    queue.removeAll { Self.transfer(of: $0, in: known) != nil }
+    let time = MessageTransfer.Time(Ticks(now))
+    queue.removeAll { Self.findTransfer(of: $0, in: known) != nil }
     bandwidth.reset(at: time)
     for (sequence, var transfer) in pending {
       let isHit =
@@ -95,18 +101,18 @@ extension Simulator {
       if isHit,
         [transfer.uplink, transfer.link, receiving].contains(where: { $0?.upperBound ?? 0 > time })
       {
-        dropInterrupted(transfer, sequence)
+        dropInterruptedTransfer(transfer, sequence)
         continue
       }
       // Keep only the reservations whose transmission has begun.
       if transfer.uplink?.lowerBound ?? 0 > time { transfer.uplink = nil }
       if transfer.link?.lowerBound ?? 0 > time { transfer.link = nil }
       if transfer.downlink?.lowerBound ?? 0 > time { transfer.downlink = nil }
-      send(transfer, sequence: sequence)
+      enqueueTransfer(transfer, sequence: sequence)
     }
   }
 
-  private func isPartitioned(_ transfer: Transfer) -> Bool {
+  private func isPartitioned(_ transfer: MessageTransfer) -> Bool {
     // Safe: both host indices are in bounds.
     let (from, to) = unsafe (hosts[transfer.sender].identity, hosts[transfer.receiver].identity)
     return network.partitions.contains { $0.blocks(from: from, to: to) }
@@ -114,32 +120,32 @@ extension Simulator {
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func dropInterrupted(_ transfer: Transfer, _ sequence: UInt64) {
+  private mutating func dropInterruptedTransfer(_ transfer: MessageTransfer, _ sequence: UInt64) {
     if transfer.isLost { return }
     let isCrash = transfer.interruption?.isCrash == true
     recordDrop(
       isCrash ? .crash : .partition, transfer.message, to: transfer.receiver, order: sequence)
-    slab.release(transfer.message)
+    slab.releaseReference(transfer.message)
     if isCrash { return }
     // Safe: both host indices are in bounds.
-    unsafe markPartitionEffective(
+    unsafe recordPartitionHadEffect(
       from: hosts[transfer.sender].identity, to: hosts[transfer.receiver].identity)
   }
 
   /// The transfers that have not arrived, in the order of sending.
   @_semantics("optimize.sil.specialize.generic.never")
-  private func pendingTransfers() -> [(sequence: UInt64, Transfer)] {
-    var pending: [(sequence: UInt64, Transfer)] = []
+  private func pendingTransfers() -> [(sequence: UInt64, MessageTransfer)] {
+    var pending: [(sequence: UInt64, MessageTransfer)] = []
     queue.forEach { entry in
-      guard let transfer = Self.transfer(of: entry, in: bandwidth.transfers) else { return }
+      guard let transfer = Self.findTransfer(of: entry, in: bandwidth.transfers) else { return }
       pending.append((Self.sequenceNumber(of: entry.order), transfer))
     }
     return pending.sorted { $0.sequence < $1.sequence }
   }
 
-  private static func transfer(
-    of entry: EventQueue.Entry, in transfers: LookupTable<UInt64, Transfer>
-  ) -> Transfer? {
+  private static func findTransfer(
+    of entry: EventQueue.Entry, in transfers: LookupTable<UInt64, MessageTransfer>
+  ) -> MessageTransfer? {
     // A start event reuses the latest sequence number, which may belong to a transfer.
     let isStart =
       EventClass(order: entry.order) == .fault && entry.from == FaultAction.start.rawValue

@@ -20,38 +20,39 @@ extension Simulator {
     let identity = unsafe hosts[host].identity
     let sender = Int(identity.index)
     let link = unsafe network.link(from: sender, to: receiver)
-    guard let target = route(from: host, to: receiver) else {
+    guard let target = receivingHost(from: host, to: receiver) else {
       return recordDrop(.twin, number, to: Int(receiver.index))
     }
     let (limit, isAfterGST) = deliveryDeadline(from: identity, to: receiver)
     guard unsafe isAfterGST || link.pointee.partitionCount == 0 else {
       recordDrop(.partition, number, to: target)
-      return markPartitionEffective(from: identity, to: receiver)
+      return recordPartitionHadEffect(from: identity, to: receiver)
     }
-    markTwinsEffective(from: host, to: target)
+    recordTwinsHadEffect(from: host, to: target)
     var profile = unsafe network.profiles[Int(link.pointee.profile)]
     if isAfterGST { profile.removeFaults() }
-    if profile.loss != .never, unsafe link.pointee.stream.chance(profile.loss) {
-      sendLostTransfer(makeTransfer(of: number, from: host, to: target, profile))
+    if profile.loss != .never, unsafe link.pointee.stream.randomBool(profile.loss) {
+      spendBandwidthOnLostMessage(makeTransfer(of: number, from: host, to: target, profile))
       return recordRandomLoss(number, to: receiver)
     }
     let group = lastSequenceNumber + 1
-    let first = unsafe send(
+    let first = unsafe scheduleDelivery(
       number, from: host, to: target, over: link, profile, late: delay, by: limit)
-    guard profile.duplicate != .never, unsafe link.pointee.stream.chance(profile.duplicate) else {
+    guard profile.duplicate != .never, unsafe link.pointee.stream.randomBool(profile.duplicate)
+    else {
       if let first, first.bit != nil { addToJournal([first], group, of: number, to: target) }
       return
     }
-    tally.count(.duplicate)
+    tally.countInjectedFault(.duplicate)
     tally.duplicated += 1
     countDuplicatedForgery(of: number)
-    let second = unsafe send(
+    let second = unsafe scheduleDelivery(
       number, from: host, to: target, over: link, profile, late: delay, by: limit)
     addToJournal([first, second].compactMap { $0 }, group, of: number, to: target)
   }
 
   /// A queued delivery: its sequence number and, if corrupted, the index of the flipped bit.
-  private struct SentCopy {
+  private struct SentMessageCopy {
     var sequence: UInt64
     var bit: Int?
   }
@@ -59,12 +60,12 @@ extension Simulator {
   /// Records corrupted or duplicated copies of a message in the journal.
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func addToJournal(
-    _ copies: [SentCopy], _ group: UInt64, of number: UInt32, to target: Int
+    _ copies: [SentMessageCopy], _ group: UInt64, of number: UInt32, to target: Int
   ) {
     guard journal != nil else { return }
     // Safe: the message is in the slab.
     let slot = unsafe slab.base + Int(number)
-    let original = unsafe Schedule.InputKey(
+    let original = unsafe Schedule.PendingInputKey(
       view: slot.pointee.view, slot: slot.pointee.slot, payload: slot.pointee.fingerprint,
       host: UInt16(target))
     for copy in copies {
@@ -93,7 +94,7 @@ extension Simulator {
     }
     if let synchrony = plan.synchrony { applySynchronyBound(synchrony) }
     if let phase = plan.livenessPhase, let time = livenessPhaseStart {
-      applySynchronyBound(phase.synchrony(from: time))
+      applySynchronyBound(phase.partialSynchrony(gst: time))
     }
     return (arrival, isAfterGST)
   }
@@ -101,7 +102,7 @@ extension Simulator {
   /// Returns the receiving host. For a Twins node, this is the copy on the sender's side.
   ///
   /// - Returns: Nil if a Twins copy sends to a peer of the other copy.
-  func route(from host: Int, to receiver: NodeID) -> Int? {
+  func receivingHost(from host: Int, to receiver: NodeID) -> Int? {
     let members = cluster.members.count
     // Safe: the host index is in bounds.
     let sender = unsafe hosts[host].identity
@@ -115,7 +116,7 @@ extension Simulator {
   }
 
   /// Counts a Twins fault as effective once the second copy exchanges a message with another node.
-  private mutating func markTwinsEffective(from host: Int, to target: Int) {
+  private mutating func recordTwinsHadEffect(from host: Int, to target: Int) {
     let members = cluster.members.count
     guard host != target else { return }
     for copy in [host - members, target - members] where copy >= 0 && !effectiveTwins[copy] {
@@ -127,11 +128,11 @@ extension Simulator {
   /// Schedules the delivery of one copy of a message.
   ///
   /// - Returns: Nil if corruption made the message undecodable.
-  private mutating func send(
+  private mutating func scheduleDelivery(
     _ number: UInt32, from host: Int, to target: Int,
     over link: UnsafeMutablePointer<Network.Link>, _ profile: LinkProfile, late delay: Ticks,
     by limit: Ticks
-  ) -> SentCopy? {
+  ) -> SentMessageCopy? {
     var flipped: Int?
     var number = number
     // Safe: the link table outlives this call, and the message is in the slab.
@@ -141,8 +142,8 @@ extension Simulator {
     if let jitter = profile.jitter {
       arrival = arrival + Ticks(unsafe jitter.draw(from: &link.pointee.stream))
     }
-    if profile.reorder != .never, unsafe link.pointee.stream.chance(profile.reorder) {
-      tally.count(.reorder, isEffective: profile.reorderBy > .zero)
+    if profile.reorder != .never, unsafe link.pointee.stream.randomBool(profile.reorder) {
+      tally.countInjectedFault(.reorder, isEffective: profile.reorderBy > .zero)
       arrival = arrival + profile.reorderBy
     }
     arrival = arrival + delay
@@ -152,9 +153,9 @@ extension Simulator {
       arrival = max(arrival, Ticks(unsafe link.pointee.lastArrival))
       unsafe link.pointee.lastArrival = arrival.microseconds
     }
-    if profile.corrupt != .never, unsafe link.pointee.stream.chance(profile.corrupt) {
-      guard let altered = unsafe corrupt(number, over: link) else {
-        sendLostTransfer(transfer)
+    if profile.corrupt != .never, unsafe link.pointee.stream.randomBool(profile.corrupt) {
+      guard let altered = unsafe corruptMessage(number, over: link) else {
+        spendBandwidthOnLostMessage(transfer)
         return nil
       }
       unsafe slab.base[Int(altered.0)].forgeryID = slab.base[Int(number)].forgeryID
@@ -165,20 +166,20 @@ extension Simulator {
       transfer.message = number
       (transfer.delay, transfer.latestArrival) = (.init(propagation), .init(limit))
       lastSequenceNumber += 1
-      send(transfer, sequence: lastSequenceNumber)
+      enqueueTransfer(transfer, sequence: lastSequenceNumber)
     } else {
-      enqueue(
+      enqueueEvent(
         .delivery, at: arrival.microseconds, slot: number, to: UInt16(target),
         from: unsafe link.pointee.from.index)
     }
-    return SentCopy(sequence: lastSequenceNumber, bit: flipped)
+    return SentMessageCopy(sequence: lastSequenceNumber, bit: flipped)
   }
 
   /// Flips a random bit of an encoded message. An empty message is returned unchanged.
   ///
   /// - Returns: The new message's slab index and the bit; nil if it no longer decodes.
   @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func corrupt(
+  private mutating func corruptMessage(
     _ number: UInt32, over link: UnsafeMutablePointer<Network.Link>
   ) -> (UInt32, Int?)? {
     // Safe: the message is in the slab, and the link table outlives this call.
@@ -187,9 +188,9 @@ extension Simulator {
       tally[.corrupt].requested += 1
       return (number, nil)
     }
-    let bit = unsafe Int(link.pointee.stream.below(UInt64(length * 8)))
-    tally.count(.corrupt)
-    guard let altered = flipBit(bit, of: number) else {
+    let bit = unsafe Int(link.pointee.stream.randomBelow(UInt64(length * 8)))
+    tally.countInjectedFault(.corrupt)
+    guard let altered = storeCopyWithFlippedBit(bit, of: number) else {
       recordDrop(.corruption, number, to: unsafe Int(link.pointee.to.index))
       return nil
     }
@@ -198,7 +199,7 @@ extension Simulator {
 
   /// Stores a copy of a message with one bit flipped; nil if the result does not decode.
   @_semantics("optimize.sil.specialize.generic.never")
-  mutating func flipBit(_ bit: Int, of number: UInt32) -> UInt32? {
+  mutating func storeCopyWithFlippedBit(_ bit: Int, of number: UInt32) -> UInt32? {
     // Safe: the message is in the slab.
     var bytes = unsafe slab.base[Int(number)].message.canonicalBytes
     guard bit >= 0, bit < bytes.count * 8 else { return nil }

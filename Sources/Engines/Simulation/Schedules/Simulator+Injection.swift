@@ -22,18 +22,18 @@ extension Simulator {
     else { return .cannotForge }
     let number = storeMessage(message)
     let behaviours = BehaviourSet(behaviour)
-    tally.count(behaviours)
+    tally.countAttemptedFault(behaviours)
     // Safe: the message was just inserted into the slab.
     unsafe slab.base[Int(number)].forgeryID = tally.internBehaviours(behaviours)
     unsafe slab.base[Int(number)].references += 1
-    countSentCopies(of: number, copies: 1)
+    countSentMessages(of: number, copies: 1)
     let copy = plan.faults.twins.firstIndex { $0.node == receiver && $0.side.contains(sender) }
     lastSequenceNumber += 1
-    journal?.addInjection(action, by: lastSequenceNumber)
+    journal?.recordInjectedMessage(action, by: lastSequenceNumber)
     let entry = EventQueue.Entry(
-      time: now, order: EventClass.delivery.order(lastSequenceNumber), slot: number,
+      time: now, order: EventClass.delivery.tieBreakKey(lastSequenceNumber), slot: number,
       to: copy.map { UInt16(members + $0) } ?? receiver.index, from: sender.index)
-    processNotInlined(entry, at: now)
+    processEventNotInlined(entry, at: now)
     return nil
   }
 
@@ -50,7 +50,7 @@ extension Simulator {
       as: sender, at: hasClocks ? localTime(of: host) : Ticks(now), key: cluster.members[host].key,
       nextTicket: unsafe hosts[host].nextTicket)
     let signed = injector(sender, message, &context)
-    context.markEffectsTaken()
+    context.markEffectBufferEmpty()
     return signed
   }
 }

@@ -15,10 +15,10 @@ extension Simulator {
     isScripted = true
     processFaultsAndCompletions(until: 0)
     for (position, step) in schedule.steps.enumerated() {
-      guard isWithinLimits() else { return exceededLimit ?? .eventLimit }
-      if let reason = performStep(step, isLenient: schedule.isLenient) {
+      guard checkRunIsWithinLimits() else { return exceededLimit ?? .eventLimit }
+      if let reason = performScheduleStep(step, isLenient: schedule.isLenient) {
         // The input may be missing only because a limit was reached.
-        guard isWithinLimits() else { return exceededLimit ?? .eventLimit }
+        guard checkRunIsWithinLimits() else { return exceededLimit ?? .eventLimit }
         if schedule.isLenient { continue }
         throw ScheduleError(step: position, reason: reason, pending: describePendingEvents())
       }
@@ -31,7 +31,7 @@ extension Simulator {
   /// Performs one step of a schedule.
   ///
   /// - Returns: The reason for failure; nil on success.
-  private mutating func performStep(
+  private mutating func performScheduleStep(
     _ step: Schedule.Step, isLenient: Bool
   ) -> ScheduleError.Reason? {
     var step = step
@@ -50,7 +50,7 @@ extension Simulator {
         crashNode(Int(node.index))
       } else {
         tally[.restart].requested += 1
-        restart(Int(node.index))
+        restartNode(Int(node.index))
       }
       recordPerformedStep(step, after: before)
     case .heal:
@@ -76,32 +76,34 @@ extension Simulator {
       processFaultsAndCompletions(until: time)
       // Look up the input again: a fault may have removed it meanwhile.
       guard let found = findPendingInput(step, isLenient) else { return .inputNotPending }
-      return performInputStep(step, found, at: time)
+      return deliverScheduledInput(step, found, at: time)
     }
     return nil
   }
 
   /// Delivers the input that a step selected, with the step's duplication or corruption.
-  private mutating func performInputStep(
+  private mutating func deliverScheduledInput(
     _ step: Schedule.Step, _ found: MatchedInput, at time: UInt64
   ) -> ScheduleError.Reason? {
     var entry = found.entry
     if step.keepsCopy || step.flippedBit != nil, case .deliver = step.action {
       var number = entry.slot
       if let bit = step.flippedBit {
-        guard let altered = flipBit(bit, of: entry.slot) else { return .inputNotPending }
-        tally.count(.corrupt)
+        guard let altered = storeCopyWithFlippedBit(bit, of: entry.slot) else {
+          return .inputNotPending
+        }
+        tally.countInjectedFault(.corrupt)
         number = altered
       }
       // Safe: both the original and a corrupted copy are in the slab.
       unsafe slab.base[Int(number)].references += 1
       if step.keepsCopy {
-        tally.count(.duplicate)
+        tally.countInjectedFault(.duplicate)
         tally.duplicated += 1
         countDuplicatedForgery(of: number)
       } else {
         queue.removeAll { $0.order == entry.order }
-        slab.release(entry.slot)
+        slab.releaseReference(entry.slot)
       }
       entry.slot = number
     } else {
@@ -112,7 +114,7 @@ extension Simulator {
     done.inputKey = found.mark
     let before = recorder.events
     entry.time = min(entry.time, time)
-    processNotInlined(entry, at: max(now, time))
+    processEventNotInlined(entry, at: max(now, time))
     recordPerformedStep(done, after: before)
     return nil
   }
@@ -127,12 +129,12 @@ extension Simulator {
   private struct MatchedInput {
     var entry: EventQueue.Entry
     var action: Schedule.Action
-    var mark: Schedule.InputKey
+    var mark: Schedule.PendingInputKey
   }
 
   /// Processes planned faults up to `time`, and continues until no step is in progress.
   private mutating func processFaultsAndCompletions(until time: UInt64) {
-    while isWithinLimits() {
+    while checkRunIsWithinLimits() {
       let entries = pendingEvents { entry in
         let kind = EventClass(order: entry.order)
         return entry.time < Ticks.never.microseconds && (kind == .fault || kind == .completion)
@@ -140,7 +142,7 @@ extension Simulator {
       let isWorking = entries.contains { EventClass(order: $0.order) == .completion }
       guard let first = entries.first, isWorking || first.time <= time else { return }
       queue.removeAll { $0.order == first.order }
-      processNotInlined(first, at: max(now, first.time))
+      processEventNotInlined(first, at: max(now, first.time))
     }
   }
 
@@ -157,11 +159,11 @@ extension Simulator {
     }
     var position: Int? = nth - 1
     if isLenient, let mark = step.inputKey {
-      position = bestMatchIndex(of: mark, nth, among: matching)
+      position = indexOfBestMatchingInput(of: mark, nth, among: matching)
     }
     guard let position, matching.indices.contains(position) else { return nil }
     return MatchedInput(
-      entry: matching[position], action: step.action.selecting(nth: position + 1),
+      entry: matching[position], action: step.action.selectingPendingInput(nth: position + 1),
       mark: inputKey(of: matching[position]))
   }
 
@@ -169,8 +171,8 @@ extension Simulator {
   ///
   /// Prefers the same host, then the same payload, then the position closest to `nth`.
   @_semantics("optimize.sil.specialize.generic.never")
-  private func bestMatchIndex(
-    of mark: Schedule.InputKey, _ nth: Int, among entries: [EventQueue.Entry]
+  private func indexOfBestMatchingInput(
+    of mark: Schedule.PendingInputKey, _ nth: Int, among entries: [EventQueue.Entry]
   ) -> Int? {
     var best: (likeness: Int, distance: Int, position: Int)?
     for (position, entry) in entries.enumerated() {
@@ -184,25 +186,26 @@ extension Simulator {
     return best?.position
   }
 
-  func inputKey(of entry: EventQueue.Entry) -> Schedule.InputKey {
+  func inputKey(of entry: EventQueue.Entry) -> Schedule.PendingInputKey {
     switch EventClass(order: entry.order) {
     case .delivery:
       // Safe: a queued delivery keeps its message in the slab.
       let slot = unsafe slab.base + Int(entry.slot)
-      return unsafe Schedule.InputKey(
+      return unsafe Schedule.PendingInputKey(
         view: slot.pointee.view, slot: slot.pointee.slot, payload: slot.pointee.fingerprint,
         host: entry.to)
     case .timer:
       let timer = timers.slots[Int(entry.slot)].timer
       var scratch = CanonicalWriter()
       timer.encode(into: &scratch)
-      return Schedule.InputKey(
+      return Schedule.PendingInputKey(
         view: timer.view, slot: timer.slot, payload: scratch.fingerprint, host: entry.to)
     case .client:
       let timer = loads[Int(entry.slot)].plan.timer
-      return Schedule.InputKey(view: timer.view, slot: timer.slot, payload: 0, host: entry.to)
+      return Schedule.PendingInputKey(
+        view: timer.view, slot: timer.slot, payload: 0, host: entry.to)
     case .stored, .completion, .fault:
-      return Schedule.InputKey(view: 0, slot: 0, payload: 0, host: entry.to)
+      return Schedule.PendingInputKey(view: 0, slot: 0, payload: 0, host: entry.to)
     }
   }
 
@@ -245,7 +248,7 @@ extension Simulator {
     queue.forEach { entry in
       if isWanted(entry),
         EventClass(order: entry.order) != .timer
-          || timers.isCurrent(entry.slot, order: entry.order)
+          || timers.isStillPending(entry.slot, order: entry.order)
       {
         entries.append(entry)
       }

@@ -10,7 +10,7 @@ struct StoreFaultSource {
 
   /// Decides at random whether the fault affects this write or crash, and counts it if so.
   mutating func shouldInject(at now: UInt64, _ tally: inout RunCounters) -> Bool {
-    guard fault.isActive(at: Ticks(now)), stream.chance(fault.chance) else { return false }
+    guard fault.isActive(at: Ticks(now)), stream.randomBool(fault.chance) else { return false }
     tally[fault.kind.faultKind].requested += 1
     return true
   }
@@ -93,7 +93,7 @@ extension StoreDevice {
   }
 
   /// Saves records that are about to be deleted, for as long as a rollback could restore them.
-  mutating func saveForRollback(upTo ticket: Ticket, at now: UInt64) {
+  mutating func saveForRollback(upTo ticket: WriteTicket, at now: UInt64) {
     corruptedRecords.removeAll { $0.ticket <= ticket }
     var longest: Ticks?
     for source in faultSources where source.fault.kind == .rollback {
@@ -107,7 +107,7 @@ extension StoreDevice {
   /// Discards the writes that are not durable, then applies torn writes, truncation and rollback.
   mutating func crashWithFaults(at now: UInt64, _ tally: inout RunCounters) {
     let cached = durable.filter { $0.durableAt > now }
-    removeDurable { $0.durableAt > now }
+    removeDurableRecords { $0.durableAt > now }
     var unfinished = ContiguousArray(cached)
     unfinished += pending[head...].filter { $0.durableAt != Write.failing }
     discardPendingWrites()
@@ -118,7 +118,7 @@ extension StoreDevice {
       let fault = faultSources[index].fault
       switch fault.kind {
       case .torn where left == 0: left = tearLastWrite(unfinished, at: now, &tally)
-      case .truncateTail: truncate(to: Ticks(now) - fault.by, &tally)
+      case .truncateTail: truncateLogTail(to: Ticks(now) - fault.by, &tally)
       case .rollback: rollBack(to: Ticks(now) - fault.by, &tally)
       case .torn, .delay, .unavailable, .ackBeforeDurable, .bitRot: break
       }
@@ -150,18 +150,18 @@ extension StoreDevice {
     return unfinished.count - 1
   }
 
-  private mutating func truncate(to time: Ticks, _ tally: inout RunCounters) {
+  private mutating func truncateLogTail(to time: Ticks, _ tally: inout RunCounters) {
     guard let last = durable.last?.ticket else { return }
     tally[.truncateTail].injected += 1
     tally[.truncateTail].effective += 1
-    removeDurable { $0.durableAt > time.microseconds || $0.ticket == last }
+    removeDurableRecords { $0.durableAt > time.microseconds || $0.ticket == last }
   }
 
   private mutating func rollBack(to time: Ticks, _ tally: inout RunCounters) {
     guard !durable.isEmpty || !rollbackHistory.isEmpty else { return }
     tally[.rollback].injected += 1
     let (before, past) = (durable.count, time.microseconds)
-    removeDurable { $0.durableAt > past }
+    removeDurableRecords { $0.durableAt > past }
     let isChanged = durable.count < before
     let back = rollbackHistory.filter { $0.at > past && $0.write.durableAt <= past }.map(\.write)
     rollbackHistory.removeAll { $0.at > past }

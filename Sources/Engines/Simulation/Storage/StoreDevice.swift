@@ -13,7 +13,7 @@ struct StoreDevice<Record: Labelled> {
     @usableFromInline
     var record: Record
     @usableFromInline
-    var ticket: Ticket
+    var ticket: WriteTicket
     /// The encoded size in bytes. Like `fingerprint`, it is 0 if the run does not encode records.
     @usableFromInline
     var length: UInt32
@@ -25,7 +25,7 @@ struct StoreDevice<Record: Labelled> {
     var durableAt: UInt64 = 0
 
     @inlinable
-    init(record: Record, ticket: Ticket, length: UInt32, fingerprint: UInt64) {
+    init(record: Record, ticket: WriteTicket, length: UInt32, fingerprint: UInt64) {
       self.record = record
       self.ticket = ticket
       self.length = length
@@ -49,7 +49,7 @@ struct StoreDevice<Record: Labelled> {
   var durable: ContiguousArray<Write> = []
   /// The highest ticket up to which the node has deleted records.
   @usableFromInline
-  var deletedUpTo: Ticket?
+  var deletedUpTo: WriteTicket?
   /// The writes in flight, oldest first.
   @usableFromInline
   var pending: ContiguousArray<Write> = []
@@ -65,7 +65,7 @@ struct StoreDevice<Record: Labelled> {
   /// The time of the latest acknowledgement, in microseconds. Tracked only for faulty stores.
   var lastAcknowledged: UInt64 = 0
   /// The records with bit rot, each with the random number that selects the flipped bit.
-  var corruptedRecords: [(ticket: Ticket, draw: UInt64)] = []
+  var corruptedRecords: [(ticket: WriteTicket, draw: UInt64)] = []
   /// The deleted records that a rollback could restore, with their deletion times.
   var rollbackHistory: [(write: Write, at: UInt64)] = []
 
@@ -79,7 +79,7 @@ struct StoreDevice<Record: Labelled> {
   ///
   /// - Returns: The time at which the write is durable, in microseconds.
   @inlinable
-  mutating func write(_ write: consuming Write, at now: UInt64) -> UInt64 {
+  mutating func beginWrite(_ write: consuming Write, at now: UInt64) -> UInt64 {
     bytes += UInt64(write.length)
     pending.append(write)
     lastDurable = max(
@@ -89,7 +89,7 @@ struct StoreDevice<Record: Labelled> {
 
   /// Completes the oldest pending write, and returns its ticket and whether it succeeded.
   @inlinable
-  mutating func completeOldestWrite(at now: UInt64) -> (ticket: Ticket, isStored: Bool) {
+  mutating func completeOldestWrite(at now: UInt64) -> (ticket: WriteTicket, isStored: Bool) {
     var write = pending[head]
     head += 1
     if head == pending.count || (head > 256 && head * 2 > pending.count) {
@@ -108,16 +108,16 @@ struct StoreDevice<Record: Labelled> {
 
   /// Returns the fingerprint of an acknowledged record; 0 if it was deleted or its write failed.
   @inlinable
-  func fingerprint(of ticket: Ticket) -> UInt64 {
+  func fingerprint(of ticket: WriteTicket) -> UInt64 {
     // The record is recent, so search from the end.
     durable.last { $0.ticket == ticket }?.fingerprint ?? 0
   }
 
   /// Deletes the records up to and including a ticket, even if their writes are still pending.
   @usableFromInline
-  mutating func deleteRecords(upTo ticket: Ticket, at now: UInt64) {
+  mutating func deleteRecords(upTo ticket: WriteTicket, at now: UInt64) {
     if !faultSources.isEmpty { saveForRollback(upTo: ticket, at: now) }
-    removeDurable { $0.ticket <= ticket }
+    removeDurableRecords { $0.ticket <= ticket }
     deletedUpTo = max(ticket, deletedUpTo ?? ticket)
   }
 
@@ -130,7 +130,7 @@ struct StoreDevice<Record: Labelled> {
     }
   }
 
-  mutating func removeDurable(where isGone: (Write) -> Bool) {
+  mutating func removeDurableRecords(where isGone: (Write) -> Bool) {
     durable.removeAll { write in
       guard isGone(write) else { return false }
       bytes -= UInt64(write.length)

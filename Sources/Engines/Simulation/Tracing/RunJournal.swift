@@ -17,7 +17,7 @@ public struct RunJournal: Sendable {
   }
 
   /// Marks `event` as the cause of the queue entries numbered above `after`, up to the next range.
-  private struct CauseRange {
+  private struct EntriesCausedByEvent {
     var after: UInt64
     var event: UInt64
   }
@@ -29,14 +29,14 @@ public struct RunJournal: Sendable {
     /// An ID shared by the duplicates of one message on one link.
     var group: UInt64
     /// The message's identity before corruption.
-    var original: Schedule.InputKey
+    var original: Schedule.PendingInputKey
     /// The message's type before corruption.
     var label: UInt8
     /// The index of the flipped bit; nil if the copy is intact.
     var bit: Int?
   }
 
-  private var spans: [CauseRange] = []
+  private var spans: [EntriesCausedByEvent] = []
   /// The number of the latest event on each host.
   private var latest: [UInt64]
   /// The corrupted and duplicated messages, sorted by sequence number.
@@ -49,8 +49,8 @@ public struct RunJournal: Sendable {
   init(hosts: Int) { latest = [UInt64](repeating: 0, count: hosts) }
 
   /// Records `event` as the cause of the queue entries that follow.
-  mutating func setCause(_ event: UInt64, lastSequenceNumber: UInt64) {
-    spans.append(CauseRange(after: lastSequenceNumber, event: event))
+  mutating func setCauseOfNextEvents(_ event: UInt64, lastSequenceNumber: UInt64) {
+    spans.append(EntriesCausedByEvent(after: lastSequenceNumber, event: event))
   }
 
   /// Appends an event to the causal history.
@@ -77,12 +77,12 @@ public struct RunJournal: Sendable {
 
   mutating func add(_ copy: MessageCopy) { copies.append(copy) }
 
-  mutating func addInjection(_ action: Schedule.Action, by sequence: UInt64) {
+  mutating func recordInjectedMessage(_ action: Schedule.Action, by sequence: UInt64) {
     injections.append((sequence, action))
   }
 
   /// Returns the schedule action that injected a message; nil if a node sent it normally.
-  func injection(by sequence: UInt64) -> Schedule.Action? {
+  func injectingAction(by sequence: UInt64) -> Schedule.Action? {
     // Search from the end: an injected message is normally delivered at once.
     injections.last { $0.sequence <= sequence }.flatMap {
       $0.sequence == sequence ? $0.action : nil
@@ -96,7 +96,7 @@ public struct RunJournal: Sendable {
   }
 
   /// Appends a delivery. An earlier delivery of a duplicate is changed to keep a copy in flight.
-  mutating func add(arrival step: Schedule.Step, of copy: MessageCopy) {
+  mutating func appendDeliveryStep(arrival step: Schedule.Step, of copy: MessageCopy) {
     if let earlier = arrivals.insert(copy.group, steps.count) {
       steps[earlier].step.keepsCopy = true
     }

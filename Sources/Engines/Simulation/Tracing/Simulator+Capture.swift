@@ -22,13 +22,13 @@ extension Simulator {
   @usableFromInline
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
-  mutating func capture(delivery slot: InFlightMessage<N.S.Message>, _ entry: EventQueue.Entry) {
+  mutating func addToTrace(delivery slot: InFlightMessage<N.S.Message>, _ entry: EventQueue.Entry) {
     addToJournal(slot, entry)
     // Assign value names ("batch A") in skipped events too, so that all traces of a run agree.
     let namesValues =
       plan.isJournalled && plan.capturedSubset?.isEmpty != true || plan.onEvent != nil
     let values = namesValues ? valueNamer.describe(slot.message) : (text: "", digest: nil)
-    guard beginTraceEntry() else { return }
+    guard beginTraceEntryIfSelected() else { return }
     var line = TraceEntry(
       step: recorder.events, microseconds: now, action: "deliver",
       node: name(ofHost: Int(entry.to)), from: name(ofHost: Int(entry.from)),
@@ -45,9 +45,9 @@ extension Simulator {
   @usableFromInline
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
-  mutating func capture(timer: N.S.Timer, _ kind: EventClass, _ entry: EventQueue.Entry) {
+  mutating func addToTrace(timer: N.S.Timer, _ kind: EventClass, _ entry: EventQueue.Entry) {
     addToJournal(timer, kind, entry)
-    guard beginTraceEntry() else { return }
+    guard beginTraceEntryIfSelected() else { return }
     let line = TraceEntry(
       step: recorder.events, microseconds: now, action: kind.traceName,
       node: name(ofHost: Int(entry.to)), from: nil, label: timer.labelText, view: timer.view,
@@ -59,16 +59,17 @@ extension Simulator {
   @usableFromInline
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
-  mutating func capture(acknowledgement entry: EventQueue.Entry) {
+  mutating func addToTrace(acknowledgement entry: EventQueue.Entry) {
     addToJournal(acknowledgement: entry)
-    guard beginTraceEntry() else { return }
+    guard beginTraceEntryIfSelected() else { return }
     let isStored = entry.from < Self.failedWriteFlag
     let store = entry.from & (Self.failedWriteFlag - 1)
     let line = TraceEntry(
       step: recorder.events, microseconds: now, action: isStored ? "stored" : "failed",
       node: name(ofHost: Int(entry.to)), from: nil,
       label: storeName(store, ofHost: Int(entry.to)), view: 0, slot: UInt64(entry.slot),
-      length: 0, payload: stores[Int(entry.to)][Int(store)].fingerprint(of: Ticket(entry.slot)))
+      length: 0, payload: stores[Int(entry.to)][Int(store)].fingerprint(of: WriteTicket(entry.slot))
+    )
     emitTraceEntry(line)
     beginTracedStep(Int(entry.to))
   }
@@ -76,9 +77,9 @@ extension Simulator {
   /// Adds a trace entry for a fault. `host` is nil for a network fault.
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
-  mutating func capture(fault action: FaultAction, host: Int?, length: UInt32, payload: UInt64) {
+  mutating func addToTrace(fault action: FaultAction, host: Int?, length: UInt32, payload: UInt64) {
     addToJournal(action, host: host)
-    guard beginTraceEntry() else { return }
+    guard beginTraceEntryIfSelected() else { return }
     let node = if let host { name(ofHost: host) } else { "network" }
     let line = TraceEntry(
       step: recorder.events, microseconds: now, action: action.traceName,
@@ -92,7 +93,7 @@ extension Simulator {
   @usableFromInline
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
-  mutating func capture(fact: N.S.Fact, _ latch: FactChange, step: UInt64) {
+  mutating func addToTrace(fact: N.S.Fact, _ latch: FactChange, step: UInt64) {
     guard let position = traceIndex(ofEvent: step) else { return }
     captured[position].addFact(fact, latch)
   }
@@ -101,7 +102,7 @@ extension Simulator {
   @usableFromInline
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
-  mutating func captureLog() {
+  mutating func addLogLinesToTrace() {
     guard let lines = context.logLines.take(), let index = traceIndex(ofEvent: recorder.events)
     else { return }
     captured[index].log = lines
@@ -111,8 +112,8 @@ extension Simulator {
   @usableFromInline
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
-  mutating func capture(
-    drop: MessageRecord.DropReason, _ number: UInt32, to host: Int, order: UInt64?
+  mutating func addToTrace(
+    drop: MessageStatistics.DropReason, _ number: UInt32, to host: Int, order: UInt64?
   ) {
     guard let event = journal?.causingEvent(of: order.map(Self.sequenceNumber) ?? .max),
       let position = traceIndex(ofEvent: event), isCaptured
@@ -148,7 +149,7 @@ extension Simulator {
 
   /// Completes the previous trace entry, and returns whether the current event gets an entry.
   @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func beginTraceEntry() -> Bool {
+  private mutating func beginTraceEntryIfSelected() -> Bool {
     recordStateChanges()
     guard let kept = plan.capturedSubset else { return true }
     let index = kept.indices.partitionPoint { kept[$0] < recorder.events }

@@ -19,7 +19,7 @@ extension Simulator {
     let isNext = journal.history.count + 1 == recorder.events
     if isNext {
       journal.addEvent(host: host, sequence: sequence)
-      journal.setCause(recorder.events, lastSequenceNumber: lastSequenceNumber)
+      journal.setCauseOfNextEvents(recorder.events, lastSequenceNumber: lastSequenceNumber)
     }
     self.journal = journal
     return isNext
@@ -28,7 +28,7 @@ extension Simulator {
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func addToJournal(_ slot: InFlightMessage<N.S.Message>, _ entry: EventQueue.Entry) {
     let sequence = Self.sequenceNumber(of: entry.order)
-    let injection = journal?.injection(by: sequence)
+    let injection = journal?.injectingAction(by: sequence)
     // An injected Byzantine message has no causing event.
     guard addToCausalHistory(host: Int(entry.to), sequence: injection == nil ? sequence : nil)
     else { return }
@@ -44,7 +44,7 @@ extension Simulator {
     step.inputKey = copy?.original ?? inputKey(of: entry)
     step.flippedBit = copy?.bit
     if let copy {
-      journal?.add(arrival: step, of: copy)
+      journal?.appendDeliveryStep(arrival: step, of: copy)
     } else {
       journal?.add(step)
     }
@@ -64,7 +64,7 @@ extension Simulator {
     var step = Schedule.Step(
       isTimer ? .timer(label: timer.label, node: node, nth: 1) : .client(node: node),
       at: Ticks(now))
-    step.inputKey = Schedule.InputKey(
+    step.inputKey = Schedule.PendingInputKey(
       view: timer.view, slot: timer.slot, payload: scratch.fingerprint, host: entry.to)
     journal?.add(step)
   }

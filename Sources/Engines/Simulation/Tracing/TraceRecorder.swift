@@ -49,7 +49,7 @@ struct TraceRecorder: ~Copyable {
   /// Counts an event and adds it to the digests.
   @inlinable
   @inline(__always)
-  mutating func record(
+  mutating func recordEvent(
     time: UInt64, class kind: EventClass, label: UInt8, to: UInt16, from: UInt16, view: UInt32,
     length: UInt32, slot: UInt64, payload: UInt64
   ) {
@@ -64,10 +64,10 @@ struct TraceRecorder: ~Copyable {
     unsafe buffer[buffered + 2] = extent.littleEndian
     unsafe buffer[buffered + 3] = payload.littleEndian
     buffered += 4
-    shape.absorb(time)
-    shape.absorb(head)
-    shape.absorb(extent)
-    shape.absorb(slot)
+    shape.combine(time)
+    shape.combine(head)
+    shape.combine(extent)
+    shape.combine(slot)
     if buffered == Self.bufferedRecords * 4 { flush() }
   }
 
@@ -75,7 +75,9 @@ struct TraceRecorder: ~Copyable {
   @inline(never)
   mutating func flush() {
     hashBuffer()
-    if events % Self.snapshotInterval == 0 { digestSnapshots.append(digest.snapshot().raw.word0) }
+    if events % Self.snapshotInterval == 0 {
+      digestSnapshots.append(digest.currentDigest().raw.word0)
+    }
   }
 
   private mutating func hashBuffer() {
@@ -85,7 +87,7 @@ struct TraceRecorder: ~Copyable {
   }
 
   /// Adds a node's final state to the trace digest, but not to the shape digest.
-  mutating func appendState(_ fingerprint: UInt64, host: Int) {
+  mutating func addFinalStateToDigest(_ fingerprint: UInt64, host: Int) {
     // Safe: `flush` leaves room for a whole record.
     unsafe buffer[buffered] = UInt64.max
     unsafe buffer[buffered + 1] = UInt64(host).littleEndian
@@ -99,7 +101,7 @@ struct TraceRecorder: ~Copyable {
   mutating func finish(into run: inout RunRecord) {
     if buffered > 0 { hashBuffer() }
     run.events = events
-    run.traceDigest = digest.snapshot().description
+    run.traceDigest = digest.currentDigest().description
     run.shapeDigest = shape.value.description
     run.digestCheckpoints = digestSnapshots
   }

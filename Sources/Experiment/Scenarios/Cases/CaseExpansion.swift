@@ -24,8 +24,8 @@ struct CaseExpansion {
     self.context = context
     self.overrides = overrides.filter { !["cases", "sweep"].contains($0.path[0]) }
     base = tree.removingKeys(["cases", "sweep"])
-    specs = tree["cases"].flatMap { context.read(CaseFields.cases, $0) } ?? []
-    axes = tree["sweep"].flatMap { context.read(CaseFields.sweep, $0) } ?? []
+    specs = tree["cases"].flatMap { context.parseValue(CaseFields.cases, $0) } ?? []
+    axes = tree["sweep"].flatMap { context.parseValue(CaseFields.sweep, $0) } ?? []
     if specs.isEmpty { specs = [nil] }
     // A `--set` override fixes a swept field to a single value.
     for index in axes.indices {
@@ -105,14 +105,14 @@ struct CaseExpansion {
 
   /// Calls `body` for each case, varying the last sweep axis fastest. `expand` builds the case's
   /// tree on demand, and returns nil after reporting an error.
-  func forEach(_ body: (_ name: String, _ expand: () -> ExpandedCase?) -> Void) {
+  func forEachCase(_ body: (_ name: String, _ expand: () -> ExpandedCase?) -> Void) {
     let labels = labels
     for spec in specs {
       var position = Array(repeating: 0, count: axes.count)
       repeat {
         if context.hasTooManyErrors { return }
         let name = caseName(spec, position, labels)
-        body(name) { expand(spec, position, labels, name) }
+        body(name) { buildCase(spec, position, labels, name) }
       } while advanceToNextCombination(&position)
     }
   }
@@ -135,7 +135,7 @@ struct CaseExpansion {
     return parts.isEmpty ? "default" : parts.joined(separator: ",")
   }
 
-  private func expand(
+  private func buildCase(
     _ spec: CaseSpec?, _ position: [Int], _ labels: [String], _ name: String
   ) -> ExpandedCase? {
     var tree = base
@@ -177,7 +177,7 @@ struct CaseExpansion {
     axes.map { axis in
       let last = axis.path.last ?? axis.key
       let isUnique = axes.filter { $0.path.last == axis.path.last }.count == 1
-      return isUnique && FieldPath.listIndex(last) == nil ? last : axis.key
+      return isUnique && FieldPath.parseListIndex(last) == nil ? last : axis.key
     }
   }
 

@@ -16,28 +16,28 @@ struct CaseReader {
     /// The number of YAML nodes that `$name` references added.
     var expanded = 0
     /// The rules of `draw:`; nil if there are none or they have already been applied.
-    var drawPlan: DrawPlan?
+    var drawPlan: RandomFieldPlan?
   }
 
   /// Parses a case without sampling its random fields. If the file's cases grow too large, reports
   /// an error at `location`.
-  func read(
+  func parseCase(
     _ expanded: CaseExpansion.ExpandedCase, _ budget: inout CaseSizeBudget, at location: SourceRange
   ) -> ParsedCase {
     let context = ParseContext(expanded.tree, texts: texts, systems: systems)
     guard let more = VariableExpansionCheck.countAddedNodes(in: expanded.tree, context) else {
       return ParsedCase(diagnostics: context.diagnostics)
     }
-    budget.charge(expanded.tree, expanded: more)
+    budget.addCaseSize(expanded.tree, addedNodes: more)
     guard !budget.isExceeded else {
       budget.reportExceeded(at: location, context)
       return ParsedCase(diagnostics: context.diagnostics)
     }
     context.overriddenPaths = expanded.overriddenPaths
     let scenario = parseScenario(expanded.tree, context)
-    var drawPlan: DrawPlan?
+    var drawPlan: RandomFieldPlan?
     if let scenario, !scenario.draw.isEmpty {
-      drawPlan = DrawPlan(
+      drawPlan = RandomFieldPlan(
         expanded.tree, scenario.draw, overriddenPaths: expanded.overriddenPaths, context)
     }
     return ParsedCase(
@@ -47,9 +47,11 @@ struct CaseReader {
   }
 
   /// Parses a case with its random fields set to the sampled `values`.
-  func read(_ drawPlan: DrawPlan, _ values: [FieldOverride], listsSettings: Bool) -> ParsedCase {
+  func parseSampledCase(_ drawPlan: RandomFieldPlan, _ values: [FieldOverride], listsSettings: Bool)
+    -> ParsedCase
+  {
     let problems = ParseContext(drawPlan.tree, texts: texts, systems: systems)
-    guard let tree = drawPlan.applying(values, problems) else {
+    guard let tree = drawPlan.treeWithOverrides(values, problems) else {
       return ParsedCase(diagnostics: problems.diagnostics)
     }
     let context = ParseContext(tree, texts: texts, systems: systems)
@@ -59,7 +61,7 @@ struct CaseReader {
     context.listsSettings = listsSettings
     let scenario = parseScenario(tree, context)
     var document = listsSettings ? ScenarioDocument(tree, context: context) : nil
-    document?.remove("draw")
+    document?.removeField("draw")
     return ParsedCase(
       scenario: scenario, settings: context.settings, diagnostics: context.diagnostics,
       document: document, expanded: more)

@@ -12,7 +12,7 @@ struct CaseSizeBudget {
   var isExceeded: Bool { values > Self.maxValues || expanded > Self.maxExpanded }
 
   /// Adds a case's size to the totals. `addedNodes` counts the YAML nodes that its variables add.
-  mutating func charge(_ tree: YAMLNode, expanded addedNodes: Int) {
+  mutating func addCaseSize(_ tree: YAMLNode, addedNodes: Int) {
     values += tree.size
     expanded += addedNodes
   }

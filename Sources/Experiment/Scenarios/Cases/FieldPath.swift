@@ -5,13 +5,13 @@ enum FieldPath {
   static let namePattern = "^[A-Za-z][A-Za-z0-9_-]{0,63}$"
 
   /// Whether `text` is valid as a user-defined name.
-  static func isName(_ text: String) -> Bool {
+  static func isValidName(_ text: String) -> Bool {
     guard let first = text.utf8.first else { return false }
-    return isLetter(first) && isComponent(text)
+    return isLetter(first) && isValidComponent(text)
   }
 
   /// Whether `text` is a valid path component. Unlike a name, it may begin with a digit.
-  private static func isComponent(_ text: String) -> Bool {
+  private static func isValidComponent(_ text: String) -> Bool {
     !text.isEmpty && text.utf8.count <= maxNameLength
       && text.utf8.allSatisfy {
         isLetter($0) || (0x30...0x39).contains($0) || $0 == UInt8(ascii: "-")
@@ -22,7 +22,7 @@ enum FieldPath {
   /// Splits a path into components; nil if it is malformed.
   static func components(_ path: String) -> [String]? {
     let parts = path.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
-    let isPath = parts.count <= 16 && parts.allSatisfy(isComponent)
+    let isPath = parts.count <= 16 && parts.allSatisfy(isValidComponent)
     return isPath ? rejoinDottedKeys(parts) : nil
   }
 
@@ -46,7 +46,7 @@ enum FieldPath {
   }
 
   /// Parses a path component as a list index.
-  static func listIndex(_ component: String) -> Int? {
+  static func parseListIndex(_ component: String) -> Int? {
     guard !component.isEmpty, component.utf8.count <= 5,
       component.utf8.allSatisfy({ (0x30...0x39).contains($0) })
     else { return nil }
@@ -81,7 +81,7 @@ extension YAMLNode {
         try entries[position].value.setValue(value, at: rest, keyLocation: keyLocation)
         entries[position].location = rest.isEmpty ? keyLocation : entries[position].location
       } else {
-        if let next = rest.first, FieldPath.listIndex(next) != nil {
+        if let next = rest.first, FieldPath.parseListIndex(next) != nil {
           throw PathError(position: rest.startIndex, found: "a list with 0 items")
         }
         var child = YAMLNode(content: .mapping([]), location: keyLocation)
@@ -90,7 +90,7 @@ extension YAMLNode {
       }
       content = .mapping(entries)
     case .sequence(var items):
-      guard let index = FieldPath.listIndex(component), items.indices.contains(index) else {
+      guard let index = FieldPath.parseListIndex(component), items.indices.contains(index) else {
         throw PathError(
           position: path.startIndex, found: "a list with \(items.count) items")
       }
@@ -109,7 +109,7 @@ extension YAMLNode {
     switch content {
     case .mapping: return self[component]?.descendant(path.dropFirst())
     case .sequence(let items):
-      guard let index = FieldPath.listIndex(component), items.indices.contains(index) else {
+      guard let index = FieldPath.parseListIndex(component), items.indices.contains(index) else {
         return nil
       }
       return items[index].descendant(path.dropFirst())

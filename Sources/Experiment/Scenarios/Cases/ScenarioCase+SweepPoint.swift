@@ -36,7 +36,7 @@ extension ScenarioCase {
         name, dimension: "a rate", steps: millionthsPerSecond(rate), unit: "1/s",
         unitSteps: 1_000_000)
     }
-    var number = Dimension.count(0...Int64.max)
+    var number = QuantityKind.integerInRange(0...Int64.max)
     for index in number.units.indices { number.units[index].numerator *= 1_000_000 }
     for dimension in [number, .duration, .size, .bandwidth, .probability] {
       guard let steps = try? dimension.parse(text) else { continue }

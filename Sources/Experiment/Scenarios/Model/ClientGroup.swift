@@ -9,7 +9,7 @@ public struct ClientGroup: Hashable, Sendable {
   /// The maximum number of requests that one client has in flight.
   public internal(set) var lanes: Int
   public internal(set) var payloadBytes: Int
-  public internal(set) var load: Load
+  public internal(set) var load: ClientLoadSettings
   /// The weight of each request kind, in the order of ``SystemSchema/requestKinds``.
   public internal(set) var mix: [Int]
 
@@ -36,12 +36,12 @@ extension Scenario {
 
   /// The time at which the last open-loop load ends; nil if any client is closed-loop.
   public var loadEnd: Ticks? {
-    let ends = activeClientGroups.map { plannedEnd(of: $0.load) }
+    let ends = activeClientGroups.map { plannedEndTime(of: $0.load) }
     return ends.contains(nil) ? nil : ends.compactMap(\.self).max()
   }
 
   /// Returns the time at which an open-loop load stops; nil for a closed-loop load.
-  func plannedEnd(of load: Load) -> Ticks? {
+  func plannedEndTime(of load: ClientLoadSettings) -> Ticks? {
     guard load.model == .open else { return nil }
     let length = load.commands.map { commands in
       let rounds = UInt128((commands + load.batchSize - 1) / load.batchSize)

@@ -14,5 +14,5 @@ public struct Delay: Hashable, Sendable, CustomStringConvertible {
     self.sampler = sampler
   }
 
-  init(constant duration: Ticks) { self.init(durationText(duration), .always(duration)) }
+  init(constant duration: Ticks) { self.init(durationText(duration), .constantDelay(duration)) }
 }

@@ -7,7 +7,7 @@ public struct NodeGroup: Hashable, Sendable {
   /// The name of the group, such as `replicas`.
   public let plural: String
   /// The field that sets the group's size. It also identifies the replicas and the clients.
-  public let role: SystemSchema.Group.Count
+  public let role: SystemSchema.Group.GroupSizeSource
   public let first: NodeID
   public let count: Int
 
@@ -28,13 +28,13 @@ extension [NodeGroup] {
   }
 
   /// Formats a set of nodes in the syntax of scenario files.
-  func text(of nodes: NodeSet) -> String {
-    let names = names(of: nodes)
+  func formattedNodeSet(of nodes: NodeSet) -> String {
+    let names = compactNodeNames(of: nodes)
     return names.count == 1 ? names[0] : "[\(names.joined(separator: ", "))]"
   }
 
   /// Returns compact names for a set of nodes, such as `clients` and `replicas 0..2`.
-  func names(of nodes: NodeSet) -> [String] {
+  func compactNodeNames(of nodes: NodeSet) -> [String] {
     if !isEmpty, allSatisfy({ group in group.nodes.allSatisfy(nodes.contains) }) { return ["all"] }
     var names: [String] = []
     for group in self {

@@ -17,7 +17,7 @@ extension Scenario {
       if kind == "partition" { until = min(until, gst) }
       if until >= duration { until = .never }
       guard from < min(until, duration) else { return }
-      let names = sides.map { groups.names(of: $0).joined(separator: ", ") }
+      let names = sides.map { groups.compactNodeNames(of: $0).joined(separator: ", ") }
       windows.append(FaultWindow(kind, names.joined(separator: " | "), from: from, until: until))
     }
     for partition in partitions {

@@ -13,7 +13,7 @@ public struct Scenario: Sendable {
   /// The name of the system under test.
   public internal(set) var system: String
   /// The protocol variant: as published, or repaired.
-  public internal(set) var variant: VariantChoice
+  public internal(set) var variant: ProtocolVariantChoice
   /// The numbers n, f and quorum; all 0 in a system without replicas.
   public internal(set) var cluster: ClusterSize
   /// The system's own parameters, in the order of its schema.
@@ -62,9 +62,9 @@ public struct Scenario: Sendable {
   /// The settings for checking progress after GST; nil if the file has no `liveness:` section.
   public internal(set) var liveness: LivenessSettings?
   /// The fields that each seed draws at random, by path.
-  public internal(set) var draw: [Named<DrawRule>]
+  public internal(set) var draw: [Named<RandomFieldRule>]
   /// The configurations that are known to fail.
-  var canaries: [CanarySpec]
+  var canaries: [PlantedBugEntry]
   /// A scripted order of events, if any.
   public internal(set) var schedule: Schedule?
   /// The bounds for model checking.
@@ -121,7 +121,7 @@ extension Scenario {
   }
 
   /// Returns the profile of a directed link, by applying all matching rules in order.
-  public func link(from sender: NodeID, to receiver: NodeID) -> LinkProfile {
+  public func linkProfile(from sender: NodeID, to receiver: NodeID) -> LinkProfile {
     var profile = LinkProfile(delay: Delay.none.sampler)
     for rule in links where rule.from.contains(sender) && rule.to.contains(receiver) {
       rule.apply(to: &profile)

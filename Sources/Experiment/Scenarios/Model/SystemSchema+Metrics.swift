@@ -49,12 +49,12 @@ extension SystemSchema {
     .map { MetricDefinition($0, .count) }
 }
 
-extension FigureUnit {
+extension MetricUnit {
   /// The units in which a scenario file writes such values.
-  var dimension: Dimension {
+  var dimension: QuantityKind {
     switch self {
     case .microseconds: .duration
-    case .count: .count(0...(1 << 53 - 1))
+    case .count: .integerInRange(0...(1 << 53 - 1))
     case .perSecondMilli: .throughput
     case .bytes: .size
     }

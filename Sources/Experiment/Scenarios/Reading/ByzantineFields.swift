@@ -18,13 +18,13 @@ enum ByzantineFields {
   private static let until = Field(
     "until", FieldType<Ticks>.durationOrNever, "never", "The end time, on the node's clock.")
 
-  static let kind = FieldType<ByzantineGroup>.object(
+  static let kind = FieldType<ByzantineGroup>.mappingWithFields(
     "Byzantine nodes", [nodes, behaviours, from, until]
   ) {
     reader in
     let byzantineNodes = reader[nodes]
     let chosenBehaviours = reader[behaviours]
-    checkRoles(of: chosenBehaviours, at: byzantineNodes, reader)
+    checkBehavioursFitRoles(of: chosenBehaviours, at: byzantineNodes, reader)
     let (start, end) = reader.readInterval(from, until)
     if chosenBehaviours.map(\.kind) == ["twins"] {
       reader.rejectIfSet([from, until], "on twins, which exist for the whole run")
@@ -34,7 +34,7 @@ enum ByzantineFields {
   }
 
   /// Checks that each behaviour applies to the role of its nodes, such as replica or client.
-  private static func checkRoles(
+  private static func checkBehavioursFitRoles(
     of chosen: [ByzantineGroup.Behaviour], at nodes: NodeSet, _ reader: MappingReader
   ) {
     let context = reader.context
@@ -104,9 +104,9 @@ enum ByzantineFields {
         hint: "available: \(names.isEmpty ? "none" : names)")
       return nil
     }
-    context.withPathComponent("kind") { context.recordSetting(word) }
-    let values = Parameters.read(
-      options, of: "the behaviour '\(word)'", table: behaviour.options, noun: "option", context)
+    context.withPathComponent("kind") { context.recordEffectiveValue(word) }
+    let values = Parameters.parseMapping(
+      options, of: "the behaviour '\(word)'", declared: behaviour.options, noun: "option", context)
     return values.map { ByzantineGroup.Behaviour(kind: word, options: $0) }
   }
 }

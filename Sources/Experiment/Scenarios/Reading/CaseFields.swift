@@ -37,11 +37,13 @@ enum CaseFields {
   private static let values = Field(
     "set", FieldType<[FieldOverride]>.pathMap, "{}", "Overrides by field path.")
   private static let expect = Field.optional(
-    "expect", FieldType<YAMLNode>.anyValue("expectations, as in 'expect:'"),
+    "expect", FieldType<YAMLNode>.unparsedYAML("expectations, as in 'expect:'"),
     description: "the scenario's",
     "Expectations that replace the scenario's own of the same name.")
 
-  private static let caseEntry = FieldType<CaseSpec>.object("a case", [name, values, expect]) {
+  private static let caseEntry = FieldType<CaseSpec>.mappingWithFields(
+    "a case", [name, values, expect]
+  ) {
     CaseSpec(name: $0[name], values: $0[values], expectations: $0[expect])
   }
 
@@ -66,7 +68,8 @@ enum CaseFields {
 
   /// The maximum number of swept fields.
   private static let maxAxes = 100
-  private static let axisValues = FieldType<[YAMLNode]>.list(of: .anyValue("a value of the field"))
+  private static let axisValues = FieldType<[YAMLNode]>.list(
+    of: .unparsedYAML("a value of the field"))
 
   static let sweep = FieldType<[SweepAxis]>(
     shape: .map(key: "field paths", value: axisValues.shape),
@@ -79,8 +82,8 @@ enum CaseFields {
         return nil
       }
       return entries.compactMap { entry in
-        guard context.checkCasePath(entry) else { return nil }
-        guard let values = context.read(axisValues, entry.value) else { return nil }
+        guard context.validateOverridePath(entry) else { return nil }
+        guard let values = context.parseValue(axisValues, entry.value) else { return nil }
         if values.isEmpty {
           context.report(
             .outOfRange, entry.value.location, "'\(entry.key)' has no values to sweep",
@@ -102,7 +105,7 @@ extension FieldType where Value == [FieldOverride] {
       shape: .map(key: "field paths", value: .anything("a value of the field")),
       read: { node, context in
         context.requireMapping(node)?.compactMap { entry in
-          guard context.checkCasePath(entry) else { return nil }
+          guard context.validateOverridePath(entry) else { return nil }
           let path = context.pathComponents(entry.key)
           return FieldOverride(
             key: entry.key, path: path, location: entry.location, value: entry.value)
@@ -114,16 +117,17 @@ extension FieldType where Value == [FieldOverride] {
 
 extension FieldType where Value == YAMLNode {
   /// Accepts any YAML value, unparsed.
-  static func anyValue(_ noun: String) -> FieldType {
+  static func unparsedYAML(_ noun: String) -> FieldType {
     FieldType(shape: .anything(noun), read: { node, _ in node }, write: { _ in nil })
   }
 }
 
 extension ParseContext {
   /// Returns whether a case may override this path. Reports an error if not.
-  fileprivate func checkCasePath(_ entry: YAMLEntry) -> Bool {
-    guard checkPath(entry) else { return false }
-    guard let field = field(among: TopLevelFields.sharedByAllCases, changedBy: entry.key) else {
+  fileprivate func validateOverridePath(_ entry: YAMLEntry) -> Bool {
+    guard validateFieldPath(entry) else { return false }
+    guard let field = firstField(among: TopLevelFields.sharedByAllCases, changedBy: entry.key)
+    else {
       return true
     }
     report(

@@ -4,12 +4,13 @@ import Diagnostics
 /// Declares and parses the fields of `clients:`.
 enum ClientFields {
   private static let count = Field(
-    "count", FieldType<Int>.count(0...NodeSet.capacity), "1", "How many clients there are.")
+    "count", FieldType<Int>.integerInRange(0...NodeSet.capacity), "1", "How many clients there are."
+  )
   private static let lanes = Field(
-    "lanes", FieldType<Int>.count(1...65_535), "1",
+    "lanes", FieldType<Int>.integerInRange(1...65_535), "1",
     "How many commands a client can have in flight. Further commands wait in the client.")
   private static let payload = Field(
-    "payload", FieldType<Int>.size(0...(64 << 10), "0 B to 64 KiB"), "200 B",
+    "payload", FieldType<Int>.byteSizeInRange(0...(64 << 10), "0 B to 64 KiB"), "200 B",
     "The size of a command's payload.")
   private static let load = Field(
     "load", LoadFields.kind, "{}", "When they send their commands.")
@@ -20,28 +21,30 @@ enum ClientFields {
   )
   private static let groups = Field(
     "groups",
-    FieldType<[Named<ClientGroup>]>.map(
-      from: "names of groups", to: .object("a client group", groupFields, make: readGroup)),
+    FieldType<[Named<ClientGroup>]>.dictionary(
+      from: "names of groups",
+      to: .mappingWithFields("a client group", groupFields, make: readClientGroup)),
     absent: .value([], description: "none"),
     "Groups of clients, each with its own load and latency figures; in place of the other fields.")
 
   private static let groupFields: [any AnyField] = [count, lanes, payload, load, mix]
 
-  private static let weights = FieldType<[Named<Int>]>.map(
-    from: "kinds of request", to: FieldType<Int>.count(0...1_000_000)
+  private static let weights = FieldType<[Named<Int>]>.dictionary(
+    from: "kinds of request", to: FieldType<Int>.integerInRange(0...1_000_000)
   ) { entry, context in
     let kinds = context.system.requestKinds
-    // If the system declares no request kinds, `readMix` reports the error.
+    // If the system declares no request kinds, `readRequestWeights` reports the error.
     if kinds.isEmpty || kinds.contains(entry.key) { return true }
-    context.reportUnknown(
+    context.reportUnknownName(
       entry.key, entry.location, noun: "request kind", known: kinds, code: .unknownWord)
     return false
   }
 
-  static let kind = FieldType<[ClientGroup]>.object("clients", groupFields + [groups]) { reader in
+  static let kind = FieldType<[ClientGroup]>.mappingWithFields("clients", groupFields + [groups]) {
+    reader in
     let named = reader[groups]
-    if named.isEmpty { return [readGroup(reader)] }
-    _ = reader.context.withoutReporting { readGroup(reader) }
+    if named.isEmpty { return [readClientGroup(reader)] }
+    _ = reader.context.withoutReporting { readClientGroup(reader) }
     reader.rejectIfSet(groupFields, "beside 'groups'", hint: "set it in each group")
     return named.map { entry in
       var group = entry.value
@@ -51,15 +54,15 @@ enum ClientFields {
   }
 
   @Sendable
-  private static func readGroup(_ reader: MappingReader) -> ClientGroup {
-    reader.requireSupport(.lanes, for: [lanes])
-    reader.requireSupport(.payload, for: [payload])
+  private static func readClientGroup(_ reader: MappingReader) -> ClientGroup {
+    reader.rejectUnlessSupported(.lanes, fields: [lanes])
+    reader.rejectUnlessSupported(.payload, fields: [payload])
     return ClientGroup(
       count: reader[count], lanes: reader[lanes], payloadBytes: reader[payload], load: reader[load],
-      mix: readMix(reader))
+      mix: readRequestWeights(reader))
   }
 
-  private static func readMix(_ reader: MappingReader) -> [Int] {
+  private static func readRequestWeights(_ reader: MappingReader) -> [Int] {
     let system = reader.context.system
     guard let given = reader[mix], !system.isUnknown else {
       return system.requestKinds.map { _ in 1 }
@@ -78,10 +81,10 @@ enum ClientFields {
 /// Declares and parses the fields of `clients: load:`.
 enum LoadFields {
   private static let model = Field(
-    "model", FieldType<Load.Model>.keyword("load model"), "open",
+    "model", FieldType<ClientLoadSettings.LoopKind>.enumKeyword("load model"), "open",
     "`open`: a client sends at a given rate. `closed`: it sends when it gets a reply.")
   private static let pattern = Field(
-    "pattern", FieldType<Load.Pattern>.keyword("load pattern"), "constant",
+    "pattern", FieldType<ClientLoadSettings.ArrivalProcess>.enumKeyword("load pattern"), "constant",
     "The arrival process of an open-loop load.")
   private static let rate = Field.optional(
     "rate", FieldType<Rate>.rate, description: "1/s",
@@ -90,9 +93,9 @@ enum LoadFields {
     "every", FieldType<Ticks>.positiveDuration, description: "see rate",
     "The interval between commands or bursts; in place of `rate`.")
   private static let burst = Field(
-    "burst", FieldType<Int>.count(1...1_000_000), "10", "How many commands one burst has.")
+    "burst", FieldType<Int>.integerInRange(1...1_000_000), "10", "How many commands one burst has.")
   private static let outstanding = Field(
-    "outstanding", FieldType<Int>.count(1...65_535), "1",
+    "outstanding", FieldType<Int>.integerInRange(1...65_535), "1",
     "The number of commands that a closed-loop client keeps in flight.")
   private static let think = Field(
     "think", FieldType<Delay>.delay, "0 ms",
@@ -111,7 +114,7 @@ enum LoadFields {
     "rest", FieldType<Ticks>.duration, description: "an open load goes on to the end",
     "An open load stops this long before the end of the run, so that pending commands can finish.")
 
-  static let kind = FieldType<Load>.object(
+  static let kind = FieldType<ClientLoadSettings>.mappingWithFields(
     "a load",
     [model, pattern, rate, every, burst, outstanding, think, commands, start, together, rest]
   ) { reader in
@@ -124,7 +127,7 @@ enum LoadFields {
     }
     let effective = rate ?? every.map { Rate(1, per: $0) } ?? Rate(1, per: .seconds(1))
     if rate == nil, every == nil { reader.recordComputedDefault(Self.rate, effective.description) }
-    let load = Load(
+    let load = ClientLoadSettings(
       model: model, pattern: pattern, rate: effective, burst: reader[burst],
       outstanding: reader[outstanding], thinkTime: reader[think], commands: reader[commands],
       start: reader[start], isInPhase: reader[together], drainTime: reader[rest])
@@ -133,19 +136,20 @@ enum LoadFields {
     return load
   }
 
-  private static func rejectIneffectiveFields(of load: Load, _ reader: MappingReader) {
+  private static func rejectIneffectiveFields(of load: ClientLoadSettings, _ reader: MappingReader)
+  {
     let ofOpen: [any AnyField] = [pattern, rate, every, burst, start, together, rest]
     if load.model == .closed {
       reader.rejectAndHideFields(ofOpen, "with 'model: closed'")
-      reader.requireSupport(.closedLoad, for: [model])
-      reader.requireSupport(.think, for: [think])
+      reader.rejectUnlessSupported(.closedLoad, fields: [model])
+      reader.rejectUnlessSupported(.think, fields: [think])
     } else {
       reader.rejectAndHideFields([outstanding, think], "without 'model: closed'")
       if load.pattern != .burst { reader.rejectAndHideFields([burst], "without 'pattern: burst'") }
       if load.pattern == .poisson {
         reader.rejectAndHideFields([together], "with 'pattern: poisson'")
       }
-      reader.requireSupport(.openLoad, for: ofOpen + [model, commands])
+      reader.rejectUnlessSupported(.openLoad, fields: ofOpen + [model, commands])
     }
   }
 }

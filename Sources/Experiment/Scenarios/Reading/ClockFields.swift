@@ -12,14 +12,16 @@ enum ClockFields {
     "from", FieldType<Ticks>.duration, "0 ms",
     "The start time. The clock jumps to the new skew then.")
 
-  private static let rule = FieldType<ClockRule>.object("a clock rule", [nodes, skew, drift, from])
-  {
+  private static let rule = FieldType<ClockRule>.mappingWithFields(
+    "a clock rule", [nodes, skew, drift, from]
+  ) {
     ClockRule(
       name: "", nodes: $0[nodes], skewMicroseconds: $0[skew], driftPartsPerBillion: $0[drift],
       from: $0[from])
   }
 
-  private static let map = FieldType<[Named<ClockRule>]>.map(from: "names of rules", to: rule)
+  private static let map = FieldType<[Named<ClockRule>]>.dictionary(
+    from: "names of rules", to: rule)
 
   /// The clock rules. A node follows the rule that started last; on a tie, the later rule in the
   /// file.

@@ -4,11 +4,11 @@ import TemporalLogic
 /// The parsers for `expect:` sections.
 enum ExpectationParser {
   /// Parses the top-level `expect:`.
-  static let forSimulation = expectationsType { $0.allFigures }
+  static let forSimulation = makeExpectationsFieldType { $0.allFigures }
   /// Parses `check.expect`.
-  static let forModelChecking = expectationsType { _ in SystemSchema.checkFigures }
+  static let forModelChecking = makeExpectationsFieldType { _ in SystemSchema.checkFigures }
 
-  private static func expectationsType(
+  private static func makeExpectationsFieldType(
     _ figures: @escaping @Sendable (SystemSchema) -> [SystemSchema.MetricDefinition]
   ) -> FieldType<[ScenarioExpectation]> {
     FieldType<[ScenarioExpectation]>(
@@ -28,13 +28,13 @@ enum ExpectationParser {
         // Lazy, because most entries are properties and a system has hundreds of metrics.
         lazy var known = figures(context.system)
         return entries.compactMap { entry in
-          context.withPathComponent(entry.key) { read(entry, known, context) }
+          context.withPathComponent(entry.key) { parseExpectation(entry, known, context) }
         }
       },
       write: { $0.isEmpty ? "{}" : nil })
   }
 
-  private static func read(
+  private static func parseExpectation(
     _ entry: YAMLEntry, _ figures: @autoclosure () -> [SystemSchema.MetricDefinition],
     _ context: ParseContext
   ) -> ScenarioExpectation? {
@@ -44,14 +44,14 @@ enum ExpectationParser {
       return nil
     }
     if context.system.properties.contains(entry.key) {
-      let content = context.recordingAsOneSetting(as: value.flowText) {
+      let content = context.withSettingsCollapsed(to: value.flowText) {
         Self.parseVerdict(value, context)
       }
       return content.map { ScenarioExpectation(subject: entry.key, content: $0) }
     }
     let figures = figures()
     if let figure = figures.first(where: { $0.name == entry.key }) {
-      let range = context.recordingAsOneSetting(as: value.flowText) {
+      let range = context.withSettingsCollapsed(to: value.flowText) {
         parseBound(value, figure.unit, context)
       }
       return range.map {
@@ -59,18 +59,18 @@ enum ExpectationParser {
       }
     }
     let known = context.system.properties + figures.map(\.name)
-    context.reportUnknown(
+    context.reportUnknownName(
       entry.key, entry.location, noun: "property or figure",
       plural: "properties and figures", known: known,
       code: .unknownExpectation)
     return nil
   }
 
-  private static var verdictWords: FieldType<Verdict> { FieldType<Verdict>.keyword("verdict") }
+  private static var verdictWords: FieldType<Verdict> { FieldType<Verdict>.enumKeyword("verdict") }
 
   private static func parseVerdict(
     _ node: YAMLNode, _ context: ParseContext
-  ) -> ScenarioExpectation.Content? {
+  ) -> ScenarioExpectation.VerdictOrBound? {
     switch node.content {
     case .scalar: return verdictWords.read(node, context).map { .verdict([$0], steps: nil) }
     case .sequence(let items) where items.isEmpty:
@@ -86,22 +86,23 @@ enum ExpectationParser {
   }
 
   private static let verdictField = Field(
-    "verdict", FieldType<Verdict>.keyword("verdict"), absent: .required(placeholder: .violated),
+    "verdict", FieldType<Verdict>.enumKeyword("verdict"), absent: .required(placeholder: .violated),
     "The verdict.")
   private static let steps = Field.optional(
     "steps", stepBound, description: "any number",
     "The length of the counterexample, such as `at most 4`.")
 
-  private static let stepBound = FieldType<FigureLimit>(
+  private static let stepBound = FieldType<MetricBound>(
     shape: boundShape, read: { parseBound($0, .count, $1) }, write: { _ in nil })
 
-  private static let verdictObject = FieldType<ScenarioExpectation.Content>.object(
-    "a verdict", [verdictField, steps]
-  ) { reader in
-    let verdict = reader[verdictField]
-    if verdict != .violated { reader.rejectIfSet([steps], "unless the verdict is 'violated'") }
-    return .verdict([verdict], steps: reader[steps])
-  }
+  private static let verdictObject = FieldType<ScenarioExpectation.VerdictOrBound>
+    .mappingWithFields(
+      "a verdict", [verdictField, steps]
+    ) { reader in
+      let verdict = reader[verdictField]
+      if verdict != .violated { reader.rejectIfSet([steps], "unless the verdict is 'violated'") }
+      return .verdict([verdict], steps: reader[steps])
+    }
 
   private static let boundShape = ValueSyntax.either([
     .scalar(noun: "a value or a bound", example: "at least 10", pattern: nil),
@@ -109,10 +110,10 @@ enum ExpectationParser {
   ])
 
   private static let toleranceFields = [
-    FieldSummary(
+    FieldDocumentation(
       name: "value", shape: .scalar(noun: "a value", example: "241 ms", pattern: nil),
       absent: "must be given", isRequired: true, about: "The value, or an expression."),
-    FieldSummary(
+    FieldDocumentation(
       name: "tolerance", shape: .scalar(noun: "a value", example: "2 ms", pattern: nil),
       absent: "0", isRequired: false, about: "The maximum deviation from the value."),
   ]
@@ -120,8 +121,8 @@ enum ExpectationParser {
   // MARK: Metrics
 
   private static func parseBound(
-    _ node: YAMLNode, _ unit: FigureUnit, _ context: ParseContext
-  ) -> FigureLimit? {
+    _ node: YAMLNode, _ unit: MetricUnit, _ context: ParseContext
+  ) -> MetricBound? {
     switch node.content {
     case .scalar(let text, _): return parseBound(text, node.location, unit, context)
     case .sequence:
@@ -131,7 +132,7 @@ enum ExpectationParser {
       return nil
     case .mapping(let entries):
       for entry in entries where !["value", "tolerance"].contains(entry.key) {
-        context.reportUnknown(
+        context.reportUnknownName(
           entry.key, entry.location, noun: "field", of: "a figure", known: ["value", "tolerance"],
           code: .unknownField)
       }
@@ -140,25 +141,25 @@ enum ExpectationParser {
         return nil
       }
       guard
-        let expected = evaluate(value, unit, context)
+        let expected = evaluateExpression(value, unit, context)
           .flatMap({ requireNonNegative($0, "a figure", value.location, context) })
       else { return nil }
       guard let slack = node["tolerance"] else { return .equal(expected, tolerance: 0) }
-      guard let tolerance = evaluate(slack, unit, context) else { return nil }
+      guard let tolerance = evaluateExpression(slack, unit, context) else { return nil }
       return requireNonNegative(tolerance, "a tolerance", slack.location, context)
         .map { .equal(expected, tolerance: $0) }
     }
   }
 
-  private static let comparisons: [(String, @Sendable (UInt64) -> FigureLimit)] = [
+  private static let comparisons: [(String, @Sendable (UInt64) -> MetricBound)] = [
     ("at least ", { .atLeast($0) }), ("at most ", { .atMost($0) }),
     ("above ", { .above($0) }), ("below ", { .below($0) }), (">=", { .atLeast($0) }),
     ("<=", { .atMost($0) }), (">", { .above($0) }), ("<", { .below($0) }),
   ]
 
   private static func parseBound(
-    _ text: String, _ location: SourceRange, _ unit: FigureUnit, _ context: ParseContext
-  ) -> FigureLimit? {
+    _ text: String, _ location: SourceRange, _ unit: MetricUnit, _ context: ParseContext
+  ) -> MetricBound? {
     for (prefix, make) in comparisons where text.hasPrefix(prefix) {
       return evaluateNonNegative(String(text.dropFirst(prefix.count)), location, unit, context).map(
         make)
@@ -167,7 +168,7 @@ enum ExpectationParser {
       let parts = text.split(separator: mark, omittingEmptySubsequences: false)
       guard parts.count == 2 else { continue }
       guard let value = evaluateNonNegative(String(parts[0]), location, unit, context),
-        let tolerance = evaluate(String(parts[1]), location, unit, context)
+        let tolerance = evaluateExpression(String(parts[1]), location, unit, context)
       else { return nil }
       return requireNonNegative(tolerance, "a tolerance", location, context)
         .map { .equal(value, tolerance: $0) }
@@ -176,9 +177,9 @@ enum ExpectationParser {
   }
 
   private static func evaluateNonNegative(
-    _ text: String, _ location: SourceRange, _ unit: FigureUnit, _ context: ParseContext
+    _ text: String, _ location: SourceRange, _ unit: MetricUnit, _ context: ParseContext
   ) -> UInt64? {
-    evaluate(text, location, unit, context).flatMap {
+    evaluateExpression(text, location, unit, context).flatMap {
       requireNonNegative($0, "a figure", location, context)
     }
   }
@@ -191,21 +192,21 @@ enum ExpectationParser {
     return nil
   }
 
-  private static func evaluate(
-    _ node: YAMLNode, _ unit: FigureUnit, _ context: ParseContext
+  private static func evaluateExpression(
+    _ node: YAMLNode, _ unit: MetricUnit, _ context: ParseContext
   ) -> Int64? {
     guard let node = context.resolveReference(node) else { return nil }
     guard let text = node.text, !node.isNull else {
       context.report(.wrongShape, node.location, "expected a value, found \(node.noun)")
       return nil
     }
-    return evaluate(text, node.location, unit, context)
+    return evaluateExpression(text, node.location, unit, context)
   }
 
-  private static func evaluate(
-    _ text: String, _ location: SourceRange, _ unit: FigureUnit, _ context: ParseContext
+  private static func evaluateExpression(
+    _ text: String, _ location: SourceRange, _ unit: MetricUnit, _ context: ParseContext
   ) -> Int64? {
-    do throws(ValueError) {
+    do throws(ScalarParseError) {
       return try ExpressionEvaluator.evaluate(
         of: text, in: unit.dimension, names: context.expressionVariables)
     } catch {

@@ -1,23 +1,25 @@
 import Determinism
 
-extension FieldType where Value == VariantChoice {
+extension FieldType where Value == ProtocolVariantChoice {
   /// Accepts one protocol variant, or a mapping from operators to variants.
   static var variant: FieldType {
     FieldType(
       shape: .either([
-        .words(VariantChoice.Variant.allCases.map(\.rawValue)),
-        .map(key: "operators", value: .words(VariantChoice.Variant.allCases.map(\.rawValue))),
+        .words(ProtocolVariantChoice.Variant.allCases.map(\.rawValue)),
+        .map(
+          key: "operators", value: .words(ProtocolVariantChoice.Variant.allCases.map(\.rawValue))),
       ]),
       read: { node, context in
         guard case .mapping(let entries) = node.content else {
-          return readVariant(node, context).map { VariantChoice(base: $0) }
+          return readVariant(node, context).map { ProtocolVariantChoice(base: $0) }
         }
         let known = ["default"] + context.system.operators
-        let base = context.system.variants.first.flatMap(VariantChoice.Variant.init) ?? .repaired
-        var choice = VariantChoice(base: base)
+        let base =
+          context.system.variants.first.flatMap(ProtocolVariantChoice.Variant.init) ?? .repaired
+        var choice = ProtocolVariantChoice(base: base)
         for entry in entries {
           guard known.contains(entry.key) else {
-            context.reportUnknown(
+            context.reportUnknownName(
               entry.key, entry.location, noun: "operator", known: known, code: .unknownOperator)
             continue
           }
@@ -41,8 +43,8 @@ extension FieldType where Value == VariantChoice {
 
   private static func readVariant(
     _ node: YAMLNode, _ context: ParseContext
-  ) -> VariantChoice.Variant? {
-    let kind = FieldType<VariantChoice.Variant>.keyword("variant")
+  ) -> ProtocolVariantChoice.Variant? {
+    let kind = FieldType<ProtocolVariantChoice.Variant>.enumKeyword("variant")
     guard let variant = kind.read(node, context) else { return nil }
     if !context.system.isUnknown, !context.system.variants.contains(variant.rawValue) {
       context.report(
@@ -60,8 +62,8 @@ extension FieldType where Value == Parameters {
     FieldType(
       shape: .map(key: "the system's parameters", value: .anything("the system's default")),
       read: { node, context in
-        Parameters.read(
-          node, of: "the system '\(context.system.name)'", table: context.system.parameters,
+        Parameters.parseMapping(
+          node, of: "the system '\(context.system.name)'", declared: context.system.parameters,
           noun: "parameter", context)
       },
       write: { _ in nil })
@@ -70,17 +72,17 @@ extension FieldType where Value == Parameters {
 
 extension Parameters {
   /// Parses a mapping whose keys are the parameters declared in `table`.
-  static func read(
-    _ node: YAMLNode, of owner: String, table: [SystemSchema.Parameter], noun: String,
+  static func parseMapping(
+    _ node: YAMLNode, of owner: String, declared: [SystemSchema.Parameter], noun: String,
     _ context: ParseContext
   ) -> Parameters? {
-    let fields = table.map(Self.makeField)
+    let fields = declared.map(Self.makeField)
     guard
       let reader = MappingReader(
         node, name: owner, fields: fields, context: context, noun: noun, code: .unknownParameter)
     else { return nil }
     let parameters = Parameters(values: fields.map { Named($0.name, reader[$0]) })
-    reader.finish()
+    reader.finishAndRecordSettings()
     return parameters
   }
 
@@ -92,16 +94,17 @@ extension Parameters {
 
   private static func valueType(_ kind: ParameterKind) -> FieldType<ParameterValue> {
     switch kind {
-    case .count(let range): FieldType<Int>.count(range).map(ParameterValue.count)
+    case .count(let range): FieldType<Int>.integerInRange(range).map(ParameterValue.count)
     case .duration: FieldType<Ticks>.duration.map(ParameterValue.duration)
     case .probability: FieldType<Probability>.probability.map(ParameterValue.probability)
     case .rate: FieldType<Rate>.rate.map(ParameterValue.rate)
     case .size:
       // The limit is low because every node may hold copies of the data.
-      FieldType<Int>.size(0...(64 << 20), "0 B to 64 MiB").map(ParameterValue.size)
+      FieldType<Int>.byteSizeInRange(0...(64 << 20), "0 B to 64 MiB").map(ParameterValue.size)
     case .boolean: FieldType<Bool>.boolean.map(ParameterValue.boolean)
     case .word(let words):
-      FieldType<String>.declaredName("word", .unknownWord) { _ in words }.map(ParameterValue.word)
+      FieldType<String>.nameDeclaredBySystem("word", .unknownWord) { _ in words }.map(
+        ParameterValue.word)
     case .nodes: FieldType<NodeSet>.nodes.map(ParameterValue.nodes)
     }
   }
@@ -116,7 +119,7 @@ extension FieldType {
       shape: shape,
       read: { node, context in
         guard let value = read(node, context) else { return nil }
-        if let text = write(value) { context.recordSetting(text) }
+        if let text = write(value) { context.recordEffectiveValue(text) }
         return transform(value)
       },
       write: { _ in nil })
@@ -138,7 +141,7 @@ extension FieldType where Value == [Named<Ticks>] {
             noun: "operation", code: .unknownOperation)
         else { return nil }
         let costs = fields.map { Named($0.name, reader[$0]) }
-        reader.finish()
+        reader.finishAndRecordSettings()
         return costs
       },
       write: { _ in nil })
@@ -148,10 +151,12 @@ extension FieldType where Value == [Named<Ticks>] {
 extension FieldType where Value == String {
   /// Accepts the name of one of the selected system's properties.
   static var property: FieldType {
-    FieldType.declaredName("property", .unknownProperty) { $0.system.properties }
+    FieldType.nameDeclaredBySystem("property", .unknownProperty) { $0.system.properties }
   }
   /// Accepts the name of one of the selected system's mutants, or `none`.
   static var mutant: FieldType {
-    FieldType.declaredName("mutant", .unknownMutant) { $0.system.mutants.map(\.name) + ["none"] }
+    FieldType.nameDeclaredBySystem("mutant", .unknownMutant) {
+      $0.system.mutants.map(\.name) + ["none"]
+    }
   }
 }

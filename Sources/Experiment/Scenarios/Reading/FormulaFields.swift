@@ -24,7 +24,7 @@ enum FormulaFields {
         return nil
       }
       return entries.compactMap { entry in
-        guard context.checkName(entry) else { return nil }
+        guard context.validateName(entry) else { return nil }
         if context.system.properties.contains(entry.key) {
           context.report(
             .badName, entry.location, "the system has a property '\(entry.key)'",
@@ -40,7 +40,9 @@ enum FormulaFields {
         }
         let source = SourceText(name: entry.key, bytes: Array(text.utf8))
         let (formula, diagnostics) = PropertyFormula.read(name: entry.key, source, schema)
-        for diagnostic in diagnostics { context.report(diagnostic, inside: entry.value, text) }
+        for diagnostic in diagnostics {
+          context.reportFormulaDiagnostic(diagnostic, inside: entry.value, text)
+        }
         return formula
       }
     },
@@ -50,7 +52,7 @@ enum FormulaFields {
 extension ParseContext {
   /// Reports a formula's diagnostic at its position in the scenario file. If escapes or line breaks
   /// prevent mapping the position, points at the whole formula.
-  func report(_ diagnostic: Diagnostic, inside node: YAMLNode, _ text: String) {
+  func reportFormulaDiagnostic(_ diagnostic: Diagnostic, inside node: YAMLNode, _ text: String) {
     guard texts.indices.contains(node.location.text) else { return }
     let source = texts[node.location.text]
     let written = source.bytes[node.location.range]
@@ -66,7 +68,7 @@ extension ParseContext {
       message +=
         " (line \(diagnostic.position.line), column \(diagnostic.position.column) of the formula)"
     }
-    add(
+    appendDiagnostic(
       Diagnostic(
         in: source, at: range, code: LogicDiagnostic(rawValue: diagnostic.code) ?? .badFormula,
         severity: diagnostic.severity, message: message, hint: diagnostic.hint))

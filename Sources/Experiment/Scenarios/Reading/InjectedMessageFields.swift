@@ -6,7 +6,8 @@ import Faults
 /// The fields of a schedule's `say:` step, which injects a Byzantine message.
 enum InjectedMessageFields {
   private static let type = Field(
-    "type", FieldType<String>.declaredName("message", .unknownMessage) { $0.system.messages },
+    "type",
+    FieldType<String>.nameDeclaredBySystem("message", .unknownMessage) { $0.system.messages },
     absent: .required(placeholder: ""), "The type of the message.")
   static let from = Field(
     "from", FieldType<NodeID>.node, absent: .required(placeholder: NodeID(0)),
@@ -18,7 +19,7 @@ enum InjectedMessageFields {
     "message", FieldType<[UInt8]>.hexadecimal, absent: .required(placeholder: []),
     "The message's canonical bytes.")
 
-  static let kind = FieldType<Schedule.Action>.object(
+  static let kind = FieldType<Schedule.Action>.mappingWithFields(
     "a forged message", [type, from, to, message]
   ) {
     reader in
@@ -28,7 +29,7 @@ enum InjectedMessageFields {
       validateMessageBytes(bytes.value, reader.read(type), reader)
     }
     return .inject(
-      label: reader.context.system.messages.label(of: name), from: sender, to: receiver,
+      label: reader.context.system.messages.indexOrZero(of: name), from: sender, to: receiver,
       message: bytes.value)
   }
 
@@ -58,10 +59,10 @@ extension FieldType where Value == [UInt8] {
   static var hexadecimal: FieldType {
     FieldType.scalar(
       "bytes in hexadecimal digits", example: "00ff", pattern: "^([0-9a-fA-F][0-9a-fA-F])+$",
-      parse: { (text, _) throws(ValueError) -> [UInt8] in
+      parse: { (text, _) throws(ScalarParseError) -> [UInt8] in
         let digits = text.utf8.compactMap { UInt8(String(UnicodeScalar($0)), radix: 16) }
         guard digits.count == text.utf8.count, !digits.isEmpty, digits.count % 2 == 0 else {
-          throw ValueError(
+          throw ScalarParseError(
             .badValue, "expected bytes in hexadecimal digits, found '\(text.prefix(60))'",
             hint: "two digits of 0 to 9 and a to f for each byte, as in '00ff'")
         }

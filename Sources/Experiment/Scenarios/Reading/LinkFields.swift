@@ -31,7 +31,7 @@ enum LinkFields {
     "fifo", FieldType<Bool>.boolean, description: "from earlier rules, else false",
     "Whether messages keep their order.")
 
-  private static let rule = FieldType<LinkRule>.object(
+  private static let rule = FieldType<LinkRule>.mappingWithFields(
     "a link rule",
     [from, to, delay, jitter, loss, duplicate, reorder, corrupt, bandwidth, fifo]
   ) { reader in
@@ -43,7 +43,7 @@ enum LinkFields {
       isOrdered: reader[fifo])
   }
 
-  private static let map = FieldType<[Named<LinkRule>]>.map(from: "names of rules", to: rule)
+  private static let map = FieldType<[Named<LinkRule>]>.dictionary(from: "names of rules", to: rule)
 
   /// Parses the link rules. The rule `default` always exists and comes first.
   static let links = FieldType<[LinkRule]>(
@@ -98,9 +98,10 @@ enum BandwidthFields {
     "out", FieldType<UInt64>.bandwidth, description: "from earlier rules, else unlimited",
     "The rate at which each node sends, over all its links.")
 
-  static let rules = FieldType<[Named<NodeBandwidth>]>.map(
+  static let rules = FieldType<[Named<NodeBandwidth>]>.dictionary(
     from: "names of rules",
-    to: FieldType<NodeBandwidth>.object("a bandwidth rule", [nodes, incoming, outgoing]) {
+    to: FieldType<NodeBandwidth>.mappingWithFields("a bandwidth rule", [nodes, incoming, outgoing])
+    {
       NodeBandwidth($0[nodes], incoming: $0[incoming], outgoing: $0[outgoing])
     })
 
@@ -124,7 +125,7 @@ enum ReorderFields {
   private static let by = Field(
     "by", FieldType<Ticks>.duration, absent: .required(placeholder: .zero), "The extra delay.")
 
-  static let kind = FieldType<ReorderSettings>.object("reordering", [chance, by]) {
+  static let kind = FieldType<ReorderSettings>.mappingWithFields("reordering", [chance, by]) {
     ReorderSettings(chance: $0[chance], by: $0[by])
   }
 }

@@ -15,10 +15,12 @@ enum LivenessFields {
     absent: .derived(nil, description: "computed by the system"),
     "The deadline for completing every request, measured from stabilisation.")
 
-  static let kind = FieldType<LivenessSettings>.object("a liveness phase", [core, after, within]) {
+  static let kind = FieldType<LivenessSettings>.mappingWithFields(
+    "a liveness phase", [core, after, within]
+  ) {
     reader in
     let bound = reader[within]
-    reader.requireSupport(.deadline, for: [within])
+    reader.rejectUnlessSupported(.deadline, fields: [within])
     return LivenessSettings(
       core: reader[core] ?? NodeSet(), after: reader[after], within: bound ?? Ticks(1),
       isDeadlineComputed: bound == nil && reader.context.system.implements.contains(.deadline))

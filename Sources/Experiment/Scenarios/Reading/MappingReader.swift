@@ -31,7 +31,7 @@ final class MappingReader {
       return nil
     }
     for entry in entries where !fields.contains(where: { $0.name == entry.key }) {
-      context.reportUnknown(
+      context.reportUnknownName(
         entry.key, entry.location, noun: noun, of: name, known: fields.map(\.name), code: code)
     }
   }
@@ -39,7 +39,7 @@ final class MappingReader {
   /// Whether the mapping sets the field.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  func has<Value>(_ field: Field<Value>) -> Bool { node[field.name] != nil }
+  func hasField<Value>(_ field: Field<Value>) -> Bool { node[field.name] != nil }
 
   /// Returns the location of the field's value, or of the mapping if the field is omitted.
   @_semantics("optimize.sil.specialize.generic.never")
@@ -57,10 +57,10 @@ final class MappingReader {
   func read<Value>(_ field: Field<Value>) -> (value: Value, isGiven: Bool) {
     unread.removeAll { $0 == field.name }
     let mark = context.settings.count
-    defer { collectSettings(of: field.name, from: mark) }
+    defer { moveSettingsFromContext(of: field.name, from: mark) }
     return context.withPathComponent(field.name) {
       if let child = node[field.name] {
-        if let value = context.read(field.kind, child) { return (value, true) }
+        if let value = context.parseValue(field.kind, child) { return (value, true) }
         return (context.withoutReporting { fallbackValue(field) }, false)
       }
       switch field.absent {
@@ -80,7 +80,7 @@ final class MappingReader {
   private func fallbackValue<Value>(_ field: Field<Value>) -> Value {
     switch field.absent {
     case .text(let text):
-      guard let value = context.readDefault(field.kind, text) else {
+      guard let value = context.parseDefaultValue(field.kind, text) else {
         preconditionFailure("the default '\(text)' of \(field.name) is not one")
       }
       return value
@@ -88,9 +88,9 @@ final class MappingReader {
     }
   }
 
-  private func collectSettings(of name: String, from mark: Int) {
+  private func moveSettingsFromContext(of name: String, from mark: Int) {
     guard let index = fields.firstIndex(where: { $0.name == name }) else { return }
-    settings.append((index, context.takeSettings(from: mark)))
+    settings.append((index, context.removeRecordedSettings(from: mark)))
   }
 
   /// Records the computed default of an omitted field in the list of settings.
@@ -98,8 +98,8 @@ final class MappingReader {
   @inline(never)
   func recordComputedDefault<Value>(_ field: Field<Value>, _ text: String) {
     let mark = context.settings.count
-    context.withPathComponent(field.name) { context.recordSetting(text) }
-    collectSettings(of: field.name, from: mark)
+    context.withPathComponent(field.name) { context.recordEffectiveValue(text) }
+    moveSettingsFromContext(of: field.name, from: mark)
   }
 
   /// Records the computed default of an omitted nested field in the list of settings.
@@ -110,9 +110,9 @@ final class MappingReader {
   ) {
     let mark = context.settings.count
     context.withPathComponent(outer.name) {
-      context.withPathComponent(field.name) { context.recordSetting(text) }
+      context.withPathComponent(field.name) { context.recordEffectiveValue(text) }
     }
-    collectSettings(of: outer.name, from: mark)
+    moveSettingsFromContext(of: outer.name, from: mark)
   }
 
   /// Reports a "has no effect" diagnostic for each of these fields that the scenario sets.
@@ -137,7 +137,9 @@ final class MappingReader {
   }
 
   /// Rejects these fields unless the system implements `setting`.
-  func requireSupport(_ setting: SystemSchema.NodeSetting, for written: [any AnyField]) {
+  func rejectUnlessSupported(
+    _ setting: SystemSchema.OptionalNodeSetting, fields written: [any AnyField]
+  ) {
     let system = context.system
     if system.isUnknown || system.implements.contains(setting) { return }
     rejectIfSet(
@@ -148,7 +150,7 @@ final class MappingReader {
   /// Ends the mapping, and lists its settings in the order in which the fields are declared.
   ///
   /// - Precondition: Every declared field was read, so that none is silently ignored.
-  func finish() {
+  func finishAndRecordSettings() {
     precondition(unread.isEmpty, "fields are in the table but not read: \(unread)")
     for index in fields.indices {
       for part in settings where part.field == index { context.appendSettings(part.list) }

@@ -17,7 +17,8 @@ enum CrashFields {
     "every", FieldType<Ticks>.positiveDuration, description: "once",
     "Repeats the crash with this period.")
 
-  static let kind = FieldType<Outage>.object("a crash", [node, at, restart, every]) { reader in
+  static let kind = FieldType<Outage>.mappingWithFields("a crash", [node, at, restart, every]) {
+    reader in
     let (start, end) = reader.readInterval(at, restart)
     let period = reader[every]
     if let period, end - start >= period {
@@ -40,7 +41,7 @@ enum PauseFields {
     "until", FieldType<Ticks>.durationOrNever, absent: .required(placeholder: .never),
     "The end time.")
 
-  static let kind = FieldType<Outage>.object("a pause", [node, at, until]) { reader in
+  static let kind = FieldType<Outage>.mappingWithFields("a pause", [node, at, until]) { reader in
     let (start, end) = reader.readInterval(at, until)
     return Outage(nodes: reader[node], from: start, until: end)
   }

@@ -57,12 +57,12 @@ final class ParseContext {
   private var errorCount = 0
 
   /// Adds a prebuilt diagnostic, unless diagnostics are suppressed or at their limit.
-  func add(_ diagnostic: Diagnostic) {
-    if countDiagnostic(diagnostic.severity) { diagnostics.append(diagnostic) }
+  func appendDiagnostic(_ diagnostic: Diagnostic) {
+    if countDiagnosticIfAllowed(diagnostic.severity) { diagnostics.append(diagnostic) }
   }
 
   /// Counts a new diagnostic towards the limits. Returns false if it must be dropped.
-  private func countDiagnostic(_ severity: Severity) -> Bool {
+  private func countDiagnosticIfAllowed(_ severity: Severity) -> Bool {
     guard suppressionDepth == 0, !hasTooManyErrors else { return false }
     if severity == .error { errorCount += 1 }
     return severity == .error || diagnostics.count - errorCount < Self.maxWarnings
@@ -73,14 +73,16 @@ final class ParseContext {
     _ code: ScenarioDiagnostic, _ location: SourceRange, severity: Severity = .error,
     _ message: @autoclosure () -> String, hint: @autoclosure () -> String? = nil
   ) {
-    guard countDiagnostic(severity) else { return }
+    guard countDiagnosticIfAllowed(severity) else { return }
     // A default has no source location, so point at the start of the file.
     let location =
       texts.indices.contains(location.text) ? location : SourceRange(text: 0, range: 0..<1)
     var diagnostic = Diagnostic(
       in: texts[location.text], at: location.range, code: code, severity: severity,
       message: message(), hint: hint())
-    if code != .unknownLet, code != .circularLet, let origin = origin.flatMap(describeDefinition) {
+    if code != .unknownLet, code != .circularLet,
+      let origin = origin.flatMap(variableDefinitionHint)
+    {
       diagnostic.hint = (diagnostic.hint.map { "\($0); " } ?? "") + origin
     }
     diagnostics.append(diagnostic)
@@ -88,7 +90,7 @@ final class ParseContext {
 
   /// Reports an unknown name, with a suggestion. Skips system-specific names if the system is
   /// unknown.
-  func reportUnknown(
+  func reportUnknownName(
     _ name: String, _ location: SourceRange, noun: String, plural: String? = nil,
     of owner: String? = nil,
     known: [String], code: ScenarioDiagnostic
@@ -102,7 +104,7 @@ final class ParseContext {
   }
 
   /// Reports a diagnostic if the selected system does not support `feature`.
-  func require(_ feature: ScenarioFeature, _ location: SourceRange, _ what: String) {
+  func reportIfUnsupported(_ feature: ScenarioFeature, _ location: SourceRange, _ what: String) {
     guard !system.supportedFeatures.contains(feature) else { return }
     let isIgnorable = feature.isIgnorable
     report(
@@ -114,7 +116,7 @@ final class ParseContext {
   /// Parses a node, resolving `$name` references, and records the value in the settings.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  func read<Value>(_ kind: FieldType<Value>, _ node: YAMLNode) -> Value? {
+  func parseValue<Value>(_ kind: FieldType<Value>, _ node: YAMLNode) -> Value? {
     let outer = origin
     defer { origin = outer }
     if case .scalar(let text, true) = node.content, text.hasPrefix("$") { origin = node }
@@ -128,7 +130,7 @@ final class ParseContext {
     guard let value = kind.read(node, self) else { return nil }
     if suppressionDepth == 0, listsSettings, let text = kind.write(value) {
       settings.removeSubrange(noted...)  // One entry replaces those of the nested values.
-      recordSetting(text)
+      recordEffectiveValue(text)
     }
     return value
   }
@@ -136,12 +138,12 @@ final class ParseContext {
   /// Parses a field's default value from YAML text.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  func readDefault<Value>(_ kind: FieldType<Value>, _ text: String) -> Value? {
-    YAMLNode(parsing: text).flatMap { read(kind, $0) }
+  func parseDefaultValue<Value>(_ kind: FieldType<Value>, _ text: String) -> Value? {
+    YAMLNode(parsing: text).flatMap { parseValue(kind, $0) }
   }
 
   /// Records the effective value of the current field.
-  func recordSetting(_ value: @autoclosure () -> String) {
+  func recordEffectiveValue(_ value: @autoclosure () -> String) {
     guard suppressionDepth == 0, listsSettings else { return }
     let value = value()
     guard !value.isEmpty else { return }
@@ -149,7 +151,7 @@ final class ParseContext {
   }
 
   /// Removes and returns the settings from index `mark` on.
-  func takeSettings(from mark: Int) -> [Named<String>] {
+  func removeRecordedSettings(from mark: Int) -> [Named<String>] {
     defer { settings.removeSubrange(mark...) }
     return Array(settings[mark...])
   }
@@ -159,11 +161,11 @@ final class ParseContext {
   /// Runs `body`, and replaces the settings that it records with the single value `text`.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  func recordingAsOneSetting<Value>(as text: String, _ body: () -> Value) -> Value {
+  func withSettingsCollapsed<Value>(to text: String, _ body: () -> Value) -> Value {
     let mark = settings.count
     let value = body()
     settings.removeSubrange(mark...)
-    recordSetting(text)
+    recordEffectiveValue(text)
     return value
   }
 
@@ -193,7 +195,7 @@ final class ParseContext {
       guard case .scalar(let text, true) = node.content, text.hasPrefix("$") else { return node }
       let name = String(text.dropFirst())
       guard let found = values[name] else {
-        reportUnknown(
+        reportUnknownName(
           name, location, noun: "name", of: "let", known: variables.map(\.key), code: .unknownLet)
         return nil
       }
@@ -221,7 +223,7 @@ final class ParseContext {
   }
 
   /// Returns the first of `fields` that overriding `key` would change, even through a variable.
-  func field(among fields: [String], changedBy key: String) -> String? {
+  func firstField(among fields: [String], changedBy key: String) -> String? {
     let path = pathComponents(key)
     guard path[0] == "let" else { return fields.first { $0 == path[0] } }
     return fields.first { field in
@@ -236,7 +238,7 @@ final class ParseContext {
   }
 
   /// Describes where the variable of a `$name` reference is defined, for a hint.
-  private func describeDefinition(of node: YAMLNode) -> String? {
+  private func variableDefinitionHint(of node: YAMLNode) -> String? {
     guard case .scalar(let text, true) = node.content, text.hasPrefix("$"),
       let found = values[String(text.dropFirst())], texts.indices.contains(found.location.text)
     else { return nil }
@@ -246,8 +248,8 @@ final class ParseContext {
   }
 
   /// Returns whether the key is a valid user-defined name. Reports an error if not.
-  func checkName(_ entry: YAMLEntry) -> Bool {
-    if FieldPath.isName(entry.key) { return true }
+  func validateName(_ entry: YAMLEntry) -> Bool {
+    if FieldPath.isValidName(entry.key) { return true }
     report(
       .badName, entry.location, "'\(entry.key.prefix(60))' cannot be a name",
       hint: "a name is at most 64 letters, digits, '-' and '_', and begins with a letter")

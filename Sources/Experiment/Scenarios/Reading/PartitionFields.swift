@@ -12,7 +12,7 @@ enum PartitionFields {
   }
 
   private static let shape = Field(
-    "kind", FieldType<PartitionKind>.keyword("partition"), "symmetric",
+    "kind", FieldType<PartitionKind>.enumKeyword("partition"), "symmetric",
     "`symmetric`; `one-way`: nothing passes from an earlier side to a later one; `flapping`: "
       + "closed and open in turn; `permanent`: never healed.")
   private static let from = Field("from", FieldType<Ticks>.duration, "0 ms", "The start time.")
@@ -27,7 +27,7 @@ enum PartitionFields {
     absent: .required(placeholder: []),
     "The groups of nodes that cannot reach each other; other nodes are not affected.")
 
-  static let kind = FieldType<Partition>.object(
+  static let kind = FieldType<Partition>.mappingWithFields(
     "a partition", [shape, from, until, period, sides]
   ) { reader in
     let form = reader[shape]
@@ -40,7 +40,7 @@ enum PartitionFields {
         .conflictingFields, reader.location(of: until), "a permanent partition has no 'until'",
         hint: "leave out 'until', or take kind: symmetric")
     }
-    if (form == .flapping) != reader.has(period) {
+    if (form == .flapping) != reader.hasField(period) {
       reader.context.report(
         form == .flapping ? .missingField : .conflictingFields, reader.location(of: period),
         form == .flapping
@@ -74,7 +74,7 @@ enum PartitionFields {
       if side.isEmpty { context.report(.outOfRange, item.location, "this side has no nodes") }
       let twice = seen.intersection(side)
       if !twice.isEmpty {
-        let names = context.groups.names(of: twice).joined(separator: ", ")
+        let names = context.groups.compactNodeNames(of: twice).joined(separator: ", ")
         context.report(
           .overlappingSides, item.location, "\(names) already on another side",
           hint: "a node is on one side of a partition at most")
@@ -99,7 +99,9 @@ enum FlappingPeriodFields {
     "open", FieldType<Ticks>.positiveDuration, absent: .required(placeholder: Ticks(1)),
     "How long messages pass.")
 
-  private static let object = FieldType<FlappingPeriod>.object("a period", [closed, open]) {
+  private static let object = FieldType<FlappingPeriod>.mappingWithFields(
+    "a period", [closed, open]
+  ) {
     FlappingPeriod(closed: $0[closed], open: $0[open])
   }
 
@@ -108,7 +110,7 @@ enum FlappingPeriodFields {
     read: { node, context in
       if case .mapping = node.content { return object.read(node, context) }
       guard let cycle = FieldType<Ticks>.positiveDuration.read(node, context) else { return nil }
-      context.recordSetting(durationText(cycle))
+      context.recordEffectiveValue(durationText(cycle))
       let half = Ticks(cycle.microseconds / 2)
       return FlappingPeriod(closed: cycle - half, open: max(half, Ticks(1)))
     },

@@ -10,14 +10,14 @@ struct RegionPlacement: Sendable {
 /// Declares and parses the fields of `regions:`.
 enum RegionFields {
   private static let table = Field.optional(
-    "table", FieldType<YAMLNode>.anyValue("a table"), description: "AWS", "")
+    "table", FieldType<YAMLNode>.unparsedYAML("a table"), description: "AWS", "")
   private static let jitter = Field("jitter", FieldType<Bool>.boolean, "true", "")
   private static let bandwidth = Field.optional(
     "bandwidth", FieldType<UInt64>.bandwidth, description: "unlimited", "")
 
   static let kind = FieldType<RegionPlacement>(
     shape: .map(key: "groups and options", value: .anything("regions, or the value of an option")),
-    read: read, write: { _ in nil })
+    read: parsePlacement, write: { _ in nil })
 
   /// Returns a lognormal one-way delay, fitted to the median and 90th percentile of the round trip.
   private static func oneWayDelay(_ name: String, _ trip: LatencyTable.RoundTrip, hasJitter: Bool)
@@ -32,7 +32,9 @@ enum RegionFields {
   }
 
   /// Parses a latency table from a list of CSV lines. The loader has already inlined the file.
-  private static func readTable(_ written: YAMLNode?, _ context: ParseContext) -> LatencyTable? {
+  private static func parseLatencyTable(_ written: YAMLNode?, _ context: ParseContext)
+    -> LatencyTable?
+  {
     guard let written else { return LatencyTable.aws }
     guard let node = context.resolveReference(written) else { return nil }
     guard case .sequence(let lines) = node.content, !lines.isEmpty,
@@ -59,14 +61,14 @@ enum RegionFields {
     }
   }
 
-  private static func regionNameType(in table: LatencyTable) -> FieldType<String> {
+  private static func regionNameFieldType(in table: LatencyTable) -> FieldType<String> {
     .scalar(
       "a region", example: "eu-west-1",
-      parse: { (text, _) throws(ValueError) -> String in
+      parse: { (text, _) throws(ScalarParseError) -> String in
         let name = LatencyTable.normalisedName(text)
         if table.regions.contains(name) { return name }
         // A file without a header may be unrelated and private, so do not quote its contents.
-        throw ValueError(
+        throw ScalarParseError(
           .unknownWord, "unknown region '\(text.prefix(60))'",
           hint: table.hasHeader
             ? DidYouMean.hint(for: name, among: table.regions, kind: "regions")
@@ -74,12 +76,13 @@ enum RegionFields {
       }, write: { $0 })
   }
 
-  private static func read(_ node: YAMLNode, _ context: ParseContext) -> RegionPlacement? {
-    guard !context.system.isUnknown, let trips = readTable(node[table.name], context) else {
+  private static func parsePlacement(_ node: YAMLNode, _ context: ParseContext) -> RegionPlacement?
+  {
+    guard !context.system.isUnknown, let trips = parseLatencyTable(node[table.name], context) else {
       return nil
     }
     let names = FieldType<[String]>.list(
-      of: regionNameType(in: trips), maxCount: 64, allowsSingle: true)
+      of: regionNameFieldType(in: trips), maxCount: 64, allowsSingle: true)
     let groups = context.groups.map { Field($0.plural, names, "[]", "") }
     guard
       let reader = MappingReader(
@@ -88,7 +91,7 @@ enum RegionFields {
     var regions = OrderedMap<String, NodeSet>()
     for (group, field) in zip(context.groups, groups) {
       let list = reader[field]
-      if !reader.has(field), group.count > 0 {
+      if !reader.hasField(field), group.count > 0 {
         context.report(
           .missingField, node.location, "the \(group.plural) have no region",
           hint:
@@ -100,7 +103,7 @@ enum RegionFields {
       }
     }
     let (_, hasJitter, rate) = (reader[table], reader[jitter], reader[bandwidth])
-    reader.finish()
+    reader.finishAndRecordSettings()
     var placement = RegionPlacement(regions: regions.map { Named($0.key, $0.value) })
     if regions.count < 2 {
       reader.rejectIfSet([bandwidth], "within one region", severity: .warning)

@@ -7,12 +7,14 @@ extension ScenarioValidator {
   func reportIneffectiveFields() {
     // After an error some values are placeholders, which would cause false diagnostics.
     guard !context.diagnostics.hasErrors else { return }
-    if !reader.has(TopLevelFields.gst), scenario.liveness == nil {
+    if !reader.hasField(TopLevelFields.gst), scenario.liveness == nil {
       reader.rejectIfSet([TopLevelFields.delta], "without 'gst' or 'liveness'")
     }
     for group in scenario.activeClientGroups where scenario.schedule == nil {
-      guard let end = scenario.plannedEnd(of: group.load), group.load.start > end else { continue }
-      reportNoEffect(
+      guard let end = scenario.plannedEndTime(of: group.load), group.load.start > end else {
+        continue
+      }
+      reportIneffectiveField(
         group.path.split(separator: ".").map(String.init) + ["load", "start"],
         "the load never starts",
         hint: "start it before \(durationText(end)), or raise 'duration'", isError: true)
@@ -21,19 +23,19 @@ extension ScenarioValidator {
     guard context.listsSettings else { return }
     checkOverriddenLinks()
     checkOverriddenBandwidth()
-    checkStartTimes(["crashes"], scenario.crashes.map(\.from))
-    checkStartTimes(["pauses"], scenario.pauses.map(\.from))
-    checkStartTimes(["partitions"], scenario.partitions.map(\.from))
+    warnIfStartsAfterRun(["crashes"], scenario.crashes.map(\.from))
+    warnIfStartsAfterRun(["pauses"], scenario.pauses.map(\.from))
+    warnIfStartsAfterRun(["partitions"], scenario.partitions.map(\.from))
     // The steps of a schedule can go beyond the duration.
     guard scenario.schedule == nil else { return }
-    checkStartTimes(["byzantine"], scenario.byzantine.map(\.from))
-    for rule in scenario.clocks { checkStartTimes(["clocks", rule.name], [rule.from]) }
-    if scenario.gst != .never { checkStartTimes(["gst"], [scenario.gst], of: "synchrony") }
+    warnIfStartsAfterRun(["byzantine"], scenario.byzantine.map(\.from))
+    for rule in scenario.clocks { warnIfStartsAfterRun(["clocks", rule.name], [rule.from]) }
+    if scenario.gst != .never { warnIfStartsAfterRun(["gst"], [scenario.gst], of: "synchrony") }
     for store in scenario.stores {
       let (path, faults) = (["stores", store.name, "faults"], store.value.faults)
-      checkStartTimes(path, faults.map(\.from))
+      warnIfStartsAfterRun(path, faults.map(\.from))
       if let ineffective = faults.firstIndex(where: { $0.kind == .delay && $0.by == .zero }) {
-        reportNoEffect(
+        reportIneffectiveField(
           path + ["\(ineffective)"], "this fault delays no write",
           hint: "set 'by', as in 'by: 20 ms'")
       }
@@ -42,7 +44,7 @@ extension ScenarioValidator {
 
   /// Reports that the field at `path` has no effect. Points at its parent if the file omits the
   /// field.
-  private func reportNoEffect(
+  private func reportIneffectiveField(
     _ path: [String], _ message: String, hint: String, isError: Bool = false
   ) {
     let node = path.indices.compactMap { reader.node.descendant(path[...$0]) }.last ?? reader.node
@@ -50,11 +52,11 @@ extension ScenarioValidator {
       .noEffect, node.location, severity: isError ? .error : .warning, message, hint: hint)
   }
 
-  private func checkStartTimes(
+  private func warnIfStartsAfterRun(
     _ path: [String], _ times: [Ticks], of subject: String = "this fault"
   ) {
     guard let late = times.firstIndex(where: { $0 > scenario.duration }) else { return }
-    reportNoEffect(
+    reportIneffectiveField(
       path + ["\(late)"], "\(subject) begins after the end of the run",
       hint: "'duration' is \(durationText(scenario.duration))")
   }
@@ -69,13 +71,13 @@ extension ScenarioValidator {
         defer { covered = covered.union(rule.nodes) }
         guard rule.nodes.subtracting(covered).isEmpty else { return }
         let path = ["bandwidth", name, key]
-        reportNoEffect(
+        reportIneffectiveField(
           path, "'\(key)' has no effect: later rules replace it at every node",
           hint: "'default' applies first, then the other rules in order",
           isError: context.overriddenPaths.contains(path))
       }
       if rule.nodes.isEmpty || rule.incoming == nil && rule.outgoing == nil {
-        reportNoEffect(
+        reportIneffectiveField(
           ["bandwidth", name], "this rule limits nothing", hint: "it needs nodes, and 'in' or 'out'"
         )
         continue

@@ -6,7 +6,9 @@ extension ScenarioValidator {
   /// Checks that the system supports injected messages, and that their senders are Byzantine.
   func checkInjectedMessages() {
     let injections = scheduleItems.compactMap { context.resolveReference($0)?["say"] }
-    for injection in injections { context.require(.messageInjection, injection.location, "'say:'") }
+    for injection in injections {
+      context.reportIfUnsupported(.messageInjection, injection.location, "'say:'")
+    }
     let senders = (scenario.schedule?.steps ?? []).compactMap { step -> NodeID? in
       if case .inject(_, let sender, _, _) = step.action { sender } else { nil }
     }

@@ -2,7 +2,7 @@ import Diagnostics
 
 extension ScenarioValidator {
   /// Checks that GST is set exactly once: by `liveness.after`, or by a `heal` step of the schedule.
-  func checkLivenessStart() {
+  func checkGSTIsSetOnce() {
     let steps = scheduleItems.filter { $0["heal"] != nil }
     guard let phase = scenario.liveness else {
       for step in steps {

@@ -10,17 +10,17 @@ struct ScenarioValidator {
   var context: ParseContext { reader.context }
   private var model: FaultModel { context.system.faultModel }
 
-  func run() {
+  func validateAll() {
     checkClusterSize()
     checkClientGroupNames()
     checkWarmup()
     checkByzantineCount()
-    checkTwins()
-    checkLiveness()
-    checkLivenessStart()
+    rejectDuplicateTwins()
+    validateLivenessSettings()
+    checkGSTIsSetOnce()
     checkInjectedMessages()
-    checkExpectations()
-    checkFeatures()
+    validateExpectedProperties()
+    reportUnsupportedFeatures()
     reportIneffectiveFields()
     if !context.diagnostics.hasErrors, !context.system.isUnknown { runSystemValidation() }
   }
@@ -75,7 +75,7 @@ struct ScenarioValidator {
         "two quorums of \(size.quorum) out of \(size.replicas) may share only "
           + "\(common) of the replicas, and \(maxByzantine) may be Byzantine",
         hint: "take quorum: "
-          + "\(model.quorum(replicas: size.replicas, faults: size.faults)), "
+          + "\(model.quorumSize(replicas: size.replicas, faults: size.faults)), "
           + "or set 'unsafe: true' to allow this")
     }
   }
@@ -121,7 +121,7 @@ struct ScenarioValidator {
   }
 
   /// Checks that no node has the Twins behaviour twice.
-  private func checkTwins() {
+  private func rejectDuplicateTwins() {
     var duplicated = NodeSet()
     for twin in scenario.faultPlan.twins where !duplicated.insert(twin.node) {
       context.report(
@@ -134,7 +134,7 @@ struct ScenarioValidator {
 
   /// Checks that a quorum of replicas is correct, and that the run lasts until the liveness
   /// deadline.
-  private func checkLiveness() {
+  private func validateLivenessSettings() {
     guard let phase = scenario.liveness, !context.system.isUnknown else { return }
     let quorum = scenario.cluster.quorum
     if phase.core.count < quorum {
@@ -153,7 +153,7 @@ struct ScenarioValidator {
   }
 
   /// Rejects expectations about properties that are not checked.
-  private func checkExpectations() {
+  private func validateExpectedProperties() {
     for entry in reader.node["expect"].flatMap(context.resolveReference)?.entries ?? []
     where context.system.properties.contains(entry.key)
       && !scenario.properties.contains(entry.key)
@@ -165,7 +165,7 @@ struct ScenarioValidator {
     }
   }
 
-  private func checkFeatures() {
+  private func reportUnsupportedFeatures() {
     let tree = reader.node
     for (feature, field) in Self.features {
       guard let node = tree[field] else { continue }
@@ -175,17 +175,18 @@ struct ScenarioValidator {
       case .scalar where field == TopLevelFields.gst.name && scenario.gst == .never: continue
       case .scalar, .mapping, .sequence: break
       }
-      context.require(feature, node.location, "'\(field):'")
+      context.reportIfUnsupported(feature, node.location, "'\(field):'")
     }
     if let limit = tree["limits"]?["memory"] {
-      context.require(.memoryLimit, limit.location, "'limits.memory'")
+      context.reportIfUnsupported(.memoryLimit, limit.location, "'limits.memory'")
     }
     if scenario.mode == .explore {
-      context.require(.exploration, reader.location(of: TopLevelFields.mode), "'mode: explore'")
+      context.reportIfUnsupported(
+        .exploration, reader.location(of: TopLevelFields.mode), "'mode: explore'")
     }
     for store in scenario.stores where !store.value.faults.isEmpty {
       let location = tree["stores"]?[store.name]?["faults"]?.location ?? tree.location
-      context.require(.storeFaults, location, "a store fault")
+      context.reportIfUnsupported(.storeFaults, location, "a store fault")
     }
   }
 

@@ -19,7 +19,7 @@ enum ScheduleFields {
   private static let restart = Field.optional(
     "restart", FieldType<NodeID>.node, description: "no restart", "Restarts a node.")
   private static let heal = Field.optional(
-    "heal", FieldType<HealTarget>.keyword("healing"), description: "no healing",
+    "heal", FieldType<HealStepKeyword>.enumKeyword("healing"), description: "no healing",
     "Stabilises the core of `liveness:`, once; messages in flight are lost.")
   private static let say = Field.optional(
     "say", InjectedMessageFields.kind, description: "no forged message",
@@ -27,26 +27,26 @@ enum ScheduleFields {
   private static let at = Field.optional(
     "at", FieldType<Ticks>.duration, description: "at once", "The time of the step.")
   private static let then = Field.optional(
-    "then", FieldType<Continuation>.keyword("ending"), description: "stop",
+    "then", FieldType<ActionAfterLastStep>.enumKeyword("ending"), description: "stop",
     "As the last item: whether the run stops or continues in time order.")
 
   /// Whether the run stops or continues after the schedule's last step.
-  enum Continuation: String, CaseIterable, Sendable {
+  enum ActionAfterLastStep: String, CaseIterable, Sendable {
     case stop, run
   }
 
   /// The values of a schedule's `heal:` field.
-  private enum HealTarget: String, CaseIterable, Sendable {
+  private enum HealStepKeyword: String, CaseIterable, Sendable {
     case core
   }
 
   /// An item of `schedule:`: either a step or the final `then:`.
-  struct Item: Sendable {
+  struct StepOrEnding: Sendable {
     var step: Schedule.Step?
-    var ending: Continuation?
+    var ending: ActionAfterLastStep?
   }
 
-  private static let item = FieldType<Item>.object(
+  private static let item = FieldType<StepOrEnding>.mappingWithFields(
     "a step", [deliver, timer, stored, client, crash, restart, say, heal, at, then]
   ) { reader in
     let delivery = reader[deliver]
@@ -68,10 +68,10 @@ enum ScheduleFields {
       Schedule.Step(
         action, at: time, keepsCopy: delivery?.keepsCopy ?? false, flippedBit: delivery?.flippedBit)
     }
-    return Item(step: step, ending: ending)
+    return StepOrEnding(step: step, ending: ending)
   }
 
-  private static let items = FieldType<[Item]>.list(of: item, maxCount: 100_000)
+  private static let items = FieldType<[StepOrEnding]>.list(of: item, maxCount: 100_000)
 
   /// Parses the steps. Only the last item may be `then:`.
   static let schedule = FieldType<Schedule>(
@@ -97,7 +97,7 @@ enum ScheduleFields {
     ]),
     read: { node, context in
       guard case .mapping = node.content else { return FieldType<NodeID>.node.read(node, context) }
-      return FieldType<NodeID>.object("a client", [clientField]) { $0[clientField] }
+      return FieldType<NodeID>.mappingWithFields("a client", [clientField]) { $0[clientField] }
         .read(node, context)
     },
     write: { _ in nil })
@@ -109,28 +109,30 @@ enum ScheduleFields {
 /// Declares and parses the fields of `deliver:`.
 enum DeliveryFields {
   private static let type = Field(
-    "type", FieldType<String>.declaredName("message", .unknownMessage) { $0.system.messages },
+    "type",
+    FieldType<String>.nameDeclaredBySystem("message", .unknownMessage) { $0.system.messages },
     absent: .required(placeholder: ""), "The type of the message.")
   private static let from = Field(
     "from", FieldType<NodeID>.node, absent: .required(placeholder: NodeID(0)), "The sender.")
   private static let to = Field(
     "to", FieldType<NodeID>.node, absent: .required(placeholder: NodeID(0)), "The receiver.")
   private static let nth = Field(
-    "nth", FieldType<Int>.count(1...1_000_000), "1",
+    "nth", FieldType<Int>.integerInRange(1...1_000_000), "1",
     "Selects among the matching messages in flight; 1 is the oldest.")
   private static let keep = Field(
     "keep", FieldType<Bool>.boolean, "false",
     "Whether a copy stays in flight, to be delivered again.")
   private static let flip = Field(
-    "flip", FieldType<Int>.count(0...8_388_607).optional, absent: .value(nil, description: "none"),
+    "flip", FieldType<Int>.integerInRange(0...8_388_607).optional,
+    absent: .value(nil, description: "none"),
     "The bit of the message's canonical bytes that flips on the way, from 0.")
 
-  static let kind = FieldType<Schedule.Step>.object(
+  static let kind = FieldType<Schedule.Step>.mappingWithFields(
     "a delivery", [type, from, to, nth, keep, flip]
   ) {
     Schedule.Step(
       .deliver(
-        label: $0.context.system.messages.label(of: $0[type]), from: $0[from], to: $0[to],
+        label: $0.context.system.messages.indexOrZero(of: $0[type]), from: $0[from], to: $0[to],
         nth: $0[nth]),
       keepsCopy: $0[keep], flippedBit: $0[flip])
   }
@@ -142,14 +144,14 @@ enum TimerFields {
     "node", FieldType<NodeID>.node, absent: .required(placeholder: NodeID(0)),
     "The node that set the timer.")
   private static let name = Field(
-    "name", FieldType<String>.declaredName("timer", .unknownTimer) { $0.system.timers },
+    "name", FieldType<String>.nameDeclaredBySystem("timer", .unknownTimer) { $0.system.timers },
     absent: .required(placeholder: ""), "The name, as the system declares it.")
   private static let nth = Field(
-    "nth", FieldType<Int>.count(1...1_000_000), "1",
+    "nth", FieldType<Int>.integerInRange(1...1_000_000), "1",
     "Which pending timer of that name; 1 is the first to fire.")
 
-  static let kind = FieldType<Schedule.Action>.object("a timer", [node, name, nth]) {
-    .timer(label: $0.context.system.timers.label(of: $0[name]), node: $0[node], nth: $0[nth])
+  static let kind = FieldType<Schedule.Action>.mappingWithFields("a timer", [node, name, nth]) {
+    .timer(label: $0.context.system.timers.indexOrZero(of: $0[name]), node: $0[node], nth: $0[nth])
   }
 }
 
@@ -160,20 +162,23 @@ enum StoreAcknowledgementFields {
     "The node that owns the store.")
   private static let store = Field(
     "store",
-    FieldType<String>.declaredName("store", .unknownStore) { $0.system.stores.map(\.name) },
+    FieldType<String>.nameDeclaredBySystem("store", .unknownStore) { $0.system.stores.map(\.name) },
     absent: .required(placeholder: ""), "The name, as the system declares it.")
   private static let nth = Field(
-    "nth", FieldType<Int>.count(1...1_000_000), "1",
+    "nth", FieldType<Int>.integerInRange(1...1_000_000), "1",
     "For twins: picks the copy that holds the nth pending write. Its oldest write completes.")
 
-  static let kind = FieldType<Schedule.Action>.object("an acknowledgement", [node, store, nth]) {
+  static let kind = FieldType<Schedule.Action>.mappingWithFields(
+    "an acknowledgement", [node, store, nth]
+  ) {
     .stored(
-      node: $0[node], store: StoreID($0.context.system.stores.map(\.name).label(of: $0[store])),
+      node: $0[node],
+      store: StoreID($0.context.system.stores.map(\.name).indexOrZero(of: $0[store])),
       nth: $0[nth])
   }
 }
 
 extension [String] {
   /// Returns the index of a name, or 0 for an unknown name, which has already been reported.
-  func label(of name: String) -> UInt8 { UInt8(firstIndex(of: name) ?? 0) }
+  func indexOrZero(of name: String) -> UInt8 { UInt8(firstIndex(of: name) ?? 0) }
 }

@@ -11,21 +11,21 @@ enum StoreFields {
     "Whether a restart drops corrupt records. Without checksums the node gets whatever they decode to."
   )
 
-  private static func storeType(_ defaultValue: String) -> FieldType<StoreSettings> {
+  private static func makeStoreFieldType(_ defaultValue: String) -> FieldType<StoreSettings> {
     let delay = Field(
       "delay", FieldType<Delay>.delay, defaultValue, "The time from a write to its acknowledgement."
     )
-    return FieldType<StoreSettings>.object("a store", [delay, checksums, faults]) {
+    return FieldType<StoreSettings>.mappingWithFields("a store", [delay, checksums, faults]) {
       StoreSettings(delay: $0[delay], faults: $0[faults], hasChecksums: $0[checksums])
     }
   }
 
   /// Parses the settings of all the system's stores. Omitted stores get their defaults.
   static let stores = FieldType<[Named<StoreSettings>]>(
-    shape: .map(key: "the system's stores", value: storeType("the store's").shape),
+    shape: .map(key: "the system's stores", value: makeStoreFieldType("the store's").shape),
     read: { node, context in
       let fields = context.system.stores.map {
-        Field($0.name, storeType($0.delay), "{}", "A store.")
+        Field($0.name, makeStoreFieldType($0.delay), "{}", "A store.")
       }
       guard
         let reader = MappingReader(
@@ -39,7 +39,7 @@ enum StoreFields {
         }
         return Named(field.name, settings)
       }
-      reader.finish()
+      reader.finishAndRecordSettings()
       return stores
     },
     write: { _ in nil })
@@ -48,7 +48,7 @@ enum StoreFields {
 /// The fields of one fault of a store.
 enum StoreFaultFields {
   private static let fault = Field(
-    "kind", FieldType<StoreFault.Kind>.keyword("store fault"),
+    "kind", FieldType<StoreFault.Kind>.enumKeyword("store fault"),
     absent: .required(placeholder: .delay),
     "The failure mode. 'ackBeforeDurable', 'truncateTail', 'rollback' and 'bitRot' make "
       + "the nodes Byzantine.")
@@ -64,7 +64,7 @@ enum StoreFaultFields {
     "The extra time until a write is durable ('delay', 'ackBeforeDurable'), or the length"
       + " of history that a crash loses ('truncateTail', 'rollback').")
 
-  static let kind = FieldType<StoreFault>.object(
+  static let kind = FieldType<StoreFault>.mappingWithFields(
     "a store fault", [fault, nodes, from, until, chance, by]
   ) { reader in
     let (start, end) = reader.readInterval(from, until)

@@ -9,23 +9,23 @@ enum TopLevelFields {
     "name", FieldType<String>.name, absent: .required(placeholder: ""),
     "The scenario's name, which also names its results folder.")
   static let about = Field(
-    "about", FieldType<String>.text(4_000), absent: .value("", description: "nothing"),
+    "about", FieldType<String>.textWithMaxLength(4_000), absent: .value("", description: "nothing"),
     "A short description of the scenario.")
   static let system = Field(
     "system", FieldType<String>.name, absent: .required(placeholder: ""), "The system under test.")
   static let variant = Field(
-    "variant", FieldType<VariantChoice>.variant.optional,
+    "variant", FieldType<ProtocolVariantChoice>.variant.optional,
     absent: .derived(nil, description: "the system's"),
     "`published`, `repaired`, or a mapping from operators (and `default`) to these.")
   static let replicas = Field(
-    "n", FieldType<Int>.count(1...ClusterSize.maxReplicas), "4",
+    "n", FieldType<Int>.integerInRange(1...ClusterSize.maxReplicas), "4",
     "The number of replicas, in a system that has them.")
   static let faults = Field(
-    "f", FieldType<Int>.count(0...ClusterSize.maxReplicas).optional,
+    "f", FieldType<Int>.integerInRange(0...ClusterSize.maxReplicas).optional,
     absent: .derived(nil, description: "(n - 1) / 3; for crash faults (n - 1) / 2"),
     "The number of faulty replicas that the system tolerates.")
   static let quorum = Field(
-    "quorum", FieldType<Int>.count(1...ClusterSize.maxReplicas).optional,
+    "quorum", FieldType<Int>.integerInRange(1...ClusterSize.maxReplicas).optional,
     absent: .derived(nil, description: "(n + f) / 2 + 1; for crash faults n / 2 + 1"),
     "How many votes decide; the default lets any two quorums meet in an honest replica.")
   static let unsafe = Field(
@@ -58,7 +58,7 @@ enum TopLevelFields {
     "costs", FieldType<[Named<Ticks>]>.costs, "{}",
     "The cost of each operation in time; 0 if not given.")
   static let cores = Field(
-    "cores", FieldType<Int>.count(1...1_024), "1", "The number of CPU cores per node.")
+    "cores", FieldType<Int>.integerInRange(1...1_024), "1", "The number of CPU cores per node.")
   static let partitions = Field(
     "partitions", FieldType<[Partition]>.list(of: PartitionFields.kind), "[]", "Network partitions."
   )
@@ -87,16 +87,16 @@ enum TopLevelFields {
     "Latency and throughput are measured from this time on. Properties and counts cover the whole run."
   )
   static let limits = Field(
-    "limits", LimitFields.kind, "{}",
+    "limits", RunLimitFields.kind, "{}",
     "Resource limits. Reaching a limit makes the run inconclusive.")
   static let seeds = Field(
     "seeds", FieldType<SeedRange>.seeds, "1", "The seeds to run if the command line names none.")
   static let crypto = Field(
-    "crypto", FieldType<CryptoMode>.keyword("crypto mode"), "memo",
+    "crypto", FieldType<CryptoMode>.enumKeyword("crypto mode"), "memo",
     "`ideal` signatures, or real ones verified once (`memo`) or always (`full`). By "
       + "default, a seed sweep uses `ideal` and repeats its first seed with `memo`.")
   static let mode = Field(
-    "mode", FieldType<ScenarioMode>.keyword("mode"), "simulate",
+    "mode", FieldType<ScenarioMode>.enumKeyword("mode"), "simulate",
     "Whether the scenario is written for simulation or for model checking.")
   static let formulas = Field(
     "formulas", FormulaFields.formulas, "{}",
@@ -113,15 +113,15 @@ enum TopLevelFields {
     "liveness", LivenessFields.kind.optional, absent: .value(nil, description: "none"),
     "The liveness phase, in which a quorum stabilises and must make progress.")
   static let draw = Field(
-    "draw", DrawFields.draws, "{}", "Fields whose values are drawn from the seed.")
+    "draw", RandomRuleFields.draws, "{}", "Fields whose values are drawn from the seed.")
   static let canary = Field(
-    "canary", CanaryFields.canaries, "[]",
+    "canary", PlantedBugFields.canaries, "[]",
     "Runs that are known to fail. Every seed sweep runs them too, and fails if they pass.")
   static let schedule = Field(
     "schedule", ScheduleFields.schedule.optional, absent: .value(nil, description: "none"),
     "A scripted run: pending inputs, performed in this order.")
   static let check = Field(
-    "check", CheckFields.kind.optional, absent: .value(nil, description: "none"),
+    "check", ModelCheckFields.kind.optional, absent: .value(nil, description: "none"),
     "The bounds and expected results of model checking.")
   static let cases = Field(
     "cases", CaseFields.cases, "[]",
@@ -134,11 +134,11 @@ enum TopLevelFields {
     "The expected verdict of a property, or value of a figure.")
 
   /// Parses `let:`. A variable must not have a field's name, which would make `--set` ambiguous.
-  private static let letMap = FieldType<[Named<String>]>.map(
+  private static let letMap = FieldType<[Named<String>]>.dictionary(
     from: "names", to: FieldType<String>.rawText
   ) {
     entry, context in
-    guard context.checkName(entry) else { return false }
+    guard context.validateName(entry) else { return false }
     guard context.variables.contains(where: { $0.key == entry.key }) else {
       context.report(
         .tooLarge, entry.location, "more than \(ParseContext.maxVariables) names",
@@ -159,7 +159,8 @@ enum TopLevelFields {
   static func applicableFields(_ system: SystemSchema) -> [any AnyField] {
     let ofReplicas = [replicas.name, faults.name, quorum.name, Self.unsafe.name]
     let absent =
-      (system.has(.replicas) ? [] : ofReplicas) + (system.has(.clients) ? [] : [clients.name])
+      (system.hasNodeGroup(.replicas) ? [] : ofReplicas)
+      + (system.hasNodeGroup(.clients) ? [] : [clients.name])
     return all.filter { !absent.contains($0.name) }
   }
 
@@ -186,7 +187,7 @@ extension Scenario {
     about = reader[TopLevelFields.about]
     system = reader[TopLevelFields.system]
     if context.system.isUnknown, let node = tree["system"], node.text != nil {
-      context.reportUnknown(
+      context.reportUnknownName(
         system, node.location, noun: "system", known: context.systemNames, code: .unknownSystem)
     }
     variant = Self.readVariant(reader)
@@ -228,8 +229,8 @@ extension Scenario {
     _ = reader[TopLevelFields.sweep]
     expectations = reader[TopLevelFields.expect]
     fillLivenessDefaults(reader)
-    ScenarioValidator(reader: reader, scenario: self).run()
-    reader.finish()
+    ScenarioValidator(reader: reader, scenario: self).validateAll()
+    reader.finishAndRecordSettings()
   }
 
   private mutating func fillLivenessDefaults(_ reader: MappingReader) {
@@ -260,10 +261,10 @@ extension Scenario {
     return bound
   }
 
-  private static func readVariant(_ reader: MappingReader) -> VariantChoice {
+  private static func readVariant(_ reader: MappingReader) -> ProtocolVariantChoice {
     if let choice = reader[TopLevelFields.variant] { return choice }
-    let base = reader.context.system.variants.first.flatMap(VariantChoice.Variant.init)
-    let choice = VariantChoice(base: base ?? .repaired)
+    let base = reader.context.system.variants.first.flatMap(ProtocolVariantChoice.Variant.init)
+    let choice = ProtocolVariantChoice(base: base ?? .repaired)
     reader.recordComputedDefault(TopLevelFields.variant, choice.base.rawValue)
     return choice
   }
@@ -280,7 +281,7 @@ extension Scenario {
 
   /// Assigns nodes to the client groups. Expectations may then name the latency of a group.
   private static func readClientGroups(_ reader: MappingReader) -> [ClientGroup] {
-    guard reader.context.system.has(.clients) else { return [] }
+    guard reader.context.system.hasNodeGroup(.clients) else { return [] }
     var groups = reader[TopLevelFields.clients]
     var unassigned = ArraySlice(reader.context.groups.first { $0.role == .clients }?.nodes ?? [])
     for index in groups.indices {
@@ -293,22 +294,22 @@ extension Scenario {
 
   private static func readClusterSize(_ reader: MappingReader) -> ClusterSize {
     let context = reader.context
-    guard context.system.has(.replicas) else {
+    guard context.system.hasNodeGroup(.replicas) else {
       // A system without replicas has no f, so skip the checks that involve it.
       return ClusterSize(replicas: 0, faults: 0, quorum: 0, isUnsafe: true)
     }
     let model = context.system.faultModel
     let replicas = reader[TopLevelFields.replicas]
     let faults = reader[TopLevelFields.faults] ?? model.maxFaults(replicas: replicas)
-    if !reader.has(TopLevelFields.faults) {
+    if !reader.hasField(TopLevelFields.faults) {
       reader.recordComputedDefault(TopLevelFields.faults, "\(faults)")
     }
     let quorum =
-      reader[TopLevelFields.quorum] ?? model.quorum(replicas: replicas, faults: faults)
-    if !reader.has(TopLevelFields.quorum) {
+      reader[TopLevelFields.quorum] ?? model.quorumSize(replicas: replicas, faults: faults)
+    if !reader.hasField(TopLevelFields.quorum) {
       reader.recordComputedDefault(TopLevelFields.quorum, "\(quorum)")
     }
-    reader.requireSupport(.quorum, for: [TopLevelFields.quorum])
+    reader.rejectUnlessSupported(.quorum, fields: [TopLevelFields.quorum])
     context.builtInVariables = [Named("n", "\(replicas)"), Named("f", "\(faults)")]
     return ClusterSize(
       replicas: replicas, faults: faults, quorum: quorum, isUnsafe: reader[TopLevelFields.unsafe])
@@ -326,7 +327,7 @@ extension Scenario {
         case .clients:
           (
             clientCount(reader),
-            reader.has(TopLevelFields.clients)
+            reader.hasField(TopLevelFields.clients)
               ? reader.location(of: TopLevelFields.clients)
               : reader.location(of: TopLevelFields.replicas)
           )
@@ -356,7 +357,7 @@ extension Scenario {
   private static func clientCount(_ reader: MappingReader) -> Int {
     reader.context.withoutReporting {
       let groups = reader.node[TopLevelFields.clients.name].flatMap {
-        reader.context.read(ClientFields.kind, $0)
+        reader.context.parseValue(ClientFields.kind, $0)
       }
       return groups?.reduce(0) { $0 + $1.count } ?? 1
     }
@@ -370,7 +371,8 @@ extension Scenario {
       else { return 0 }
       let node = reader.node[TopLevelFields.parameters.name].flatMap(
         reader.context.resolveReference)
-      return reader.context.read(FieldType<Int>.count(0...65_535), node?[name] ?? other) ?? 0
+      return reader.context.parseValue(
+        FieldType<Int>.integerInRange(0...65_535), node?[name] ?? other) ?? 0
     }
   }
 

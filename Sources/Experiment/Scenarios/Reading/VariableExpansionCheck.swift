@@ -52,16 +52,16 @@ struct VariableExpansionCheck {
       return TreeSize(values: 1 + text.utf8.count / 64)
     case .sequence(let items):
       var whole = TreeSize()
-      for item in items { try add(item, to: &whole, level: level) }
+      for item in items { try addChildSize(item, to: &whole, level: level) }
       return whole
     case .mapping(let entries):
       var whole = TreeSize(values: 1 + entries.count)
-      for entry in entries { try add(entry.value, to: &whole, level: level) }
+      for entry in entries { try addChildSize(entry.value, to: &whole, level: level) }
       return whole
     }
   }
 
-  private mutating func add(
+  private mutating func addChildSize(
     _ node: YAMLNode, to whole: inout TreeSize, level: Int
   ) throws(ExpansionError) {
     let part = try measureSize(of: node, level: level + 1)

@@ -15,7 +15,7 @@ public enum FaultModel: Sendable {
   func maxByzantine(faults: Int) -> Int { self == .byzantine ? faults : 0 }
 
   /// The smallest size at which any two quorums share a replica that is not Byzantine.
-  func quorum(replicas: Int, faults: Int) -> Int {
+  func quorumSize(replicas: Int, faults: Int) -> Int {
     (replicas + maxByzantine(faults: faults)) / 2 + 1
   }
 }

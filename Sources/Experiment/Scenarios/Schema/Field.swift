@@ -35,14 +35,14 @@ struct Field<Value: Sendable>: AnyField {
     self.about = about
   }
 
-  var summary: FieldSummary {
+  var summary: FieldDocumentation {
     let (words, isRequired) =
       switch absent {
       case .text(let text): (text, false)
       case .value(_, let description), .derived(_, let description): (description, false)
       case .required: ("must be given", true)
       }
-    return FieldSummary(
+    return FieldDocumentation(
       name: name, shape: kind.shape, absent: words, isRequired: isRequired, about: about)
   }
 }
@@ -50,7 +50,7 @@ struct Field<Value: Sendable>: AnyField {
 /// A type-erased `Field`.
 protocol AnyField: Sendable {
   var name: String { get }
-  var summary: FieldSummary { get }
+  var summary: FieldDocumentation { get }
 }
 
 extension Field where Value: ExpressibleByNilLiteral {

@@ -28,7 +28,7 @@ extension FieldType where Value == Delay {
           return nil
         }
         guard let form = DistributionSyntax.all.first(where: { $0.name == entry.key }) else {
-          context.reportUnknown(
+          context.reportUnknownName(
             entry.key, entry.location, noun: "distribution", known: names, code: .unknownField)
           return nil
         }
@@ -41,19 +41,19 @@ extension FieldType where Value == Delay {
 /// The syntax and parser of one delay distribution.
 private struct DistributionSyntax: Sendable {
   var name: String
-  var summary: FieldSummary
+  var summary: FieldDocumentation
   var read: @Sendable (YAMLNode, ParseContext) -> Delay?
 
   init<Value>(
     _ name: String, _ about: String, _ kind: FieldType<Value>,
-    _ make: @escaping @Sendable (Value) throws(ValueError) -> Delay
+    _ make: @escaping @Sendable (Value) throws(ScalarParseError) -> Delay
   ) {
     self.name = name
-    summary = FieldSummary(
+    summary = FieldDocumentation(
       name: name, shape: kind.shape, absent: "none", isRequired: false, about: about)
     read = { node, context in
-      guard let value = context.read(kind, node) else { return nil }
-      do throws(ValueError) {
+      guard let value = context.parseValue(kind, node) else { return nil }
+      do throws(ScalarParseError) {
         return try make(value)
       } catch {
         context.report(error.code, node.location, error.message, hint: error.hint)
@@ -69,9 +69,9 @@ private struct DistributionSyntax: Sendable {
   private static let uniform = DistributionSyntax(
     "uniform", "The uniform distribution between two bounds.",
     FieldType.list(of: FieldType<Ticks>.duration)
-  ) { (ends) throws(ValueError) -> Delay in
+  ) { (ends) throws(ScalarParseError) -> Delay in
     guard ends.count == 2 else {
-      throw ValueError(
+      throw ScalarParseError(
         .wrongShape, "a uniform delay has two ends, not \(ends.count)",
         hint: "write it as in '{uniform: [20 ms, 30 ms]}'")
     }
@@ -83,8 +83,8 @@ private struct DistributionSyntax: Sendable {
 
   private static let exponential = DistributionSyntax(
     "exponential", "The time between events of a Poisson process.",
-    FieldType.object("exponential", [mean]) { $0[mean] }
-  ) { (mean) throws(ValueError) -> Delay in
+    FieldType.mappingWithFields("exponential", [mean]) { $0[mean] }
+  ) { (mean) throws(ScalarParseError) -> Delay in
     try Delay("{exponential: {mean: \(durationText(mean))}}") { () throws(SamplerError) in
       try .exponential(mean: mean.microseconds)
     }
@@ -92,8 +92,10 @@ private struct DistributionSyntax: Sendable {
 
   private static let normal = DistributionSyntax(
     "normal", "The normal distribution, with a minimum of 0.",
-    FieldType.object("normal", [mean, deviation]) { (mean: $0[mean], deviation: $0[deviation]) }
-  ) { (values) throws(ValueError) -> Delay in
+    FieldType.mappingWithFields("normal", [mean, deviation]) {
+      (mean: $0[mean], deviation: $0[deviation])
+    }
+  ) { (values) throws(ScalarParseError) -> Delay in
     try Delay(
       "{normal: {mean: \(durationText(values.mean)), deviation: \(durationText(values.deviation))}}"
     ) { () throws(SamplerError) in
@@ -103,10 +105,10 @@ private struct DistributionSyntax: Sendable {
 
   private static let lognormal = DistributionSyntax(
     "lognormal", "The lognormal distribution, which fits many measured delays.",
-    FieldType.object("lognormal", [median, sigma]) {
+    FieldType.mappingWithFields("lognormal", [median, sigma]) {
       (median: $0[median], sigma: UInt64($0[sigma]))
     }
-  ) { (values) throws(ValueError) -> Delay in
+  ) { (values) throws(ScalarParseError) -> Delay in
     let sigma = decimalText(values.sigma, scale: 6)
     return try Delay("{lognormal: {median: \(durationText(values.median)), sigma: \(sigma)}}") {
       () throws(SamplerError) in
@@ -116,10 +118,10 @@ private struct DistributionSyntax: Sendable {
 
   private static let pareto = DistributionSyntax(
     "pareto", "P(delay > t) = (minimum / t)^alpha.",
-    FieldType.object("pareto", [minimum, alpha]) {
+    FieldType.mappingWithFields("pareto", [minimum, alpha]) {
       (minimum: $0[minimum], alpha: UInt64($0[alpha]))
     }
-  ) { (values) throws(ValueError) -> Delay in
+  ) { (values) throws(ScalarParseError) -> Delay in
     let alpha = decimalText(values.alpha, scale: 6)
     return try Delay("{pareto: {minimum: \(durationText(values.minimum)), alpha: \(alpha)}}") {
       () throws(SamplerError) in
@@ -130,7 +132,7 @@ private struct DistributionSyntax: Sendable {
   private static let empirical = DistributionSyntax(
     "empirical", "One of the samples, each equally likely.",
     FieldType.list(of: FieldType<Ticks>.duration)
-  ) { (samples) throws(ValueError) -> Delay in
+  ) { (samples) throws(ScalarParseError) -> Delay in
     try Delay("{empirical: [\(samples.map(durationText).joined(separator: ", "))]}") {
       () throws(SamplerError) in
       try .empirical(samples.map(\.microseconds))
@@ -145,14 +147,14 @@ private struct DistributionSyntax: Sendable {
   private static let median = Field(
     "median", FieldType<Ticks>.duration, absent: .required(placeholder: .zero), "The median.")
   private static let sigma = Field(
-    "sigma", FieldType<Int>.decimal(0...1_000_000_000, "0 to 1000"),
+    "sigma", FieldType<Int>.decimalInMillionths(0...1_000_000_000, "0 to 1000"),
     absent: .required(placeholder: 0),
     "The standard deviation of the natural logarithm.")
   private static let minimum = Field(
     "minimum", FieldType<Ticks>.duration, absent: .required(placeholder: .zero),
     "The shortest delay.")
   private static let alpha = Field(
-    "alpha", FieldType<Int>.decimal(1...1_000_000_000_000, "above 0, at most 1000000"),
+    "alpha", FieldType<Int>.decimalInMillionths(1...1_000_000_000_000, "above 0, at most 1000000"),
     absent: .required(placeholder: 1), "The exponent of the tail; the mean is finite above 1.")
 }
 
@@ -160,11 +162,11 @@ extension Delay {
   /// Creates a delay, converting invalid sampler parameters to a parse error.
   fileprivate init(
     _ description: String, _ make: () throws(SamplerError) -> Sampler
-  ) throws(ValueError) {
+  ) throws(ScalarParseError) {
     do throws(SamplerError) {
       self.init(description, try make())
     } catch {
-      throw ValueError(.outOfRange, "\(error)", hint: error.hint)
+      throw ScalarParseError(.outOfRange, "\(error)", hint: error.hint)
     }
   }
 }

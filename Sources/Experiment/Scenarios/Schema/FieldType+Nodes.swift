@@ -20,7 +20,7 @@ extension FieldType where Value == NodeID {
             hint: "write a node such as '\(NodeNameResolver(context).example)'")
           return nil
         }
-        context.recordSetting(context.groups.name(of: first))
+        context.recordEffectiveValue(context.groups.name(of: first))
         return first
       },
       write: { _ in nil })
@@ -37,7 +37,7 @@ extension FieldType where Value == NodeSet {
       ]),
       read: { node, context in
         let nodes = readNodes(node, context)
-        if let nodes { context.recordSetting(context.groups.text(of: nodes)) }
+        if let nodes { context.recordEffectiveValue(context.groups.formattedNodeSet(of: nodes)) }
         return nodes
       },
       write: { _ in nil })
@@ -128,7 +128,7 @@ struct NodeNameResolver {
 
   private func reportUnknownNode(_ text: String, at location: SourceRange) -> NodeSet? {
     let known = ["all"] + context.groups.map(\.plural) + context.groups.map { "\($0.singular) 0" }
-    context.reportUnknown(text, location, noun: "node", known: known, code: .unknownNode)
+    context.reportUnknownName(text, location, noun: "node", known: known, code: .unknownNode)
     return nil
   }
 

@@ -2,12 +2,12 @@ import Determinism
 
 extension FieldType where Value == String {
   /// Accepts any text up to a maximum length.
-  static func text(_ maxLength: Int) -> FieldType {
+  static func textWithMaxLength(_ maxLength: Int) -> FieldType {
     .scalar(
       "a text", example: "some words",
-      parse: { (text, _) throws(ValueError) -> String in
+      parse: { (text, _) throws(ScalarParseError) -> String in
         guard text.unicodeScalars.count <= maxLength else {
-          throw ValueError(
+          throw ScalarParseError(
             .outOfRange, "the text is longer than \(maxLength) letters",
             hint: "at most \(maxLength) letters")
         }
@@ -19,9 +19,9 @@ extension FieldType where Value == String {
   static var name: FieldType {
     FieldType.scalar(
       "a name", example: "noc-happy-160", pattern: FieldPath.namePattern,
-      parse: { (text, _) throws(ValueError) -> String in
-        guard FieldPath.isName(text) else {
-          throw ValueError(
+      parse: { (text, _) throws(ScalarParseError) -> String in
+        guard FieldPath.isValidName(text) else {
+          throw ScalarParseError(
             .badName, "'\(text.prefix(60))' cannot be a name",
             hint: "a name is at most 64 letters, digits, '-' and '_', and begins with a letter")
         }
@@ -30,7 +30,7 @@ extension FieldType where Value == String {
   }
 
   /// Accepts one of the names that the selected system declares, such as its message types.
-  static func declaredName(
+  static func nameDeclaredBySystem(
     _ noun: String, _ code: ScenarioDiagnostic,
     among names: @escaping @Sendable (ParseContext) -> [String]
   ) -> FieldType {
@@ -66,17 +66,18 @@ extension FieldType where Value == Bool {
 
 extension FieldType where Value == Ticks {
   static var duration: FieldType {
-    FieldType.quantity(
+    FieldType.numberWithUnit(
       .duration, make: { Ticks(UInt64($0)) }, write: durationText)
   }
 
   static var positiveDuration: FieldType {
     FieldType.scalar(
-      "a duration", example: "25 ms", pattern: Dimension.duration.pattern,
-      parse: { (text, _) throws(ValueError) -> Ticks in
-        let value = try Dimension.duration.parse(text)
+      "a duration", example: "25 ms", pattern: QuantityKind.duration.pattern,
+      parse: { (text, _) throws(ScalarParseError) -> Ticks in
+        let value = try QuantityKind.duration.parse(text)
         guard value > 0 else {
-          throw ValueError(.outOfRange, "'\(text)' is out of range", hint: "it must be above 0")
+          throw ScalarParseError(
+            .outOfRange, "'\(text)' is out of range", hint: "it must be above 0")
         }
         return Ticks(UInt64(value))
       }, write: durationText)
@@ -84,29 +85,30 @@ extension FieldType where Value == Ticks {
 
   static var durationOrNever: FieldType {
     FieldType.scalar(
-      "a duration or never", example: "25 ms", pattern: Dimension.duration.pattern(or: "never"),
-      parse: { (text, _) throws(ValueError) -> Ticks in
-        text == "never" ? .never : Ticks(UInt64(try Dimension.duration.parse(text)))
+      "a duration or never", example: "25 ms",
+      pattern: QuantityKind.duration.regexPattern(orKeyword: "never"),
+      parse: { (text, _) throws(ScalarParseError) -> Ticks in
+        text == "never" ? .never : Ticks(UInt64(try QuantityKind.duration.parse(text)))
       }, write: durationText)
   }
 }
 
-extension Dimension {
+extension QuantityKind {
   /// Returns a regular expression that matches a quantity or the keyword `word`.
-  func pattern(or word: String) -> String { "(\(pattern))|^\(word)$" }
+  func regexPattern(orKeyword word: String) -> String { "(\(pattern))|^\(word)$" }
 }
 
 extension FieldType where Value == Int64 {
   /// Accepts a possibly negative duration, and returns microseconds.
   static var signedDuration: FieldType {
-    FieldType.quantity(
+    FieldType.numberWithUnit(
       .signedDuration, make: { $0 },
       write: { ($0 < 0 ? "-" : "") + durationText(Ticks($0.magnitude)) })
   }
 
   /// Accepts a clock drift, and returns parts per billion.
   static var drift: FieldType {
-    FieldType.quantity(
+    FieldType.numberWithUnit(
       .drift, make: { $0 },
       write: { ($0 < 0 ? "-" : "") + "\(decimalText($0.magnitude, scale: 3)) ppm" })
   }
@@ -116,8 +118,9 @@ extension FieldType where Value == Probability {
   static var probability: FieldType {
     FieldType.scalar(
       "a probability", example: "0.5 %",
-      pattern: "(\(Dimension.probability.pattern))|^[0-9]+ ?/ ?[0-9]+$",
-      parse: { (text, _) throws(ValueError) -> Probability in try Probability(parsing: text) },
+      pattern: "(\(QuantityKind.probability.pattern))|^[0-9]+ ?/ ?[0-9]+$",
+      parse: { (text, _) throws(ScalarParseError) -> Probability in try Probability(parsing: text)
+      },
       write: \.percentText)
   }
 }
@@ -126,30 +129,31 @@ extension FieldType where Value == Rate {
   static var rate: FieldType {
     FieldType.scalar(
       "a rate", example: "200/s", pattern: "^[0-9][0-9_]*(\\.[0-9]+)? ?(/|per ).+$",
-      parse: { (text, _) throws(ValueError) -> Rate in try Rate(parsing: text) },
+      parse: { (text, _) throws(ScalarParseError) -> Rate in try Rate(parsing: text) },
       write: \.description)
   }
 }
 
 extension FieldType where Value == Int {
-  static func count(_ range: ClosedRange<Int>) -> FieldType {
-    .quantity(
-      .count(Int64(range.lowerBound)...Int64(range.upperBound)), make: { Int($0) },
+  static func integerInRange(_ range: ClosedRange<Int>) -> FieldType {
+    .numberWithUnit(
+      .integerInRange(Int64(range.lowerBound)...Int64(range.upperBound)), make: { Int($0) },
       write: { "\($0)" })
   }
 
   /// Accepts a size within a range, and returns bytes.
-  static func size(_ range: ClosedRange<Int64>, _ words: String) -> FieldType {
-    var dimension = Dimension.size
+  static func byteSizeInRange(_ range: ClosedRange<Int64>, _ words: String) -> FieldType {
+    var dimension = QuantityKind.size
     dimension.range = range
     dimension.rangeText = words
-    return .quantity(dimension, make: { Int($0) }, write: { sizeText(UInt64($0)) })
+    return .numberWithUnit(dimension, make: { Int($0) }, write: { formatByteSize(UInt64($0)) })
   }
 
   /// Accepts a decimal number, and returns millionths.
-  static func decimal(_ range: ClosedRange<Int64>, _ words: String) -> FieldType {
-    .quantity(
-      .decimal(range, words), make: { Int($0) }, write: { decimalText(UInt64($0), scale: 6) })
+  static func decimalInMillionths(_ range: ClosedRange<Int64>, _ words: String) -> FieldType {
+    .numberWithUnit(
+      .decimalInMillionths(range, words), make: { Int($0) },
+      write: { decimalText(UInt64($0), scale: 6) })
   }
 }
 
@@ -157,39 +161,40 @@ extension FieldType where Value == Int? {
   static var countOrUnlimited: FieldType {
     FieldType.scalar(
       "a count or unlimited", example: "100",
-      pattern: Dimension.count(1...(1 << 53 - 1)).pattern(or: "unlimited"),
-      parse: { (text, _) throws(ValueError) -> Int? in
-        text == "unlimited" ? nil : Int(try Dimension.count(1...(1 << 53 - 1)).parse(text))
+      pattern: QuantityKind.integerInRange(1...(1 << 53 - 1)).regexPattern(orKeyword: "unlimited"),
+      parse: { (text, _) throws(ScalarParseError) -> Int? in
+        text == "unlimited"
+          ? nil : Int(try QuantityKind.integerInRange(1...(1 << 53 - 1)).parse(text))
       }, write: { $0.map(String.init) ?? "unlimited" })
   }
 }
 
 extension FieldType where Value == UInt64 {
-  static func largeCount(_ range: ClosedRange<Int64>) -> FieldType {
-    .quantity(.count(range), make: { UInt64($0) }, write: { "\($0)" })
+  static func uint64InRange(_ range: ClosedRange<Int64>) -> FieldType {
+    .numberWithUnit(.integerInRange(range), make: { UInt64($0) }, write: { "\($0)" })
   }
 
   /// Accepts a positive size, and returns bytes.
   static var memory: FieldType {
-    var dimension = Dimension.size
-    dimension.range = 1...Dimension.size.range.upperBound
+    var dimension = QuantityKind.size
+    dimension.range = 1...QuantityKind.size.range.upperBound
     dimension.rangeText = "1 B to 8 PiB"
-    return .quantity(dimension, make: { UInt64($0) }, write: sizeText)
+    return .numberWithUnit(dimension, make: { UInt64($0) }, write: formatByteSize)
   }
 
   /// Accepts a bandwidth, and returns bytes per second, or 0 for `unlimited`.
   static var bandwidth: FieldType {
     FieldType.scalar(
       "a bandwidth or unlimited", example: "20 Mbit/s",
-      pattern: Dimension.bandwidth.pattern(or: "unlimited"),
-      parse: { (text, _) throws(ValueError) -> UInt64 in
-        text == "unlimited" ? 0 : UInt64(try Dimension.bandwidth.parse(text))
+      pattern: QuantityKind.bandwidth.regexPattern(orKeyword: "unlimited"),
+      parse: { (text, _) throws(ScalarParseError) -> UInt64 in
+        text == "unlimited" ? 0 : UInt64(try QuantityKind.bandwidth.parse(text))
       }, write: { $0 == 0 ? "unlimited" : bandwidthText($0) })
   }
 }
 
 /// Formats a size without rounding, such as `4 GiB` or `500 B`.
-func sizeText(_ bytes: UInt64) -> String {
+func formatByteSize(_ bytes: UInt64) -> String {
   for (unit, shift) in [("TiB", 40), ("GiB", 30), ("MiB", 20), ("KiB", 10)]
   where bytes > 0 && bytes % (1 << shift) == 0 {
     return "\(bytes >> shift) \(unit)"
@@ -213,25 +218,26 @@ extension FieldType where Value == SeedRange {
   static var seeds: FieldType {
     FieldType.scalar(
       "a seed or a range of seeds", example: "1..200", pattern: "^[0-9]+(\\.\\.[0-9]+)?$",
-      parse: { (text, _) throws(ValueError) -> SeedRange in
+      parse: { (text, _) throws(ScalarParseError) -> SeedRange in
         let hint = "write one seed or a range, as in '1..200'; both ends count"
         let parts = text.split(separator: "..", omittingEmptySubsequences: false).map(String.init)
         guard (1...2).contains(parts.count),
           parts.allSatisfy({ !$0.isEmpty && $0.utf8.allSatisfy { (0x30...0x39).contains($0) } })
         else {
-          throw ValueError(.badValue, "expected seeds, found '\(text.prefix(60))'", hint: hint)
+          throw ScalarParseError(
+            .badValue, "expected seeds, found '\(text.prefix(60))'", hint: hint)
         }
         var seeds: [Seed] = []
         for part in parts {
           guard let number = UInt64(part), let seed = try? Seed(number) else {
-            throw ValueError(
+            throw ScalarParseError(
               .outOfRange, "seed \(part.prefix(30)) is too large",
               hint: "the greatest is \(Seed.maximum)")
           }
           seeds.append(seed)
         }
         guard let first = seeds.first, let last = seeds.last, first <= last else {
-          throw ValueError(.outOfRange, "the range '\(text.prefix(60))' is empty", hint: hint)
+          throw ScalarParseError(.outOfRange, "the range '\(text.prefix(60))' is empty", hint: hint)
         }
         return SeedRange(first.value, last.value)
       }, write: \.description)

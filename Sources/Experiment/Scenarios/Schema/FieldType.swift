@@ -19,7 +19,7 @@ extension FieldType {
   @inline(never)
   static func scalar(
     _ noun: String, example: String, pattern: String? = nil,
-    parse: @escaping @Sendable (String, ParseContext) throws(ValueError) -> Value,
+    parse: @escaping @Sendable (String, ParseContext) throws(ScalarParseError) -> Value,
     write: @escaping @Sendable (Value) -> String
   ) -> FieldType {
     let shape = ValueSyntax.scalar(noun: noun, example: example, pattern: pattern)
@@ -30,13 +30,13 @@ extension FieldType {
   @inline(never)
   static func readScalar(
     _ node: YAMLNode, _ context: ParseContext, _ shape: ValueSyntax,
-    _ parse: (String, ParseContext) throws(ValueError) -> Value
+    _ parse: (String, ParseContext) throws(ScalarParseError) -> Value
   ) -> Value? {
     guard let text = node.text else {
       context.report(.wrongShape, node.location, "expected \(shape.noun), found \(node.noun)")
       return nil
     }
-    do throws(ValueError) {
+    do throws(ScalarParseError) {
       return try parse(text, context)
     } catch {
       context.report(error.code, node.location, error.message, hint: error.hint)
@@ -47,13 +47,13 @@ extension FieldType {
   /// Accepts a number with a unit.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  static func quantity(
-    _ dimension: Dimension, make: @escaping @Sendable (Int64) -> Value,
+  static func numberWithUnit(
+    _ dimension: QuantityKind, make: @escaping @Sendable (Int64) -> Value,
     write: @escaping @Sendable (Value) -> String
   ) -> FieldType {
     scalar(
       dimension.noun, example: dimension.example, pattern: dimension.pattern,
-      parse: { (text, _) throws(ValueError) -> Value in make(try dimension.parse(text)) },
+      parse: { (text, _) throws(ScalarParseError) -> Value in make(try dimension.parse(text)) },
       write: write)
   }
 
@@ -67,7 +67,7 @@ extension FieldType {
   /// Accepts the raw value of one of an enum's cases.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  static func keyword(_ noun: String) -> FieldType
+  static func enumKeyword(_ noun: String) -> FieldType
   where Value: CaseIterable & RawRepresentable<String> {
     let words = Value.allCases.map(\.rawValue)
     return FieldType(
@@ -92,7 +92,7 @@ extension FieldType where Value == String {
       return nil
     }
     guard let word = words.first(where: { $0.utf8.elementsEqual(text.utf8) }) else {
-      context.reportUnknown(text, node.location, noun: noun, known: words, code: code)
+      context.reportUnknownName(text, node.location, noun: noun, known: words, code: code)
       return nil
     }
     return word
@@ -103,15 +103,15 @@ extension FieldType {
   /// Accepts a list. With `allowsSingle`, also accepts one item without brackets.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  static func list<Item: Sendable>(
-    of item: FieldType<Item>, maxCount: Int = 10_000, allowsSingle: Bool = false
-  ) -> FieldType where Value == [Item] {
+  static func list<StepOrEnding: Sendable>(
+    of item: FieldType<StepOrEnding>, maxCount: Int = 10_000, allowsSingle: Bool = false
+  ) -> FieldType where Value == [StepOrEnding] {
     let list = ValueSyntax.list(item.shape)
     return FieldType(
       shape: allowsSingle ? .either([item.shape, list]) : list,
       read: { node, context in
         guard case .sequence(let items) = node.content else {
-          if allowsSingle { return context.read(item, node).map { [$0] } }
+          if allowsSingle { return context.parseValue(item, node).map { [$0] } }
           context.report(
             .wrongShape, node.location, "expected a list, found \(node.noun)",
             hint: "write each item on a line of its own after '- ', or all in [ ]")
@@ -124,7 +124,7 @@ extension FieldType {
           return nil
         }
         return items.enumerated().compactMap { index, child in
-          context.withPathComponent(String(index)) { context.read(item, child) }
+          context.withPathComponent(String(index)) { context.parseValue(item, child) }
         }
       },
       write: { items in
@@ -138,13 +138,13 @@ extension FieldType {
   ///
   /// - Parameters:
   ///   - key: Describes the keys in messages, in the plural.
-  ///   - check: Validates a key, and reports an error if it is invalid.
+  ///   - validateKey: Validates a key, and reports an error if it is invalid.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  static func map<Item: Sendable>(
-    from key: String, to item: FieldType<Item>,
-    check: @escaping @Sendable (YAMLEntry, ParseContext) -> Bool = { $1.checkName($0) }
-  ) -> FieldType where Value == [Named<Item>] {
+  static func dictionary<StepOrEnding: Sendable>(
+    from key: String, to item: FieldType<StepOrEnding>,
+    validateKey: @escaping @Sendable (YAMLEntry, ParseContext) -> Bool = { $1.validateName($0) }
+  ) -> FieldType where Value == [Named<StepOrEnding>] {
     FieldType(
       shape: .map(key: key, value: item.shape),
       read: { node, context in
@@ -155,8 +155,8 @@ extension FieldType {
           return nil
         }
         return entries.compactMap { entry in
-          guard check(entry, context) else { return nil }
-          let value = context.withPathComponent(entry.key) { context.read(item, entry.value) }
+          guard validateKey(entry, context) else { return nil }
+          let value = context.withPathComponent(entry.key) { context.parseValue(item, entry.value) }
           return value.map { Named(entry.key, $0) }
         }
       },
@@ -166,7 +166,7 @@ extension FieldType {
   /// Accepts a mapping with the declared fields.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  static func object(
+  static func mappingWithFields(
     _ name: String, _ fields: [any AnyField],
     make: @escaping @Sendable (MappingReader) -> Value
   ) -> FieldType {
@@ -175,7 +175,7 @@ extension FieldType {
       read: { node, context in
         MappingReader(node, name: name, fields: fields, context: context).map { reader in
           let value = make(reader)
-          reader.finish()
+          reader.finishAndRecordSettings()
           return value
         }
       },

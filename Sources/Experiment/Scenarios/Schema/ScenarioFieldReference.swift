@@ -10,8 +10,8 @@ public enum ScenarioFieldReference {
   }
 
   private static func nestedSections(
-    of fields: [FieldSummary], path: String
-  ) -> [(path: String, fields: [FieldSummary])] {
+    of fields: [FieldDocumentation], path: String
+  ) -> [(path: String, fields: [FieldDocumentation])] {
     fields.flatMap { field in
       let own = path.isEmpty ? field.name : "\(path).\(field.name)"
       return nestedSections(of: field.shape, path: own)
@@ -20,7 +20,7 @@ public enum ScenarioFieldReference {
 
   private static func nestedSections(
     of shape: ValueSyntax, path: String
-  ) -> [(path: String, fields: [FieldSummary])] {
+  ) -> [(path: String, fields: [FieldDocumentation])] {
     switch shape {
     case .object(let name, let fields):
       // All delay fields accept the same distributions, so document them only once.
@@ -35,7 +35,7 @@ public enum ScenarioFieldReference {
     }
   }
 
-  private static func markdownTable(_ title: String, _ fields: [FieldSummary]) -> String {
+  private static func markdownTable(_ title: String, _ fields: [FieldDocumentation]) -> String {
     var text = "### \(title)\n\n| Field | Value | Default | Meaning |\n|---|---|---|---|\n"
     for field in fields {
       let value = escapeCell(describe(field.shape))

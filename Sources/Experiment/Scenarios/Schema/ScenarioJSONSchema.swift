@@ -8,7 +8,8 @@ public enum ScenarioJSONSchema {
     writer.writeLine("{")
     writer.writeLine("  \"$schema\": \"https://json-schema.org/draft/2020-12/schema\",")
     writer.writeLine("  \"title\": \"A scenario of nocturne\",")
-    writer.write(.object(name: "a scenario", fields: TopLevelFields.all.map(\.summary)), depth: 1)
+    writer.writeSchema(
+      .object(name: "a scenario", fields: TopLevelFields.all.map(\.summary)), depth: 1)
     writer.writeLine("}")
     return writer.text
   }
@@ -23,7 +24,7 @@ private struct SchemaWriter {
   mutating func writeLine(_ content: String) { text += content + "\n" }
 
   /// Writes the keywords of a shape, without the braces around them.
-  mutating func write(_ shape: ValueSyntax, depth: Int) {
+  mutating func writeSchema(_ shape: ValueSyntax, depth: Int) {
     let indent = String(repeating: "  ", count: depth)
     switch shape {
     case .scalar(let noun, let example, let pattern):
@@ -42,18 +43,18 @@ private struct SchemaWriter {
       writeLine("\(indent)  {\"enum\": [\(values.joined(separator: ", "))]},")
       writeLine("\(indent)  {\"type\": \"string\", \"pattern\": \(Self.quoted(Self.reference))}")
       writeLine("\(indent)]")
-    case .object(_, let fields): write(fields, depth: depth)
+    case .object(_, let fields): writeSchema(fields, depth: depth)
     case .map(_, let value):
       writeLine("\(indent)\"type\": \"object\",")
-      writeNested("additionalProperties", value, depth: depth)
+      writeNestedSchema("additionalProperties", value, depth: depth)
     case .list(let item):
       writeLine("\(indent)\"type\": \"array\",")
-      writeNested("items", item, depth: depth)
+      writeNestedSchema("items", item, depth: depth)
     case .either(let shapes):
       writeLine("\(indent)\"anyOf\": [")
       for (index, one) in shapes.enumerated() {
         writeLine("\(indent)  {")
-        write(one, depth: depth + 2)
+        writeSchema(one, depth: depth + 2)
         writeLine("\(indent)  }\(index + 1 < shapes.count ? "," : "")")
       }
       writeLine("\(indent)]")
@@ -61,7 +62,7 @@ private struct SchemaWriter {
     }
   }
 
-  private mutating func write(_ fields: [FieldSummary], depth: Int) {
+  private mutating func writeSchema(_ fields: [FieldDocumentation], depth: Int) {
     let indent = String(repeating: "  ", count: depth)
     writeLine("\(indent)\"type\": \"object\",")
     writeLine("\(indent)\"properties\": {")
@@ -71,7 +72,7 @@ private struct SchemaWriter {
       if !field.isRequired {
         writeLine("\(indent)    \"$comment\": \(Self.quoted("default: \(field.absent)")),")
       }
-      write(field.shape, depth: depth + 2)
+      writeSchema(field.shape, depth: depth + 2)
       writeLine("\(indent)  }\(index + 1 < fields.count ? "," : "")")
     }
     writeLine("\(indent)},")
@@ -82,10 +83,10 @@ private struct SchemaWriter {
     writeLine("\(indent)\"additionalProperties\": false")
   }
 
-  private mutating func writeNested(_ key: String, _ shape: ValueSyntax, depth: Int) {
+  private mutating func writeNestedSchema(_ key: String, _ shape: ValueSyntax, depth: Int) {
     let indent = String(repeating: "  ", count: depth)
     writeLine("\(indent)\"\(key)\": {")
-    write(shape, depth: depth + 1)
+    writeSchema(shape, depth: depth + 1)
     writeLine("\(indent)}")
   }
 

@@ -51,7 +51,7 @@ public struct SystemSchema: Sendable {
   /// The supported scenario features. Using any other feature produces a diagnostic.
   public var supportedFeatures: [ScenarioFeature] = ScenarioFeature.allCases
   /// The optional settings that the nodes use. A file that sets any other is rejected.
-  public var implements: [NodeSetting] = []
+  public var implements: [OptionalNodeSetting] = []
   /// System-specific defaults for scenario fields such as `n`, by field path.
   public var defaults: [Named<String>] = []
   /// System-specific validation. It runs only on a scenario without other errors.
@@ -66,7 +66,9 @@ public struct SystemSchema: Sendable {
   }
 
   /// Whether the system has a group with this role. Always true for an unknown system.
-  func has(_ role: Group.Count) -> Bool { isUnknown || groups.contains { $0.count == role } }
+  func hasNodeGroup(_ role: Group.GroupSizeSource) -> Bool {
+    isUnknown || groups.contains { $0.count == role }
+  }
 
   /// Whether this schema is the placeholder for an unknown system.
   var isUnknown: Bool { name.isEmpty }
@@ -74,7 +76,7 @@ public struct SystemSchema: Sendable {
 
 extension SystemSchema {
   /// A setting that takes effect only if the system passes it to its nodes.
-  public enum NodeSetting: CaseIterable, Sendable {
+  public enum OptionalNodeSetting: CaseIterable, Sendable {
     /// The fields `quorum`, `clients.lanes`, `clients.payload` and `clients.load.think`.
     case quorum, lanes, payload, think
     /// `clients.load` with `model: open`. A system supports it by declaring a `due` timer.
@@ -91,10 +93,10 @@ extension SystemSchema {
     public var singular: String
     /// The name of the group, such as `replicas`.
     public var plural: String
-    public var count: Count
+    public var count: GroupSizeSource
 
     /// The source of a group's size.
-    public enum Count: Hashable, Sendable {
+    public enum GroupSizeSource: Hashable, Sendable {
       case fixed(Int)
       /// The scenario's field `n` sets the size. This also enables `f`, `quorum` and `unsafe`.
       case replicas
@@ -104,7 +106,7 @@ extension SystemSchema {
       case parameter(String)
     }
 
-    public init(_ singular: String, _ plural: String, count: Count) {
+    public init(_ singular: String, _ plural: String, count: GroupSizeSource) {
       self.singular = singular
       self.plural = plural
       self.count = count
@@ -195,9 +197,9 @@ extension SystemSchema {
   public struct MetricDefinition: Hashable, Sendable {
     /// The dotted name, such as `messages.sent`.
     public var name: String
-    public var unit: FigureUnit
+    public var unit: MetricUnit
 
-    public init(_ name: String, _ unit: FigureUnit) {
+    public init(_ name: String, _ unit: MetricUnit) {
       self.name = name
       self.unit = unit
     }

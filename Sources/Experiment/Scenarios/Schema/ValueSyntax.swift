@@ -5,7 +5,7 @@ indirect enum ValueSyntax: Sendable {
   /// One of the listed keywords.
   case words([String])
   /// A mapping with declared fields.
-  case object(name: String, fields: [FieldSummary])
+  case object(name: String, fields: [FieldDocumentation])
   /// A mapping with user-defined keys.
   case map(key: String, value: ValueSyntax)
   case list(ValueSyntax)
@@ -27,7 +27,7 @@ indirect enum ValueSyntax: Sendable {
   }
 
   /// The declared fields of this mapping, or of its alternatives.
-  var fields: [FieldSummary] {
+  var fields: [FieldDocumentation] {
     switch self {
     case .object(_, let fields): fields
     case .either(let shapes): shapes.flatMap(\.fields)
@@ -37,7 +37,7 @@ indirect enum ValueSyntax: Sendable {
 }
 
 /// The documentation of one field.
-struct FieldSummary: Sendable {
+struct FieldDocumentation: Sendable {
   var name: String
   var shape: ValueSyntax
   /// The default value, or a description of it.

@@ -33,9 +33,9 @@ struct Decimal: Hashable, Sendable {
         guard digits <= maxDigits else { return nil }
         number.coefficient = number.coefficient * 10 + digit
         if inFraction { number.scale += 1 }
-      } else if character == "_", digits > 0, !inFraction, isDigit(secondScalar(of: rest)) {
+      } else if character == "_", digits > 0, !inFraction, isDigit(secondCharacter(of: rest)) {
         // Skip the digit separator.
-      } else if character == ".", digits > 0, !inFraction, isDigit(secondScalar(of: rest)) {
+      } else if character == ".", digits > 0, !inFraction, isDigit(secondCharacter(of: rest)) {
         inFraction = true
       } else {
         break
@@ -45,7 +45,7 @@ struct Decimal: Hashable, Sendable {
     return digits > 0 ? (number, rest) : nil
   }
 
-  private static func secondScalar(of text: Substring) -> Unicode.Scalar? {
+  private static func secondCharacter(of text: Substring) -> Unicode.Scalar? {
     text.unicodeScalars.dropFirst().first
   }
 
@@ -62,7 +62,9 @@ struct Decimal: Hashable, Sendable {
   /// The sum, nil if it overflows.
   func plus(_ other: Decimal) -> Decimal? {
     let wanted = max(scale, other.scale)
-    guard let left = scaled(to: wanted), let right = other.scaled(to: wanted) else { return nil }
+    guard let left = rescaledCoefficient(to: wanted),
+      let right = other.rescaledCoefficient(to: wanted)
+    else { return nil }
     let (sum, overflow) = left.addingReportingOverflow(right)
     return overflow ? nil : Decimal(coefficient: sum, scale: wanted)
   }
@@ -70,16 +72,16 @@ struct Decimal: Hashable, Sendable {
   var negated: Decimal { Decimal(coefficient: -coefficient, scale: scale) }
 
   /// Multiplies by a fraction and converts the result to an integer, without rounding.
-  func exactInteger(times numerator: Int128, over denominator: Int128) -> IntegerConversion {
+  func exactInteger(times numerator: Int128, over denominator: Int128) -> IntegerConversionResult {
     let (top, overflow) = coefficient.multipliedReportingOverflow(by: numerator)
     guard !overflow, let power = Self.powerOfTen(scale) else { return .tooLarge }
     let (bottom, overflowBelow) = power.multipliedReportingOverflow(by: denominator)
     guard !overflowBelow else { return .tooLarge }
     guard top % bottom == 0 else { return .fraction }
-    return Int64(exactly: top / bottom).map(IntegerConversion.number) ?? .tooLarge
+    return Int64(exactly: top / bottom).map(IntegerConversionResult.number) ?? .tooLarge
   }
 
-  private func scaled(to wanted: Int) -> Int128? {
+  private func rescaledCoefficient(to wanted: Int) -> Int128? {
     guard let power = Self.powerOfTen(wanted - scale) else { return nil }
     let (product, overflow) = coefficient.multipliedReportingOverflow(by: power)
     return overflow ? nil : product
@@ -93,7 +95,7 @@ struct Decimal: Hashable, Sendable {
 }
 
 /// The result of converting a decimal number to an integer exactly.
-enum IntegerConversion: Hashable, Sendable {
+enum IntegerConversionResult: Hashable, Sendable {
   case number(Int64)
   case fraction
   case tooLarge

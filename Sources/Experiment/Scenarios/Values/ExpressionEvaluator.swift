@@ -15,7 +15,7 @@ struct ExpressionEvaluator {
   private static let maxFactors = 100
 
   private let text: String
-  private let dimension: Dimension
+  private let dimension: QuantityKind
   /// The variables with their unparsed values.
   private let names: [Named<String>]
   private var rest: Substring
@@ -23,14 +23,14 @@ struct ExpressionEvaluator {
 
   /// Evaluates an expression, in the base units of `dimension`.
   static func evaluate(
-    of text: String, in dimension: Dimension, names: [Named<String>]
-  ) throws(ValueError) -> Int64 {
+    of text: String, in dimension: QuantityKind, names: [Named<String>]
+  ) throws(ScalarParseError) -> Int64 {
     var expression = ExpressionEvaluator(
       text: text, dimension: dimension, names: names, rest: text[...])
     return try expression.parseSum()
   }
 
-  private mutating func parseSum() throws(ValueError) -> Int64 {
+  private mutating func parseSum() throws(ScalarParseError) -> Int64 {
     var total = Decimal(0)
     var isNegative = skipSymbol("-")
     repeat {
@@ -49,12 +49,12 @@ struct ExpressionEvaluator {
     case .number(let value): return value
     case .tooLarge: throw tooLarge
     case .fraction:
-      throw ValueError(
+      throw ScalarParseError(
         .notWhole, "'\(text.prefix(60))' is not a whole number of steps of \(dimension.baseUnit)")
     }
   }
 
-  private mutating func parseProduct() throws(ValueError) -> Decimal {
+  private mutating func parseProduct() throws(ScalarParseError) -> Decimal {
     var value = Decimal(1)
     var hasQuantity = dimension.unit(spelled: "") != nil  // Counts need no unit.
     repeat {
@@ -75,7 +75,7 @@ struct ExpressionEvaluator {
     return value
   }
 
-  private mutating func parseFactor() throws(ValueError) -> Factor {
+  private mutating func parseFactor() throws(ScalarParseError) -> Factor {
     factors += 1
     guard factors <= Self.maxFactors else { throw syntaxError("the expression is too long") }
     skipSpaces()
@@ -85,7 +85,7 @@ struct ExpressionEvaluator {
       return try parseFactor(number, unit: readWord())
     }
     if let digit = rest.utf8.first, (0x30...0x39).contains(digit) {
-      throw ValueError(
+      throw ScalarParseError(
         .outOfRange, "'\(rest.prefix(30))' has too many digits",
         hint: "a number has at most \(Decimal.maxDigits) digits")
     }
@@ -97,7 +97,7 @@ struct ExpressionEvaluator {
           + (rest.isEmpty ? "" : ", found '\(rest.prefix(30))'"))
     }
     guard let value = names.first(where: { $0.name == name })?.value else {
-      throw ValueError(
+      throw ScalarParseError(
         .unknownLet, "unknown name '\(hasSign ? "$" : "")\(name.prefix(60))'",
         hint: DidYouMean.hint(for: name, among: names.map(\.name), kind: "names"))
     }
@@ -107,10 +107,10 @@ struct ExpressionEvaluator {
     return .quantity(Decimal(Int128(try dimension.parse(value))))
   }
 
-  private func parseFactor(_ number: Decimal, unit: String) throws(ValueError) -> Factor {
+  private func parseFactor(_ number: Decimal, unit: String) throws(ScalarParseError) -> Factor {
     if unit.isEmpty { return .number(number) }
     let unit = try dimension.parseUnit(after: text, rest: unit)
-    let base = try dimension.baseUnits(of: number, in: unit, text: text)
+    let base = try dimension.valueInBaseUnits(of: number, in: unit, text: text)
     return dimension.unit(spelled: "") == nil
       ? .quantity(Decimal(Int128(base))) : .number(Decimal(Int128(base)))
   }
@@ -134,13 +134,13 @@ struct ExpressionEvaluator {
     return String(word)
   }
 
-  private func syntaxError(_ message: String) -> ValueError {
-    ValueError(
+  private func syntaxError(_ message: String) -> ScalarParseError {
+    ScalarParseError(
       .badExpression, message, hint: "write sums of products, as in '160 ms + 3 * $delay'")
   }
 
-  private var tooLarge: ValueError {
-    ValueError(
+  private var tooLarge: ScalarParseError {
+    ScalarParseError(
       .outOfRange, "'\(text.prefix(60))' is too large", hint: "allowed: \(dimension.rangeText)")
   }
 }

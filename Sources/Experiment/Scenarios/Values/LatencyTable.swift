@@ -38,7 +38,7 @@ struct LatencyTable: Sendable {
 
   init(_ lines: [String]) throws(ParseError) {
     let used = lines.enumerated().filter {
-      !$1.hasPrefix("#") && $1.utf8.contains(where: Self.isWordByte)
+      !$1.hasPrefix("#") && $1.utf8.contains(where: Self.isAlphanumeric)
     }
     let (top, first) = used.first ?? (0, "")
     let separator = "\t;".utf8.first(where: first.utf8.contains) ?? UInt8(ascii: ",")
@@ -121,11 +121,11 @@ struct LatencyTable: Sendable {
 
   /// Normalises a region's name: "New York" becomes `New-York`.
   static func normalisedName(_ text: String) -> String {
-    let words = text.utf8.split { !isWordByte($0) && $0 != UInt8(ascii: "_") }
+    let words = text.utf8.split { !isAlphanumeric($0) && $0 != UInt8(ascii: "_") }
     return String(decoding: Array(words.joined(separator: "-".utf8)), as: UTF8.self)
   }
 
-  private static func isWordByte(_ byte: UInt8) -> Bool {
+  private static func isAlphanumeric(_ byte: UInt8) -> Bool {
     (0x30...0x39).contains(byte) || (0x61...0x7A).contains(byte | 0x20)
   }
 
@@ -175,7 +175,8 @@ private struct LatencyColumn {
   private let isOneWay: Bool
 
   init(_ name: String) {
-    let words = name.lowercased().split { !$0.isLetter && !$0.isNumber }.flatMap(Self.splitUnit)
+    let words = name.lowercased().split { !$0.isLetter && !$0.isNumber }.flatMap(
+      Self.splitOffUnitSuffix)
     // Take the smallest unit: "micro seconds" matches both "micro" and "seconds".
     let unit = words.compactMap { Self.units[$0] }.min()
     let rest = words.filter {
@@ -188,7 +189,7 @@ private struct LatencyColumn {
   }
 
   /// Splits off a unit suffix, as in `rttus`. A lone final `s` is a plural, not seconds.
-  private static func splitUnit(_ word: Substring) -> [String] {
+  private static func splitOffUnitSuffix(_ word: Substring) -> [String] {
     let stems = measures + fillers + roles.flatMap(\.names) + ["delay"]
     for length in 2...12 where units[String(word.suffix(length))] != nil {
       let stem = String(word.dropLast(length))

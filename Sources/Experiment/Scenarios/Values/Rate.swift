@@ -32,29 +32,29 @@ extension Rate: CustomStringConvertible {
   ]
 
   /// Parses a rate such as `200/s`, `12.5/min` or `1 per 3 s`.
-  init(parsing text: String) throws(ValueError) {
+  init(parsing text: String) throws(ScalarParseError) {
     let hint = "write a rate as in '200/s', '1/min' or '1 per 3 s'"
     guard let (number, rest) = Decimal.parsePrefix(of: text[...]) else {
-      throw ValueError(.badValue, "expected a rate, found '\(text.prefix(60))'", hint: hint)
+      throw ScalarParseError(.badValue, "expected a rate, found '\(text.prefix(60))'", hint: hint)
     }
     let span: Int64
     let trimmed = rest.drop { $0 == " " }
     if trimmed.hasPrefix("/") {
       let unit = trimmed.dropFirst().drop { $0 == " " }
       let hasNumber = Decimal.parsePrefix(of: unit) != nil
-      span = try Dimension.duration.parse(hasNumber ? String(unit) : "1 \(unit)")
+      span = try QuantityKind.duration.parse(hasNumber ? String(unit) : "1 \(unit)")
     } else if trimmed.hasPrefix("per ") {
-      span = try Dimension.duration.parse(String(trimmed.dropFirst(4).drop { $0 == " " }))
+      span = try QuantityKind.duration.parse(String(trimmed.dropFirst(4).drop { $0 == " " }))
     } else {
-      throw ValueError(.badUnit, "'\(text.prefix(60))' has no time unit", hint: hint)
+      throw ScalarParseError(.badUnit, "'\(text.prefix(60))' has no time unit", hint: hint)
     }
     guard number.coefficient > 0, span > 0,
       let power = Decimal.powerOfTen(number.scale), let count = UInt64(exactly: number.coefficient),
       let scale = UInt64(exactly: power)
-    else { throw ValueError(.outOfRange, "'\(text.prefix(60))' is out of range", hint: hint) }
+    else { throw ScalarParseError(.outOfRange, "'\(text.prefix(60))' is out of range", hint: hint) }
     let (product, overflow) = UInt64(span).multipliedReportingOverflow(by: scale)
     guard !overflow else {
-      throw ValueError(.outOfRange, "'\(text.prefix(60))' has too many digits", hint: hint)
+      throw ScalarParseError(.outOfRange, "'\(text.prefix(60))' has too many digits", hint: hint)
     }
     self.init(count, per: Ticks(product))
   }

@@ -6,7 +6,7 @@ public struct ScenarioDocument: Sendable {
 
   init(_ tree: YAMLNode, context: ParseContext) {
     self.tree = Self.substitutingVariables(tree.removingDisabledFields(), context)
-    remove("let")
+    removeField("let")
   }
 
   private static func substitutingVariables(_ node: YAMLNode, _ context: ParseContext) -> YAMLNode {
@@ -28,7 +28,7 @@ public struct ScenarioDocument: Sendable {
 
   /// Sets the field at `path` to a value in YAML syntax. Returns false if either is invalid.
   @discardableResult
-  public mutating func set(_ path: String, _ value: String) -> Bool {
+  public mutating func setField(_ path: String, _ value: String) -> Bool {
     guard let components = FieldPath.components(path), let node = YAMLNode(parsing: value) else {
       return false
     }
@@ -41,7 +41,7 @@ public struct ScenarioDocument: Sendable {
   }
 
   /// Removes the field at `path`, if it exists.
-  public mutating func remove(_ path: String) {
+  public mutating func removeField(_ path: String) {
     guard let components = FieldPath.components(path) else { return }
     tree.remove(at: components[...])
   }
@@ -50,15 +50,15 @@ public struct ScenarioDocument: Sendable {
   public mutating func removeEmptyFields() {
     for entry in tree.entries {
       switch entry.value.content {
-      case .sequence(let items) where items.isEmpty: remove(entry.key)
-      case .mapping(let entries) where entries.isEmpty: remove(entry.key)
+      case .sequence(let items) where items.isEmpty: removeField(entry.key)
+      case .mapping(let entries) where entries.isEmpty: removeField(entry.key)
       case .scalar, .sequence, .mapping: break
       }
     }
   }
 
   /// Returns the scalar at `path`, if there is one.
-  public func text(_ path: String) -> String? {
+  public func scalarValue(_ path: String) -> String? {
     node(at: path)?.text
   }
 
@@ -85,7 +85,7 @@ public struct ScenarioDocument: Sendable {
   }
 
   /// Returns the keys of the mapping at `path`; empty if there is no mapping.
-  public func keys(_ path: String) -> [String] {
+  public func mappingKeys(_ path: String) -> [String] {
     guard !path.isEmpty else { return tree.entries.map(\.key) }
     return node(at: path)?.entries.map(\.key) ?? []
   }
@@ -93,16 +93,17 @@ public struct ScenarioDocument: Sendable {
   /// The document as YAML. A field uses flow style if it fits on a line, and block style otherwise.
   public var yaml: String {
     var lines: [String] = []
-    for entry in tree.entries { Self.write(entry, margin: "", to: &lines) }
+    for entry in tree.entries { Self.appendYAMLLines(entry, indent: "", to: &lines) }
     return lines.map { $0 + "\n" }.joined()
   }
 
   /// The preferred maximum line length.
   private static let width = 100
 
-  private static func write(_ entry: YAMLEntry, margin: String, to lines: inout [String]) {
+  private static func appendYAMLLines(_ entry: YAMLEntry, indent: String, to lines: inout [String])
+  {
     let key =
-      margin
+      indent
       + YAMLNode(content: .scalar(entry.key, isPlain: true), location: entry.location).flowText
     let line = "\(key): \(entry.value.flowText)"
     if line.count <= width { return lines.append(line) }
@@ -110,10 +111,10 @@ public struct ScenarioDocument: Sendable {
     case .scalar: lines.append(line)
     case .mapping(let entries):
       lines.append("\(key):")
-      for entry in entries { write(entry, margin: margin + "  ", to: &lines) }
+      for entry in entries { appendYAMLLines(entry, indent: indent + "  ", to: &lines) }
     case .sequence(let items):
       lines.append("\(key):")
-      for item in items { lines.append("\(margin)  - \(item.flowText)") }
+      for item in items { lines.append("\(indent)  - \(item.flowText)") }
     }
   }
 }
@@ -134,7 +135,7 @@ extension YAMLNode {
       }
       content = .mapping(entries)
     case .sequence(var items):
-      guard let index = FieldPath.listIndex(component), items.indices.contains(index) else {
+      guard let index = FieldPath.parseListIndex(component), items.indices.contains(index) else {
         return
       }
       if rest.isEmpty { items.remove(at: index) } else { items[index].remove(at: rest) }

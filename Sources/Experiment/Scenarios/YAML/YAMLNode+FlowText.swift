@@ -2,21 +2,21 @@ extension YAMLNode {
   /// The node as one line of normalised YAML in flow style.
   var flowText: String {
     switch content {
-    case .scalar(let text, let isPlain): Self.scalarText(text, isPlain: isPlain)
+    case .scalar(let text, let isPlain): Self.quotedIfNeeded(text, isPlain: isPlain)
     case .sequence(let items): "[" + items.map(\.flowText).joined(separator: ", ") + "]"
     case .mapping(let entries):
       "{"
-        + entries.map { "\(Self.scalarText($0.key, isPlain: true)): \($0.value.flowText)" }
+        + entries.map { "\(Self.quotedIfNeeded($0.key, isPlain: true)): \($0.value.flowText)" }
         .joined(separator: ", ") + "}"
     }
   }
 
   /// Formats a scalar, with quotes only where they are needed.
-  private static func scalarText(_ text: String, isPlain: Bool) -> String {
+  private static func quotedIfNeeded(_ text: String, isPlain: Bool) -> String {
     if isPlain, ["", "~", "null"].contains(text) { return "null" }
     let isSafe =
       !["", "~", "null"].contains(text)
-      && text.utf8.allSatisfy(isPlainByte)
+      && text.utf8.allSatisfy(isSafeUnquoted)
       && !text.hasPrefix(" ") && !text.hasSuffix(" ") && !text.hasPrefix("-")
       && !text.hasPrefix("%") && !text.hasPrefix("/")
     if isSafe { return text }
@@ -37,7 +37,7 @@ extension YAMLNode {
   }
 
   /// Whether a byte is safe in an unquoted scalar.
-  private static func isPlainByte(_ byte: UInt8) -> Bool {
+  private static func isSafeUnquoted(_ byte: UInt8) -> Bool {
     switch byte {
     case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
       UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: " "), UInt8(ascii: "."),

@@ -118,8 +118,8 @@ struct YAMLParser {
       switch unsafe event.pointee.type {
       case FYET_SCALAR:
         let (text, isPlain) = unsafe readScalar(of: event)
-        builder.add(
-          makeNode(.scalar(text, isPlain: isPlain), isPlain ? range : includingQuotes(range)))
+        builder.addCompletedNode(
+          makeNode(.scalar(text, isPlain: isPlain), isPlain ? range : rangeIncludingQuotes(range)))
       case FYET_SEQUENCE_START: builder.beginCollection(makeNode(.sequence([]), range))
       case FYET_MAPPING_START: builder.beginCollection(makeNode(.mapping([]), range))
       case FYET_SEQUENCE_END, FYET_MAPPING_END: builder.endCollection(at: range.upperBound)
@@ -128,7 +128,7 @@ struct YAMLParser {
           .yamlAlias, wordRange(at: range.lowerBound), "an alias is not allowed",
           hint: "give the value a name under 'let:' and write $name", isFatal: false)
         hasAlias = true
-        builder.add(makeNode(.mapping([]), range))
+        builder.addCompletedNode(makeNode(.mapping([]), range))
       case FYET_DOCUMENT_START:
         documents += 1
         if documents > 1 {
@@ -151,7 +151,7 @@ struct YAMLParser {
   }
 
   /// Extends a scalar's range to include its quotes, which libfyaml leaves out.
-  private func includingQuotes(_ range: Range<Int>) -> Range<Int> {
+  private func rangeIncludingQuotes(_ range: Range<Int>) -> Range<Int> {
     max(0, range.lowerBound - 1)..<min(source.bytes.count, range.upperBound + 1)
   }
 

@@ -43,7 +43,7 @@ struct YAMLTreeBuilder {
     hasFatalError = isFatal || errors.count >= ParseContext.maxDiagnostics
   }
 
-  private mutating func countNode(_ node: YAMLNode) {
+  private mutating func countNodeAndCheckLimit(_ node: YAMLNode) {
     count += 1
     if count > limits.nodes {
       reportError(
@@ -53,8 +53,8 @@ struct YAMLTreeBuilder {
   }
 
   /// Adds a scalar, or a sequence or mapping that is complete.
-  mutating func add(_ node: YAMLNode) {
-    if case .scalar = node.content { countNode(node) }
+  mutating func addCompletedNode(_ node: YAMLNode) {
+    if case .scalar = node.content { countNodeAndCheckLimit(node) }
     guard var top = stack.popLast() else {
       root = node
       return
@@ -92,7 +92,7 @@ struct YAMLTreeBuilder {
 
   /// Begins a sequence or mapping.
   mutating func beginCollection(_ node: YAMLNode) {
-    countNode(node)
+    countNodeAndCheckLimit(node)
     if stack.count >= limits.depth {
       reportError(
         .tooDeep, at: node, "values are nested more than \(limits.depth) levels deep",
@@ -112,6 +112,6 @@ struct YAMLTreeBuilder {
     node.content = top.isMapping ? .mapping(top.entries) : .sequence(top.items)
     let start = node.location.range.lowerBound
     node.location.range = start..<max(start, end)
-    add(node)
+    addCompletedNode(node)
   }
 }

@@ -79,8 +79,8 @@ extension Automaton {
   /// Removes states that are on no accepting run, and marks outside accepting SCCs.
   mutating func removeUselessStates() {
     var components = computeSCCs()
-    if isEmpty(components) { return makeEmpty() }
-    let useful = usefulStates(components)
+    if isEmpty(components) { return resetToEmptyLanguage() }
+    let useful = statesOnAcceptingRuns(components)
     if useful.count < stateCount {
       restrictToStates(useful)
       components = computeSCCs()
@@ -99,12 +99,12 @@ extension Automaton {
     removeRedundantMarks(components)
   }
 
-  mutating func makeEmpty() { (edges, initial, markCount) = ([[]], 0, 0) }
+  mutating func resetToEmptyLanguage() { (edges, initial, markCount) = ([[]], 0, 0) }
 
   /// The initial state, and every state on an accepting run.
-  func usefulStates() -> [Int] { usefulStates(computeSCCs()) }
+  func statesOnAcceptingRuns() -> [Int] { statesOnAcceptingRuns(computeSCCs()) }
 
-  private func usefulStates(_ components: SCCDecomposition) -> [Int] {
+  private func statesOnAcceptingRuns(_ components: SCCDecomposition) -> [Int] {
     var isUseful = (0..<components.count).map { isAccepting($0, of: components) }
     // Visit successors first: SCCs are numbered in reverse topological order.
     let order = edges.indices.filter { components.componentOf[$0] >= 0 }

@@ -9,7 +9,7 @@ extension Automaton {
   ///
   /// - Source: Gastin and Oddoux, *Fast LTL to Büchi automata translation* (CAV 2001), §6; Babiak,
   ///   Badie, Duret-Lutz, Křetínský and Strejček (SPIN 2013), §3.
-  func degeneralised(order: [Int]) -> Automaton {
+  func withSingleAcceptanceSet(order: [Int]) -> Automaton {
     let components = computeSCCs()
     let common = commonAcceptanceMarks(components)
     var result = self
@@ -22,7 +22,7 @@ extension Automaton {
       while level < order.count, marks >> UInt64(order[level]) & 1 == 1 { level += 1 }
       return level
     }
-    func internState(_ state: Int, _ level: Int) -> Int {
+    func findOrAddState(_ state: Int, _ level: Int) -> Int {
       if entry[state] < 0 { entry[state] = level }
       let key = UInt64(state) << 8 | UInt64(level) + 1
       if let known = stateIDs[key] { return known }
@@ -32,9 +32,9 @@ extension Automaton {
     }
     func sccEntryState(_ state: Int) -> Int {
       if !isAccepting(components.componentOf[state], of: components) {
-        return internState(state, 0)
+        return findOrAddState(state, 0)
       }
-      return internState(state, entry[state] >= 0 ? entry[state] : countMarks(0, common[state]))
+      return findOrAddState(state, entry[state] >= 0 ? entry[state] : countMarks(0, common[state]))
     }
     result.initial = sccEntryState(initial)
     while result.edges.count < copies.count {
@@ -47,7 +47,7 @@ extension Automaton {
         if components.componentOf[edge.target] == components.componentOf[state],
           isAccepting(components.componentOf[state], of: components)
         {
-          target = internState(edge.target, countMarks(level, edge.marks | common[edge.target]))
+          target = findOrAddState(edge.target, countMarks(level, edge.marks | common[edge.target]))
         } else {
           target = sccEntryState(edge.target)
         }
@@ -55,7 +55,7 @@ extension Automaton {
           .init(edge.label, isAcceptingState ? 1 : 0, to: target))
       }
     }
-    result.redirectToDeepestCopies(copies.map(\.state), count: stateCount)
+    result.redirectToLastStateCopies(copies.map(\.state), count: stateCount)
     result.mergeParallelEdges()
     return result
   }
@@ -64,7 +64,7 @@ extension Automaton {
   ///
   /// Degeneralisation makes several equivalent copies of each state. Redirecting lets the earlier
   /// copies be removed. It preserves the language, since a run changes SCC only finitely often.
-  private mutating func redirectToDeepestCopies(_ originals: [Int], count: Int) {
+  private mutating func redirectToLastStateCopies(_ originals: [Int], count: Int) {
     let components = computeSCCs()
     var deepest = [Int](repeating: -1, count: count)
     for (copy, state) in originals.enumerated() where components.componentOf[copy] >= 0 {
@@ -97,11 +97,11 @@ extension Automaton {
   }
 
   /// Applies simulation reduction to a state-based automaton until a fixpoint.
-  mutating func reduceStateBased() {
+  mutating func shrinkStateBasedBuchi() {
     while true {
       let before = (stateCount, edgeCount)
       for direction in [SimulationDirection.forward, .backward] {
-        mergeBySimulation(direction, isStateBased: true)
+        mergeSimilarStates(direction, isStateBased: true)
         removeUselessStatesKeepingAcceptance()
       }
       if (stateCount, edgeCount) == before { return }
@@ -110,9 +110,9 @@ extension Automaton {
 
   /// Removes states that are on no accepting run, and keeps acceptance state-based.
   mutating func removeUselessStatesKeepingAcceptance() {
-    if isEmpty { return makeEmpty() }
+    if isEmpty { return resetToEmptyLanguage() }
     let isAccepting = edges.map { $0.first?.marks == 1 }
-    let kept = usefulStates()
+    let kept = statesOnAcceptingRuns()
     restrictToStates(kept)
     let components = computeSCCs()
     for (index, state) in kept.enumerated() {

@@ -20,38 +20,39 @@ extension Automaton {
       var function = BDD.never
       for state in members[index] {
         for edge in edges[state] {
-          let target = result.diagrams.literal(first + edge.target)
+          let target = result.diagrams.makeLiteral(first + edge.target)
           function = result.diagrams.or(function, result.diagrams.and(edge.label, target))
         }
       }
       var rest = BDD.always
-      for (label, targets) in result.diagrams.partitionByCofactor(of: function, letters: first) {
+      for (label, targets) in result.diagrams.splitOnLeadingVariables(of: function, count: first) {
         rest = result.diagrams.andNot(rest, label)
         result.edges[index].append(
           .init(
             label, 0,
-            to: Self.internSubset(
-              result.diagrams.disjunctVariables(of: targets, first), &members, &stateIDs)))
+            to: Self.findOrAddSubsetState(
+              result.diagrams.variablesOfDisjunction(of: targets, first), &members, &stateIDs)))
       }
       if rest != .never {
-        result.edges[index].append(.init(rest, 0, to: Self.internSubset([], &members, &stateIDs)))
+        result.edges[index].append(
+          .init(rest, 0, to: Self.findOrAddSubsetState([], &members, &stateIDs)))
       }
       if members.count > limit { return nil }
     }
     return (result, members)
   }
 
-  private static func internSubset(
+  private static func findOrAddSubsetState(
     _ set: [Int], _ members: inout [[Int]], _ stateIDs: inout LookupTable<Fingerprint128, Int>
   ) -> Int {
-    let id = stateIDs.intern(fingerprint(set), members.count)
+    let id = stateIDs.getOrInsert(fingerprint(set), members.count)
     if id == members.count { members.append(set) }
     return id
   }
 
   private static func fingerprint(_ set: [Int]) -> Fingerprint128 {
     var accumulator = FingerprintAccumulator()
-    for state in set { accumulator.absorb(UInt64(state) + 1) }
+    for state in set { accumulator.combine(UInt64(state) + 1) }
     return accumulator.value
   }
 
@@ -69,13 +70,13 @@ extension Automaton {
       for state in edges.indices {
         var signature = BDD.never
         for edge in edges[state] {
-          let target = diagrams.literal(atoms.count + 1 + classOf[edge.target])
+          let target = diagrams.makeLiteral(atoms.count + 1 + classOf[edge.target])
           signature = diagrams.or(signature, diagrams.and(edge.label, target))
         }
         // Include the old class, so that the partition only gets finer.
-        signature = diagrams.and(signature, diagrams.literal(atoms.count, classOf[state] == 0))
+        signature = diagrams.and(signature, diagrams.makeLiteral(atoms.count, classOf[state] == 0))
         let key = (UInt64(UInt32(bitPattern: signature.index)) << 32 | UInt64(classOf[state])) + 1
-        next[state] = keys.intern(key, keys.count)
+        next[state] = keys.getOrInsert(key, keys.count)
       }
       classOf = next
       if keys.count == count { break }
@@ -94,12 +95,12 @@ extension Automaton {
 
 extension BDDStore {
   /// The variables of a disjunction of positive literals, numbered relative to `first`.
-  func disjunctVariables(of sum: BDD, _ first: Int) -> [Int] {
+  func variablesOfDisjunction(of sum: BDD, _ first: Int) -> [Int] {
     var members: [Int] = []
     var index = sum
     while index != .never, index != .always {
-      members.append(variable(index) - first)
-      index = low(index)
+      members.append(topVariable(index) - first)
+      index = falseBranch(index)
     }
     return members
   }

@@ -5,16 +5,16 @@ extension Automaton {
   public static func translate(
     _ formula: FormulaID, in store: FormulaStore, effort: TranslationEffort = .full
   ) -> (generalised: Automaton, buchi: Automaton)? {
-    let found = candidateAutomata(of: formula, in: store, effort)
+    let found = alternativeTranslations(of: formula, in: store, effort)
     guard let smallest = found.first else { return nil }
     if effort == .quick {
-      var buchi = smallest.degeneralised(order: Array(0..<smallest.markCount))
+      var buchi = smallest.withSingleAcceptanceSet(order: Array(0..<smallest.markCount))
       buchi.removeUselessStatesKeepingAcceptance()
       return (smallest, buchi)
     }
-    var best = smallest.stateBasedBuchi()
+    var best = smallest.toStateBasedBuchi()
     for other in found.dropFirst() where other.stateCount <= 2 * smallest.stateCount {
-      let candidate = other.stateBasedBuchi()
+      let candidate = other.toStateBasedBuchi()
       if candidate.stateCount < best.stateCount { best = candidate }
     }
     return (smallest, best)
@@ -24,11 +24,11 @@ extension Automaton {
   public static func translateToGeneralised(
     _ formula: FormulaID, in store: FormulaStore, effort: TranslationEffort = .full
   ) -> Automaton? {
-    candidateAutomata(of: formula, in: store, effort).first
+    alternativeTranslations(of: formula, in: store, effort).first
   }
 
   /// Candidate automata for the formula, smallest first; empty if they are too large.
-  private static func candidateAutomata(
+  private static func alternativeTranslations(
     of formula: FormulaID, in store: FormulaStore, _ effort: TranslationEffort
   ) -> [Automaton] {
     // Reject an oversized formula before the cost of rewriting it.
@@ -42,7 +42,7 @@ extension Automaton {
     switch effort {
     case .full:
       var translation = OptimisingTranslator(store, atoms: atoms)
-      found = translation.candidateAutomata(of: normal)
+      found = translation.alternativeTranslations(of: normal)
     case .quick:
       var translator = TableauTranslator(store, atoms: atoms)
       guard var automaton = translator.translate(normal) else { return [] }
@@ -50,9 +50,9 @@ extension Automaton {
       found = [automaton]
     }
     for index in found.indices where !histories.isEmpty {
-      found[index].eliminateAtoms(histories)
+      found[index].quantifyOutPropositions(histories)
       found[index].removeUselessStates()
-      if effort == .full { found[index].reduceBySimulation() }
+      if effort == .full { found[index].mergeSimilarStatesToFixpoint() }
     }
     return found
   }
@@ -61,12 +61,12 @@ extension Automaton {
   static var maxAtoms: Int { 1_000 }
 
   /// Applies forward and backward simulation reduction until a fixpoint.
-  mutating func reduceBySimulation() {
+  mutating func mergeSimilarStatesToFixpoint() {
     while true {
       let before = (stateCount, edgeCount)
-      mergeBySimulation(.forward)
+      mergeSimilarStates(.forward)
       removeUselessStates()
-      mergeBySimulation(.backward)
+      mergeSimilarStates(.backward)
       removeUselessStates()
       if (stateCount, edgeCount) == before { return }
     }
@@ -74,14 +74,14 @@ extension Automaton {
 
   /// Converts to a Büchi automaton with accepting states. Tries up to two orders of the acceptance
   /// sets, and returns the smaller result.
-  func stateBasedBuchi() -> Automaton {
+  func toStateBasedBuchi() -> Automaton {
     var best: Automaton?
     var orders = [Array(0..<markCount)]
     if markCount > 1, stateCount <= 40 { orders.append((0..<markCount).reversed()) }
     for order in orders {
-      var candidate = degeneralised(order: order)
+      var candidate = withSingleAcceptanceSet(order: order)
       candidate.removeUselessStatesKeepingAcceptance()
-      candidate.reduceStateBased()
+      candidate.shrinkStateBasedBuchi()
       if candidate.stateCount < best?.stateCount ?? .max { best = candidate }
     }
     return best ?? self

@@ -46,7 +46,7 @@ extension Automaton {
         }
       }
       if components.isCyclic[number] {
-        let letters = cycleLabels(at: state, components).map {
+        let letters = edgeLabelsOnCycle(at: state, components).map {
           diagrams.satisfyingAssignment(of: $0, count: atoms.count)
         }
         let isAccepted = automaton.accepts(
@@ -62,7 +62,7 @@ extension Automaton {
   }
 
   /// The edge labels along a cycle through `state`.
-  private func cycleLabels(at state: Int, _ components: SCCDecomposition) -> [BDD] {
+  private func edgeLabelsOnCycle(at state: Int, _ components: SCCDecomposition) -> [BDD] {
     let staysInSCC = { (edge: Edge) in
       components.componentOf[edge.target] == components.componentOf[state]
     }

@@ -18,7 +18,7 @@ extension Automaton {
     guard markCount + other.markCount <= 64 else { return nil }
     var labels = LookupTable<UInt64, BDD>()
     let others = other.edges.map { outgoing in
-      outgoing.map { Edge(importLabel($0.label, of: other, &labels), $0.marks, to: $0.target) }
+      outgoing.map { Edge(copyEdgeLabelBDD($0.label, of: other, &labels), $0.marks, to: $0.target) }
     }
     var stateIDs = LookupTable<UInt64, Int>()
     var pairs: [(Int, Int)] = []
@@ -26,7 +26,7 @@ extension Automaton {
     (built.edges, built.initial, built.markCount) = ([], 0, markCount + other.markCount)
     let components = computeSCCs()
     let isWaiting = (0..<components.count).map { suspended && !isAccepting($0, of: components) }
-    func internState(_ leftState: Int, _ rightState: Int, from: Int? = nil) -> Int {
+    func findOrAddState(_ leftState: Int, _ rightState: Int, from: Int? = nil) -> Int {
       // If `suspended`, `other` restarts whenever this automaton enters a new or rejecting SCC.
       let number = components.componentOf[leftState]
       let isNew =
@@ -38,7 +38,7 @@ extension Automaton {
       pairs.append((leftState, rightState))
       return pairs.count - 1
     }
-    _ = internState(initial, other.initial)
+    _ = findOrAddState(initial, other.initial)
     while built.edges.count < pairs.count {
       let (leftState, rightState) = pairs[built.edges.count]
       var outgoing: [Edge] = []
@@ -47,7 +47,7 @@ extension Automaton {
         && (isWaiting[components.componentOf[leftState]]
           || components.componentOf[left.target] != components.componentOf[leftState])
       {
-        outgoing.append(.init(left.label, 0, to: internState(left.target, 0, from: leftState)))
+        outgoing.append(.init(left.label, 0, to: findOrAddState(left.target, 0, from: leftState)))
       }
       for left in edges[leftState]
       where !suspended
@@ -60,7 +60,7 @@ extension Automaton {
           outgoing.append(
             .init(
               label, left.marks | right.marks << UInt64(markCount),
-              to: internState(left.target, right.target, from: leftState)))
+              to: findOrAddState(left.target, right.target, from: leftState)))
         }
       }
       built.edges.append(outgoing)
@@ -71,20 +71,20 @@ extension Automaton {
   }
 
   /// Copies a label of `other` into this automaton's BDD store.
-  mutating func importLabel(
+  mutating func copyEdgeLabelBDD(
     _ label: BDD, of other: Automaton, _ labels: inout LookupTable<UInt64, BDD>
   ) -> BDD {
     if label == .never || label == .always { return label }
     let key = UInt64(UInt32(bitPattern: label.index))
     if let known = labels[key] { return known }
-    let low = importLabel(other.diagrams.low(label), of: other, &labels)
-    let high = importLabel(other.diagrams.high(label), of: other, &labels)
+    let low = copyEdgeLabelBDD(other.diagrams.falseBranch(label), of: other, &labels)
+    let high = copyEdgeLabelBDD(other.diagrams.trueBranch(label), of: other, &labels)
     // The two automata may number their atoms differently.
-    let name = other.atoms[other.diagrams.variable(label)]
+    let name = other.atoms[other.diagrams.topVariable(label)]
     guard let number = atoms.firstIndex(of: name) else {
       preconditionFailure("the other automaton has an unknown atom")
     }
-    let test = diagrams.literal(number)
+    let test = diagrams.makeLiteral(number)
     let result = diagrams.or(diagrams.and(test, high), diagrams.andNot(low, test))
     labels.insert(key, result)
     return result

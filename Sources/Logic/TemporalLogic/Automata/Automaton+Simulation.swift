@@ -18,12 +18,12 @@ extension Automaton {
   /// - Source: Etessami and Holzmann, *Optimizing Büchi automata* (CONCUR 2000); for marks on edges
   ///   Babiak, Badie, Duret-Lutz, Křetínský and Strejček, *Compositional approach to suspension and
   ///   other improvements to LTL translation* (SPIN 2013), §5.
-  mutating func mergeBySimulation(_ direction: SimulationDirection, isStateBased: Bool = false) {
+  mutating func mergeSimilarStates(_ direction: SimulationDirection, isStateBased: Bool = false) {
     // The cost is quadratic in the number of edges.
     if edgeCount > Self.maxComparedEdges { return }
     var simulation = SimulationRelation(self, direction, isStateBased: isStateBased)
-    simulation.refine()
-    self = simulation.quotient()
+    simulation.refineToFixpoint()
+    self = simulation.makeQuotientAutomaton()
   }
 
   /// Simulation reduction is skipped for automata with more edges.
@@ -32,7 +32,7 @@ extension Automaton {
 
 private struct SimulationRelation {
   /// An edge of the automaton, reversed for backward simulation.
-  private struct SampledEdge {
+  private struct EdgeWithInputMask {
     let edge: Automaton.Edge
     /// Bit i is set if sample input i enables the edge. Checked first, because BDDs are slower.
     let sample: UInt64
@@ -41,7 +41,7 @@ private struct SimulationRelation {
   private var automaton: Automaton
   private let direction: Automaton.SimulationDirection
   /// All edges, grouped by state. `starts` holds the offset of each group.
-  private var steps: [SampledEdge] = []
+  private var steps: [EdgeWithInputMask] = []
   private var starts = [0]
   private let count: Int
   /// The number of 64-bit words in a row of `simulatedBy`.
@@ -55,9 +55,9 @@ private struct SimulationRelation {
     count = automaton.stateCount
     width = (count + 63) / 64
     simulatedBy = Array(repeating: 0, count: width * count)
-    let samples = automaton.labelSamples()
+    let samples = automaton.sampleInputMasksByLabel()
     for edges in direction == .forward ? automaton.edges : automaton.reversedEdges() {
-      steps += edges.map { SampledEdge(edge: $0, sample: samples[$0.label.key] ?? 0) }
+      steps += edges.map { EdgeWithInputMask(edge: $0, sample: samples[$0.label.key] ?? 0) }
       starts.append(steps.count)
     }
     for lower in 0..<count {
@@ -79,12 +79,12 @@ private struct SimulationRelation {
     automaton.edges[state].first.map { $0.marks == automaton.allMarks } ?? true
   }
 
-  private func isInRelation(_ upper: Int, _ lower: Int) -> Bool {
+  private func containsStatePair(_ upper: Int, _ lower: Int) -> Bool {
     simulatedBy[lower * width + upper / 64] >> UInt64(upper % 64) & 1 == 1
   }
 
   /// Removes pairs from the relation until it is a simulation (the greatest fixpoint).
-  mutating func refine() {
+  mutating func refineToFixpoint() {
     var hasChanged = true
     while hasChanged {
       hasChanged = false
@@ -95,7 +95,7 @@ private struct SimulationRelation {
             let bit = candidates.trailingZeroBitCount
             candidates &= candidates - 1
             let upper = word * 64 + bit
-            if upper == lower || simulates(upper, lower) { continue }
+            if upper == lower || canMatchEveryEdge(upper, lower) { continue }
             simulatedBy[lower * width + word] &= ~(1 << UInt64(bit))
             hasChanged = true
           }
@@ -105,20 +105,20 @@ private struct SimulationRelation {
   }
 
   /// Whether `upper` can match every edge of `lower` under the current relation.
-  private mutating func simulates(_ upper: Int, _ lower: Int) -> Bool {
+  private mutating func canMatchEveryEdge(_ upper: Int, _ lower: Int) -> Bool {
     let others = starts[upper]..<starts[upper + 1]
     for offset in starts[lower]..<starts[lower + 1] {
       let step = steps[offset]
       var missing = step.sample
       for other in others where missing & steps[other].sample != 0 {
-        if dominates(steps[other].edge, step.edge) { missing &= ~steps[other].sample }
+        if edgeSubsumes(steps[other].edge, step.edge) { missing &= ~steps[other].sample }
       }
       if missing != 0 { return false }
     }
     for offset in starts[lower]..<starts[lower + 1] {
       let edge = steps[offset].edge
       var left = edge.label
-      for other in others where dominates(steps[other].edge, edge) {
+      for other in others where edgeSubsumes(steps[other].edge, edge) {
         left = automaton.diagrams.andNot(left, steps[other].edge.label)
         if left == .never { break }
       }
@@ -128,16 +128,17 @@ private struct SimulationRelation {
   }
 
   /// Whether `edge` has all the marks of `other`, and its target simulates that of `other`.
-  private func dominates(_ edge: Automaton.Edge, _ other: Automaton.Edge) -> Bool {
-    other.marks & ~edge.marks == 0 && isInRelation(edge.target, other.target)
+  private func edgeSubsumes(_ edge: Automaton.Edge, _ other: Automaton.Edge) -> Bool {
+    other.marks & ~edge.marks == 0 && containsStatePair(edge.target, other.target)
   }
 
   /// The automaton with a state for each class of states that simulate each other.
-  mutating func quotient() -> Automaton {
+  mutating func makeQuotientAutomaton() -> Automaton {
     var classOf = [Int](repeating: -1, count: count)
     var representatives: [Int] = []
     for state in 0..<count where classOf[state] < 0 {
-      for other in state..<count where isInRelation(other, state) && isInRelation(state, other) {
+      for other in state..<count
+      where containsStatePair(other, state) && containsStatePair(state, other) {
         classOf[other] = representatives.count
       }
       representatives.append(state)
@@ -148,7 +149,7 @@ private struct SimulationRelation {
         Automaton.Edge(
           step.edge.label, step.edge.marks, to: representatives[classOf[step.edge.target]])
       }
-      for edge in removingDominatedLetters(merged) {
+      for edge in removingRedundantTransitions(merged) {
         let other = classOf[edge.target]
         switch direction {
         case .forward: edges[number].append(.init(edge.label, edge.marks, to: other))
@@ -164,10 +165,11 @@ private struct SimulationRelation {
   }
 
   /// Removes an input from an edge's label if another edge subsumes the edge on that input.
-  private mutating func removingDominatedLetters(_ edges: [Automaton.Edge]) -> [Automaton.Edge] {
+  private mutating func removingRedundantTransitions(_ edges: [Automaton.Edge]) -> [Automaton.Edge]
+  {
     edges.map { edge in
       var edge = edge
-      for other in edges where dominates(other, edge) {
+      for other in edges where edgeSubsumes(other, edge) {
         if other.target == edge.target, other.marks == edge.marks { continue }
         edge.label = automaton.diagrams.andNot(edge.label, other.label)
       }
@@ -189,7 +191,7 @@ extension Automaton {
   }
 
   /// Picks up to 64 sample inputs. Returns, for each edge label, the samples that satisfy it.
-  fileprivate func labelSamples() -> LookupTable<UInt64, UInt64> {
+  fileprivate func sampleInputMasksByLabel() -> LookupTable<UInt64, UInt64> {
     let labels = edges.joined().map(\.label).sorted().reduce(into: [BDD]()) { labels, label in
       if labels.last != label { labels.append(label) }
     }
@@ -197,7 +199,7 @@ extension Automaton {
     for bit in 0..<min(labels.count, 64) {
       let witness = labels[bit * labels.count / min(labels.count, 64)]
       let letter = diagrams.satisfyingAssignment(of: witness, count: atoms.count)
-      for (offset, label) in labels.enumerated() where diagrams.isTrue(label, { letter[$0] }) {
+      for (offset, label) in labels.enumerated() where diagrams.evaluate(label, { letter[$0] }) {
         samples[offset] |= 1 << UInt64(bit)
       }
     }

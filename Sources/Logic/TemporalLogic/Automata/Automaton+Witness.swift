@@ -1,6 +1,6 @@
 extension Automaton {
   /// Returns an accepted word, not always the shortest; nil if the language is empty.
-  public func acceptedWord() -> Word? {
+  public func findAcceptedWord() -> Word? {
     let components = computeSCCs()
     let good = (0..<components.count).map { isAccepting($0, of: components) }
     let isGoal = { (state: Int) in
@@ -34,10 +34,12 @@ extension Automaton {
     else {
       return nil
     }
-    return Word(prefix: prefix.map(satisfyingLetter), cycle: (cycle + back).map(satisfyingLetter))
+    return Word(
+      prefix: prefix.map(propositionsEnablingEdge),
+      cycle: (cycle + back).map(propositionsEnablingEdge))
   }
 
-  private func satisfyingLetter(_ edge: Edge) -> [String] {
+  private func propositionsEnablingEdge(_ edge: Edge) -> [String] {
     let values = diagrams.satisfyingAssignment(of: edge.label, count: atoms.count)
     return atoms.indices.filter { values[$0] }.map { atoms[$0] }
   }
@@ -71,7 +73,7 @@ extension Automaton {
   }
 
   /// Removes the named atoms from all labels by existential quantification.
-  mutating func eliminateAtoms(_ names: [String]) {
+  mutating func quantifyOutPropositions(_ names: [String]) {
     if names.isEmpty { return }
     let numbers = names.compactMap { atoms.firstIndex(of: $0) }
     for state in edges.indices {
@@ -91,11 +93,12 @@ extension Automaton {
 extension BDDStore {
   /// Returns the BDD of `∃ variable: diagram`.
   mutating func existentiallyQuantify(_ diagram: BDD, _ variable: Int) -> BDD {
-    let first = self.variable(diagram)
+    let first = self.topVariable(diagram)
     if first > variable { return diagram }
-    if first == variable { return or(low(diagram), high(diagram)) }
+    if first == variable { return or(falseBranch(diagram), trueBranch(diagram)) }
     let (low, high) = (
-      existentiallyQuantify(low(diagram), variable), existentiallyQuantify(high(diagram), variable)
+      existentiallyQuantify(falseBranch(diagram), variable),
+      existentiallyQuantify(trueBranch(diagram), variable)
     )
     return makeNode(first, low: low, high: high)
   }

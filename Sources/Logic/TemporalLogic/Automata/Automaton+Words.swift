@@ -25,7 +25,7 @@ extension Automaton {
     for state in edges.indices {
       for (position, letter) in letters.enumerated() {
         let next = position + 1 == letters.count ? loop : position + 1
-        for edge in edges[state] where diagrams.isTrue(edge.label, { letter[$0] }) {
+        for edge in edges[state] where diagrams.evaluate(edge.label, { letter[$0] }) {
           product.edges[state * letters.count + position].append(
             .init(.always, edge.marks, to: edge.target * letters.count + next))
         }
@@ -41,9 +41,9 @@ extension BDDStore {
     var letter = [Bool](repeating: false, count: count)
     var node = diagram
     while node != .always, node != .never {
-      let goesHigh = low(node) == .never
-      letter[variable(node)] = goesHigh
-      node = goesHigh ? high(node) : low(node)
+      let goesHigh = falseBranch(node) == .never
+      letter[topVariable(node)] = goesHigh
+      node = goesHigh ? trueBranch(node) : falseBranch(node)
     }
     return letter
   }

@@ -1,5 +1,5 @@
 /// A conjunction of literals, in ascending order of variables.
-typealias Cube = [(variable: Int, isTrue: Bool)]
+typealias LiteralConjunction = [(variable: Int, isTrue: Bool)]
 
 extension BDDStore {
   /// The maximum number of literals in a sum of products, if the caller sets a size limit.
@@ -9,8 +9,8 @@ extension BDDStore {
   private struct SumOfProductsBuilder {
     /// The maximum number of product terms; nil for no limit.
     let limit: Int?
-    var cubes: [Cube] = []
-    var path: Cube = []
+    var cubes: [LiteralConjunction] = []
+    var path: LiteralConjunction = []
     var literals = 0
     var exceedsLimit = false
 
@@ -27,7 +27,8 @@ extension BDDStore {
   /// - Returns: Nil if the limit on cubes, literals or BDD nodes is exceeded.
   /// - Source: Minato, *Fast generation of irredundant sum-of-products forms from binary decision
   ///   diagrams* (SASIMI 1992).
-  mutating func irredundantCover(_ diagram: BDD, limit: Int? = nil) -> [Cube]? {
+  mutating func irredundantSumOfProducts(_ diagram: BDD, limit: Int? = nil) -> [LiteralConjunction]?
+  {
     var cover = SumOfProductsBuilder(limit: limit)
     _ = appendProductTerms(&cover, diagram, diagram)
     return cover.exceedsLimit || isExhausted ? nil : cover.cubes
@@ -46,7 +47,7 @@ extension BDDStore {
       cover.appendCurrentTerm()
       return .always
     }
-    let variable = min(self.variable(must), self.variable(may))
+    let variable = min(self.topVariable(must), self.topVariable(may))
     let (mustLow, mustHigh) = cofactors(must, variable)
     let (mayLow, mayHigh) = cofactors(may, variable)
     // First cover the assignments that need a literal of this variable.
@@ -62,6 +63,7 @@ extension BDDStore {
   }
 
   private func cofactors(_ diagram: BDD, _ variable: Int) -> (low: BDD, high: BDD) {
-    self.variable(diagram) == variable ? (low(diagram), high(diagram)) : (diagram, diagram)
+    self.topVariable(diagram) == variable
+      ? (falseBranch(diagram), trueBranch(diagram)) : (diagram, diagram)
   }
 }

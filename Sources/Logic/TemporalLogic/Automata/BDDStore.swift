@@ -65,45 +65,45 @@ struct BDDStore: Sendable {
   }
 
   /// The top variable; `Int32.max` for a constant.
-  func variable(_ diagram: BDD) -> Int { Int(nodes[Int(diagram.index)].variable) }
+  func topVariable(_ diagram: BDD) -> Int { Int(nodes[Int(diagram.index)].variable) }
   /// The cofactor with the top variable false.
-  func low(_ diagram: BDD) -> BDD { BDD(nodes[Int(diagram.index)].low) }
+  func falseBranch(_ diagram: BDD) -> BDD { BDD(nodes[Int(diagram.index)].low) }
   /// The cofactor with the top variable true.
-  func high(_ diagram: BDD) -> BDD { BDD(nodes[Int(diagram.index)].high) }
+  func trueBranch(_ diagram: BDD) -> BDD { BDD(nodes[Int(diagram.index)].high) }
 
   /// The BDD of a variable, or of its negation.
-  mutating func literal(_ variable: Int, _ isTrue: Bool = true) -> BDD {
+  mutating func makeLiteral(_ variable: Int, _ isTrue: Bool = true) -> BDD {
     isTrue
-      ? BDD(internNode(Int32(variable), 0, 1)) : BDD(internNode(Int32(variable), 1, 0))
+      ? BDD(findOrAddNode(Int32(variable), 0, 1)) : BDD(findOrAddNode(Int32(variable), 1, 0))
   }
 
   // MARK: Operations
 
   mutating func and(_ left: BDD, _ right: BDD) -> BDD {
-    BDD(apply(.and, left.index, right.index))
+    BDD(applyBinaryOperation(.and, left.index, right.index))
   }
 
   mutating func or(_ left: BDD, _ right: BDD) -> BDD {
-    BDD(apply(.or, left.index, right.index))
+    BDD(applyBinaryOperation(.or, left.index, right.index))
   }
 
   /// Returns `left ∧ ¬right`.
   mutating func andNot(_ left: BDD, _ right: BDD) -> BDD {
-    BDD(apply(.minus, left.index, right.index))
+    BDD(applyBinaryOperation(.minus, left.index, right.index))
   }
 
   mutating func not(_ diagram: BDD) -> BDD { andNot(.always, diagram) }
 
   mutating func xor(_ left: BDD, _ right: BDD) -> BDD {
-    BDD(apply(.xor, left.index, right.index))
+    BDD(applyBinaryOperation(.xor, left.index, right.index))
   }
 
   /// Returns `variable ? high : low`. The variable must precede all variables of both branches.
   mutating func makeNode(_ variable: Int, low: BDD, high: BDD) -> BDD {
-    BDD(internNode(Int32(variable), low.index, high.index))
+    BDD(findOrAddNode(Int32(variable), low.index, high.index))
   }
 
-  private mutating func internNode(_ variable: Int32, _ low: Int32, _ high: Int32) -> Int32 {
+  private mutating func findOrAddNode(_ variable: Int32, _ low: Int32, _ high: Int32) -> Int32 {
     if low == high { return low }
     var slot = hashSlot(variable, low, high)
     while table[slot] >= 0 {
@@ -119,7 +119,7 @@ struct BDDStore: Sendable {
     let index = Int32(nodes.count)
     nodes.append(Node(variable: variable, low: low, high: high))
     table[slot] = index
-    if nodes.count &* 2 > table.count { grow() }
+    if nodes.count &* 2 > table.count { growHashTables() }
     return index
   }
 
@@ -129,7 +129,7 @@ struct BDDStore: Sendable {
     return Int(truncatingIfNeeded: hash) & (table.count &- 1)
   }
 
-  private mutating func grow() {
+  private mutating func growHashTables() {
     table = Array(repeating: -1, count: table.count * 4)
     for index in 2..<nodes.count {
       let node = nodes[index]
@@ -143,7 +143,9 @@ struct BDDStore: Sendable {
     }
   }
 
-  private mutating func apply(_ operation: Operation, _ left: Int32, _ right: Int32) -> Int32 {
+  private mutating func applyBinaryOperation(_ operation: Operation, _ left: Int32, _ right: Int32)
+    -> Int32
+  {
     switch operation {
     case .and:
       if left == right || right == 1 { return left }
@@ -171,11 +173,11 @@ struct BDDStore: Sendable {
     if isExhausted { return 0 }
     let (a, b) = (nodes[Int(lhs)], nodes[Int(rhs)])
     let variable = min(a.variable, b.variable)
-    let low = apply(
+    let low = applyBinaryOperation(
       operation, a.variable == variable ? a.low : lhs, b.variable == variable ? b.low : rhs)
-    let high = apply(
+    let high = applyBinaryOperation(
       operation, a.variable == variable ? a.high : lhs, b.variable == variable ? b.high : rhs)
-    let result = internNode(variable, low, high)
+    let result = findOrAddNode(variable, low, high)
     // Recompute the index: the recursive calls may have resized the cache.
     cache[hash & (cache.count &- 1)] = CacheEntry(key: key, result: result)
     return result
@@ -184,7 +186,7 @@ struct BDDStore: Sendable {
   // MARK: Evaluation
 
   /// Evaluates a BDD under an assignment of its variables.
-  func isTrue(_ diagram: BDD, _ value: (Int) -> Bool) -> Bool {
+  func evaluate(_ diagram: BDD, _ value: (Int) -> Bool) -> Bool {
     var index = diagram.index
     while index > 1 {
       let node = nodes[Int(index)]

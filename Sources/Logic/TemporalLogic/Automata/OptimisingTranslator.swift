@@ -15,9 +15,9 @@ struct OptimisingTranslator {
   /// Candidate automata, smallest first; empty if they are too large.
   ///
   /// - Precondition: The formula is in negation normal form.
-  mutating func candidateAutomata(of formula: FormulaID) -> [Automaton] {
+  mutating func alternativeTranslations(of formula: FormulaID) -> [Automaton] {
     let formula = simplifier.simplify(formula)
-    var found = translateDirectly(formula)
+    var found = translateWithoutSplitting(formula)
     if let first = found.first, first.stateCount > 1 { found += translateCompositionally(formula) }
     // The offset breaks ties, so that the order is deterministic.
     return found.enumerated().sorted {
@@ -33,7 +33,7 @@ struct OptimisingTranslator {
 
   // MARK: Direct translation
 
-  private mutating func translateUnreduced(
+  private mutating func translateWithoutMinimising(
     _ formula: FormulaID, byLetter: Bool = false, limits: TableauTranslator.Limits = .init()
   ) -> Automaton? {
     var translator = TableauTranslator(
@@ -44,24 +44,24 @@ struct OptimisingTranslator {
   }
 
   /// Translates the formula without splitting it, and returns up to two equivalent automata.
-  private mutating func translateDirectly(_ formula: FormulaID) -> [Automaton] {
-    guard var first = translateUnreduced(formula) else { return [] }
+  private mutating func translateWithoutSplitting(_ formula: FormulaID) -> [Automaton] {
+    guard var first = translateWithoutMinimising(formula) else { return [] }
     if first.edgeCount > Automaton.maxComparedEdges { return [first] }
-    first.reduceBySimulation()
+    first.mergeSimilarStatesToFixpoint()
     if first.stateCount <= 1 { return [first] }
-    if let weak = minimiseIfObligation(formula, first) {
+    if let weak = tryMinimalWeakAutomaton(formula, first) {
       return weak.stateCount <= first.stateCount ? [weak] : [first, weak]
     }
     guard first.stateCount <= 64, atoms.count <= Self.maxLetterAtoms,
-      var second = translateUnreduced(formula, byLetter: true)
+      var second = translateWithoutMinimising(formula, byLetter: true)
     else { return [first] }
-    second.reduceBySimulation()
+    second.mergeSimilarStatesToFixpoint()
     return [first, second]
   }
 
   /// Returns the minimal deterministic automaton of an obligation property: a Boolean combination
   /// of safety properties. Returns nil for other formulas, or at a size limit.
-  private mutating func minimiseIfObligation(_ formula: FormulaID, _ automaton: Automaton)
+  private mutating func tryMinimalWeakAutomaton(_ formula: FormulaID, _ automaton: Automaton)
     -> Automaton?
   {
     var negation: Automaton?
@@ -69,7 +69,7 @@ struct OptimisingTranslator {
       let negated = simplifier.simplify(simplifier.store.negationNormalForm(formula).negation)
       let limits = TableauTranslator.Limits(
         states: 8 * automaton.stateCount + 256, edges: 16 * automaton.edgeCount + 4_096)
-      negation = translateUnreduced(negated, limits: limits)
+      negation = translateWithoutMinimising(negated, limits: limits)
       guard let negation else { return nil }
       if negation.isEmpty {
         var all = automaton
@@ -87,7 +87,7 @@ struct OptimisingTranslator {
   private mutating func translateCompositionally(_ formula: FormulaID) -> [Automaton] {
     switch topOperator(formula) {
     case .and: translateConjunction(Array(simplifier.store.operands(formula))).map { [$0] } ?? []
-    case .always: translateRecurrence(formula)
+    case .always: translateAlwaysEventually(formula)
     default: []
     }
   }
@@ -109,7 +109,8 @@ struct OptimisingTranslator {
     if [obligations, suspended, rest].filter({ !$0.isEmpty }).count < 2 { return nil }
     var whole: Automaton?
     for group in [obligations, rest] where !group.isEmpty {
-      guard let part = candidateAutomata(of: simplifier.store.makeSimplified(.and, group)).first
+      guard
+        let part = alternativeTranslations(of: simplifier.store.makeSimplified(.and, group)).first
       else { return nil }
       if var known = whole {
         whole = known.product(part, limit: 10_000)
@@ -118,47 +119,50 @@ struct OptimisingTranslator {
         whole = part
       }
       whole?.removeUselessStates()
-      whole?.reduceBySimulation()
+      whole?.mergeSimilarStatesToFixpoint()
     }
     if !suspended.isEmpty {
-      guard let part = candidateAutomata(of: simplifier.store.makeSimplified(.and, suspended)).first
+      guard
+        let part = alternativeTranslations(of: simplifier.store.makeSimplified(.and, suspended))
+          .first
       else {
         return nil
       }
       guard var known = whole else { return part }
       whole = known.product(part, limit: 10_000, suspended: true)
       whole?.removeUselessStates()
-      whole?.reduceBySimulation()
+      whole?.mergeSimilarStatesToFixpoint()
     }
     return whole
   }
 
   /// Translates `G F p` for a guarantee formula p, by restarting the automaton of `F p` whenever it
   /// accepts. If p has only Boolean operators and `X`, also tries the powerset construction.
-  private mutating func translateRecurrence(_ formula: FormulaID) -> [Automaton] {
+  private mutating func translateAlwaysEventually(_ formula: FormulaID) -> [Automaton] {
     let goal = simplifier.store.leftOperand(formula)
     guard topOperator(goal) == .eventually, simplifier.syntacticClasses(goal).isGuarantee,
-      let whole = translateUnreduced(goal)
+      let whole = translateWithoutMinimising(goal)
     else { return [] }
     let isBounded = simplifier.store.subformulas(of: simplifier.store.leftOperand(goal)).allSatisfy
     {
       topOperator($0).isBoolean || topOperator($0) == .next
     }
     var result: [Automaton] = []
-    if isBounded, let repeating = whole.recurrenceAutomaton(limit: 4 * whole.stateCount + 64) {
+    if isBounded, let repeating = whole.alwaysEventuallyAutomaton(limit: 4 * whole.stateCount + 64)
+    {
       result.append(repeating)
     }
-    if var restarting = minimiseIfObligation(goal, whole) {
-      restarting.restartAtAcceptingSink()
+    if var restarting = tryMinimalWeakAutomaton(goal, whole) {
+      restarting.redirectSinkEdgesToInitial()
       result.append(restarting)
     }
     // All states of these automata accept the same language, so any state can be initial.
-    for index in result.indices { result[index].startInBottomSCC() }
+    for index in result.indices { result[index].moveInitialStateToBottomSCC() }
     result.append(whole)
-    result[result.count - 1].restartAtAcceptingSink()
+    result[result.count - 1].redirectSinkEdgesToInitial()
     for index in result.indices {
       result[index].removeUselessStates()
-      result[index].reduceBySimulation()
+      result[index].mergeSimilarStatesToFixpoint()
     }
     return result
   }
@@ -174,7 +178,7 @@ extension Automaton {
 
   /// Turns an automaton for `F p` into one for `G F p`. Edges into the accepting sink state become
   /// the only accepting edges, and lead back to the initial state.
-  fileprivate mutating func restartAtAcceptingSink() {
+  fileprivate mutating func redirectSinkEdgesToInitial() {
     let goal = acceptingSink
     markCount = 1
     for state in edges.indices {
@@ -188,7 +192,7 @@ extension Automaton {
 
   /// Turns an automaton for `F p` into a deterministic one for `G F p`, by the powerset
   /// construction. Returns nil beyond `limit` states.
-  fileprivate func recurrenceAutomaton(limit: Int) -> Automaton? {
+  fileprivate func alwaysEventuallyAutomaton(limit: Int) -> Automaton? {
     guard let acceptingSink else { return nil }
     var open = self
     open.edges[acceptingSink] = []
@@ -203,7 +207,7 @@ extension Automaton {
     return result
   }
 
-  fileprivate mutating func startInBottomSCC() {
+  fileprivate mutating func moveInitialStateToBottomSCC() {
     let components = computeSCCs()
     if let first = edges.indices.first(where: { components.componentOf[$0] == 0 }) {
       initial = first

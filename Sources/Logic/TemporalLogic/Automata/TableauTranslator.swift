@@ -10,7 +10,7 @@ import Determinism
 ///   improvements of Duret-Lutz, *LTL translation improvements in Spot 1.0* (IJCCBS 5, 2014).
 struct TableauTranslator {
   /// The role of a BDD variable.
-  private enum VariableRole {
+  private enum BDDVariableKind {
     case atom(Int)
     case next(FormulaID)
     case promise(Int)
@@ -30,7 +30,7 @@ struct TableauTranslator {
   /// The BDD variable of each atom; -1 until first use. Allocating on first use keeps related
   /// variables adjacent, which avoids exponentially large BDDs.
   private var variableOfAtom: [Int]
-  private var variableRoles: [VariableRole] = []
+  private var variableRoles: [BDDVariableKind] = []
   private var nextVariable = LookupTable<UInt64, Int>()
   private var promiseVariable = LookupTable<UInt64, Int>()
   private var promiseCount = 0
@@ -54,7 +54,7 @@ struct TableauTranslator {
     numberOfAtom = store.atoms.map { atoms.firstIndex(of: $0) ?? -1 }
     variableOfAtom = Array(repeating: -1, count: atoms.count)
     // Splitting edges by input needs the propositions first in the BDD variable order.
-    if byLetter { for number in atoms.indices { _ = variable(ofAtom: number) } }
+    if byLetter { for number in atoms.indices { _ = findOrAllocateVariable(ofAtom: number) } }
   }
 
   /// Returns nil if the automaton exceeds the limits.
@@ -63,12 +63,12 @@ struct TableauTranslator {
     var states: [FormulaID] = []
     var edges: [[Automaton.Edge]] = []
     var built = 0
-    func internState(_ formula: FormulaID, _ function: BDD) -> Int {
-      let id = targets.intern(function.key, states.count)
+    func findOrAddState(_ formula: FormulaID, _ function: BDD) -> Int {
+      let id = targets.getOrInsert(function.key, states.count)
       if id == states.count { states.append(formula) }
       return id
     }
-    let initial = internState(formula, cachedExpansion(of: formula))
+    let initial = findOrAddState(formula, cachedExpansion(of: formula))
     while edges.count < states.count {
       let index = edges.count
       edges.append([])
@@ -78,12 +78,12 @@ struct TableauTranslator {
         return nil
       }
       for (label, product) in products {
-        guard var step = decodeEdge(product) else { return nil }
+        guard var step = edgeFromProductTerm(product) else { return nil }
         step.label = diagrams.and(step.label, label)
         let target = self.cachedExpansion(of: step.next)
         if target == .never { continue }
         edges[index].append(
-          .init(step.label, step.promises, to: internState(step.next, target)))
+          .init(step.label, step.promises, to: findOrAddState(step.next, target)))
       }
       built += edges[index].count
       if states.count > limits.states || diagrams.isExhausted { return nil }
@@ -105,14 +105,14 @@ struct TableauTranslator {
   private static let maxNodes = 1 << 21
 
   /// Splits a state's BDD into one guard and product term per edge; nil if there are too many.
-  private mutating func splitIntoEdges(of function: BDD) -> [(BDD, Cube)]? {
+  private mutating func splitIntoEdges(of function: BDD) -> [(BDD, LiteralConjunction)]? {
     if !byLetter {
-      return diagrams.irredundantCover(function, limit: limits.edges)?.map { (.always, $0) }
+      return diagrams.irredundantSumOfProducts(function, limit: limits.edges)?.map { (.always, $0) }
     }
-    var products: [(BDD, Cube)] = []
-    for (label, rest) in diagrams.partitionByCofactor(of: function, letters: atoms.count) {
+    var products: [(BDD, LiteralConjunction)] = []
+    for (label, rest) in diagrams.splitOnLeadingVariables(of: function, count: atoms.count) {
       guard products.count <= limits.edges,
-        let cover = diagrams.irredundantCover(rest, limit: limits.edges)
+        let cover = diagrams.irredundantSumOfProducts(rest, limit: limits.edges)
       else { return nil }
       for product in cover { products.append((label, product)) }
     }
@@ -121,17 +121,18 @@ struct TableauTranslator {
 
   /// Converts a product term into an edge: its label, its target formula, and the bit set of `F`,
   /// `U` and `M` goals that it postpones.
-  private mutating func decodeEdge(
-    _ product: Cube
+  private mutating func edgeFromProductTerm(
+    _ product: LiteralConjunction
   ) -> (label: BDD, next: FormulaID, promises: UInt64)? {
     var (label, promises, next) = (BDD.always, UInt64(0), [FormulaID]())
     var accumulator = FingerprintAccumulator()
     for literal in product.reversed() {
       switch variableRoles[literal.variable] {
-      case .atom(let number): label = diagrams.and(label, diagrams.literal(number, literal.isTrue))
+      case .atom(let number):
+        label = diagrams.and(label, diagrams.makeLiteral(number, literal.isTrue))
       case .next(let formula):
         next.append(formula)
-        accumulator.absorb(UInt64(literal.variable))
+        accumulator.combine(UInt64(literal.variable))
       case .promise(let number):
         guard number < 64 else { return nil }
         promises |= 1 << UInt64(number)
@@ -162,8 +163,8 @@ struct TableauTranslator {
     switch op {
     case .true: return .always
     case .false: return .never
-    case .atom: return literal(formula, true)
-    case .not: return literal(store.leftOperand(formula), false)
+    case .atom: return makeAtomLiteral(formula, true)
+    case .not: return makeAtomLiteral(store.leftOperand(formula), false)
     case .and, .or:
       var result = op == .and ? BDD.always : .never
       for part in Array(store.operands(formula)) {
@@ -176,17 +177,18 @@ struct TableauTranslator {
     case .eventually:
       let goal = store.leftOperand(formula)
       let now = cachedExpansion(of: goal)
-      let later = postponedGoalVariable(goal)
+      let later = pendingEventualityVariable(goal)
       return diagrams.or(now, recurring ? later : diagrams.and(later, nextStateCondition(formula)))
     case .always:
       let now = cachedExpansion(of: store.leftOperand(formula), recurring: true)
       return recurring ? now : diagrams.and(now, nextStateCondition(formula))
-    case .until, .weakUntil, .release, .strongRelease: return expandBinary(op, formula, recurring)
+    case .until, .weakUntil, .release, .strongRelease:
+      return expandUntilOrRelease(op, formula, recurring)
     default: preconditionFailure("not in negation normal form")
     }
   }
 
-  private mutating func expandBinary(
+  private mutating func expandUntilOrRelease(
     _ op: Operator, _ formula: FormulaID, _ recurring: Bool
   ) -> BDD {
     let (left, right) = (store.leftOperand(formula), store.rightOperand(formula))
@@ -195,24 +197,25 @@ struct TableauTranslator {
     let lhs = cachedExpansion(of: left)
     // Under `G`, the formula is already required in the next state.
     var later = recurring ? BDD.always : nextStateCondition(formula)
-    if op == .until { later = diagrams.and(later, postponedGoalVariable(right)) }
-    if op == .strongRelease { later = diagrams.and(later, postponedGoalVariable(left)) }
+    if op == .until { later = diagrams.and(later, pendingEventualityVariable(right)) }
+    if op == .strongRelease { later = diagrams.and(later, pendingEventualityVariable(left)) }
     // Expand the right operand last, so that its BDD variables come last.
     let rhs = cachedExpansion(of: right, recurring: recurring && isRelease)
     return isRelease
       ? diagrams.and(rhs, diagrams.or(lhs, later)) : diagrams.or(rhs, diagrams.and(lhs, later))
   }
 
-  private mutating func literal(_ atom: FormulaID, _ isTrue: Bool) -> BDD {
-    diagrams.literal(variable(ofAtom: numberOfAtom[store.atomIndex(atom) ?? 0]), isTrue)
+  private mutating func makeAtomLiteral(_ atom: FormulaID, _ isTrue: Bool) -> BDD {
+    diagrams.makeLiteral(
+      findOrAllocateVariable(ofAtom: numberOfAtom[store.atomIndex(atom) ?? 0]), isTrue)
   }
 
-  private mutating func variable(ofAtom number: Int) -> Int {
+  private mutating func findOrAllocateVariable(ofAtom number: Int) -> Int {
     if variableOfAtom[number] < 0 { variableOfAtom[number] = allocateVariable(for: .atom(number)) }
     return variableOfAtom[number]
   }
 
-  private mutating func allocateVariable(for meaning: VariableRole) -> Int {
+  private mutating func allocateVariable(for meaning: BDDVariableKind) -> Int {
     variableRoles.append(meaning)
     return variableRoles.count - 1
   }
@@ -231,18 +234,18 @@ struct TableauTranslator {
     default: break
     }
     let key = UInt64(formula.index) + 1
-    if let known = nextVariable[key] { return diagrams.literal(known) }
+    if let known = nextVariable[key] { return diagrams.makeLiteral(known) }
     let variable = allocateVariable(for: .next(formula))
     nextVariable.insert(key, variable)
-    return diagrams.literal(variable)
+    return diagrams.makeLiteral(variable)
   }
 
-  private mutating func postponedGoalVariable(_ goal: FormulaID) -> BDD {
+  private mutating func pendingEventualityVariable(_ goal: FormulaID) -> BDD {
     let key = UInt64(goal.index) + 1
-    if let known = promiseVariable[key] { return diagrams.literal(known) }
+    if let known = promiseVariable[key] { return diagrams.makeLiteral(known) }
     let variable = allocateVariable(for: .promise(promiseCount))
     promiseCount += 1
     promiseVariable.insert(key, variable)
-    return diagrams.literal(variable)
+    return diagrams.makeLiteral(variable)
   }
 }

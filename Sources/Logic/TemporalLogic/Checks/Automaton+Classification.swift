@@ -18,8 +18,8 @@ extension Automaton {
   func propertyClass(negation: Automaton, limits: ClassificationLimits = .init()) -> PropertyClass?
   {
     if (edges + negation.edges).contains(where: { $0.count > limits.outDegree }) { return nil }
-    guard let isSafety = isSafety(negation, limits),
-      let isGuarantee = negation.isSafety(self, limits)
+    guard let isSafety = isSafetyProperty(negation, limits),
+      let isGuarantee = negation.isSafetyProperty(self, limits)
     else { return nil }
     if isSafety { return .safety }
     if isGuarantee { return .guarantee }
@@ -30,8 +30,8 @@ extension Automaton {
     {
       return .obligation
     }
-    guard let isPersistence = isPersistence(negation, limits),
-      let isRecurrence = negation.isPersistence(self, limits)
+    guard let isPersistence = isPersistenceProperty(negation, limits),
+      let isRecurrence = negation.isPersistenceProperty(self, limits)
     else { return nil }
     switch (isRecurrence, isPersistence) {
     case (true, true): return .obligation
@@ -45,7 +45,7 @@ extension Automaton {
   ///
   /// - Source: Alpern and Schneider, *Recognizing safety and liveness* (Distributed Computing 2,
   ///   1987).
-  private func isSafety(_ negation: Automaton, _ limits: ClassificationLimits) -> Bool? {
+  private func isSafetyProperty(_ negation: Automaton, _ limits: ClassificationLimits) -> Bool? {
     var closure = self
     closure.removeUselessStates()
     if closure.isEmpty { return true }
@@ -64,7 +64,8 @@ extension Automaton {
   ///
   /// - Source: Boker and Kupferman, *Co-ing Büchi made tight and useful* (LICS 2009), §3, with
   ///   marks for states.
-  private func isPersistence(_ negation: Automaton, _ limits: ClassificationLimits) -> Bool? {
+  private func isPersistenceProperty(_ negation: Automaton, _ limits: ClassificationLimits) -> Bool?
+  {
     var automaton = self
     let subsetLimit = min(limits.sets, limits.totalSubsetSize / stateCount)
     guard let (sets, _) = automaton.powersetAutomaton(limit: subsetLimit),

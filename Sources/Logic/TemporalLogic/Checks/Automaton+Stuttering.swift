@@ -1,13 +1,13 @@
 /// Two stutter-equivalent words, only one of which satisfies a formula.
-public struct StutterWitness: Equatable, Sendable {
+public struct StutteringCounterexample: Equatable, Sendable {
   public let holds: Word
   public let fails: Word
 }
 
 /// The result of a stutter-invariance check.
-enum StutterVerdict: Sendable {
+enum StutterInvarianceResult: Sendable {
   case invariant
-  case sensitive(StutterWitness)
+  case sensitive(StutteringCounterexample)
   /// An intermediate automaton exceeded the size limit.
   case undecided
 }
@@ -21,37 +21,41 @@ extension Automaton {
   /// - Parameter negation: The complement automaton, with the same atoms in the same order.
   /// - Source: Michaud and Duret-Lutz, *Practical stutter-invariance checks for ω-regular
   ///   languages* (SPIN 2015), §4.
-  func checkStutterInvariance(negation: Automaton, limit: Int = 100_000) -> StutterVerdict {
+  func checkStutterInvariance(negation: Automaton, limit: Int = 100_000) -> StutterInvarianceResult
+  {
     let isSmaller = stateCount <= negation.stateCount
     let (small, large) = isSmaller ? (self, negation) : (negation, self)
     for (first, other, holdsOnLonger) in [(small, large, isSmaller), (large, small, !isSmaller)] {
-      guard var shortened = first.destutteringClosure(limit: 10 * limit),
+      guard var shortened = first.closedUnderStutterRemoval(limit: 10 * limit),
         let both = shortened.product(other, limit: limit)
       else { return .undecided }
-      guard let short = both.acceptedWord() else { continue }
+      guard let short = both.findAcceptedWord() else { continue }
       var repeated = first
-      guard let longer = repeated.product(first.stutteringAutomaton(short), limit: limit) else {
+      guard let longer = repeated.product(first.automatonOfStutteredWord(short), limit: limit)
+      else {
         return .undecided
       }
-      guard let long = longer.acceptedWord() else {
+      guard let long = longer.findAcceptedWord() else {
         preconditionFailure("a destuttered word has no accepted original")
       }
       return .sensitive(
         holdsOnLonger
-          ? StutterWitness(holds: long, fails: short) : StutterWitness(holds: short, fails: long))
+          ? StutteringCounterexample(holds: long, fails: short)
+          : StutteringCounterexample(holds: short, fails: long))
     }
     return .invariant
   }
 
   /// An automaton that accepts `word` with each letter repeated any finite number of times.
-  private func stutteringAutomaton(_ word: Word) -> Automaton {
+  private func automatonOfStutteredWord(_ word: Word) -> Automaton {
     let letters = word.prefix + word.cycle
     var result = self
     (result.edges, result.initial, result.markCount) = ([], 0, 1)
     for (position, letter) in letters.enumerated() {
       var label = BDD.always
       for (number, atom) in atoms.enumerated() {
-        label = result.diagrams.and(label, result.diagrams.literal(number, letter.contains(atom)))
+        label = result.diagrams.and(
+          label, result.diagrams.makeLiteral(number, letter.contains(atom)))
       }
       let next = position + 1 < letters.count ? position + 1 : word.prefix.count
       result.edges.append([.init(label, 0, to: position), .init(label, 1, to: next)])
@@ -61,7 +65,7 @@ extension Automaton {
 
   /// Closes the language under removal of repeated letters. Each path that reads one letter
   /// repeatedly becomes a single edge, with all the marks of the path.
-  private func destutteringClosure(limit: Int) -> Automaton? {
+  private func closedUnderStutterRemoval(limit: Int) -> Automaton? {
     // The cost is at least quadratic in the number of states.
     if stateCount > 4_096 { return nil }
     var result = self

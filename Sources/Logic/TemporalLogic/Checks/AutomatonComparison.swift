@@ -12,7 +12,9 @@ public enum AutomatonComparison: Sendable {
 extension Automaton {
   /// Checks language equivalence with a formula. A distinguishing word is verified against both the
   /// automaton and the formula before it is returned.
-  public func compared(with formula: FormulaID, in store: FormulaStore) -> AutomatonComparison {
+  public func checkEquivalence(with formula: FormulaID, in store: FormulaStore)
+    -> AutomatonComparison
+  {
     var store = store
     let negated = store.make(.not, formula)
     guard let holds = Self.translateToGeneralised(formula, in: store),
@@ -27,7 +29,7 @@ extension Automaton {
     ours.diagrams.limit = Self.maxNodes
     guard let extra = ours.product(fails, limit: Self.maxProductStates), !extra.diagrams.isExhausted
     else { return .undecided }
-    if let word = extra.acceptedWord() {
+    if let word = extra.findAcceptedWord() {
       precondition(
         accepts(word) && !WordEvaluator(formula, in: store, on: word).holds, "wrong witness")
       return .extra(word)
@@ -54,7 +56,7 @@ extension Automaton {
         let missing = complement.product(other, limit: Self.maxProductStates),
         !missing.diagrams.isExhausted
       else { return nil }
-      return .some(missing.acceptedWord())
+      return .some(missing.findAcceptedWord())
     }
     if automaton.diagrams.isExhausted { return nil }
     guard var search = LanguageInclusionCheck(other, within: automaton) else { return nil }

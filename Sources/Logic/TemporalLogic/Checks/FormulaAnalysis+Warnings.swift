@@ -16,7 +16,7 @@ extension FormulaAnalysis {
           message: message,
           hint: hint))
     }
-    for suspect in Self.findEventualImplications(formula, store) {
+    for suspect in Self.findImplicationsUnderF(formula, store) {
       let readings = suspect.suggestedAlternatives(&store)
       warn(suspect.code, suspect.message(store), "perhaps \(readings) is meant")
     }
@@ -34,7 +34,8 @@ extension FormulaAnalysis {
     }
     if let witness = stutterWitness {
       let (holds, fails) = (
-        Self.commandLineOptions(witness.holds), Self.commandLineOptions(witness.fails)
+        Self.formatAsCommandLineOptions(witness.holds),
+        Self.formatAsCommandLineOptions(witness.fails)
       )
       warn(
         .stutterSensitive, "the formula is not stutter-invariant",
@@ -44,14 +45,14 @@ extension FormulaAnalysis {
     return diagnostics
   }
 
-  private static func commandLineOptions(_ word: Word) -> String {
+  private static func formatAsCommandLineOptions(_ word: Word) -> String {
     "--prefix '\(Word.formatLetters(word.prefix))' --cycle '\(Word.formatLetters(word.cycle))'"
   }
 
   // MARK: Implications under F
 
   /// `F (p -> q)` or `G F (p -> q)`: likely mistakes, since a false p satisfies them.
-  private struct EventualImplication {
+  private struct ImplicationUnderEventually {
     let formula: FormulaID
     let premise: FormulaID
     let conclusion: FormulaID
@@ -60,7 +61,7 @@ extension FormulaAnalysis {
     var code: LogicDiagnostic { isRecurring ? .recurringImplication : .eventualImplication }
 
     func message(_ store: FormulaStore) -> String {
-      "\(store.text(formula)) holds "
+      "\(store.formatFormula(formula)) holds "
         + (isRecurring ? "whenever the premise fails infinitely often" : "once the premise fails")
     }
 
@@ -73,14 +74,14 @@ extension FormulaAnalysis {
         isRecurring
         ? store.make(.implies, store.make(.always, sooner), store.make(.always, later))
         : store.make(.eventually, store.make(.and, premise, conclusion))
-      return "'\(store.text(response))' or '\(store.text(other))'"
+      return "'\(store.formatFormula(response))' or '\(store.formatFormula(other))'"
     }
   }
 
-  private static func findEventualImplications(
+  private static func findImplicationsUnderF(
     _ formula: FormulaID, _ store: FormulaStore
-  ) -> [EventualImplication] {
-    var found: [EventualImplication] = []
+  ) -> [ImplicationUnderEventually] {
+    var found: [ImplicationUnderEventually] = []
     let parts = store.subformulas(of: formula)
     // Report `G F (p -> q)` once, not again for its inner `F`.
     var isUnderAlways = [Bool](repeating: false, count: Int(formula.index) + 1)
@@ -98,7 +99,7 @@ extension FormulaAnalysis {
       let implication = store.leftOperand(goal)
       guard store.topOperator(implication) == .implies else { continue }
       found.append(
-        EventualImplication(
+        ImplicationUnderEventually(
           formula: part, premise: store.leftOperand(implication),
           conclusion: store.rightOperand(implication),
           isRecurring: isRecurring))

@@ -8,7 +8,7 @@ public struct FormulaAnalysis: Sendable {
   /// Whether repeating letters never changes the formula's value; nil if a size limit was reached.
   public let isStutterInvariant: Bool?
   /// A counterexample to stutter invariance, if one was found.
-  public let stutterWitness: StutterWitness?
+  public let stutterWitness: StutteringCounterexample?
 
   /// Whether both the class and stutter invariance were decided.
   public var isComplete: Bool { propertyClass != nil && isStutterInvariant != nil }
@@ -19,8 +19,8 @@ public struct FormulaAnalysis: Sendable {
   public init?(_ formula: FormulaID, in store: FormulaStore) {
     var store = store
     let negated = store.make(.not, formula)
-    guard let holds = Automaton.translateUnreduced(formula, in: store),
-      let fails = Automaton.translateUnreduced(negated, in: store)
+    guard let holds = Automaton.translateWithoutMinimising(formula, in: store),
+      let fails = Automaton.translateWithoutMinimising(negated, in: store)
     else { return nil }
     (isSatisfiable, isValid) = (!holds.isEmpty, fails.isEmpty)
     if holds.isEmpty || fails.isEmpty {
@@ -41,7 +41,8 @@ public struct FormulaAnalysis: Sendable {
 extension Automaton {
   /// Translates without reducing the automaton; nil if it is too large. The result keeps all the
   /// formula's atoms in order, even if no label uses them.
-  static func translateUnreduced(_ formula: FormulaID, in store: FormulaStore) -> Automaton? {
+  static func translateWithoutMinimising(_ formula: FormulaID, in store: FormulaStore) -> Automaton?
+  {
     var store = store
     let names = store.atomNames(in: formula)
     let (future, histories) = store.eliminatePastOperators(formula)
@@ -51,7 +52,7 @@ extension Automaton {
     let simple = simplifier.simplify(normal)
     var translator = TableauTranslator(simplifier.store, atoms: names + histories)
     guard var automaton = translator.translate(simple) else { return nil }
-    automaton.eliminateAtoms(histories)
+    automaton.quantifyOutPropositions(histories)
     automaton.removeUselessStates()
     return automaton
   }

@@ -10,7 +10,7 @@ import Determinism
 ///   and Vardi, *Büchi complementation and size-change termination* (TACAS 2009).
 struct LanguageInclusionCheck {
   /// The states that both automata reach by reading a finite word, the candidate cycle.
-  fileprivate struct CycleSummary {
+  fileprivate struct CycleReachability {
     let state: Int
     let isMarked: Bool
     /// For each state of the right automaton, the bit sets of states that the word leads to: by any
@@ -42,25 +42,25 @@ struct LanguageInclusionCheck {
   ///
   /// - Precondition: Every atom of `left` is an atom of `right`.
   init?(_ left: Automaton, within right: Automaton) {
-    var (left, right) = (left.degeneralised(order: Array(0..<left.markCount)), right)
-    right = right.degeneralised(order: Array(0..<right.markCount))
+    var (left, right) = (left.withSingleAcceptanceSet(order: Array(0..<left.markCount)), right)
+    right = right.withSingleAcceptanceSet(order: Array(0..<right.markCount))
     left.removeUselessStatesKeepingAcceptance()
     right.removeUselessStatesKeepingAcceptance()
     guard right.stateCount <= 64 else { return nil }
     atoms = right.atoms
     (leftInitial, rightInitial) = (left.initial, right.initial)
-    guard let letters = Self.representativeLetters(&right, left) else { return nil }
+    guard let letters = Self.distinguishableInputs(&right, left) else { return nil }
     self.letters = letters
     let numbers = left.atoms.map { name in atoms.firstIndex(of: name) ?? 0 }
     for letter in letters {
       steps.append(
         left.edges.map { outgoing in
-          outgoing.filter { left.diagrams.isTrue($0.label) { letter[numbers[$0]] } }
+          outgoing.filter { left.diagrams.evaluate($0.label) { letter[numbers[$0]] } }
             .map { ($0.target, $0.marks == 1) }
         })
       var row = (reach: [UInt64](), marked: [UInt64]())
       for outgoing in right.edges {
-        let taken = outgoing.filter { right.diagrams.isTrue($0.label) { letter[$0] } }
+        let taken = outgoing.filter { right.diagrams.evaluate($0.label) { letter[$0] } }
         row.reach.append(taken.reduce(0) { $0 | 1 << UInt64($1.target) })
         row.marked.append(taken.reduce(0) { $0 | ($1.marks == 1 ? 1 << UInt64($1.target) : 0) })
       }
@@ -69,13 +69,13 @@ struct LanguageInclusionCheck {
   }
 
   /// Partitions the alphabet by the labels of both automata, and picks one letter per class.
-  private static func representativeLetters(_ right: inout Automaton, _ left: Automaton)
+  private static func distinguishableInputs(_ right: inout Automaton, _ left: Automaton)
     -> [[Bool]]?
   {
     var labels = right.edges.flatMap { $0.map(\.label) }
     var known = LookupTable<UInt64, BDD>()
     labels += left.edges.flatMap { outgoing in
-      outgoing.map { right.importLabel($0.label, of: left, &known) }
+      outgoing.map { right.copyEdgeLabelBDD($0.label, of: left, &known) }
     }
     var kinds = [BDD.always]
     var isDone = LookupTable<UInt64, Bool>()
@@ -125,8 +125,8 @@ struct LanguageInclusionCheck {
         let states = Self.successorSet(stem.states, rows[letter].reach)
         for step in steps[letter][stem.state] {
           var key = FingerprintAccumulator()
-          key.absorb(UInt64(step.target))
-          key.absorb(states)
+          key.combine(UInt64(step.target))
+          key.combine(states)
           if known.insert(key.value, true) != nil { continue }
           stems.append(
             StatesAfterPrefix(state: step.target, states: states, parent: next, letter: letter))
@@ -151,11 +151,13 @@ struct LanguageInclusionCheck {
   /// automaton rejects after one of `stems`. Returns nil at the size limit.
   private func findCounterexampleCycle(
     of loopStart: Int, _ stems: [StatesAfterPrefix]
-  ) -> (profiles: [CycleSummary], found: (stem: StatesAfterPrefix, profile: CycleSummary)?)? {
-    var profiles: [CycleSummary] = []
+  ) -> (
+    profiles: [CycleReachability], found: (stem: StatesAfterPrefix, profile: CycleReachability)?
+  )? {
+    var profiles: [CycleReachability] = []
     var known = LookupTable<Fingerprint128, Bool>()
     let identity = rows[0].reach.indices.map { 1 << UInt64($0) as UInt64 }
-    let empty = CycleSummary(
+    let empty = CycleReachability(
       state: loopStart, isMarked: false, reach: identity, marked: identity.map { _ in 0 },
       parent: -1,
       letter: -1)
@@ -170,7 +172,7 @@ struct LanguageInclusionCheck {
             | Self.successorSet(profile.marked[$0], reach)
         }
         for step in steps[letter][profile.state] {
-          let result = CycleSummary(
+          let result = CycleReachability(
             state: step.target, isMarked: profile.isMarked || step.isMarked, reach: longer,
             marked: past, parent: next, letter: letter)
           if known.insert(result.key, true) != nil { continue }
@@ -188,7 +190,7 @@ struct LanguageInclusionCheck {
     return (profiles, nil)
   }
 
-  private func trueAtoms(_ letter: Int) -> [String] {
+  private func truePropositionNames(_ letter: Int) -> [String] {
     atoms.indices.filter { letters[letter][$0] }.map { atoms[$0] }
   }
 
@@ -197,28 +199,30 @@ struct LanguageInclusionCheck {
   {
     var (letters, stem): ([[String]], StatesAfterPrefix) = ([], last)
     while stem.letter >= 0 {
-      letters.append(trueAtoms(stem.letter))
+      letters.append(truePropositionNames(stem.letter))
       stem = stems[stem.parent]
     }
     return letters.reversed()
   }
 
-  private func reconstructWord(_ profiles: [CycleSummary], _ last: CycleSummary) -> [[String]] {
-    var letters = [trueAtoms(last.letter)]
+  private func reconstructWord(_ profiles: [CycleReachability], _ last: CycleReachability)
+    -> [[String]]
+  {
+    var letters = [truePropositionNames(last.letter)]
     var parent = last.parent
     while parent >= 0 {
-      letters.append(trueAtoms(profiles[parent].letter))
+      letters.append(truePropositionNames(profiles[parent].letter))
       parent = profiles[parent].parent
     }
     return letters.reversed()
   }
 }
 
-extension LanguageInclusionCheck.CycleSummary {
+extension LanguageInclusionCheck.CycleReachability {
   var key: Fingerprint128 {
     var accumulator = FingerprintAccumulator()
-    accumulator.absorb(UInt64(state) << 1 | (isMarked ? 1 : 0))
-    for row in reach + marked { accumulator.absorb(row) }
+    accumulator.combine(UInt64(state) << 1 | (isMarked ? 1 : 0))
+    for row in reach + marked { accumulator.combine(row) }
     return accumulator.value
   }
 

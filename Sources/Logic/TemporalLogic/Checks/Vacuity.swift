@@ -47,7 +47,7 @@ extension LocatedFormula {
   /// - Source: Beer, Ben-David, Eisner and Rodeh, *Efficient detection of vacuity in ACTL formulas*
   ///   (CAV 1997); Kupferman and Vardi, *Vacuity detection in temporal model checking* (STTT 4,
   ///   2003), theorem 1.
-  public func vacuity<Failure: Error>(
+  public func checkVacuity<Failure: Error>(
     _ holds: (FormulaID, FormulaStore) throws(Failure) -> Bool?
   ) throws(Failure) -> Vacuity {
     guard let formulaHolds = try holds(formula, store) else { return .undecided }
@@ -70,11 +70,11 @@ extension LocatedFormula {
       tested += 1
       var changed = store
       let strongest = isPositive ? FormulaStore.false : FormulaStore.true
-      let stronger = replacing(number, by: strongest, in: &changed)
+      let stronger = replacingSubformula(number, by: strongest, in: &changed)
       let answer = try holds(stronger, changed)
       if answer == nil { isComplete = false }
       if answer == true {
-        idle.append(vacuousSubformula(number, parent))
+        idle.append(makeVacuousSubformula(number, parent))
       } else {
         pending += operandsWithPolarity(of: number, isPositive).reversed().map { ($0, $1, number) }
       }
@@ -96,7 +96,7 @@ extension LocatedFormula {
     }
   }
 
-  private func vacuousSubformula(_ number: Int, _ parent: Int?) -> VacuousSubformula {
+  private func makeVacuousSubformula(_ number: Int, _ parent: Int?) -> VacuousSubformula {
     var meaning = VacuousSubformula.Reason.doesNotMatter
     if let parent, store.topOperator(occurrences[parent].formula) == .implies {
       meaning =
@@ -106,15 +106,16 @@ extension LocatedFormula {
     }
     return VacuousSubformula(
       occurrence: number,
-      text: store.text(occurrences[number].formula, longest: WordExplanation.maxTextLength),
+      text: store.formatFormula(
+        occurrences[number].formula, maxLength: WordExplanation.maxTextLength),
       range: occurrences[number].range, meaning: meaning)
   }
 
   /// Detects vacuity over the fair runs of a graph.
-  public func vacuity<Graph: FairGraph>(
+  public func checkVacuity<Graph: FairGraph>(
     on graph: inout Graph, stuttering: StutteringPolicy, maxStates: Int = .max
   ) throws(GraphError) -> Vacuity {
-    try vacuity { (formula, store) throws(GraphError) in
+    try checkVacuity { (formula, store) throws(GraphError) in
       let checker = try GraphChecker(
         formula, in: store, stuttering: stuttering, maxStates: maxStates)
       switch try checker.check(&graph).verdict {
@@ -126,14 +127,14 @@ extension LocatedFormula {
   }
 
   /// Detects vacuity over a set of words.
-  public func vacuity(on words: [Word]) -> Vacuity {
-    vacuity { formula, store in
+  public func checkVacuity(on words: [Word]) -> Vacuity {
+    checkVacuity { formula, store in
       words.allSatisfy { WordEvaluator(formula, in: store, on: $0).holds }
     }
   }
 
   /// A warning that points at the vacuous subformula.
-  public func diagnostic(_ part: VacuousSubformula) -> Diagnostic {
+  public func vacuityWarning(_ part: VacuousSubformula) -> Diagnostic {
     let (message, hint) =
       switch part.meaning {
       case .noRuns:

@@ -14,7 +14,7 @@ struct RootCauseSearch {
   func findCauses(_ formula: FormulaID) -> (causes: [FailureCause], reason: String) {
     var causes = [FailureCause(part: formula, position: 0, expectedValue: true)]
     while true {
-      switch nextCause(causes[causes.count - 1]) {
+      switch findDeeperCause(causes[causes.count - 1]) {
       case .into(let part, let position, let expectedValue):
         causes.append(FailureCause(part: part, position: position, expectedValue: expectedValue))
       case .end(let reason): return (causes, reason)
@@ -27,14 +27,14 @@ struct RootCauseSearch {
     case end(String)
   }
 
-  private func nextCause(_ cause: FailureCause) -> CauseSearchStep {
+  private func findDeeperCause(_ cause: FailureCause) -> CauseSearchStep {
     let (part, position, expectedValue) = (cause.part, cause.position, cause.expectedValue)
     let operands = Array(store.operands(part))
     let op = store.topOperator(part)
     switch op {
     case .true, .false, .atom: return .end("")
     case .not: return .into(operands[0], position, !expectedValue)
-    case .and, .or: return explainConnective(cause, operands)
+    case .and, .or: return explainAndOr(cause, operands)
     case .implies:
       if expectedValue || !evaluator[operands[0], position] {
         return .into(operands[expectedValue ? 1 : 0], position, true)
@@ -56,12 +56,11 @@ struct RootCauseSearch {
   }
 
   /// Finds the operand that gives a conjunction or disjunction the wrong value.
-  private func explainConnective(_ cause: FailureCause, _ operands: [FormulaID]) -> CauseSearchStep
-  {
+  private func explainAndOr(_ cause: FailureCause, _ operands: [FormulaID]) -> CauseSearchStep {
     let wrong = operands.filter { evaluator[$0, cause.position] != cause.expectedValue }
     let isOneEnough = (store.topOperator(cause.part) == .and) == cause.expectedValue
     // If the failure needs all operands to be wrong, explain the one with a temporal operator.
-    let candidates = isOneEnough ? wrong : wrong.filter { !store.isBoolean($0) }
+    let candidates = isOneEnough ? wrong : wrong.filter { !store.isPropositional($0) }
     if let first = candidates.first, isOneEnough || candidates.count == 1 {
       return .into(first, cause.position, cause.expectedValue)
     }
@@ -75,7 +74,7 @@ struct RootCauseSearch {
   {
     let goal = operands[operands.count - 1]
     let invariant = operands.count == 2 ? operands[0] : nil
-    let scope = positionsExamined(from: cause)
+    let scope = positionsInOperatorScope(from: cause)
     if let candidate = scope.first(where: { evaluator[goal, $0] }), !cause.expectedValue {
       return .into(goal, candidate, false)
     }
@@ -83,12 +82,15 @@ struct RootCauseSearch {
       invariant.map { !evaluator[$0, candidate] } ?? false && !evaluator[goal, candidate]
     }
     if let invariant, let broken, cause.expectedValue {
-      return .end("neither \(text(invariant)) nor \(text(goal)) holds at \(broken)")
+      return .end(
+        "neither \(shortFormulaText(invariant)) nor \(shortFormulaText(goal)) holds at \(broken)")
     }
     if !cause.expectedValue {
-      return .end("\(text(invariant ?? goal)) holds at every position \(describeRange(cause))")
+      return .end(
+        "\(shortFormulaText(invariant ?? goal)) holds at every position \(describePositionRange(cause))"
+      )
     }
-    return .end("\(text(goal)) holds at no position \(describeRange(cause))")
+    return .end("\(shortFormulaText(goal)) holds at no position \(describePositionRange(cause))")
   }
 
   /// Explains the wrong value of `G`, `R`, `M`, `H` or `T`.
@@ -97,28 +99,36 @@ struct RootCauseSearch {
   {
     let kept = operands[operands.count - 1]
     if cause.expectedValue {
-      if let candidate = positionsExamined(from: cause).first(where: { !evaluator[kept, $0] }) {
+      if let candidate = positionsInOperatorScope(from: cause).first(where: { !evaluator[kept, $0] }
+      ) {
         return .into(kept, candidate, true)
       }
-      return .end("\(text(operands[0])) holds at no position \(describeRange(cause))")
+      return .end(
+        "\(shortFormulaText(operands[0])) holds at no position \(describePositionRange(cause))")
     }
     if operands.count == 2,
-      let candidate = positionsExamined(from: cause).first(where: { evaluator[operands[0], $0] })
+      let candidate = positionsInOperatorScope(from: cause).first(where: {
+        evaluator[operands[0], $0]
+      })
     {
-      return .end("\(text(kept)) holds up to \(candidate), where \(text(operands[0])) does")
+      return .end(
+        "\(shortFormulaText(kept)) holds up to \(candidate), where \(shortFormulaText(operands[0])) does"
+      )
     }
-    return .end("\(text(kept)) holds at every position \(describeRange(cause))")
+    return .end("\(shortFormulaText(kept)) holds at every position \(describePositionRange(cause))")
   }
 
-  private func text(_ part: FormulaID) -> String { store.text(part, longest: 60) }
+  private func shortFormulaText(_ part: FormulaID) -> String {
+    store.formatFormula(part, maxLength: 60)
+  }
 
-  private func describeRange(_ cause: FailureCause) -> String {
+  private func describePositionRange(_ cause: FailureCause) -> String {
     store.topOperator(cause.part).isPast
       ? "up to \(cause.position)" : "from \(cause.position) on"
   }
 
   /// The positions over which the temporal operator ranges, nearest first.
-  private func positionsExamined(from cause: FailureCause) -> [Int] {
+  private func positionsInOperatorScope(from cause: FailureCause) -> [Int] {
     if store.topOperator(cause.part).isPast { return (0...cause.position).reversed() }
     let beginning = Array(cause.position..<evaluator.positions)
     guard let loop = evaluator.loop, loop < cause.position else { return beginning }

@@ -10,9 +10,9 @@ extension WordExplanation {
   /// - Parameters:
   ///   - width: The maximum width of a subformula, in characters.
   ///   - maxColumns: The number of columns beyond which columns are elided.
-  public func lines(width: Int = 48, maxColumns: Int = 24) -> [String] {
+  public func renderTruthTable(width: Int = 48, maxColumns: Int = 24) -> [String] {
     var lines = [String(holds)]
-    let columns = selectColumns(maxColumns: max(maxColumns, 8))
+    let columns = columnsToDisplay(maxColumns: max(maxColumns, 8))
     let names = rows.map { row in
       Self.truncated(String(repeating: "  ", count: min(row.depth, 8)) + row.text, width)
     }
@@ -38,7 +38,7 @@ extension WordExplanation {
     return column.count == 1 ? "\(column.lowerBound)" : "\(column.lowerBound)-\(column.upperBound)"
   }
 
-  private func cellText(_ number: Int, _ row: Row, _ column: ClosedRange<Int>) -> String {
+  private func cellText(_ number: Int, _ row: TruthTableRow, _ column: ClosedRange<Int>) -> String {
     let mark = row.values[column.lowerBound] ? "1" : "."
     let isToBlame =
       failure?.causes.last.map { $0.row == number && column == $0.position...$0.position } ?? false
@@ -62,7 +62,7 @@ extension WordExplanation {
   }
 
   /// Merges adjacent identical positions into columns, and elides columns beyond the limit.
-  private func selectColumns(maxColumns: Int) -> [Column] {
+  private func columnsToDisplay(maxColumns: Int) -> [Column] {
     let faulty = (failure?.causes ?? []).map(\.position)
     var ranges: [ClosedRange<Int>] = []
     for position in 0..<positions {

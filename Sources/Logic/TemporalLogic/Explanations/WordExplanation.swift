@@ -3,7 +3,7 @@
 /// Positions count from 0. The cycle of an infinite word is unrolled as in ``WordEvaluator``.
 public struct WordExplanation: Sendable {
   /// The truth values of one subformula.
-  public struct Row: Sendable {
+  public struct TruthTableRow: Sendable {
     /// The subformula's text, truncated if it is long.
     public let text: String
     /// The nesting depth of the subformula's first occurrence.
@@ -31,7 +31,7 @@ public struct WordExplanation: Sendable {
   }
 
   /// The distinct subformulas in preorder, without constants.
-  public let rows: [Row]
+  public let rows: [TruthTableRow]
   /// The number of subformulas beyond ``maxRows``.
   public let omittedRowCount: Int
   /// The length of the unrolled word.
@@ -56,8 +56,8 @@ public struct WordExplanation: Sendable {
     let evaluator = WordEvaluator(formula, in: store, on: word)
     let order = store.subformulasInPreorder(of: formula)
     rows = order.prefix(Self.maxRows).map { part, depth in
-      Row(
-        text: store.text(part, longest: Self.maxTextLength), depth: depth,
+      TruthTableRow(
+        text: store.formatFormula(part, maxLength: Self.maxTextLength), depth: depth,
         values: (0..<evaluator.positions).map { evaluator[part, $0] })
     }
     omittedRowCount = max(0, order.count - Self.maxRows)
@@ -70,7 +70,8 @@ public struct WordExplanation: Sendable {
     let causes = found.map { cause in
       FailureCause(
         row: order.prefix(Self.maxRows).firstIndex { $0.part == cause.part },
-        text: store.text(cause.part, longest: Self.maxTextLength), position: cause.position,
+        text: store.formatFormula(cause.part, maxLength: Self.maxTextLength),
+        position: cause.position,
         expectedValue: cause.expectedValue)
     }
     failure = Failure(causes: causes, reason: reason)

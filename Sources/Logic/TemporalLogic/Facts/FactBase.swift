@@ -77,9 +77,9 @@ public struct FactBase: Sendable {
   /// Whether any formula uses the proposition. If not, its facts need not be inserted.
   public func isUsedByFormula(_ proposition: Int) -> Bool { !projectionIDs[proposition].isEmpty }
 
-  var memory: MonitorMemory {
-    projections.reduce(MonitorMemory()) {
-      $0 + $1.table.memory + MonitorMemory(history: $1.fingerprints.bytes)
+  var memory: MonitorMemoryUsage {
+    projections.reduce(MonitorMemoryUsage()) {
+      $0 + $1.table.memory + MonitorMemoryUsage(history: $1.fingerprints.bytes)
     }
   }
 
@@ -90,7 +90,7 @@ public struct FactBase: Sendable {
 
   /// Removes and returns the pending changes. Garbage-collected tuples come first, so that monitors
   /// discard their state for these tuples before evaluating anything.
-  mutating func takeChanges() -> [TupleChange] {
+  mutating func drainPendingChanges() -> [TupleChange] {
     var taken: [TupleChange] = []
     swap(&taken, &changes)
     if hasReleases {
@@ -101,14 +101,14 @@ public struct FactBase: Sendable {
   }
 
   /// Reuses the array of processed changes, to avoid an allocation.
-  mutating func recycleBuffer(_ taken: consuming [TupleChange]) {
+  mutating func reuseChangeBuffer(_ taken: consuming [TupleChange]) {
     if !changes.isEmpty { return }
     taken.removeAll(keepingCapacity: true)
     changes = taken
   }
 
   /// Returns whether a parameter changed since the last call.
-  mutating func consumeParameterChange() -> Bool {
+  mutating func testAndClearParameterChanged() -> Bool {
     defer { hasNewParameter = false }
     return hasNewParameter
   }
@@ -148,17 +148,19 @@ public struct FactBase: Sendable {
     let declaration = schema.propositions[proposition]
     precondition(values.count == declaration.fields.count)
     let slot = declaration.slotField.map { values[$0] }
-    if let slot, slot < horizon { return recordLateFact(proposition, slot: slot) }
+    if let slot, slot < horizon { return recordFactForPrunedSlot(proposition, slot: slot) }
     for projectionID in list { isSkipped[projectionID] = false }
     for projectionID in list where !isSkipped[projectionID] {
-      let tuple = values.projected(projections[projectionID].fields)
+      let tuple = values.selectingColumns(projections[projectionID].fields)
       let isNew: Bool
       if projections[projectionID].storesOnlyFingerprints {
         isNew = projections[projectionID].fingerprints.insert(tuple.hash)
       } else {
         isNew = projections[projectionID].table.insert(tuple, slot: slot, origin)
         // The row's lifetime was extended. Also extend it in the tables with fewer columns.
-        if !isNew, let slot, projections[projectionID].table.extendLifetime(tuple, until: slot) {
+        if !isNew, let slot,
+          projections[projectionID].table.postponeGarbageCollection(tuple, until: slot)
+        {
           continue
         }
       }
@@ -179,25 +181,27 @@ public struct FactBase: Sendable {
   ///
   /// - Precondition: There is one value for each field.
   public mutating func revoke(_ proposition: Int, _ values: FactValues) {
-    remove(proposition, values, .removed)
+    removeFact(proposition, values, .removed)
   }
 
   /// Garbage-collects a tuple of a revocable proposition, without changing any verdict. The tuple
   /// must not be revoked or queried afterwards.
   ///
   /// - Precondition: There is one value for each field.
-  public mutating func release(_ proposition: Int, _ values: FactValues) {
-    remove(proposition, values, .released)
+  public mutating func garbageCollectFact(_ proposition: Int, _ values: FactValues) {
+    removeFact(proposition, values, .released)
   }
 
-  private mutating func remove(_ proposition: Int, _ values: FactValues, _ changeKind: ChangeKind) {
+  private mutating func removeFact(
+    _ proposition: Int, _ values: FactValues, _ changeKind: ChangeKind
+  ) {
     let list = projectionIDs[proposition]
     precondition(schema.propositions[proposition].lifetime == .revocable)
-    guard let widest = list.first, projections[widest].table.firstMatch(0, values) >= 0 else {
+    guard let widest = list.first, projections[widest].table.firstMatchingRow(0, values) >= 0 else {
       return
     }
     for projectionID in list {
-      let tuple = values.projected(projections[projectionID].fields)
+      let tuple = values.selectingColumns(projections[projectionID].fields)
       guard projections[projectionID].table.remove(tuple, all: projectionID == widest) else {
         continue
       }
@@ -217,7 +221,7 @@ public struct FactBase: Sendable {
 
   /// Records that a fact arrived for a garbage-collected slot. Properties that use the proposition
   /// become inconclusive.
-  public mutating func recordLateFact(_ proposition: Int, slot: UInt64) {
+  public mutating func recordFactForPrunedSlot(_ proposition: Int, slot: UInt64) {
     if isUsedByFormula(proposition), !lateFacts.contains(where: { $0.proposition == proposition }) {
       lateFacts.append((proposition, slot, origin.step))
     }

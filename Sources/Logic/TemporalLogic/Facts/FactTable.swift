@@ -41,14 +41,14 @@ struct FactTable: Sendable {
     indexes = [HashIndex(columns: Array(0..<width))]
   }
 
-  var memory: MonitorMemory {
+  var memory: MonitorMemoryUsage {
     let row = 8 * width + MemoryLayout<FactOrigin>.stride + 4 + 4 * indexes.count
     var (window, history) = (counts.count * row + 8 * slots.count + (order.count - head) * 16, 0)
     for index in indexes {
       window += index.heads.bytes
       history += index.tombstones.bytes
     }
-    return MonitorMemory(window: window, history: history)
+    return MonitorMemoryUsage(window: window, history: history)
   }
 
   /// Finds or creates the index on the given columns, and returns its number.
@@ -65,29 +65,29 @@ struct FactTable: Sendable {
 
   func keyColumns(of index: Int) -> [Int] { indexes[index].columns }
 
-  func row(_ row: Int32) -> FactValues {
+  func valuesOfRow(_ row: Int32) -> FactValues {
     var tuple = FactValues(count: width)
     for column in 0..<width { tuple[column] = values[Int(row) * width + column] }
     return tuple
   }
   func referenceCount(of row: Int32) -> UInt32 { counts[Int(row)] }
-  func origin(_ row: Int32) -> FactOrigin { origins[Int(row)] }
+  func originOfRow(_ row: Int32) -> FactOrigin { origins[Int(row)] }
 
   /// The newest row that matches `key` in the index, or -1.
-  func firstMatch(_ index: Int, _ key: FactValues) -> Int32 {
+  func firstMatchingRow(_ index: Int, _ key: FactValues) -> Int32 {
     var row = indexes[index].heads[key.hash] ?? -1
-    while row >= 0, !matches(row, index, key) { row = indexes[index].next[Int(row)] }
+    while row >= 0, !rowMatchesKey(row, index, key) { row = indexes[index].next[Int(row)] }
     return row
   }
 
   /// The next older row that matches `key`, or -1.
-  func nextMatch(_ index: Int, _ key: FactValues, after row: Int32) -> Int32 {
+  func nextMatchingRow(_ index: Int, _ key: FactValues, after row: Int32) -> Int32 {
     var row = indexes[index].next[Int(row)]
-    while row >= 0, !matches(row, index, key) { row = indexes[index].next[Int(row)] }
+    while row >= 0, !rowMatchesKey(row, index, key) { row = indexes[index].next[Int(row)] }
     return row
   }
 
-  private func matches(_ row: Int32, _ index: Int, _ key: FactValues) -> Bool {
+  private func rowMatchesKey(_ row: Int32, _ index: Int, _ key: FactValues) -> Bool {
     let start = Int(row) * width
     for column in indexes[index].columns.indices
     where values[start + indexes[index].columns[column]] != key[column] {
@@ -97,7 +97,7 @@ struct FactTable: Sendable {
   }
 
   /// Whether a row with this key was garbage-collected. False if the index keeps no tombstones.
-  func wasCollected(_ index: Int, _ key: FactValues) -> Bool {
+  func wasGarbageCollected(_ index: Int, _ key: FactValues) -> Bool {
     indexes[index].tombstones.contains(key.hash)
   }
 
@@ -108,7 +108,7 @@ struct FactTable: Sendable {
 
   /// Inserts a tuple or increments its reference count. Returns whether the tuple is new.
   mutating func insert(_ tuple: FactValues, slot: UInt64?, _ origin: FactOrigin) -> Bool {
-    let known = firstMatch(0, tuple)
+    let known = firstMatchingRow(0, tuple)
     if known >= 0 {
       counts[Int(known)] += 1
       return false
@@ -127,7 +127,7 @@ struct FactTable: Sendable {
       for index in indexes.indices { indexes[index].next.append(-1) }
     }
     for index in indexes.indices {
-      let key = tuple.projected(indexes[index].columns).hash
+      let key = tuple.selectingColumns(indexes[index].columns).hash
       indexes[index].next[Int(row)] = indexes[index].heads.insert(key, row) ?? -1
     }
     if let slot {
@@ -139,8 +139,8 @@ struct FactTable: Sendable {
   }
 
   /// Keeps a row at least until `slot` is garbage-collected. Returns whether this changed anything.
-  mutating func extendLifetime(_ tuple: FactValues, until slot: UInt64) -> Bool {
-    let row = firstMatch(0, tuple)
+  mutating func postponeGarbageCollection(_ tuple: FactValues, until slot: UInt64) -> Bool {
+    let row = firstMatchingRow(0, tuple)
     guard row >= 0, slots[Int(row)] < slot else { return false }
     slots[Int(row)] = slot
     order.append((slot, row))
@@ -151,7 +151,7 @@ struct FactTable: Sendable {
   ///
   /// - Returns: Whether the row was deleted.
   mutating func remove(_ tuple: FactValues, all: Bool = false) -> Bool {
-    let row = firstMatch(0, tuple)
+    let row = firstMatchingRow(0, tuple)
     guard row >= 0 else { return false }
     counts[Int(row)] -= 1
     guard all || counts[Int(row)] == 0 else { return false }
@@ -160,9 +160,9 @@ struct FactTable: Sendable {
   }
 
   private mutating func deleteRow(_ row: Int32) {
-    let tuple = self.row(row)
+    let tuple = self.valuesOfRow(row)
     for index in indexes.indices {
-      let key = tuple.projected(indexes[index].columns).hash
+      let key = tuple.selectingColumns(indexes[index].columns).hash
       let after = indexes[index].next[Int(row)]
       var link = indexes[index].heads[key] ?? -1
       if link == row {
@@ -188,7 +188,8 @@ struct FactTable: Sendable {
       // Skip stale queue entries: the row may have been freed, reused or kept for a later slot.
       guard counts[Int(row)] > 0, slots[Int(row)] <= slot else { continue }
       for index in indexes.indices where indexes[index].keepsTombstones {
-        indexes[index].tombstones.insert(self.row(row).projected(indexes[index].columns).hash)
+        indexes[index].tombstones.insert(
+          self.valuesOfRow(row).selectingColumns(indexes[index].columns).hash)
       }
       deleteRow(row)
       hasCollectedRows = true

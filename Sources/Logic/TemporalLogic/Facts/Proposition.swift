@@ -114,7 +114,7 @@ public struct FactValues: Equatable, Sendable {
   }
 
   /// The projection of the tuple onto the given columns.
-  func projected(_ columns: [Int]) -> FactValues {
+  func selectingColumns(_ columns: [Int]) -> FactValues {
     var picked = FactValues(count: columns.count)
     for index in columns.indices { picked[index] = storage[columns[index]] }
     return picked

@@ -5,7 +5,7 @@ extension Automaton {
     let note = (caption.name.isEmpty ? "" : caption.name + "\n") + "accepting: \(acceptance)"
     var lines = [
       "digraph automaton {", "  rankdir=LR", "  node [shape=circle]",
-      "  label=\(Self.dotQuoted(note))", "  start [shape=point]", "  start -> \(initial)",
+      "  label=\(Self.quotedForGraphviz(note))", "  start [shape=point]", "  start -> \(initial)",
     ]
     for state in edges.indices {
       lines.append("  \(state)")
@@ -13,16 +13,16 @@ extension Automaton {
         var label = automaton.sumOfProductsText(of: edge.label, signs: ("!", " & ", " | ", "1")) {
           Self.parenthesisedAtom(atoms[$0])
         }
-        let marks = markIndices(edge.marks).map(String.init).joined(separator: ",")
+        let marks = acceptanceSetIndices(edge.marks).map(String.init).joined(separator: ",")
         if !marks.isEmpty { label += "\n{\(marks)}" }
-        lines.append("  \(state) -> \(edge.target) [label=\(Self.dotQuoted(label))]")
+        lines.append("  \(state) -> \(edge.target) [label=\(Self.quotedForGraphviz(label))]")
       }
     }
     return (lines + ["}"]).joined(separator: "\n") + "\n"
   }
 
   /// Quotes a string for Graphviz, and escapes its line breaks.
-  private static func dotQuoted(_ text: String) -> String {
+  private static func quotedForGraphviz(_ text: String) -> String {
     quoted(text).split(separator: "\n", omittingEmptySubsequences: false).joined(separator: "\\n")
   }
 }

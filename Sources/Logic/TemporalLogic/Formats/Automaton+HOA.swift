@@ -15,7 +15,7 @@ extension Automaton {
     }
     lines.append("Acceptance: \(markCount) \(acceptance)")
     var properties = "properties: trans-labels explicit-labels trans-acc"
-    if automaton.isComplete() { properties += " complete" }
+    if automaton.hasEdgeForEveryInput() { properties += " complete" }
     if automaton.isDeterministic() { properties += " deterministic" }
     if caption.isStutterInvariant { properties += " stutter-invariant" }
     lines += [properties, "--BODY--"]
@@ -25,7 +25,7 @@ extension Automaton {
         let label = automaton.sumOfProductsText(of: edge.label, signs: ("!", "&", " | ", "t")) {
           String($0)
         }
-        let marks = markIndices(edge.marks).map(String.init).joined(separator: " ")
+        let marks = acceptanceSetIndices(edge.marks).map(String.init).joined(separator: " ")
         lines.append("[\(label)] \(edge.target)" + (marks.isEmpty ? "" : " {\(marks)}"))
       }
     }

@@ -6,7 +6,7 @@ extension Automaton {
   ///
   /// - Precondition: The automaton is a state-based Büchi automaton, or has no marks.
   /// - Source: Holzmann, *The SPIN Model Checker* (2003), chapter 6; `spin -f` of SPIN 6.5.2.
-  public func neverClaim(_ caption: Metadata = Metadata()) -> String {
+  public func spinNeverClaimText(_ caption: Metadata = Metadata()) -> String {
     precondition(
       markCount <= 1
         && edges.allSatisfy { outgoing in outgoing.allSatisfy { $0.marks == outgoing[0].marks } },
@@ -57,8 +57,8 @@ extension Automaton {
 
   /// Wraps an atom in parentheses unless it is an identifier.
   static func parenthesisedAtom(_ name: String) -> String {
-    let isName = name.utf8.allSatisfy { Lexer.isLetter($0) || Lexer.isDigit($0) }
-    return isName ? name : "(\(name))"
+    let isValidName = name.utf8.allSatisfy { Lexer.isLetter($0) || Lexer.isDigit($0) }
+    return isValidName ? name : "(\(name))"
   }
 
   /// Escapes text for use in a Promela comment.

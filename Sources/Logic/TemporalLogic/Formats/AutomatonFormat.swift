@@ -26,7 +26,7 @@ extension Automaton {
   }
 
   /// Whether every state has an edge for every letter.
-  public mutating func isComplete() -> Bool {
+  public mutating func hasEdgeForEveryInput() -> Bool {
     for outgoing in edges {
       var seen = BDD.never
       for edge in outgoing { seen = diagrams.or(seen, edge.label) }
@@ -45,13 +45,13 @@ extension Automaton {
     name: (Int) -> String
   ) -> String {
     if label == .always { return signs.always }
-    return (diagrams.irredundantCover(label) ?? []).map { product in
+    return (diagrams.irredundantSumOfProducts(label) ?? []).map { product in
       product.map { ($0.isTrue ? "" : signs.not) + name($0.variable) }.joined(separator: signs.and)
     }.joined(separator: signs.or)
   }
 
   /// The indices of the bits set in `marks`.
-  func markIndices(_ marks: UInt64) -> [Int] {
+  func acceptanceSetIndices(_ marks: UInt64) -> [Int] {
     (0..<markCount).filter { marks >> UInt64($0) & 1 == 1 }
   }
 

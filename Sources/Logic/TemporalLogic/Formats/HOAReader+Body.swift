@@ -1,7 +1,7 @@
 extension HOAReader {
   mutating func parseBody() throws(ParseError) {
     while token.kind == .header("State") {
-      advance()
+      advanceToken()
       try parseState()
     }
     if token.kind == .abort { throw unsupportedError("the automaton was not finished") }
@@ -29,8 +29,8 @@ extension HOAReader {
     let state = try parseStateNumber()
     if isDeclared[state] { throw malformedError("the state \(state) appears twice", at: location) }
     isDeclared[state] = true
-    if case .text = token.kind { advance() }
-    let own = try parseMarks()
+    if case .text = token.kind { advanceToken() }
+    let own = try parseAcceptanceSets()
     if own != 0 { usage.stateMarks = true }
     if shared != nil { usage.stateLabels = true }
     var unlabelled = 0
@@ -46,12 +46,12 @@ extension HOAReader {
       }
       if label == nil, shared == nil { unlabelled += 1 }
       let target = try parseStateNumber()
-      try rejectAlternation()
+      try rejectAlternatingAutomaton()
       edgeCount += 1
       if edgeCount > Self.maxEdges {
         throw tooLargeError("there are more than \(Self.maxEdges) edges")
       }
-      let marks = try parseMarks()
+      let marks = try parseAcceptanceSets()
       if marks != 0 { usage.edgeMarks = true }
       if label != nil { usage.edgeLabels = true }
       edges[state].append(.init(label ?? shared ?? .always, own | marks, to: target))
@@ -77,22 +77,22 @@ extension HOAReader {
     for letter in edges[state].indices {
       var label = BDD.always
       for number in (0..<count).reversed() {
-        label = diagrams.and(diagrams.literal(number, letter >> number & 1 == 1), label)
+        label = diagrams.and(diagrams.makeLiteral(number, letter >> number & 1 == 1), label)
       }
       edges[state][letter].label = label
     }
   }
 
   private mutating func parseBracketedLabel() throws(ParseError) -> BDD? {
-    guard consume("[") else { return nil }
+    guard consumeIfPresent("[") else { return nil }
     let label = try parseLabel(depth: 0)
     try expect("]")
     return label
   }
 
   /// Parses an optional list of acceptance sets, such as `{0 1}`.
-  private mutating func parseMarks() throws(ParseError) -> UInt64 {
-    guard consume("{") else { return 0 }
+  private mutating func parseAcceptanceSets() throws(ParseError) -> UInt64 {
+    guard consumeIfPresent("{") else { return 0 }
     var marks: UInt64 = 0
     let sets = markOfSet ?? []
     while case .number = token.kind {
@@ -102,7 +102,7 @@ extension HOAReader {
     return marks
   }
 
-  mutating func rejectAlternation() throws(ParseError) {
+  mutating func rejectAlternatingAutomaton() throws(ParseError) {
     if token.kind == .sign(UInt8(ascii: "&")) {
       throw unsupportedError("alternating automata are not supported")
     }

@@ -2,7 +2,7 @@
 /// would misread an automaton that contradicts them.
 extension HOAReader {
   /// The kinds of labels and acceptance marks that the body uses.
-  struct BodyFeatures {
+  struct SyntaxUsedInBody {
     var (stateLabels, edgeLabels, implicitLabels) = (false, false, false)
     var (stateMarks, edgeMarks) = (false, false)
   }
@@ -22,7 +22,7 @@ extension HOAReader {
     try checkProperty("state-acc", !usage.edgeMarks)
     try checkProperty("trans-acc", !usage.stateMarks)
     try checkProperty("deterministic", starts <= 1 && automaton.isDeterministic())
-    try checkProperty("complete", starts == 0 || automaton.isComplete())
+    try checkProperty("complete", starts == 0 || automaton.hasEdgeForEveryInput())
   }
 
   /// - Parameter sets: The mark bit of each acceptance set; 0 if the condition does not use the

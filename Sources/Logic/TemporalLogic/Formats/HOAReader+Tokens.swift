@@ -2,15 +2,15 @@ import Determinism
 import Diagnostics
 
 extension HOAReader {
-  mutating func advance() { token = lexer.next() }
+  mutating func advanceToken() { token = lexer.next() }
 
   mutating func expect(_ sign: Unicode.Scalar) throws(ParseError) {
-    guard consume(sign) else { throw unexpectedTokenError("'\(sign)'") }
+    guard consumeIfPresent(sign) else { throw unexpectedTokenError("'\(sign)'") }
   }
 
-  mutating func consume(_ sign: Unicode.Scalar) -> Bool {
+  mutating func consumeIfPresent(_ sign: Unicode.Scalar) -> Bool {
     guard token.kind == .sign(UInt8(ascii: sign)) else { return false }
-    advance()
+    advanceToken()
     return true
   }
 
@@ -20,7 +20,7 @@ extension HOAReader {
       let allowed = limit > 0 ? "but at most \(limit - 1)" : "as there is none"
       throw malformedError("\(what) cannot be \(tokenText), \(allowed)", at: token.range)
     }
-    advance()
+    advanceToken()
     return value
   }
 
@@ -32,42 +32,43 @@ extension HOAReader {
     repeat {
       var product = BDD.always
       repeat {
-        product = diagrams.and(product, try parseFactor(depth: depth))
-      } while consume("&")
+        product = diagrams.and(product, try parseBooleanOperand(depth: depth))
+      } while consumeIfPresent("&")
       sum = diagrams.or(sum, product)
       if diagrams.isExhausted { throw labelsTooLargeError() }
-    } while consume("|")
+    } while consumeIfPresent("|")
     return sum
   }
 
-  private mutating func parseFactor(depth: Int) throws(ParseError) -> BDD {
+  private mutating func parseBooleanOperand(depth: Int) throws(ParseError) -> BDD {
     var isNegated = false
-    while consume("!") { isNegated.toggle() }
+    while consumeIfPresent("!") { isNegated.toggle() }
     var value: BDD
     switch token.kind {
     case .word("t"), .word("f"):
       value = token.kind == .word("t") ? .always : .never
-      advance()
+      advanceToken()
     case .number(let number):
       if let atoms {
-        value = diagrams.literal(try self.parseNumber("a proposition", below: atoms.count))
+        value = diagrams.makeLiteral(try self.parseNumber("a proposition", below: atoms.count))
       } else {
         if number >= highestUncheckedAtom?.number ?? 0 {
           highestUncheckedAtom = (number, token.range)
         }
-        value = diagrams.literal(try self.parseNumber("a proposition", below: Automaton.maxAtoms))
+        value = diagrams.makeLiteral(
+          try self.parseNumber("a proposition", below: Automaton.maxAtoms))
       }
     case .alias(let name):
       guard let known = aliases[name] else {
         throw malformedError("there is no alias '@\(name)'", at: token.range)
       }
       value = known
-      advance()
+      advanceToken()
     case .sign(UInt8(ascii: "(")):
       guard depth < Self.maxParenthesisDepth else {
         throw tooLargeError("parentheses are nested more than \(Self.maxParenthesisDepth) deep")
       }
-      advance()
+      advanceToken()
       value = try parseLabel(depth: depth + 1)
       try expect(")")
     default: throw unexpectedTokenError("a proposition's number, 't', 'f', '!', '@' or '('")

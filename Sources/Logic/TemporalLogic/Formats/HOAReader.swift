@@ -38,7 +38,7 @@ public struct HOAReader {
   var headers: [String] = []
   var declaredProperties: [HOAToken] = []
   var acceptanceName: [HOAToken] = []
-  var usage = BodyFeatures()
+  var usage = SyntaxUsedInBody()
 
   private init(_ text: SourceText) {
     self.text = text
@@ -67,11 +67,11 @@ public struct HOAReader {
 
   private mutating func parseAutomaton() throws(ParseError) -> Automaton {
     guard token.kind == .header("HOA") else { throw unexpectedTokenError("'HOA: v1'") }
-    advance()
+    advanceToken()
     guard token.kind == .word("v1") else {
       throw unsupportedError("only version 1 of the format is read", hint: "HOA: v1")
     }
-    advance()
+    advanceToken()
     while token.kind != .body { try parseHeaderItem() }
     guard let markOfSet else { throw unexpectedTokenError("'Acceptance:' before the body") }
     let names = atoms ?? []
@@ -80,11 +80,11 @@ public struct HOAReader {
         "there is no proposition \(highestUncheckedAtom.number)", at: highestUncheckedAtom.range)
     }
     atoms = names
-    advance()
+    advanceToken()
     try parseBody()
     guard token.kind == .end else { throw unexpectedTokenError("'State:' or '--END--'") }
     let end = token.range
-    advance()
+    advanceToken()
     guard token.kind == .endOfInput else {
       throw unsupportedError("only one automaton is read from a text")
     }
@@ -135,7 +135,7 @@ public struct HOAReader {
       if headers.contains(name) { throw malformedError("'\(name):' appears twice", at: location) }
       headers.append(name)
     }
-    advance()
+    advanceToken()
     switch name {
     case "properties": declaredProperties += parseHeaderValues()
     case "acc-name": acceptanceName = parseHeaderValues()
@@ -146,7 +146,7 @@ public struct HOAReader {
     case "Start":
       let range = token.range
       starts.append((try parseNumber("a state", below: Self.maxStates), range))
-      try rejectAlternation()
+      try rejectAlternatingAutomaton()
     case "AP": try parsePropositions(location)
     case "Alias":
       guard case .alias(let alias) = token.kind else {
@@ -158,7 +158,7 @@ public struct HOAReader {
       if aliases.count == Self.maxAliases {
         throw tooLargeError("there are more than \(Self.maxAliases) aliases")
       }
-      advance()
+      advanceToken()
       aliases[alias] = try parseLabel(depth: 0)
     case "Acceptance":
       try parseAcceptance()
@@ -179,7 +179,7 @@ public struct HOAReader {
       case .word, .number, .text: values.append(token)
       default: return values
       }
-      advance()
+      advanceToken()
     }
   }
 
@@ -194,7 +194,7 @@ public struct HOAReader {
         throw malformedError("two propositions are called '\(name)'", at: token.range)
       }
       names.append(name)
-      advance()
+      advanceToken()
     }
     if token.kind == .unknown { throw unexpectedTokenError("a name in quotes") }
     if names.count != count {
@@ -206,7 +206,7 @@ public struct HOAReader {
   private mutating func parseAcceptance() throws(ParseError) {
     let count = try parseNumber("the number of acceptance sets", below: 65)
     var isRequired = [Bool](repeating: false, count: count)
-    try parseInfConjunction(&isRequired, depth: 0)
+    try parseBuchiAcceptance(&isRequired, depth: 0)
     if token.kind == .sign(UInt8(ascii: "|")) { throw unsupportedAcceptanceError() }
     var next: UInt64 = 1
     markOfSet = isRequired.map { isRequired in
@@ -215,7 +215,7 @@ public struct HOAReader {
     }
   }
 
-  private mutating func parseInfConjunction(_ isRequired: inout [Bool], depth: Int)
+  private mutating func parseBuchiAcceptance(_ isRequired: inout [Bool], depth: Int)
     throws(ParseError)
   {
     if depth > Self.maxParenthesisDepth {
@@ -223,22 +223,22 @@ public struct HOAReader {
     }
     while true {
       switch token.kind {
-      case .word("t"): advance()
+      case .word("t"): advanceToken()
       case .word("Inf"):
-        advance()
+        advanceToken()
         try expect("(")
         if token.kind == .sign(UInt8(ascii: "!")) { throw unsupportedAcceptanceError() }
         isRequired[try parseNumber("an acceptance set", below: isRequired.count)] = true
         try expect(")")
       case .sign(UInt8(ascii: "(")):
-        advance()
-        try parseInfConjunction(&isRequired, depth: depth + 1)
+        advanceToken()
+        try parseBuchiAcceptance(&isRequired, depth: depth + 1)
         if token.kind == .sign(UInt8(ascii: "|")) { throw unsupportedAcceptanceError() }
         try expect(")")
       case .word("Fin"), .word("f"): throw unsupportedAcceptanceError()
       default: throw unexpectedTokenError("'t' or 'Inf('")
       }
-      guard consume("&") else { return }
+      guard consumeIfPresent("&") else { return }
     }
   }
 

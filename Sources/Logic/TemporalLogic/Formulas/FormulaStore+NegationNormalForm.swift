@@ -39,14 +39,14 @@ extension FormulaStore {
     case .next, .strongNext, .weakNext:
       return (makeSimplified(.next, yes), makeSimplified(.next, no))
     case .eventually, .always, .until, .release, .weakUntil, .strongRelease:
-      return (makeSimplified(op, yes), makeSimplified(Self.dual(op), no))
+      return (makeSimplified(op, yes), makeSimplified(Self.dualOperator(op), no))
     case .previous, .weakPrevious, .once, .historically, .since, .triggered:
       preconditionFailure("past operators are replaced first")
     }
   }
 
   /// The dual of a future operator under negation, as in `!F p = G !p`.
-  static func dual(_ op: Operator) -> Operator {
+  static func dualOperator(_ op: Operator) -> Operator {
     switch op {
     case .eventually: .always
     case .always: .eventually

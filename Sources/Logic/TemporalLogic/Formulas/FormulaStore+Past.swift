@@ -15,7 +15,7 @@ extension FormulaStore {
       guard op.isPast else { return store.make(op, parts) }
       let name = "\u{0}\(histories.count)"
       histories.append(name)
-      let history = store.atom(name)
+      let history = store.makeAtom(name)
       // `now` is the operator's current value; `kept` is the history variable's next value.
       let (now, kept) = store.expandPastOperator(op, parts, history)
       let first = op.holdsOnEmptyWord ? history : store.make(.not, history)

@@ -25,7 +25,9 @@ extension FormulaStore {
   }
 
   /// Replaces each occurrence of `part` by `other`, and folds constants.
-  mutating func replacing(_ part: FormulaID, in root: FormulaID, by other: FormulaID) -> FormulaID {
+  mutating func replacingSubformula(_ part: FormulaID, in root: FormulaID, by other: FormulaID)
+    -> FormulaID
+  {
     let parts = subformulas(of: root)
     if parts.first(where: { $0 >= part }) != part { return root }
     var result = [FormulaID](repeating: root, count: Int(root.index) + 1)

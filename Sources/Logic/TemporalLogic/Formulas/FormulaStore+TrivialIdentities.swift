@@ -8,8 +8,8 @@ extension FormulaStore {
     switch op {
     case .true: return Self.true
     case .false: return Self.false
-    case .and, .or: return makeFlattened(op, parts)
-    case .not: return negation(parts[0])
+    case .and, .or: return makeFlattenedAndOr(op, parts)
+    case .not: return makeNegation(parts[0])
     case .xor, .implies, .iff: return makeBinaryBoolean(op, parts[0], parts[1])
     case .until, .weakUntil, .release, .strongRelease, .since, .triggered:
       return makeBinaryTemporal(op, parts[0], parts[1])
@@ -19,7 +19,7 @@ extension FormulaStore {
     }
   }
 
-  private mutating func negation(_ part: FormulaID) -> FormulaID {
+  private mutating func makeNegation(_ part: FormulaID) -> FormulaID {
     switch topOperator(part) {
     case .true: Self.false
     case .false: Self.true
@@ -49,15 +49,15 @@ extension FormulaStore {
     switch (op, left, right) {
     case (.implies, Self.true, _): return right
     case (.implies, Self.false, _), (.implies, _, Self.true): return Self.true
-    case (.implies, _, Self.false): return negation(left)
+    case (.implies, _, Self.false): return makeNegation(left)
     case (.iff, Self.true, _), (.xor, Self.false, _): return right
     case (.iff, _, Self.true), (.xor, _, Self.false): return left
-    case (.iff, Self.false, _), (.xor, Self.true, _): return negation(right)
-    case (.iff, _, Self.false), (.xor, _, Self.true): return negation(left)
+    case (.iff, Self.false, _), (.xor, Self.true, _): return makeNegation(right)
+    case (.iff, _, Self.false), (.xor, _, Self.true): return makeNegation(left)
     default: break
     }
     if op == .implies { return make(op, left, right) }
-    return precedes(right, left) ? make(op, right, left) : make(op, left, right)
+    return sortsBefore(right, left) ? make(op, right, left) : make(op, left, right)
   }
 
   private mutating func makeBinaryTemporal(
@@ -81,7 +81,7 @@ extension FormulaStore {
     return make(op, left, right)
   }
 
-  private mutating func makeFlattened(_ op: Operator, _ parts: [FormulaID]) -> FormulaID {
+  private mutating func makeFlattenedAndOr(_ op: Operator, _ parts: [FormulaID]) -> FormulaID {
     let (unit, zero) = op == .and ? (Self.true, Self.false) : (Self.false, Self.true)
     var flat: [FormulaID] = []
     for part in parts {
@@ -89,7 +89,7 @@ extension FormulaStore {
       if part == unit { continue }
       if topOperator(part) == op { flat += operands(part) } else { flat.append(part) }
     }
-    flat.sort { precedes($0, $1) }
+    flat.sort { sortsBefore($0, $1) }
     var unique: [FormulaID] = []
     for part in flat where unique.last != part { unique.append(part) }
     switch unique.count {
@@ -101,7 +101,7 @@ extension FormulaStore {
 
   /// The canonical operand order: constants, literals by name, other Boolean formulas, temporal
   /// formulas. Creation order breaks ties.
-  private func precedes(_ left: FormulaID, _ right: FormulaID) -> Bool {
+  private func sortsBefore(_ left: FormulaID, _ right: FormulaID) -> Bool {
     if left == right { return false }
     let ranks = (sortRank(left), sortRank(right))
     if ranks.0 != ranks.1 { return ranks.0 < ranks.1 }
@@ -117,7 +117,7 @@ extension FormulaStore {
   }
 
   private func sortRank(_ id: FormulaID) -> Int {
-    if !isBoolean(id) { return 3 }
+    if !isPropositional(id) { return 3 }
     if id == Self.true || id == Self.false { return 0 }
     return atomIndexOfLiteral(id) != nil ? 1 : 2
   }

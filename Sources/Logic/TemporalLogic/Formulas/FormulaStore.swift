@@ -38,8 +38,8 @@ public struct FormulaStore: Sendable {
 
   /// Creates a store that contains only `false` and `true`.
   public init() {
-    _ = intern(.false, [])
-    _ = intern(.true, [])
+    _ = findOrAddFormula(.false, [])
+    _ = findOrAddFormula(.true, [])
   }
 
   public static let `false` = FormulaID(0)
@@ -48,7 +48,7 @@ public struct FormulaStore: Sendable {
   public func topOperator(_ id: FormulaID) -> Operator { nodes[Int(id.index)].op }
 
   /// Whether the formula has no temporal operator.
-  public func isBoolean(_ id: FormulaID) -> Bool { nodes[Int(id.index)].isBoolean }
+  public func isPropositional(_ id: FormulaID) -> Bool { nodes[Int(id.index)].isBoolean }
 
   public func operands(_ id: FormulaID) -> ArraySlice<FormulaID> {
     let node = nodes[Int(id.index)]
@@ -72,7 +72,7 @@ public struct FormulaStore: Sendable {
   }
 
   /// Finds or creates the atomic proposition with this name.
-  public mutating func atom(_ name: String) -> FormulaID {
+  public mutating func makeAtom(_ name: String) -> FormulaID {
     if let known = formulaOfAtom[name] { return known }
     let id = FormulaID(nodes.count)
     nodes.append(
@@ -94,7 +94,7 @@ public struct FormulaStore: Sendable {
     case .and, .or: precondition(parts.count >= 2)
     default: precondition(parts.count == op.arity)
     }
-    return intern(op, parts)
+    return findOrAddFormula(op, parts)
   }
 
   public mutating func make(_ op: Operator, _ part: FormulaID) -> FormulaID { make(op, [part]) }
@@ -103,10 +103,10 @@ public struct FormulaStore: Sendable {
     _ op: Operator, _ left: FormulaID, _ right: FormulaID
   ) -> FormulaID { make(op, [left, right]) }
 
-  private mutating func intern(_ op: Operator, _ parts: [FormulaID]) -> FormulaID {
+  private mutating func findOrAddFormula(_ op: Operator, _ parts: [FormulaID]) -> FormulaID {
     var accumulator = FingerprintAccumulator()
-    accumulator.absorb(UInt64(op.rawValue))
-    for part in parts { accumulator.absorb(UInt64(part.index)) }
+    accumulator.combine(UInt64(op.rawValue))
+    for part in parts { accumulator.combine(UInt64(part.index)) }
     let hash = accumulator.value.low
     let head = chainHeads[hash] ?? -1
     var offset = head
@@ -119,7 +119,7 @@ public struct FormulaStore: Sendable {
     nodes.append(
       Node(
         op: op, atom: -1, first: Int32(operands.count), count: Int32(parts.count),
-        isBoolean: op.isBoolean && parts.allSatisfy { isBoolean($0) }))
+        isBoolean: op.isBoolean && parts.allSatisfy { isPropositional($0) }))
     operands += parts
     nextInChain.append(head)
     chainHeads.insert(hash, id.index)
@@ -146,7 +146,7 @@ public struct FormulaStore: Sendable {
   }
 
   /// The nesting depth of operators. A chain of `and`, or of `or`, counts as one level.
-  public func depth(of root: FormulaID) -> Int {
+  public func nestingDepth(of root: FormulaID) -> Int {
     var depths = [Int](repeating: 0, count: Int(root.index) + 1)
     for part in subformulas(of: root) {
       let op = topOperator(part)

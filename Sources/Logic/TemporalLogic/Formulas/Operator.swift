@@ -10,7 +10,7 @@ public enum Operator: UInt8, CaseIterable, Sendable {
   /// The Boolean connectives. `and` and `or` take two or more operands.
   case not, and, or, xor, implies, iff
   /// `X`, `X[!]` and `X[?]`. At the end of a finite word, `strongNext` is false, `weakNext` is
-  /// true, and ``WordEvaluator/NextSemantics`` decides `next`.
+  /// true, and ``WordEvaluator/NextOperatorSemantics`` decides `next`.
   case next, strongNext, weakNext
   /// `F` and `G`. Both include the current position.
   case eventually, always

@@ -11,39 +11,43 @@ extension Simplifier {
       isDual ? (.always, .eventually) : (.eventually, .always)
     let (yes, no) =
       isDual ? (FormulaStore.false, FormulaStore.true) : (FormulaStore.true, FormulaStore.false)
-    if !isWeak, left == yes { return make(eventually, right) }
-    if isWeak, right == no { return make(always, left) }
+    if !isWeak, left == yes { return makeFormula(eventually, right) }
+    if isWeak, right == no { return makeFormula(always, left) }
     let (first, other) = (syntacticClasses(left), syntacticClasses(right))
     let isUniversal = isDual ? first.isEventual : first.isUniversal
     let isEventual = isDual ? other.isUniversal : other.isEventual
     let isCovered = isDual ? areContradictory(left, right) : areComplementary(left, right)
     if isWeak {
-      if isUniversal { return make(or, left, right) }
-      if isEventual { return make(or, make(always, left), right) }
-      if impliesInDirection(left, right, isDual) { return right }
+      if isUniversal { return makeFormula(or, left, right) }
+      if isEventual { return makeFormula(or, makeFormula(always, left), right) }
+      if impliesOrConverseIfDual(left, right, isDual) { return right }
       if isCovered { return yes }
-      if topOperator(right) == op, impliesInDirection(left, store.leftOperand(right), isDual) {
+      if topOperator(right) == op, impliesOrConverseIfDual(left, store.leftOperand(right), isDual) {
         return right
       }
     } else {
-      if isEventual || impliesInDirection(left, right, isDual) { return right }
-      if isCovered { return make(eventually, right) }
-      if isUniversal { return make(or, right, make(and, left, make(eventually, right))) }
+      if isEventual || impliesOrConverseIfDual(left, right, isDual) { return right }
+      if isCovered { return makeFormula(eventually, right) }
+      if isUniversal {
+        return makeFormula(or, right, makeFormula(and, left, makeFormula(eventually, right)))
+      }
       if topOperator(right) == op
         || topOperator(right) == (isDual ? .strongRelease : .weakUntil),
-        impliesInDirection(left, store.leftOperand(right), isDual)
+        impliesOrConverseIfDual(left, store.leftOperand(right), isDual)
       {
         return right
       }
     }
     if topOperator(left) == .next, topOperator(right) == .next {
-      return make(.next, make(op, store.leftOperand(left), store.leftOperand(right)))
+      return makeFormula(.next, makeFormula(op, store.leftOperand(left), store.leftOperand(right)))
     }
-    return make(op, left, right)
+    return makeFormula(op, left, right)
   }
 
   /// Whether `left` implies `right`, or the converse if `isDual`.
-  private mutating func impliesInDirection(_ left: FormulaID, _ right: FormulaID, _ isDual: Bool)
+  private mutating func impliesOrConverseIfDual(
+    _ left: FormulaID, _ right: FormulaID, _ isDual: Bool
+  )
     -> Bool
   {
     isDual ? implies(right, left) : implies(left, right)
@@ -52,7 +56,7 @@ extension Simplifier {
   // MARK: And, or
 
   /// Simplifies a conjunction. For a disjunction, swap `always` and `eventually`.
-  mutating func simplifyConnective(
+  mutating func simplifyAndOr(
     _ parts: [FormulaID], _ connective: Operator, always: Operator, eventually: Operator
   ) -> FormulaID {
     let flat = store.makeSimplified(connective, parts)
@@ -116,8 +120,8 @@ extension Simplifier {
       }
     }
     if inner.count < 2 { return operands }
-    var result = make(outer, store.makeSimplified(connective, inner))
-    if let within { result = make(within, result) }
+    var result = makeFormula(outer, store.makeSimplified(connective, inner))
+    if let within { result = makeFormula(within, result) }
     return rest + [result]
   }
 
@@ -134,7 +138,7 @@ extension Simplifier {
       }
     }
     if inner.count == 1 { return operands }
-    return rest + [make(.eventually, store.makeSimplified(.or, inner))]
+    return rest + [makeFormula(.eventually, store.makeSimplified(.or, inner))]
   }
 
   /// Replaces q inside p: by true in `q & p`, and by false in `q | p`. Applies only if q has the
@@ -147,7 +151,7 @@ extension Simplifier {
     for index in operands.indices where syntacticClasses(operands[index]).isPrefixIndependent {
       let known = operands[index]
       for other in operands.indices where other != index && operands[other] > known {
-        operands[other] = store.replacing(known, in: operands[other], by: value)
+        operands[other] = store.replacingSubformula(known, in: operands[other], by: value)
       }
     }
     return operands
@@ -162,7 +166,7 @@ extension Simplifier {
       let isAlways = topOperator(core) == .always
       let bound = isAlways ? FormulaStore.false : store.leftOperand(core)
       let absent = isAlways ? store.leftOperand(core) : store.rightOperand(core)
-      guard store.isBoolean(bound), store.isBoolean(absent) else { continue }
+      guard store.isPropositional(bound), store.isPropositional(absent) else { continue }
       for (other, candidate) in operands.enumerated() where other != index {
         let (otherDepth, goal) = stripNextOperators(candidate)
         guard depth == otherDepth, topOperator(goal) == .until || topOperator(goal) == .eventually
@@ -173,13 +177,13 @@ extension Simplifier {
         let target =
           topOperator(goal) == .until ? store.rightOperand(goal) : store.leftOperand(goal)
         let parts = topOperator(target) == .and ? Array(store.operands(target)) : [target]
-        let now = store.makeSimplified(.and, parts.filter { store.isBoolean($0) })
-        guard parts.allSatisfy({ store.isBoolean($0) || syntacticClasses($0).isEventual }),
-          free == negation(bound), now == negation(absent)
+        let now = store.makeSimplified(.and, parts.filter { store.isPropositional($0) })
+        guard parts.allSatisfy({ store.isPropositional($0) || syntacticClasses($0).isEventual }),
+          free == simplifiedNegation(bound), now == simplifiedNegation(absent)
         else { continue }
-        let end = make(.or, target, make(.and, bound, absent))
-        var merged = make(.weakUntil, make(.and, absent, free), end)
-        for _ in 0..<depth { merged = make(.next, merged) }
+        let end = makeFormula(.or, target, makeFormula(.and, bound, absent))
+        var merged = makeFormula(.weakUntil, makeFormula(.and, absent, free), end)
+        for _ in 0..<depth { merged = makeFormula(.next, merged) }
         return operands.enumerated().filter { $0.offset != index && $0.offset != other }.map(
           \.element)
           + [merged]
@@ -194,7 +198,7 @@ extension Simplifier {
     return (depth, core)
   }
 
-  private mutating func negation(_ formula: FormulaID) -> FormulaID {
+  private mutating func simplifiedNegation(_ formula: FormulaID) -> FormulaID {
     simplify(store.negationNormalForm(formula).negation)
   }
 

@@ -44,17 +44,18 @@ struct Simplifier {
 
   func topOperator(_ id: FormulaID) -> Operator { store.topOperator(id) }
 
-  mutating func make(_ op: Operator, _ parts: FormulaID...) -> FormulaID {
+  mutating func makeFormula(_ op: Operator, _ parts: FormulaID...) -> FormulaID {
     store.makeSimplified(op, parts)
   }
 
   /// Applies the operator's rewrite rules to operands that are already simplified.
   private mutating func applyRewriteRules(_ op: Operator, _ parts: [FormulaID]) -> FormulaID {
     switch op {
-    case .and: return simplifyConnective(parts, .and, always: .always, eventually: .eventually)
-    case .or: return simplifyConnective(parts, .or, always: .eventually, eventually: .always)
+    case .and: return simplifyAndOr(parts, .and, always: .always, eventually: .eventually)
+    case .or: return simplifyAndOr(parts, .or, always: .eventually, eventually: .always)
     case .next:
-      return syntacticClasses(parts[0]).isPrefixIndependent ? parts[0] : make(.next, parts[0])
+      return syntacticClasses(parts[0]).isPrefixIndependent
+        ? parts[0] : makeFormula(.next, parts[0])
     case .eventually: return simplifyEventually(parts[0])
     case .always: return simplifyAlways(parts[0])
     default: return simplifyBinaryTemporal(op, parts[0], parts[1])
@@ -64,36 +65,38 @@ struct Simplifier {
   private mutating func simplifyEventually(_ part: FormulaID) -> FormulaID {
     if syntacticClasses(part).isEventual { return part }
     switch topOperator(part) {
-    case .next: return make(.next, make(.eventually, store.leftOperand(part)))
-    case .until: return make(.eventually, store.rightOperand(part))
+    case .next: return makeFormula(.next, makeFormula(.eventually, store.leftOperand(part)))
+    case .until: return makeFormula(.eventually, store.rightOperand(part))
     case .strongRelease:
-      return make(.eventually, make(.and, store.leftOperand(part), store.rightOperand(part)))
+      return makeFormula(
+        .eventually, makeFormula(.and, store.leftOperand(part), store.rightOperand(part)))
     case .or:
-      return absorbNestedOperator(.or, .eventually, part)
+      return removeRedundantInnerFOrG(.or, .eventually, part)
     case .and:
       return hoistPrefixIndependent(.and, .eventually, part)
     case .always:
-      return simplifyRecurrenceOrPersistence(.always, .and, .eventually, .or, part)
-    default: return make(.eventually, part)
+      return simplifyGFOrFG(.always, .and, .eventually, .or, part)
+    default: return makeFormula(.eventually, part)
     }
   }
 
   private mutating func simplifyAlways(_ part: FormulaID) -> FormulaID {
     if syntacticClasses(part).isUniversal { return part }
     switch topOperator(part) {
-    case .next: return make(.next, make(.always, store.leftOperand(part)))
-    case .release: return make(.always, store.rightOperand(part))
+    case .next: return makeFormula(.next, makeFormula(.always, store.leftOperand(part)))
+    case .release: return makeFormula(.always, store.rightOperand(part))
     case .weakUntil:
-      return make(.always, make(.or, store.leftOperand(part), store.rightOperand(part)))
-    case .and: return absorbNestedOperator(.and, .always, part)
+      return makeFormula(
+        .always, makeFormula(.or, store.leftOperand(part), store.rightOperand(part)))
+    case .and: return removeRedundantInnerFOrG(.and, .always, part)
     case .or: return hoistPrefixIndependent(.or, .always, part)
-    case .eventually: return simplifyRecurrenceOrPersistence(.eventually, .or, .always, .and, part)
-    default: return make(.always, part)
+    case .eventually: return simplifyGFOrFG(.eventually, .or, .always, .and, part)
+    default: return makeFormula(.always, part)
     }
   }
 
   /// Rewrites `F (p | F q)` to `F (p | q)`, and dually for `G`.
-  private mutating func absorbNestedOperator(
+  private mutating func removeRedundantInnerFOrG(
     _ connective: Operator, _ outer: Operator, _ part: FormulaID
   ) -> FormulaID {
     var (within, hoisted): ([FormulaID], [FormulaID]) = ([], [])
@@ -104,7 +107,7 @@ struct Simplifier {
         hoisted.append(operand)
       } else if outer == .always, syntacticClasses(operand).isEventual {
         // If p is equivalent to `F p`, then `G p` is constant along a run, and can be split off.
-        hoisted.append(make(.always, operand))
+        hoisted.append(makeFormula(.always, operand))
       } else {
         within.append(operand)
       }
@@ -112,10 +115,10 @@ struct Simplifier {
     // Keep all disjuncts under one `F`: for `F (G p | G F q)` this saves a state.
     if outer == .eventually {
       let alone = store.makeSimplified(.or, within)
-      let inner = make(outer, alone)
+      let inner = makeFormula(outer, alone)
       (within, hoisted) = ([alone] + hoisted.filter { !implies($0, inner) }, [])
     }
-    let inner = make(outer, store.makeSimplified(connective, within))
+    let inner = makeFormula(outer, store.makeSimplified(connective, within))
     return store.makeSimplified(connective, hoisted + [inner])
   }
 
@@ -127,9 +130,9 @@ struct Simplifier {
     let hoisted = operands.filter { syntacticClasses($0).isPrefixIndependent }
     let within = operands.filter { !syntacticClasses($0).isPrefixIndependent }
     if hoisted.isEmpty {
-      return splitOnPrefixIndependent(connective, outer, within) ?? make(outer, part)
+      return splitOnPrefixIndependent(connective, outer, within) ?? makeFormula(outer, part)
     }
-    let inner = make(outer, store.makeSimplified(connective, within))
+    let inner = makeFormula(outer, store.makeSimplified(connective, within))
     return store.makeSimplified(connective, hoisted + [inner])
   }
 
@@ -146,9 +149,9 @@ struct Simplifier {
       var rest = operands
       rest.remove(at: index)
       let without = store.makeSimplified(other, parts.filter { !hoisted.contains($0) })
-      let whole = make(
+      let whole = makeFormula(
         outer, store.makeSimplified(connective, rest + [without]))
-      let alone = make(outer, store.makeSimplified(connective, rest))
+      let alone = makeFormula(outer, store.makeSimplified(connective, rest))
       return store.makeSimplified(
         connective, [alone, store.makeSimplified(other, hoisted + [whole])])
     }
@@ -157,7 +160,7 @@ struct Simplifier {
 
   /// Simplifies under `G F`, and dually under `F G`. `G F (p | X q)` becomes `G F (p | q)`, and `G
   /// F (p & F q)` becomes `G F p & G F q`.
-  private mutating func simplifyRecurrenceOrPersistence(
+  private mutating func simplifyGFOrFG(
     _ inner: Operator, _ sum: Operator, _ outer: Operator, _ product: Operator, _ part: FormulaID
   ) -> FormulaID {
     let core = store.leftOperand(part)
@@ -165,24 +168,27 @@ struct Simplifier {
       let operands = Array(store.operands(core)).map { operand in
         [.next, inner].contains(topOperator(operand)) ? store.leftOperand(operand) : operand
       }
-      return make(outer, make(inner, store.makeSimplified(sum, operands)))
+      return makeFormula(outer, makeFormula(inner, store.makeSimplified(sum, operands)))
     }
-    if topOperator(core) == .next { return make(outer, make(inner, store.leftOperand(core))) }
+    if topOperator(core) == .next {
+      return makeFormula(outer, makeFormula(inner, store.leftOperand(core)))
+    }
     if topOperator(core) == product {
       var (within, hoisted): ([FormulaID], [FormulaID]) = ([], [])
       for operand in Array(store.operands(core)) {
         let classes = syntacticClasses(operand)
         if inner == .eventually ? classes.isEventual : classes.isUniversal {
-          hoisted.append(make(outer, operand))
+          hoisted.append(makeFormula(outer, operand))
         } else {
           within.append(operand)
         }
       }
       if !hoisted.isEmpty {
         let rest = store.makeSimplified(product, within)
-        return store.makeSimplified(product, hoisted + [make(outer, make(inner, rest))])
+        return store.makeSimplified(
+          product, hoisted + [makeFormula(outer, makeFormula(inner, rest))])
       }
     }
-    return make(outer, part)
+    return makeFormula(outer, part)
   }
 }

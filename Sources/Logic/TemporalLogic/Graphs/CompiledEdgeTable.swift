@@ -41,9 +41,9 @@ struct CompiledEdgeTable: Sendable {
     if label == .never || label == .always { return label.index }
     let key = UInt64(UInt32(bitPattern: label.index))
     if let index = known[key] { return index }
-    let low = compileLabel(diagrams.low(label), of: diagrams, bits, &known)
-    let high = compileLabel(diagrams.high(label), of: diagrams, bits, &known)
-    guard let bit = bits[diagrams.variable(label)] else {
+    let low = compileLabel(diagrams.falseBranch(label), of: diagrams, bits, &known)
+    let high = compileLabel(diagrams.trueBranch(label), of: diagrams, bits, &known)
+    guard let bit = bits[diagrams.topVariable(label)] else {
       preconditionFailure("a label uses an unknown proposition")
     }
     let index = Int32(nodes.count)
@@ -53,12 +53,14 @@ struct CompiledEdgeTable: Sendable {
   }
 
   /// The indices of a state's outgoing edges.
-  func edges(of state: Int32) -> Range<Int> { starts[Int(state)]..<starts[Int(state) + 1] }
+  func outgoingEdgeIndices(of state: Int32) -> Range<Int> {
+    starts[Int(state)]..<starts[Int(state) + 1]
+  }
 
   subscript(index: Int) -> Edge { edges[index] }
 
   /// Whether the letter satisfies the edge's label.
-  func matches(_ edge: Edge, _ letter: UInt64) -> Bool {
+  func isEdgeEnabled(_ edge: Edge, _ letter: UInt64) -> Bool {
     var index = edge.label
     while index > 1 {
       let node = nodes[Int(index)]

@@ -17,7 +17,7 @@ public protocol FairGraph {
 
   /// Returns the propositions true while the state stutters, as a bit set; nil if it cannot
   /// stutter.
-  mutating func stutteringLetter(in state: Int) -> UInt64?
+  mutating func propositionsWhileStuttering(in state: Int) -> UInt64?
 }
 
 /// A transition of a ``FairGraph``.

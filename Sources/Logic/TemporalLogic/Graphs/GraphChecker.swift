@@ -46,14 +46,17 @@ public struct GraphChecker: Sendable {
     var search = ProductSearch(
       automaton, propositions: propositions, fairness: fairness, stuttering: stuttering,
       maxStates: maxStates)
-    switch try search.run(on: &graph) {
+    switch try search.findFairAcceptingSCC(on: &graph) {
     case .empty: return GraphCheckResult(.holds, search.counts)
     case .limit: return GraphCheckResult(.inconclusive, search.counts)
     case .found(let component):
-      var walk = try search.buildCounterexample(through: component, on: &graph).shortened()
+      var walk = try search.buildCounterexample(through: component, on: &graph)
+        .withShortestStemAndCycle()
       // Look for a shorter counterexample. Ignore deadlock errors: the verdict is already known.
       let fewest = walk.stem.count + walk.cycle.count - 2
-      if fewest >= 0, let ending = try? search.shortestStutteringRun(within: fewest, on: &graph) {
+      if fewest >= 0,
+        let ending = try? search.findStutteringCounterexample(within: fewest, on: &graph)
+      {
         walk = ending
       }
       do {

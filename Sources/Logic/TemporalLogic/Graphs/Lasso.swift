@@ -15,7 +15,7 @@ public struct Lasso: Hashable, Sendable {
   ) throws(LassoError) {
     try Self.checkSteps(of: walk, on: &graph, stuttering)
     try Self.checkFairness(of: walk.cycle, on: &graph)
-    (self.walk, word) = (walk, walk.word(graph.propositions))
+    (self.walk, word) = (walk, walk.propositionTrace(graph.propositions))
     if WordEvaluator(formula, in: store, on: word).holds { throw .formulaHolds }
   }
 
@@ -34,7 +34,7 @@ public struct Lasso: Hashable, Sendable {
       if taken.isStutter {
         let isAllowed = stuttering == .everywhere || stuttering == .inDeadlocks && steps.isEmpty
         steps.removeAll(keepingCapacity: true)
-        if isAllowed, let letter = graph.stutteringLetter(in: current) {
+        if isAllowed, let letter = graph.propositionsWhileStuttering(in: current) {
           steps.append(GraphStep(to: current, letter: letter))
         }
       }

@@ -21,7 +21,7 @@ public struct LassoPath: Hashable, Sendable {
   }
 
   /// The same infinite run, written with the shortest cycle and then the shortest stem.
-  func shortened() -> LassoPath {
+  func withShortestStemAndCycle() -> LassoPath {
     var cycle = cycle
     for period in 1..<max(1, cycle.count) where cycle.count % period == 0 {
       if (period..<cycle.count).allSatisfy({ cycle[$0] == cycle[$0 - period] }) {
@@ -44,7 +44,7 @@ public struct LassoPath: Hashable, Sendable {
   /// Returns the propositions that hold at each step of the path.
   ///
   /// - Parameter propositions: The name of each bit of ``GraphStep/letter``.
-  public func word(_ propositions: [String]) -> Word {
+  public func propositionTrace(_ propositions: [String]) -> Word {
     func truePropositions(_ step: Step) -> [String] {
       if step.step.letter == 0 { return [] }
       return propositions.indices.filter { step.step.letter >> UInt64($0) & 1 == 1 }

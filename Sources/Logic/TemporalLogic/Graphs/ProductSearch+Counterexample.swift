@@ -31,7 +31,9 @@ extension ProductSearch {
     }
 
     /// Records the parent edge of a state. Returns false if this search already visited the state.
-    mutating func visit(_ productState: Int32, from before: Int32, by number: Int32) -> Bool {
+    mutating func setParentIfUnvisited(_ productState: Int32, from before: Int32, by number: Int32)
+      -> Bool
+    {
       if seenBy[Int(productState)] == search { return false }
       (seenBy[Int(productState)], source[Int(productState)], ordinal[Int(productState)]) = (
         search, before, number
@@ -114,7 +116,7 @@ extension ProductSearch {
       head += 1
       let first = edges.count
       defer { edges.removeLast(edges.count - first) }
-      _ = try expand(productStates[Int(source)], on: &graph)
+      _ = try appendOutgoingEdges(productStates[Int(source)], on: &graph)
       for index in first..<edges.count {
         let edge = edges[index]
         guard let target = stateIDs[hashKey(edge.target)], positions[Int(target)] > floor else {
@@ -124,7 +126,7 @@ extension ProductSearch {
         if isWanted(edge, target) {
           return try reconstructPath(source, ordinal, parents, on: &graph)
         }
-        if parents.visit(target, from: source, by: ordinal) { queue.append(target) }
+        if parents.setParentIfUnvisited(target, from: source, by: ordinal) { queue.append(target) }
       }
     }
     preconditionFailure("no path to a state that the search visited")
@@ -139,7 +141,7 @@ extension ProductSearch {
     while source >= 0 {
       let first = edges.count
       let productState = productStates[Int(source)]
-      let enabled = try expand(productState, on: &graph)
+      let enabled = try appendOutgoingEdges(productState, on: &graph)
       let edge = edges[first + Int(ordinal)]
       edges.removeLast(edges.count - first)
       guard let target = stateIDs[hashKey(edge.target)] else {
@@ -161,12 +163,12 @@ extension ProductSearch {
   /// Finds the shortest fair accepting run that ends by stuttering forever.
   ///
   /// - Returns: Nil if none exists within `maxSteps` steps, or if the state limit is reached.
-  mutating func shortestStutteringRun<Graph: FairGraph>(
+  mutating func findStutteringCounterexample<Graph: FairGraph>(
     within maxSteps: Int, on graph: inout Graph
   ) throws(GraphError) -> LassoPath? {
     var queue: [Int32] = []
     for state in graph.initialStates {
-      guard let start = internState(ProductState(state: state, automaton: initial)) else {
+      guard let start = findOrAddState(ProductState(state: state, automaton: initial)) else {
         return nil
       }
       if !queue.contains(start) { queue.append(start) }
@@ -181,9 +183,9 @@ extension ProductSearch {
       head += 1
       defer { edges.removeLast(edges.count - first) }
       let productState = productStates[Int(source)]
-      let enabled = try expand(productState, on: &graph)
+      let enabled = try appendOutgoingEdges(productState, on: &graph)
       if hasStutter, enabled == 0, let stay = steps.last,
-        acceptsRepeatedLetter(stay.letter, from: productState.automaton)
+        acceptsInfiniteStuttering(stay.letter, from: productState.automaton)
       {
         let before = parents.source[Int(source)]
         let pathEdges =
@@ -194,21 +196,23 @@ extension ProductSearch {
           cycle: [LassoPath.Step(from: productState.state, stay, isStutter: true)])
       }
       for index in first..<edges.count {
-        guard let target = internState(edges[index].target) else { return nil }
+        guard let target = findOrAddState(edges[index].target) else { return nil }
         parents.grow(to: productStates.count)
-        if parents.visit(target, from: source, by: Int32(index - first)) { queue.append(target) }
+        if parents.setParentIfUnvisited(target, from: source, by: Int32(index - first)) {
+          queue.append(target)
+        }
       }
     }
     return nil
   }
 
   /// Whether the automaton, started in `state`, accepts `letter` repeated forever.
-  private func acceptsRepeatedLetter(_ letter: UInt64, from state: Int32) -> Bool {
+  private func acceptsInfiniteStuttering(_ letter: UInt64, from state: Int32) -> Bool {
     reachableStates(by: letter, from: state).contains { cycleStart in
       let round = reachableStates(by: letter, from: cycleStart).filter {
         reachableStates(by: letter, from: $0).contains(cycleStart)
       }
-      let within = round.flatMap { edges(by: letter, from: $0) }.filter {
+      let within = round.flatMap { enabledAutomatonEdges(by: letter, from: $0) }.filter {
         round.contains($0.target)
       }
       return !within.isEmpty && within.reduce(0) { $0 | $1.marks } == allMarks
@@ -219,7 +223,8 @@ extension ProductSearch {
   private func reachableStates(by letter: UInt64, from state: Int32) -> [Int32] {
     var (reached, next) = ([state], 0)
     while next < reached.count {
-      for edge in edges(by: letter, from: reached[next]) where !reached.contains(edge.target) {
+      for edge in enabledAutomatonEdges(by: letter, from: reached[next])
+      where !reached.contains(edge.target) {
         reached.append(edge.target)
       }
       next += 1
@@ -227,7 +232,11 @@ extension ProductSearch {
     return reached
   }
 
-  private func edges(by letter: UInt64, from state: Int32) -> [CompiledEdgeTable.Edge] {
-    labels.edges(of: state).map { labels[$0] }.filter { labels.matches($0, letter) }
+  private func enabledAutomatonEdges(by letter: UInt64, from state: Int32) -> [CompiledEdgeTable
+    .Edge]
+  {
+    labels.outgoingEdgeIndices(of: state).map { labels[$0] }.filter {
+      labels.isEdgeEnabled($0, letter)
+    }
   }
 }

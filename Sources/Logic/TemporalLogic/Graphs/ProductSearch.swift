@@ -117,7 +117,7 @@ struct ProductSearch: Sendable {
   }
 
   /// Finds or assigns the ID of a product state; nil at the state limit.
-  mutating func internState(_ productState: ProductState) -> Int32? {
+  mutating func findOrAddState(_ productState: ProductState) -> Int32? {
     let key = hashKey(productState)
     if let known = stateIDs[key] { return known }
     if productStates.count >= maxStates { return nil }
@@ -129,14 +129,14 @@ struct ProductSearch: Sendable {
   }
 
   /// Appends the state's outgoing edges to `edges`, and returns the fair actions enabled in it.
-  mutating func expand<Graph: FairGraph>(
+  mutating func appendOutgoingEdges<Graph: FairGraph>(
     _ productState: ProductState, on graph: inout Graph
   ) throws(GraphError) -> UInt64 {
     steps.removeAll(keepingCapacity: true)
     graph.appendSteps(of: productState.state, to: &steps)
     hasStutter = false
     if stuttering == .everywhere || stuttering == .inDeadlocks && steps.isEmpty,
-      let letter = graph.stutteringLetter(in: productState.state)
+      let letter = graph.propositionsWhileStuttering(in: productState.state)
     {
       steps.append(GraphStep(to: productState.state, letter: letter))
       hasStutter = true
@@ -144,14 +144,14 @@ struct ProductSearch: Sendable {
     if steps.isEmpty { throw .deadlock(state: productState.state) }
     let enabled = graph.enabledActions(in: productState.state)
     let disabled = weak & ~enabled
-    let outgoing = labels.edges(of: productState.automaton)
+    let outgoing = labels.outgoingEdgeIndices(of: productState.automaton)
     for number in steps.indices {
       let step = steps[number]
       precondition(
         step.taken & ~enabled == 0, "a step of state \(productState.state) takes a disabled action")
       for index in outgoing {
         let edge = labels[index]
-        guard labels.matches(edge, step.letter) else { continue }
+        guard labels.isEdgeEnabled(edge, step.letter) else { continue }
         edges.append(
           Edge(
             target: ProductState(state: step.target, automaton: edge.target), step: Int32(number),
@@ -164,9 +164,11 @@ struct ProductSearch: Sendable {
   // MARK: The search
 
   /// Searches from all initial states, and stops at the first fair accepting SCC.
-  mutating func run<Graph: FairGraph>(on graph: inout Graph) throws(GraphError) -> SearchResult {
+  mutating func findFairAcceptingSCC<Graph: FairGraph>(on graph: inout Graph) throws(GraphError)
+    -> SearchResult
+  {
     for state in graph.initialStates {
-      guard let number = internState(ProductState(state: state, automaton: initial)) else {
+      guard let number = findOrAddState(ProductState(state: state, automaton: initial)) else {
         return .limit
       }
       if positions[Int(number)] != 0 { continue }
@@ -199,11 +201,11 @@ struct ProductSearch: Sendable {
       let edge = edges[frame.next]
       frames[frames.count - 1].next += 1
       if decompositions.isEmpty { counts.transitions += 1 } else { counts.repeated += 1 }
-      guard let target = internState(edge.target) else { return .limit }
+      guard let target = findOrAddState(edge.target) else { return .limit }
       let position = Int(positions[Int(target)])
       if position == 0 {
         try pushState(target, entry: (edge.marks, edge.fair), on: &graph)
-      } else if position > 0, let found = mergeComponents(edge, at: position - 1) {
+      } else if position > 0, let found = mergeSCCsOnCycle(edge, at: position - 1) {
         return .found(found)
       }
     }
@@ -215,7 +217,7 @@ struct ProductSearch: Sendable {
   ) throws(GraphError) {
     if decompositions.isEmpty { counts.states += 1 }
     let first = edges.count
-    let enabled = try expand(productStates[Int(number)], on: &graph)
+    let enabled = try appendOutgoingEdges(productStates[Int(number)], on: &graph)
     frames.append(StackFrame(productState: number, first: first, next: first))
     components.append(PartialSCC(first: live.count, enabled: enabled, entry: entry))
     live.append(number)
@@ -225,7 +227,7 @@ struct ProductSearch: Sendable {
   /// Merges the SCCs on the cycle that `edge` closes.
   ///
   /// - Returns: The merged SCC if it contains a fair accepting cycle.
-  private mutating func mergeComponents(_ edge: Edge, at position: Int) -> PartialSCC? {
+  private mutating func mergeSCCsOnCycle(_ edge: Edge, at position: Int) -> PartialSCC? {
     var (marks, fair, enabled) = (edge.marks, edge.fair, UInt64(0))
     while let last = components.last, last.first > position {
       marks |= last.marks | last.entry.marks

@@ -56,7 +56,7 @@ struct FormulaProgression {
         partOfVariable.append(part)
       }
     }
-    initial.rest = diagrams.literal(partOfVariable.count)
+    initial.rest = diagrams.makeLiteral(partOfVariable.count)
   }
 
   /// Returns the state after one step. `holds` gives the truth value of a named proposition.
@@ -70,7 +70,7 @@ struct FormulaProgression {
       let before =
         memoryIndex[index] >= 0
         ? substituteVariables(state.memory[memoryIndex[index]], values) : .never
-      now[index] = expandOneStep(part, holds, before, now)
+      now[index] = unrollSubformulaOneStep(part, holds, before, now)
       // `X` and `Y` carry over their operand's value. Other operators carry over their own.
       let kept = now[
         Int((store.topOperator(part).isNextOrPrevious ? store.leftOperand(part) : part).index)]
@@ -83,8 +83,8 @@ struct FormulaProgression {
   }
 
   /// Whether the formula holds if the word ends here. `X` is false at the end.
-  func holdsAtEnd(_ state: State) -> Bool {
-    diagrams.isTrue(state.rest) { variable in
+  func holdsIfTraceEndsHere(_ state: State) -> Bool {
+    diagrams.evaluate(state.rest) { variable in
       variable < partOfVariable.count
         ? store.topOperator(partOfVariable[variable]).holdsOnEmptyWord
         : store.holdsOnEmptyWord(parts[parts.count - 1])
@@ -92,7 +92,7 @@ struct FormulaProgression {
   }
 
   /// Returns the condition on the remaining steps under which a subformula holds now.
-  private mutating func expandOneStep(
+  private mutating func unrollSubformulaOneStep(
     _ part: FormulaID, _ holds: (String) -> Bool, _ before: BDD, _ now: [BDD]
   ) -> BDD {
     let op = store.topOperator(part)
@@ -107,11 +107,11 @@ struct FormulaProgression {
     case .xor: return diagrams.xor(operands[0], operands[1])
     case .iff: return diagrams.not(diagrams.xor(operands[0], operands[1]))
     case .implies: return diagrams.not(diagrams.andNot(operands[0], operands[1]))
-    case .next, .strongNext, .weakNext: return diagrams.literal(variable[Int(part.index)])
+    case .next, .strongNext, .weakNext: return diagrams.makeLiteral(variable[Int(part.index)])
     case .previous, .weakPrevious: return before
     default: break
     }
-    let beyond = op.isPast ? before : diagrams.literal(variable[Int(part.index)])
+    let beyond = op.isPast ? before : diagrams.makeLiteral(variable[Int(part.index)])
     let (lhs, rhs) = (operands[0], operands[operands.count - 1])
     switch op {
     case .eventually, .once: return diagrams.or(lhs, beyond)
@@ -125,9 +125,9 @@ struct FormulaProgression {
   private mutating func substituteVariables(_ function: BDD, _ values: [BDD]) -> BDD {
     if function == .always || function == .never { return function }
     if let known = memo[function.key] { return known }
-    let value = values[diagrams.variable(function)]
-    let low = substituteVariables(diagrams.low(function), values)
-    let high = substituteVariables(diagrams.high(function), values)
+    let value = values[diagrams.topVariable(function)]
+    let low = substituteVariables(diagrams.falseBranch(function), values)
+    let high = substituteVariables(diagrams.trueBranch(function), values)
     let result = diagrams.or(diagrams.and(value, high), diagrams.andNot(low, value))
     memo.insert(function.key, result)
     return result

@@ -6,22 +6,22 @@ struct MonitorBuilder {
   /// for the formula and its negation.
   private struct MonitorState {
     var progressed: FormulaProgression.State
-    var states: PrefixAutomata.StateSets
+    var states: FormulaAndNegationAutomata.StateSets
 
     var key: Fingerprint128 {
       var accumulator = FingerprintAccumulator()
-      accumulator.absorb(UInt64(UInt32(bitPattern: progressed.rest.index)))
-      for kept in progressed.memory { accumulator.absorb(UInt64(kept.index)) }
+      accumulator.combine(UInt64(UInt32(bitPattern: progressed.rest.index)))
+      for kept in progressed.memory { accumulator.combine(UInt64(kept.index)) }
       for set in [states.holding, states.failing] {
-        accumulator.absorb(UInt64(set.count))
-        for state in set { accumulator.absorb(UInt64(state)) }
+        accumulator.combine(UInt64(set.count))
+        for state in set { accumulator.combine(UInt64(state)) }
       }
       return accumulator.value
     }
   }
 
   private var progression: FormulaProgression
-  private let automata: PrefixAutomata
+  private let automata: FormulaAndNegationAutomata
   private let atoms: [String]
   private var monitorStates: [MonitorState] = []
   private var stateIDs = LookupTable<Fingerprint128, Int>()
@@ -32,7 +32,8 @@ struct MonitorBuilder {
   /// Fails if a past operator contains a future operator, or if the automata are too large.
   init?(_ formula: FormulaID, in store: FormulaStore, atoms: [String]) {
     let progression = FormulaProgression(formula, in: store)
-    guard !progression.hasFutureInsidePast, let automata = PrefixAutomata(formula, in: store)
+    guard !progression.hasFutureInsidePast,
+      let automata = FormulaAndNegationAutomata(formula, in: store)
     else { return nil }
     (self.progression, self.automata, self.atoms) = (progression, automata, atoms)
   }
@@ -43,8 +44,8 @@ struct MonitorBuilder {
   }
 
   /// Enumerates the reachable states. Returns false if a size limit is exceeded.
-  mutating func explore() -> Bool {
-    _ = internState(MonitorState(progressed: progression.initial, states: automata.initial))
+  mutating func exploreReachableStates() -> Bool {
+    _ = findOrAddState(MonitorState(progressed: progression.initial, states: automata.initial))
     var current = 0
     while current < monitorStates.count {
       guard monitorStates.count << atoms.count <= MonitorTable.maxEntries else { return false }
@@ -59,7 +60,7 @@ struct MonitorBuilder {
         }
         let states = automata.successor(monitorState.states, holds)
         next.append(
-          internState(
+          findOrAddState(
             MonitorState(
               progressed: progression.successor(monitorState.progressed, holds), states: states)))
       }
@@ -68,7 +69,7 @@ struct MonitorBuilder {
     return !progression.isExhausted
   }
 
-  private mutating func internState(_ monitorState: MonitorState) -> Int {
+  private mutating func findOrAddState(_ monitorState: MonitorState) -> Int {
     var monitorState = monitorState
     let verdict = verdict(monitorState)
     if verdict.isFinal {
@@ -86,7 +87,8 @@ struct MonitorBuilder {
 
   private func verdict(_ monitorState: MonitorState) -> RunVerdict {
     RunVerdict(
-      monitorState.states.verdict, holdsSoFar: progression.holdsAtEnd(monitorState.progressed))
+      monitorState.states.verdict,
+      holdsSoFar: progression.holdsIfTraceEndsHere(monitorState.progressed))
   }
 
   /// The equivalence class of each state, by Moore's partition refinement.
@@ -98,9 +100,9 @@ struct MonitorBuilder {
       var refined = classOf
       for monitorState in monitorStates.indices {
         var accumulator = FingerprintAccumulator()
-        accumulator.absorb(UInt64(classOf[monitorState]))
-        for target in successors(monitorState) { accumulator.absorb(UInt64(classOf[target])) }
-        refined[monitorState] = known.intern(accumulator.value, known.count)
+        accumulator.combine(UInt64(classOf[monitorState]))
+        for target in successors(monitorState) { accumulator.combine(UInt64(classOf[target])) }
+        refined[monitorState] = known.getOrInsert(accumulator.value, known.count)
       }
       classOf = refined
       if known.count == count { return classOf }

@@ -37,7 +37,7 @@ public struct MonitorTable: Sendable {
     guard atoms.count <= 12, var builder = MonitorBuilder(formula, in: store, atoms: atoms) else {
       return nil
     }
-    guard builder.explore() else { return nil }
+    guard builder.exploreReachableStates() else { return nil }
     self.atoms = atoms
     let classes = builder.equivalenceClasses()
     initial = UInt16(classes[0])

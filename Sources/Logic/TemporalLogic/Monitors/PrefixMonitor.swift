@@ -13,17 +13,17 @@ public enum PrefixVerdict: String, CaseIterable, Sendable {
 /// - Source: Bauer, Leucker and Schallhart, *Runtime verification for LTL and TLTL* (TOSEM 20,
 ///   2011), §3.
 public struct PrefixMonitor: Sendable {
-  private let automata: PrefixAutomata
-  private var states: PrefixAutomata.StateSets
+  private let automata: FormulaAndNegationAutomata
+  private var states: FormulaAndNegationAutomata.StateSets
 
   /// Fails if the formula's automata are too large.
   public init?(_ formula: FormulaID, in store: FormulaStore) {
-    guard let automata = PrefixAutomata(formula, in: store) else { return nil }
+    guard let automata = FormulaAndNegationAutomata(formula, in: store) else { return nil }
     (self.automata, states) = (automata, automata.initial)
   }
 
   /// Consumes a letter, given as the names of the true propositions.
-  public mutating func consume(_ letter: [String]) {
+  public mutating func observeStep(_ letter: [String]) {
     states = automata.successor(states) { letter.contains($0) }
   }
 
@@ -33,7 +33,7 @@ public struct PrefixMonitor: Sendable {
 
 /// The automata of a formula and its negation, run on sets of states. A set becomes empty once its
 /// automaton accepts no continuation.
-struct PrefixAutomata: Sendable {
+struct FormulaAndNegationAutomata: Sendable {
   /// The current states of both automata, each in ascending order.
   struct StateSets: Sendable {
     var (holding, failing): ([Int], [Int])
@@ -73,7 +73,7 @@ extension Automaton {
   fileprivate func successors(of states: [Int], by value: (Int) -> Bool) -> [Int] {
     var isNext = [Bool](repeating: false, count: stateCount)
     for state in states {
-      for edge in edges[state] where diagrams.isTrue(edge.label, value) {
+      for edge in edges[state] where diagrams.evaluate(edge.label, value) {
         isNext[edge.target] = true
       }
     }

@@ -35,18 +35,18 @@ public enum RunVerdict: String, CaseIterable, Sendable {
   /// that have no ``MonitorTable``.
   ///
   /// - Returns: Nil if the automata or BDDs are too large.
-  public static func forEachPrefix(
+  public static func verdictsOfAllPrefixes(
     _ letters: [[String]], of formula: FormulaID, in store: FormulaStore
   ) -> [RunVerdict]? {
     guard var prefix = PrefixMonitor(formula, in: store) else { return nil }
     var progression = FormulaProgression(formula, in: store)
     var state = progression.initial
     let verdicts = letters.map { letter in
-      prefix.consume(letter)
+      prefix.observeStep(letter)
       if prefix.verdict == .inconclusive {
         state = progression.successor(state) { letter.contains($0) }
       }
-      return RunVerdict(prefix.verdict, holdsSoFar: progression.holdsAtEnd(state))
+      return RunVerdict(prefix.verdict, holdsSoFar: progression.holdsIfTraceEndsHere(state))
     }
     return progression.isExhausted ? nil : verdicts
   }

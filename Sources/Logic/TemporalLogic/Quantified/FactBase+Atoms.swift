@@ -2,7 +2,9 @@ import Determinism
 
 // Evaluation of atoms. Tables are accessed in place, because a copy costs reference counting.
 extension FactBase {
-  func holds(_ atom: AtomPlan, _ bindings: Bindings, _ sequences: [MonotonicityChecker]) -> Bool {
+  func holds(
+    _ atom: CompiledPredicate, _ bindings: VariableBindings, _ sequences: [MonotonicityChecker]
+  ) -> Bool {
     switch atom {
     case .member(let lookup): return containsTuple(lookup, bindings)
     case .compare(let left, let relation, let right):
@@ -13,11 +15,11 @@ extension FactBase {
   }
 
   /// Whether garbage collection may have changed the atom's value.
-  func dependsOnCollectedFacts(_ atom: AtomPlan, _ bindings: Bindings) -> Bool {
+  func dependsOnPrunedFacts(_ atom: CompiledPredicate, _ bindings: VariableBindings) -> Bool {
     switch atom {
     case .member, .increasing: return false
     case .exists(let query):
-      return !hasMatch(query, bindings) && mayMatchCollectedRows(query, bindings)
+      return !hasMatch(query, bindings) && mayMatchPrunedRows(query, bindings)
     case .compare(let left, let relation, let right):
       // The number of garbage-collected rows is unknown, so compare with both extreme counts.
       guard let leftExtra = maxContributionOfDeletedRows(left, bindings),
@@ -37,12 +39,13 @@ extension FactBase {
   }
 
   /// A bound on how much garbage-collected rows could add to the term; nil for `min` and `max`.
-  private func maxContributionOfDeletedRows(_ term: ExpressionPlan, _ bindings: Bindings) -> Int128?
-  {
+  private func maxContributionOfDeletedRows(
+    _ term: CompiledExpression, _ bindings: VariableBindings
+  ) -> Int128? {
     var sum: Int128 = 0
     for (factor, part) in term.parts {
       guard case .aggregate(let aggregate, _, let query) = part,
-        mayMatchCollectedRows(query, bindings)
+        mayMatchPrunedRows(query, bindings)
       else {
         continue
       }
@@ -53,11 +56,13 @@ extension FactBase {
   }
 
   /// Whether garbage collection may have removed a row that matches the query.
-  private func mayMatchCollectedRows(_ query: QueryPlan, _ bindings: Bindings) -> Bool {
+  private func mayMatchPrunedRows(_ query: QueryPlan, _ bindings: VariableBindings) -> Bool {
     var isFirst = true
     for case .find(let lookup) in query.steps {
       let number = lookup.pattern.projectionID
-      if isFirst, projections[number].table.wasCollected(lookup.index, indexKey(lookup, bindings)) {
+      if isFirst,
+        projections[number].table.wasGarbageCollected(lookup.index, indexKey(lookup, bindings))
+      {
         return true
       }
       if !isFirst, projections[number].table.hasCollectedRows { return true }
@@ -66,7 +71,7 @@ extension FactBase {
     return false
   }
 
-  private func hasMatch(_ query: QueryPlan, _ bindings: Bindings) -> Bool {
+  private func hasMatch(_ query: QueryPlan, _ bindings: VariableBindings) -> Bool {
     var isFound = false
     forEachMatch(query, 0, bindings) { _ in
       isFound = true
@@ -76,26 +81,26 @@ extension FactBase {
   }
 
   /// Whether the tuple is present or was garbage-collected. Collected facts remain true.
-  private func containsTuple(_ lookup: IndexLookup, _ bindings: Bindings) -> Bool {
+  private func containsTuple(_ lookup: IndexLookup, _ bindings: VariableBindings) -> Bool {
     let (number, key) = (lookup.pattern.projectionID, indexKey(lookup, bindings))
     if projections[number].storesOnlyFingerprints {
       return projections[number].fingerprints.contains(key.hash)
     }
-    return projections[number].table.firstMatch(lookup.index, key) >= 0
-      || projections[number].table.wasCollected(lookup.index, key)
+    return projections[number].table.firstMatchingRow(lookup.index, key) >= 0
+      || projections[number].table.wasGarbageCollected(lookup.index, key)
   }
 
   /// The index key for a lookup: the values of its bound columns.
-  func indexKey(_ lookup: IndexLookup, _ bindings: Bindings) -> FactValues {
+  func indexKey(_ lookup: IndexLookup, _ bindings: VariableBindings) -> FactValues {
     var key = FactValues(count: lookup.key.count)
     for number in lookup.key.indices {
-      key[number] = bindings.value(lookup.pattern.arguments[lookup.key[number]])
+      key[number] = bindings.evaluateArgument(lookup.pattern.arguments[lookup.key[number]])
     }
     return key
   }
 
   /// Evaluates a term. An unset parameter counts as 0.
-  private func evaluate(_ term: ExpressionPlan, _ bindings: Bindings) -> Int128 {
+  private func evaluate(_ term: CompiledExpression, _ bindings: VariableBindings) -> Int128 {
     var sum = Int128(term.constant)
     for index in term.parts.indices {
       let value: Int128
@@ -104,14 +109,14 @@ extension FactBase {
       case .parameter(let parameter): value = Int128(parameters[parameter] ?? 0)
       case .aggregate(.count, _, let query): value = Int128(countMatches(query, bindings))
       case .aggregate(let end, let variable, let query):
-        value = Int128(minOrMax(end, of: variable, query, bindings))
+        value = Int128(evaluateMinOrMax(end, of: variable, query, bindings))
       }
       sum += Int128(term.parts[index].factor) * value
     }
     return sum
   }
 
-  private func countMatches(_ query: QueryPlan, _ bindings: Bindings) -> Int {
+  private func countMatches(_ query: QueryPlan, _ bindings: VariableBindings) -> Int {
     var count = 0
     forEachMatch(query, 0, bindings) { _ in
       count += 1
@@ -119,7 +124,7 @@ extension FactBase {
     }
     // If matching rows were garbage-collected, there was at least one.
     if case .find(let lookup)? = query.steps.first,
-      projections[lookup.pattern.projectionID].table.wasCollected(
+      projections[lookup.pattern.projectionID].table.wasGarbageCollected(
         lookup.index, indexKey(lookup, bindings))
     {
       count += 1
@@ -127,8 +132,8 @@ extension FactBase {
     return count
   }
 
-  private func minOrMax(
-    _ end: Aggregate, of variable: Int, _ query: QueryPlan, _ bindings: Bindings
+  private func evaluateMinOrMax(
+    _ end: AggregateFunction, of variable: Int, _ query: QueryPlan, _ bindings: VariableBindings
   ) -> UInt64 {
     var extreme: UInt64?
     forEachMatch(query, 0, bindings) { found in
@@ -145,7 +150,8 @@ extension FactBase {
   /// - Returns: False if `take` stopped the search.
   @discardableResult
   private func forEachMatch(
-    _ query: QueryPlan, _ step: Int, _ bindings: Bindings, _ take: (Bindings) -> Bool
+    _ query: QueryPlan, _ step: Int, _ bindings: VariableBindings,
+    _ take: (VariableBindings) -> Bool
   ) -> Bool {
     guard step < query.steps.count else { return take(bindings) }
     switch query.steps[step] {
@@ -156,7 +162,7 @@ extension FactBase {
       let isThere =
         lookup.open.isEmpty
         ? containsTuple(lookup, bindings)
-        : projections[lookup.pattern.projectionID].table.firstMatch(
+        : projections[lookup.pattern.projectionID].table.firstMatchingRow(
           lookup.index, indexKey(lookup, bindings)) >= 0
       return isThere ? true : forEachMatch(query, step + 1, bindings, take)
     case .find(let lookup):
@@ -165,15 +171,15 @@ extension FactBase {
           ? forEachMatch(query, step + 1, bindings, take) : true
       }
       let (number, key) = (lookup.pattern.projectionID, indexKey(lookup, bindings))
-      var row = projections[number].table.firstMatch(lookup.index, key)
+      var row = projections[number].table.firstMatchingRow(lookup.index, key)
       while row >= 0 {
         var found = bindings
-        let tuple = projections[number].table.row(row)
+        let tuple = projections[number].table.valuesOfRow(row)
         let fits = lookup.open.allSatisfy {
           found.unify(lookup.pattern.arguments[$0], with: tuple[$0])
         }
         if fits, !forEachMatch(query, step + 1, found, take) { return false }
-        row = projections[number].table.nextMatch(lookup.index, key, after: row)
+        row = projections[number].table.nextMatchingRow(lookup.index, key, after: row)
       }
       return true
     }

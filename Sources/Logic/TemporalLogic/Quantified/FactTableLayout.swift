@@ -8,7 +8,7 @@ struct FactTableLayout {
   init(_ schema: FactSchema) { self.schema = schema }
 
   /// Finds or creates the projection of a proposition onto `fields`, and returns its index.
-  mutating func ensureProjection(of proposition: Int, _ fields: [Int]) -> Int {
+  mutating func findOrAddProjectedTable(of proposition: Int, _ fields: [Int]) -> Int {
     let known = projections.firstIndex { $0.proposition == proposition && $0.fields == fields }
     if let known { return known }
     let declaration = schema.propositions[proposition]
@@ -19,7 +19,7 @@ struct FactTableLayout {
     let result = projections.count - 1
     if declaration.lifetime == .revocable {
       // Revocation needs the full tuple, to check that the fact currently holds.
-      _ = ensureProjection(of: proposition, Array(declaration.fields.indices))
+      _ = findOrAddProjectedTable(of: proposition, Array(declaration.fields.indices))
     }
     return result
   }
@@ -37,21 +37,21 @@ struct FactTableLayout {
   }
 
   /// Makes the table store full rows instead of fingerprints.
-  mutating func storeFullTuples(of projectionID: Int) {
+  mutating func disableFingerprintStorage(of projectionID: Int) {
     projections[projectionID].storesOnlyFingerprints = false
   }
 
   /// Drops the pattern's wildcards, and attaches it to a table with the remaining columns.
-  mutating func resolvePattern(_ pattern: FactPattern) -> ProjectedPattern {
+  mutating func assignTableToPattern(_ pattern: FactPattern) -> WildcardFreePattern {
     let fields = pattern.arguments.indices.filter { pattern.arguments[$0] != .any }
-    return ProjectedPattern(
-      projectionID: ensureProjection(of: pattern.proposition, fields),
+    return WildcardFreePattern(
+      projectionID: findOrAddProjectedTable(of: pattern.proposition, fields),
       arguments: fields.map { pattern.arguments[$0] })
   }
 }
 
 /// A pattern without wildcards, over the columns of one projected table.
-struct ProjectedPattern: Sendable {
+struct WildcardFreePattern: Sendable {
   let projectionID: Int
   let arguments: [PatternArgument]
 
@@ -64,7 +64,7 @@ struct ProjectedPattern: Sendable {
 }
 
 /// A partial assignment of values to a property's variables.
-struct Bindings: Sendable {
+struct VariableBindings: Sendable {
   private var values: InlineArray<12, UInt64> = .init(repeating: 0)
   private var known: UInt16 = 0
 
@@ -72,13 +72,13 @@ struct Bindings: Sendable {
 
   func isBound(_ variable: Int) -> Bool { known >> UInt16(variable) & 1 == 1 }
 
-  mutating func set(_ variable: Int, _ value: UInt64) {
+  mutating func bindVariable(_ variable: Int, _ value: UInt64) {
     values[variable] = value
     known |= 1 << UInt16(variable)
   }
 
   /// Evaluates an argument. Its variable must be bound.
-  func value(_ argument: PatternArgument) -> UInt64 {
+  func evaluateArgument(_ argument: PatternArgument) -> UInt64 {
     switch argument {
     case .any: 0
     case .constant(let value): value
@@ -95,7 +95,7 @@ struct Bindings: Sendable {
     case .variable(let variable, let plus):
       let wanted = value &- UInt64(bitPattern: plus)
       if isBound(variable) { return values[variable] == wanted }
-      set(variable, wanted)
+      bindVariable(variable, wanted)
       return true
     }
   }

@@ -19,7 +19,7 @@ extension FormulaProperty {
       else { return false }
       changes.append(change)
     }
-    return table.isConfluent(changes)
+    return table.isOrderIndependent(changes)
   }
 
   /// Whether emitting a single-step fact earlier preserves every violation, if no fact is revoked.
@@ -43,7 +43,7 @@ extension FormulaProperty {
         changes.append(change)
       }
     }
-    return table.preservesViolations(moving: pulses, before: changes)
+    return table.reorderingKeepsViolations(moving: pulses, before: changes)
   }
 
   /// The order analysis is exponential, so it is skipped for formulas with more atoms.
@@ -121,7 +121,7 @@ extension FactSchema {
 
 extension MonitorTable {
   /// Returns whether the monitor reaches the same state in whichever order the propositions change.
-  fileprivate func isConfluent(_ changes: [AtomMonotonicity]) -> Bool {
+  fileprivate func isOrderIndependent(_ changes: [AtomMonotonicity]) -> Bool {
     let all = UInt64(1) << UInt64(changes.count) - 1
     let (never, falling) = (changes.bitMask(of: .never), changes.bitMask(of: .toFalse))
     /// `constant` holds the values of the propositions that never change.
@@ -155,7 +155,9 @@ extension MonitorTable {
 
   /// Returns whether making the one-step propositions `pulses` true earlier can never hide a
   /// violation.
-  fileprivate func preservesViolations(moving pulses: UInt64, before changes: [AtomMonotonicity])
+  fileprivate func reorderingKeepsViolations(
+    moving pulses: UInt64, before changes: [AtomMonotonicity]
+  )
     -> Bool
   {
     let all = UInt64(1) << UInt64(changes.count) - 1

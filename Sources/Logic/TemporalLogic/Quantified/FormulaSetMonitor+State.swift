@@ -13,12 +13,12 @@ public struct PropertyStatus: Hashable, Sendable {
 
 // Support for the model checker, which keeps a copy of the monitor in each state.
 extension FormulaSetMonitor {
-  public mutating func storeFullTuples() { base.storeFullTuples() }
+  public mutating func disableFingerprintStorage() { base.disableFingerprintStorage() }
 
   public func isRelevant(_ fact: Projection.Fact) -> Bool { projection.isRelevant(fact, base) }
 
-  public func singleStepProposition(of fact: Projection.Fact) -> Int? {
-    Projection.singleStepProposition(of: fact)
+  public func transientPropositionIndex(of fact: Projection.Fact) -> Int? {
+    Projection.transientPropositionIndex(of: fact)
   }
 
   public func usesProposition(_ proposition: Int) -> Bool { base.isUsedByFormula(proposition) }
@@ -38,7 +38,7 @@ extension FormulaSetMonitor {
 }
 
 extension FactBase {
-  mutating func storeFullTuples() {
+  mutating func disableFingerprintStorage() {
     for projectionID in projections.indices {
       projections[projectionID].storesOnlyFingerprints = false
     }
@@ -76,7 +76,7 @@ extension FactTable {
   /// - Parameter isCounted: Whether to include each row's reference count.
   func encodeState(isCounted: Bool, into writer: inout CanonicalWriter) {
     var rows: [(values: FactValues, row: Int32)] = []
-    forEachRow { rows.append((row($0), $0)) }
+    forEachRow { rows.append((valuesOfRow($0), $0)) }
     rows.sort { $0.values < $1.values }
     writer.put(UInt32(rows.count))
     for (values, row) in rows {

@@ -18,7 +18,7 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
   init(_ properties: [ParsedProperty]) {
     var layout = FactTableLayout(Projection.schema)
     let plans = properties.map { property in
-      guard let plan = PropertyPlanner.plan(property, &layout).plan else {
+      guard let plan = PropertyPlanner.makePlan(property, &layout).plan else {
         preconditionFailure("the property '\(property.name)' was refused")
       }
       return plan
@@ -41,7 +41,9 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
 
   public mutating func runDidStart(correct: NodeSet) {
     projection.runDidStart(correct: correct, &base)
-    for monitor in monitors.indices { monitors[monitor].createInstancesForRanges(base, at: moment) }
+    for monitor in monitors.indices {
+      monitors[monitor].instantiateForAllBindings(base, at: moment)
+    }
     evaluateStep()
   }
 
@@ -68,7 +70,7 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
         // Treat the steps without facts as one step, in which the expired facts are false.
         if next.step > moment.step + 1 {
           moment.step += 1
-          processChanges()
+          reevaluateChangedFacts()
         }
       }
     }
@@ -77,39 +79,40 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
   }
 
   public mutating func evaluateStep() {
-    if base.isDirty { return processChanges() }
+    if base.isDirty { return reevaluateChangedFacts() }
     for monitor in timedMonitors { monitors[monitor].checkDeadline(base, at: moment) }
   }
 
-  private mutating func processChanges() {
+  private mutating func reevaluateChangedFacts() {
     for monitor in timedMonitors { monitors[monitor].checkDeadline(base, at: moment) }
-    let changes = base.takeChanges()
+    let changes = base.drainPendingChanges()
     for change in changes {
       let list = reevaluationRules[change.projectionID]
       for index in list.indices where list[index].rule.sequence >= 0 {
-        monitors[list[index].monitor].updateMonotonicity(change, list[index].rule, moment)
+        monitors[list[index].monitor].updateMonotonicityChecker(change, list[index].rule, moment)
       }
       for starter in clockStarters where starter.projectionID == change.projectionID {
         monitors[starter.monitor].startDeadlineClock(at: moment)
       }
     }
-    if base.consumeParameterChange() {
+    if base.testAndClearParameterChanged() {
       for monitor in monitors.indices { monitors[monitor].reevaluateAllBindings(base, moment) }
     }
     for change in changes {
       let list = reevaluationRules[change.projectionID]
       for index in list.indices {
-        monitors[list[index].monitor].applyChange(change, list[index].rule, base, moment)
+        monitors[list[index].monitor].reevaluateAffectedBindings(
+          change, list[index].rule, base, moment)
       }
     }
-    base.recycleBuffer(changes)
+    base.reuseChangeBuffer(changes)
     if base.horizon > horizon {
       horizon = base.horizon
       for monitor in monitors.indices { monitors[monitor].collectGarbage(upTo: horizon - 1) }
     }
   }
 
-  public mutating func takeViolation() -> (property: Int, violation: Violation)? {
+  public mutating func popUnreportedViolation() -> (property: Int, violation: Violation)? {
     for monitor in monitors.indices where !reported[monitor] {
       if let violation = monitors[monitor].violation {
         reported[monitor] = true
@@ -123,7 +126,7 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
     monitors[property].finalResult(base, at: moment)
   }
 
-  public var memory: MonitorMemory {
+  public var memory: MonitorMemoryUsage {
     monitors.map(\.memory).reduce(into: base.memory + projection.memory) { $0 = $0 + $1 }
   }
 }
@@ -143,18 +146,18 @@ public protocol FormulaSetMonitoring<Fact>: Sendable {
   /// facts.
   mutating func evaluateStep()
   /// Returns the next unreported violation, with the index of its property.
-  mutating func takeViolation() -> (property: Int, violation: Violation)?
+  mutating func popUnreportedViolation() -> (property: Int, violation: Violation)?
   /// The result at the end of the run, for a property with no reported violation.
   func finalResult(_ property: Int, end moment: RunPosition) -> MonitorResult
-  var memory: MonitorMemory { get }
+  var memory: MonitorMemoryUsage { get }
 
   /// Stores full tuples instead of fingerprints, as state encoding requires. Call before any fact.
-  mutating func storeFullTuples()
+  mutating func disableFingerprintStorage()
   /// Whether the fact can affect any property, in any state.
   func isRelevant(_ fact: Fact) -> Bool
   /// Returns the index of the proposition that the fact makes true for one step only; nil if the
   /// fact has any other effect.
-  func singleStepProposition(of fact: Fact) -> Int?
+  func transientPropositionIndex(of fact: Fact) -> Int?
   /// Whether any formula uses the proposition.
   func usesProposition(_ proposition: Int) -> Bool
   /// The property's current status, ignoring time bounds.

@@ -30,7 +30,7 @@ struct MonitorInstanceTable: Sendable {
   }
 
   /// The index of the instance with these values, or -1.
-  func find(_ values: FactValues) -> Int32 {
+  func indexOfInstance(_ values: FactValues) -> Int32 {
     if count == 0 { return -1 }
     var index = heads[values.hash] ?? -1
     while index >= 0, instances[Int(index)].values != values { index = next[Int(index)] }
@@ -38,8 +38,8 @@ struct MonitorInstanceTable: Sendable {
   }
 
   /// Updates the instance at `known`, or creates an instance if `known` is -1.
-  mutating func upsert(
-    _ values: FactValues, at known: Int32, state: UInt16, isOpen: Bool, _ moment: RunPosition
+  mutating func insertOrUpdate(
+    _ values: FactValues, at known: Int32, state: UInt16, isPending: Bool, _ moment: RunPosition
   ) {
     var index = known
     if index < 0 {
@@ -57,7 +57,7 @@ struct MonitorInstanceTable: Sendable {
       count += 1
     }
     instances[Int(index)].state = state
-    if !isOpen {
+    if !isPending {
       instances[Int(index)].openSince = nil
     } else if instances[Int(index)].openSince == nil {
       instances[Int(index)].openSince = moment
@@ -99,7 +99,7 @@ struct MonitorInstanceTable: Sendable {
   }
 
   /// The instance with the oldest pending obligation.
-  mutating func oldestPending() -> MonitorInstance? {
+  mutating func oldestPendingInstance() -> MonitorInstance? {
     while head < pendingQueue.count {
       let (index, stamp) = pendingQueue[head]
       if isStillPending(index, stamp) { return instances[Int(index)] }

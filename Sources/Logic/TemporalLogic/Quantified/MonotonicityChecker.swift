@@ -3,7 +3,7 @@ import Determinism
 /// Checks `increasing x -> y`: with the other variables fixed, a greater x must have a greater y.
 struct MonotonicityChecker: Sendable {
   /// An (x, y) pair, and the step that emitted it.
-  struct Pair: Sendable {
+  struct ObservedPoint: Sendable {
     let first: UInt64
     let second: UInt64
     let step: UInt64
@@ -11,19 +11,19 @@ struct MonotonicityChecker: Sendable {
 
   /// For one x: the lowest and highest y, and the highest log slot in which x occurred.
   private struct ValueRange: Sendable {
-    var low: Pair
-    var high: Pair
+    var low: ObservedPoint
+    var high: ObservedPoint
     var slot: UInt64
   }
 
-  private struct PairGroup: Sendable {
+  private struct PointSeries: Sendable {
     /// The hash of the values of the other variables.
     let key: UInt64
     var spans = OrderedMap<UInt64, ValueRange>()
     /// Whether older pairs have been garbage-collected.
     var hasCollectedPairs = false
     /// The first two pairs found out of order.
-    var outOfOrderPairs: (existing: Pair, other: Pair)?
+    var outOfOrderPairs: (existing: ObservedPoint, other: ObservedPoint)?
   }
 
   /// The columns of x, of y, and of the other arguments.
@@ -32,11 +32,11 @@ struct MonotonicityChecker: Sendable {
   private let others: [Int]
   private let arguments: [PatternArgument]
   private var numbers = LookupTable<UInt64, Int>()
-  private var groups: [PairGroup] = []
+  private var groups: [PointSeries] = []
   /// Whether a pair could not be checked, because its predecessors were garbage-collected.
   private(set) var dependsOnCollectedFacts = false
 
-  init(_ pattern: ProjectedPattern, _ first: Int, _ second: Int) {
+  init(_ pattern: WildcardFreePattern, _ first: Int, _ second: Int) {
     arguments = pattern.arguments
     self.first = arguments.firstIndex(of: .variable(first, plus: 0)) ?? 0
     self.second = arguments.firstIndex(of: .variable(second, plus: 0)) ?? 0
@@ -51,11 +51,11 @@ struct MonotonicityChecker: Sendable {
   }
 
   /// Records the tuple's (x, y) pair. Returns whether there was another x to compare it with.
-  mutating func insert(_ tuple: FactValues, slot: UInt64, _ step: UInt64) -> Bool {
-    let key = tuple.projected(others).hash
-    let number = numbers.intern(key, groups.count)
-    if number == groups.count { groups.append(PairGroup(key: key)) }
-    let pair = Pair(first: tuple[first], second: tuple[second], step: step)
+  mutating func insertAndCheckOrder(_ tuple: FactValues, slot: UInt64, _ step: UInt64) -> Bool {
+    let key = tuple.selectingColumns(others).hash
+    let number = numbers.getOrInsert(key, groups.count)
+    if number == groups.count { groups.append(PointSeries(key: key)) }
+    let pair = ObservedPoint(first: tuple[first], second: tuple[second], step: step)
     var span = groups[number].spans[pair.first] ?? ValueRange(low: pair, high: pair, slot: slot)
     if span.low.second > pair.second { span.low = pair }
     if span.high.second < pair.second { span.high = pair }
@@ -63,7 +63,7 @@ struct MonotonicityChecker: Sendable {
     groups[number].spans[pair.first] = span
     // By transitivity, comparing with the two neighbours suffices.
     let spans = groups[number].spans
-    let column = spans.position(of: pair.first)
+    let column = spans.lowerBoundIndex(of: pair.first)
     let before = column > 0 ? spans.elements[column - 1].value.high : nil
     let after = column + 1 < spans.count ? spans.elements[column + 1].value.low : nil
     if groups[number].outOfOrderPairs == nil {
@@ -93,18 +93,24 @@ struct MonotonicityChecker: Sendable {
     }
   }
 
-  private func findGroup(_ bindings: Bindings) -> PairGroup? {
+  private func seriesForBindings(_ bindings: VariableBindings) -> PointSeries? {
     var key = FactValues(count: others.count)
-    for (number, column) in others.enumerated() { key[number] = bindings.value(arguments[column]) }
+    for (number, column) in others.enumerated() {
+      key[number] = bindings.evaluateArgument(arguments[column])
+    }
     return numbers[key.hash].map { groups[$0] }
   }
 
   /// Whether no pairs are out of order for this binding.
-  func isIncreasing(_ bindings: Bindings) -> Bool { findGroup(bindings)?.outOfOrderPairs == nil }
+  func isIncreasing(_ bindings: VariableBindings) -> Bool {
+    seriesForBindings(bindings)?.outOfOrderPairs == nil
+  }
 
   /// Two pairs that are out of order for this binding, if any.
-  func outOfOrderPairs(_ bindings: Bindings) -> (existing: Pair, other: Pair)? {
-    findGroup(bindings)?.outOfOrderPairs
+  func outOfOrderPairs(_ bindings: VariableBindings) -> (
+    existing: ObservedPoint, other: ObservedPoint
+  )? {
+    seriesForBindings(bindings)?.outOfOrderPairs
   }
 
   /// - Precondition: No pair has been garbage-collected.

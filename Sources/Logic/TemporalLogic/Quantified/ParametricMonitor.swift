@@ -25,21 +25,21 @@ struct ParametricMonitor: Sendable {
     if plan.after == nil { deadlineClockStart = 0 }
   }
 
-  var memory: MonitorMemory {
-    MonitorMemory(window: instances.bytes + sequences.reduce(0) { $0 + $1.bytes })
+  var memory: MonitorMemoryUsage {
+    MonitorMemoryUsage(window: instances.bytes + sequences.reduce(0) { $0 + $1.bytes })
   }
 
   // MARK: Processing facts
 
   /// Creates all instances before the first fact, if the bindings are known in advance.
-  mutating func createInstancesForRanges(_ base: FactBase, at moment: RunPosition) {
+  mutating func instantiateForAllBindings(_ base: FactBase, at moment: RunPosition) {
     guard plan.property.hasFixedBindings else { return }
-    var all = [Bindings()]
+    var all = [VariableBindings()]
     for (variable, domain) in plan.property.domains.enumerated() {
       all = all.flatMap { bindings in
         domain.map { value in
           var bindings = bindings
-          bindings.set(variable, value)
+          bindings.bindVariable(variable, value)
           return bindings
         }
       }
@@ -48,16 +48,16 @@ struct ParametricMonitor: Sendable {
   }
 
   /// Whether each variable is within its `in a..b` range.
-  private func isWithinDomains(_ bindings: Bindings) -> Bool {
+  private func areVariablesInRange(_ bindings: VariableBindings) -> Bool {
     plan.property.domains.enumerated().allSatisfy { $1.contains(bindings[$0]) }
   }
 
   /// Adds a new tuple to its `increasing` constraint. Must be called before atoms are evaluated.
-  mutating func updateMonotonicity(
+  mutating func updateMonotonicityChecker(
     _ change: FactBase.TupleChange, _ rule: ReevaluationRule, _ moment: RunPosition
   ) {
     guard rule.sequence >= 0, change.kind == .inserted else { return }
-    if sequences[rule.sequence].insert(change.tuple, slot: change.slot, moment.step) {
+    if sequences[rule.sequence].insertAndCheckOrder(change.tuple, slot: change.slot, moment.step) {
       isExercised = true
     }
     if sequences[rule.sequence].dependsOnCollectedFacts {
@@ -66,18 +66,18 @@ struct ParametricMonitor: Sendable {
   }
 
   /// Re-evaluates the formula for every variable binding that the changed fact can affect.
-  mutating func applyChange(
+  mutating func reevaluateAffectedBindings(
     _ change: FactBase.TupleChange, _ rule: ReevaluationRule, _ base: FactBase,
     _ moment: RunPosition
   ) {
-    var bindings = Bindings()
+    var bindings = VariableBindings()
     guard unify(rule.pattern, with: change.tuple, &bindings) else { return }
     if change.kind == .released {
       if rule.bindsAllVariables { removeInstance(bindings) }
       return
     }
     if rule.bindsAllVariables {
-      guard isWithinDomains(bindings) else { return }
+      guard areVariablesInRange(bindings) else { return }
       if plan.premise == nil, plan.sequences.isEmpty { isExercised = true }
       return advanceInstance(for: bindings, base, moment)
     }
@@ -87,22 +87,24 @@ struct ParametricMonitor: Sendable {
       let columns = base.projections[pattern.projectionID].table.keyColumns(of: index)
       var key = FactValues(count: columns.count)
       for (number, offset) in columns.enumerated() {
-        key[number] = bindings.value(pattern.arguments[offset])
+        key[number] = bindings.evaluateArgument(pattern.arguments[offset])
       }
-      var row = base.projections[pattern.projectionID].table.firstMatch(index, key)
+      var row = base.projections[pattern.projectionID].table.firstMatchingRow(index, key)
       while row >= 0 {
         var found = bindings
-        if unify(pattern, with: base.projections[pattern.projectionID].table.row(row), &found) {
+        if unify(
+          pattern, with: base.projections[pattern.projectionID].table.valuesOfRow(row), &found)
+        {
           advanceInstance(for: found, base, moment)
         }
-        row = base.projections[pattern.projectionID].table.nextMatch(index, key, after: row)
+        row = base.projections[pattern.projectionID].table.nextMatchingRow(index, key, after: row)
       }
     }
   }
 
   /// Matches a tuple against a pattern, and binds only the `forall` variables.
   private func unify(
-    _ pattern: ProjectedPattern, with tuple: FactValues, _ bindings: inout Bindings
+    _ pattern: WildcardFreePattern, with tuple: FactValues, _ bindings: inout VariableBindings
   ) -> Bool {
     for offset in pattern.arguments.indices {
       let argument = pattern.arguments[offset]
@@ -116,7 +118,7 @@ struct ParametricMonitor: Sendable {
 
   /// Re-evaluates the formula for every stored binding that extends a partial binding.
   private mutating func advanceInstances(
-    matching some: Bindings, _ base: FactBase, _ moment: RunPosition
+    matching some: VariableBindings, _ base: FactBase, _ moment: RunPosition
   ) {
     if instances.count == 0 { return }
     for instance in instances.instances where instance.isLive {
@@ -129,14 +131,16 @@ struct ParametricMonitor: Sendable {
 
   /// Re-evaluates all bindings after a parameter changed.
   mutating func reevaluateAllBindings(_ base: FactBase, _ moment: RunPosition) {
-    advanceInstances(matching: Bindings(), base, moment)
+    advanceInstances(matching: VariableBindings(), base, moment)
     for pattern in plan.generators
     where !plan.property.hasFixedBindings
       && !base.projections[pattern.projectionID].storesOnlyFingerprints
     {
       base.projections[pattern.projectionID].table.forEachRow { row in
-        var found = Bindings()
-        if unify(pattern, with: base.projections[pattern.projectionID].table.row(row), &found) {
+        var found = VariableBindings()
+        if unify(
+          pattern, with: base.projections[pattern.projectionID].table.valuesOfRow(row), &found)
+        {
           advanceInstance(for: found, base, moment)
         }
       }
@@ -144,29 +148,31 @@ struct ParametricMonitor: Sendable {
   }
 
   /// Removes the instance of a binding that no later fact will mention.
-  private mutating func removeInstance(_ bindings: Bindings) {
-    let offset = instances.find(quantifiedValues(bindings))
+  private mutating func removeInstance(_ bindings: VariableBindings) {
+    let offset = instances.indexOfInstance(valuesOfForallVariables(bindings))
     if offset >= 0 { instances.remove(offset) }
   }
 
-  private func makeBindings(_ values: FactValues) -> Bindings {
-    var bindings = Bindings()
-    for offset in 0..<plan.property.quantifiedCount { bindings.set(offset, values[offset]) }
+  private func makeBindings(_ values: FactValues) -> VariableBindings {
+    var bindings = VariableBindings()
+    for offset in 0..<plan.property.quantifiedCount {
+      bindings.bindVariable(offset, values[offset])
+    }
     return bindings
   }
 
-  private func quantifiedValues(_ bindings: Bindings) -> FactValues {
+  private func valuesOfForallVariables(_ bindings: VariableBindings) -> FactValues {
     var values = FactValues(count: plan.property.quantifiedCount)
     for offset in 0..<plan.property.quantifiedCount { values[offset] = bindings[offset] }
     return values
   }
 
   private mutating func advanceInstance(
-    for bindings: Bindings, _ base: FactBase, _ moment: RunPosition
+    for bindings: VariableBindings, _ base: FactBase, _ moment: RunPosition
   ) {
     if violation != nil { return }
-    let values = quantifiedValues(bindings)
-    let offset = instances.find(values)
+    let values = valuesOfForallVariables(bindings)
+    let offset = instances.indexOfInstance(values)
     let before = offset < 0 ? plan.idleState : instances.instances[Int(offset)].state
     var letter: UInt64 = 0
     var (evaluated, isSettled) = (0, false)
@@ -177,13 +183,13 @@ struct ParametricMonitor: Sendable {
         plan.shortCircuit?.canSkipRemainingAtoms(before, letter: letter, of: evaluated) ?? false
     }
     if base.horizon > 0,
-      plan.atoms[..<evaluated].contains(where: { base.dependsOnCollectedFacts($0, bindings) })
+      plan.atoms[..<evaluated].contains(where: { base.dependsOnPrunedFacts($0, bindings) })
     {
       firstUncertainStep = firstUncertainStep ?? moment.step
       return
     }
     if let keeps = plan.boundedAlways {
-      return stepBoundedAlways(bindings, letter, keeps, base, moment)
+      return advanceTimeBoundedAlways(bindings, letter, keeps, base, moment)
     }
     let after = plan.table.successor(before, letter)
     if let premise = plan.premise, !isExercised, premise[Int(letter)] {
@@ -192,10 +198,10 @@ struct ParametricMonitor: Sendable {
     let verdict = plan.table.verdict(after)
     if verdict == .false {
       let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
-      violation = formatter.safetyViolation(bindings, letter, at: moment)
+      violation = formatter.makeSafetyViolation(bindings, letter, at: moment)
     } else if after != plan.idleState || plan.property.hasFixedBindings {
-      instances.upsert(
-        values, at: offset, state: after, isOpen: verdict == .presumablyFalse, moment)
+      instances.insertOrUpdate(
+        values, at: offset, state: after, isPending: verdict == .presumablyFalse, moment)
     } else if offset >= 0 {
       instances.remove(offset)
     }
@@ -203,17 +209,18 @@ struct ParametricMonitor: Sendable {
 
   /// Advances the monitor of `G (p -> G[<=t] q)`. It is in state 1 while p holds, and in state 2
   /// for time t afterwards.
-  private mutating func stepBoundedAlways(
-    _ bindings: Bindings, _ letter: UInt64, _ letters: PremiseAndGoalTruthTables, _ base: FactBase,
+  private mutating func advanceTimeBoundedAlways(
+    _ bindings: VariableBindings, _ letter: UInt64, _ letters: PremiseAndGoalTruthTables,
+    _ base: FactBase,
     _ moment: RunPosition
   ) {
-    let values = quantifiedValues(bindings)
-    var offset = instances.find(values)
+    let values = valuesOfForallVariables(bindings)
+    var offset = instances.indexOfInstance(values)
     let premiseHolds = letters.premise[Int(letter)]
     isExercised = isExercised || premiseHolds
     if offset >= 0, instances.instances[Int(offset)].state == 1, !premiseHolds {
       // The premise just became false, so the time bound starts now.
-      instances.upsert(values, at: offset, state: 2, isOpen: true, moment)
+      instances.insertOrUpdate(values, at: offset, state: 2, isPending: true, moment)
     }
     if offset >= 0, let since = instances.instances[Int(offset)].openSince,
       let span = plan.span, let limit = boundInMicroseconds(span, base),
@@ -223,10 +230,11 @@ struct ParametricMonitor: Sendable {
       offset = -1
     }
     if !letters.goal[Int(letter)], premiseHolds || offset >= 0 {
-      violation = ViolationFormatter(plan: plan, base: base, sequences: sequences).safetyViolation(
-        bindings, letter, at: moment)
+      violation = ViolationFormatter(plan: plan, base: base, sequences: sequences)
+        .makeSafetyViolation(
+          bindings, letter, at: moment)
     } else if premiseHolds {
-      instances.upsert(values, at: offset, state: 1, isOpen: false, moment)
+      instances.insertOrUpdate(values, at: offset, state: 1, isPending: false, moment)
     }
   }
 
@@ -241,7 +249,7 @@ struct ParametricMonitor: Sendable {
   mutating func startDeadlineClock(at moment: RunPosition) {
     if deadlineClockStart != nil { return }
     deadlineClockStart = moment.microseconds
-    if instances.oldestPending() != nil { isExercised = true }
+    if instances.oldestPendingInstance() != nil { isExercised = true }
   }
 
   /// Records a violation if the oldest obligation has missed its deadline. Call before applying new
@@ -250,25 +258,25 @@ struct ParametricMonitor: Sendable {
     if plan.boundedAlways != nil { return removeExpiredInstances(base, moment) }
     guard violation == nil, let span = plan.span, let deadlineClockStart,
       let limit = boundInMicroseconds(span, base),
-      let oldest = instances.oldestPending(), let since = oldest.openSince,
+      let oldest = instances.oldestPendingInstance(), let since = oldest.openSince,
       moment.microseconds > max(since.microseconds, deadlineClockStart) + limit
     else { return }
     let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
-    violation = formatter.deadlineViolation(
+    violation = formatter.makeDeadlineViolation(
       makeBindings(oldest.values), since: since, limit: limit, at: moment)
   }
 
   /// Removes the instances of `G[<=t]` whose time bound has passed.
   private mutating func removeExpiredInstances(_ base: FactBase, _ moment: RunPosition) {
     guard let span = plan.span, let limit = boundInMicroseconds(span, base) else { return }
-    while let oldest = instances.oldestPending(), let since = oldest.openSince,
+    while let oldest = instances.oldestPendingInstance(), let since = oldest.openSince,
       moment.microseconds > since.microseconds + limit
     {
-      instances.remove(instances.find(oldest.values))
+      instances.remove(instances.indexOfInstance(oldest.values))
     }
   }
 
-  private func boundInMicroseconds(_ span: BoundDuration, _ base: FactBase) -> UInt64? {
+  private func boundInMicroseconds(_ span: TimeBoundDuration, _ base: FactBase) -> UInt64? {
     switch span {
     case .microseconds(let value): value
     case .parameter(let parameter): base.parameters[parameter]
@@ -292,13 +300,13 @@ struct ParametricMonitor: Sendable {
         obligation: "step \(late.step) refers to slot \(late.slot), which was garbage-collected")
     }
     if plan.after != nil, deadlineClockStart == nil { return MonitorResult(.vacuous) }
-    if plan.boundedAlways == nil, let oldest = end.instances.oldestPending(),
+    if plan.boundedAlways == nil, let oldest = end.instances.oldestPendingInstance(),
       let since = oldest.openSince
     {
       let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
       var result = MonitorResult(
         .presumablyViolated,
-        obligation: formatter.describeObligation(
+        obligation: formatter.describePendingEventuality(
           makeBindings(oldest.values), since: since, at: moment))
       result.pendingSince = since.microseconds
       return result

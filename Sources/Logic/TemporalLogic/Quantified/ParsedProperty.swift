@@ -22,7 +22,7 @@ struct LinearExpression: Equatable, Sendable {
   enum Operand: Equatable, Sendable {
     case variable(Int)
     case parameter(Int)
-    case aggregate(Aggregate, Query)
+    case aggregate(AggregateFunction, Query)
   }
 
   var constant: Int64 = 0
@@ -35,7 +35,7 @@ struct LinearExpression: Equatable, Sendable {
 }
 
 /// An aggregate function over the matches of a query.
-enum Aggregate: String, Sendable, CaseIterable {
+enum AggregateFunction: String, Sendable, CaseIterable {
   case count
   /// The extreme values of the query's first variable; 0 if nothing matches.
   case max, min
@@ -82,13 +82,13 @@ enum StatePredicate: Equatable, Sendable {
 struct TimeBound: Sendable {
   /// `F` or `G`.
   let op: Operator
-  let span: BoundDuration
+  let span: TimeBoundDuration
   /// The p of `F[<= t after p]`. The time bound starts when p first holds.
   let after: FactPattern?
 }
 
 /// The duration of a time bound: a constant, or a parameter of the run.
-enum BoundDuration: Equatable, Sendable {
+enum TimeBoundDuration: Equatable, Sendable {
   case microseconds(UInt64)
   case parameter(Int)
 }

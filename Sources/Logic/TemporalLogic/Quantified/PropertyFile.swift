@@ -15,7 +15,7 @@ public protocol FactProjection<Fact>: Sendable {
   mutating func runDidStart(correct: NodeSet, _ base: inout FactBase)
 
   /// The projection's memory use; zero by default.
-  var memory: MonitorMemory { get }
+  var memory: MonitorMemoryUsage { get }
 
   /// Inserts or revokes the tuples that correspond to a fact.
   mutating func project(
@@ -31,7 +31,7 @@ public protocol FactProjection<Fact>: Sendable {
 
   /// Returns the index of the proposition that the fact makes true for one step only; nil (the
   /// default) if the fact may have any other effect.
-  static func singleStepProposition(of fact: Fact) -> Int?
+  static func transientPropositionIndex(of fact: Fact) -> Int?
 
   /// Encodes the projection's state for the model checker.
   ///
@@ -40,11 +40,11 @@ public protocol FactProjection<Fact>: Sendable {
 }
 
 extension FactProjection {
-  public var memory: MonitorMemory { MonitorMemory(window: 0) }
+  public var memory: MonitorMemoryUsage { MonitorMemoryUsage(window: 0) }
 
   public func isRelevant(_ fact: Fact, _ base: FactBase) -> Bool { true }
 
-  public static func singleStepProposition(of fact: Fact) -> Int? { nil }
+  public static func transientPropositionIndex(of fact: Fact) -> Int? { nil }
 
   public func encodeState(into writer: inout CanonicalWriter) -> Bool { false }
 
@@ -67,7 +67,7 @@ public struct PropertyFile<Projection: FactProjection>: Sendable {
     var layout = FactTableLayout(Projection.schema)
     var (kept, wrong): ([ParsedProperty], [Diagnostic]) = ([], diagnostics)
     for var property in read {
-      let (plan, more) = PropertyPlanner.plan(property, &layout)
+      let (plan, more) = PropertyPlanner.makePlan(property, &layout)
       wrong += more
       guard let plan else { continue }
       property.table = plan.table

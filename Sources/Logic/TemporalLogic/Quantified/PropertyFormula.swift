@@ -13,7 +13,7 @@ public struct PropertyFormula: Sendable {
     var (property, diagnostics) = PropertyParser.read(text, name: name, summary: "", schema)
     guard let read = property else { return (nil, diagnostics) }
     var layout = FactTableLayout(schema)
-    let (plan, more) = PropertyPlanner.plan(read, &layout)
+    let (plan, more) = PropertyPlanner.makePlan(read, &layout)
     // Add the warnings, which may explain an error. Report each code once.
     diagnostics +=
       more + read.warnings.filter { warning in !more.contains { $0.code == warning.code } }
@@ -23,7 +23,7 @@ public struct PropertyFormula: Sendable {
   }
 
   /// Combines the formula with a system's projection into a property that engines can check.
-  public func property<Projection: FactProjection>(
+  public func makeProperty<Projection: FactProjection>(
     _ projection: Projection.Type
   ) -> Property<Projection.Fact> { Property(text, projection) }
 }

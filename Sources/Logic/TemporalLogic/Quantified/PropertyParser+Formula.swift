@@ -2,9 +2,9 @@ import Diagnostics
 
 // Parsing of temporal and Boolean operators.
 extension PropertyParser {
-  mutating func parseInfixChain(depth: Int) throws(ParseError) -> FormulaID {
+  mutating func parseInfixExpression(depth: Int) throws(ParseError) -> FormulaID {
     let start = token.range.lowerBound
-    var chain = InfixChain(first: try parseOperand(depth: depth))
+    var chain = FlatInfixExpression(first: try parseOperand(depth: depth))
     while case .infix(let op) = token.kind {
       cursor += 1
       chain.append(op, try parseOperand(depth: depth))
@@ -41,7 +41,7 @@ extension PropertyParser {
     }
     cursor += 1
     try expect(.sign("<="), "'<='")
-    let span: BoundDuration
+    let span: TimeBoundDuration
     let start = token.range
     switch token.kind {
     case .number(let value, .time): span = .microseconds(value)
@@ -101,26 +101,26 @@ extension PropertyParser {
           .formulaTooLarge)
       }
       cursor += 1
-      let formula = try parseInfixChain(depth: depth + 1)
+      let formula = try parseInfixExpression(depth: depth + 1)
       try expect(.close, "an operator or ')'")
       return formula
     case .name("exists"):
       cursor += 1
-      return try internAtom(.exists(try parseQuery()), start)
+      return try findOrAddAtom(.exists(try parseQuery()), start)
     case .name("increasing"):
       cursor += 1
-      return try internAtom(try parseIncreasing(), start)
+      return try findOrAddAtom(try parseIncreasingPredicate(), start)
     case .name(let name):
       if let definition = definitions.first(where: { $0.name == name }) {
         cursor += 1
         return try expandDefinition(definition, start, depth: depth)
       }
       let isValue =
-        Aggregate(rawValue: name) != nil || scope.contains { $0.name == name }
+        AggregateFunction(rawValue: name) != nil || scope.contains { $0.name == name }
         || schema.parameters.contains(name)
       if isValue { return try parseComparisonAtom(start) }
       cursor += 1
-      return try internAtom(.pattern(try parsePattern(name, at: start)), start)
+      return try findOrAddAtom(.pattern(try parsePattern(name, at: start)), start)
     case .number: return try parseComparisonAtom(start)
     default: throw unexpectedTokenError("a proposition or an operator before one")
     }
@@ -128,7 +128,7 @@ extension PropertyParser {
 
   private mutating func parseComparisonAtom(_ start: Range<Int>) throws(ParseError) -> FormulaID {
     let (left, relation, right) = try parseComparison()
-    return try internAtom(.comparison(left, relation, right), start)
+    return try findOrAddAtom(.comparison(left, relation, right), start)
   }
 
   /// Parses `term relation term`, such as `x + 1 <= y`.
@@ -145,10 +145,10 @@ extension PropertyParser {
   }
 
   /// Finds or creates the atomic proposition for `atom`, named by its source text.
-  private mutating func internAtom(
+  private mutating func findOrAddAtom(
     _ atom: StatePredicate, _ start: Range<Int>
   ) throws(ParseError) -> FormulaID {
-    if let known = atoms.firstIndex(of: atom) { return store.atom(store.atoms[known]) }
+    if let known = atoms.firstIndex(of: atom) { return store.makeAtom(store.atoms[known]) }
     guard atoms.count < Self.maxAtoms else {
       throw makeError(
         start, "there are more than \(Self.maxAtoms) propositions", "split the property",
@@ -158,7 +158,7 @@ extension PropertyParser {
     // Keep names unique: two expansions of a definition can give different atoms the same text.
     while store.atoms.contains(name) { name += "'" }
     atoms.append(atom)
-    return store.atom(name)
+    return store.makeAtom(name)
   }
 
   private mutating func expandDefinition(
@@ -192,7 +192,7 @@ extension PropertyParser {
     scope = zip(definition.parameters, arguments).map { ($0, $1) }
     self.depth += 1
     cursor = definition.body
-    let formula = try parseInfixChain(depth: depth)
+    let formula = try parseInfixExpression(depth: depth)
     guard cursor == definition.end else { throw unexpectedTokenError("an operator or the end") }
     (scope, cursor) = (outside, back)
     self.depth -= 1

@@ -75,7 +75,7 @@ extension PropertyParser {
     case .name(let name):
       cursor += 1
       guard let known = scope.last(where: { $0.name == name }) else {
-        throw makeError(start, "'\(name)' is not a variable in scope", unboundHint(name))
+        throw makeError(start, "'\(name)' is not a variable in scope", unboundVariableHint(name))
       }
       var plus: Int64 = 0
       if isAtSymbol("+") || isAtSymbol("-") {
@@ -98,7 +98,7 @@ extension PropertyParser {
     }
   }
 
-  private func unboundHint(_ name: String) -> String {
+  private func unboundVariableHint(_ name: String) -> String {
     let names = scope.map(\.name)
     return names.isEmpty
       ? "start the formula with 'forall \(name):'"
@@ -126,14 +126,14 @@ extension PropertyParser {
     let own = first..<variables.count
     let isBracketed = token.kind == .open
     if isBracketed { cursor += 1 }
-    var literals = [try parseLiteral()]
+    var literals = [try parseQueryConjunct()]
     while case .infix(.and) = token.kind, isBracketed {
       cursor += 1
       guard literals.count < Self.maxLiterals else {
         throw makeError(
           token.range, "a query has more than \(Self.maxLiterals) parts", nil, .formulaTooLarge)
       }
-      literals.append(try parseLiteral())
+      literals.append(try parseQueryConjunct())
     }
     if isBracketed { try expect(.close, "'&' or ')'") }
     scope.removeLast(scope.count - outside)
@@ -151,7 +151,7 @@ extension PropertyParser {
     return Query(variables: Array(own), literals: literals)
   }
 
-  private mutating func parseLiteral() throws(ParseError) -> Query.Literal {
+  private mutating func parseQueryConjunct() throws(ParseError) -> Query.Literal {
     let start = token.range
     if case .prefix(.not) = token.kind {
       cursor += 1
@@ -169,7 +169,7 @@ extension PropertyParser {
   }
 
   /// Parses `x -> y: proposition` after `increasing`.
-  mutating func parseIncreasing() throws(ParseError) -> StatePredicate {
+  mutating func parseIncreasingPredicate() throws(ParseError) -> StatePredicate {
     let outside = scope.count
     var pair: [Int] = []
     for separator in [Token.Kind.infix(.implies), .sign(":")] {
@@ -229,7 +229,7 @@ extension PropertyParser {
     }
     let range = token.range
     let name = try parseName("a variable, a parameter, 'count', 'max', 'min' or a number")
-    if let aggregate = Aggregate(rawValue: name) {
+    if let aggregate = AggregateFunction(rawValue: name) {
       term.parts.append((factor, .aggregate(aggregate, try parseQuery())))
       return
     }

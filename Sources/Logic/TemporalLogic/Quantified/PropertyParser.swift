@@ -29,7 +29,7 @@ struct PropertyParser {
   static let maxExpansions = 4_096
   /// The limits on distinct atoms per property, and on literals per query.
   static let (maxAtoms, maxLiterals) = (256, 64)
-  /// The limit on variables per property, which is the capacity of `Bindings`.
+  /// The limit on variables per property, which is the capacity of `VariableBindings`.
   static let maxVariables = 12
 
   let text: SourceText
@@ -59,7 +59,7 @@ struct PropertyParser {
   static func read(
     _ text: SourceText, _ schema: FactSchema
   ) -> (properties: [ParsedProperty], diagnostics: [Diagnostic]) {
-    if let diagnostic = FormulaParser.checkLength(text, "properties have") {
+    if let diagnostic = FormulaParser.errorIfTooLong(text, "properties have") {
       return ([], [diagnostic])
     }
     var parser = PropertyParser(text, schema)
@@ -70,7 +70,7 @@ struct PropertyParser {
   static func read(
     _ formula: SourceText, name: String, summary: String, _ schema: FactSchema
   ) -> (property: ParsedProperty?, diagnostics: [Diagnostic]) {
-    if let diagnostic = FormulaParser.checkLength(formula) { return (nil, [diagnostic]) }
+    if let diagnostic = FormulaParser.errorIfTooLong(formula) { return (nil, [diagnostic]) }
     var parser = PropertyParser(formula, schema)
     do throws(ParseError) {
       let property = try parser.parsePropertyBody(
@@ -226,9 +226,9 @@ struct PropertyParser {
     }
     let quantified = variables.count
     let inner = token.range.lowerBound
-    let formula = try parseInfixChain(depth: 0)
+    let formula = try parseInfixExpression(depth: 0)
     if let ambiguous { throw ParseError(diagnostic: ambiguous) }
-    if store.depth(of: formula) > FormulaParser.maxOperatorDepth {
+    if store.nestingDepth(of: formula) > FormulaParser.maxOperatorDepth {
       throw makeError(start..<start + 1, "the operators are nested too deep", nil)
     }
     let end = max(inner + 1, tokens[max(cursor - 1, 0)].range.upperBound)
@@ -256,7 +256,7 @@ struct PropertyParser {
         throw makeError(range, "'\(name)' is a variable already", "choose another name")
       }
       try declareVariable(name, at: range)
-      if takesDomains, isAtKeyword("in") { try parseDomain() }
+      if takesDomains, isAtKeyword("in") { try parseVariableRange() }
       if isAtSymbol(",") {
         cursor += 1
         continue
@@ -280,7 +280,7 @@ struct PropertyParser {
   }
 
   /// Parses `in 0..3`.
-  private mutating func parseDomain() throws(ParseError) {
+  private mutating func parseVariableRange() throws(ParseError) {
     cursor += 1
     let start = token.range.lowerBound
     let low = try parseNumber()

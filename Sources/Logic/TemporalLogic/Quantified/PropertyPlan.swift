@@ -3,7 +3,7 @@ import Diagnostics
 
 /// A pattern compiled to an index lookup.
 struct IndexLookup: Sendable {
-  let pattern: ProjectedPattern
+  let pattern: WildcardFreePattern
   /// The number of the table's index on the `key` columns.
   let index: Int
   /// The columns whose values are known before the lookup. The `open` columns bind variables.
@@ -16,19 +16,19 @@ struct QueryPlan: Sendable {
   enum Step: Sendable {
     case find(IndexLookup)
     case absent(IndexLookup)
-    case compare(ExpressionPlan, ComparisonOperator, ExpressionPlan)
+    case compare(CompiledExpression, ComparisonOperator, CompiledExpression)
   }
 
   let steps: [Step]
 }
 
 /// A compiled linear expression.
-struct ExpressionPlan: Sendable {
+struct CompiledExpression: Sendable {
   enum Operand: Sendable {
     case variable(Int)
     case parameter(Int)
     /// The `Int` is the variable over which `min` or `max` ranges.
-    case aggregate(Aggregate, Int, QueryPlan)
+    case aggregate(AggregateFunction, Int, QueryPlan)
   }
 
   let constant: Int64
@@ -36,9 +36,9 @@ struct ExpressionPlan: Sendable {
 }
 
 /// A compiled state predicate.
-enum AtomPlan: Sendable {
+enum CompiledPredicate: Sendable {
   case member(IndexLookup)
-  case compare(ExpressionPlan, ComparisonOperator, ExpressionPlan)
+  case compare(CompiledExpression, ComparisonOperator, CompiledExpression)
   case exists(QueryPlan)
   /// An `increasing x -> y` predicate, by its index in `PropertyPlan.sequences`.
   case increasing(Int)
@@ -46,13 +46,13 @@ enum AtomPlan: Sendable {
 
 /// Describes which bindings to re-evaluate when a table changes.
 struct ReevaluationRule: Sendable {
-  let pattern: ProjectedPattern
+  let pattern: WildcardFreePattern
   /// Whether the pattern binds every quantified variable.
   let bindsAllVariables: Bool
   /// Whether the change can affect bindings that have no monitor instance yet.
   let affectsIdleBindings: Bool
   /// The lookups that find values for the `forall` variables that `pattern` does not mention.
-  let generators: [(pattern: ProjectedPattern, index: Int)]
+  let generators: [(pattern: WildcardFreePattern, index: Int)]
   /// The index of the `increasing x -> y` predicate that reads this table; -1 if there is none.
   let sequence: Int
 }
@@ -62,11 +62,11 @@ struct PropertyPlan: Sendable {
   let property: ParsedProperty
   let table: MonitorTable
   /// The compiled atoms, in the order of `table.atoms`.
-  let atoms: [AtomPlan]
+  let atoms: [CompiledPredicate]
   /// The fact tables that the property reads, and what to re-evaluate when each changes.
   let reevaluationRules: [(projectionID: Int, rule: ReevaluationRule)]
   /// The patterns that bind every quantified variable.
-  let generators: [ProjectedPattern]
+  let generators: [WildcardFreePattern]
   /// The monitor state for variable values that no fact has mentioned yet.
   let idleState: UInt16
   /// The truth table of the premise p in `G (p -> q)`; nil for formulas of other shapes.
@@ -74,12 +74,12 @@ struct PropertyPlan: Sendable {
   /// Lets the monitor skip atoms that cannot change its state; nil if not applicable.
   let shortCircuit: ShortCircuitTable?
   /// The pattern and the two variables of each `increasing` constraint.
-  let sequences: [(pattern: ProjectedPattern, first: Int, second: Int)]
-  let span: BoundDuration?
+  let sequences: [(pattern: WildcardFreePattern, first: Int, second: Int)]
+  let span: TimeBoundDuration?
   /// The truth tables of p and q in `G (p -> G[<=500ms] q)`; nil for other formulas.
   let boundedAlways: PremiseAndGoalTruthTables?
   /// The p of `F[<= t after p]`. The time bound starts when p first holds.
-  let after: ProjectedPattern?
+  let after: WildcardFreePattern?
   /// The indices of the propositions that the formula uses.
   let propositions: [Int]
 }

@@ -5,9 +5,9 @@ import Diagnostics
 struct PropertyPlanner {
   private let text: ParsedProperty
   private var tableLayout: FactTableLayout
-  private var sequences: [(pattern: ProjectedPattern, first: Int, second: Int)] = []
+  private var sequences: [(pattern: WildcardFreePattern, first: Int, second: Int)] = []
   /// For each atom, the patterns on which its value depends.
-  private var watched: [[(pattern: ProjectedPattern, sequence: Int)]] = []
+  private var watched: [[(pattern: WildcardFreePattern, sequence: Int)]] = []
   private var propositions: [Int] = []
   /// Whether any atom depends on a parameter.
   private var usesParameter = false
@@ -20,7 +20,7 @@ struct PropertyPlanner {
   /// Compiles a property, and adds its tables to `layout`.
   ///
   /// - Returns: The plan, or nil and a diagnostic if the property cannot be monitored.
-  static func plan(
+  static func makePlan(
     _ text: ParsedProperty, _ layout: inout FactTableLayout
   ) -> (plan: PropertyPlan?, diagnostics: [Diagnostic]) {
     var planner = PropertyPlanner(text, layout)
@@ -29,7 +29,7 @@ struct PropertyPlanner {
     return result
   }
 
-  private func rejectProperty(
+  private func makeErrorResult(
     _ code: LogicDiagnostic, _ message: String, _ hint: String? = nil
   ) -> (plan: PropertyPlan?, diagnostics: [Diagnostic]) {
     (nil, [Diagnostic(in: text.text, at: text.range, code: code, message: message, hint: hint)])
@@ -37,11 +37,11 @@ struct PropertyPlanner {
 
   private mutating func compileProperty() -> (plan: PropertyPlan?, diagnostics: [Diagnostic]) {
     if text.hasFixedBindings, text.quantifiedCount > FactValues.maxCount {
-      return rejectProperty(
+      return makeErrorResult(
         .formulaTooLarge, "'forall' has more than \(FactValues.maxCount) variables")
     }
     guard let table = text.table ?? MonitorTable(text.formula, in: text.store) else {
-      return rejectProperty(
+      return makeErrorResult(
         .formulaTooLarge,
         "the formula is too large to monitor, or has a future operator inside a past operator",
         "a monitor takes at most 12 propositions; split the property")
@@ -49,12 +49,12 @@ struct PropertyPlanner {
     if text.table == nil, let check = FormulaAnalysis(text.formula, in: text.store),
       check.isStutterInvariant == false
     {
-      return rejectProperty(
+      return makeErrorResult(
         .stutterSensitive, "the formula counts steps, but unrelated nodes also take steps",
         "remove X and Y, and express order with U, F, O or S")
     }
     if let bound = text.bound, !text.store.supportsTimeBound(text.formula, by: bound.op) {
-      return rejectProperty(
+      return makeErrorResult(
         .badProperty, "a time bound is not supported in a formula of this shape",
         "write G (p -> F[<=500ms] q) or G (p -> G[<=500ms] q), and anything else in another property"
       )
@@ -69,7 +69,7 @@ struct PropertyPlanner {
     let atoms = numbers.map { compileAtom(text.atoms[$0]) }
     let after = text.bound?.after.map { pattern in
       propositions.append(pattern.proposition)
-      return tableLayout.resolvePattern(pattern)
+      return tableLayout.assignTableToPattern(pattern)
     }
     let full = watched.joined().map(\.pattern).filter(bindsAllVariables)
     let idleState: UInt16
@@ -77,11 +77,11 @@ struct PropertyPlanner {
       idleState = table.initial
     } else {
       if full.isEmpty {
-        return rejectProperty(
+        return makeErrorResult(
           .unboundFormula, "no proposition names all variables", unboundVariablesHint)
       }
-      guard let quiet = findIdleState(table, numbers) else {
-        return rejectProperty(
+      guard let quiet = monitorStateBeforeAnyFact(table, numbers) else {
+        return makeErrorResult(
           .unboundFormula, "the formula constrains values that were never emitted",
           "begin with G, and let a proposition that names all variables be the premise")
       }
@@ -89,7 +89,7 @@ struct PropertyPlanner {
     }
     if usesParameter, !text.hasFixedBindings {
       // Setting a parameter re-evaluates all bindings, so their rows must be stored.
-      for pattern in full { tableLayout.storeFullTuples(of: pattern.projectionID) }
+      for pattern in full { tableLayout.disableFingerprintStorage(of: pattern.projectionID) }
     }
     let reevaluationRules = makeReevaluationRules(table, idleState, full, atoms)
     let premise = premiseTruthTable(table)
@@ -109,13 +109,13 @@ struct PropertyPlanner {
     return "one proposition must use \(names); bind other variables with 'count' or 'exists'"
   }
 
-  private func bindsAllVariables(_ pattern: ProjectedPattern) -> Bool {
+  private func bindsAllVariables(_ pattern: WildcardFreePattern) -> Bool {
     (0..<text.quantifiedCount).allSatisfy(pattern.variables.contains)
   }
 
   // MARK: Atoms
 
-  private mutating func compileAtom(_ atom: StatePredicate) -> AtomPlan {
+  private mutating func compileAtom(_ atom: StatePredicate) -> CompiledPredicate {
     watched.append([])
     switch atom {
     case .pattern(let pattern):
@@ -125,8 +125,8 @@ struct PropertyPlanner {
     case .exists(let query): return .exists(compileQuery(query))
     case .increasing(let first, let second, let pattern):
       propositions.append(pattern.proposition)
-      let projected = tableLayout.resolvePattern(pattern)
-      tableLayout.storeFullTuples(of: projected.projectionID)
+      let projected = tableLayout.assignTableToPattern(pattern)
+      tableLayout.disableFingerprintStorage(of: projected.projectionID)
       watched[watched.count - 1].append((projected, sequences.count))
       sequences.append((projected, first, second))
       return .increasing(sequences.count - 1)
@@ -135,7 +135,7 @@ struct PropertyPlanner {
 
   private mutating func compileLookup(_ pattern: FactPattern, known: [Int]) -> IndexLookup {
     propositions.append(pattern.proposition)
-    let projected = tableLayout.resolvePattern(pattern)
+    let projected = tableLayout.assignTableToPattern(pattern)
     watched[watched.count - 1].append((projected, -1))
     let key = projected.boundColumns(given: known)
     // A key without the log slot may be looked up after garbage collection. So the index must
@@ -197,8 +197,8 @@ struct PropertyPlanner {
     }
   }
 
-  private mutating func compileExpression(_ term: LinearExpression) -> ExpressionPlan {
-    ExpressionPlan(
+  private mutating func compileExpression(_ term: LinearExpression) -> CompiledExpression {
+    CompiledExpression(
       constant: term.constant,
       parts: term.parts.map { factor, part in
         switch part {
@@ -215,21 +215,21 @@ struct PropertyPlanner {
   // MARK: Bindings that no fact has mentioned
 
   /// The atom's value for a binding that no fact has mentioned; nil if it can vary.
-  private func valueForUnseenBinding(_ number: Int, _ offset: Int) -> Bool? {
+  private func atomValueBeforeAnyFact(_ number: Int, _ offset: Int) -> Bool? {
     let isFull =
       !watched[offset].isEmpty && watched[offset].allSatisfy { bindsAllVariables($0.pattern) }
     switch text.atoms[number] {
     case .pattern, .exists: return isFull ? false : nil
     case .increasing: return true
     case .comparison(let left, let relation, let right):
-      guard isFull, let low = constantWithoutFacts(left), let high = constantWithoutFacts(right)
+      guard isFull, let low = termValueBeforeAnyFact(left), let high = termValueBeforeAnyFact(right)
       else { return nil }
       return relation.holds(Int128(low), Int128(high))
     }
   }
 
   /// The term's value if all its aggregates are empty; nil if it has variables or parameters.
-  private func constantWithoutFacts(_ term: LinearExpression) -> Int64? {
+  private func termValueBeforeAnyFact(_ term: LinearExpression) -> Int64? {
     for (_, part) in term.parts {
       if case .aggregate = part { continue }
       return nil
@@ -239,8 +239,8 @@ struct PropertyPlanner {
 
   /// The state in which the monitor stays until a fact mentions the binding. Nil if there is no
   /// single such state, or if its verdict is final.
-  private func findIdleState(_ table: MonitorTable, _ numbers: [Int]) -> UInt16? {
-    let fixed = numbers.enumerated().map { valueForUnseenBinding($1, $0) }
+  private func monitorStateBeforeAnyFact(_ table: MonitorTable, _ numbers: [Int]) -> UInt16? {
+    let fixed = numbers.enumerated().map { atomValueBeforeAnyFact($1, $0) }
     let letters = (0..<UInt64(1) << UInt64(numbers.count)).filter { letter in
       fixed.enumerated().allSatisfy { offset, value in
         value.map { (letter >> UInt64(offset) & 1 == 1) == $0 } ?? true
@@ -255,7 +255,7 @@ struct PropertyPlanner {
 
   /// Returns whether a change of this proposition alone can move the monitor out of `idleState`.
   private func canLeaveIdleState(
-    _ atom: Int, _ plan: AtomPlan, _ table: MonitorTable, _ idleState: UInt16
+    _ atom: Int, _ plan: CompiledPredicate, _ table: MonitorTable, _ idleState: UInt16
   ) -> Bool {
     let bit = UInt64(1) << UInt64(atom)
     var isRisingOnly = false
@@ -271,7 +271,8 @@ struct PropertyPlanner {
   }
 
   private mutating func makeReevaluationRules(
-    _ table: MonitorTable, _ idleState: UInt16, _ full: [ProjectedPattern], _ plans: [AtomPlan]
+    _ table: MonitorTable, _ idleState: UInt16, _ full: [WildcardFreePattern],
+    _ plans: [CompiledPredicate]
   ) -> [(projectionID: Int, rule: ReevaluationRule)] {
     var reevaluationRules: [(projectionID: Int, rule: ReevaluationRule)] = []
     for atom in watched.indices {
@@ -280,11 +281,11 @@ struct PropertyPlanner {
         let affectsIdle =
           !isFull && !text.hasFixedBindings
           && canLeaveIdleState(atom, plans[atom], table, idleState)
-        var generators: [(pattern: ProjectedPattern, index: Int)] = []
+        var generators: [(pattern: WildcardFreePattern, index: Int)] = []
         if affectsIdle {
           for generator in full {
             let columns = generator.boundColumns(given: pattern.variables)
-            tableLayout.storeFullTuples(of: generator.projectionID)
+            tableLayout.disableFingerprintStorage(of: generator.projectionID)
             generators.append(
               (generator, tableLayout.ensureIndex(of: generator.projectionID, by: columns)))
           }
@@ -312,9 +313,9 @@ struct PropertyPlanner {
     let letters = 0..<UInt64(1) << UInt64(table.atoms.count)
     return PremiseAndGoalTruthTables(
       premise: letters.map {
-        store.isTrue(
+        store.evaluateBooleanFormula(
           store.leftOperand(store.leftOperand(text.formula)), letter: $0, of: table.atoms)
-      }, goal: letters.map { store.isTrue(goal, letter: $0, of: table.atoms) })
+      }, goal: letters.map { store.evaluateBooleanFormula(goal, letter: $0, of: table.atoms) })
   }
 
   /// Returns the truth table of the premise p in `G (p -> q)`; nil for formulas of other shapes.
@@ -324,14 +325,14 @@ struct PropertyPlanner {
     while let formula = waiting.popLast() {
       switch store.topOperator(formula) {
       case .always, .and: waiting += store.operands(formula)
-      case .implies where store.isBoolean(store.leftOperand(formula)):
+      case .implies where store.isPropositional(store.leftOperand(formula)):
         premises.append(store.leftOperand(formula))
       default: return nil
       }
     }
     if premises.isEmpty { return nil }
     return (0..<UInt64(1) << UInt64(table.atoms.count)).map { letter in
-      premises.contains { store.isTrue($0, letter: letter, of: table.atoms) }
+      premises.contains { store.evaluateBooleanFormula($0, letter: letter, of: table.atoms) }
     }
   }
 }
@@ -340,33 +341,35 @@ extension FormulaStore {
   /// Whether the formula is `F q`, `G (p -> F q)` or `G (p -> G q)`, with Boolean p and q.
   fileprivate func supportsTimeBound(_ formula: FormulaID, by inner: Operator) -> Bool {
     switch topOperator(formula) {
-    case .eventually: inner == .eventually && isBoolean(leftOperand(formula))
+    case .eventually: inner == .eventually && isPropositional(leftOperand(formula))
     case .always:
-      topOperator(leftOperand(formula)) == .implies && isBoolean(leftOperand(leftOperand(formula)))
+      topOperator(leftOperand(formula)) == .implies
+        && isPropositional(leftOperand(leftOperand(formula)))
         && topOperator(rightOperand(leftOperand(formula))) == inner
-        && isBoolean(leftOperand(rightOperand(leftOperand(formula))))
+        && isPropositional(leftOperand(rightOperand(leftOperand(formula))))
     default: false
     }
   }
 
   /// Evaluates a Boolean formula. Bit i of `letter` is the value of `names[i]`.
-  func isTrue(_ formula: FormulaID, letter: UInt64, of names: [String]) -> Bool {
+  func evaluateBooleanFormula(_ formula: FormulaID, letter: UInt64, of names: [String]) -> Bool {
     switch topOperator(formula) {
     case .true: true
     case .false: false
     case .atom:
       names.firstIndex(of: atoms[atomIndex(formula) ?? 0]).map { letter >> UInt64($0) & 1 == 1 }
         ?? false
-    case .not: !isTrue(leftOperand(formula), letter: letter, of: names)
-    case .and: operands(formula).allSatisfy { isTrue($0, letter: letter, of: names) }
-    case .or: operands(formula).contains { isTrue($0, letter: letter, of: names) }
+    case .not: !evaluateBooleanFormula(leftOperand(formula), letter: letter, of: names)
+    case .and:
+      operands(formula).allSatisfy { evaluateBooleanFormula($0, letter: letter, of: names) }
+    case .or: operands(formula).contains { evaluateBooleanFormula($0, letter: letter, of: names) }
     case .xor, .iff:
-      (isTrue(leftOperand(formula), letter: letter, of: names)
-        == isTrue(rightOperand(formula), letter: letter, of: names))
+      (evaluateBooleanFormula(leftOperand(formula), letter: letter, of: names)
+        == evaluateBooleanFormula(rightOperand(formula), letter: letter, of: names))
         == (topOperator(formula) == .iff)
     case .implies:
-      !isTrue(leftOperand(formula), letter: letter, of: names)
-        || isTrue(rightOperand(formula), letter: letter, of: names)
+      !evaluateBooleanFormula(leftOperand(formula), letter: letter, of: names)
+        || evaluateBooleanFormula(rightOperand(formula), letter: letter, of: names)
     default: false
     }
   }

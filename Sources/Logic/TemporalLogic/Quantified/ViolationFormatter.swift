@@ -10,8 +10,8 @@ struct ViolationFormatter {
   private static let maxListedFacts = 6
 
   /// Describes a safety violation: each atom's value, with the facts behind it.
-  func safetyViolation(
-    _ bindings: Bindings, _ letter: UInt64, at moment: RunPosition
+  func makeSafetyViolation(
+    _ bindings: VariableBindings, _ letter: UInt64, at moment: RunPosition
   ) -> Violation {
     var steps: [UInt64] = []
     let parts = plan.atoms.indices.map { index -> String in
@@ -24,12 +24,12 @@ struct ViolationFormatter {
     var violation = Violation(
       at: moment, describeBindings(bindings) + parts.joined(separator: "; "))
     violation.against = sortedUniqueSteps(steps).filter { $0 != moment.step }
-    violation.headline = disagreementHeadline(bindings)
+    violation.headline = summariseNodeDisagreement(bindings)
     return violation
   }
 
   /// The headline for a property `count d: p(…) <= 1`: which nodes disagree, and about what.
-  private func disagreementHeadline(_ bindings: Bindings) -> String? {
+  private func summariseNodeDisagreement(_ bindings: VariableBindings) -> String? {
     guard plan.atoms.count == 1, case .compare(let left, .atMost, let right) = plan.atoms[0],
       right.parts.isEmpty, right.constant == 1, left.constant == 0, left.parts.count == 1,
       case .aggregate(.count, _, let query) = left.parts[0].part, query.steps.count == 1,
@@ -39,16 +39,17 @@ struct ViolationFormatter {
       base.projections[lookup.pattern.projectionID], base.indexKey(lookup, bindings)
     )
     let lhs =
-      projection.storesOnlyFingerprints ? -1 : projection.table.firstMatch(lookup.index, key)
-    let other = lhs < 0 ? -1 : projection.table.nextMatch(lookup.index, key, after: lhs)
+      projection.storesOnlyFingerprints ? -1 : projection.table.firstMatchingRow(lookup.index, key)
+    let other = lhs < 0 ? -1 : projection.table.nextMatchingRow(lookup.index, key, after: lhs)
     if other < 0 { return nil }
     let proposition = base.schema.propositions[projection.proposition]
-    let nodes = [lhs, other].map { projection.table.origin($0).node }.sorted()
+    let nodes = [lhs, other].map { projection.table.originOfRow($0).node }.sorted()
     let who = "node \(nodes[0])" + (nodes[0] == nodes[1] ? "" : " and node \(nodes[1])")
     let what = Self.plural(proposition.fields[projection.fields[lookup.open[0]]].name)
     let keyFields = lookup.key.map { index in
       let field = proposition.fields[projection.fields[index]]
-      return "\(field.name) \(base.formatValue(projection.table.row(lhs)[index], field.kind))"
+      return
+        "\(field.name) \(base.formatValue(projection.table.valuesOfRow(lhs)[index], field.kind))"
     }
     return "\(who) \(proposition.verb) different \(what)"
       + (keyFields.isEmpty ? "" : " for " + keyFields.joined(separator: ", "))
@@ -58,19 +59,21 @@ struct ViolationFormatter {
     noun + (["s", "x", "ch", "sh"].contains(where: noun.hasSuffix) ? "es" : "s")
   }
 
-  func deadlineViolation(
-    _ bindings: Bindings, since: RunPosition, limit: UInt64, at moment: RunPosition
+  func makeDeadlineViolation(
+    _ bindings: VariableBindings, since: RunPosition, limit: UInt64, at moment: RunPosition
   )
     -> Violation
   {
     Violation(
       at: moment,
-      "\(describeObligation(bindings, since: since, at: moment)); the bound is \(Ticks(limit))",
+      "\(describePendingEventuality(bindings, since: since, at: moment)); the bound is \(Ticks(limit))",
       against: since.step)
   }
 
   /// Describes a pending obligation and its age.
-  func describeObligation(_ bindings: Bindings, since: RunPosition, at moment: RunPosition)
+  func describePendingEventuality(
+    _ bindings: VariableBindings, since: RunPosition, at moment: RunPosition
+  )
     -> String
   {
     let age = moment.microseconds - min(since.microseconds, moment.microseconds)
@@ -85,7 +88,7 @@ struct ViolationFormatter {
     return found
   }
 
-  private func describeBindings(_ bindings: Bindings) -> String {
+  private func describeBindings(_ bindings: VariableBindings) -> String {
     let parts = (0..<plan.property.quantifiedCount).map { variable in
       let (name, kind) = plan.property.variables[variable]
       return "\(name) = \(base.formatValue(bindings[variable], kind))"
@@ -96,7 +99,9 @@ struct ViolationFormatter {
   // MARK: Facts
 
   /// The facts that determine an atom's value, and the steps that emitted them.
-  private func supportingFacts(of atom: AtomPlan, _ bindings: Bindings) -> ([String], [UInt64]) {
+  private func supportingFacts(of atom: CompiledPredicate, _ bindings: VariableBindings) -> (
+    [String], [UInt64]
+  ) {
     switch atom {
     case .member(let lookup): return supportingFacts(of: lookup, bindings)
     case .exists(let query): return supportingFacts(of: query, bindings)
@@ -111,7 +116,7 @@ struct ViolationFormatter {
     case .increasing(let number):
       guard let (lhs, other) = sequences[number].outOfOrderPairs(bindings) else { return ([], []) }
       let (_, first, second) = plan.sequences[number]
-      let text = { (pair: MonotonicityChecker.Pair) in
+      let text = { (pair: MonotonicityChecker.ObservedPoint) in
         let kinds = plan.property.variables
         return "\(kinds[first].name) = \(base.formatValue(pair.first, kinds[first].kind)) with "
           + "\(kinds[second].name) = \(base.formatValue(pair.second, kinds[second].kind))"
@@ -120,31 +125,34 @@ struct ViolationFormatter {
     }
   }
 
-  private func supportingFacts(of query: QueryPlan, _ bindings: Bindings) -> ([String], [UInt64]) {
+  private func supportingFacts(of query: QueryPlan, _ bindings: VariableBindings) -> (
+    [String], [UInt64]
+  ) {
     guard case .find(let lookup)? = query.steps.first else { return ([], []) }
     return supportingFacts(of: lookup, bindings)
   }
 
-  private func supportingFacts(of lookup: IndexLookup, _ bindings: Bindings) -> ([String], [UInt64])
-  {
+  private func supportingFacts(of lookup: IndexLookup, _ bindings: VariableBindings) -> (
+    [String], [UInt64]
+  ) {
     let projection = base.projections[lookup.pattern.projectionID]
     if projection.storesOnlyFingerprints { return ([], []) }
     let key = base.indexKey(lookup, bindings)
     var (facts, steps): ([String], [UInt64]) = ([], [])
-    var row = projection.table.firstMatch(lookup.index, key)
+    var row = projection.table.firstMatchingRow(lookup.index, key)
     while row >= 0 {
-      let origin = projection.table.origin(row)
+      let origin = projection.table.originOfRow(row)
       if facts.count < Self.maxListedFacts {
         facts.append(
-          "\(describeFact(projection.table.row(row), projection)) at node \(origin.node)")
+          "\(describeFact(projection.table.valuesOfRow(row), projection)) at node \(origin.node)")
       }
       steps.append(origin.step)
-      row = projection.table.nextMatch(lookup.index, key, after: row)
+      row = projection.table.nextMatchingRow(lookup.index, key, after: row)
     }
     // Include the steps that revoked matching facts: they explain why a fact is missing.
     for (number, tuple, step) in base.revocations
     where !lookup.key.isEmpty && number == lookup.pattern.projectionID
-      && tuple.projected(lookup.key) == key
+      && tuple.selectingColumns(lookup.key) == key
     {
       steps.append(step)
     }

@@ -20,7 +20,7 @@ public struct FormulaParser {
   /// The number of operators and atoms parsed so far, with bounded operators expanded.
   private var size = 0
   /// The source ranges of subformulas. Recorded only if `isLocated`.
-  private var occurrences: [LocatedFormula.Occurrence] = []
+  private var occurrences: [LocatedFormula.SubformulaOccurrence] = []
   private let isLocated: Bool
   /// The error for the first expression that SPIN and Spot group differently.
   private var ambiguous: Diagnostic?
@@ -58,7 +58,7 @@ public struct FormulaParser {
     _ text: SourceText, dialect: Dialect = .nocturne, isLenient: Bool = false,
     keepsNames: Bool = false, into store: inout FormulaStore
   ) -> (formula: FormulaID?, diagnostics: [Diagnostic]) {
-    if let diagnostic = checkLength(text) { return (nil, [diagnostic]) }
+    if let diagnostic = errorIfTooLong(text) { return (nil, [diagnostic]) }
     var parser = FormulaParser(text, dialect, isLenient: isLenient, keepsNames: keepsNames, store)
     do throws(ParseError) {
       var formula = try parser.parseFormula()
@@ -74,10 +74,10 @@ public struct FormulaParser {
 
   /// Like ``read(_:dialect:isLenient:keepsNames:into:)``, but records the source range of each
   /// subformula, and does not apply Spot's trivial identities.
-  public static func readLocated(
+  public static func parseWithSourceRanges(
     _ text: SourceText, dialect: Dialect = .nocturne, isLenient: Bool = false
   ) -> (formula: LocatedFormula?, diagnostics: [Diagnostic]) {
-    if let diagnostic = checkLength(text) { return (nil, [diagnostic]) }
+    if let diagnostic = errorIfTooLong(text) { return (nil, [diagnostic]) }
     var parser = FormulaParser(
       text, dialect, isLenient: isLenient, isLocated: true, FormulaStore())
     do throws(ParseError) {
@@ -88,7 +88,7 @@ public struct FormulaParser {
     }
   }
 
-  static func checkLength(_ text: SourceText, _ subject: String = "formula has") -> Diagnostic? {
+  static func errorIfTooLong(_ text: SourceText, _ subject: String = "formula has") -> Diagnostic? {
     if text.bytes.count <= maxBytes { return nil }
     return Diagnostic(
       in: text, at: 0..<1, code: LogicDiagnostic.formulaTooLarge,
@@ -96,11 +96,11 @@ public struct FormulaParser {
   }
 
   private mutating func parseFormula() throws(ParseError) -> FormulaID {
-    let formula = try parseInfixChain(depth: 0).formula
+    let formula = try parseInfixExpression(depth: 0).formula
     if token.kind != .end { throw unexpectedTokenError("an operator or the end") }
     if let ambiguous { throw ParseError(diagnostic: ambiguous) }
-    if store.depth(of: formula) > Self.maxOperatorDepth {
-      throw tooDeepError(0..<1, "operators", Self.maxOperatorDepth)
+    if store.nestingDepth(of: formula) > Self.maxOperatorDepth {
+      throw nestingTooDeepError(0..<1, "operators", Self.maxOperatorDepth)
     }
     return formula
   }
@@ -109,10 +109,10 @@ public struct FormulaParser {
 
   // MARK: Grammar
 
-  private mutating func parseInfixChain(depth: Int) throws(ParseError) -> ParsedSubformula {
+  private mutating func parseInfixExpression(depth: Int) throws(ParseError) -> ParsedSubformula {
     let start = token.range.lowerBound
     let first = try parseOperand(depth: depth)
-    var (chain, pieces) = (InfixChain(first: first.formula), [first])
+    var (chain, pieces) = (FlatInfixExpression(first: first.formula), [first])
     while case .infix(let op) = token.kind {
       cursor += 1
       pieces.append(try parseOperand(depth: depth))
@@ -152,8 +152,8 @@ public struct FormulaParser {
     switch token.kind {
     case .name(let name):
       cursor += 1
-      let atom = store.atom(name)
-      let isSet = parseEqualsSuffix()
+      let atom = store.makeAtom(name)
+      let isSet = parseEqualsZeroOrOne()
       let whole = range.lowerBound..<tokens[cursor - 1].range.upperBound
       result = recordSubformula(atom, isSet == false ? range : whole)
       if isSet == false {
@@ -164,10 +164,10 @@ public struct FormulaParser {
       result = recordSubformula(value ? FormulaStore.true : FormulaStore.false, range)
     case .open:
       guard depth < Self.maxParenthesisDepth else {
-        throw tooDeepError(token.range, "parentheses", Self.maxParenthesisDepth)
+        throw nestingTooDeepError(token.range, "parentheses", Self.maxParenthesisDepth)
       }
       cursor += 1
-      result = try parseInfixChain(depth: depth + 1)
+      result = try parseInfixExpression(depth: depth + 1)
       guard token.kind == .close else { throw unexpectedTokenError("an operator or ')'") }
       result.range = range.lowerBound..<token.range.upperBound
       cursor += 1
@@ -194,7 +194,8 @@ public struct FormulaParser {
 
   /// Expands a bounded operator into nested `X` operators.
   private mutating func expandBoundedOperator(
-    _ bound: StepBound, at sign: Range<Int>, _ operand: ParsedSubformula, size operandSize: Int
+    _ bound: StepBoundedOperator, at sign: Range<Int>, _ operand: ParsedSubformula,
+    size operandSize: Int
   ) throws(ParseError) -> ParsedSubformula {
     let last = bound.last ?? bound.first
     if last < bound.first {
@@ -203,7 +204,9 @@ public struct FormulaParser {
           in: text, at: sign, code: LogicDiagnostic.badFormula,
           message: "the range ends before it begins"))
     }
-    if last > Self.maxOperatorDepth { throw tooDeepError(sign, "operators", Self.maxOperatorDepth) }
+    if last > Self.maxOperatorDepth {
+      throw nestingTooDeepError(sign, "operators", Self.maxOperatorDepth)
+    }
     // The store shares the copies, but nested bounds multiply the printed text.
     size += operandSize * (last - bound.first)
     if size > Self.maxBytes {
@@ -223,7 +226,7 @@ public struct FormulaParser {
   }
 
   /// Parses Spot's optional `=1` or `=0` after an atom.
-  private mutating func parseEqualsSuffix() -> Bool? {
+  private mutating func parseEqualsZeroOrOne() -> Bool? {
     guard dialect != .spin, case .unknown = token.kind,
       text.bytes[token.range] == [UInt8(ascii: "=")], cursor + 1 < tokens.count,
       case .constant(let value) = tokens[cursor + 1].kind,
@@ -254,7 +257,8 @@ public struct FormulaParser {
     }
   }
 
-  private func tooDeepError(_ range: Range<Int>, _ what: String, _ limit: Int) -> ParseError {
+  private func nestingTooDeepError(_ range: Range<Int>, _ what: String, _ limit: Int) -> ParseError
+  {
     ParseError(
       diagnostic: Diagnostic(
         in: text, at: range, code: LogicDiagnostic.formulaTooLarge,

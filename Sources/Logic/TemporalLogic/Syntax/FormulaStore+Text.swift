@@ -2,7 +2,7 @@ import Diagnostics
 
 extension FormulaStore {
   /// The use of parentheses in a printed formula.
-  public enum TextStyle: Sendable {
+  public enum ParenthesisStyle: Sendable {
     /// Parentheses only around nested binary operators, so that all dialects group alike.
     case readable
     /// Parentheses around every operand, like Spot's `-p` option.
@@ -12,30 +12,30 @@ extension FormulaStore {
   }
 
   /// Prints a formula, truncated after about `longest` characters.
-  public func text(
-    _ root: FormulaID, _ style: TextStyle = .readable, longest: Int = .max
+  public func formatFormula(
+    _ root: FormulaID, _ style: ParenthesisStyle = .readable, maxLength: Int = .max
   ) -> String {
     var text = ""
     // An explicit stack avoids recursion on deep formulas.
-    var pending: [PrintItem] = [.formula(root)]
+    var pending: [FormulaTextFragment] = [.formula(root)]
     while let piece = pending.popLast() {
-      if longest < .max, text.count > longest { return String(text.prefix(longest)) + "…" }
+      if maxLength < .max, text.count > maxLength { return String(text.prefix(maxLength)) + "…" }
       switch piece {
       case .words(let words): text += words
-      case .formula(let id): pending += printItems(of: id, style).reversed()
+      case .formula(let id): pending += textFragments(of: id, style).reversed()
       }
     }
     return text
   }
 
-  private enum PrintItem {
+  private enum FormulaTextFragment {
     case words(String)
     case formula(FormulaID)
   }
 
-  private func printItems(of id: FormulaID, _ style: TextStyle) -> [PrintItem] {
+  private func textFragments(of id: FormulaID, _ style: ParenthesisStyle) -> [FormulaTextFragment] {
     let op = topOperator(id)
-    if let number = atomIndex(id) { return [.words(Self.quoted(atoms[number]))] }
+    if let number = atomIndex(id) { return [.words(Self.quotedIfNeeded(atoms[number]))] }
     if op.arity == 0 { return [.words(op == .true ? "1" : "0")] }
     let sign = Self.operatorSymbol(op)
     if op.arity == 1 {
@@ -47,7 +47,7 @@ extension FormulaStore {
         return [.words(sign + space)] + parenthesisedIfNeeded(part, style)
       }
     }
-    var pieces: [PrintItem] = []
+    var pieces: [FormulaTextFragment] = []
     for part in operands(id) {
       if !pieces.isEmpty { pieces.append(.words(" \(sign) ")) }
       pieces +=
@@ -57,7 +57,9 @@ extension FormulaStore {
     return pieces
   }
 
-  private func parenthesisedIfNeeded(_ part: FormulaID, _ style: TextStyle) -> [PrintItem] {
+  private func parenthesisedIfNeeded(_ part: FormulaID, _ style: ParenthesisStyle)
+    -> [FormulaTextFragment]
+  {
     let op = topOperator(part)
     let isBare =
       switch style {
@@ -69,7 +71,7 @@ extension FormulaStore {
   }
 
   /// Quotes a proposition's name unless it would parse as a plain name.
-  private static func quoted(_ name: String) -> String {
+  private static func quotedIfNeeded(_ name: String) -> String {
     var lexer = Lexer(.init(name: "", text: name), .nocturne)
     let tokens = lexer.tokenise()
     return tokens.count == 2 && tokens[0].kind == .name(name)

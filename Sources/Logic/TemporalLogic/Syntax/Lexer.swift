@@ -8,7 +8,7 @@ struct Token: Sendable {
     case prefix(Operator)
     case infix(Operator)
     /// `X[2]`, `F[1..3]` or `G[1..3]`.
-    case bounded(StepBound)
+    case bounded(StepBoundedOperator)
     case constant(Bool)
     /// The next four kinds occur only in property declarations.
     case sign(String)
@@ -25,10 +25,10 @@ struct Token: Sendable {
 
 /// Splits a formula into the tokens of a dialect.
 struct Lexer {
-  private typealias Spelling = (text: String, kind: Token.Kind, dialects: [Dialect])
+  private typealias TokenSpelling = (text: String, kind: Token.Kind, dialects: [Dialect])
 
   /// The symbolic tokens. The first match wins, so `&&` must precede `&`.
-  private static let signs: [Spelling] = {
+  private static let signs: [TokenSpelling] = {
     let (every, wide): ([Dialect], [Dialect]) = ([.nocturne, .spot, .spin], [.nocturne, .spot])
     return [
       ("(", .open, every), (")", .close, every),
@@ -158,11 +158,11 @@ struct Lexer {
     // As in Spot, a leading F, G or X is an operator unless a digit follows.
     if dialect != .spin, let prefix = Self.prefixOperator(text.bytes[cursor]),
       cursor + 1 == text.bytes.count || !Self.isDigit(text.bytes[cursor + 1]),
-      !keepsNames || isRunOfOperators()
+      !keepsNames || detectPrefixOperatorSequence()
     {
       cursor += 1
       if !isProperty, let bound = scanStepBound(after: prefix) { return .bounded(bound) }
-      return .prefix(scanNextSuffix(after: prefix))
+      return .prefix(scanStrongOrWeakSuffix(after: prefix))
     }
     while cursor < text.bytes.count, Self.isIdentifierByte(text.bytes[cursor]) { cursor += 1 }
     let name = String(decoding: text.bytes[start..<cursor], as: UTF8.self)
@@ -195,7 +195,7 @@ struct Lexer {
 
   /// Whether the next word starts with prefix operators: true for `GF` and `GFp`, false for
   /// `Final`.
-  private mutating func isRunOfOperators() -> Bool {
+  private mutating func detectPrefixOperatorSequence() -> Bool {
     if cursor < runEnd { return true }
     var end = cursor
     while end < text.bytes.count, Self.prefixOperator(text.bytes[end]) != nil { end += 1 }
@@ -209,7 +209,7 @@ struct Lexer {
   }
 
   /// Scans the optional `[!]` (strong) or `[?]` (weak) after `X`.
-  private mutating func scanNextSuffix(after op: Operator) -> Operator {
+  private mutating func scanStrongOrWeakSuffix(after op: Operator) -> Operator {
     guard op == .next else { return op }
     if text.bytes[cursor...].starts(with: Array("[!]".utf8)) {
       cursor += 3

@@ -3,7 +3,7 @@ public import Diagnostics
 /// A parsed formula with the source range of each occurrence of a subformula.
 public struct LocatedFormula: Sendable {
   /// One occurrence of a subformula in the source text.
-  public struct Occurrence: Sendable {
+  public struct SubformulaOccurrence: Sendable {
     public let formula: FormulaID
     /// The byte range, without enclosing parentheses.
     public let range: Range<Int>
@@ -14,13 +14,13 @@ public struct LocatedFormula: Sendable {
   public let text: SourceText
   public let store: FormulaStore
   /// The occurrences, each after its operands, the whole formula last.
-  public let occurrences: [Occurrence]
+  public let occurrences: [SubformulaOccurrence]
 
   /// The whole formula.
   public var formula: FormulaID { occurrences[occurrences.count - 1].formula }
 
   /// Builds the formula with occurrence `number` replaced by `other`.
-  public func replacing(
+  public func replacingSubformula(
     _ number: Int, by other: FormulaID, in store: inout FormulaStore
   ) -> FormulaID {
     var result: [FormulaID] = []

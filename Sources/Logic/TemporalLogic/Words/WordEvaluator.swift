@@ -9,7 +9,7 @@ import Determinism
 /// - Source: Markey and Schnoebelen, *Model checking a path* (CONCUR 2003), §4.
 public struct WordEvaluator: Sendable {
   /// The semantics of `X p` at the last position of a finite word.
-  public enum NextSemantics: Sendable {
+  public enum NextOperatorSemantics: Sendable {
     /// `X p` is false at the last position.
     case strong
     /// `X p` is true at the last position.
@@ -22,7 +22,7 @@ public struct WordEvaluator: Sendable {
   public let positions: Int
   /// The position that follows the last position; nil for a finite word.
   public let loop: Int?
-  private let reading: NextSemantics
+  private let reading: NextOperatorSemantics
   /// The offset of each subformula's row in `values`, indexed by formula ID.
   private var rows: [Int32]
   private var values: [Bool]
@@ -30,7 +30,7 @@ public struct WordEvaluator: Sendable {
   /// - Precondition: The word is not empty.
   public init(
     _ formula: FormulaID, in store: FormulaStore, on word: Word,
-    next reading: NextSemantics = .strong
+    next reading: NextOperatorSemantics = .strong
   ) {
     precondition(word.count > 0, "an empty word has no positions")
     self.reading = reading
@@ -40,7 +40,7 @@ public struct WordEvaluator: Sendable {
     if word.cycle.isEmpty {
       loop = nil
     } else {
-      for _ in 0...Self.pastDepth(parts, store) { letters += word.cycle }
+      for _ in 0...Self.pastOperatorNestingDepth(parts, store) { letters += word.cycle }
       loop = letters.count - word.cycle.count
     }
     positions = letters.count
@@ -73,10 +73,12 @@ public struct WordEvaluator: Sendable {
   }
 
   /// The number of truth values that an evaluation computes: subformulas × positions.
-  public static func tableSize(of formula: FormulaID, in store: FormulaStore, on word: Word) -> Int
+  public static func truthTableSize(of formula: FormulaID, in store: FormulaStore, on word: Word)
+    -> Int
   {
     let parts = store.subformulas(of: formula)
-    return parts.count * (word.prefix.count + word.cycle.count * (pastDepth(parts, store) + 1))
+    return parts.count
+      * (word.prefix.count + word.cycle.count * (pastOperatorNestingDepth(parts, store) + 1))
   }
 
   /// Whether the whole formula holds at the first position.
@@ -88,7 +90,7 @@ public struct WordEvaluator: Sendable {
   }
 
   /// The nesting depth of past operators.
-  private static func pastDepth(_ parts: [FormulaID], _ store: FormulaStore) -> Int {
+  private static func pastOperatorNestingDepth(_ parts: [FormulaID], _ store: FormulaStore) -> Int {
     var depths = [Int](repeating: 0, count: Int(parts[parts.count - 1].index) + 1)
     for part in parts {
       let deepest = store.operands(part).map { depths[Int($0.index)] }.max() ?? 0
@@ -102,56 +104,61 @@ public struct WordEvaluator: Sendable {
   ) -> [Bool] {
     let op = store.topOperator(part)
     switch op {
-    case .true, .false: return tabulate { _ in op == .true }
+    case .true, .false: return valuesAtAllPositions { _ in op == .true }
     case .atom:
       return atomValues[store.atomIndex(part) ?? 0]
     case .not:
-      let operand = rowOffset(store.leftOperand(part))
-      return tabulate { !values[operand + $0] }
+      let operand = truthTableOffset(store.leftOperand(part))
+      return valuesAtAllPositions { !values[operand + $0] }
     case .and, .or:
-      let operands = store.operands(part).map(rowOffset)
-      return tabulate { position in
+      let operands = store.operands(part).map(truthTableOffset)
+      return valuesAtAllPositions { position in
         op == .and
           ? operands.allSatisfy { values[$0 + position] }
           : operands.contains { values[$0 + position] }
       }
     case .xor, .implies, .iff:
-      let (left, right) = (rowOffset(store.leftOperand(part)), rowOffset(store.rightOperand(part)))
-      return tabulate { position in
+      let (left, right) = (
+        truthTableOffset(store.leftOperand(part)), truthTableOffset(store.rightOperand(part))
+      )
+      return valuesAtAllPositions { position in
         let (lhs, rhs) = (values[left + position], values[right + position])
         return op == .implies ? !lhs || rhs : (lhs == rhs) == (op == .iff)
       }
     case .next, .strongNext, .weakNext:
-      let operand = rowOffset(store.leftOperand(part))
-      return tabulate { nextPosition($0).map { values[operand + $0] } ?? nextHoldsAtEnd(op) }
+      let operand = truthTableOffset(store.leftOperand(part))
+      return valuesAtAllPositions {
+        nextPosition($0).map { values[operand + $0] } ?? isWeakNextOperator(op)
+      }
     case .previous, .weakPrevious:
-      let operand = rowOffset(store.leftOperand(part))
-      return tabulate { $0 == 0 ? op == .weakPrevious : values[operand + $0 - 1] }
+      let operand = truthTableOffset(store.leftOperand(part))
+      return valuesAtAllPositions { $0 == 0 ? op == .weakPrevious : values[operand + $0 - 1] }
     case .eventually, .always, .until, .weakUntil, .release, .strongRelease, .once, .historically,
       .since, .triggered:
       let right =
         store.operands(part).count == 2 ? store.rightOperand(part) : store.leftOperand(part)
-      let left = rowOffset(store.leftOperand(part))
+      let left = truthTableOffset(store.leftOperand(part))
       return op.isPast
-        ? evaluatePast(op, left, rowOffset(right)) : evaluateFuture(op, left, rowOffset(right))
+        ? evaluatePastOperator(op, left, truthTableOffset(right))
+        : evaluateFutureOperator(op, left, truthTableOffset(right))
     }
   }
 
-  private func rowOffset(_ part: FormulaID) -> Int { Int(rows[Int(part.index)]) }
+  private func truthTableOffset(_ part: FormulaID) -> Int { Int(rows[Int(part.index)]) }
 
   func nextPosition(_ position: Int) -> Int? {
     position + 1 < positions ? position + 1 : loop
   }
 
-  private func nextHoldsAtEnd(_ op: Operator) -> Bool {
+  private func isWeakNextOperator(_ op: Operator) -> Bool {
     op == .weakNext || op == .next && reading == .weak
   }
 
-  private func tabulate(_ value: (Int) -> Bool) -> [Bool] { (0..<positions).map(value) }
+  private func valuesAtAllPositions(_ value: (Int) -> Bool) -> [Bool] { (0..<positions).map(value) }
 
   /// Computes an operator's value at one position, as in `p U q = q | p & X (p U q)`. `beyond` is
   /// its value at the next position, or at the previous one for a past operator.
-  private static func applyExpansionLaw(
+  private static func evaluateTemporalStep(
     _ op: Operator, _ left: Bool, _ right: Bool, _ beyond: Bool
   ) -> Bool {
     switch op {
@@ -163,24 +170,25 @@ public struct WordEvaluator: Sendable {
   }
 
   /// Evaluates a future operator from right to left. On a cycle, two passes reach the fixpoint.
-  private func evaluateFuture(_ op: Operator, _ left: Int, _ right: Int) -> [Bool] {
+  private func evaluateFutureOperator(_ op: Operator, _ left: Int, _ right: Int) -> [Bool] {
     var row = [Bool](repeating: op.holdsOnEmptyWord, count: positions)
     for _ in 0..<(loop == nil ? 1 : 2) {
       for position in stride(from: positions - 1, through: 0, by: -1) {
         let beyond = nextPosition(position).map { row[$0] } ?? op.holdsOnEmptyWord
-        row[position] = Self.applyExpansionLaw(
+        row[position] = Self.evaluateTemporalStep(
           op, values[left + position], values[right + position], beyond)
       }
     }
     return row
   }
 
-  private func evaluatePast(_ op: Operator, _ left: Int, _ right: Int) -> [Bool] {
+  private func evaluatePastOperator(_ op: Operator, _ left: Int, _ right: Int) -> [Bool] {
     var before = op.holdsOnEmptyWord
     var row: [Bool] = []
     row.reserveCapacity(positions)
     for position in 0..<positions {
-      before = Self.applyExpansionLaw(op, values[left + position], values[right + position], before)
+      before = Self.evaluateTemporalStep(
+        op, values[left + position], values[right + position], before)
       row.append(before)
     }
     return row

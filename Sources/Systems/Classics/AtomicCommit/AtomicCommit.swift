@@ -12,28 +12,28 @@ public import TemporalLogic
 public enum AtomicCommit: System {
   public typealias Message = CommitMessage
   public typealias Timer = CommitTimer
-  public typealias Record = Unused
+  public typealias Record = NoTimerOrRecord
   public typealias Fact = CommitFact
 
   /// Creates the resource managers, followed by the coordinator.
   ///
   /// `preparedNeeded` is the number of PREPARED votes required to commit; nil requires all.
-  public static func cluster(
+  public static func makeCluster(
     managers: Int, preparedNeeded: Int? = nil
-  ) -> Cluster<CommitNode> {
+  ) -> Cluster<AtomicCommitNode> {
     let all = NodeSet(0..<managers)
-    let coordinator = CommitNode.coordinator(
-      CommitNode.Coordinator(
+    let coordinator = AtomicCommitNode.coordinator(
+      AtomicCommitNode.Coordinator(
         managers: all, needed: UInt16(preparedNeeded ?? managers)))
     return Cluster(
       (0..<managers).map { index in
         .init(
           group: "manager", index: index,
-          node: .manager(CommitNode.Manager(coordinator: NodeID(managers))))
+          node: .manager(AtomicCommitNode.Manager(coordinator: NodeID(managers))))
       } + [.init(group: "coordinator", index: 0, node: coordinator)])
   }
 
-  public static let properties = PropertyFile<CommitProjection>(
+  public static let properties = PropertyFile<CommitFactProjection>(
     SourceText(
       name: "AtomicCommit.properties",
       text: """
@@ -77,7 +77,7 @@ public enum CommitFact: Labelled {
 }
 
 /// Maps each ``CommitFact`` to the proposition of the same name.
-public struct CommitProjection: FactProjection {
+public struct CommitFactProjection: FactProjection {
   /// The propositions, in the order of the cases of ``CommitFact``.
   public static let schema = FactSchema([
     Proposition("began", [.init("manager", .number)], "A manager works on the transaction."),

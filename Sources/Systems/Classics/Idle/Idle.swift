@@ -4,15 +4,15 @@ public import Machine
 
 /// A cluster whose nodes only run a periodic timer. It measures the cost of simulating idle time.
 public enum Idle: System {
-  public typealias Message = Unused
-  public typealias Timer = Unused
-  public typealias Record = Unused
-  public typealias Fact = Unused
+  public typealias Message = NoTimerOrRecord
+  public typealias Timer = NoTimerOrRecord
+  public typealias Record = NoTimerOrRecord
+  public typealias Fact = NoTimerOrRecord
 
   /// The timer period, the same as in TigerBeetle's simulator.
   public static let interval = Ticks.milliseconds(10)
 
-  public static func cluster(nodes: Int) -> Cluster<IdleNode> {
+  public static func makeCluster(nodes: Int) -> Cluster<IdleNode> {
     Cluster((0..<nodes).map { .init(group: "replica", index: $0, node: IdleNode()) })
   }
 }
@@ -37,7 +37,7 @@ public struct IdleNode: Node {
     case .timerFired: tickCount += 1
     case .start, .received, .stored, .storeFailed: break
     }
-    context.setTimer(Unused(), after: Idle.interval)
+    context.setTimer(NoTimerOrRecord(), after: Idle.interval)
   }
 
 }

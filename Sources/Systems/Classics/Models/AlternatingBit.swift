@@ -112,7 +112,7 @@ public struct AlternatingBit: CompiledModel {
     (row[0] >> 6 & 1 == 0 ? 1 : 0) | (row[0] >> 3 & 3 == 0 ? 2 : 0)
   }
 
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     func formatChannel(_ channel: UInt32, _ bits: UInt32, _ text: (UInt32) -> String) -> String {
       let entries = (0..<messageCount(channel, bits: bits)).reversed().map {
         text(channel >> ($0 * bits) & (1 << bits - 1))

@@ -39,12 +39,12 @@ public struct Paxos: CompiledModel {
   }
 
   @inlinable
-  func promise(_ row: Span<UInt32>, _ acceptor: Int, _ ballot: Int) -> UInt32 {
+  func packedPromise(_ row: Span<UInt32>, _ acceptor: Int, _ ballot: Int) -> UInt32 {
     row[2 + acceptor] >> UInt32(5 * ballot) & 31
   }
 
   @inlinable
-  func proposal(_ row: Span<UInt32>, _ ballot: Int) -> UInt32 {
+  func proposedValue(_ row: Span<UInt32>, _ ballot: Int) -> UInt32 {
     row[1] >> UInt32(3 + 2 * ballot) & 3
   }
 
@@ -52,7 +52,7 @@ public struct Paxos: CompiledModel {
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     for ballot in 0..<ballots {
       buffer.emit(0, copying: row) { $0[1] |= 1 << UInt32(ballot) }
-      if proposal(row, ballot) == 0 {
+      if proposedValue(row, ballot) == 0 {
         for value: UInt32 in 1...2 where mayPropose(row, ballot, value) {
           buffer.emit(1, copying: row) { $0[1] |= value << UInt32(3 + 2 * ballot) }
         }
@@ -74,7 +74,7 @@ public struct Paxos: CompiledModel {
         $0[2 + acceptor] |= (1 | (own >> 2) << 1) << UInt32(5 * ballot)
       }
     }
-    let value = proposal(row, ballot)
+    let value = proposedValue(row, ballot)
     if value != 0, own & 3 <= number {
       buffer.emit(3, copying: row) {
         $0[0] = $0[0] & ~(63 << shift) | (number | number << 2 | value << 4) << shift
@@ -89,7 +89,7 @@ public struct Paxos: CompiledModel {
   func mayPropose(_ row: Span<UInt32>, _ ballot: Int, _ value: UInt32) -> Bool {
     for quorum in 0..<8 where quorum.nonzeroBitCount == promisesNeeded {
       let promises = (0..<Self.acceptors).filter { quorum >> $0 & 1 == 1 }
-        .map { promise(row, $0, ballot) }
+        .map { packedPromise(row, $0, ballot) }
       guard promises.allSatisfy({ $0 & 1 == 1 }) else { continue }
       let latest = promises.map { $0 >> 1 & 3 }.max() ?? 0
       if latest == 0 || promises.contains(where: { $0 >> 1 & 3 == latest && $0 >> 3 == value }) {
@@ -113,7 +113,7 @@ public struct Paxos: CompiledModel {
     return (chosen[0] && chosen[1] ? 0 : 1) | (chosen[0] || chosen[1] ? 2 : 0)
   }
 
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     let acceptors = (0..<Self.acceptors).map { acceptor in
       let own = row[0] >> UInt32(6 * acceptor)
       let vote = own >> 2 & 3 == 0 ? "" : ", voted \(own >> 4 & 3) in \(own >> 2 & 3)"
@@ -121,10 +121,10 @@ public struct Paxos: CompiledModel {
     }
     let sent = (0..<ballots).map { ballot in
       var parts = row[1] >> UInt32(ballot) & 1 == 1 ? ["begun"] : []
-      let value = proposal(row, ballot)
+      let value = proposedValue(row, ballot)
       if value != 0 { parts.append("proposes \(value)") }
       for acceptor in 0..<Self.acceptors {
-        let promise = promise(row, acceptor, ballot)
+        let promise = packedPromise(row, acceptor, ballot)
         if promise & 1 == 1 {
           let last = promise >> 1 & 3
           parts.append(

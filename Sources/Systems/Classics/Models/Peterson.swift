@@ -71,7 +71,7 @@ public struct Peterson: CompiledModel {
     return letter
   }
 
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     let names = ["remainder", "wants", "waits", "critical"]
     return (0..<2).map { ModelVariable("process \($0)", names[Int(row[$0])]) }
       + [ModelVariable("turn", "\(row[2])")]

@@ -98,7 +98,7 @@ public struct Philosophers: CompiledModel {
     fairness.isEmpty ? 0 : 1 << UInt64(action / 3)
   }
 
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     let names = ["thinks", "has one fork", "eats"]
     return (0..<seats).map {
       ModelVariable("philosopher \($0)", names[Int(row[0] >> UInt32(2 * $0) & 3)])

@@ -86,7 +86,7 @@ public struct TokenRing: CompiledModel {
     return (tokens == 0 ? 0 : 1) | (tokens.nonzeroBitCount == 1 ? 2 : 0) | tokens << 2
   }
 
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     let tokens = (0..<machines).filter { hasToken($0, row) }.map(String.init)
     return (0..<machines).map { ModelVariable("machine \($0)", "\(row[$0])") }
       + [ModelVariable("tokens", "{" + tokens.joined(separator: ", ") + "}")]

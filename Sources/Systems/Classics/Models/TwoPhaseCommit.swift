@@ -21,7 +21,7 @@ public struct TwoPhaseCommit: CompiledModel {
     self.managers = managers
     self.preparedNeeded = preparedNeeded ?? managers
     hasSymmetry = isSymmetric
-    fairness = isFair ? TwoPhaseCommitShared.fairnessConstraints(managers: managers) : []
+    fairness = isFair ? TwoPhaseCommitHelpers.fairnessConstraints(managers: managers) : []
   }
 
   // State layout:
@@ -31,7 +31,7 @@ public struct TwoPhaseCommit: CompiledModel {
   // - Word 1: the managers whose PREPARED was received (from bit 0) and sent (from bit 16).
   @inlinable public var width: Int { 2 }
 
-  public var actions: [String] { TwoPhaseCommitShared.actions(managers: managers) }
+  public var actions: [String] { TwoPhaseCommitHelpers.actionNames(managers: managers) }
 
   public var propositions: [String] { ["consistent", "allCommitted", "allAborted", "settled"] }
 
@@ -120,11 +120,11 @@ public struct TwoPhaseCommit: CompiledModel {
     takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
     if fairness.isEmpty || row[0] == next[0] && row[1] == next[1] { return 0 }
-    return TwoPhaseCommitShared.fairnessBit(of: action, managers: managers)
+    return TwoPhaseCommitHelpers.fairnessBit(of: action, managers: managers)
   }
 
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
-    TwoPhaseCommitShared.stateVariables(row, managers)
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
+    TwoPhaseCommitHelpers.stateVariables(row, managers)
       + [
         ModelVariable("prepared", formatBitSet(row[1] & 0xFFFF)),
         ModelVariable(
@@ -136,8 +136,8 @@ public struct TwoPhaseCommit: CompiledModel {
 }
 
 /// The action names, fairness constraints and state printing that both two-phase commit models use.
-enum TwoPhaseCommitShared {
-  static func actions(managers: Int) -> [String] {
+enum TwoPhaseCommitHelpers {
+  static func actionNames(managers: Int) -> [String] {
     ["commit", "abort"]
       + ["receivePrepared", "prepare", "chooseAbort", "receiveCommit", "receiveAbort"]
       .flatMap { name in (0..<managers).map { "\(name) \($0)" } }

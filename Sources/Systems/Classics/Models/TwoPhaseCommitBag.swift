@@ -18,7 +18,7 @@ public struct TwoPhaseCommitBag: CompiledModel {
     precondition((1...10).contains(managers), "\(managers) managers")
     self.managers = managers
     self.preparedNeeded = preparedNeeded ?? managers
-    fairness = isFair ? TwoPhaseCommitShared.fairnessConstraints(managers: managers) : []
+    fairness = isFair ? TwoPhaseCommitHelpers.fairnessConstraints(managers: managers) : []
   }
 
   // State layout:
@@ -26,7 +26,7 @@ public struct TwoPhaseCommitBag: CompiledModel {
   // - Word 1: the managers whose PREPARED was received (from bit 0) or is in flight (from bit 16).
   // - Word 2: the managers with a COMMIT (from bit 0) or an ABORT (from bit 16) in flight.
   @inlinable public var width: Int { 3 }
-  public var actions: [String] { TwoPhaseCommitShared.actions(managers: managers) }
+  public var actions: [String] { TwoPhaseCommitHelpers.actionNames(managers: managers) }
   public var propositions: [String] { ["consistent", "allCommitted", "allAborted", "settled"] }
   public var properties: [ModelProperty] { TwoPhaseCommit.properties }
   public var mayTerminate: Bool { true }
@@ -87,7 +87,7 @@ public struct TwoPhaseCommitBag: CompiledModel {
   public func fairActions(
     takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
-    fairness.isEmpty ? 0 : TwoPhaseCommitShared.fairnessBit(of: action, managers: managers)
+    fairness.isEmpty ? 0 : TwoPhaseCommitHelpers.fairnessBit(of: action, managers: managers)
   }
 
   /// Actions of different processes commute, and so do the receipts of different PREPARED messages.
@@ -108,12 +108,12 @@ public struct TwoPhaseCommitBag: CompiledModel {
         + Array(repeating: 0b1111, count: 2 * managers))
   }
 
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     let lists = [
       ("prepared", row[1] & 0xFFFF), ("prepared waits of", row[1] >> 16),
       ("commit waits for", row[2] & 0xFFFF), ("abort waits for", row[2] >> 16),
     ]
-    return TwoPhaseCommitShared.stateVariables(row, managers)
+    return TwoPhaseCommitHelpers.stateVariables(row, managers)
       + lists.map { name, bits in
         ModelVariable(name, formatBitSet(bits))
       }

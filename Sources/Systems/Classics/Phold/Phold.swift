@@ -11,9 +11,9 @@ public import Machine
 /// - Source: Fujimoto, *Performance of Time Warp Under Synthetic Workloads* (SCS 1990).
 public enum Phold: System {
   public typealias Message = PholdMessage
-  public typealias Timer = Unused
-  public typealias Record = Unused
-  public typealias Fact = Unused
+  public typealias Timer = NoTimerOrRecord
+  public typealias Record = NoTimerOrRecord
+  public typealias Fact = NoTimerOrRecord
 
   /// The number of logical processes.
   public static let processes = 1_024
@@ -21,7 +21,7 @@ public enum Phold: System {
   public static let nodes = 32
 
   /// Creates a cluster in which `population` messages circulate.
-  public static func cluster(population: Int) -> Cluster<PholdNode> {
+  public static func makeCluster(population: Int) -> Cluster<PholdNode> {
     Cluster(
       (0..<nodes).map { index in
         let share = population / nodes + (index < population % nodes ? 1 : 0)

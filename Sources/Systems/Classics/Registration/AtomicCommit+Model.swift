@@ -9,11 +9,11 @@ extension AtomicCommit {
   /// Returns the cluster as a transition system for the model checker.
   ///
   /// `preparedNeeded` is the number of PREPARED votes required to commit; nil requires all.
-  public static func model(
+  public static func makeTransitionSystem(
     managers: Int, _ bounds: ClusterBounds, preparedNeeded: Int? = nil, isFair: Bool = false
   ) -> ClusterSystem {
     var setting = ClusterSetting(
-      cluster(managers: managers, preparedNeeded: preparedNeeded),
+      makeCluster(managers: managers, preparedNeeded: preparedNeeded),
       CryptoProvider(mode: .ideal, seed: 0), bounds, describeNode: describe)
     setting.isFair = isFair
     setting.interchangeable = [NodeSet(0..<managers)]
@@ -37,13 +37,15 @@ extension AtomicCommit {
     return ClusterSystem(setting)
   }
 
-  private static func isManagerInState(_ state: CommitNode.Manager.State, _ node: CommitNode)
+  private static func isManagerInState(
+    _ state: AtomicCommitNode.Manager.State, _ node: AtomicCommitNode
+  )
     -> Bool
   {
     if case .manager(let manager) = node { manager.state == state } else { false }
   }
 
-  private static func describe(_ node: CommitNode) -> String {
+  private static func describe(_ node: AtomicCommitNode) -> String {
     switch node {
     case .manager(let manager): return "\(manager.state)"
     case .coordinator(let coordinator):

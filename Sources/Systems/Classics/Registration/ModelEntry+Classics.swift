@@ -57,7 +57,7 @@ extension ModelEntry {
     let network = variant == "unfair" ? .bag : NetworkSemantics(rawValue: variant) ?? .set
     var limits = ClusterBounds(network: network)
     limits.drops = bounds[1]
-    return AtomicCommit.model(
+    return AtomicCommit.makeTransitionSystem(
       managers: bounds[0], limits, preparedNeeded: variant == "hasty" ? bounds[0] - 1 : nil,
       isFair: variant != "unfair")
   }

@@ -20,7 +20,7 @@ extension SystemEntry {
       configuration.isSigned = parameters.boolean("signed") ?? configuration.isSigned
       configuration.slots = parameters.count("slots").map(UInt64.init) ?? configuration.slots
       configuration.timeout = parameters.duration("timeout") ?? configuration.timeout
-      return ThreePhase.cluster(configuration, cryptographer)
+      return ThreePhase.makeCluster(configuration, cryptographer)
     }.withProjection(ThreePhaseProjection.self))
 
   private static var threePhaseSchema: SystemSchema {

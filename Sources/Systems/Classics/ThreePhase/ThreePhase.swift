@@ -11,7 +11,7 @@ public import Machine
 public enum ThreePhase: System {
   public typealias Message = ThreePhaseMessage
   public typealias Timer = ThreePhaseTimer
-  public typealias Record = Unused
+  public typealias Record = NoTimerOrRecord
   public typealias Fact = ThreePhaseFact
 
   public static let stages = ["decided"]
@@ -54,7 +54,7 @@ public enum ThreePhase: System {
     }
   }
 
-  public static func cluster(
+  public static func makeCluster(
     _ configuration: Configuration, _ cryptographer: CryptoProvider
   ) -> Cluster<ThreePhaseReplica> {
     let keys = (0..<configuration.replicas).map {
@@ -62,7 +62,7 @@ public enum ThreePhase: System {
     }
     let publicKeys = keys.map(cryptographer.publicKey)
     // All messages share this array's storage.
-    let payload = ThreePhaseReplica.payload(0, count: configuration.payload)
+    let payload = ThreePhaseReplica.makeDummyPayload(0, count: configuration.payload)
     return Cluster(
       keys.enumerated().map { index, key in
         .init(
@@ -129,7 +129,7 @@ public struct ThreePhaseMessage: Labelled {
     phase = try reader.decode()
     slot = try reader.take()
     digest = try reader.take()
-    payload = try reader.takeBytes()
+    payload = try reader.readLengthPrefixedBytes()
     signature = try reader.decode()
   }
 
@@ -152,7 +152,7 @@ public struct ThreePhaseMessage: Labelled {
     public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
       message = ThreePhaseMessage(
         phase: try reader.decode(), slot: try reader.take(), digest: try reader.take(),
-        payload: try reader.takeBytes())
+        payload: try reader.readLengthPrefixedBytes())
     }
   }
 }

@@ -30,7 +30,7 @@ extension ThreePhaseReplica: Forging {
     _ phase: ThreePhaseMessage.Phase, _ slot: UInt64, payload number: Int,
     _ context: inout Context<ThreePhase>
   ) -> ThreePhaseMessage {
-    let proposed = payloads > 1 ? Self.payload(number, count: payload.count) : payload
+    let proposed = payloads > 1 ? Self.makeDummyPayload(number, count: payload.count) : payload
     var message = ThreePhaseMessage(
       phase: phase, slot: slot, digest: Fingerprint.hash64(proposed),
       payload: phase == .prePrepare ? proposed : payload)

@@ -107,7 +107,7 @@ public struct ThreePhaseReplica: Node {
 
   /// Returns a dummy payload of `count` bytes, whose content depends on `number`.
   @usableFromInline
-  static func payload(_ number: Int, count: Int) -> [UInt8] {
+  static func makeDummyPayload(_ number: Int, count: Int) -> [UInt8] {
     [UInt8](repeating: 7 &+ UInt8(truncatingIfNeeded: number), count: count)
   }
 
@@ -214,7 +214,8 @@ public struct ThreePhaseReplica: Node {
     nextSlot += 1
     let index = Int(slot % UInt64(Self.window))
     let payload =
-      payloads > 1 ? Self.payload(context.choose(Int(payloads)), count: payload.count) : payload
+      payloads > 1
+      ? Self.makeDummyPayload(context.choose(Int(payloads)), count: payload.count) : payload
     resetSlot(slot, Fingerprint.hash64(payload), at: index)
     slots[index].isProposed = true
     context.observe(.proposed(slot: slot), .pulse)
@@ -260,7 +261,7 @@ public struct ThreePhaseReplica: Node {
     lastSlot = try reader.take()
     timeout = try reader.decode()
     payloads = try reader.take()
-    payload = try reader.takeBytes()
+    payload = try reader.readLengthPrefixedBytes()
     keys = try reader.decode()
     nextSlot = try reader.take()
     slots = try reader.decode()

@@ -15,7 +15,7 @@ public struct Command: Canonical {
   /// The arguments, in the format of ``kind``; at most ``payloadLimit`` bytes.
   public var payload: [UInt8]
   /// If set, the command is rejected unless this is the session's current head (compare-and-swap).
-  public var expectedHead: SessionHead?
+  public var expectedHead: LatestSessionEvent?
   /// The last slot in which the command may execute.
   public var expireSlot: UInt64?
   /// The client's clock in microseconds; advisory.
@@ -43,7 +43,7 @@ extension Command {
     session = try reader.decode()
     kind = try reader.decode()
     let start = reader.offset
-    payload = try reader.takeBytes()
+    payload = try reader.readLengthPrefixedBytes()
     guard payload.count <= Self.payloadLimit else {
       throw .notCanonical("a payload of \(payload.count) bytes", at: start)
     }
@@ -55,7 +55,7 @@ extension Command {
 
 /// The latest event in a session's hash chain.
 @Canonical
-public struct SessionHead: Hashable, Canonical {
+public struct LatestSessionEvent: Hashable, Canonical {
   /// The event's sequence number; 0 if the session has no events.
   public var sequence: UInt64
   /// The event's hash; the hash of the session's name if it has no events.

@@ -81,7 +81,7 @@ public struct GenesisSession: Canonical {
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     name = try reader.decode()
     domain = try reader.decode()
-    access = try reader.takeAscending()
+    access = try reader.decodeAscendingList()
   }
 }
 
@@ -89,7 +89,7 @@ public struct GenesisSession: Canonical {
 public struct GenesisDomain: Canonical {
   /// An object and the virtual node on which it starts.
   @Canonical
-  public struct Placement: Canonical {
+  public struct InitialObjectPlacement: Canonical {
     public var object: Name
     public var node: Name
   }
@@ -98,11 +98,13 @@ public struct GenesisDomain: Canonical {
   /// The virtual nodes, strictly ascending.
   public var nodes: [Name]
   /// The objects, strictly ascending.
-  public var objects: [Placement]
+  public var objects: [InitialObjectPlacement]
   /// The number of slots by which a replica may stay behind another (Λ in the paper).
   public var lag: UInt32
 
-  public init(name: Name, nodes: [Name] = [], objects: [Placement] = [], lag: UInt32 = 16) {
+  public init(
+    name: Name, nodes: [Name] = [], objects: [InitialObjectPlacement] = [], lag: UInt32 = 16
+  ) {
     self.name = name
     self.nodes = nodes
     self.objects = objects
@@ -118,7 +120,7 @@ public struct GenesisDomain: Canonical {
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     name = try reader.decode()
-    nodes = try reader.takeAscending()
+    nodes = try reader.decodeAscendingList()
     let start = reader.offset
     objects = try reader.decode()
     guard objects.isStrictlyAscending(by: \.object) else {
@@ -151,7 +153,9 @@ public struct GenesisParameters: Hashable, Canonical {
 
 extension CanonicalReader {
   /// Reads a list, and throws unless it is strictly ascending.
-  mutating func takeAscending<Value: Canonical & Comparable>() throws(CanonicalError) -> [Value] {
+  mutating func decodeAscendingList<Value: Canonical & Comparable>() throws(CanonicalError)
+    -> [Value]
+  {
     let start = offset
     let list = try decode([Value].self)
     guard list.isStrictlyAscending(by: { $0 }) else {

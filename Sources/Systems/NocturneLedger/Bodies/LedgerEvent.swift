@@ -23,7 +23,7 @@ public struct LedgerEvent: Hashable, Canonical {
   /// The identifier of the event: the first 16 bytes of its hash, marked as a version 8 UUID.
   ///
   /// - Source: RFC 9562, §5.8.
-  public static func identifier(of hash: Digest) -> [UInt8] {
+  public static func uuidBytes(of hash: Digest) -> [UInt8] {
     var bytes = Array(hash.bytes[..<16])
     bytes[6] = bytes[6] & 0x0F | 0x80
     bytes[8] = bytes[8] & 0x3F | 0x80

@@ -38,7 +38,7 @@ public struct Name: Hashable, Comparable, Canonical, CustomStringConvertible {
   /// - Throws: `CanonicalError`, also for an invalid name.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     let start = reader.offset
-    guard let name = Self(try reader.takeText()) else {
+    guard let name = Self(try reader.readASCIIString()) else {
       throw .notCanonical("not a name of 1 to \(Self.limit) printable bytes", at: start)
     }
     self = name

@@ -3,7 +3,7 @@ public import NocturneKit
 /// The result of a command: an event if it was accepted, or a receipt if it was rejected.
 public enum Outcome: Hashable, Canonical {
   case event(LedgerEvent)
-  case receipt(Receipt)
+  case receipt(RejectionReceipt)
 
   /// The hash of the command.
   public var command: Digest {
@@ -80,7 +80,7 @@ public struct OutcomeDigest: Hashable, Canonical {
   public var leaf: Digest { leaf(nil) }
 
   public func leaf(_ cache: HashCache?) -> Digest {
-    MerkleTree.outcome(kind: kind.rawValue, hash: hash, cache)
+    MerkleTree.outcomeLeaf(kind: kind.rawValue, hash: hash, cache)
   }
 
   public func encode(into writer: inout CanonicalWriter) {
@@ -100,7 +100,7 @@ public struct OutcomeDigest: Hashable, Canonical {
 
 extension MerkleTree {
   /// The leaf for a command's outcome or rejection: SHA-256(kind ‖ hash).
-  static func outcome(kind: UInt8, hash: Digest, _ cache: HashCache? = nil) -> Digest {
+  static func outcomeLeaf(kind: UInt8, hash: Digest, _ cache: HashCache? = nil) -> Digest {
     var writer = CanonicalWriter(capacity: 48)
     writer.put(kind)
     writer.encode(hash)

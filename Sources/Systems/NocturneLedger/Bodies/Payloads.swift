@@ -11,7 +11,7 @@ public enum StateOperation: Hashable, Canonical {
 
 /// The payload of a teleport: moves an object between virtual nodes of one domain.
 @Canonical
-public struct TeleportOrder: Hashable, Canonical {
+public struct MoveObjectPayload: Hashable, Canonical {
   /// The domain of the object, which must be the session's.
   public var domain: Name
   public var object: Name
@@ -27,7 +27,7 @@ public struct TeleportOrder: Hashable, Canonical {
 public struct KeyRegistration: Hashable, Canonical {
   /// The body that the new key signs to prove possession.
   @Canonical
-  public struct Proof: Hashable, Canonical {
+  public struct PossessionProofBody: Hashable, Canonical {
     /// The new key.
     public var key: PublicKey
     /// The signer of the command.
@@ -35,12 +35,12 @@ public struct KeyRegistration: Hashable, Canonical {
   }
 
   public var key: PublicKey
-  /// The new key's signature over the ``Proof``.
+  /// The new key's signature over the ``PossessionProofBody``.
   public var signature: Signature
 }
 
 /// The payload that opens a session.
-public struct SessionOpening: Hashable, Canonical {
+public struct OpenSessionPayload: Hashable, Canonical {
   public var domain: Name
   /// The keys that may use the session, sorted. If empty, every key may.
   public var access: [PublicKey]
@@ -57,12 +57,12 @@ public struct SessionOpening: Hashable, Canonical {
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     domain = try reader.decode()
-    access = try reader.takeAscending()
+    access = try reader.decodeAscendingList()
   }
 }
 
 /// The payload that starts or ends a domain's quarantine, with the governors' signatures.
-public struct QuarantineOrder: Hashable, Canonical {
+public struct QuarantinePayload: Hashable, Canonical {
   /// The part of the order that the governors sign.
   @Canonical
   public struct Body: Hashable, Canonical {
@@ -75,10 +75,10 @@ public struct QuarantineOrder: Hashable, Canonical {
 
   public var body: Body
   /// The governors' signatures, sorted by governor index.
-  public var endorsements: [Endorsement]
+  public var endorsements: [ReplicaSignature]
 }
 
-extension QuarantineOrder {
+extension QuarantinePayload {
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(body)
     writer.encode(endorsements)
@@ -86,7 +86,7 @@ extension QuarantineOrder {
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     body = try reader.decode()
-    endorsements = try reader.takeEndorsements()
+    endorsements = try reader.decodeReplicaSignatures()
   }
 }
 

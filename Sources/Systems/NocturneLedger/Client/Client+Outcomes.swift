@@ -6,10 +6,10 @@ extension Client {
   mutating func receive(
     outcome report: OutcomeReport, from sender: NodeID, _ context: inout Context<Ledger>
   ) {
-    guard let (lane, position) = findRequest(report.outcome.command) else { return }
+    guard let (lane, position) = findPendingRequest(report.outcome.command) else { return }
     let isCommitted = lanes[lane].open[position].isCommitted
     if isCommitted, report.level == .committed { return }
-    guard let (outcome, execution) = verifyInclusion(report, &context) else { return }
+    guard let (outcome, execution) = verifyMerkleInclusion(report, &context) else { return }
     if !isCommitted, !workload.sendsToAllReplicas, load.hasMoreRequests,
       lanes[lane].open[position].attempt > 0,
       Int(sender.index) < setup.replicas
@@ -30,17 +30,17 @@ extension Client {
       if setup.mutant(.countWordsTwice) {
         replica = UInt16(clamping: setup.replicas + lanes[lane].open[position].tally.replies.count)
       }
-      var matching = lanes[lane].open[position].tally.add(reply, from: replica)
+      var matching = lanes[lane].open[position].tally.addAndCountMatching(reply, from: replica)
       if setup.mutant(.believeOneWord) { matching = setup.replicas }
       if matching > setup.faults { acceptAsCommitted(outcome, report, lane, position, &context) }
     case .proof(let proof):
-      guard isFinal(report.header, execution, proof, &context) else { return }
+      guard verifyFinalityProof(report.header, execution, proof, &context) else { return }
       if !isCommitted { acceptAsCommitted(outcome, report, lane, position, &context) }
       let durable = UInt16(
         LedgerSetup.quorum(replicas: setup.genesis.replicas, faults: setup.genesis.faults)
           - setup.faults)
       context.observe(
-        .shownFinal(acceptanceFact(outcome, report, lane, position), durable: durable), .latch)
+        .shownFinal(makeAcceptedOutcome(outcome, report, lane, position), durable: durable), .latch)
       if case .receipt(let receipt) = report.outcome {
         context.measure(.refused(receipt.reason.name))
       }
@@ -49,14 +49,15 @@ extension Client {
   }
 
   /// Ignores a NACK, because a Byzantine replica could send one. The client still retries.
-  mutating func receive(_ refusal: Refusal, _ context: inout Context<Ledger>) {
-    if setup.mutant(.obeyRefusals), let (lane, position) = findRequest(refusal.body.command) {
+  mutating func handleReply(_ refusal: RequestNack, _ context: inout Context<Ledger>) {
+    if setup.mutant(.obeyRefusals), let (lane, position) = findPendingRequest(refusal.body.command)
+    {
       completeRequest(lane, position, &context)
     }
   }
 
   /// Finds the pending request with this command hash.
-  func findRequest(_ command: Digest) -> (lane: Int, position: Int)? {
+  func findPendingRequest(_ command: Digest) -> (lane: Int, position: Int)? {
     for lane in lanes.indices {
       if let position = lanes[lane].open.firstIndex(where: { $0.hash == command }) {
         return (lane, position)
@@ -75,10 +76,10 @@ extension Client {
   ) {
     lanes[lane].open[position].isCommitted = true
     lanes[lane].open[position].tally = ReplyTally()
-    context.observe(.shown(acceptanceFact(outcome, report, lane, position)), .latch)
+    context.observe(.shown(makeAcceptedOutcome(outcome, report, lane, position)), .latch)
   }
 
-  private func acceptanceFact(
+  private func makeAcceptedOutcome(
     _ outcome: OutcomeDigest, _ report: OutcomeReport, _ lane: Int, _ position: Int
   ) -> LedgerFact.AcceptedOutcome {
     let request = lanes[lane].open[position]
@@ -88,7 +89,7 @@ extension Client {
   }
 
   /// Verifies the outcome's Merkle path. Returns the digests of the outcome and the header, or nil.
-  private func verifyInclusion(
+  private func verifyMerkleInclusion(
     _ report: OutcomeReport, _ context: inout Context<Ledger>
   ) -> (OutcomeDigest, Digest)? {
     let digest = report.outcome.digest(&context)
@@ -102,7 +103,7 @@ extension Client {
   }
 
   /// Whether a quorum has signed the header, or a later header in the same hash chain.
-  private func isFinal(
+  private func verifyFinalityProof(
     _ header: ExecutionHeader, _ execution: Digest, _ proof: FinalityProof,
     _ context: inout Context<Ledger>
   ) -> Bool {
@@ -149,8 +150,8 @@ extension Client {
     var cursor = cursors[event.session] ?? DeliveryCursor()
     guard event.sequence > cursor.sequence, cursor.buffered[event.sequence] == nil,
       cursor.buffered.count < Self.maxBufferedEvents,
-      let (digest, execution) = verifyInclusion(report, &context),
-      isFinal(report.header, execution, proof, &context)
+      let (digest, execution) = verifyMerkleInclusion(report, &context),
+      verifyFinalityProof(report.header, execution, proof, &context)
     else { return }
     if setup.mutant(.skipDeliveryOrder) { cursor.sequence = event.sequence - 1 }
     cursor.buffered[event.sequence] = digest.hash

@@ -31,12 +31,12 @@ public struct Client: Canonical {
     case .received(.client(.outcome(let report)), let sender):
       receive(outcome: report, from: sender, &context)
     case .received(.client(.deliver(let report)), _): receive(delivery: report, &context)
-    case .received(.client(.refusal(let refusal)), _): receive(refusal, &context)
+    case .received(.client(.refusal(let refusal)), _): handleReply(refusal, &context)
     case .received(.consensus(.want(let offer)), let sender):
       receive(want: offer, from: sender, &context)
-    case .timerFired(.due): offerRequest(&context)
-    case .timerFired(.think): finishThinking(&context)
-    case .timerFired(.retry(let lane)): retry(lane: Int(lane), &context)
+    case .timerFired(.due): generateRequest(&context)
+    case .timerFired(.think): handleThinkTimer(&context)
+    case .timerFired(.retry(let lane)): retryRequest(lane: Int(lane), &context)
     case .received, .timerFired, .stored, .storeFailed: break
     }
   }
@@ -59,7 +59,7 @@ public struct Client: Canonical {
         PendingRequest(
           number: $0.number, hash: context.hash($0.signed.command, .command), signed: $0.signed)
       }
-      retry(lane: lane, &context)
+      retryRequest(lane: lane, &context)
     }
     for cursor in snapshot.cursors { cursors[cursor.key] = DeliveryCursor(sequence: cursor.value) }
     resumeLoad(inFlight: lanes.reduce(0) { $0 + $1.open.count }, &context)
@@ -67,12 +67,12 @@ public struct Client: Canonical {
 
   /// Predicts the second and third request, for the model checker's adversary. Empty unless the
   /// client sends one request at a time.
-  func predictRequests(_ context: inout Context<Ledger>) -> [LedgerMessage] {
+  func predictNextRequests(_ context: inout Context<Ledger>) -> [LedgerMessage] {
     guard case .closed(outstanding: 1, _, let commands) = workload.arrivals else { return [] }
     var (client, requests) = (self, [LedgerMessage]())
     while client.load.sent < min(commands, 3) {
       for lane in client.lanes.indices { client.lanes[lane].open = [] }
-      client.offerRequest(&context)
+      client.generateRequest(&context)
       requests += client.lanes.flatMap(\.open).map { .client(.request($0.signed)) }
     }
     return requests
@@ -87,11 +87,12 @@ public struct Client: Canonical {
   }
 
   /// Resends the pending requests of a lane to all replicas.
-  private mutating func retry(lane: Int, _ context: inout Context<Ledger>) {
+  private mutating func retryRequest(lane: Int, _ context: inout Context<Ledger>) {
     guard lane < lanes.count, !lanes[lane].open.isEmpty else { return }
     for (position, request) in lanes[lane].open.enumerated() {
       lanes[lane].open[position].attempt = min(request.attempt + 1, RetryPolicy.maxDoublings)
-      context.broadcast(served.requestOrOffer(request.signed, request.hash), to: setup.allReplicas)
+      context.broadcast(
+        served.retransmissionMessage(request.signed, request.hash), to: setup.allReplicas)
     }
     // All lanes use the same links, so they back off together.
     let attempt = lanes.reduce(0) { max($0, $1.open.first?.attempt ?? 0) }
@@ -100,10 +101,11 @@ public struct Client: Canonical {
 
   /// Sends the full request to a replica that has only its hash.
   private mutating func receive(
-    want offer: Offer, from sender: NodeID, _ context: inout Context<Ledger>
+    want offer: DataOffer, from sender: NodeID, _ context: inout Context<Ledger>
   ) {
-    guard case .request(_, let hash) = offer.subject, let (lane, position) = findRequest(hash),
-      served.admit(offer, from: sender)
+    guard case .request(_, let hash) = offer.subject,
+      let (lane, position) = findPendingRequest(hash),
+      served.markServedIfNew(offer, from: sender)
     else { return }
     context.send(.client(.request(lanes[lane].open[position].signed)), to: sender)
   }
@@ -111,7 +113,7 @@ public struct Client: Canonical {
   mutating func completeRequest(_ lane: Int, _ position: Int, _ context: inout Context<Ledger>) {
     let request = lanes[lane].open.remove(at: position)
     if lanes[lane].open.isEmpty { context.cancelTimer(.retry(lane: UInt16(lane))) }
-    continueLoad(after: request.number, &context)
+    scheduleNextRequests(after: request.number, &context)
   }
 }
 
@@ -120,11 +122,11 @@ extension Client: LoadGenerator {
 
   public func thinkTimer(after request: UInt64) -> LedgerTimer { .think(request: request) }
 
-  public func reportOffered(_ request: UInt64, _ context: inout Context<Ledger>) {
+  public func recordRequestDue(_ request: UInt64, _ context: inout Context<Ledger>) {
     context.observe(.offered(request: request))
   }
 
-  public mutating func send(_ request: UInt64, lane: Int, _ context: inout Context<Ledger>) {
+  public mutating func sendRequest(_ request: UInt64, lane: Int, _ context: inout Context<Ledger>) {
     lanes[lane].sequence += 1
     let command = Command(
       client: key, lane: UInt16(lane), sequence: lanes[lane].sequence,

@@ -11,8 +11,8 @@ public import NocturneKit
 public struct DurableClient: Canonical {
   /// The messages and facts that are held back until one log write completes.
   @Canonical
-  struct HeldOutput: Canonical {
-    var ticket: Ticket
+  struct OutputAwaitingWrite: Canonical {
+    var ticket: WriteTicket
     var outputs: [Output] = []
 
   }
@@ -48,9 +48,9 @@ public struct DurableClient: Canonical {
   /// The last snapshot written, without its pending facts.
   private var lastSnapshot: ClientSnapshot
   /// The writes in progress, oldest first.
-  private var outbox: [HeldOutput] = []
+  private var outbox: [OutputAwaitingWrite] = []
   /// The ticket of the last durable snapshot.
-  private var durable: Ticket?
+  private var durable: WriteTicket?
 
   init(_ client: Client) {
     self.client = client
@@ -76,7 +76,7 @@ public struct DurableClient: Canonical {
         }
       }
     case .received, .timerFired: stepAndPersist(&context) { $0.step(input, &$1) }
-    case .stored(let ticket): releaseOutput(upTo: ticket, &context)
+    case .stored(let ticket): sendBufferedOutput(upTo: ticket, &context)
     case .storeFailed(let ticket): retryWrite(ticket, &context)
     }
   }
@@ -91,7 +91,9 @@ public struct DurableClient: Canonical {
     let snapshot = ClientSnapshot(of: client)
     if snapshot != lastSnapshot {
       lastSnapshot = snapshot
-      outbox.append(HeldOutput(ticket: write(and: effects.compactMap(Output.init), &context)))
+      outbox.append(
+        OutputAwaitingWrite(
+          ticket: writeSnapshot(including: effects.compactMap(Output.init), &context)))
     }
     for effect in effects {
       if !outbox.isEmpty, let output = Output(effect) {
@@ -103,14 +105,18 @@ public struct DurableClient: Canonical {
   }
 
   /// Writes the snapshot, with all facts that are held back or are among `outputs`.
-  private func write(and outputs: [Output], _ context: inout Context<Ledger>) -> Ticket {
+  private func writeSnapshot(including outputs: [Output], _ context: inout Context<Ledger>)
+    -> WriteTicket
+  {
     var snapshot = lastSnapshot
     snapshot.pendingFacts = (outbox.flatMap(\.outputs) + outputs).compactMap(\.fact)
     return context.write(.local(.client(snapshot)), to: .wal)
   }
 
   /// Releases the output that waited for the writes up to `ticket`, and deletes older snapshots.
-  private mutating func releaseOutput(upTo ticket: Ticket, _ context: inout Context<Ledger>) {
+  private mutating func sendBufferedOutput(
+    upTo ticket: WriteTicket, _ context: inout Context<Ledger>
+  ) {
     while let first = outbox.first, first.ticket <= ticket {
       outbox.removeFirst()
       for output in first.outputs {
@@ -125,7 +131,7 @@ public struct DurableClient: Canonical {
   }
 
   /// Handles a failed write: its output waits for the next write.
-  private mutating func retryWrite(_ ticket: Ticket, _ context: inout Context<Ledger>) {
+  private mutating func retryWrite(_ ticket: WriteTicket, _ context: inout Context<Ledger>) {
     guard let index = outbox.firstIndex(where: { $0.ticket == ticket }) else { return }
     var failed = outbox.remove(at: index)
     if index < outbox.count {
@@ -133,7 +139,7 @@ public struct DurableClient: Canonical {
       outbox[index].outputs = failed.outputs + outbox[index].outputs
       return
     }
-    failed.ticket = write(and: failed.outputs, &context)
+    failed.ticket = writeSnapshot(including: failed.outputs, &context)
     outbox.append(failed)
   }
 }

@@ -49,40 +49,40 @@ struct Magneto: Canonical {
   // MARK: Refusals
 
   /// Records a refusal, and sends a NACK unless a peer relayed the request.
-  mutating func refuse(
-    _ command: Digest, _ reason: Refusal.Reason, from sender: NodeID, epoch: UInt32,
+  mutating func refuseRequest(
+    _ command: Digest, _ reason: RequestNack.Reason, from sender: NodeID, epoch: UInt32,
     _ context: inout Context<Ledger>
   ) {
     context.observe(.rejected(replica: replica, command: command, reason: reason))
-    if reason.isUnauthenticated { addToSummary(command, reason, epoch: epoch, &context) }
+    if reason.isUnauthenticated { addToRejectionSummary(command, reason, epoch: epoch, &context) }
     if setup.consensus.isReplica(sender) { return }
     context.send(
-      .client(.refusal(signRefusal(command, reason, epoch: epoch, &context))), to: sender)
+      .client(.refusal(signNack(command, reason, epoch: epoch, &context))), to: sender)
   }
 
-  func signRefusal(
-    _ command: Digest, _ reason: Refusal.Reason, epoch: UInt32, _ context: inout Context<Ledger>
-  ) -> Refusal {
-    let body = RefusalBody(
+  func signNack(
+    _ command: Digest, _ reason: RequestNack.Reason, epoch: UInt32, _ context: inout Context<Ledger>
+  ) -> RequestNack {
+    let body = RequestNackBody(
       epoch: epoch, command: command, reason: reason, mode: 0, replica: replica)
     return context.signed(body, .refusal)
   }
 
-  private mutating func addToSummary(
-    _ command: Digest, _ reason: Refusal.Reason, epoch: UInt32, _ context: inout Context<Ledger>
+  private mutating func addToRejectionSummary(
+    _ command: Digest, _ reason: RequestNack.Reason, epoch: UInt32, _ context: inout Context<Ledger>
   ) {
     if setup.mutant(.summaryOfFirst), rejected.count > 0 { return }
-    rejected.append(MerkleTree.outcome(kind: reason.rawValue, hash: command))
-    if setup.mutant(.summaryPerRequest) { return writeRejectSummary(epoch: epoch, &context) }
+    rejected.append(MerkleTree.outcomeLeaf(kind: reason.rawValue, hash: command))
+    if setup.mutant(.summaryPerRequest) { return writeRejectionSummary(epoch: epoch, &context) }
     guard rejected.count == 1 else { return }
     let length = setup.timing.summary
     interval = max(interval, context.now.microseconds / length.microseconds)
-    context.setTimer(.summary, after: length * interval.saturated(adding: 1) - context.now)
+    context.setTimer(.summary, after: length * interval.saturatingSum(with: 1) - context.now)
   }
 
   /// Signs and stores the summary of rejected requests. A failed write or a crash loses it.
-  mutating func writeRejectSummary(epoch: UInt32, _ context: inout Context<Ledger>) {
-    let body = RejectSummaryBody(
+  mutating func writeRejectionSummary(epoch: UInt32, _ context: inout Context<Ledger>) {
+    let body = RejectionSummaryBody(
       epoch: epoch, replica: replica, interval: interval, count: rejected.count,
       root: rejected.root(in: DomainSeparator(chain: setup.chain)))
     let length = setup.timing.summary.microseconds
@@ -91,13 +91,13 @@ struct Magneto: Canonical {
     let summary = context.signed(body, .rejectSummary)
     _ = context.write(.local(.rejections(summary)), to: .ledger)
     rejected = MerkleAccumulator()
-    interval = interval.saturated(adding: 1)
+    interval = interval.saturatingSum(with: 1)
   }
 
   /// After a restart, skips the time intervals whose summaries are already stored.
-  mutating func recover(from durable: [LedgerRecord]) {
+  mutating func restoreSummaryInterval(from durable: [LedgerRecord]) {
     for case .local(.rejections(let summary)) in durable {
-      interval = max(interval, summary.body.interval.saturated(adding: 1))
+      interval = max(interval, summary.body.interval.saturatingSum(with: 1))
     }
   }
 }

@@ -15,7 +15,7 @@ public enum LedgerMessage: Labelled {
 public enum LedgerClientMessage: Labelled {
   /// A command, from its client or relayed by a backup.
   case request(SignedCommand)
-  case refusal(Refusal)
+  case refusal(RequestNack)
   /// An outcome for the command's client.
   indirect case outcome(OutcomeReport)
   /// An event for a subscriber of its session.
@@ -31,12 +31,12 @@ public enum LedgerClientMessage: Labelled {
 
 extension ServedOffers {
   /// Returns the message that resends a request: the request if small, or only its hash (HAVE).
-  func requestOrOffer(_ request: SignedCommand, _ hash: Digest) -> LedgerMessage {
+  func retransmissionMessage(_ request: SignedCommand, _ hash: Digest) -> LedgerMessage {
     request.isLarge
-      ? .consensus(.have(offer(.request(request.laneKey, hash)))) : .client(.request(request))
+      ? .consensus(.have(makeOffer(.request(request.laneKey, hash)))) : .client(.request(request))
   }
 }
 
-extension Offer {
+extension DataOffer {
   var isForRequest: Bool { if case .request = subject { true } else { false } }
 }

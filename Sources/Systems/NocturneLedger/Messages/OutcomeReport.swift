@@ -3,7 +3,7 @@ public import NocturneKit
 /// An outcome with the evidence that a client needs to verify it.
 public struct OutcomeReport: Canonical {
   /// Whether one replica or a quorum vouches for the outcome.
-  public enum Level: UInt8, CaseIterable, Canonical {
+  public enum FinalityLevel: UInt8, CaseIterable, Canonical {
     /// The outcome is durable at the sender.
     case committed
     /// The outcome is durable at a quorum, and cannot be lost.
@@ -14,7 +14,7 @@ public struct OutcomeReport: Canonical {
   @Canonical
   public enum Evidence: Hashable, Canonical {
     /// The sender's signed statement that it has stored the slot.
-    case anchor(Endorsement)
+    case anchor(ReplicaSignature)
     case proof(FinalityProof)
   }
 
@@ -24,7 +24,7 @@ public struct OutcomeReport: Canonical {
   public var header: ExecutionHeader
   public var backing: Evidence
 
-  public var level: Level { if case .anchor = backing { .committed } else { .final } }
+  public var level: FinalityLevel { if case .anchor = backing { .committed } else { .final } }
 }
 
 extension OutcomeReport {

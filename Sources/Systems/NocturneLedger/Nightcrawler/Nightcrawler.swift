@@ -28,28 +28,29 @@ struct Nightcrawler: Canonical {
   }
 
   /// At a backup, forwards a request to the primary and expects it to be ordered.
-  mutating func relayAndAwait(
+  mutating func relayAndAwaitExecution(
     _ request: QueuedRequest<SignedCommand>, _ status: ReplicaStatus,
     _ context: inout Context<Ledger>
   ) {
-    relay(request, status, &context)
+    relayToPrimary(request, status, &context)
     pool.awaitExecution(of: request, status, state.lanes.lastSequence)
   }
 
-  mutating func sendWantedRequest(_ offer: Offer, to peer: NodeID, _ context: inout Context<Ledger>)
-  {
+  mutating func sendOfferedRequest(
+    _ offer: DataOffer, to peer: NodeID, _ context: inout Context<Ledger>
+  ) {
     guard case .request(let lane, let hash) = offer.subject, setup.consensus.isReplica(peer),
-      offers.admit(offer, from: peer), let request = pool.request(hash, of: lane)
+      offers.markServedIfNew(offer, from: peer), let request = pool.request(hash, of: lane)
     else { return }
     context.send(.client(.request(request.command)), to: peer)
   }
 
-  private func relay(
+  private func relayToPrimary(
     _ request: QueuedRequest<SignedCommand>, _ status: ReplicaStatus,
     _ context: inout Context<Ledger>
   ) {
     guard let primary = status.relayTarget else { return }
-    context.send(offers.requestOrOffer(request.command, request.hash), to: primary)
+    context.send(offers.retransmissionMessage(request.command, request.hash), to: primary)
   }
 
   // MARK: Batching
@@ -66,7 +67,7 @@ struct Nightcrawler: Canonical {
 
   mutating func didEnterView(_ status: ReplicaStatus, _ context: inout Context<Ledger>) {
     for request in pool.didEnterView(status, state.lanes.lastSequence) {
-      relay(request, status, &context)
+      relayToPrimary(request, status, &context)
     }
   }
 
@@ -83,12 +84,12 @@ struct Nightcrawler: Canonical {
     return (outcomes, digest)
   }
 
-  mutating func install(_ newState: LedgerState, _ status: ReplicaStatus) {
+  mutating func installState(_ newState: LedgerState, _ status: ReplicaStatus) {
     state = newState
     pool.didInstallSnapshot(status, state.lanes.lastSequence)
   }
 }
 
-extension MerkleMap<LaneKey, Lane> {
+extension MerkleMap<LaneKey, LaneExecutionState> {
   func lastSequence(of lane: LaneKey) -> UInt64 { self[lane]?.lastSequence ?? 0 }
 }

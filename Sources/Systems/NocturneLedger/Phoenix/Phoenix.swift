@@ -22,7 +22,7 @@ struct Phoenix: Canonical {
 
   // MARK: Holding outcomes
 
-  mutating func hold(_ slotOutcomes: [Outcome?], of slot: UInt64) {
+  mutating func bufferOutcomes(_ slotOutcomes: [Outcome?], of slot: UInt64) {
     if !slotOutcomes.isEmpty { outcomes[slot] = slotOutcomes }
   }
 
@@ -33,7 +33,7 @@ struct Phoenix: Canonical {
   mutating func observe(_ event: PBFTEvent, _ log: Log, _ context: inout Context<Ledger>) {
     switch event {
     case .durable(let slot, _): emitDurableOutcomes(of: slot, log, &context)
-    case .logTruncated: outcomes.removeAll { log.retainedEntry($0.key) == nil }
+    case .logTruncated: outcomes.removeAll { log.entryIncludingBeforeGap($0.key) == nil }
     case .logReplayed:
       for slot in outcomes.keys.reversed() where slot <= log.lastFinal { dropEvents(of: slot) }
     default: break
@@ -41,7 +41,9 @@ struct Phoenix: Canonical {
   }
 
   private func emitDurableOutcomes(of slot: UInt64, _ log: Log, _ context: inout Context<Ledger>) {
-    guard let held = outcomes[slot], let record = log.retainedEntry(slot)?.record else { return }
+    guard let held = outcomes[slot], let record = log.entryIncludingBeforeGap(slot)?.record else {
+      return
+    }
     for case (let index, let outcome?) in held.enumerated() {
       let (command, hash) = (record.batch.commands[index].command, record.outcomes[index].hash)
       switch outcome {
@@ -95,23 +97,26 @@ struct Phoenix: Canonical {
   // MARK: Publishing
 
   mutating func schedulePublication(
-    _ slot: UInt64, _ level: OutcomeReport.Level, _ log: inout Log, _ context: inout Context<Ledger>
+    _ slot: UInt64, _ level: OutcomeReport.FinalityLevel, _ log: inout Log,
+    _ context: inout Context<Ledger>
   ) {
-    if setup.timing.fanOut == .zero { return publish(slot, level, &log, &context) }
+    if setup.timing.fanOut == .zero { return publishOutcomes(slot, level, &log, &context) }
     context.setTimer(.fanOut(slot: slot, level: level), after: setup.timing.fanOut)
   }
 
   /// Sends a slot's outcomes to their clients, and its events to the subscribers.
-  mutating func publish(
-    _ slot: UInt64, _ level: OutcomeReport.Level, _ log: inout Log, _ context: inout Context<Ledger>
+  mutating func publishOutcomes(
+    _ slot: UInt64, _ level: OutcomeReport.FinalityLevel, _ log: inout Log,
+    _ context: inout Context<Ledger>
   ) {
-    guard let backing = backing(of: slot, level, &log, &context), let entry = log[slot] else {
+    guard let backing = makeEvidence(of: slot, level, &log, &context), let entry = log[slot] else {
       return
     }
-    let tree = entry.record.outcomeTree(chain: setup.chain, context.hashCache)
+    let tree = entry.record.outcomeMerkleTree(chain: setup.chain, context.hashCache)
     for case (let index, let outcome?) in (outcomes[slot] ?? []).enumerated() {
       let report = OutcomeReport(
-        outcome: outcome, path: tree.path(to: index), header: entry.header, backing: backing)
+        outcome: outcome, path: tree.inclusionProof(forLeaf: index), header: entry.header,
+        backing: backing)
       send(report, toReceiversOf: outcome, &context)
     }
     if level == .final { dropEvents(of: slot) }
@@ -144,24 +149,25 @@ struct Phoenix: Canonical {
   func makeReport(_ outcome: Outcome, _ log: inout Log, _ context: inout Context<Ledger>)
     -> OutcomeReport?
   {
-    let level: OutcomeReport.Level = outcome.slot <= log.lastFinal ? .final : .committed
-    guard let backing = backing(of: outcome.slot, level, &log, &context),
+    let level: OutcomeReport.FinalityLevel = outcome.slot <= log.lastFinal ? .final : .committed
+    guard let backing = makeEvidence(of: outcome.slot, level, &log, &context),
       let entry = log[outcome.slot]
     else { return nil }
-    let tree = entry.record.outcomeTree(chain: setup.chain, context.hashCache)
+    let tree = entry.record.outcomeMerkleTree(chain: setup.chain, context.hashCache)
     return OutcomeReport(
-      outcome: outcome, path: tree.path(to: Int(outcome.index)), header: entry.header,
+      outcome: outcome, path: tree.inclusionProof(forLeaf: Int(outcome.index)),
+      header: entry.header,
       backing: backing)
   }
 
-  private func backing(
-    of slot: UInt64, _ level: OutcomeReport.Level, _ log: inout Log,
+  private func makeEvidence(
+    of slot: UInt64, _ level: OutcomeReport.FinalityLevel, _ log: inout Log,
     _ context: inout Context<Ledger>
   ) -> OutcomeReport.Evidence? {
     switch level {
     case .committed:
-      log.anchor(for: slot, &context).map {
-        .anchor(Endorsement(replica: $0.body.replica, signature: $0.signature))
+      log.signAnchor(for: slot, &context).map {
+        .anchor(ReplicaSignature(replica: $0.body.replica, signature: $0.signature))
       }
     case .final: log.finalityProof(for: slot).map { .proof($0) }
     }

@@ -5,8 +5,8 @@ struct DigestTable<Value: Sendable>: Sendable {
   private var table = LookupTable<Fingerprint128, Value>()
 
   subscript(digest: Digest) -> Value? {
-    get { self[Self.key(digest)] }
-    set { self[Self.key(digest)] = newValue }
+    get { self[Self.fingerprint(digest)] }
+    set { self[Self.fingerprint(digest)] = newValue }
   }
 
   subscript(key: Fingerprint128) -> Value? {
@@ -22,7 +22,7 @@ struct DigestTable<Value: Sendable>: Sendable {
 
   var bytes: Int { table.bytes }
 
-  static func key(_ digest: Digest) -> Fingerprint128 {
+  static func fingerprint(_ digest: Digest) -> Fingerprint128 {
     Fingerprint128(high: digest.raw.word0, low: digest.raw.word1)
   }
 }

@@ -22,7 +22,7 @@ struct GarbageCollectionHorizon: Sendable {
   }
 
   /// Processes a fact, and returns whether the horizon has advanced.
-  mutating func observe(_ fact: LedgerFact) -> Bool {
+  mutating func advanceOnFact(_ fact: LedgerFact) -> Bool {
     switch fact {
     case .cluster(let replicas, _, _):
       while snapshots.count < Int(replicas) {

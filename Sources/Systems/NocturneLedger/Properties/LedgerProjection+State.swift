@@ -11,19 +11,20 @@ extension LedgerProjection {
     case .offered, .admitted, .durable, .anchored: false
     // These move the garbage collection horizon, which affects every proposition.
     case .cluster, .snapshot: true
-    case .kept: isUsedByFormula(.summary) || tracksOutcomes(base)
+    case .kept: isUsedByFormula(.summary) || needsOutcomeTracking(base)
     case .joined: isUsedByFormula(.joined)
-    case .submitted: isUsedByFormula(.submitted, .submitting) || tracksOutcomes(base)
+    case .submitted: isUsedByFormula(.submitted, .submitting) || needsOutcomeTracking(base)
     case .rejected: isUsedByFormula(.rejected, .summary)
     case .ordered: isUsedByFormula(.ordered)
     case .executed: isUsedByFormula(.executed)
-    case .bound: isUsedByFormula(.bound, .accepted, .outcome, .claimed) || tracksOutcomes(base)
-    case .refused: isUsedByFormula(.outcome) || tracksOutcomes(base)
+    case .bound:
+      isUsedByFormula(.bound, .accepted, .outcome, .claimed) || needsOutcomeTracking(base)
+    case .refused: isUsedByFormula(.outcome) || needsOutcomeTracking(base)
     case .finalised: isUsedByFormula(.final, .finalSlot)
     case .discarded: isUsedByFormula(.discarded, .finalSlot)
     case .shown: isUsedByFormula(.shown)
     // This fact allows the outcome to be garbage-collected.
-    case .shownFinal: tracksOutcomes(base)
+    case .shownFinal: needsOutcomeTracking(base)
     case .delivered: isUsedByFormula(.delivered)
     case .view: isUsedByFormula(.view, .missed)
     case .voted: isUsedByFormula(.missed)
@@ -35,7 +36,7 @@ extension LedgerProjection {
   }
 
   /// The proposition that the fact makes true for one step, if any.
-  public static func singleStepProposition(of fact: LedgerFact) -> Int? {
+  public static func transientPropositionIndex(of fact: LedgerFact) -> Int? {
     switch fact {
     case .shown: PropositionID.shown.rawValue
     case .shownFinal: PropositionID.shownFinal.rawValue

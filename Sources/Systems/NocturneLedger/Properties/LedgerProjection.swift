@@ -144,17 +144,17 @@ public struct LedgerProjection: FactProjection {
     ], parameters: ["within", "replicas", "quorum", "lag"])
 
   private(set) var horizon = GarbageCollectionHorizon()
-  private(set) var submissions = SubmissionFilter()
+  private(set) var submissions = DuplicateSubmissionFilter()
   /// The last event delivered to each subscriber, per session.
-  private(set) var lastDelivered = OrderedMap<Cursor, (event: UInt64, sequence: UInt64)>()
+  private(set) var lastDelivered = OrderedMap<SubscriptionKey, (event: UInt64, sequence: UInt64)>()
   private(set) var views: [UInt32] = []
-  private(set) var outcomes = StoredOutcomes()
+  private(set) var outcomes = OutcomeStorageTracker()
   private(set) var summaries = RejectionCounter()
   private(set) var heights = ReplicaProgress()
-  private(set) var missed = MissedProposals()
+  private(set) var missed = MissedProposalCounter()
 
   /// Identifies one client's subscription to one session.
-  struct Cursor: Comparable, Sendable {
+  struct SubscriptionKey: Comparable, Sendable {
     let client: UInt16
     let session: UInt64
 
@@ -169,7 +169,7 @@ public struct LedgerProjection: FactProjection {
     horizon.correct = correct
   }
 
-  public var memory: MonitorMemory { MonitorMemory(window: outcomes.bytes) }
+  public var memory: MonitorMemoryUsage { MonitorMemoryUsage(window: outcomes.bytes) }
 
   /// Records GST, and the time within which progress is required.
   public mutating func networkDidStabilise(
@@ -177,8 +177,8 @@ public struct LedgerProjection: FactProjection {
   ) {
     base.set(parameter: ParameterID.within.rawValue, to: bound)
     base.insert(.healed, FactValues())
-    missed.startCounting(core: core, at: moment.microseconds.saturated(adding: bound))
-    heights.setCore(core)
+    missed.startCounting(core: core, at: moment.microseconds.saturatingSum(with: bound))
+    heights.setSynchronousReplicas(core)
     for (replica, height) in heights.coreHeights {
       base.insert(.coreHeight, FactValues(replica, height))
     }
@@ -187,16 +187,16 @@ public struct LedgerProjection: FactProjection {
   public mutating func project(
     _ fact: LedgerFact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
   ) {
-    if tracksOutcomes(base) { trackOutcomes(fact, &base) }
-    if horizon.observe(fact) {
+    if needsOutcomeTracking(base) { updateStoredOutcomes(fact, &base) }
+    if horizon.advanceOnFact(fact) {
       base.collectGarbage(upTo: horizon.slot)
-      outcomes.forget(upTo: horizon.slot, &base)
+      outcomes.collectGarbage(upTo: horizon.slot, &base)
     }
     switch fact {
     case .joined(let client): base.insert(.joined, FactValues(client.value))
     case .submitted(let request, let command, let again):
-      guard submissions.isNew(request, again: again) else { return }
-      if tracksOutcomes(base) { outcomes.recordSubmission(command) }
+      guard submissions.recordIfNew(request, again: again) else { return }
+      if needsOutcomeTracking(base) { outcomes.recordSubmission(command) }
       base.insert(.submitting, FactValues(command.value))
       base.insert(.submitted, FactValues(command.value, request))
     case .rejected(let replica, let command, let reason):
@@ -221,7 +221,7 @@ public struct LedgerProjection: FactProjection {
       base.insert(.cluster, FactValues(UInt64(replicas), UInt64(faults), UInt64(quorum)))
     case .view(let replica, let view): projectView(replica, view, &base)
     case .voted(let replica, let view, _): projectVote(of: replica, in: view, at: moment, &base)
-    case .resolved(let resolution): projectResolution(resolution, &base)
+    case .resolved(let resolution): projectReproposalChoice(resolution, &base)
     case .declined(let claim):
       base.insert(
         .claimed,
@@ -231,11 +231,13 @@ public struct LedgerProjection: FactProjection {
       base.insert(.summary, summaries.recordSummary(summary, at: moment.microseconds))
     case .height(let replica, let slot, let lag):
       base.set(parameter: ParameterID.lag.rawValue, to: UInt64(lag))
-      let before = heights.setHeight(of: replica, to: slot)
-      projectHeight(.height, replica, before, slot, &base)
-      if heights.isInCore(replica) { projectHeight(.coreHeight, replica, before, slot, &base) }
+      let before = heights.replaceLastExecutedSlot(of: replica, to: slot)
+      projectLastExecutedSlot(.height, replica, before, slot, &base)
+      if heights.isSynchronous(replica) {
+        projectLastExecutedSlot(.coreHeight, replica, before, slot, &base)
+      }
     case .offered, .admitted, .durable, .anchored, .shown, .shownFinal, .snapshot:
-      break  // Unused by formulas, or handled by `trackOutcomes`.
+      break  // Unused by formulas, or handled by `updateStoredOutcomes`.
     }
   }
 
@@ -279,7 +281,9 @@ public struct LedgerProjection: FactProjection {
       FactValues(event.client.value, UInt64(durable.lane), durable.clientSequence, command))
   }
 
-  private func projectResolution(_ resolution: LedgerFact.CarriedBatch, _ base: inout FactBase) {
+  private func projectReproposalChoice(
+    _ resolution: LedgerFact.ReproposalChoice, _ base: inout FactBase
+  ) {
     let (replica, view, slot) = (
       UInt64(resolution.replica), UInt64(resolution.view), resolution.slot
     )
@@ -295,7 +299,7 @@ public struct LedgerProjection: FactProjection {
     _ base: inout FactBase
   ) {
     let name = base.internName(session.text)
-    let cursor = Cursor(client: client, session: name)
+    let cursor = SubscriptionKey(client: client, session: name)
     let last = lastDelivered[cursor]
     // A restarted client repeats deliveries that were already checked.
     if again, sequence <= last?.sequence ?? 0 { return }
@@ -305,7 +309,7 @@ public struct LedgerProjection: FactProjection {
   }
 
   /// Replaces the proposition for a replica's last executed slot.
-  private func projectHeight(
+  private func projectLastExecutedSlot(
     _ proposition: PropositionID, _ replica: UInt16, _ before: UInt64?, _ slot: UInt64,
     _ base: inout FactBase
   ) {
@@ -314,26 +318,26 @@ public struct LedgerProjection: FactProjection {
   }
 
   /// Whether any checked formula depends on where outcomes are stored.
-  func tracksOutcomes(_ base: FactBase) -> Bool {
+  func needsOutcomeTracking(_ base: FactBase) -> Bool {
     [PropositionID.stored, .shown, .shownFinal, .finalSlot].contains {
       base.isUsedByFormula($0.rawValue)
     }
   }
 
   /// Records which replicas store each outcome, and which outcomes the clients have accepted.
-  private mutating func trackOutcomes(_ fact: LedgerFact, _ base: inout FactBase) {
+  private mutating func updateStoredOutcomes(_ fact: LedgerFact, _ base: inout FactBase) {
     switch fact {
     case .bound(let durable):
       let event = durable.event
-      outcomes.add(
-        durable.hash, event.slot, event.command, with: durable.replica, horizon, &base)
+      outcomes.recordStoredOutcome(
+        durable.hash, event.slot, event.command, at: durable.replica, horizon, &base)
     case .refused(let replica, let slot, _, let command, let receipt):
-      outcomes.add(receipt, slot, command, with: replica, horizon, &base)
+      outcomes.recordStoredOutcome(receipt, slot, command, at: replica, horizon, &base)
     case .kept(let kept): outcomes.recordRestart(kept, horizon, &base)
     case .snapshot(let replica, let slot, _): outcomes.recordSnapshot(slot, with: replica, &base)
-    case .shown(let accepted): outcomes.recordCommitted(accepted, horizon, &base)
+    case .shown(let accepted): outcomes.recordAcceptedAsCommitted(accepted, horizon, &base)
     case .shownFinal(let accepted, let needed):
-      outcomes.recordFinal(accepted, needed: needed, horizon, &base)
+      outcomes.recordAcceptedAsFinal(accepted, needed: needed, horizon, &base)
     case .finalised(let replica, _, let outcome), .discarded(let replica, _, let outcome):
       outcomes.recordFinalityProof(outcome, at: replica, &base)
     case .joined, .offered, .admitted, .submitted, .rejected, .ordered, .executed, .durable,

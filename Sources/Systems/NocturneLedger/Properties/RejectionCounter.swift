@@ -4,14 +4,14 @@ import NocturneKit
 ///
 /// A restart resets the count, because the replica's own count is volatile.
 struct RejectionCounter: Sendable {
-  private struct ReplicaCount {
+  private struct UnsummarisedRejections {
     /// The earliest time interval that the replica's next summary may cover.
     var interval: UInt64 = 0
     /// The number of dropped requests that no summary covers yet.
     var count: UInt64 = 0
   }
 
-  private var counts: [ReplicaCount] = []
+  private var counts: [UnsummarisedRejections] = []
 
   func encode(into writer: inout CanonicalWriter) {
     for entry in counts {
@@ -22,11 +22,11 @@ struct RejectionCounter: Sendable {
   }
 
   private mutating func allocateIndex(of replica: UInt16) -> Int {
-    while counts.count <= Int(replica) { counts.append(ReplicaCount()) }
+    while counts.count <= Int(replica) { counts.append(UnsummarisedRejections()) }
     return Int(replica)
   }
 
-  mutating func recordRejection(_ replica: UInt16, _ reason: Refusal.Reason) {
+  mutating func recordRejection(_ replica: UInt16, _ reason: RequestNack.Reason) {
     switch reason {
     case .badSignature, .malformed, .unknownKey: counts[allocateIndex(of: replica)].count += 1
     case .busy, .modeBlocked, .rateLimited: break  // Authenticated requests are not summarised.
@@ -34,7 +34,7 @@ struct RejectionCounter: Sendable {
   }
 
   mutating func recordRestart(_ kept: LedgerFact.RecoveredLedger) {
-    counts[allocateIndex(of: kept.replica)] = ReplicaCount(interval: kept.interval)
+    counts[allocateIndex(of: kept.replica)] = UnsummarisedRejections(interval: kept.interval)
   }
 
   /// Records a summary, and returns the fields of the proposition `summary`.
@@ -43,7 +43,7 @@ struct RejectionCounter: Sendable {
   mutating func recordSummary(_ summary: LedgerFact.RejectionCount, at time: UInt64) -> FactValues {
     let index = allocateIndex(of: summary.replica)
     let before = counts[index]
-    counts[index] = ReplicaCount(interval: summary.interval + 1)
+    counts[index] = UnsummarisedRejections(interval: summary.interval + 1)
     let end = Ticks(summary.length) * (summary.interval + 1)
     let half = summary.length / 2
     return FactValues(

@@ -8,10 +8,10 @@ struct ReplicaProgress: Sendable {
   private var core = NodeSet()
 
   /// Records which replicas are synchronous after GST.
-  mutating func setCore(_ core: NodeSet) {
+  mutating func setSynchronousReplicas(_ core: NodeSet) {
     self.core = core
     for node in core where (heights.element(at: Int(node.index)) ?? nil) == nil {
-      _ = setHeight(of: UInt16(node.index), to: 0)
+      _ = replaceLastExecutedSlot(of: UInt16(node.index), to: 0)
     }
   }
 
@@ -29,10 +29,10 @@ struct ReplicaProgress: Sendable {
     writer.put(UInt16(core.count))
   }
 
-  func isInCore(_ replica: UInt16) -> Bool { core.contains(NodeID(Int(replica))) }
+  func isSynchronous(_ replica: UInt16) -> Bool { core.contains(NodeID(Int(replica))) }
 
   /// Records a replica's last executed slot, and returns the previous value.
-  mutating func setHeight(of replica: UInt16, to slot: UInt64) -> UInt64? {
+  mutating func replaceLastExecutedSlot(of replica: UInt16, to slot: UInt64) -> UInt64? {
     while heights.count <= Int(replica) { heights.append(nil) }
     defer { heights[Int(replica)] = slot }
     return heights[Int(replica)]

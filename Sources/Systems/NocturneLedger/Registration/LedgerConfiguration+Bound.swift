@@ -11,7 +11,7 @@ extension LedgerConfiguration {
   /// transfer.
   ///
   /// The bound can be too short if a Byzantine backup disrupts views. A scenario may set its own.
-  func progressBound(_ scenario: Scenario) -> Ticks {
+  func progressBoundAfterGST(_ scenario: Scenario) -> Ticks {
     let (delta, timeouts) = (scenario.delta, timing.consensus)
     let gst = scenario.liveness?.after ?? scenario.duration
     /// The longest that a timeout can be after backing off until GST, and `count` more times.

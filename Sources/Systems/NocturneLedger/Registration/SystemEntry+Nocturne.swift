@@ -33,7 +33,7 @@ extension SystemEntry {
     schema.behaviours = unavailableBehaviours
     schema.timerDependentProperties = [("SummaryRate", "summary")]
     schema.check = validateScenario
-    schema.progressBound = { LedgerConfiguration($0).progressBound($0) }
+    schema.progressBound = { LedgerConfiguration($0).progressBoundAfterGST($0) }
     schema.addPBFT()
     return schema
   }
@@ -77,14 +77,14 @@ extension SystemEntry {
       do throws(LedgerConfigurationError) {
         try configuration.validate()
       } catch {
-        return Arrivals.validate(scenario) + [fieldError(of: error, in: group)]
+        return Arrivals.thinkTimeErrors(scenario) + [scenarioFieldError(of: error, in: group)]
       }
     }
-    return Arrivals.validate(scenario)
+    return Arrivals.thinkTimeErrors(scenario)
   }
 
   /// Attaches a configuration error to the scenario field that caused it.
-  private static func fieldError(
+  private static func scenarioFieldError(
     of error: LedgerConfigurationError, in group: ClientGroup
   ) -> SystemSchema.ValidationError {
     switch error {
@@ -94,11 +94,11 @@ extension SystemEntry {
     case .unknownMutant: .init("mutant", "\(error)")
     case .unknownName: .init("system", "\(error)")
     case .outOfRange(let name, let value, let allowed):
-      outOfRange(path(of: name, in: group), value, allowed)
+      outOfRangeError(scenarioFieldPath(of: name, in: group), value, allowed)
     }
   }
 
-  private static func outOfRange(
+  private static func outOfRangeError(
     _ path: String, _ value: Int, _ allowed: ClosedRange<Int>
   ) -> SystemSchema.ValidationError {
     let isDuration = allowed.upperBound == .max  // Only durations have no upper bound.
@@ -110,7 +110,7 @@ extension SystemEntry {
   }
 
   /// The scenario field that sets a configuration value.
-  private static func path(of name: String, in group: ClientGroup) -> String {
+  private static func scenarioFieldPath(of name: String, in group: ClientGroup) -> String {
     switch name {
     case "replicas": "n"
     case "faults": "f"

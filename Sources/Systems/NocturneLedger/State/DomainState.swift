@@ -24,7 +24,7 @@ struct DomainState: Canonical {
   }
 
   /// A counter of a session, which starts at 0.
-  func counter(_ session: Name, _ key: Name) -> Int64 {
+  func counterValue(_ session: Name, _ key: Name) -> Int64 {
     if case .counter(let value) = entries[.counter(session, key)] { value } else { 0 }
   }
 
@@ -126,7 +126,7 @@ extension DomainHeader {
   }
 
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    nodes = try reader.takeAscending()
+    nodes = try reader.decodeAscendingList()
     lag = try reader.take()
     isQuarantined = try reader.decode()
     version = try reader.take()
@@ -137,11 +137,11 @@ extension DomainHeader {
 struct SessionState: Canonical {
   var isOpen = true
   var access: [PublicKey]
-  var head: SessionHead
+  var head: LatestSessionEvent
 }
 
 extension SessionState {
-  func admits(_ key: PublicKey) -> Bool { access.isEmpty || access.contains(key) }
+  func allowsClient(_ key: PublicKey) -> Bool { access.isEmpty || access.contains(key) }
 
   func encode(into writer: inout CanonicalWriter) {
     writer.encode(isOpen)
@@ -151,7 +151,7 @@ extension SessionState {
 
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     isOpen = try reader.decode()
-    access = try reader.takeAscending()
+    access = try reader.decodeAscendingList()
     head = try reader.decode()
   }
 }

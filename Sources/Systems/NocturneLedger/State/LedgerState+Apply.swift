@@ -17,9 +17,9 @@ extension LedgerState {
   ) -> SlotOutcomes {
     precondition(batch.slot == slot + 1, "slot \(batch.slot) after slot \(slot)")
     slot = batch.slot
-    var time = max(batch.time, lastTime.saturated(adding: 1))
+    var time = max(batch.time, lastTime.saturatingSum(with: 1))
     if setup.mutant(.rawBatchTime) { time = batch.time }
-    lastTime = time.saturated(adding: UInt64(batch.commands.count))
+    lastTime = time.saturatingSum(with: UInt64(batch.commands.count))
     var outcomes = SlotOutcomes()
     outcomes.bodies.reserveCapacity(hashes.count)
     outcomes.digests.reserveCapacity(hashes.count)
@@ -27,7 +27,7 @@ extension LedgerState {
     for (index, signed) in batch.commands.enumerated() {
       let logPosition = LogPosition(
         hash: hashes[index], slot: slot, index: UInt32(index),
-        time: time.saturated(adding: UInt64(index)))
+        time: time.saturatingSum(with: UInt64(index)))
       let result = executeCommand(signed.command, at: logPosition, setup: setup, crypto: &crypto)
       outcomes.bodies.append(result?.outcome)
       outcomes.digests.append(result?.digest ?? OutcomeDigest.none)
@@ -37,7 +37,7 @@ extension LedgerState {
           hash: logPosition.hash, lane: LaneKey(signed.command), sequence: signed.command.sequence,
           slot: slot, index: logPosition.index))
     }
-    recordExecuted(fresh, crypto: &crypto)
+    recordExecutedCommands(fresh, crypto: &crypto)
     if slot % UInt64(setup.genesis.parameters.checkpointInterval) == 0 {
       pruneExecutedCommands(setup: setup, crypto: &crypto)
     }
@@ -45,12 +45,12 @@ extension LedgerState {
   }
 
   /// Merges a batch's commands, sorted by hash, into the list of executed commands.
-  private mutating func recordExecuted(
+  private mutating func recordExecutedCommands(
     _ fresh: [ExecutedCommand], crypto: inout some CryptoVerifier & ~Copyable
   ) {
     if fresh.isEmpty { return }
     executedDigest = crypto.hash(
-      ExecutedCommandsLink(previous: executedDigest, commands: fresh), .executedCommands)
+      ExecutedCommandsHashInput(previous: executedDigest, commands: fresh), .executedCommands)
     var merged: [ExecutedCommand] = []
     merged.reserveCapacity(executedCommands.count + fresh.count)
     var next = 0
@@ -86,14 +86,14 @@ extension LedgerState {
       command.sequence <= lanes[command.lane]?.lastSequence ?? 0
     }
     executedDigest = crypto.hash(
-      ExecutedCommandsLink(previous: .zero, commands: executedCommands), .executedCommands)
+      ExecutedCommandsHashInput(previous: .zero, commands: executedCommands), .executedCommands)
   }
 
   /// Whether the list of executed commands matches its digest. Valid only at a checkpoint slot.
   func verifyExecutedDigest(_ crypto: inout some CryptoVerifier & ~Copyable) -> Bool {
     executedDigest
       == crypto.hash(
-        ExecutedCommandsLink(previous: .zero, commands: executedCommands), .executedCommands)
+        ExecutedCommandsHashInput(previous: .zero, commands: executedCommands), .executedCommands)
   }
 }
 
@@ -110,7 +110,7 @@ struct LogPosition {
 
 /// One link of the hash chain over the executed commands.
 @Canonical
-private struct ExecutedCommandsLink: Canonical {
+private struct ExecutedCommandsHashInput: Canonical {
   let previous: Digest
   let commands: [ExecutedCommand]
 }

@@ -9,26 +9,27 @@ extension LedgerState {
   mutating func performOperation(
     _ command: Command, in domain: Int?, at logPosition: LogPosition, setup: LedgerSetup,
     crypto: inout some CryptoVerifier & ~Copyable
-  ) -> ReceiptReason? {
+  ) -> RejectionReason? {
     guard let domain else { return .invariantViolation }
     switch command.kind {
     case .stateTransition: return applyStateOperations(command, domain)
-    case .teleport: return teleport(command, domain, logPosition)
+    case .teleport: return moveObject(command, domain, logPosition)
     case .registerKey: return registerKey(command, logPosition, setup, &crypto)
     case .revokeKey: return revokeKey(command, logPosition, setup)
     case .openSession: return openSession(command, &crypto)
     case .closeSession: return closeSession(command, domain)
-    case .quarantineDomain: return quarantine(command, setup, &crypto)
+    case .quarantineDomain: return setDomainQuarantine(command, setup, &crypto)
     }
   }
 
   /// The index of the domain that an `openSession` command names.
-  func domainOfNewSession(_ command: Command) -> Int? {
-    guard let opening = try? SessionOpening(canonicalBytes: command.payload) else { return nil }
+  func domainIndexOfNewSession(_ command: Command) -> Int? {
+    guard let opening = try? OpenSessionPayload(canonicalBytes: command.payload) else { return nil }
     return domains.firstIndex { $0.name == opening.domain }
   }
 
-  private mutating func applyStateOperations(_ command: Command, _ domain: Int) -> ReceiptReason? {
+  private mutating func applyStateOperations(_ command: Command, _ domain: Int) -> RejectionReason?
+  {
     guard let operations = try? [StateOperation](canonicalBytes: command.payload) else {
       return .invariantViolation
     }
@@ -36,7 +37,8 @@ extension LedgerState {
     var sums: [(key: Name, value: Int64)] = []
     for case .add(let key, let amount) in operations {
       let known = sums.firstIndex { $0.key == key }
-      let before = known.map { sums[$0].value } ?? domains[domain].counter(command.session, key)
+      let before =
+        known.map { sums[$0].value } ?? domains[domain].counterValue(command.session, key)
       let (sum, overflow) = before.addingReportingOverflow(amount)
       if overflow { return .invariantViolation }
       if let known { sums[known].value = sum } else { sums.append((key, sum)) }
@@ -55,10 +57,10 @@ extension LedgerState {
     return nil
   }
 
-  private mutating func teleport(
+  private mutating func moveObject(
     _ command: Command, _ domain: Int, _ logPosition: LogPosition
-  ) -> ReceiptReason? {
-    guard let order = try? TeleportOrder(canonicalBytes: command.payload),
+  ) -> RejectionReason? {
+    guard let order = try? MoveObjectPayload(canonicalBytes: command.payload),
       order.domain == domains[domain].name, order.from != order.to,
       let owner = domains[domain].placement(order.object)
     else { return .invariantViolation }
@@ -74,15 +76,16 @@ extension LedgerState {
   private mutating func registerKey(
     _ command: Command, _ logPosition: LogPosition, _ setup: LedgerSetup,
     _ crypto: inout some CryptoVerifier & ~Copyable
-  ) -> ReceiptReason? {
+  ) -> RejectionReason? {
     guard let registration = try? KeyRegistration(canonicalBytes: command.payload),
       keys[registration.key] == nil
     else { return .invariantViolation }
     let isGovernor = setup.genesis.governorKeys.contains(command.client)
-    let (signer, _) = keys.find(command.client)
+    let (signer, _) = keys.findPosition(command.client)
     // A key may be rotated only once, even within one slot.
     guard isGovernor || keys.values[signer].revokedSlot == nil else { return .invariantViolation }
-    let proof = KeyRegistration.Proof(key: registration.key, registrar: command.client)
+    let proof = KeyRegistration.PossessionProofBody(
+      key: registration.key, registrar: command.client)
     guard crypto.verify(registration.signature, of: proof, .keyProof, by: registration.key) else {
       return .forbidden
     }
@@ -93,11 +96,11 @@ extension LedgerState {
 
   private mutating func revokeKey(
     _ command: Command, _ logPosition: LogPosition, _ setup: LedgerSetup
-  ) -> ReceiptReason? {
+  ) -> RejectionReason? {
     guard let key = try? PublicKey(canonicalBytes: command.payload) else {
       return .invariantViolation
     }
-    let (position, found) = keys.find(key)
+    let (position, found) = keys.findPosition(key)
     guard found, keys.values[position].revokedSlot == nil else { return .invariantViolation }
     guard key == command.client || setup.genesis.governorKeys.contains(command.client) else {
       return .forbidden
@@ -108,17 +111,18 @@ extension LedgerState {
 
   private mutating func openSession(
     _ command: Command, _ crypto: inout some CryptoVerifier & ~Copyable
-  ) -> ReceiptReason? {
+  ) -> RejectionReason? {
     guard findSession(command.session) == nil,
-      let opening = try? SessionOpening(canonicalBytes: command.payload),
+      let opening = try? OpenSessionPayload(canonicalBytes: command.payload),
       let domain = domains.firstIndex(where: { $0.name == opening.domain })
     else { return .invariantViolation }
     domains[domain].entries[.session(command.session)] = .session(
-      SessionState(access: opening.access, head: Self.initialHead(of: command.session, &crypto)))
+      SessionState(
+        access: opening.access, head: Self.initialHashChainHead(of: command.session, &crypto)))
     return nil
   }
 
-  private mutating func closeSession(_ command: Command, _ domain: Int) -> ReceiptReason? {
+  private mutating func closeSession(_ command: Command, _ domain: Int) -> RejectionReason? {
     guard command.payload.isEmpty else { return .invariantViolation }
     guard var session = domains[domain].session(command.session) else { return nil }
     session.isOpen = false
@@ -126,11 +130,11 @@ extension LedgerState {
     return nil
   }
 
-  private mutating func quarantine(
+  private mutating func setDomainQuarantine(
     _ command: Command, _ setup: LedgerSetup,
     _ crypto: inout some CryptoVerifier & ~Copyable
-  ) -> ReceiptReason? {
-    guard let order = try? QuarantineOrder(canonicalBytes: command.payload) else {
+  ) -> RejectionReason? {
+    guard let order = try? QuarantinePayload(canonicalBytes: command.payload) else {
       return .invariantViolation
     }
     guard let domain = domains.firstIndex(where: { $0.name == order.body.domain }) else {
@@ -147,7 +151,7 @@ extension LedgerState {
         valid += 1
       }
     }
-    guard header.version.saturated(adding: 1) == order.body.version, valid > 0,
+    guard header.version.saturatingSum(with: 1) == order.body.version, valid > 0,
       valid >= Int(setup.genesis.governorThreshold)
     else { return .forbidden }
     header.isQuarantined = order.body.isOn

@@ -2,7 +2,7 @@ import NocturneKit
 
 /// The reason why a command was rejected, and the number of the validation rule that failed.
 struct RuleViolation: Error {
-  let reason: ReceiptReason
+  let reason: RejectionReason
   let rule: UInt8
   /// The session sequence number that the command would have had, if validation got that far.
   var attempted: UInt64?
@@ -17,31 +17,35 @@ extension LedgerState {
     _ command: Command, at logPosition: LogPosition, setup: LedgerSetup,
     crypto: inout some CryptoVerifier & ~Copyable
   ) -> (outcome: Outcome, digest: OutcomeDigest)? {
-    guard canHaveOutcome(command, at: logPosition, setup: setup) else { return nil }
+    guard isEligibleForExecution(command, at: logPosition, setup: setup) else { return nil }
     let laneKey = LaneKey(command)
-    if let violation = checkLane(command, laneKey, setup: setup) {
-      guard countReceipt(of: command.client, limit: setup.genesis.parameters.receiptLimit) else {
+    if let violation = sequenceNumberViolation(command, laneKey, setup: setup) {
+      guard consumeRejectionQuota(of: command.client, limit: setup.genesis.parameters.receiptLimit)
+      else {
         return nil
       }
-      let outcome = receipt(for: command, at: logPosition, violation)
+      let outcome = makeRejection(for: command, at: logPosition, violation)
       return (outcome, outcome.digest(&crypto))
     }
     var outcome: Outcome
     do throws(RuleViolation) {
-      outcome = .event(try accept(command, at: logPosition, setup: setup, crypto: &crypto))
+      outcome = .event(
+        try validateAndPerform(command, at: logPosition, setup: setup, crypto: &crypto))
     } catch {
-      outcome = receipt(for: command, at: logPosition, error)
+      outcome = makeRejection(for: command, at: logPosition, error)
     }
     let digest = outcome.digest(&crypto)
     if case .event(let event) = outcome {
-      setHead(of: event, hash: digest.hash, setup: setup)
+      setLatestSessionEvent(to: event, hash: digest.hash, setup: setup)
     }
-    advanceLane(laneKey, command.sequence, logPosition.hash, outcome)
+    recordLastCommandOfLane(laneKey, command.sequence, logPosition.hash, outcome)
     return (outcome, digest)
   }
 
   /// Rule 1: the command has a known key and lane, and is not a duplicate.
-  private func canHaveOutcome(_ command: Command, at logPosition: LogPosition, setup: LedgerSetup)
+  private func isEligibleForExecution(
+    _ command: Command, at logPosition: LogPosition, setup: LedgerSetup
+  )
     -> Bool
   {
     guard command.lane < setup.genesis.parameters.lanes,
@@ -53,7 +57,9 @@ extension LedgerState {
   }
 
   /// Rules 2 and 3: the command has the next sequence number of its lane.
-  private func checkLane(_ command: Command, _ key: LaneKey, setup: LedgerSetup) -> RuleViolation? {
+  private func sequenceNumberViolation(_ command: Command, _ key: LaneKey, setup: LedgerSetup)
+    -> RuleViolation?
+  {
     let last = lanes[key]?.lastSequence ?? 0
     if setup.mutant(.skipLaneCheck) { return nil }
     if command.sequence <= last { return RuleViolation(reason: .duplicateSequence, rule: 2) }
@@ -62,15 +68,15 @@ extension LedgerState {
   }
 
   /// Counts a rejection for a wrong sequence number. Returns false if the client is at its limit.
-  private mutating func countReceipt(of client: PublicKey, limit: UInt16) -> Bool {
-    let (position, found) = keys.find(client)
+  private mutating func consumeRejectionQuota(of client: PublicKey, limit: UInt16) -> Bool {
+    let (position, found) = keys.findPosition(client)
     guard found, keys.values[position].receipts < limit else { return false }
     keys.update(at: position) { $0.receipts += 1 }
     return true
   }
 
   /// Rules 4 to 9: checks the key, expiry and session, and then performs the operation.
-  private mutating func accept(
+  private mutating func validateAndPerform(
     _ command: Command, at logPosition: LogPosition, setup: LedgerSetup,
     crypto: inout some CryptoVerifier & ~Copyable
   ) throws(RuleViolation) -> LedgerEvent {
@@ -83,15 +89,17 @@ extension LedgerState {
     let found = findSession(command.session)
     if let session = found?.session {
       guard session.isOpen else { throw RuleViolation(reason: .sessionClosed, rule: 6) }
-      guard session.admits(command.client) else { throw RuleViolation(reason: .forbidden, rule: 6) }
+      guard session.allowsClient(command.client) else {
+        throw RuleViolation(reason: .forbidden, rule: 6)
+      }
     } else if command.kind != .openSession {
       throw RuleViolation(reason: .unknownSession, rule: 6)
     }
-    let domain = found?.domain ?? domainOfNewSession(command)
+    let domain = found?.domain ?? domainIndexOfNewSession(command)
     if let domain, !command.kind.isExemptFromQuarantine, domains[domain].header.isQuarantined {
       throw RuleViolation(reason: .domainQuarantined, rule: 7)
     }
-    let head = found?.session.head ?? Self.initialHead(of: command.session, &crypto)
+    let head = found?.session.head ?? Self.initialHashChainHead(of: command.session, &crypto)
     let attempted = head.sequence + 1
     if let expected = command.expectedHead, expected != head {
       throw RuleViolation(reason: .staleHead, rule: 8, attempted: attempted)
@@ -109,15 +117,17 @@ extension LedgerState {
   }
 
   /// Rule 10: the event becomes its session's head.
-  private mutating func setHead(of event: LedgerEvent, hash: Digest, setup: LedgerSetup) {
+  private mutating func setLatestSessionEvent(
+    to event: LedgerEvent, hash: Digest, setup: LedgerSetup
+  ) {
     var sequence = event.sequence
     if setup.mutant(.frozenSequence) { sequence = 0 }
     for index in domains.indices {
-      let (position, found) = domains[index].entries.find(.session(event.session))
+      let (position, found) = domains[index].entries.findPosition(.session(event.session))
       guard found else { continue }
       domains[index].entries.update(at: position) { entry in
         guard case .session(var session) = entry else { return }
-        session.head = SessionHead(sequence: sequence, hash: hash)
+        session.head = LatestSessionEvent(sequence: sequence, hash: hash)
         entry = .session(session)
       }
       return
@@ -125,10 +135,10 @@ extension LedgerState {
   }
 
   /// Records a command as the last of its lane, whether it was accepted or rejected.
-  private mutating func advanceLane(
+  private mutating func recordLastCommandOfLane(
     _ key: LaneKey, _ sequence: UInt64, _ hash: Digest, _ outcome: Outcome
   ) {
-    let (position, found) = lanes.find(key)
+    let (position, found) = lanes.findPosition(key)
     if found {
       lanes.update(at: position) {
         $0.lastSequence = max($0.lastSequence, sequence)
@@ -136,18 +146,18 @@ extension LedgerState {
         $0.lastOutcome = outcome
       }
     } else {
-      lanes[key] = Lane(
+      lanes[key] = LaneExecutionState(
         lastSequence: sequence, floor: 0, lastCommand: hash, lastOutcome: outcome)
     }
   }
 
-  private func receipt(
+  private func makeRejection(
     for command: Command, at logPosition: LogPosition, _ violation: RuleViolation
   )
     -> Outcome
   {
     .receipt(
-      Receipt(
+      RejectionReceipt(
         epoch: epoch, slot: logPosition.slot, index: logPosition.index, command: logPosition.hash,
         client: command.client, lane: command.lane, clientSequence: command.sequence,
         session: command.session, attemptedSequence: violation.attempted, reason: violation.reason,

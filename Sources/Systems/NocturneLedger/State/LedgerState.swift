@@ -11,7 +11,7 @@ public struct LedgerState: Canonical {
   /// Sorted by name.
   var domains: [DomainState] = []
   var keys = MerkleMap<PublicKey, KeyStatus>()
-  var lanes = MerkleMap<LaneKey, Lane>()
+  var lanes = MerkleMap<LaneKey, LaneExecutionState>()
   /// The executed commands that could still be submitted again, sorted by hash.
   var executedCommands: [ExecutedCommand] = []
   /// A hash chain over the executed commands. It restarts at each checkpoint.
@@ -30,7 +30,8 @@ public struct LedgerState: Canonical {
       }
       for session in genesis.sessions where session.domain == domain.name {
         state.entries[.session(session.name)] = .session(
-          SessionState(access: session.access, head: Self.initialHead(of: session.name, &crypto)))
+          SessionState(
+            access: session.access, head: Self.initialHashChainHead(of: session.name, &crypto)))
       }
       domains.append(state)
     }
@@ -38,10 +39,10 @@ public struct LedgerState: Canonical {
   }
 
   /// The head of a session before its first event.
-  static func initialHead(
+  static func initialHashChainHead(
     of session: Name, _ crypto: inout some CryptoVerifier & ~Copyable
-  ) -> SessionHead {
-    SessionHead(sequence: 0, hash: crypto.hash(session, .session))
+  ) -> LatestSessionEvent {
+    LatestSessionEvent(sequence: 0, hash: crypto.hash(session, .session))
   }
 
   /// Returns a session and the index of its domain.
@@ -60,7 +61,9 @@ public struct LedgerState: Canonical {
   }
 
   /// The latest event of a session; nil if the session does not exist.
-  public func head(of session: Name) -> SessionHead? { findSession(session)?.session.head }
+  public func latestEvent(of session: Name) -> LatestSessionEvent? {
+    findSession(session)?.session.head
+  }
 
   public func value(of key: Name, in session: Name) -> [UInt8]? {
     guard let (domain, _) = findSession(session),
@@ -71,11 +74,11 @@ public struct LedgerState: Canonical {
 
   /// A counter of a session; 0 before its first addition.
   public func counter(_ key: Name, in session: Name) -> Int64 {
-    findSession(session).map { domains[$0.domain].counter(session, key) } ?? 0
+    findSession(session).map { domains[$0.domain].counterValue(session, key) } ?? 0
   }
 
   /// The virtual node that holds an object, and the object's version.
-  public func owner(of object: Name, in domain: Name) -> (node: Name, version: UInt64)? {
+  public func objectPlacement(of object: Name, in domain: Name) -> (node: Name, version: UInt64)? {
     domains.first { $0.name == domain }?.placement(object).map { ($0.node, $0.version) }
   }
 
@@ -88,11 +91,12 @@ public struct LedgerState: Canonical {
     var parts: [Digest] = []
     parts.reserveCapacity(domains.count + 3)
     for index in domains.indices {
-      parts.append(domains[index].entries.root(&crypto, empty: empty))
+      parts.append(domains[index].entries.computeRootHash(&crypto, empty: empty))
     }
-    parts.append(keys.root(&crypto, empty: empty))
-    parts.append(lanes.root(&crypto, empty: empty))
-    let rest = GlobalFields(epoch: epoch, lastTime: lastTime, executedCommands: executedDigest)
+    parts.append(keys.computeRootHash(&crypto, empty: empty))
+    parts.append(lanes.computeRootHash(&crypto, empty: empty))
+    let rest = GlobalStateHashInput(
+      epoch: epoch, lastTime: lastTime, executedCommands: executedDigest)
     parts.append(crypto.hash(rest, .global))
     return MerkleTree(of: parts, in: DomainSeparator(chain: setup.chain), crypto.hashCache).root
   }
@@ -101,7 +105,7 @@ public struct LedgerState: Canonical {
 
 /// The fields of the state that are outside the Merkle maps, for hashing.
 @Canonical
-private struct GlobalFields: Canonical {
+private struct GlobalStateHashInput: Canonical {
   let epoch: UInt32
   let lastTime: UInt64
   let executedCommands: Digest

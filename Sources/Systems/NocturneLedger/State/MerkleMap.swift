@@ -21,7 +21,7 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
   }
 
   /// The index of a key, or the index at which it would be inserted.
-  func find(_ key: Key) -> (position: Int, found: Bool) {
+  func findPosition(_ key: Key) -> (position: Int, found: Bool) {
     let position = keys.prefixCount { $0 < key }
     return (position, position < keys.count && keys[position] == key)
   }
@@ -29,11 +29,11 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
   /// The value of a key; setting nil removes it.
   subscript(key: Key) -> Value? {
     get {
-      let (position, found) = find(key)
+      let (position, found) = findPosition(key)
       return found ? values[position] : nil
     }
     set {
-      let (position, found) = find(key)
+      let (position, found) = findPosition(key)
       if let newValue, found {
         values[position] = newValue
         invalidateAncestors(position)
@@ -41,12 +41,12 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
         keys.insert(key, at: position)
         values.insert(newValue, at: position)
         levels[0].insert(.zero, at: position)
-        invalidateSuffix(position)
+        invalidateHashesFrom(position)
       } else if found {
         keys.remove(at: position)
         values.remove(at: position)
         levels[0].remove(at: position)
-        invalidateSuffix(position)
+        invalidateHashesFrom(position)
       }
     }
   }
@@ -65,14 +65,14 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
   }
 
   /// Drops the inner hashes that depend on entries from a position on.
-  private mutating func invalidateSuffix(_ position: Int) {
+  private mutating func invalidateHashesFrom(_ position: Int) {
     for level in levels.indices.dropFirst() {
       levels[level].removeSubrange(min(position >> level, levels[level].count)...)
     }
   }
 
   /// The Merkle root over the entries; `empty` if there are none.
-  mutating func root(
+  mutating func computeRootHash(
     _ crypto: inout some CryptoVerifier & ~Copyable, empty: Digest
   ) -> Digest {
     var scratch = CanonicalWriter()
@@ -110,7 +110,7 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
   }
 
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    for _ in 0..<(try reader.takeCount()) {
+    for _ in 0..<(try reader.readElementCount()) {
       let start = reader.offset
       let key: Key = try reader.decode()
       if let last = keys.last, last >= key {

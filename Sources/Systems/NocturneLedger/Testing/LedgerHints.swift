@@ -67,12 +67,13 @@ extension Replica {
     let setup = nightcrawler.setup
     let executesDuplicates = setup.mutant(.skipExecutedCheck) || setup.mutant(.frozenFloors)
     let mayExecuteTwice =
-      executesDuplicates && xavier.mayBeProposing { !nightcrawler.pool.contains($0) }
+      executesDuplicates && xavier.mayBeProposingCommand { !nightcrawler.pool.contains($0) }
     let commutes: Bool
     switch input {
     case .stored(let ticket):
       return xavier.commutativity(ofWrite: ticket, assumptions, votesCommute: !mayExecuteTwice)
-    case .received(.consensus(let message), _): commutes = xavier.commutes(message, assumptions)
+    case .received(.consensus(let message), _):
+      commutes = xavier.deliveryCommutes(message, assumptions)
     case .received(.client(.request(let request)), _):
       let onlyRelays = assumptions.isInLastView && xavier.status.relayTarget != nil
       commutes =
@@ -115,7 +116,9 @@ extension Client {
   }
 
   private func relevance(of report: OutcomeReport) -> MessageRelevance {
-    guard let (lane, position) = findRequest(report.outcome.command) else { return .obsolete }
+    guard let (lane, position) = findPendingRequest(report.outcome.command) else {
+      return .obsolete
+    }
     let (request, domain) = (lanes[lane].open[position], DomainSeparator(chain: setup.chain))
     guard case .anchor(let anchor) = report.backing else {
       // Finality proofs of the same outcome are interchangeable.

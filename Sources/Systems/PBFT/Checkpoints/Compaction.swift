@@ -16,7 +16,7 @@ extension PBFTReplica {
 
   /// Discards the states below a slot, except those that compaction still needs.
   mutating func discardSnapshots(below slot: UInt64) {
-    snapshots.keep { [isCompactionPoint] in $0 >= slot || isCompactionPoint($0) }
+    snapshots.retainSnapshots { [isCompactionPoint] in $0 >= slot || isCompactionPoint($0) }
   }
 
   /// Writes the latest snapshot that is a full compaction interval below the stable checkpoint.
@@ -31,7 +31,7 @@ extension PBFTReplica {
       state: due.state, header: due.header,
       proof: CheckpointProof(due.header, execution: entry.execution),
       replies: application.cacheReplies(for: due.state, &log, &context))
-    write(.snapshot(snapshot), &context)
+    writeRecord(.snapshot(snapshot), &context)
   }
 
   /// Deletes the slots that a durable snapshot replaces.
@@ -49,7 +49,7 @@ extension PBFTReplica {
   }
 
   /// Truncates the write-ahead log before a checkpoint's record, or the oldest record still needed.
-  mutating func truncateWAL(before checkpoint: Ticket, _ context: inout Context<S>) {
+  mutating func truncateWAL(before checkpoint: WriteTicket, _ context: inout Context<S>) {
     guard configuration.retention > 0 else { return }
     var oldestNeeded = checkpoint
     for slot in window.slots where slot.slot > window.lowMark {
@@ -61,22 +61,22 @@ extension PBFTReplica {
     }
     // The records of a long-lived view would block truncation, so they are copied forward.
     if views.lastNewView != nil || views.ownViewChange != nil {
-      guard let viewRecord = writes.viewRecord else { return copyViewRecords(&context) }
+      guard let viewRecord = writes.viewRecord else { return relogViewChangeRecords(&context) }
       if viewRecord < oldestNeeded {
-        copyViewRecords(&context)
+        relogViewChangeRecords(&context)
         oldestNeeded = viewRecord
       }
     }
     if oldestNeeded.number > 0 {
-      context.deleteRecords(upTo: Ticket(oldestNeeded.number - 1), in: .wal)
+      context.deleteRecords(upTo: WriteTicket(oldestNeeded.number - 1), in: .wal)
     }
   }
 
-  private mutating func copyViewRecords(_ context: inout Context<S>) {
+  private mutating func relogViewChangeRecords(_ context: inout Context<S>) {
     guard !writes.contains(.viewCopy) else { return }
-    if let newView = views.lastNewView { write(.newView(newView), as: .viewCopy, &context) }
+    if let newView = views.lastNewView { writeRecord(.newView(newView), as: .viewCopy, &context) }
     if let change = views.ownViewChange, !views.isActive {
-      write(.viewChange(change), as: .viewCopy, &context)
+      writeRecord(.viewChange(change), as: .viewCopy, &context)
     }
   }
 }

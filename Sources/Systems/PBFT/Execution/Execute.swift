@@ -3,7 +3,7 @@ import NocturneKit
 // Decided slots are executed in order and stored. An ANCHOR message then reports this to the peers.
 extension PBFTReplica {
   mutating func executeDecidedSlots(_ context: inout Context<S>) {
-    while let index = window.allocate(log.lastExecuted + 1),
+    while let index = window.allocateIndex(log.lastExecuted + 1),
       let decision = window.slots[index].decision
     {
       guard application.canExecute(decision.value.batch, &context) else {
@@ -13,7 +13,7 @@ extension PBFTReplica {
     }
   }
 
-  mutating func execute(_ decision: Decision<S>, isFetched: Bool, _ context: inout Context<S>) {
+  mutating func execute(_ decision: DecidedBatch<S>, isFetched: Bool, _ context: inout Context<S>) {
     var batch = decision.value.batch
     if mutant(.ownClock), !isFetched { batch.time = context.now.microseconds }
     if mutant(.ownClockOnTransfer), isFetched { batch.time = context.now.microseconds }
@@ -26,7 +26,7 @@ extension PBFTReplica {
     updateRequestTimer(&context)
     emit(.executed(slot: batch.slot, execution: log.lastExecution), &context)
     armResendTimer(&context)
-    write(.slot(record), &context)
+    writeRecord(.slot(record), &context)
     if mutant(.showBeforeDurable) { announceStoredSlot(batch.slot, &context) }
   }
 
@@ -37,34 +37,36 @@ extension PBFTReplica {
   ) {
     let header = ExecutionHeader(
       epoch: epoch, slot: log.lastExecuted + 1, previous: log.lastExecution, batch: digest,
-      outcomes: record.outcomeTree(chain: configuration.chain, context.hashCache).root, state: state
+      outcomes: record.outcomeMerkleTree(chain: configuration.chain, context.hashCache).root,
+      state: state
     )
     log.append(
       LogEntry(
         record: record, header: header, execution: header.digest(&context), isFetched: isFetched))
     let needsSnapshots = configuration.replicaCount > 1 || configuration.retention > 0
-    if needsSnapshots, configuration.isCheckpoint(header.slot) {
-      snapshots.add(application.state, header)
+    if needsSnapshots, configuration.isCheckpointSlot(header.slot) {
+      snapshots.appendCheckpointState(application.state, header)
     }
   }
 
-  private mutating func updateBackoff(after decision: Decision<S>, at now: Ticks) {
+  private mutating func updateBackoff(after decision: DecidedBatch<S>, at now: Ticks) {
     guard backoff.doublings > 0 else { return }
     // If the view decided another batch than its primary sent here, the primary has equivocated.
     if decision.certificate.view == view, let proposal = window[log.lastExecuted]?.proposal,
       proposal.body.batch != decision.value.digest
     {
-      backoff.suspend()
+      backoff.useInitialTimeouts()
     }
     if isActiveBackup {
-      backoff.recordExecution(timerStart: views.requestTimerStart, at: now, configuration.timeouts)
+      backoff.shrinkTimeoutsIfFast(
+        timerStart: views.requestTimerStart, at: now, configuration.timeouts)
     }
   }
 
   mutating func didStoreSlot(_ slot: UInt64, _ context: inout Context<S>) {
     log.markDurable(slot)
     // A state transfer may have passed the slot while it was being written.
-    guard slot > log.base else { return emitDurable(slot, &context) }
+    guard slot > log.base else { return emitSlotDurableEvents(slot, &context) }
     if slot <= log.lastDurable, let backfilled = log[slot] {
       emit(.durable(slot: slot, execution: backfilled.execution), &context)
     }
@@ -73,18 +75,18 @@ extension PBFTReplica {
 
   mutating func announceDurableSlots(_ context: inout Context<S>) {
     let before = log.lastDurable
-    while log.advanceDurable() {
+    while log.advanceLastDurableSlot() {
       let slot = log.lastDurable
-      emitDurable(slot, &context)
+      emitSlotDurableEvents(slot, &context)
       announceStoredSlot(slot, &context)
       finaliseIfStoredByQuorum(slot, &context)
-      stabiliseIfCertified(slot, &context)
+      stabiliseCheckpointOnQuorum(slot, &context)
     }
     if log.lastDurable > before { emit(.height(slot: log.lastDurable), &context) }
   }
 
-  mutating func emitDurable(_ slot: UInt64, _ context: inout Context<S>) {
-    guard let execution = log.retainedEntry(slot)?.execution else { return }
+  mutating func emitSlotDurableEvents(_ slot: UInt64, _ context: inout Context<S>) {
+    guard let execution = log.entryIncludingBeforeGap(slot)?.execution else { return }
     emit(.phaseEnded(.store, slot: slot), &context)
     emit(.durable(slot: slot, execution: execution), &context)
   }
@@ -92,13 +94,13 @@ extension PBFTReplica {
   /// Reports a stored slot to the peers and the application. Sends a CHECKPOINT if one is due.
   private mutating func announceStoredSlot(_ slot: UInt64, _ context: inout Context<S>) {
     if mutant(.showBeforeDurable), slot <= log.lastDurable { return }
-    if !isCatchingUp(at: slot), let anchor = log.anchor(for: slot, &context) {
-      if let index = window.allocate(slot) { window.slots[index].anchors.add(Vote(anchor)) }
+    if !isCatchingUp(at: slot), let anchor = log.signAnchor(for: slot, &context) {
+      if let index = window.allocateIndex(slot) { window.slots[index].anchors.add(Vote(anchor)) }
       emit(.anchored(slot: slot, execution: anchor.body.execution), &context)
       broadcast(.anchor(anchor), &context)
       application.didCommit(slot, &log, &context)
     }
-    if configuration.isCheckpoint(slot) { voteForCheckpoint(slot, &context) }
+    if configuration.isCheckpointSlot(slot) { voteForCheckpoint(slot, &context) }
   }
 
   /// Whether the slot was fetched, and the cluster is already past it.

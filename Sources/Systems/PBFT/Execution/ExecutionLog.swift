@@ -32,7 +32,7 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
   public subscript(slot: UInt64) -> LogEntry<S>? { index(of: slot).map { entries[$0] } }
 
   /// The entry of a slot, even if it is before the gap that a state transfer left.
-  public func retainedEntry(_ slot: UInt64) -> LogEntry<S>? {
+  public func entryIncludingBeforeGap(_ slot: UInt64) -> LogEntry<S>? {
     slot > 0 && slot <= entriesBeforeGap.count ? entriesBeforeGap[Int(slot) - 1] : self[slot]
   }
 
@@ -43,7 +43,7 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
   // MARK: Proofs
 
   /// Returns this replica's signed statement that it has stored a slot. Send it only when true.
-  public mutating func anchor(for slot: UInt64, _ context: inout Context<S>) -> Anchor? {
+  public mutating func signAnchor(for slot: UInt64, _ context: inout Context<S>) -> Anchor? {
     guard let index = index(of: slot) else { return nil }
     let body = AnchorBody(
       epoch: entries[index].header.epoch, slot: slot, execution: entries[index].execution,
@@ -56,10 +56,10 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
     return anchor
   }
 
-  func checkpointVote(for slot: UInt64, _ context: inout Context<S>) -> CheckpointVote? {
+  func signCheckpointVote(for slot: UInt64, _ context: inout Context<S>) -> CheckpointVote? {
     guard let entry = self[slot] else { return nil }
     return context.signed(
-      CheckpointProof(entry.header, execution: entry.execution).body(of: replica), .checkpoint)
+      CheckpointProof(entry.header, execution: entry.execution).voteBody(of: replica), .checkpoint)
   }
 
   /// The shortest proof that a slot is final; nil if the log has none.
@@ -78,11 +78,11 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
 
   mutating func append(_ entry: LogEntry<S>) { entries.append(entry) }
 
-  mutating func setTicket(_ ticket: Ticket, for slot: UInt64) {
+  mutating func setWriteTicket(_ ticket: WriteTicket, for slot: UInt64) {
     if let index = index(of: slot) { entries[index].ticket = ticket }
   }
 
-  mutating func setProof(_ proof: FinalityProof, for slot: UInt64) {
+  mutating func setFinalityProof(_ proof: FinalityProof, for slot: UInt64) {
     if let index = index(of: slot) { entries[index].proof = proof }
   }
 
@@ -95,7 +95,7 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
   }
 
   /// Advances `lastDurable` by one slot if possible. Writes can complete in any order.
-  mutating func advanceDurable() -> Bool {
+  mutating func advanceLastDurableSlot() -> Bool {
     guard let index = index(of: lastDurable + 1), entries[index].isDurable else { return false }
     lastDurable += 1
     return true

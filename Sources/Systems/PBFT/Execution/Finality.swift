@@ -5,9 +5,9 @@ extension PBFTReplica {
   mutating func receive(anchor: Anchor, from sender: NodeID, _ context: inout Context<S>) {
     let body = anchor.body
     guard body.epoch == epoch, isPeer(body.replica) else { return }
-    let index = window.allocate(body.slot)
+    let index = window.allocateIndex(body.slot)
     let isRepeated =
-      index.map { window.slots[$0].anchors.contains(body.replica) }
+      index.map { window.slots[$0].anchors.hasVoted(body.replica) }
       ?? (body.slot <= peerProgress.heights[Int(body.replica)])
     if isRepeated {
       recordProgressReport(from: sender, &context)
@@ -16,7 +16,7 @@ extension PBFTReplica {
       return
     }
     guard configuration.verify(anchor, .anchor, by: body.replica, &context) else { return }
-    recordStoredSlot(body.slot, of: body.replica, &context)
+    recordPeerStoredSlot(body.slot, of: body.replica, &context)
     recordProgressReport(from: sender, &context)
     guard let index else { return }
     window.slots[index].anchors.add(Vote(anchor))
@@ -31,22 +31,22 @@ extension PBFTReplica {
       guard isPeer(replica), slot > peerProgress.heights[Int(replica)],
         configuration.verify(anchor, .anchor, by: replica, &context)
       else { continue }
-      recordStoredSlot(slot, of: replica, &context)
+      recordPeerStoredSlot(slot, of: replica, &context)
     }
     guard let body = anchors.first?.body, body.slot > log.lastFinal, body.epoch == epoch,
       log[body.slot]?.execution == body.execution,
       anchors.allSatisfy({ $0.body.slot == body.slot && $0.body.execution == body.execution })
     else { return }
     let endorsements = anchors.map {
-      Endorsement(replica: $0.body.replica, signature: $0.signature)
+      ReplicaSignature(replica: $0.body.replica, signature: $0.signature)
     }
-    let isProof = configuration.isQuorum(
+    let isProof = configuration.verifyQuorum(
       endorsements, size: configuration.anchorQuorum, .anchor, &context
     ) {
       AnchorBody(epoch: body.epoch, slot: body.slot, execution: body.execution, replica: $0)
     }
     guard isProof else { return }
-    log.setProof(FinalityProof(kind: .anchors, endorsements: endorsements), for: body.slot)
+    log.setFinalityProof(FinalityProof(kind: .anchors, endorsements: endorsements), for: body.slot)
     finaliseIfStoredByQuorum(body.slot, &context)
   }
 
@@ -54,13 +54,14 @@ extension PBFTReplica {
     guard slot > log.lastFinal, slot <= log.lastDurable, let entry = log.index(of: slot) else {
       return
     }
-    if let proof = log.entries[entry].proof { return finalise(through: slot, proof, &context) }
+    if let proof = log.entries[entry].proof { return finaliseSlots(through: slot, proof, &context) }
     let execution = log.entries[entry].execution
-    guard let index = window.allocate(slot),
-      window.slots[index].anchors.count(for: execution) >= configuration.anchorQuorum
+    guard let index = window.allocateIndex(slot),
+      window.slots[index].anchors.voteCount(for: execution) >= configuration.anchorQuorum
     else { return }
-    let endorsements = window.slots[index].anchors.endorsements(of: execution)
-    finalise(through: slot, FinalityProof(kind: .anchors, endorsements: endorsements), &context)
+    let endorsements = window.slots[index].anchors.signatures(of: execution)
+    finaliseSlots(
+      through: slot, FinalityProof(kind: .anchors, endorsements: endorsements), &context)
   }
 
   mutating func finaliseStableCheckpoint(_ context: inout Context<S>) {
@@ -69,14 +70,14 @@ extension PBFTReplica {
       log[stable.slot]?.execution == stable.execution
     else { return }
     let proof = FinalityProof(kind: .checkpoints, endorsements: stable.endorsements)
-    finalise(through: stable.slot, proof, &context)
+    finaliseSlots(through: stable.slot, proof, &context)
   }
 
-  private mutating func finalise(
+  private mutating func finaliseSlots(
     through last: UInt64, _ proof: FinalityProof, _ context: inout Context<S>
   ) {
     let first = max(log.lastFinal, log.base) + 1
-    log.setProof(proof, for: last)
+    log.setFinalityProof(proof, for: last)
     log.markFinal(through: last)
     for slot in first...last {
       emit(.phaseEnded(.anchor, slot: slot), &context)

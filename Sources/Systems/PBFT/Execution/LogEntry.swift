@@ -11,7 +11,7 @@ public struct LogEntry<S: PBFTSystem>: Canonical {
   let isFetched: Bool
   var isDurable = false
   /// The ID of the record's storage write; nil if it was written before the last restart.
-  @Omissible(.recoveryState) var ticket: Ticket?
+  @Omissible(.recoveryState) var ticket: WriteTicket?
   @Omissible(.certificateSignatures) var ownAnchorSignature: Signature?
   /// A quorum's signatures for this very slot. They also make all earlier slots final.
   var proof: FinalityProof?
@@ -49,7 +49,7 @@ public struct SlotRecord<S: PBFTSystem>: Canonical {
   /// One hash for each command of the batch.
   public var outcomes: [S.OutcomeHash]
 
-  public func outcomeTree(chain: Digest, _ cache: HashCache?) -> MerkleTree {
+  public func outcomeMerkleTree(chain: Digest, _ cache: HashCache?) -> MerkleTree {
     MerkleTree(of: outcomes.map { $0.leaf(cache) }, in: DomainSeparator(chain: chain), cache)
   }
 }

@@ -2,7 +2,7 @@ public import NocturneKit
 
 /// One replica's signature in a quorum certificate. Certificates list them ascending by replica.
 @Canonical
-public struct Endorsement: Hashable, Canonical {
+public struct ReplicaSignature: Hashable, Canonical {
   public var replica: UInt16
   public var signature: Signature
 
@@ -11,19 +11,19 @@ public struct Endorsement: Hashable, Canonical {
   }
 }
 
-extension [Endorsement] {
+extension [ReplicaSignature] {
   /// The list with a replica's signature inserted in order, or replaced.
   func adding(_ signature: Signature, of replica: UInt16) -> Self {
-    filter { $0.replica < replica } + [Endorsement(replica: replica, signature: signature)]
+    filter { $0.replica < replica } + [ReplicaSignature(replica: replica, signature: signature)]
       + filter { $0.replica > replica }
   }
 }
 
 extension CanonicalReader {
   /// Reads endorsements, which must be strictly ascending by replica.
-  public mutating func takeEndorsements() throws(CanonicalError) -> [Endorsement] {
+  public mutating func decodeReplicaSignatures() throws(CanonicalError) -> [ReplicaSignature] {
     let start = offset
-    let list = try decode([Endorsement].self)
+    let list = try decode([ReplicaSignature].self)
     guard list.isStrictlyAscending(by: { $0.replica }) else {
       throw .notCanonical("endorsements out of order", at: start)
     }
@@ -35,7 +35,7 @@ extension CanonicalReader {
 public struct PreparedCertificate: Hashable, Canonical {
   public var body: ProposalBody
   public var signature: Signature
-  public var endorsements: [Endorsement]
+  public var endorsements: [ReplicaSignature]
 }
 
 extension PreparedCertificate {
@@ -48,14 +48,14 @@ extension PreparedCertificate {
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     body = try reader.decode()
     signature = try reader.decode()
-    endorsements = try reader.takeEndorsements()
+    endorsements = try reader.decodeReplicaSignatures()
   }
 }
 
 /// A quorum of matching COMMITs from one view. It proves that a batch is decided.
 public struct CommitCertificate: Hashable, Canonical {
   public var view: UInt32
-  public var endorsements: [Endorsement]
+  public var endorsements: [ReplicaSignature]
 }
 
 extension CommitCertificate {
@@ -66,7 +66,7 @@ extension CommitCertificate {
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     view = try reader.take()
-    endorsements = try reader.takeEndorsements()
+    endorsements = try reader.decodeReplicaSignatures()
   }
 }
 
@@ -76,15 +76,15 @@ public struct CheckpointProof: Hashable, Canonical {
   public var slot: UInt64
   public var execution: Digest
   public var state: Digest
-  public var endorsements: [Endorsement]
+  public var endorsements: [ReplicaSignature]
 
-  func body(of replica: UInt16) -> CheckpointBody {
+  func voteBody(of replica: UInt16) -> CheckpointBody {
     CheckpointBody(epoch: epoch, slot: slot, execution: execution, state: state, replica: replica)
   }
 }
 
 extension CheckpointProof {
-  init(_ header: ExecutionHeader, execution: Digest, endorsements: [Endorsement] = []) {
+  init(_ header: ExecutionHeader, execution: Digest, endorsements: [ReplicaSignature] = []) {
     self.init(
       epoch: header.epoch, slot: header.slot, execution: execution, state: header.state,
       endorsements: endorsements)
@@ -103,7 +103,7 @@ extension CheckpointProof {
     slot = try reader.take()
     execution = try reader.decode()
     state = try reader.decode()
-    endorsements = try reader.takeEndorsements()
+    endorsements = try reader.decodeReplicaSignatures()
   }
 }
 
@@ -117,9 +117,9 @@ public struct FinalityProof: Hashable, Canonical {
   /// The headers after the slot's own, up to the signed header.
   public var chain: [ExecutionHeader]
   public var kind: Kind
-  public var endorsements: [Endorsement]
+  public var endorsements: [ReplicaSignature]
 
-  public init(chain: [ExecutionHeader] = [], kind: Kind, endorsements: [Endorsement]) {
+  public init(chain: [ExecutionHeader] = [], kind: Kind, endorsements: [ReplicaSignature]) {
     (self.chain, self.kind, self.endorsements) = (chain, kind, endorsements)
   }
 
@@ -136,6 +136,6 @@ public struct FinalityProof: Hashable, Canonical {
       throw .notCanonical("headers out of order", at: start)
     }
     kind = try reader.decode()
-    endorsements = try reader.takeEndorsements()
+    endorsements = try reader.decodeReplicaSignatures()
   }
 }

@@ -7,8 +7,8 @@ public import NocturneKit
   "BATCH", "FETCH", "SLOTS", "STATE", "HAVE", "WANT")
 public enum PBFTMessage<S: PBFTSystem>: Labelled {
   case prePrepare(Proposal<S>)
-  case prepare(Ballot)
-  case commit(Ballot)
+  case prepare(PhaseVote)
+  case commit(PhaseVote)
 
   case anchor(Anchor)
   case checkpoint(CheckpointVote)
@@ -24,8 +24,8 @@ public enum PBFTMessage<S: PBFTSystem>: Labelled {
   case slots(SlotTransfer<S>)
   indirect case state(Snapshot<S>)
 
-  indirect case have(Offer)
-  indirect case want(Offer)
+  indirect case have(DataOffer)
+  indirect case want(DataOffer)
 
   public var view: UInt32 {
     switch self {

@@ -45,7 +45,7 @@ extension ProposalBody {
   }
 
   /// The body of a replica's PREPARE or COMMIT for this proposal.
-  func ballot(of replica: UInt16) -> BallotBody {
-    BallotBody(epoch: epoch, view: view, slot: slot, batch: batch, replica: replica)
+  func voteBody(of replica: UInt16) -> PhaseVoteBody {
+    PhaseVoteBody(epoch: epoch, view: view, slot: slot, batch: batch, replica: replica)
   }
 }

@@ -1,11 +1,11 @@
 public import NocturneKit
 
 /// A PREPARE or a COMMIT. Only the tag of the signature differs.
-public typealias Ballot = Signed<BallotBody>
+public typealias PhaseVote = Signed<PhaseVoteBody>
 
 /// The signed part of a PREPARE or COMMIT.
 @Canonical
-public struct BallotBody: Hashable, Canonical {
+public struct PhaseVoteBody: Hashable, Canonical {
   public var epoch: UInt32
   public var view: UInt32
   public var slot: UInt64

@@ -5,7 +5,7 @@ extension PBFTReplica {
   /// As primary, proposes pending commands while the window has room. Call it on new commands.
   public mutating func propose(_ context: inout Context<S>) {
     guard isPrimary, views.isActive, application.hasPendingCommands else { return }
-    while application.hasPendingCommands, let index = nextSlotToAccept() {
+    while application.hasPendingCommands, let index = advanceToNextProposalSlot() {
       let byteLimit = slowStartBudget
       if byteLimit <= 0 { break }
       window.acceptedThrough += 1
@@ -18,7 +18,7 @@ extension PBFTReplica {
         slot: window.acceptedThrough, time: context.now.microseconds, epoch: epoch,
         commands: chosen.map { $0.command })
       let proposal = Proposal(signing: batch, view: view, &context)
-      accept(proposal, hashes: chosen.map { $0.hash }, at: index, &context)
+      acceptAndLogProposal(proposal, hashes: chosen.map { $0.hash }, at: index, &context)
     }
     context.measure(.saturated("window", application.hasPendingCommands))
   }
@@ -42,7 +42,7 @@ extension PBFTReplica {
 
   mutating func receive(proposal: Proposal<S>, from sender: NodeID, _ context: inout Context<S>) {
     let body = proposal.body
-    let index = window.allocate(body.slot)
+    let index = window.allocateIndex(body.slot)
     let isAwaited =
       index.map { window.slots[$0].stage == .open && window.slots[$0].reproposal?.body == body }
       ?? false
@@ -56,9 +56,9 @@ extension PBFTReplica {
       isAuthentic(proposal, from: sender, &context)
     else { return }
     if body.view > view {
-      recordView(body.view, of: configuration.primary(of: body.view), &context)
+      recordPeerView(body.view, of: configuration.primary(of: body.view), &context)
     } else if views.isActive {
-      add(proposal, at: index, &context)
+      recordProposal(proposal, at: index, &context)
     } else {
       window.slots[index].earlyProposal = proposal
     }
@@ -77,13 +77,14 @@ extension PBFTReplica {
   }
 
   /// Keeps the current view's first proposal for a slot, unless it contradicts the NEWVIEW.
-  mutating func add(_ proposal: Proposal<S>, at index: Int, _ context: inout Context<S>) {
+  mutating func recordProposal(_ proposal: Proposal<S>, at index: Int, _ context: inout Context<S>)
+  {
     let body = proposal.body
     guard body.slot > views.lastReproposed || window.slots[index].reproposal?.body == body else {
       return
     }
     guard window.slots[index].stage == .open, window.slots[index].proposal == nil else {
-      if mutant(.acceptsTwoDigests) { acceptConflicting(proposal, at: index, &context) }
+      if mutant(.acceptsTwoDigests) { acceptConflictingProposal(proposal, at: index, &context) }
       return
     }
     window.slots[index].proposal = proposal
@@ -95,11 +96,12 @@ extension PBFTReplica {
   /// As a backup, validates and accepts the waiting proposals in slot order.
   mutating func acceptProposals(_ context: inout Context<S>) {
     if mutant(.passiveAfterFetch), log.entries.contains(where: { $0.isFetched }) { return }
-    while isActiveBackup, let index = nextSlotToAccept() {
+    while isActiveBackup, let index = advanceToNextProposalSlot() {
       if window.slots[index].stage == .open {
         guard let proposal = window.slots[index].proposal else { return }
         switch validate(proposal, &context) {
-        case (.accept, let hashes): accept(proposal, hashes: hashes, at: index, &context)
+        case (.accept, let hashes):
+          acceptAndLogProposal(proposal, hashes: hashes, at: index, &context)
         case (.wait, _): return armResendTimer(&context)
         case (.reject, _): return suspectPrimary(&context)
         }
@@ -111,11 +113,11 @@ extension PBFTReplica {
   /// The window index of the next slot that needs a proposal; nil if the window is full.
   ///
   /// Executed slots are skipped, unless the NEWVIEW proposes them again: peers may need the votes.
-  private mutating func nextSlotToAccept() -> Int? {
+  private mutating func advanceToNextProposalSlot() -> Int? {
     var last = max(window.acceptedThrough, window.lowMark)
     if last >= views.lastReproposed { last = max(last, log.lastExecuted) }
     window.acceptedThrough = last
-    return window.allocate(last + 1)
+    return window.allocateIndex(last + 1)
   }
 
   private mutating func validate(_ proposal: Proposal<S>, _ context: inout Context<S>) -> (
@@ -124,9 +126,9 @@ extension PBFTReplica {
     let batch = proposal.batch
     let isFresh = proposal.body.slot > views.lastReproposed
     // A wrong time does not prove the primary faulty: the local clock may be wrong.
-    if isFresh, !checkTimestamp(Ticks(batch.time), now: context.now) { return (.wait, []) }
+    if isFresh, !acceptBatchTimestamp(Ticks(batch.time), now: context.now) { return (.wait, []) }
     guard batch.slot == proposal.body.slot, batch.epoch == proposal.body.epoch,
-      !batch.commands.isEmpty || !isFresh, let hashes = batch.orderedHashes(&context)
+      !batch.commands.isEmpty || !isFresh, let hashes = batch.commandHashesIfSorted(&context)
     else { return (.reject, []) }
     return (application.validate(batch, isFresh: isFresh, &context), hashes)
   }
@@ -135,16 +137,16 @@ extension PBFTReplica {
   ///
   /// After a view change a batch may be older by the request timeout, which grows to cover the
   /// network delay. The bound for the future is fixed: such a time would affect all later slots.
-  private mutating func checkTimestamp(_ time: Ticks, now: Ticks) -> Bool {
+  private mutating func acceptBatchTimestamp(_ time: Ticks, now: Ticks) -> Bool {
     let lateness = now - time - configuration.clockTolerance
     if lateness == .zero { return time - now <= configuration.clockTolerance }
     guard view > 0, lateness <= backoff.requestTimeout(configuration.timeouts) else { return false }
-    backoff.record(wait: lateness)
+    backoff.updateLongestWait(wait: lateness)
     return true
   }
 
   /// Accepts a proposal for this view and slot. The replica votes once the proposal is logged.
-  mutating func accept(
+  mutating func acceptAndLogProposal(
     _ proposal: Proposal<S>, hashes: [Digest], at index: Int, _ context: inout Context<S>
   ) {
     let body = proposal.body
@@ -154,6 +156,6 @@ extension PBFTReplica {
     emit(.phaseEnded(isPrimary ? .queue : .prePrepare, slot: body.slot), &context)
     armResendTimer(&context)
     if mutant(.skipWAL) { return didLogProposal(body.slot, in: body.view, &context) }
-    write(.accepted(proposal), &context)
+    writeRecord(.accepted(proposal), &context)
   }
 }

@@ -5,7 +5,7 @@ extension PBFTReplica {
   // MARK: Prepare
 
   mutating func didLogProposal(_ slot: UInt64, in view: UInt32, _ context: inout Context<S>) {
-    guard let index = window.allocate(slot), window.slots[index].stage == .accepted,
+    guard let index = window.allocateIndex(slot), window.slots[index].stage == .accepted,
       mayVote(in: view), window.slots[index].proposal?.body.view == view
     else { return }
     window.slots[index].stage = .voted
@@ -13,28 +13,29 @@ extension PBFTReplica {
     emit(.voted(view: view, slot: slot), &context)
     sendProposalOrPrepare(at: index, isRepeated: slot <= views.lastReproposed, &context)
     if mutant(.commitWithoutPrepared) { sendCommit(at: index, &context) }
-    logIfPrepared(slot, &context)
+    logCertificateIfPrepared(slot, &context)
   }
 
   mutating func sendProposalOrPrepare(at index: Int, isRepeated: Bool, _ context: inout Context<S>)
   {
     guard let proposal = window.slots[index].proposal else { return }
     if !isPrimary(of: proposal.body.view) {
-      let ballot = context.signed(proposal.body.ballot(of: id), .prepare)
+      let ballot = context.signed(proposal.body.voteBody(of: id), .prepare)
       window.slots[index].prepares.add(Vote(ballot))
       broadcast(.prepare(ballot), &context)
     } else if isRepeated, proposal.batch.isLarge {
-      broadcast(.have(offers.offer(.proposal(proposal.body))), &context)
+      broadcast(.have(offers.makeOffer(.proposal(proposal.body))), &context)
     } else {
       broadcast(.prePrepare(proposal), &context)
     }
   }
 
-  mutating func receive(prepare ballot: Ballot, from sender: NodeID, _ context: inout Context<S>) {
+  mutating func receive(prepare ballot: PhaseVote, from sender: NodeID, _ context: inout Context<S>)
+  {
     let body = ballot.body
     if body.view < view { resendNewView(to: sender, &context) }
-    guard let index = window.allocate(body.slot),
-      !window.slots[index].prepares.contains(body.replica, view: body.view)
+    guard let index = window.allocateIndex(body.slot),
+      !window.slots[index].prepares.hasVoted(body.replica, view: body.view)
     else {
       handleStaleVote(for: body.slot, from: sender, &context)
       return
@@ -42,34 +43,34 @@ extension PBFTReplica {
     guard body.replica != configuration.primary(of: body.view),
       isAuthentic(ballot, .prepare, &context)
     else { return }
-    recordView(body.view, of: body.replica, &context)
+    recordPeerView(body.view, of: body.replica, &context)
     if mutant(.forgetEarlyPrepares), window.slots[index].proposal == nil { return }
     window.slots[index].prepares.add(Vote(ballot))
-    logIfPrepared(body.slot, &context)
+    logCertificateIfPrepared(body.slot, &context)
   }
 
   /// Logs the slot's prepared certificate if it is complete.
-  mutating func logIfPrepared(_ slot: UInt64, _ context: inout Context<S>) {
-    guard let index = window.allocate(slot), window.slots[index].stage == .voted,
+  mutating func logCertificateIfPrepared(_ slot: UInt64, _ context: inout Context<S>) {
+    guard let index = window.allocateIndex(slot), window.slots[index].stage == .voted,
       let proposal = window.slots[index].proposal, mayVote(in: proposal.body.view)
     else { return }
     let (view, digest) = (proposal.body.view, proposal.body.batch)
-    let count = window.slots[index].prepares.count(for: digest, in: view)
+    let count = window.slots[index].prepares.voteCount(for: digest, in: view)
     guard count >= configuration.voteQuorum - 1 else { return }
     let certificate = PreparedCertificate(
       body: proposal.body, signature: proposal.signature,
-      endorsements: window.slots[index].prepares.endorsements(of: digest, in: view))
+      endorsements: window.slots[index].prepares.signatures(of: digest, in: view))
     window.slots[index].stage = .prepared
     window.slots[index].prepared = certificate
     emit(.phaseEnded(.prepare, slot: slot), &context)
     if mutant(.skipWAL) { return didLogPrepared(slot, in: view, &context) }
-    write(.prepared(certificate), &context)
+    writeRecord(.prepared(certificate), &context)
   }
 
   // MARK: Commit
 
   mutating func didLogPrepared(_ slot: UInt64, in view: UInt32, _ context: inout Context<S>) {
-    guard let index = window.allocate(slot), window.slots[index].stage == .prepared,
+    guard let index = window.allocateIndex(slot), window.slots[index].stage == .prepared,
       mayVote(in: view), window.slots[index].proposal?.body.view == view
     else { return }
     window.slots[index].stage = .committed
@@ -80,34 +81,35 @@ extension PBFTReplica {
 
   mutating func sendCommit(at index: Int, _ context: inout Context<S>) {
     guard let body = window.slots[index].proposal?.body else { return }
-    let ballot = context.signed(body.ballot(of: id), .commit)
+    let ballot = context.signed(body.voteBody(of: id), .commit)
     window.slots[index].commits.add(Vote(ballot))
     broadcast(.commit(ballot), &context)
   }
 
-  mutating func receive(commit ballot: Ballot, from sender: NodeID, _ context: inout Context<S>) {
+  mutating func receive(commit ballot: PhaseVote, from sender: NodeID, _ context: inout Context<S>)
+  {
     let body = ballot.body
     if body.view < view { resendNewView(to: sender, &context) }
-    guard let index = window.allocate(body.slot), isNewCommit(body, at: index) else {
+    guard let index = window.allocateIndex(body.slot), isNewCommit(body, at: index) else {
       handleStaleVote(for: body.slot, from: sender, &context)
       return
     }
     guard isAuthentic(ballot, .commit, &context) else { return }
-    recordView(body.view, of: body.replica, &context)
+    recordPeerView(body.view, of: body.replica, &context)
     if mutant(.countRepeatedCommits) { window.slots[index].commits.addDuplicate(Vote(ballot)) }
     window.slots[index].commits.add(Vote(ballot))
     decideIfCommitted(body.batch, in: body.view, at: index, &context)
   }
 
-  private func isNewCommit(_ body: BallotBody, at index: Int) -> Bool {
+  private func isNewCommit(_ body: PhaseVoteBody, at index: Int) -> Bool {
     if mutant(.countRepeatedCommits) { return true }
-    return !window.slots[index].commits.contains(body.replica, view: body.view)
+    return !window.slots[index].commits.hasVoted(body.replica, view: body.view)
   }
 
   // MARK: Decide
 
   mutating func decideIfCommitted(_ slot: UInt64, _ context: inout Context<S>) {
-    guard slot > log.lastExecuted, let index = window.allocate(slot),
+    guard slot > log.lastExecuted, let index = window.allocateIndex(slot),
       let vote = window.slots[index].commits.voteWithQuorum(quorum: configuration.voteQuorum)
     else { return }
     decideIfCommitted(vote.digest, in: vote.view, at: index, &context)
@@ -119,7 +121,7 @@ extension PBFTReplica {
   ) {
     let slot = window.slots[index].slot
     guard slot > log.lastExecuted, window.slots[index].decision == nil else { return }
-    var count = window.slots[index].commits.count(for: digest, in: view)
+    var count = window.slots[index].commits.voteCount(for: digest, in: view)
     if mutant(.countEveryCommit) {
       count = window.slots[index].commits.votes.count { $0.view == view }
     }
@@ -130,10 +132,12 @@ extension PBFTReplica {
     }
     let cached =
       window.slots[index].proposal?.body.batch == digest ? window.slots[index].hashes : []
-    guard let hashes = cached.isEmpty ? value.batch.orderedHashes(&context) : cached else { return }
+    guard let hashes = cached.isEmpty ? value.batch.commandHashesIfSorted(&context) : cached else {
+      return
+    }
     let certificate = CommitCertificate(
-      view: view, endorsements: window.slots[index].commits.endorsements(of: digest, in: view))
-    window.slots[index].decision = Decision(
+      view: view, endorsements: window.slots[index].commits.signatures(of: digest, in: view))
+    window.slots[index].decision = DecidedBatch(
       value: value, commandHashes: hashes, certificate: certificate)
     emit(.decided(slot: slot, batch: digest), &context)
     emit(.phaseEnded(.commit, slot: slot), &context)
@@ -148,7 +152,7 @@ extension PBFTReplica {
     return views.isActive && view == self.view
   }
 
-  private func isAuthentic(_ ballot: Ballot, _ tag: Tag, _ context: inout Context<S>) -> Bool {
+  private func isAuthentic(_ ballot: PhaseVote, _ tag: Tag, _ context: inout Context<S>) -> Bool {
     ballot.body.epoch == epoch && ballot.body.replica != id
       && configuration.verify(ballot, tag, by: ballot.body.replica, &context)
   }

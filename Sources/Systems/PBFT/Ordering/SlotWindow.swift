@@ -19,7 +19,7 @@ struct SlotWindow<S: PBFTSystem>: Canonical {
   }
 
   /// Returns a slot's index in `slots`, allocating its state if needed; nil outside the window.
-  mutating func allocate(_ slot: UInt64) -> Int? {
+  mutating func allocateIndex(_ slot: UInt64) -> Int? {
     guard slot > lowMark, slot <= highMark else { return nil }
     let index = index(of: slot)
     if slots[index].slot != slot { slots[index] = SlotState(slot: slot) }
@@ -27,7 +27,7 @@ struct SlotWindow<S: PBFTSystem>: Canonical {
   }
 
   /// Raises the low water mark, and discards the slots up to it.
-  mutating func advance(to checkpoint: UInt64) {
+  mutating func advanceLowMark(to checkpoint: UInt64) {
     for slot in lowMark..<min(checkpoint, highMark) { slots[index(of: slot + 1)] = SlotState() }
     lowMark = checkpoint
   }
@@ -60,9 +60,9 @@ struct SlotState<S: PBFTSystem>: Canonical {
   var prepared: PreparedCertificate?
   /// The prepared batch and the last accepted batch of earlier views. Peers may fetch them.
   var oldBatches: [HashedBatch<S>] = []
-  var decision: Decision<S>?
+  var decision: DecidedBatch<S>?
   /// The slot's first write-ahead log record since the last restart.
-  @Omissible(.recoveryState) var firstWrite: Ticket?
+  @Omissible(.recoveryState) var firstWrite: WriteTicket?
   /// Whether the slot was restored from the write-ahead log, at an unknown position in that log.
   var isRestored = false
 
@@ -78,7 +78,7 @@ struct SlotState<S: PBFTSystem>: Canonical {
   }
 
   /// Completes the NEWVIEW's PREPREPARE with its batch.
-  mutating func attach(_ batch: Batch<S>) {
+  mutating func attachReproposedBatch(_ batch: Batch<S>) {
     guard let reproposal, proposal == nil else { return }
     proposal = Proposal(body: reproposal.body, signature: reproposal.signature, batch: batch)
   }
@@ -118,7 +118,7 @@ struct HashedBatch<S: PBFTSystem>: Canonical {
 
 /// A decided batch with its commit certificate.
 @Canonical
-struct Decision<S: PBFTSystem>: Canonical {
+struct DecidedBatch<S: PBFTSystem>: Canonical {
   let value: HashedBatch<S>
   let commandHashes: [Digest]
   @Omissible(.certificateSignatures) let certificate: CommitCertificate

@@ -10,7 +10,7 @@ struct Vote: Canonical {
 }
 
 extension Vote {
-  init(_ ballot: Ballot) {
+  init(_ ballot: PhaseVote) {
     let body = ballot.body
     self.init(
       replica: body.replica, view: body.view, digest: body.batch, signature: ballot.signature)
@@ -28,7 +28,7 @@ struct VoteList: Canonical {
   private(set) var votes: [Vote] = []
 
   /// Whether the replica has voted in this view or a later one.
-  func contains(_ replica: UInt16, view: UInt32 = 0) -> Bool {
+  func hasVoted(_ replica: UInt16, view: UInt32 = 0) -> Bool {
     votes.contains { $0.replica == replica && $0.view >= view }
   }
 
@@ -48,17 +48,17 @@ struct VoteList: Canonical {
 
   mutating func removeAll(where isObsolete: (Vote) -> Bool) { votes.removeAll(where: isObsolete) }
 
-  func count(for digest: Digest, in view: UInt32 = 0) -> Int {
+  func voteCount(for digest: Digest, in view: UInt32 = 0) -> Int {
     votes.count { $0.view == view && $0.digest == digest }
   }
 
   /// A vote whose view and digest have at least `quorum` votes.
   func voteWithQuorum(quorum: Int) -> Vote? {
-    votes.first { count(for: $0.digest, in: $0.view) >= quorum }
+    votes.first { voteCount(for: $0.digest, in: $0.view) >= quorum }
   }
 
-  func endorsements(of digest: Digest, in view: UInt32 = 0) -> [Endorsement] {
+  func signatures(of digest: Digest, in view: UInt32 = 0) -> [ReplicaSignature] {
     votes.filter { $0.digest == digest && $0.view == view }
-      .map { Endorsement(replica: $0.replica, signature: $0.signature) }
+      .map { ReplicaSignature(replica: $0.replica, signature: $0.signature) }
   }
 }

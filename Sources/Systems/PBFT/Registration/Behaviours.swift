@@ -13,14 +13,14 @@ extension BehaviourDefinition where N: PBFTNode {
       behaviour.groups = ["replica"]
       return Self(behaviour) { .forge(embed(attack($0))) }
     }
-    let split = ReceiverSplit.options
+    let split = EquivocationSplit.options
     let every = SystemSchema.Parameter("every", .duration, "100 ms", about: "how often at most")
     let favour = SystemSchema.Parameter(
       "favour", .nodes, "[]",
       about: "clients whose commands come first; with none, batches are reversed")
     return [
       defineAttack("equivocatePrePrepare", "proposes two batches for a slot, as primary", split) {
-        .equivocate(ReceiverSplit($0))
+        .equivocate(EquivocationSplit($0))
       },
       defineAttack("doublePrepare", "signs a PREPARE for whatever others have accepted") { _ in
         .doublePrepare(VoteRateLimiter())
@@ -30,7 +30,7 @@ extension BehaviourDefinition where N: PBFTNode {
       },
       defineAttack(
         "wrongDigest", "votes for made-up digests; as primary, gives batches wrong digests", split
-      ) { .wrongDigest(ReceiverSplit($0)) },
+      ) { .wrongDigest(EquivocationSplit($0)) },
       defineAttack("lieState", "sends peers records of slots that nobody decided") { _ in
         .forgeTransfers
       },
@@ -47,7 +47,7 @@ extension BehaviourDefinition where N: PBFTNode {
         .spamViewChange(ViewChangeSpam(minInterval: $0.duration("every") ?? .zero))
       },
       defineAttack("equivocateNewView", "sends two different NEWVIEWs, as the new primary", split) {
-        .equivocateNewView(ReceiverSplit($0))
+        .equivocateNewView(EquivocationSplit($0))
       },
       defineAttack("forgeNewView", "sends NEWVIEWs without valid proof, as the new primary") { _ in
         .forgeNewView
@@ -61,7 +61,7 @@ extension BehaviourDefinition where N: PBFTNode {
   }
 }
 
-extension ReceiverSplit {
+extension EquivocationSplit {
   fileprivate static let options: [SystemSchema.Parameter] = [
     .init(
       "side", .nodes, "[]",

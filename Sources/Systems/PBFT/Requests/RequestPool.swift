@@ -17,7 +17,7 @@ struct AwaitedRequest: Canonical {
 public struct RequestPool<Command: LaneCommand>: Canonical {
   public typealias Request = QueuedRequest<Command>
   /// Returns the sequence number of a lane's last executed command; 0 before the first.
-  public typealias LastSequence = (LaneKey) -> UInt64
+  public typealias LastSequenceLookup = (LaneKey) -> UInt64
 
   public static var maxPerLane: Int { 4 }
   private static var maxWaiting: Int { 1 << 16 }
@@ -48,7 +48,7 @@ public struct RequestPool<Command: LaneCommand>: Canonical {
 
   /// At a backup, starts to wait for a request's execution, if it has the next sequence number.
   public mutating func awaitExecution(
-    of request: Request, _ status: ReplicaStatus, _ lastSequence: LastSequence
+    of request: Request, _ status: ReplicaStatus, _ lastSequence: LastSequenceLookup
   ) {
     let (lane, sequence) = (request.command.laneKey, request.command.sequence)
     guard !status.isPrimary, sequence == lastSequence(lane) &+ 1,
@@ -67,7 +67,7 @@ public struct RequestPool<Command: LaneCommand>: Canonical {
   public mutating func takeCommands(_ limit: Int, byteLimit: Int) -> [(
     hash: Digest, command: Command
   )] {
-    queue.take(limit, byteLimit: byteLimit).map { ($0.hash, $0.command) }
+    queue.takeForProposal(limit, byteLimit: byteLimit).map { ($0.hash, $0.command) }
   }
 
   public mutating func didRepropose(_ commands: [Command], hashes: [Digest]) {
@@ -79,10 +79,10 @@ public struct RequestPool<Command: LaneCommand>: Canonical {
   }
 
   /// Queues all proposed requests again. Returns the requests to relay to the new primary.
-  public mutating func didEnterView(_ status: ReplicaStatus, _ lastSequence: LastSequence)
+  public mutating func didEnterView(_ status: ReplicaStatus, _ lastSequence: LastSequenceLookup)
     -> [Request]
   {
-    queue.requeue()
+    queue.requeueProposedRequests()
     if status.isPrimary { return [] }
     for request in queue.inArrivalOrder { awaitExecution(of: request, status, lastSequence) }
     return awaited.compactMap { request(numbered: $0.sequence, in: $0.id.lane) }
@@ -90,7 +90,8 @@ public struct RequestPool<Command: LaneCommand>: Canonical {
 
   /// Removes executed commands, and starts to wait for their successors.
   public mutating func didExecute(
-    _ commands: [Command], hashes: [Digest], _ status: ReplicaStatus, _ lastSequence: LastSequence
+    _ commands: [Command], hashes: [Digest], _ status: ReplicaStatus,
+    _ lastSequence: LastSequenceLookup
   ) {
     if queue.count == 0, awaited.isEmpty { return }
     for (hash, command) in zip(hashes, commands) { queue.remove(hash, of: command.laneKey) }
@@ -104,7 +105,9 @@ public struct RequestPool<Command: LaneCommand>: Canonical {
   }
 
   /// Removes the requests that a snapshot has executed, and starts to wait for their successors.
-  public mutating func didInstallSnapshot(_ status: ReplicaStatus, _ lastSequence: LastSequence) {
+  public mutating func didInstallSnapshot(
+    _ status: ReplicaStatus, _ lastSequence: LastSequenceLookup
+  ) {
     awaited.removeAll { $0.sequence <= lastSequence($0.id.lane) }
     for request in queue.inArrivalOrder {
       let lane = request.command.laneKey

@@ -34,7 +34,7 @@ struct RequestQueue<Command: LaneCommand>: Canonical {
     order.append(RequestID(lane: lane, hash: request.hash))
     if !request.isProposed { waitingCount += 1 }
     count += 1
-    compact()
+    removeStaleEntries()
   }
 
   mutating func remove(_ hash: Digest, of lane: LaneKey) {
@@ -55,7 +55,7 @@ struct RequestQueue<Command: LaneCommand>: Canonical {
   }
 
   /// Marks up to `limit` requests as proposed. Stops early once large payloads reach `byteLimit`.
-  mutating func take(_ limit: Int, byteLimit: Int) -> [Request] {
+  mutating func takeForProposal(_ limit: Int, byteLimit: Int) -> [Request] {
     var bytesLeft = byteLimit
     var taken: [Request] = []
     var deferred: [RequestID] = []
@@ -85,12 +85,12 @@ struct RequestQueue<Command: LaneCommand>: Canonical {
     // Skipped requests stay at the front.
     head = end - skipped.count
     order.replaceSubrange(head..<end, with: skipped)
-    compact()
+    removeStaleEntries()
     return taken
   }
 
   /// Makes all proposed requests wait again.
-  mutating func requeue() {
+  mutating func requeueProposedRequests() {
     for lane in lanes.keys {
       for index in self[lane].indices { lanes[lane, default: []][index].isProposed = false }
     }
@@ -99,7 +99,7 @@ struct RequestQueue<Command: LaneCommand>: Canonical {
   }
 
   /// Drops the dead entries of `order` once they are the majority.
-  private mutating func compact() {
+  private mutating func removeStaleEntries() {
     if waitingCount == 0 {
       order.removeAll(keepingCapacity: true)
       head = 0

@@ -8,16 +8,16 @@ enum ServiceAttack<M: StateMachine>: Forger {
 
   typealias N = ServiceNode<M>
 
-  mutating func rewrite(
+  mutating func rewriteEffects(
     _ effects: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
     among colluders: NodeSet, _ context: inout Context<N.S>
   ) {
     switch self {
     case .consensus(var attack):
-      attack.rewrite(&effects, after: input, at: node, among: colluders, &context)
+      attack.rewriteEffects(&effects, after: input, at: node, among: colluders, &context)
       self = .consensus(attack)
     case .forgeReply:
-      effects.rewrite { outgoing, effects in
+      effects.rewriteMessages { outgoing, effects in
         guard case .reply(var reply, _) = outgoing.message else { return [outgoing] }
         reply.result = M.falsify(reply.result)
         return [effects.forge(outgoing, .signed(reply, &context))]

@@ -58,7 +58,7 @@ struct ServiceApplication<M: StateMachine>: ReplicatedApplication {
 
   /// The client that owns both the request's ID and its key; nil if there is none.
   func client(of request: S.Command) -> NodeID? {
-    let index = Int(ClientLoad.client(ofRequest: request.body.id))
+    let index = Int(ClientLoad.clientIndex(ofRequest: request.body.id))
     guard index < keys.clients.count, keys.clients[index] == request.laneKey.client else {
       return nil
     }

@@ -9,8 +9,8 @@ extension SystemEntry {
     schema.parameters = [
       .init("batch", .count(1...4_096), "64", about: "the maximum number of requests in a batch")
     ]
-    schema.mutants = ServiceChecks.mutants.map { .init($0.name, breaks: $1) }
-    schema.check = ServiceChecks.validateAdversary
+    schema.mutants = ServiceProperties.mutants.map { .init($0.name, breaks: $1) }
+    schema.check = ServiceProperties.validateAdversary
     schema.addPBFT()
     schema.addClients(ServiceWorkload<M>.self)
     schema.addSignatureCosts([("cmd", "a REQUEST"), ("reply", "a REPLY")])
@@ -20,7 +20,7 @@ extension SystemEntry {
     ) { _ in .forge(.forgeReply) }
     let stores = schema.stores.map(\.name)
     let blueprint = Blueprint<ServiceNode<M>>(
-      properties: ServiceChecks.properties, requestTimer: .client(.due),
+      properties: ServiceProperties.properties, requestTimer: .client(.due),
       behaviours: BehaviourDefinition.all + BehaviourDefinition.pbft { .consensus($0) } + [
         forgeReply
       ],
@@ -45,7 +45,7 @@ extension SystemEntry {
 }
 
 /// The properties and mutants that every replicated service has.
-enum ServiceChecks {
+enum ServiceProperties {
   static let properties = ["Agreement", "SameState", "AtMostOnce", "CorrectResult", "Progress"].map(
     PropertyFile<DirectProjection<ServiceFact>>(SourceText(name: "service", text: formulas))
       .property)

@@ -15,7 +15,9 @@ extension PBFTReplica {
       window.lowMark)
   }
 
-  mutating func recordStoredSlot(_ slot: UInt64, of replica: UInt16, _ context: inout Context<S>) {
+  mutating func recordPeerStoredSlot(
+    _ slot: UInt64, of replica: UInt16, _ context: inout Context<S>
+  ) {
     guard slot > peerProgress.heights[Int(replica)] else { return }
     peerProgress.heights[Int(replica)] = slot
     guard slot > log.lastExecuted, case let target = clusterHeight, target > log.lastExecuted else {
@@ -24,20 +26,21 @@ extension PBFTReplica {
     armResendTimer(&context)
     // In these cases, waiting for the primary cannot help.
     if target > window.highMark || !views.isActive || window[target]?.proposal != nil {
-      fetchBeforeTimeout(upTo: target, &context)
+      fetchMissingSlotsEarly(upTo: target, &context)
     }
   }
 
   /// Fetches at once if three or more slots are missing. For fewer, it only shortens the resend
   /// timer, because the votes may just be late.
-  private mutating func fetchBeforeTimeout(upTo target: UInt64, _ context: inout Context<S>) {
+  private mutating func fetchMissingSlotsEarly(upTo target: UInt64, _ context: inout Context<S>) {
     if log.lastExecuted >= peerProgress.overdueSlot {
       peerProgress.overdueSlot = target
       context.setTimer(pbft: .resend, after: Ticks(configuration.timeouts.resend.microseconds / 8))
     }
     guard target - log.lastExecuted >= 3 else { return }
     let requested = peerProgress.fetchTarget
-    if log.lastExecuted >= requested || target >= requested.saturated(adding: SlotRange.maxCount) {
+    if log.lastExecuted >= requested || target >= requested.saturatingSum(with: SlotRange.maxCount)
+    {
       fetchMissingSlots(&context)
     }
   }
@@ -66,10 +69,12 @@ extension PBFTReplica {
     guard configuration.replicaCount > 1, clusterHeight >= next || isDecided || isInStaleView else {
       return
     }
-    var peer = peerProgress.nextPeer(of: id)
+    var peer = peerProgress.rotateToNextPeer(of: id)
     // If f + 1 peers report the slot as stored, one of them is correct: skip the other peers.
     if peerProgress.highestConfirmedSlot(faults: configuration.faults) >= next {
-      while peerProgress.heights[Int(peer.index)] < next { peer = peerProgress.nextPeer(of: id) }
+      while peerProgress.heights[Int(peer.index)] < next {
+        peer = peerProgress.rotateToNextPeer(of: id)
+      }
     }
     fetchSlots(from: peer, &context)
   }
@@ -91,7 +96,7 @@ extension PBFTReplica {
     }
     let before = log.lastExecuted
     for record in transfer.records where record.batch.slot == log.lastExecuted + 1 {
-      guard executeFetched(record, &context) else { break }
+      guard executeFetchedSlot(record, &context) else { break }
     }
     if let proof = transfer.stable { receive(stableCheckpoint: proof, &context) }
     receive(forwardedAnchors: transfer.anchors, &context)
@@ -101,20 +106,21 @@ extension PBFTReplica {
   }
 
   /// Returns false if the record is invalid, or if the application cannot execute it yet.
-  private mutating func executeFetched(_ record: SlotRecord<S>, _ context: inout Context<S>) -> Bool
+  private mutating func executeFetchedSlot(_ record: SlotRecord<S>, _ context: inout Context<S>)
+    -> Bool
   {
     let batch = record.batch
     let digest = context.hash(batch, .batch)
-    guard let hashes = batch.orderedHashes(&context), batch.epoch == epoch,
-      configuration.isDecided(record, digest: digest, &context)
+    guard let hashes = batch.commandHashesIfSorted(&context), batch.epoch == epoch,
+      configuration.hasCommitCertificate(record, digest: digest, &context)
     else { return false }
-    let decision = Decision(
+    let decision = DecidedBatch(
       value: HashedBatch(digest: digest, batch: batch), commandHashes: hashes,
       certificate: record.certificate)
     emit(.decided(slot: batch.slot, batch: digest), &context)
     guard application.canExecute(batch, &context) else {
       // Keep the decision for `resume`. A slot outside the window is fetched again.
-      if let index = window.allocate(batch.slot) { window.slots[index].decision = decision }
+      if let index = window.allocateIndex(batch.slot) { window.slots[index].decision = decision }
       return false
     }
     execute(decision, isFetched: true, &context)
@@ -133,7 +139,7 @@ extension PBFTReplica {
     updateRequestTimer(&context)
     adoptCheckpoint(snapshot.proof, &context)
     restartResendTimer(&context)
-    write(.snapshot(snapshot), &context)
+    writeRecord(.snapshot(snapshot), &context)
     resume(&context)
     if clusterHeight > log.lastExecuted { fetchMissingSlots(&context) }
   }
@@ -149,8 +155,8 @@ extension PBFTReplica {
 
   mutating func install(_ snapshot: Snapshot<S>, _ context: inout Context<S>) {
     log.skip(to: snapshot.proof, keepsHistory: configuration.retention == 0)
-    snapshots = Snapshots()
-    snapshots.add(snapshot.state, snapshot.header)
+    snapshots = SnapshotCache()
+    snapshots.appendCheckpointState(snapshot.state, snapshot.header)
     application.install(snapshot, status)
     emit(.logTruncated, &context)
   }
@@ -165,7 +171,7 @@ extension PBFTReplica {
     emit(.durable(slot: slot, execution: proof.execution), &context)
     emit(.height(slot: slot), &context)
     announceDurableSlots(&context)
-    requestBackfill(from: NodeID(Int(id) + 1), &context)
+    requestSkippedSlots(from: NodeID(Int(id) + 1), &context)
   }
 
   // MARK: Backfill
@@ -178,11 +184,13 @@ extension PBFTReplica {
 
   /// Asks a peer for slots that a state transfer skipped, newest first. By default peers take
   /// turns.
-  mutating func requestBackfill(from preferred: NodeID? = nil, _ context: inout Context<S>) {
+  mutating func requestSkippedSlots(from preferred: NodeID? = nil, _ context: inout Context<S>) {
     guard snapshots.incoming == nil, let gapStart = firstSlotOfGap else { return }
     let first = max(gapStart, log.base - min(log.base, SlotRange.maxCount) + 1)
     let peer =
-      if let preferred, isPeer(preferred.index) { preferred } else { peerProgress.nextPeer(of: id) }
+      if let preferred, isPeer(preferred.index) { preferred } else {
+        peerProgress.rotateToNextPeer(of: id)
+      }
     let range = SlotRange(first: first, last: log.base, view: view, wantsHeaders: true)
     context.send(pbft: .fetch(range), to: peer)
     armResendTimer(&context)
@@ -202,16 +210,17 @@ extension PBFTReplica {
       let digest = context.hash(record.batch, .batch)
       guard record.batch.slot == slot, header.slot == slot, header.digest(&context) == execution,
         header.batch == digest,
-        header.outcomes == record.outcomeTree(chain: configuration.chain, context.hashCache).root,
-        configuration.isDecided(record, digest: digest, &context)
+        header.outcomes
+          == record.outcomeMerkleTree(chain: configuration.chain, context.hashCache).root,
+        configuration.hasCommitCertificate(record, digest: digest, &context)
       else { break }
       verified.append(
         LogEntry(record: record, header: header, execution: execution, isFetched: true))
-      write(.slot(record), &context)
+      writeRecord(.slot(record), &context)
       (slot, execution) = (slot - 1, header.previous)
     }
     if verified.isEmpty { return }
     log.prepend(verified.reversed())
-    requestBackfill(from: sender, &context)
+    requestSkippedSlots(from: sender, &context)
   }
 }

@@ -22,7 +22,7 @@ struct PeerProgress: Canonical {
     heights.sorted(by: >)[min(faults, heights.count - 1)]
   }
 
-  mutating func nextPeer(of replica: UInt16) -> NodeID {
+  mutating func rotateToNextPeer(of replica: UInt16) -> NodeID {
     roundRobin = (roundRobin + 1) % (heights.count - 1)
     return NodeID((Int(replica) + 1 + roundRobin) % heights.count)
   }

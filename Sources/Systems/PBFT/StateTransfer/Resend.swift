@@ -44,7 +44,7 @@ extension PBFTReplica {
       return
     }
     if progress == resendTimer.progressWhenArmed {
-      resend(&context)
+      resendUnfinishedWork(&context)
       probeSilentPeers(&context)
       resendTimer.attempt = min(resendTimer.attempt + 1, 30)
     } else {
@@ -55,7 +55,7 @@ extension PBFTReplica {
   }
 
   /// Repeats every write, vote and request that may have been lost.
-  mutating func resend(_ context: inout Context<S>) {
+  mutating func resendUnfinishedWork(_ context: inout Context<S>) {
     retryFailedWrites(&context)
     if !views.isActive, views.isViewChangeSent, let change = views.ownViewChange {
       broadcast(.viewChange(change), &context)
@@ -64,22 +64,22 @@ extension PBFTReplica {
     if isExecutionBlocked { executeDecidedSlots(&context) }
     acceptProposals(&context)
     for slot in acceptedUnexecutedSlots {
-      guard let index = window.allocate(slot) else { continue }
+      guard let index = window.allocateIndex(slot) else { continue }
       let stage = window.slots[index].stage
       if stage >= .voted { sendProposalOrPrepare(at: index, isRepeated: true, &context) }
       if stage == .committed { sendCommit(at: index, &context) }
     }
     let receivers = log.lastDurable > log.lastFinal ? peers : laggingPeers
-    if !receivers.isEmpty, let anchor = log.anchor(for: log.lastDurable, &context) {
+    if !receivers.isEmpty, let anchor = log.signAnchor(for: log.lastDurable, &context) {
       context.broadcast(pbft: .anchor(anchor), to: receivers)
     }
-    if let slot = checkpoints.lastUnstableVote(of: id),
-      let vote = log.checkpointVote(for: slot, &context)
+    if let slot = checkpoints.lastUnstableVoteSlot(of: id),
+      let vote = log.signCheckpointVote(for: slot, &context)
     {
       broadcast(.checkpoint(vote), &context)
     }
     fetchMissingSlots(&context)
-    if clusterHeight <= log.lastExecuted { requestBackfill(&context) }
+    if clusterHeight <= log.lastExecuted { requestSkippedSlots(&context) }
   }
 
   var acceptedUnexecutedSlots: Range<UInt64> {
@@ -110,7 +110,7 @@ extension PBFTReplica {
       || firstSlotOfGap != nil
     let awaitsPeers =
       !views.isActive || !laggingPeers.isEmpty || !peerProgress.silent.isEmpty
-      || checkpoints.lastUnstableVote(of: id) != nil
+      || checkpoints.lastUnstableVoteSlot(of: id) != nil
     return isOrdering || isExecutionBlocked || isBehind || awaitsPeers
       || writes.all.contains { $0.hasFailed }
   }

@@ -23,7 +23,7 @@ extension PBFTReplica {
 
   /// Reports the last stored slot to a peer. Without one, sends the checkpoint and an empty SLOTS.
   private mutating func sendLastStoredSlot(to peer: NodeID, _ context: inout Context<S>) {
-    if let anchor = log.anchor(for: log.lastDurable, &context) {
+    if let anchor = log.signAnchor(for: log.lastDurable, &context) {
       return context.send(pbft: .anchor(anchor), to: peer)
     }
     sendStableCheckpoint(to: peer, &context)
@@ -41,7 +41,7 @@ extension PBFTReplica {
     let entries = Array(log.entries.dropFirst(log.index(of: range.first) ?? 0).prefix(Int(count)))
     if !isWanted, entries.contains(where: { $0.record.batch.isLarge }) {
       let offered = SlotRange(first: range.first, last: last, wantsHeaders: range.wantsHeaders)
-      return context.send(pbft: .have(offers.offer(.slots(offered))), to: peer)
+      return context.send(pbft: .have(offers.makeOffer(.slots(offered))), to: peer)
     }
     if !range.wantsHeaders, let snapshot = snapshot(forPeerMissing: range.first) {
       return context.send(pbft: .state(snapshot), to: peer)
@@ -58,7 +58,7 @@ extension PBFTReplica {
 
   /// The stable snapshot, if `slot` is compacted or is a whole window below the checkpoint.
   private func snapshot(forPeerMissing slot: UInt64) -> Snapshot<S>? {
-    guard slot <= log.base || window.lowMark >= slot.saturated(adding: configuration.window),
+    guard slot <= log.base || window.lowMark >= slot.saturatingSum(with: configuration.window),
       let proof = checkpoints.stable, let saved = snapshots[proof.slot]
     else { return nil }
     return Snapshot(state: saved.state, header: saved.header, proof: proof)
@@ -83,7 +83,7 @@ extension PBFTReplica {
     guard first > log.base, log.lastDurable > log.base else { return [] }
     for slot in first..<first + SlotRange.maxCount {
       guard let proof = log[slot]?.proof, proof.kind == .anchors,
-        let own = log.anchor(for: slot, &context)
+        let own = log.signAnchor(for: slot, &context)
       else { continue }
       return proof.endorsements.adding(own.signature, of: id).map {
         var body = own.body
@@ -91,13 +91,13 @@ extension PBFTReplica {
         return Anchor(body: body, signature: $0.signature)
       }
     }
-    return log.anchor(for: log.lastDurable, &context).map { [$0] } ?? []
+    return log.signAnchor(for: log.lastDurable, &context).map { [$0] } ?? []
   }
 
   // MARK: Offers
 
   /// Asks for offered data that is missing here. An offer of an old proposal is a stale vote.
-  mutating func receive(have offer: Offer, from sender: NodeID, _ context: inout Context<S>) {
+  mutating func receive(have offer: DataOffer, from sender: NodeID, _ context: inout Context<S>) {
     switch offer.subject {
     case .request: return
     case .proposal(let body):
@@ -120,8 +120,10 @@ extension PBFTReplica {
     context.send(pbft: .want(offer), to: sender)
   }
 
-  mutating func receive(want offer: Offer, from sender: NodeID, _ context: inout Context<S>) {
-    guard configuration.isReplica(sender), offers.admit(offer, from: sender) else { return }
+  mutating func receive(want offer: DataOffer, from sender: NodeID, _ context: inout Context<S>) {
+    guard configuration.isReplica(sender), offers.markServedIfNew(offer, from: sender) else {
+      return
+    }
     switch offer.subject {
     case .request: return
     case .proposal(let body):

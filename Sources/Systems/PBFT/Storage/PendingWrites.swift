@@ -11,7 +11,7 @@ struct PendingWrite: Canonical {
     var store: StoreID { self == .slot || self == .snapshot ? .ledger : .wal }
   }
 
-  @Omissible(.recoveryState) let ticket: Ticket
+  @Omissible(.recoveryState) let ticket: WriteTicket
   let kind: Kind
   let slot: UInt64
   let view: UInt32
@@ -23,18 +23,18 @@ struct PendingWrite: Canonical {
 struct PendingWrites: Canonical {
   private(set) var all: [PendingWrite] = []
   /// The durable record from which recovery would restore the view. Truncation must keep it.
-  @Omissible(.recoveryState) var viewRecord: Ticket?
+  @Omissible(.recoveryState) var viewRecord: WriteTicket?
 
   func contains(_ kind: PendingWrite.Kind) -> Bool { all.contains { $0.kind == kind } }
 
   mutating func add(_ write: PendingWrite) { all.append(write) }
 
-  mutating func remove(_ ticket: Ticket) -> PendingWrite? {
+  mutating func remove(_ ticket: WriteTicket) -> PendingWrite? {
     all.firstIndex { $0.ticket == ticket }.map { all.remove(at: $0) }
   }
 
   /// Marks a write for a retry. Returns false if the write is not one of PBFT's.
-  mutating func markFailed(_ ticket: Ticket) -> Bool {
+  mutating func markFailed(_ ticket: WriteTicket) -> Bool {
     guard let index = all.firstIndex(where: { $0.ticket == ticket }) else { return false }
     all[index].hasFailed = true
     return true
@@ -48,21 +48,21 @@ struct PendingWrites: Canonical {
 
 extension PBFTReplica {
   /// Starts a write. The protocol continues in `writeCompleted`.
-  mutating func write(
+  mutating func writeRecord(
     _ record: PBFTRecord<S>, as kind: PendingWrite.Kind? = nil, _ context: inout Context<S>
   ) {
     let (kind, slot) = (kind ?? record.writeKind, record.slot)
     let ticket = context.write(S.wrap(record: record), to: kind.store)
     writes.add(PendingWrite(ticket: ticket, kind: kind, slot: slot, view: record.view))
-    if kind == .slot { log.setTicket(ticket, for: slot) }
-    if kind == .accepted || kind == .prepared, let index = window.allocate(slot),
+    if kind == .slot { log.setWriteTicket(ticket, for: slot) }
+    if kind == .accepted || kind == .prepared, let index = window.allocateIndex(slot),
       window.slots[index].firstWrite == nil
     {
       window.slots[index].firstWrite = ticket
     }
   }
 
-  mutating func writeCompleted(_ ticket: Ticket, _ context: inout Context<S>) {
+  mutating func writeCompleted(_ ticket: WriteTicket, _ context: inout Context<S>) {
     guard let write = writes.remove(ticket) else { return }
     switch write.kind {
     case .accepted: didLogProposal(write.slot, in: write.view, &context)
@@ -87,15 +87,16 @@ extension PBFTReplica {
       switch failed.kind {
       case .accepted:
         if let slot = window[failed.slot], slot.stage == .accepted, let proposal = slot.proposal {
-          write(.accepted(proposal), &context)
+          writeRecord(.accepted(proposal), &context)
         }
       case .prepared:
         if let slot = window[failed.slot], slot.stage == .prepared, let prepared = slot.prepared {
-          write(.prepared(prepared), &context)
+          writeRecord(.prepared(prepared), &context)
         }
-      case .slot: if let entry = log[failed.slot] { write(.slot(entry.record), &context) }
+      case .slot: if let entry = log[failed.slot] { writeRecord(.slot(entry.record), &context) }
       case .stable: logStableCheckpoint(&context)
-      case .snapshot: if let snapshot = snapshots.incoming { write(.snapshot(snapshot), &context) }
+      case .snapshot:
+        if let snapshot = snapshots.incoming { writeRecord(.snapshot(snapshot), &context) }
       case .viewChange: if failed.view == view, !views.isActive { logViewChange(&context) }
       case .newView: if let newView = views.pendingNewView { logNewView(newView, &context) }
       case .viewCopy: break  // The next stable checkpoint makes a new copy.

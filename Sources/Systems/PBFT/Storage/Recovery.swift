@@ -8,15 +8,15 @@ extension PBFTReplica {
     if mutant(.neverFetches) { peerProgress.silent = NodeSet() }
     // On timeout, the replica asks for the progress of the peers that have not reported it.
     if durable.isEmpty, configuration.replicaCount > 1 { armResendTimer(&context) }
-    restore(from: durable.compactMap { S.unwrap(record: $0) }, &context)
+    restoreState(from: durable.compactMap { S.unwrap(record: $0) }, &context)
     emit(.view(view), &context)
     emit(.height(slot: log.lastDurable), &context)
-    if !durable.isEmpty { rejoin(&context) }
+    if !durable.isEmpty { rejoinCluster(&context) }
   }
 
   // MARK: Restoring the state
 
-  private mutating func restore(from records: [PBFTRecord<S>], _ context: inout Context<S>) {
+  private mutating func restoreState(from records: [PBFTRecord<S>], _ context: inout Context<S>) {
     var stable: CheckpointProof?
     for case .stable(let proof) in records where proof.slot > stable?.slot ?? 0 { stable = proof }
     restoreLog(from: records, stableSlot: stable?.slot ?? 0, &context)
@@ -48,30 +48,30 @@ extension PBFTReplica {
       log.markSnapshotDurable(at: best.proof.slot)
     }
     for record in slots where record.batch.slot == log.lastExecuted + 1 {
-      replay(record, &context)
+      replayStoredSlot(record, &context)
       discardSnapshots(below: stableSlot)
     }
   }
 
-  private mutating func replay(_ record: SlotRecord<S>, _ context: inout Context<S>) {
+  private mutating func replayStoredSlot(_ record: SlotRecord<S>, _ context: inout Context<S>) {
     let batch = record.batch
-    guard let hashes = batch.orderedHashes(&context) else { return }
+    guard let hashes = batch.commandHashesIfSorted(&context) else { return }
     let state = application.execute(batch, hashes: hashes, status, &context).state
     appendToLog(record, digest: context.hash(batch, .batch), state: state, &context)
     log.markDurable(batch.slot)
-    _ = log.advanceDurable()
+    _ = log.advanceLastDurableSlot()
     // Report the slot again: the crash may have come before the store's acknowledgement.
     emit(.executed(slot: batch.slot, execution: log.lastExecution), &context)
-    emitDurable(batch.slot, &context)
+    emitSlotDurableEvents(batch.slot, &context)
   }
 
   private mutating func restoreCheckpoint(_ proof: CheckpointProof) {
-    window.advance(to: proof.slot)
+    window.advanceLowMark(to: proof.slot)
     checkpoints.markStable(proof)
     discardSnapshots(below: proof.slot)
     // A checkpoint that was adopted from a peer can be ahead of the log.
     guard log[proof.slot]?.execution == proof.execution else { return }
-    log.setProof(
+    log.setFinalityProof(
       FinalityProof(kind: .checkpoints, endorsements: proof.endorsements), for: proof.slot)
     log.markFinal(through: proof.slot)
   }
@@ -89,23 +89,26 @@ extension PBFTReplica {
     }
     if mutant(.forgetsViewOnRestart) { (newView, change) = (nil, nil) }
     if let newView {
-      for record in records where record.view < newView.body.newView { restoreOldVote(record) }
+      for record in records where record.view < newView.body.newView {
+        restoreEarlierViewVote(record)
+      }
       enterView(newView, &context)
     }
-    for record in records where record.view == view { restoreCurrentVote(record, &context) }
+    for record in records where record.view == view { restoreCurrentViewVote(record, &context) }
     if let change, change.body.newView > view {
       leaveView(for: change.body.newView, &context)
-      views.markSent(change)
+      views.markViewChangeSent(change)
     }
   }
 
   /// Restores a batch or prepared certificate of an earlier view, which view changes still need.
-  private mutating func restoreOldVote(_ record: PBFTRecord<S>) {
-    if case .accepted(let proposal) = record, let index = window.allocate(record.slot) {
+  private mutating func restoreEarlierViewVote(_ record: PBFTRecord<S>) {
+    if case .accepted(let proposal) = record, let index = window.allocateIndex(record.slot) {
       window.slots[index].leaveView()
       window.slots[index].proposal = proposal
       window.slots[index].isRestored = true
-    } else if case .prepared(let certificate) = record, let index = window.allocate(record.slot),
+    } else if case .prepared(let certificate) = record,
+      let index = window.allocateIndex(record.slot),
       window.slots[index].prepared?.body.view ?? 0 <= record.view
     {
       window.slots[index].prepared = certificate
@@ -113,22 +116,25 @@ extension PBFTReplica {
   }
 
   /// Restores a vote of the current view. A logged vote may have been sent, so it counts as sent.
-  private mutating func restoreCurrentVote(_ record: PBFTRecord<S>, _ context: inout Context<S>) {
-    if case .accepted(let proposal) = record, let index = window.allocate(record.slot),
-      window.slots[index].stage == .open, let hashes = proposal.batch.orderedHashes(&context)
+  private mutating func restoreCurrentViewVote(_ record: PBFTRecord<S>, _ context: inout Context<S>)
+  {
+    if case .accepted(let proposal) = record, let index = window.allocateIndex(record.slot),
+      window.slots[index].stage == .open,
+      let hashes = proposal.batch.commandHashesIfSorted(&context)
     {
       window.slots[index].proposal = proposal
       window.slots[index].hashes = hashes
       window.slots[index].stage = .voted
       window.slots[index].isRestored = true
-    } else if case .prepared(let certificate) = record, let index = window.allocate(record.slot),
+    } else if case .prepared(let certificate) = record,
+      let index = window.allocateIndex(record.slot),
       window.slots[index].stage == .voted, window.slots[index].proposal?.body == certificate.body
     {
       window.slots[index].stage = .committed
       window.slots[index].prepared = certificate
       for vote in certificate.endorsements {
-        let ballot = Ballot(
-          body: certificate.body.ballot(of: vote.replica), signature: vote.signature)
+        let ballot = PhaseVote(
+          body: certificate.body.voteBody(of: vote.replica), signature: vote.signature)
         window.slots[index].prepares.add(Vote(ballot))
       }
     }
@@ -136,8 +142,8 @@ extension PBFTReplica {
 
   // MARK: Rejoining the cluster
 
-  private mutating func rejoin(_ context: inout Context<S>) {
-    while let index = window.allocate(window.acceptedThrough + 1),
+  private mutating func rejoinCluster(_ context: inout Context<S>) {
+    while let index = window.allocateIndex(window.acceptedThrough + 1),
       window.slots[index].stage != .open
     {
       window.acceptedThrough += 1
@@ -146,22 +152,22 @@ extension PBFTReplica {
       broadcast(.newView(newView), &context)
       acceptOwnReproposals(&context)
     }
-    resend(&context)
-    countOwnVotes(&context)
-    fetchFromAllPeers(&context)
+    resendUnfinishedWork(&context)
+    applyRestoredVotes(&context)
+    fetchSlotsFromAllPeers(&context)
     armResendTimer(&context)
     acceptProposals(&context)
   }
 
   /// Counts the restored votes. In a cluster of one replica, they are a quorum.
-  private mutating func countOwnVotes(_ context: inout Context<S>) {
+  private mutating func applyRestoredVotes(_ context: inout Context<S>) {
     for slot in acceptedUnexecutedSlots {
-      logIfPrepared(slot, &context)
+      logCertificateIfPrepared(slot, &context)
       decideIfCommitted(slot, &context)
     }
     let last = log.lastDurable
-    if last > log.lastFinal, let index = window.allocate(last),
-      let anchor = log.anchor(for: last, &context)
+    if last > log.lastFinal, let index = window.allocateIndex(last),
+      let anchor = log.signAnchor(for: last, &context)
     {
       window.slots[index].anchors.add(Vote(anchor))
       finaliseIfStoredByQuorum(last, &context)
@@ -169,7 +175,7 @@ extension PBFTReplica {
     voteForCheckpoint(last - last % configuration.checkpointInterval, &context)
   }
 
-  private func fetchFromAllPeers(_ context: inout Context<S>) {
+  private func fetchSlotsFromAllPeers(_ context: inout Context<S>) {
     if mutant(.neverFetches) { return }
     let last = log.lastExecuted
     broadcast(.fetch(SlotRange(first: last + 1, last: last + SlotRange.maxCount)), &context)

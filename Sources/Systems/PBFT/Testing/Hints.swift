@@ -56,48 +56,51 @@ extension PBFTReplica {
     if body.view < view || body.slot <= log.lastDurable { return .obsolete }
     if !views.hasStarted(body.view) { return .buffered }
     guard let slot = window[body.slot], slot.proposal != nil else { return .actionable }
-    return wouldAcceptConflicting(body.batch, in: slot) ? .actionable : .obsolete
+    return wouldAcceptSecondDigest(body.batch, in: slot) ? .actionable : .obsolete
   }
 
-  private func relevance(ofPrepare body: BallotBody, _ message: PBFTMessage<S>) -> MessageRelevance
+  private func relevance(ofPrepare body: PhaseVoteBody, _ message: PBFTMessage<S>)
+    -> MessageRelevance
   {
     let view = window[body.slot]?.proposal?.body.view ?? view
     if body.view < view { return .obsolete }
     guard body.view == view, let slot = window[body.slot], slot.stage >= .voted else {
       return .buffered
     }
-    if slot.stage >= .prepared || slot.prepares.contains(body.replica, view: view) {
-      return wouldAcceptConflicting(body.batch, in: slot) ? .discarded : .obsolete
+    if slot.stage >= .prepared || slot.prepares.hasVoted(body.replica, view: view) {
+      return wouldAcceptSecondDigest(body.batch, in: slot) ? .discarded : .obsolete
     }
-    let count = slot.prepares.count(for: body.batch, in: view)
-    return message.asVote(for: body.batch, missing: configuration.voteQuorum - 1 - count)
+    let count = slot.prepares.voteCount(for: body.batch, in: view)
+    return message.voteRelevance(for: body.batch, missing: configuration.voteQuorum - 1 - count)
   }
 
-  private func relevance(ofCommit body: BallotBody, _ message: PBFTMessage<S>) -> MessageRelevance {
+  private func relevance(ofCommit body: PhaseVoteBody, _ message: PBFTMessage<S>)
+    -> MessageRelevance
+  {
     if body.slot <= log.lastExecuted || window[body.slot]?.decision != nil { return .obsolete }
     guard let slot = window[body.slot], slot.batch(withDigest: body.batch) != nil else {
       return .buffered
     }
-    if slot.commits.contains(body.replica, view: body.view) {
-      return wouldAcceptConflicting(body.batch, in: slot) ? .discarded : .obsolete
+    if slot.commits.hasVoted(body.replica, view: body.view) {
+      return wouldAcceptSecondDigest(body.batch, in: slot) ? .discarded : .obsolete
     }
-    let count = slot.commits.count(for: body.batch, in: body.view)
-    return message.asVote(for: body.batch, missing: configuration.voteQuorum - count)
+    let count = slot.commits.voteCount(for: body.batch, in: body.view)
+    return message.voteRelevance(for: body.batch, missing: configuration.voteQuorum - count)
   }
 
   private func relevance(ofAnchor body: AnchorBody, _ message: PBFTMessage<S>) -> MessageRelevance {
     if body.slot <= log.lastFinal { return .obsolete }
     guard body.slot <= log.lastDurable, let slot = window[body.slot] else { return .buffered }
-    if slot.anchors.contains(body.replica) { return .obsolete }
-    let count = slot.anchors.count(for: body.execution)
-    return message.asVote(for: body.execution, missing: configuration.anchorQuorum - count)
+    if slot.anchors.hasVoted(body.replica) { return .obsolete }
+    let count = slot.anchors.voteCount(for: body.execution)
+    return message.voteRelevance(for: body.execution, missing: configuration.anchorQuorum - count)
   }
 
   private func relevance(ofCheckpoint body: CheckpointBody) -> MessageRelevance {
     if body.slot <= window.lowMark { return .obsolete }
     if body.slot > log.lastDurable { return .buffered }
     if checkpoints.hasVote(of: body.replica, for: body.slot) { return .obsolete }
-    let votes = checkpoints.endorsements(
+    let votes = checkpoints.matchingSignatures(
       slot: body.slot, execution: body.execution, state: body.state)
     let subject = body.execution.raw.word0 ^ body.state.raw.word1.stableHash
     return .vote(subject: subject, missing: configuration.quorum - votes.count)
@@ -166,7 +169,7 @@ extension PBFTReplica {
   ///   - assumptions: The bounds on the rest of the run.
   ///   - votesCommute: False if the application depends on the timing of votes.
   public func commutativity(
-    ofWrite ticket: Ticket, _ assumptions: SearchAssumptions, votesCommute: Bool = true
+    ofWrite ticket: WriteTicket, _ assumptions: SearchAssumptions, votesCommute: Bool = true
   ) -> Commutativity {
     guard let kind = writes.all.first(where: { $0.ticket == ticket })?.kind else { return .never }
     let isInLastView = assumptions.isInLastView
@@ -187,7 +190,8 @@ extension PBFTReplica {
   ///
   /// Without Byzantine nodes a slot has one proposal, and holding its batch matters only to a later
   /// primary. Preparing and deciding affect later views, so they commute only in the last view.
-  public func commutes(_ message: PBFTMessage<S>, _ assumptions: SearchAssumptions) -> Bool {
+  public func deliveryCommutes(_ message: PBFTMessage<S>, _ assumptions: SearchAssumptions) -> Bool
+  {
     let (isInLastView, allCorrect) = (assumptions.isInLastView, assumptions.byzantineCount == 0)
     if mutant(.votesInOldView), case .newView = message { return false }
     return switch message {
@@ -209,7 +213,7 @@ extension PBFTReplica {
   }
 
   /// Whether the replica is primary, and an unexecuted slot may hold a matching command.
-  public func mayBeProposing(where matches: (S.Command) -> Bool) -> Bool {
+  public func mayBeProposingCommand(where matches: (S.Command) -> Bool) -> Bool {
     guard isPrimary, views.isActive else { return false }
     return window.slots.contains {
       $0.slot > log.lastExecuted
@@ -224,7 +228,7 @@ extension PBFTMessage {
     if case .slots(let transfer) = self { transfer.headers.isEmpty } else { false }
   }
 
-  fileprivate func asVote(for digest: Digest, missing: Int) -> MessageRelevance {
+  fileprivate func voteRelevance(for digest: Digest, missing: Int) -> MessageRelevance {
     let round = UInt64(label) << 56 ^ UInt64(view) << 32 ^ slot
     return .vote(subject: digest.raw.word0 ^ round.stableHash, missing: missing)
   }

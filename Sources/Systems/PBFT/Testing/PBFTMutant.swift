@@ -99,22 +99,22 @@ public enum PBFTMutant: UInt8, CaseIterable, Canonical {
 // The body of the mutant `acceptsTwoDigests`.
 extension PBFTReplica {
   /// The mutant accepts each digest only once, which keeps the state space finite.
-  func wouldAcceptConflicting(_ digest: Digest, in slot: SlotState<S>) -> Bool {
+  func wouldAcceptSecondDigest(_ digest: Digest, in slot: SlotState<S>) -> Bool {
     mutant(.acceptsTwoDigests) && slot.proposal?.body.batch != digest
       && !slot.oldBatches.contains { $0.digest == digest }
   }
 
-  mutating func acceptConflicting(
+  mutating func acceptConflictingProposal(
     _ proposal: Proposal<S>, at index: Int, _ context: inout Context<S>
   ) {
-    guard wouldAcceptConflicting(proposal.body.batch, in: window.slots[index]),
-      let hashes = proposal.batch.orderedHashes(&context)
+    guard wouldAcceptSecondDigest(proposal.body.batch, in: window.slots[index]),
+      let hashes = proposal.batch.commandHashesIfSorted(&context)
     else { return }
     if let old = window.slots[index].proposal {
       window.slots[index].oldBatches.append(HashedBatch(digest: old.body.batch, batch: old.batch))
     }
     window.slots[index].prepares = VoteList()
     window.slots[index].commits = VoteList()
-    accept(proposal, hashes: hashes, at: index, &context)
+    acceptAndLogProposal(proposal, hashes: hashes, at: index, &context)
   }
 }

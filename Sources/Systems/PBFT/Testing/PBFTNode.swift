@@ -79,14 +79,14 @@ extension PBFTNode {
 
   public func canForge(from message: S.Message) -> Bool {
     guard let adversary, let message = S.unwrap(message: message) else { return false }
-    return adversary.canReuse(message)
+    return adversary.canReuseSignature(message)
   }
 
   public mutating func intercept(
     _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
   ) {
     guard var adversary, let message = S.unwrap(message: message) else { return }
-    _ = adversary.collect(message, Self.commandsBySlot(given: observed) ?? [], &context)
+    _ = adversary.collectVoteAndForge(message, Self.commandsBySlot(given: observed) ?? [], &context)
     consensus = adversary.replica
   }
 

@@ -17,7 +17,8 @@ extension PBFTReplica {
     }
     guard let last = prepared.last?.key else { return [] }
     return (lowMark + 1...last).map { slot in
-      guard let candidates = prepared[slot], let chosen = highestPrepared(among: candidates) else {
+      guard let candidates = prepared[slot], let chosen = highestViewProposal(among: candidates)
+      else {
         return ProposalBody(for: .null(slot: slot, epoch: epoch), view: newView, &context)
       }
       emit(.resolved(view: newView, chosen: chosen, candidates: candidates), &context)
@@ -26,7 +27,7 @@ extension PBFTReplica {
   }
 
   /// Picks the highest view. A tie needs more than f Byzantine replicas; the lowest digest wins it.
-  private func highestPrepared(among candidates: [ProposalBody]) -> ProposalBody? {
+  private func highestViewProposal(among candidates: [ProposalBody]) -> ProposalBody? {
     var view = candidates.map { $0.view }.max()
     if mutant(.carriesLowestView) { view = candidates.map { $0.view }.min() }
     return candidates.filter { $0.view == view }.min { $0.batch < $1.batch }
@@ -86,7 +87,7 @@ extension PBFTReplica {
     views.pendingNewView = newView
     restartResendTimer(&context)
     if mutant(.skipWAL) { return didLogNewView(newView.body.newView, &context) }
-    write(.newView(newView), &context)
+    writeRecord(.newView(newView), &context)
   }
 
   mutating func didLogNewView(_ number: UInt32, _ context: inout Context<S>) {
@@ -105,7 +106,9 @@ extension PBFTReplica {
     } else {
       updateRequestTimer(&context)
       for proposal in early.sorted(by: { $0.body.slot < $1.body.slot }) {
-        if let index = window.allocate(proposal.body.slot) { add(proposal, at: index, &context) }
+        if let index = window.allocateIndex(proposal.body.slot) {
+          recordProposal(proposal, at: index, &context)
+        }
       }
       acceptProposals(&context)
     }
@@ -114,19 +117,19 @@ extension PBFTReplica {
 
   /// Adopts the view, the checkpoint and the PREPREPAREs of a NEWVIEW.
   mutating func enterView(_ newView: NewView, _ context: inout Context<S>) {
-    views.enter(newView)
+    views.enterView(newView)
     if let proof = newView.body.viewChanges.highestCheckpoint { adoptCheckpoint(proof, &context) }
     window.leaveView()
     window.acceptedThrough = window.lowMark
     for reproposal in newView.body.proposals {
       let body = reproposal.body
-      guard let index = window.allocate(body.slot) else { continue }
+      guard let index = window.allocateIndex(body.slot) else { continue }
       window.slots[index].reproposal = reproposal
       let null = Batch<S>.null(slot: body.slot, epoch: body.epoch)
       if let batch = findBatch(BatchID(slot: body.slot, batch: body.batch)) {
-        window.slots[index].attach(batch)
+        window.slots[index].attachReproposedBatch(batch)
       } else if context.hash(null, .batch) == body.batch {
-        window.slots[index].attach(null)
+        window.slots[index].attachReproposedBatch(null)
       }
     }
   }
@@ -135,12 +138,12 @@ extension PBFTReplica {
   mutating func acceptOwnReproposals(_ context: inout Context<S>) {
     guard isPrimary, views.isActive, views.lastReproposed > window.lowMark else { return }
     for slot in window.lowMark + 1...views.lastReproposed {
-      guard let index = window.allocate(slot), window.slots[index].stage == .open,
+      guard let index = window.allocateIndex(slot), window.slots[index].stage == .open,
         let proposal = window.slots[index].proposal, window.slots[index].reproposal != nil,
-        let hashes = proposal.batch.orderedHashes(&context)
+        let hashes = proposal.batch.commandHashesIfSorted(&context)
       else { continue }
       application.didRepropose(proposal.batch, hashes: hashes)
-      accept(proposal, hashes: hashes, at: index, &context)
+      acceptAndLogProposal(proposal, hashes: hashes, at: index, &context)
     }
     window.acceptedThrough = max(window.acceptedThrough, views.lastReproposed)
   }
@@ -157,15 +160,15 @@ extension PBFTReplica {
   func receive(fetchBatch batchID: BatchID, from sender: NodeID, _ context: inout Context<S>) {
     guard configuration.isReplica(sender), let batch = findBatch(batchID) else { return }
     context.send(
-      pbft: batch.isLarge ? .have(offers.offer(.batch(batchID))) : .batch(batch), to: sender)
+      pbft: batch.isLarge ? .have(offers.makeOffer(.batch(batchID))) : .batch(batch), to: sender)
   }
 
   mutating func receive(batch: Batch<S>, _ context: inout Context<S>) {
-    guard let index = window.allocate(batch.slot), window.slots[index].isMissingBatch,
+    guard let index = window.allocateIndex(batch.slot), window.slots[index].isMissingBatch,
       let body = window.slots[index].reproposal?.body, batch.epoch == body.epoch,
       context.hash(batch, .batch) == body.batch
     else { return }
-    window.slots[index].attach(batch)
+    window.slots[index].attachReproposedBatch(batch)
     acceptOwnReproposals(&context)
     acceptProposals(&context)
     decideIfCommitted(batch.slot, &context)
@@ -189,7 +192,7 @@ extension PBFTReplica {
     context.send(pbft: .newView(newView), to: peer)
   }
 
-  mutating func recordView(_ view: UInt32, of replica: UInt16, _ context: inout Context<S>) {
+  mutating func recordPeerView(_ view: UInt32, of replica: UInt16, _ context: inout Context<S>) {
     guard view > views.peerViews[Int(replica)] else { return }
     views.peerViews[Int(replica)] = view
     if isInStaleView { armResendTimer(&context) }

@@ -45,9 +45,9 @@ extension PBFTReplica {
 
   /// Stops voting in all views below `newView`. Their commit certificates still decide slots.
   mutating func leaveView(for newView: UInt32, _ context: inout Context<S>) {
-    backoff.recordFailure(views: newView - view, at: context.now)
-    if mutant(.noTimeoutDoubling) { backoff = Backoff() }
-    views.wait(for: newView)
+    backoff.doubleTimeouts(views: newView - view, at: context.now)
+    if mutant(.noTimeoutDoubling) { backoff = TimeoutBackoff() }
+    views.beginViewChange(to: newView)
     stopRequestTimer(&context)
     stopViewChangeTimer(&context)
     if mutant(.votesInOldView) { return }
@@ -57,13 +57,13 @@ extension PBFTReplica {
   mutating func logViewChange(_ context: inout Context<S>) {
     guard let change = views.ownViewChange else { return }
     if mutant(.skipWAL) { return didLogViewChange(to: view, &context) }
-    write(.viewChange(change), &context)
+    writeRecord(.viewChange(change), &context)
     if mutant(.changeBeforeLog) { didLogViewChange(to: view, &context) }
   }
 
   mutating func didLogViewChange(to newView: UInt32, _ context: inout Context<S>) {
     guard newView == view, !views.isActive, let change = views.ownViewChange else { return }
-    views.markSent(change)
+    views.markViewChangeSent(change)
     emit(.view(newView), &context)
     context.measure(.saturated("window", false))
     broadcast(.viewChange(change), &context)
@@ -82,7 +82,7 @@ extension PBFTReplica {
     guard body.newView > views.viewChange(of: body.replica)?.body.newView ?? 0,
       configuration.isValid(change, &context)
     else { return }
-    views.add(change)
+    views.recordViewChange(change)
     advanceViewChange(&context)
   }
 

@@ -36,23 +36,23 @@ struct ViewState: Canonical {
     viewChanges.first { $0.body.replica == replica }
   }
 
-  mutating func add(_ change: ViewChange) {
+  mutating func recordViewChange(_ change: ViewChange) {
     let replica = change.body.replica
     viewChanges.removeAll { $0.body.replica == replica }
     viewChanges.insert(change, at: viewChanges.prefixCount { $0.body.replica < replica })
   }
 
-  mutating func markSent(_ change: ViewChange) {
+  mutating func markViewChangeSent(_ change: ViewChange) {
     (ownViewChange, isViewChangeSent) = (change, true)
-    add(change)
+    recordViewChange(change)
   }
 
-  mutating func wait(for view: UInt32) {
+  mutating func beginViewChange(to view: UInt32) {
     (current, isActive) = (view, false)
     (pendingNewView, ownViewChange, isViewChangeSent) = (nil, nil, false)
   }
 
-  mutating func enter(_ newView: NewView) {
+  mutating func enterView(_ newView: NewView) {
     let body = newView.body
     (current, isActive) = (body.newView, true)
     (lastNewView, pendingNewView, resendAllowance) = (newView, nil, NodeSet())

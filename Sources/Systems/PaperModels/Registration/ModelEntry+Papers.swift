@@ -42,7 +42,7 @@ extension ModelEntry {
         violates: ["S3", "NoDuplicate", "Delivery"]),
     ]
   ) { variant, bounds in
-    var environment = Handover.Environment()
+    var environment = Handover.FaultAssumptions()
     environment.hasByzantineSources = ["faults", "published"].contains(variant)
     if variant == "faults" {
       environment.isFifo = false
@@ -98,7 +98,7 @@ extension ModelEntry {
         "unfair", about: "repaired, with two candidates; no fairness", violates: ["Follows"]),
     ]
   ) { variant, bounds in
-    var proposals = XavierArgmax.Proposals()
+    var proposals = XavierArgmax.CandidateSettings()
     proposals.utilities = bounds[0]
     proposals.byzantine = variant == "two-byzantine" ? 2 : 1
     switch variant {

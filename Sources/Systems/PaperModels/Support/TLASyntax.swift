@@ -1,18 +1,20 @@
 /// Formats values in TLA+ syntax, so that traces can be compared with the specification.
 enum TLASyntax {
-  static func set(_ items: [String]) -> String { "{" + items.joined(separator: ", ") + "}" }
+  static func formatSet(_ items: [String]) -> String { "{" + items.joined(separator: ", ") + "}" }
 
-  static func sequence(_ items: [String]) -> String { "<<" + items.joined(separator: ", ") + ">>" }
+  static func formatSequence(_ items: [String]) -> String {
+    "<<" + items.joined(separator: ", ") + ">>"
+  }
 
-  static func record(_ fields: [(name: String, value: String)]) -> String {
+  static func formatRecord(_ fields: [(name: String, value: String)]) -> String {
     "[" + fields.map { "\($0.name) |-> \($0.value)" }.joined(separator: ", ") + "]"
   }
 
-  static func boolean(_ isTrue: Bool) -> String { isTrue ? "TRUE" : "FALSE" }
+  static func formatBoolean(_ isTrue: Bool) -> String { isTrue ? "TRUE" : "FALSE" }
 
   /// Formats a bit set, in which bit `i` stands for `elements[i]`.
-  static func set(_ bits: UInt32, of elements: [String]) -> String {
-    set(elements.indices.filter { bits >> UInt32($0) & 1 == 1 }.map { elements[$0] })
+  static func formatSet(_ bits: UInt32, of elements: [String]) -> String {
+    formatSet(elements.indices.filter { bits >> UInt32($0) & 1 == 1 }.map { elements[$0] })
   }
 
   /// Returns numbered names, such as `r1`, `r2`, `r3`.

@@ -37,43 +37,45 @@ private func runCheck(
 ) -> ExitCode {
   Interrupt.installHandlers()
   do throws(RunFailure) {
-    let jobs = try ScenarioRunner(systems: program.systems, models: program.models).planCheck(
-      arguments.operands[0], caseName: arguments.text(.case), overrides: arguments.settings,
+    let jobs = try ScenarioRunner(systems: program.systems, models: program.models).makeCheckJobs(
+      arguments.operands[0], caseName: arguments.stringValue(.case), overrides: arguments.settings,
       CheckOptions(arguments),
       singleCaseOption: [Option.explore, .graph, .save].first(where: arguments.has)?.name)
     return try CheckCommand(
       jobs: jobs, arguments: arguments, console: console, systems: program.systems
     ).run()
   } catch {
-    return error.report(arguments, console)
+    return error.printError(arguments, console)
   }
 }
 
 extension CheckOptions {
   fileprivate init(_ arguments: ParsedArguments) {
     func commaSeparatedValues(_ option: Option) -> [String]? {
-      arguments.text(option)?.split(separator: ",", omittingEmptySubsequences: false).map(
+      arguments.stringValue(option)?.split(separator: ",", omittingEmptySubsequences: false).map(
         String.init)
     }
-    self.init(properties: arguments.texts(.property), variant: arguments.text(.variant))
+    self.init(
+      properties: arguments.stringValues(.property), variant: arguments.stringValue(.variant))
     bounds = (commaSeparatedValues(.bounds) ?? []).map { text in
       let key = text.prefix { $0 != "=" }
       return Setting(key: String(key), value: String(text.dropFirst(key.count + 1)))
     }
     reductions = commaSeparatedValues(.reduce)?.compactMap(CheckSettings.Reduction.init)
-    search = arguments.text(.search).flatMap(ModelRequest.Search.init) ?? search
+    search = arguments.stringValue(.search).flatMap(ModelCheckRequest.Search.init) ?? search
     walks = RandomWalks(
-      seed: arguments.number(.seed).flatMap { try? Seed($0) } ?? walks.seed,
-      walks: arguments.count(.walks) ?? walks.walks, steps: arguments.count(.steps) ?? walks.steps)
-    workers = arguments.count(.workers) ?? workers
+      seed: arguments.uint64Value(.seed).flatMap { try? Seed($0) } ?? walks.seed,
+      walks: arguments.intValue(.walks) ?? walks.walks,
+      steps: arguments.intValue(.steps) ?? walks.steps)
+    workers = arguments.intValue(.workers) ?? workers
     (isAroundSchedule, ignoresExpectations) = (arguments.has(.around), arguments.has(.noExpect))
-    (maxStates, maxDepth) = (arguments.count(.states), arguments.count(.depth))
-    (maxBytes, maxMilliseconds) = (arguments.number(.memory), arguments.number(.time))
-    spillFolder = arguments.text(.spill)
-    checkpoint = (arguments.text(.checkpoint) ?? arguments.text(.resume)).map {
+    (maxStates, maxDepth) = (arguments.intValue(.states), arguments.intValue(.depth))
+    (maxBytes, maxMilliseconds) = (arguments.uint64Value(.memory), arguments.uint64Value(.time))
+    spillFolder = arguments.stringValue(.spill)
+    checkpoint = (arguments.stringValue(.checkpoint) ?? arguments.stringValue(.resume)).map {
       CheckpointFolder($0, resumes: arguments.has(.resume))
     }
-    if let interval = arguments.number(.checkpointEvery) {
+    if let interval = arguments.uint64Value(.checkpointEvery) {
       checkpoint?.intervalMilliseconds = interval
     }
   }

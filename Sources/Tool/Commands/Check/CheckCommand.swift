@@ -15,16 +15,17 @@ struct CheckCommand {
   func run() throws(RunFailure) -> ExitCode {
     printWarnings()
     if arguments.has(.explore) {
-      return try jobs[0].reportingTraps { () throws(RunFailure) in try explore(jobs[0]) }
+      return try jobs[0].reportingTraps { () throws(RunFailure) in try exploreInteractively(jobs[0])
+      }
     }
-    if let path = arguments.text(.graph) {
+    if let path = arguments.stringValue(.graph) {
       return try jobs[0].reportingTraps { () throws(RunFailure) in
         try writeGraph(of: jobs[0], to: path)
       }
     }
-    if let path = arguments.text(.save) {
+    if let path = arguments.stringValue(.save) {
       guard scenarioWriter != nil else {
-        throw .checkUsage(
+        throw .checkCommandError(
           arguments.operands + ["--save"], CheckDiagnostic.cannotSave,
           "a model's run cannot be saved as a scenario",
           hint: "check a scenario, or a model's counterexample with '--explore'")
@@ -57,7 +58,7 @@ struct CheckCommand {
         }
       } catch {
         if jobs.count == 1 {
-          writers[0].cancel()
+          writers[0].removePlaceholder()
           throw error
         }
         failures.append(error)
@@ -68,13 +69,15 @@ struct CheckCommand {
         failures.append(.file(error))
       }
       let writer = writers[index]
-      do { pages[index] = try writer.finish(documents[index]) } catch { failures += [.file(error)] }
+      do { pages[index] = try writer.writeFinalResult(documents[index]) } catch {
+        failures += [.file(error)]
+      }
     }
-    return report(documents, pages, failures)
+    return printReport(documents, pages, failures)
   }
 
   private func search(_ job: CheckJob) throws(RunFailure) -> (
-    CheckDocument, [ScriptedCounterexample]
+    ModelCheckReport, [ScriptedCounterexample]
   ) {
     let progress = ProgressBar(on: console, total: 0, unit: "states")
     defer { progress.finish() }
@@ -90,7 +93,9 @@ struct CheckCommand {
     }
   }
 
-  private func report(_ documents: [CheckDocument], _ pages: [String?], _ failures: [RunFailure])
+  private func printReport(
+    _ documents: [ModelCheckReport], _ pages: [String?], _ failures: [RunFailure]
+  )
     -> ExitCode
   {
     let errors = failures.map { $0.writeDiagnostics(console) }
@@ -100,7 +105,7 @@ struct CheckCommand {
     if arguments.has(.json) {
       let cases = exit == .usage || exit == .badInput ? [] : documents
       console.writeLine(
-        CheckDocument.json(
+        ModelCheckReport.json(
           cases, exit: Int(exit.rawValue), diagnostics: errors.flatMap(\.diagnostics)))
     } else if arguments.has(.verbose) {
       let overview = documents.count > 1 ? [CheckSummary(documents).text] : []
@@ -113,7 +118,7 @@ struct CheckCommand {
     return exit
   }
 
-  private func printResourceUse(_ document: CheckDocument) {
+  private func printResourceUse(_ document: ModelCheckReport) {
     let counts = document.record.counts
     let figures = [
       (counts.distinct * 1_000_000 / Int(document.cpuUs), "distinct states per CPU second"),
@@ -129,21 +134,21 @@ struct CheckCommand {
 
   /// Converts paths to scenario files; nil for a compiled model.
   private var scenarioWriter: CounterexampleExporter? {
-    (jobs[0].subject as? ScenarioSubject).map {
+    (jobs[0].subject as? ScenarioCheckTarget).map {
       CounterexampleExporter(input: $0.input, scenarioCase: $0.input.cases[0], systems: systems)
     }
   }
 
-  private func save(_ counterexample: ScriptedCounterexample?, of document: inout CheckDocument)
+  private func save(_ counterexample: ScriptedCounterexample?, of document: inout ModelCheckReport)
     throws(FileError)
   {
-    guard let path = arguments.text(.save), let scenarioWriter else { return }
+    guard let path = arguments.stringValue(.save), let scenarioWriter else { return }
     guard let counterexample else {
       return console.writeErrorLine("nothing was saved: no property is violated by a finite run")
     }
     let command = "\(document.command) --property \(ShellQuoting.quoted(counterexample.property))"
     guard
-      let text = scenarioWriter.text(
+      let text = scenarioWriter.scenarioYAML(
         counterexample, command: command, isShortest: document.record.hasShortestTraces)
     else {
       return console.writeErrorLine(
@@ -154,11 +159,13 @@ struct CheckCommand {
     document.saved = (counterexample.property, path)
   }
 
-  private func explore(_ job: CheckJob) throws(RunFailure) -> ExitCode {
+  private func exploreInteractively(_ job: CheckJob) throws(RunFailure) -> ExitCode {
     let command = ShellQuoting.commandLine(
       ["nocturne", "check"] + job.subject.arguments + ["--explore"])
     let save = scenarioWriter.map { writer in
-      { writer.text(walked: $0, violating: $1, of: job.subject.properties, command: command) }
+      {
+        writer.scenarioYAML(walked: $0, violating: $1, of: job.subject.properties, command: command)
+      }
     }
     var explorer = InteractiveExplorer(try job.startWalk(), save: save, console)
     return explorer.run()
@@ -167,7 +174,7 @@ struct CheckCommand {
   private func writeGraph(of job: CheckJob, to path: String) throws(RunFailure) -> ExitCode {
     try ChecksummedFile.checkReplaceable(path, of: .graph, arguments, comment: "//")
     var graph = StateGraphWriter(try job.startWalk(), limit: job.options.maxStates ?? 1_000)
-    let text = graph.render(name: arguments.operands[0])
+    let text = graph.renderDOT(name: arguments.operands[0])
     do { try ChecksummedFile.write(text, to: path, comment: "//") } catch { throw .file(error) }
     console.writeLine(
       "written: \(path), \(graph.stateCount) states"

@@ -16,17 +16,17 @@ struct CheckResultWriter {
     (self.job, self.root) = (job, root)
     wasAlreadyMarked = FileSystem.kind(of: markerPath) != nil
     // If this write fails, the final write fails too and reports the error.
-    if !wasAlreadyMarked { try? folder(for: job.unfinishedDocument).write(below: root) }
+    if !wasAlreadyMarked { try? makeResultFolder(for: job.unfinishedDocument).write(below: root) }
   }
 
   /// Removes the placeholder result, after an error stopped the search.
-  func cancel() {
+  func removePlaceholder() {
     if !wasAlreadyMarked { try? FileSystem.remove(markerPath) }
   }
 
   /// Writes the result, and returns the path of its page.
-  func finish(_ document: CheckDocument) throws(FileError) -> String {
-    let result = folder(for: document)
+  func writeFinalResult(_ document: ModelCheckReport) throws(FileError) -> String {
+    let result = makeResultFolder(for: document)
     try result.write(below: root)
     if document.record.limit != "interrupt", (try? StoredResult.checkReplaceable(markerPath)) != nil
     {
@@ -35,9 +35,11 @@ struct CheckResultWriter {
     return Path.join(root, result.path + "/report.html")
   }
 
-  private var markerPath: String { Path.join(root, folder(for: job.unfinishedDocument).path) }
+  private var markerPath: String {
+    Path.join(root, makeResultFolder(for: job.unfinishedDocument).path)
+  }
 
-  private func folder(for document: CheckDocument) -> ResultFolder {
+  private func makeResultFolder(for document: ModelCheckReport) -> ResultFolder {
     var words = job.arguments + job.options.properties.flatMap { ["--property", $0] }
     if let time = job.options.maxMilliseconds { words += ["--time", "\(time) ms"] }
     if let bytes = job.options.maxBytes { words += ["--memory", "\(bytes) B"] }

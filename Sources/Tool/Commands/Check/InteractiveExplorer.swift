@@ -6,7 +6,7 @@ import Runner
 
 /// `check --explore`: lists the enabled steps of a state, and takes the step that the user chooses.
 struct InteractiveExplorer {
-  private let walk: any ModelWalk
+  private let walk: any SteppableModel
   /// Converts a path to the text of a scenario; nil when exploring a compiled model.
   private let save: ((_ steps: [Schedule.Step], _ violated: [String]) -> String?)?
   private let console: any Console
@@ -27,7 +27,8 @@ struct InteractiveExplorer {
     """
 
   init(
-    _ walk: any ModelWalk, save: ((_ steps: [Schedule.Step], _ violated: [String]) -> String?)?,
+    _ walk: any SteppableModel,
+    save: ((_ steps: [Schedule.Step], _ violated: [String]) -> String?)?,
     _ console: any Console
   ) {
     (self.walk, self.save, self.console) = (walk, save, console)
@@ -67,7 +68,7 @@ struct InteractiveExplorer {
           continue
         }
         // Continue after a failed write, so that the path is not lost.
-        if let failure = write(to: words[1]) { exit = failure }
+        if let failure = savePath(to: words[1]) { exit = failure }
       default: takeStep(word)
       }
     }
@@ -80,9 +81,11 @@ struct InteractiveExplorer {
   private var choices: [(text: String, row: [UInt32])] {
     guard let last = path.last else {
       let initial = walk.initial
-      return initial.map { (Self.menuText("begins", walk.changes(from: initial[0], to: $0)), $0) }
+      return initial.map {
+        (Self.menuText("begins", walk.changedVariables(fromState: initial[0], to: $0)), $0)
+      }
     }
-    return walk.steps(from: last.row).map { (Self.menuText($0.text, $0.changes), $0.row) }
+    return walk.enabledSteps(inState: last.row).map { (Self.menuText($0.text, $0.changes), $0.row) }
   }
 
   private static func menuText(_ step: String, _ changes: [ModelVariable]) -> String {
@@ -93,10 +96,10 @@ struct InteractiveExplorer {
   private func printState() {
     if let last = path.last {
       console.writeLine("after \(path.count - 1) \(path.count == 2 ? "step" : "steps"):")
-      for variable in walk.variables(of: last.row) {
+      for variable in walk.variableValues(inState: last.row) {
         console.writeLine("  \(variable.name) = \(variable.value)")
       }
-      let holds = walk.propositions(of: last.row)
+      let holds = walk.truePropositions(inState: last.row)
       if !holds.isEmpty { console.writeLine("  holds: \(holds.joined(separator: ", "))") }
     }
     let choices = choices
@@ -135,14 +138,14 @@ struct InteractiveExplorer {
     printState()
   }
 
-  private func write(to file: String) -> ExitCode? {
+  private func savePath(to file: String) -> ExitCode? {
     // A single initial state needs no choice.
     let chosen = walk.initial.count == 1 ? path.dropFirst() : path[...]
     var text = chosen.map { "\($0.number)\n" }.joined()
     var written = "\(chosen.count) steps"
     let isScenario = file.hasSuffix(".yaml")
     // A file of numbers has no checksum line that marks it as ours, so it is never replaced.
-    if isScenario ? ChecksummedFile.belongsToUser(file) : FileSystem.kind(of: file) != nil {
+    if isScenario ? ChecksummedFile.isUserCreatedOrEdited(file) : FileSystem.kind(of: file) != nil {
       console.writeLine(
         "'\(file)' exists, and 'check' has not written it, or somebody has changed it")
       return nil
@@ -154,7 +157,7 @@ struct InteractiveExplorer {
     do throws(FileError) {
       try isScenario ? ChecksummedFile.write(text, to: file) : AtomicFile.write(text, to: file)
     } catch {
-      return Command.report(error, console)
+      return Command.printFileError(error, console)
     }
     console.writeLine("written: \(written)")
     return nil
@@ -173,12 +176,12 @@ struct InteractiveExplorer {
       return nil
     }
     let ordinals = path.dropFirst().map { $0.number - 1 }
-    guard let steps = walk.script(from: first.number - 1, ordinals) else {
+    guard let steps = walk.scheduleForPath(from: first.number - 1, ordinals) else {
       console.writeLine("a schedule cannot make a write fail: use 'b' to go back before that step")
       return nil
     }
     let ending = "_violated"
-    let violated = walk.propositions(of: last.row).filter { $0.hasSuffix(ending) }
+    let violated = walk.truePropositions(inState: last.row).filter { $0.hasSuffix(ending) }
       .map { String($0.dropLast(ending.count)) }
     guard let text = save(steps, violated) else {
       console.writeLine(

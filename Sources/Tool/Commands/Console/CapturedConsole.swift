@@ -28,7 +28,9 @@ public final class CapturedConsole: Console {
     texts.withLock { $0.errors += TerminalEscaping.escape(text) }
   }
 
-  public func redraw(_ line: String) { texts.withLock { $0.errors += "\r" + line + "\u{1B}[K" } }
+  public func replaceLastLine(_ line: String) {
+    texts.withLock { $0.errors += "\r" + line + "\u{1B}[K" }
+  }
 
   /// Returns the next line of input, and echoes it as a terminal does.
   public func readLine(prompt: String) -> String? {

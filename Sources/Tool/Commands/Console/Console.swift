@@ -10,7 +10,7 @@ public protocol Console: AnyObject, Sendable {
   /// Writes to standard error.
   func writeError(_ text: String)
   /// Replaces the last line of the terminal.
-  func redraw(_ line: String)
+  func replaceLastLine(_ line: String)
   /// Prints the prompt and reads a line; nil at the end of input.
   func readLine(prompt: String) -> String?
   /// Whether standard error is a terminal.

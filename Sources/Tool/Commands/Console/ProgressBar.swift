@@ -44,15 +44,15 @@ public final class ProgressBar: Sendable {
     self.isEnabled = console.isTerminal || linesEvery != nil
   }
 
-  public func advance(by pieces: UInt64 = 1) { update { $0 + pieces } }
+  public func advance(by pieces: UInt64 = 1) { updateAndRedraw { $0 + pieces } }
 
   /// Sets the number of completed steps.
-  public func setProgress(_ pieces: UInt64) { update { _ in pieces } }
+  public func setProgress(_ pieces: UInt64) { updateAndRedraw { _ in pieces } }
 
   /// Sets the text at the end of the progress line.
   public func setSuffix(_ more: String) { state.withLock { $0.more = more } }
 
-  private func update(_ done: (UInt64) -> UInt64) {
+  private func updateAndRedraw(_ done: (UInt64) -> UInt64) {
     guard isEnabled else { return }
     state.withLock { state in
       state.done = done(state.done)
@@ -61,25 +61,26 @@ public final class ProgressBar: Sendable {
         guard now - max(start, state.lastDrawn) >= linesEvery else { return }
         state.lastDrawn = now
         return console.writeErrorLine(
-          line(done: state.done, elapsed: now - start) + state.more)
+          formatProgressLine(done: state.done, elapsed: now - start) + state.more)
       }
       guard now - start >= 1_000_000, now - state.lastDrawn >= 100_000 else { return }
       state.lastDrawn = now
       state.isShown = true
-      console.redraw(line(done: state.done, elapsed: now - start) + state.more)
+      console.replaceLastLine(
+        formatProgressLine(done: state.done, elapsed: now - start) + state.more)
     }
   }
 
   /// Erases the progress line.
   public func finish() {
     state.withLock { state in
-      if state.isShown { console.redraw("") }
+      if state.isShown { console.replaceLastLine("") }
       state.isShown = false
     }
   }
 
   /// Formats a line such as `seeds 412/1,000  41 %  812/s  7 s left`.
-  private func line(done partsDone: UInt64, elapsed: UInt64) -> String {
+  private func formatProgressLine(done partsDone: UInt64, elapsed: UInt64) -> String {
     let done = partsDone / parts
     // Floating point avoids overflow here, and affects only the display.
     let seconds = Double(max(1, elapsed)) / 1_000_000
@@ -93,7 +94,7 @@ public final class ProgressBar: Sendable {
     return
       "\(unit) \(Self.withThousandsSeparators(done))/\(Self.withThousandsSeparators(total))  \(Int(share * 100)) %"
       + "  \(Self.withThousandsSeparators(perSecond))/s"
-      + (left.map { "  \(Self.duration($0)) left" } ?? "")
+      + (left.map { "  \(Self.formatDuration($0)) left" } ?? "")
   }
 
   package static func withThousandsSeparators(_ number: UInt64) -> String {
@@ -107,7 +108,7 @@ public final class ProgressBar: Sendable {
   }
 
   /// Formats seconds as `7 s`, `3 min 20 s` or `2 h 5 min`.
-  static func duration(_ seconds: UInt64) -> String {
+  static func formatDuration(_ seconds: UInt64) -> String {
     if seconds < 60 { return "\(seconds) s" }
     if seconds < 3600 { return "\(seconds / 60) min \(seconds % 60) s" }
     return "\(seconds / 3600) h \(seconds % 3600 / 60) min"

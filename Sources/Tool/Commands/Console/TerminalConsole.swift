@@ -15,9 +15,9 @@ public final class TerminalConsole: Console {
   public func write(_ text: String) {
     firstFailure.withLock { failure in
       // After a failed write, further text would leave a gap in the output.
-      guard failure == nil, !isClosed, WorkerProcess.claimOutputWrite() else { return }
+      guard failure == nil, !isClosed, WorkerProcess.registerWriteIfNew() else { return }
       do throws(SystemError) {
-        try FileSystem.writeAll(TerminalEscaping.bytes(text), to: Self.outputDescriptor)
+        try FileSystem.writeAll(TerminalEscaping.escapedUTF8(text), to: Self.outputDescriptor)
       } catch {
         if error.code == EPIPE { return hasNoReader.store(true, ordering: .relaxed) }
         failure = FileError("write", "standard output", code: error.code)
@@ -26,10 +26,10 @@ public final class TerminalConsole: Console {
   }
 
   /// Ignores write errors, since they cannot be reported anywhere.
-  public func writeError(_ text: String) { writeError(TerminalEscaping.bytes(text)) }
+  public func writeError(_ text: String) { writeError(TerminalEscaping.escapedUTF8(text)) }
 
-  public func redraw(_ line: String) {
-    writeError(Array("\r".utf8) + TerminalEscaping.bytes(line) + Array("\u{1B}[K".utf8))
+  public func replaceLastLine(_ line: String) {
+    writeError(Array("\r".utf8) + TerminalEscaping.escapedUTF8(line) + Array("\u{1B}[K".utf8))
   }
 
   private func writeError(_ bytes: [UInt8]) {

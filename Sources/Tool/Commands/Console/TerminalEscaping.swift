@@ -3,7 +3,7 @@
 /// Names of files and cases are untrusted input. The escapes are also valid in JSON.
 enum TerminalEscaping {
   /// The escaped text as UTF-8. Line breaks and tabs are kept.
-  static func bytes(_ text: String) -> [UInt8] {
+  static func escapedUTF8(_ text: String) -> [UInt8] {
     let bytes = Array(text.utf8)
     guard bytes.indices.contains(where: { controlCharacter(at: $0, in: bytes) != nil }) else {
       return bytes
@@ -23,7 +23,9 @@ enum TerminalEscaping {
     return visible
   }
 
-  static func escape(_ text: String) -> String { String(decoding: bytes(text), as: UTF8.self) }
+  static func escape(_ text: String) -> String {
+    String(decoding: escapedUTF8(text), as: UTF8.self)
+  }
 
   /// The control character at `index` and its length in bytes; nil for any other character.
   private static func controlCharacter(at index: Int, in bytes: [UInt8]) -> (

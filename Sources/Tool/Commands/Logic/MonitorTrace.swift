@@ -9,7 +9,7 @@ struct MonitorTrace {
 
   /// Nil if the monitor would exceed its size limit.
   init?(_ formula: FormulaID, in store: FormulaStore, letters: [[String]]) {
-    guard let verdicts = RunVerdict.forEachPrefix(letters, of: formula, in: store) else {
+    guard let verdicts = RunVerdict.verdictsOfAllPrefixes(letters, of: formula, in: store) else {
       return nil
     }
     holds = WordEvaluator(formula, in: store, on: Word(prefix: letters)).holds
@@ -29,12 +29,12 @@ struct MonitorTrace {
     }
   }
 
-  func write(_ json: inout JSONWriter) {
-    json.field("verdict", verdict.rawValue)
-    json.objects("steps", of: steps) { json, step in
-      json.field("letter", step.letter)
-      json.field("ltl3", step.verdict.prefix.rawValue)
-      json.field("rvltl", step.verdict.rawValue)
+  func writeJSONFields(_ json: inout JSONWriter) {
+    json.writeField("verdict", verdict.rawValue)
+    json.writeObjectArray("steps", of: steps) { json, step in
+      json.writeField("letter", step.letter)
+      json.writeField("ltl3", step.verdict.prefix.rawValue)
+      json.writeField("rvltl", step.verdict.rawValue)
     }
   }
 }

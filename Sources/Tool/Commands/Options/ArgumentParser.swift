@@ -32,16 +32,16 @@ public struct ArgumentParser {
     if words.first == "--version" {
       return ParsedArguments(command: .version, operands: [], options: [])
     }
-    let command = try command(of: line, program.commands)
+    let command = try parseCommand(of: line, program.commands)
     if words.prefix(while: { $0 != "--" }).contains(where: { ["--help", "-h"].contains($0) }) {
       return ParsedArguments(command: .help, operands: [command.rawValue], options: [])
     }
     var parser = ArgumentParser(line, command)
-    parser.readWords()
+    parser.parseOptionsAndOperands()
     parser.checkOperands()
     parser.checkConflicts()
-    parser.rejectIneffectiveOptions(try parser.result(), program)
-    return try parser.result()
+    parser.rejectIneffectiveOptions(try parser.validatedArguments(), program)
+    return try parser.validatedArguments()
   }
 
   private init(_ line: CommandLineText, _ command: Command) {
@@ -50,7 +50,7 @@ public struct ArgumentParser {
     known = OptionTable.options(of: command)
   }
 
-  private func result() throws(Failure) -> ParsedArguments {
+  private func validatedArguments() throws(Failure) -> ParsedArguments {
     guard problems.isEmpty else {
       let inOrder = problems.sorted { $0.index < $1.index }.map(\.diagnostic)
       throw Failure(command: command, diagnostics: inOrder)
@@ -62,7 +62,7 @@ public struct ArgumentParser {
 
   // MARK: The command
 
-  private static func command(
+  private static func parseCommand(
     of line: CommandLineText, _ available: [Command]
   ) throws(Failure) -> Command {
     let hint = "'nocturne help' lists the commands"
@@ -72,7 +72,7 @@ public struct ArgumentParser {
       throw Failure(command: nil, diagnostics: [diagnostic])
     }
     guard let command = Command(rawValue: word), available.contains(command) else {
-      let near = DidYouMean.nearest(to: word, among: available.map(\.rawValue))
+      let near = DidYouMean.closestSpelling(to: word, among: available.map(\.rawValue))
       let diagnostic = line.diagnostic(
         UsageDiagnostic.unknownCommand, at: 0,
         word.hasPrefix("-") ? "the command comes first" : "unknown command '\(word)'",
@@ -84,7 +84,7 @@ public struct ArgumentParser {
 
   // MARK: Options
 
-  private mutating func readWords() {
+  private mutating func parseOptionsAndOperands() {
     var index = 1
     // Stop after a few errors, because a shell glob can expand to thousands of arguments.
     while index < line.words.count && problems.count < Self.maxDiagnostics {
@@ -94,7 +94,7 @@ public struct ArgumentParser {
         return
       }
       if word.hasPrefix("-") && word != "-" {
-        readOption(word, &index)
+        parseOption(word, &index)
       } else {
         operands.append(index)
       }
@@ -103,18 +103,18 @@ public struct ArgumentParser {
   }
 
   /// Parses the option at `index`. Advances `index` if the value is a separate argument.
-  private mutating func readOption(_ word: String, _ index: inout Int) {
+  private mutating func parseOption(_ word: String, _ index: inout Int) {
     let start = index
     let equals = word.firstIndex(of: "=")
     let spelling = String(word[..<(equals ?? word.endIndex)])
     guard let option = known.first(where: { "--\($0.name)" == spelling }) else {
-      return reportUnknown(spelling, at: index)
+      return reportUnknownOption(spelling, at: index)
     }
     var text = equals.map { String(word[word.index(after: $0)...]) }
     switch option.kind {
     case .flag:
       if text != nil {
-        report(
+        addDiagnostic(
           OptionDiagnostic.unexpectedValue, at: start, "'\(spelling)' takes no value",
           hint: "write \(spelling) alone")
       }
@@ -124,43 +124,44 @@ public struct ArgumentParser {
         text = line.words[index]
       }
       if text == nil {
-        report(
+        addDiagnostic(
           OptionDiagnostic.missingValue, at: start, "'\(spelling)' needs a value",
           hint: "write \(option.usage)")
       }
     }
-    recordOption(option, text, at: start, valueAt: index)
+    validateAndStoreOption(option, text, at: start, valueAt: index)
   }
 
-  private mutating func recordOption(_ option: Option, _ text: String?, at start: Int, valueAt: Int)
-  {
+  private mutating func validateAndStoreOption(
+    _ option: Option, _ text: String?, at start: Int, valueAt: Int
+  ) {
     let spelling = "--\(option.name)"
     if option.kind != .repeated, options.contains(where: { $0.option.name == option.name }) {
-      return report(
+      return addDiagnostic(
         OptionDiagnostic.repeated, at: start, "'\(spelling)' stands twice",
         hint: "it takes one value: leave one of the two out")
     }
     guard option.kind != .flag, let text else {
       return options.append((start, option, nil))
     }
-    switch option.form.read(text) {
+    switch option.form.parseValue(text) {
     case .success(let value): options.append((start, option, value))
     case .failure(let mistake):
-      report(
+      addDiagnostic(
         OptionDiagnostic.badValue, at: valueAt,
         "'\(text)' cannot be the value of '\(spelling)': \(mistake.reason)", hint: mistake.hint)
     }
   }
 
-  private mutating func reportUnknown(_ spelling: String, at index: Int) {
+  private mutating func reportUnknownOption(_ spelling: String, at index: Int) {
     let names = known.map { "--\($0.name)" }
     let others = OptionTable.all.first { "--\($0.name)" == spelling }?.commands ?? []
     let hint =
       others.isEmpty
       ? DidYouMean.hint(for: spelling, among: names, kind: "options")
       : "it belongs to \(others.map { "'\($0.rawValue)'" }.joined(separator: ", ")); "
-        + DidYouMean.list(names, kind: "options")
-    report(
+        + DidYouMean.formatKnownNames(names, kind: "options")
+    addDiagnostic(
       OptionDiagnostic.unknown, at: index, "'\(command.rawValue)' has no option '\(spelling)'",
       hint: hint)
   }
@@ -169,7 +170,7 @@ public struct ArgumentParser {
     for (position, given) in options.enumerated() {
       let earlier = options[..<position].first { given.option.excludes.contains($0.option.name) }
       guard let earlier else { continue }
-      report(
+      addDiagnostic(
         OptionDiagnostic.conflicting, at: given.index,
         "'--\(given.option.name)' contradicts '--\(earlier.option.name)'",
         hint: "leave one of them out")
@@ -181,7 +182,7 @@ public struct ArgumentParser {
     for (index, option, _) in options where problems.count < Self.maxDiagnostics {
       guard let rule = rules.first(where: { $0.options.contains { $0.name == option.name } })
       else { continue }
-      report(
+      addDiagnostic(
         OptionDiagnostic.idle, at: index, "'--\(option.name)' has no effect here: \(rule.why)",
         hint: "leave it out")
     }
@@ -195,26 +196,26 @@ public struct ArgumentParser {
     // The value of an unknown option would be mistaken for an extra operand.
     let isSure = problems.isEmpty
     if operands.count < expected.count.lowerBound {
-      report(
+      addDiagnostic(
         UsageDiagnostic.missingOperand, at: line.words.count,
         "'\(command.rawValue)' needs more words",
         hint: usage)
     } else if operands.count > expected.count.upperBound, isSure {
       let first = operands[expected.count.upperBound]
-      report(
+      addDiagnostic(
         UsageDiagnostic.extraOperand, at: first, "'\(line.words[first])' is one word too many",
         hint: usage)
     }
     guard let first = operands.first, let words = expected.kind.words else { return }
     let word = line.words[first]
     guard !words.contains(word) else { return }
-    report(
+    addDiagnostic(
       UsageDiagnostic.unknownWord, at: first,
       "'\(word)' cannot follow 'nocturne \(command.rawValue)'",
       hint: DidYouMean.hint(for: word, among: words, kind: "words"))
   }
 
-  private mutating func report(
+  private mutating func addDiagnostic(
     _ code: some DiagnosticCode, at index: Int, _ message: String, hint: String? = nil
   ) {
     problems.append((index, line.diagnostic(code, at: index, message, hint: hint)))

@@ -7,9 +7,9 @@ import Runner
 extension Command {
   /// Performs a command line in this process. `words` follow the program's name.
   package static func main(_ words: [String], console: any Console, program: Program) -> ExitCode {
-    let code = perform(words, console, program)
+    let code = parseAndRun(words, console, program)
     guard let failure = console.failure else { return code }
-    return code.combined(with: report(failure, console))
+    return code.combined(with: printFileError(failure, console))
   }
 
   /// The entry point of a package with its own systems: `Command.main(systems: [.mine]).exit()`.
@@ -25,10 +25,10 @@ extension Command {
   /// Runs this process's command line. `program` is lazy, because a supervisor does not need it.
   package static func main(_ program: @autoclosure () -> Program) -> ExitCode {
     let (words, console) = (Array(CommandLine.arguments.dropFirst()), TerminalConsole())
-    return performInWorker(words, console) ?? main(words, console: console, program: program())
+    return runInWorkerProcess(words, console) ?? main(words, console: console, program: program())
   }
 
-  private static func perform(
+  private static func parseAndRun(
     _ words: [String], _ console: any Console, _ program: Program
   ) -> ExitCode {
     do throws(ArgumentParser.Failure) {
@@ -38,7 +38,7 @@ extension Command {
       console.writeError(error.diagnostics.rendered)
       if words.contains("--\(Option.json.name)") {
         var json = JSONWriter()
-        json.envelope(
+        json.writeTopLevelObject(
           command: error.command?.rawValue, exit: Int(ExitCode.usage.rawValue),
           diagnostics: error.diagnostics)
         console.writeLine(json.text)
@@ -48,7 +48,7 @@ extension Command {
   }
 
   /// Prints the diagnostics, also as JSON under `--json`, and returns `exit`.
-  package static func refuse(
+  package static func failWithDiagnostics(
     _ diagnostics: [Diagnostic], _ exit: ExitCode, _ arguments: ParsedArguments,
     _ console: any Console
   ) -> ExitCode {
@@ -63,12 +63,12 @@ extension Command {
   ) {
     guard arguments.has(.json) else { return }
     var json = JSONWriter()
-    json.envelope(
+    json.writeTopLevelObject(
       command: arguments.command.rawValue, exit: Int(exit.rawValue), diagnostics: diagnostics)
     console.writeLine(json.text)
   }
 
-  static func report(_ error: FileError, _ console: any Console) -> ExitCode {
+  static func printFileError(_ error: FileError, _ console: any Console) -> ExitCode {
     console.writeErrorLine("error: \(error) [\(UsageDiagnostic.fileSystem.rawValue)]")
     return .inputOutput
   }

@@ -26,7 +26,7 @@ struct CompletionScript {
       #"  local word=${COMP_WORDS[COMP_CWORD]} previous=${COMP_WORDS[COMP_CWORD-1]}"#,
       "  COMPREPLY=()",
       "  if [ \"$COMP_CWORD\" -eq 1 ]; then",
-      "    \(bashReply(commands))",
+      "    \(bashCompletionStatement(commands))",
       "    return",
       "  fi",
       #"  case "$previous" in"#,
@@ -35,7 +35,7 @@ struct CompletionScript {
       let action =
         switch option.form {
         case .word(let words), .words(let words):
-          "\(bashReply(words.joined(separator: " "))); return"
+          "\(bashCompletionStatement(words.joined(separator: " "))); return"
         // Without a reply, bash completes file names.
         case .path, .text, .letters, .integer, .seed, .seeds, .setting, .amount: "return"
         }
@@ -44,17 +44,17 @@ struct CompletionScript {
     lines += ["  esac", #"  case "${COMP_WORDS[1]}:$word" in"#]
     for command in program.commands {
       let name = command.rawValue
-      lines.append("    \(name):-*) \(bashReply(optionNames(of: command))) ;;")
+      lines.append("    \(name):-*) \(bashCompletionStatement(optionNames(of: command))) ;;")
       switch command.subcommand.operands.kind {
       case .scenario: lines.append("    \(name):*) _nocturne_scenarios ;;")
       case .modelOrScenario:
         lines.append(
-          "    \(name):*) \(bashReply(models)); _nocturne_scenarios ;;")
+          "    \(name):*) \(bashCompletionStatement(models)); _nocturne_scenarios ;;")
       case .verb, .command:
         let words = command.subcommand.operands.kind.words ?? []
         lines.append(
           "    \(name):*) if [ \"$COMP_CWORD\" -eq 2 ]; then "
-            + "\(bashReply(words.joined(separator: " "))); fi ;;")
+            + "\(bashCompletionStatement(words.joined(separator: " "))); fi ;;")
       case .text: break
       }
     }
@@ -62,7 +62,7 @@ struct CompletionScript {
     return lines.joined(separator: "\n") + "\n"
   }
 
-  private func bashReply(_ words: String) -> String {
+  private func bashCompletionStatement(_ words: String) -> String {
     #"COMPREPLY=($(compgen -W ""# + words + #"" -- "$word"))"#
   }
 
@@ -97,14 +97,14 @@ struct CompletionScript {
     for command in program.commands {
       lines.append("    \(command.rawValue))")
       lines.append("      _arguments \\")
-      lines += zshOptions(of: command).map { "        \($0) \\" }
-      lines.append("        \(zshOperands(command.subcommand.operands.kind)) ;;")
+      lines += zshOptionSpecs(of: command).map { "        \($0) \\" }
+      lines.append("        \(zshOperandSpec(command.subcommand.operands.kind)) ;;")
     }
     lines += ["  esac", "}", #"_nocturne "$@""#]
     return lines.joined(separator: "\n") + "\n"
   }
 
-  private func zshOptions(of command: Command) -> [String] {
+  private func zshOptionSpecs(of command: Command) -> [String] {
     OptionTable.options(of: command).map { option in
       let often = option.kind == .repeated ? "*" : ""
       let value =
@@ -119,7 +119,7 @@ struct CompletionScript {
     }
   }
 
-  private func zshOperands(_ kind: Operands.Kind) -> String {
+  private func zshOperandSpec(_ kind: Operands.Kind) -> String {
     switch kind {
     case .scenario: "'*:scenario:_nocturne_scenarios'"
     case .modelOrScenario:
@@ -170,14 +170,14 @@ struct CompletionScript {
       }
       for option in OptionTable.options(of: command) {
         lines.append(
-          "\(base) \(condition) -l \(option.name)\(fishValue(option)) -d '\(fishEscaped(option.doc))'"
+          "\(base) \(condition) -l \(option.name)\(fishValueCompletionFlags(option)) -d '\(fishEscaped(option.doc))'"
         )
       }
     }
     return lines.joined(separator: "\n") + "\n"
   }
 
-  private func fishValue(_ option: Option) -> String {
+  private func fishValueCompletionFlags(_ option: Option) -> String {
     switch (option.kind, option.form) {
     case (.flag, _): ""
     case (_, .word(let words)), (_, .words(let words)): " -x -a '\(words.joined(separator: " "))'"

@@ -6,7 +6,7 @@ struct HelpText {
   private var lines: [String] = []
 
   /// The text of `nocturne help`.
-  static func overall(_ commands: [Command], width: Int) -> String {
+  static func programHelp(_ commands: [Command], width: Int) -> String {
     var help = HelpText(width: width)
     help.lines += [
       "nocturne: a deterministic simulator and model checker for Byzantine protocols", "",
@@ -31,7 +31,7 @@ struct HelpText {
   }
 
   /// The text of `nocturne help COMMAND`.
-  static func of(_ command: Command, width: Int) -> String {
+  static func commandHelp(_ command: Command, width: Int) -> String {
     var help = HelpText(width: width)
     let subcommand = command.subcommand
     help.lines.append("usage: \(command.usage) [options]")
@@ -82,7 +82,7 @@ extension Command {
   }
 }
 
-extension Option.Form {
+extension Option.ValueFormat {
   /// The allowed values or an example, appended to the option's help.
   fileprivate var remark: String {
     switch self {

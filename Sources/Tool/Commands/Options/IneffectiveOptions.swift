@@ -64,8 +64,8 @@ enum IneffectiveOptions {
 
   private static func checkCommandRules(_ line: ParsedArguments, _ models: [ModelEntry]) -> [Rule] {
     let isModel = models.contains { $0.name == line.operands[0] }
-    let search = line.text(.search) ?? "bfs"
-    let reductions = line.text(.reduce)?.split(separator: ",") ?? []
+    let search = line.stringValue(.search) ?? "bfs"
+    let reductions = line.stringValue(.reduce)?.split(separator: ",") ?? []
     let subject: [Option] = [.variant, .case, .set, .bounds] + (isModel ? [] : [.property])
     return [
       (isModel, [.set, .case], "a model has no fields or cases; use '--bounds' or '--variant'"),
@@ -88,7 +88,7 @@ enum IneffectiveOptions {
   private static func ltlCommandRules(_ verb: String, _ line: ParsedArguments) -> [Rule] {
     [
       (verb != "translate", [.to], "it belongs to 'ltl translate'"),
-      (line.text(.task) ?? verb != "translate", [.quick], "it belongs to 'translate'"),
+      (line.stringValue(.task) ?? verb != "translate", [.quick], "it belongs to 'translate'"),
       (verb != "batch", [.task], "it belongs to 'ltl batch'"),
       (verb != "equivalent", [.automaton], "it belongs to 'ltl equivalent'"),
       (

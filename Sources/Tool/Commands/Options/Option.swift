@@ -10,7 +10,7 @@ public struct Option: Sendable {
   }
 
   /// The syntax of an option's value.
-  public enum Form: Hashable, Sendable {
+  public enum ValueFormat: Hashable, Sendable {
     /// Any non-empty text.
     case text
     /// A trace for an LTL formula, such as `p+q.-.r`; may be empty.
@@ -29,13 +29,13 @@ public struct Option: Sendable {
     /// Some of these words, joined by commas.
     case words([String])
     /// A whole number with a unit.
-    case amount(Amount)
+    case amount(QuantitySyntax)
   }
 
   /// The name without the leading dashes.
   public let name: String
   public let kind: Kind
-  public let form: Form
+  public let form: ValueFormat
   /// The value's name in the help.
   public let metavariable: String
   /// The help text: one sentence without a full stop.
@@ -54,8 +54,8 @@ public struct Option: Sendable {
       excludes: excludes)
   }
 
-  static func value(
-    _ name: String, _ metavariable: String, _ form: Form, _ commands: [Command],
+  static func valueOption(
+    _ name: String, _ metavariable: String, _ form: ValueFormat, _ commands: [Command],
     excludes: [String] = [], _ doc: String
   ) -> Option {
     Option(
@@ -63,8 +63,8 @@ public struct Option: Sendable {
       commands: commands, excludes: excludes)
   }
 
-  static func repeated(
-    _ name: String, _ metavariable: String, _ form: Form, _ commands: [Command],
+  static func repeatableOption(
+    _ name: String, _ metavariable: String, _ form: ValueFormat, _ commands: [Command],
     _ doc: String
   ) -> Option {
     Option(

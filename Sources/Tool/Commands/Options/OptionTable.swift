@@ -30,27 +30,27 @@ public enum OptionTable {
 extension Option {
   // MARK: Selecting runs
 
-  public static let seed = value(
+  public static let seed = valueOption(
     "seed", "S", .seed, [.run, .replay, .shrink, .check], excludes: ["seeds"],
     "The seed, below 2^53 (default: the scenario's; for the random walks of 'check', 1)")
-  public static let seeds = value(
+  public static let seeds = valueOption(
     "seeds", "A..B", .seeds, [.run], excludes: ["seed"],
     "One run for each seed from A to B, both included")
-  public static let jobs = value(
+  public static let jobs = valueOption(
     "jobs", "N", .integer(1...1024), [.run],
     "Work on N runs at a time; the results do not depend on N (default: the processors)")
-  public static let failFast = value(
+  public static let failFast = valueOption(
     "fail-fast", "N", .integer(1...(1 << 53)), [.run], excludes: ["shard"],
     "End each case after N failing seeds; the results are those of the seeds so far")
-  public static let variant = value(
+  public static let variant = valueOption(
     "variant", "V", .text, [.run, .replay, .shrink, .check],
     "The variant of the system or model (default: the scenario's, or the first)")
-  public static let `case` = value(
+  public static let `case` = valueOption(
     "case", "NAME", .text, [.run, .replay, .shrink, .check], "Only the case of this name")
-  public static let set = repeated(
+  public static let set = repeatableOption(
     "set", "KEY=VALUE", .setting, [.run, .replay, .shrink, .check],
     "Override a field of the scenario, such as 'links.default.loss=0.5 %'")
-  public static let crypto = value(
+  public static let crypto = valueOption(
     "crypto", "MODE", .word(["ideal", "memo", "full"]), [.run, .replay, .shrink],
     "Signatures: ideal, real and verified once (memo), or real and verified every time (full)")
 
@@ -63,106 +63,106 @@ extension Option {
     "each", [.run, .merge], "Report every seed, not only those that fail")
   public static let explain = flag(
     "explain", [.run, .merge], "Print the causal history of expected violations too")
-  public static let until = value(
+  public static let until = valueOption(
     "until", "STEP", .integer(0...(1 << 53)), [.replay], "Stop after this step and show the state")
-  public static let only = repeated(
+  public static let only = repeatableOption(
     "only", "NODE", .text, [.replay],
     "With --until: show the state of this node only, such as 'replica 1'")
-  public static let trace = value(
+  public static let trace = valueOption(
     "trace", "FORM", .word(TraceFormat.allCases.map(\.rawValue)), [.run, .replay],
     "Every event of one seed; 'run' writes it to the results, 'replay' prints it as it goes")
-  public static let emit = value(
+  public static let emit = valueOption(
     "emit", "WHAT", .text, [.run], excludes: ["json", "verify", "shard"],
     "Check nothing, and print 'digests', 'marks', or the events A..B")
-  public static let out = value(
+  public static let out = valueOption(
     "out", "PATH", .path, [.run, .check, .shrink, .report, .merge, .results],
     "The folder of results (default: $NOCTURNE_RESULTS, or results); for 'shrink' and 'report' the file to write"
   )
-  public static let property = repeated(
+  public static let property = repeatableOption(
     "property", "P", .text, [.shrink, .check],
     "For 'shrink', the property that must stay violated; for 'check', one to check (default: all)")
-  public static let budget = value(
+  public static let budget = valueOption(
     "budget", "N", .integer(1...1_000_000), [.shrink],
     "Run at most this many candidates (default: 6000)")
 
-  public static let shard = value(
+  public static let shard = valueOption(
     "shard", "I/N", .text, [.run], excludes: ["verify", "fail-fast", "emit", "json", "report"],
     "Run only the I-th of N parts of the seeds and cases, for 'merge'")
   public static let report = flag(
     "report", [.run, .merge], excludes: ["shard"], "Also write report.html, with plots")
-  public static let format = value(
+  public static let format = valueOption(
     "format", "FORM", .word(["html"] + ExportFormat.allCases.map(\.rawValue)), [.report],
     excludes: ["json", "compare"],
     "The form of the report (default: as the name of --out says, or html)")
-  public static let compare = value(
+  public static let compare = valueOption(
     "compare", "BASELINE", .path, [.report], excludes: ["format"],
     "Compare verdicts and figures with those of another result, seed by seed")
-  public static let threshold = value(
+  public static let threshold = valueOption(
     "threshold", "PERCENT", .integer(0...1_000), [.report],
     "With --compare: the least difference that counts (default: 2)")
 
   // MARK: Benchmarks
 
-  public static let peers = value(
+  public static let peers = valueOption(
     "peers", "DIR", .path, [.bench], "The folder of the programs to compare with")
-  public static let rounds = value(
+  public static let rounds = valueOption(
     "rounds", "N", .integer(1...99), [.bench], "How often each is measured (default: 5)")
 
   // MARK: Model checking
 
-  public static let bounds = value(
+  public static let bounds = valueOption(
     "bounds", "KEY=VALUE,…", .text, [.check], "How large the model is, as 'managers=4'")
-  public static let search = value(
-    "search", "HOW", .word(ModelRequest.Search.allCases.map(\.rawValue)), [.check],
+  public static let search = valueOption(
+    "search", "HOW", .word(ModelCheckRequest.Search.allCases.map(\.rawValue)), [.check],
     "The search order (default: bfs, which gives shortest counterexamples)")
-  public static let reduce = value(
+  public static let reduce = valueOption(
     "reduce", "WHAT", .words(["none", "por", "hints", "symmetry"]), [.check],
     "Explore fewer states; 'hints' finds bugs fastest, but proves nothing (default: check.reduce, or none)"
   )
-  public static let workers = value(
+  public static let workers = valueOption(
     "workers", "N", .integer(1...256), [.check],
     "Search breadth first with N threads; the result does not depend on N (default: the processors)"
   )
-  public static let walks = value(
+  public static let walks = valueOption(
     "walks", "N", .integer(1...1_000_000_000), [.check],
     "With '--search random': how many walks (default: 1000)")
-  public static let steps = value(
+  public static let steps = valueOption(
     "steps", "N", .integer(1...1_000_000_000), [.check],
     "With '--search random': how many steps a walk has at most (default: 100)")
-  public static let states = value(
+  public static let states = valueOption(
     "states", "N", .amount(.states), [.check], "Stop after this many states")
-  public static let memory = value(
+  public static let memory = valueOption(
     "memory", "SIZE", .amount(.memory), [.check],
     "Stop when the search needs this much memory (default: 4 GiB); with --spill, continue on disk"
   )
-  public static let time = value(
+  public static let time = valueOption(
     "time", "DURATION", .amount(.time), [.check], "Stop after this much time")
-  public static let depth = value(
+  public static let depth = valueOption(
     "depth", "N", .integer(1...1_000_000_000), [.check],
     "Follow no path of more than N states; an initial state alone is 1")
-  public static let spill = value(
+  public static let spill = valueOption(
     "spill", "DIR", .path, [.check], excludes: ["checkpoint", "resume", "graph", "explore"],
     "Continue a breadth-first search in this folder when --memory is full; the files are temporary"
   )
-  public static let checkpoint = value(
+  public static let checkpoint = valueOption(
     "checkpoint", "DIR", .path, [.check], excludes: ["resume", "spill", "graph", "explore"],
     "Save a breadth-first search in this folder, periodically and at its end"
   )
-  public static let resume = value(
+  public static let resume = valueOption(
     "resume", "DIR", .path, [.check], excludes: ["checkpoint", "spill", "graph", "explore"],
     "Resume the search saved in this folder, and keep saving it; give the same model and options"
   )
-  public static let checkpointEvery = value(
+  public static let checkpointEvery = valueOption(
     "checkpoint-every", "DURATION", .amount(.time), [.check],
     "How long to search between two checkpoints (default: 10 min)")
   public static let noExpect = flag(
     "no-expect", [.check], "Expect nothing: end with 1 on any violation or deadlock")
-  public static let graph = value(
+  public static let graph = valueOption(
     "graph", "FILE.dot", .path, [.check],
     excludes: ["explore", "save", "spill", "checkpoint", "resume", "json"],
     "Write the state graph in DOT, up to --states states (default: 1000), and check nothing"
   )
-  public static let save = value(
+  public static let save = valueOption(
     "save", "FILE.yaml", .path, [.check], excludes: ["graph", "explore"],
     "Save a counterexample as a scenario that 'run' replays")
   public static let explore = flag(
@@ -180,38 +180,38 @@ extension Option {
   public static let systems = flag("systems", [.list], "Only the systems")
   public static let models = flag("models", [.list], "Only the models that 'check' explores")
   public static let mutants = flag("mutants", [.list], "Only the mutants and what each breaks")
-  public static let propositions = value(
+  public static let propositions = valueOption(
     "propositions", "SYSTEM", .text, [.list], "The facts that the properties of a system may name")
 
   // MARK: Formulas
 
-  public static let dialect = value(
+  public static let dialect = valueOption(
     "dialect", "D", .word(Dialect.allCases.map(\.rawValue)), [.ltl],
     "How formulas are spelled and grouped (default: nocturne)")
-  public static let prefix = value(
+  public static let prefix = valueOption(
     "prefix", "W", .letters, [.ltl], excludes: ["finite"], "What comes before the cycle of the word"
   )
-  public static let cycle = value(
+  public static let cycle = valueOption(
     "cycle", "W", .letters, [.ltl], excludes: ["finite"], "What the word repeats for ever")
-  public static let finite = value(
+  public static let finite = valueOption(
     "finite", "W", .letters, [.ltl], excludes: ["prefix", "cycle"], "A word that ends")
-  public static let to = value(
+  public static let to = valueOption(
     "to", "FORM", .word(AutomatonFormat.allCases.map(\.rawValue)), [.ltl],
     "What 'translate' writes: the automaton itself, in this form")
   public static let quick = flag(
     "quick", [.ltl], "With 'translate': make the automata sooner, and larger")
-  public static let automaton = value(
+  public static let automaton = valueOption(
     "automaton", "FILE", .path, [.ltl],
     "With 'equivalent': compare the formula with this automaton, in the HOA format")
-  public static let task = value(
-    "task", "T", .word(LogicBatch.Task.allCases.map(\.rawValue)), [.ltl],
+  public static let task = valueOption(
+    "task", "T", .word(LTLBatchCommand.RowOperation.allCases.map(\.rawValue)), [.ltl],
     "What 'batch' does with every row (default: eval)")
 
   // MARK: Templates and output formats
 
-  public static let folder = value(
+  public static let folder = valueOption(
     "folder", "DIR", .path, [.new], "Make it below this folder (default: the current one)")
-  public static let package = value(
+  public static let package = valueOption(
     "package", "DIR", .path, [.new], "The sources of nocturne that a new system depends on")
   public static let json = flag(
     "json", [.run, .replay, .check, .shrink, .list, .ltl, .bench, .report, .merge, .results],

@@ -10,8 +10,8 @@ public enum OptionValue: Hashable, Sendable {
   case setting(Setting)
 }
 
-extension Option.Form {
-  func read(_ text: String) -> Result<OptionValue, ValueError> {
+extension Option.ValueFormat {
+  func parseValue(_ text: String) -> Result<OptionValue, ValueError> {
     switch self {
     case .letters: .success(.text(text))
     case .text, .path:
@@ -27,8 +27,8 @@ extension Option.Form {
     case .setting: Self.parseSetting(text)
     case .word(let words):
       words.contains(text) ? .success(.text(text)) : .failure(ValueError(oneOf: words, not: text))
-    case .words(let words): Self.parseWords(text, words)
-    case .amount(let amount): amount.read(text).map { .number($0) }
+    case .words(let words): Self.parseKeywordList(text, words)
+    case .amount(let amount): amount.parse(text).map { .number($0) }
     }
   }
 
@@ -60,7 +60,7 @@ extension Option.Form {
     return .success(number)
   }
 
-  private static func parseWords(_ text: String, _ words: [String]) -> Result<
+  private static func parseKeywordList(_ text: String, _ words: [String]) -> Result<
     OptionValue, ValueError
   > {
     let parts = text.split(separator: ",", omittingEmptySubsequences: false).map(String.init)

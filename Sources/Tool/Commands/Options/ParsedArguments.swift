@@ -14,10 +14,10 @@ public struct ParsedArguments: Sendable {
   }
 
   /// Returns the value of a text, path or keyword option; nil if it was not given.
-  public func text(_ option: Option) -> String? { texts(option).first }
+  public func stringValue(_ option: Option) -> String? { stringValues(option).first }
 
   /// All values of a repeated text option.
-  public func texts(_ option: Option) -> [String] {
+  public func stringValues(_ option: Option) -> [String] {
     options.compactMap { given in
       guard given.name == option.name, case .text(let text)? = given.value else { return nil }
       return text
@@ -25,17 +25,17 @@ public struct ParsedArguments: Sendable {
   }
 
   /// Returns the value of a numeric option; nil if it was not given.
-  public func number(_ option: Option) -> UInt64? {
+  public func uint64Value(_ option: Option) -> UInt64? {
     for case (option.name, .number(let number)?) in options { return number }
     return nil
   }
 
   /// The value of an integer option whose range fits in `Int`.
-  public func count(_ option: Option) -> Int? { number(option).map { Int($0) } }
+  public func intValue(_ option: Option) -> Int? { uint64Value(option).map { Int($0) } }
 
   /// The seeds of `--seed` or `--seeds`; nil when neither was given.
   public var seeds: SeedRange? {
-    if let seed = number(.seed) { return SeedRange(seed, seed) }
+    if let seed = uint64Value(.seed) { return SeedRange(seed, seed) }
     for case (Option.seeds.name, .seeds(let range)?) in options { return range }
     return nil
   }

@@ -4,7 +4,7 @@ import Outcomes
 
 /// The output of `run --quiet`: only verdicts, digests and replay commands.
 enum BriefReport {
-  static func text(_ report: RunReport) -> String {
+  static func format(_ report: RunReport) -> String {
     var text = ""
     for scenarioCase in report.cases {
       if report.cases.count > 1 { text += "case: \(scenarioCase.name)\n" }

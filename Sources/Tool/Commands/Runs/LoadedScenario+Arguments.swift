@@ -7,11 +7,11 @@ import Runner
 
 extension ParsedArguments {
   /// Combines a scenario's name with the case, seeds and overrides on this command line.
-  func selection(_ scenario: String) -> ScenarioSelection {
-    let variant = text(.variant).map { [Setting(key: "variant", value: $0)] } ?? []
+  func scenarioSelection(_ scenario: String) -> ScenarioSelection {
+    let variant = stringValue(.variant).map { [Setting(key: "variant", value: $0)] } ?? []
     return ScenarioSelection(
-      scenario, caseName: text(.case), settings: settings + variant,
-      crypto: text(.crypto).flatMap(CryptoMode.init), seeds: seeds)
+      scenario, caseName: stringValue(.case), settings: settings + variant,
+      crypto: stringValue(.crypto).flatMap(CryptoMode.init), seeds: seeds)
   }
 }
 
@@ -19,13 +19,13 @@ extension LoadedScenario {
   init(
     _ word: String, _ arguments: ParsedArguments, _ systems: [SystemEntry]
   ) throws(RunFailure) {
-    try self.init(arguments.selection(word), systems, command: arguments.command.rawValue)
+    try self.init(arguments.scenarioSelection(word), systems, command: arguments.command.rawValue)
   }
 
   /// Loads the scenario of a stored plan, and verifies that it gives the same plan.
   init(_ plan: RunPlan, in folder: String, _ systems: [SystemEntry]) throws(RunFailure) {
     let path = Path.join(folder, ResultFolder.recordFile)
     try self.init(stored: plan.source, path: path, seeds: plan.outline.seeds, systems)
-    guard RunPlan(self) == plan else { throw .damaged(folder) }
+    guard RunPlan(self) == plan else { throw .damagedResultError(folder) }
   }
 }

@@ -16,30 +16,31 @@ struct RecordedRun {
   let report: RunReport
 
   /// Loads the result folder that the command line names; nil if it names a scenario instead.
-  static func find(_ arguments: ParsedArguments, _ systems: [SystemEntry]) throws(RunFailure)
+  static func loadIfResultFolder(_ arguments: ParsedArguments, _ systems: [SystemEntry])
+    throws(RunFailure)
     -> RecordedRun?
   {
     let folder = arguments.operands[0]
     guard FileSystem.kind(of: folder) == .folder else { return nil }
     let hasRecord = FileSystem.kind(of: Path.join(folder, ResultFolder.recordFile)) != nil
-    if !hasRecord, ScenarioLocator.find(folder) != nil { return nil }
+    if !hasRecord, ScenarioLocator.resolvePath(folder) != nil { return nil }
     for option in [Option.case, .set, .variant, .crypto] where arguments.has(option) {
-      throw .option(
+      throw .optionError(
         option, arguments, OptionDiagnostic.conflicting,
         "'--\(option.name)' contradicts the folder of results",
         hint: "leave it out, or replay the scenario that run.txt names")
     }
     let result = StoredResult(folder)
-    if hasRecord, result.isDamaged { throw .damaged(folder) }
+    if hasRecord, result.isDamaged { throw .damagedResultError(folder) }
     guard let report = result.report, let plan = result.record?.plan else {
-      throw .badRecord(
+      throw .storedResultError(
         folder, "the folder holds no result of 'run'",
         hint: "name a scenario, or a folder such as results/<scenario>/<variant>/<case>/<seed>")
     }
     let input = try LoadedScenario(plan, in: folder, systems)
     guard let scenarioCase = input.cases.first(where: { $0.name == report.cases[0].name }),
       firstFailingSeed(report) ?? 0 <= report.seeds.last
-    else { throw .damaged(folder) }
+    else { throw .damagedResultError(folder) }
     return RecordedRun(folder: folder, input: input, scenarioCase: scenarioCase, report: report)
   }
 
@@ -72,7 +73,7 @@ struct RecordedRun {
     func makeWarning(_ message: String, hint: String) -> Diagnostic {
       Diagnostic(
         file: folder, position: SourcePosition(line: 1, column: 1),
-        code: RecordDiagnostic.otherResult,
+        code: StoredResultDiagnostic.otherResult,
         severity: .warning, message: message, hint: hint)
     }
     let (item, seed, digest) = (report.cases[0], replay.seeds.first, replay.cases[0].digest)

@@ -56,14 +56,14 @@ import Reporting
       if entry.isDamaged {
         console.writeErrorLine("warning: '\(entry.path)' is damaged, or of another version")
       }
-      let command = String(entry.text(ResultFolder.commandFile).prefix { $0 != "\n" })
+      let command = String(entry.readTextFile(ResultFolder.commandFile).prefix { $0 != "\n" })
       try insertResultRow(
         entry.path, entry.report.map { ExitCode($0) }, command,
-        entry.isDamaged ? "" : entry.text("result.json"))
+        entry.isDamaged ? "" : entry.readTextFile("result.json"))
     }
     for gap in tree.gaps {
       let exit = ExitCode(gap.report)
-      let json = RunDocument([gap.report], exit: Int(exit.rawValue)).json(command: "plan")
+      let json = RunJSONDocument([gap.report], exit: Int(exit.rawValue)).json(command: "plan")
       try insertResultRow(gap.path, exit, ShellQuoting.commandLine(gap.plan.command), json)
     }
     try run("PRAGMA query_only = 1")

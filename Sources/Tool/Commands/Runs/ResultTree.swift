@@ -7,7 +7,7 @@ import Runner
 /// The results under one folder, compared with the planned cases to detect missing results.
 struct ResultTree {
   /// The merged results of one `run` command. `path` is the folder of one of its cases.
-  struct Run {
+  struct MergedRun {
     var report: RunReport
     var plan: RunPlan
     let path: String
@@ -18,19 +18,19 @@ struct ResultTree {
   /// The entries, without the results that a later run has replaced.
   private(set) var entries: [StoredResult]
   /// A placeholder for each plan or shard that is unfinished or lacks results.
-  private(set) var gaps: [Run] = []
+  private(set) var gaps: [MergedRun] = []
   /// The stored results, one element per case.
-  private var cases: [Run]
+  private var cases: [MergedRun]
   private var replaced: Set<String> = []
   /// The digests of all results that are listed in a plan file.
   private var listed: Set<String> = []
 
   init(_ root: String, _ console: any Console) {
     self.root = root
-    entries = StoredResult.all(below: root, console)
+    entries = StoredResult.loadAll(below: root, console)
     cases = entries.compactMap { entry in
       guard let report = entry.report, let plan = entry.record?.plan else { return nil }
-      return Run(report: report, plan: plan, path: entry.path, digest: entry.digest)
+      return MergedRun(report: report, plan: plan, path: entry.path, digest: entry.digest)
     }
     for case .plan(_, let results?)? in entries.map(\.record?.content) { listed.formUnion(results) }
     let scenarios = Dictionary(grouping: cases, by: \.report.scenario)
@@ -56,12 +56,12 @@ struct ResultTree {
       console.writeErrorLine(
         "note: a later run replaced \(replaced.count) of the results, such as '\(first)'")
     }
-    if gaps.isEmpty { findMissingCases() }
+    if gaps.isEmpty { recordMissingCases() }
   }
 
   /// Records which planned results are missing, and which were replaced by a later run.
   private mutating func compareWithPlan(
-    _ record: ResultRecord, at path: String, against results: [Run]
+    _ record: ResultRecord, at path: String, against results: [MergedRun]
   ) {
     let plan = record.plan
     var report = plan.outline
@@ -87,11 +87,11 @@ struct ResultTree {
     }) {
       report.missing = ["the shards are not merged"]
     }
-    if !report.isComplete { gaps.append(Run(report: report, plan: plan, path: path)) }
+    if !report.isComplete { gaps.append(MergedRun(report: report, plan: plan, path: path)) }
   }
 
   /// Detects missing cases without the plan file. Skips this if the root is a single case or seed.
-  private mutating func findMissingCases() {
+  private mutating func recordMissingCases() {
     var counts = Dictionary(grouping: cases, by: \.folderKey).mapValues(\.count)
     for run in cases where run.path.trimmingPrefix(root).split(separator: "/").count > 1 {
       var report = run.plan.outline
@@ -102,7 +102,8 @@ struct ResultTree {
       report.missing = ["\(missingCaseCount) of \(run.plan.caseCount) cases"]
       let folder = (1...3).reduce(run.path) { path, _ in Path.parent(of: path) }
       gaps.append(
-        Run(report: report, plan: run.plan, path: Path.join(folder, run.plan.name + RunPlan.suffix))
+        MergedRun(
+          report: report, plan: run.plan, path: Path.join(folder, run.plan.name + RunPlan.suffix))
       )
     }
   }
@@ -110,14 +111,14 @@ struct ResultTree {
   /// Merges the cases into one run per scenario.
   ///
   /// - Throws: If a result is damaged, or a scenario has several different runs.
-  func runs(_ console: any Console) throws(RunFailure) -> [Run] {
-    if let damaged = entries.first(where: \.isDamaged) { throw .damaged(damaged.path) }
+  func mergedRuns(_ console: any Console) throws(RunFailure) -> [MergedRun] {
+    if let damaged = entries.first(where: \.isDamaged) { throw .damagedResultError(damaged.path) }
     if entries.contains(where: { $0.record == nil }) {
       console.writeErrorLine(
         "note: the results of 'check' are left out; 'nocturne results list' shows them")
     }
     let casesByName = Dictionary(grouping: cases) { $0.report.cases[0].name }
-    var runs: [Run] = []
+    var runs: [MergedRun] = []
     for part in cases
     where casesByName[part.report.cases[0].name]?.contains(where: part.isCovered) != true {
       part.add(to: &runs)
@@ -129,7 +130,7 @@ struct ResultTree {
     for run in runs {
       let conflicting = runs.filter { $0.report.scenario == run.report.scenario }.map(\.path)
       if conflicting.count > 1 {
-        throw .badRecord(
+        throw .storedResultError(
           root, "there are \(conflicting.count) different runs of '\(run.report.scenario)' here",
           hint: "name the folders of one; they begin with "
             + conflicting.prefix(4).joined(separator: " and "))
@@ -142,7 +143,7 @@ struct ResultTree {
   }
 }
 
-extension ResultTree.Run {
+extension ResultTree.MergedRun {
   var missingCaseCount: Int { plan.caseCount - report.cases.count }
 
   fileprivate var folderKey: [String] { plan.folderKey(report.seeds) }

@@ -4,11 +4,11 @@ import Runner
 
 extension RunFailure {
   /// A usage error that points to the value of `option`.
-  static func option(
+  static func optionError(
     _ option: Option, _ arguments: ParsedArguments, _ code: some DiagnosticCode, _ message: String,
     hint: String
   ) -> RunFailure {
-    let value = arguments.text(option).map { [$0] } ?? []
+    let value = arguments.stringValue(option).map { [$0] } ?? []
     let words = [arguments.command.rawValue] + arguments.operands + ["--\(option.name)"] + value
     return .usage([
       CommandLineText(words).diagnostic(code, at: words.count - 1, message, hint: hint)
@@ -16,7 +16,7 @@ extension RunFailure {
   }
 
   /// Prints the error, also as JSON under `--json`, and returns the exit code.
-  func report(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
+  func printError(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
     let (exit, diagnostics) = writeDiagnostics(console)
     Command.printErrorJSON(diagnostics, exit, arguments, console)
     return exit
@@ -26,7 +26,7 @@ extension RunFailure {
   func writeDiagnostics(_ console: any Console) -> (exit: ExitCode, diagnostics: [Diagnostic]) {
     let exit: ExitCode
     switch self {
-    case .file(let error): return (Command.report(error, console), [error.diagnostic])
+    case .file(let error): return (Command.printFileError(error, console), [error.diagnostic])
     case .diagnostics, .step: exit = .badInput
     case .usage: exit = .usage
     case .trap, .searchTrap, .nothingToShrink: exit = .unmet

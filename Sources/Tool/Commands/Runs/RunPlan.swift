@@ -37,7 +37,7 @@ struct RunPlan: Canonical {
   var name: String {
     let seeds = "\(outline.seeds.first)-\(outline.seeds.last)"
     let parts = [source.caseName, seeds, source.crypto.map { "crypto=\($0)" }].compactMap(\.self)
-    return FileName.encode((parts + source.settings.map(\.argument)).joined(separator: ","))
+    return FileName.percentEncoded((parts + source.settings.map(\.argument)).joined(separator: ","))
   }
 
   /// The command line that executes this plan.
@@ -65,7 +65,7 @@ struct ResultRecord: Canonical {
   var bytes: [UInt8] { Self.magic + canonicalBytes }
 
   /// Reads a file; nil if it is damaged or of another version.
-  static func read(_ bytes: [UInt8]) -> ResultRecord? {
+  static func decodeFile(_ bytes: [UInt8]) -> ResultRecord? {
     guard bytes.starts(with: magic),
       let record = try? Self(canonicalBytes: Array(bytes.dropFirst(magic.count))),
       record.plan.caseCount > 0, record.plan.outline.cases.isEmpty

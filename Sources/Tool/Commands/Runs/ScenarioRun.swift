@@ -30,9 +30,11 @@ struct ScenarioRun {
     self.arguments = arguments
     self.console = console
     plan = RunPlan(input)
-    var options = RunOptions(jobs: arguments.count(.jobs), failFast: arguments.number(.failFast))
+    var options = RunOptions(
+      jobs: arguments.intValue(.jobs), failFast: arguments.uint64Value(.failFast))
     options.keepsEverySeed = arguments.has(.each)
-    options.explainsExpectedViolations = arguments.has(.explain) || arguments.text(.trace) == "svg"
+    options.explainsExpectedViolations =
+      arguments.has(.explain) || arguments.stringValue(.trace) == "svg"
     sweep = ScenarioSweep(input, options)
   }
 
@@ -40,7 +42,7 @@ struct ScenarioRun {
   var seeds: SeedRange { input.seeds }
 
   /// Runs all cases, the canaries (known bugs that must be caught) and `--verify`.
-  func perform() throws(RunFailure) -> RunReport {
+  func runAllCases() throws(RunFailure) -> RunReport {
     var sweep = sweep
     let progress = ProgressBar(on: console, total: sweep.runCount, unit: "runs", parts: 1_000)
     sweep.onProgress = { progress.advance(by: $0) }
@@ -52,7 +54,7 @@ struct ScenarioRun {
       if now - caseStart > Self.saveAfterMicroseconds {
         var early = RunReport(input, seeds, [item])
         (early.isInterrupted, early.cases[0].isUnconfirmed) = (true, true)
-        _ = try writeFolder(input.cases[index], early)
+        _ = try writeCaseResult(input.cases[index], early)
       }
       if now - start > Self.saveAfterMicroseconds, console is TerminalConsole,
         !arguments.has(.quiet)
@@ -65,10 +67,12 @@ struct ScenarioRun {
     }
     if arguments.has(.verify) {
       var digests: [String: [UInt64: String]] = [:]
-      sweep.onRecord = { digests[$0.name, default: [:]][$1.seed] = Verification.digests($1) }
-      sweep.verify = { report throws(RunFailure) in try verify(digests, &report) }
+      sweep.onRecord = {
+        digests[$0.name, default: [:]][$1.seed] = DeterminismCheck.formatDigests($1)
+      }
+      sweep.verify = { report throws(RunFailure) in try verifyDeterminism(digests, &report) }
     }
-    let report = try sweep.perform(sums: sums)
+    let report = try sweep.runAllCases(shardTotals: sums)
     progress.finish()
     if report.isInterrupted {
       console.writeErrorLine(
@@ -78,26 +82,28 @@ struct ScenarioRun {
     return report
   }
 
-  private func verify(
+  private func verifyDeterminism(
     _ digests: [String: [UInt64: String]], _ report: inout RunReport
   ) throws(RunFailure) {
     let count = report.cases.map { $0.runs + UInt64($0.traps.count) }.max() ?? 1
     let range = SeedRange(seeds.first, seeds.first + count - 1)
-    let verification = Verification(input: input, seeds: range, jobs: sweep.jobs)
-    let result = try verification.compare(digests)
+    let verification = DeterminismCheck(input: input, seeds: range, jobs: sweep.jobs)
+    let result = try verification.compareWithSecondProcess(digests)
     report.verified = result.verified
     report.mismatches = UInt64(result.mismatches.count)
     guard let (scenarioCase, seed) = result.mismatches.first else { return }
     console.writeErrorLine(
       "error: \(result.mismatches.count) of \(result.verified) runs came out differently in a second "
         + "process [\(RunDiagnostic.notDeterministic.rawValue)]")
-    for line in try verification.explain(scenarioCase, seed: seed) { console.writeErrorLine(line) }
+    for line in try verification.describeFirstDivergence(scenarioCase, seed: seed) {
+      console.writeErrorLine(line)
+    }
   }
 
   /// Saves the list of planned cases, and fails early if the results could not be written.
-  func begin() throws(RunFailure) {
+  func validateAndWritePlan() throws(RunFailure) {
     if arguments.has(.trace), seeds.count > 1 {
-      throw .option(
+      throw .optionError(
         .trace, arguments, OptionDiagnostic.idle,
         "'--trace' needs one seed, but '\(input.reference)' runs \(seeds)",
         hint: "choose one with '--seed \(seeds.first)'")
@@ -105,7 +111,7 @@ struct ScenarioRun {
     do throws(FileError) {
       for scenarioCase in input.cases {
         try StoredResult.checkReplaceable(
-          StoredResult.safePath(path(of: scenarioCase), below: folder))
+          StoredResult.pathRejectingSymlinks(resultPath(of: scenarioCase), below: folder))
       }
     } catch {
       throw .file(error)
@@ -113,7 +119,7 @@ struct ScenarioRun {
     try writePlan(results: nil)
     // This run replaces earlier results of the same seeds, so remove their stale HTML report.
     let option = "\(seeds.count == 1 ? "--seed" : "--seeds") \(seeds) "
-    if !ChecksummedFile.belongsToUser(pagePath, comment: "<!--"),
+    if !ChecksummedFile.isUserCreatedOrEdited(pagePath, comment: "<!--"),
       let page = try? FileSystem.content(of: pagePath, limit: 1 << 26),
       String(decoding: page, as: UTF8.self).split(whereSeparator: "<\n".contains)
         .contains(where: { $0.hasSuffix(" --report") && $0.contains(option) })
@@ -123,7 +129,8 @@ struct ScenarioRun {
   }
 
   var planPath: String {
-    Path.join(folder, "\(FileName.encode(plan.outline.scenario))/\(plan.name)\(RunPlan.suffix)")
+    Path.join(
+      folder, "\(FileName.percentEncoded(plan.outline.scenario))/\(plan.name)\(RunPlan.suffix)")
   }
 
   func writePlan(results: [String]?) throws(RunFailure) {
@@ -133,12 +140,12 @@ struct ScenarioRun {
   }
 
   /// Writes the result folders, and then records their digests in the plan file.
-  func writeFolders(_ report: RunReport) throws(RunFailure) {
+  func writeResultFolders(_ report: RunReport) throws(RunFailure) {
     var results: [String] = []
     for (index, scenarioCase) in zip(report.cases.indices, input.cases) {
       let alone = Self.extractCase(report, index)
-      results.append(try writeFolder(scenarioCase, alone))
-      let early = Path.join(folder, path(of: scenarioCase) + ".interrupted")
+      results.append(try writeCaseResult(scenarioCase, alone))
+      let early = Path.join(folder, resultPath(of: scenarioCase) + ".interrupted")
       if !alone.isInterrupted, (try? StoredResult.checkReplaceable(early)) != nil,
         FileSystem.kind(of: early) == .folder
       {
@@ -154,31 +161,34 @@ struct ScenarioRun {
     try writePlan(results: results)
   }
 
-  private func page(_ report: RunReport) -> HTMLReport {
+  private func makeHTMLReport(_ report: RunReport) -> HTMLReport {
     HTMLReport(
       report, commands: [ShellQuoting.commandLine(plan.command + ["--report"])],
       diagrams: input.diagrams(of: report))
   }
 
   /// Writes the HTML report and returns its path. A single case already has it in its folder.
-  func writePage(_ report: RunReport) throws(RunFailure) -> String {
+  func writeHTMLReport(_ report: RunReport) throws(RunFailure) -> String {
     if input.cases.count == 1 {
-      let place = path(of: input.cases[0]) + ResultFolder.suffix(of: Self.extractCase(report, 0))
+      let place =
+        resultPath(of: input.cases[0])
+        + ResultFolder.incompleteRunSuffix(of: Self.extractCase(report, 0))
       return Path.join(folder, place + "/report.html")
     }
     let path = pagePath
-    do { try ChecksummedFile.replace(page: page(report).html, at: path) } catch {
+    do { try ChecksummedFile.writeHTML(page: makeHTMLReport(report).html, at: path) } catch {
       throw .file(error)
     }
     return path
   }
 
   private var pagePath: String {
-    let name = FileName.encode((["report"] + input.changes).joined(separator: ","))
-    return Path.join(folder, "\(FileName.encode(input.cases[0].scenario.name))/\(name).html")
+    let name = FileName.percentEncoded((["report"] + input.changes).joined(separator: ","))
+    return Path.join(
+      folder, "\(FileName.percentEncoded(input.cases[0].scenario.name))/\(name).html")
   }
 
-  private func path(of scenarioCase: ScenarioCase) -> String {
+  private func resultPath(of scenarioCase: ScenarioCase) -> String {
     ResultFolder.path(
       scenario: scenarioCase.scenario.name, variant: scenarioCase.scenario.variant.text,
       caseName: scenarioCase.name,
@@ -188,7 +198,7 @@ struct ScenarioRun {
   /// Writes the report of one case.
   ///
   /// - Returns: The digest of its record.
-  private func writeFolder(_ scenarioCase: ScenarioCase, _ report: RunReport) throws(RunFailure)
+  private func writeCaseResult(_ scenarioCase: ScenarioCase, _ report: RunReport) throws(RunFailure)
     -> String
   {
     var report = report
@@ -212,8 +222,9 @@ struct ScenarioRun {
     try write(
       ResultFolder(
         report, case: 0, exit: Int(ExitCode(report).rawValue), changes: input.changes,
-        settings: try settings(scenarioCase, seeds), record: record, trace: trace,
-        form: arguments.text(.trace).flatMap(TraceFormat.init), page: hasPage ? page(report) : nil))
+        settings: try effectiveSettings(scenarioCase, seeds), record: record, trace: trace,
+        form: arguments.stringValue(.trace).flatMap(TraceFormat.init),
+        page: hasPage ? makeHTMLReport(report) : nil))
     return Hashing.blake2b(record).hex
   }
 
@@ -234,14 +245,14 @@ struct ScenarioRun {
     -> String
   {
     var aggregator = CaseAggregator(scenarioCase, input.system, keepsEverySeed: true)
-    aggregator.add(try input.run(scenarioCase, seed: seed).record)
-    var item = aggregator.report { input.replayLine(scenarioCase, seed: $0) }
+    aggregator.addRun(try input.run(scenarioCase, seed: seed).record)
+    var item = aggregator.makeReport { input.replayCommand(scenarioCase, seed: $0) }
     try input.addCausalHistories(scenarioCase, &item, includesExpected: arguments.has(.explain))
-    return try writeFolder(scenarioCase, RunReport(input, SeedRange(seed, seed), [item]))
+    return try writeCaseResult(scenarioCase, RunReport(input, SeedRange(seed, seed), [item]))
   }
 
   /// Returns the content of `run.txt`: the command and the scenario's effective settings.
-  private func settings(
+  private func effectiveSettings(
     _ scenarioCase: ScenarioCase, _ seeds: SeedRange
   ) throws(RunFailure) -> RunSettings {
     var source = input.source
@@ -250,8 +261,9 @@ struct ScenarioRun {
     let words = ["nocturne"] + source.runArguments(seeds)
     var settings = scenarioCase.settings
     if seeds.count == 1 {
-      do throws(DrawError) {
-        settings = try scenarioCase.applyingDraws(seed: seeds.first, listsSettings: true).settings
+      do throws(RandomSamplingError) {
+        settings = try scenarioCase.samplingRandomFields(seed: seeds.first, listsSettings: true)
+          .settings
       } catch {
         throw .diagnostics(error.diagnostics)
       }

@@ -17,7 +17,7 @@ struct Shard: Canonical {
   var isInRange: Bool { 1 <= number && number <= count && count <= 1_000_000 }
 
   /// This shard's seeds for a case. The assignment rotates by case, to balance the load.
-  func part(of seeds: SeedRange, case index: Int) -> SeedRange? {
+  func assignedSeeds(of seeds: SeedRange, case index: Int) -> SeedRange? {
     seeds.shard((number + index) % count, of: count)
   }
 
@@ -26,7 +26,9 @@ struct Shard: Canonical {
     isInRange && sums.count == plan.caseCount
       && sums.enumerated().allSatisfy { index, sum in
         let seeds = sum.coveredSeeds
-        guard let part = part(of: plan.outline.seeds, case: index) else { return seeds.isEmpty }
+        guard let part = assignedSeeds(of: plan.outline.seeds, case: index) else {
+          return seeds.isEmpty
+        }
         return (part.first...part.last).starts(with: seeds)
           && (seeds.count == part.count || !sum.traps.isEmpty)
       }
@@ -35,17 +37,17 @@ struct Shard: Canonical {
 
 extension ScenarioRun {
   /// Runs one shard, such as `3/16`, of every case, and saves the result for `merge`.
-  func perform(shard text: String) throws(RunFailure) -> ExitCode {
+  func runAndSave(shard text: String) throws(RunFailure) -> ExitCode {
     let numbers = text.split(separator: "/", omittingEmptySubsequences: false).map { Int($0) ?? 0 }
     var shard = Shard(number: numbers[0], count: numbers.last ?? 0)
     guard numbers.count == 2, shard.isInRange else {
-      throw .option(
+      throw .optionError(
         .shard, arguments, RunDiagnostic.unknownForm, "'\(text)' is not a shard",
         hint: "write 3/16 for the third of 16; the first is 1")
     }
     // Mark the run as unfinished until `merge`, so that an older result is not taken as current.
     if FileSystem.kind(of: planPath) != nil { try writePlan(results: nil) }
-    let parts = input.cases.indices.map { shard.part(of: seeds, case: $0) }
+    let parts = input.cases.indices.map { shard.assignedSeeds(of: seeds, case: $0) }
     let runs = parts.reduce(UInt64(0)) { $0 &+ UInt64($1?.count ?? 0) }
     let progress = ProgressBar(on: console, total: runs, unit: "runs", parts: 1_000)
     var sweep = sweep
@@ -60,12 +62,12 @@ extension ScenarioRun {
       return .inconclusive
     }
     let path =
-      "\(FileName.encode(plan.outline.scenario))/shards/\(plan.name)/shard-\(shard.number)-of-\(shard.count)"
+      "\(FileName.percentEncoded(plan.outline.scenario))/shards/\(plan.name)/shard-\(shard.number)-of-\(shard.count)"
     try write(
       ResultFolder(
         record: ResultRecord(content: .shard(shard), plan: plan).bytes, at: path,
         settings: RunSettings(command: plan.command + ["--shard", text], settings: [])))
-    let failed = zip(input.cases, shard.sums).lazy.map { sweep.report(of: $0, $1) }.first(
+    let failed = zip(input.cases, shard.sums).lazy.map { sweep.makeCaseReport(of: $0, $1) }.first(
       where: \.hasDefinitelyFailed)
     if let failed {
       console.writeLine("\(RunSummary.progressLine(for: failed))\nreplay: \(failed.replay)")

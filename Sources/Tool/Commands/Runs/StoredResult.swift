@@ -25,7 +25,8 @@ struct StoredResult {
   /// Whether it is a result of `check` with the exit code 0.
   var isPassedCheck: Bool {
     struct Status: Decodable { let exit: Int }
-    return (try? JSONDecoder().decode(Status.self, from: Data(text("result.json").utf8)))?.exit == 0
+    return (try? JSONDecoder().decode(Status.self, from: Data(readTextFile("result.json").utf8)))?
+      .exit == 0
   }
 
   /// The result of one case of `run`; nil for a plan, a shard or a result of `check`.
@@ -39,34 +40,36 @@ struct StoredResult {
     var bytes: [UInt8]?
     if FileSystem.kind(of: path) == .folder {
       let others = ResultFolder.otherFiles.compactMap { name -> ResultFolder.File? in
-        guard let bytes = Self.content(Path.join(path, name)) else { return nil }
+        guard let bytes = Self.readRegularFile(Path.join(path, name)) else { return nil }
         // A page written by `report` has its own checksum.
-        return name == "report.html" && ChecksumLine.isIntact(bytes) ? nil : .init(name, bytes)
+        return name == "report.html" && ChecksumLine.hasValidChecksum(bytes)
+          ? nil : .init(name, bytes)
       }
-      isSealed = ChecksumLine.isIntact(
-        Self.content(Path.join(path, ResultFolder.commandFile)) ?? [], with: others)
+      isSealed = ChecksumLine.hasValidChecksum(
+        Self.readRegularFile(Path.join(path, ResultFolder.commandFile)) ?? [], with: others)
       bytes = others.first { $0.name == ResultFolder.recordFile }?.bytes
     } else {
-      (isSealed, bytes) = (true, Self.content(path) ?? [])
+      (isSealed, bytes) = (true, Self.readRegularFile(path) ?? [])
     }
     guard isSealed, let bytes else { return }
-    (record, digest) = (ResultRecord.read(bytes), Hashing.blake2b(bytes).hex)
+    (record, digest) = (ResultRecord.decodeFile(bytes), Hashing.blake2b(bytes).hex)
   }
 
   /// Reads a file of this folder; returns "" if it is missing.
-  func text(_ name: String) -> String {
-    String(decoding: Self.content(Path.join(path, name)) ?? [], as: UTF8.self)
+  func readTextFile(_ name: String) -> String {
+    String(decoding: Self.readRegularFile(Path.join(path, name)) ?? [], as: UTF8.self)
   }
 
-  private static func content(_ path: String) -> [UInt8]? {
+  private static func readRegularFile(_ path: String) -> [UInt8]? {
     FileSystem.kind(of: path, followsLink: false) == .file ? try? FileSystem.content(of: path) : nil
   }
 
   /// Finds all results and plans under `path`. An unreadable folder counts as a damaged result.
-  static func all(below path: String, _ console: any Console) -> [StoredResult] {
+  static func loadAll(below path: String, _ console: any Console) -> [StoredResult] {
     guard FileSystem.kind(of: path) == .folder else { return [] }
     let own = [ResultFolder.commandFile] + ResultFolder.otherFiles.filter { $0 != "report.html" }
-    guard let names = try? FileSystem.names(in: path), !names.contains(ResultFolder.recordFile),
+    guard let names = try? FileSystem.entryNames(in: path),
+      !names.contains(ResultFolder.recordFile),
       !names.contains(where: [ResultFolder.commandFile, "result.json"].contains)
         || names.count(where: own.contains) < 2
     else { return [StoredResult(path)] }
@@ -74,7 +77,7 @@ struct StoredResult {
     return names.filter { !$0.hasPrefix(".") }.flatMap { name -> [StoredResult] in
       let entry = Path.join(path, name)
       if FileSystem.kind(of: entry, followsLink: false) == .folder {
-        return all(below: entry, console)
+        return loadAll(below: entry, console)
       }
       if FileSystem.kind(of: entry) == .folder {
         console.writeErrorLine("note: the link '\(entry)' is not followed")
@@ -84,7 +87,8 @@ struct StoredResult {
   }
 
   /// Joins `root` and `path`. Throws at a symbolic link, which could lead outside `root`.
-  static func safePath(_ path: String, below root: String) throws(FileError) -> String {
+  static func pathRejectingSymlinks(_ path: String, below root: String) throws(FileError) -> String
+  {
     var place = root
     for name in path.split(separator: "/") {
       place = Path.join(place, String(name))
@@ -99,7 +103,7 @@ struct StoredResult {
   /// Throws if the user has added or changed files in a result folder.
   static func checkReplaceable(_ folder: String) throws(FileError) {
     if FileSystem.kind(of: folder) != .folder { return }
-    let names = try FileSystem.names(in: folder)
+    let names = try FileSystem.entryNames(in: folder)
     if names.isEmpty { return }
     let advice = "move the folder, or choose another place by --out"
     if let name = names.first(where: {
@@ -119,12 +123,12 @@ struct StoredResult {
 enum ChecksummedFile {
   /// Writes `text` and its checksum. `comment` is the comment marker of the file's format.
   static func write(_ text: String, to path: String, comment: String = "#") throws(FileError) {
-    try AtomicFile.write(ChecksumLine.appendedTo(text, comment: comment), to: path)
+    try AtomicFile.write(ChecksumLine.appendingChecksum(text, comment: comment), to: path)
   }
 
   /// Writes an HTML report, unless that would overwrite a file of the user.
-  static func replace(page: String, at path: String) throws(FileError) {
-    if belongsToUser(path, comment: "<!--") {
+  static func writeHTML(page: String, at path: String) throws(FileError) {
+    if isUserCreatedOrEdited(path, comment: "<!--") {
       throw FileError(
         "replace", path, reason: "it is not a report as the program wrote it; move it, or use --out"
       )
@@ -136,20 +140,20 @@ enum ChecksummedFile {
   static func checkReplaceable(
     _ path: String, of option: Option, _ arguments: ParsedArguments, comment: String = "#"
   ) throws(RunFailure) {
-    guard belongsToUser(path, comment: comment) else { return }
-    throw .option(
+    guard isUserCreatedOrEdited(path, comment: comment) else { return }
+    throw .optionError(
       option, arguments, UsageDiagnostic.occupied,
       "'\(path)' exists, and '\(arguments.command)' has not written it, or somebody has changed it since",
       hint: "name another file, or remove this one first")
   }
 
   /// Whether `path` exists but lacks a valid checksum line that starts with `comment`.
-  static func belongsToUser(_ path: String, comment: String = "#") -> Bool {
+  static func isUserCreatedOrEdited(_ path: String, comment: String = "#") -> Bool {
     guard let kind = FileSystem.kind(of: path) else { return false }
     guard kind == .file, let bytes = try? FileSystem.content(of: path, limit: 1 << 26) else {
       return true
     }
-    return !ChecksumLine.isIntact(bytes)
+    return !ChecksumLine.hasValidChecksum(bytes)
       || bytes.suffix(100).split(separator: 10).last?.starts(with: comment.utf8) != true
   }
 }
@@ -157,7 +161,7 @@ enum ChecksummedFile {
 extension ResultFolder {
   /// Writes the folder atomically under `root`.
   func write(below root: String) throws(FileError) {
-    let folder = try StoredResult.safePath(path, below: root)
+    let folder = try StoredResult.pathRejectingSymlinks(path, below: root)
     // Retry, because another process may replace the same folder concurrently.
     for attempt in 1...3 {
       do throws(FileError) {
@@ -173,24 +177,25 @@ extension ResultFolder {
 extension Subcommand {
   /// Wraps an action that reads stored results, and reports a trap as a damaged result. A forged
   /// file can have a valid checksum, but numbers that overflow or contradict each other.
-  static func readingRecords(
+  static func catchingDamagedResults(
     _ body:
       @escaping @Sendable (ParsedArguments, any Console, Program) throws(RunFailure) ->
       ExitCode
   ) -> Action {
     { arguments, console, program in
-      let exit = Traps.unlessTrapped("stored records") { () -> ExitCode in
+      let exit = Traps.runUnlessKnownToTrap("stored records") { () -> ExitCode in
         do throws(RunFailure) { return try body(arguments, console, program) } catch {
-          return error.report(arguments, console)
+          return error.printError(arguments, console)
         }
       }
-      return exit ?? RunFailure.damaged(arguments.operands[0]).report(arguments, console)
+      return exit
+        ?? RunFailure.damagedResultError(arguments.operands[0]).printError(arguments, console)
     }
   }
 }
 
 extension ParsedArguments {
   var resultsFolder: String {
-    text(.out) ?? Subprocess.environment("NOCTURNE_RESULTS") ?? "results"
+    stringValue(.out) ?? Subprocess.environmentVariable("NOCTURNE_RESULTS") ?? "results"
   }
 }

@@ -14,7 +14,7 @@ extension Subcommand {
   static let diagnostics = DiagnosticRegistry([
     OptionDiagnostic.self, UsageDiagnostic.self, RunDiagnostic.self, CheckDiagnostic.self,
     CheckpointDiagnostic.self, SpillDiagnostic.self,
-    RecordDiagnostic.self,
+    StoredResultDiagnostic.self,
     ScenarioDiagnostic.self, LogicDiagnostic.self,
   ])
 }
@@ -23,13 +23,13 @@ private func printExplanations(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   if arguments.operands.isEmpty {
-    listCodes(console)
+    printDiagnosticCodes(console)
     return .met
   }
   let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
   var unknown: [Diagnostic] = []
   for (index, code) in arguments.operands.enumerated() {
-    if let page = Subcommand.diagnostics.page(for: code) {
+    if let page = Subcommand.diagnostics.explanationText(for: code) {
       if index > 0 { console.writeLine("") }
       // Do not wrap the indented example.
       for line in page.split(separator: "\n", omittingEmptySubsequences: false).dropLast() {
@@ -51,7 +51,7 @@ private func printExplanations(
 }
 
 /// Prints every code with its summary.
-private func listCodes(_ console: any Console) {
+private func printDiagnosticCodes(_ console: any Console) {
   let entries = Subcommand.diagnostics.entries
   let widest = entries.map(\.code.count).max() ?? 0
   for entry in entries {

@@ -4,10 +4,10 @@ extension Subcommand {
     operands: Operands("[COMMAND]", count: 0...1, kind: .command)
   ) { arguments, console, program in
     guard let command = arguments.operands.first.flatMap(Command.init(rawValue:)) else {
-      console.write(HelpText.overall(program.commands, width: console.width))
+      console.write(HelpText.programHelp(program.commands, width: console.width))
       return .met
     }
-    console.write(HelpText.of(command, width: console.width))
+    console.write(HelpText.commandHelp(command, width: console.width))
     return .met
   }
 }

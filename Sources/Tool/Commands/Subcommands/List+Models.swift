@@ -2,7 +2,7 @@ import ModelChecking
 import Registration
 import Reporting
 
-extension Listing {
+extension ListCommand {
   func showModels(_ console: any Console) {
     console.writeLine("Models, for 'nocturne check NAME':")
     for model in models {
@@ -29,37 +29,37 @@ extension Listing {
 
 extension JSONWriter {
   /// Writes an array with one object for each item.
-  mutating func objects<Item>(
-    _ key: String, of items: [Item], _ fields: (inout JSONWriter, Item) -> Void
+  mutating func writeObjectArray<StepOrEnding>(
+    _ key: String, of items: [StepOrEnding], _ fields: (inout JSONWriter, StepOrEnding) -> Void
   ) {
-    array(key) { json in
-      for item in items { json.object { fields(&$0, item) } }
+    writeArray(key) { json in
+      for item in items { json.writeObject { fields(&$0, item) } }
     }
   }
 
   /// Writes a model's fields for `list --json`.
   mutating func writeFields(of model: ModelEntry) {
-    field("name", model.name)
-    field("about", model.about)
-    field("network", model.network)
-    objects("bounds", of: model.bounds) { json, bound in
-      json.field("name", bound.name)
-      json.field("about", bound.about)
-      json.field("from", bound.range.lowerBound)
-      json.field("to", bound.range.upperBound)
-      json.field("default", bound.defaultValue)
+    writeField("name", model.name)
+    writeField("about", model.about)
+    writeField("network", model.network)
+    writeObjectArray("bounds", of: model.bounds) { json, bound in
+      json.writeField("name", bound.name)
+      json.writeField("about", bound.about)
+      json.writeField("from", bound.range.lowerBound)
+      json.writeField("to", bound.range.upperBound)
+      json.writeField("default", bound.defaultValue)
     }
-    objects("variants", of: model.variants) { json, variant in
-      json.field("name", variant.name)
-      json.field("about", variant.about)
-      json.array("violates", of: variant.violates)
+    writeObjectArray("variants", of: model.variants) { json, variant in
+      json.writeField("name", variant.name)
+      json.writeField("about", variant.about)
+      json.writeArray("violates", of: variant.violates)
     }
-    objects("properties", of: model.properties) { json, property in
-      json.field("name", property.name)
-      json.field("kind", "\(property.kind)")
-      json.field("formula", property.formula)
-      json.field("about", property.about)
+    writeObjectArray("properties", of: model.properties) { json, property in
+      json.writeField("name", property.name)
+      json.writeField("kind", "\(property.kind)")
+      json.writeField("formula", property.formula)
+      json.writeField("about", property.about)
     }
-    array("reductions", of: model.reductions)
+    writeArray("reductions", of: model.reductions)
   }
 }

@@ -9,15 +9,15 @@ import TemporalLogic
 extension Subcommand {
   static let list = Subcommand(
     summary: "List the scenarios, systems, models and mutants there are",
-    details: "Without an option everything is listed.", action: listAll)
+    details: "Without an option everything is listed.", action: runListCommand)
 }
 
-private func listAll(
+private func runListCommand(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   let chosen = [Option.scenarios, .systems, .models, .mutants].filter(arguments.has)
-  let listing = Listing(systems: program.systems, models: program.models)
-  if let name = arguments.text(.propositions) {
+  let listing = ListCommand(systems: program.systems, models: program.models)
+  if let name = arguments.stringValue(.propositions) {
     return listing.showPropositions(of: name, arguments, console)
   }
   func isSectionShown(_ part: Option) -> Bool { chosen.isEmpty || arguments.has(part) }
@@ -33,11 +33,11 @@ private func listAll(
 }
 
 /// Prints the scenarios, systems, models and mutants for `list`.
-struct Listing {
+struct ListCommand {
   let systems: [SystemEntry]
   let models: [ModelEntry]
 
-  private struct ScenarioLine {
+  private struct ListedScenario {
     let name: String
     let system: String
     let variants: [String]
@@ -45,20 +45,20 @@ struct Listing {
     let about: String
   }
 
-  private var scenarios: [ScenarioLine] {
+  private var scenarios: [ListedScenario] {
     ScenarioLocator.names.map { name in
       let path = ScenarioLocator.paths(named: name).first ?? name
       let maxBytes = ScenarioFile.maxBytes + 1
       let bytes = (try? FileSystem.readPrefix(of: path, bytes: maxBytes)) ?? []
-      let file = ScenarioFile.loadOutline(
+      let file = ScenarioFile.loadNamesAndFirstCase(
         SourceText(name: path, bytes: bytes), systems: systems.map(\.schema),
-        readFile: ScenarioLocator.reader(beside: path))
+        readFile: ScenarioLocator.makeFileReader(beside: path))
       guard let first = file.cases.first?.scenario else {
-        return ScenarioLine(
+        return ListedScenario(
           name: name, system: "?", variants: [], cases: [],
           about: "has diagnostics: nocturne run \(name)")
       }
-      return ScenarioLine(
+      return ListedScenario(
         name: name, system: first.system, variants: [first.variant.base.rawValue],
         cases: file.caseNames, about: first.about)
     }
@@ -102,40 +102,43 @@ struct Listing {
   /// The document of `list --json`. Parts that are not shown are empty.
   func jsonDocument(_ isSectionShown: (Option) -> Bool) -> String {
     var json = JSONWriter()
-    json.envelope(command: "list", exit: 0) { json in
-      json.objects("scenarios", of: isSectionShown(.scenarios) ? scenarios : []) { json, line in
-        json.field("name", line.name)
-        json.field("system", line.system)
-        json.array("variants", of: line.variants)
-        json.array("cases", of: line.cases)
+    json.writeTopLevelObject(command: "list", exit: 0) { json in
+      json.writeObjectArray("scenarios", of: isSectionShown(.scenarios) ? scenarios : []) {
+        json, line in
+        json.writeField("name", line.name)
+        json.writeField("system", line.system)
+        json.writeArray("variants", of: line.variants)
+        json.writeArray("cases", of: line.cases)
       }
-      json.array("systems", of: isSectionShown(.systems) ? systems.map(\.schema.name) : [])
-      json.array("mutants") { json in
+      json.writeArray("systems", of: isSectionShown(.systems) ? systems.map(\.schema.name) : [])
+      json.writeArray("mutants") { json in
         for system in systems where isSectionShown(.mutants) {
           for mutant in system.schema.mutants {
-            json.object { json in
-              json.field("name", mutant.name)
-              json.field("system", system.schema.name)
-              json.field("breaks", mutant.breaks)
+            json.writeObject { json in
+              json.writeField("name", mutant.name)
+              json.writeField("system", system.schema.name)
+              json.writeField("breaks", mutant.breaks)
             }
           }
         }
       }
-      json.array("behaviours") { json in
+      json.writeArray("behaviours") { json in
         for system in systems where isSectionShown(.systems) {
           for behaviour in system.schema.behaviours {
-            json.object { json in
-              json.field("name", behaviour.name)
-              json.field("system", system.schema.name)
-              json.field("about", behaviour.about)
-              json.array("options", of: behaviour.options.map(\.name))
-              json.field("available", behaviour.isAvailable)
+            json.writeObject { json in
+              json.writeField("name", behaviour.name)
+              json.writeField("system", system.schema.name)
+              json.writeField("about", behaviour.about)
+              json.writeArray("options", of: behaviour.options.map(\.name))
+              json.writeField("available", behaviour.isAvailable)
             }
           }
         }
       }
-      json.objects("models", of: isSectionShown(.models) ? models : []) { $0.writeFields(of: $1) }
-      json.array("propositions", of: [])
+      json.writeObjectArray("models", of: isSectionShown(.models) ? models : []) {
+        $0.writeFields(of: $1)
+      }
+      json.writeArray("propositions", of: [])
     }
     return json.text
   }
@@ -148,7 +151,7 @@ struct Listing {
       let diagnostic = line.diagnostic(
         RunDiagnostic.unknownSystem, at: 2, "there is no system '\(name)'",
         hint: DidYouMean.hint(for: name, among: systems.map(\.schema.name), kind: "systems"))
-      return Command.refuse([diagnostic], .badInput, arguments, console)
+      return Command.failWithDiagnostics([diagnostic], .badInput, arguments, console)
     }
     let propositions = system.schema.facts?.propositions ?? []
     if arguments.has(.json) {
@@ -181,17 +184,17 @@ struct Listing {
   /// The document of `list --propositions SYSTEM --json`.
   private func jsonDocument(_ propositions: [Proposition], _ facts: [String]) -> String {
     var json = JSONWriter()
-    json.envelope(command: "list", exit: 0) { json in
-      json.objects("propositions", of: propositions) { json, proposition in
-        json.field("name", proposition.name)
-        json.objects("fields", of: proposition.fields) { json, field in
-          json.field("name", field.name)
-          json.field("kind", field.kind.rawValue)
+    json.writeTopLevelObject(command: "list", exit: 0) { json in
+      json.writeObjectArray("propositions", of: propositions) { json, proposition in
+        json.writeField("name", proposition.name)
+        json.writeObjectArray("fields", of: proposition.fields) { json, field in
+          json.writeField("name", field.name)
+          json.writeField("kind", field.kind.rawValue)
         }
-        json.field("lasting", proposition.lifetime.rawValue)
-        json.field("about", proposition.summary)
+        json.writeField("lasting", proposition.lifetime.rawValue)
+        json.writeField("about", proposition.summary)
       }
-      json.array("facts", of: facts)
+      json.writeArray("facts", of: facts)
     }
     return json.text
   }

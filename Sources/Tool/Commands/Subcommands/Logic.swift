@@ -40,41 +40,44 @@ private func runLogicCommand(
       ? "two formulas" : verb == "equivalent" ? "one formula beside an automaton" : "one word"
     let diagnostic = line.diagnostic(
       code, at: min(arguments.operands.count, wanted) + 1, "'ltl \(verb)' takes \(taken)")
-    return Command.refuse([diagnostic], .usage, arguments, console)
+    return Command.failWithDiagnostics([diagnostic], .usage, arguments, console)
   }
-  if verb == "batch" { return LogicBatch.answer(arguments, console) }
+  if verb == "batch" { return LTLBatchCommand.answer(arguments, console) }
   var store = FormulaStore()
   var formulas: [FormulaID] = []
   var diagnostics: [Diagnostic] = []
-  let dialect = arguments.text(.dialect).flatMap(Dialect.init) ?? .nocturne
+  let dialect = arguments.stringValue(.dialect).flatMap(Dialect.init) ?? .nocturne
   let texts = arguments.operands.dropFirst().map { SourceText(name: "formula", text: $0) }
   for text in texts {
     let (formula, found) = FormulaParser.read(text, dialect: dialect, into: &store)
     diagnostics += found
     if let formula { formulas.append(formula) }
   }
-  if diagnostics.hasErrors { return Command.refuse(diagnostics, .badInput, arguments, console) }
-  let question: LogicQuestion
+  if diagnostics.hasErrors {
+    return Command.failWithDiagnostics(diagnostics, .badInput, arguments, console)
+  }
+  let question: LTLRequest
   switch verb {
   case "parse": question = .parse(formulas[0], dialect)
   case "check": question = .check(formulas[0], texts[0])
   case "translate":
     question = .translate(
-      formulas[0], arguments.text(.to).flatMap(AutomatonFormat.init),
+      formulas[0], arguments.stringValue(.to).flatMap(AutomatonFormat.init),
       arguments.has(.quick) ? .quick : .full)
   case "equivalent" where isMatched:
     return compareWithAutomaton(formulas[0], store, diagnostics, arguments, console)
   case "equivalent": question = .equivalent(formulas[0], formulas[1])
   default:
     do {
-      question = try .makeEvaluation(verb, formulas[0], texts[0], dialect, store.atoms, arguments)
+      question = try .makeEvaluationRequest(
+        verb, formulas[0], texts[0], dialect, store.atoms, arguments)
     } catch {
       let diagnostic = line.diagnostic(
-        OptionDiagnostic.badValue, at: line.words.count, error.reason, hint: LogicQuestion.hint)
-      return Command.refuse([diagnostic], .usage, arguments, console)
+        OptionDiagnostic.badValue, at: line.words.count, error.reason, hint: LTLRequest.hint)
+      return Command.failWithDiagnostics([diagnostic], .usage, arguments, console)
     }
   }
-  return printAnswer(question.answer(store), diagnostics, arguments, console)
+  return printAnswer(question.computeAnswer(store), diagnostics, arguments, console)
 }
 
 /// Compares a formula with the automaton that the command line names.
@@ -83,27 +86,30 @@ private func compareWithAutomaton(
   _ arguments: ParsedArguments,
   _ console: any Console
 ) -> ExitCode {
-  let path = arguments.text(.automaton) ?? ""
+  let path = arguments.stringValue(.automaton) ?? ""
   do throws(FileError) {
     let bytes = try FileSystem.content(of: path, limit: HOAReader.maxBytes)
     let (automaton, found) = HOAReader.read(SourceText(name: path, bytes: bytes))
-    guard let automaton else { return Command.refuse(found, .badInput, arguments, console) }
+    guard let automaton else {
+      return Command.failWithDiagnostics(found, .badInput, arguments, console)
+    }
     return printAnswer(
-      LogicQuestion.matches(formula, automaton).answer(store), warnings, arguments, console)
+      LTLRequest.matches(formula, automaton).computeAnswer(store), warnings, arguments, console)
   } catch {
-    return RunFailure.file(error).report(arguments, console)
+    return RunFailure.file(error).printError(arguments, console)
   }
 }
 
 private func printAnswer(
-  _ answer: LogicAnswer, _ warnings: [Diagnostic], _ arguments: ParsedArguments,
+  _ answer: LTLAnswer, _ warnings: [Diagnostic], _ arguments: ParsedArguments,
   _ console: any Console
 ) -> ExitCode {
   let diagnostics = warnings + answer.diagnostics
   if arguments.has(.json) {
     var json = JSONWriter()
-    json.envelope(
-      command: "ltl", exit: Int(answer.exit.rawValue), diagnostics: diagnostics, answer.write)
+    json.writeTopLevelObject(
+      command: "ltl", exit: Int(answer.exit.rawValue), diagnostics: diagnostics,
+      answer.writeJSONFields)
     console.writeLine(json.text)
   } else {
     for line in answer.lines { console.writeLine(line) }

@@ -11,7 +11,7 @@ extension Subcommand {
       'run', byte for byte. The shards hold the scenario, so no other file is needed.
       """,
     operands: Operands("FOLDER…", count: 1...Operands.many),
-    action: readingRecords(mergeShards))
+    action: catchingDamagedResults(mergeShards))
 }
 
 /// Merges all shards under the given folders. A duplicated shard counts once.
@@ -21,15 +21,15 @@ private func mergeShards(
   var found: [(shard: Shard, plan: RunPlan, path: String)] = []
   for root in arguments.operands {
     let before = found.count
-    for entry in StoredResult.all(below: root, console) {
+    for entry in StoredResult.loadAll(below: root, console) {
       if entry.isDamaged, Path.name(of: entry.path).hasPrefix("shard-") {
-        throw .damaged(entry.path)
+        throw .damagedResultError(entry.path)
       }
       guard let record = entry.record, case .shard(let shard) = record.content else { continue }
       found.append((shard, record.plan, entry.path))
     }
     if found.count == before {
-      throw .badRecord(
+      throw .storedResultError(
         root, "there is no shard here", hint: "'nocturne run SCENARIO --shard 1/4' writes one")
     }
   }
@@ -41,7 +41,7 @@ private func mergeShards(
       other.source.caseName == plan.source.caseName, other.source.crypto == plan.source.crypto,
       other.caseCount == plan.caseCount, seen[shard.number] ?? shard == shard
     else {
-      throw .badRecord(
+      throw .storedResultError(
         path, "this shard is of another sweep than '\(folder)'",
         hint: "all shards need the same options, scenario text and build; this one ran: "
           + ShellQuoting.commandLine(other.command))
@@ -51,14 +51,14 @@ private func mergeShards(
   }
   let missing = (1...first.count).filter { seen[$0] == nil }
   if let number = missing.first {
-    throw .badRecord(
+    throw .storedResultError(
       Path.parent(of: folder),
       "of \(first.count) shards these are missing: \(missing.prefix(20).map { "\($0)" }.joined(separator: ", "))",
       hint: ShellQuoting.commandLine(plan.command + ["--shard", "\(number)/\(first.count)"]))
   }
   var work = RunCommand(arguments, console, program.systems)
-  if work.checkOutput() {
-    try work.plan(LoadedScenario(plan, in: folder, program.systems), sums: sums)
+  if work.checkResultsWritable() {
+    try work.enqueueScenario(LoadedScenario(plan, in: folder, program.systems), shardTotals: sums)
   }
-  return work.finish()
+  return work.runQueuedScenarios()
 }

@@ -20,12 +20,12 @@ private func createFromTemplate(
 ) -> ExitCode {
   let kind = arguments.operands[0]
   let name = arguments.operands[1]
-  let folder = arguments.text(.folder) ?? ""
-  let sources = Result { () throws(FileError) in try findSources(arguments) }
+  let folder = arguments.stringValue(.folder) ?? ""
+  let sources = Result { () throws(FileError) in try findNocturneSources(arguments) }
   let problem =
     kind == "scenario"
-    ? NameValidator.problem(scenario: name)
-    : NameValidator.problem(
+    ? NameValidator.violatedNamingRule(scenario: name)
+    : NameValidator.violatedNamingRule(
       system: name, modules: (try? sources.map(SourceTree.modules).get()) ?? [])
   if let problem {
     let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
@@ -37,22 +37,22 @@ private func createFromTemplate(
   do throws(FileError) {
     let made =
       kind == "scenario"
-      ? try Template.scenario(for: program.systems.first?.schema).makeFile(name, below: folder)
-      : try Template.system(from: sources.get()).makeFolder(name, below: folder)
+      ? try Template.scenario(for: program.systems.first?.schema).writeFile(name, below: folder)
+      : try Template.systemPackage(from: sources.get()).writeFolder(name, below: folder)
     for path in made { console.writeLine("made \(path)") }
     if kind == "system" {
       let path = ShellQuoting.quoted(Path.join(folder, name))
-      console.writeLine("next: cd \(path) && ./nocturne run \(NameValidator.dashed(name))")
+      console.writeLine("next: cd \(path) && ./nocturne run \(NameValidator.kebabCased(name))")
     }
     return .met
   } catch {
-    return Command.report(error, console)
+    return Command.printFileError(error, console)
   }
 }
 
 /// The absolute path of the sources that a new package depends on.
-private func findSources(_ arguments: ParsedArguments) throws(FileError) -> String {
-  if let named = arguments.text(.package) {
+private func findNocturneSources(_ arguments: ParsedArguments) throws(FileError) -> String {
+  if let named = arguments.stringValue(.package) {
     guard SourceTree.exists(at: named) else {
       throw FileError("use", named, reason: "it does not hold the sources of nocturne")
     }
@@ -60,7 +60,7 @@ private func findSources(_ arguments: ParsedArguments) throws(FileError) -> Stri
   }
   let manifest = Path.join(try FileSystem.currentFolder(), "Package.swift")
   for path in [try Subprocess.ownExecutable(), manifest, #filePath] {
-    if let folder = SourceTree.find(near: path) { return folder }
+    if let folder = SourceTree.findRoot(near: path) { return folder }
   }
   throw FileError("find", "the sources of nocturne", reason: "name their folder with --package")
 }
@@ -70,7 +70,7 @@ enum NameValidator {
   static let longest = 64
 
   /// The rule that the name breaks; nil if it is valid.
-  static func problem(scenario name: String) -> String? {
+  static func violatedNamingRule(scenario name: String) -> String? {
     let words = name.split(separator: "-", omittingEmptySubsequences: false)
     let isRight = words.allSatisfy { word in
       !word.isEmpty && word.utf8.allSatisfy { isLowercase($0) || isDigit($0) }
@@ -80,7 +80,7 @@ enum NameValidator {
   }
 
   /// Returns the rule that a system's name breaks, or nil. It must differ from all `modules`.
-  static func problem(system name: String, modules: [String] = []) -> String? {
+  static func violatedNamingRule(system name: String, modules: [String] = []) -> String? {
     if (reserved + modules).contains(where: { $0.lowercased() == name.lowercased() }) {
       return "Swift or this package uses the name already"
     }
@@ -93,7 +93,7 @@ enum NameValidator {
   }
 
   /// Converts `PingPong` to `ping-pong`.
-  static func dashed(_ name: String) -> String {
+  static func kebabCased(_ name: String) -> String {
     let bytes = Array(name.utf8)
     var dashed = ""
     for (index, byte) in bytes.enumerated() {

@@ -14,26 +14,27 @@ extension Subcommand {
       The exit code is that of the run, and 2 if planned results are missing. With --compare it is also 1 if RESULT \
       is slower than the baseline, and 2 if that cannot be decided.
       """,
-    operands: Operands("RESULT…", count: 1...Operands.many), action: readingRecords(makeReport))
+    operands: Operands("RESULT…", count: 1...Operands.many),
+    action: catchingDamagedResults(runReportCommand))
 }
 
-private func makeReport(
+private func runReportCommand(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) throws(RunFailure) -> ExitCode {
   let form = try outputFormat(of: arguments)
-  let results = try ResultSet(arguments.operands, console)
+  let results = try LoadedResults(arguments.operands, console)
   let report = results.report
-  var (text, exit) = (ExportFormat(rawValue: form)?.text(report), ExitCode(report))
-  if let name = arguments.text(.compare) {
+  var (text, exit) = (ExportFormat(rawValue: form)?.render(report), ExitCode(report))
+  if let name = arguments.stringValue(.compare) {
     let comparison: BaselineComparison
     (comparison, exit) = try results.compare(
-      with: ResultSet([name], console), arguments, console)
+      with: LoadedResults([name], console), arguments, console)
     text =
       form == "json"
       ? comparison.json(exit: Int(exit.rawValue)) + "\n"
-      : comparison.text(of: results.name, against: name)
+      : comparison.renderText(of: results.name, against: name)
   } else if form == "json" {
-    text = RunDocument([report], exit: Int(exit.rawValue)).json(command: "report") + "\n"
+    text = RunJSONDocument([report], exit: Int(exit.rawValue)).json(command: "report") + "\n"
   } else if !report.isMet {
     console.writeErrorLine("\(report.scenario): \(report.conclusion)")
   }
@@ -41,13 +42,13 @@ private func makeReport(
     console.write(text)
     return exit
   }
-  let path = arguments.text(.out) ?? "report.html"
+  let path = arguments.stringValue(.out) ?? "report.html"
   do throws(FileError) {
     // These formats cannot hold a checksum, so an existing file may be the user's. Keep it.
     if let text {
       try AtomicFile.write(text, to: path, existing: .refuse)
     } else {
-      try ChecksummedFile.replace(page: results.page(program.systems).html, at: path)
+      try ChecksummedFile.writeHTML(page: results.makeHTMLReport(program.systems).html, at: path)
     }
   } catch {
     throw .file(error)
@@ -60,21 +61,21 @@ private func makeReport(
 private func outputFormat(of arguments: ParsedArguments) throws(RunFailure) -> String {
   let all = ["html", "json"] + ExportFormat.allCases.map(\.rawValue)
   let forms = arguments.has(.compare) ? ["txt", "json"] : all
-  let chosen = arguments.has(.json) ? "json" : arguments.text(.format)
-  let parts = Path.name(of: arguments.text(.out) ?? "").lowercased().split(separator: ".")
+  let chosen = arguments.has(.json) ? "json" : arguments.stringValue(.format)
+  let parts = Path.name(of: arguments.stringValue(.out) ?? "").lowercased().split(separator: ".")
   guard let suffix = parts.dropFirst().last.map(String.init) else { return chosen ?? forms[0] }
   let implied = ["md": "markdown", "xml": "junit", "htm": "html"][suffix] ?? suffix
   if let chosen, !all.contains(implied) { return chosen }
   if forms.contains(implied), chosen ?? implied == implied { return implied }
-  throw .option(
+  throw .optionError(
     .out, arguments, OptionDiagnostic.badValue,
     "this report cannot be written to a '.\(suffix)' file",
     hint: "end the name in ." + (chosen ?? forms.joined(separator: ", .")))
 }
 
 /// Results read from their folders.
-private struct ResultSet {
-  private var runs: [ResultTree.Run] = []
+private struct LoadedResults {
+  private var runs: [ResultTree.MergedRun] = []
   let name: String
 
   init(_ roots: [String], _ console: any Console) throws(RunFailure) {
@@ -83,9 +84,9 @@ private struct ResultSet {
     for root in roots.map({
       $0.hasSuffix(RunPlan.suffix) ? Path.join(Path.parent(of: $0), ".") : $0
     }) {
-      let found = try ResultTree(root, console).runs(console)
+      let found = try ResultTree(root, console).mergedRuns(console)
       if found.allSatisfy(\.report.cases.isEmpty) {
-        throw .badRecord(
+        throw .storedResultError(
           root, "there is no result of 'run' here",
           hint: "name a folder such as results/<scenario>; 'check' writes its report.html itself")
       }
@@ -117,7 +118,7 @@ private struct ResultSet {
     return whole
   }
 
-  func page(_ systems: [SystemEntry]) -> HTMLReport {
+  func makeHTMLReport(_ systems: [SystemEntry]) -> HTMLReport {
     var (commands, diagrams) = ([String](), [(name: String, diagram: SpaceTimeDiagram)]())
     for run in runs {
       var plan = run.plan
@@ -138,12 +139,12 @@ private struct ResultSet {
     return HTMLReport(report, commands: commands, diagrams: diagrams)
   }
 
-  func compare(with baseline: ResultSet, _ arguments: ParsedArguments, _ console: any Console)
+  func compare(with baseline: LoadedResults, _ arguments: ParsedArguments, _ console: any Console)
     throws(RunFailure) -> (BaselineComparison, ExitCode)
   {
     var (ours, theirs) = (report, baseline.report)
     guard ours.scenario == theirs.scenario else {
-      throw .badRecord(
+      throw .storedResultError(
         baseline.name,
         "the baseline is of '\(theirs.scenario)', but the result is of '\(ours.scenario)'",
         hint: "compare runs of the same scenarios; two files can have the same 'name:'")
@@ -156,11 +157,11 @@ private struct ResultSet {
     let pairs = ours.cases.filter { !$0.samples.isEmpty }.compactMap { item in
       theirs.cases.first { $0.name == item.name }.map { (item.name, item.samples, $0.samples) }
     }
-    var comparison = BaselineComparison(pairs, percent: arguments.count(.threshold) ?? 2)
+    var comparison = BaselineComparison(pairs, percent: arguments.intValue(.threshold) ?? 2)
     let exit: ExitCode =
       comparison.answer == .slower
       ? .unmet : [.tooFewSeeds, .undecided].contains(comparison.answer) ? .inconclusive : .met
-    if let (status, reason) = Self.overridingFailure(to: ours, against: theirs) {
+    if let (status, reason) = Self.nonLatencyFailure(to: ours, against: theirs) {
       let word =
         status != .inconclusive
         ? "failed" : exit == .unmet ? comparison.answer.rawValue : "undecided"
@@ -168,7 +169,7 @@ private struct ResultSet {
       return (comparison, exit.combined(with: status))
     }
     if pairs.isEmpty {
-      throw .badRecord(
+      throw .storedResultError(
         baseline.name, "the two results share no case with requests",
         hint: "run the same cases and seeds for both")
     }
@@ -181,7 +182,7 @@ private struct ResultSet {
   }
 
   /// Returns a failure or a missing result that overrides the comparison of latencies.
-  private static func overridingFailure(to ours: RunReport, against theirs: RunReport) -> (
+  private static func nonLatencyFailure(to ours: RunReport, against theirs: RunReport) -> (
     ExitCode, String
   )? {
     var doubt = theirs.isMet ? nil : "The baseline is \(theirs.conclusion)."

@@ -15,8 +15,10 @@ extension Subcommand {
     let (verb, word) = (arguments.operands[0], arguments.operands.dropFirst().first ?? "")
     func failWithQueryError(_ message: String, hint: String) -> ExitCode {
       let diagnostic = CommandLineText(["results"] + arguments.operands)
-        .diagnostic(RecordDiagnostic.badQuery, at: arguments.operands.count, message, hint: hint)
-      return Command.refuse([diagnostic], word.isEmpty ? .usage : .badInput, arguments, console)
+        .diagnostic(
+          StoredResultDiagnostic.badQuery, at: arguments.operands.count, message, hint: hint)
+      return Command.failWithDiagnostics(
+        [diagnostic], word.isEmpty ? .usage : .badInput, arguments, console)
     }
     do throws(ResultIndex.Failure) {
       if verb == "show" {
@@ -29,8 +31,10 @@ extension Subcommand {
             hint: "'nocturne results list' prints the paths")
         }
         let result = StoredResult(Path.join(root, rows[0][0] ?? ""))
-        if result.isDamaged { return RunFailure.damaged(result.path).report(arguments, console) }
-        let text = result.text(arguments.has(.json) ? "result.json" : "report.txt")
+        if result.isDamaged {
+          return RunFailure.damagedResultError(result.path).printError(arguments, console)
+        }
+        let text = result.readTextFile(arguments.has(.json) ? "result.json" : "report.txt")
         if text.isEmpty {
           return failWithQueryError(
             "the run has no result yet", hint: "run it again, or merge its shards")

@@ -22,11 +22,11 @@ private func runScenarios(
 ) -> ExitCode {
   Interrupt.installHandlers()
   var work = RunCommand(arguments, console, program.systems)
-  guard work.checkOutput() else { return work.finish() }
+  guard work.checkResultsWritable() else { return work.runQueuedScenarios() }
   for (position, word) in arguments.operands.enumerated() {
-    work.plan(word, at: position)
+    work.loadAndEnqueueScenario(word, at: position)
   }
-  return work.finish()
+  return work.runQueuedScenarios()
 }
 
 /// Executes the scenarios of one `run` or `merge` command, and collects their results.
@@ -48,56 +48,61 @@ struct RunCommand {
   }
 
   /// Tests that the results folder is writable, before any run starts.
-  mutating func checkOutput() -> Bool {
+  mutating func checkResultsWritable() -> Bool {
     if arguments.has(.emit) { return true }
     do throws(FileError) {
       try AtomicFile.checkWritable(folder: arguments.resultsFolder)
       return true
     } catch {
-      fail(.file(error))
+      printAndRecordFailure(.file(error))
       return false
     }
   }
 
   /// Loads a scenario, saves its list of planned cases, and queues its run.
-  mutating func plan(_ word: String, at position: Int) {
+  mutating func loadAndEnqueueScenario(_ word: String, at position: Int) {
     do throws(RunFailure) {
       let input = try LoadedScenario(word, arguments, systems)
       if !arguments.has(.emit) { try rejectDuplicateName(of: input, called: word, at: position) }
-      try plan(input)
+      try enqueueScenario(input)
     } catch {
-      fail(error)
+      printAndRecordFailure(error)
     }
   }
 
   /// Writes a scenario's plan and queues its run. `merge` passes the shards' results as `sums`.
-  mutating func plan(_ input: LoadedScenario, sums: [CaseTotals]? = nil) throws(RunFailure) {
+  mutating func enqueueScenario(_ input: LoadedScenario, shardTotals: [CaseTotals]? = nil)
+    throws(RunFailure)
+  {
     console.writeError(input.warnings.rendered)
     diagnostics += input.warnings
     var run = ScenarioRun(input, arguments, console)
-    run.sums = sums
-    if !arguments.has(.emit), !arguments.has(.shard) { try run.begin() }
+    run.sums = shardTotals
+    if !arguments.has(.emit), !arguments.has(.shard) { try run.validateAndWritePlan() }
     runs.append(run)
   }
 
-  private mutating func perform(_ run: ScenarioRun) throws(RunFailure) {
-    if let emission = arguments.text(.emit) {
+  private mutating func runAndReport(_ run: ScenarioRun) throws(RunFailure) {
+    if let emission = arguments.stringValue(.emit) {
       return exit = exit.combined(
-        with: try EmitOutput(input: run.input, arguments: arguments, console: console).write(
-          emission))
+        with: try DigestAndEventPrinter(input: run.input, arguments: arguments, console: console)
+          .runAndPrint(
+            emission))
     }
-    if let shard = arguments.text(.shard) {
-      return exit = exit.combined(with: try run.perform(shard: shard))
+    if let shard = arguments.stringValue(.shard) {
+      return exit = exit.combined(with: try run.runAndSave(shard: shard))
     }
-    let report = try run.perform()
+    let report = try run.runAllCases()
     exit = exit.combined(with: ExitCode(report))
     // Print first, so that the verdict survives a failed write.
-    show(report)
-    try run.writeFolders(report)
-    if arguments.has(.report) { console.writeErrorLine("report: \(try run.writePage(report))") }
+    printOrCollectReport(report)
+    try run.writeResultFolders(report)
+    if arguments.has(.report) {
+      console.writeErrorLine("report: \(try run.writeHTMLReport(report))")
+    }
   }
 
-  private mutating func fail(_ error: RunFailure) {
+  private mutating func printAndRecordFailure(_ error: RunFailure) {
     let failure = error.writeDiagnostics(console)
     exit = exit.combined(with: failure.exit)
     diagnostics += failure.diagnostics
@@ -119,31 +124,31 @@ struct RunCommand {
     ])
   }
 
-  private mutating func show(_ report: RunReport) {
+  private mutating func printOrCollectReport(_ report: RunReport) {
     if arguments.has(.json) {
       reports.append(report)
     } else if arguments.has(.quiet) {
-      console.write(BriefReport.text(report))
+      console.write(BriefReport.format(report))
     } else if [.verbose, .explain, .each].contains(where: arguments.has) {
       console.write(TextReport(report).text)
     } else {
-      let folder = Path.join(arguments.resultsFolder, FileName.encode(report.scenario))
+      let folder = Path.join(arguments.resultsFolder, FileName.percentEncoded(report.scenario))
       console.write(RunSummary(report, folder: folder).text)
     }
   }
 
   /// Executes the queued runs, and prints the JSON document under `--json`.
-  mutating func finish() -> ExitCode {
+  mutating func runQueuedScenarios() -> ExitCode {
     for run in runs {
       if Interrupt.isRequested {
         console.writeErrorLine("interrupted: '\(run.input.reference)' was not run")
         exit = exit.combined(with: .inconclusive)
         continue
       }
-      do throws(RunFailure) { try perform(run) } catch { fail(error) }
+      do throws(RunFailure) { try runAndReport(run) } catch { printAndRecordFailure(error) }
     }
     if arguments.has(.json) {
-      let document = RunDocument(reports, exit: Int(exit.rawValue), diagnostics: diagnostics)
+      let document = RunJSONDocument(reports, exit: Int(exit.rawValue), diagnostics: diagnostics)
       console.writeLine(document.json(command: "run"))
     }
     return exit

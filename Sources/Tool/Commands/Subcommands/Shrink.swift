@@ -25,15 +25,15 @@ private func shrinkScenario(
   do throws(RunFailure) {
     let input = try LoadedScenario(arguments.operands[0], arguments, program.systems)
     console.writeError(input.warnings.rendered)
-    try ShrinkCommand.checkOneProperty(arguments)
+    try ShrinkCommand.rejectMultipleProperties(arguments)
     return try ShrinkCommand(
       input: input, arguments: arguments, console: console, systems: program.systems
-    ).perform()
+    ).shrinkAndReport()
   } catch {
     let failure = error.writeDiagnostics(console)
     if arguments.has(.json) {
       console.writeLine(
-        ShrinkDocument.errorJSON(exit: Int(failure.exit.rawValue), diagnostics: failure.diagnostics)
+        ShrinkReport.errorJSON(exit: Int(failure.exit.rawValue), diagnostics: failure.diagnostics)
       )
     }
     return failure.exit
@@ -47,10 +47,10 @@ struct ShrinkCommand {
   let console: any Console
   let systems: [SystemEntry]
 
-  func perform() throws(RunFailure) -> ExitCode {
-    try checkOutput()
-    var options = ShrinkOptions(property: arguments.text(.property))
-    options.budget = arguments.count(.budget) ?? options.budget
+  func shrinkAndReport() throws(RunFailure) -> ExitCode {
+    try checkOutputWritable()
+    var options = ShrinkOptions(property: arguments.stringValue(.property))
+    options.budget = arguments.intValue(.budget) ?? options.budget
     let progress = ProgressBar(
       on: console, total: UInt64(options.budget), unit: "candidates",
       linesEvery: arguments.has(.json) ? nil : 10_000_000)
@@ -58,12 +58,12 @@ struct ShrinkCommand {
     runner.progress = { done, _ in progress.setProgress(done) }
     let result = try runner.shrink(input, options: options)
     progress.finish()
-    return write(result)
+    return saveOrPrintResult(result)
   }
 
   /// Throws if `--out` is not writable, or names a file of the user.
-  private func checkOutput() throws(RunFailure) {
-    guard let path = arguments.text(.out) else { return }
+  private func checkOutputWritable() throws(RunFailure) {
+    guard let path = arguments.stringValue(.out) else { return }
     switch FileSystem.kind(of: path) {
     case .folder: throw .file(FileError("write", path, reason: "it is a folder"))
     case .other: throw .file(FileError("write", path, reason: "it is a device"))
@@ -75,8 +75,8 @@ struct ShrinkCommand {
   }
 
   /// Rejects a repeated `--property`, which the parser allows because of `check`.
-  static func checkOneProperty(_ arguments: ParsedArguments) throws(RunFailure) {
-    let names = arguments.texts(.property)
+  static func rejectMultipleProperties(_ arguments: ParsedArguments) throws(RunFailure) {
+    let names = arguments.stringValues(.property)
     if names.count < 2 { return }
     let words = ["shrink"] + arguments.operands + names.flatMap { ["--property", $0] }
     throw .usage([
@@ -86,15 +86,15 @@ struct ShrinkCommand {
     ])
   }
 
-  private func write(_ result: ShrinkResult) -> ExitCode {
-    var (path, unwritten) = (arguments.text(.out), nil as FileError?)
+  private func saveOrPrintResult(_ result: ShrinkResult) -> ExitCode {
+    var (path, unwritten) = (arguments.stringValue(.out), nil as FileError?)
     if let file = path {
       do throws(FileError) {
         try ChecksummedFile.write(result.scenario, to: file)
       } catch {
         // Fall back to printing the scenario.
         (path, unwritten) = (nil, error)
-        _ = Command.report(error, console)
+        _ = Command.printFileError(error, console)
       }
     }
     var document = result.summary

@@ -5,13 +5,14 @@ extension Subcommand {
     summary: "Print the version and what this program was built for"
   ) { _, console, _ in
     console.writeLine("nocturne \(ProductVersion.text)")
-    console.writeLine("\(Build.configuration) build for \(Build.processor) \(Build.system)")
+    console.writeLine(
+      "\(BuildInfo.configuration) build for \(BuildInfo.processor) \(BuildInfo.system)")
     return .met
   }
 }
 
 /// The configuration and the platform of this build.
-enum Build {
+enum BuildInfo {
   #if DEBUG
     static let configuration = "debug"
   #else

@@ -5,7 +5,7 @@ extension Template {
   /// it.
   ///
   /// - Parameter package: The absolute path of this package's sources.
-  static func system(from package: String) throws(FileError) -> Template {
+  static func systemPackage(from package: String) throws(FileError) -> Template {
     func readAsTemplate(_ path: String) throws(FileError) -> String {
       String(decoding: try FileSystem.content(of: Path.join(package, path)), as: UTF8.self)
         .replacing("signed-vote", with: "{{DASHED}}").replacing("signedVote", with: "mine")

@@ -6,7 +6,7 @@ struct Template: Sendable {
   let files: [(path: String, text: String)]
 
   /// Writes a single-file template and returns its path. Never overwrites.
-  func makeFile(_ name: String, below folder: String) throws(FileError) -> [String] {
+  func writeFile(_ name: String, below folder: String) throws(FileError) -> [String] {
     precondition(files.count == 1, "\(files.count) files")
     let path = Path.join(folder, Self.fillPlaceholders(files[0].path, name))
     try AtomicFile.write(Self.fillPlaceholders(files[0].text, name), to: path, existing: .refuse)
@@ -14,7 +14,7 @@ struct Template: Sendable {
   }
 
   /// Writes all files into a new folder, atomically, and returns their paths.
-  func makeFolder(_ name: String, below folder: String) throws(FileError) -> [String] {
+  func writeFolder(_ name: String, below folder: String) throws(FileError) -> [String] {
     let top = Path.join(folder, name)
     let contents = files.map {
       (
@@ -27,6 +27,7 @@ struct Template: Sendable {
   }
 
   static func fillPlaceholders(_ text: String, _ name: String) -> String {
-    text.replacing("{{NAME}}", with: name).replacing("{{DASHED}}", with: NameValidator.dashed(name))
+    text.replacing("{{NAME}}", with: name).replacing(
+      "{{DASHED}}", with: NameValidator.kebabCased(name))
   }
 }

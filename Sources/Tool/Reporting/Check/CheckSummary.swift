@@ -7,12 +7,12 @@ import TemporalLogic
 public struct CheckSummary: Sendable {
   private static let (maxSentences, minTraceLines) = (3, 12)
 
-  private let cases: [CheckDocument]
+  private let cases: [ModelCheckReport]
   private let pages: [String?]
 
   /// - Parameter pages: The path of each case's `report.html`, if it was written.
   /// - Precondition: There is at least one case.
-  public init(_ cases: [CheckDocument], pages: [String?]? = nil) {
+  public init(_ cases: [ModelCheckReport], pages: [String?]? = nil) {
     (self.cases, self.pages) = (cases, pages ?? cases.map { _ in nil })
   }
 
@@ -22,7 +22,9 @@ public struct CheckSummary: Sendable {
     let footer = pages[shown ?? worstFirst[0]].map { ["More: --verbose, or \($0)"] } ?? []
     let height = RunSummary.height - head.count - footer.count - 1
     let tableHeight = height - counterexampleLines(height: Self.minTraceLines).count
-    let table = cases.count == 1 ? scopeLines(height: tableHeight) : caseLines(height: tableHeight)
+    let table =
+      cases.count == 1
+      ? searchSummaryLines(height: tableHeight) : caseTableLines(height: tableHeight)
     let trace = counterexampleLines(height: max(height - table.count, Self.minTraceLines))
     return [head, trace, [""], table, footer].joined().map { Text.printable($0) + "\n" }.joined()
   }
@@ -42,7 +44,8 @@ public struct CheckSummary: Sendable {
   }
 
   private var answerLines: [String] {
-    let results = cases.count == 1 ? cases[0].notableResults : worstFirst.compactMap(mainResult)
+    let results =
+      cases.count == 1 ? cases[0].notableResults : worstFirst.compactMap(headlineAndReplayCommand)
     if results.isEmpty {
       let sentences = cases.map(\.noViolationSentence)
       return [
@@ -59,7 +62,7 @@ public struct CheckSummary: Sendable {
     return lines + cases.compactMap(\.savedLine)
   }
 
-  private func mainResult(ofCase index: Int) -> (sentence: String, replay: String)? {
+  private func headlineAndReplayCommand(ofCase index: Int) -> (sentence: String, replay: String)? {
     let (document, name) = (cases[index], cases[index].record.caseName ?? "")
     if document.record.outcome == .inconclusive {
       return ("Case \(name) is \(document.conclusion).", document.command)
@@ -76,14 +79,14 @@ public struct CheckSummary: Sendable {
         let caseText = cases.count == 1 ? "" : " in case \(document.record.caseName ?? "")"
         let location = run.steps.isEmpty ? "in an initial state" : "on " + text.title
         let title = Text.wrapped("\(property.name) fails\(caseText) \(location)", hanging: 2)
-        return [""] + title + text.lines(fitting: height - title.count - 1)
+        return [""] + title + text.linesOfLastSteps(fitting: height - title.count - 1)
       }
     }
     return []
   }
 
   /// The summary rows, premises and verdicts of a single case.
-  private func scopeLines(height: Int) -> [String] {
+  private func searchSummaryLines(height: Int) -> [String] {
     let document = cases[0]
     var rows = document.summaryRows
     var others = document.record.properties.filter { !$0.isRefuted && $0.verdict != .violated }
@@ -104,7 +107,7 @@ public struct CheckSummary: Sendable {
   }
 
   /// Renders a table with one row per case. If it exceeds `height`, passed cases are omitted.
-  private func caseLines(height: Int) -> [String] {
+  private func caseTableLines(height: Int) -> [String] {
     var unchecked: [String] = []
     for name in cases.flatMap(\.record.unchecked) where !unchecked.contains(name) {
       unchecked.append(name)
@@ -118,19 +121,19 @@ public struct CheckSummary: Sendable {
     var table = TextTable([
       .left("case"), .left("met"), .right("states"), .left("search"), .left("properties"),
     ])
-    table.rows = worstFirst.prefix(rowCount).sorted().map { Self.row(of: cases[$0]) }
+    table.rows = worstFirst.prefix(rowCount).sorted().map { Self.caseTableRow(of: cases[$0]) }
     let omitted = cases.count - table.rows.count
     let rest = omitted == 0 ? [] : ["  … and \(omitted) more, whose expectations are met"]
-    return ["Cases"] + table.lines() + rest + [""] + notes
+    return ["Cases"] + table.renderLines() + rest + [""] + notes
   }
 
-  private static func row(of document: CheckDocument) -> [String] {
+  private static func caseTableRow(of document: ModelCheckReport) -> [String] {
     let record = document.record
     let coverage = record.isComplete ? "complete" : record.usesHints ? "hints" : "partial"
     return [
       record.caseName ?? "",
       record.outcome == .met ? "yes" : record.outcome == .unmet ? "NO" : "UNDECIDED",
-      NumberFormat.count(record.counts.distinct),
+      NumberFormat.withCommas(record.counts.distinct),
       record.isSkipped ? "not searched" : record.limit.map { "stopped: \($0)" } ?? coverage,
       document.verdictCounts,
     ]

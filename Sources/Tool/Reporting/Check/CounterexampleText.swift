@@ -2,11 +2,11 @@ import Outcomes
 
 /// Prints a counterexample: events for a cluster, and changed variables for other models.
 struct CounterexampleText {
-  private let run: CheckRecord.ExampleTrace
-  private let record: CheckRecord
+  private let run: ModelCheckResult.ExampleTrace
+  private let record: ModelCheckResult
   private let indent: Int
 
-  init(_ run: CheckRecord.ExampleTrace, of record: CheckRecord, indent: Int) {
+  init(_ run: ModelCheckResult.ExampleTrace, of record: ModelCheckResult, indent: Int) {
     (self.run, self.record, self.indent) = (run, record, indent)
   }
 
@@ -15,7 +15,7 @@ struct CounterexampleText {
     let length = "a run of " + NumberFormat.pluralised(run.steps.count, "step")
     if let stem = run.stem {
       let cycle = run.steps.count - stem
-      let last = cycle == 1 ? "one is" : "\(NumberFormat.count(cycle)) are"
+      let last = cycle == 1 ? "one is" : "\(NumberFormat.withCommas(cycle)) are"
       return "\(length), of which the last \(last) repeated for ever"
     }
     if !record.hasShortestTraces { return length + "; others may be shorter" }
@@ -26,12 +26,12 @@ struct CounterexampleText {
   var allLines: [String] { linesByStep(isBrief: false).flatMap(\.self) + fairnessLines }
 
   /// The last steps that fit in `height` lines.
-  func lines(fitting height: Int) -> [String] {
+  func linesOfLastSteps(fitting height: Int) -> [String] {
     var steps = linesByStep(isBrief: true)[...]
     var count = steps.joined().count
     if count <= height { return Array(steps.joined()) }
     while count >= height, steps.count > 1 { count -= steps.removeFirst().count }
-    return wrap("… --verbose shows the steps before #\(steps.startIndex)")
+    return wordWrappedLines("… --verbose shows the steps before #\(steps.startIndex)")
       + steps.joined().prefix(height - 1)
   }
 
@@ -47,53 +47,57 @@ struct CounterexampleText {
       return lines
     }
     if let trace = run.cluster {
-      let list = EventList(
+      let list = TraceEventPrinter(
         trace.events, violating: trace.violatingSteps, hasTimes: false, indent: indent)
       lines[0] = []
       for event in list.events {
         // Without an explanation, only the state changes show what went wrong.
         let details =
-          isBrief && trace.explanation != nil ? list.briefDetails(event) : list.details(event)
+          isBrief && trace.explanation != nil
+          ? list.briefDetailLines(event) : list.detailLines(event)
         if event.step > 0 {
-          lines[Int(event.step)] = [list.heading(event)] + details
+          lines[Int(event.step)] = [list.headingLine(event)] + details
         } else if !details.isEmpty {
-          lines[0] += [list.heading(event)] + details
+          lines[0] += [list.headingLine(event)] + details
         }
       }
     }
     if let stem = run.stem {
-      lines[stem + 1].insert(contentsOf: wrap("loop starts here"), at: 0)
-      lines[run.steps.count] += wrap("returns to step \(stem)")
+      lines[stem + 1].insert(contentsOf: wordWrappedLines("loop starts here"), at: 0)
+      lines[run.steps.count] += wordWrappedLines("returns to step \(stem)")
     }
     return lines
   }
 
   private var fairnessLines: [String] {
     if run.stem == nil { return [] }
-    if run.fairness.isEmpty { return wrap("fair: no fairness is required") }
+    if run.fairness.isEmpty { return wordWrappedLines("fair: no fairness is required") }
     var (lines, neverEnabled) = ([String](), [String]())
     for constraint in run.fairness {
       switch constraint.reason {
       case .taken(let step):
-        lines += wrap("fair: \(constraint.demand): taken by step \(step) of each round")
+        lines += wordWrappedLines("fair: \(constraint.demand): taken by step \(step) of each round")
       case .disabled(let step):
-        lines += wrap("fair: \(constraint.demand): disabled before step \(step), in each round")
+        lines += wordWrappedLines(
+          "fair: \(constraint.demand): disabled before step \(step), in each round")
       case .neverEnabled: neverEnabled.append(constraint.demand)
       }
     }
     if neverEnabled.isEmpty { return lines }
     if lines.isEmpty {
-      return wrap("fair: none of \(neverEnabled.count) fair actions is enabled in the loop")
+      return wordWrappedLines(
+        "fair: none of \(neverEnabled.count) fair actions is enabled in the loop")
     }
-    return lines + wrap("fair: never enabled in the loop: " + neverEnabled.joined(separator: ", "))
+    return lines
+      + wordWrappedLines("fair: never enabled in the loop: " + neverEnabled.joined(separator: ", "))
   }
 
-  private func wrap(_ text: String) -> [String] {
+  private func wordWrappedLines(_ text: String) -> [String] {
     Text.wrapped(text, indent: indent, hanging: indent + 2)
   }
 }
 
-extension CheckRecord.ExampleTrace.Step {
+extension ModelCheckResult.ExampleTrace.Step {
   var actionText: String { action ?? "nothing happens" }
   var changesText: String { changes.map { "\($0.name) = \($0.value)" }.joined(separator: "; ") }
 }

@@ -2,7 +2,7 @@
 struct CSV {
   private(set) var text = ""
 
-  mutating func add(_ fields: [String]) {
+  mutating func appendRow(_ fields: [String]) {
     text += fields.map(Self.escapeField).joined(separator: ",") + "\n"
   }
 

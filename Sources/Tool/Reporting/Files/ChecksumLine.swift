@@ -10,14 +10,16 @@ public enum ChecksumLine {
   ///   - text: The file's contents, ending in a newline.
   ///   - comment: The file's comment marker, such as `#`.
   ///   - others: Further files that the checksum covers.
-  public static func appendedTo(
+  public static func appendingChecksum(
     _ text: String, comment: String, with others: [ResultFolder.File] = []
   ) -> String {
     "\(text)\(comment)\(marker)\(digest(of: Array(text.utf8), others))\(comment == "<!--" ? " -->" : "")\n"
   }
 
   /// Whether `bytes` ends in a checksum line that matches the text before it and `others`.
-  public static func isIntact(_ bytes: [UInt8], with others: [ResultFolder.File] = []) -> Bool {
+  public static func hasValidChecksum(_ bytes: [UInt8], with others: [ResultFolder.File] = [])
+    -> Bool
+  {
     let newline = UInt8(ascii: "\n")
     guard bytes.last == newline,
       let end = bytes.dropLast().lastIndex(of: newline)

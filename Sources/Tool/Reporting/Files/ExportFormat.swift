@@ -16,22 +16,22 @@ public enum ExportFormat: String, CaseIterable, Sendable {
   case hlog
 
   /// Renders `report` in this format.
-  public func text(_ report: RunReport) -> String {
+  public func render(_ report: RunReport) -> String {
     switch self {
-    case .csv: return FigureTable.csv(report)
+    case .csv: return MetricsCSV.render(report)
     case .jsonl:
       return report.cases.map { item in
         var json = JSONWriter()
-        json.object { json in
-          json.field("scenario", report.scenario)
+        json.writeObject { json in
+          json.writeField("scenario", report.scenario)
           json.writeFields(of: item)
-          json.field("met", item.isMet)
-          json.field("complete", report.isComplete)
+          json.writeField("met", item.isMet)
+          json.writeField("complete", report.isComplete)
         }
         return json.text + "\n"
       }.joined()
     case .markdown:
-      let (title, table) = CaseTable.make(report.cases)
+      let (title, table) = CaseOverviewTable.make(report.cases)
       let rows =
         [table.columns.map(\.title), table.columns.map { $0.isRightAligned ? "---:" : "---" }]
         + table.rows
@@ -47,7 +47,7 @@ public enum ExportFormat: String, CaseIterable, Sendable {
       return
         ("<?xml version='1.0' encoding='UTF-8'?>\n<testsuites>\n\(suites)</testsuites>\n" as Markup)
         .text
-    case .hlog: return HistogramLog.text(report)
+    case .hlog: return HistogramLog.render(report)
     }
   }
 
@@ -66,7 +66,9 @@ public enum ExportFormat: String, CaseIterable, Sendable {
     tests += item.figures.map {
       (
         $0.name,
-        $0.isMet ? nil : "\(TextReport.formatValue($0)), expected \(TextReport.formatLimit($0))"
+        $0.isMet
+          ? nil
+          : "\(TextReport.formatMetricValue($0)), expected \(TextReport.formatExpectedRange($0))"
       )
     }
     tests += item.traps.map { ("seed \($0.seed)", "\($0). \($0.replay)") }
@@ -94,14 +96,14 @@ public enum ExportFormat: String, CaseIterable, Sendable {
 enum HistogramLog {
   /// Renders one line per case and stage, tagged `case/stage`. The end-to-end latency is also
   /// written without a tag.
-  static func text(_ report: RunReport) -> String {
+  static func render(_ report: RunReport) -> String {
     var text = "#[Histogram log format version 1.3]\n#[Values are microseconds of virtual time]\n"
     text +=
       "\"StartTimestamp\",\"Interval_Length\",\"Interval_Max\",\"Interval_Compressed_Histogram\"\n"
     for item in report.cases {
       for latency in item.latencies + item.details where !latency.all.isEmpty {
         let numbers = [0, item.virtualUs / 1_000, latency.all.max ?? 0].map {
-          NumberFormat.threeDecimals($0).filter { $0 != "," }
+          NumberFormat.milliTo3Decimals($0).filter { $0 != "," }
         }
         let line = (numbers + [base64(encodeHistogram(latency.all))]).joined(separator: ",") + "\n"
         if latency.stage == item.measured.clientLatency?.stage { text += line }
@@ -121,7 +123,7 @@ enum HistogramLog {
       appendVarint(zigzag >> 7)
     }
     for cell in histogram {
-      let index = histogram.index(of: cell.lowest)
+      let index = histogram.bucketIndex(of: cell.lowest)
       if index > next { appendVarint(UInt64(2 * (index - next) - 1)) }
       appendVarint(cell.count << 1)
       next = index + 1

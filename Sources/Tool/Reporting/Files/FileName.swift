@@ -14,7 +14,7 @@ public enum FileName {
   /// - Parameters:
   ///   - text: The text to encode.
   ///   - empty: The name that is reserved for the empty text.
-  public static func encode(_ text: String, empty: String = "default") -> String {
+  public static func percentEncoded(_ text: String, empty: String = "default") -> String {
     if text.isEmpty { return empty }
     var name = ""
     var previous = UInt8(ascii: ".")

@@ -42,14 +42,14 @@ public struct ResultFolder: Sendable {
     // An unnamed case is called `default`. That name is dropped if there are overrides.
     let name = caseName == "default" ? [] : [caseName]
     return [
-      FileName.encode(scenario), FileName.encode(variant),
-      FileName.encode((name + changes).joined(separator: ",")),
+      FileName.percentEncoded(scenario), FileName.percentEncoded(variant),
+      FileName.percentEncoded((name + changes).joined(separator: ",")),
       from == to ? "\(from)" : "\(from)-\(to)",
     ].joined(separator: "/")
   }
 
   /// The folder suffix of an incomplete run, which keeps it from replacing a complete result.
-  public static func suffix(of report: RunReport) -> String {
+  public static func incompleteRunSuffix(of report: RunReport) -> String {
     report.isInterrupted ? ".interrupted" : report.hasFailedFast ? ".partial" : ""
   }
 
@@ -75,19 +75,19 @@ public struct ResultFolder: Sendable {
     let basePath = Self.path(
       scenario: report.scenario, variant: report.variant, caseName: report.cases[0].name,
       changes: changes, from: report.seeds.first, to: report.seeds.last)
-    let path = basePath + Self.suffix(of: report)
-    let document = RunDocument([report], exit: exit)
+    let path = basePath + Self.incompleteRunSuffix(of: report)
+    let document = RunJSONDocument([report], exit: exit)
     var files = [
       File("result.json", document.json(command: "run", isPretty: true)),
       File("report.txt", TextReport(report).text),
-      File("figures.csv", FigureTable.csv(report)),
+      File("figures.csv", MetricsCSV.render(report)),
       File(Self.recordFile, record),
     ]
     if let page { files.append(File("report.html", page.html)) }
     for format in TraceFormat.allCases where [.text, .jsonl, form].contains(format) {
       var writer = TraceWriter(format)
       if let trace {
-        files.append(File(format.fileName, writer.finish(trace, of: report.cases[0])))
+        files.append(File(format.fileName, writer.renderFinalEvents(trace, of: report.cases[0])))
       }
     }
     self.init(path, settings, files)
@@ -97,23 +97,24 @@ public struct ResultFolder: Sendable {
   ///
   /// CPU time and peak memory are omitted, so that the files are reproducible. `changes` lists the
   /// case and the options that affect the result, as `key=value`.
-  public init(_ document: CheckDocument, exit: Int, changes: [String], settings: RunSettings) {
+  public init(_ document: ModelCheckReport, exit: Int, changes: [String], settings: RunSettings) {
     var document = document
     (document.cpuUs, document.peakBytes, document.saved) = (0, 0, nil)
     let record = document.record
     let names = [record.model, record.variant, changes.joined(separator: ",")]
     let last = record.limit == "interrupt" ? "check.interrupted" : "check"
     self.init(
-      (names.map { FileName.encode($0) } + [last]).joined(separator: "/"), settings,
+      (names.map { FileName.percentEncoded($0) } + [last]).joined(separator: "/"), settings,
       [
         File("result.json", document.json(exit: exit) + "\n"), File("report.txt", document.text),
-        File("report.html", document.html(command: ShellQuoting.commandLine(settings.command))),
+        File(
+          "report.html", document.renderHTML(command: ShellQuoting.commandLine(settings.command))),
       ])
   }
 
   private init(_ path: String, _ settings: RunSettings, _ files: [File]) {
     self.path = path
-    let command = ChecksumLine.appendedTo(settings.text, comment: "#", with: files)
+    let command = ChecksumLine.appendingChecksum(settings.text, comment: "#", with: files)
     self.files = [File(Self.commandFile, command)] + files
   }
 }

@@ -37,12 +37,12 @@ public struct TraceWriter: Sendable {
   public init(_ form: TraceFormat) { self.form = form }
 
   /// Renders the next events. All events of the run must be passed, in order, with their causes.
-  public mutating func add(_ entries: [TraceEntry]) -> String {
+  public mutating func renderNextEvents(_ entries: [TraceEntry]) -> String {
     defer { hasBegun = true }
     let head = hasBegun ? "" : frame.head
     switch form {
-    case .text: return TraceText.plainText(entries)
-    case .jsonl: return TraceText.jsonLines(entries)
+    case .text: return TraceFormatter.plainText(entries)
+    case .jsonl: return TraceFormatter.jsonLines(entries)
     case .svg:
       last = (last + entries).suffix(SpaceTimeDiagram.maxEvents)
       return ""
@@ -54,8 +54,8 @@ public struct TraceWriter: Sendable {
   }
 
   /// Renders the final events and the format's footer. `item` is the report of the traced run.
-  public mutating func finish(_ entries: [TraceEntry], of item: CaseReport) -> String {
-    let text = add(entries) + frame.tail
+  public mutating func renderFinalEvents(_ entries: [TraceEntry], of item: CaseReport) -> String {
+    let text = renderNextEvents(entries) + frame.tail
     guard form == .svg else { return text }
     let caption = "Steps \(last.first?.step ?? 0) to \(last.last?.step ?? 0) of: \(item.replay)"
     return (SpaceTimeDiagram(item) ?? SpaceTimeDiagram(last, caption: caption)).svg
@@ -80,16 +80,16 @@ public struct TraceWriter: Sendable {
     }
   }
 
-  private static func quoted(_ text: String) -> String {
+  private static func jsonQuoted(_ text: String) -> String {
     var json = JSONWriter()
-    json.element(text)
+    json.writeElement(text)
     return json.text
   }
 
   /// Records an event.
   ///
   /// - Returns: The index of its node and, for a delivery, the index in `past` of the send event.
-  private mutating func record(_ entry: TraceEntry) -> (node: Int, origin: Int?) {
+  private mutating func recordEventAndFindSend(_ entry: TraceEntry) -> (node: Int, origin: Int?) {
     let node = nodes.firstIndex(of: entry.node) ?? nodes.count
     if node == nodes.count {
       nodes.append(entry.node)
@@ -105,14 +105,15 @@ public struct TraceWriter: Sendable {
       -> String
     {
       ",\n"
-        + #"{"ph":"\#(phase)","pid":1,"tid":\#(node + 2),"ts":\#(time),"cat":"step","name":\#(Self.quoted(name)),\#(more)}"#
+        + #"{"ph":"\#(phase)","pid":1,"tid":\#(node + 2),"ts":\#(time),"cat":"step","name":\#(Self.jsonQuoted(name)),\#(more)}"#
     }
     let known = nodes.count
-    let (node, origin) = record(entry)
+    let (node, origin) = recordEventAndFindSend(entry)
     var text =
       node < known
-      ? "" : eventJSON("M", node, 0, "thread_name", #""args":{"name":\#(Self.quoted(entry.node))}"#)
-    let facts = Self.quoted((entry.logLines + entry.facts).joined(separator: "; "))
+      ? ""
+      : eventJSON("M", node, 0, "thread_name", #""args":{"name":\#(Self.jsonQuoted(entry.node))}"#)
+    let facts = Self.jsonQuoted((entry.logLines + entry.facts).joined(separator: "; "))
     text += eventJSON(
       "X", node, entry.microseconds, entry.input,
       #""dur":1,"args":{"step":\#(entry.step),"facts":\#(facts)}"#)
@@ -125,13 +126,13 @@ public struct TraceWriter: Sendable {
 
   private mutating func renderShiViz(_ entry: TraceEntry) -> String {
     func hostName(_ name: String) -> String { String(name.map { $0 == " " ? "-" : $0 }) }
-    let (node, origin) = record(entry)
+    let (node, origin) = recordEventAndFindSend(entry)
     var clock = clocks[node] + repeatElement(0, count: nodes.count - clocks[node].count)
     let sent: [UInt32] = origin.map { past[$0].clock } ?? []
     for (other, time) in sent.enumerated() { clock[other] = max(clock[other], time) }
     clock[node] += 1
     (clocks[node], past[past.count - 1].clock) = (clock, clock)
-    let times = zip(nodes, clock).filter { $1 > 0 }.map { "\(Self.quoted(hostName($0))):\($1)" }
+    let times = zip(nodes, clock).filter { $1 > 0 }.map { "\(Self.jsonQuoted(hostName($0))):\($1)" }
     return "\(hostName(entry.node)) {\(times.joined(separator: ","))}\n"
       + Text.abbreviatingHashes(
         ([entry.input] + entry.logLines + entry.facts).joined(separator: "; ")) + "\n"
@@ -139,19 +140,19 @@ public struct TraceWriter: Sendable {
 
   private static func renderITF(_ entry: TraceEntry) -> String {
     var json = JSONWriter()
-    json.object { json in
-      json.object("#meta") { $0.field("index", entry.step - 1) }
-      json.object("timeUs") { $0.field("#bigint", String(entry.microseconds)) }
-      json.field("node", entry.node)
-      json.field("input", entry.input)
-      json.array("facts", of: entry.facts)
+    json.writeObject { json in
+      json.writeObject("#meta") { $0.writeField("index", entry.step - 1) }
+      json.writeObject("timeUs") { $0.writeField("#bigint", String(entry.microseconds)) }
+      json.writeField("node", entry.node)
+      json.writeField("input", entry.input)
+      json.writeArray("facts", of: entry.facts)
     }
     return (entry.step == 1 ? "\n" : ",\n") + json.text
   }
 
   private static func renderDot(_ entry: TraceEntry) -> String {
     var text =
-      "  e\(entry.step) [label=\(quoted("\(entry.node): \(entry.input)")), group=\(quoted(entry.node))];\n"
+      "  e\(entry.step) [label=\(jsonQuoted("\(entry.node): \(entry.input)")), group=\(jsonQuoted(entry.node))];\n"
     guard let causes = entry.causes else { return text }
     if causes.previous > 0 { text += "  e\(causes.previous) -> e\(entry.step) [color=gray];\n" }
     if causes.origin > 0, entry.from != nil { text += "  e\(causes.origin) -> e\(entry.step);\n" }

@@ -8,11 +8,11 @@ public enum ProductVersion {
 
 extension JSONWriter {
   /// Returns a command's whole `--json` output on one line. `body` writes the command's own keys.
-  static func document(
+  static func renderCommandOutput(
     command: String, exit: Int, diagnostics: [Diagnostic] = [], _ body: (inout JSONWriter) -> Void
   ) -> String {
     var json = JSONWriter()
-    json.envelope(command: command, exit: exit, diagnostics: diagnostics, body)
+    json.writeTopLevelObject(command: command, exit: exit, diagnostics: diagnostics, body)
     return json.text
   }
 
@@ -23,31 +23,31 @@ extension JSONWriter {
   ///   - exit: The exit code.
   ///   - diagnostics: The errors and warnings about the input or the command line.
   ///   - body: Writes the subcommand's own keys.
-  public mutating func envelope(
+  public mutating func writeTopLevelObject(
     command: String?, exit: Int, diagnostics: [Diagnostic] = [],
     _ body: (inout JSONWriter) -> Void = { _ in }
   ) {
-    object { json in
-      json.field("schema", 1)
-      json.field("command", command)
-      json.field("version", ProductVersion.text)
-      json.field("exit", exit)
+    writeObject { json in
+      json.writeField("schema", 1)
+      json.writeField("command", command)
+      json.writeField("version", ProductVersion.text)
+      json.writeField("exit", exit)
       body(&json)
-      json.array("findings") { json in
-        for diagnostic in diagnostics { json.element(diagnostic) }
+      json.writeArray("findings") { json in
+        for diagnostic in diagnostics { json.writeElement(diagnostic) }
       }
     }
   }
 
-  public mutating func element(_ diagnostic: Diagnostic) {
-    object { json in
-      json.field("file", diagnostic.file)
-      json.field("line", diagnostic.line)
-      json.field("column", diagnostic.column)
-      json.field("code", diagnostic.code)
-      json.field("severity", diagnostic.severity.rawValue)
-      json.field("message", diagnostic.message)
-      json.field("hint", diagnostic.hint)
+  public mutating func writeElement(_ diagnostic: Diagnostic) {
+    writeObject { json in
+      json.writeField("file", diagnostic.file)
+      json.writeField("line", diagnostic.line)
+      json.writeField("column", diagnostic.column)
+      json.writeField("code", diagnostic.code)
+      json.writeField("severity", diagnostic.severity.rawValue)
+      json.writeField("message", diagnostic.message)
+      json.writeField("hint", diagnostic.hint)
     }
   }
 }

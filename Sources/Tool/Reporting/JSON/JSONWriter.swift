@@ -25,89 +25,89 @@ public struct JSONWriter: Sendable {
 
   // MARK: Top-level values and array elements
 
-  public mutating func object(_ members: (inout JSONWriter) -> Void) {
+  public mutating func writeObject(_ members: (inout JSONWriter) -> Void) {
     writeSeparator()
-    writeNested("{", "}", members)
+    writeInBrackets("{", "}", members)
   }
 
-  public mutating func array(_ elements: (inout JSONWriter) -> Void) {
+  public mutating func writeArray(_ elements: (inout JSONWriter) -> Void) {
     writeSeparator()
-    writeNested("[", "]", elements)
+    writeInBrackets("[", "]", elements)
   }
 
-  public mutating func element(_ value: some BinaryInteger) {
+  public mutating func writeElement(_ value: some BinaryInteger) {
     writeSeparator()
     text += String(value)
   }
 
-  public mutating func element(_ value: String) {
+  public mutating func writeElement(_ value: String) {
     writeSeparator()
     writeQuoted(value)
   }
 
-  public mutating func element(_ value: Bool) {
+  public mutating func writeElement(_ value: Bool) {
     writeSeparator()
     text += value ? "true" : "false"
   }
 
-  public mutating func null() {
+  public mutating func writeNull() {
     writeSeparator()
     text += "null"
   }
 
   // MARK: Members of an object
 
-  public mutating func object(_ key: String, _ members: (inout JSONWriter) -> Void) {
+  public mutating func writeObject(_ key: String, _ members: (inout JSONWriter) -> Void) {
     writeKey(key)
-    writeNested("{", "}", members)
+    writeInBrackets("{", "}", members)
   }
 
-  public mutating func array(_ key: String, _ elements: (inout JSONWriter) -> Void) {
+  public mutating func writeArray(_ key: String, _ elements: (inout JSONWriter) -> Void) {
     writeKey(key)
-    writeNested("[", "]", elements)
+    writeInBrackets("[", "]", elements)
   }
 
   /// Writes an array with one object for each of `items`.
-  mutating func objects<Item>(
-    _ key: String, _ items: [Item], _ fields: (inout JSONWriter, Item) -> Void
+  mutating func writeObjects<StepOrEnding>(
+    _ key: String, _ items: [StepOrEnding], _ fields: (inout JSONWriter, StepOrEnding) -> Void
   ) {
-    array(key) { json in
-      for item in items { json.object { fields(&$0, item) } }
+    writeArray(key) { json in
+      for item in items { json.writeObject { fields(&$0, item) } }
     }
   }
 
-  public mutating func array(_ key: String, of values: [String]) {
-    array(key) { json in
-      for value in values { json.element(value) }
+  public mutating func writeArray(_ key: String, of values: [String]) {
+    writeArray(key) { json in
+      for value in values { json.writeElement(value) }
     }
   }
 
-  public mutating func field(_ key: String, _ value: some BinaryInteger) {
+  public mutating func writeField(_ key: String, _ value: some BinaryInteger) {
     writeKey(key)
     text += String(value)
   }
 
-  public mutating func field<Number: BinaryInteger>(_ key: String, _ value: Number?) {
-    guard let value else { return null(key) }
-    field(key, value)
+  public mutating func writeField<Number: BinaryInteger>(_ key: String, _ value: Number?) {
+    guard let value else { return writeNull(key) }
+    writeField(key, value)
   }
 
-  public mutating func field(_ key: String, _ value: String) {
+  public mutating func writeField(_ key: String, _ value: String) {
     writeKey(key)
     writeQuoted(value)
   }
 
-  public mutating func field(_ key: String, _ value: String?) {
-    guard let value else { return null(key) }
-    field(key, value)
+  public mutating func writeField(_ key: String, _ value: String?) {
+    guard let value else { return writeNull(key) }
+    writeField(key, value)
   }
 
-  public mutating func field(_ key: String, _ value: Bool) {
+  public mutating func writeField(_ key: String, _ value: Bool) {
     writeKey(key)
     text += value ? "true" : "false"
   }
 
-  public mutating func null(_ key: String) {
+  public mutating func writeNull(_ key: String) {
     writeKey(key)
     text += "null"
   }
@@ -126,7 +126,7 @@ public struct JSONWriter: Sendable {
     text += isPretty ? ": " : ":"
   }
 
-  private mutating func writeNested(
+  private mutating func writeInBrackets(
     _ open: String, _ close: String, _ content: (inout JSONWriter) -> Void
   ) {
     text += open

@@ -23,14 +23,14 @@ public struct HTMLReport {
     let pictures = diagrams.enumerated().map { index, item -> Markup in
       let picture: Markup = "<div class='scroll'>\(item.diagram.markup)</div>"
       return report.cases.count == 1
-        ? picture : Self.collapsible(item.name, picture, isOpen: index == 0)
+        ? picture : Self.renderCollapsible(item.name, picture, isOpen: index == 0)
     }
     let diagram: Markup =
       pictures.isEmpty
-      ? Self.note(
+      ? Self.renderNote(
         "A diagram is drawn by running the scenario again, and this build does not repeat the run.")
-      : "\(Self.note("Time runs down, one event a row. Each arrow is a message."))\(pictures)"
-    return Self.document(
+      : "\(Self.renderNote("Time runs down, one event a row. Each arrow is a message."))\(pictures)"
+    return Self.renderPage(
       report.scenario
         + (report.cases.count == 1 && report.cases[0].name != "default"
           ? ", case \(report.cases[0].name)" : ""),
@@ -43,7 +43,7 @@ public struct HTMLReport {
         ), ("faults", "Faults", faults),
         (
           "verdicts", "Verdicts",
-          "\(report.cases.count > 4 ? Self.note("\(report.cases.count(where: \.isMet)) of \(report.cases.count) cases are as expected.") : "")\(renderEachCase { $0.verdicts })"
+          "\(report.cases.count > 4 ? Self.renderNote("\(report.cases.count(where: \.isMet)) of \(report.cases.count) cases are as expected.") : "")\(renderEachCase { $0.verdicts })"
         ), ("diagram", "Space-time diagram", diagram),
         ("again", "Reproduce", reproduction),
       ])
@@ -66,15 +66,16 @@ public struct HTMLReport {
 
   private var latency: Markup {
     if report.cases.allSatisfy({ $0.load.offered == 0 }) {
-      return Self.note("No request was made.")
+      return Self.renderNote("No request was made.")
     }
     return "\(SweepPlot(report.cases)?.markup ?? "")\(renderEachCase { $0.latency })"
   }
 
   private var overview: Markup {
-    let (title, table) = CaseTable.make(Array(report.cases.prefix(1_000)))
-    let overview = Self.table(table.columns.map(\.title), table.rows.map { $0.map { "\($0)" } })
-    return Self.collapsible(title, overview, isOpen: true)
+    let (title, table) = CaseOverviewTable.make(Array(report.cases.prefix(1_000)))
+    let overview = Self.renderTable(
+      table.columns.map(\.title), table.rows.map { $0.map { "\($0)" } })
+    return Self.renderCollapsible(title, overview, isOpen: true)
   }
 
   /// Latency and throughput in a sentence.
@@ -82,7 +83,8 @@ public struct HTMLReport {
     let served = report.cases.map(\.measured).filter { $0.load.completed > 0 }
     func formatRange(_ values: [UInt64]) -> String {
       let (low, high) = (
-        NumberFormat.oneDecimal(values.min() ?? 0), NumberFormat.oneDecimal(values.max() ?? 0)
+        NumberFormat.milliTo1Decimal(values.min() ?? 0),
+        NumberFormat.milliTo1Decimal(values.max() ?? 0)
       )
       return low == high ? low : "\(low) to \(high)"
     }
@@ -95,15 +97,15 @@ public struct HTMLReport {
   }
 
   /// Renders one section for each case, failed cases first. More than four cases start collapsed.
-  private func renderEachCase(_ part: (CaseSections) -> Markup) -> Markup {
+  private func renderEachCase(_ part: (CaseHTMLSections) -> Markup) -> Markup {
     let sections = report.cases.enumerated().map {
-      CaseSections(item: $1, index: $0, isOnlyCase: report.cases.count == 1)
+      CaseHTMLSections(item: $1, index: $0, isOnlyCase: report.cases.count == 1)
     }
     if sections.count == 1 { return part(sections[0]) }
     let shown = (sections.filter { !$0.item.isMet } + sections.filter(\.item.isMet)).prefix(
       Self.maxCases)
     let parts = shown.map {
-      Self.collapsible(
+      Self.renderCollapsible(
         $0.item.name + ($0.item.isMet ? "" : ": not as expected"), part($0),
         isOpen: sections.count <= 4)
     }
@@ -111,12 +113,12 @@ public struct HTMLReport {
     let title =
       shown.count == sections.count
       ? "Each of the \(sections.count) cases" : "\(shown.count) of the \(sections.count) cases"
-    return Self.collapsible(title, "\(parts)", isOpen: !report.isMet)
+    return Self.renderCollapsible(title, "\(parts)", isOpen: !report.isMet)
   }
 
   private var faults: Markup {
-    if report.cases.allSatisfy(\.faults.isEmpty) { return Self.note("None.") }
-    let note = Self.note(
+    if report.cases.allSatisfy(\.faults.isEmpty) { return Self.renderNote("None.") }
+    let note = Self.renderNote(
       "A fault is effective if it changed a delivery or a state. A gap is a time in which a client waited and got no answer. "
         + "Recovery lasts from the end of a fault until all earlier requests are answered, or from the start of a lasting "
         + "one until service resumes. Both are those of the slowest seed."
@@ -126,23 +128,24 @@ public struct HTMLReport {
 
   private var reproduction: Markup {
     var html: Markup = "<pre>\(commands.prefix(Self.maxCases).map { "\($0)\n" as Markup })</pre>"
-    html += Self.note(
+    html += Self.renderNote(
       "Nocturne \(ProductVersion.text), variant \(report.variant). Signatures: \(report.signaturesText). Times are computed "
         + "from the delays, costs and faults of the scenario. Seeds are samples, and prove nothing of other seeds."
     )
     let digests =
       [("scenario", report.scenarioDigest)]
       + report.cases.prefix(Self.maxCases).map { ($0.name, $0.digest) }
-    html += Self.collapsible(
+    html += Self.renderCollapsible(
       "Digests",
-      Self.table(["of", "digest"], digests.map { ["\($0)", "<code>\($1)</code>"] }, isText: true))
+      Self.renderTable(
+        ["of", "digest"], digests.map { ["\($0)", "<code>\($1)</code>"] }, isText: true))
     return html
   }
 }
 
 // MARK: HTML building blocks
 extension HTMLReport {
-  static func document(
+  static func renderPage(
     _ title: String, answer: Markup, _ sections: [(id: String, title: String, body: Markup)]
   ) -> String {
     var html: Markup = ""
@@ -159,18 +162,18 @@ extension HTMLReport {
     return html.text
   }
 
-  static func table(_ titles: [String], _ rows: [[Markup]], isText: Bool = false) -> Markup {
+  static func renderTable(_ titles: [String], _ rows: [[Markup]], isText: Bool = false) -> Markup {
     if rows.isEmpty { return "" }
     let body = rows.map { row -> Markup in "<tr>\(row.map { "<td>\($0)</td>" as Markup })</tr>\n" }
     return
       "<div class='scroll'><table class='\(isText ? "words" : "numbers")'><tr>\(titles.map { "<th>\($0)</th>" as Markup })</tr>\(body)</table></div>"
   }
 
-  static func collapsible(_ title: String, _ body: Markup, isOpen: Bool = false) -> Markup {
+  static func renderCollapsible(_ title: String, _ body: Markup, isOpen: Bool = false) -> Markup {
     "<details\(isOpen ? " open" : "")><summary>\(title)</summary>\(body)</details>\n"
   }
 
-  static func note(_ text: String) -> Markup { "<p class='note'>\(text)</p>" }
+  static func renderNote(_ text: String) -> Markup { "<p class='note'>\(text)</p>" }
 
   /// Uses the colour-blind-safe Okabe–Ito palette. No meaning depends on colour alone.
   private static let style: Markup = """

@@ -29,27 +29,30 @@ struct Plot {
     let x = categories.isEmpty ? Axis(points.map(\.x), end: end) : Axis(categories)
     let y = Axis(points.map(\.y) + whiskers.map(\.high), allowsLogScale: allowsLogScale)
     func percentage(_ fraction: Double) -> String { Axis.format(fraction * 100, decimals: 2) }
-    var svg = renderBands(x)
+    var svg = renderShadedIntervals(x)
     for (value, text) in y.ticks {
-      let height = percentage(1 - y.fraction(value))
+      let height = percentage(1 - y.relativePosition(value))
       svg +=
         "<line class='grid' x2='100%' y1='\(height)%' y2='\(height)%'/><text class='y' x='-6' y='\(height)%' dy='4'>\(text)</text>"
     }
     for (value, text) in x.ticks {
-      svg += "<text class='x' x='\(percentage(x.fraction(value)))%' y='100%' dy='20'>\(text)</text>"
+      svg +=
+        "<text class='x' x='\(percentage(x.relativePosition(value)))%' y='100%' dy='20'>\(text)</text>"
     }
     svg += "<text class='x' x='50%' y='100%' dy='38'>\(xTitle)</text>"
     for (xValue, low, high) in whiskers {
-      let left = percentage(x.fraction(xValue))
+      let left = percentage(x.relativePosition(xValue))
       svg +=
-        "<line class='whisker' x1='\(left)%' x2='\(left)%' y1='\(percentage(1 - y.fraction(low)))%' y2='\(percentage(1 - y.fraction(high)))%'/>"
+        "<line class='whisker' x1='\(left)%' x2='\(left)%' y1='\(percentage(1 - y.relativePosition(low)))%' y2='\(percentage(1 - y.relativePosition(high)))%'/>"
     }
     var legend: Markup = ""
     for (number, line) in lines.enumerated() {
       var (path, dots) = ("", [Markup]())
       for (index, point) in line.points.enumerated() {
         guard let point else { continue }
-        let (left, top) = (percentage(x.fraction(point.x)), percentage(1 - y.fraction(point.y)))
+        let (left, top) = (
+          percentage(x.relativePosition(point.x)), percentage(1 - y.relativePosition(point.y))
+        )
         let starts = index == 0 || line.points[index - 1] == nil
         let ends = index == line.points.count - 1 || line.points[index + 1] == nil
         path += "\(starts ? "M" : "L")\(left) \(top)"
@@ -71,10 +74,10 @@ struct Plot {
   }
 
   /// Renders the shaded bands. Omits labels that could overlap on a narrow screen.
-  private func renderBands(_ axis: Axis) -> Markup {
+  private func renderShadedIntervals(_ axis: Axis) -> Markup {
     var (svg, free): (Markup, Double) = ("", 0)
-    for (name, from, until) in bands where axis.fraction(from) < 1 {
-      let (left, right) = (axis.fraction(from) * 100, axis.fraction(until) * 100)
+    for (name, from, until) in bands where axis.relativePosition(from) < 1 {
+      let (left, right) = (axis.relativePosition(from) * 100, axis.relativePosition(until) * 100)
       svg +=
         "<rect class='band' x='\(Axis.format(left, decimals: 2))%' width='\(Axis.format(max(right - left, 0.3), decimals: 2))%' height='100%'><title>\(name)</title></rect>"
       let width = Double(name.count) * 2.8 + 2
@@ -123,15 +126,16 @@ struct Axis {
   }
 
   /// The position of `value` along the axis, from 0 to 1.
-  func fraction(_ value: Double) -> Double {
+  func relativePosition(_ value: Double) -> Double {
     let value = min(max(value, low), high)
     return isLogarithmic
-      ? Self.log(value / low) / Self.log(high / low) : (value - low) / (high - low)
+      ? Self.naturalLogarithm(value / low) / Self.naturalLogarithm(high / low)
+      : (value - low) / (high - low)
   }
 
   /// Formats a number without trailing zeros.
   static func format(_ value: Double, decimals: Int = 3) -> String {
-    var text = NumberFormat.threeDecimals(UInt64(min(max(value, 0) * 1_000, 1e19).rounded()))
+    var text = NumberFormat.milliTo3Decimals(UInt64(min(max(value, 0) * 1_000, 1e19).rounded()))
       .dropLast(
         3 - decimals)
     while text.last == "0" { text.removeLast() }
@@ -139,7 +143,7 @@ struct Axis {
   }
 
   /// Approximates the natural logarithm. The C library's result differs between machines.
-  private static func log(_ value: Double) -> Double {
+  private static func naturalLogarithm(_ value: Double) -> Double {
     let z = (value.significand - 1) / (value.significand + 1)
     let square = z * z
     let series: Double = 1 + square / 3 + square * square / 5

@@ -31,7 +31,7 @@ public struct SpaceTimeDiagram {
   /// `violating` are highlighted.
   public init(_ entries: [TraceEntry], violating: [UInt64] = [], caption: String) {
     // Hide a node's first start, unless it sends a message that the diagram shows.
-    let entries = entries.withDigestsNamed().filter { one in
+    let entries = entries.replacingDigestsWithNames().filter { one in
       one.action != "start" || one.causes?.previous != 0 || violating.contains(one.step)
         || entries.contains { $0.from != nil && $0.causes?.origin == one.step }
     }
@@ -65,14 +65,14 @@ public struct SpaceTimeDiagram {
   private var right: Int { Self.left + nodeSpacing * nodes.count }
   private var width: Int { max(right + Self.labelWidth, 860) }
 
-  private func x(_ node: String) -> Int {
+  private func xOfNode(_ node: String) -> Int {
     Self.left + nodeSpacing * (nodes.firstIndex(of: node) ?? 0) + nodeSpacing / 2
   }
 
-  private func y(_ row: Int) -> Int { top + Self.rowHeight * row + Self.rowHeight / 2 }
+  private func yOfRow(_ row: Int) -> Int { top + Self.rowHeight * row + Self.rowHeight / 2 }
 
   var markup: Markup {
-    let (bottom, height) = (y(entries.count), y(entries.count) + 40)
+    let (bottom, height) = (yOfRow(entries.count), yOfRow(entries.count) + 40)
     var svg: Markup = ""
     svg +=
       "<svg xmlns='http://www.w3.org/2000/svg' class='st' role='img' width='\(width)' height='\(height)' viewBox='0 0 \(width) \(height)'>"
@@ -84,19 +84,20 @@ public struct SpaceTimeDiagram {
     svg += bands
     if let loop {
       svg +=
-        "<g class='late'><path d='M\(Self.left + 20) \(bottom - 14)H\(Self.left - 10)V\(y(loop))'/></g>"
-      svg += Self.renderArrow(from: (Self.left - 10, y(loop)), to: (Self.left + 24, y(loop)), .late)
-      svg += "<text class='dim end' x='\(Self.left - 16)' y='\(y(loop) + 4)'>for ever</text>"
+        "<g class='late'><path d='M\(Self.left + 20) \(bottom - 14)H\(Self.left - 10)V\(yOfRow(loop))'/></g>"
+      svg += Self.renderArrow(
+        from: (Self.left - 10, yOfRow(loop)), to: (Self.left + 24, yOfRow(loop)), .late)
+      svg += "<text class='dim end' x='\(Self.left - 16)' y='\(yOfRow(loop) + 4)'>for ever</text>"
     }
     for node in nodes {
-      svg += "<text class='strong mid' x='\(x(node))' y='\(top - 22)'>\(node)</text>"
+      svg += "<text class='strong mid' x='\(xOfNode(node))' y='\(top - 22)'>\(node)</text>"
       if entries.contains(where: { $0.isFromByzantineNode && $0.from == node.filter { $0 != "′" } })
       {
-        svg += "<text class='bad mid' x='\(x(node))' y='\(top - 6)'>Byzantine</text>"
+        svg += "<text class='bad mid' x='\(xOfNode(node))' y='\(top - 6)'>Byzantine</text>"
       }
-      svg += "<path class='life' d='M\(x(node)) \(top)V\(bottom)'/>"
+      svg += "<path class='life' d='M\(xOfNode(node)) \(top)V\(bottom)'/>"
     }
-    for row in entries.indices { svg += renderArrows(row) }
+    for row in entries.indices { svg += renderMessageArrows(row) }
     for row in entries.indices { svg += renderEvent(row) }
     let kinds =
       entries.indices.compactMap(arrowKind) + entries.flatMap(\.dropped).map { _ in .dropped }
@@ -117,7 +118,7 @@ public struct SpaceTimeDiagram {
       let (kind, end) =
         violating.contains(entry.step) ? ("violation", width) : ("partition", right - 10)
       svg +=
-        "<rect class='\(kind)' x='0' y='\(y(row) - Self.rowHeight / 2)' width='\(end)' height='\(Self.rowHeight)'><title>\(kind)</title></rect>"
+        "<rect class='\(kind)' x='0' y='\(yOfRow(row) - Self.rowHeight / 2)' width='\(end)' height='\(Self.rowHeight)'><title>\(kind)</title></rect>"
     }
     return svg
   }
@@ -137,21 +138,21 @@ public struct SpaceTimeDiagram {
     return earlier.contains { $0.causes?.origin ?? 0 > origin } ? .late : .delivered
   }
 
-  private func renderArrows(_ row: Int) -> Markup {
+  private func renderMessageArrows(_ row: Int) -> Markup {
     let entry = entries[row]
-    let here = (x(entry.node), y(row))
+    let here = (xOfNode(entry.node), yOfRow(row))
     var arrows = entry.dropped.map { lost in
-      let side = (x(lost.to) - here.0).signum()
+      let side = (xOfNode(lost.to) - here.0).signum()
       return Self.renderArrow(
-        from: here, to: (x(lost.to) - side * nodeSpacing / 3, here.1 + 11), .dropped)
+        from: here, to: (xOfNode(lost.to) - side * nodeSpacing / 3, here.1 + 11), .dropped)
     }
     if let sender = entry.from, let kind = arrowKind(row) {
       let origin = entry.causes?.origin ?? 0
       // A message sent before the first row starts at the top. An injected message has no send
       // event, and starts just above its delivery.
       let start =
-        entries.firstIndex { $0.step == origin }.map { (x(entries[$0].node), y($0)) }
-        ?? (x(sender), origin == 0 ? here.1 - 8 : top)
+        entries.firstIndex { $0.step == origin }.map { (xOfNode(entries[$0].node), yOfRow($0)) }
+        ?? (xOfNode(sender), origin == 0 ? here.1 - 8 : top)
       if start.0 != here.0 { arrows.append(Self.renderArrow(from: start, to: here, kind)) }
     }
     return "\(arrows)"
@@ -175,7 +176,7 @@ public struct SpaceTimeDiagram {
 
   private func renderEvent(_ row: Int) -> Markup {
     var entry = entries[row]
-    let y = y(row)
+    let y = yOfRow(row)
     // Under Twins, only the send event identifies which copy of the node was the sender.
     if entry.from != nil, let origin = entries.first(where: { $0.step == entry.causes?.origin }) {
       entry.from = origin.node
@@ -191,13 +192,13 @@ public struct SpaceTimeDiagram {
       row == 0 || entries[row - 1].microseconds != entry.microseconds
     {
       svg +=
-        "<text class='dim end' x='\(Self.left - 6)' y='\(y + 4)'>\(NumberFormat.oneDecimal(entry.microseconds)) ms</text>"
+        "<text class='dim end' x='\(Self.left - 6)' y='\(y + 4)'>\(NumberFormat.milliTo1Decimal(entry.microseconds)) ms</text>"
     }
     if entry.action == "crash" {
-      svg += "<path class='crash' d='M\(x(entry.node) - 5) \(y - 5)l10 10m0 -10l-10 10'/>"
+      svg += "<path class='crash' d='M\(xOfNode(entry.node) - 5) \(y - 5)l10 10m0 -10l-10 10'/>"
     } else if nodes.contains(entry.node) {
       svg +=
-        "<circle class='\(isViolation ? "bad" : "dot")' cx='\(x(entry.node))' cy='\(y)' r='\(isViolation ? 6 : facts.isEmpty ? 3 : 4)'/>"
+        "<circle class='\(isViolation ? "bad" : "dot")' cx='\(xOfNode(entry.node))' cy='\(y)' r='\(isViolation ? 6 : facts.isEmpty ? 3 : 4)'/>"
     }
     let input = Text.truncated(entry.input, to: 50)
     let more = Text.truncated(details.first ?? "", to: 72 - input.count)

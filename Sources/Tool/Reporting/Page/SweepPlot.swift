@@ -25,7 +25,7 @@ struct SweepPlot {
   }
 
   private init?(_ cases: [CaseReport], field: String) {
-    let values = cases.compactMap { Self.value(field, of: $0) }
+    let values = cases.compactMap { Self.sweptFieldValue(field, of: $0) }
     guard values.count == cases.count, let maximum = values.max(by: { $0.steps < $1.steps }),
       values.allSatisfy({ $0.dimension == maximum.dimension || $0.steps == 0 })
     else { return nil }
@@ -43,18 +43,21 @@ struct SweepPlot {
     }
     self.isLoadSweep = isLoadSweep
     func sortKey(_ item: CaseReport) -> UInt64 {
-      isLoadSweep ? item.point.load : Self.value(field, of: item)?.steps ?? 0
+      isLoadSweep ? item.point.load : Self.sweptFieldValue(field, of: item)?.steps ?? 0
     }
     for index in groups.indices { groups[index].cases.sort { sortKey($0) < sortKey($1) } }
   }
 
-  private static func value(_ field: String, of item: CaseReport) -> SweepPoint.Coordinate? {
+  private static func sweptFieldValue(_ field: String, of item: CaseReport) -> SweepPoint
+    .Coordinate?
+  {
     item.point.coordinates.first { $0.name == field }
   }
 
   /// The value of the swept field in the unit of the axis.
   private func xValue(_ item: CaseReport) -> Double {
-    Double(Self.value(maximum.name, of: item)?.steps ?? 0) / Double(max(maximum.unitSteps, 1))
+    Double(Self.sweptFieldValue(maximum.name, of: item)?.steps ?? 0)
+      / Double(max(maximum.unitSteps, 1))
   }
 
   private static func throughputAndLatency(_ item: CaseReport) -> (x: Double, y: Double) {
@@ -69,7 +72,7 @@ struct SweepPlot {
   ///
   /// - Source: Kleinrock, *Power and Deterministic Rules of Thumb for Probabilistic Problems*
   ///   (1979).
-  private static func kneeIndex(_ cases: [CaseReport]) -> Int? {
+  private static func saturationPointIndex(_ cases: [CaseReport]) -> Int? {
     let powers = cases.map(throughputAndLatency).map { $0.x / max($0.y, 0.001) }
     return powers.indices.dropLast().first { powers[$0] == powers.max() }
   }
@@ -83,7 +86,7 @@ struct SweepPlot {
           isLoadSweep
             ? Self.throughputAndLatency($0) : (xValue($0), Self.throughputAndLatency($0).y)
         },
-        highlightedIndex: isLoadSweep ? Self.kneeIndex(cases) : nil)
+        highlightedIndex: isLoadSweep ? Self.saturationPointIndex(cases) : nil)
     }
     let (field, unit) = (maximum.name, maximum.unit)
     let xTitle =
@@ -92,20 +95,21 @@ struct SweepPlot {
       title: "Mean latency in ms", xTitle: xTitle, lines: lines, allowsLogScale: true
     ).markup
     if groups.count > shown.count {
-      html += HTMLReport.note("The first \(shown.count) of \(groups.count) curves.")
+      html += HTMLReport.renderNote("The first \(shown.count) of \(groups.count) curves.")
     }
     if shown.flatMap(\.cases).contains(where: {
       $0.measured.clientLatency?.unfinished.isEmpty == false
     }) {
-      html += HTMLReport.note("Some cases have unfinished requests. Their means are lower bounds.")
+      html += HTMLReport.renderNote(
+        "Some cases have unfinished requests. Their means are lower bounds.")
     }
     guard isLoadSweep else { return html }
-    html += HTMLReport.note(
+    html += HTMLReport.renderNote(
       "A ring marks the knee. Beyond it, more load adds more latency than throughput.")
-    html += HTMLReport.table(
+    html += HTMLReport.renderTable(
       ["curve", "knee", "most requests/s", "then limited by"],
       groups.map { name, cases in
-        let knee = Self.kneeIndex(cases).map { Self.throughputAndLatency(cases[$0]) }
+        let knee = Self.saturationPointIndex(cases).map { Self.throughputAndLatency(cases[$0]) }
           .map { "\(Axis.format($0.x.rounded()))/s at \(Axis.format($0.y, decimals: 1)) ms" }
         let maxThroughput = cases.map { Self.throughputAndLatency($0).x.rounded() }.max() ?? 0
         return [

@@ -3,10 +3,10 @@ public import Outcomes
 
 /// Compares the performance of a result with a baseline, on the seeds that both have.
 ///
-/// Median latency, 99th percentile and throughput are each tested with a `PairedTest`.
+/// Median latency, 99th percentile and throughput are each tested with a `PairedSignificanceTest`.
 public struct BaselineComparison: Sendable {
   /// The result of a comparison. The cases are ordered from best to worst.
-  public enum Answer: String, CaseIterable, Sendable {
+  public enum ComparisonVerdict: String, CaseIterable, Sendable {
     /// Any difference is within the threshold.
     case noDifference = "no difference"
     /// Significantly faster, and by more than the threshold.
@@ -20,7 +20,7 @@ public struct BaselineComparison: Sendable {
   }
 
   /// The comparison of one metric in one case.
-  struct Row: Sendable {
+  struct MetricComparison: Sendable {
     var name: String
     var figure: String
     var seeds: Int
@@ -30,25 +30,27 @@ public struct BaselineComparison: Sendable {
     var low = 1.0
     var high = 1.0
     var p = 1.0
-    var answer = Answer.tooFewSeeds
+    var answer = ComparisonVerdict.tooFewSeeds
 
     /// Whether the metric is a rate, for which more is better.
     var isRate: Bool { figure == "throughput" }
   }
 
-  private var rows: [Row] = []
+  private var rows: [MetricComparison] = []
   private let percent: Int
   /// An answer that overrides the statistics, such as `failed`, and the reason for it.
   public var overridingAnswer: (answer: String, reason: String)?
 
   /// Compares each case with its baseline. Differences of up to `percent` percent are ignored.
   public init(
-    _ cases: [(name: String, samples: [SeedSample], baseline: [SeedSample])], percent: Int
+    _ cases: [(name: String, samples: [SeedPerformance], baseline: [SeedPerformance])], percent: Int
   ) {
     self.percent = percent
     for (name, samples, baseline) in cases {
       let others = Dictionary(baseline.map { ($0.seed, $0) }) { first, _ in first }
-      var figures = [("p50", \SeedSample.p50), ("p99", \.p99), ("throughput", \.perSecondMilli)]
+      var figures = [
+        ("p50", \SeedPerformance.p50), ("p99", \.p99), ("throughput", \.perSecondMilli),
+      ]
       // Percentiles exclude refused requests, so a system that refuses slow requests would look
       // fast.
       if (samples + baseline).contains(where: { $0.offeredMilli != 1_000 }) {
@@ -61,10 +63,10 @@ public struct BaselineComparison: Sendable {
         let pairs = both.compactMap { current, other in
           current.flatMap { current in other.map { (current, $0) } }
         }
-        var row = Row(name: name, figure: figure, seeds: pairs.count)
+        var row = MetricComparison(name: name, figure: figure, seeds: pairs.count)
         // The Bonferroni correction keeps the family-wise error rate at 5 %.
         if !pairs.isEmpty {
-          testSignificance(&row, pairs, level: 0.05 / Double(figures.count * cases.count))
+          fillInSignificanceTest(&row, pairs, level: 0.05 / Double(figures.count * cases.count))
         }
         // Report `slower` if more seeds completed no request than in the baseline.
         if both.count(where: { $0.0 == nil }) > both.count(where: { $0.1 == nil }) {
@@ -79,16 +81,18 @@ public struct BaselineComparison: Sendable {
   }
 
   /// The worst result over all cases and metrics.
-  public var answer: Answer {
+  public var answer: ComparisonVerdict {
     let answers = rows.map(\.answer)
-    return Answer.allCases.last(where: answers.contains) ?? .tooFewSeeds
+    return ComparisonVerdict.allCases.last(where: answers.contains) ?? .tooFewSeeds
   }
 
-  private func testSignificance(_ row: inout Row, _ pairs: [(UInt64, UInt64)], level: Double) {
+  private func fillInSignificanceTest(
+    _ row: inout MetricComparison, _ pairs: [(UInt64, UInt64)], level: Double
+  ) {
     let count = Double(pairs.count)
     row.value = pairs.map { Double($0.0) }.reduce(0, +) / count
     row.baseline = pairs.map { Double($0.1) }.reduce(0, +) / count
-    let test = PairedTest(pairs)
+    let test = PairedSignificanceTest(pairs)
     (row.ratio, row.p) = (Double(test.ratio) / 1e6, Double(test.p) / 1e6)
     (row.low, row.high) = (
       Double(test.interval.lowerBound) / 1e6, Double(test.interval.upperBound) / 1e6
@@ -103,12 +107,12 @@ public struct BaselineComparison: Sendable {
     }
   }
 
-  private static func thousandths(_ value: Double) -> UInt64 {
+  private static func toThousandths(_ value: Double) -> UInt64 {
     UInt64(min(value * 1_000, 1e18).rounded())
   }
 
   /// Renders the overall result, then a table with one row per metric.
-  public func text(of subject: String, against baseline: String) -> String {
+  public func renderText(of subject: String, against baseline: String) -> String {
     var table = TextTable(
       [.left("case"), .left("figure")]
         + ["seeds", "ms or /s", "baseline", "ratio", "95 % interval", "p"].map { .right($0) } + [
@@ -118,7 +122,7 @@ public struct BaselineComparison: Sendable {
       let cells = [
         row.value / 1_000, row.baseline / 1_000, row.ratio, row.low, row.high, max(row.p, 0.001),
       ]
-      .map { row.seeds == 0 ? "-" : NumberFormat.threeDecimals(Self.thousandths($0)) }
+      .map { row.seeds == 0 ? "-" : NumberFormat.milliTo3Decimals(Self.toThousandths($0)) }
       return [
         Text.printable(row.name), row.figure, "\(row.seeds)", cells[0], cells[1], cells[2],
         "\(cells[3]) to \(cells[4])", cells[5], row.answer.rawValue,
@@ -127,29 +131,30 @@ public struct BaselineComparison: Sendable {
     let head =
       "\(overridingAnswer?.answer ?? answer.rawValue): \(subject) against the baseline \(baseline), with a threshold of \(percent) %"
     return
-      ([head, overridingAnswer?.reason, ""].compactMap { $0.map(Text.printable) } + table.lines())
+      ([head, overridingAnswer?.reason, ""].compactMap { $0.map(Text.printable) }
+      + table.renderLines())
       .joined(separator: "\n") + "\n"
   }
 
   public func json(exit: Int) -> String {
-    JSONWriter.document(command: "report", exit: exit) { json in
-      json.field("answer", overridingAnswer?.answer ?? answer.rawValue)
-      if let overridingAnswer { json.field("reason", overridingAnswer.reason) }
-      json.field("thresholdPercent", percent)
-      json.objects("rows", rows) { json, row in
-        json.field("case", row.name)
-        json.field("figure", row.figure)
-        json.field("seeds", row.seeds)
+    JSONWriter.renderCommandOutput(command: "report", exit: exit) { json in
+      json.writeField("answer", overridingAnswer?.answer ?? answer.rawValue)
+      if let overridingAnswer { json.writeField("reason", overridingAnswer.reason) }
+      json.writeField("thresholdPercent", percent)
+      json.writeObjects("rows", rows) { json, row in
+        json.writeField("case", row.name)
+        json.writeField("figure", row.figure)
+        json.writeField("seeds", row.seeds)
         let numbers = [
           ("valueUs", row.value / 1_000), ("baselineUs", row.baseline / 1_000),
           ("ratioMilli", row.ratio),
           ("lowMilli", row.low), ("highMilli", row.high), ("pMicro", row.p * 1_000),
         ]
         for (name, value) in numbers {
-          json.field(name, row.seeds == 0 ? nil : Self.thousandths(value))
+          json.writeField(name, row.seeds == 0 ? nil : Self.toThousandths(value))
         }
-        json.field("answer", row.answer.rawValue)
-        if row.isRate { json.field("unit", FigureUnit.perSecondMilli.rawValue) }
+        json.writeField("answer", row.answer.rawValue)
+        if row.isRate { json.writeField("unit", MetricUnit.perSecondMilli.rawValue) }
       }
     }
   }

@@ -15,7 +15,7 @@ extension CaseReport {
   func confidenceInterval(ofPercentile index: Int) -> ClosedRange<UInt64>? {
     guard (2...10).contains(seedGroupPercentiles.count),
       seedGroupPercentiles.allSatisfy({ index < $0.count }),
-      let whole = measured.clientLatency?.reliablePercentile(
+      let whole = measured.clientLatency?.percentileIfEnoughSamples(
         LatencyRecord.percentiles[index].percentile)
     else { return nil }
     let count = Double(seedGroupPercentiles.count)

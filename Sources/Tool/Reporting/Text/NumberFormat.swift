@@ -1,7 +1,7 @@
 /// Formats numbers for reports, independently of the locale.
 enum NumberFormat {
   /// A number with commas between groups of three digits: `12,345`.
-  static func count(_ value: some BinaryInteger) -> String {
+  static func withCommas(_ value: some BinaryInteger) -> String {
     let digits = Array(String(value).utf8)
     var text: [UInt8] = []
     for (index, digit) in digits.enumerated() {
@@ -15,19 +15,21 @@ enum NumberFormat {
   }
 
   /// Formats `value / 1000` with three decimals: `160.064` for 160,064.
-  static func threeDecimals(_ value: UInt64) -> String {
+  static func milliTo3Decimals(_ value: UInt64) -> String {
     let rest = String(value % 1_000)
-    return count(value / 1_000) + "." + String(repeating: "0", count: 3 - rest.count) + rest
+    return withCommas(value / 1_000) + "." + String(repeating: "0", count: 3 - rest.count) + rest
   }
 
   /// Formats `value / 1000` with one decimal: `160.1` for 160,064. Results below 1 keep three.
-  static func oneDecimal(_ value: UInt64) -> String {
+  static func milliTo1Decimal(_ value: UInt64) -> String {
     value < 1_000
-      ? threeDecimals(value) : String(threeDecimals(min(value, .max - 50) + 50).dropLast(2))
+      ? milliTo3Decimals(value) : String(milliTo3Decimals(min(value, .max - 50) + 50).dropLast(2))
   }
 
   /// Microseconds as milliseconds: `160.064 ms`.
-  static func milliseconds(_ microseconds: UInt64) -> String { threeDecimals(microseconds) + " ms" }
+  static func milliseconds(_ microseconds: UInt64) -> String {
+    milliTo3Decimals(microseconds) + " ms"
+  }
 
   /// Microseconds as seconds, without trailing zeros: `2.5 s`.
   static func seconds(_ microseconds: UInt64) -> String {
@@ -35,13 +37,13 @@ enum NumberFormat {
   }
 
   /// Formats a value with its unit, which is the raw value of a `FigureUnit`.
-  static func text(_ value: UInt64, unit: String) -> String {
+  static func withUnit(_ value: UInt64, unit: String) -> String {
     switch unit {
     case "us": milliseconds(value)
-    case "count": count(value)
-    case "perSecondMilli": threeDecimals(value) + "/s"
-    case "bytes": count(value) + " bytes"
-    default: count(value) + " " + Text.printable(unit)
+    case "count": withCommas(value)
+    case "perSecondMilli": milliTo3Decimals(value) + "/s"
+    case "bytes": withCommas(value) + " bytes"
+    default: withCommas(value) + " " + Text.printable(unit)
     }
   }
 
@@ -49,6 +51,6 @@ enum NumberFormat {
   static func pluralised(_ number: some BinaryInteger, _ singular: String, _ plural: String? = nil)
     -> String
   {
-    count(number) + " " + (number == 1 ? singular : plural ?? singular + "s")
+    withCommas(number) + " " + (number == 1 ? singular : plural ?? singular + "s")
   }
 }

@@ -15,14 +15,14 @@ public struct RunSummary: Sendable {
   /// Summarises `report`, which must have at least one case. `folder` holds the full results.
   public init(_ report: RunReport, folder: String?) {
     self.report = report
-    addAnswer()
+    appendOverallResult()
     lines.append("")
     let closing = footerLines(folder)
     if report.cases.count == 1 {
-      addFigures(report.cases[0])
+      appendMetricLines(report.cases[0])
       lines = Array(lines.prefix(Self.height - closing.count))
     } else {
-      addTable(rows: Self.height - lines.count - closing.count - 3)
+      appendCaseTable(rows: Self.height - lines.count - closing.count - 3)
     }
     lines += closing
   }
@@ -32,7 +32,7 @@ public struct RunSummary: Sendable {
     Text.printable("\(item.name): \(item.isMet ? "met" : "NOT MET"); \(item.verdictCountsText)")
   }
 
-  private mutating func addAnswer() {
+  private mutating func appendOverallResult() {
     let name = report.cases.count == 1 ? report.cases[0].name : "default"
     let subject =
       [report.scenario] + (["", "default"].contains(name) ? [] : ["case \(name)"])
@@ -48,7 +48,7 @@ public struct RunSummary: Sendable {
       }
     }
     if sentences.count > 3 {
-      lines.append("… and \(NumberFormat.count(sentences.count - 3)) more.")
+      lines.append("… and \(NumberFormat.withCommas(sentences.count - 3)) more.")
     }
     if let item = report.cases.first(where: { $0.loadWarning != nil }), let text = item.loadWarning
     {
@@ -59,7 +59,7 @@ public struct RunSummary: Sendable {
     if report.isInterrupted { lines.append("It was STOPPED before all runs were made.") }
   }
 
-  private mutating func addFigures(_ item: CaseReport) {
+  private mutating func appendMetricLines(_ item: CaseReport) {
     lines += Self.labelledRow("properties", item.verdictCountsText)
     if !item.traps.isEmpty {
       lines += Self.labelledRow("seeds", "\(item.runs) ran to the end, \(item.traps.count) trapped")
@@ -74,14 +74,14 @@ public struct RunSummary: Sendable {
       }
       lines += Self.labelledRow(
         "throughput",
-        NumberFormat.oneDecimal(item.perSecondMilli) + " requests/s " + item.windowText)
+        NumberFormat.milliTo1Decimal(item.perSecondMilli) + " requests/s " + item.windowText)
     }
     if let limit = item.bottleneckText { lines += Self.labelledRow("limited by", limit) }
     if item.load.offered > 0 { lines += Self.labelledRow("requests", item.requestsText) }
     for text in item.counterTexts.prefix(2) { lines += Self.labelledRow("nodes", text) }
     lines += Self.labelledRow("messages", item.messagesText)
     let faults = item.faults.map {
-      "\($0.kind) \(NumberFormat.count($0.effective)) of \(NumberFormat.count($0.injected))"
+      "\($0.kind) \(NumberFormat.withCommas($0.effective)) of \(NumberFormat.withCommas($0.injected))"
     }
     lines += Self.labelledRow(
       "faults", faults.isEmpty ? "none" : faults.joined(separator: ", ") + " had an effect")
@@ -90,8 +90,8 @@ public struct RunSummary: Sendable {
 
   private static func describe(_ latency: LatencyRecord) -> String {
     let figures = [
-      ("mean", latency.mean), ("p50", latency.reliablePercentile(.p50)),
-      ("p99", latency.reliablePercentile(.p99)),
+      ("mean", latency.mean), ("p50", latency.percentileIfEnoughSamples(.p50)),
+      ("p99", latency.percentileIfEnoughSamples(.p99)),
       ("max", latency.all.max),
     ]
     let parts = figures.compactMap { name, value in
@@ -101,13 +101,13 @@ public struct RunSummary: Sendable {
   }
 
   /// Adds a table of at most `rows` cases. Failed cases have priority.
-  private mutating func addTable(rows: Int) {
+  private mutating func appendCaseTable(rows: Int) {
     let cases = report.cases
     let order = cases.indices.filter { !cases[$0].isMet } + cases.indices.filter { cases[$0].isMet }
-    let (title, table) = CaseTable.make(order.prefix(rows).sorted().map { cases[$0] })
-    lines += [title] + table.fitted.lines()
+    let (title, table) = CaseOverviewTable.make(order.prefix(rows).sorted().map { cases[$0] })
+    lines += [title] + table.fitted.renderLines()
     if cases.count > rows {
-      lines.append("  … and \(NumberFormat.count(cases.count - rows)) more cases")
+      lines.append("  … and \(NumberFormat.withCommas(cases.count - rows)) more cases")
     }
   }
 

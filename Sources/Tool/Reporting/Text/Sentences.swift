@@ -22,7 +22,7 @@ extension PropertySummary {
       case .holds: "\(name) holds"
       }
     if verdict == .violated, runs > 1 {
-      text += " in \(NumberFormat.count(violations)) of \(NumberFormat.count(runs)) seeds"
+      text += " in \(NumberFormat.withCommas(violations)) of \(NumberFormat.withCommas(runs)) seeds"
     }
     if isExpected {
       text += ", as expected"
@@ -75,7 +75,7 @@ extension CaseReport {
     if let limit { sentences.append(("The run was cut short by 'limits.\(limit)'.", replay)) }
     let missed = figures.filter { !$0.isMet && limit == nil }.map {
       (
-        "\($0.name) is \(TextReport.formatValue($0)), but the scenario expects \(TextReport.formatLimit($0))."
+        "\($0.name) is \(TextReport.formatMetricValue($0)), but the scenario expects \(TextReport.formatExpectedRange($0))."
           + ($0.hasFewSamples
             ? ($0.isUndecided
               ? " Send more requests, or run more seeds." : " No sample meets that.")
@@ -158,29 +158,31 @@ extension CaseReport {
   var requestsText: String {
     let load = measured.load
     var text =
-      "\(NumberFormat.count(load.offered)) offered, \(NumberFormat.count(load.completed)) completed"
+      "\(NumberFormat.withCommas(load.offered)) offered, \(NumberFormat.withCommas(load.completed)) completed"
     if load.rejected > 0 {
-      let reasons = measured.refusals.map { "\(NumberFormat.count($0.value)) \($0.name)" }
-      text += ", \(NumberFormat.count(load.rejected)) refused"
+      let reasons = measured.refusals.map { "\(NumberFormat.withCommas($0.value)) \($0.name)" }
+      text += ", \(NumberFormat.withCommas(load.rejected)) refused"
       if !reasons.isEmpty { text += " (\(reasons.joined(separator: ", ")))" }
     }
-    if load.missed > 0 { text += ", \(NumberFormat.count(load.missed)) missed by crashed clients" }
+    if load.missed > 0 {
+      text += ", \(NumberFormat.withCommas(load.missed)) missed by crashed clients"
+    }
     return load.unfinished == 0
-      ? text : text + ", \(NumberFormat.count(load.unfinished)) unfinished at the end"
+      ? text : text + ", \(NumberFormat.withCommas(load.unfinished)) unfinished at the end"
   }
 
   /// The message counts, such as `1,200 sent, 31 dropped (30 by partition, 1 by loss)`.
   var messagesText: String {
     let messages = measured.messages
-    var text = "\(NumberFormat.count(messages.sent)) sent"
+    var text = "\(NumberFormat.withCommas(messages.sent)) sent"
     if messages.dropped > 0 {
-      let reasons = zip(MessageRecord.DropReason.allCases, messages.drops).filter { $1 > 0 }
-        .map { "\(NumberFormat.count($1)) by \($0)" }
+      let reasons = zip(MessageStatistics.DropReason.allCases, messages.drops).filter { $1 > 0 }
+        .map { "\(NumberFormat.withCommas($1)) by \($0)" }
       text +=
-        ", \(NumberFormat.count(messages.dropped)) dropped (\(reasons.joined(separator: ", ")))"
+        ", \(NumberFormat.withCommas(messages.dropped)) dropped (\(reasons.joined(separator: ", ")))"
     }
     return messages.duplicated == 0
-      ? text : text + ", \(NumberFormat.count(messages.duplicated)) duplicated"
+      ? text : text + ", \(NumberFormat.withCommas(messages.duplicated)) duplicated"
   }
 
   /// One line per counter, with each node's value. For more than four nodes, only the range.
@@ -191,7 +193,7 @@ extension CaseReport {
       rest.removeFirst(counts.count)
       if counts.allSatisfy({ $0.value == counts[0].value }) {
         texts.append(
-          "\(name): \(NumberFormat.count(counts[0].value)) at each of \(counts.count) correct nodes"
+          "\(name): \(NumberFormat.withCommas(counts[0].value)) at each of \(counts.count) correct nodes"
         )
         continue
       }
@@ -200,7 +202,7 @@ extension CaseReport {
         counts.sort { $0.value < $1.value }
         counts = [counts[0], counts[counts.count - 1]]
       }
-      let parts = counts.map { "\(NumberFormat.count($0.value)) (\($0.node))" }
+      let parts = counts.map { "\(NumberFormat.withCommas($0.value)) (\($0.node))" }
       texts.append("\(name): " + parts.joined(separator: isLong ? " to " : ", "))
     }
     return texts

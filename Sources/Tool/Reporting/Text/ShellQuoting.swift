@@ -6,7 +6,7 @@ public enum ShellQuoting {
   /// fits on one line.
   public static func quoted(_ word: String) -> String {
     if word.unicodeScalars.contains(where: { $0.properties.generalCategory == .control }) {
-      return escaped(word)
+      return quoteWithOctalEscapes(word)
     }
     let isPlain = word.utf8.allSatisfy { $0.isAlphanumeric || "-_./:,+@%=".utf8.contains($0) }
     if isPlain, !word.isEmpty { return word }
@@ -18,7 +18,7 @@ public enum ShellQuoting {
     words.map(quoted).joined(separator: " ")
   }
 
-  private static func escaped(_ word: String) -> String {
+  private static func quoteWithOctalEscapes(_ word: String) -> String {
     let digits = Array("01234567".unicodeScalars)
     var text = "$'".unicodeScalars
     for scalar in word.unicodeScalars {

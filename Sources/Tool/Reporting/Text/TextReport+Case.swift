@@ -3,78 +3,80 @@ import Outcomes
 
 // The detailed section for one case.
 extension TextReport {
-  mutating func addCase(_ index: Int) {
+  mutating func appendCaseSection(_ index: Int) {
     let item = report.cases[index]
     if report.cases.count > 1 {
-      add()
+      appendLines()
       let title = "── Case \(index + 1) of \(report.cases.count): \(Text.printable(item.name)) "
-      add(title + String(repeating: "─", count: max(Text.width - Text.displayWidth(title), 0)))
+      appendLines(
+        title + String(repeating: "─", count: max(Text.width - Text.displayWidth(title), 0)))
     }
-    addParameters(item)
-    addValues(item.drawn, title: "Drawn from the seed")
-    addValues(item.computed, title: "Derived from other fields")
-    addVerdicts(item)
-    addFigures(item)
-    addLatencies(item)
-    addLoad(item)
-    addMessages(item)
-    addFaults(item)
-    addRuns(item)
-    addSeeds(item)
-    add()
-    if !item.digest.isEmpty { add("digest: \(item.digest)") }
+    appendParameterSection(item)
+    appendScenarioValueTable(item.drawn, title: "Drawn from the seed")
+    appendScenarioValueTable(item.computed, title: "Derived from other fields")
+    appendVerdictSection(item)
+    appendExpectedMetricsTable(item)
+    appendLatencyTable(item)
+    appendRequestCountTable(item)
+    appendMessageCountTable(item)
+    appendFaultTable(item)
+    appendRunStatistics(item)
+    appendPerSeedTable(item)
+    appendLines()
+    if !item.digest.isEmpty { appendLines("digest: \(item.digest)") }
     if !item.digest.isEmpty, item.runs > 1 {
-      let runs = NumberFormat.count(item.runs)
-      add("    of all \(runs) runs in the order of their seeds; this command repeats one of them:")
+      let runs = NumberFormat.withCommas(item.runs)
+      appendLines(
+        "    of all \(runs) runs in the order of their seeds; this command repeats one of them:")
     }
-    if !item.replay.isEmpty { add("replay: \(item.replay)") }
+    if !item.replay.isEmpty { appendLines("replay: \(item.replay)") }
   }
 
-  private mutating func addParameters(_ item: CaseReport) {
+  private mutating func appendParameterSection(_ item: CaseReport) {
     // Skip the parameters if the case's name already lists them.
     let listed = item.parameters.map { "\($0.name)=\($0.value)" }.joined(separator: ",")
     if item.parameters.isEmpty || listed == item.name { return }
     let text = item.parameters.map { "\($0.name) = \($0.value)" }.joined(separator: ", ")
-    add()
-    add(Text.wrapped("with " + text, hanging: 2))
+    appendLines()
+    appendLines(Text.wrapped("with " + text, hanging: 2))
   }
 
-  private mutating func addValues(_ values: [ScenarioValue], title: String) {
+  private mutating func appendScenarioValueTable(_ values: [ScenarioFieldValue], title: String) {
     if values.isEmpty { return }
     var table = TextTable([.left("field"), .left("value")])
     table.rows = values.map { [Text.printable($0.path), Text.printable($0.value)] }
-    add(title, table)
+    appendTable(title, table)
   }
 
-  private mutating func addFigures(_ item: CaseReport) {
+  private mutating func appendExpectedMetricsTable(_ item: CaseReport) {
     if item.figures.isEmpty { return }
     var table = TextTable([.left("figure"), .right("value"), .right("expected"), .left("met")])
     table.rows = item.figures.map {
       [
-        Text.printable($0.name), Self.formatValue($0), Self.formatLimit($0),
+        Text.printable($0.name), Self.formatMetricValue($0), Self.formatExpectedRange($0),
         $0.isMet ? "yes" : "NO",
       ]
     }
-    add(item.runs > 1 ? "Expected figures, counts per run" : "Expected figures", table)
+    appendTable(item.runs > 1 ? "Expected figures, counts per run" : "Expected figures", table)
   }
 
-  static func formatValue(_ figure: FigureSummary) -> String {
+  static func formatMetricValue(_ figure: MetricCheckResult) -> String {
     guard let value = figure.value else {
       return figure.hasFewSamples ? "unknown (too few samples)" : "none"
     }
-    return (figure.isLowerBound ? "≥ " : "") + NumberFormat.text(value, unit: figure.unit)
+    return (figure.isLowerBound ? "≥ " : "") + NumberFormat.withUnit(value, unit: figure.unit)
       + (figure.isUndecided ? " so far" : "")
   }
 
-  static func formatLimit(_ figure: FigureSummary) -> String {
-    formatLimit(figure.limit, unit: figure.unit)
+  static func formatExpectedRange(_ figure: MetricCheckResult) -> String {
+    formatExpectedRange(figure.limit, unit: figure.unit)
   }
 
-  static func formatLimit(_ limit: FigureLimit, unit: String) -> String {
-    let value = NumberFormat.text(limit.expected, unit: unit)
+  static func formatExpectedRange(_ limit: MetricBound, unit: String) -> String {
+    let value = NumberFormat.withUnit(limit.expected, unit: unit)
     return switch limit {
     case .equal(_, 0): value
-    case .equal(_, let tolerance): "\(value) ± \(NumberFormat.text(tolerance, unit: unit))"
+    case .equal(_, let tolerance): "\(value) ± \(NumberFormat.withUnit(tolerance, unit: unit))"
     case .atLeast: "≥ \(value)"
     case .atMost: "≤ \(value)"
     case .above: "> \(value)"
@@ -82,30 +84,32 @@ extension TextReport {
     }
   }
 
-  private mutating func addLatencies(_ item: CaseReport) {
+  private mutating func appendLatencyTable(_ item: CaseReport) {
     if item.latencies.isEmpty { return }
     var table = TextTable(
       [.left("stage"), .right("count"), .right("min")]
         + LatencyRecord.percentiles.map { .right($0.title) } + [.right("max")])
     for latency in item.latencies + item.details {
-      let percentiles = LatencyRecord.percentiles.map { latency.reliablePercentile($0.percentile) }
+      let percentiles = LatencyRecord.percentiles.map {
+        latency.percentileIfEnoughSamples($0.percentile)
+      }
       let times = [latency.all.min] + percentiles + [latency.all.max]
       table.rows.append(
-        [Text.printable(latency.stage), NumberFormat.count(latency.histogram.count)]
+        [Text.printable(latency.stage), NumberFormat.withCommas(latency.histogram.count)]
           + times.map {
-            $0.map { latency.lowerBoundPrefix + NumberFormat.threeDecimals($0) } ?? "-"
+            $0.map { latency.lowerBoundPrefix + NumberFormat.milliTo3Decimals($0) } ?? "-"
           })
     }
     if table.width + 2 > Text.width { table = table.transposed }
     let hasFewSamples = item.latencies.contains { latency in
-      LatencyRecord.percentiles.contains { latency.reliablePercentile($0.percentile) == nil }
+      LatencyRecord.percentiles.contains { latency.percentileIfEnoughSamples($0.percentile) == nil }
     }
-    add(
+    appendTable(
       "Latency in ms, from the instant when the request was due"
         + (hasFewSamples ? " (-: too few samples)" : ""), table)
   }
 
-  private mutating func addLoad(_ item: CaseReport) {
+  private mutating func appendRequestCountTable(_ item: CaseReport) {
     if item.load.offered == 0, item.latencies.isEmpty { return }
     let load = item.load
     var table = TextTable(
@@ -116,71 +120,74 @@ extension TextReport {
       .map { .right($0) })
     table.rows = [
       [load.offered, load.admitted, load.completed, load.rejected, load.unfinished]
-        .map { NumberFormat.count($0) } + [NumberFormat.threeDecimals(item.perSecondMilli)]
+        .map { NumberFormat.withCommas($0) } + [NumberFormat.milliTo3Decimals(item.perSecondMilli)]
     ]
-    add("Requests, \(Text.printable(item.loadModel)) loop", table)
+    appendTable("Requests, \(Text.printable(item.loadModel)) loop", table)
     let notes =
       (item.refusals.isEmpty && load.missed == 0 ? [] : [item.requestsText]) + item.counterTexts
     for note in notes + (item.bottleneckText.map { ["limited by \($0)"] } ?? []) {
-      add(Text.wrapped(note, indent: 2, hanging: 4))
+      appendLines(Text.wrapped(note, indent: 2, hanging: 4))
     }
   }
 
-  private mutating func addMessages(_ item: CaseReport) {
+  private mutating func appendMessageCountTable(_ item: CaseReport) {
     let messages = item.messages
     if messages.sent == 0 { return }
     var table = TextTable([.left("message"), .right("sent"), .right("delivered"), .right("bytes")])
     table.rows = messages.byType.map {
-      [Text.printable($0.label)] + [$0.sent, $0.delivered, $0.bytes].map { NumberFormat.count($0) }
+      [Text.printable($0.label)]
+        + [$0.sent, $0.delivered, $0.bytes].map { NumberFormat.withCommas($0) }
     }
     if messages.byType.count != 1 {
       table.rows.append(
         ["in all"]
-          + [messages.sent, messages.delivered, messages.bytes].map { NumberFormat.count($0) })
+          + [messages.sent, messages.delivered, messages.bytes].map { NumberFormat.withCommas($0) })
     }
-    add("Messages: " + item.messagesText, table)
+    appendTable("Messages: " + item.messagesText, table)
   }
 
-  private mutating func addFaults(_ item: CaseReport) {
+  private mutating func appendFaultTable(_ item: CaseReport) {
     if item.faults.isEmpty {
-      add()
-      return add("Faults: none")
+      appendLines()
+      return appendLines("Faults: none")
     }
     var table = TextTable(
       [.left("fault"), .right("requested"), .right("injected"), .right("effective")])
     table.rows = item.faults.map {
       [Text.printable($0.kind)]
-        + [$0.requested, $0.injected, $0.effective].map { NumberFormat.count($0) }
+        + [$0.requested, $0.injected, $0.effective].map { NumberFormat.withCommas($0) }
     }
-    add("Faults", table)
-    for gap in item.gapTexts { add(Text.wrapped("longest gap: " + gap, indent: 2, hanging: 4)) }
-    add()
+    appendTable("Faults", table)
+    for gap in item.gapTexts {
+      appendLines(Text.wrapped("longest gap: " + gap, indent: 2, hanging: 4))
+    }
+    appendLines()
   }
 
-  private mutating func addRuns(_ item: CaseReport) {
+  private mutating func appendRunStatistics(_ item: CaseReport) {
     let crypto = item.crypto
-    if crypto != CryptoRecord() {
-      add(
+    if crypto != SignatureCounts() {
+      appendLines(
         "Cryptography: \(NumberFormat.pluralised(crypto.signs, "signature")) made, "
           + "\(NumberFormat.pluralised(crypto.verifies, "verification")), "
-          + "\(NumberFormat.count(crypto.distinct)) of them distinct")
+          + "\(NumberFormat.withCommas(crypto.distinct)) of them distinct")
     }
     let head = item.runs == 1 ? "Run" : NumberFormat.pluralised(item.runs, "run")
     let text =
       "\(head): \(NumberFormat.pluralised(item.events, "event")) in "
       + "\(NumberFormat.milliseconds(item.virtualUs)) of virtual time, longest queue of a node "
-      + NumberFormat.count(item.longestQueue) + Self.describe(item.endings)
-    add(Text.wrapped(text, hanging: 2))
-    add(
-      "Memory: \(NumberFormat.count(item.memory.peak)) bytes at peak; the history takes "
-        + "\(NumberFormat.count(item.memory.history)) bytes")
+      + NumberFormat.withCommas(item.longestQueue) + Self.describe(item.endings)
+    appendLines(Text.wrapped(text, hanging: 2))
+    appendLines(
+      "Memory: \(NumberFormat.withCommas(item.memory.peak)) bytes at peak; the history takes "
+        + "\(NumberFormat.withCommas(item.memory.history)) bytes")
   }
 
   private static func describe(_ endings: [CaseReport.EndReasonCount]) -> String {
     guard let first = endings.first else { return "" }
     if endings.count == 1 { return "; ended " + describe(first.ending) }
     return "; ended "
-      + endings.map { "\(NumberFormat.count($0.runs)) \(describe($0.ending))" }.joined(
+      + endings.map { "\(NumberFormat.withCommas($0.runs)) \(describe($0.ending))" }.joined(
         separator: ", ")
   }
 
@@ -195,23 +202,23 @@ extension TextReport {
     }
   }
 
-  private mutating func addSeeds(_ item: CaseReport) {
+  private mutating func appendPerSeedTable(_ item: CaseReport) {
     if item.listedSeeds.isEmpty || item.runs <= 1 { return }
     var table = TextTable(
       [.right("seed"), .left("met"), .right("events"), .right("virtual ms"), .left("digest")])
     table.rows = item.listedSeeds.prefix(Self.maxListLength).map {
       [
-        String($0.seed), $0.isMet ? "yes" : "NO", NumberFormat.count($0.events),
-        NumberFormat.threeDecimals($0.virtualUs), Text.truncated($0.traceDigest, to: 17),
+        String($0.seed), $0.isMet ? "yes" : "NO", NumberFormat.withCommas($0.events),
+        NumberFormat.milliTo3Decimals($0.virtualUs), Text.truncated($0.traceDigest, to: 17),
       ]
     }
-    let failing = NumberFormat.count(item.listedSeeds.count { !$0.isMet })
-    add(
-      "Seeds: \(failing) of \(NumberFormat.count(item.runs)) miss an expectation by themselves",
+    let failing = NumberFormat.withCommas(item.listedSeeds.count { !$0.isMet })
+    appendTable(
+      "Seeds: \(failing) of \(NumberFormat.withCommas(item.runs)) miss an expectation by themselves",
       table)
     if item.listedSeeds.count > Self.maxListLength {
-      add(
-        "  … and \(NumberFormat.count(item.listedSeeds.count - Self.maxListLength)) more in result.json"
+      appendLines(
+        "  … and \(NumberFormat.withCommas(item.listedSeeds.count - Self.maxListLength)) more in result.json"
       )
     }
   }

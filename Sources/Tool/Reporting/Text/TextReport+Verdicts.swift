@@ -3,13 +3,13 @@ import TemporalLogic
 
 // Prints one `verdict:` line per property, with the details indented below it.
 extension TextReport {
-  mutating func addVerdicts(_ item: CaseReport) {
+  mutating func appendVerdictSection(_ item: CaseReport) {
     if item.properties.isEmpty { return }
-    add()
+    appendLines()
     for property in item.properties {
-      add("verdict: \(Text.printable(property.name)) \(property.verdict.rawValue)")
-      add(Text.wrapped(Self.describeExpectation(property), indent: 4, hanging: 6))
-      add(
+      appendLines("verdict: \(Text.printable(property.name)) \(property.verdict.rawValue)")
+      appendLines(Text.wrapped(Self.describeExpectation(property), indent: 4, hanging: 6))
+      appendLines(
         explainVerdict(property, runs: item.runs).flatMap {
           Text.wrapped($0, indent: 4, hanging: 6)
         })
@@ -17,24 +17,24 @@ extension TextReport {
         replay != item.replay
       {
         // The command is not wrapped, so that it can be copied.
-        add("    " + Text.printable(replay))
+        appendLines("    " + Text.printable(replay))
       }
-      if let past = property.past { add(past) }
+      if let past = property.past { appendLines(past) }
     }
   }
 
-  private mutating func add(_ past: CausalPast) {
+  private mutating func appendLines(_ past: CausalPast) {
     let whole = UInt64(past.steps.count) + past.noEffectCount + past.truncatedCount
     var head =
-      "causal history: \(NumberFormat.count(whole)) of the \(NumberFormat.count(past.events)) events until then"
+      "causal history: \(NumberFormat.withCommas(whole)) of the \(NumberFormat.withCommas(past.events)) events until then"
     let hidden = [
       (past.noEffectCount, "that changed nothing"), (past.truncatedCount, "that came earlier"),
     ]
-    .filter { $0.0 > 0 }.map { "\(NumberFormat.count($0.0)) \($0.1)" }
+    .filter { $0.0 > 0 }.map { "\(NumberFormat.withCommas($0.0)) \($0.1)" }
     if !hidden.isEmpty { head += "; not shown: " + hidden.joined(separator: ", ") }
-    add(Text.wrapped(head, indent: 4, hanging: 6))
-    let list = EventList(past.steps, violating: past.violating, hasTimes: true, indent: 4)
-    for event in list.events { add([list.heading(event)] + list.details(event)) }
+    appendLines(Text.wrapped(head, indent: 4, hanging: 6))
+    let list = TraceEventPrinter(past.steps, violating: past.violating, hasTimes: true, indent: 4)
+    for event in list.events { appendLines([list.headingLine(event)] + list.detailLines(event)) }
   }
 
   private static func describeExpectation(_ property: PropertySummary) -> String {
@@ -49,7 +49,7 @@ extension TextReport {
     guard expectation.isExplicit else { return "\(expectation.text) by default" }
     let verdicts = expectation.verdicts.map(\.rawValue).joined(separator: " or ")
     guard let steps = expectation.steps else { return verdicts }
-    return "\(verdicts) at step \(formatLimit(steps, unit: "count"))"
+    return "\(verdicts) at step \(formatExpectedRange(steps, unit: "count"))"
   }
 
   private func explainVerdict(_ property: PropertySummary, runs: UInt64) -> [String] {
@@ -79,12 +79,12 @@ extension TextReport {
   {
     var place = ""
     if let violation = property.result.violation {
-      place = "at step \(NumberFormat.count(violation.step)), "
+      place = "at step \(NumberFormat.withCommas(violation.step)), "
       place += "\(NumberFormat.milliseconds(violation.microseconds)): \(violation.explanation)"
     }
     if runs <= 1 { return [place.isEmpty ? "violated" : place] }
     let share =
-      "in \(NumberFormat.count(property.violations)) of \(NumberFormat.count(runs)) runs, first by \(seed)"
+      "in \(NumberFormat.withCommas(property.violations)) of \(NumberFormat.withCommas(runs)) runs, first by \(seed)"
     return [place.isEmpty ? share : "\(share) \(place)"]
   }
 }

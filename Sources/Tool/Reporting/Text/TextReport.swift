@@ -14,28 +14,28 @@ public struct TextReport: Sendable {
 
   public init(_ report: RunReport) {
     self.report = report
-    addHeader()
+    appendHeader()
     if report.cases.count > 1 {
-      let (title, table) = CaseTable.make(report.cases)
-      add(title, table.fitted)
+      let (title, table) = CaseOverviewTable.make(report.cases)
+      appendTable(title, table.fitted)
     }
-    for index in report.cases.indices { addCase(index) }
-    addSummary()
+    for index in report.cases.indices { appendCaseSection(index) }
+    appendClosingSummary()
   }
 
-  mutating func add(_ line: String = "") { lines.append(line) }
-  mutating func add(_ more: [String]) { lines += more }
+  mutating func appendLines(_ line: String = "") { lines.append(line) }
+  mutating func appendLines(_ more: [String]) { lines += more }
 
-  mutating func add(_ title: String, _ table: TextTable) {
-    add()
-    add(title)
-    add(table.lines())
+  mutating func appendTable(_ title: String, _ table: TextTable) {
+    appendLines()
+    appendLines(title)
+    appendLines(table.renderLines())
   }
 
-  private mutating func addHeader() {
-    add(Text.printable(report.scenario))
-    add(Text.wrapped(report.about))
-    add()
+  private mutating func appendHeader() {
+    appendLines(Text.printable(report.scenario))
+    appendLines(Text.wrapped(report.about))
+    appendLines()
     var table = TextTable([.left(""), .left("")])
     table.rows = [["variant", Text.printable(report.variant)]]
     if !report.settings.isEmpty {
@@ -46,7 +46,7 @@ public struct TextReport: Sendable {
     if report.verified > 0 { table.rows.append(["verified", verification]) }
     table.rows.append(["scenario", report.scenarioDigest])
     table.rows.append(["nocturne", ProductVersion.text])
-    add(table.lines())
+    appendLines(table.renderLines())
   }
 
   private var seeds: String {
@@ -66,7 +66,7 @@ public struct TextReport: Sendable {
   /// Formats the number of runs per case, such as `3 to 5 runs`.
   private func formatRunsPerCase(_ noun: String) -> String {
     let maximum = NumberFormat.pluralised(runs.upperBound, noun)
-    return runs.count == 1 ? maximum : "\(NumberFormat.count(runs.lowerBound)) to \(maximum)"
+    return runs.count == 1 ? maximum : "\(NumberFormat.withCommas(runs.lowerBound)) to \(maximum)"
   }
 
   private var verification: String {
@@ -75,53 +75,53 @@ public struct TextReport: Sendable {
     let mismatches = report.mismatches
     return repeated
       + (mismatches == 0
-        ? "no difference" : "\(NumberFormat.count(mismatches)) CAME OUT DIFFERENTLY")
+        ? "no difference" : "\(NumberFormat.withCommas(mismatches)) CAME OUT DIFFERENTLY")
   }
 
   // MARK: Closing summary
 
-  private mutating func addSummary() {
-    add()
-    add(String(repeating: "─", count: Text.width))
+  private mutating func appendClosingSummary() {
+    appendLines()
+    appendLines(String(repeating: "─", count: Text.width))
     if report.mismatches > 0 {
-      add(
+      appendLines(
         "NOT DETERMINISTIC: the second run of some seeds differs from the first; trust no figure.")
     }
-    addCanaries()
+    appendCanaryResults()
     let unmet = report.cases.flatMap(unmetExpectations)
     if report.isMet {
-      add(Text.wrapped("All expectations are met: \(expectations)."))
+      appendLines(Text.wrapped("All expectations are met: \(expectations)."))
     } else {
       let answer = report.outcome == .unmet ? "NOT all expectations are met" : report.conclusion
-      add(Text.wrapped(answer + (unmet.isEmpty ? "." : ":")))
+      appendLines(Text.wrapped(answer + (unmet.isEmpty ? "." : ":")))
       for line in unmet.prefix(Self.maxListLength) {
-        add(Text.wrapped(line, indent: 2, hanging: 4))
+        appendLines(Text.wrapped(line, indent: 2, hanging: 4))
       }
       if unmet.count > Self.maxListLength {
-        add("  … and \(NumberFormat.count(unmet.count - Self.maxListLength)) more")
+        appendLines("  … and \(NumberFormat.withCommas(unmet.count - Self.maxListLength)) more")
       }
     }
     if report.hasFailedFast {
-      add("ENDED EARLY, because enough seeds had failed; the report covers those that ran.")
+      appendLines("ENDED EARLY, because enough seeds had failed; the report covers those that ran.")
     } else if report.isInterrupted {
-      add("STOPPED before all runs were made; the report covers the finished ones.")
+      appendLines("STOPPED before all runs were made; the report covers the finished ones.")
     }
-    add()
-    add(Text.wrapped(caveats))
+    appendLines()
+    appendLines(Text.wrapped(caveats))
   }
 
-  private mutating func addCanaries() {
+  private mutating func appendCanaryResults() {
     for canary in report.canaries {
       let prefix = report.cases.count > 1 ? "\(canary.caseName): " : ""
       let words = Text.printable(canary.overrides)
       guard let seed = canary.seed, let property = canary.property else {
-        add(
+        appendLines(
           Text.wrapped(
             "CANARY NOT CAUGHT: \(prefix)\(words) should fail and did not; "
               + "the clean seeds of this sweep prove nothing."))
         continue
       }
-      add(
+      appendLines(
         Text.wrapped("Canary caught: \(prefix)\(words) fails by \(property) with seed \(seed)."))
     }
   }
@@ -135,7 +135,7 @@ public struct TextReport: Sendable {
     var text = NumberFormat.pluralised(verdicts, "verdict")
     if figures > 0 { text += " and " + NumberFormat.pluralised(figures, "figure") }
     return report.cases.count > 1
-      ? text + " in \(NumberFormat.count(report.cases.count)) cases" : text
+      ? text + " in \(NumberFormat.withCommas(report.cases.count)) cases" : text
   }
 
   private func unmetExpectations(of item: CaseReport) -> [String] {
@@ -144,7 +144,7 @@ public struct TextReport: Sendable {
       "\(prefix)\($0.name) \($0.verdict.rawValue), expected \(Self.describe($0.expectation))"
     }
     let figures = item.figures.filter { !$0.isMet }.map {
-      "\(prefix)\($0.name) \(Self.formatValue($0)), expected \(Self.formatLimit($0))"
+      "\(prefix)\($0.name) \(Self.formatMetricValue($0)), expected \(Self.formatExpectedRange($0))"
     }
     let real =
       item.agreesWithRealSignatures == false ? [prefix + "other verdicts with real signatures"] : []

@@ -45,7 +45,7 @@ struct TextTable {
   }
 
   /// Renders the table. The header is omitted if all titles are empty.
-  func lines(indent: Int = 2) -> [String] {
+  func renderLines(indent: Int = 2) -> [String] {
     let widths = widths
     let titles = columns.map(\.title)
     let all = titles.allSatisfy(\.isEmpty) ? rows : [titles] + rows

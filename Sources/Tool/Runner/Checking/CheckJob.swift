@@ -9,13 +9,13 @@ package import Reporting
 
 /// The search of one model or one case of a scenario.
 package struct CheckJob {
-  package let subject: any CheckSubject
+  package let subject: any CheckTarget
   package let options: CheckOptions
 
-  init(_ subject: some CheckSubject, _ options: CheckOptions) throws(RunFailure) {
+  init(_ subject: some CheckTarget, _ options: CheckOptions) throws(RunFailure) {
     (self.subject, self.options) = (subject, options)
     if usesPartialOrderReduction, options.search != .bfs {
-      throw .checkUsage(
+      throw .checkCommandError(
         [name, "--reduce", subject.reductions.argument], CheckDiagnostic.unsupportedReduction,
         "a search '\(options.search.rawValue)' cannot use partial-order reduction",
         hint: "use '--reduce none', or leave '--search' out")
@@ -35,18 +35,18 @@ package struct CheckJob {
   package func search(
     onStates: @escaping @Sendable (Int) -> Void,
     onSpill: @escaping @Sendable (Int) -> Void = { _ in }
-  ) throws(RunFailure) -> (document: CheckDocument, counterexamples: [ScriptedCounterexample]) {
+  ) throws(RunFailure) -> (document: ModelCheckReport, counterexamples: [ScriptedCounterexample]) {
     var request = makeRequest()
     request.options.limits.onProgress = onStates
-    let lock = try options.checkpoint?.attach(to: &request, subject: name)
+    let lock = try options.checkpoint?.lockAndAttach(to: &request, subject: name)
     defer { lock?.unlock() }
-    let scratch = try spillFolder?.open(for: request)
+    let scratch = try spillFolder?.openStore(for: request)
     defer { scratch?.close() }
     request.options.spill = scratch.map { SpillOptions($0) { onSpill($0) } }
 
     let start = ProcessClock.cpuMicroseconds
     let outcome: CheckOutcome
-    do { outcome = try subject.search(request) } catch { throw failure(for: error) }
+    do { outcome = try subject.search(request) } catch { throw runFailure(for: error) }
     var document = makeDocument(outcome.record)
     if Interrupt.isRequested, document.record.limit == "time" {
       document.record.limit = "interrupt"
@@ -64,7 +64,7 @@ package struct CheckJob {
     let replay = ShellQuoting.commandLine(
       [CommandLineText.program, "check"] + arguments
         + options.properties.flatMap { ["--property", $0] })
-    if let result = Traps.unlessTrapped(replay, { Result(catching: body) }) {
+    if let result = Traps.runUnlessKnownToTrap(replay, { Result(catching: body) }) {
       return try result.get()
     }
     let diagnostic = CommandLineText(["check"] + subject.arguments).diagnostic(
@@ -73,32 +73,32 @@ package struct CheckJob {
     throw .searchTrap(diagnostic, replay: replay)
   }
 
-  package func startWalk() throws(RunFailure) -> any ModelWalk {
-    do { return try subject.startWalk() } catch { throw failure(for: error) }
+  package func startWalk() throws(RunFailure) -> any SteppableModel {
+    do { return try subject.startWalk() } catch { throw runFailure(for: error) }
   }
 
   /// The result of a search that has not finished: every property is undecided.
-  package var unfinishedDocument: CheckDocument {
-    var record = CheckRecord(
+  package var unfinishedDocument: ModelCheckReport {
+    var record = ModelCheckResult(
       model: name, variant: "", search: options.search.rawValue, workers: 1, isComplete: false,
       limit: "interrupt", counts: .init(), collisionProbability: "0")
     record.isSkipped = true
-    if subject is ScenarioSubject { record.engine = .cluster }
+    if subject is ScenarioCheckTarget { record.engine = .cluster }
     record.properties = subject.properties.map {
       .init(name: $0, about: "", verdict: .inconclusive, expected: nil, example: nil)
     }
     return makeDocument(record)
   }
 
-  private func makeDocument(_ record: CheckRecord) -> CheckDocument {
-    var document = CheckDocument(
+  private func makeDocument(_ record: ModelCheckResult) -> ModelCheckReport {
+    var document = ModelCheckReport(
       record, command: ShellQuoting.commandLine([CommandLineText.program, "check"] + arguments))
-    subject.label(&document.record)
+    subject.addNameAndSettings(&document.record)
     return document
   }
 
-  private func makeRequest() -> ModelRequest {
-    var request = ModelRequest(
+  private func makeRequest() -> ModelCheckRequest {
+    var request = ModelCheckRequest(
       variant: "", bounds: [], properties: subject.properties, walks: options.walks)
     (request.search, request.isAroundSchedule) = (options.search, options.isAroundSchedule)
     request.usesHints = subject.reductions.contains(.hints)
@@ -127,18 +127,18 @@ package struct CheckJob {
     options.spillFolder.map { SpillFolder(path: $0, subject: name) }
   }
 
-  private func failure(for error: CheckFailure) -> RunFailure {
+  private func runFailure(for error: ModelCheckError) -> RunFailure {
     func engineError(_ reason: String, hint: String? = nil) -> [Diagnostic] {
-      .atCheck(
+      .checkArgumentError(
         [name], CheckDiagnostic.engineFailure, "'\(name)' cannot be checked: \(reason)", hint: hint)
     }
     return switch error {
     case .unsupported(let obstacle): .diagnostics(diagnostics(for: obstacle))
     case .engine(.checkpoint(let error)):
-      options.checkpoint?.failure(for: error, subject: name)
+      options.checkpoint?.runFailure(for: error, subject: name)
         ?? .internalFault(engineError("the search cannot be saved"))
     case .engine(.spill(let error)):
-      spillFolder?.failure(for: error) ?? .internalFault(engineError("the search cannot spill"))
+      spillFolder?.runFailure(for: error) ?? .internalFault(engineError("the search cannot spill"))
     case .engine(.tooMany(let kind, let count)):
       .diagnostics(
         engineError(
@@ -154,12 +154,12 @@ package struct CheckJob {
   }
 
   private func diagnostics(for obstacle: UnsupportedField) -> [Diagnostic] {
-    var diagnostics = [Diagnostic].atCheck(
+    var diagnostics = [Diagnostic].checkArgumentError(
       [name], CheckDiagnostic.unsupportedField, "'\(name)' cannot be explored: \(obstacle.reason)",
       hint: "see the field '\(obstacle.field)'")
     let path = obstacle.field.split(separator: ".").map(String.init)
-    if let source = (subject as? ScenarioSubject)?.input.cases[0].location(of: path) {
-      diagnostics[0].relocate(to: source.range, in: source.text)
+    if let source = (subject as? ScenarioCheckTarget)?.input.cases[0].location(of: path) {
+      diagnostics[0].setSourceRange(to: source.range, in: source.text)
     }
     return diagnostics
   }

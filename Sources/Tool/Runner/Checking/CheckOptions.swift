@@ -13,7 +13,7 @@ public struct CheckOptions: Sendable {
   public var variant: String?
   /// Nil uses the scenario's `check.reduce`.
   public var reductions: [CheckSettings.Reduction]?
-  public var search = ModelRequest.Search.bfs
+  public var search = ModelCheckRequest.Search.bfs
   /// Applies only to a random search.
   public var walks = RandomWalks(seed: .standard, walks: 1_000, steps: 100)
   public var workers = processorCount

@@ -21,7 +21,7 @@ public struct CheckpointFolder: Sendable {
   private var hasCheckpoint: Bool { FileSystem.kind(of: Path.join(path, "head")) != nil }
 
   /// Validates and locks the folder, and makes the request use it. The caller releases the lock.
-  func attach(to request: inout ModelRequest, subject: String) throws(RunFailure)
+  func lockAndAttach(to request: inout ModelCheckRequest, subject: String) throws(RunFailure)
     -> CheckpointFileStore.FolderLock
   {
     let (store, words) = (CheckpointFileStore(folder: path), [subject, "--\(optionName)", path])
@@ -30,18 +30,18 @@ public struct CheckpointFolder: Sendable {
         subject, "a search '\(request.search.rawValue)' is not saved", hint: "use '--search bfs'")
     }
     if !resumes, hasCheckpoint {
-      throw .checkUsage(
+      throw .checkCommandError(
         words, UsageDiagnostic.occupied, "'\(path)' holds a checkpoint",
         hint: "continue with '--resume \(path)', or remove it first")
     }
     if resumes, !hasCheckpoint {
       throw .diagnostics(
-        .atCheck(
+        .checkArgumentError(
           words, CheckpointDiagnostic.noCheckpoint, "'\(path)' holds no checkpoint",
           hint: "begin with '--checkpoint \(path)'"))
     }
     if !resumes, let name = store.unrelatedFile {
-      throw .checkUsage(
+      throw .checkCommandError(
         words, UsageDiagnostic.occupied,
         "'\(path)' holds '\(name)', which 'check --checkpoint' has not written",
         hint: "name an empty or new folder")
@@ -52,7 +52,7 @@ public struct CheckpointFolder: Sendable {
       try AtomicFile.checkWritable(folder: path)
     } catch { throw .file(error) }
     guard let lock else {
-      throw .checkUsage(
+      throw .checkCommandError(
         words, CheckpointDiagnostic.folderInUse, "another process saves to '\(path)'",
         hint: "name another folder, or wait until it has ended")
     }
@@ -65,11 +65,11 @@ public struct CheckpointFolder: Sendable {
     return lock
   }
 
-  func failure(for error: CheckpointError, subject: String) -> RunFailure {
+  func runFailure(for error: CheckpointError, subject: String) -> RunFailure {
     func fileError(_ file: String, _ code: CheckpointDiagnostic, _ message: String, hint: String)
       -> [Diagnostic]
     {
-      .inFile(Path.join(path, file), code, message, hint: hint)
+      .wholeFileError(Path.join(path, file), code, message, hint: hint)
     }
     let restart = "start again in another folder"
     let makeRoom =
@@ -108,7 +108,7 @@ public struct CheckpointFolder: Sendable {
   private func unsupportedSearchError(_ subject: String, _ message: String, hint: String)
     -> RunFailure
   {
-    .checkUsage(
+    .checkCommandError(
       [subject, "--\(optionName)"], CheckpointDiagnostic.unsupportedSearch, message, hint: hint)
   }
 }

@@ -8,7 +8,7 @@ extension LoadedScenario {
   func loadForCheck(
     _ scenarioCase: ScenarioCase, _ options: CheckOptions, _ systems: [SystemEntry]
   ) throws(RunFailure) -> LoadedScenario {
-    let bounds = try boundSettings(options)
+    let bounds = try overridesForBounds(options)
     let fileOverrides = (scenarioCase.scenario.check?.overrides ?? []).map {
       Setting(key: $0.name, value: $0.value)
     }
@@ -27,7 +27,7 @@ extension LoadedScenario {
     }
     do throws(RunFailure) {
       let input = try load(overrides)
-      let checked = try input.onlyCase("check").scenario
+      let checked = try input.requireSingleCase("check").scenario
       // A search has no clock, and a client's think time would use up the timer budget.
       let zeroed = checked.clientGroups.filter { $0.load.thinkTime.sampler != .instant }
         .map { Setting(key: "\($0.path).load.think", value: "0 ms") }
@@ -40,12 +40,12 @@ extension LoadedScenario {
           diagnostic.file == "--set \(setting.argument)"
         }
         if bounds.contains(where: causedDiagnostic) {
-          throw badBound(options, diagnostic.message, hint: diagnostic.hint)
+          throw invalidBoundError(options, diagnostic.message, hint: diagnostic.hint)
         }
         if let setting = fileOverrides.first(where: causedDiagnostic),
           let source = scenarioCase.location(of: ["check", "with", setting.key])
         {
-          diagnostics[index].relocate(to: source.range, in: source.text)
+          diagnostics[index].setSourceRange(to: source.range, in: source.text)
         }
       }
       throw .diagnostics(diagnostics)
@@ -53,24 +53,27 @@ extension LoadedScenario {
   }
 
   /// Converts `--bounds` to overrides of the fields under `check:`.
-  private func boundSettings(_ options: CheckOptions) throws(RunFailure) -> [Setting] {
+  private func overridesForBounds(_ options: CheckOptions) throws(RunFailure) -> [Setting] {
     let budgets = ["drop", "duplicate", "crash", "restart", "store"]
     let known = ["commands", "timers", "views"] + budgets
     let hint = "bounds: \(known.joined(separator: ", ")), each a count"
     return try options.bounds.map { bound throws(RunFailure) in
       guard known.contains(bound.key), UInt(bound.value) != nil else {
-        throw badBound(options, "'\(bound.argument)' is not a bound of a scenario", hint: hint)
+        throw invalidBoundError(
+          options, "'\(bound.argument)' is not a bound of a scenario", hint: hint)
       }
       if options.bounds.count(where: { $0.key == bound.key }) > 1 {
-        throw badBound(options, "'\(bound.key)' is given twice", hint: hint)
+        throw invalidBoundError(options, "'\(bound.key)' is given twice", hint: hint)
       }
       let section = budgets.contains(bound.key) ? "check.budgets" : "check"
       return Setting(key: "\(section).\(bound.key)", value: bound.value)
     }
   }
 
-  private func badBound(_ options: CheckOptions, _ message: String, hint: String?) -> RunFailure {
-    .checkUsage(
+  private func invalidBoundError(_ options: CheckOptions, _ message: String, hint: String?)
+    -> RunFailure
+  {
+    .checkCommandError(
       [reference, "--bounds", options.boundsArgument], CheckDiagnostic.badBound, message,
       hint: hint)
   }

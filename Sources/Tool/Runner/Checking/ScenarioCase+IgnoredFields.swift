@@ -7,7 +7,7 @@ extension ScenarioCase {
   /// Reports the scenario's faults that the model checker would not explore.
   ///
   /// A field in the file gets a warning, because `run` still uses it. A `--set` gets an error.
-  func fieldsIgnored(by check: CheckSettings, overrides: [Setting]) -> [Diagnostic] {
+  func diagnoseFieldsIgnored(by check: CheckSettings, overrides: [Setting]) -> [Diagnostic] {
     let budgets = check.budgets
     let isSet = check.network == .set
     let loses = scenario.links.contains { $0.loss ?? .never != .never }

@@ -7,7 +7,7 @@ import Reporting
 /// The error of a check whose expectations are unmet or undecided.
 public struct UnmetCheck: Error, CustomStringConvertible {
   /// One record for each case, including those that passed.
-  public let records: [CheckRecord]
+  public let records: [ModelCheckResult]
   /// The verdicts, a counterexample, and the command that reproduces it.
   public let description: String
 }
@@ -23,8 +23,8 @@ extension ScenarioRunner {
   public func check(
     _ modelOrScenario: String, case caseName: String? = nil,
     set overrides: KeyValuePairs<String, String> = [:], options: CheckOptions = .init()
-  ) throws -> [CheckRecord] {
-    let jobs = try planCheck(
+  ) throws -> [ModelCheckResult] {
+    let jobs = try makeCheckJobs(
       modelOrScenario, caseName: caseName, overrides: overrides.map { Setting(key: $0, value: $1) },
       options)
     if !jobs.warnings.isEmpty { onWarnings(jobs.warnings) }
@@ -41,22 +41,23 @@ extension ScenarioRunner {
   /// Loads and validates every case, so that bad input is refused before the first search.
   ///
   /// - Parameter singleCaseOption: The name of a given option that applies to one case only.
-  package func planCheck(
+  package func makeCheckJobs(
     _ name: String, caseName: String?, overrides: [Setting], _ options: CheckOptions,
     singleCaseOption: String? = nil
   ) throws(RunFailure) -> [CheckJob] {
     if let model = models.first(where: { $0.name == name }) {
       guard caseName == nil, overrides.isEmpty else {
-        throw .checkUsage(
+        throw .checkCommandError(
           [name], RunDiagnostic.unknownCase, "a model has no fields or cases",
           hint: "choose its bounds or its variant")
       }
-      return [try CheckJob(ModelSubject(model, options), options)]
+      return [try CheckJob(ModelCheckTarget(model, options), options)]
     }
-    guard ScenarioLocator.find(name) != nil || !ScenarioLocator.paths(named: name).isEmpty else {
+    guard ScenarioLocator.resolvePath(name) != nil || !ScenarioLocator.paths(named: name).isEmpty
+    else {
       let known = models.map(\.name) + ScenarioLocator.names
       throw .diagnostics(
-        .atCheck(
+        .checkArgumentError(
           [name], CheckDiagnostic.unknownSubject, "there is no model and no scenario '\(name)'",
           hint: DidYouMean.hint(for: name, among: known, kind: "models and scenarios")))
     }
@@ -65,7 +66,7 @@ extension ScenarioRunner {
       ScenarioSelection(name, caseName: caseName, settings: overrides + variant), systems,
       command: "check")
     if input.cases.count > 1, let option = singleCaseOption ?? options.checkpoint?.optionName {
-      throw .checkUsage(
+      throw .checkCommandError(
         [name, "--\(option)"], RunDiagnostic.manyCases,
         "'--\(option)' needs a single case, but '\(name)' has \(input.cases.count)",
         hint: "choose one with --case: " + input.cases.map(\.name).joined(separator: ", "))
@@ -77,7 +78,7 @@ extension ScenarioRunner {
     let known = options.properties.filter(cases.flatMap(\.scenario.properties).contains)
     let fields = cases.map { $0.settings.filter { !$0.name.hasPrefix("expect") } }
     var warnings: [Diagnostic] = []
-    var planned: [(ScenarioSubject, CheckOptions)] = []
+    var planned: [(ScenarioCheckTarget, CheckOptions)] = []
     for (index, current) in cases.enumerated() {
       var own = options
       // A property that no case has is kept, so that the subject refuses it.
@@ -93,7 +94,7 @@ extension ScenarioRunner {
           [input.reference], "cases '\(cases[first].name)' and '\(current.name)' are identical",
           hint: "'check.with' overrides a case's 'set'; set 'check.with.FIELD' in the case")
       }
-      planned.append((try ScenarioSubject(loaded[index], overrides: overrides, own), own))
+      planned.append((try ScenarioCheckTarget(loaded[index], overrides: overrides, own), own))
     }
     planned[0].0.warnings += warnings
     return try planned.map(CheckJob.init)

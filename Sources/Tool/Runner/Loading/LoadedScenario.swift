@@ -39,7 +39,7 @@ package struct LoadedScenario {
   {
     let word = selection.scenario
     let line = CommandLineText([command, word])
-    guard let path = ScenarioLocator.find(word) else {
+    guard let path = ScenarioLocator.resolvePath(word) else {
       throw .diagnostics([ScenarioLocator.notFoundError(word, line, at: 1)])
     }
     let bytes: [UInt8]
@@ -54,7 +54,7 @@ package struct LoadedScenario {
       caseName: selection.caseName, crypto: selection.crypto?.rawValue)
     try self.init(
       source, path: path, seeds: selection.seeds, isRun: command == "run", systems,
-      readFile: ScenarioLocator.reader(beside: path))
+      readFile: ScenarioLocator.makeFileReader(beside: path))
     if let name = source.caseName, !caseNames.contains(name) {
       throw .diagnostics([
         line.diagnostic(
@@ -81,7 +81,7 @@ package struct LoadedScenario {
     var complete = source
     let file = ScenarioFile.load(
       SourceText(name: path, bytes: source.text),
-      overrides: source.settings.map { Override(key: $0.key, value: $0.value) },
+      overrides: source.settings.map { CommandLineOverride(key: $0.key, value: $0.value) },
       only: source.caseName, systems: systems.map(\.schema)
     ) { name in
       let table = readFile(name)
@@ -111,7 +111,7 @@ package struct LoadedScenario {
   }
 
   /// Returns the selected case. Throws if there are several.
-  package func onlyCase(_ command: String) throws(RunFailure) -> ScenarioCase {
+  package func requireSingleCase(_ command: String) throws(RunFailure) -> ScenarioCase {
     if cases.count == 1 { return cases[0] }
     let line = CommandLineText([command, reference])
     let diagnostic = line.diagnostic(
@@ -130,7 +130,7 @@ package struct LoadedScenario {
   }
 
   /// The command that replays one seed of a case. `more` holds additional overrides.
-  package func replayLine(
+  package func replayCommand(
     _ case: ScenarioCase, seed: UInt64?, with more: [Setting] = []
   ) -> String {
     var words = [CommandLineText.program, "replay", reference]

@@ -10,13 +10,13 @@ package enum ScenarioLocator {
   /// scenarios.
   private static let folders: [String] = {
     guard let program = try? Subprocess.ownExecutable(), Path.name(of: program) == "nocturne",
-      let tree = SourceTree.find(near: program)
+      let tree = SourceTree.findRoot(near: program)
     else { return ["scenarios"] }
     return ["scenarios", Path.join(tree, "scenarios")]
   }()
 
   /// The file for a path or a name; nil if there is none, or if the name is ambiguous.
-  package static func find(_ word: String) -> String? {
+  package static func resolvePath(_ word: String) -> String? {
     if FileSystem.kind(of: word) == .file { return word }
     let matches = paths(named: word)
     return matches.count == 1 ? matches[0] : nil
@@ -25,14 +25,14 @@ package enum ScenarioLocator {
   /// The scenarios of this name in the first folder that has any.
   package static func paths(named word: String) -> [String] {
     for folder in folders {
-      let matches = files(in: folder).filter { name(of: $0) == word }
+      let matches = scenarioFiles(in: folder).filter { name(of: $0) == word }
       if !matches.isEmpty { return matches.map { Path.join(folder, $0) } }
     }
     return []
   }
 
   /// Returns a function that reads files relative to the scenario's folder.
-  package static func reader(beside scenario: String) -> (String) -> SourceText? {
+  package static func makeFileReader(beside scenario: String) -> (String) -> SourceText? {
     { name in
       let path = name.hasPrefix("/") ? name : Path.join(Path.parent(of: scenario), name)
       guard FileSystem.kind(of: path) == .file else { return nil }
@@ -71,13 +71,15 @@ package enum ScenarioLocator {
   }
 
   /// The names of all scenarios, sorted.
-  package static var names: [String] { Set(folders.flatMap(files).map(name)).sorted() }
+  package static var names: [String] { Set(folders.flatMap(scenarioFiles).map(name)).sorted() }
 
   /// The relative paths of the scenarios in `folder`, then of those in its direct subfolders.
-  package static func files(in folder: String) -> [String] {
-    let entries = (try? FileSystem.names(in: folder)) ?? []
+  package static func scenarioFiles(in folder: String) -> [String] {
+    let entries = (try? FileSystem.entryNames(in: folder)) ?? []
     let nested = entries.flatMap { entry in
-      ((try? FileSystem.names(in: Path.join(folder, entry))) ?? []).map { Path.join(entry, $0) }
+      ((try? FileSystem.entryNames(in: Path.join(folder, entry))) ?? []).map {
+        Path.join(entry, $0)
+      }
     }
     return (entries + nested).filter {
       $0.hasSuffix(suffix) && FileSystem.kind(of: Path.join(folder, $0)) == .file

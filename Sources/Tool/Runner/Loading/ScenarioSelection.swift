@@ -58,7 +58,7 @@ public struct Setting: Hashable, Canonical {
 package struct ScenarioSource: Canonical {
   /// A file that the scenario names, such as a latency table.
   @Canonical
-  struct Table: Canonical {
+  struct ReferencedFile: Canonical {
     var name: String
     var bytes: [UInt8]
   }
@@ -66,7 +66,7 @@ package struct ScenarioSource: Canonical {
   /// The scenario's name in replay lines. It is never opened as a path.
   package var reference: String
   var text: [UInt8]
-  var tables: [Table] = []
+  var tables: [ReferencedFile] = []
   /// The overrides, in order.
   package var settings: [Setting]
   /// The values of `--case` and `--crypto`.

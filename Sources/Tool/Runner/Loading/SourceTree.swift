@@ -3,7 +3,7 @@ import Host
 /// Finds Nocturne's own files: a checkout, or the copy that `.ci/install` makes.
 package enum SourceTree {
   /// The tree that contains `path`, or that is installed under the same prefix.
-  package static func find(near path: String) -> String? {
+  package static func findRoot(near path: String) -> String? {
     var folder = Path.parent(of: path)
     let installed = Path.join(Path.parent(of: folder), "share/nocturne")
     if exists(at: installed) { return installed }
@@ -22,8 +22,8 @@ package enum SourceTree {
   /// The names of the modules in the tree at `folder`.
   package static func modules(in folder: String) -> [String] {
     let sources = Path.join(folder, "Sources")
-    return ((try? FileSystem.names(in: sources)) ?? []).flatMap {
-      (try? FileSystem.names(in: Path.join(sources, $0))) ?? []
+    return ((try? FileSystem.entryNames(in: sources)) ?? []).flatMap {
+      (try? FileSystem.entryNames(in: Path.join(sources, $0))) ?? []
     }
   }
 }

@@ -34,34 +34,37 @@ struct CandidateRunner {
   var canContinue: Bool { count < budget && !Interrupt.isRequested }
 
   /// Runs the unmodified case. Returns nil unless it violates the property.
-  mutating func run(_ scenario: ScenarioCase) -> FailingRun? {
-    let drawn = try? scenario.applyingDraws(seed: seed, listsSettings: true)
+  mutating func reproduceFailure(_ scenario: ScenarioCase) -> FailingRun? {
+    let drawn = try? scenario.samplingRandomFields(seed: seed, listsSettings: true)
     guard var document = drawn?.document else { return nil }
     // These fields do not affect the run, and may refer to fields that shrinking removes.
-    for field in ["expect", "check", "canary", "draw"] { document.remove(field) }
-    return run(document, nil)
+    for field in ["expect", "check", "canary", "draw"] { document.removeField(field) }
+    return reproduceFailure(document, nil)
   }
 
   /// Runs a candidate. Returns nil unless it violates the property.
   ///
   /// Steps that are not enabled are skipped. If `steps` is nil, the seed decides the event order.
-  mutating func run(_ document: ScenarioDocument, _ steps: [Schedule.Step]?) -> FailingRun? {
-    guard let scenario = Self.read(document, systems) else {
+  mutating func reproduceFailure(_ document: ScenarioDocument, _ steps: [Schedule.Step]?)
+    -> FailingRun?
+  {
+    guard let scenario = Self.parseScenario(document, systems) else {
       count += 1
       return nil
     }
-    return run(document, scenario, steps)
+    return reproduceFailure(document, scenario, steps)
   }
 
   /// Parses a single-case scenario. Returns nil if it is invalid.
-  static func read(_ document: ScenarioDocument, _ systems: [SystemEntry]) -> ScenarioCase? {
+  static func parseScenario(_ document: ScenarioDocument, _ systems: [SystemEntry]) -> ScenarioCase?
+  {
     let file = ScenarioFile.load(
       SourceText(name: "candidate", text: document.yaml), systems: systems.map(\.schema))
     return file.cases.count == 1 ? file.cases[0] : nil
   }
 
   /// Runs a candidate that is already loaded as `scenario`.
-  mutating func run(
+  mutating func reproduceFailure(
     _ document: ScenarioDocument, _ scenario: ScenarioCase, _ steps: [Schedule.Step]?
   ) -> FailingRun? {
     let heals = steps?.contains { $0.action == .heal } ?? false
@@ -71,7 +74,7 @@ struct CandidateRunner {
     if needsHealing, steps != nil, !heals, !acceptsOpenEnd { return nil }
     count += 1
     advance()
-    guard let outcome = outcome(scenario, steps, seed: seed, keepsEvents: false),
+    guard let outcome = simulateCandidate(scenario, steps, seed: seed, keepsEvents: false),
       let result = outcome.record.properties.first?.result, result.verdict == verdict,
       let violation = result.violation ?? Self.pendingLivenessViolation(result, outcome.record),
       violation.step < Self.maxViolationStep
@@ -92,11 +95,11 @@ struct CandidateRunner {
   }
 
   /// Repeats a run to capture its trace.
-  func events(of run: FailingRun) -> [TraceEntry] {
-    outcome(run.scenario, run.steps, seed: run.seed, keepsEvents: true)?.captured ?? []
+  func captureTrace(of run: FailingRun) -> [TraceEntry] {
+    simulateCandidate(run.scenario, run.steps, seed: run.seed, keepsEvents: true)?.captured ?? []
   }
 
-  private func outcome(
+  private func simulateCandidate(
     _ scenario: ScenarioCase, _ steps: [Schedule.Step]?, seed: UInt64, keepsEvents: Bool
   ) -> RunOutcome? {
     guard let system = systems.first(where: { $0.schema.name == scenario.scenario.system }) else {
@@ -115,9 +118,9 @@ struct CandidateRunner {
     }
     let label = "candidate \(count) for \(property), with seed \(seed)"
     func simulate() -> RunOutcome? {
-      Traps.unlessTrapped(label) { try? system.run(scenario.scenario, request) } ?? nil
+      Traps.runUnlessKnownToTrap(label) { try? system.run(scenario.scenario, request) } ?? nil
     }
-    Traps.probe { _ in _ = simulate() }
+    Traps.detectTrapsInForks { _ in _ = simulate() }
     return simulate()
   }
 }

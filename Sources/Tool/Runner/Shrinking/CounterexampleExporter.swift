@@ -23,9 +23,10 @@ package struct CounterexampleExporter {
   /// Returns the scenario file for a counterexample; nil if no seed reproduces it.
   ///
   /// `command` is the search that found it. `isShortest` is true if no shorter path exists.
-  package func text(_ script: ScriptedCounterexample, command: String, isShortest: Bool) -> String?
+  package func scenarioYAML(_ script: ScriptedCounterexample, command: String, isShortest: Bool)
+    -> String?
   {
-    trySeeds(for: script.steps) { seed, crypto, document in
+    findReproducingScenario(for: script.steps) { seed, crypto, document in
       var runner = CandidateRunner(
         systems: systems, seed: seed, crypto: crypto, property: script.property,
         verdict: script.isLiveness ? .presumablyViolated : .violated, budget: .max
@@ -33,7 +34,7 @@ package struct CounterexampleExporter {
       runner.acceptsOpenEnd = script.isLiveness
       var found: FailingRun?
       for form in Self.replayVariants(of: script.steps) where found == nil {
-        found = runner.run(document, form)
+        found = runner.reproduceFailure(document, form)
       }
       guard let run = found else { return nil }
       let scenario = ShrunkScenario(
@@ -42,7 +43,7 @@ package struct CounterexampleExporter {
           replay: command,
           isChecked: true, isShortest: isShortest && !script.isLiveness),
         property: script.property, seed: seed, before: run.size, run: run, system: input.system,
-        isPartial: false, events: runner.events(of: run))
+        isPartial: false, events: runner.captureTrace(of: run))
       return scenario.text
     }
   }
@@ -50,12 +51,14 @@ package struct CounterexampleExporter {
   /// Returns the scenario file for a path from `--explore`; nil if no seed reproduces it.
   ///
   /// Of the `checked` properties, the run must violate exactly those in `violated`.
-  package func text(
+  package func scenarioYAML(
     walked steps: [Schedule.Step], violating violated: [String], of checked: [String],
     command: String
   ) -> String? {
-    trySeeds(for: steps) { seed, crypto, document in
-      guard let scenario = CandidateRunner.read(document, systems)?.scenario else { return nil }
+    findReproducingScenario(for: steps) { seed, crypto, document in
+      guard let scenario = CandidateRunner.parseScenario(document, systems)?.scenario else {
+        return nil
+      }
       for steps in Self.replayVariants(of: steps) {
         var request = RunRequest(
           seed: seed, crypto: crypto ?? scenario.crypto, captured: 1..<UInt64(steps.count + 1_000))
@@ -64,20 +67,20 @@ package struct CounterexampleExporter {
         let shown = outcome.record.properties.filter { $0.result.verdict == .violated }
         // With other random choices, the same steps can give other verdicts.
         guard Set(shown.map(\.name)).intersection(checked) == Set(violated) else { continue }
-        return formatWalk(document, scenario, outcome, seed: seed, command: command)
+        return formatExploredPath(document, scenario, outcome, seed: seed, command: command)
       }
       return nil
     }
   }
 
-  private func formatWalk(
+  private func formatExploredPath(
     _ document: ScenarioDocument, _ scenario: Scenario, _ outcome: RunOutcome, seed: UInt64,
     command: String
   ) -> String {
     let caseName = input.hasSingleCase ? nil : scenarioCase.name
     var document = document
     document.prepareForSaving(name: [scenario.name, caseName, "walked"], seed: seed)
-    let comments = ScenarioHeader.text(
+    let comments = ScenarioHeader.formatComment(
       [
         ScenarioHeader.mark + input.reference + (caseName.map { ", case \($0)," } ?? "")
           + " that somebody walked through, step by step; the choices of nodes are those of seed \(seed)."
@@ -89,7 +92,7 @@ package struct CounterexampleExporter {
       !VerdictExpectation.implicit.isMet(by: $0.result)
     }
     let expected = shown.map { "\($0.name): \($0.result.verdict.rawValue)" }
-    return comments + document.yaml + "\n" + schedule.text(outcome.performedSteps)
+    return comments + document.yaml + "\n" + schedule.formatSchedule(outcome.performedSteps)
       + "  - then: stop\n"
       + (expected.isEmpty ? "" : "\nexpect: {\(expected.joined(separator: ", "))}\n")
   }
@@ -102,7 +105,7 @@ package struct CounterexampleExporter {
   }
 
   /// Calls `make` for one seed after another, and returns its first result.
-  private func trySeeds(
+  private func findReproducingScenario(
     for steps: [Schedule.Step],
     _ make: (_ seed: UInt64, _ crypto: CryptoMode?, ScenarioDocument) -> String?
   ) -> String? {
@@ -115,12 +118,14 @@ package struct CounterexampleExporter {
     }
     for (seed, crypto) in trials where !Interrupt.isRequested {
       // The scenario's random parameters depend on the seed.
-      guard let document = try? scenarioCase.applyingDraws(seed: seed, listsSettings: true).document
+      guard
+        let document = try? scenarioCase.samplingRandomFields(seed: seed, listsSettings: true)
+          .document
       else {
         continue
       }
       var scripted = scenarioForSchedule(document)
-      if let crypto { scripted.set("crypto", crypto.rawValue) }
+      if let crypto { scripted.setField("crypto", crypto.rawValue) }
       if let text = make(seed, crypto, scripted) { return text }
     }
     return nil
@@ -130,22 +135,22 @@ package struct CounterexampleExporter {
   /// only the messages that the schedule injects.
   private func scenarioForSchedule(_ document: ScenarioDocument) -> ScenarioDocument {
     var document = document
-    for field in ["expect", "check", "canary", "draw", "schedule"] { document.remove(field) }
+    for field in ["expect", "check", "canary", "draw", "schedule"] { document.removeField(field) }
     // Remove bandwidth limits: the model checker has no send queues, so a crash loses no sent
     // message.
     for field in ["bandwidth", "regions.bandwidth"]
-      + document.keys("links").map({ "links.\($0).bandwidth" })
+      + document.mappingKeys("links").map({ "links.\($0).bandwidth" })
     {
-      document.remove(field)
+      document.removeField(field)
     }
     let coalition = scenarioCase.scenario.check?.byzantine.nodes ?? NodeSet()
     if !coalition.isEmpty {
       let names = coalition.map(scenarioCase.scenario.name).joined(separator: ", ")
-      document.set("byzantine", "[{nodes: [\(names)], behaviours: [silent]}]")
+      document.setField("byzantine", "[{nodes: [\(names)], behaviours: [silent]}]")
       if coalition.count > scenarioCase.scenario.cluster.faults,
         !scenarioCase.scenario.cluster.isUnsafe
       {
-        document.set("unsafe", "true")
+        document.setField("unsafe", "true")
       }
     }
     return document

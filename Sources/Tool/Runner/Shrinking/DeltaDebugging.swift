@@ -7,9 +7,9 @@ enum DeltaDebugging {
   ///
   /// `attempt` tests a shorter list. If the failure remains, it returns that list or a shorter one.
   /// Otherwise it returns nil.
-  static func minimise<Item>(
-    _ items: [Item], canContinue: () -> Bool, _ attempt: ([Item]) -> [Item]?
-  ) -> [Item] {
+  static func minimise<StepOrEnding>(
+    _ items: [StepOrEnding], canContinue: () -> Bool, _ attempt: ([StepOrEnding]) -> [StepOrEnding]?
+  ) -> [StepOrEnding] {
     var items = items
     var size = max(1, items.count / 2)
     while !items.isEmpty, canContinue() {
@@ -24,8 +24,9 @@ enum DeltaDebugging {
   }
 
   /// Tries to remove each chunk, from the end, because later items depend on earlier items.
-  private static func removeChunks<Item>(
-    _ items: inout [Item], _ size: Int, _ canContinue: () -> Bool, _ attempt: ([Item]) -> [Item]?
+  private static func removeChunks<StepOrEnding>(
+    _ items: inout [StepOrEnding], _ size: Int, _ canContinue: () -> Bool,
+    _ attempt: ([StepOrEnding]) -> [StepOrEnding]?
   ) -> Bool {
     var end = items.count
     var hasChanged = false

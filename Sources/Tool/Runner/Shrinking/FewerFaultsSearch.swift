@@ -23,19 +23,19 @@ struct FewerFaultsSearch {
       return [reduced]
         + Self.losses.map { loss in
           var lossy = reduced
-          lossy.set("links", "{default: {delay: {uniform: [1 ms, 10 ms]}, loss: \(loss)}}")
+          lossy.setField("links", "{default: {delay: {uniform: [1 ms, 10 ms]}, loss: \(loss)}}")
           return lossy
         }
     }
   }
 
   /// Returns the first run that violates the property.
-  func find(_ runner: inout CandidateRunner) -> FailingRun? {
+  func findFailingRun(_ runner: inout CandidateRunner) -> FailingRun? {
     for document in documents {
-      guard let scenario = CandidateRunner.read(document, runner.systems) else { continue }
+      guard let scenario = CandidateRunner.parseScenario(document, runner.systems) else { continue }
       for seed in 1...Self.seeds where runner.canContinue {
         runner.seed = seed
-        if let run = runner.run(document, scenario, nil) { return run }
+        if let run = runner.reproduceFailure(document, scenario, nil) { return run }
       }
     }
     return nil
@@ -46,10 +46,10 @@ struct FewerFaultsSearch {
   ) -> ScenarioDocument {
     var document = document
     // Remove from the end, so that earlier indices stay valid.
-    for fault in faults.reversed() { document.remove(fault) }
+    for fault in faults.reversed() { document.removeField(fault) }
     for coalition in (0..<document.itemCount("byzantine")).reversed()
     where document.itemCount("byzantine.\(coalition).behaviours") == 0 {
-      document.remove("byzantine.\(coalition)")
+      document.removeField("byzantine.\(coalition)")
     }
     return document
   }

@@ -7,12 +7,12 @@ enum ScenarioHeader {
   static let width = 100
 
   /// Returns the header and a blank line. `command` is not wrapped, so that it can be copied.
-  static func text(_ lines: [String], origin command: String) -> String {
-    let all = (lines + [origin]).flatMap(wrapped) + [command]
+  static func formatComment(_ lines: [String], origin command: String) -> String {
+    let all = (lines + [origin]).flatMap(wrapToCommentWidth) + [command]
     return all.map { "# \($0)\n" }.joined() + "\n"
   }
 
-  static func wrapped(_ line: String) -> [String] {
+  static func wrapToCommentWidth(_ line: String) -> [String] {
     wrapWords(String(line.map { $0.isWhitespace ? " " : $0 }), width: width - 2)
   }
 }

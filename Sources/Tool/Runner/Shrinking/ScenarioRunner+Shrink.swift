@@ -27,7 +27,7 @@ public struct ShrinkResult {
   /// The text of a scenario file that reproduces the violation.
   public let scenario: String
   /// The seed, the property, and the run's size before and after.
-  public let summary: ShrinkDocument
+  public let summary: ShrinkReport
 }
 
 extension ScenarioRunner {
@@ -49,7 +49,7 @@ extension ScenarioRunner {
   package func shrink(_ input: LoadedScenario, options: ShrinkOptions) throws(RunFailure)
     -> ShrinkResult
   {
-    let scenarioCase = try input.onlyCase("shrink")
+    let scenarioCase = try input.requireSingleCase("shrink")
     let names = scenarioCase.scenario.properties
     if let name = options.property, !names.contains(name) {
       throw .diagnostics([
@@ -69,18 +69,18 @@ extension ScenarioRunner {
       candidates += 1
       progress?(candidates, UInt64(clamping: options.budget))
     }
-    guard let first = runner.run(scenarioCase) else {
-      throw input.nothingToShrink("seed \(seed) violates \(property) too late for shrinking")
+    guard let first = runner.reproduceFailure(scenarioCase) else {
+      throw input.nothingToShrinkError("seed \(seed) violates \(property) too late for shrinking")
     }
     var shrinker = Shrinker(first, runner)
     shrinker.shrink()
     let scenario = ShrunkScenario(
       source: .init(
         reference: input.reference, caseName: input.hasSingleCase ? nil : scenarioCase.name,
-        replay: input.replayLine(scenarioCase, seed: seed)), property: property, seed: seed,
+        replay: input.replayCommand(scenarioCase, seed: seed)), property: property, seed: seed,
       before: first.size, run: shrinker.best, system: input.system, isPartial: !shrinker.isFinished,
       events: shrinker.events)
-    var summary = ShrinkDocument(
+    var summary = ShrinkReport(
       scenario: scenarioCase.scenario.name, caseName: scenarioCase.name, seed: seed,
       property: property,
       isScripted: shrinker.best.steps != nil, before: first.size.figures,
@@ -100,7 +100,7 @@ extension LoadedScenario {
     let sweep = SeedSweep(
       run: makeSeedRunner(scenarioCase), crypto: cryptoMode(of: scenarioCase.scenario),
       seeds: seeds, jobs: processorCount, failFast: 1)
-    let outcome = try? sweep.perform { record in
+    let outcome = try? sweep.runSeeds { record in
       let fails = record.properties.contains {
         $0.result.verdict == .violated && $0.name == property ?? $0.name
       }
@@ -115,8 +115,8 @@ extension LoadedScenario {
     of scenarioCase: ScenarioCase, seed: UInt64, named name: String?
   ) throws(RunFailure) -> (property: String, verdict: Verdict) {
     var aggregator = CaseAggregator(scenarioCase, system, keepsEverySeed: false)
-    aggregator.add(try run(scenarioCase, seed: seed).record)
-    let properties = aggregator.report { replayLine(scenarioCase, seed: $0) }.properties
+    aggregator.addRun(try run(scenarioCase, seed: seed).record)
+    let properties = aggregator.makeReport { replayCommand(scenarioCase, seed: $0) }.properties
       .filter { $0.name == name ?? $0.name }
     let violated = properties.filter { $0.verdict == .violated }
     let open = properties.filter { $0.verdict == .presumablyViolated }
@@ -126,11 +126,11 @@ extension LoadedScenario {
       ?? violated.first { $0.expectation.verdicts == [.violated] } ?? violated.first
       ?? open.first { !$0.isExpected } ?? open.first
     if let chosen { return (chosen.name, chosen.verdict) }
-    throw nothingToShrink(
+    throw nothingToShrinkError(
       "seed \(seed) " + (name.map { "does not violate \($0)" } ?? "violates no property"))
   }
 
-  fileprivate func nothingToShrink(_ message: String) -> RunFailure {
+  fileprivate func nothingToShrinkError(_ message: String) -> RunFailure {
     .nothingToShrink(
       CommandLineText(["shrink", reference]).diagnostic(
         RunDiagnostic.nothingFails, at: 1, message,
@@ -139,7 +139,7 @@ extension LoadedScenario {
 }
 
 extension RunSize {
-  fileprivate var figures: ShrinkDocument.Size {
+  fileprivate var figures: ShrinkReport.FailingRunSize {
     .init(nodes: nodes, faults: faults, steps: steps, messages: messages)
   }
 }

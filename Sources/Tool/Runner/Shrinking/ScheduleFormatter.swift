@@ -20,17 +20,17 @@ struct ScheduleFormatter {
   ///
   /// `until` is inserted into the header comment. `remarks` gives the comments above an event's
   /// step.
-  func text(
+  func formatSchedule(
     _ entries: [RunJournal.Entry], until: String = "", remarks: (UInt64) -> [String] = { _ in [] }
   ) -> String {
     let words =
       "Each step performs one pending input; messages that no step delivers\(until) are lost."
-    var text = ScenarioHeader.wrapped(words).map { "# \($0)\n" }.joined()
+    var text = ScenarioHeader.wrapToCommentWidth(words).map { "# \($0)\n" }.joined()
     text += "schedule:\n"
     var heading = ""
     for entry in entries {
       let event = events.first { $0.step == entry.event }
-      let next = event.map(Self.heading) ?? ""
+      let next = event.map(Self.stepGroupHeading) ?? ""
       if !next.isEmpty, next != heading {
         text += "  # \(next)\n"
         heading = next
@@ -42,7 +42,7 @@ struct ScheduleFormatter {
   }
 
   /// The comment above a group of similar steps.
-  private static func heading(_ event: TraceEntry) -> String {
+  private static func stepGroupHeading(_ event: TraceEntry) -> String {
     let place =
       event.view == 0 && event.slot == 0 ? "" : ": view \(event.view), slot \(event.slot)"
     return switch event.action {
@@ -63,7 +63,7 @@ struct ScheduleFormatter {
       if text.count + comment.count <= ScenarioHeader.width { text += comment }
     }
     text += "\n"
-    if let time = step.at { text += "    at: \(Self.duration(time))\n" }
+    if let time = step.at { text += "    at: \(Self.formatDuration(time))\n" }
     return text
   }
 
@@ -79,7 +79,8 @@ struct ScheduleFormatter {
     switch step.action {
     case .deliver(let label, let from, let to, let nth):
       var fields = [
-        "type: \(system.schema.messages[Int(label)])", "from: \(name(from))", "to: \(name(to))",
+        "type: \(system.schema.messages[Int(label)])", "from: \(nodeName(from))",
+        "to: \(nodeName(to))",
       ]
       if nth > 1 { fields.append("nth: \(nth)") }
       if step.keepsCopy { fields.append("keep: true") }
@@ -87,27 +88,27 @@ struct ScheduleFormatter {
       return "deliver: {\(fields.joined(separator: ", "))}"
     case .timer(let label, let node, let nth):
       let rest = nth > 1 ? ", nth: \(nth)" : ""
-      return "timer: {node: \(name(node)), name: \(system.schema.timers[Int(label)])\(rest)}"
+      return "timer: {node: \(nodeName(node)), name: \(system.schema.timers[Int(label)])\(rest)}"
     case .stored(let node, let store, let nth):
       let rest = nth > 1 ? ", nth: \(nth)" : ""
       return
-        "stored: {node: \(name(node)), store: \(stores[Int(store.index)])\(rest)}"
-    case .client(let node): return "client: {node: \(name(node))}"
-    case .crash(let node): return "crash: \(name(node))"
-    case .restart(let node): return "restart: \(name(node))"
+        "stored: {node: \(nodeName(node)), store: \(stores[Int(store.index)])\(rest)}"
+    case .client(let node): return "client: {node: \(nodeName(node))}"
+    case .crash(let node): return "crash: \(nodeName(node))"
+    case .restart(let node): return "restart: \(nodeName(node))"
     case .inject(let label, let sender, let receiver, let message):
       let type = system.schema.messages[Int(label)]
       let bytes = hexadecimalText(message)
       return
-        "say: {type: \(type), from: \(name(sender)), to: \(name(receiver)), message: \"\(bytes)\"}"
+        "say: {type: \(type), from: \(nodeName(sender)), to: \(nodeName(receiver)), message: \"\(bytes)\"}"
     case .heal: return "heal: core"
     }
   }
 
-  private func name(_ node: NodeID) -> String { scenario.name(of: node) }
+  private func nodeName(_ node: NodeID) -> String { scenario.name(of: node) }
 
   /// Formats a duration in the syntax of scenario files.
-  static func duration(_ time: Ticks) -> String {
+  static func formatDuration(_ time: Ticks) -> String {
     let count = time.microseconds
     if count % 1_000_000 == 0 { return "\(count / 1_000_000) s" }
     return count % 1_000 == 0 ? "\(count / 1_000) ms" : "\(count) us"

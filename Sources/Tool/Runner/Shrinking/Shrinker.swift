@@ -59,7 +59,8 @@ struct Shrinker {
   /// Switches to another seed if that violates the property with fewer faults.
   private mutating func searchOtherSeeds() {
     var other = runner
-    let run = FewerFaultsSearch(of: timed ?? best.document, below: best.faultCount).find(&other)
+    let run = FewerFaultsSearch(of: timed ?? best.document, below: best.faultCount).findFailingRun(
+      &other)
     runner.count = other.count
     guard let run else { return }
     var shrinker = Shrinker(run, other)
@@ -76,7 +77,7 @@ struct Shrinker {
   private mutating func runAllPasses() {
     shrinkScenario(until: runner.count + runner.budget / Self.firstPassBudgetDivisor)
     timed = best.document
-    guard best.steps != nil || makeSchedule() else {
+    guard best.steps != nil || tryConvertToSchedule() else {
       hasTriedSchedule = runner.canContinue
       shrinkScenario(until: runner.budget)
       isFinished = runner.canContinue
@@ -88,40 +89,42 @@ struct Shrinker {
       before = best.steps
       text = best.document.yaml
       _ = tryCandidate(best.causalHistory)
-      dropSteps()
+      removeUnneededSteps()
       simplifySteps()
-      dropTimes()
-      roundTimes()
+      removeUnneededStepTimes()
+      roundStepTimes()
       shrinkScenario(until: runner.budget)
     }
     isFinished = runner.canContinue
   }
 
   /// The trace of `best`, up to its violation.
-  var events: [TraceEntry] { runner.events(of: best) }
+  var events: [TraceEntry] { runner.captureTrace(of: best) }
 
   /// Runs a candidate, and accepts it if it still fails.
   private mutating func tryCandidate(_ document: ScenarioDocument, _ steps: [Schedule.Step]?)
     -> Bool
   {
-    guard runner.canContinue, let run = runner.run(document, steps), run.size.steps <= maxSteps
+    guard runner.canContinue, let run = runner.reproduceFailure(document, steps),
+      run.size.steps <= maxSteps
     else {
       return false
     }
-    accept(run)
+    acceptAsBest(run)
     return true
   }
 
   /// Runs another schedule for the current scenario, and accepts it if it still fails.
   private mutating func tryCandidate(_ steps: [Schedule.Step]) -> Bool {
-    guard runner.canContinue, let run = runner.run(best.document, best.scenario, steps) else {
+    guard runner.canContinue, let run = runner.reproduceFailure(best.document, best.scenario, steps)
+    else {
       return false
     }
-    accept(run)
+    acceptAsBest(run)
     return true
   }
 
-  private mutating func accept(_ run: FailingRun) {
+  private mutating func acceptAsBest(_ run: FailingRun) {
     best = run
     let size = run.size
     if size.isNoLarger(than: first.size), size.total <= smallest.size.total { smallest = run }
@@ -131,7 +134,7 @@ struct Shrinker {
 
   private mutating func shrinkScenario(until limit: Int) {
     while runner.count < limit {
-      let edits = ScenarioEdits(
+      let edits = ScenarioSimplifications(
         best.document, best.scenario.scenario, isOpen: runner.verdict == .presumablyViolated)
       let hasShrunk = edits.all.contains {
         runner.count < limit && runner.canContinue && trySimplerScenario($0)
@@ -143,14 +146,14 @@ struct Shrinker {
   /// Tries a simpler scenario, with the schedule mapped to its nodes.
   private mutating func trySimplerScenario(_ document: ScenarioDocument) -> Bool {
     guard let steps = best.steps else { return tryCandidate(document, nil) }
-    guard let read = CandidateRunner.read(document, runner.systems) else { return false }
-    let map = NodeMap(old: best.scenario.scenario.groups, new: read.scenario.groups)
+    guard let read = CandidateRunner.parseScenario(document, runner.systems) else { return false }
+    let map = NodeRenumbering(old: best.scenario.scenario.groups, new: read.scenario.groups)
     return tryCandidate(document, map.remap(steps))
   }
 
   /// Converts the run into a schedule over fault-free links. Returns false if the failure is lost.
-  mutating func makeSchedule() -> Bool {
-    if runner.verdict == .presumablyViolated { return makeScheduleUntilGST() }
+  mutating func tryConvertToSchedule() -> Bool {
+    if runner.verdict == .presumablyViolated { return tryScheduleUntilGST() }
     let all = best.entries.map(\.step).filter { $0.action != .heal }
     // A schedule costs O(steps × pending messages), so try the causal history of a long run first.
     let candidates =
@@ -160,11 +163,11 @@ struct Shrinker {
       let document = scenarioForSchedule(keepsStoreFaults: keepsStoreFaults)
       return candidates.contains { tryCandidate(document, $0) }
     }
-    return isMade || makeScheduleUntilGST()
+    return isMade || tryScheduleUntilGST()
   }
 
   /// Converts the run up to GST into a schedule. Prefers instant links for the rest of the run.
-  private mutating func makeScheduleUntilGST() -> Bool {
+  private mutating func tryScheduleUntilGST() -> Bool {
     let entries = best.entries
     guard let end = entries.lastIndex(where: { $0.step.action == .heal }) else { return false }
     let steps = entries[...end].map(\.step)
@@ -172,8 +175,8 @@ struct Shrinker {
     let bare = scenarioForSchedule(keepsStoreFaults: false, isHealed: true)
     let documents = [
       bare, scenarioForSchedule(keepsStoreFaults: true, isHealed: true),
-      withoutLinkFaults(keepsPartitions: false),
-      withoutLinkFaults(keepsPartitions: true),
+      scenarioWithoutLinkFaults(keepsPartitions: false),
+      scenarioWithoutLinkFaults(keepsPartitions: true),
     ]
     return documents.contains { tryCandidate($0, steps) }
   }
@@ -182,8 +185,8 @@ struct Shrinker {
   /// steps are passed to each run separately.
   private func addPlaceholderSchedule(of document: inout ScenarioDocument, isHealed: Bool) {
     let steps = crashingClients.map { "{crash: \($0)}" } + (isHealed ? ["{heal: core}"] : [])
-    if !steps.isEmpty { document.set("schedule", "[\(steps.joined(separator: ", "))]") }
-    if isHealed { document.remove("liveness.after") }
+    if !steps.isEmpty { document.setField("schedule", "[\(steps.joined(separator: ", "))]") }
+    if isHealed { document.removeField("liveness.after") }
   }
 
   /// The names of the crashing nodes that are not replicas.
@@ -200,17 +203,18 @@ struct Shrinker {
   /// The scenario with its link delays, but without crashes and link faults.
   ///
   /// - Parameter keepsPartitions: Whether to keep partitions and pauses.
-  private func withoutLinkFaults(keepsPartitions: Bool) -> ScenarioDocument {
+  private func scenarioWithoutLinkFaults(keepsPartitions: Bool) -> ScenarioDocument {
     var document = best.document
     for field in ["crashes", "gst", "mode", "bandwidth"]
       + (keepsPartitions ? [] : ["partitions", "pauses"])
     {
-      document.remove(field)
+      document.removeField(field)
     }
     addPlaceholderSchedule(of: &document, isHealed: true)
-    for rule in document.keys("links") {
-      for field in document.keys("links.\(rule)") where !["from", "to", "delay"].contains(field) {
-        document.remove("links.\(rule).\(field)")
+    for rule in document.mappingKeys("links") {
+      for field in document.mappingKeys("links.\(rule)")
+      where !["from", "to", "delay"].contains(field) {
+        document.removeField("links.\(rule).\(field)")
       }
     }
     return document
@@ -224,13 +228,13 @@ struct Shrinker {
     var document = best.document
     for field in Self.fieldsReplacedBySchedule
     where !isHealed || !Self.fieldsAfterGST.contains(field) {
-      document.remove(field)
+      document.removeField(field)
     }
     addPlaceholderSchedule(of: &document, isHealed: isHealed)
-    document.set("links", "{}")
+    document.setField("links", "{}")
     for store in best.outcome.stores {
-      if !keepsStoreFaults { document.remove("stores.\(store)") }
-      document.set("stores.\(store).delay", "0 ms")
+      if !keepsStoreFaults { document.removeField("stores.\(store)") }
+      document.setField("stores.\(store).delay", "0 ms")
     }
     return document
   }
@@ -250,7 +254,7 @@ struct Shrinker {
 
   // MARK: The steps
 
-  private mutating func dropSteps() {
+  private mutating func removeUnneededSteps() {
     _ = DeltaDebugging.minimise(best.steps ?? [], canContinue: { runner.canContinue }) { steps in
       tryCandidate(steps) ? best.steps : nil
     }
@@ -269,7 +273,7 @@ struct Shrinker {
   }
 
   /// Removes as many explicit `at:` times as possible.
-  private mutating func dropTimes() {
+  private mutating func removeUnneededStepTimes() {
     let untimed = (best.steps ?? []).map { $0.with { $0.at = nil } }
     if untimed == best.steps || tryCandidate(untimed) { return }
     let timed = (best.steps ?? []).indices.filter { best.steps?[$0].at != nil }
@@ -286,7 +290,7 @@ struct Shrinker {
   }
 
   /// Rounds the remaining `at:` times up to round numbers.
-  private mutating func roundTimes() {
+  private mutating func roundStepTimes() {
     for position in (best.steps ?? []).indices {
       guard let steps = best.steps, steps.indices.contains(position),
         let time = steps[position].at?.microseconds

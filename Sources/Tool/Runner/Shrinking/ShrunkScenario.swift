@@ -7,7 +7,7 @@ import Scenarios
 /// Formats a shrunk run or a model checker's counterexample as an editable scenario file.
 struct ShrunkScenario {
   /// The origin of the run, for the header comment.
-  struct Source {
+  struct RunOrigin {
     /// The original scenario's name or path.
     var reference: String
     /// The case; nil if there is only one.
@@ -20,7 +20,7 @@ struct ShrunkScenario {
     var isShortest = false
   }
 
-  let source: Source
+  let source: RunOrigin
   let property: String
   let seed: UInt64
   let before: RunSize
@@ -43,7 +43,7 @@ struct ShrunkScenario {
     var document = run.document
     document.prepareForSaving(
       name: [run.scenario.scenario.name, source.caseName, property, "\(seed)"], seed: run.seed)
-    document.set("properties", "[\(property)]")
+    document.setField("properties", "[\(property)]")
     return document
   }
 
@@ -71,7 +71,7 @@ struct ShrunkScenario {
         "Seed \(run.seed) shows it with fewer faults than seed \(seed): this is that run.")
     }
     if let note = InactiveByzantineNodes(run).note { lines.append(note) }
-    return ScenarioHeader.text(lines, origin: source.replay)
+    return ScenarioHeader.formatComment(lines, origin: source.replay)
   }
 
   private var checkedComments: String {
@@ -84,13 +84,13 @@ struct ShrunkScenario {
         + (source.isShortest ? ", in which none has fewer steps" : "; others may have fewer steps")
         + "; the choices of nodes are those of seed \(run.seed).",
     ]
-    return ScenarioHeader.text(lines, origin: source.replay)
+    return ScenarioHeader.formatComment(lines, origin: source.replay)
   }
 
   private var schedule: String {
     let steps = ScheduleFormatter(
       scenario: run.scenario.scenario, system: system, stores: run.outcome.stores, events: events)
-    let text = steps.text(
+    let text = steps.formatSchedule(
       run.entries, until: run.continuesAfterGST ? " by the time the core stabilises" : ""
     ) {
       event in
@@ -102,7 +102,7 @@ struct ShrunkScenario {
       let end = run.verdict == .violated ? "" : "  # Nothing more has to happen:\n"
       return text + end + "  - then: stop\n"
     }
-    let time = ScheduleFormatter.duration(Ticks(run.violation.microseconds))
+    let time = ScheduleFormatter.formatDuration(Ticks(run.violation.microseconds))
     let end = run.verdict == .violated ? "is violated at \(time)" : "stays open to its end"
     return text + "  # From here on the run goes on by itself; \(property) \(end):\n  - then: run\n"
   }
@@ -111,16 +111,16 @@ struct ShrunkScenario {
 extension ScenarioDocument {
   /// Removes empty and obsolete fields, and sets the name and the seed.
   mutating func prepareForSaving(name parts: [String?], seed: UInt64) {
-    for field in ["expect", "about", "schedule"] { remove(field) }
-    for store in keys("stores") {
-      if itemCount("stores.\(store).faults") == 0 { remove("stores.\(store).faults") }
-      if keys("stores.\(store)").isEmpty { remove("stores.\(store)") }
+    for field in ["expect", "about", "schedule"] { removeField(field) }
+    for store in mappingKeys("stores") {
+      if itemCount("stores.\(store).faults") == 0 { removeField("stores.\(store).faults") }
+      if mappingKeys("stores.\(store)").isEmpty { removeField("stores.\(store)") }
     }
     removeEmptyFields()
     let name = parts.compactMap { $0 }.joined(separator: "-").map { character in
       character.isASCII && (character.isLetter || character.isNumber) ? character : "-"
     }
-    set("name", String(name.prefix(64)))
-    set("seeds", "\(seed)")
+    setField("name", String(name.prefix(64)))
+    setField("seeds", "\(seed)")
   }
 }

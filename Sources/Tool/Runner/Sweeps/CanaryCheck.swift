@@ -10,35 +10,35 @@ struct CanaryCheck {
   let jobs: Int
 
   /// Runs the canaries of all cases.
-  func perform() throws(RunFailure) -> [CanaryReport] {
-    var reports: [CanaryReport] = []
+  func runAllCanaries() throws(RunFailure) -> [PlantedBugReport] {
+    var reports: [PlantedBugReport] = []
     for scenarioCase in input.cases {
       for canary in scenarioCase.canaries {
         do throws(SeedFailure) {
-          let report = try report(scenarioCase, canary)
+          let report = try runCanary(scenarioCase, canary)
           if Interrupt.isRequested { return reports }
           reports.append(report)
         } catch {
-          throw .seed(scenarioCase, path: input.path, error)
+          throw .fromSeedFailure(scenarioCase, path: input.path, error)
         }
       }
     }
     return reports
   }
 
-  private func report(
-    _ scenarioCase: ScenarioCase, _ canary: Canary
-  ) throws(SeedFailure) -> CanaryReport {
+  private func runCanary(
+    _ scenarioCase: ScenarioCase, _ canary: PlantedBugCase
+  ) throws(SeedFailure) -> PlantedBugReport {
     var aggregator = CaseAggregator(canary.scenarioCase, input.system, keepsEverySeed: false)
     var caught: (seed: UInt64, property: String)?
     let settings = canary.values.map { Setting(key: $0.name, value: $0.value) }
-    let replay = input.replayLine(scenarioCase, seed: nil, with: settings)
+    let replay = input.replayCommand(scenarioCase, seed: nil, with: settings)
     let sweep = SeedSweep(
       run: SeedRunner(system: input.system, scenarioCase: canary.scenarioCase, replay: replay),
       crypto: input.cryptoMode(of: canary.scenarioCase.scenario),
       seeds: canary.seeds, jobs: jobs, failFast: 1)
-    _ = try sweep.perform { record in
-      guard aggregator.add(record),
+    _ = try sweep.runSeeds { record in
+      guard aggregator.addRun(record),
         let property = violatedProperty(record, canary, aggregator.expectations)
       else {
         return false
@@ -46,27 +46,27 @@ struct CanaryCheck {
       caught = (record.seed, property)
       return true
     }
-    return CanaryReport(
+    return PlantedBugReport(
       caseName: scenarioCase.name, overrides: Self.describeOverrides(canary), seed: caught?.seed,
       property: caught?.property,
-      replay: input.replayLine(
+      replay: input.replayCommand(
         scenarioCase, seed: caught?.seed ?? canary.seeds.first,
         with: settings))
   }
 
   /// The first unexpectedly violated property among those that the canary should break.
   private func violatedProperty(
-    _ record: RunRecord, _ canary: Canary, _ expectations: CaseExpectations
+    _ record: RunRecord, _ canary: PlantedBugCase, _ expectations: CaseExpectations
   ) -> String? {
     record.properties.first { property in
       let isAgainst =
         property.result.verdict == .violated || property.result.verdict == .presumablyViolated
-      return isAgainst && !expectations.expectation(property.name).isMet(by: property.result)
+      return isAgainst && !expectations.expectedVerdict(property.name).isMet(by: property.result)
         && (canary.breaks.isEmpty || canary.breaks.contains(property.name))
     }?.name
   }
 
-  private static func describeOverrides(_ canary: Canary) -> String {
+  private static func describeOverrides(_ canary: PlantedBugCase) -> String {
     let values = canary.values.map { "\($0.name)=\($0.value)" }.joined(separator: ", ")
     return values.isEmpty ? "seeds \(canary.seeds)" : values
   }

@@ -39,7 +39,7 @@ extension RunReport {
   }
 }
 
-extension VariantChoice {
+extension ProtocolVariantChoice {
   /// The name in reports and result paths, such as `repaired,xavier=published`.
   package var text: String {
     ([base.rawValue] + operators.map { "\($0.name)=\($0.value.rawValue)" }).joined(separator: ",")

@@ -56,7 +56,7 @@ extension ScenarioRunner {
         }
       }
     }
-    let report = try sweep.perform()
+    let report = try sweep.runAllCases()
     guard report.isMet else { throw UnmetExpectations(report: report) }
     return report
   }

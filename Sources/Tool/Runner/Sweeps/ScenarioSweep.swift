@@ -34,11 +34,12 @@ package struct ScenarioSweep {
   }
 
   /// Runs the scenario. If shards have already run its seeds, pass their totals, one per case.
-  package func perform(sums: [CaseTotals]? = nil) throws(RunFailure) -> RunReport {
+  package func runAllCases(shardTotals: [CaseTotals]? = nil) throws(RunFailure) -> RunReport {
     var report = RunReport(input, seeds, [])
     for (index, scenarioCase) in input.cases.enumerated() {
-      let sum = if let sums { sums[index] } else { try runSeeds(seeds, of: scenarioCase) }
-      var item = self.report(of: scenarioCase, sum)
+      let sum =
+        if let shardTotals { shardTotals[index] } else { try runSeeds(seeds, of: scenarioCase) }
+      var item = self.makeCaseReport(of: scenarioCase, sum)
       item.position = input.caseNames.firstIndex(of: scenarioCase.name) ?? 0
       try input.addCausalHistories(
         scenarioCase, &item, includesExpected: options.explainsExpectedViolations)
@@ -46,10 +47,12 @@ package struct ScenarioSweep {
       if Interrupt.isRequested { break }
       try onCase(index, item)
     }
-    if seeds.count > 1 { report.canaries = try CanaryCheck(input: input, jobs: jobs).perform() }
+    if seeds.count > 1 {
+      report.canaries = try CanaryCheck(input: input, jobs: jobs).runAllCanaries()
+    }
     if !Interrupt.isRequested { try verify?(&report) }
     report.isInterrupted = Interrupt.isRequested
-    return markingMissingWork(report)
+    return markingIncompleteCases(report)
   }
 
   /// Runs a range of seeds. If signatures are simulated by default, it also repeats the scenario's
@@ -64,14 +67,14 @@ package struct ScenarioSweep {
       scenarioCase, input.system, keepsEverySeed: options.keepsEverySeed)
     var first: RunRecord?
     do throws(SeedFailure) {
-      let outcome = try sweep.perform { record in
+      let outcome = try sweep.runSeeds { record in
         if record.seed == seeds.first { first = record }
         onRecord(scenarioCase, record)
-        return aggregator.add(record)
+        return aggregator.addRun(record)
       }
       aggregator.totals.traps = outcome.traps
     } catch {
-      throw .seed(scenarioCase, path: input.path, error)
+      throw .fromSeedFailure(scenarioCase, path: input.path, error)
     }
     if input.isIdealByDefault, let first, !Interrupt.isRequested {
       let real = try? input.run(scenarioCase, RunRequest(seed: first.seed, crypto: .memo)).record
@@ -82,15 +85,15 @@ package struct ScenarioSweep {
   }
 
   /// Compares the results of a case with its expectations.
-  package func report(of scenarioCase: ScenarioCase, _ sum: CaseTotals) -> CaseReport {
+  package func makeCaseReport(of scenarioCase: ScenarioCase, _ sum: CaseTotals) -> CaseReport {
     var aggregator = CaseAggregator(
       scenarioCase, input.system, keepsEverySeed: options.keepsEverySeed)
     aggregator.totals = sum
-    return aggregator.report { input.replayLine(scenarioCase, seed: $0) }
+    return aggregator.makeReport { input.replayCommand(scenarioCase, seed: $0) }
   }
 
   /// Marks the cases that did not run or were not fully tested.
-  package func markingMissingWork(_ report: RunReport) -> RunReport {
+  package func markingIncompleteCases(_ report: RunReport) -> RunReport {
     var report = report
     report.missing = input.cases.dropFirst(report.cases.count).map(\.name)
     for (index, item) in report.cases.enumerated() {

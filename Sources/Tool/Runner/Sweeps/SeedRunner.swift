@@ -21,34 +21,37 @@ package struct SeedRunner: Sendable {
   /// Runs a seed; returns nil if it is known to trap.
   ///
   /// - Parameter labelSuffix: Distinguishes the trap labels of different requests for one seed.
-  package func outcome(of request: RunRequest, labelSuffix: String = "") throws(SeedFailure)
+  package func runUnlessKnownToTrap(request: RunRequest, labelSuffix: String = "")
+    throws(SeedFailure)
     -> RunOutcome?
   {
-    try Traps.unlessTrapped("\(replay) --seed \(request.seed)\(labelSuffix)") {
-      Result { () throws(SeedFailure) in try drawAndRun(request) }
+    try Traps.runUnlessKnownToTrap("\(replay) --seed \(request.seed)\(labelSuffix)") {
+      Result { () throws(SeedFailure) in try sampleParametersAndRun(request) }
     }?.get()
   }
 
   /// Repeats a run that trapped, to find the event that the node was handling.
-  func locateTrap(seed: UInt64, crypto: CryptoMode) -> Trap {
-    let bytes = Traps.lastRecord { record in
+  func locateTrap(seed: UInt64, crypto: CryptoMode) -> RuntimeFailure {
+    let bytes = Traps.lastRecordBeforeTrap { record in
       var request = RunRequest(seed: seed, crypto: crypto, captured: 1..<UInt64.max)
       request.onEvent = { record($0.canonicalBytes) }
-      _ = try? drawAndRun(request)
+      _ = try? sampleParametersAndRun(request)
     }
-    return Trap(seed: seed, event: try? TraceEntry(canonicalBytes: bytes ?? []))
+    return RuntimeFailure(seed: seed, event: try? TraceEntry(canonicalBytes: bytes ?? []))
   }
 
-  private func drawAndRun(_ request: RunRequest) throws(SeedFailure) -> RunOutcome {
-    let drawn: DrawnCase
+  private func sampleParametersAndRun(_ request: RunRequest) throws(SeedFailure) -> RunOutcome {
+    let drawn: SampledCase
     var outcome: RunOutcome
-    do { drawn = try scenarioCase.applyingDraws(seed: request.seed) } catch {
+    do { drawn = try scenarioCase.samplingRandomFields(seed: request.seed) } catch {
       throw .draw(error.diagnostics)
     }
     do { outcome = try system.run(drawn.scenario, request) } catch { throw .step(error) }
-    outcome.record.drawn = drawn.drawn.map { ScenarioValue(path: $0.name, value: $0.value) }
+    outcome.record.drawn = drawn.drawn.map { ScenarioFieldValue(path: $0.name, value: $0.value) }
     if let phase = drawn.scenario.liveness, phase.isDeadlineComputed {
-      outcome.record.computed = [ScenarioValue(path: "liveness.within", value: phase.withinText)]
+      outcome.record.computed = [
+        ScenarioFieldValue(path: "liveness.within", value: phase.withinText)
+      ]
     }
     return outcome
   }
@@ -83,19 +86,23 @@ extension LoadedScenario {
       request.crypto, request.captured, request.until, request.property, request.keptEvents?.count,
     ]
     let suffix = "  # " + parts.map { "\($0 ?? "-")" }.joined(separator: " ")
-    Traps.probe { _ in _ = try? run.outcome(of: request, labelSuffix: suffix) }
+    Traps.detectTrapsInForks { _ in
+      _ = try? run.runUnlessKnownToTrap(request: request, labelSuffix: suffix)
+    }
     do throws(SeedFailure) {
-      if let outcome = try run.outcome(of: request, labelSuffix: suffix) { return outcome }
+      if let outcome = try run.runUnlessKnownToTrap(request: request, labelSuffix: suffix) {
+        return outcome
+      }
     } catch {
-      throw .seed(scenarioCase, path: path, error)
+      throw .fromSeedFailure(scenarioCase, path: path, error)
     }
     var trap = run.locateTrap(seed: request.seed, crypto: request.crypto)
-    trap.replay = replayLine(scenarioCase, seed: request.seed)
+    trap.replay = replayCommand(scenarioCase, seed: request.seed)
     throw .trap(trap)
   }
 
   package func makeSeedRunner(_ scenarioCase: ScenarioCase) -> SeedRunner {
     SeedRunner(
-      system: system, scenarioCase: scenarioCase, replay: replayLine(scenarioCase, seed: nil))
+      system: system, scenarioCase: scenarioCase, replay: replayCommand(scenarioCase, seed: nil))
   }
 }

@@ -33,11 +33,11 @@ package struct SeedSweep: Sendable {
   package struct Outcome {
     /// The number of seeds that ran. They are a prefix of the range.
     var ran: UInt64 = 0
-    package var traps: [Trap] = []
+    package var traps: [RuntimeFailure] = []
   }
 
   /// Passes each record to `body`, in seed order. `body` returns whether the seed fails.
-  package func perform(_ body: (RunRecord) -> Bool) throws(SeedFailure) -> Outcome {
+  package func runSeeds(_ body: (RunRecord) -> Bool) throws(SeedFailure) -> Outcome {
     var outcome = Outcome()
     var failures: UInt64 = 0
     let count = UInt64(seeds.count)
@@ -65,8 +65,9 @@ package struct SeedSweep: Sendable {
 
   /// Runs `size` seeds in parallel. A seed that traps has a nil record.
   private func runChunk(from first: UInt64, _ size: Int) -> [Result<RunRecord?, SeedFailure>] {
-    Traps.probe(count: size, jobs: jobs) { index in
-      _ = try? run.outcome(of: RunRequest(seed: first + UInt64(index), crypto: crypto))
+    Traps.detectTrapsInForks(count: size, jobs: jobs) { index in
+      _ = try? run.runUnlessKnownToTrap(
+        request: RunRequest(seed: first + UInt64(index), crypto: crypto))
     }
     return parallelMap(count: size, jobs: jobs) { index in
       var request = RunRequest(seed: first + UInt64(index), crypto: crypto)
@@ -78,7 +79,9 @@ package struct SeedSweep: Sendable {
       }
       request.progress = reach
       defer { reach(.never) }
-      return Result { () throws(SeedFailure) in try run.outcome(of: request)?.record }
+      return Result { () throws(SeedFailure) in
+        try run.runUnlessKnownToTrap(request: request)?.record
+      }
     }
   }
 }

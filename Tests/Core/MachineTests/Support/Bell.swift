@@ -52,8 +52,8 @@ final class ContextBox {
   /// Takes all effects as an engine does.
   func takeAll() -> [Effect<Bell>] {
     var effects: [Effect<Bell>] = []
-    for position in 0..<context.count { effects.append(context.takeEffect(at: position)) }
-    context.markEffectsTaken()
+    for position in 0..<context.count { effects.append(context.moveEffectOut(at: position)) }
+    context.markEffectBufferEmpty()
     return effects
   }
 }

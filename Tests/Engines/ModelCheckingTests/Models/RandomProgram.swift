@@ -36,7 +36,7 @@ struct RandomProgram: TransitionSystem {
     seed: UInt64, processes: Int = 3, locals: Int = 4, isSymmetric: Bool = false, rarity: Int = 8
   ) {
     var random = RandomStream(seed: seed, name: "program", index: 0)
-    func below(_ bound: Int) -> Int { Int(random.below(UInt64(bound))) }
+    func below(_ bound: Int) -> Int { Int(random.randomBelow(UInt64(bound))) }
     var moves: [Move] = []
     // Half of the programs have few cycles, which allows more reduction.
     let isForward = below(2) == 0

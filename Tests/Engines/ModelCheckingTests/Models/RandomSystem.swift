@@ -25,7 +25,7 @@ struct RandomSystem: TransitionSystem {
 
   init(seed: UInt64, states: Int = 40, branching: Int = 4, hasConstraint: Bool = false) {
     var random = RandomStream(seed: seed, name: "system", index: 0)
-    func below(_ bound: Int) -> Int { Int(random.below(UInt64(bound))) }
+    func below(_ bound: Int) -> Int { Int(random.randomBelow(UInt64(bound))) }
     let count = 1 + below(states)
     self.hasConstraint = hasConstraint
     initial = (0..<(1 + below(3))).map { _ in below(count) }
@@ -44,11 +44,11 @@ struct RandomSystem: TransitionSystem {
 
   /// Adds up to three random fairness conditions.
   mutating func addRandomFairness(_ random: inout RandomStream) {
-    fairness = (0..<Int(random.below(4))).map { number in
-      let strength: Fairness.Strength = random.below(2) == 0 ? .weak : .strong
+    fairness = (0..<Int(random.randomBelow(4))).map { number in
+      let strength: Fairness.Strength = random.randomBelow(2) == 0 ? .weak : .strong
       return ActionFairness(
         Fairness("\(strength) \(number)", strength),
-        actions: (0..<4).filter { _ in random.below(3) == 0 })
+        actions: (0..<4).filter { _ in random.randomBelow(3) == 0 })
     }
   }
 

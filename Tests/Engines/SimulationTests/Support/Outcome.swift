@@ -67,7 +67,7 @@ func simulate(
   _ change: (inout SimulationPlan<Toy>) -> Void = { _ in }
 ) -> Outcome<ToyNode> {
   var plan = SimulationPlan<Toy>(seed: seed)
-  plan.profiles = [LinkProfile(delay: .always(Ticks(10)))]
+  plan.profiles = [LinkProfile(delay: .constantDelay(Ticks(10)))]
   plan.captured = 1..<10_000
   change(&plan)
   do {

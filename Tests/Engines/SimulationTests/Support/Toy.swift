@@ -45,7 +45,7 @@ struct ToyMessage: Labelled {
 
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     number = try reader.take()
-    filler = try reader.takeBytes()
+    filler = try reader.readLengthPrefixedBytes()
   }
 }
 

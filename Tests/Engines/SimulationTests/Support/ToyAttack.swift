@@ -40,7 +40,7 @@ func simulate(
   _ change: (inout SimulationPlan<Toy>) -> Void = { _ in }
 ) -> Outcome<Faults.ByzantineWrapper<ToyNode>> {
   var plan = SimulationPlan<Toy>(seed: 1)
-  plan.profiles = [LinkProfile(delay: .always(Ticks(10)))]
+  plan.profiles = [LinkProfile(delay: .constantDelay(Ticks(10)))]
   plan.captured = 1..<10_000
   plan.faults.coalitions = coalitions ?? attacks.map { NodeSet($0.node) }
   var number = 0

@@ -112,7 +112,7 @@ struct ToyNode: Node {
     case .cancel(let number): context.cancelTimer(ToyTimer(number))
     case .write(let number, let store): _ = context.write(ToyRecord(number), to: StoreID(store))
     case .forget(let number, let store):
-      context.deleteRecords(upTo: Ticket(number), in: StoreID(store))
+      context.deleteRecords(upTo: WriteTicket(number), in: StoreID(store))
     case .writeNumber(let store):
       _ = context.write(ToyRecord(number), to: StoreID(store))
     case .work(let time): context.work(Ticks(time))

@@ -23,7 +23,8 @@ struct ThreePhaseRun {
     plan.profiles = [LinkProfile(delay: try .uniform(low: 1_000, high: 9_000))]
     change(&plan)
     var simulator = Simulator(
-      ThreePhase.cluster(configuration, cryptographer), cryptographer: cryptographer, plan: plan,
+      ThreePhase.makeCluster(configuration, cryptographer), cryptographer: cryptographer,
+      plan: plan,
       properties: properties)
     record = try simulator.runToCompletion()
     replicas = (0..<configuration.replicas).map { simulator[NodeID($0)] }

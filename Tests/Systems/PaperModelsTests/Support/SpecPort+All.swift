@@ -22,7 +22,7 @@ extension SpecPort {
   }
 
   private static let handover = SpecPort("Handover") { file in
-    var environment = Handover.Environment()
+    var environment = Handover.FaultAssumptions()
     environment.isFifo = try file.flag("Fifo")
     environment.hasByzantineSources = try file.flag("ByzSources")
     environment.losses = try file.number("MaxLosses")
@@ -52,7 +52,7 @@ extension SpecPort {
       "published_S5", "repaired", "twoByzantine_AgreementArgmax", "witness_NeverDecidedFromLess",
     ]
   ) { file in
-    var proposals = XavierArgmax.Proposals()
+    var proposals = XavierArgmax.CandidateSettings()
     proposals.candidates = try file.numbers("Candidates")
     proposals.forged = try file.numbers("Byz")
     proposals.utilities = try file.constant("Utilities") == "MCUtilities" ? 3 : 2

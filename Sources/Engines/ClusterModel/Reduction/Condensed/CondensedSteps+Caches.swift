@@ -107,13 +107,13 @@ extension CondensedSteps {
       case .actionable, .buffered: classification.due = classification.due | input
       case .vote(let subject, let kind, let missing):
         classification.votes = classification.votes | input
-        addVote(input, subject, kind, missing, to: &classification, state.local, of: node)
+        addVoteToTally(input, subject, kind, missing, to: &classification, state.local, of: node)
       }
     }
     classifications[id] = classification
   }
 
-  private mutating func addVote(
+  private mutating func addVoteToTally(
     _ vote: InputSet, _ subject: UInt64, _ kind: UInt64, _ missing: Int,
     to classification: inout InputClassification, _ local: UInt32, of node: Int
   ) {
@@ -121,7 +121,7 @@ extension CondensedSteps {
     while tally >= 0, tallies[tally].subject != subject { tally = tallies[tally].next }
     if tally < 0 {
       let forgeries =
-        options.hasAdversary ? forgerySteps(local, to: node) : IndexRange(first: 0, count: 0)
+        options.hasAdversary ? forgedDeliverySteps(local, to: node) : IndexRange(first: 0, count: 0)
       let missing =
         missing
         - (forgeries.range.first { steps[$0].relevance.subject == subject }.map {
@@ -143,7 +143,7 @@ extension CondensedSteps {
   }
 
   /// Returns the steps that deliver a message or fire a timer.
-  mutating func inputSteps(_ bit: Int, _ local: UInt32, of node: Int) -> IndexRange {
+  mutating func deliveryOrTimerSteps(_ bit: Int, _ local: UInt32, of node: Int) -> IndexRange {
     let key = Self.cacheKey(.input, local, bit)
     if let known = stepCache[key] { return known }
     return cacheSteps(core.inputMoves(inputTables[node].inputs[bit], local), as: key, of: node, bit)
@@ -157,12 +157,12 @@ extension CondensedSteps {
   }
 
   /// Returns the steps that need no inbox entry: storage events, requests, crashes and restarts.
-  mutating func localSteps(_ local: UInt32, of node: Int) -> IndexRange {
+  mutating func stepsWithoutInput(_ local: UInt32, of node: Int) -> IndexRange {
     let key = Self.cacheKey(.local, local)
     return stepCache[key] ?? cacheSteps(core.localMoves(local), as: key, of: node)
   }
 
-  mutating func forgerySteps(_ local: UInt32, to node: Int) -> IndexRange {
+  mutating func forgedDeliverySteps(_ local: UInt32, to node: Int) -> IndexRange {
     let key = Self.cacheKey(.forgery, local)
     return stepCache[key] ?? cacheSteps(core.forgeryMoves(local), as: key, of: node)
   }
@@ -184,14 +184,14 @@ extension CondensedSteps {
       for edit in snapshotMove.edits {
         switch edit {
         case .insert(let input):
-          let bit = self.inputIndex(of: input, for: node)
+          let bit = self.internInput(of: input, for: node)
           if inputTables[node].messages.contains(bit) {
             sentMessages.append(SentMessage(receiver: UInt32(node), input: input))
           } else {
             change.set = change.set | InputSet(bit)
           }
         case .remove(let input):
-          let bit = InputSet(self.inputIndex(of: input, for: node))
+          let bit = InputSet(self.internInput(of: input, for: node))
           (change.cancelled, change.set) = (change.cancelled | bit, change.set - bit)
         }
       }
@@ -199,7 +199,7 @@ extension CondensedSteps {
       for sentMessage in sentMessages {
         let receiver = Int(sentMessage.receiver)
         deliveries.append(
-          Delivery(node: receiver, bit: self.inputIndex(of: sentMessage.input, for: receiver)))
+          Delivery(node: receiver, bit: self.internInput(of: sentMessage.input, for: receiver)))
       }
       steps.append(
         Step(
@@ -224,7 +224,7 @@ extension CondensedSteps {
   }
 
   /// Returns an input's index in the node's `InputTable`, and adds the input if it is new.
-  mutating func inputIndex(of input: UInt32, for node: Int) -> Int {
-    inputTables[node].index(of: input) { core.inputTraits(input) }
+  mutating func internInput(of input: UInt32, for node: Int) -> Int {
+    inputTables[node].internInput(of: input) { core.inputTraits(input) }
   }
 }

@@ -5,24 +5,27 @@ extension CondensedSteps {
   /// Appends the IDs of a node's candidate steps to `chosen`.
   ///
   /// - Parameter subject: The proposal whose quorum is being delivered; nil to allow every step.
-  mutating func chooseSteps(from state: NodeState, of node: Int, counting subject: UInt64?) {
+  mutating func pushCandidateSteps(from state: NodeState, of node: Int, quorumFor subject: UInt64?)
+  {
     classifyInbox(at: state, of: node)
-    pickDeliverableInputs(from: state, of: node, counting: subject)
-    for index in picked.indices { pushSteps(inputSteps(picked[index].bit, state.local, of: node)) }
-    for id in forgerySteps(state.local, to: node).range where canDeliverForgery(id, state, subject)
-    {
+    selectDeliverableInputs(from: state, of: node, quorumFor: subject)
+    for index in picked.indices {
+      pushStepsToExplore(deliveryOrTimerSteps(picked[index].bit, state.local, of: node))
+    }
+    for id in forgedDeliverySteps(state.local, to: node).range
+    where canDeliverForgery(id, state, subject) {
       chosen.append(UInt32(id))
     }
     if subject != nil { return }
-    pushSteps(localSteps(state.local, of: node))
+    pushStepsToExplore(stepsWithoutInput(state.local, of: node))
     if !options.mayDrop { return }
     var messages = state.inbox & inputTables[node].messages - inputTables[node].copies
     while let bit = messages.popFirst() {
-      pushSteps(messageLossSteps(of: bit, state.local, for: node))
+      pushStepsToExplore(messageLossSteps(of: bit, state.local, for: node))
     }
   }
 
-  private mutating func pushSteps(_ steps: IndexRange) {
+  private mutating func pushStepsToExplore(_ steps: IndexRange) {
     for id in steps.range { chosen.append(UInt32(id)) }
   }
 
@@ -40,11 +43,13 @@ extension CondensedSteps {
   }
 
   /// Returns a node's first step that commutes with all others, and the resulting local state.
-  mutating func nextEagerStep(from state: NodeState, of node: Int) -> (id: Int, next: NodeState)? {
-    pickDeliverableInputs(from: state, of: node, counting: nil, eagerOnly: true)
+  mutating func nextCommutingStep(from state: NodeState, of node: Int) -> (
+    id: Int, next: NodeState
+  )? {
+    selectDeliverableInputs(from: state, of: node, quorumFor: nil, eagerOnly: true)
     for index in picked.indices {
       let bit = picked[index].bit
-      let moveIDs = inputSteps(bit, state.local, of: node)
+      let moveIDs = deliveryOrTimerSteps(bit, state.local, of: node)
       if moveIDs.count == 0 || !steps[Int(moveIDs.first)].isEager {
         let (local, input) = (Int(state.local), InputSet(bit))
         classifications[local].notEager = classifications[local].notEager | input
@@ -52,8 +57,8 @@ extension CondensedSteps {
         return (Int(moveIDs.first), next)
       }
     }
-    let id = eagerStepWithoutInput(state.local, of: node)
-    if id >= 0, isWithinBudget(id), let (next, isEager) = stateAfterStep(id, state, of: node),
+    let id = commutingStepWithoutInput(state.local, of: node)
+    if id >= 0, isStepWithinBudget(id), let (next, isEager) = stateAfterStep(id, state, of: node),
       isEager
     {
       return (id, next)
@@ -62,24 +67,24 @@ extension CondensedSteps {
   }
 
   /// Whether a step's budget is not used up, and any message that it needs has been overheard.
-  private func isWithinBudget(_ id: Int) -> Bool {
+  private func isStepWithinBudget(_ id: Int) -> Bool {
     let mask = steps[id].move.cost.mask
     return mask == 0 || budgets & mask != 0
   }
 
   /// Whether the cache already shows that the node has no step to take immediately.
   @inline(__always)
-  func hasNoEagerStep(_ state: NodeState) -> Bool {
+  func hasNoCommutingStep(_ state: NodeState) -> Bool {
     let local = Int(state.local)
     return local < classifications.count && classifications[local].eagerStep == -1
       && state.inbox.isSubset(of: classifications[local].notEager)
   }
 
   /// Returns the first commuting step that needs no inbox entry; -1 if there is none.
-  private mutating func eagerStepWithoutInput(_ local: UInt32, of node: Int) -> Int {
+  private mutating func commutingStepWithoutInput(_ local: UInt32, of node: Int) -> Int {
     let known = classifications[Int(local)].eagerStep
     if known != -2 { return known }
-    let own = localSteps(local, of: node).range.first { steps[$0].isEager }
+    let own = stepsWithoutInput(local, of: node).range.first { steps[$0].isEager }
     let id = own ?? forgedVoteCompletingQuorum(local, of: node) ?? -1
     classifications[Int(local)].eagerStep = id
     return id
@@ -89,7 +94,7 @@ extension CondensedSteps {
   /// its quorum. The sender must have no conflicting vote that would also complete a quorum.
   private mutating func forgedVoteCompletingQuorum(_ local: UInt32, of node: Int) -> Int? {
     if !options.hasAdversary { return nil }
-    let votes = forgerySteps(local, to: node).range.filter { id in
+    let votes = forgedDeliverySteps(local, to: node).range.filter { id in
       guard case .vote(_, _, let missing) = steps[id].relevance else { return false }
       return missing <= steps[id].forgeableVotes
     }
@@ -106,8 +111,8 @@ extension CondensedSteps {
   ///
   /// Votes are picked only when a quorum is available, and then in sender order. The choice of
   /// voters is irrelevant, because the remaining votes become obsolete.
-  private mutating func pickDeliverableInputs(
-    from state: NodeState, of node: Int, counting subject: UInt64?, eagerOnly: Bool = false
+  private mutating func selectDeliverableInputs(
+    from state: NodeState, of node: Int, quorumFor subject: UInt64?, eagerOnly: Bool = false
   ) {
     picked.removeAll(keepingCapacity: true)
     let id = Int(state.local)
@@ -171,7 +176,7 @@ extension CondensedSteps {
     _ id: Int, _ state: NodeState, of node: Int
   ) -> (next: NodeState, isEager: Bool)? {
     var rest = state.inbox
-    if steps[id].consumesInput { inputTables[node].remove(steps[id].bit, from: &rest) }
+    if steps[id].consumesInput { inputTables[node].removeCopyFromInbox(steps[id].bit, from: &rest) }
     var next = NodeState(
       local: steps[id].move.local,
       inbox: (rest - timerChanges[steps[id].timerChange].cancelled)

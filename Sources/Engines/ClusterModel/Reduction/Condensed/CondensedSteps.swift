@@ -15,7 +15,7 @@ struct CondensedSteps: Sendable {
 
   let core: SpecialisedCore
   let nodeCount: Int
-  let options: CondensedOptions
+  let options: CondensedSearchOptions
 
   var inputTables: [InputTable]
   var classifications: [InputClassification] = []
@@ -50,7 +50,7 @@ struct CondensedSteps: Sendable {
   private var isTracing = false
   private var tracedMoves: [(Move, nodeIndex: Int)] = []
 
-  init(_ steps: SpecialisedCore, nodeCount: Int, _ traits: CondensedOptions) {
+  init(_ steps: SpecialisedCore, nodeCount: Int, _ traits: CondensedSearchOptions) {
     (self.core, self.nodeCount, self.options) = (steps, nodeCount, traits)
     inputTables = Array(repeating: InputTable(), count: nodeCount)
     draft = Array(repeating: NodeState(local: 0), count: nodeCount)
@@ -63,14 +63,14 @@ struct CondensedSteps: Sendable {
   // MARK: States
 
   /// Converts a state of the unreduced system to the condensed layout.
-  mutating func condensedRow(of whole: [UInt32]) -> [UInt32] {
+  mutating func convertToCondensedState(of whole: [UInt32]) -> [UInt32] {
     var row = Array(whole.prefix(nodeCount + 2))
     for node in 0..<nodeCount {
       let (local, inputs) = core.splitInbox(whole[node])
       row[node] = local
       var waiting = InputSet()
       for input in inputs {
-        inputTables[node].insert(inputIndex(of: input, for: node), into: &waiting)
+        inputTables[node].addCopyToInbox(internInput(of: input, for: node), into: &waiting)
       }
       row.append(intern(waiting))
     }
@@ -91,7 +91,7 @@ struct CondensedSteps: Sendable {
   }
 
   /// Returns each node's state ID and the input IDs in its inbox.
-  func splitInboxes(of row: Span<UInt32>) -> [(local: UInt32, inputs: [UInt32])] {
+  func nodeStatesAndInboxes(of row: Span<UInt32>) -> [(local: UInt32, inputs: [UInt32])] {
     (0..<nodeCount).map { node in
       var (state, inputs) = (nodeState(node, in: row), [UInt32]())
       while let bit = state.inbox.popFirst() { inputs.append(inputTables[node].inputs[bit]) }
@@ -103,13 +103,13 @@ struct CondensedSteps: Sendable {
 
   /// Emits a state's successors. Reports a failure if a node's `InputTable` has overflowed.
   mutating func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    if inputTables.contains(where: \.isFull) { return buffer.fail() }
+    if inputTables.contains(where: \.isFull) { return buffer.reportFailure() }
     emittedCount = 0
     for node in 0..<nodeCount {
-      expandNode(nodeState(node, in: row), of: node, counting: nil, row, &buffer)
+      emitNodeSuccessors(nodeState(node, in: row), of: node, quorumFor: nil, row, &buffer)
     }
     // Check for overflow again, because the search may not call this function another time.
-    if inputTables.contains(where: \.isFull) { buffer.fail() }
+    if inputTables.contains(where: \.isFull) { buffer.reportFailure() }
   }
 
   /// Returns the single moves of a condensed step in order, each with its node's index.
@@ -123,12 +123,12 @@ struct CondensedSteps: Sendable {
   }
 
   /// Emits the successors in which one node moves. Recurses until a started quorum is complete.
-  private mutating func expandNode(
-    _ state: NodeState, of node: Int, counting subject: UInt64?, _ row: Span<UInt32>,
+  private mutating func emitNodeSuccessors(
+    _ state: NodeState, of node: Int, quorumFor subject: UInt64?, _ row: Span<UInt32>,
     _ buffer: inout SuccessorBuffer
   ) {
     let first = chosen.count
-    chooseSteps(from: state, of: node, counting: subject)
+    pushCandidateSteps(from: state, of: node, quorumFor: subject)
     let last = chosen.count
     for position in first..<last {
       let id = Int(chosen[position])
@@ -139,7 +139,7 @@ struct CondensedSteps: Sendable {
       if steps[id].move.isSilent, case .vote(let subject, _, let missing) = steps[id].relevance,
         missing > 1
       {
-        expandNode(next, of: node, counting: subject, row, &buffer)
+        emitNodeSuccessors(next, of: node, quorumFor: subject, row, &buffer)
       } else {
         emitSuccessor(id, to: next, of: node, row, &buffer)
       }
@@ -155,10 +155,10 @@ struct CondensedSteps: Sendable {
   ) {
     isTracing = emittedCount == tracedOrdinal
     for other in 0..<nodeCount { draft[other] = nodeState(other, in: before) }
-    if isTracing { for step in trail { traceStep(Int(step), of: node) } }
+    if isTracing { for step in trail { recordStepForTrace(Int(step), of: node) } }
     (budgets, monitorState) = (before[nodeCount], before[nodeCount + 1])
     applyStep(id, to: next, of: node)
-    takeEagerSteps()
+    applyCommutingSteps()
     for other in 0..<nodeCount {
       row[other] = draft[other].local
       let set = before[nodeCount + 2 + other]
@@ -178,31 +178,33 @@ struct CondensedSteps: Sendable {
     draft[node] = next
     changedNodes |= 1 << UInt64(node)
     budgets = (budgets &- steps[id].move.cost.decrement) | steps[id].move.overheard
-    if steps[id].move.factBatch != 0 { monitorState = observeFacts(steps[id].move.factBatch) }
+    if steps[id].move.factBatch != 0 {
+      monitorState = monitorStateAfterFacts(steps[id].move.factBatch)
+    }
     for index in steps[id].sentMessages.range {
       let (receiver, bit) = (deliveries[index].node, deliveries[index].bit)
       if options.isSetNetwork {
         draft[receiver].inbox = draft[receiver].inbox | InputSet(bit)
       } else {
-        inputTables[receiver].insert(bit, into: &draft[receiver].inbox)
+        inputTables[receiver].addCopyToInbox(bit, into: &draft[receiver].inbox)
       }
       changedNodes |= 1 << UInt64(receiver)
     }
   }
 
   /// Discards obsolete inputs and takes commuting steps, until no node has either.
-  private mutating func takeEagerSteps() {
+  private mutating func applyCommutingSteps() {
     while changedNodes != 0 {
       let node = changedNodes.trailingZeroBitCount
-      if hasNoEagerStep(draft[node]) {
+      if hasNoCommutingStep(draft[node]) {
         changedNodes &= ~(1 << UInt64(node))
         continue
       }
       classifyInbox(at: draft[node], of: node)
       let obsolete = classifications[Int(draft[node].local)].obsolete
       draft[node].inbox = draft[node].inbox - obsolete
-      if let (id, next) = nextEagerStep(from: draft[node], of: node) {
-        if isTracing { traceStep(id, of: node) }
+      if let (id, next) = nextCommutingStep(from: draft[node], of: node) {
+        if isTracing { recordStepForTrace(id, of: node) }
         applyStep(id, to: next, of: node)
       } else {
         changedNodes &= ~(1 << UInt64(node))
@@ -211,7 +213,7 @@ struct CondensedSteps: Sendable {
   }
 
   /// Records a step for the trace, unless it is a delivery without effect on a `set` network.
-  private mutating func traceStep(_ id: Int, of node: Int) {
+  private mutating func recordStepForTrace(_ id: Int, of node: Int) {
     let (step, move) = (steps[id], steps[id].move)
     let isForgotten =
       options.isSetNetwork && move.kind == .deliver && move.local == draft[node].local
@@ -219,7 +221,7 @@ struct CondensedSteps: Sendable {
     if !isForgotten { tracedMoves.append((move, node)) }
   }
 
-  private mutating func observeFacts(_ factBatch: UInt32) -> UInt32 {
+  private mutating func monitorStateAfterFacts(_ factBatch: UInt32) -> UInt32 {
     let key = UInt64(monitorState) << 32 | UInt64(factBatch)
     if let known = monitorCache[key] { return known }
     let after = core.observeFacts(factBatch, monitorState)
@@ -229,7 +231,7 @@ struct CondensedSteps: Sendable {
 }
 
 /// The network and adversary settings that `CondensedSteps` needs.
-struct CondensedOptions: Sendable {
+struct CondensedSearchOptions: Sendable {
   /// Whether the network is a `set`, which can deliver a message any number of times.
   let isSetNetwork: Bool
   let hasAdversary: Bool

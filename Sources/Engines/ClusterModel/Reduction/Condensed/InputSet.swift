@@ -97,14 +97,14 @@ private struct BitSet256: Equatable {
   }
 
   mutating func popFirst() -> Int? {
-    if words.0 != 0 { return Self.pop(&words.0) }
-    if words.1 != 0 { return 64 + Self.pop(&words.1) }
-    if words.2 != 0 { return 128 + Self.pop(&words.2) }
-    if words.3 != 0 { return 192 + Self.pop(&words.3) }
+    if words.0 != 0 { return Self.popLowestSetBit(&words.0) }
+    if words.1 != 0 { return 64 + Self.popLowestSetBit(&words.1) }
+    if words.2 != 0 { return 128 + Self.popLowestSetBit(&words.2) }
+    if words.3 != 0 { return 192 + Self.popLowestSetBit(&words.3) }
     return nil
   }
 
-  private static func pop(_ word: inout UInt64) -> Int {
+  private static func popLowestSetBit(_ word: inout UInt64) -> Int {
     defer { word &= word &- 1 }
     return word.trailingZeroBitCount
   }

@@ -20,17 +20,17 @@ struct InputTable: Sendable {
   private(set) var isFull = false
 
   /// Returns an input's index, and adds the input if it is new.
-  mutating func index(of input: UInt32, _ traits: () -> InputTraits) -> Int {
+  mutating func internInput(of input: UInt32, _ traits: () -> InputTraits) -> Int {
     if let known = indices[UInt64(input)] { return known }
     let traits = traits()
-    let bit = add(input, rank: traits.rank)
+    let bit = appendInput(input, rank: traits.rank)
     if traits.isMessage { messages = messages | InputSet(bit) }
     if traits.staysInInbox { retained = retained | InputSet(bit) }
     indices.insert(UInt64(input), bit)
     return bit
   }
 
-  private mutating func add(_ input: UInt32, rank: UInt64) -> Int {
+  private mutating func appendInput(_ input: UInt32, rank: UInt64) -> Int {
     if inputs.count == InputSet.capacity {
       isFull = true
       return InputSet.capacity - 1
@@ -42,11 +42,11 @@ struct InputTable: Sendable {
   }
 
   /// Adds a message to an inbox, as another copy if the inbox already has it.
-  mutating func insert(_ bit: Int, into waiting: inout InputSet) {
+  mutating func addCopyToInbox(_ bit: Int, into waiting: inout InputSet) {
     var bit = bit
     while waiting.contains(bit), !retained.contains(bit), !isFull {
       if nextCopies[bit] == 0 {
-        let copy = add(inputs[bit], rank: ranks[bit])
+        let copy = appendInput(inputs[bit], rank: ranks[bit])
         nextCopies[bit] = copy
         (messages, copies) = (messages | InputSet(copy), copies | InputSet(copy))
       }
@@ -56,7 +56,7 @@ struct InputTable: Sendable {
   }
 
   /// Removes one copy of an input from an inbox.
-  func remove(_ bit: Int, from waiting: inout InputSet) {
+  func removeCopyFromInbox(_ bit: Int, from waiting: inout InputSet) {
     var last = bit
     while nextCopies[last] != 0, waiting.contains(nextCopies[last]) { last = nextCopies[last] }
     waiting = waiting - InputSet(last)

@@ -2,7 +2,7 @@ import ModelChecking
 
 extension Raft {
   /// The messages that `sender` broadcast in `term`, and a receiver whose term is not higher.
-  struct Delivery {
+  struct MessageDelivery {
     let sender: Int
     let term: UInt32
     let sent: RaftBroadcasts
@@ -10,21 +10,21 @@ extension Raft {
   }
 
   func appendRequestVoteSteps(
-    of row: Span<UInt32>, _ delivery: Delivery, _ buffer: inout SuccessorBuffer
+    of row: Span<UInt32>, _ delivery: MessageDelivery, _ buffer: inout SuccessorBuffer
   ) {
-    let (own, sent) = (server(row, delivery.receiver), delivery.sent)
+    let (own, sent) = (serverState(row, delivery.receiver), delivery.sent)
     let isNewer = delivery.term > own.term
     let isUpToDate =
       sent.lastTerm > own.log.lastTerm
       || sent.lastTerm == own.log.lastTerm && sent.lastIndex >= own.log.count
     let grants = (isNewer || own.votedFor == 0) && (isUpToDate || variant == .noLogCheck)
     guard sent.hasRequest, isNewer || grants else { return }
-    emit(.handleRequestVote, delivery.receiver, row, &buffer) {
+    emitSuccessor(.handleRequestVote, delivery.receiver, row, &buffer) {
       var next = isNewer ? own.asFollower(in: delivery.term) : own
       if grants { next.votedFor = UInt32(delivery.sender + 1) }
-      $0[wordIndex(of: delivery.receiver)] = next.word
-      if grants, server(row, delivery.sender).term == delivery.term {
-        let position = wordIndex(ofRepliesTo: delivery.sender)
+      $0[stateOffset(of: delivery.receiver)] = next.word
+      if grants, serverState(row, delivery.sender).term == delivery.term {
+        let position = stateOffset(ofRepliesTo: delivery.sender)
         var replies = RaftReplies($0[position])
         replies.addVote(delivery.receiver)
         $0[position] = replies.word
@@ -33,42 +33,42 @@ extension Raft {
   }
 
   func appendAppendEntriesSteps(
-    of row: Span<UInt32>, _ delivery: Delivery, _ buffer: inout SuccessorBuffer
+    of row: Span<UInt32>, _ delivery: MessageDelivery, _ buffer: inout SuccessorBuffer
   ) {
-    let (own, entries) = (server(row, delivery.receiver), delivery.sent.entries)
+    let (own, entries) = (serverState(row, delivery.receiver), delivery.sent.entries)
     let isNewer = delivery.term > own.term
     guard entries.count > 0, isNewer || own.role != RaftServer.leader else { return }
-    let sender = server(row, delivery.sender)
+    let sender = serverState(row, delivery.sender)
     let isSenderStillLeader = sender.term == delivery.term && sender.role == RaftServer.leader
-    let replies = replies(row, to: delivery.sender)
+    let replies = repliesSent(row, to: delivery.sender)
     for index in 1...entries.count {
       let matches =
         variant == .noConsistencyCheck || own.log[index - 1] == entries[index - 1]
       let log = matches ? own.log.writingEntry(entries[index], at: index) : own.log
       let isNewAcknowledgement =
         matches && isSenderStillLeader
-        && replies.acknowledgers(index) >> UInt32(delivery.receiver) & 1 == 0
+        && replies.serversThatAcked(index) >> UInt32(delivery.receiver) & 1 == 0
       guard isNewer || own.role == RaftServer.candidate || log != own.log || isNewAcknowledgement
       else {
         continue
       }
-      emit(.handleAppendEntries, delivery.receiver, row, &buffer) {
+      emitSuccessor(.handleAppendEntries, delivery.receiver, row, &buffer) {
         var next = own.asFollower(in: delivery.term)
         next.log = log
-        $0[wordIndex(of: delivery.receiver)] = next.word
+        $0[stateOffset(of: delivery.receiver)] = next.word
         if isNewAcknowledgement {
           var replies = replies
           replies.acknowledge(index, by: delivery.receiver)
-          $0[wordIndex(ofRepliesTo: delivery.sender)] = replies.word
+          $0[stateOffset(ofRepliesTo: delivery.sender)] = replies.word
         }
       }
     }
   }
 
   func appendHeartbeatSteps(
-    of row: Span<UInt32>, _ delivery: Delivery, _ buffer: inout SuccessorBuffer
+    of row: Span<UInt32>, _ delivery: MessageDelivery, _ buffer: inout SuccessorBuffer
   ) {
-    let (own, sent) = (server(row, delivery.receiver), delivery.sent)
+    let (own, sent) = (serverState(row, delivery.receiver), delivery.sent)
     let isNewer = delivery.term > own.term
     guard isNewer || own.role != RaftServer.leader else { return }
     for index in 1...entries where sent.hasHeartbeat(index) {
@@ -79,10 +79,10 @@ extension Raft {
       guard
         isNewer || own.role == RaftServer.candidate || commitIndex != own.commitIndex
       else { continue }
-      emit(.handleHeartbeat, delivery.receiver, row, &buffer) {
+      emitSuccessor(.handleHeartbeat, delivery.receiver, row, &buffer) {
         var next = own.asFollower(in: delivery.term)
         next.commitIndex = commitIndex
-        $0[wordIndex(of: delivery.receiver)] = next.word
+        $0[stateOffset(of: delivery.receiver)] = next.word
       }
     }
   }

@@ -55,12 +55,12 @@ extension Raft {
   public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     var bits: UInt64 = 0b1111
     for first in 0..<servers {
-      let own = server(row, first)
+      let own = serverState(row, first)
       if own.role == RaftServer.leader { bits |= 1 << 4 }
       if own.commitIndex > 0 { bits |= 1 << 5 }
       if own.commitIndex > 1, own.log[1] != own.log[own.commitIndex] { bits |= 1 << 6 }
       for second in 0..<servers where second != first {
-        bits &= ~violatedInvariants(own, server(row, second))
+        bits &= ~violatedInvariants(own, serverState(row, second))
       }
     }
     return bits
@@ -85,9 +85,9 @@ extension Raft {
     return bits
   }
 
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     (0..<servers).flatMap { number in
-      let own = server(row, number)
+      let own = serverState(row, number)
       let role = ["follower", "candidate", "leader"][Int(own.role)]
       let vote = own.votedFor == 0 ? "no vote" : "vote for \(own.votedFor)"
       return [
@@ -95,7 +95,7 @@ extension Raft {
           "server \(number + 1)",
           "\(role) in term \(own.term), \(vote), log \(describe(own.log)), commit index "
             + "\(own.commitIndex)"),
-        ModelVariable("replies to \(number + 1)", describe(replies(row, to: number))),
+        ModelVariable("replies to \(number + 1)", describe(repliesSent(row, to: number))),
         ModelVariable("sent by \(number + 1)", describeBroadcasts(row, by: number)),
       ]
     }
@@ -107,15 +107,15 @@ extension Raft {
 
   private func describe(_ replies: RaftReplies) -> String {
     let votes = replies.votes == 0 ? [] : ["votes of \(formatBitSet(replies.votes, from: 1))"]
-    let entries = (1...entries).filter { replies.acknowledgers($0) != 0 }
-      .map { "entry \($0) at \(formatBitSet(replies.acknowledgers($0), from: 1))" }
+    let entries = (1...entries).filter { replies.serversThatAcked($0) != 0 }
+      .map { "entry \($0) at \(formatBitSet(replies.serversThatAcked($0), from: 1))" }
     return votes.isEmpty && entries.isEmpty
       ? "nothing" : (votes + entries).joined(separator: ", ")
   }
 
   private func describeBroadcasts(_ row: Span<UInt32>, by server: Int) -> String {
     let parts = (1...terms).compactMap { term -> String? in
-      let sent = RaftBroadcasts(row[wordIndex(ofBroadcastsBy: server, in: UInt32(term))])
+      let sent = RaftBroadcasts(row[stateOffset(ofBroadcastsBy: server, in: UInt32(term))])
       if sent.word == 0 { return nil }
       var parts: [String] = []
       if sent.hasRequest { parts.append("RequestVote(\(sent.lastTerm), \(sent.lastIndex))") }

@@ -62,7 +62,7 @@ public struct Raft: CompiledModel {
     var name: String { "\(self)".prefix(1).uppercased() + "\(self)".dropFirst() }
   }
 
-  func action(_ kind: ActionKind, _ server: Int) -> Int { kind.rawValue * servers + server }
+  func actionID(_ kind: ActionKind, _ server: Int) -> Int { kind.rawValue * servers + server }
 
   // State layout: the number of timeouts so far, one `RaftServer` per server, one `RaftReplies` per
   // server, and one `RaftBroadcasts` per server and term.
@@ -80,11 +80,11 @@ public struct Raft: CompiledModel {
         var own = RaftServer(0)
         (own.term, own.votedFor) = (1, 1)
         if server == 0 { (own.role, own.log) = (RaftServer.leader, log) }
-        $0[wordIndex(of: server)] = own.word
+        $0[stateOffset(of: server)] = own.word
       }
       var sent = RaftBroadcasts(0)
       sent.entries = log
-      $0[wordIndex(ofBroadcastsBy: 0, in: 1)] = sent.word
+      $0[stateOffset(ofBroadcastsBy: 0, in: 1)] = sent.word
     }
   }
 }

@@ -33,21 +33,21 @@ extension RaftMembership {
     if own.isLeader {
       if other.isLeader, own.term == other.term { bits |= RaftInvariant.electionSafety }
       let index = other.commitIndex
-      if own.term >= other.term, own.prefix(index) != other.prefix(index) {
+      if own.term >= other.term, own.logPrefix(index) != other.logPrefix(index) {
         bits |= RaftInvariant.leaderCompleteness
       }
     }
     for index in 1...entries where own.term(at: index) == other.term(at: index) {
-      if own.term(at: index) != 0, own.prefix(index) != other.prefix(index) {
+      if own.term(at: index) != 0, own.logPrefix(index) != other.logPrefix(index) {
         bits |= RaftInvariant.logMatching
       }
     }
     let index = min(own.commitIndex, other.commitIndex)
-    if own.prefix(index) != other.prefix(index) { bits |= RaftInvariant.stateMachineSafety }
+    if own.logPrefix(index) != other.logPrefix(index) { bits |= RaftInvariant.stateMachineSafety }
     return bits
   }
 
-  public func variables(of row: Span<UInt32>) -> [ModelVariable] {
+  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     (0..<Self.servers).map { number in
       let own = RaftMembershipServer(row[number])
       let entries = (0..<own.count).map { position in

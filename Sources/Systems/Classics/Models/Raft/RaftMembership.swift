@@ -55,17 +55,17 @@ public struct RaftMembership: CompiledModel {
 
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     for server in 0..<Self.servers {
-      appendElections(of: row, server, &buffer)
+      appendElectionSteps(of: row, server, &buffer)
       let own = RaftMembershipServer(row[server])
       if own.isLeader {
-        appendWrites(own, of: row, server, &buffer)
-        appendReplication(own, of: row, server, &buffer)
+        appendNewLogEntrySteps(own, of: row, server, &buffer)
+        appendReplicationSteps(own, of: row, server, &buffer)
         appendCommitSteps(own, of: row, server, &buffer)
       }
     }
   }
 
-  private func emit(
+  private func emitSuccessor(
     _ kind: Int, _ server: Int, _ row: Span<UInt32>, _ buffer: inout SuccessorBuffer,
     _ change: (inout MutableSpan<UInt32>) -> Void
   ) {
@@ -77,7 +77,7 @@ public struct RaftMembership: CompiledModel {
   }
 
   /// A majority of the server's configuration elects it, in a term that is new to all voters.
-  private func appendElections(
+  private func appendElectionSteps(
     of row: Span<UInt32>, _ server: Int, _ buffer: inout SuccessorBuffer
   ) {
     let own = RaftMembershipServer(row[server])
@@ -90,7 +90,7 @@ public struct RaftMembership: CompiledModel {
       for voters in 1...RaftMembershipServer.all
       where voters & ~(willing & own.configuration) == 0 && isQuorum(voters, of: own.configuration)
       {
-        emit(ActionKind.becomeLeader, server, row, &buffer) {
+        emitSuccessor(ActionKind.becomeLeader, server, row, &buffer) {
           for other in 0..<Self.servers
           where (voters | 1 << UInt32(server)) >> UInt32(other) & 1 == 1 {
             var next = RaftMembershipServer(row[other])
@@ -103,26 +103,26 @@ public struct RaftMembership: CompiledModel {
   }
 
   /// The leader appends a client's entry, or an entry that adds or removes one server.
-  private func appendWrites(
+  private func appendNewLogEntrySteps(
     _ own: RaftMembershipServer, of row: Span<UInt32>, _ server: Int,
     _ buffer: inout SuccessorBuffer
   ) {
     guard own.count < entries else { return }
-    emit(ActionKind.clientRequest, server, row, &buffer) {
+    emitSuccessor(ActionKind.clientRequest, server, row, &buffer) {
       $0[server] = own.appendingEntry(own.configuration).word
     }
     let isCommitted = own.configuration(at: own.commitIndex) == own.configuration
     let hasOwn = own.commitIndex > 0 && own.term(at: own.commitIndex) == own.term
     guard isCommitted, hasOwn || variant == .published else { return }
     for other in 0..<UInt32(Self.servers) where own.configuration ^ 1 << other != 0 {
-      emit(ActionKind.changeMembers, server, row, &buffer) {
+      emitSuccessor(ActionKind.changeMembers, server, row, &buffer) {
         $0[server] = own.appendingEntry(own.configuration ^ 1 << other).word
       }
     }
   }
 
   /// The leader sends a follower the first entry that the follower lacks.
-  private func appendReplication(
+  private func appendReplicationSteps(
     _ own: RaftMembershipServer, of row: Span<UInt32>, _ server: Int,
     _ buffer: inout SuccessorBuffer
   ) {
@@ -134,12 +134,12 @@ public struct RaftMembership: CompiledModel {
       }
       var next = follower
       (next.term, next.isLeader) = (own.term, false)
-      let first = (1...entries).first { follower.entry($0) != own.entry($0) }
+      let first = (1...entries).first { follower.logEntry($0) != own.logEntry($0) }
       if let first, first <= own.count {
-        next.log = follower.prefix(first - 1) | own.prefix(first) & ~own.prefix(first - 1)
+        next.log = follower.logPrefix(first - 1) | own.logPrefix(first) & ~own.logPrefix(first - 1)
       }
       if next.word != follower.word {
-        emit(ActionKind.appendEntry, other, row, &buffer) { $0[other] = next.word }
+        emitSuccessor(ActionKind.appendEntry, other, row, &buffer) { $0[other] = next.word }
       }
     }
   }
@@ -153,11 +153,11 @@ public struct RaftMembership: CompiledModel {
     for index in own.commitIndex + 1...own.count where own.term(at: index) == own.term {
       let holders = (0..<Self.servers).reduce(0 as UInt32) { bits, other in
         let peer = RaftMembershipServer(row[other])
-        return peer.term == own.term && peer.prefix(index) == own.prefix(index)
+        return peer.term == own.term && peer.logPrefix(index) == own.logPrefix(index)
           ? bits | 1 << UInt32(other) : bits
       }
       guard isQuorum(holders, of: own.configuration) else { continue }
-      emit(ActionKind.advanceCommitIndex, server, row, &buffer) {
+      emitSuccessor(ActionKind.advanceCommitIndex, server, row, &buffer) {
         var next = own
         next.commitIndex = index
         $0[server] = next.word

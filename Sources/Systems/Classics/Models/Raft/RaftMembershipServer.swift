@@ -29,13 +29,13 @@ struct RaftMembershipServer {
   var count: Int { (39 - log.leadingZeroBitCount) / 8 }
 
   /// The packed entry at `index`, or 0 if there is none.
-  func entry(_ index: Int) -> UInt32 { index == 0 ? 0 : log >> UInt32(8 * (index - 1)) & 0xFF }
+  func logEntry(_ index: Int) -> UInt32 { index == 0 ? 0 : log >> UInt32(8 * (index - 1)) & 0xFF }
   /// The packed log, truncated to `count` entries.
-  func prefix(_ count: Int) -> UInt32 { log & (1 << UInt32(8 * count) - 1) }
+  func logPrefix(_ count: Int) -> UInt32 { log & (1 << UInt32(8 * count) - 1) }
   /// The term of the entry at `index`, or 0 if there is none.
-  func term(at index: Int) -> UInt32 { entry(index) & 7 }
+  func term(at index: Int) -> UInt32 { logEntry(index) & 7 }
   /// The bit set of the servers in the configuration at log position `index`.
-  func configuration(at index: Int) -> UInt32 { index == 0 ? Self.all : entry(index) >> 3 }
+  func configuration(at index: Int) -> UInt32 { index == 0 ? Self.all : logEntry(index) >> 3 }
   /// The latest configuration in the log, committed or not.
   var configuration: UInt32 { configuration(at: count) }
 

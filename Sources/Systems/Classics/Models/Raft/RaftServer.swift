@@ -77,7 +77,7 @@ struct RaftReplies {
   mutating func addVote(_ server: Int) { word |= 1 << UInt32(server) }
 
   /// The bit set of the servers that acknowledged the entry at `index`.
-  func acknowledgers(_ index: Int) -> UInt32 { word >> UInt32(5 * index) & 31 }
+  func serversThatAcked(_ index: Int) -> UInt32 { word >> UInt32(5 * index) & 31 }
 
   mutating func acknowledge(_ index: Int, by server: Int) {
     word |= 1 << UInt32(5 * index + server)
@@ -85,7 +85,7 @@ struct RaftReplies {
 
   /// Keeps the votes for a candidate, the acknowledgements for a leader, and nothing for a
   /// follower.
-  func keepingRelevant(to role: UInt32) -> RaftReplies {
+  func repliesRelevant(to role: UInt32) -> RaftReplies {
     switch role {
     case RaftServer.candidate: RaftReplies(votes)
     case RaftServer.leader: RaftReplies(word & ~31)

@@ -7,27 +7,27 @@ extension ByzantineReplica<Pipeline> {
   /// Replaces each outcome by false reports: one for each check that a client makes.
   func forgeOutcomes(_ effects: inout InterceptedEffects<Ledger>, _ context: inout Context<Ledger>)
   {
-    effects.rewrite { outgoing, effects in
+    effects.rewriteMessages { outgoing, effects in
       switch outgoing.message {
       case .client(.outcome(let report)):
-        forgeries(of: report, &context).map { effects.forge(outgoing, .client(.outcome($0))) }
+        forgedReports(of: report, &context).map { effects.forge(outgoing, .client(.outcome($0))) }
       case .client(.deliver(let report)):
-        forgeries(of: report, &context).map { effects.forge(outgoing, .client(.deliver($0))) }
+        forgedReports(of: report, &context).map { effects.forge(outgoing, .client(.deliver($0))) }
       default: [outgoing]
       }
     }
   }
 
-  private func forgeries(of genuine: OutcomeReport, _ context: inout Context<Ledger>)
+  private func forgedReports(of genuine: OutcomeReport, _ context: inout Context<Ledger>)
     -> [OutcomeReport]
   {
     let forged = forgeReportForSlot(genuine.header.slot, contradicting: genuine, &context)
-    let body = anchorBody(for: forged.header, &context)
-    let anchors = colludersEndorsements(.anchor, &context, body: body)
+    let body = anchorBodyBuilder(for: forged.header, &context)
+    let anchors = colluderSignatures(.anchor, &context, body: body)
     // `forged` is sent twice, to test that a client counts each replica once.
     return [
-      forged, forged, forged.with(anchors: anchors),
-      forged.with(anchors: paddedWithInvalidSignatures(anchors)),
+      forged, forged, forged.withFinalityProof(anchors: anchors),
+      forged.withFinalityProof(anchors: paddedWithInvalidSignatures(anchors)),
     ]
       + forgeReportsReusingSignatures(of: genuine, &context)
   }
@@ -64,18 +64,18 @@ extension ByzantineReplica<Pipeline> {
     var header = header
     header.outcomes = tree.root
     return OutcomeReport(
-      outcome: outcome, path: tree.path(to: 0), header: header,
-      backing: ownAnchor(for: header, &context))
+      outcome: outcome, path: tree.inclusionProof(forLeaf: 0), header: header,
+      backing: signAnchorEvidence(for: header, &context))
   }
 
-  private func ownAnchor(for header: ExecutionHeader, _ context: inout Context<Ledger>)
+  private func signAnchorEvidence(for header: ExecutionHeader, _ context: inout Context<Ledger>)
     -> OutcomeReport.Evidence
   {
-    let body = anchorBody(for: header, &context)(replica.id)
-    return .anchor(Endorsement(replica: replica.id, signature: context.sign(body, .anchor)))
+    let body = anchorBodyBuilder(for: header, &context)(replica.id)
+    return .anchor(ReplicaSignature(replica: replica.id, signature: context.sign(body, .anchor)))
   }
 
-  private func anchorBody(for header: ExecutionHeader, _ context: inout Context<Ledger>) -> (
+  private func anchorBodyBuilder(for header: ExecutionHeader, _ context: inout Context<Ledger>) -> (
     _ replica: UInt16
   ) -> AnchorBody {
     let execution = header.digest(&context)
@@ -88,10 +88,10 @@ extension ByzantineReplica<Pipeline> {
   func signableReplies(_ commands: CommandsBySlot, _ context: inout Context<Ledger>)
     -> [LedgerClientMessage]
   {
-    var replies = possibleReports(commands, &context).map(LedgerClientMessage.outcome)
+    var replies = possibleOutcomeReports(commands, &context).map(LedgerClientMessage.outcome)
     for request in commands.joined() {
       replies.append(.outcome(forgeReceipt(for: request.command, &context)))
-      replies.append(signRefusal(request.digest(&context), .busy, &context))
+      replies.append(signNack(request.digest(&context), .busy, &context))
     }
     return replies
   }
@@ -107,14 +107,14 @@ extension ByzantineReplica<Pipeline> {
         report.backing = .anchor(unsigned)
         reports.append(report)
       }
-      reports.append(report.with(anchors: paddedWithInvalidSignatures([])))
+      reports.append(report.withFinalityProof(anchors: paddedWithInvalidSignatures([])))
     }
-    reports += possibleReports(commands, &context).map(\.withFalseOutcome)
+    reports += possibleOutcomeReports(commands, &context).map(\.withFalseOutcome)
     return reports.map { .outcome($0) }
   }
 
   /// Sends the true outcomes of a final slot, and false outcomes under the same proof.
-  func publish(_ final: FinalExecution, _ context: inout Context<Ledger>) {
+  func sendTrueAndForgedOutcomes(_ final: FinalisedExecution, _ context: inout Context<Ledger>) {
     for var genuine in final.replica.reportsOfLastSlot(&context) {
       genuine.backing = .proof(final.proof)
       for report in [genuine] + forgeReportsReusingSignatures(of: genuine, &context) {
@@ -123,7 +123,7 @@ extension ByzantineReplica<Pipeline> {
     }
   }
 
-  private func possibleReports(_ commands: CommandsBySlot, _ context: inout Context<Ledger>)
+  private func possibleOutcomeReports(_ commands: CommandsBySlot, _ context: inout Context<Ledger>)
     -> [OutcomeReport]
   {
     possibleExecutions(commands, &context).flatMap { $0.reportsOfLastSlot(&context) }
@@ -135,7 +135,7 @@ extension ByzantineReplica<Pipeline> {
     let (hash, slot, epoch) = (
       context.hash(command, .command), command.sequence, replica.configuration.epoch
     )
-    let receipt = Receipt(
+    let receipt = RejectionReceipt(
       epoch: epoch, slot: slot, index: 0, command: hash, client: command.client, lane: command.lane,
       clientSequence: command.sequence, session: command.session, attemptedSequence: nil,
       reason: .forbidden, failedRule: 6, time: 0)
@@ -144,12 +144,12 @@ extension ByzantineReplica<Pipeline> {
     return makeSelfSignedReport(.receipt(receipt), in: header, &context)
   }
 
-  private func signRefusal(
-    _ command: Digest, _ reason: Refusal.Reason, _ context: inout Context<Ledger>
+  private func signNack(
+    _ command: Digest, _ reason: RequestNack.Reason, _ context: inout Context<Ledger>
   ) -> LedgerClientMessage {
     let epoch = replica.configuration.epoch
     return .refusal(
-      replica.application.magneto.signRefusal(command, reason, epoch: epoch, &context))
+      replica.application.magneto.signNack(command, reason, epoch: epoch, &context))
   }
 
   // MARK: In a schedule
@@ -160,7 +160,7 @@ extension ByzantineReplica<Pipeline> {
   {
     switch message {
     case .request(let request): replica.application.isInjectable(request, &context) ? message : nil
-    case .refusal(let refusal): signRefusal(refusal.body.command, refusal.body.reason, &context)
+    case .refusal(let refusal): signNack(refusal.body.command, refusal.body.reason, &context)
     case .outcome(let report): signAgain(report, &context).map { .outcome($0) }
     case .deliver(let report): signAgain(report, &context).map { .deliver($0) }
     }
@@ -172,9 +172,11 @@ extension ByzantineReplica<Pipeline> {
     var report = original
     switch report.backing {
     case .anchor(let anchor):
-      if anchor.signature != .zero { report.backing = ownAnchor(for: report.header, &context) }
+      if anchor.signature != .zero {
+        report.backing = signAnchorEvidence(for: report.header, &context)
+      }
     case .proof(var proof):
-      let body = anchorBody(for: proof.chain.last ?? report.header, &context)
+      let body = anchorBodyBuilder(for: proof.chain.last ?? report.header, &context)
       guard let anchors = signAgain(proof.endorsements, .anchor, &context, body: body) else {
         return nil
       }
@@ -202,7 +204,7 @@ extension OutcomeReport {
     return report
   }
 
-  fileprivate func with(anchors: [Endorsement]) -> Self {
+  fileprivate func withFinalityProof(anchors: [ReplicaSignature]) -> Self {
     var report = self
     report.backing = .proof(FinalityProof(kind: .anchors, endorsements: anchors))
     return report
@@ -228,7 +230,7 @@ extension Outcome {
     switch self {
     case .event(let event):
       return .receipt(
-        Receipt(
+        RejectionReceipt(
           epoch: event.epoch, slot: slot, index: index, command: event.command,
           client: event.client, lane: 0, clientSequence: 0, session: event.session,
           attemptedSequence: nil, reason: .forbidden, failedRule: 6, time: event.time))

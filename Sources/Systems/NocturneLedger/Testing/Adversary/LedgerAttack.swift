@@ -11,31 +11,31 @@ public enum LedgerAttack: Forger {
   /// With each command, a client sends two more: with the next and with the same sequence number.
   case doubleSubmit
 
-  public mutating func rewrite(
+  public mutating func rewriteEffects(
     _ effects: inout InterceptedEffects<Ledger>, after input: Input<Ledger>, at node: LedgerNode,
     among colluders: NodeSet, _ context: inout Context<Ledger>
   ) {
     switch (self, node) {
     case (.consensus(var attack), _):
-      attack.rewrite(&effects, after: input, at: node, among: colluders, &context)
+      attack.rewriteEffects(&effects, after: input, at: node, among: colluders, &context)
       self = .consensus(attack)
     case (.forgeReceipt, .replica(let replica)):
       ByzantineReplica(replica.xavier, colluders: colluders).forgeOutcomes(&effects, &context)
     case (.spamRequests(var spam), .client(let client)):
-      for _ in 0..<spam.takeDue(at: context.now) {
+      for _ in 0..<spam.consumeDueRequestCount(at: context.now) {
         effects.send(.client(.request(spam.nextRequest(of: client))), to: client.setup.allReplicas)
       }
       self = .spamRequests(spam)
     case (.doubleSubmit, .client(let client)):
-      Self.submitConflicting(&effects, as: client.key, &context)
+      Self.submitConflictingCommands(&effects, as: client.key, &context)
     default: break  // The attack is for another role.
     }
   }
 
-  private static func submitConflicting(
+  private static func submitConflictingCommands(
     _ effects: inout InterceptedEffects<Ledger>, as key: PublicKey, _ context: inout Context<Ledger>
   ) {
-    effects.rewrite { outgoing, effects in
+    effects.rewriteMessages { outgoing, effects in
       guard let command = LedgerNode.command(in: outgoing.message)?.command, command.client == key
       else { return [outgoing] }
       var (successor, conflicting) = (command, command)
@@ -64,7 +64,7 @@ public struct RequestSpam: Canonical {
   init(every interval: Ticks) { self.interval = interval }
 
   /// The number of requests that have become due since the last call.
-  mutating func takeDue(at now: Ticks) -> UInt64 {
+  mutating func consumeDueRequestCount(at now: Ticks) -> UInt64 {
     let interval = max(interval, Ticks(1))
     let due = (now - sentUntil).microseconds / interval.microseconds
     sentUntil = sentUntil + interval * due

@@ -32,7 +32,7 @@ extension LedgerNode: PBFTNode {
     }
     guard case .client(.outcome(var report)) = message, case .anchor(let own) = report.backing
     else { return [] }
-    report.backing = .anchor(Endorsement(replica: other.index, signature: own.signature))
+    report.backing = .anchor(ReplicaSignature(replica: other.index, signature: own.signature))
     return [.client(.outcome(report))]
   }
 
@@ -53,13 +53,13 @@ extension LedgerNode: PBFTNode {
       unsigned.command.clientTime &+= 1
       unsigned.signature = .zero
       messages.append(.client(.request(unsigned)))
-      messages += adversary.proposals(of: unsigned, &context).map(LedgerMessage.consensus)
+      messages += adversary.signProposals(of: unsigned, &context).map(LedgerMessage.consensus)
     }
     return messages + adversary.badlySignedReplies(commands, &context).map(LedgerMessage.client)
   }
 
   public func predictedMessages(_ context: inout Context<Ledger>) -> [LedgerMessage] {
-    if case .client(let client) = self { client.predictRequests(&context) } else { [] }
+    if case .client(let client) = self { client.predictNextRequests(&context) } else { [] }
   }
 
   public mutating func intercept(
@@ -67,8 +67,8 @@ extension LedgerNode: PBFTNode {
   ) {
     guard var adversary, case .consensus(let message) = message else { return }
     let commands = Self.commandsBySlot(given: observed) ?? []
-    if let final = adversary.collect(message, commands, &context) {
-      adversary.publish(final, &context)
+    if let final = adversary.collectVoteAndForge(message, commands, &context) {
+      adversary.sendTrueAndForgedOutcomes(final, &context)
     }
     consensus = adversary.replica
   }

@@ -16,20 +16,21 @@ public struct ByzantineReplica<Application: AttackableApplication> {
   var id: UInt16 { replica.id }
 
   /// The signatures of all colluding replicas: too few for a quorum, unless more than f collude.
-  public func colludersEndorsements<Body: Canonical>(
+  public func colluderSignatures<Body: Canonical>(
     _ tag: Tag, except excluded: UInt16? = nil, _ context: inout Context<S>,
     body: (_ replica: UInt16) -> Body
-  ) -> [Endorsement] {
+  ) -> [ReplicaSignature] {
     colluders.filter { configuration.isReplica($0) && $0.index != excluded }.map {
-      Endorsement(replica: $0.index, signature: context.sign(body($0.index), tag, as: $0))
+      ReplicaSignature(replica: $0.index, signature: context.sign(body($0.index), tag, as: $0))
     }
   }
 
   /// Adds an invalid signature for each replica that is missing.
-  public func paddedWithInvalidSignatures(_ endorsements: [Endorsement]) -> [Endorsement] {
+  public func paddedWithInvalidSignatures(_ endorsements: [ReplicaSignature]) -> [ReplicaSignature]
+  {
     configuration.replicas.map { node in
       endorsements.first { $0.replica == node.index }
-        ?? Endorsement(replica: node.index, signature: .zero)
+        ?? ReplicaSignature(replica: node.index, signature: .zero)
     }
   }
 
@@ -46,8 +47,8 @@ public struct ByzantineReplica<Application: AttackableApplication> {
     }
     switch message {
     case .prePrepare(let proposal):
-      let ballot = Ballot(
-        body: proposal.body.ballot(of: other.index), signature: proposal.signature)
+      let ballot = PhaseVote(
+        body: proposal.body.voteBody(of: other.index), signature: proposal.signature)
       if configuration.primary(of: message.view) == other.index { return [.commit(ballot)] }
       return [.prepare(ballot), .commit(ballot)]
     case .prepare(let ballot): return [.prepare(withForgedAuthor(ballot, \.replica))]
@@ -60,8 +61,10 @@ public struct ByzantineReplica<Application: AttackableApplication> {
   }
 
   /// Signs a PREPARE or a COMMIT, depending on the tag.
-  func vote(_ tag: Tag, for proposal: ProposalBody, _ context: inout Context<S>) -> PBFTMessage<S> {
-    let ballot = context.signed(proposal.ballot(of: id), tag)
+  func signVote(_ tag: Tag, for proposal: ProposalBody, _ context: inout Context<S>) -> PBFTMessage<
+    S
+  > {
+    let ballot = context.signed(proposal.voteBody(of: id), tag)
     return tag == .prepare ? .prepare(ballot) : .commit(ballot)
   }
 
@@ -115,7 +118,7 @@ extension Digest {
 
 extension SlotRecord {
   /// A record without outcomes. A receiver ignores them, because it executes the batch itself.
-  init(unexecuted batch: Batch<S>, view: UInt32 = 0, commits: [Endorsement] = []) {
+  init(unexecuted batch: Batch<S>, view: UInt32 = 0, commits: [ReplicaSignature] = []) {
     self.init(
       batch: batch, certificate: CommitCertificate(view: view, endorsements: commits),
       outcomes: batch.commands.map { _ in .noOutcome })
@@ -124,17 +127,17 @@ extension SlotRecord {
 
 extension InterceptedEffects where S: PBFTSystem {
   /// Rewrites each outgoing PBFT message. Returning nil keeps it.
-  mutating func rewritePBFT(
+  mutating func rewritePBFTMessages(
     _ edit: (PBFTMessage<S>, OutgoingMessage<S>, inout Self) -> [OutgoingMessage<S>]?
   ) {
-    rewrite { outgoing, effects in
+    rewriteMessages { outgoing, effects in
       S.unwrap(message: outgoing.message).flatMap { edit($0, outgoing, &effects) } ?? [outgoing]
     }
   }
 
   /// Replaces each outgoing PBFT message by forgeries to the same receivers. Nil keeps it.
-  mutating func replacePBFT(_ forgeries: (PBFTMessage<S>) -> [PBFTMessage<S>]?) {
-    rewritePBFT { message, outgoing, effects in
+  mutating func replacePBFTMessages(_ forgeries: (PBFTMessage<S>) -> [PBFTMessage<S>]?) {
+    rewritePBFTMessages { message, outgoing, effects in
       forgeries(message)?.map { effects.forge(outgoing, pbft: $0) }
     }
   }

@@ -17,16 +17,18 @@ extension ByzantineReplica {
         if replica.isPrimary(of: view) {
           messages.append(.prePrepare(Proposal(signing: batch, view: view, &context)))
         } else {
-          messages.append(vote(.prepare, for: body, &context))
+          messages.append(signVote(.prepare, for: body, &context))
         }
-        messages.append(vote(.commit, for: body, &context))
+        messages.append(signVote(.commit, for: body, &context))
       }
     }
     messages.append(.viewChange(makeViewChange(prepared: [], &context)))
     for var log in possibleExecutions(commands, &context).map({ $0.log }) {
       let slot = log.lastExecuted
-      if let anchor = log.anchor(for: slot, &context) { messages.append(.anchor(anchor)) }
-      if configuration.isCheckpoint(slot), let vote = log.checkpointVote(for: slot, &context) {
+      if let anchor = log.signAnchor(for: slot, &context) { messages.append(.anchor(anchor)) }
+      if configuration.isCheckpointSlot(slot),
+        let vote = log.signCheckpointVote(for: slot, &context)
+      {
         messages.append(.checkpoint(vote))
       }
     }
@@ -61,7 +63,8 @@ extension ByzantineReplica {
   }
 
   /// Proposals of one command for slot 1, in the views that this replica leads.
-  public func proposals(of command: S.Command, _ context: inout Context<S>) -> [PBFTMessage<S>] {
+  public func signProposals(of command: S.Command, _ context: inout Context<S>) -> [PBFTMessage<S>]
+  {
     let batch = Batch<S>(slot: 1, time: 0, epoch: replica.epoch, commands: [command])
     return (0...1).filter(replica.isPrimary(of:)).map {
       .prePrepare(Proposal(signing: batch, view: $0, &context))

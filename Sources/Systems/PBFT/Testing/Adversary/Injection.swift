@@ -11,7 +11,7 @@ extension ByzantineReplica {
       return .prePrepare(proposal)
     case .prepare(let ballot), .commit(let ballot):
       if ballot.body.replica != id, ballot.signature == .zero { return message }
-      return message.ballot.map { vote($0.tag, for: $0.body.proposal, &context) }
+      return message.ballot.map { signVote($0.tag, for: $0.body.proposal, &context) }
     case .anchor(var anchor):
       anchor.body.replica = id
       return .anchor(context.signed(anchor.body, .anchor))
@@ -31,9 +31,9 @@ extension ByzantineReplica {
   }
 
   public func signAgain<Body: Canonical>(
-    _ endorsements: [Endorsement], _ tag: Tag, _ context: inout Context<S>,
+    _ endorsements: [ReplicaSignature], _ tag: Tag, _ context: inout Context<S>,
     body: (_ replica: UInt16) -> Body
-  ) -> [Endorsement]? {
+  ) -> [ReplicaSignature]? {
     var renewed = endorsements
     for (index, vote) in endorsements.enumerated() where vote.signature != .zero {
       if vote.replica == id {
@@ -69,12 +69,12 @@ extension ByzantineReplica {
     -> PreparedCertificate?
   {
     let body = certificate.body
-    let primary = Endorsement(
+    let primary = ReplicaSignature(
       replica: configuration.primary(of: body.view), signature: certificate.signature)
     guard
       let signature = signAgain([primary], .prePrepare, &context, body: { _ in body })?[0]
         .signature,
-      let prepares = signAgain(certificate.endorsements, .prepare, &context, body: body.ballot)
+      let prepares = signAgain(certificate.endorsements, .prepare, &context, body: body.voteBody)
     else { return nil }
     return PreparedCertificate(body: body, signature: signature, endorsements: prepares)
   }
@@ -99,7 +99,7 @@ extension ByzantineReplica {
   private func signAgain(_ original: CheckpointProof, _ context: inout Context<S>)
     -> CheckpointProof?
   {
-    signAgain(original.endorsements, .checkpoint, &context, body: original.body).map {
+    signAgain(original.endorsements, .checkpoint, &context, body: original.voteBody).map {
       var proof = original
       proof.endorsements = $0
       return proof
@@ -118,7 +118,7 @@ extension ByzantineReplica {
       let body = ProposalBody(for: record.batch, view: record.certificate.view, &context)
       guard isInjectable(record.batch, &context),
         let commits = signAgain(
-          record.certificate.endorsements, .commit, &context, body: body.ballot)
+          record.certificate.endorsements, .commit, &context, body: body.voteBody)
       else { return nil }
       transfer.records[index].certificate.endorsements = commits
     }

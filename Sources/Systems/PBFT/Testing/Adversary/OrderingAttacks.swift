@@ -4,24 +4,24 @@ import NocturneKit
 extension ByzantineReplica {
   /// Sends a conflicting proposal to some backups.
   func equivocate(
-    _ effects: inout InterceptedEffects<S>, _ split: ReceiverSplit, _ context: inout Context<S>
+    _ effects: inout InterceptedEffects<S>, _ split: EquivocationSplit, _ context: inout Context<S>
   ) {
-    effects.rewritePBFT { message, outgoing, effects in
+    effects.rewritePBFTMessages { message, outgoing, effects in
       guard let proposal = ownProposal(in: message) else { return nil }
-      let side = split.select(
+      let side = split.secondVersionReceivers(
         from: outgoing.receivers.subtracting(colluders), view: message.view, slot: message.slot)
       if side.isEmpty {
-        effects.recordNoEffect()
+        effects.recordIneffectiveAttack()
         return nil
       }
       let second = conflictingProposal(to: proposal, &context)
-      return sendConflictingVersions(
+      return equivocatingMessages(
         outgoing, and: .prePrepare(second), to: side, swap: split.swap, effects)
     }
   }
 
   /// Equivocates: `side` gets `message`, the other receivers get `first`, and colluders get both.
-  func sendConflictingVersions(
+  func equivocatingMessages(
     _ first: OutgoingMessage<S>, and message: PBFTMessage<S>, to side: NodeSet, swap: Ticks?,
     _ effects: InterceptedEffects<S>
   ) -> [OutgoingMessage<S>] {
@@ -32,21 +32,21 @@ extension ByzantineReplica {
     ]
     guard let swap else { return immediate }
     let swapped = [first.withReceivers(side), second.withReceivers(rest.subtracting(colluders))]
-    return immediate + swapped.map { effects.delay($0, by: swap) }
+    return immediate + swapped.map { effects.delayedMessage($0, by: swap) }
   }
 
   /// Proposes only the commands of the favoured clients. Without any, reverses each batch.
   func reorderBatches(
     _ effects: inout InterceptedEffects<S>, favouring clients: NodeSet, _ context: inout Context<S>
   ) {
-    effects.rewritePBFT { message, outgoing, effects in
+    effects.rewritePBFTMessages { message, outgoing, effects in
       guard var batch = ownProposal(in: message)?.batch else { return nil }
       let favoured = batch.commands.filter {
         replica.application.client(of: $0).map(clients.contains) ?? false
       }
       let commands = clients.isEmpty ? batch.commands.reversed() : favoured
       if commands.isEmpty || commands == batch.commands {
-        effects.recordNoEffect()
+        effects.recordIneffectiveAttack()
         return nil
       }
       batch.commands = commands
@@ -71,34 +71,38 @@ extension ByzantineReplica {
   /// Sends each peer a vote for the proposal that this peer has accepted.
   ///
   /// The honest votes are withheld, because a correct replica counts only a peer's first vote.
-  func echoVotes(
+  func voteForEachPeersProposal(
     _ effects: inout InterceptedEffects<S>, _ tag: Tag, after input: Input<S>,
     _ limiter: inout VoteRateLimiter, _ context: inout Context<S>
   ) {
-    effects.replacePBFT { $0.ballot?.tag == tag && $0.ballot?.body.replica == id ? [] : nil }
+    effects.replacePBFTMessages {
+      $0.ballot?.tag == tag && $0.ballot?.body.replica == id ? [] : nil
+    }
     guard let (message, sender) = input.receivedPBFT, replica.isPeer(sender.index),
       var proposal = message.supportedProposal
     else { return }
     proposal.epoch = replica.epoch
     // The primary's proposal counts as its PREPARE.
     if tag == .prepare, replica.isPrimary(of: proposal.view) { return }
-    guard limiter.admit(voteFor: proposal, to: sender, at: context.now) else { return }
+    guard limiter.recordSendIfAllowed(voteFor: proposal, to: sender, at: context.now) else {
+      return
+    }
     effects.send(
-      S.wrap(message: vote(tag, for: proposal, &context)), to: [sender],
+      S.wrap(message: signVote(tag, for: proposal, &context)), to: [sender],
       isForged: replica.window[proposal.slot]?.proposal?.body != proposal)
   }
 
   /// Votes for corrupted digests. As primary, sends some backups a batch that has another digest.
   func sendWrongDigests(
-    _ effects: inout InterceptedEffects<S>, _ split: ReceiverSplit, _ context: inout Context<S>
+    _ effects: inout InterceptedEffects<S>, _ split: EquivocationSplit, _ context: inout Context<S>
   ) {
-    effects.rewritePBFT { message, outgoing, effects in
+    effects.rewritePBFTMessages { message, outgoing, effects in
       guard var proposal = ownProposal(in: message) else {
         return withCorruptedDigest(message, &context).map { [effects.forge(outgoing, pbft: $0)] }
       }
-      let side = split.select(
+      let side = split.secondVersionReceivers(
         from: outgoing.receivers.subtracting(colluders), view: message.view, slot: message.slot)
-      if side.isEmpty { effects.recordNoEffect() }
+      if side.isEmpty { effects.recordIneffectiveAttack() }
       proposal.batch = conflictingProposal(to: proposal, &context).batch
       return [
         outgoing.withReceivers(outgoing.receivers.subtracting(side)),
@@ -112,7 +116,7 @@ extension ByzantineReplica {
   {
     if case (var body, let tag)? = message.ballot, body.replica == id {
       body.batch.corrupt()
-      return vote(tag, for: body.proposal, &context)
+      return signVote(tag, for: body.proposal, &context)
     }
     if case .anchor(var anchor) = message, anchor.body.replica == id {
       anchor.body.execution.corrupt()
@@ -150,7 +154,7 @@ extension ByzantineReplica {
 
 extension PBFTMessage {
   /// The body and signature tag of a PREPARE or COMMIT.
-  var ballot: (body: BallotBody, tag: Tag)? {
+  var ballot: (body: PhaseVoteBody, tag: Tag)? {
     if case .prepare(let ballot) = self { return (ballot.body, .prepare) }
     if case .commit(let ballot) = self { return (ballot.body, .commit) }
     return nil

@@ -3,10 +3,10 @@ public import NocturneKit
 /// The attacks of a Byzantine replica in a run. `BehaviourDefinition.pbft` describes each.
 @Canonical
 public enum PBFTAttack<N: PBFTNode>: Forger {
-  case equivocate(ReceiverSplit)
+  case equivocate(EquivocationSplit)
   case doublePrepare(VoteRateLimiter)
   case doubleCommit(VoteRateLimiter)
-  case wrongDigest(ReceiverSplit)
+  case wrongDigest(EquivocationSplit)
   case reorderBatch(favouring: NodeSet)
   case proposeAsBackup
 
@@ -14,12 +14,12 @@ public enum PBFTAttack<N: PBFTNode>: Forger {
   case claimPrepared(claimed: OrderedMap<UInt64, Batch<N.S>>)
   case spamViewChange(ViewChangeSpam)
   case forgeNewView
-  case equivocateNewView(ReceiverSplit)
+  case equivocateNewView(EquivocationSplit)
 
   case staleCheckpoint(first: CheckpointProof?)
   case forgeTransfers
 
-  public mutating func rewrite(
+  public mutating func rewriteEffects(
     _ effects: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
     among colluders: NodeSet, _ context: inout Context<N.S>
   ) {
@@ -28,18 +28,18 @@ public enum PBFTAttack<N: PBFTNode>: Forger {
     switch self {
     case .equivocate(let split): adversary.equivocate(&effects, split, &context)
     case .doublePrepare(var limiter):
-      adversary.echoVotes(&effects, .prepare, after: input, &limiter, &context)
+      adversary.voteForEachPeersProposal(&effects, .prepare, after: input, &limiter, &context)
       self = .doublePrepare(limiter)
     case .doubleCommit(var limiter):
-      adversary.echoVotes(&effects, .commit, after: input, &limiter, &context)
+      adversary.voteForEachPeersProposal(&effects, .commit, after: input, &limiter, &context)
       self = .doubleCommit(limiter)
     case .wrongDigest(let split): adversary.sendWrongDigests(&effects, split, &context)
     case .reorderBatch(let clients):
       adversary.reorderBatches(&effects, favouring: clients, &context)
     case .proposeAsBackup: adversary.proposeAsBackup(&effects, after: input, &context)
-    case .hidePrepared: adversary.hidePrepared(&effects, &context)
+    case .hidePrepared: adversary.hidePreparedCertificates(&effects, &context)
     case .claimPrepared(var claimed):
-      adversary.claimPrepared(&effects, after: input, &claimed, &context)
+      adversary.forgePreparedCertificates(&effects, after: input, &claimed, &context)
       self = .claimPrepared(claimed: claimed)
     case .spamViewChange(var spam):
       adversary.spamViewChange(&effects, &spam, &context)
@@ -50,20 +50,20 @@ public enum PBFTAttack<N: PBFTNode>: Forger {
       let stable = replica.checkpoints.stable
       adversary.claimStaleCheckpoint(first == stable ? nil : first, &effects, &context)
       self = .staleCheckpoint(first: first ?? stable)
-    case .forgeTransfers: adversary.forgeTransfers(&effects, &context)
+    case .forgeTransfers: adversary.falsifyStateTransfers(&effects, &context)
     }
   }
 }
 
 /// Selects the receivers of the second version when a replica equivocates.
 @Canonical
-public struct ReceiverSplit: Canonical {
+public struct EquivocationSplit: Canonical {
   /// The receivers of the second version. Nil selects every second replica, alternating by slot.
   var side: NodeSet?
   /// The delay after which each side also gets the other version; nil for never.
   var swap: Ticks?
 
-  func select(from receivers: NodeSet, view: UInt32, slot: UInt64) -> NodeSet {
+  func secondVersionReceivers(from receivers: NodeSet, view: UInt32, slot: UInt64) -> NodeSet {
     if let side { return receivers.intersection(side) }
     let parity = Int(truncatingIfNeeded: UInt64(view) &+ slot)
     return NodeSet(receivers.enumerated().filter { ($0.offset &+ parity) % 2 != 0 }.map(\.element))
@@ -96,7 +96,9 @@ public struct VoteRateLimiter: Canonical {
   private var sent: [SentVote] = []
 
   /// Returns whether the vote may be sent now, and counts it if so.
-  mutating func admit(voteFor proposal: ProposalBody, to peer: NodeID, at now: Ticks) -> Bool {
+  mutating func recordSendIfAllowed(voteFor proposal: ProposalBody, to peer: NodeID, at now: Ticks)
+    -> Bool
+  {
     guard let index = sent.lastIndex(where: { $0.peer == peer && $0.proposal == proposal }) else {
       if sent.count == Self.capacity { sent.removeFirst() }
       sent.append(SentVote(peer: peer, proposal: proposal, lastTime: now))

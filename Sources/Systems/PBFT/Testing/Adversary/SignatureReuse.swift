@@ -5,9 +5,9 @@ public import NocturneKit
 // its window only stores the collected votes.
 extension ByzantineReplica {
   /// A replica that has executed up to a final slot, with the slot's proof.
-  public typealias FinalExecution = (replica: PBFTReplica<Application>, proof: FinalityProof)
+  public typealias FinalisedExecution = (replica: PBFTReplica<Application>, proof: FinalityProof)
 
-  func canReuse(_ message: PBFTMessage<S>) -> Bool {
+  func canReuseSignature(_ message: PBFTMessage<S>) -> Bool {
     switch message {
     case .prePrepare, .prepare: message.view == 0
     case .commit, .anchor, .checkpoint: true
@@ -19,15 +19,15 @@ extension ByzantineReplica {
   /// Stores a vote, and sends the messages that it makes possible.
   ///
   /// - Returns: A finality proof that the vote completes. The host can forge replies with it.
-  public mutating func collect(
+  public mutating func collectVoteAndForge(
     _ message: PBFTMessage<S>, _ commands: CommandsBySlot, _ context: inout Context<S>
-  ) -> FinalExecution? {
+  ) -> FinalisedExecution? {
     switch message {
-    case .prePrepare, .prepare: collect(firstPhase: message, &context)
-    case .commit(let ballot): collect(commit: ballot, commands, &context)
-    case .anchor(let anchor): return collect(anchor: anchor, commands, &context)
-    case .checkpoint(let vote): collect(checkpoint: vote, commands, &context)
-    case .viewChange(let change): collect(viewChange: change, &context)
+    case .prePrepare, .prepare: forgeViewChanges(from: message, &context)
+    case .commit(let ballot): forgeSlotTransfer(from: ballot, commands, &context)
+    case .anchor(let anchor): return forgeFinalityProof(anchor: anchor, commands, &context)
+    case .checkpoint(let vote): forgeStateTransfers(from: vote, commands, &context)
+    case .viewChange(let change): forgeNewViews(from: change, &context)
     case .newView, .fetchBatch, .batch, .fetch, .slots, .state, .have, .want: break
     }
     return nil
@@ -41,8 +41,9 @@ extension ByzantineReplica {
 
   /// Collects a PREPREPARE or PREPARE. Once the slot is prepared in view 0, sends every VIEWCHANGE
   /// and NEWVIEW that can contain the certificate.
-  private mutating func collect(firstPhase message: PBFTMessage<S>, _ context: inout Context<S>) {
-    guard let index = replica.window.allocate(message.slot),
+  private mutating func forgeViewChanges(from message: PBFTMessage<S>, _ context: inout Context<S>)
+  {
+    guard let index = replica.window.allocateIndex(message.slot),
       replica.window.slots[index].prepared == nil
     else { return }
     if case .prepare(let ballot) = message {
@@ -52,7 +53,8 @@ extension ByzantineReplica {
       replica.window.slots[index].reproposal = Signed(
         body: proposal.body, signature: proposal.signature)
     }
-    guard let certificate = completeCertificate(replica.window.slots[index], &context) else {
+    guard let certificate = completePreparedCertificate(replica.window.slots[index], &context)
+    else {
       return
     }
     for others in preparedCertificates.subsets(limit: 4) {
@@ -68,7 +70,7 @@ extension ByzantineReplica {
   }
 
   /// Completes a prepared certificate with this replica's PREPREPARE or PREPARE, if possible.
-  private func completeCertificate(_ slot: SlotState<S>, _ context: inout Context<S>)
+  private func completePreparedCertificate(_ slot: SlotState<S>, _ context: inout Context<S>)
     -> PreparedCertificate?
   {
     for vote in slot.prepares.votes {
@@ -77,9 +79,9 @@ extension ByzantineReplica {
       guard let proposal = isPrimary ? context.signed(body, .prePrepare) : slot.reproposal,
         proposal.body == body
       else { continue }
-      var prepares = slot.prepares.endorsements(of: vote.digest)
+      var prepares = slot.prepares.signatures(of: vote.digest)
       if !isPrimary {
-        prepares = prepares.adding(context.sign(body.ballot(of: id), .prepare), of: id)
+        prepares = prepares.adding(context.sign(body.voteBody(of: id), .prepare), of: id)
       }
       if prepares.count >= configuration.voteQuorum - 1 {
         return PreparedCertificate(
@@ -89,9 +91,9 @@ extension ByzantineReplica {
     return nil
   }
 
-  private mutating func collect(viewChange change: ViewChange, _ context: inout Context<S>) {
+  private mutating func forgeNewViews(from change: ViewChange, _ context: inout Context<S>) {
     let earlier = replica.views.viewChanges
-    replica.views.add(change)
+    replica.views.recordViewChange(change)
     let empty = makeViewChange(prepared: [], &context)
     sendNewViews(including: [change], choosingFrom: earlier + [empty], &context)
     if preparedCertificates.isEmpty { return }
@@ -117,42 +119,43 @@ extension ByzantineReplica {
   // MARK: Slots and checkpoints
 
   /// Once a commit certificate is complete, sends the slot to all peers.
-  private mutating func collect(
-    commit ballot: Ballot, _ commands: CommandsBySlot, _ context: inout Context<S>
+  private mutating func forgeSlotTransfer(
+    from ballot: PhaseVote, _ commands: CommandsBySlot, _ context: inout Context<S>
   ) {
     let body = ballot.body
-    guard let index = replica.window.allocate(body.slot),
+    guard let index = replica.window.allocateIndex(body.slot),
       replica.window.slots[index].decision == nil
     else { return }
     replica.window.slots[index].commits.add(Vote(ballot))
-    let votes = replica.window.slots[index].commits.endorsements(of: body.batch, in: body.view)
+    let votes = replica.window.slots[index].commits.signatures(of: body.batch, in: body.view)
     guard votes.count >= configuration.voteQuorum - 1,
       let batch = possibleBatches(commands, &context).first(where: {
         context.hash($0, .batch) == body.batch
       })
     else { return }
-    let own = context.sign(body.proposal.ballot(of: id), .commit)
+    let own = context.sign(body.proposal.voteBody(of: id), .commit)
     let record = SlotRecord(unexecuted: batch, view: body.view, commits: votes.adding(own, of: id))
     replica.window.slots[index].commits = VoteList()
-    replica.window.slots[index].decision = Decision(
+    replica.window.slots[index].decision = DecidedBatch(
       value: HashedBatch(digest: body.batch, batch: batch), commandHashes: [],
       certificate: record.certificate)
     replica.broadcast(.slots(SlotTransfer(records: [record])), &context)
   }
 
-  private mutating func collect(
+  private mutating func forgeFinalityProof(
     anchor: Anchor, _ commands: CommandsBySlot, _ context: inout Context<S>
   )
-    -> FinalExecution?
+    -> FinalisedExecution?
   {
     let body = anchor.body
-    guard let index = replica.window.allocate(body.slot), replica.window.slots[index].stage == .open
+    guard let index = replica.window.allocateIndex(body.slot),
+      replica.window.slots[index].stage == .open
     else { return nil }
     replica.window.slots[index].anchors.add(Vote(anchor))
-    let votes = replica.window.slots[index].anchors.endorsements(of: body.execution)
+    let votes = replica.window.slots[index].anchors.signatures(of: body.execution)
     guard votes.count >= configuration.anchorQuorum - 1,
       var executed = findExecution(body.execution, commands, &context),
-      let own = executed.log.anchor(for: body.slot, &context)
+      let own = executed.log.signAnchor(for: body.slot, &context)
     else { return nil }
     replica.window.slots[index].anchors = VoteList()
     // Here the stage only records that the proof is complete.
@@ -163,20 +166,20 @@ extension ByzantineReplica {
   }
 
   /// Once a checkpoint is stable, sends its proof: alone, with the state, and with a wrong state.
-  private mutating func collect(
-    checkpoint vote: CheckpointVote, _ commands: CommandsBySlot, _ context: inout Context<S>
+  private mutating func forgeStateTransfers(
+    from vote: CheckpointVote, _ commands: CommandsBySlot, _ context: inout Context<S>
   ) {
     let body = vote.body
     guard body.slot > replica.checkpoints.stable?.slot ?? 0 else { return }
-    replica.checkpoints.add(vote)
-    let votes = replica.checkpoints.endorsements(
+    replica.checkpoints.recordVote(vote)
+    let votes = replica.checkpoints.matchingSignatures(
       slot: body.slot, execution: body.execution, state: body.state)
     guard votes.count >= configuration.quorum - 1,
       let executed = findExecution(body.execution, commands, &context),
       let header = executed.log[body.slot]?.header
     else { return }
     var proof = CheckpointProof(header, execution: body.execution)
-    proof.endorsements = votes.adding(context.sign(proof.body(of: id), .checkpoint), of: id)
+    proof.endorsements = votes.adding(context.sign(proof.voteBody(of: id), .checkpoint), of: id)
     replica.checkpoints.markStable(proof)
     let snapshot = Snapshot<S>(state: executed.application.state, header: header, proof: proof)
     replica.broadcast(.slots(SlotTransfer(stable: proof)), &context)
@@ -198,7 +201,7 @@ extension PBFTMessage {
   ///
   /// NEWVIEWs differ by their number of VIEWCHANGEs, and by whether they omit required PREPREPAREs.
   public var certificateKind: UInt8? {
-    let certificates: [[Endorsement]]
+    let certificates: [[ReplicaSignature]]
     switch self {
     case .viewChange(let change): certificates = change.body.prepared.map { $0.endorsements }
     case .state(let snapshot): certificates = [snapshot.proof.endorsements]
@@ -217,7 +220,7 @@ extension PBFTMessage {
   }
 }
 
-extension [Endorsement] {
+extension [ReplicaSignature] {
   /// Whether there are at least two signatures, and none is the adversary's zero placeholder.
   public var isSignedBySeveral: Bool { count > 1 && allSatisfy { $0.signature != .zero } }
 }

@@ -6,7 +6,7 @@ extension ByzantineReplica {
   func claimStaleCheckpoint(
     _ old: CheckpointProof?, _ effects: inout InterceptedEffects<S>, _ context: inout Context<S>
   ) {
-    effects.replacePBFT { message in
+    effects.replacePBFTMessages { message in
       if var body = ownViewChange(in: message), body.checkpoint != old {
         body.checkpoint = old
         body.prepared.removeAll { $0.body.slot > (old?.slot ?? 0) + configuration.window }
@@ -20,8 +20,8 @@ extension ByzantineReplica {
 
   /// Falsifies the slots, states and batches that it serves. Also sends a false slot with each
   /// COMMIT, and a false state with each CHECKPOINT.
-  func forgeTransfers(_ effects: inout InterceptedEffects<S>, _ context: inout Context<S>) {
-    effects.rewritePBFT { message, outgoing, effects in
+  func falsifyStateTransfers(_ effects: inout InterceptedEffects<S>, _ context: inout Context<S>) {
+    effects.rewritePBFTMessages { message, outgoing, effects in
       switch message {
       case .slots(let transfer) where !transfer.records.isEmpty:
         return falsify(transfer, &context).map { effects.forge(outgoing, pbft: $0) }
@@ -59,7 +59,7 @@ extension ByzantineReplica {
       for (index, var record) in genuine.records.enumerated() {
         record.batch.time &+= 1
         let body = ProposalBody(for: record.batch, view: record.certificate.view, &context)
-        let commits = colludersEndorsements(.commit, &context, body: body.ballot)
+        let commits = colluderSignatures(.commit, &context, body: body.voteBody)
         record.certificate.endorsements = isPadded ? paddedWithInvalidSignatures(commits) : commits
         transfer.records[index] = record
       }
@@ -80,7 +80,7 @@ extension ByzantineReplica {
     snapshot.header.state = replica.application.digest(of: snapshot.state, &context) ?? .zero
     let proof = CheckpointProof(snapshot.header, execution: snapshot.header.digest(&context))
     snapshot.proof = proof
-    snapshot.proof.endorsements = colludersEndorsements(.checkpoint, &context, body: proof.body)
+    snapshot.proof.endorsements = colluderSignatures(.checkpoint, &context, body: proof.voteBody)
     return snapshot
   }
 

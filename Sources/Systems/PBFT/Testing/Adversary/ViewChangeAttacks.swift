@@ -5,23 +5,24 @@ extension ByzantineReplica {
   // MARK: VIEWCHANGE
 
   /// Omits its prepared certificates. Its NEWVIEW uses the VIEWCHANGEs with fewest certificates.
-  func hidePrepared(_ effects: inout InterceptedEffects<S>, _ context: inout Context<S>) {
-    effects.replacePBFT { message in
+  func hidePreparedCertificates(_ effects: inout InterceptedEffects<S>, _ context: inout Context<S>)
+  {
+    effects.replacePBFTMessages { message in
       if let body = ownViewChange(in: message), !body.prepared.isEmpty {
-        return [.viewChange(withoutCertificates(body, &context))]
+        return [.viewChange(viewChangeWithoutPrepared(body, &context))]
       }
       guard let honest = ownNewView(in: message) else { return nil }
-      let forged = withFewestCertificates(honest, size: configuration.quorum, &context)
+      let forged = newViewWithFewestPrepared(honest, size: configuration.quorum, &context)
       return forged.body == honest ? nil : [.newView(forged)]
     }
   }
 
   /// Claims to have prepared other batches in the previous view, and serves those batches.
-  func claimPrepared(
+  func forgePreparedCertificates(
     _ effects: inout InterceptedEffects<S>, after input: Input<S>,
     _ claimed: inout OrderedMap<UInt64, Batch<S>>, _ context: inout Context<S>
   ) {
-    effects.replacePBFT { message in
+    effects.replacePBFTMessages { message in
       guard var body = ownViewChange(in: message), !body.prepared.isEmpty, body.newView > 0 else {
         return nil
       }
@@ -53,8 +54,8 @@ extension ByzantineReplica {
       batch.time &+= 1
       body = ProposalBody(for: batch, view: view, &context)
     }
-    let prepares = colludersEndorsements(
-      .prepare, except: configuration.primary(of: view), &context, body: body.ballot)
+    let prepares = colluderSignatures(
+      .prepare, except: configuration.primary(of: view), &context, body: body.voteBody)
     let signature = context.sign(body, .prePrepare)
     return (PreparedCertificate(body: body, signature: signature, endorsements: prepares), batch)
   }
@@ -79,36 +80,36 @@ extension ByzantineReplica {
   /// Replaces its NEWVIEW by three invalid versions: with unsigned VIEWCHANGEs, with too few
   /// VIEWCHANGEs, and without PREPREPAREs.
   func forgeNewViews(_ effects: inout InterceptedEffects<S>, _ context: inout Context<S>) {
-    effects.replacePBFT { message in
+    effects.replacePBFTMessages { message in
       guard var body = ownNewView(in: message) else { return nil }
-      let unsigned = body.viewChanges.map { withoutCertificates($0.body, &context) }
+      let unsigned = body.viewChanges.map { viewChangeWithoutPrepared($0.body, &context) }
       let first = makeNewView(body.newView, from: unsigned, &context)
-      let second = withFewestCertificates(body, size: configuration.quorum - 1, &context)
+      let second = newViewWithFewestPrepared(body, size: configuration.quorum - 1, &context)
       body.proposals = []
       return [.newView(first), .newView(second), .newView(context.signed(body, .newView))]
     }
   }
 
   func equivocateNewView(
-    _ effects: inout InterceptedEffects<S>, _ split: ReceiverSplit, _ context: inout Context<S>
+    _ effects: inout InterceptedEffects<S>, _ split: EquivocationSplit, _ context: inout Context<S>
   ) {
-    effects.rewritePBFT { message, outgoing, effects in
+    effects.rewritePBFTMessages { message, outgoing, effects in
       guard let honest = ownNewView(in: message) else { return nil }
       let second = conflictingNewView(to: honest, &context)
-      let side = split.select(
+      let side = split.secondVersionReceivers(
         from: outgoing.receivers.subtracting(colluders), view: honest.newView, slot: 0)
       if side.isEmpty || second.body == honest {
-        effects.recordNoEffect()
+        effects.recordIneffectiveAttack()
         return nil
       }
-      return sendConflictingVersions(
+      return equivocatingMessages(
         outgoing, and: .newView(second), to: side, swap: split.swap, effects)
     }
   }
 
   /// A valid NEWVIEW with other batches if possible; otherwise an invalid one with null batches.
   private func conflictingNewView(to honest: NewViewBody, _ context: inout Context<S>) -> NewView {
-    let valid = withFewestCertificates(honest, size: configuration.quorum, &context)
+    let valid = newViewWithFewestPrepared(honest, size: configuration.quorum, &context)
     if valid.body.proposals.map(\.body.batch) != honest.proposals.map(\.body.batch) { return valid }
     var body = honest
     body.proposals = honest.proposals.map {
@@ -119,11 +120,13 @@ extension ByzantineReplica {
   }
 
   /// Rebuilds a NEWVIEW from the `size` VIEWCHANGEs that reveal the fewest prepared slots.
-  private func withFewestCertificates(_ honest: NewViewBody, size: Int, _ context: inout Context<S>)
+  private func newViewWithFewestPrepared(
+    _ honest: NewViewBody, size: Int, _ context: inout Context<S>
+  )
     -> NewView
   {
     let colluding = honest.viewChanges.filter { isColluder($0.body.replica) }.map {
-      withoutCertificates($0.body, &context)
+      viewChangeWithoutPrepared($0.body, &context)
     }
     let others = honest.viewChanges.filter { !isColluder($0.body.replica) }.sorted {
       $0.body.prepared.count < $1.body.prepared.count
@@ -134,7 +137,7 @@ extension ByzantineReplica {
   }
 
   /// Strips a VIEWCHANGE of its prepared certificates. Only a colluder's gets a valid signature.
-  private func withoutCertificates(_ original: ViewChangeBody, _ context: inout Context<S>)
+  private func viewChangeWithoutPrepared(_ original: ViewChangeBody, _ context: inout Context<S>)
     -> ViewChange
   {
     var body = original

@@ -1,0 +1,93 @@
+import Cryptography
+public import Determinism
+public import Machine
+
+/// A short name for a digest in a trace, such as `batch A`.
+@Canonical
+public struct NamedDigest: Canonical {
+  public var hex: String
+  /// The label of the message's field, such as `batch`.
+  public var noun: String
+  /// A letter per distinct digest of a sequence number: `A`, then `B` for a conflicting digest.
+  /// Sequence numbers above 1 are appended, as in `A2`.
+  public var symbol: String
+}
+
+/// A message that describes its own values in traces, where reflection does not find them.
+public protocol TraceDescribable {
+  /// The text after the message's type, such as `result 1`; nil to use reflection.
+  var traceDescription: String? { get }
+}
+
+/// Describes the values that messages carry, by reflection.
+///
+/// It prints the labelled numbers and flags of a message's enum case. If the message holds exactly
+/// one digest outside its arrays, that digest gets a name. A `UInt64` named `digest` counts too.
+public struct MessageFieldFormatter: Sendable {
+  private var namesBySlot = OrderedMap<UInt64, [NamedDigest]>()
+  /// The message types that have no values to print. They are skipped, because reflection is slow.
+  private var labelsWithoutValues: [UInt8] = []
+
+  public init() {}
+
+  /// Returns the message's values as text, such as ` value 1` or ` batch A`, and its named digest.
+  @_semantics("optimize.sil.specialize.generic.never")
+  public mutating func describe(_ message: some Labelled) -> (text: String, digest: NamedDigest?) {
+    if labelsWithoutValues.contains(message.label) { return ("", nil) }
+    if let text = (message as? any TraceDescribable)?.traceDescription { return (" " + text, nil) }
+    // Skip `view` and `slot`, which every trace line already shows.
+    let printed = (message.view > 0 ? ["view"] : []) + (message.slot > 0 ? ["slot"] : [])
+    let (numbers, digests) = (
+      Self.numericFields(in: message), Self.digestFields(in: message, label: "value")
+    )
+    let text = numbers.filter { !printed.contains($0.label) }.map { " \($0) \($1)" }.joined()
+    guard let first = digests.first, digests.allSatisfy({ $0.hex == first.hex }) else {
+      if numbers.isEmpty { labelsWithoutValues.append(message.label) }
+      return (text, nil)
+    }
+    let name = shortName(for: first.hex, noun: first.label, slot: message.slot)
+    return ("\(text) \(name.noun) \(name.symbol)", name)
+  }
+
+  /// Returns a digest's short name: a letter, or a hexadecimal prefix once all 26 letters are used.
+  private mutating func shortName(for hex: String, noun: String, slot: UInt64) -> NamedDigest {
+    let names = namesBySlot[max(slot, 1)] ?? []
+    if let known = names.first(where: { $0.hex == hex }) { return known }
+    guard let letter = Self.letters.dropFirst(names.count { $0.noun == noun }).first else {
+      return NamedDigest(hex: hex, noun: noun, symbol: String(hex.prefix(12)))
+    }
+    let name = NamedDigest(
+      hex: hex, noun: noun, symbol: slot > 1 ? "\(letter)\(slot)" : "\(letter)")
+    namesBySlot[max(slot, 1)] = names + [name]
+    return name
+  }
+
+  private static let letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+
+  /// The labelled numbers and flags of an enum case. Nested enums are unwrapped.
+  private static func numericFields(in value: Any) -> [(label: String, value: Any)] {
+    let mirror = Mirror(reflecting: value)
+    if mirror.displayStyle == .enum {
+      return mirror.children.flatMap { numericFields(in: $0.value) }
+    }
+    guard mirror.displayStyle == .tuple else { return [] }
+    return mirror.children.compactMap { label, value in
+      guard let label, !label.hasPrefix("."), value is any BinaryInteger || value is Bool
+      else { return nil }
+      return (label, value)
+    }
+  }
+
+  private static func digestFields(in value: Any, label: String) -> [(label: String, hex: String)] {
+    if let digest = value as? Digest { return [(label, digest.hex)] }
+    if label == "digest", let number = value as? UInt64 {
+      return [(label, String(number, radix: 16))]
+    }
+    let mirror = Mirror(reflecting: value)
+    if mirror.displayStyle == .collection || value is Signature { return [] }
+    return mirror.children.flatMap { label, value in
+      let isField = mirror.displayStyle != .enum && label?.hasPrefix(".") == false
+      return digestFields(in: value, label: (isField ? label : nil) ?? "value")
+    }
+  }
+}

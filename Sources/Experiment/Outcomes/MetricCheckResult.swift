@@ -1,0 +1,55 @@
+public import Determinism
+import Machine
+
+/// A measured metric, compared with the scenario's expectation.
+@Canonical
+public struct MetricCheckResult: Canonical {
+  /// The name of the metric, such as `visible.p50`.
+  public var name: String
+  /// The raw value of a ``FigureUnit``.
+  public var unit: String
+  /// The value, rounded to an integer; nil if it was not measured.
+  public var value: UInt64?
+  public var limit: MetricBound
+  public var isMet: Bool
+  /// Whether unfinished requests make the value a lower bound.
+  public var isLowerBound = false
+  /// Whether the expectation cannot be evaluated, because requests are unfinished, samples are too
+  /// few, or a resource limit stopped the run.
+  public var isUndecided = false
+  /// Whether the metric is a percentile with too few samples. It is then only known to be between
+  /// the minimum and the maximum.
+  public var hasFewSamples = false
+
+  public init(name: String, unit: String, value: UInt64?, limit: MetricBound, isMet: Bool) {
+    self.name = name
+    self.unit = unit
+    self.value = value
+    self.limit = limit
+    self.isMet = isMet
+  }
+
+  /// Evaluates an expectation on `report`. `unit` is used only if the report lacks the metric.
+  public init(name: String, unit: String, limit: MetricBound, in report: CaseReport) {
+    let figure = report.metricValue(name)
+    self.init(
+      name: name, unit: figure?.unit.rawValue ?? unit, value: figure?.value, limit: limit,
+      isMet: figure?.meets(limit) ?? false)
+    isLowerBound = figure?.upperBound != nil
+    isUndecided = figure?.isUndecided(against: limit) ?? false
+    let parts = name.split(separator: ".").map(String.init)
+    if figure == nil, parts.count == 2, LatencyRecord.figureNames.contains(parts[1]),
+      var range = report.metricValue(parts[0] + ".min"),
+      let maximum = report.metricValue(parts[0] + ".max")
+    {
+      range.upperBound = maximum.upperBound ?? maximum.value
+      (isMet, isUndecided, hasFewSamples) = (
+        range.meets(limit), range.isUndecided(against: limit), true
+      )
+    }
+    // If a limit stopped the run, counts are lower bounds, and other metrics could rise or fall.
+    if report.limit != nil, figure?.unit != .count || !limit.isMet(by: .max) {
+      (isMet, isUndecided) = (false, true)
+    }
+  }
+}

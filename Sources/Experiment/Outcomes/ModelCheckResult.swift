@@ -1,0 +1,222 @@
+public import TemporalLogic
+
+/// The result of model checking: verdicts, counterexamples and state counts.
+public struct ModelCheckResult: Sendable {
+  /// The kind of model that was checked.
+  public enum CheckedModelKind: String, Sendable {
+    /// A cluster of real nodes, with an adversary.
+    case cluster
+    /// A transition system written in Swift.
+    case compiled
+    /// A TLA+ module.
+    case tla
+  }
+
+  public var model: String
+  public var variant: String
+  /// The name of the scenario's case; nil if there is only one case, or no scenario.
+  public var caseName: String?
+  /// The settings that differ from the defaults, such as `mutant=skipWAL`.
+  public var settings: [String] = []
+  public var engine = CheckedModelKind.compiled
+  /// The search strategy: `bfs`, `dfs`, `iddfs` or `random`.
+  public var search: String
+  public var workers: Int
+  /// The network model: `set`, `bag` or `fifo`; nil if the model has no messages.
+  public var network: String?
+  public var bounds: [(name: String, value: Int)] = []
+  /// The state-space reductions in use: `por`, `hints` or `symmetry`.
+  public var reductions: [String] = []
+  /// Whether the counterexamples are known to be the shortest possible.
+  public var hasShortestTraces: Bool {
+    ["bfs", "iddfs"].contains(search) && (reductions.isEmpty || limit == nil) && !usesHints
+  }
+  /// Whether partial-order reduction trusted the system's unverified hints. Such a search can find
+  /// bugs, but proves nothing.
+  public var usesHints: Bool { reductions.contains("hints") }
+  /// Whether an incomplete search that finds no violation counts as a pass by default. True if the
+  /// scenario expects the verdict `not-found` for any property.
+  public var acceptsNotFound = false
+  /// If the search explored only variations of a recorded run, the length of that run; else nil.
+  public var around: Int?
+  /// Whether every reachable state was explored.
+  public var isComplete: Bool
+  /// The limit that stopped the search: `states`, `memory`, `time`, `depth` or `interrupt`.
+  public var limit: String?
+  /// Whether an error or an interrupt prevented the search.
+  public var isSkipped = false
+  public var counts: StateSpaceCounts
+  /// An upper bound on the probability that a fingerprint collision hid a state, such as `1.2e-9`.
+  public var collisionProbability: String
+  public var properties: [CheckedProperty] = []
+  /// The scenario's properties that were skipped because they need fairness or timers.
+  public var unchecked: [String] = []
+  /// The expectations on state counts and counterexample lengths, with the actual values.
+  public var figures: [MetricCheckResult] = []
+
+  public init(
+    model: String, variant: String, search: String, workers: Int, isComplete: Bool,
+    limit: String?, counts: StateSpaceCounts, collisionProbability: String
+  ) {
+    (self.model, self.variant, self.search, self.workers) = (model, variant, search, workers)
+    (self.isComplete, self.limit, self.counts) = (isComplete, limit, counts)
+    self.collisionProbability = collisionProbability
+  }
+
+  /// The statistics of a search. States are counted as in TLC.
+  public struct StateSpaceCounts: Hashable, Sendable {
+    public var distinct = 0
+    /// The number of states generated, including duplicates.
+    public var generated = 0
+    /// The depth of the state graph, in states.
+    public var depth = 0
+    public var initial = 0
+    /// The number of states without a successor.
+    public var deadlocks = 0
+    public var actions: [ActionCoverage] = []
+    /// The size of the table of visited states, including parent links.
+    public var tableBytes = 0
+    /// The peak size of the queue of unexplored states.
+    public var frontierBytes = 0
+    /// The peak size of the data spilled to disk.
+    public var spilledBytes = 0
+
+    public init() {}
+  }
+
+  /// The coverage statistics of one action.
+  public struct ActionCoverage: Hashable, Sendable {
+    public var name: String
+    /// The number of transitions with this action.
+    public var taken: Int
+    /// The number of new states that this action found.
+    public var distinct: Int
+
+    public init(name: String, taken: Int, distinct: Int) {
+      (self.name, self.taken, self.distinct) = (name, taken, distinct)
+    }
+  }
+
+  /// The result for one property.
+  public struct CheckedProperty: Equatable, Sendable {
+    public var name: String
+    /// The meaning of the property, as a sentence without a full stop.
+    public var about: String
+    /// The equivalent TLA+ operator, such as `Teleport!Fresh`.
+    public var tla: String?
+    public let verdict: Verdict
+    /// Whether any event that the property mentions occurred in the search.
+    public var isExercised = true
+    /// An assumption that the verdict depends on, as a sentence without a full stop.
+    public var premise: String?
+    /// The expected verdict; nil if there is no expectation.
+    public var expected: Verdict?
+    /// A counterexample, or the witness of a reachability property.
+    public var example: ExampleTrace?
+
+    public init(
+      name: String, about: String, tla: String? = nil, verdict: Verdict, expected: Verdict?,
+      example: ExampleTrace?
+    ) {
+      (self.name, self.about, self.tla, self.verdict) = (name, about, tla, verdict)
+      (self.expected, self.example) = (expected, example)
+    }
+
+    /// Whether the verdict is as expected; nil if there is no expectation.
+    public var isMet: Bool? {
+      // "No violation found" is met by a proof, but not by a search that never exercised the
+      // property.
+      guard expected == .notFound else { return expected.map { $0 == verdict } }
+      return verdict == .holds || verdict == .notFound && isExercised
+    }
+
+    /// Whether the property was neither proved nor refuted.
+    public var isUndecided: Bool { verdict == .inconclusive || verdict == .notFound }
+
+    /// Whether the verdict contradicts the expectation. Without an expectation, a violation does.
+    public var isRefuted: Bool { !isUndecided && !(isMet ?? (verdict != .violated)) }
+  }
+
+  /// A counterexample or a witness: a finite path or a lasso.
+  public struct ExampleTrace: Equatable, Sendable {
+    /// A state variable with its printed value.
+    public struct Variable: Hashable, Sendable {
+      public var name: String
+      public var value: String
+
+      public init(_ name: String, _ value: String) { (self.name, self.value) = (name, value) }
+    }
+
+    /// One transition of the trace.
+    public struct Step: Hashable, Sendable {
+      /// The name of the action; nil for a stuttering step.
+      public var action: String?
+      /// The changed variables, with their new values.
+      public var changes: [Variable]
+
+      public init(action: String?, changes: [Variable]) {
+        (self.action, self.changes) = (action, changes)
+      }
+    }
+
+    /// The initial state.
+    public var initial: [Variable]
+    public var steps: [Step]
+    /// The number of steps before the loop of a lasso; nil for a finite path.
+    public var stem: Int?
+    /// One entry for each fairness constraint that the lasso satisfies.
+    public var fairness: [FairnessEvidence] = []
+    /// The same run as events at nodes; nil if the model is not a cluster.
+    public var cluster: ClusterTrace?
+
+    public init(initial: [Variable], steps: [Step]) {
+      (self.initial, self.steps) = (initial, steps)
+    }
+  }
+
+  /// The evidence that a lasso satisfies a fairness constraint.
+  public struct FairnessEvidence: Hashable, Sendable {
+    /// The way in which the loop satisfies the constraint.
+    public enum Reason: Hashable, Sendable {
+      /// This step of the loop takes the action.
+      case taken(step: Int)
+      /// The action is disabled just before this step of the loop.
+      case disabled(step: Int)
+      /// The action is disabled throughout the loop.
+      case neverEnabled
+    }
+
+    /// The name of the constraint, such as `WF deliver 0->1`.
+    public var demand: String
+    public var reason: Reason
+
+    public init(demand: String, reason: Reason) { (self.demand, self.reason) = (demand, reason) }
+  }
+}
+
+extension ModelCheckResult {
+  /// Whether the search left a property or a count undecided, and the scenario does not allow that.
+  public var isInconclusive: Bool {
+    properties.contains {
+      $0.isUndecided && !($0.isMet ?? (acceptsNotFound && $0.verdict == .notFound))
+    }
+      || figures.contains { $0.value == nil } || isSkipped
+  }
+
+  /// Whether a verdict or a metric contradicts its expectation.
+  public var isRefuted: Bool {
+    properties.contains(where: \.isRefuted) || figures.contains { $0.value != nil && !$0.isMet }
+  }
+
+  /// The overall result, which decides the exit code.
+  public var outcome: OverallResult { isRefuted ? .unmet : isInconclusive ? .inconclusive : .met }
+
+  /// Compares a count with its expectation, and records the result. Pass nil for an unknown count.
+  public mutating func recordMetricCheck(_ name: String, _ limit: MetricBound, of value: Int?) {
+    let value = value.map { UInt64($0) }
+    figures.append(
+      MetricCheckResult(
+        name: name, unit: "count", value: value, limit: limit,
+        isMet: value.map(limit.isMet(by:)) ?? false))
+  }
+}

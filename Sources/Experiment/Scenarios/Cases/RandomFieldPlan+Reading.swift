@@ -1,0 +1,139 @@
+import Determinism
+import Diagnostics
+
+extension RandomFieldPlan {
+  /// Builds the rules from a case's `draw:` section, and reports invalid rules.
+  ///
+  /// - Parameter overriddenPaths: The paths of overridden fields, which are not drawn.
+  init(
+    _ tree: YAMLNode, _ draws: [Named<RandomFieldRule>], overriddenPaths: [[String]],
+    _ context: ParseContext
+  ) {
+    self.tree = tree.removingKeys(["draw", "canary"])
+    let entries = tree["draw"].flatMap(context.resolveReference)?.entries ?? []
+    rules = draws.compactMap { draw in
+      let path = context.pathComponents(draw.name)
+      // Skip a rule whose random value would overwrite a field set by a case, a sweep or `--set`.
+      let replaces = if case .asWritten = draw.value.source { false } else { true }
+      guard
+        !overriddenPaths.contains(where: {
+          path.starts(with: $0) || replaces && $0.starts(with: path)
+        }),
+        let entry = entries.first(where: { $0.key == draw.name }),
+        let node = context.resolveReference(entry.value)
+      else { return nil }
+      if case .asWritten = draw.value.source, tree.descendant(path[...]) == nil {
+        context.report(
+          .badPath, entry.location, "there is no '\(draw.name)' that could be left out",
+          hint: "write it in the file, or draw its value by 'oneOf' or 'between'")
+        return nil
+      }
+      guard let source = Self.parseValueSource(draw.value.source, node, context) else { return nil }
+      return FieldSamplingRule(
+        key: draw.name, path: path, keyLocation: entry.location, location: node.location,
+        chance: draw.value.chance, source: source)
+    }
+  }
+
+  private static func parseValueSource(
+    _ source: RandomFieldRule.ValueDistribution, _ node: YAMLNode, _ context: ParseContext
+  ) -> ValueSource? {
+    func nodeNames(_ nodes: some Sequence<NodeID>) -> [String] {
+      nodes.map { context.groups.name(of: $0) }
+    }
+    switch source {
+    case .asWritten: return .presence
+    case .oneOf:
+      guard case .sequence(let items)? = node["oneOf"].flatMap(context.resolveReference)?.content
+      else {
+        return nil
+      }
+      return .values(items)
+    case .between:
+      guard let list = node["between"].flatMap(context.resolveReference),
+        case .sequence(let items) = list.content
+      else { return nil }
+      let ends = items.compactMap { context.resolveReference($0)?.text }
+      guard ends.count == 2 else { return nil }
+      guard let range = SamplingRange(from: ends[0], to: ends[1]) else {
+        context.report(
+          .badValue, list.location,
+          "'\(ends[0].prefix(30))' and '\(ends[1].prefix(30))' are not the ends of a range",
+          hint: "two values of one kind, the lesser first, as in '[1 ms, 20 ms]'")
+        return nil
+      }
+      return .range(range)
+    case .some(let pool, let count):
+      return count.upperBound > pool.count ? nil : .some(nodeNames(pool), count)
+    case .split(let nodes): return nodes.count < 2 ? nil : .split(nodeNames(nodes))
+    }
+  }
+
+  /// A combination of drawn values, used to validate `draw:` before any seed runs.
+  struct BoundaryValueCombination {
+    /// The values under test.
+    var tried: [FieldOverride]
+    /// Fixed values for the remaining random fields, so that the scenario is complete.
+    var others: [FieldOverride]
+  }
+
+  /// The boundary cases to validate: each listed value and range bound alone, and pairs of bounds
+  /// of sibling fields, such as a partition's start and end.
+  var boundarySamples: [BoundaryValueCombination] {
+    let extremes = rules.map { rule in rule.boundaryValues.map(rule.makeOverride) }
+    func makeCombination(_ tried: (rule: Int, value: FieldOverride)...) -> BoundaryValueCombination
+    {
+      let others = rules.indices.filter { index in
+        rules[index].isAlwaysDrawn && !tried.contains { $0.rule == index }
+      }
+      return BoundaryValueCombination(
+        tried: tried.map(\.value), others: others.map { extremes[$0][0] })
+    }
+    var samples: [BoundaryValueCombination] = []
+    for index in rules.indices {
+      for value in extremes[index] { samples.append(makeCombination((index, value))) }
+    }
+    for (index, rule) in rules.enumerated() where rule.isRange {
+      for other in rules.indices.dropFirst(index + 1)
+      where rules[other].isRange && rules[other].path.dropLast() == rule.path.dropLast() {
+        for value in extremes[index] {
+          for neighbour in extremes[other] {
+            samples.append(makeCombination((index, value), (other, neighbour)))
+          }
+        }
+      }
+    }
+    return samples
+  }
+}
+
+extension RandomFieldPlan.FieldSamplingRule {
+  /// Whether every seed draws a value.
+  fileprivate var isAlwaysDrawn: Bool {
+    if case .presence = source { false } else { chance == .always }
+  }
+
+  fileprivate var isRange: Bool { if case .range = source { true } else { false } }
+
+  /// All listed values, or the boundary values of a range or a node selection.
+  fileprivate var boundaryValues: [YAMLNode] {
+    switch source {
+    case .presence: [makeScalar(RandomFieldPlan.off)]
+    case .values(let values): values
+    case .range(let range):
+      [range.steps.lowerBound, range.steps.upperBound].map {
+        makeScalar(range.formattedValue(of: $0))
+      }
+    case .some(let names, let count):
+      [names.prefix(count.lowerBound), names.prefix(count.upperBound)].map(makeList)
+        + [makeList(names.suffix(count.upperBound))]
+    case .split(let names):
+      [makeList([makeList(names.prefix(1)), makeList(names.dropFirst())])]
+    }
+  }
+
+  private func makeList(_ names: some Sequence<String>) -> YAMLNode {
+    makeList(names.map(makeScalar))
+  }
+
+}

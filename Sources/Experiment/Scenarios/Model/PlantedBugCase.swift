@@ -1,0 +1,21 @@
+public import Determinism
+
+/// A configuration that is known to fail. Every seed sweep runs it, to show that failures are
+/// detected.
+public struct PlantedBugCase: Sendable {
+  /// The canary's overrides, in the syntax of `--set`.
+  public let values: [Named<String>]
+  /// The case with the overrides applied.
+  public let scenarioCase: ScenarioCase
+  /// The seeds to run. At least one of them must expose the planted bug.
+  public let seeds: SeedRange
+  /// The properties of which the planted bug must violate at least one. Empty means any property.
+  public let breaks: [String]
+}
+
+/// An entry of `canary:`, before its overrides are applied.
+struct PlantedBugEntry: Sendable {
+  var values: [FieldOverride]
+  var seeds: SeedRange
+  var breaks: [String]
+}

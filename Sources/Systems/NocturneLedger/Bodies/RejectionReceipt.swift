@@ -1,0 +1,105 @@
+public import NocturneKit
+
+/// The reason why a command was rejected.
+public enum RejectionReason: UInt8, CaseIterable, Canonical {
+  /// The client has already used this sequence number in this lane.
+  case duplicateSequence = 1
+  /// A command with a lower sequence number is missing.
+  case outOfOrder
+  /// The session's head differs from the command's `expectedHead`.
+  case staleHead
+  /// The payload is malformed or violates a precondition of the operation.
+  case invariantViolation
+  /// The client is not authorised.
+  case forbidden
+  case unknownSession
+  case sessionClosed
+  /// The command's `expireSlot` has passed.
+  case expired
+  case keyRevoked
+  /// The object is not on the teleport's source node.
+  case teleportNotOwner
+  /// The object's version differs from the expected version.
+  case teleportVersion
+  case domainQuarantined
+  /// The slot was discarded when a new epoch began.
+  case epochSuperseded
+
+  /// The name that the protocol gives it, such as `STALE_HEAD`.
+  public var name: String {
+    switch self {
+    case .duplicateSequence: "DUPLICATE_SEQ"
+    case .outOfOrder: "OUT_OF_ORDER"
+    case .staleHead: "STALE_HEAD"
+    case .invariantViolation: "INVARIANT_VIOLATION"
+    case .forbidden: "FORBIDDEN"
+    case .unknownSession: "UNKNOWN_SESSION"
+    case .sessionClosed: "SESSION_CLOSED"
+    case .expired: "EXPIRED"
+    case .keyRevoked: "KEY_REVOKED"
+    case .teleportNotOwner: "TELEPORT_NOT_OWNER"
+    case .teleportVersion: "TELEPORT_VERSION"
+    case .domainQuarantined: "DOMAIN_QUARANTINED"
+    case .epochSuperseded: "EPOCH_SUPERSEDED"
+    }
+  }
+}
+
+/// The record of a rejected command.
+public struct RejectionReceipt: Hashable, Canonical {
+  public var epoch: UInt32
+  public var slot: UInt64
+  /// The index of the command in its batch.
+  public var index: UInt32
+  /// The hash of the command.
+  public var command: Digest
+  public var client: PublicKey
+  public var lane: UInt16
+  /// The command's sequence number within its lane.
+  public var clientSequence: UInt64
+  public var session: Name
+  /// The session sequence number that the command would have had; nil if validation failed before
+  /// it reached the session's head.
+  public var attemptedSequence: UInt64?
+  public var reason: RejectionReason
+  /// The number of the validation rule that failed; 0 if the epoch ended.
+  public var failedRule: UInt8
+  /// The slot's timestamp in microseconds, plus ``index`` to make it unique.
+  public var time: UInt64
+
+  public func encode(into writer: inout CanonicalWriter) {
+    writer.put(epoch)
+    writer.put(slot)
+    writer.put(index)
+    writer.encode(command)
+    writer.encode(client)
+    writer.put(lane)
+    writer.put(clientSequence)
+    writer.encode(session)
+    writer.encode(attemptedSequence)
+    writer.encode(reason)
+    writer.put(failedRule)
+    writer.put(time)
+  }
+}
+
+extension RejectionReceipt {
+  /// - Throws: `CanonicalError`, also if the rule number contradicts the other fields.
+  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    epoch = try reader.take()
+    slot = try reader.take()
+    index = try reader.take()
+    command = try reader.decode()
+    client = try reader.decode()
+    lane = try reader.take()
+    clientSequence = try reader.take()
+    session = try reader.decode()
+    attemptedSequence = try reader.decode()
+    reason = try reader.decode()
+    failedRule = try reader.take()
+    guard failedRule == 0 ? reason == .epochSuperseded : (2...9).contains(failedRule),
+      (attemptedSequence != nil) == (failedRule >= 8)
+    else { throw .notCanonical("a receipt of rule \(failedRule)", at: reader.offset - 1) }
+    time = try reader.take()
+  }
+}

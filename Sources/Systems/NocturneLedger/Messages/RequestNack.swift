@@ -1,0 +1,37 @@
+public import NocturneKit
+
+/// A NACK: a replica did not queue a request. It is only advice; the client retries anyway.
+public typealias RequestNack = Signed<RequestNackBody>
+
+/// The signed part of a NACK.
+@Canonical
+public struct RequestNackBody: Hashable, Canonical {
+  /// The reason for a NACK.
+  public enum Reason: UInt8, CaseIterable, Canonical {
+    /// The request pool is full, or holds too many requests of this client's lane.
+    case busy
+    /// The replica's mode accepts no requests.
+    case modeBlocked
+    case rateLimited
+    case badSignature
+    /// A field exceeds its limit.
+    case malformed
+    case unknownKey
+
+    /// Whether the request was refused before its client was authenticated.
+    var isUnauthenticated: Bool {
+      self == .badSignature || self == .malformed || self == .unknownKey
+    }
+  }
+
+  public var epoch: UInt32
+  public var command: Digest
+  public var reason: Reason
+  /// The replica's mode; 0 is normal operation.
+  public var mode: UInt8
+  public var replica: UInt16
+}
+
+extension Signed where Content == RequestNackBody {
+  public typealias Reason = RequestNackBody.Reason
+}

@@ -1,0 +1,175 @@
+import Runner
+import Diagnostics
+import Host
+import Reporting
+import TemporalLogic
+
+/// `nocturne ltl batch`: answers each row of a CSV file with one JSON document.
+package struct LTLBatchCommand {
+  enum RowOperation: String, CaseIterable {
+    case parse, check, eval, finite, translate, equivalent
+
+    /// The columns that the task reads, each with its accepted names in order of preference.
+    var columns: [[String]] {
+      switch self {
+      case .parse: [["input", "formula", "spot"]]
+      case .eval: [["formula"], ["prefix"], ["cycle"]]
+      case .finite: [["formula"], ["trace"]]
+      case .check, .translate: [["formula", "spot"]]
+      case .equivalent: [["formula"], ["other"]]
+      }
+    }
+  }
+
+  let task: RowOperation
+  let text: SourceText
+  let dialect: Dialect?
+  let effort: TranslationEffort
+  /// The index of each column that the task reads.
+  var columnIndices: [Int] = []
+  var names: [String] = []
+  /// The number of columns.
+  var width = 0
+  var dialectColumn: Int?
+
+  static func answer(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
+    let path = arguments.operands[1]
+    do throws(FileError) {
+      let text = SourceText(name: path, bytes: try FileSystem.content(of: path, limit: 1 << 26))
+      var batch = LTLBatchCommand(
+        task: arguments.stringValue(.task).flatMap(RowOperation.init) ?? .eval, text: text,
+        dialect: arguments.stringValue(.dialect).flatMap(Dialect.init),
+        effort: arguments.has(.quick) ? .quick : .full)
+      if let diagnostic = batch.readHeader() {
+        return Command.failWithDiagnostics([diagnostic], .badInput, arguments, console)
+      }
+      return batch.printAnswerForEachRow(console)
+    } catch {
+      return RunFailure.file(error).printError(arguments, console)
+    }
+  }
+
+  private mutating func readHeader() -> Diagnostic? {
+    var first = text.lineBytes(1)
+    // Some programs begin a table with a byte order mark.
+    if first.starts(with: [0xEF, 0xBB, 0xBF]) { first = first.dropFirst(3) }
+    let header = Self.splitCSVLine(first)
+    width = header.count
+    if task == .parse { dialectColumn = header.firstIndex(of: "dialect") }
+    for wanted in task.columns {
+      guard let name = wanted.first(where: header.contains),
+        let index = header.firstIndex(of: name)
+      else {
+        return Diagnostic(
+          in: text, at: 0..<text.lineBytes(1).count, code: LogicDiagnostic.badTable,
+          message: "the table has no column "
+            + wanted.map { "'\($0)'" }.joined(separator: " or "),
+          hint: "'--task \(task.rawValue)' reads the columns "
+            + task.columns.map { $0[0] }.joined(separator: ", "))
+      }
+      columnIndices.append(index)
+      names.append(name)
+    }
+    return nil
+  }
+
+  private func printAnswerForEachRow(_ console: any Console) -> ExitCode {
+    var exit = ExitCode.met
+    for line in 2...max(2, text.lineCount) {
+      let bytes = line <= text.lineCount ? text.lineBytes(line) : []
+      if bytes.isEmpty { continue }
+      let fields = Self.splitCSVLine(bytes)
+      func fieldInColumn(_ index: Int) -> String { index < fields.count ? fields[index] : "" }
+      var json = JSONWriter()
+      let (answer, diagnostics) =
+        fields.count > width
+        ? (nil, [tooManyFieldsError(line, fields.count)])
+        : answer(columnIndices.map(fieldInColumn), dialectColumn.map(fieldInColumn))
+      json.writeObject { json in
+        json.writeField("row", line - 1)
+        answer?.writeJSONFields(&json)
+        if !diagnostics.isEmpty {
+          json.writeArray("findings") { json in
+            for diagnostic in diagnostics { json.writeElement(diagnostic) }
+          }
+        }
+      }
+      // For `--task parse`, a syntax error is a regular answer.
+      if answer == nil, task != .parse { exit = .badInput }
+      if answer?.exit == .inconclusive { exit = exit.combined(with: .inconclusive) }
+      console.writeLine(json.text)
+    }
+    return exit
+  }
+
+  private func tooManyFieldsError(_ line: Int, _ count: Int) -> Diagnostic {
+    Diagnostic(
+      in: text, at: text.offset(of: SourcePosition(line: line, column: 1))..<text.bytes.count,
+      code: LogicDiagnostic.badTable, message: "the row has \(count) fields, the header \(width)",
+      hint: "a field with a comma in it stands between quotes")
+  }
+
+  private func answer(_ values: [String], _ spelling: String?) -> (LTLAnswer?, [Diagnostic]) {
+    var store = FormulaStore()
+    let read =
+      spelling.map { spelling in Dialect.allCases.first { spelling.hasPrefix($0.rawValue) } }
+      ?? (names[0] == "spot" ? .spot : nil)
+    let chosen = dialect ?? read ?? .nocturne
+    // Lenient parsing accepts mixed operators without parentheses, as the Spot LTL library does.
+    let text = SourceText(name: "formula", text: values[0])
+    let (formula, diagnostics) = FormulaParser.read(
+      text, dialect: chosen, isLenient: task != .parse, into: &store)
+    guard let formula else { return (nil, diagnostics) }
+    switch task {
+    case .parse: return (LTLRequest.parse(formula, chosen).computeAnswer(store), diagnostics)
+    case .check: return (LTLRequest.check(formula, text).computeAnswer(store), diagnostics)
+    case .translate:
+      return (LTLRequest.translate(formula, nil, effort).computeAnswer(store), diagnostics)
+    case .equivalent:
+      let (other, more) = FormulaParser.read(
+        SourceText(name: "other", text: values[1]), dialect: chosen, isLenient: true, into: &store)
+      guard let other else { return (nil, more) }
+      return (LTLRequest.equivalent(formula, other).computeAnswer(store), diagnostics + more)
+    case .eval, .finite:
+      let letters = values.dropFirst().map { Word.parseLetters($0, among: store.atoms) }
+      guard letters.allSatisfy({ $0 != nil }), letters[letters.count - 1]?.isEmpty == false else {
+        let diagnostic = Diagnostic(
+          in: SourceText(name: "word", text: values.dropFirst().joined(separator: ",")), at: 0..<1,
+          code: LogicDiagnostic.badTable, message: "this is no word",
+          hint: LTLRequest.hint)
+        return (nil, [diagnostic])
+      }
+      if task == .finite {
+        return (
+          LTLRequest.evaluateFinite(formula, letters: letters[0] ?? []).computeAnswer(store),
+          diagnostics
+        )
+      }
+      let word = Word(prefix: letters[0] ?? [], cycle: letters[1] ?? [])
+      return (LTLRequest.evaluate(formula, on: word).computeAnswer(store), diagnostics)
+    }
+  }
+
+  /// Splits a CSV line. A quoted field may contain commas and escaped quotes (RFC 4180).
+  package static func splitCSVLine(_ line: ArraySlice<UInt8>) -> [String] {
+    var fields: [[UInt8]] = [[]]
+    let quote = UInt8(ascii: "\"")
+    var (rest, isQuoted) = (line.filter { $0 != UInt8(ascii: "\r") }[...], false)
+    while let byte = rest.popFirst() {
+      switch byte {
+      case quote where isQuoted && rest.first == quote:
+        fields[fields.count - 1].append(rest.removeFirst())
+      case quote where isQuoted:
+        isQuoted = false
+        // Text follows the closing quote, so the quotes are part of the formula and not CSV syntax.
+        if let next = rest.first, next != UInt8(ascii: ",") {
+          fields[fields.count - 1] = [quote] + fields[fields.count - 1] + [quote]
+        }
+      case quote where fields[fields.count - 1].isEmpty: isQuoted = true
+      case UInt8(ascii: ",") where !isQuoted: fields.append([])
+      default: fields[fields.count - 1].append(byte)
+      }
+    }
+    return fields.map { String(decoding: $0, as: UTF8.self) }
+  }
+}

@@ -1,0 +1,147 @@
+import Cryptography
+import Registration
+import Determinism
+import Host
+import Outcomes
+import Reporting
+import Runner
+import Scenarios
+import Simulation
+
+/// Tests determinism by repeating all runs in a second process.
+///
+/// That process has other addresses and hash seeds, so nodes that depend on them diverge.
+struct DeterminismCheck {
+  struct Result {
+    var verified: UInt64 = 0
+    /// The runs that differ, by case and seed.
+    var mismatches: [(case: ScenarioCase, seed: UInt64)] = []
+  }
+
+  let input: LoadedScenario
+  let seeds: SeedRange
+  let jobs: Int
+
+  /// Compares the digests of all runs with those of a second process.
+  func compareWithSecondProcess(_ digests: [String: [UInt64: String]]) throws(RunFailure) -> Result
+  {
+    let output = try runSecondProcess(of: nil, seeds, emit: "digests")
+    var result = Result()
+    // Ctrl-C also stops the child. Its missing runs are not mismatches.
+    if Interrupt.isRequested { return result }
+    var theirs: [String: [UInt64: String]] = [:]
+    for line in output.split(separator: "\n") {
+      let parts = line.split(separator: "\t").map(String.init)
+      guard parts.count == 5, let seed = UInt64(parts[1]) else { continue }
+      theirs[parts[0], default: [:]][seed] = parts[2...].joined(separator: "\t")
+    }
+    for scenarioCase in input.cases {
+      for (seed, digest) in (digests[scenarioCase.name] ?? [:]).sorted(by: { $0.key < $1.key }) {
+        result.verified += 1
+        if theirs[scenarioCase.name]?[seed] != digest {
+          result.mismatches.append((scenarioCase, seed))
+        }
+      }
+    }
+    return result
+  }
+
+  /// A line of `--emit digests`.
+  static func formatDigestLine(_ name: String, _ record: RunRecord) -> String {
+    "\(name)\t\(record.seed)\t\(formatDigests(record))"
+  }
+
+  /// The values that must be equal in both processes.
+  static func formatDigests(_ record: RunRecord) -> String {
+    "\(record.traceDigest)\t\(record.shapeDigest)\t\(record.events)"
+  }
+
+  /// Runs the scenario with `--emit` in a second process, and returns its output.
+  func runSecondProcess(
+    of scenarioCase: ScenarioCase?, _ seeds: SeedRange, emit: String
+  ) throws(RunFailure) -> String {
+    var words = [
+      "run", input.path, "--seeds", "\(seeds.first)..\(seeds.last)", "--jobs", "\(jobs)", "--emit",
+      emit,
+    ]
+    if let name = scenarioCase?.name ?? (input.cases.count == 1 ? input.cases[0].name : nil) {
+      words += ["--case", name]
+    }
+    if let crypto = input.crypto { words += ["--crypto", crypto.rawValue] }
+    for setting in input.settings { words += ["--set", "\(setting.key)=\(setting.value)"] }
+    let outcome: Subprocess.Outcome
+    do throws(FileError) {
+      let executable = try Subprocess.ownExecutable()
+      outcome = try Subprocess(executable: executable, arguments: words).run()
+    } catch {
+      throw .file(error)
+    }
+    guard outcome.exitCode == 0 || Interrupt.isRequested else { throw .child(outcome.errorText) }
+    return outcome.outputText
+  }
+
+  /// Finds the first event in which two processes differ, and shows both contexts.
+  func describeFirstDivergence(_ scenarioCase: ScenarioCase, seed: UInt64) throws(RunFailure)
+    -> [String]
+  {
+    let range = SeedRange(seed, seed)
+    let ours = RepeatableRun<String, RunFailure>(
+      digests: { () throws(RunFailure) in
+        let record = try input.run(scenarioCase, seed: seed).record
+        return RunDigests(digests: record.digestCheckpoints, events: record.events)
+      },
+      entries: { window throws(RunFailure) in
+        Self.splitLines(
+          TraceFormatter.jsonLines(
+            try input.run(scenarioCase, seed: seed, captured: window).captured))
+      })
+    let theirs = RepeatableRun<String, RunFailure>(
+      digests: { () throws(RunFailure) in
+        Self.parseDigestCheckpoints(try runSecondProcess(of: scenarioCase, range, emit: "marks"))
+      },
+      entries: { window throws(RunFailure) in
+        Self.splitLines(
+          try runSecondProcess(
+            of: scenarioCase, range, emit: "\(window.lowerBound)..\(window.upperBound - 1)"))
+      })
+    let place = "seed \(seed) of case '\(scenarioCase.name)'"
+    switch try Divergence.find(ours, theirs, context: 4) {
+    case .none: return ["\(place): all events agree; the nodes' final states differ"]
+    case .window(let events):
+      return [
+        "\(place): the runs diverge among the events \(events.lowerBound)..\(events.upperBound - 1), "
+          + "but not when those events are traced"
+      ]
+    case .event(let divergence):
+      let longest = max(divergence.first.count, divergence.second.count)
+      var lines = ["\(place): the first difference is in event \(divergence.event)"]
+      for (name, shown) in [
+        ("this process", divergence.first), ("the other process", divergence.second),
+      ] {
+        lines.append("\(name):")
+        lines += shown.map { "  \($0)" }
+        if shown.count < longest { lines.append("  (it ends here)") }
+      }
+      return lines
+    }
+  }
+
+  private static func splitLines(_ text: String) -> [String] {
+    text.split(separator: "\n").map(String.init)
+  }
+
+  /// Parses the output of `--emit marks`.
+  private static func parseDigestCheckpoints(_ text: String) -> RunDigests {
+    var marks = RunDigests(digests: [], events: 0)
+    for line in text.split(separator: "\n") {
+      let words = line.split(separator: " ")
+      guard words.count == 2, let number = UInt64(words[1]) else { continue }
+      if words[0] == "mark" {
+        marks.digests.append(number)
+      } else {
+        marks.events = number
+      }
+    }
+    return marks
+  }
+}

@@ -1,0 +1,142 @@
+import Determinism
+import Diagnostics
+import Outcomes
+import Registration
+import Reporting
+import Runner
+import Scenarios
+import Synchronization
+
+extension Subcommand {
+  static let replay = Subcommand(
+    summary: "Run one seed of a scenario again, and look at what happened",
+    details: """
+      Give a scenario or a folder of results. A folder holds its scenario, so it replays anywhere. The run is \
+      compared with the recorded one. For a seed sweep, the first failing seed is taken. \
+      --trace text prints every event; --trace jsonl prints them as JSON, with nothing else on \
+      standard output. --until STEP stops after that event and shows the nodes' states; \
+      --only NODE selects nodes. Traces include the lines of 'context.log'. Each \
+      violation comes with its causal history.
+      """,
+    operands: Operands("SCENARIO-OR-RESULT", count: 1...1, kind: .scenario),
+    action: replayScenario)
+}
+
+private func replayScenario(
+  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
+) -> ExitCode {
+  do throws(RunFailure) {
+    let record = try RecordedRun.loadIfResultFolder(arguments, program.systems)
+    let input =
+      if let record { record.input } else {
+        try LoadedScenario(arguments.operands[0], arguments, program.systems)
+      }
+    console.writeError(input.warnings.rendered)
+    return try ReplayCommand(input: input, arguments: arguments, console: console, record: record)
+      .replayAndPrint()
+  } catch {
+    return error.printError(arguments, console)
+  }
+}
+
+/// Replays one seed, and prints its trace, node states and verdicts.
+private struct ReplayCommand {
+  let input: LoadedScenario
+  let arguments: ParsedArguments
+  let console: any Console
+  /// The stored result to compare with; nil when replaying a scenario file.
+  let record: RecordedRun?
+
+  func replayAndPrint() throws(RunFailure) -> ExitCode {
+    let scenarioCase =
+      if let record { record.scenarioCase } else { try input.requireSingleCase("replay") }
+    let form = arguments.stringValue(.trace).flatMap(TraceFormat.init)
+    let seed =
+      arguments.uint64Value(.seed) ?? record?.chooseSeed(console)
+      ?? scenarioCase.scenario.seeds.first
+    let step = arguments.uint64Value(.until)
+    let writer = Mutex(TraceWriter(form ?? .text))
+    var request = RunRequest(seed: seed, crypto: input.cryptoMode(of: scenarioCase.scenario))
+    request.until = step
+    if let form {
+      (request.captured, request.isJournalled) = (1..<UInt64.max, form != .jsonl)
+      request.stream = { [console] entries in
+        console.write(writer.withLock { $0.renderNextEvents(entries) })
+      }
+    }
+    var outcome = try input.run(scenarioCase, request)
+    outcome.states = try selectedNodeStates(outcome.states)
+    var aggregator = CaseAggregator(scenarioCase, input.system, keepsEverySeed: true)
+    aggregator.addRun(outcome.record)
+    var item = aggregator.makeReport { seed in
+      record.map {
+        ShellQuoting.commandLine([
+          CommandLineText.program, "replay", $0.folder, "--seed", "\(seed)",
+        ])
+      }
+        ?? input.replayCommand(scenarioCase, seed: seed)
+    }
+    if step == nil { try input.addCausalHistories(scenarioCase, &item, includesExpected: true) }
+    let report = RunReport(input, SeedRange(seed, seed), [item])
+    // With `--until` the run is incomplete, so it fails only on a definite violation.
+    var exit = step == nil || item.hasDefinitelyFailed ? ExitCode(report) : .met
+    var diagnostics = input.warnings
+    if step == nil,
+      let objection = record?.discrepancy(with: report, isWhole: !arguments.has(.seed))
+    {
+      console.writeError([objection.diagnostic].rendered)
+      diagnostics.append(objection.diagnostic)
+      exit = exit.combined(with: objection.exit)
+    }
+    if arguments.has(.json) {
+      var document = RunJSONDocument([report], exit: Int(exit.rawValue), diagnostics: diagnostics)
+      if step != nil {
+        document.stop = .init(
+          step: outcome.record.events, state: outcome.states.map { ($0.node, $0.text) })
+      }
+      console.writeLine(document.json(command: "replay"))
+    } else {
+      if form != nil {
+        console.write(
+          writer.withLock { $0.renderFinalEvents(outcome.captured, of: report.cases[0]) })
+      }
+      printTextReport(outcome, report, form)
+    }
+    return exit
+  }
+
+  /// Returns the states of the nodes that `--only` names, or of all nodes without it.
+  private func selectedNodeStates(_ states: [(node: String, text: String)]) throws(RunFailure) -> [(
+    node: String, text: String
+  )] {
+    let (chosen, known) = (arguments.stringValues(.only), states.map(\.node))
+    if let name = chosen.first(where: { !known.contains($0) }) {
+      let line = CommandLineText(["replay", input.reference, "--only", name])
+      throw .diagnostics([
+        line.diagnostic(
+          ScenarioDiagnostic.unknownNode, at: 3, "there is no node '\(name)'",
+          hint: DidYouMean.hint(for: name, among: known, kind: "nodes"))
+      ])
+    }
+    return states.filter { chosen.isEmpty || chosen.contains($0.node) }
+  }
+
+  /// Prints the text report. With a JSON trace, the report goes to standard error.
+  private func printTextReport(_ outcome: RunOutcome, _ report: RunReport, _ form: TraceFormat?) {
+    var text = ""
+    if arguments.has(.until) {
+      text += "after event \(outcome.record.events), at \(Ticks(outcome.record.virtualUs)):\n"
+      for state in outcome.states { text += "\n\(state.node)\n\(state.text)" }
+      if report.cases[0].hasDefinitelyFailed, let name = report.cases[0].mainViolation?.name {
+        text += "\nverdict: \(name) violated\n"
+      }
+    } else {
+      text = TextReport(report).text
+    }
+    if form ?? .text == .text {
+      console.write(text)
+    } else if form == .jsonl {
+      console.writeError(text)
+    }
+  }
+}

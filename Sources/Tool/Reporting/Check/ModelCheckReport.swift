@@ -1,0 +1,149 @@
+public import Outcomes
+import TemporalLogic
+
+/// The report of one model-checking search, as text, JSON or HTML.
+public struct ModelCheckReport: Sendable {
+  public var record: ModelCheckResult
+  /// The command that repeats the search, without `--property`.
+  public var command: String
+  /// The counterexample that `--save` wrote, if any.
+  public var saved: (property: String, path: String)?
+  /// The CPU time of the search, in microseconds.
+  public var cpuUs: UInt64 = 0
+  /// The peak memory of the process.
+  public var peakBytes: UInt64 = 0
+
+  public init(_ record: ModelCheckResult, command: String) {
+    (self.record, self.command) = (record, command)
+  }
+
+  /// The first line of a report: the subject, and whether its expectations are met.
+  public var headline: String {
+    let subject = [record.model] + (record.caseName.map { ["case \($0)"] } ?? []) + record.settings
+    return Text.printable(subject.joined(separator: ", ") + ": " + conclusion)
+  }
+
+  var conclusion: String {
+    switch record.outcome {
+    case .met: "all expectations are met"
+    case .unmet: "NOT as expected"
+    case .inconclusive: "UNDECIDED, because " + undecidedReason
+    }
+  }
+
+  private var undecidedReason: String {
+    if record.isSkipped { return "the search did not finish" }
+    if record.limit == "interrupt" { return "the search was interrupted" }
+    if let limit = record.limit { return "the limit of \(limit) came first" }
+    if !violations.isEmpty, !record.isComplete { return "the search ended at a violation" }
+    return record.isComplete ? "the bounds leave a property open" : "this search proves nothing"
+  }
+
+  /// The properties with an unexpected verdict, followed by those violated as expected.
+  var notableProperties: [ModelCheckResult.CheckedProperty] {
+    record.properties.filter(\.isRefuted)
+      + record.properties.filter { !$0.isRefuted && $0.verdict == .violated }
+  }
+
+  var violations: [ModelCheckResult.CheckedProperty] {
+    notableProperties.filter { $0.verdict == .violated }
+  }
+
+  /// One sentence for each violation or unmet expectation, with the command that reproduces it.
+  var notableResults: [(sentence: String, replay: String)] {
+    let figures = record.figures.filter { !$0.isMet }.map { figure in
+      let value = figure.value.map { NumberFormat.withCommas($0) } ?? "not known"
+      return (
+        "\(figure.name) is \(value), but \(TextReport.formatExpectedRange(figure)) is expected.",
+        command
+      )
+    }
+    return figures + notableProperties.map { ($0.verdictSentence, replayCommand(for: $0)) }
+  }
+
+  /// The report's opening sentence if nothing is violated and no expectation is unmet.
+  var noViolationSentence: String {
+    if record.properties.allSatisfy({ $0.verdict == .vacuous }) {
+      return "No property was exercised."
+    }
+    return record.properties.contains(where: \.isUndecided)
+      ? "No violation was found, but this is no proof."
+      : "No checked property is violated in any run within the bounds."
+  }
+
+  func replayCommand(for property: ModelCheckResult.CheckedProperty) -> String {
+    "\(command) --property \(ShellQuoting.quoted(property.name))"
+  }
+
+  /// The number of properties by verdict, such as `1 violated, 11 proved, 5 not exercised`.
+  var verdictCounts: String {
+    let labels: [(Verdict, String)] = [
+      (.violated, "violated"), (.inconclusive, "undecided"), (.notFound, "not found"),
+      (.holds, "proved"), (.vacuous, "not exercised"),
+    ]
+    let parts = labels.compactMap { verdict, label in
+      let count = record.properties.count { $0.verdict == verdict }
+      return count == 0 ? nil : "\(count) \(label)"
+    }
+    return parts.isEmpty ? "none are checked" : parts.joined(separator: ", ")
+  }
+
+  /// The rows of the summary table: verdict counts, bounds, search method and state counts.
+  var summaryRows: [(title: String, text: String)] {
+    let counts = record.counts
+    let bounds =
+      record.bounds.map { "\($0.name)=\($0.value)" }
+      + (record.network.map { ["network=\($0)"] } ?? [])
+    var rows = [("properties", verdictCounts)]
+    if !record.unchecked.isEmpty {
+      rows.append(("NOT checked", record.unchecked.joined(separator: ", ") + "; see --property"))
+    }
+    if !bounds.isEmpty { rows.append(("bounds", bounds.joined(separator: ", "))) }
+    rows.append(("search", searchText))
+    // Random walks store no states.
+    if record.search == "random" {
+      return rows + [("steps", NumberFormat.withCommas(counts.generated))]
+    }
+    let states =
+      "\(NumberFormat.withCommas(counts.distinct)) distinct, \(NumberFormat.withCommas(counts.generated)) generated, "
+      + "\(NumberFormat.withCommas(counts.initial)) initial, depth \(NumberFormat.withCommas(counts.depth))"
+    return rows + [("states", states)]
+  }
+
+  private var searchText: String {
+    var text = record.search
+    if !record.reductions.isEmpty {
+      text += ", reduced by " + record.reductions.joined(separator: ", ")
+    }
+    text += record.isComplete ? ", complete" : ", partial"
+    if let around = record.around {
+      text += ": around a run of " + NumberFormat.pluralised(around, "step")
+    }
+    if let limit = record.limit {
+      text += limit == "interrupt" ? ": interrupted" : ": it ended at its limit of \(limit)"
+    } else if record.usesHints {
+      text += ": hints can hide a violation, so this is no proof"
+    }
+    return text
+  }
+}
+
+extension ModelCheckResult.CheckedProperty {
+  /// Describes the verdict, such as `Agreement is violated, as expected: replicas 1 and 3 …`.
+  var verdictSentence: String {
+    var text =
+      name
+      + (verdict == .violated
+        ? " is violated" : verdict == .holds ? " holds" : " was not exercised")
+    if let expected {
+      text += isMet == true ? ", as expected" : ", but '\(expected.rawValue)' is expected"
+    }
+    if let explanation = example?.cluster?.explanation { return "\(text): \(explanation)." }
+    if verdict == .violated, example == nil { text += ": no such state is reachable" }
+    return about.isEmpty
+      ? text + "." : "\(text). It requires: \(about)\(about.hasSuffix(".") ? "" : ".")"
+  }
+
+  /// The machine-readable line `verdict: NAME VERDICT`.
+  var verdictLine: String { "verdict: \(Text.printable(name)) \(verdict.rawValue)" }
+}

@@ -1,0 +1,106 @@
+public import Diagnostics
+
+/// The result of `shrink`, as JSON and as text.
+public struct ShrinkReport: Sendable {
+  /// The size of a failing run, up to its violation.
+  public struct FailingRunSize: Equatable, Sendable {
+    public var nodes: Int
+    /// The number of injected faults.
+    public var faults: UInt64
+    /// The number of node inputs and crashes. Starts are not counted.
+    public var steps: UInt64
+    /// The number of delivered messages.
+    public var messages: UInt64
+
+    public init(nodes: Int, faults: UInt64, steps: UInt64, messages: UInt64) {
+      self.nodes = nodes
+      self.faults = faults
+      self.steps = steps
+      self.messages = messages
+    }
+
+    fileprivate var counts: [(name: String, value: UInt64)] {
+      [("nodes", UInt64(nodes)), ("faults", faults), ("steps", steps), ("messages", messages)]
+    }
+  }
+
+  public var scenario: String
+  public var caseName: String
+  public var seed: UInt64
+  /// The property that both the original and the shrunk run violate.
+  public var property: String
+  /// Whether the result is a scripted schedule rather than a timed scenario.
+  public var isScripted: Bool
+  public var before: FailingRunSize
+  public var after: FailingRunSize
+  /// The number of smaller runs that were tried.
+  public var candidates: Int
+  /// The path of the output file, if one was written.
+  public var out: String?
+  /// Whether shrinking stopped before the run was minimal.
+  public var isIncomplete: Bool
+  /// Whether shrinking stopped before it tried to convert the run to a scripted schedule.
+  public var stoppedBeforeScripting = false
+
+  public init(
+    scenario: String, caseName: String, seed: UInt64, property: String, isScripted: Bool,
+    before: FailingRunSize, after: FailingRunSize, candidates: Int, out: String?, isIncomplete: Bool
+  ) {
+    self.scenario = scenario
+    self.caseName = caseName
+    self.seed = seed
+    self.property = property
+    self.isScripted = isScripted
+    self.before = before
+    self.after = after
+    self.candidates = candidates
+    self.out = out
+    self.isIncomplete = isIncomplete
+  }
+
+  /// Renders the JSON. `text` is the shrunk scenario, and is included if no file was written.
+  public func json(exit: Int, text: String, diagnostics: [Diagnostic] = []) -> String {
+    JSONWriter.renderCommandOutput(command: "shrink", exit: exit, diagnostics: diagnostics) {
+      json in
+      json.writeField("scenario", scenario)
+      json.writeField("case", caseName)
+      json.writeField("seed", seed)
+      json.writeField("property", property)
+      json.writeField("scripted", isScripted)
+      for (key, size) in [("before", before), ("after", after)] {
+        json.writeObject(key) { json in
+          for (name, value) in size.counts { json.writeField(name, value) }
+        }
+      }
+      json.writeField("candidates", candidates)
+      json.writeField("complete", !isIncomplete)
+      json.writeField("out", out)
+      if out == nil { json.writeField("text", text) }
+    }
+  }
+
+  /// Renders the JSON for a run that cannot be shrunk.
+  public static func errorJSON(exit: Int, diagnostics: [Diagnostic]) -> String {
+    JSONWriter.renderCommandOutput(command: "shrink", exit: exit, diagnostics: diagnostics) { _ in }
+  }
+
+  /// The summary for the terminal, with the sizes before and after shrinking.
+  public var text: String {
+    var table = TextTable([.left(""), .right("before"), .right("after")])
+    table.rows = zip(before.counts, after.counts).map {
+      [$0.name, NumberFormat.withCommas($0.value), NumberFormat.withCommas($1.value)]
+    }
+    let tried = NumberFormat.pluralised(candidates, "candidate")
+    var lines = ["\(property) of \(scenario), \(caseName), seed \(seed): \(tried) tried"]
+    lines += table.renderLines()
+    if !isScripted {
+      lines.append(
+        stoppedBeforeScripting
+          ? "stopped before the run could become a schedule, so it is still a timed scenario"
+          : "no schedule shows the violation, so the run is still a timed scenario")
+    }
+    if isIncomplete { lines.append("stopped before the run was minimal") }
+    if let out { lines.append("run: nocturne run \(ShellQuoting.quoted(out))") }
+    return lines.map { $0 + "\n" }.joined()
+  }
+}

@@ -1,0 +1,189 @@
+import TemporalLogic
+import ModelChecking
+import Cryptography
+package import Diagnostics
+package import Outcomes
+package import Registration
+package import Scenarios
+
+/// One case of a scenario, with the overrides of its `check:` section applied.
+package struct ScenarioCheckTarget: CheckTarget {
+  package let input: LoadedScenario
+  package let arguments: [String]
+  package private(set) var properties: [String] = []
+  package let reductions: [CheckSettings.Reduction]
+  package var warnings: [Diagnostic]
+  private let check: CheckSettings
+  private let settings: [String]
+  /// The scenario's properties that are not checked by default.
+  private var unchecked: [String] = []
+  /// The expected counts that do not apply, because an option changed the search.
+  private var skippedFigures: [String] = []
+
+  private var scenario: Scenario { input.cases[0].scenario }
+
+  /// - Parameter input: The case, from `LoadedScenario.loadForCheck`.
+  /// - Parameter overrides: The caller's own overrides, which `input` already includes.
+  init(_ input: LoadedScenario, overrides: [Setting], _ options: CheckOptions) throws(RunFailure) {
+    let scenarioCase = input.cases[0]
+    guard var check = scenarioCase.scenario.check else {
+      preconditionFailure("loadForCheck adds a 'check:' section")
+    }
+    var arguments = [input.reference] + (input.hasSingleCase ? [] : ["--case", scenarioCase.name])
+    if !options.bounds.isEmpty { arguments += ["--bounds", options.boundsArgument] }
+    arguments += overrides.flatMap { ["--set", $0.argument] }
+    if let variant = options.variant { arguments += ["--variant", variant] }
+    if options.isAroundSchedule {
+      arguments.append("--around")
+      guard let schedule = scenarioCase.scenario.schedule else {
+        throw .checkCommandError(
+          arguments, CheckDiagnostic.noSchedule,
+          "'\(input.reference)' has no schedule to look around",
+          hint: "write a 'schedule:', or get one from 'check --save' or 'shrink'")
+      }
+      check = check.withBoundsCovering(schedule)
+    }
+    let ignored = scenarioCase.diagnoseFieldsIgnored(by: check, overrides: overrides)
+    if ignored.hasErrors { throw .diagnostics(ignored) }
+    (self.input, self.check, self.arguments) = (input, check, arguments)
+    warnings = input.warnings + ignored
+    settings = overrides.map(\.argument) + (options.variant.map { ["variant \($0)"] } ?? [])
+    reductions = options.reductions?.strongest ?? check.reduction.map { [$0] } ?? []
+    try validateReductions()
+    let chosen = try chooseProperties(options)
+    properties = chosen
+    if options.properties.isEmpty {
+      unchecked = scenario.properties.filter { !chosen.contains($0) }
+    }
+    if !options.ignoresExpectations { try validateExpectations(options) }
+  }
+
+  /// Reports each entry of `check.expect` that this search would skip.
+  private mutating func validateExpectations(_ options: CheckOptions) throws(RunFailure) {
+    for expectation in check.expectations {
+      let name = expectation.subject
+      if case .figure = expectation.content {
+        let lacksDepth = name == "depth" && options.search != .bfs && options.search != .iddfs
+        guard lacksDepth || reductions.first != check.reduction else { continue }
+        skippedFigures.append(name)
+        warnings += .noEffect([input.reference], "'check.expect.\(name)' is skipped in this search")
+      } else if !scenario.properties.contains(name) {
+        let text = "'check.expect' names '\(name)', which is not under 'properties'"
+        throw .diagnostics(
+          .checkArgumentError(arguments, RunDiagnostic.unknownProperty, text, hint: "add it there"))
+      } else if unchecked.contains(name) {
+        if options.isAroundSchedule, input.system.classifyProperty(scenario, name).isLiveness {
+          continue
+        }
+        let text = "'\(name)' has no formula, or needs a timer that may not fire"
+        let hint = "remove it from 'check.expect', or allow its timer in 'check.timers'"
+        throw .diagnostics(
+          .checkArgumentError(arguments, CheckDiagnostic.unsupportedField, text, hint: hint))
+      }
+    }
+  }
+
+  private func validateReductions() throws(RunFailure) {
+    let words = [input.reference, "--reduce", reductions.argument]
+    if reductions == [.hints], !input.system.hasHints {
+      throw .checkCommandError(
+        words, CheckDiagnostic.unsupportedReduction,
+        "the system '\(scenario.system)' has no hints", hint: "'--reduce por' needs none")
+    }
+    if reductions == [.symmetry], check.symmetry.isEmpty {
+      throw .checkCommandError(
+        words, CheckDiagnostic.unsupportedReduction,
+        "'\(input.reference)' lists no interchangeable nodes",
+        hint: "list them under 'check:', as in 'symmetry: [replicas 1..3]'")
+    }
+  }
+
+  /// Returns the properties to check. By default, these are all safety properties, and the liveness
+  /// properties under `check.expect`.
+  private func chooseProperties(_ options: CheckOptions) throws(RunFailure) -> [String] {
+    for name in options.properties {
+      let words = arguments + ["--property", name]
+      if !scenario.properties.contains(name) {
+        throw .diagnostics(
+          .checkArgumentError(
+            words, RunDiagnostic.unknownProperty,
+            "'\(input.reference)' checks no property '\(name)'",
+            hint: DidYouMean.hint(for: name, among: scenario.properties, kind: "properties")))
+      }
+      if options.isAroundSchedule, input.system.classifyProperty(scenario, name).isLiveness {
+        throw .checkCommandError(
+          words, CheckDiagnostic.engineFailure,
+          "'\(name)' is a liveness property, which '--around' cannot check",
+          hint: "leave out '--around' to search all runs")
+      }
+    }
+    if !options.properties.isEmpty { return options.properties }
+    let expected = options.isAroundSchedule ? [] : check.expectations.map(\.subject)
+    return scenario.properties.filter { name in
+      let (isFormula, isLiveness) = input.system.classifyProperty(scenario, name)
+      let timed = input.system.schema.timerDependentProperties.first { $0.property == name }
+      return isFormula && (!isLiveness || expected.contains(name))
+        && timed.map { check.timers.mayFire($0.timer) } ?? true
+    }
+  }
+
+  package func configure(_ request: inout ModelCheckRequest) {
+    request.variant = scenario.variant.base.rawValue
+    request.options.limits.states = Int(clamping: check.limits.states)
+    request.options.limits.bytes = Int(clamping: check.limits.memory)
+    request.options.subject += " (\(input.digest.hex))"
+    // An expected state count needs the whole state space.
+    request.options.stopsAtViolation = !check.expectations.contains {
+      if case .figure = $0.content { true } else { false }
+    }
+  }
+
+  package func search(_ request: ModelCheckRequest) throws(ModelCheckError) -> CheckOutcome {
+    try input.system.explore(scenario, check, request)
+  }
+
+  package func startWalk() throws(ModelCheckError) -> any SteppableModel {
+    try input.system.walk(scenario, check, properties)
+  }
+
+  package func addNameAndSettings(_ record: inout ModelCheckResult) {
+    (record.model, record.variant) = (scenario.name, scenario.variant.base.rawValue)
+    record.caseName = input.hasSingleCase ? nil : input.cases[0].name
+    (record.settings, record.unchecked) = (settings, unchecked)
+  }
+
+  /// Adds `check.expect` to the record. Trace lengths are compared only if they are the shortest.
+  package func addExpectations(to record: inout ModelCheckResult) {
+    for index in record.properties.indices
+    where record.properties[index].verdict == .vacuous && check.timers == .all(0) {
+      record.properties[index].premise = "no timer was allowed to fire; see '--bounds timers=1'"
+    }
+    for expectation in check.expectations {
+      switch expectation.content {
+      case .verdict(let verdicts, let steps):
+        if verdicts.contains(.notFound) { record.acceptsNotFound = true }
+        guard
+          let index = record.properties.firstIndex(where: { $0.name == expectation.subject })
+        else { continue }
+        let verdict = record.properties[index].verdict
+        record.properties[index].expected = verdicts.contains(verdict) ? verdict : verdicts.first
+        if let steps, let example = record.properties[index].example, record.hasShortestTraces {
+          record.recordMetricCheck(
+            "\(expectation.subject).steps", steps, of: example.steps.count)
+        }
+      case .figure(_, let bound):
+        if skippedFigures.contains(expectation.subject) { continue }
+        let counts = record.counts
+        let value =
+          switch expectation.subject {
+          case "distinct": counts.distinct
+          case "generated": counts.generated
+          case "depth": counts.depth
+          default: counts.deadlocks
+          }
+        record.recordMetricCheck(
+          expectation.subject, bound, of: record.isComplete ? value : nil)
+      }
+    }
+  }
+}

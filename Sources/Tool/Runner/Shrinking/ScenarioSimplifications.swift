@@ -1,0 +1,181 @@
+import Scenarios
+
+/// Generates the candidates for shrinking: copies of a scenario with one simplification each.
+struct ScenarioSimplifications {
+  private let document: ScenarioDocument
+  private let scenario: Scenario
+  private let isOpen: Bool
+  private(set) var all: [ScenarioDocument] = []
+
+  /// - Parameter isOpen: Whether the failure is a pending liveness property. Then GST and timeouts
+  ///   are kept, because removing them would cause that failure trivially.
+  init(_ document: ScenarioDocument, _ scenario: Scenario, isOpen: Bool) {
+    self.isOpen = isOpen
+    self.document = document
+    self.scenario = scenario
+    if !isOpen { addFieldRemoval("liveness") }
+    addSizeEdits()
+    addFaultEdits()
+    addLinkEdits()
+    addParameterEdits()
+    addCosmeticEdits()
+  }
+
+  private mutating func addCandidate(_ change: (inout ScenarioDocument) -> Void) {
+    var edited = document
+    change(&edited)
+    all.append(edited)
+  }
+
+  /// Adds a candidate without the field at `path`, if the field exists.
+  private mutating func addFieldRemoval(_ path: String) {
+    guard document.hasField(path) else { return }
+    addCandidate { document in
+      document.removeField(path)
+      // Remove dependent fields too, because validation rejects a field without effect.
+      if path == "clients.load.pattern" { document.removeField("clients.load.burst") }
+      if !document.hasField("gst"), !document.mappingKeys("").contains("liveness") {
+        document.removeField("delta")
+      }
+    }
+  }
+
+  /// Returns 1, 2, 4, … and `number - 1`, in ascending order.
+  private static func candidateSizes(below number: Int) -> [Int] {
+    guard number > 1 else { return [] }
+    return Array(sequence(first: 1) { $0 * 2 }.prefix { $0 < number - 1 }) + [number - 1]
+  }
+
+  private mutating func addSizeEdits() {
+    let cluster = scenario.cluster
+    for count in 1..<max(1, cluster.replicas) {
+      addCandidate { $0.setField("n", "\(count)") }
+      guard document.hasField("f") || document.hasField("quorum") else { continue }
+      addCandidate { document in
+        document.setField("n", "\(count)")
+        document.removeField("f")
+        document.removeField("quorum")
+      }
+    }
+    for group in scenario.clientGroups where document.hasField("clients") {
+      if group.name != nil { addFieldRemoval(group.path) }
+      for (field, size) in group.sizes {
+        for count in Self.candidateSizes(below: size) {
+          addCandidate { $0.setField(field, "\(count)") }
+        }
+      }
+    }
+  }
+
+  private mutating func addFaultEdits() {
+    for list in ["byzantine", "crashes", "pauses", "partitions"] {
+      for item in (0..<document.itemCount(list)).reversed() { addFieldRemoval("\(list).\(item)") }
+    }
+    for item in 0..<document.itemCount("byzantine") { addBehaviourEdits("byzantine.\(item)") }
+    for store in document.mappingKeys("stores") {
+      let faults = "stores.\(store).faults"
+      for item in (0..<document.itemCount(faults)).reversed() {
+        addFieldRemoval("\(faults).\(item)")
+      }
+    }
+    for rule in document.mappingKeys("bandwidth") { addFieldRemoval("bandwidth.\(rule)") }
+    for clock in document.mappingKeys("clocks") { addFieldRemoval("clocks.\(clock)") }
+  }
+
+  /// Adds candidates in which a Byzantine node has fewer behaviours, options or time limits.
+  private mutating func addBehaviourEdits(_ coalition: String) {
+    let behaviours = "\(coalition).behaviours"
+    let count = document.itemCount(behaviours)
+    for behaviour in (0..<count).reversed() {
+      let path = "\(behaviours).\(behaviour)"
+      if count > 1 { addFieldRemoval(path) }
+      for option in document.mappingKeys(path) where option != "kind" {
+        addFieldRemoval("\(path).\(option)")
+      }
+    }
+    for window in ["from", "until"] { addFieldRemoval("\(coalition).\(window)") }
+  }
+
+  private mutating func addLinkEdits() {
+    for rule in document.mappingKeys("links") {
+      addFieldRemoval("links.\(rule)")
+      for field in document.mappingKeys("links.\(rule)") where field != "from" && field != "to" {
+        addFieldRemoval("links.\(rule).\(field)")
+      }
+    }
+  }
+
+  private mutating func addParameterEdits() {
+    // A liveness deadline is valid only for the timeouts that it was derived from.
+    let keepsTimes = isOpen || document.hasField("liveness")
+    for field in ["costs", "cores", "limits", "clients.payload"] { addFieldRemoval(field) }
+    if !isOpen { addFieldRemoval("gst") }
+    if !keepsTimes { addFieldRemoval("delta") }
+    for parameter in document.mappingKeys("parameters")
+    where !keepsTimes || scenario.parameters.duration(parameter) == nil {
+      addFieldRemoval("parameters.\(parameter)")
+    }
+  }
+
+  /// Adds candidates that only improve readability: shorter node lists, and default values.
+  private mutating func addCosmeticEdits() {
+    for coalition in (0..<document.itemCount("byzantine")).map({ "byzantine.\($0)" }) {
+      addItemRemovals(of: "\(coalition).nodes")
+      for behaviour in 0..<document.itemCount("\(coalition).behaviours") {
+        let path = "\(coalition).behaviours.\(behaviour)"
+        for option in document.mappingKeys(path) { addItemRemovals(of: "\(path).\(option)") }
+      }
+    }
+    for list in ["crashes", "pauses"] {
+      for item in 0..<document.itemCount(list) { addItemRemovals(of: "\(list).\(item).node") }
+    }
+    for partition in 0..<document.itemCount("partitions") {
+      addFieldRemoval("partitions.\(partition).from")
+    }
+    for clock in document.mappingKeys("clocks") { addItemRemovals(of: "clocks.\(clock).nodes") }
+    for store in document.mappingKeys("stores") { addCosmeticEdits(ofStore: "stores.\(store)") }
+    for field in Self.defaultableFields { addFieldRemoval(field) }
+  }
+
+  private mutating func addCosmeticEdits(ofStore store: String) {
+    for item in 0..<document.itemCount("\(store).faults") {
+      let fault = "\(store).faults.\(item)"
+      addItemRemovals(of: "\(fault).nodes")
+      for field in ["chance", "from", "until"] { addFieldRemoval("\(fault).\(field)") }
+      if document.scalarValue("\(fault).kind") != "delay" { addFieldRemoval("\(fault).by") }
+    }
+    for field in ["checksums", "delay"] { addFieldRemoval("\(store).\(field)") }
+  }
+
+  /// Adds one candidate for each item that can be removed from a list.
+  private mutating func addItemRemovals(of list: String) {
+    let count = document.itemCount(list)
+    guard count > 1 else { return }
+    for item in (0..<count).reversed() { addFieldRemoval("\(list).\(item)") }
+  }
+
+  /// The fields to try resetting to their defaults.
+  private static let defaultableFields = [
+    "clients.count", "clients.lanes", "clients.load.pattern", "clients.load.burst",
+    "clients.load.start", "clients.load.together", "warmup", "unsafe", "quorum", "f", "crypto",
+  ]
+}
+
+extension ScenarioDocument {
+  /// The paths of all declared faults: behaviours, store faults, crashes, pauses and partitions.
+  var faults: [String] {
+    let behaviours = (0..<itemCount("byzantine")).flatMap { coalition in
+      itemPaths("byzantine.\(coalition).behaviours")
+    }
+    let stores = mappingKeys("stores").flatMap { itemPaths("stores.\($0).faults") }
+    return behaviours + stores + ["crashes", "pauses", "partitions"].flatMap(itemPaths)
+  }
+
+  private func itemPaths(_ list: String) -> [String] {
+    (0..<itemCount(list)).map { "\(list).\($0)" }
+  }
+
+  fileprivate func hasField(_ path: String) -> Bool {
+    scalarValue(path) != nil || itemCount(path) > 0 || !mappingKeys(path).isEmpty
+  }
+}

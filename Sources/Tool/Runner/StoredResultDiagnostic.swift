@@ -1,0 +1,31 @@
+public import Diagnostics
+
+/// The diagnostic codes for stored results.
+public enum StoredResultDiagnostic: String, DiagnosticCode {
+  case unreadableRecord = "unreadable-record"
+  case otherResult = "other-result"
+  case badQuery = "bad-query"
+
+  public var explanation: Explanation {
+    switch self {
+    case .unreadableRecord:
+      Explanation(
+        "The folder of results cannot be used",
+        "'replay', 'report' and 'merge' need the folder as 'run' wrote it, and 'merge' needs every shard. "
+          + "The first line of run.txt is the command that makes it again.",
+        example: "nocturne replay results/noc-happy-160/repaired/default/1 --trace text")
+    case .badQuery:
+      Explanation(
+        "The index of results cannot answer that",
+        "'nocturne help results' lists the tables. A query can only read.",
+        example: "nocturne results query 'SELECT path FROM verdicts WHERE NOT met'")
+    case .otherResult:
+      Explanation(
+        "The replay differs from the recorded run",
+        """
+        The folder holds the scenario and the digests of its runs. The same scenario and seed run \
+        differently only in another build, or if a node is not deterministic.
+        """, example: "nocturne replay results/noc-happy-160/repaired/default/1")
+    }
+  }
+}
