@@ -49,7 +49,6 @@ public struct CanonicalReader: ~Copyable {
     try readLengthPrefixedBytes()
   }
 
-  /// Reads a length-prefixed byte string.
   @inlinable
   public mutating func readLengthPrefixedBytes() throws(CanonicalError) -> [UInt8] {
     try readRawBytes(readElementCount())

@@ -75,7 +75,6 @@ extension EventQueue {
       }
     }
 
-    /// Marks a cell as unused.
     @inlinable
     func markCellUnused(_ index: Int) {
       // Safe: the queue clears only used cells, so the index is in bounds.

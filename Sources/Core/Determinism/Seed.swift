@@ -4,7 +4,6 @@ public struct Seed: Hashable, Comparable, Sendable, CustomStringConvertible {
 
   /// The greatest seed, 2^53 − 1.
   public static let maximum = Seed(unchecked: 1 << 53 - 1)
-  /// The default seed.
   public static let standard = Seed(unchecked: 1)
 
   /// - Throws: ``SeedError/tooLarge(_:)`` if `value` is 2^53 or more.

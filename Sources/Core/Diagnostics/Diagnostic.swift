@@ -41,8 +41,7 @@ public struct Diagnostic: Hashable, Sendable {
   /// Creates a diagnostic for a byte range. Only the range's first line is underlined.
   public init(
     in text: SourceText, at range: Range<Int>, code: some DiagnosticCode,
-    severity: Severity = .error,
-    message: String, hint: String? = nil
+    severity: Severity = .error, message: String, hint: String? = nil
   ) {
     self.init(
       file: text.name, position: SourcePosition(line: 1, column: 1), code: code,

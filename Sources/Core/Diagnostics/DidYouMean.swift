@@ -2,7 +2,6 @@
 public enum DidYouMean {
   /// Longer words get no suggestion, because edit distance takes quadratic time.
   static let maxWordLength = 64
-  /// The maximum number of names listed in a hint.
   static let maxListedNames = 40
 
   /// The closest candidate within an edit distance of `max(1, length / 3)`, ignoring case.

@@ -49,7 +49,7 @@ public struct Context<S: System>: ~Copyable {
   var capacity: Int
   /// Whether ``measure(_:)`` has an effect; the simulator turns it on.
   public var collectsMetrics = false
-  /// The lines from ``naturalLogarithm(_:)``; nil unless the engine traces this step.
+  /// The lines from ``log(_:)``; nil unless the engine traces this step.
   public var logLines: [String]?
   /// The number of effects that the step has produced so far.
   @inlinable
@@ -185,7 +185,7 @@ public struct Context<S: System>: ~Copyable {
     (0..<effectCount).map { unsafe buffer[$0] }
   }
 
-  /// Removes and returns the effects from index `mark` on. ``runSeeds(_:)`` puts an effect back.
+  /// Removes and returns the effects from index `mark` on. ``perform(_:)`` puts an effect back.
   public mutating func removeEffects(since mark: Int) -> [Effect<S>] {
     // Safe: the elements from `mark` on are initialised, and each is moved out once.
     let withdrawn = (mark..<effectCount).map { unsafe (buffer + $0).move() }

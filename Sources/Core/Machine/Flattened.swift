@@ -6,8 +6,7 @@
 ///
 /// - Parameter order: All inner names, in the order of their tags. By default, group by group.
 @attached(
-  extension,
-  names: named(flatLabels), named(labels), named(label), named(view), named(slot),
+  extension, names: named(flatLabels), named(labels), named(label), named(view), named(slot),
   named(conflictKey), named(encode(into:)), named(init(decoding:)))
 public macro Flattened(_ order: String...) =
   #externalMacro(module: "DerivingMacros", type: "FlattenedMacro")

@@ -10,7 +10,6 @@ protocol AnyClusterCore: AnyObject, Sendable {
   var omissions: OmittedState { get }
   /// Fingerprints a move, so that it can be matched in the unreduced system.
   func fingerprint(of move: Move, without omissions: OmittedState) -> MoveFingerprint
-  /// Returns the moves that start a node.
   func startMoves(of nodeIndex: Int) -> IndexRange
   /// Adds the inbox of `local` to that of `other`, and returns the resulting local state's ID.
   func mergeInbox(of local: UInt32, into other: UInt32) -> UInt32

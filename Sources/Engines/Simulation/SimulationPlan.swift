@@ -14,7 +14,6 @@ public struct SimulationPlan<S: System>: Sendable {
   public var profile: @Sendable (_ from: NodeID, _ to: NodeID) -> Int
   /// Per-node bandwidth limits. Later rules override earlier rules.
   public var bandwidth: [NodeBandwidth] = []
-  /// Returns the profile of a node's store.
   public var stores: @Sendable (NodeID, StoreID) -> StoreProfile
   /// Returns a node's number of CPU cores: the number of inputs that it can process at once.
   public var cores: @Sendable (NodeID) -> Int

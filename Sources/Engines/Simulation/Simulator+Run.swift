@@ -246,8 +246,7 @@ extension Simulator {
     let identity = unsafe hosts[host].identity
     context.beginStep(
       as: identity, at: hasClocks ? localTime(of: host) : Ticks(now),
-      key: cluster.members[Int(identity.index)].key,
-      nextTicket: unsafe hosts[host].nextTicket)
+      key: cluster.members[Int(identity.index)].key, nextTicket: unsafe hosts[host].nextTicket)
     // Safe: the index is in bounds. ThreadSanitizer would treat `nodes[host]` as all of `self`.
     let node = unsafe nodes + host
     unsafe node.pointee.step(input, &context)
@@ -296,8 +295,7 @@ extension Simulator {
     // Safe: the host index is in bounds.
     let work = DeferredEffects(
       effects: effects, incarnation: unsafe hosts[host].incarnation, due: due,
-      step: recorder.events,
-      totalPausedTime: unsafe hosts[host].totalPausedTime)
+      step: recorder.events, totalPausedTime: unsafe hosts[host].totalPausedTime)
     let number: UInt32
     if let free = freeDeferredIndices.popLast() {
       number = free

@@ -83,8 +83,7 @@ public struct Behaviour<N: Forging>: Canonical {
   /// Rewrites the effects of the honest node's step.
   mutating func rewriteEffects(
     _ output: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
-    among colluders: NodeSet,
-    _ context: inout Context<N.S>
+    among colluders: NodeSet, _ context: inout Context<N.S>
   ) {
     output.behaviour = number
     switch attack {

@@ -103,8 +103,7 @@ public protocol Forger: Canonical {
   ///   - context: Signs messages and makes choices.
   mutating func rewriteEffects(
     _ output: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
-    among colluders: NodeSet,
-    _ context: inout Context<N.S>)
+    among colluders: NodeSet, _ context: inout Context<N.S>)
 }
 
 extension Forger {
@@ -117,8 +116,7 @@ extension Forger {
 public enum NoProtocolAttack<N: Node>: Forger {
   public mutating func rewriteEffects(
     _ output: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
-    among colluders: NodeSet,
-    _ context: inout Context<N.S>
+    among colluders: NodeSet, _ context: inout Context<N.S>
   ) {}
 
   public func encode(into writer: inout CanonicalWriter) {}

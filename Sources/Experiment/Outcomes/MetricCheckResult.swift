@@ -6,7 +6,7 @@ import Machine
 public struct MetricCheckResult: Canonical {
   /// The name of the metric, such as `visible.p50`.
   public var name: String
-  /// The raw value of a ``FigureUnit``.
+  /// The raw value of a ``MetricUnit``.
   public var unit: String
   /// The value, rounded to an integer; nil if it was not measured.
   public var value: UInt64?

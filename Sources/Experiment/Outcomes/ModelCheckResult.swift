@@ -159,7 +159,6 @@ public struct ModelCheckResult: Sendable {
       }
     }
 
-    /// The initial state.
     public var initial: [Variable]
     public var steps: [Step]
     /// The number of steps before the loop of a lasso; nil for a finite path.

@@ -150,8 +150,7 @@ struct ScenarioLoader {
     return ScenarioCase(
       name: expanded.name, parameters: expanded.parameters, scenario: scenario,
       settings: outcome.settings, document: outcome.document, canaries: canaries,
-      drawPlan: outcome.drawPlan, texts: texts,
-      systems: systems)
+      drawPlan: outcome.drawPlan, texts: texts, systems: systems)
   }
 
   /// Builds the variation of a case that has a planted bug, from an entry of `canary:`.
@@ -173,13 +172,10 @@ struct ScenarioLoader {
     let one = ScenarioCase(
       name: expanded.name, parameters: expanded.parameters, scenario: scenario,
       settings: outcome.settings, document: outcome.document, canaries: [],
-      drawPlan: outcome.drawPlan,
-      texts: texts,
-      systems: systems)
+      drawPlan: outcome.drawPlan, texts: texts, systems: systems)
     return PlantedBugCase(
       values: spec.values.map { Named($0.key, $0.value.flowText) }, scenarioCase: one,
-      seeds: spec.seeds,
-      breaks: spec.breaks)
+      seeds: spec.seeds, breaks: spec.breaks)
   }
 
   /// The maximum number of combinations of random field values to validate at load time.

@@ -26,8 +26,7 @@ public enum Arrivals: Hashable, Canonical {
       let think = group.load.thinkTime.sampler
       if think.quantile(at: 0) == think.quantile(at: .max) { return nil }
       return .init(
-        group.path + ".load.think",
-        "the clients of '\(scenario.system)' think for a constant time",
+        group.path + ".load.think", "the clients of '\(scenario.system)' think for a constant time",
         hint: "write a duration, such as '10 ms'")
     }
   }
@@ -62,6 +61,5 @@ public struct ClientLoad: Canonical {
   @inlinable
   public func requestID(_ count: UInt64) -> UInt64 { UInt64(client) << 40 | count }
 
-  /// The index of the client that made a request.
   public static func clientIndex(ofRequest id: UInt64) -> UInt64 { id >> 40 }
 }

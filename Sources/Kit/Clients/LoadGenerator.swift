@@ -10,7 +10,7 @@ public protocol LoadGenerator {
   /// The index of a request stream (lane) with no request in flight; nil if all are busy.
   var freeLane: Int? { get }
 
-  /// The timer for the think time after a request. When it fires, call ``handleThinkTimer(_:)``.
+  /// The timer for the think time after a request. When it fires, call `handleThinkTimer`.
   func thinkTimer(after request: UInt64) -> S.Timer
   /// Records that a request has become due. Its latency is measured from this time.
   func recordRequestDue(_ request: UInt64, _ context: inout Context<S>)

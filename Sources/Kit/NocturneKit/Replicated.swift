@@ -53,8 +53,7 @@ extension SystemEntry {
   public init<N: Forging, W: Workload>(
     replicated name: String, about: String, parameters: [SystemSchema.Parameter] = [],
     stores: [String] = [], implements: [SystemSchema.OptionalNodeSetting] = [],
-    faultModel: FaultModel = .byzantine,
-    replica: @escaping @Sendable (Scenario, ClusterKeys) -> N,
+    faultModel: FaultModel = .byzantine, replica: @escaping @Sendable (Scenario, ClusterKeys) -> N,
     workload: @escaping @Sendable (Scenario, ClusterKeys) -> W
   ) where N.S == W.S, N.S.Fact: Facts {
     var schema = SystemSchema(replicated: name, about, parameters, stores, implements, faultModel)

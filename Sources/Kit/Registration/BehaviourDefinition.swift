@@ -110,8 +110,7 @@ extension Cluster {
           attacks.append(
             Behaviour(
               behaviours[number].act(chosen.options).defaultingReceivers(to: everyone),
-              number: BehaviourSet(number),
-              from: group.from, until: group.until))
+              number: BehaviourSet(number), from: group.from, until: group.until))
         }
       }
       if attacks.isEmpty { return ByzantineWrapper(honest) }

@@ -90,8 +90,7 @@ public struct Blueprint<N: Node>: Sendable {
       let honest = cluster(scenario, cryptographer)
       var setup = SimulationSetup(
         scenario, honest.withByzantineBehaviours(of: scenario, behaviours), cryptographer,
-        properties,
-        due: requestTimer
+        properties, due: requestTimer
       ) { $0.node }
       setup.injector = Self.makeMessageInjector(for: honest)
       if scenario.faultPlan.coalitions.isEmpty {
@@ -106,9 +105,7 @@ public struct Blueprint<N: Node>: Sendable {
       let honest = cluster(scenario, cryptographer)
       return Self.makeTransitionSystem(
         wrapped: honest.withByzantineBehaviours(of: scenario, behaviours), cryptographer, scenario,
-        check,
-        properties,
-        due: requestTimer, views: views?(honest), hints: hints)
+        check, properties, due: requestTimer, views: views?(honest), hints: hints)
     }
     forgeries = { scenario, cryptographer, forger in
       ForgeableMessages(by: forger, in: cluster(scenario, cryptographer), cryptographer)

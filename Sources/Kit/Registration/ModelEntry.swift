@@ -17,7 +17,6 @@ public struct ModelEntry: Sendable {
   public let properties: [ModelProperty]
   /// The supported reductions, as `--reduce` names them.
   public let reductions: [String]
-  /// Whether the model is a cluster of nodes.
   public let isCluster: Bool
   public let run: @Sendable (ModelCheckRequest) throws(ExplorationError) -> ModelCheckResult
   /// Starts an interactive walk, given a variant's name and the values of all bounds.

@@ -66,7 +66,6 @@ public struct FormulaProperty<Fact: Sendable>: Sendable {
     return (0..<table.stateCount).contains { table.verdict(UInt16($0)) == .presumablyFalse }
   }
 
-  /// Whether the formula has a next or previous operator.
   public var usesNextOrPrevious: Bool {
     text.store.mayBeStutterSensitive(text.formula)
   }

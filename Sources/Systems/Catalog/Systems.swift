@@ -1,7 +1,6 @@
 import Classics
 import NocturneLedger
-public import Registration
-public import Scenarios
+public import NocturneKit
 import ReplicatedCounter
 import SignedVote
 

@@ -26,8 +26,7 @@ extension HysteresisBreaker {
         tla: "HysteresisPub!NoFlap"),
       ModelProperty(
         "ModeReturn", .temporal, "G (degraded -> F synced)",
-        about: "DEGRADED eventually leads back to SYNC_WS",
-        tla: "HysteresisPub!ModeReturn"),
+        about: "DEGRADED eventually leads back to SYNC_WS", tla: "HysteresisPub!ModeReturn"),
       ModelProperty(
         "LeavesDegraded", .sometimes, "leavesDegraded", about: "DEGRADED can be left",
         tla: "HysteresisPub!DegAbsorbing"),

@@ -97,16 +97,14 @@ public struct PhoenixStore: CompiledModel {
   public var properties: [ModelProperty] {
     [
       ModelProperty(
-        "S2pub", .always, "shownAnchored",
-        about: "some store has acknowledged every visible event",
+        "S2pub", .always, "shownAnchored", about: "some store has acknowledged every visible event",
         tla: "PhoenixStore!S2_pub"),
       ModelProperty(
         "S2", .always, "shownStored", about: "every visible event is durable at a correct replica",
         tla: "PhoenixStore!S2"),
       ModelProperty(
         "S2f", .always, "finalStored",
-        about: "every final event is durable at Q - F correct replicas",
-        tla: "PhoenixStore!S2f"),
+        about: "every final event is durable at Q - F correct replicas", tla: "PhoenixStore!S2f"),
       ModelProperty(
         "Durability", .always, "finalDurable",
         about: "every quorum has a durable copy of every final event",

@@ -64,8 +64,7 @@ extension Teleport {
         about: "the state results from some serial order of all transactions",
         tla: "Teleport!Serialisable"),
       ModelProperty(
-        "Fresh", .always, "!stale",
-        about: "an operation writes the current state of its source",
+        "Fresh", .always, "!stale", about: "an operation writes the current state of its source",
         tla: "Teleport!Fresh"),
       ModelProperty(
         "Frame", .always, "!touchesOthers",
@@ -82,8 +81,7 @@ extension Teleport {
         tla: "Teleport!NeverRefused"),
       ModelProperty(
         "AskedTwice", .sometimes, "askedTwice",
-        about: "an operation that has a proof can be retried",
-        tla: "Teleport!NeverAskedTwice"),
+        about: "an operation that has a proof can be retried", tla: "Teleport!NeverAskedTwice"),
       ModelProperty(
         "AllDone", .sometimes, "allDone", about: "all operations can be done",
         tla: "Teleport!NeverAllDone"),

@@ -100,8 +100,7 @@ public struct WritePath: CompiledModel {
         "Authentic", .always, "authentic",
         about: "no forged record is signed", tla: "WritePath!Authentic"),
       ModelProperty(
-        "ShownAnchored", .always, "shownAnchored",
-        about: "every visible record has an ANCHOR",
+        "ShownAnchored", .always, "shownAnchored", about: "every visible record has an ANCHOR",
         tla: "WritePath!ShownAnchored"),
       ModelProperty(
         "ShownInTheEnd", .temporal,

@@ -21,8 +21,7 @@ extension XavierPBFT {
         tla: "XavierPBFT!ViewMonotone"),
       ModelProperty(
         "L1t", .always, "!setsBack",
-        about: "in the last view, every step reduces the remaining work",
-        tla: "XavierPBFT!L1t"),
+        about: "in the last view, every step reduces the remaining work", tla: "XavierPBFT!L1t"),
       ModelProperty(
         // An ordered batch stays ordered, so it is enough that eventually all are ordered.
         "L1", .temporal, "F submittedOrdered",
@@ -36,8 +35,7 @@ extension XavierPBFT {
         about: "a batch can be ordered in the last view",
         tla: "XavierPBFT!NeverOrderedAfterChange"),
       ModelProperty(
-        "Carried", .sometimes, "carried",
-        about: "a prepared batch can be carried into a new view",
+        "Carried", .sometimes, "carried", about: "a prepared batch can be carried into a new view",
         tla: "XavierPBFT!NeverCarried"),
     ]
     // The empty batch only fills gaps, so ordering it needs at least two slots.

@@ -19,8 +19,7 @@ extension XavierPBFT {
       if losesVotesOnCrash(replica), view > 0 {
         emitReplicaStep(
           forget + indexOfReplica(replica, among: size.forgetful), row, replica,
-          word & 0xFF_FFFF | 1 << 26,
-          isSettled, &buffer)
+          word & 0xFF_FFFF | 1 << 26, isSettled, &buffer)
       }
       if isViewActive(word) {
         for slot in 0..<size.slots {

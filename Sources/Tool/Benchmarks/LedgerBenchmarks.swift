@@ -1,10 +1,8 @@
 import Catalog
-import Cryptography
+import NocturneKit
 import Diagnostics
 import Outcomes
-import Registration
 import Runner
-import Scenarios
 
 /// Benchmarks that run scenarios of the ledger with all properties checked.
 enum LedgerBenchmarks {
@@ -18,8 +16,7 @@ enum LedgerBenchmarks {
         return clock.ratePerSecond(of: 20_000)
       }),
     Benchmark(
-      name: "sweep-ledger-1000", unit: "run", measure: .perSecond(limit: 200),
-      gateMilli: 1_000,
+      name: "sweep-ledger-1000", unit: "run", measure: .perSecond(limit: 200), gateMilli: 1_000,
       run: {
         let clock = CPUStopwatch()
         _ = countEvents(of: singleCommand, seeds: 1...1_000)

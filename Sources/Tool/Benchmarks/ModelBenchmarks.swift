@@ -1,25 +1,21 @@
 import Catalog
-import Determinism
+import NocturneKit
 import Host
 import ModelChecking
 import Outcomes
-import Registration
-import TemporalLogic
 
 /// Benchmarks of the model checker: against SPIN, and two workers against one.
 enum ModelBenchmarks {
   static let rows = [
     Benchmark(
       name: "check-two-phase-commit-7", unit: "distinct state", measure: .nanoseconds,
-      gateMilli: 2_000,
-      baseline: .spin(commitBaseline),
+      gateMilli: 2_000, baseline: .spin(commitBaseline),
       run: {
         measureCheck("two-phase-commit", "fair", 7, property: "Consistent", states: commitStates)
       }),
     Benchmark(
       name: "check-atomic-commit-7", unit: "distinct state", measure: .nanoseconds,
-      gateMilli: 2_000,
-      baseline: .spin(commitBaseline),
+      gateMilli: 2_000, baseline: .spin(commitBaseline),
       run: {
         measureCheck("atomic-commit", "set", 7, 0, property: "Consistent", states: commitStates)
       }),

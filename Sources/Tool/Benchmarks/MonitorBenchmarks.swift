@@ -1,6 +1,5 @@
-import Determinism
+import NocturneKit
 import Diagnostics
-import TemporalLogic
 
 /// A benchmark of LTL monitors.
 package enum MonitorBenchmarks {

@@ -1,8 +1,5 @@
 import Classics
-package import Cryptography
-import Determinism
-import Faults
-import Machine
+package import NocturneKit
 import Simulation
 
 /// Benchmarks of the simulator, with nodes that do almost no work.
@@ -44,8 +41,7 @@ package enum SimulatorBenchmarks {
     plan.eventLimit = events
     var simulator = Simulator(
       Phold.makeCluster(population: population),
-      cryptographer: CryptoProvider(mode: .ideal, seed: 1),
-      plan: plan, properties: [])
+      cryptographer: CryptoProvider(mode: .ideal, seed: 1), plan: plan, properties: [])
     let clock = CPUStopwatch()
     _ = simulator.run()
     return clock.picoseconds(per: events)

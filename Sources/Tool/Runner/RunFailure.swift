@@ -1,8 +1,7 @@
 public import Diagnostics
-public import Faults
+public import NocturneKit
 public import Host
 public import Outcomes
-public import Scenarios
 
 /// An error that prevents a scenario from running to its end.
 public enum RunFailure: Error, CustomStringConvertible {
@@ -69,7 +68,6 @@ public enum RunFailure: Error, CustomStringConvertible {
     }
   }
 
-  /// An error in a stored result.
   package static func storedResultError(_ path: String, _ message: String, hint: String)
     -> RunFailure
   {

@@ -76,7 +76,6 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
     return value
   }
 
-  /// Removes a key, and returns its value.
   @inlinable
   @discardableResult
   public mutating func remove(_ key: Key) -> Value? {

@@ -15,7 +15,6 @@ public struct ReductionHints<N: Node>: Sendable {
   /// For a node that may crash, the search asks only about redeliverable messages and local inputs.
   /// A write lost in a crash is equivalent to a write that never began.
   public let commutativity: @Sendable (N, Input<N.S>, SearchAssumptions) -> Commutativity
-  /// Whether a message's meaning is independent of its sender.
   public let isSenderIndependent: @Sendable (N.S.Message) -> Bool
   /// Returns the node after resetting the fields that state comparison ignores.
   public let simplified: @Sendable (N, OmittedState) -> N

@@ -46,8 +46,7 @@ extension ClusterCore {
         return nil
       }
       let event = Event(
-        kind: .deliver, cost: forgery.cost, sender: forgery.sender.index,
-        input: forgery.input)
+        kind: .deliver, cost: forgery.cost, sender: forgery.sender.index, input: forgery.input)
       return (event, forgery.group)
     }
   }
@@ -124,8 +123,7 @@ extension ClusterCore {
     let nodeIndex = snapshotSummaries[Int(snapshot)].nodeIndex
     return Move(
       action: actionTable.actionIndex(event.kind, at: nodeIndex, from: Int(event.sender)),
-      cost: event.cost,
-      local: 0, factBatch: result.factBatch, overheard: result.overheard,
+      cost: event.cost, local: 0, factBatch: result.factBatch, overheard: result.overheard,
       firstSend: result.firstSend,
       sendCount: result.sendCount, input: event.input, kind: event.kind, store: event.store,
       isSilent: event.cost == .free && isInvisibleStep(result, at: snapshot), choice: result.choice)

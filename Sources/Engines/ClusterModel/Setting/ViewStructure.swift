@@ -71,7 +71,7 @@ public struct LivenessPremise: Sendable {
   let text: String
   let correctNodes: NodeSet
 
-  /// - Parameter text: The premise as a clause for reports, such as "the last leader is correct".
+  /// `text` is the premise as a clause for reports, such as "the last leader is correct".
   public init(_ text: String, correctNodes: NodeSet) {
     (self.text, self.correctNodes) = (text, correctNodes)
   }

@@ -91,8 +91,7 @@ extension ClusterCore {
     case (.observe(let factBatch, let state), .observe(let otherBatch, let other)):
       return recordSymmetricPair(
         facts: monitors.stateAfterFactBatch(factBatch, in: state),
-        monitors.stateAfterFactBatch(otherBatch, in: other),
-        by: swapIndex)
+        monitors.stateAfterFactBatch(otherBatch, in: other), by: swapIndex)
     default: return false
     }
   }

@@ -71,7 +71,6 @@ extension ClusterSystem {
     return runs
   }
 
-  /// Whether a move performs the scripted step.
   private func matchesScriptStep(_ move: Move, _ step: Schedule.Step, _ links: InFlightMessages)
     -> Bool
   {

@@ -8,8 +8,8 @@ import TemporalLogic
 extension ClusterSystem {
   /// Converts a run to the events that a simulation would report.
   ///
-  /// - Parameter steps: Each step's action and successor state. A stuttering step has no action.
-  /// - Parameter property: The name of the property whose violation is to be explained.
+  /// `steps` is each step's action and successor state. A stuttering step has no action.
+  /// `property` is the name of the property whose violation is to be explained.
   /// - Returns: Nil if the run is not a run of this system.
   public mutating func trace(
     from initial: [UInt32], _ steps: [(action: Int?, row: [UInt32])], explaining property: String

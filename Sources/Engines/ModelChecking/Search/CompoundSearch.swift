@@ -38,8 +38,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
   ///   - compound: The reduced system, which is searched.
   ///   - original: The original system, on which paths are replayed.
   init(
-    _ compound: System, of original: System, _ properties: [StateProperty],
-    _ options: SearchOptions
+    _ compound: System, of original: System, _ properties: [StateProperty], _ options: SearchOptions
   ) {
     precondition(
       !(original.hasSymmetry && options.usesSymmetry) && !original.hasConstraint

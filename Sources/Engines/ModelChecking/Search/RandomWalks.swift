@@ -6,7 +6,6 @@ import TemporalLogic
 public struct RandomWalks: Sendable {
   public var seed: Seed
   public var walks: Int
-  /// The maximum number of steps in a walk.
   public var steps: Int
   /// The budget of successors generated over all walks. The walk that exceeds it is the last.
   var maxSuccessors = Int.max

@@ -11,7 +11,6 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   /// constraint or await partial-order reduction.
   let lists: UnsafeMutablePointer<VisitedLookupBatch<Visited.Key>>
   let recent = RecentFingerprintCache<Visited.Key>()
-  /// The number of workers, and this worker's index.
   let (workerCount, workerIndex): (Int, Int)
   /// The canonical form of each successor under symmetry reduction. Holds `capacity` rows.
   var canonical: UnsafeMutablePointer<UInt32>
@@ -32,7 +31,6 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
 
   /// A state that violates an invariant or witnesses a reachability property.
   struct ViolationOrWitnessState {
-    /// The state's parent link.
     var link: UInt64
     var row: [UInt32]
   }

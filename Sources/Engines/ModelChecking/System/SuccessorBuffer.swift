@@ -154,7 +154,6 @@ public struct SuccessorBuffer: ~Copyable {
     withState(index) { row in row.indices.map { row[$0] } }
   }
 
-  /// Returns the action index of a step.
   public func actionIndex(_ index: Int) -> Int {
     precondition(index < count, "step \(index) of \(count)")
     // Safe: the precondition checked the index.

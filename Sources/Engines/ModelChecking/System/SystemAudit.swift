@@ -5,7 +5,6 @@ import Determinism
 public struct SystemAudit: Sendable {
   /// Descriptions of up to ten violations; empty if the audit passed.
   public private(set) var violations: [String] = []
-  /// The number of states audited.
   public private(set) var states = 0
 
   private struct Step: Equatable {
@@ -125,8 +124,7 @@ public struct SystemAudit: Sendable {
   ) {
     let canonical = system.canonicalised(row)
     recordViolationUnless(
-      system.canonicalised(canonical) == canonical, "canonicalise is not idempotent", row,
-      &system)
+      system.canonicalised(canonical) == canonical, "canonicalise is not idempotent", row, &system)
     recordViolationUnless(
       system.truePropositions(in: canonical.span) == system.truePropositions(in: row.span),
       "canonicalise changes the propositions", row, &system)

@@ -35,7 +35,6 @@ public protocol TransitionSystem: Sendable {
   /// Whether the system has a state constraint, like TLC's `CONSTRAINT`. False by default.
   var hasConstraint: Bool { get }
 
-  /// Emits the initial states.
   mutating func appendInitialStates(to buffer: inout SuccessorBuffer)
 
   /// Emits a state's successors. A state without successors is a deadlock.

@@ -115,7 +115,6 @@ extension Simulator {
     return clocks[node]?.deadline(after: delay.microseconds, at: now) ?? exact
   }
 
-  /// Records a fault in the trace.
   mutating func recordFaultEvent(
     _ action: FaultAction, host: Int?, length: UInt32 = 0, payload: UInt64 = 0
   ) {
@@ -137,8 +136,7 @@ extension Simulator {
     handleOrQueueInput(
       EventQueue.Entry(
         time: now, order: EventClass.fault.tieBreakKey(lastSequenceNumber), slot: 0,
-        to: UInt16(host),
-        from: 0))
+        to: UInt16(host), from: 0))
   }
 
   /// Delivers the `start` input, with the records recovered from the node's stores.

@@ -17,7 +17,7 @@ struct RunCounters {
   var faults = [FaultCount](repeating: FaultCount(), count: FaultKind.allCases.count)
   /// The fault counts of each Byzantine behaviour, in the order of the plan.
   var byBehaviour: [FaultCount] = []
-  /// The interned sets of behaviours that forged messages. A forgery ID is an index plus one.
+  /// Each forged message names the attacks that made it by an index into this list, plus one.
   var behaviourSets: [BehaviourSet] = []
   /// The number of inputs dropped because their node was down.
   @usableFromInline

@@ -53,8 +53,7 @@ extension Simulator {
       transfer.downlink != nil ? 0 : transfer.isLost ? transfer.lastByte : transfer.firstByte
     queue.push(
       EventQueue.Entry(
-        time: time.microseconds,
-        order: EventClass.fault.tieBreakKey(sequence), slot: 0, to: 0,
+        time: time.microseconds, order: EventClass.fault.tieBreakKey(sequence), slot: 0, to: 0,
         from: UInt16(FaultAction.reachDownlink.rawValue)))
   }
 

@@ -146,7 +146,6 @@ extension Simulator {
     }
   }
 
-  /// Finds the pending input that a schedule step selects.
   private func findPendingInput(_ step: Schedule.Step, _ isLenient: Bool) -> MatchedInput? {
     var matching = pendingEvents { self.matchesAction($0, step.action) }
     let nth: Int

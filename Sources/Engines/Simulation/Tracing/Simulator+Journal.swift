@@ -94,7 +94,6 @@ extension Simulator {
     }
   }
 
-  /// Returns the ID of the node that receives an input.
   private func receiverID(of entry: EventQueue.Entry) -> NodeID {
     // Safe: the host index is in bounds.
     unsafe hosts[Int(entry.to)].identity

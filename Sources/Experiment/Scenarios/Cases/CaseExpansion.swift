@@ -230,7 +230,6 @@ extension YAMLNode {
     }
   }
 
-  /// Sets a key of a mapping.
   mutating func setValue(_ value: YAMLNode, under key: String) {
     guard case .mapping(var entries) = content else { return }
     if let index = entries.firstIndex(where: { $0.key == key }) {

@@ -45,7 +45,6 @@ enum FieldPath {
     return parts[..<outer] + [parts[outer..<inner].joined(separator: ".")] + parts[inner...]
   }
 
-  /// Parses a path component as a list index.
   static func parseListIndex(_ component: String) -> Int? {
     guard !component.isEmpty, component.utf8.count <= 5,
       component.utf8.allSatisfy({ (0x30...0x39).contains($0) })

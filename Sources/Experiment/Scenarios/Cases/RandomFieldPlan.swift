@@ -12,7 +12,6 @@ struct RandomFieldPlan: Sendable {
     /// The field path as written in the file.
     let key: String
     let path: [String]
-    /// The source location of the field path.
     let keyLocation: SourceRange
     let location: SourceRange
     let chance: Probability
@@ -82,7 +81,6 @@ extension RandomFieldPlan.FieldSamplingRule {
     YAMLNode(content: .sequence(items), location: location)
   }
 
-  /// Draws a random value for the field.
   func sampleValue(from stream: inout RandomStream) -> YAMLNode {
     switch source {
     case .presence: makeScalar(RandomFieldPlan.off)

@@ -53,8 +53,7 @@ extension ScenarioDiagnostic {
         + "cases: for variations of one.",
       example: "name: a\n---\nname: b"),
     .duplicateKey: Explanation(
-      "A field is given twice",
-      "A duplicate key is ambiguous. Remove one of the two.",
+      "A field is given twice", "A duplicate key is ambiguous. Remove one of the two.",
       example: "n: 4\nf: 1\nn: 7"),
     .keyNotText: Explanation(
       "The key of a mapping is not a text",
@@ -93,8 +92,7 @@ extension ScenarioDiagnostic {
       "The value is a scalar where a list or mapping is expected, or the reverse.",
       example: "clients: 5\n\n# mended\nclients: {count: 5}"),
     .badValue: Explanation(
-      "A value is invalid for its field",
-      "The hint shows how a value is written.",
+      "A value is invalid for its field", "The hint shows how a value is written.",
       example: "duration: soon\n\n# mended\nduration: 60 s"),
     .badUnit: Explanation(
       "A unit is missing or unknown",

@@ -17,7 +17,7 @@ public struct RandomFieldRule: Hashable, Sendable {
   }
 
   /// The probability that a value is drawn; otherwise the field keeps its value from the file. For
-  /// ``Source/asWritten``, the probability that the field is kept.
+  /// `asWritten`, the probability that the field is kept.
   public internal(set) var chance: Probability
   public internal(set) var source: ValueDistribution
 }

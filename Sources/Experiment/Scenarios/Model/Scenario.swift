@@ -55,7 +55,6 @@ public struct Scenario: Sendable {
   public internal(set) var mode: ScenarioMode
   /// Additional properties that the file defines as temporal formulas.
   public internal(set) var formulas: [PropertyFormula]
-  /// The properties that are checked.
   public internal(set) var properties: [String]
   /// The name of the deliberate bug to enable, if any.
   public internal(set) var mutant: String?

@@ -38,8 +38,7 @@ enum CaseFields {
     "set", FieldType<[FieldOverride]>.pathMap, "{}", "Overrides by field path.")
   private static let expect = Field.optional(
     "expect", FieldType<YAMLNode>.unparsedYAML("expectations, as in 'expect:'"),
-    description: "the scenario's",
-    "Expectations that replace the scenario's own of the same name.")
+    description: "the scenario's", "Expectations that replace the scenario's own of the same name.")
 
   private static let caseEntry = FieldType<CaseSpec>.mappingWithFields(
     "a case", [name, values, expect]

@@ -104,8 +104,7 @@ enum LoadFields {
     "commands", FieldType<Int?>.countOrUnlimited, "unlimited", "How many commands one client sends."
   )
   private static let start = Field(
-    "start", FieldType<Ticks>.duration, "0 ms",
-    "When the load begins.")
+    "start", FieldType<Ticks>.duration, "0 ms", "When the load begins.")
   private static let together = Field(
     "together", FieldType<Bool>.boolean, "false",
     "Whether all clients send at the same instants, to provoke races. Otherwise they are spread over one interval."

@@ -36,7 +36,6 @@ final class MappingReader {
     }
   }
 
-  /// Whether the mapping sets the field.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func hasField<Value>(_ field: Field<Value>) -> Bool { node[field.name] != nil }

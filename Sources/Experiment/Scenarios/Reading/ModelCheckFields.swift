@@ -40,8 +40,7 @@ enum ModelCheckFields {
     "Sets of interchangeable nodes, for `--reduce symmetry`.")
   private static let reduce = Field.optional(
     "reduce", FieldType<CheckSettings.Reduction>.enumKeyword("reduction"),
-    description: "no reduction",
-    "The default of `--reduce`.")
+    description: "no reduction", "The default of `--reduce`.")
   private static let limits = Field(
     "limits", SearchLimitFields.kind, "{}", "The resource limits of the search.")
   private static let expect = Field(
@@ -59,9 +58,7 @@ enum ModelCheckFields {
       overrides: $0[with], network: $0[network], time: $0[time], commands: $0[commands],
       timers: $0[timers], views: $0[views], budgets: $0[budgets], crashing: $0[crashing],
       byzantine: $0[byzantine], stabilises: $0[heals], symmetry: $0[symmetry],
-      reduction: $0[reduce],
-      limits: $0[limits],
-      expectations: $0[expect]
+      reduction: $0[reduce], limits: $0[limits], expectations: $0[expect]
     )
   }
 
@@ -149,8 +146,7 @@ enum AdversaryFields {
     "types",
     FieldType.list(
       of: FieldType<String>.nameDeclaredBySystem("message", .unknownMessage) { $0.system.messages }),
-    "[]",
-    "The allowed message types; all types if empty.")
+    "[]", "The allowed message types; all types if empty.")
 
   private static let closureKind = FieldType<CheckSettings.MessageBounds>.mappingWithFields(
     "a closure", [perTypeViewSlot, types]

@@ -92,8 +92,7 @@ final class ParseContext {
   /// unknown.
   func reportUnknownName(
     _ name: String, _ location: SourceRange, noun: String, plural: String? = nil,
-    of owner: String? = nil,
-    known: [String], code: ScenarioDiagnostic
+    of owner: String? = nil, known: [String], code: ScenarioDiagnostic
   ) {
     guard !(system.isUnknown && code.dependsOnSystemSchema) else { return }
     let plural = plural ?? (noun.hasSuffix("y") ? "\(noun.dropLast())ies" : noun + "s")
@@ -135,7 +134,6 @@ final class ParseContext {
     return value
   }
 
-  /// Parses a field's default value from YAML text.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func parseDefaultValue<Value>(_ kind: FieldType<Value>, _ text: String) -> Value? {

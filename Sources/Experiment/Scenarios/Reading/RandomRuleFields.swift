@@ -13,12 +13,10 @@ enum RandomRuleFields {
     "between", FieldType.list(of: FieldType<String>.rawText), "[]",
     "An inclusive range to draw from: numbers with a unit, or nodes such as `replica 0`.")
   private static let some = Field.optional(
-    "some", FieldType<NodeSet>.nodes, description: "none",
-    "Draws `count` of these nodes.")
+    "some", FieldType<NodeSet>.nodes, description: "none", "Draws `count` of these nodes.")
   private static let count = Field(
     "count", FieldType<[Int]>.list(of: .integerInRange(0...1_024), maxCount: 2, allowsSingle: true),
-    "[1]",
-    "With `some`: the number of nodes, or `[min, max]`.")
+    "[1]", "With `some`: the number of nodes, or `[min, max]`.")
   private static let split = Field.optional(
     "split", FieldType<NodeSet>.nodes, description: "none",
     "Splits these nodes into two random sides.")
@@ -57,8 +55,7 @@ enum RandomRuleFields {
       if maxCount > pool.count, !context.system.isUnknown {
         context.report(
           .outOfRange, reader.location(of: count),
-          "\(maxCount) of \(pool.count) nodes cannot be chosen",
-          hint: "at most \(pool.count)")
+          "\(maxCount) of \(pool.count) nodes cannot be chosen", hint: "at most \(pool.count)")
       }
       return .some(pool, minCount...maxCount)
     }

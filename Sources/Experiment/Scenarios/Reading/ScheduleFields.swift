@@ -173,8 +173,7 @@ enum StoreAcknowledgementFields {
   ) {
     .stored(
       node: $0[node],
-      store: StoreID($0.context.system.stores.map(\.name).indexOrZero(of: $0[store])),
-      nth: $0[nth])
+      store: StoreID($0.context.system.stores.map(\.name).indexOrZero(of: $0[store])), nth: $0[nth])
   }
 }
 

@@ -104,8 +104,7 @@ enum TopLevelFields {
       + "--propositions`.")
   static let properties = Field(
     "properties", FieldType<[String]>.list(of: FieldType<String>.property).optional,
-    absent: .derived(nil, description: "all"),
-    "The properties to check.")
+    absent: .derived(nil, description: "all"), "The properties to check.")
   static let mutant = Field(
     "mutant", FieldType<String>.mutant.optional, absent: .value(nil, description: "none"),
     "The deliberate bug to enable, or `none`.")
@@ -152,7 +151,6 @@ enum TopLevelFields {
     return false
   }
 
-  /// The fields that all cases of a file share.
   static let sharedByAllCases = ["name", "about", "system", "seeds", "mode", "cases", "sweep"]
 
   /// Returns the fields that apply to a system. For example, `n` requires replicas.
@@ -236,8 +234,7 @@ extension Scenario {
   private mutating func fillLivenessDefaults(_ reader: MappingReader) {
     guard var phase = liveness else { return }
     phase.core = LivenessFields.fillToQuorum(
-      phase.core, replicas: serverNodes,
-      byzantine: byzantineNodes.union(faultPlan.byzantine),
+      phase.core, replicas: serverNodes, byzantine: byzantineNodes.union(faultPlan.byzantine),
       quorum: cluster.replicas == 0 && phase.core.isEmpty ? nodeCount : cluster.quorum)
     liveness = phase
     if phase.isDeadlineComputed {

@@ -22,8 +22,7 @@ extension FieldType where Value == Delay {
         let names = DistributionSyntax.all.map(\.name)
         guard let entry = entries.first, entries.count == 1 else {
           context.report(
-            .conflictingFields, node.location,
-            "a delay has one distribution, not \(entries.count)",
+            .conflictingFields, node.location, "a delay has one distribution, not \(entries.count)",
             hint: "distributions: \(names.joined(separator: ", "))")
           return nil
         }
@@ -148,8 +147,7 @@ private struct DistributionSyntax: Sendable {
     "median", FieldType<Ticks>.duration, absent: .required(placeholder: .zero), "The median.")
   private static let sigma = Field(
     "sigma", FieldType<Int>.decimalInMillionths(0...1_000_000_000, "0 to 1000"),
-    absent: .required(placeholder: 0),
-    "The standard deviation of the natural logarithm.")
+    absent: .required(placeholder: 0), "The standard deviation of the natural logarithm.")
   private static let minimum = Field(
     "minimum", FieldType<Ticks>.duration, absent: .required(placeholder: .zero),
     "The shortest delay.")

@@ -44,7 +44,6 @@ extension FieldType {
     }
   }
 
-  /// Accepts a number with a unit.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   static func numberWithUnit(
@@ -167,8 +166,7 @@ extension FieldType {
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   static func mappingWithFields(
-    _ name: String, _ fields: [any AnyField],
-    make: @escaping @Sendable (MappingReader) -> Value
+    _ name: String, _ fields: [any AnyField], make: @escaping @Sendable (MappingReader) -> Value
   ) -> FieldType {
     FieldType(
       shape: .object(name: name, fields: fields.map(\.summary)),

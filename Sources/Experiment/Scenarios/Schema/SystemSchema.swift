@@ -24,7 +24,6 @@ public struct SystemSchema: Sendable {
   public var messages: [String] = []
   /// Decodes a message and returns the name of its type; nil if the bytes are not a message.
   public var messageType: @Sendable ([UInt8]) -> String? = { _ in nil }
-  /// The names of the timers.
   public var timers: [String] = []
   /// The stores of a node, in the order of their `StoreID`s.
   public var stores: [Store] = []

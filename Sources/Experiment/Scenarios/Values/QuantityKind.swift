@@ -108,7 +108,6 @@ extension QuantityKind {
     ],
     range: -500_000_000...500_000_000, rangeText: "-50 % to 50 %")
 
-  /// A probability in parts per billion.
   static let probability = QuantityKind(
     noun: "a probability", baseUnit: "one part per billion", example: "0.5 %",
     units: [

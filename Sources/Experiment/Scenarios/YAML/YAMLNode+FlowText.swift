@@ -36,7 +36,6 @@ extension YAMLNode {
     return quoted + "\""
   }
 
-  /// Whether a byte is safe in an unquoted scalar.
   private static func isSafeUnquoted(_ byte: UInt8) -> Bool {
     switch byte {
     case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),

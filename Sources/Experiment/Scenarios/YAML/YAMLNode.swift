@@ -82,7 +82,6 @@ extension YAMLNode {
 /// A key-value pair of a YAML mapping.
 struct YAMLEntry: Sendable {
   var key: String
-  /// The source location of the key.
   var location: SourceRange
   var value: YAMLNode
 }

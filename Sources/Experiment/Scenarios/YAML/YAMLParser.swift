@@ -140,8 +140,7 @@ struct YAMLParser {
     }
     for error in builder.errors {
       report(
-        error.code, error.range, error.message, hint: error.hint,
-        isFatal: builder.hasFatalError)
+        error.code, error.range, error.message, hint: error.hint, isFatal: builder.hasFatalError)
     }
     return builder.root
   }

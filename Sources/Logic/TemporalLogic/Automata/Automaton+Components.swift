@@ -165,7 +165,6 @@ extension Automaton {
     mergeParallelEdges()
   }
 
-  /// Returns the acceptance marks that are not redundant in an accepting SCC.
   private func nonRedundantAcceptanceMarks(_ component: Int, _ components: SCCDecomposition)
     -> [Int]
   {

@@ -37,8 +37,7 @@ extension Automaton {
     guard case .some(let missing) = ours.findRejectedWord(among: holds) else { return .undecided }
     guard let missing else { return .same }
     precondition(
-      !accepts(missing) && WordEvaluator(formula, in: store, on: missing).holds,
-      "wrong witness")
+      !accepts(missing) && WordEvaluator(formula, in: store, on: missing).holds, "wrong witness")
     return .missing(missing)
   }
 

@@ -101,8 +101,7 @@ extension FormulaAnalysis {
       found.append(
         ImplicationUnderEventually(
           formula: part, premise: store.leftOperand(implication),
-          conclusion: store.rightOperand(implication),
-          isRecurring: isRecurring))
+          conclusion: store.rightOperand(implication), isRecurring: isRecurring))
     }
     return found
   }

@@ -159,8 +159,7 @@ struct LanguageInclusionCheck {
     let identity = rows[0].reach.indices.map { 1 << UInt64($0) as UInt64 }
     let empty = CycleReachability(
       state: loopStart, isMarked: false, reach: identity, marked: identity.map { _ in 0 },
-      parent: -1,
-      letter: -1)
+      parent: -1, letter: -1)
     var next = -1
     while next < profiles.count {
       let profile = next < 0 ? empty : profiles[next]

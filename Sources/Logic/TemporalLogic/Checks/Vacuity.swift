@@ -133,7 +133,6 @@ extension LocatedFormula {
     }
   }
 
-  /// A warning that points at the vacuous subformula.
   public func vacuityWarning(_ part: VacuousSubformula) -> Diagnostic {
     let (message, hint) =
       switch part.meaning {

@@ -71,8 +71,7 @@ public struct WordExplanation: Sendable {
       FailureCause(
         row: order.prefix(Self.maxRows).firstIndex { $0.part == cause.part },
         text: store.formatFormula(cause.part, maxLength: Self.maxTextLength),
-        position: cause.position,
-        expectedValue: cause.expectedValue)
+        position: cause.position, expectedValue: cause.expectedValue)
     }
     failure = Failure(causes: causes, reason: reason)
   }

@@ -40,8 +40,7 @@ extension FormulaStore {
     case .always, .weakUntil, .release:
       return SyntacticClasses(
         isEventual: eventual, isUniversal: op == .always || universal, isSafety: safe,
-        isGuarantee: false,
-        isObligation: safe, isRecurrence: recurrent, isPersistence: safe)
+        isGuarantee: false, isObligation: safe, isRecurrence: recurrent, isPersistence: safe)
     default:
       return SyntacticClasses(
         isEventual: eventual, isUniversal: universal, isSafety: safe, isGuarantee: guaranteed,

@@ -35,8 +35,7 @@ struct CompiledEdgeTable: Sendable {
   }
 
   private mutating func compileLabel(
-    _ label: BDD, of diagrams: BDDStore, _ bits: [Int?],
-    _ known: inout LookupTable<UInt64, Int32>
+    _ label: BDD, of diagrams: BDDStore, _ bits: [Int?], _ known: inout LookupTable<UInt64, Int32>
   ) -> Int32 {
     if label == .never || label == .always { return label.index }
     let key = UInt64(UInt32(bitPattern: label.index))
@@ -52,7 +51,6 @@ struct CompiledEdgeTable: Sendable {
     return index
   }
 
-  /// The indices of a state's outgoing edges.
   func outgoingEdgeIndices(of state: Int32) -> Range<Int> {
     starts[Int(state)]..<starts[Int(state) + 1]
   }

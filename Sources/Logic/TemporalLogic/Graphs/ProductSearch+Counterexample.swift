@@ -106,8 +106,7 @@ extension ProductSearch {
   /// - Precondition: Such a path exists.
   private mutating func shortestPath<Graph: FairGraph>(
     from starts: [Int32], above floor: Int32, _ parents: inout ParentPointers,
-    on graph: inout Graph,
-    to isWanted: (Edge, Int32) -> Bool
+    on graph: inout Graph, to isWanted: (Edge, Int32) -> Bool
   ) throws(GraphError) -> [PathEdge] {
     parents.beginSearch(at: starts)
     var (queue, head) = (starts, 0)

@@ -93,8 +93,7 @@ struct ProductSearch: Sendable {
 
   init(
     _ automaton: Automaton, propositions: [String], fairness: [Fairness],
-    stuttering: StutteringPolicy,
-    maxStates: Int
+    stuttering: StutteringPolicy, maxStates: Int
   ) {
     labels = CompiledEdgeTable(automaton, propositions: propositions)
     (stateCount, initial) = (UInt64(automaton.stateCount), Int32(automaton.initial))

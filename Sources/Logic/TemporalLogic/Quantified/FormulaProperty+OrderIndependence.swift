@@ -43,7 +43,7 @@ extension FormulaProperty {
         changes.append(change)
       }
     }
-    return table.reorderingKeepsViolations(moving: pulses, before: changes)
+    return table.earlierFactsPreserveViolations(moving: pulses, before: changes)
   }
 
   /// The order analysis is exponential, so it is skipped for formulas with more atoms.
@@ -155,7 +155,7 @@ extension MonitorTable {
 
   /// Returns whether making the one-step propositions `pulses` true earlier can never hide a
   /// violation.
-  fileprivate func reorderingKeepsViolations(
+  fileprivate func earlierFactsPreserveViolations(
     moving pulses: UInt64, before changes: [AtomMonotonicity]
   )
     -> Bool

@@ -3,7 +3,6 @@ public import Determinism
 /// The status of a property at some point in a run.
 public struct PropertyStatus: Hashable, Sendable {
   public var isViolated = false
-  /// Whether an obligation is pending.
   public var isPending = false
   /// Whether the run has triggered the property, so that it does not hold vacuously.
   public var isExercised = false

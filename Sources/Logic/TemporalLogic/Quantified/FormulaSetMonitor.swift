@@ -158,7 +158,6 @@ public protocol FormulaSetMonitoring<Fact>: Sendable {
   /// Returns the index of the proposition that the fact makes true for one step only; nil if the
   /// fact has any other effect.
   func transientPropositionIndex(of fact: Fact) -> Int?
-  /// Whether any formula uses the proposition.
   func usesProposition(_ proposition: Int) -> Bool
   /// The property's current status, ignoring time bounds.
   func status(_ property: Int) -> PropertyStatus

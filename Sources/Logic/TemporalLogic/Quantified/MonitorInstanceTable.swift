@@ -98,7 +98,6 @@ struct MonitorInstanceTable: Sendable {
     count -= 1
   }
 
-  /// The instance with the oldest pending obligation.
   mutating func oldestPendingInstance() -> MonitorInstance? {
     while head < pendingQueue.count {
       let (index, stamp) = pendingQueue[head]

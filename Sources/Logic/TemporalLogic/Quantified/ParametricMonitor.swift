@@ -211,8 +211,7 @@ struct ParametricMonitor: Sendable {
   /// for time t afterwards.
   private mutating func advanceTimeBoundedAlways(
     _ bindings: VariableBindings, _ letter: UInt64, _ letters: PremiseAndGoalTruthTables,
-    _ base: FactBase,
-    _ moment: RunPosition
+    _ base: FactBase, _ moment: RunPosition
   ) {
     let values = valuesOfForallVariables(bindings)
     var offset = instances.indexOfInstance(values)

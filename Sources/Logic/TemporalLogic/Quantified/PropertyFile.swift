@@ -58,7 +58,6 @@ extension FactProjection {
 /// The parsed and compiled contents of a `.properties` file.
 public struct PropertyFile<Projection: FactProjection>: Sendable {
   private let properties: [ParsedProperty]
-  /// The errors in the file.
   public let diagnostics: [Diagnostic]
 
   /// Parses a file. Invalid properties are skipped and reported in ``diagnostics``.

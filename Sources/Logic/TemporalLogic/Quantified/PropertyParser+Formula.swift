@@ -70,7 +70,6 @@ extension PropertyParser {
     bound = TimeBound(op: op, span: span, after: after)
   }
 
-  /// The error for a malformed time bound.
   private func invalidTimeError() -> ParseError {
     var stop = unexpectedTokenError("a time such as 500ms, or a parameter")
     stop.diagnostic.hint =

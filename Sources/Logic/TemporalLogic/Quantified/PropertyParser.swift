@@ -315,8 +315,7 @@ struct PropertyParser {
   // MARK: Diagnostics
 
   func makeError(
-    _ range: Range<Int>, _ message: String, _ hint: String?,
-    _ code: LogicDiagnostic = .badProperty
+    _ range: Range<Int>, _ message: String, _ hint: String?, _ code: LogicDiagnostic = .badProperty
   ) -> ParseError {
     ParseError(
       diagnostic: Diagnostic(in: text, at: range, code: code, message: message, hint: hint))

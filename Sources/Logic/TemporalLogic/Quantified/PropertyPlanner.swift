@@ -148,8 +148,7 @@ struct PropertyPlanner {
       pattern: projected,
       index: tableLayout.ensureIndex(
         of: projected.projectionID, by: key, keepsTombstones: keepsTombstones),
-      key: key,
-      open: projected.arguments.indices.filter { !key.contains($0) })
+      key: key, open: projected.arguments.indices.filter { !key.contains($0) })
   }
 
   private mutating func compileQuery(_ query: Query) -> QueryPlan {
@@ -295,8 +294,7 @@ struct PropertyPlanner {
             pattern.projectionID,
             ReevaluationRule(
               pattern: pattern, bindsAllVariables: isFull, affectsIdleBindings: affectsIdle,
-              generators: generators,
-              sequence: sequence)
+              generators: generators, sequence: sequence)
           ))
       }
     }

@@ -4,9 +4,7 @@ public import Diagnostics
 ///
 /// Prefix operators bind tightest. The ``Dialect`` sets the precedence of infix operators.
 public struct FormulaParser {
-  /// The maximum length of a formula, in bytes.
   public static let maxBytes = 1 << 20
-  /// The maximum nesting depth of parentheses.
   public static let maxParenthesisDepth = 256
   /// The maximum nesting depth of operators. A chain of `&`, or of `|`, counts as one level.
   public static let maxOperatorDepth = 1_000

@@ -16,7 +16,6 @@ public struct LocatedFormula: Sendable {
   /// The occurrences, each after its operands, the whole formula last.
   public let occurrences: [SubformulaOccurrence]
 
-  /// The whole formula.
   public var formula: FormulaID { occurrences[occurrences.count - 1].formula }
 
   /// Builds the formula with occurrence `number` replaced by `other`.

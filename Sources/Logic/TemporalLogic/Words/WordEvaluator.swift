@@ -89,7 +89,6 @@ public struct WordEvaluator: Sendable {
     values[Int(rows[Int(part.index)]) + position]
   }
 
-  /// The nesting depth of past operators.
   private static func pastOperatorNestingDepth(_ parts: [FormulaID], _ store: FormulaStore) -> Int {
     var depths = [Int](repeating: 0, count: Int(parts[parts.count - 1].index) + 1)
     for part in parts {

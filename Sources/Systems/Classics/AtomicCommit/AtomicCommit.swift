@@ -1,7 +1,5 @@
-public import Determinism
+public import NocturneKit
 import Diagnostics
-public import Machine
-public import TemporalLogic
 
 /// Two-phase commit, written as nodes. Each resource manager prepares or aborts. The coordinator
 /// may commit once all have prepared.

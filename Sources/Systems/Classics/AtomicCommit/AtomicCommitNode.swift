@@ -1,6 +1,4 @@
-public import Determinism
-public import Faults
-public import Machine
+public import NocturneKit
 
 /// A participant of two-phase commit.
 @Canonical

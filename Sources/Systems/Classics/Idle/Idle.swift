@@ -1,6 +1,4 @@
-import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
 /// A cluster whose nodes only run a periodic timer. It measures the cost of simulating idle time.
 public enum Idle: System {

@@ -1,6 +1,4 @@
-import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
 /// PHOLD, the standard synthetic benchmark for discrete-event simulators.
 ///

@@ -1,9 +1,5 @@
-public import ClusterModel
-import Cryptography
-import Determinism
-import Machine
+public import NocturneKit
 import ModelChecking
-import TemporalLogic
 
 extension AtomicCommit {
   /// Returns the cluster as a transition system for the model checker.

@@ -1,7 +1,4 @@
-import ClusterModel
-import Faults
-public import Registration
-import TemporalLogic
+public import NocturneKit
 
 extension ModelEntry {
   /// The textbook models, in the order in which `nocturne list` shows them.
@@ -79,8 +76,7 @@ extension ModelEntry {
     bounds: [ModelBound("seats", 3...14, defaultValue: 5, about: "philosophers, and forks")],
     variants: [
       ModelVariant(
-        "weak", about: "weak fairness; a philosopher may starve",
-        violates: ["EverybodyEats"]),
+        "weak", about: "weak fairness; a philosopher may starve", violates: ["EverybodyEats"]),
       ModelVariant("strong", about: "strong fairness"),
       ModelVariant(
         "right-handed", about: "the last one is right-handed, too",

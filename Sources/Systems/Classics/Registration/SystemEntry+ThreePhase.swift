@@ -1,8 +1,4 @@
-import Cryptography
-import Determinism
-import Machine
-public import Registration
-import Scenarios
+public import NocturneKit
 
 extension SystemEntry {
   /// The system `three-phase`: PBFT's normal case, used for benchmarks.

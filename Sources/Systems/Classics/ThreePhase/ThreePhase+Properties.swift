@@ -1,7 +1,5 @@
-public import Determinism
+public import NocturneKit
 import Diagnostics
-import Machine
-public import TemporalLogic
 
 extension ThreePhase {
   /// The properties for simulation. The monitor is written by hand because this system is a

@@ -1,6 +1,4 @@
-public import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
 /// PBFT's normal case with a fixed leader: PREPREPARE, PREPARE and COMMIT for each slot.
 ///

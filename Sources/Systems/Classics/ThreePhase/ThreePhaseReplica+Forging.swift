@@ -1,7 +1,4 @@
-import Cryptography
-import Determinism
-public import Faults
-public import Machine
+public import NocturneKit
 
 extension ThreePhaseReplica: Forging {
   /// If there are more possible messages than this, the adversary constructs none.

@@ -1,6 +1,4 @@
-public import Cryptography
-public import Determinism
-public import Machine
+public import NocturneKit
 
 /// A replica of ``ThreePhase``. Replica 0 is the leader.
 @frozen

@@ -2,7 +2,6 @@ public import NocturneKit
 
 /// The initial configuration of a ledger. Its hash is the chain ID.
 public struct Genesis: Canonical {
-  /// The protocol version.
   public static let version: UInt32 = 1
 
   /// The number of replicas n.

@@ -56,7 +56,6 @@ extension Client {
     }
   }
 
-  /// Finds the pending request with this command hash.
   func findPendingRequest(_ command: Digest) -> (lane: Int, position: Int)? {
     for lane in lanes.indices {
       if let position = lanes[lane].open.firstIndex(where: { $0.hash == command }) {

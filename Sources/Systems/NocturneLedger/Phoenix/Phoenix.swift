@@ -156,8 +156,7 @@ struct Phoenix: Canonical {
     let tree = entry.record.outcomeMerkleTree(chain: setup.chain, context.hashCache)
     return OutcomeReport(
       outcome: outcome, path: tree.inclusionProof(forLeaf: Int(outcome.index)),
-      header: entry.header,
-      backing: backing)
+      header: entry.header, backing: backing)
   }
 
   private func makeEvidence(

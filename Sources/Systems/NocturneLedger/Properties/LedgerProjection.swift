@@ -92,8 +92,7 @@ public struct LedgerProjection: FactProjection {
         "healed", [], "GST has passed; progress is required within the bound."),
       Proposition(
         "stored", [.init("replica", .number), .init("outcome", .digest)],
-        "A replica stores an outcome, in a slot record or in a snapshot.",
-        lifetime: .revocable),
+        "A replica stores an outcome, in a slot record or in a snapshot.", lifetime: .revocable),
       Proposition(
         "finalSlot", [.init("replica", .number), .init("slot", .number)],
         "A replica holds the proof that an outcome of a slot is final.", slot: 1),
@@ -139,8 +138,7 @@ public struct LedgerProjection: FactProjection {
         ], "A client gave a command this sequence number, whether or not it was accepted."),
       Proposition(
         "missed", [.init("replica", .number), .init("proposals", .number)],
-        "The number of proposals since a replica of the core last voted.",
-        lifetime: .revocable),
+        "The number of proposals since a replica of the core last voted.", lifetime: .revocable),
     ], parameters: ["within", "replicas", "quorum", "lag"])
 
   private(set) var horizon = GarbageCollectionHorizon()
@@ -308,7 +306,6 @@ public struct LedgerProjection: FactProjection {
       .delivered, FactValues(UInt64(client), name, sequence, event.value, last?.event ?? 0))
   }
 
-  /// Replaces the proposition for a replica's last executed slot.
   private func projectLastExecutedSlot(
     _ proposition: PropositionID, _ replica: UInt16, _ before: UInt64?, _ slot: UInt64,
     _ base: inout FactBase

@@ -56,7 +56,6 @@ struct OutcomeStorageTracker: Sendable {
 
   // MARK: Ledgers
 
-  /// Records that a replica has stored an outcome.
   mutating func recordStoredOutcome(
     _ outcome: Digest, _ slot: UInt64, _ command: Digest, at replica: UInt16,
     _ horizon: GarbageCollectionHorizon, _ base: inout FactBase
@@ -121,7 +120,6 @@ struct OutcomeStorageTracker: Sendable {
 
   // MARK: Clients
 
-  /// Records that a client has accepted an outcome as committed.
   func recordAcceptedAsCommitted(
     _ accepted: LedgerFact.AcceptedOutcome, _ horizon: GarbageCollectionHorizon,
     _ base: inout FactBase
@@ -149,11 +147,9 @@ struct OutcomeStorageTracker: Sendable {
     }
     let values = Self.factValues(accepted)
     base.insert(
-      .shownFinal,
-      FactValues(values[0], values[1], values[2], values[3], UInt64(needed)))
+      .shownFinal, FactValues(values[0], values[1], values[2], values[3], UInt64(needed)))
   }
 
-  /// Records that a replica holds the finality proof of an outcome.
   func recordFinalityProof(_ outcome: Digest, at replica: UInt16, _ base: inout FactBase) {
     guard let row = rows[outcome] else { return }
     base.insert(.finalSlot, FactValues(UInt64(replica), row.slot))

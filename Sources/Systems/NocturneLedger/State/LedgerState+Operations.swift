@@ -131,8 +131,7 @@ extension LedgerState {
   }
 
   private mutating func setDomainQuarantine(
-    _ command: Command, _ setup: LedgerSetup,
-    _ crypto: inout some CryptoVerifier & ~Copyable
+    _ command: Command, _ setup: LedgerSetup, _ crypto: inout some CryptoVerifier & ~Copyable
   ) -> RejectionReason? {
     guard let order = try? QuarantinePayload(canonicalBytes: command.payload) else {
       return .invariantViolation

@@ -49,7 +49,6 @@ extension PBFTReplica {
     logCertificateIfPrepared(body.slot, &context)
   }
 
-  /// Logs the slot's prepared certificate if it is complete.
   mutating func logCertificateIfPrepared(_ slot: UInt64, _ context: inout Context<S>) {
     guard let index = window.allocateIndex(slot), window.slots[index].stage == .voted,
       let proposal = window.slots[index].proposal, mayVote(in: proposal.body.view)

@@ -55,8 +55,8 @@ extension ServiceNode: PBFTNode {
     return requests.count <= 2 ? requests.map { _ in requests } : nil
   }
 
-  /// PBFT's messages, and two replies to each request: its result in the initial state, and a
-  /// falsified result.
+  /// Returns all that a Byzantine replica can sign: PBFT's messages, and two replies per request.
+  /// One reply has the result of the service's initial state, the other a falsified result.
   func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S.Message] {
     guard let adversary, let requests = Self.commandsBySlot(given: observed) else { return [] }
     var messages = adversary.signableMessages(requests, &context).map(S.wrap(message:))

@@ -91,8 +91,7 @@ extension ModelEntry {
         "no-tie-break", about: "repaired, with two candidates; ties are broken arbitrarily",
         violates: ["S5", "S5_pub"]),
       ModelVariant(
-        "two-byzantine",
-        about: "repaired, with two candidates; one Byzantine replica too many",
+        "two-byzantine", about: "repaired, with two candidates; one Byzantine replica too many",
         violates: ["AgreementArgmax"]),
       ModelVariant(
         "unfair", about: "repaired, with two candidates; no fairness", violates: ["Follows"]),

@@ -117,8 +117,7 @@ extension ModelEntry {
         "published", about: "nodes neither drop duplicates nor pull missing intents",
         violates: ["ExactlyOnce", "Applied"]),
       ModelVariant(
-        "published-forged",
-        about: "published, with one genuine and one forged intent, and no loss",
+        "published-forged", about: "published, with one genuine and one forged intent, and no loss",
         violates: ["ExactlyOnce", "Applied", "NoForge"]),
       ModelVariant(
         "published-line", about: "published, on a line topology",
@@ -142,8 +141,7 @@ extension ModelEntry {
     variants: [
       ModelVariant("repaired", about: "a new primary follows the highest prepared certificate"),
       ModelVariant(
-        "two-batches", about: "repaired; two batches compete for one slot",
-        violates: ["L1"]),
+        "two-batches", about: "repaired; two batches compete for one slot", violates: ["L1"]),
       ModelVariant(
         "published", about: "there is one view, with a Byzantine primary",
         violates: ["L1", "AllOrdered", "Carried"]),

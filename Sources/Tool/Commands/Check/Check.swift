@@ -1,9 +1,7 @@
-import Determinism
+import NocturneKit
 import Host
 import ModelChecking
-import Registration
 import Runner
-import Scenarios
 
 extension Subcommand {
   static let check = Subcommand(

@@ -1,7 +1,6 @@
-import Faults
+import NocturneKit
 import Host
 import ModelChecking
-import Registration
 import Runner
 
 /// `check --explore`: lists the enabled steps of a state, and takes the step that the user chooses.
@@ -28,8 +27,7 @@ struct InteractiveExplorer {
 
   init(
     _ walk: any SteppableModel,
-    save: ((_ steps: [Schedule.Step], _ violated: [String]) -> String?)?,
-    _ console: any Console
+    save: ((_ steps: [Schedule.Step], _ violated: [String]) -> String?)?, _ console: any Console
   ) {
     (self.walk, self.save, self.console) = (walk, save, console)
   }

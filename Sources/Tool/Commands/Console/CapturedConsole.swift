@@ -10,7 +10,7 @@ public final class CapturedConsole: Console {
   public let width: Int
   public let failure: FileError?
 
-  /// - Parameter input: The lines that `readLine` returns, in order.
+  /// `input` is the lines that `readLine` returns, in order.
   public init(
     isTerminal: Bool = false, width: Int = 80, failure: FileError? = nil, input: [String] = []
   ) {

@@ -7,9 +7,7 @@ public import Host
 public protocol Console: AnyObject, Sendable {
   /// Writes to standard output.
   func write(_ text: String)
-  /// Writes to standard error.
   func writeError(_ text: String)
-  /// Replaces the last line of the terminal.
   func replaceLastLine(_ line: String)
   /// Prints the prompt and reads a line; nil at the end of input.
   func readLine(prompt: String) -> String?

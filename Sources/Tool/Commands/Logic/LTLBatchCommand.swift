@@ -135,8 +135,7 @@ package struct LTLBatchCommand {
       guard letters.allSatisfy({ $0 != nil }), letters[letters.count - 1]?.isEmpty == false else {
         let diagnostic = Diagnostic(
           in: SourceText(name: "word", text: values.dropFirst().joined(separator: ",")), at: 0..<1,
-          code: LogicDiagnostic.badTable, message: "this is no word",
-          hint: LTLRequest.hint)
+          code: LogicDiagnostic.badTable, message: "this is no word", hint: LTLRequest.hint)
         return (nil, [diagnostic])
       }
       if task == .finite {

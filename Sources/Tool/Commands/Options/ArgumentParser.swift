@@ -198,8 +198,7 @@ public struct ArgumentParser {
     if operands.count < expected.count.lowerBound {
       addDiagnostic(
         UsageDiagnostic.missingOperand, at: line.words.count,
-        "'\(command.rawValue)' needs more words",
-        hint: usage)
+        "'\(command.rawValue)' needs more words", hint: usage)
     } else if operands.count > expected.count.upperBound, isSure {
       let first = operands[expected.count.upperBound]
       addDiagnostic(

@@ -46,8 +46,7 @@ public struct Option: Sendable {
   public let excludes: [String]
 
   static func flag(
-    _ name: String, _ commands: [Command], excludes: [String] = [],
-    _ doc: String
+    _ name: String, _ commands: [Command], excludes: [String] = [], _ doc: String
   ) -> Option {
     Option(
       name: name, kind: .flag, form: .text, metavariable: "", doc: doc, commands: commands,

@@ -1,6 +1,5 @@
-import Registration
+import NocturneKit
 import Reporting
-import TemporalLogic
 
 /// All command-line options. Parsing, help and shell completion are derived from this table.
 ///

@@ -19,11 +19,9 @@ public struct Operands: Sendable {
     case text
     /// The path of a scenario, or its name under `scenarios/`.
     case scenario
-    /// The name of a command.
     case command
     /// The first operand is one of these words; the others are any text.
     case verb([String])
-    /// The name of a model, or a scenario.
     case modelOrScenario
   }
 

@@ -1,11 +1,8 @@
-import Cryptography
-import Registration
-import Determinism
+import NocturneKit
 import Host
 import Outcomes
 import Reporting
 import Runner
-import Scenarios
 import Simulation
 
 /// Tests determinism by repeating all runs in a second process.

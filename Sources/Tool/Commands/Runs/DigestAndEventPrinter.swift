@@ -1,10 +1,8 @@
 import Outcomes
-import Registration
-import Determinism
+import NocturneKit
 import Host
 import Reporting
 import Runner
-import Scenarios
 
 /// The output of `run --emit`, for programs that compare runs.
 struct DigestAndEventPrinter {

@@ -1,7 +1,6 @@
 import Outcomes
-import Cryptography
+import NocturneKit
 import Host
-import Registration
 import Reporting
 import Runner
 

@@ -1,11 +1,9 @@
-import Determinism
+import NocturneKit
 import Diagnostics
 import Host
 import Outcomes
-import Registration
 import Reporting
 import Runner
-import Scenarios
 
 /// A stored result that `replay` repeats.
 struct RecordedRun {
@@ -73,8 +71,7 @@ struct RecordedRun {
     func makeWarning(_ message: String, hint: String) -> Diagnostic {
       Diagnostic(
         file: folder, position: SourcePosition(line: 1, column: 1),
-        code: StoredResultDiagnostic.otherResult,
-        severity: .warning, message: message, hint: hint)
+        code: StoredResultDiagnostic.otherResult, severity: .warning, message: message, hint: hint)
     }
     let (item, seed, digest) = (report.cases[0], replay.seeds.first, replay.cases[0].digest)
     let recorded =

@@ -1,5 +1,4 @@
-import Determinism
-import Machine
+import NocturneKit
 import Outcomes
 import Reporting
 import Runner
@@ -7,7 +6,6 @@ import Runner
 /// The cases and seeds that one `run` command must execute for a scenario.
 @Canonical
 struct RunPlan: Canonical {
-  /// The suffix of a plan file.
   static let suffix = ".plan.bin"
 
   var source: ScenarioSource

@@ -1,11 +1,8 @@
-import Registration
-import Cryptography
-import Determinism
+import NocturneKit
 import Host
 import Outcomes
 import Reporting
 import Runner
-import Scenarios
 
 /// Runs one scenario for the `run` command, and writes its plan and result folders.
 struct ScenarioRun {
@@ -191,8 +188,7 @@ struct ScenarioRun {
   private func resultPath(of scenarioCase: ScenarioCase) -> String {
     ResultFolder.path(
       scenario: scenarioCase.scenario.name, variant: scenarioCase.scenario.variant.text,
-      caseName: scenarioCase.name,
-      changes: input.changes, from: seeds.first, to: seeds.last)
+      caseName: scenarioCase.name, changes: input.changes, from: seeds.first, to: seeds.last)
   }
 
   /// Writes the report of one case.

@@ -1,6 +1,5 @@
-import Determinism
+import NocturneKit
 import Host
-import Machine
 import Outcomes
 import Reporting
 import Runner

@@ -1,7 +1,6 @@
 import Diagnostics
 import Runner
-import Scenarios
-import TemporalLogic
+import NocturneKit
 
 extension Subcommand {
   static let explain = Subcommand(
@@ -50,7 +49,6 @@ private func printExplanations(
   return unknown.isEmpty ? .met : .usage
 }
 
-/// Prints every code with its summary.
 private func printDiagnosticCodes(_ console: any Console) {
   let entries = Subcommand.diagnostics.entries
   let widest = entries.map(\.code.count).max() ?? 0

@@ -1,10 +1,8 @@
 import Diagnostics
 import Host
-import Registration
+import NocturneKit
 import Reporting
 import Runner
-import Scenarios
-import TemporalLogic
 
 extension Subcommand {
   static let list = Subcommand(

@@ -83,8 +83,7 @@ private func runLogicCommand(
 /// Compares a formula with the automaton that the command line names.
 private func compareWithAutomaton(
   _ formula: FormulaID, _ store: FormulaStore, _ warnings: [Diagnostic],
-  _ arguments: ParsedArguments,
-  _ console: any Console
+  _ arguments: ParsedArguments, _ console: any Console
 ) -> ExitCode {
   let path = arguments.stringValue(.automaton) ?? ""
   do throws(FileError) {

@@ -1,10 +1,8 @@
-import Determinism
+import NocturneKit
 import Diagnostics
 import Outcomes
-import Registration
 import Reporting
 import Runner
-import Scenarios
 import Synchronization
 
 extension Subcommand {

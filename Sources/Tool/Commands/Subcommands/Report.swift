@@ -1,7 +1,6 @@
-import TemporalLogic
+import NocturneKit
 import Host
 import Outcomes
-import Registration
 import Reporting
 import Runner
 

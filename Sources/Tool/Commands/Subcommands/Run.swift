@@ -1,8 +1,7 @@
-import Scenarios
+import NocturneKit
 import Diagnostics
 import Host
 import Outcomes
-import Registration
 import Reporting
 import Runner
 

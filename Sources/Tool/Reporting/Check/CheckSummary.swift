@@ -10,7 +10,7 @@ public struct CheckSummary: Sendable {
   private let cases: [ModelCheckReport]
   private let pages: [String?]
 
-  /// - Parameter pages: The path of each case's `report.html`, if it was written.
+  /// `pages` is the path of each case's `report.html`, if it was written.
   /// - Precondition: There is at least one case.
   public init(_ cases: [ModelCheckReport], pages: [String?]? = nil) {
     (self.cases, self.pages) = (cases, pages ?? cases.map { _ in nil })

@@ -36,7 +36,7 @@ enum NumberFormat {
     Axis.format(Double(microseconds) / 1e6) + " s"
   }
 
-  /// Formats a value with its unit, which is the raw value of a `FigureUnit`.
+  /// Formats a value with its unit, which is the raw value of a `MetricUnit`.
   static func withUnit(_ value: UInt64, unit: String) -> String {
     switch unit {
     case "us": milliseconds(value)

@@ -27,7 +27,6 @@ public struct RunSummary: Sendable {
     lines += closing
   }
 
-  /// Returns the progress line for a finished case.
   public static func progressLine(for item: CaseReport) -> String {
     Text.printable("\(item.name): \(item.isMet ? "met" : "NOT MET"); \(item.verdictCountsText)")
   }

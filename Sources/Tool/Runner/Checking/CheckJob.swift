@@ -1,10 +1,8 @@
-import TemporalLogic
-import Scenarios
+package import NocturneKit
 package import Diagnostics
 import Host
 import ModelChecking
 import Outcomes
-package import Registration
 package import Reporting
 
 /// The search of one model or one case of a scenario.

@@ -1,8 +1,6 @@
-import Determinism
+public import NocturneKit
 import Host
 public import ModelChecking
-public import Registration
-public import Scenarios
 
 /// The options of a call to `check`. They correspond to the options of `nocturne check`.
 public struct CheckOptions: Sendable {

@@ -1,13 +1,11 @@
 package import Diagnostics
 package import Outcomes
-package import Registration
-package import Scenarios
+package import NocturneKit
 
 /// A compiled model or one case of a scenario, validated and ready for the model checker.
 package protocol CheckTarget {
   /// The arguments after `nocturne check` that select the target. The first is its name or path.
   var arguments: [String] { get }
-  /// The names of the properties to check.
   var properties: [String] { get }
   var reductions: [CheckSettings.Reduction] { get }
   var warnings: [Diagnostic] { get }
@@ -36,7 +34,6 @@ extension [Diagnostic] {
     return warnings
   }
 
-  /// An error about a whole file.
   static func wholeFileError(
     _ path: String, _ code: some DiagnosticCode, _ message: String, hint: String
   )

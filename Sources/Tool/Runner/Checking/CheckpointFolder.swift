@@ -1,8 +1,7 @@
-import Determinism
+import NocturneKit
 import Diagnostics
 import Host
 import ModelChecking
-import Registration
 import Synchronization
 
 /// The folder in which a breadth-first search is saved, so that it can be resumed.

@@ -1,7 +1,5 @@
-import Faults
+import NocturneKit
 import Diagnostics
-import Registration
-import Scenarios
 
 extension LoadedScenario {
   /// Loads one case again, with the overrides of its `check.with` and of `--bounds`.

@@ -1,9 +1,7 @@
-import TemporalLogic
+import NocturneKit
 import Diagnostics
 import ModelChecking
 import Outcomes
-import Registration
-import Scenarios
 
 /// A compiled model with its chosen variant and bounds.
 struct ModelCheckTarget: CheckTarget {

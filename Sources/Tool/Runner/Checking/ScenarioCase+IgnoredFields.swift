@@ -1,7 +1,5 @@
-import Faults
-import Determinism
+import NocturneKit
 import Diagnostics
-import Scenarios
 
 extension ScenarioCase {
   /// Reports the scenario's faults that the model checker would not explore.

@@ -1,10 +1,7 @@
-import TemporalLogic
+package import NocturneKit
 import ModelChecking
-import Cryptography
 package import Diagnostics
 package import Outcomes
-package import Registration
-package import Scenarios
 
 /// One case of a scenario, with the overrides of its `check:` section applied.
 package struct ScenarioCheckTarget: CheckTarget {

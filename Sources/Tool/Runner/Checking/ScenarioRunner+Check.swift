@@ -1,5 +1,4 @@
-import Scenarios
-import Registration
+import NocturneKit
 import Diagnostics
 public import Outcomes
 import Reporting

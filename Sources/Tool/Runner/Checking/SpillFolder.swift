@@ -1,7 +1,6 @@
-import Determinism
+import NocturneKit
 import Host
 import ModelChecking
-import Registration
 
 /// The folder in which a breadth-first search continues when its memory is full.
 struct SpillFolder {

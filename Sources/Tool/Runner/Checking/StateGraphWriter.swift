@@ -1,6 +1,5 @@
 import ModelChecking
-import Determinism
-package import Registration
+package import NocturneKit
 
 /// Writes a model's state graph in Graphviz's DOT language, breadth first.
 package struct StateGraphWriter {

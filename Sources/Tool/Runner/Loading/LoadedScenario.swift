@@ -1,10 +1,7 @@
-package import Cryptography
-package import Determinism
+package import NocturneKit
 package import Diagnostics
 import Host
-package import Registration
 import Reporting
-package import Scenarios
 
 /// A loaded and validated scenario, with its selected cases and seeds.
 package struct LoadedScenario {

@@ -57,8 +57,7 @@ package enum ScenarioLocator {
           : "name the file of a scenario")
     case .other:
       return makeError(
-        "'\(word)' is a device or a pipe, not a file",
-        hint: "name the file of a scenario")
+        "'\(word)' is a device or a pipe, not a file", hint: "name the file of a scenario")
     case nil where paths(named: word).count > 1:
       return makeError(
         "several scenarios are named '\(word)'",

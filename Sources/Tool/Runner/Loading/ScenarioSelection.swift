@@ -1,6 +1,4 @@
-public import Cryptography
-public import Determinism
-import Machine
+public import NocturneKit
 
 /// A scenario's name, and the choices that replace the defaults in its file.
 public struct ScenarioSelection: Sendable {

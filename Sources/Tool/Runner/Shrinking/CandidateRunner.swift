@@ -1,12 +1,8 @@
 import Simulation
-import Cryptography
+import NocturneKit
 import Diagnostics
-import Faults
 import Host
 import Outcomes
-import Registration
-import Scenarios
-import TemporalLogic
 
 /// Runs simplified scenarios (candidates) for the shrinker, to see whether they still fail.
 struct CandidateRunner {
@@ -94,7 +90,6 @@ struct CandidateRunner {
     return result.obligation.map { Violation(at: end, $0) }
   }
 
-  /// Repeats a run to capture its trace.
   func captureTrace(of run: FailingRun) -> [TraceEntry] {
     simulateCandidate(run.scenario, run.steps, seed: run.seed, keepsEvents: true)?.captured ?? []
   }

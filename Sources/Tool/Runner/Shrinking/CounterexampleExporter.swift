@@ -1,11 +1,6 @@
-import TemporalLogic
-import Cryptography
-import Determinism
-package import Faults
+package import NocturneKit
 import Host
 import Outcomes
-package import Registration
-package import Scenarios
 
 /// Converts a path of the model checker into a scenario that the simulator replays.
 package struct CounterexampleExporter {
@@ -40,8 +35,7 @@ package struct CounterexampleExporter {
       let scenario = ShrunkScenario(
         source: .init(
           reference: input.reference, caseName: input.hasSingleCase ? nil : scenarioCase.name,
-          replay: command,
-          isChecked: true, isShortest: isShortest && !script.isLiveness),
+          replay: command, isChecked: true, isShortest: isShortest && !script.isLiveness),
         property: script.property, seed: seed, before: run.size, run: run, system: input.system,
         isPartial: false, events: runner.captureTrace(of: run))
       return scenario.text

@@ -1,9 +1,6 @@
 import Outcomes
-import Faults
-import Registration
-import Scenarios
+import NocturneKit
 import Simulation
-import TemporalLogic
 
 /// A run that violates a property or leaves a liveness property pending, with its inputs.
 struct FailingRun {
@@ -20,7 +17,6 @@ struct FailingRun {
   /// The violation, or the liveness requirement that is still unmet at the end.
   var violation: Violation
 
-  /// The steps in the causal history of the violation.
   var causalHistory: [Schedule.Step] {
     guard let history = outcome.journal?.history else { return [] }
     let events = history.causalPast(of: violation.against + [violation.step])

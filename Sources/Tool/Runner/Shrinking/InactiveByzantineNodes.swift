@@ -1,9 +1,6 @@
 import Simulation
-import Scenarios
-import Registration
+import NocturneKit
 import Outcomes
-import Faults
-import Determinism
 
 /// The nodes that are declared Byzantine but behave correctly in a run.
 struct InactiveByzantineNodes {

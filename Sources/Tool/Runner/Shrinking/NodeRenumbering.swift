@@ -1,6 +1,4 @@
-import Determinism
-import Faults
-import Scenarios
+import NocturneKit
 
 /// Maps the node IDs in a schedule to a cluster of another size.
 struct NodeRenumbering {

@@ -1,12 +1,8 @@
-import Registration
-import Determinism
-public import Cryptography
+public import NocturneKit
 import Diagnostics
 import Host
 import Outcomes
 public import Reporting
-import Scenarios
-import TemporalLogic
 
 /// The options of a call to `shrink`.
 public struct ShrinkOptions: Sendable {
@@ -82,8 +78,7 @@ extension ScenarioRunner {
       events: shrinker.events)
     var summary = ShrinkReport(
       scenario: scenarioCase.scenario.name, caseName: scenarioCase.name, seed: seed,
-      property: property,
-      isScripted: shrinker.best.steps != nil, before: first.size.figures,
+      property: property, isScripted: shrinker.best.steps != nil, before: first.size.figures,
       after: shrinker.best.size.figures, candidates: shrinker.candidates, out: nil,
       isIncomplete: !shrinker.isFinished)
     summary.stoppedBeforeScripting = !shrinker.isFinished && !shrinker.hasTriedSchedule

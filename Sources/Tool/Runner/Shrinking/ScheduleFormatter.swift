@@ -1,10 +1,5 @@
-import Machine
-import Cryptography
-import Determinism
-import Faults
+import NocturneKit
 import Outcomes
-import Registration
-import Scenarios
 import Simulation
 
 /// Formats a schedule as commented YAML.

@@ -1,10 +1,6 @@
-import Registration
-import TemporalLogic
+import NocturneKit
 import Simulation
-import Determinism
-import Faults
 import Outcomes
-import Scenarios
 
 /// Minimises a failing run while the same property stays violated.
 ///
@@ -181,8 +177,8 @@ struct Shrinker {
     return documents.contains { tryCandidate($0, steps) }
   }
 
-  /// Adds a placeholder schedule, because validation must see the client crashes and GST. The real
-  /// steps are passed to each run separately.
+  /// Adds a schedule with only the `crash` and `heal` steps, so that the scenario parser accepts
+  /// the document. The real steps are passed to each run separately.
   private func addPlaceholderSchedule(of document: inout ScenarioDocument, isHealed: Bool) {
     let steps = crashingClients.map { "{crash: \($0)}" } + (isHealed ? ["{heal: core}"] : [])
     if !steps.isEmpty { document.setField("schedule", "[\(steps.joined(separator: ", "))]") }

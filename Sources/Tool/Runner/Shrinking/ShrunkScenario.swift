@@ -1,8 +1,5 @@
-import TemporalLogic
-import Determinism
+import NocturneKit
 import Outcomes
-import Registration
-import Scenarios
 
 /// Formats a shrunk run or a model checker's counterexample as an editable scenario file.
 struct ShrunkScenario {

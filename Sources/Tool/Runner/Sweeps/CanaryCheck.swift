@@ -1,15 +1,12 @@
-import TemporalLogic
-import Determinism
+import NocturneKit
 import Host
 import Outcomes
-import Scenarios
 
 /// Runs a scenario's canaries: variants with a known bug, which the properties must catch.
 struct CanaryCheck {
   let input: LoadedScenario
   let jobs: Int
 
-  /// Runs the canaries of all cases.
   func runAllCanaries() throws(RunFailure) -> [PlantedBugReport] {
     var reports: [PlantedBugReport] = []
     for scenarioCase in input.cases {
@@ -50,8 +47,7 @@ struct CanaryCheck {
       caseName: scenarioCase.name, overrides: Self.describeOverrides(canary), seed: caught?.seed,
       property: caught?.property,
       replay: input.replayCommand(
-        scenarioCase, seed: caught?.seed ?? canary.seeds.first,
-        with: settings))
+        scenarioCase, seed: caught?.seed ?? canary.seeds.first, with: settings))
   }
 
   /// The first unexpectedly violated property among those that the canary should break.

@@ -1,10 +1,7 @@
-import TemporalLogic
-import Determinism
+package import NocturneKit
 import Simulation
 package import Outcomes
-import Registration
 package import Reporting
-package import Scenarios
 
 extension LoadedScenario {
   /// Violations after this step get no causal history, because recording it takes too much memory.

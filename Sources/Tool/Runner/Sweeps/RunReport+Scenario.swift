@@ -1,11 +1,8 @@
-import Cryptography
-package import Determinism
+package import NocturneKit
 package import Outcomes
-package import Registration
-package import Scenarios
 
 extension CaseAggregator {
-  /// An empty accumulator with the expectations of a case.
+  /// Prepares to collect the results of a case's seeds, and to compare them with its expectations.
   package init(_ scenarioCase: ScenarioCase, _ system: SystemEntry, keepsEverySeed: Bool) {
     var expectations = CaseExpectations()
     for expectation in scenarioCase.scenario.expectations {

@@ -1,11 +1,7 @@
-import TemporalLogic
-import Cryptography
-package import Determinism
+package import NocturneKit
 import Host
 package import Outcomes
-import Registration
 import Reporting
-package import Scenarios
 
 /// Runs all cases, seeds and canaries of a scenario, for both the library and the command line.
 package struct ScenarioSweep {

@@ -1,11 +1,7 @@
-import Determinism
-import Cryptography
+package import NocturneKit
 package import Diagnostics
-package import Faults
 import Host
 import Outcomes
-package import Registration
-package import Scenarios
 
 /// Runs single seeds of a case, after sampling its random parameters (`draw:`).
 package struct SeedRunner: Sendable {
@@ -66,7 +62,6 @@ package enum SeedFailure: Error {
 }
 
 extension LoadedScenario {
-  /// Runs one seed of a case.
   package func run(
     _ scenarioCase: ScenarioCase, seed: UInt64, captured: Range<UInt64> = 0..<0,
     until: UInt64? = nil

@@ -1,9 +1,6 @@
-import Scenarios
-package import Cryptography
-package import Determinism
+package import NocturneKit
 import Host
 package import Outcomes
-import Registration
 import Synchronization
 
 /// Runs a range of seeds in parallel. The results do not depend on the number of threads.

@@ -106,8 +106,7 @@ extension ClusterCore {
       let nodeIndex = snapshotSummaries[Int(locals[Int(local)].snapshot)].nodeIndex
       let move = Move(
         action: actionTable.actionIndex(.drop, at: nodeIndex, from: Int(senderOfInput(input))),
-        cost: .drop,
-        local: local, input: input, kind: .drop)
+        cost: .drop, local: local, input: input, kind: .drop)
       return isAllowedByScript(move, at: nodeIndex)
         ? [SnapshotMove(move: move, isEager: false, edits: [], sentMessages: [])] : []
     }
@@ -123,8 +122,7 @@ extension ClusterCore {
       if !summary.isUp || !summary.mayCrash { return moves }
       let crash = Move(
         action: actionTable.actionIndex(.crash, at: summary.nodeIndex), cost: .crash,
-        local: localStateWithEmptyInbox(snapshotAfterCrash(snapshot)),
-        kind: .crash)
+        local: localStateWithEmptyInbox(snapshotAfterCrash(snapshot)), kind: .crash)
       return isAllowedByScript(crash, at: summary.nodeIndex)
         ? moves + [SnapshotMove(move: crash, isEager: false, edits: [], sentMessages: [])] : moves
     }
@@ -167,8 +165,7 @@ extension ClusterCore {
       let commutes = found.count == 1 && !isNeededAfterCrash && !needsByzantineMessage
       return SnapshotMove(
         move: move, isEager: commutes && commutesWithAllSteps(result, event, at: snapshot),
-        edits: result.edits,
-        sentMessages: Array(sentMessages[move.sends]),
+        edits: result.edits, sentMessages: Array(sentMessages[move.sends]),
         relevance: use, needsByzantineMessage: needsByzantineMessage)
     }
   }

@@ -208,8 +208,7 @@ extension CondensedSteps {
             && (!options.isSetNetwork || move.kind == .timer),
           needsByzantineMessage: snapshotMove.needsByzantineMessage,
           relevance: snapshotMove.relevance, forgeableVotes: snapshotMove.forgeableVotes,
-          group: snapshotMove.group,
-          timerChange: intern(change),
+          group: snapshotMove.group, timerChange: intern(change),
           sentMessages: IndexRange(first: UInt32(begin), count: UInt32(deliveries.count - begin))))
     }
     let moveIDs = IndexRange(first: UInt32(first), count: UInt32(steps.count - first))

@@ -16,7 +16,6 @@ struct InputTable: Sendable {
   private var retained = InputSet()
   /// The second and later copies of identical messages.
   private(set) var copies = InputSet()
-  /// Whether the table has overflowed.
   private(set) var isFull = false
 
   /// Returns an input's index, and adds the input if it is new.
@@ -55,7 +54,6 @@ struct InputTable: Sendable {
     waiting = waiting | InputSet(bit)
   }
 
-  /// Removes one copy of an input from an inbox.
   func removeCopyFromInbox(_ bit: Int, from waiting: inout InputSet) {
     var last = bit
     while nextCopies[last] != 0, waiting.contains(nextCopies[last]) { last = nextCopies[last] }

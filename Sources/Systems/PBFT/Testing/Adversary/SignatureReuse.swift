@@ -197,9 +197,9 @@ extension ByzantineReplica {
 }
 
 extension PBFTMessage {
-  /// Classifies a message with genuine certificates; nil for other messages.
+  /// A key that groups messages with validly signed certificates; nil for other messages.
   ///
-  /// NEWVIEWs differ by their number of VIEWCHANGEs, and by whether they omit required PREPREPAREs.
+  /// A NEWVIEW's key depends on its number of VIEWCHANGEs, and on whether it omits PREPREPAREs.
   public var certificateKind: UInt8? {
     let certificates: [[ReplicaSignature]]
     switch self {
