@@ -44,7 +44,7 @@ public protocol TransitionSystem: Sendable {
   mutating func truePropositions(in row: Span<UInt32>) -> UInt64
 
   /// Returns the propositions of a quiescent state, where no fair action is enabled and a run may
-  /// end. Defaults to ``truePropositions(in:)``.
+  /// end. Defaults to `truePropositions(in:)`.
   mutating func truePropositions(whenQuiescent row: Span<UInt32>) -> UInt64
 
   /// Returns a well-mixed 64-bit hash of a canonical state. By default, hashes the words.
