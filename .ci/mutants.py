@@ -46,7 +46,8 @@ def mutants(program, folder, most):
         table.write(
             "# Mutants\n\n"
             f"Made by `.ci/long mutants`: each mutant of the ledger under `all-faults`, seeds 1 to {most} of each case\n"
-            "in turn, until the first that fails.\n\n"
+            "in turn, until the first that fails.\n"
+            "`check` finds `forgetEarlyPrepares` and `forgetEarlyCommits`, in the case `silent-backup` of `noc-pipeline-large`.\n\n"
             "| mutant | breaks | found by | case | seed | CPU s |\n|---|---|---|---|---:|---:|\n"
             + "\n".join(rows) + "\n")
     print(f"{found} of {len(rows)} mutants found in {total:.0f} CPU s, see results/mutants.md")
