@@ -26,10 +26,7 @@ public enum Ledger: System {
       accepted.outcome.kind == .event
         ? .reached(request: accepted.request, stage: 1, completes: true)
         : .rejected(request: accepted.request)
-    case .joined, .submitted, .rejected, .ordered, .executed, .bound, .refused, .durable, .anchored,
-      .finalised, .discarded, .delivered, .cluster, .kept, .snapshot, .summarised, .view, .height,
-      .resolved, .declined, .voted:
-      nil
+    default: nil
     }
   }
 

@@ -76,9 +76,7 @@ public enum LedgerFact: Labelled {
     case .bound(let durable): durable.event.slot
     case .shown(let accepted), .shownFinal(let accepted, _): accepted.slot
     case .resolved(let carried): carried.slot
-    case .joined, .offered, .admitted, .submitted, .rejected, .finalised, .discarded, .delivered,
-      .cluster, .kept, .summarised, .view, .declined:
-      0
+    default: 0
     }
   }
 }

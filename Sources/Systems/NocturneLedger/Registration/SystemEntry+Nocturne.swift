@@ -6,7 +6,8 @@ extension SystemEntry {
     nocturneSchema,
     Blueprint<LedgerNode>(
       properties: Ledger.properties, requestTimer: .due,
-      behaviours: BehaviourDefinition.all + BehaviourDefinition.ledger,
+      behaviours: BehaviourDefinition.all + BehaviourDefinition.ledger
+        + LedgerFeature.all.flatMap(\.behaviours),
       views: { .pbft($0, resendTimers: [.summary]) }, hints: { .ledger($0) }
     ) { scenario, cryptographer in
       do throws(LedgerConfigurationError) {
@@ -28,7 +29,10 @@ extension SystemEntry {
     schema.addSignatureCosts([
       ("cmd", "a client's command"), ("nack", "a NACK"), ("rs", "a REJECTSUMMARY"),
     ])
-    schema.parameters = nocturneParameters
+    schema.parameters = nocturneParameters + LedgerFeature.all.flatMap(\.parameters)
+    schema.isPropertyApplicable = { name, parameters in
+      LedgerFeature.all.first { $0.properties.contains(name) }?.isEnabled(parameters) ?? true
+    }
     schema.mutants = PlantedBug.allCases.map { .init($0.name, breaks: $0.breaks) }
     schema.behaviours = unavailableBehaviours
     schema.timerDependentProperties = [("SummaryRate", "summary")]
