@@ -108,6 +108,8 @@ public enum Metric: Equatable, Sendable {
   case refused(String)
   /// A named resource, such as `window`, became saturated (true) or available again (false).
   case saturated(String, Bool)
+  /// The node has entered a named mode, such as `SYNC_WS`. Reports draw modes as bands over time.
+  case mode(String)
   /// The consensus instance `slot` completed a phase, given as an index into ``System/phases``.
   case phase(UInt8, slot: UInt64)
   /// The node has decided a slot.

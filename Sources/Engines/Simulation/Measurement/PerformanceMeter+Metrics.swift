@@ -44,6 +44,7 @@ extension PerformanceMeter {
     case .milestone: break  // Handled in `Simulator.performEffect`.
     case .count(let name, let step): nodes[host].counters[name, default: 0] += UInt64(step)
     case .refused(let reason): refusals[reason, default: 0] += 1
+    case .mode: break
     case .saturated(let name, let isFull):
       nodes[host].gauges[name, default: .init()].setSaturated(isFull, now: now)
     case .phase(0, let slot):

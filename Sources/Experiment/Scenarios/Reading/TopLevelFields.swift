@@ -216,7 +216,7 @@ extension Scenario {
     (crypto, hasChosenCrypto) = reader.read(TopLevelFields.crypto)
     mode = reader[TopLevelFields.mode]
     formulas = reader[TopLevelFields.formulas]
-    properties = Self.readProperties(reader, parameters)
+    properties = Self.readProperties(reader, parameters, cluster)
     mutant = reader[TopLevelFields.mutant].flatMap { $0 == "none" ? nil : $0 }
     liveness = reader[TopLevelFields.liveness]
     draw = reader[TopLevelFields.draw]
@@ -373,12 +373,13 @@ extension Scenario {
     }
   }
 
-  private static func readProperties(_ reader: MappingReader, _ parameters: Parameters) -> [String]
-  {
+  private static func readProperties(
+    _ reader: MappingReader, _ parameters: Parameters, _ cluster: ClusterSize
+  ) -> [String] {
     if let names = reader[TopLevelFields.properties] { return names }
     let system = reader.context.system
     let names = system.properties.filter {
-      !system.publishedProperties.contains($0) && system.isPropertyApplicable($0, parameters)
+      !system.publishedProperties.contains($0) && system.isPropertyApplicable($0, parameters, cluster)
     }
     reader.recordComputedDefault(TopLevelFields.properties, "[\(names.joined(separator: ", "))]")
     return names

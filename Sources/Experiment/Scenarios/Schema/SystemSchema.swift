@@ -35,8 +35,10 @@ public struct SystemSchema: Sendable {
   public var properties: [String] = []
   /// The properties that state a paper's original claims. They are checked only on request.
   public var publishedProperties: [String] = []
-  /// Whether a property is checked by default. Return false if the parameters turn its subject off.
-  public var isPropertyApplicable: @Sendable (String, Parameters) -> Bool = { _, _ in true }
+  /// Whether a property is checked by default. Return false if these settings turn its subject off.
+  public var isPropertyApplicable: @Sendable (String, Parameters, ClusterSize) -> Bool = {
+    _, _, _ in true
+  }
   /// The properties that depend on a timer. If the timer cannot fire, model checking skips them by
   /// default.
   public var timerDependentProperties: [(property: String, timer: String)] = []

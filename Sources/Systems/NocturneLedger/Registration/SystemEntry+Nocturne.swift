@@ -30,7 +30,7 @@ extension SystemEntry {
       ("cmd", "a client's command"), ("nack", "a NACK"), ("rs", "a REJECTSUMMARY"),
     ])
     schema.parameters = nocturneParameters + LedgerFeature.all.flatMap(\.parameters)
-    schema.isPropertyApplicable = { name, parameters in
+    schema.isPropertyApplicable = { name, parameters, _ in
       LedgerFeature.all.first { $0.properties.contains(name) }?.isEnabled(parameters) ?? true
     }
     schema.mutants = PlantedBug.allCases.map { .init($0.name, breaks: $0.breaks) }
