@@ -66,7 +66,7 @@ public struct LedgerConfiguration: Sendable {
   public init() {}
 
   /// The names of a replica's stores.
-  public static let stores = PBFTConfiguration.stores
+  public static let stores = PBFTConfiguration.stores + ["epochs", "views"]
 
   /// The names of a durable client's stores.
   public static let clientStores = ["wal"]

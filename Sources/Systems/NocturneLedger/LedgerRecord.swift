@@ -14,3 +14,10 @@ public enum LocalRecord: Labelled {
   case rejections(RejectionSummary)
   case client(ClientSnapshot)
 }
+
+extension StoreID {
+  /// The store for halts and resurrections. Log compaction never deletes from it.
+  static var epochs: StoreID { StoreID(2) }
+  /// The store for read models.
+  static var views: StoreID { StoreID(3) }
+}

@@ -11,6 +11,8 @@ struct Phoenix: Canonical {
   typealias Log = ExecutionLog<Ledger>
 
   private let setup: LedgerSetup
+  /// The replica's mode. It decides which outcomes may be shown.
+  var mode = ReplicaMode.normal
   /// The outcomes by slot and index in the batch. Events are dropped once published as final.
   private var outcomes = OrderedMap<UInt64, [Outcome?]>()
   /// The last reply of each lane, for slots that compaction has deleted.
@@ -96,6 +98,10 @@ struct Phoenix: Canonical {
 
   // MARK: Publishing
 
+  private func mayShow(_ level: OutcomeReport.FinalityLevel) -> Bool {
+    mode.mayShow(level)
+  }
+
   mutating func schedulePublication(
     _ slot: UInt64, _ level: OutcomeReport.FinalityLevel, _ log: inout Log,
     _ context: inout Context<Ledger>
@@ -109,6 +115,7 @@ struct Phoenix: Canonical {
     _ slot: UInt64, _ level: OutcomeReport.FinalityLevel, _ log: inout Log,
     _ context: inout Context<Ledger>
   ) {
+    guard mayShow(level) else { return level == .final ? dropEvents(of: slot) : () }
     guard let backing = makeEvidence(of: slot, level, &log, &context), let entry = log[slot] else {
       return
     }
@@ -140,7 +147,8 @@ struct Phoenix: Canonical {
     _ context: inout Context<Ledger>
   ) {
     guard outcome.slot <= log.lastDurable, let client = client ?? address(of: lane.client),
-      let report = makeReport(outcome, &log, &context) ?? cachedReply(outcome, of: lane)
+      let report = makeReport(outcome, &log, &context) ?? cachedReply(outcome, of: lane),
+      mayShow(report.level)
     else { return }
     context.send(.client(.outcome(report)), to: client)
   }

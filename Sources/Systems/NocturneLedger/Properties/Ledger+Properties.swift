@@ -2,11 +2,12 @@ public import NocturneKit
 import Diagnostics
 
 extension Ledger {
-  /// The parsed formulas of `NocturneLedger.properties`.
-  static let propertyFile = PropertyFile<LedgerProjection>(
-    SourceText(
-      name: "NocturneLedger.properties", bytes: PackageResources.NocturneLedger_properties))
+  /// The parsed formulas of the `.properties` files.
+  static let propertyFiles = [
+    ("NocturneLedger", PackageResources.NocturneLedger_properties),
+    ("Operators", PackageResources.Operators_properties),
+  ].map { PropertyFile<LedgerProjection>(SourceText(name: $0 + ".properties", bytes: $1)) }
 
   /// The ledger's properties. Those that end in `_pub` are the forms published in the paper.
-  public static let properties = propertyFile.all
+  public static let properties = propertyFiles.flatMap(\.all)
 }

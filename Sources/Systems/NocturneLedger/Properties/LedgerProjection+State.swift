@@ -16,7 +16,7 @@ extension LedgerProjection {
     case .submitted: isUsedByFormula(.submitted, .submitting) || needsOutcomeTracking(base)
     case .rejected: isUsedByFormula(.rejected, .summary)
     case .ordered: isUsedByFormula(.ordered)
-    case .executed: isUsedByFormula(.executed)
+    case .executed: isUsedByFormula(.executed) || base.usesAny("execAfterResume")
     case .bound:
       isUsedByFormula(.bound, .accepted, .outcome, .claimed) || needsOutcomeTracking(base)
     case .refused: isUsedByFormula(.outcome) || needsOutcomeTracking(base)
@@ -32,6 +32,7 @@ extension LedgerProjection {
     case .declined: isUsedByFormula(.claimed)
     case .summarised: isUsedByFormula(.summary)
     case .height: isUsedByFormula(.height, .coreHeight, .missed)
+    case .operators(let fact): OperatorTracker.isRelevant(fact, base)
     }
   }
 
@@ -60,6 +61,7 @@ extension LedgerProjection {
     summaries.encode(into: &writer)
     heights.encode(into: &writer)
     missed.encode(into: &writer)
+    writer.encode(operators)
     return true
   }
 }

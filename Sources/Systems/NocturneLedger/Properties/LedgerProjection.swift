@@ -11,6 +11,7 @@ public struct LedgerProjection: FactProjection {
   private(set) var summaries = RejectionCounter()
   private(set) var heights = ReplicaProgress()
   private(set) var missed = MissedProposalCounter()
+  private(set) var operators = OperatorTracker()
 
   /// Identifies one client's subscription to one session.
   struct SubscriptionKey: Comparable, Sendable {
@@ -25,7 +26,7 @@ public struct LedgerProjection: FactProjection {
   public init() {}
 
   public mutating func runDidStart(correct: NodeSet, _ base: inout FactBase) {
-    horizon.correct = correct
+    (horizon.correct, operators.correct) = (correct, correct)
   }
 
   public var memory: MonitorMemoryUsage { MonitorMemoryUsage(window: outcomes.bytes) }
@@ -38,6 +39,7 @@ public struct LedgerProjection: FactProjection {
     base.insert(.healed, FactValues())
     missed.startCounting(core: core, at: moment.microseconds.saturatingSum(with: bound))
     heights.setSynchronousReplicas(core)
+    operators.recordStabilisation(core: core, &base)
     for (replica, height) in heights.coreHeights {
       base.insert(.coreHeight, FactValues(replica, height))
     }
@@ -65,6 +67,7 @@ public struct LedgerProjection: FactProjection {
       base.insert(.ordered, FactValues(UInt64(replica), slot, batch.value))
     case .executed(let replica, let slot, let execution):
       base.insert(.executed, FactValues(UInt64(replica), slot, execution.value))
+      operators.recordExecution(by: replica, slot: slot, execution, &base)
     case .bound(let durable): projectEvent(durable, &base)
     case .refused(let replica, let slot, _, let command, let receipt):
       base.insert(.outcome, FactValues(UInt64(replica), slot, command.value, receipt.value))
@@ -75,9 +78,7 @@ public struct LedgerProjection: FactProjection {
     case .delivered(let client, let session, let sequence, let event, let again):
       projectDelivery(client, session, sequence, event, again: again, &base)
     case .cluster(let replicas, let faults, let quorum):
-      base.set(parameter: ParameterID.replicas.rawValue, to: UInt64(replicas))
-      base.set(parameter: ParameterID.quorum.rawValue, to: UInt64(quorum))
-      base.insert(.cluster, FactValues(UInt64(replicas), UInt64(faults), UInt64(quorum)))
+      projectCluster(replicas, faults, quorum, &base)
     case .view(let replica, let view): projectView(replica, view, &base)
     case .voted(let replica, let view, _): projectVote(of: replica, in: view, at: moment, &base)
     case .resolved(let resolution): projectReproposalChoice(resolution, &base)
@@ -89,15 +90,41 @@ public struct LedgerProjection: FactProjection {
     case .summarised(let summary):
       base.insert(.summary, summaries.recordSummary(summary, at: moment.microseconds))
     case .height(let replica, let slot, let lag):
-      base.set(parameter: ParameterID.lag.rawValue, to: UInt64(lag))
-      let before = heights.replaceLastExecutedSlot(of: replica, to: slot)
-      projectLastExecutedSlot(.height, replica, before, slot, &base)
-      if heights.isSynchronous(replica) {
-        projectLastExecutedSlot(.coreHeight, replica, before, slot, &base)
-      }
+      projectHeight(replica, slot, lag: lag, &base)
+    case .operators(let fact): projectOperatorFact(fact, &base)
     case .offered, .admitted, .durable, .anchored, .shown, .shownFinal, .snapshot:
       break  // Unused by formulas, or handled by `updateStoredOutcomes`.
     }
+  }
+
+  private mutating func projectCluster(
+    _ replicas: UInt16, _ faults: UInt16, _ quorum: UInt16, _ base: inout FactBase
+  ) {
+    base.set(parameter: ParameterID.replicas.rawValue, to: UInt64(replicas))
+    base.set(parameter: ParameterID.quorum.rawValue, to: UInt64(quorum))
+    base.insert(.cluster, FactValues(UInt64(replicas), UInt64(faults), UInt64(quorum)))
+    operators.recordCluster(replicas: replicas, faults: faults, &base)
+  }
+
+  private mutating func projectHeight(
+    _ replica: UInt16, _ slot: UInt64, lag: UInt32, _ base: inout FactBase
+  ) {
+    base.set(parameter: ParameterID.lag.rawValue, to: UInt64(lag))
+    let before = heights.replaceLastExecutedSlot(of: replica, to: slot)
+    projectLastExecutedSlot(.height, replica, before, slot, &base)
+    if heights.isSynchronous(replica) {
+      projectLastExecutedSlot(.coreHeight, replica, before, slot, &base)
+    }
+  }
+
+  private mutating func projectOperatorFact(_ fact: OperatorFact, _ base: inout FactBase) {
+    // Each epoch begins in view 0.
+    if case .member(let replica, let epoch, _, _) = fact, epoch != operators.epoch(of: replica),
+      Int(replica) < views.count
+    {
+      views[Int(replica)] = 0
+    }
+    operators.project(fact, &base)
   }
 
   private mutating func projectVote(

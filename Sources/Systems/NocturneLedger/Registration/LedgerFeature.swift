@@ -8,5 +8,7 @@ struct LedgerFeature: Sendable {
   let behaviours: [BehaviourDefinition<LedgerNode>]
   let isEnabled: @Sendable (Parameters) -> Bool
 
-  static let all: [LedgerFeature] = []
+  static let all: [LedgerFeature] = [
+    domains, coherence, modes, halting, observers,
+  ]
 }

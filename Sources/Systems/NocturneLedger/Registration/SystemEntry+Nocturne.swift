@@ -30,14 +30,17 @@ extension SystemEntry {
       ("cmd", "a client's command"), ("nack", "a NACK"), ("rs", "a REJECTSUMMARY"),
     ])
     schema.parameters = nocturneParameters + LedgerFeature.all.flatMap(\.parameters)
-    schema.isPropertyApplicable = { name, parameters, _ in
-      LedgerFeature.all.first { $0.properties.contains(name) }?.isEnabled(parameters) ?? true
+    schema.isPropertyApplicable = { name, parameters, cluster in
+      // Within the fault bound there is no fork, so nobody halts or resumes.
+      if LedgerFeature.forkProperties.contains(name), !cluster.isUnsafe { return false }
+      return LedgerFeature.all.first { $0.properties.contains(name) }?.isEnabled(parameters) ?? true
     }
     schema.mutants = PlantedBug.allCases.map { .init($0.name, breaks: $0.breaks) }
     schema.behaviours = unavailableBehaviours
     schema.timerDependentProperties = [("SummaryRate", "summary")]
     schema.check = validateScenario
     schema.progressBound = { LedgerConfiguration($0).progressBoundAfterGST($0) }
+    schema.stores = [.init("epochs", delay: "2 ms"), .init("views")]
     schema.addPBFT()
     return schema
   }

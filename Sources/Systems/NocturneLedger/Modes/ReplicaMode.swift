@@ -1,0 +1,39 @@
+public import NocturneKit
+
+/// A replica's mode of operation (`Protocol.md`, "Modes").
+public enum ReplicaMode: UInt8, CaseIterable, Canonical, FactValue {
+  /// SYNC_WS: normal operation.
+  case normal
+  /// DEGRADED_SOFT: the replica follows the log, but neither votes nor serves clients.
+  case degraded
+  /// SYNC_FV: the replica votes, and shows only final outcomes.
+  case verifying
+  /// DEGRADED_HARD: the replica holds the proof of a fork, and waits for the governors.
+  case halted
+
+  /// The name that the paper gives the mode.
+  public var name: String {
+    switch self {
+    case .normal: "SYNC_WS"
+    case .degraded: "DEGRADED_SOFT"
+    case .verifying: "SYNC_FV"
+    case .halted: "DEGRADED_HARD"
+    }
+  }
+
+  public var factValue: UInt64 { UInt64(rawValue) }
+
+  /// Whether the replica accepts requests and queries, and votes.
+  var isServing: Bool { self == .normal || self == .verifying }
+
+  func mayShow(_ level: OutcomeReport.FinalityLevel) -> Bool {
+    self == .normal || self == .verifying && level == .final
+  }
+}
+
+/// A kind of message that a replica may send only in some modes.
+public enum ReplicaService: UInt8, Canonical, FactValue {
+  case vote, committedOutcome, finalOutcome
+
+  public var factValue: UInt64 { UInt64(rawValue) }
+}
