@@ -46,7 +46,7 @@ public enum Ledger: System {
       case .consensus(.snapshot(let snapshot)): last = max(last, snapshot.proof.slot)
       case .local(.rejections(let summary)):
         interval = max(interval, summary.body.interval.saturatingSum(with: 1))
-      case .consensus, .local(.client): break
+      case .consensus, .local: break
       }
     }
     var through = last

@@ -45,7 +45,7 @@ public struct LedgerConfiguration: Sendable {
   public var clients = 1
   /// The number of keys that may register keys, revoke keys and quarantine domains.
   public var governors = 0
-  /// The number of governors that must sign a quarantine order.
+  /// The number of governors that must sign a quarantine order or a RESUME.
   public var governorThreshold = 0
   public var domains = [GenesisDomain(name: Name(known: "main"))]
   /// The sessions that are open from the start.
@@ -60,6 +60,7 @@ public struct LedgerConfiguration: Sendable {
   /// Whether clients log their requests, and so survive crashes.
   public var hasDurableClients = false
   public var subscriptions: [LedgerSubscription] = []
+  public var operators = OperatorSettings()
   /// The name of a ``PlantedBug``.
   public var mutant: String?
 
@@ -98,7 +99,8 @@ public struct LedgerConfiguration: Sendable {
     let setup = LedgerSetup(
       genesis: genesis, plantedBug: plantedBug, quorum: configuration.quorum,
       timing: configuration.timing,
-      retention: configuration.retention, subscriptions: configuration.subscriptions)
+      retention: configuration.retention, subscriptions: configuration.subscriptions,
+      operators: configuration.operators)
     cryptographer.setChainID(to: setup.chain)
     var crypto = cryptographer
     let state = LedgerState(setup: setup, crypto: &crypto)
@@ -118,6 +120,20 @@ public struct LedgerConfiguration: Sendable {
         group: "client", index: index, node: .durableClient(DurableClient(client)), key: key,
         stores: clientStores)
     }
-    return Cluster(replicas + clients)
+    return Cluster(replicas + clients + governorsAndObservers(setup, governorKeys))
+  }
+
+  private static func governorsAndObservers(_ setup: LedgerSetup, _ keys: [SigningKey])
+    -> [Cluster<LedgerNode>.Member]
+  {
+    (0..<setup.governors.count).map { index in
+      .init(
+        group: "governor", index: index,
+        node: .governor(Governor(setup: setup, index: UInt16(index))),
+        key: keys[index], stores: clientStores)
+    }
+      + (0..<setup.operators.observers).map {
+        .init(group: "observer", index: $0, node: .observer(Shadowcat()))
+      }
   }
 }

@@ -7,6 +7,8 @@ public enum LedgerNode: Node {
   case client(Client)
   /// A client that logs its requests, and resumes them after a crash.
   case durableClient(DurableClient)
+  case governor(Governor)
+  case observer(Shadowcat)
 
   public typealias S = Ledger
 
@@ -22,6 +24,12 @@ public enum LedgerNode: Node {
     case .durableClient(var client):
       client.step(input, &context)
       self = .durableClient(client)
+    case .governor(var governor):
+      governor.step(input, &context)
+      self = .governor(governor)
+    case .observer(var observer):
+      observer.step(input, &context)
+      self = .observer(observer)
     }
   }
 }

@@ -9,10 +9,13 @@ public enum LedgerRecord: Labelled {
 
 /// A record that is not replicated.
 @Canonical
-@Labelled("REJECTSUMMARY", "CLIENT")
+@Labelled("REJECTSUMMARY", "CLIENT", "HALTPROOF", "RESUME")
 public enum LocalRecord: Labelled {
   case rejections(RejectionSummary)
   case client(ClientSnapshot)
+  indirect case halt(ForkProof)
+  /// A replica that `keepsHistory` trusts its own older records up to the resumption's base.
+  indirect case resume(Resumption, keepsHistory: Bool)
 }
 
 extension StoreID {

@@ -9,6 +9,7 @@ public final class LedgerSetup: Canonical {
   public let retention: UInt32
   /// Ascending by session, then by client.
   public let subscriptions: [LedgerSubscription]
+  public let operators: OperatorSettings
 
   let consensus: PBFTConfiguration
   /// The root of an empty Merkle tree.
@@ -20,13 +21,14 @@ public final class LedgerSetup: Canonical {
   public init(
     genesis: Genesis, plantedBug: PlantedBug? = nil, quorum: Int? = nil,
     timing: LedgerTiming = LedgerTiming(), retention: UInt32 = 0,
-    subscriptions: [LedgerSubscription] = []
+    subscriptions: [LedgerSubscription] = [], operators: OperatorSettings = OperatorSettings()
   ) {
     self.genesis = genesis
     self.plantedBug = plantedBug
     self.timing = timing
     self.retention = retention
     self.subscriptions = subscriptions.sorted()
+    self.operators = operators
     var consensus = PBFTConfiguration(
       keys: genesis.replicaKeys, faults: Int(genesis.faults), quorum: quorum,
       plantedBug: plantedBug?.inConsensus)
@@ -75,13 +77,15 @@ public final class LedgerSetup: Canonical {
     writer.encode(timing)
     writer.put(retention)
     writer.encode(subscriptions)
+    writer.encode(operators)
   }
 
   public convenience init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     self.init(
       genesis: try reader.decode(), plantedBug: try reader.decode(PlantedBug?.self),
       quorum: try reader.decode(Int.self), timing: try reader.decode(),
-      retention: try reader.take(), subscriptions: try reader.decodeAscendingList())
+      retention: try reader.take(), subscriptions: try reader.decodeAscendingList(),
+      operators: try reader.decode())
   }
 }
 

@@ -2,7 +2,9 @@ public import NocturneKit
 
 /// The timers of clients and replicas.
 @Canonical
-@Labelled("due", "retry", "think", "resend", "fan-out", "request", "view-change", "summary")
+@Labelled(
+  "due", "retry", "think", "resend", "fan-out", "request", "view-change", "summary", "tick", "halt",
+  "review")
 public enum LedgerTimer: Labelled {
   /// The next request of an open-loop client is due. The engine fires this timer.
   case due
@@ -17,6 +19,12 @@ public enum LedgerTimer: Labelled {
   case viewChange
   /// The replica must write its periodic summary of rejected requests.
   case summary
+  /// A replica reviews its health and its mode.
+  case tick
+  /// A halted replica repeats its proof and its report.
+  case halt
+  /// The governors have waited long enough for reports.
+  case review
 
   public var slot: UInt64 { if case .fanOut(let slot, _) = self { slot } else { 0 } }
 }

@@ -25,9 +25,11 @@ public struct Pipeline: Canonical {
   ) -> AdmissionResult {
     let (hash, lane) = (request.digest(&context), request.laneKey)
     func refuse(_ reason: RequestNack.Reason) -> AdmissionResult {
-      magneto.refuseRequest(hash, reason, from: sender, epoch: nightcrawler.state.epoch, &context)
+      magneto.refuseRequest(
+        hash, reason, from: sender, epoch: nightcrawler.state.epoch, mode: phoenix.mode, &context)
       return .finished
     }
+    guard phoenix.mode.isServing else { return refuse(.modeBlocked) }
     guard magneto.isWellFormed(request.command) else { return refuse(.malformed) }
     guard nightcrawler.state.keys[lane.client] != nil else { return refuse(.unknownKey) }
     if let intake = handleDuplicateRequest(hash, of: lane, from: sender, status, &log, &context) {
@@ -79,7 +81,7 @@ extension Pipeline: ReplicatedApplication {
   public mutating func takeCommands(byteLimit: Int, _ context: inout Context<Ledger>) -> [(
     hash: Digest, command: SignedCommand
   )] {
-    nightcrawler.takeBatch(byteLimit: byteLimit)
+    nightcrawler.takeBatch(byteLimit: byteLimit, &context)
   }
 
   public mutating func didRepropose(_ batch: Batch<Ledger>, hashes: [Digest]) {
@@ -99,7 +101,7 @@ extension Pipeline: ReplicatedApplication {
   { magneto.validate(batch, &context) }
 
   public func digest(of state: LedgerState, _ context: inout Context<Ledger>) -> Digest? {
-    magneto.digest(ofTransferred: state, &context)
+    state.digestIfWellFormed(setup: setup, &context)
   }
 
   // MARK: Nightcrawler executes
@@ -112,6 +114,7 @@ extension Pipeline: ReplicatedApplication {
   ) -> (outcomes: [OutcomeDigest], state: Digest) {
     let (outcomes, state) = nightcrawler.execute(batch, hashes: hashes, status, &context)
     phoenix.bufferOutcomes(outcomes.bodies, of: batch.slot)
+    if setup.genesis.domains.count > 1 { magneto.observeDomains(of: nightcrawler.state, &context) }
     return (outcomes.digests, state)
   }
 

@@ -7,12 +7,77 @@ public import NocturneKit
 ///           batches        validates  orders   binds events   publishes what is durable
 /// ```
 ///
-/// Xavier is PBFT. It drives the other three operators, which `Pipeline` connects.
+/// Xavier is PBFT. It drives these operators, which `Pipeline` connects. Around them, and only if
+/// ``OperatorSettings`` says so, Magneto compares the replicas, the modes react to failures, Phoenix
+/// halts on a fork, and Shadowcat observes.
 @Canonical
 public struct Replica: Canonical {
-  private(set) var xavier: Xavier
+  var xavier: Xavier
+  var coherence: Coherence?
+  var modes: ModeController?
+  /// Nil unless the replica is in DEGRADED_HARD.
+  var halt: Halt?
+  var epochs: Epochs
+
+  var setup: LedgerSetup { epochs.setup }
+  var epoch: UInt32 { xavier.configuration.epoch }
+  /// Whether any of the optional duties is on.
+  var isSupervised: Bool { coherence != nil || setup.operators.observers > 0 }
 
   mutating func step(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
+    guard isSupervised else { return serve(input, &context) }
+    if case .received(_, let sender) = input, setup.isObserver(sender) {
+      return ignoreObserver(input, &context)
+    }
+    let (mark, status) = (context.count, setup.operators.observers > 0 ? observedStatus : nil)
+    supervise(input, &context)
+    if modes != nil { observeServices(since: mark, &context) }
+    if let status, case let new = observedStatus, new != status {
+      context.broadcast(operators: .status(new), to: setup.observers)
+    }
+  }
+
+  /// Passes an input to the pipeline unless the replica is halted, and watches the result.
+  mutating func supervise(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
+    let view = xavier.view
+    switch input {
+    case .start(let durable): start(from: durable, &context)
+    case .received(.operators(let message), let sender): receive(message, from: sender, &context)
+    case _ where halt != nil: stepHalted(input, &context)
+    case .timerFired(.tick): tick(&context)
+    case .received(.consensus(.anchor(let anchor)), let sender):
+      if anchor.body.epoch > epoch { context.send(operators: .askEpoch(epoch), to: sender) }
+      coherence?.receive(anchor, from: sender, xavier)
+      serve(input, &context)
+    default: serve(input, &context)
+    }
+    guard halt == nil else { return }
+    checkCoherence(&context)
+    recordHealth(after: input, view: view, at: context.now)
+  }
+
+  private mutating func receive(
+    _ message: OperatorMessage, from sender: NodeID, _ context: inout Context<Ledger>
+  ) {
+    switch message {
+    case .modeVote(let vote, let stable):
+      if halt == nil { receive(vote, stable: stable, from: sender, &context) }
+    case .compare(let certificates, let viewChanges):
+      guard halt == nil,
+        let proof = xavier.findFork(in: certificates, viewChanges: viewChanges, &context)
+      else { return }
+      halt(on: proof, &context)
+    case .haltProof(let proof):
+      sendEpoch(after: proof.first.epoch, to: sender, &context)
+      halt(on: proof, &context)
+    case .resume(let resumption): receive(resumption, &context)
+    case .askEpoch(let known): sendEpoch(after: known, to: sender, &context)
+    case .report, .draft, .endorse, .newEpoch, .status: break  // For other roles.
+    }
+  }
+
+  /// Passes an input to the pipeline.
+  mutating func serve(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
     switch input {
     case .received(.client(let message), let sender):
       guard case .request(let request) = message else { return }
@@ -28,7 +93,7 @@ public struct Replica: Canonical {
     case .start(let durable):
       xavier.application.magneto.restoreSummaryInterval(from: durable)
       xavier.step(input, &context)
-    case .received(.consensus, _), .timerFired, .stored, .storeFailed:
+    case .received, .timerFired, .stored, .storeFailed:
       xavier.step(input, &context)
     }
   }
@@ -61,6 +126,15 @@ extension Replica {
     let pipeline = Pipeline(
       nightcrawler: Nightcrawler(setup: setup, state: state),
       magneto: Magneto(setup: setup, replica: index), phoenix: Phoenix(setup: setup))
-    self.init(xavier: Xavier(setup.consensus, id: index, application: pipeline))
+    let operators = setup.operators
+    self.init(
+      xavier: Xavier(setup.consensus, id: index, application: pipeline),
+      coherence: operators.checksCoherence || operators.reportsModes ? Coherence() : nil,
+      modes: operators.modes.map(ModeController.init), halt: nil, epochs: Epochs(setup: setup))
+  }
+
+  /// A replica in the state of the genesis.
+  init(setup: LedgerSetup, index: UInt16, _ context: inout Context<Ledger>) {
+    self.init(setup: setup, index: index, state: LedgerState(setup: setup, crypto: &context))
   }
 }

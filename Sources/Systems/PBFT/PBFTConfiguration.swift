@@ -5,11 +5,15 @@ public import NocturneKit
 public struct PBFTConfiguration: Canonical {
   public let keys: [PublicKey]
   /// The number of Byzantine replicas to tolerate, f.
-  public let faults: Int
+  public private(set) var faults: Int
   public private(set) var quorum: Int
   public let plantedBug: PBFTMutant?
   /// Part of every vote. Votes of other epochs are ignored.
   public var epoch: UInt32 = 0
+  /// The last slot that earlier epochs decided; 0 in the first epoch.
+  public private(set) var origin: UInt64 = 0
+  /// The replicas that are no longer members, ascending. Their signatures are invalid.
+  public private(set) var removed: [UInt16] = []
   /// The chain identifier that separates this cluster's hashes from those of others.
   public var chain = Digest.zero
   /// The number of slots between the low and the high water mark, W.
@@ -31,13 +35,45 @@ public struct PBFTConfiguration: Canonical {
     if mutant(.majorityQuorum) { self.quorum = keys.count / 2 + 1 }
   }
 
+  /// The configuration of a later epoch. It tolerates as many faults as its members allow, up to f.
+  ///
+  /// - Precondition: At least one replica is not removed.
+  public func inEpoch(_ epoch: UInt32, after origin: UInt64, without removed: [UInt16]) -> Self {
+    var next = self
+    (next.epoch, next.origin, next.removed) = (epoch, origin, removed)
+    let members = next.replicas.count
+    next.faults = min(faults, (members - 1) / 3)
+    next.quorum = (members + next.faults) / 2 + 1
+    return next
+  }
+
+  /// The number of replicas, including those that were removed.
   public var replicaCount: Int { keys.count }
-  public var replicas: NodeSet { NodeSet(0..<replicaCount) }
+
+  /// The members of this epoch.
+  public var replicas: NodeSet {
+    var members = NodeSet(0..<replicaCount)
+    for replica in removed { members.remove(NodeID(Int(replica))) }
+    return members
+  }
+
+  /// The execution digest before slot 1.
+  public var genesisExecution: Digest { DomainSeparator(chain: chain).hash(chain, .executionStart) }
 
   /// Whether this bug is planted in the run.
   public func mutant(_ bug: PBFTMutant) -> Bool { plantedBug == bug }
-  public func primary(of view: UInt32) -> UInt16 { UInt16(Int(view) % replicaCount) }
-  public func isReplica(_ node: NodeID) -> Bool { Int(node.index) < replicaCount }
+
+  /// The members take turns.
+  public func primary(of view: UInt32) -> UInt16 {
+    var primary = UInt16(Int(view) % (replicaCount - removed.count))
+    for replica in removed where replica <= primary { primary += 1 }
+    return primary
+  }
+
+  public func isReplica(_ node: NodeID) -> Bool { isMember(node.index) }
+  func isMember(_ replica: UInt16) -> Bool {
+    Int(replica) < replicaCount && !removed.contains(replica)
+  }
   func isCheckpointSlot(_ slot: UInt64) -> Bool { slot % checkpointInterval == 0 }
 
   /// The votes that prepare or commit a batch. The PREPREPARE counts as the primary's PREPARE.

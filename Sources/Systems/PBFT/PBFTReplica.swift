@@ -17,6 +17,8 @@ public struct PBFTReplica<Application: ReplicatedApplication>: Canonical {
   // Ordering.
   var window: SlotWindow<S>
   var futureMessages: FutureMessageBuffer<S>
+  /// Whether the host has suspended proposals, PREPAREs and timeouts.
+  var isPaused = false
 
   // View change.
   var views: ViewState
@@ -39,7 +41,7 @@ public struct PBFTReplica<Application: ReplicatedApplication>: Canonical {
     self.configuration = configuration
     self.id = id
     self.application = application
-    window = SlotWindow(size: Int(configuration.window))
+    window = SlotWindow(size: Int(configuration.window), lowMark: configuration.origin)
     futureMessages = FutureMessageBuffer(replicaCount: configuration.replicaCount)
     views = ViewState(replicaCount: configuration.replicaCount)
     log = ExecutionLog(configuration, replica: id)
@@ -117,7 +119,8 @@ public struct PBFTReplica<Application: ReplicatedApplication>: Canonical {
   var isPrimary: Bool { isPrimary(of: view) }
   var isActiveBackup: Bool { views.isActive && !isPrimary }
 
-  var peers: NodeSet {
+  /// The other members.
+  public var peers: NodeSet {
     var peers = configuration.replicas
     peers.remove(NodeID(Int(id)))
     return peers
@@ -125,7 +128,7 @@ public struct PBFTReplica<Application: ReplicatedApplication>: Canonical {
 
   func isPrimary(of view: UInt32) -> Bool { configuration.primary(of: view) == id }
   func isPeer(_ replica: UInt16) -> Bool {
-    replica != id && Int(replica) < configuration.replicaCount
+    replica != id && configuration.isMember(replica)
   }
   func mutant(_ bug: PBFTMutant) -> Bool { configuration.mutant(bug) }
 

@@ -13,4 +13,6 @@ extension Tag {
   static let quarantine = Tag("qd")
   static let refusal = Tag("nack")
   static let rejectSummary = Tag("rs")
+  static let modeVote = Tag("mv")
+  static let resume = Tag("rg")
 }

@@ -21,7 +21,7 @@ extension Client {
       let body = Anchor.Body(
         epoch: report.header.epoch, slot: report.header.slot, execution: execution,
         replica: endorsement.replica)
-      guard let key = key(of: endorsement.replica) else { return }
+      guard body.epoch == epoch, let key = key(of: endorsement.replica) else { return }
       var isSigned = context.verify(endorsement.signature, of: body, .anchor, by: key)
       if setup.mutant(.skipWordSignature) { isSigned = true }
       guard isSigned else { return }
@@ -32,13 +32,15 @@ extension Client {
       }
       var matching = lanes[lane].open[position].tally.addAndCountMatching(reply, from: replica)
       if setup.mutant(.believeOneWord) { matching = setup.replicas }
-      if matching > setup.faults { acceptAsCommitted(outcome, report, lane, position, &context) }
+      if matching > thresholds.faults {
+        acceptAsCommitted(outcome, report, lane, position, &context)
+      }
     case .proof(let proof):
       guard verifyFinalityProof(report.header, execution, proof, &context) else { return }
       if !isCommitted { acceptAsCommitted(outcome, report, lane, position, &context) }
-      let durable = UInt16(
-        LedgerSetup.quorum(replicas: setup.genesis.replicas, faults: setup.genesis.faults)
-          - setup.faults)
+      let faults = UInt16(thresholds.faults)
+      let members = setup.genesis.replicas - UInt16(resumption?.removed.count ?? 0)
+      let durable = UInt16(LedgerSetup.quorum(replicas: members, faults: faults)) - faults
       context.observe(
         .shownFinal(makeAcceptedOutcome(outcome, report, lane, position), durable: durable), .latch)
       if case .receipt(let receipt) = report.outcome {
@@ -63,10 +65,6 @@ extension Client {
       }
     }
     return nil
-  }
-
-  private func key(of replica: UInt16) -> PublicKey? {
-    setup.genesis.replicaKeys.element(at: Int(replica))
   }
 
   private mutating func acceptAsCommitted(
@@ -114,10 +112,11 @@ extension Client {
       else { return false }
       (last, digest) = (next, next.digest(&context))
     }
-    var needed = setup.quorum
+    var needed = thresholds.quorum
     if setup.mutant(.finalAtOneAnchor) { needed = 1 }
     let endorsements = proof.endorsements
-    guard endorsements.count >= needed, endorsements.isStrictlyAscending(by: { $0.replica })
+    guard last.epoch == epoch, endorsements.count >= needed,
+      endorsements.isStrictlyAscending(by: { $0.replica })
     else { return false }
     if setup.mutant(.skipProofSignatures) { return true }
     for endorsement in endorsements {

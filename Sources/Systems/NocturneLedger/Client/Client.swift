@@ -14,6 +14,8 @@ public struct Client: Canonical {
   var lanes: [ClientLane]
   var cursors = OrderedMap<Name, DeliveryCursor>()
   var served = ServedOffers()
+  /// The latest resumption that the client has verified; nil in the first epoch.
+  var resumption: ResumeBody?
 
   init(setup: LedgerSetup, index: UInt16, workload: LedgerWorkload) {
     self.setup = setup
@@ -29,11 +31,15 @@ public struct Client: Canonical {
     switch input {
     case .start: start(&context)
     case .received(.client(.outcome(let report)), let sender):
+      askForEpoch(of: report, from: sender, &context)
       receive(outcome: report, from: sender, &context)
-    case .received(.client(.deliver(let report)), _): receive(delivery: report, &context)
+    case .received(.client(.deliver(let report)), let sender):
+      askForEpoch(of: report, from: sender, &context)
+      receive(delivery: report, &context)
     case .received(.client(.refusal(let refusal)), _): handleReply(refusal, &context)
     case .received(.consensus(.want(let offer)), let sender):
       receive(want: offer, from: sender, &context)
+    case .received(.operators(.newEpoch(let certificate)), _): receive(certificate, &context)
     case .timerFired(.due): generateRequest(&context)
     case .timerFired(.think): handleThinkTimer(&context)
     case .timerFired(.retry(let lane)): retryRequest(lane: Int(lane), &context)
@@ -52,7 +58,7 @@ public struct Client: Canonical {
 
   /// Restores the client after a crash, and resends its pending requests to all replicas.
   mutating func resume(_ snapshot: ClientSnapshot, _ context: inout Context<Ledger>) {
-    (load.offered, load.sent) = (snapshot.offered, snapshot.sent)
+    (load.offered, load.sent, resumption) = (snapshot.offered, snapshot.sent, snapshot.resumption)
     for (lane, saved) in zip(lanes.indices, snapshot.lanes) {
       lanes[lane].sequence = saved.sequence
       lanes[lane].open = saved.open.map {
@@ -78,7 +84,7 @@ public struct Client: Canonical {
     return requests
   }
 
-  private func setRetryTimer(lane: Int, attempt: UInt8, _ context: inout Context<Ledger>) {
+  func setRetryTimer(lane: Int, attempt: UInt8, _ context: inout Context<Ledger>) {
     if setup.mutant(.neverRetry) { return }
     var backoff = RetryPolicy(
       initial: setup.timing.clientRetry, limit: setup.timing.consensus.resendLimit)

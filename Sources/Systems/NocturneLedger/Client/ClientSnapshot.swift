@@ -25,6 +25,7 @@ public struct ClientSnapshot: Canonical {
   let lanes: [Lane]
   /// The sequence number of the last delivered event, by session.
   let cursors: OrderedMap<Name, UInt64>
+  let resumption: ResumeBody?
   /// The facts to emit once this snapshot is durable. A restarted client emits them again, in case
   /// it crashed first.
   var pendingFacts: [LedgerFact] = []
@@ -32,6 +33,7 @@ public struct ClientSnapshot: Canonical {
   init(of client: Client) {
     offered = client.load.offered
     sent = client.load.sent
+    resumption = client.resumption
     lanes = client.lanes.map { lane in
       let open = lane.open.map { Request(number: $0.number, signed: $0.signed) }
       return Lane(sequence: lane.sequence, open: open)

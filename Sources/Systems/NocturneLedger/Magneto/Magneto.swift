@@ -36,14 +36,13 @@ struct Magneto: Canonical {
     return isValid ? .accept : .reject
   }
 
-  /// The digest of a peer's state at a checkpoint; nil if the state is malformed.
-  func digest(ofTransferred state: LedgerState, _ context: inout Context<Ledger>) -> Digest? {
-    guard state.domains.count == setup.genesis.domains.count, state.verifyExecutedDigest(&context)
-    else {
-      return nil
+  /// Emits the digest of each domain. The state digest covers them, so quorums certify them too.
+  func observeDomains(of state: LedgerState, _ context: inout Context<Ledger>) {
+    for (index, domain) in state.domains.enumerated() {
+      guard let digest = domain.entries.cachedRootHash else { continue }
+      context.observe(
+        .domainState(replica: replica, slot: state.slot, domain: index, digest: digest))
     }
-    var state = state
-    return state.digest(setup: setup, crypto: &context)
   }
 
   // MARK: Refusals
@@ -51,20 +50,21 @@ struct Magneto: Canonical {
   /// Records a refusal, and sends a NACK unless a peer relayed the request.
   mutating func refuseRequest(
     _ command: Digest, _ reason: RequestNack.Reason, from sender: NodeID, epoch: UInt32,
-    _ context: inout Context<Ledger>
+    mode: ReplicaMode, _ context: inout Context<Ledger>
   ) {
     context.observe(.rejected(replica: replica, command: command, reason: reason))
     if reason.isUnauthenticated { addToRejectionSummary(command, reason, epoch: epoch, &context) }
     if setup.consensus.isReplica(sender) { return }
     context.send(
-      .client(.refusal(signNack(command, reason, epoch: epoch, &context))), to: sender)
+      .client(.refusal(signNack(command, reason, epoch: epoch, mode: mode, &context))), to: sender)
   }
 
   func signNack(
-    _ command: Digest, _ reason: RequestNack.Reason, epoch: UInt32, _ context: inout Context<Ledger>
+    _ command: Digest, _ reason: RequestNack.Reason, epoch: UInt32, mode: ReplicaMode = .normal,
+    _ context: inout Context<Ledger>
   ) -> RequestNack {
     let body = RequestNackBody(
-      epoch: epoch, command: command, reason: reason, mode: 0, replica: replica)
+      epoch: epoch, command: command, reason: reason, mode: mode.rawValue, replica: replica)
     return context.signed(body, .refusal)
   }
 
@@ -99,5 +99,16 @@ struct Magneto: Canonical {
     for case .local(.rejections(let summary)) in durable {
       interval = max(interval, summary.body.interval.saturatingSum(with: 1))
     }
+  }
+}
+
+extension LedgerState {
+  /// The digest of a peer's state at a checkpoint; nil if the state is malformed.
+  func digestIfWellFormed(setup: LedgerSetup, _ context: inout Context<Ledger>) -> Digest? {
+    guard domains.count == setup.genesis.domains.count, verifyExecutedDigest(&context) else {
+      return nil
+    }
+    var state = self
+    return state.digest(setup: setup, crypto: &context)
   }
 }

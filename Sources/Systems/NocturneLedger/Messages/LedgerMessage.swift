@@ -3,10 +3,13 @@ public import NocturneKit
 /// All messages of the ledger. The order of the names fixes their tags on the wire.
 @Flattened(
   "REQUEST", "PREPREPARE", "PREPARE", "COMMIT", "ANCHOR", "CHECKPOINT", "FETCH", "SLOTS", "NACK",
-  "OUTCOME", "DELIVER", "VIEWCHANGE", "NEWVIEW", "STATE", "FETCHBATCH", "BATCH", "HAVE", "WANT")
+  "OUTCOME", "DELIVER", "VIEWCHANGE", "NEWVIEW", "STATE", "FETCHBATCH", "BATCH", "HAVE", "WANT",
+  "MODEVOTE", "COMPARE", "HALTPROOF", "REPORT", "DRAFT", "ENDORSE", "RESUME", "ASKEPOCH",
+  "NEWEPOCH", "STATUS")
 public enum LedgerMessage: Labelled {
   case consensus(PBFTMessage<Ledger>)
   case client(LedgerClientMessage)
+  case operators(OperatorMessage)
 }
 
 /// The messages between clients and replicas.

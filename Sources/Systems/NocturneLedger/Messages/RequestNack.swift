@@ -27,7 +27,7 @@ public struct RequestNackBody: Hashable, Canonical {
   public var epoch: UInt32
   public var command: Digest
   public var reason: Reason
-  /// The replica's mode; 0 is normal operation.
+  /// The raw value of the replica's ``ReplicaMode``.
   public var mode: UInt8
   public var replica: UInt16
 }

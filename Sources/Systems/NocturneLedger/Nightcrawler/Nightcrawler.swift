@@ -55,8 +55,16 @@ struct Nightcrawler: Canonical {
 
   // MARK: Batching
 
-  mutating func takeBatch(byteLimit: Int) -> [(hash: Digest, command: SignedCommand)] {
-    pool.takeCommands(Int(setup.genesis.parameters.batchLimit), byteLimit: byteLimit)
+  mutating func takeBatch(byteLimit: Int, _ context: inout Context<Ledger>) -> [(
+    hash: Digest, command: SignedCommand
+  )] {
+    let taken = pool.takeCommands(Int(setup.genesis.parameters.batchLimit), byteLimit: byteLimit)
+    if setup.mutant(.appliesWhenProposing), let (hash, request) = taken.first {
+      _ = state.performOperation(
+        request.command, in: state.findSession(request.command.session)?.domain,
+        at: LogPosition(hash: hash, slot: 0, index: 0, time: 0), setup: setup, crypto: &context)
+    }
+    return taken
   }
 
   mutating func didRepropose(_ batch: Batch<Ledger>, hashes: [Digest]) {

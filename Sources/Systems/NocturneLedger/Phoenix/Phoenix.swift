@@ -99,7 +99,8 @@ struct Phoenix: Canonical {
   // MARK: Publishing
 
   private func mayShow(_ level: OutcomeReport.FinalityLevel) -> Bool {
-    mode.mayShow(level)
+    if setup.mutant(.showsUnfinalWhenVerifying) { return mode.isServing }
+    return mode.mayShow(level)
   }
 
   mutating func schedulePublication(

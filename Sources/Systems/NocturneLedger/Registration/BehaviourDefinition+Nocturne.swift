@@ -19,18 +19,9 @@ extension BehaviourDefinition where N == LedgerNode {
         to: "client"),
     ]
 
-  private func restricted(to group: String) -> Self {
+  func restricted(to groups: String...) -> Self {
     var definition = self
-    definition.behaviour.groups = [group]
+    definition.behaviour.groups = groups
     return definition
   }
-}
-
-extension SystemEntry {
-  /// Behaviours that the protocol description names, but that are not implemented.
-  static let unavailableBehaviours: [SystemSchema.Behaviour] = [
-    .init(
-      "falseHalt", about: "sends a HALT without cause", isAvailable: false,
-      unavailableReason: "the ledger has no HALT message")
-  ]
 }

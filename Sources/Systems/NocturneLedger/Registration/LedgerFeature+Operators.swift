@@ -1,20 +1,160 @@
 import NocturneKit
 
 extension LedgerFeature {
-  static let domains = LedgerFeature(parameters: [], properties: ["I2"], behaviours: []) { _ in
-    false
-  }
+  static let domains = LedgerFeature(
+    parameters: [
+      .init("domains", .count(1...64), "1", about: "domains that the sessions are spread over")
+    ], properties: ["I2"], behaviours: []
+  ) { $0.count("domains") != 1 }
+
   static let coherence = LedgerFeature(
-    parameters: [], properties: ["NoFalseQuarantine"], behaviours: []
-  ) { _ in false }
+    parameters: [
+      .init(
+        "coherence", .boolean, "false",
+        about:
+          "whether replicas compare ANCHORs, raise lag alarms and quarantine; on with modes or governors"
+      )
+    ], properties: ["NoFalseQuarantine"], behaviours: []
+  ) { $0.boolean("coherence") == true || modes.isEnabled($0) || halting.isEnabled($0) }
+
   static let modes = LedgerFeature(
-    parameters: [], properties: ["ModeAuthority", "NoFlap", "ModeReturn"], behaviours: []
-  ) { _ in false }
+    parameters: [
+      .init(
+        "modes", .boolean, "false", about: "whether replicas degrade and recover with their health"),
+      .init("tick", .duration, "1 s", about: "how often a replica reviews its health and votes"),
+      .init(
+        "healthWindow", .count(1...1_000), "10", about: "ticks for which a failure counts, T_w"),
+      .init(
+        "degradeAt", .count(1...1_000), "5",
+        about: "the weight of failures that degrades a replica, θ_up"),
+      .init(
+        "recoverAt", .count(0...1_000), "1",
+        about: "the weight of failures that allows recovery, θ_down"),
+      .init(
+        "hold", .count(1...1_000), "5",
+        about: "ticks that a replica stays in a mode at least, T_hold"),
+      .init(
+        "recoverAfter", .count(1...1_000), "10",
+        about: "ticks with few failures before SYNC_FV, T_rec"),
+      .init(
+        "normalAfter", .count(1...1_000), "10",
+        about: "ticks without a failure before SYNC_WS, T_ws"),
+      .init(
+        "storeLatency", .duration, "100 ms",
+        about: "the nominal time of a ledger write; three times that is a failure"),
+      .init(
+        "latencyBudget", .duration, "200 ms",
+        about: "the budget for storing a slot; a p95 of twice that is a failure"),
+    ], properties: ["ModeAuthority", "NoFlap", "ModeReturn"],
+    behaviours: [
+      behaviour(.forgeHealth, about: "sends false MODEVOTEs, and a false status to observers")
+        .restricted(to: "replica")
+    ]
+  ) { $0.boolean("modes") == true }
+
   static let halting = LedgerFeature(
-    parameters: [], properties: ["NoFalseHalt"] + forkProperties, behaviours: []
-  ) { _ in false }
+    parameters: [
+      .init(
+        "governors", .count(0...16), "0",
+        about: "nodes that resume the ledger after a fork; without any, replicas never halt"),
+      .init(
+        "threshold", .count(0...16), "0",
+        about: "governors that must sign a RESUME, m; 0 for a majority"),
+      .init(
+        "review", .duration, "2 s", about: "how long the governors collect reports after a halt"),
+    ], properties: ["NoFalseHalt"] + forkProperties,
+    behaviours: [
+      behaviour(.falseHalt, about: "sends HALTPROOFs that prove nothing").restricted(to: "replica"),
+      behaviour(.forgeResume, about: "sends RESUMEs that too few governors have signed").restricted(
+        to: "replica", "governor"),
+    ]
+  ) { $0.count("governors") != 0 }
+
   static let observers = LedgerFeature(
-    parameters: [], properties: ["I5", "ObservedDurable"], behaviours: []
-  ) { _ in false }
+    parameters: [.init("observers", .count(0...64), "0", about: "nodes that watch the replicas")],
+    properties: ["I5", "ObservedDurable"],
+    behaviours: [
+      behaviour(.meddle, about: "sends requests to the replicas that it watches").restricted(
+        to: "observer")
+    ]
+  ) { $0.count("observers") != 0 }
+
+  /// The properties that need a real fork, and so more than f faulty replicas.
   static let forkProperties = ["HaltSpreads", "Accountable", "I4", "EpochUnique"]
+
+  private static func behaviour(_ attack: OperatorAttack, about: String) -> BehaviourDefinition<
+    LedgerNode
+  > {
+    BehaviourDefinition(.init("\(attack)", about: about)) { _ in .forge(.operators(attack)) }
+  }
+
+  /// Refuses settings of the operators that contradict each other, or would have no effect.
+  static func validateOperators(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
+    let given = scenario.parameters
+    let (settings, governors) = (ModeSettings(given), given.count("governors") ?? 0)
+    let threshold = given.count("threshold") ?? 0
+    let observers = scenario.groups.last?.nodes ?? NodeSet()
+    let problems: [(isPresent: Bool, path: String, message: String, hint: String)] = [
+      (
+        !modes.isEnabled(given) && settings != ModeSettings(), "parameters",
+        "the settings of the modes have no effect", "add 'modes: true'"
+      ),
+      (
+        settings.tick == .zero, "parameters.tick", "'tick' is 0 us",
+        "it must be above 0, as in '1 s'"
+      ),
+      (
+        settings.recoverAt >= settings.degradeAt, "parameters.recoverAt",
+        "'recoverAt' is not below 'degradeAt', so there is no hysteresis", "lower 'recoverAt'"
+      ),
+      (
+        governors == 0 && given.duration("review") != OperatorSettings().review,
+        "parameters.review", "'review' has no effect", "add 'governors: 3'"
+      ),
+      (
+        threshold > governors || threshold > 0 && 2 * threshold <= governors,
+        "parameters.threshold",
+        "\(threshold) of \(governors) governors are no majority",
+        "take more than half of 'governors', and at most all"
+      ),
+      (
+        given.count("domains") ?? 1 > given.count("sessions") ?? 1, "parameters.domains",
+        "a domain would have no session", "raise 'sessions'"
+      ),
+      (
+        !observers.isEmpty && !scenario.bandwidth.isEmpty, "parameters.observers",
+        "STATUS messages would use up the replicas' bandwidth, so observers would disturb them",
+        "limit the bandwidth of links instead of nodes"
+      ),
+    ]
+    return problems.filter(\.isPresent).map { .init($0.path, $0.message, hint: $0.hint) }
+  }
+}
+
+extension ModeSettings {
+  fileprivate init(_ given: Parameters) {
+    self.init()
+    tick = given.duration("tick") ?? tick
+    window = given.count("healthWindow").map(UInt16.init) ?? window
+    degradeAt = given.count("degradeAt").map(UInt32.init) ?? degradeAt
+    recoverAt = given.count("recoverAt").map(UInt32.init) ?? recoverAt
+    hold = given.count("hold").map(UInt16.init) ?? hold
+    recoverAfter = given.count("recoverAfter").map(UInt16.init) ?? recoverAfter
+    normalAfter = given.count("normalAfter").map(UInt16.init) ?? normalAfter
+    storeLatency = given.duration("storeLatency") ?? storeLatency
+    latencyBudget = given.duration("latencyBudget") ?? latencyBudget
+  }
+}
+
+extension LedgerConfiguration {
+  mutating func configureOperators(_ given: Parameters) {
+    operators.checksCoherence = given.boolean("coherence") == true
+    operators.modes = LedgerFeature.modes.isEnabled(given) ? ModeSettings(given) : nil
+    operators.observers = given.count("observers") ?? 0
+    governors = given.count("governors") ?? 0
+    guard governors > 0 else { return }
+    operators.halts = true
+    operators.review = given.duration("review") ?? operators.review
+    governorThreshold = max(given.count("threshold") ?? 0, governors / 2 + 1)
+  }
 }

@@ -24,10 +24,13 @@ extension SystemEntry {
       about: "The signed event ledger, repaired: PBFT with checkpoints and view changes")
     schema.groups = [
       .init("replica", "replicas", count: .replicas), .init("client", "clients", count: .clients),
+      .init("governor", "governors", count: .parameter("governors")),
+      .init("observer", "observers", count: .parameter("observers")),
     ]
     schema.implements = [.lanes, .payload, .closedLoad, .think, .deadline]
     schema.addSignatureCosts([
       ("cmd", "a client's command"), ("nack", "a NACK"), ("rs", "a REJECTSUMMARY"),
+      ("mv", "a MODEVOTE"), ("rg", "a RESUME"),
     ])
     schema.parameters = nocturneParameters + LedgerFeature.all.flatMap(\.parameters)
     schema.isPropertyApplicable = { name, parameters, cluster in
@@ -36,8 +39,7 @@ extension SystemEntry {
       return LedgerFeature.all.first { $0.properties.contains(name) }?.isEnabled(parameters) ?? true
     }
     schema.mutants = PlantedBug.allCases.map { .init($0.name, breaks: $0.breaks) }
-    schema.behaviours = unavailableBehaviours
-    schema.timerDependentProperties = [("SummaryRate", "summary")]
+    schema.timerDependentProperties = [("SummaryRate", "summary"), ("NoFlap", "tick")]
     schema.check = validateScenario
     schema.progressBound = { LedgerConfiguration($0).progressBoundAfterGST($0) }
     schema.stores = [.init("epochs", delay: "2 ms"), .init("views")]
@@ -77,6 +79,9 @@ extension SystemEntry {
   /// Checks the ledger's own constraints on a scenario.
   @Sendable
   private static func validateScenario(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
+    if case let errors = LedgerFeature.validateOperators(scenario), !errors.isEmpty {
+      return errors
+    }
     var configuration = LedgerConfiguration(scenario)
     for group in scenario.clientGroups {
       configuration.workload.configure(for: group)
@@ -169,8 +174,14 @@ extension LedgerConfiguration {
     let names = (0..<(given.count("sessions") ?? 1)).map { number in
       Name(known: number == 0 ? "main" : "session-\(number)")
     }
-    domains[0].lag = UInt32(given.count("lag") ?? 16)
-    sessions = names.map { GenesisSession(name: $0, domain: Name(known: "main")) }
+    let domainNames = (0..<(given.count("domains") ?? 1)).map { number in
+      Name(known: number == 0 ? "main" : "domain-\(number)")
+    }
+    domains = domainNames.map { GenesisDomain(name: $0, lag: UInt32(given.count("lag") ?? 16)) }
+    sessions = names.enumerated().map {
+      GenesisSession(name: $1, domain: domainNames[$0 % domainNames.count])
+    }
+    configureOperators(given)
     workload.sessions = names
     subscriptions = (0..<min(given.count("subscribers") ?? 0, clients)).flatMap { client in
       names.map { LedgerSubscription(session: $0, client: UInt16(client)) }

@@ -20,6 +20,9 @@ extension LedgerState {
     var time = max(batch.time, lastTime.saturatingSum(with: 1))
     if setup.mutant(.rawBatchTime) { time = batch.time }
     lastTime = time.saturatingSum(with: UInt64(batch.commands.count))
+    let isResumeSlot = batch.epoch > epoch
+    epoch = max(epoch, batch.epoch)
+    let superseded = isResumeSlot ? supersede(batch, hashes: hashes, time: time, setup: setup) : []
     var outcomes = SlotOutcomes()
     outcomes.bodies.reserveCapacity(hashes.count)
     outcomes.digests.reserveCapacity(hashes.count)
@@ -28,7 +31,10 @@ extension LedgerState {
       let logPosition = LogPosition(
         hash: hashes[index], slot: slot, index: UInt32(index),
         time: time.saturatingSum(with: UInt64(index)))
-      let result = executeCommand(signed.command, at: logPosition, setup: setup, crypto: &crypto)
+      let result =
+        isResumeSlot
+        ? superseded[index].map { (outcome: $0, digest: $0.digest(&crypto)) }
+        : executeCommand(signed.command, at: logPosition, setup: setup, crypto: &crypto)
       outcomes.bodies.append(result?.outcome)
       outcomes.digests.append(result?.digest ?? OutcomeDigest.none)
       if result == nil { continue }

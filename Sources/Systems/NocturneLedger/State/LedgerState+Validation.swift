@@ -42,6 +42,35 @@ extension LedgerState {
     return (outcome, digest)
   }
 
+  /// Gives a receipt to each command of a resume slot, unless it has an outcome below the cut.
+  ///
+  /// Lanes advance, because their clients may have gone on after an outcome that was cut.
+  mutating func supersede(
+    _ batch: Batch<Ledger>, hashes: [Digest], time: UInt64, setup: LedgerSetup
+  ) -> [Outcome?] {
+    let commands = batch.commands
+    var outcomes = [Outcome?](repeating: nil, count: commands.count)
+    let inLaneOrder = commands.indices.sorted {
+      (commands[$0].laneKey, commands[$0].sequence, $0) < (
+        commands[$1].laneKey, commands[$1].sequence, $1
+      )
+    }
+    for index in inLaneOrder {
+      let (command, lane) = (commands[index].command, commands[index].laneKey)
+      let position = LogPosition(
+        hash: hashes[index], slot: slot, index: UInt32(index),
+        time: time.saturatingSum(with: UInt64(index)))
+      guard isEligibleForExecution(command, at: position, setup: setup) else { continue }
+      let receipt = makeRejection(
+        for: command, at: position, RuleViolation(reason: .epochSuperseded, rule: 0))
+      if command.sequence == lanes.lastSequence(of: lane) + 1 {
+        recordLastCommandOfLane(lane, command.sequence, position.hash, receipt)
+      }
+      outcomes[index] = receipt
+    }
+    return outcomes
+  }
+
   /// Rule 1: the command has a known key and lane, and is not a duplicate.
   private func isEligibleForExecution(
     _ command: Command, at logPosition: LogPosition, setup: LedgerSetup

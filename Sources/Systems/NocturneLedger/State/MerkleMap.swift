@@ -71,6 +71,9 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
     }
   }
 
+  /// The root that `computeRootHash` last returned; nil if there are no entries.
+  var cachedRootHash: Digest? { levels.last?.first }
+
   /// The Merkle root over the entries; `empty` if there are none.
   mutating func computeRootHash(
     _ crypto: inout some CryptoVerifier & ~Copyable, empty: Digest

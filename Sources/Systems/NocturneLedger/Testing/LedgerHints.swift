@@ -9,14 +9,14 @@ extension ReductionHints where N == LedgerNode {
         switch node {
         case .replica(let replica): replica.relevance(of: message, from: sender, isInLastView)
         case .client(let client): client.relevance(of: message)
-        case .durableClient: .actionable
+        case .durableClient, .governor, .observer: .actionable
         }
       },
       commutativity: { node, input, assumptions in
         switch node {
         case .replica(let replica): replica.commutativity(of: input, assumptions, hasOneRequest)
         case .client(let client): client.commutativity(of: input, assumptions)
-        case .durableClient: .never
+        case .durableClient, .governor, .observer: .never
         }
       },
       isSenderIndependent: { Ledger.unwrap(message: $0)?.isSenderIndependent ?? false },
@@ -46,6 +46,8 @@ extension Replica {
   fileprivate func relevance(of message: LedgerMessage, from sender: NodeID, _ isInLastView: Bool)
     -> MessageRelevance
   {
+    // The hints know nothing of pauses, halts and the comparison of ANCHORs.
+    if isSupervised { return .actionable }
     switch message {
     case .consensus(let message): return xavier.relevance(of: message, isInLastView: isInLastView)
     case .client(.request(let request)):
@@ -56,12 +58,14 @@ extension Replica {
         || nightcrawler.pool.contains(request)
       return isKnown && xavier.configuration.isReplica(sender) ? .obsolete : .actionable
     case .client: return .obsolete
+    case .operators: return .actionable
     }
   }
 
   fileprivate func commutativity(
     of input: Input<Ledger>, _ assumptions: SearchAssumptions, _ hasOneRequest: Bool
   ) -> Commutativity {
+    if isSupervised { return .never }
     // A primary proposes a command again if the request arrives after a view change carried the
     // command over. That is harmless unless a mutant executes duplicates.
     let setup = nightcrawler.setup
@@ -110,7 +114,7 @@ extension Client {
     switch message {
     case .client(.outcome(let report)): relevance(of: report)
     case .client(.deliver): setup.subscriptions.isEmpty ? .obsolete : .actionable
-    case .consensus(.want): .actionable
+    case .consensus(.want), .operators: .actionable
     case .client(.request), .client(.refusal), .consensus: .obsolete
     }
   }

@@ -16,6 +16,8 @@ public enum LedgerMutant: UInt8, CaseIterable, Canonical {
   case skipExecutedCheck
   /// Forgets executed commands at checkpoints, but does not block their sequence numbers.
   case frozenFloors
+  /// Applies a command when it proposes it, and again when it is decided.
+  case appliesWhenProposing
 
   // MARK: Magneto
 
@@ -25,6 +27,40 @@ public enum LedgerMutant: UInt8, CaseIterable, Canonical {
   case summaryPerRequest
   /// Counts only the first rejected request of each interval.
   case summaryOfFirst
+  /// Quarantines a peer that only lags.
+  case quarantinesLaggards
+
+  // MARK: Modes
+
+  case votesWhenDegraded
+  case showsUnfinalWhenVerifying
+  /// Changes the mode again before the hold time is over.
+  case noHold
+  /// Sends no votes for recovery while in SYNC_WS.
+  case votersOnlyDegraded
+  /// Counts one peer's differing ANCHOR as a failure of its own.
+  case peerBlame
+
+  // MARK: Phoenix
+
+  /// Halts on any HALTPROOF, as the paper's HALT does.
+  case haltsUnverified
+  /// Halts on the proof that ended the first epoch, in every epoch.
+  case haltsOnOldProof
+  /// Halts without sending the proof.
+  case haltsSilently
+  /// Names all signers of one certificate, not those of both.
+  case accusesAllSigners
+  /// Resumes from the genesis, as the paper does.
+  case resumesFromGenesis
+  case resumesOnOneSignature
+
+  // MARK: Shadowcat
+
+  /// Handles an observer's messages like any others.
+  case servesObservers
+  /// Shows observers a slot before it is durable.
+  case showsObserversUnstored
 
   // MARK: Clients
 
@@ -58,6 +94,18 @@ public enum LedgerMutant: UInt8, CaseIterable, Canonical {
     case .frozenFloors: "OutcomeUnique"
     case .skipSignatureCheck: "Validity"
     case .summaryPerRequest, .summaryOfFirst: "SummaryRate"
+    case .appliesWhenProposing: "I2"
+    case .quarantinesLaggards: "NoFalseQuarantine"
+    case .votesWhenDegraded, .showsUnfinalWhenVerifying: "ModeAuthority"
+    case .noHold: "NoFlap"
+    case .votersOnlyDegraded, .peerBlame: "ModeReturn"
+    case .haltsUnverified, .haltsOnOldProof: "NoFalseHalt"
+    case .haltsSilently: "HaltSpreads"
+    case .accusesAllSigners: "Accountable"
+    case .resumesFromGenesis: "I4"
+    case .resumesOnOneSignature: "EpochUnique"
+    case .servesObservers: "I5"
+    case .showsObserversUnstored: "ObservedDurable"
     case .skipDeliveryOrder: "S3"
     case .neverRetry, .forgetsRequests: "L1"
     case .unboundedBackoff: "L1t"

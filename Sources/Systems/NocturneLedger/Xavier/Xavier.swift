@@ -32,7 +32,7 @@ extension Ledger: PBFTSystem {
     case .resend: .resend
     case .request: .request
     case .viewChange: .viewChange
-    case .due, .retry, .think, .fanOut, .summary: nil
+    case .due, .retry, .think, .fanOut, .summary, .tick, .halt, .review: nil
     }
   }
 

@@ -36,7 +36,8 @@ extension PBFTReplica {
     _ context: inout Context<S>
   ) {
     let header = ExecutionHeader(
-      epoch: epoch, slot: log.lastExecuted + 1, previous: log.lastExecution, batch: digest,
+      epoch: record.batch.epoch, slot: log.lastExecuted + 1, previous: log.lastExecution,
+      batch: digest,
       outcomes: record.outcomeMerkleTree(chain: configuration.chain, context.hashCache).root,
       state: state
     )
@@ -103,8 +104,9 @@ extension PBFTReplica {
     if configuration.isCheckpointSlot(slot) { voteForCheckpoint(slot, &context) }
   }
 
-  /// Whether the slot was fetched, and the cluster is already past it.
+  /// Whether the slot is of an earlier epoch, or was fetched and the cluster is already past it.
   func isCatchingUp(at slot: UInt64) -> Bool {
+    if slot <= configuration.origin { return true }
     guard let index = log.index(of: slot) else { return false }
     return log.entries[index].isFetched && slot < clusterHeight
   }

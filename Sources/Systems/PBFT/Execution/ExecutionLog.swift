@@ -6,7 +6,7 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
   /// The replica that owns the log.
   public let replica: UInt16
   /// The slots from `base + 1` to `lastExecuted`.
-  private(set) var entries: [LogEntry<S>] = []
+  public private(set) var entries: [LogEntry<S>] = []
   /// The last slot that a snapshot replaces; 0 if the log is complete.
   private(set) var base: UInt64 = 0
   private(set) var baseExecution: Digest
@@ -19,8 +19,7 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
 
   init(_ configuration: PBFTConfiguration, replica: UInt16) {
     self.replica = replica
-    baseExecution = DomainSeparator(chain: configuration.chain).hash(
-      configuration.chain, .executionStart)
+    baseExecution = configuration.genesisExecution
   }
 
   public var lastExecuted: UInt64 { base + UInt64(entries.count) }

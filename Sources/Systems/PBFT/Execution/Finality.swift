@@ -28,7 +28,7 @@ extension PBFTReplica {
   mutating func receive(forwardedAnchors anchors: [Anchor], _ context: inout Context<S>) {
     for anchor in anchors {
       let (replica, slot) = (anchor.body.replica, anchor.body.slot)
-      guard isPeer(replica), slot > peerProgress.heights[Int(replica)],
+      guard isPeer(replica), anchor.body.epoch == epoch, slot > peerProgress.heights[Int(replica)],
         configuration.verify(anchor, .anchor, by: replica, &context)
       else { continue }
       recordPeerStoredSlot(slot, of: replica, &context)

@@ -55,6 +55,12 @@ public struct SlotRecord<S: PBFTSystem>: Canonical {
 }
 
 extension SlotRecord {
+  /// The record of a slot that was decided outside PBFT. The host must certify it.
+  public init(uncertified batch: Batch<S>, outcomes: [S.OutcomeHash]) {
+    self.init(
+      batch: batch, certificate: CommitCertificate(view: 0, endorsements: []), outcomes: outcomes)
+  }
+
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(batch)
     writer.encode(certificate, unless: .certificateSignatures)

@@ -11,6 +11,10 @@ public struct Batch<S: PBFTSystem>: Canonical {
   /// Strictly ascending by hash, so the primary cannot choose the order.
   public var commands: [S.Command]
 
+  public init(slot: UInt64, time: UInt64, epoch: UInt32, commands: [S.Command]) {
+    (self.slot, self.time, self.epoch, self.commands) = (slot, time, epoch, commands)
+  }
+
   /// The no-op that fills a gap after a view change.
   static func null(slot: UInt64, epoch: UInt32) -> Batch {
     Batch(slot: slot, time: 0, epoch: epoch, commands: [])

@@ -13,7 +13,7 @@ public struct ReplicaSignature: Hashable, Canonical {
 
 extension [ReplicaSignature] {
   /// The list with a replica's signature inserted in order, or replaced.
-  func adding(_ signature: Signature, of replica: UInt16) -> Self {
+  public func adding(_ signature: Signature, of replica: UInt16) -> Self {
     filter { $0.replica < replica } + [ReplicaSignature(replica: replica, signature: signature)]
       + filter { $0.replica > replica }
   }

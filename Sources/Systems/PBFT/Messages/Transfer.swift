@@ -78,8 +78,14 @@ public struct Snapshot<S: PBFTSystem>: Canonical {
   /// Replies for clients that retry after compaction. The proof does not cover them.
   public var replies: [S.CachedReply] = []
 
-  var isConsistent: Bool {
+  /// Whether the state, the header and the proof are of one slot and epoch.
+  public var isConsistent: Bool {
     header.slot == proof.slot && header.epoch == proof.epoch && S.isConsistent(state, with: header)
+  }
+
+  /// Whether the proof is about this header.
+  public func hasCertifiedHeader(_ context: inout Context<S>) -> Bool {
+    header.digest(&context) == proof.execution && header.state == proof.state
   }
 }
 

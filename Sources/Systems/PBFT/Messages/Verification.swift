@@ -1,4 +1,4 @@
-import NocturneKit
+public import NocturneKit
 
 // Signatures and certificates are checked against the configuration alone, never against state.
 extension PBFTConfiguration {
@@ -6,15 +6,16 @@ extension PBFTConfiguration {
     _ signature: Signature, of body: some Canonical, _ tag: Tag, by replica: UInt16,
     _ crypto: inout some CryptoVerifier & ~Copyable
   ) -> Bool {
-    guard Int(replica) < replicaCount else { return false }
+    guard isMember(replica) else { return false }
     return crypto.verify(signature, of: body, tag, by: keys[Int(replica)])
   }
 
-  func verify<Body>(
+  /// Whether a member of this epoch has signed the message.
+  public func verify<Body>(
     _ message: Signed<Body>, _ tag: Tag, by replica: UInt16,
     _ crypto: inout some CryptoVerifier & ~Copyable
   ) -> Bool {
-    guard Int(replica) < replicaCount else { return false }
+    guard isMember(replica) else { return false }
     if mutant(.skipVoteSignature), tag == .prepare || tag == .commit { return true }
     if mutant(.viewChangeUnsigned), tag == .viewChange { return true }
     return verify(message.signature, of: message.body, tag, by: replica, &crypto)
@@ -35,7 +36,9 @@ extension PBFTConfiguration {
   }
 
   /// Whether the record's commit certificate is valid for the batch with this digest.
-  func hasCommitCertificate<S>(_ record: SlotRecord<S>, digest: Digest, _ context: inout Context<S>)
+  public func hasCommitCertificate<S>(
+    _ record: SlotRecord<S>, digest: Digest, _ context: inout Context<S>
+  )
     -> Bool
   {
     let (batch, certificate) = (record.batch, record.certificate)
@@ -57,7 +60,10 @@ extension PBFTConfiguration {
       && verifyQuorum(prepares, size: voteQuorum - 1, .prepare, &crypto, body: body.voteBody)
   }
 
-  func isValid(_ proof: CheckpointProof, _ crypto: inout some CryptoVerifier & ~Copyable) -> Bool {
+  /// Whether a quorum of this epoch has signed the checkpoint.
+  public func isValid(_ proof: CheckpointProof, _ crypto: inout some CryptoVerifier & ~Copyable)
+    -> Bool
+  {
     proof.epoch == epoch && proof.slot > 0 && isCheckpointSlot(proof.slot)
       && verifyQuorum(proof.endorsements, size: quorum, .checkpoint, &crypto, body: proof.voteBody)
   }
@@ -68,7 +74,8 @@ extension PBFTConfiguration {
       return false
     }
     if let proof = body.checkpoint, !isValid(proof, &crypto) { return false }
-    let (low, high) = (body.stableSlot, body.stableSlot.saturatingSum(with: window))
+    let low = max(body.stableSlot, origin)
+    let high = low.saturatingSum(with: window)
     return body.prepared.isStrictlyAscending { $0.body.slot }
       && body.prepared.allSatisfy {
         $0.body.slot > low && $0.body.slot <= high && $0.body.view < body.newView

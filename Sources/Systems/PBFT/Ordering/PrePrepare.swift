@@ -4,7 +4,7 @@ public import NocturneKit
 extension PBFTReplica {
   /// As primary, proposes pending commands while the window has room. Call it on new commands.
   public mutating func propose(_ context: inout Context<S>) {
-    guard isPrimary, views.isActive, application.hasPendingCommands else { return }
+    guard isPrimary, views.isActive, !isPaused, application.hasPendingCommands else { return }
     while application.hasPendingCommands, let index = advanceToNextProposalSlot() {
       let byteLimit = slowStartBudget
       if byteLimit <= 0 { break }
@@ -96,7 +96,7 @@ extension PBFTReplica {
   /// As a backup, validates and accepts the waiting proposals in slot order.
   mutating func acceptProposals(_ context: inout Context<S>) {
     if mutant(.passiveAfterFetch), log.entries.contains(where: { $0.isFetched }) { return }
-    while isActiveBackup, let index = advanceToNextProposalSlot() {
+    while isActiveBackup, !isPaused, let index = advanceToNextProposalSlot() {
       if window.slots[index].stage == .open {
         guard let proposal = window.slots[index].proposal else { return }
         switch validate(proposal, &context) {

@@ -6,7 +6,7 @@ extension PBFTReplica {
 
   mutating func didLogProposal(_ slot: UInt64, in view: UInt32, _ context: inout Context<S>) {
     guard let index = window.allocateIndex(slot), window.slots[index].stage == .accepted,
-      mayVote(in: view), window.slots[index].proposal?.body.view == view
+      !isPaused, mayVote(in: view), window.slots[index].proposal?.body.view == view
     else { return }
     window.slots[index].stage = .voted
     context.measure(.voted(slots: 1))
@@ -18,7 +18,7 @@ extension PBFTReplica {
 
   mutating func sendProposalOrPrepare(at index: Int, isRepeated: Bool, _ context: inout Context<S>)
   {
-    guard let proposal = window.slots[index].proposal else { return }
+    guard !isPaused, let proposal = window.slots[index].proposal else { return }
     if !isPrimary(of: proposal.body.view) {
       let ballot = context.signed(proposal.body.voteBody(of: id), .prepare)
       window.slots[index].prepares.add(Vote(ballot))
@@ -51,7 +51,7 @@ extension PBFTReplica {
 
   mutating func logCertificateIfPrepared(_ slot: UInt64, _ context: inout Context<S>) {
     guard let index = window.allocateIndex(slot), window.slots[index].stage == .voted,
-      let proposal = window.slots[index].proposal, mayVote(in: proposal.body.view)
+      !isPaused, let proposal = window.slots[index].proposal, mayVote(in: proposal.body.view)
     else { return }
     let (view, digest) = (proposal.body.view, proposal.body.batch)
     let count = window.slots[index].prepares.voteCount(for: digest, in: view)

@@ -4,12 +4,15 @@ import NocturneKit
 @Canonical
 struct SlotWindow<S: PBFTSystem>: Canonical {
   /// The slot of the stable checkpoint. It can be above the last executed slot.
-  private(set) var lowMark: UInt64 = 0
+  private(set) var lowMark: UInt64
   var slots: [SlotState<S>]
   /// All slots up to this one are executed, or have an accepted proposal in this view.
   var acceptedThrough: UInt64 = 0
 
-  init(size: Int) { slots = Array(repeating: SlotState(), count: size) }
+  init(size: Int, lowMark: UInt64) {
+    slots = Array(repeating: SlotState(), count: size)
+    self.lowMark = lowMark
+  }
 
   var highMark: UInt64 { lowMark + UInt64(slots.count) }
 

@@ -34,6 +34,9 @@ public struct RequestPool<Command: LaneCommand>: Canonical {
     queue[lane].first { $0.hash == hash }
   }
 
+  /// The number of waiting and proposed requests.
+  public var count: Int { queue.count }
+
   public func contains(_ command: Command) -> Bool {
     queue[command.laneKey].contains { $0.command == command }
   }

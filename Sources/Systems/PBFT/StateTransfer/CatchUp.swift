@@ -145,12 +145,12 @@ extension PBFTReplica {
   }
 
   private func isValid(_ snapshot: Snapshot<S>, _ context: inout Context<S>) -> Bool {
-    let proof = snapshot.proof
-    guard snapshot.isConsistent, configuration.isValid(proof, &context) else { return false }
+    guard snapshot.isConsistent, configuration.isValid(snapshot.proof, &context) else {
+      return false
+    }
     if mutant(.transferUnchecked) { return true }
-    return snapshot.header.digest(&context) == proof.execution
-      && snapshot.header.state == proof.state
-      && application.digest(of: snapshot.state, &context) == proof.state
+    return snapshot.hasCertifiedHeader(&context)
+      && application.digest(of: snapshot.state, &context) == snapshot.proof.state
   }
 
   mutating func install(_ snapshot: Snapshot<S>, _ context: inout Context<S>) {
@@ -212,7 +212,9 @@ extension PBFTReplica {
         header.batch == digest,
         header.outcomes
           == record.outcomeMerkleTree(chain: configuration.chain, context.hashCache).root,
-        configuration.hasCommitCertificate(record, digest: digest, &context)
+        // Other members or the governors certified the slots up to this epoch's first.
+        epoch > 0 && slot <= configuration.origin + 1
+          || configuration.hasCommitCertificate(record, digest: digest, &context)
       else { break }
       verified.append(
         LogEntry(record: record, header: header, execution: execution, isFetched: true))

@@ -112,6 +112,6 @@ extension PBFTReplica {
       !views.isActive || !laggingPeers.isEmpty || !peerProgress.silent.isEmpty
       || checkpoints.lastUnstableVoteSlot(of: id) != nil
     return isOrdering || isExecutionBlocked || isBehind || awaitsPeers
-      || writes.all.contains { $0.hasFailed }
+      || hasFailedWrites
   }
 }

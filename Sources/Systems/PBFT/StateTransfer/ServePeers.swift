@@ -58,10 +58,8 @@ extension PBFTReplica {
 
   /// The stable snapshot, if `slot` is compacted or is a whole window below the checkpoint.
   private func snapshot(forPeerMissing slot: UInt64) -> Snapshot<S>? {
-    guard slot <= log.base || window.lowMark >= slot.saturatingSum(with: configuration.window),
-      let proof = checkpoints.stable, let saved = snapshots[proof.slot]
-    else { return nil }
-    return Snapshot(state: saved.state, header: saved.header, proof: proof)
+    slot <= log.base || window.lowMark >= slot.saturatingSum(with: configuration.window)
+      ? stableSnapshot : nil
   }
 
   mutating func sendAnchors(from slot: UInt64, to peer: NodeID, _ context: inout Context<S>) {
@@ -128,7 +126,8 @@ extension PBFTReplica {
     case .request: return
     case .proposal(let body):
       // A proposal must not be sent before it is logged.
-      guard let slot = window[body.slot], slot.stage >= .voted, let proposal = slot.proposal,
+      guard !isPaused, let slot = window[body.slot], slot.stage >= .voted,
+        let proposal = slot.proposal,
         proposal.body == body
       else { return }
       context.send(pbft: .prePrepare(proposal), to: sender)

@@ -33,6 +33,8 @@ struct PendingWrites: Canonical {
     all.firstIndex { $0.ticket == ticket }.map { all.remove(at: $0) }
   }
 
+  mutating func removeAll(in store: StoreID) { all.removeAll { $0.kind.store == store } }
+
   /// Marks a write for a retry. Returns false if the write is not one of PBFT's.
   mutating func markFailed(_ ticket: WriteTicket) -> Bool {
     guard let index = all.firstIndex(where: { $0.ticket == ticket }) else { return false }

@@ -1,4 +1,4 @@
-import NocturneKit
+public import NocturneKit
 
 // Crash recovery. A restarted replica never contradicts a vote that it has logged.
 extension PBFTReplica {
@@ -16,7 +16,8 @@ extension PBFTReplica {
 
   // MARK: Restoring the state
 
-  private mutating func restoreState(from records: [PBFTRecord<S>], _ context: inout Context<S>) {
+  /// Rebuilds the log, the view and the votes. Unlike a start, it does not contact the peers.
+  public mutating func restoreState(from records: [PBFTRecord<S>], _ context: inout Context<S>) {
     var stable: CheckpointProof?
     for case .stable(let proof) in records where proof.slot > stable?.slot ?? 0 { stable = proof }
     restoreLog(from: records, stableSlot: stable?.slot ?? 0, &context)
@@ -27,7 +28,7 @@ extension PBFTReplica {
   }
 
   /// Executes the stored slots again. Starts from a snapshot only if that reaches a later slot.
-  private mutating func restoreLog(
+  mutating func restoreLog(
     from records: [PBFTRecord<S>], stableSlot: UInt64, _ context: inout Context<S>
   ) {
     var slots: [SlotRecord<S>] = []

@@ -10,7 +10,7 @@ extension PBFTReplica {
     for newView: UInt32, from changes: [ViewChange], _ context: inout Context<S>
   ) -> [ProposalBody] {
     if mutant(.noPreparedCarry) { return [] }
-    let lowMark = changes.highestCheckpoint?.slot ?? 0
+    let lowMark = changes.highestCheckpoint?.slot ?? configuration.origin
     var prepared = OrderedMap<UInt64, [ProposalBody]>()
     for certificate in changes.flatMap({ $0.body.prepared }) where certificate.body.slot > lowMark {
       prepared[certificate.body.slot, default: []].append(certificate.body)
@@ -45,7 +45,7 @@ extension PBFTReplica {
   }
 
   mutating func createNewViewOnQuorum(_ context: inout Context<S>) {
-    guard isPrimary, views.pendingNewView == nil, views.isViewChangeSent else { return }
+    guard isPrimary, !isPaused, views.pendingNewView == nil, views.isViewChangeSent else { return }
     let changes = views.currentViewChanges
     guard changes.count >= configuration.viewChangeQuorum else { return }
     logNewView(makeNewView(view, from: changes, &context), &context)

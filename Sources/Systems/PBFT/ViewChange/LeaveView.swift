@@ -8,7 +8,7 @@ extension PBFTReplica {
   /// for the rest. So a command gets between one and two timeouts, whatever the wall clock does.
   public mutating func updateRequestTimer(_ context: inout Context<S>) {
     let backlog = application.backlog
-    guard backlog != .empty, isActiveBackup else { return stopRequestTimer(&context) }
+    guard backlog != .empty, isActiveBackup, !isPaused else { return stopRequestTimer(&context) }
     if views.requestTimerStart != nil, backlog == .timed { return }
     views.requestTimerStart = context.now
     application.didStartRequestTimer()
@@ -86,7 +86,7 @@ extension PBFTReplica {
     advanceViewChange(&context)
   }
 
-  private mutating func advanceViewChange(_ context: inout Context<S>) {
+  mutating func advanceViewChange(_ context: inout Context<S>) {
     if let laterView = viewToJoin { return startViewChange(to: laterView, &context) }
     guard !views.isActive else { return }
     startViewChangeTimerOnQuorum(&context)
@@ -104,7 +104,7 @@ extension PBFTReplica {
   private mutating func startViewChangeTimerOnQuorum(_ context: inout Context<S>) {
     if mutant(.noViewTimer) { return }
     let count = views.viewChanges.count { $0.body.newView >= view }
-    guard !views.isViewChangeTimerSet, count >= configuration.quorum else { return }
+    guard !views.isViewChangeTimerSet, !isPaused, count >= configuration.quorum else { return }
     views.isViewChangeTimerSet = true
     context.setTimer(pbft: .viewChange, after: backoff.viewChangeTimeout(configuration.timeouts))
   }

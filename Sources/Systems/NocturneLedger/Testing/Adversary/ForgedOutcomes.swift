@@ -217,7 +217,7 @@ extension OutcomeReport {
       anchor.signature.corrupt()
       report.backing = .anchor(anchor)
     case .proof(var proof):
-      for index in proof.endorsements.indices { proof.endorsements[index].signature.corrupt() }
+      proof.endorsements.corrupt()
       report.backing = .proof(proof)
     }
     return report

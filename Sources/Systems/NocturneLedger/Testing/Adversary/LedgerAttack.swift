@@ -10,6 +10,7 @@ public enum LedgerAttack: Forger {
   case spamRequests(RequestSpam)
   /// With each command, a client sends two more: with the next and with the same sequence number.
   case doubleSubmit
+  case operators(OperatorAttack)
 
   public mutating func rewriteEffects(
     _ effects: inout InterceptedEffects<Ledger>, after input: Input<Ledger>, at node: LedgerNode,
@@ -28,6 +29,8 @@ public enum LedgerAttack: Forger {
       self = .spamRequests(spam)
     case (.doubleSubmit, .client(let client)):
       Self.submitConflictingCommands(&effects, as: client.key, &context)
+    case (.operators(let attack), _):
+      attack.rewriteEffects(&effects, after: input, at: node, among: colluders, &context)
     default: break  // The attack is for another role.
     }
   }

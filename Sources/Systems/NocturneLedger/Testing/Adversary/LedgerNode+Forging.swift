@@ -6,7 +6,11 @@ extension LedgerNode: PBFTNode {
 
   public var consensus: Xavier? {
     get { if case .replica(let replica) = self { replica.xavier } else { nil } }
-    set { if let newValue { self = .replica(Replica(xavier: newValue)) } }
+    set {
+      guard let newValue, case .replica(var replica) = self else { return }
+      replica.xavier = newValue
+      self = .replica(replica)
+    }
   }
 
   public static func command(in message: LedgerMessage) -> SignedCommand? {
@@ -22,6 +26,7 @@ extension LedgerNode: PBFTNode {
     case .client(.refusal(let refusal)): return .client(.refusal(refusal.withBrokenSignature))
     case .client(.outcome(let report)): return .client(.outcome(report.withBrokenSignatures))
     case .client(.deliver(let report)): return .client(.deliver(report.withBrokenSignatures))
+    case .operators(let message): return message.withBrokenSignature.map { .operators($0) }
     }
   }
 
@@ -82,7 +87,7 @@ extension LedgerNode: PBFTNode {
       } else {
         nil
       }
-    case .client(.request), .client(.refusal): nil
+    case .client(.request), .client(.refusal), .operators: nil
     }
   }
 
@@ -92,6 +97,7 @@ extension LedgerNode: PBFTNode {
     switch message {
     case .consensus(let message): adversary?.signAgain(message, &context).map { .consensus($0) }
     case .client(let message): adversary?.signAgain(message, &context).map { .client($0) }
+    case .operators: nil  // Behaviours forge these; a schedule cannot.
     }
   }
 }

@@ -25,6 +25,16 @@ public struct ByzantineReplica<Application: AttackableApplication> {
     }
   }
 
+  /// The colluders' COMMITs for the view, slot and digest of a certificate.
+  public func colluderCommits(for certificate: QuorumCertificate, _ context: inout Context<S>)
+    -> [ReplicaSignature]
+  {
+    let body = ProposalBody(
+      epoch: certificate.epoch, view: certificate.view, slot: certificate.slot,
+      batch: certificate.digest)
+    return colluderSignatures(.commit, &context, body: body.voteBody)
+  }
+
   /// Adds an invalid signature for each replica that is missing.
   public func paddedWithInvalidSignatures(_ endorsements: [ReplicaSignature]) -> [ReplicaSignature]
   {

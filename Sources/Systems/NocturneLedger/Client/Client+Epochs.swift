@@ -1,0 +1,41 @@
+import NocturneKit
+
+// A client trusts the signatures of one epoch only. The replicas that forked an earlier epoch could
+// sign anything for it.
+extension Client {
+  var epoch: UInt32 { resumption?.epoch ?? 0 }
+
+  /// The f and the quorum of the client's epoch.
+  var thresholds: (faults: Int, quorum: Int) {
+    guard let resumption else { return (setup.faults, setup.quorum) }
+    let configuration = setup.consensus(after: resumption)
+    return (configuration.faults, configuration.quorum)
+  }
+
+  /// The key of a member of the client's epoch.
+  func key(of replica: UInt16) -> PublicKey? {
+    resumption?.removed.contains(replica) == true
+      ? nil : setup.genesis.replicaKeys.element(at: Int(replica))
+  }
+
+  mutating func receive(_ certificate: ResumeCertificate, _ context: inout Context<Ledger>) {
+    guard certificate.body.epoch > epoch, certificate.isSigned(setup, &context) else { return }
+    resumption = certificate.body
+    contact = setup.consensus(after: resumption).primary(of: 0)
+    for lane in lanes.indices {
+      for position in lanes[lane].open.indices {
+        lanes[lane].open[position].tally = ReplyTally()
+        lanes[lane].open[position].attempt = 0
+      }
+      if !lanes[lane].open.isEmpty { setRetryTimer(lane: lane, attempt: 0, &context) }
+    }
+  }
+
+  /// Asks for the certificate of a later epoch, if a report was signed in one.
+  func askForEpoch(of report: OutcomeReport, from sender: NodeID, _ context: inout Context<Ledger>)
+  {
+    var signed = report.header
+    if case .proof(let proof) = report.backing, let last = proof.chain.last { signed = last }
+    if signed.epoch > epoch { context.send(operators: .askEpoch(epoch), to: sender) }
+  }
+}

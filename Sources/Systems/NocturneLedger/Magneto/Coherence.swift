@@ -1,0 +1,94 @@
+import NocturneKit
+
+/// Magneto's comparison of the peers' ANCHORs with this replica's log (`Protocol.md`, "Coherence").
+///
+/// Replicas are compared at the same slot. A peer that only lags raises an alarm. A peer that signs
+/// another digest for a final slot is faulty, and is quarantined.
+@Canonical
+struct Coherence: Canonical {
+  /// For each peer, one unverified ANCHOR for a slot that is not executed here yet.
+  private var early = OrderedMap<UInt16, Anchor>()
+  /// For each peer, its latest verified ANCHOR that differs from this log.
+  private var dissent = OrderedMap<UInt16, Anchor>()
+  /// For each quarantined peer, the ANCHOR that proves it faulty. It raises no more lag alarms.
+  private(set) var quarantined = OrderedMap<UInt16, Anchor>()
+  private var lagging = NodeSet()
+
+  /// Keeps an ANCHOR for ``review(_:_:)``. A forwarded one is ignored, so that no peer can displace
+  /// those of another.
+  mutating func receive(_ anchor: Anchor, from sender: NodeID, _ xavier: Xavier) {
+    let (body, peer) = (anchor.body, sender.index)
+    guard body.replica == peer, body.epoch == xavier.configuration.epoch,
+      xavier.configuration.isReplica(sender), body.slot <= early[peer]?.body.slot ?? .max
+    else { return }
+    early[peer] = anchor
+  }
+
+  /// Compares the ANCHORs of executed slots, and updates the alarms. Call it after every step.
+  ///
+  /// - Returns: The verified ANCHORs that were found to differ from this log.
+  mutating func review(_ xavier: Xavier, _ context: inout Context<Ledger>) -> [AnchorBody] {
+    var differing: [AnchorBody] = []
+    for anchor in early.values where anchor.body.slot <= xavier.log.lastExecuted {
+      let body = anchor.body
+      early[body.replica] = nil
+      guard let entry = xavier.log[body.slot], entry.execution != body.execution,
+        xavier.configuration.verify(anchor, .anchor, by: body.replica, &context)
+      else { continue }
+      differing.append(body)
+      if quarantined[body.replica] == nil { dissent[body.replica] = anchor }
+    }
+    for anchor in dissent.values where anchor.body.slot <= xavier.log.lastFinal {
+      quarantine(anchor.body.replica, for: anchor, xavier, &context)
+    }
+    raiseLagAlarms(xavier, &context)
+    return differing
+  }
+
+  /// Whether more than f peers have signed this digest, so that this replica must be the wrong one.
+  func isConfirmed(_ body: AnchorBody, faults: Int) -> Bool {
+    dissent.count { $0.value.body.execution == body.execution } > faults
+  }
+
+  private mutating func quarantine(
+    _ peer: UInt16, for proof: Anchor, _ xavier: Xavier, _ context: inout Context<Ledger>
+  ) {
+    (dissent[peer], quarantined[peer]) = (nil, proof)
+    context.observe(.quarantined(replica: xavier.id, peer: peer))
+    context.measure(.count("quarantines"))
+  }
+
+  private mutating func raiseLagAlarms(_ xavier: Xavier, _ context: inout Context<Ledger>) {
+    let setup = xavier.application.setup
+    for peer in xavier.peers where quarantined[peer.index] == nil {
+      guard xavier.height(of: peer).saturatingSum(with: UInt64(setup.maxLag)) < xavier.log.lastFinal
+      else {
+        lagging.remove(peer)
+        continue
+      }
+      guard lagging.insert(peer) else { continue }
+      context.observe(.lagAlarm(replica: xavier.id, peer: peer.index))
+      context.measure(.count("lag alarms"))
+      if setup.mutant(.quarantinesLaggards) {
+        context.observe(.quarantined(replica: xavier.id, peer: peer.index))
+      }
+    }
+  }
+}
+
+extension Replica {
+  /// Acts on peers whose ANCHORs differ: as a sign of a fork, or of a damaged log here.
+  mutating func checkCoherence(_ context: inout Context<Ledger>) {
+    for body in coherence?.review(xavier, &context) ?? [] {
+      if setup.operators.halts {
+        context.send(
+          operators: .compare(
+            xavier.certificates(through: body.slot), viewChanges: xavier.lastViewChanges),
+          to: NodeID(Int(body.replica)))
+      }
+      var isOutvoted = coherence?.isConfirmed(body, faults: xavier.configuration.faults) == true
+      if setup.mutant(.peerBlame) { isOutvoted = true }
+      if isOutvoted { modes?.health.record(.outvoted) }
+    }
+  }
+}

@@ -1,0 +1,115 @@
+public import NocturneKit
+
+/// The signed part of a MODEVOTE.
+@Canonical
+public struct ModeVote: Hashable, Canonical {
+  /// A replica's opinion of its own health. Each kind includes those before it.
+  public enum Kind: UInt8, Canonical {
+    case alive
+    /// Healthy enough for SYNC_FV.
+    case recover
+    /// Healthy enough for SYNC_WS.
+    case resume
+  }
+
+  public var epoch: UInt32
+  public var kind: Kind
+  /// Greater in each vote of a replica, so that a replayed vote does not count again.
+  public var tick: UInt64
+  public var replica: UInt16
+}
+
+/// Decides a replica's mode from its health and its peers' votes (`Protocol.md`, "Modes").
+@Canonical
+struct ModeController: Canonical {
+  @Canonical
+  struct ReceivedVote: Canonical {
+    let kind: ModeVote.Kind
+    let tick: UInt64
+    /// The ticks of this replica for which the vote still counts.
+    var lifetime = ModeSettings.voteLifetime
+  }
+
+  let settings: ModeSettings
+  var health: HealthWindow
+  var stopwatch = StoreStopwatch()
+  /// Whether the log has passed verification since the replica entered SYNC_FV.
+  var isLogVerified = false
+  /// The latest vote of each replica, including this one.
+  private var votes = OrderedMap<UInt16, ReceivedVote>()
+  // These count ticks, and stop at the value that a transition needs.
+  private var ticksInMode: UInt16 = 0
+  private var ticksBelowThreshold: UInt16 = 0
+  private var ticksWithoutFailure: UInt16 = 0
+  private var ticksSinceStart: UInt8 = 0
+
+  init(_ settings: ModeSettings) {
+    self.settings = settings
+    health = HealthWindow(ticks: settings.window)
+  }
+
+  // MARK: Votes
+
+  func lastTick(of replica: UInt16) -> UInt64 { votes[replica]?.tick ?? 0 }
+
+  mutating func record(_ vote: ModeVote) {
+    votes[vote.replica] = ReceivedVote(kind: vote.kind, tick: vote.tick)
+  }
+
+  private func freshVotes(atLeast kind: ModeVote.Kind) -> Int {
+    votes.count { $0.value.lifetime > 0 && $0.value.kind.rawValue >= kind.rawValue }
+  }
+
+  /// Replicas vote in every mode. Otherwise one degraded replica could never find a quorum.
+  func opinion(in mode: ReplicaMode, isStoreReachable: Bool) -> ModeVote.Kind {
+    guard health.weight <= settings.recoverAt, isStoreReachable else { return .alive }
+    let isVerified = mode == .normal || mode == .verifying && isLogVerified
+    return isVerified && ticksWithoutFailure >= settings.normalAfter ? .resume : .recover
+  }
+
+  // MARK: Ticks
+
+  /// Adds the failures that only a tick can detect, and counts the tick.
+  mutating func beginTick(quorum: Int) {
+    if stopwatch.takeSpike() { health.record(.latencySpike) }
+    // Just after a start, the peers have had no time to vote.
+    if ticksSinceStart < ModeSettings.voteLifetime {
+      ticksSinceStart += 1
+    } else if freshVotes(atLeast: .alive) < quorum {
+      health.record(.quorumSilent)
+    }
+    let weight = health.weight
+    ticksInMode = min(ticksInMode + 1, settings.hold)
+    ticksBelowThreshold =
+      weight <= settings.recoverAt ? min(ticksBelowThreshold + 1, settings.recoverAfter) : 0
+    ticksWithoutFailure = weight == 0 ? min(ticksWithoutFailure + 1, settings.normalAfter) : 0
+  }
+
+  /// The transition table, apart from halting and resuming.
+  func nextMode(after mode: ReplicaMode, _ xavier: Xavier) -> ReplicaMode {
+    var isHeld = ticksInMode < settings.hold
+    if xavier.application.setup.mutant(.noHold) { isHeld = false }
+    if isHeld { return mode }
+    let quorum = xavier.configuration.quorum
+    switch mode {
+    case .normal: return health.weight >= settings.degradeAt ? .degraded : mode
+    case .degraded:
+      let hasRecovered = ticksBelowThreshold >= settings.recoverAfter && !xavier.hasFailedWrites
+      return hasRecovered && freshVotes(atLeast: .recover) >= quorum ? .verifying : mode
+    case .verifying:
+      if health.weight >= settings.degradeAt { return .degraded }
+      let isReady =
+        isLogVerified && !xavier.isBehindCheckpoint && ticksWithoutFailure >= settings.normalAfter
+      return isReady && freshVotes(atLeast: .resume) >= quorum ? .normal : mode
+    case .halted: return mode
+    }
+  }
+
+  /// Ages the failures and the votes.
+  mutating func endTick() {
+    health.advance()
+    for vote in votes where vote.value.lifetime > 0 { votes[vote.key]?.lifetime -= 1 }
+  }
+
+  mutating func didChangeMode() { (ticksInMode, isLogVerified) = (0, false) }
+}

@@ -1,0 +1,198 @@
+import NocturneKit
+
+/// The state of a replica in DEGRADED_HARD.
+@Canonical
+struct Halt: Canonical {
+  let proof: ForkProof
+  /// The write of the proof, or of the resumption, that is in flight.
+  var ticket: WriteTicket?
+  /// Whether the proof is durable. Only then is the log reported, because it can no longer grow.
+  var isDurable = false
+  /// The accepted resumption. It takes effect once it is durable.
+  var resumption: LocalRecord?
+  var repeats: UInt8 = 0
+}
+
+// Phoenix halts a replica on the proof of a fork, and resurrects it on the governors' order
+// (`Protocol.md`, "Halt and resurrection").
+extension Replica {
+  // MARK: Halting
+
+  /// Halts, if the proof is valid in this epoch.
+  mutating func halt(on proof: ForkProof, isStored: Bool = false, _ context: inout Context<Ledger>)
+  {
+    guard halt == nil, setup.operators.halts else { return }
+    var culprits = xavier.configuration.culprits(of: proof, &context)
+    if setup.mutant(.haltsUnverified) { culprits = culprits ?? [] }
+    if setup.mutant(.haltsOnOldProof) { culprits = setup.consensus.culprits(of: proof, &context) }
+    if setup.mutant(.accusesAllSigners) {
+      culprits = culprits.map { _ in
+        NodeSet(proof.first.endorsements.map { NodeID(Int($0.replica)) })
+      }
+    }
+    guard let culprits else { return }
+    halt = Halt(proof: proof, isDurable: isStored)
+    enter(.halted, &context)
+    for timer in [LedgerTimer.resend, .request, .viewChange, .tick] { context.cancelTimer(timer) }
+    for culprit in culprits { context.observe(.accused(replica: culprit.index)) }
+    context.observe(
+      .halted(
+        replica: xavier.id, epoch: epoch, conflict: proof.slot, final: xavier.log.lastFinal,
+        accused: culprits.count, faults: xavier.configuration.faults))
+    announceHalt(&context)
+  }
+
+  /// Handles an input in DEGRADED_HARD.
+  mutating func stepHalted(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
+    switch input {
+    case .timerFired(.halt): announceHalt(&context)
+    case .stored(let ticket) where ticket == halt?.ticket:
+      if let record = halt?.resumption { return beginEpoch(record, &context) }
+      halt?.ticket = nil
+      halt?.isDurable = true
+      report(&context)
+    case .storeFailed(let ticket) where ticket == halt?.ticket: halt?.ticket = nil
+    case .timerFired(.summary):
+      xavier.application.magneto.writeRejectionSummary(epoch: epoch, &context)
+    default: break
+    }
+  }
+
+  /// Sends the proof and the report, and repeats a failed write.
+  private mutating func announceHalt(_ context: inout Context<Ledger>) {
+    guard var state = halt else { return }
+    if state.ticket == nil, state.resumption != nil || !state.isDurable {
+      state.ticket = context.write(.local(state.resumption ?? .halt(state.proof)), to: .epochs)
+    }
+    let timeouts = setup.timing.consensus
+    let backoff = RetryPolicy(initial: timeouts.resend, limit: timeouts.resendLimit)
+    context.setTimer(.halt, after: backoff.delay(afterRetries: state.repeats))
+    state.repeats = min(state.repeats + 1, RetryPolicy.maxDoublings)
+    halt = state
+    if setup.mutant(.haltsSilently) { return }
+    context.broadcast(operators: .haltProof(state.proof), to: xavier.peers)
+    report(&context)
+  }
+
+  private func report(_ context: inout Context<Ledger>) {
+    guard let halt, halt.isDurable, halt.resumption == nil else { return }
+    if setup.mutant(.haltsSilently) { return }
+    let report = HaltReport(
+      proof: halt.proof, snapshot: xavier.stableSnapshot,
+      records: xavier.log.entries.filter { $0.header.epoch == epoch }.map(\.record),
+      viewChanges: xavier.lastViewChanges)
+    context.send(operators: .report(report), to: setup.coordinator)
+  }
+
+  // MARK: Resuming
+
+  mutating func receive(_ resumption: Resumption, _ context: inout Context<Ledger>) {
+    let body = resumption.body
+    guard setup.operators.halts, body.epoch == epoch + 1, halt?.resumption == nil,
+      resumption.certificate.isSigned(setup, &context),
+      epochs.isValidSuccessor(resumption, &context)
+    else { return }
+    halt(on: resumption.proof, &context)
+    // A final slot may be cut only from a proven conflict on. Otherwise the replica stays halted.
+    var losesFinalSlots = xavier.log.lastFinal > body.cut && resumption.proof.slot > body.cut + 1
+    if setup.mutant(.resumesFromGenesis) { losesFinalSlots = false }
+    guard !losesFinalSlots, !body.removed.contains(xavier.id) else { return }
+    context.observe(
+      .resuming(
+        replica: xavier.id, cut: body.cut, execution: body.cutExecution,
+        conflict: resumption.proof.slot))
+    let keepsHistory =
+      xavier.log.lastDurable >= body.baseSlot && xavier.log[1] != nil
+      && xavier.log[body.baseSlot]?.execution == body.baseExecution
+    let record = LocalRecord.resume(resumption, keepsHistory: keepsHistory)
+    halt?.resumption = record
+    halt?.ticket = context.write(.local(record), to: .epochs)
+  }
+
+  /// Replaces this replica by one that recovers from the resumption, as if after a crash.
+  private mutating func beginEpoch(_ resumption: LocalRecord, _ context: inout Context<Ledger>) {
+    context.cancelTimer(.halt)
+    let slots = xavier.log.entries.map { LedgerRecord.consensus(.slot($0.record)) }
+    start(from: slots + [.local(resumption)], isResuming: true, &context)
+  }
+
+  /// Brings a node that is in an earlier epoch one step forward.
+  func sendEpoch(after known: UInt32, to node: NodeID, _ context: inout Context<Ledger>) {
+    guard let next = epochs.resumptions.element(at: Int(known)), let last = epochs.last else {
+      return
+    }
+    if xavier.configuration.isReplica(node) || setup.governors.contains(node) {
+      context.send(operators: .resume(next), to: node)
+    } else if !setup.consensus.isReplica(node) {
+      context.send(operators: .newEpoch(last.certificate), to: node)
+    }
+  }
+
+  // MARK: Starting
+
+  /// Recovers from the records. Those that a resumption has cut are left out.
+  mutating func start(
+    from durable: [LedgerRecord], isResuming: Bool = false, _ context: inout Context<Ledger>
+  ) {
+    let (records, proof) = applyResumptions(in: durable)
+    if epochs.current != epoch { rebuild(&context) }
+    let configuration = xavier.configuration
+    if setup.operators.halts {
+      context.observe(
+        .member(
+          replica: xavier.id, epoch: epoch, faults: configuration.faults,
+          removed: configuration.removed.count))
+    }
+    if let proof {
+      xavier.application.phoenix.mode = .halted
+      xavier.application.magneto.restoreSummaryInterval(from: records)
+      xavier.restoreState(from: records.compactMap(Ledger.unwrap(record:)), &context)
+      return halt(on: proof, isStored: true, &context)
+    }
+    serve(.start(durable: records), &context)
+    if setup.operators.reportsModes {
+      let mustVerify = modes != nil && (isResuming || xavier.isBehindCheckpoint)
+      enter(mustVerify ? .verifying : .normal, &context)
+    }
+    if let settings = modes?.settings { context.setTimer(.tick, after: settings.tick) }
+    if coherence != nil {
+      for name in ["lag alarms", "quarantines"] { context.measure(.count(name, by: 0)) }
+    }
+  }
+
+  /// Adds the stored resumptions to ``epochs``.
+  ///
+  /// - Returns: The records that still count, and the proof that has halted the last epoch.
+  private mutating func applyResumptions(in durable: [LedgerRecord]) -> ([LedgerRecord], ForkProof?)
+  {
+    var records: [LedgerRecord] = []
+    var proof: ForkProof?
+    for record in durable {
+      switch record {
+      case .local(.halt(let stored)): proof = stored
+      case .local(.resume(let resumption, let keepsHistory)):
+        guard resumption.body.epoch == epochs.current + 1 else { continue }
+        records.removeAll {
+          guard case .consensus(let old) = $0 else { return false }
+          guard case .slot = old else { return true }
+          return !keepsHistory || old.slot > resumption.body.baseSlot
+        }
+        records += resumption.consensusRecords.map { .consensus($0) }
+        epochs.resumptions.append(resumption)
+        proof = nil
+      default: records.append(record)
+      }
+    }
+    return (records, proof)
+  }
+
+  /// Resets all but the epochs and Magneto's count of rejected requests.
+  private mutating func rebuild(_ context: inout Context<Ledger>) {
+    var fresh = Replica(setup: setup, index: xavier.id, &context)
+    fresh.xavier.application.magneto = xavier.application.magneto
+    fresh.xavier = Xavier(
+      epochs.configuration, id: xavier.id, application: fresh.xavier.application)
+    fresh.epochs = epochs
+    self = fresh
+  }
+}

@@ -1,0 +1,39 @@
+import NocturneKit
+
+// These facts come from a step's real effects, so they do not trust the guards that they check.
+extension Replica {
+  /// Emits a fact for each kind of message in this step that depends on the mode.
+  func observeServices(since mark: Int, _ context: inout Context<Ledger>) {
+    guard context.count > mark else { return }
+    var services: [ReplicaService] = []
+    for effect in context.effects[mark...] {
+      switch effect {
+      case .send(let message, _), .broadcast(let message, _):
+        if let service = message.service, !services.contains(service) { services.append(service) }
+      default: break
+      }
+    }
+    for service in services {
+      context.observe(.served(replica: xavier.id, mode: mode, service: service))
+    }
+  }
+
+  /// Drops a message from an observer, and emits whether that has changed or sent anything.
+  mutating func ignoreObserver(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
+    let (before, mark) = (self, context.count)
+    if setup.mutant(.servesObservers) { supervise(input, &context) }
+    context.observe(
+      .addressed(replica: xavier.id, disturbed: context.count > mark || self != before))
+  }
+}
+
+extension LedgerMessage {
+  fileprivate var service: ReplicaService? {
+    switch self {
+    case .consensus(.prePrepare), .consensus(.prepare): .vote
+    case .client(.outcome(let report)), .client(.deliver(let report)):
+      report.level == .final ? .finalOutcome : .committedOutcome
+    default: nil
+    }
+  }
+}

@@ -1,0 +1,90 @@
+public import NocturneKit
+
+/// Two conflicting quorum certificates. They prove that more than f replicas are faulty.
+///
+/// - Source: Sheng, Wang, Nayak, Kannan and Viswanath, *BFT Protocol Forensics* (CCS 2021), §4.
+@Canonical
+public struct ForkProof: Hashable, Canonical {
+  public var first: QuorumCertificate
+  public var second: QuorumCertificate
+  /// VIEWCHANGEs that show who is at fault, if the certificates are COMMITs of different views.
+  public var viewChanges: [ViewChange]
+
+  /// Keeps the VIEWCHANGEs only if they are needed.
+  public init(_ one: QuorumCertificate, _ other: QuorumCertificate, viewChanges: [ViewChange]) {
+    (first, second) = one.view <= other.view ? (one, other) : (other, one)
+    self.viewChanges = first.view == second.view ? [] : viewChanges
+  }
+
+  public var slot: UInt64 { first.slot }
+}
+
+extension PBFTConfiguration {
+  /// Verifies a proof, and returns the replicas that it shows to be faulty; nil if it is invalid.
+  ///
+  /// These are at least 2Q − n. For COMMITs of different views that needs the VIEWCHANGEs of the
+  /// first NEWVIEW that dropped the earlier batch. Otherwise the set may be smaller.
+  public func culprits(of proof: ForkProof, _ crypto: inout some CryptoVerifier & ~Copyable)
+    -> NodeSet?
+  {
+    let (first, second) = (proof.first, proof.second)
+    guard first.conflicts(with: second), isValid(first, &crypto), isValid(second, &crypto) else {
+      return nil
+    }
+    // A correct replica may commit different batches in different views.
+    if first.kind != .commits || first.view == second.view {
+      return first.signers.intersection(second.signers)
+    }
+    var culprits = NodeSet()
+    for change in proof.viewChanges where isValid(change, &crypto) {
+      for committed in [first, second] {
+        culprits = culprits.union(contradictors(of: committed, in: change.body))
+      }
+    }
+    return culprits
+  }
+
+  /// The signers of a commit certificate who contradict their COMMIT in a VIEWCHANGE.
+  private func contradictors(of committed: QuorumCertificate, in change: ViewChangeBody) -> NodeSet
+  {
+    guard change.newView > committed.view, change.stableSlot < committed.slot else { return [] }
+    guard let prepared = change.prepared.first(where: { $0.body.slot == committed.slot }),
+      prepared.body.view >= committed.view
+    else {
+      // The sender hides that it prepared the batch.
+      return committed.signers.intersection([NodeID(Int(change.replica))])
+    }
+    guard prepared.body.view == committed.view, prepared.body.batch != committed.digest else {
+      return []
+    }
+    // They voted for another batch in the same view.
+    let voters = prepared.endorsements.map(\.replica) + [primary(of: committed.view)]
+    return committed.signers.intersection(NodeSet(voters.map { NodeID(Int($0)) }))
+  }
+}
+
+extension PBFTReplica {
+  /// The VIEWCHANGEs that began the current view, as evidence for a ``ForkProof``.
+  public var lastViewChanges: [ViewChange] { views.lastNewView?.body.viewChanges ?? [] }
+
+  /// The certificates of one window of slots, up to `slot`. A peer on another history can find the
+  /// conflict in them.
+  public func certificates(through slot: UInt64) -> [QuorumCertificate] {
+    (slot - min(slot, configuration.window)..<slot).flatMap { log[$0 + 1]?.certificates ?? [] }
+  }
+
+  /// Looks for the first of a peer's certificates that is valid and conflicts with this log.
+  public func findFork(
+    in certificates: [QuorumCertificate], viewChanges: [ViewChange], _ context: inout Context<S>
+  ) -> ForkProof? {
+    for theirs in certificates {
+      guard let own = log[theirs.slot]?.certificates.first(where: theirs.conflicts) else {
+        continue
+      }
+      let proof = ForkProof(own, theirs, viewChanges: lastViewChanges + viewChanges)
+      // Only a Byzantine peer sends an invalid certificate, so the rest is not worth verifying.
+      return configuration.culprits(of: proof, &context) == nil ? nil : proof
+    }
+    return nil
+  }
+}

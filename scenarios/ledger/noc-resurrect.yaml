@@ -1,0 +1,56 @@
+name: noc-resurrect
+about: >-
+  A fork beyond the fault bound, and the way back. After five seconds, two of four replicas show each correct replica
+  another history. The correct replicas compare their certificates and halt. The proof names the two. The governors cut
+  the ledger at the conflict and remove the two, and the others continue in a new epoch. Commands that were cut get
+  receipts. Open the page that --report writes.
+system: nocturne
+n: 4
+f: 1
+unsafe: true
+
+clients:
+  count: 2
+  load: {rate: 4/s, commands: 100, together: true}
+links:
+  default: {delay: {uniform: [2 ms, 10 ms]}}
+stores:
+  ledger: {delay: 20 ms}
+parameters: {governors: 3, threshold: 2, review: 3 s, modes: true, tick: 500 ms}
+byzantine:
+  - {nodes: replicas 0..1, from: 5 s, behaviours: [equivocatePrePrepare, doublePrepare, doubleCommit]}
+duration: 40 s
+seeds: 1..10
+
+# The fork violates every property that assumes at most f faults. These hold beyond that bound.
+properties: [Agreement, L1, Validity, NoFalseHalt, HaltSpreads, Accountable, I4, EpochUnique, ModeAuthority, ModeReturn]
+formulas:
+  # The cut keeps the slots of the first five seconds, and starts from their stable checkpoint.
+  KeepsHistory: "forall c: G (resumed(cut: c) -> c >= 20)"
+
+cases:
+  - name: fork
+  - name: lossy
+    set: {links.default.loss: 10 %, duration: 90 s}
+  - name: crashes
+    set:
+      crashes:
+        - {node: replica 2, at: 6 s, restart: 7 s}
+        - {node: governor 0, at: 7 s, restart: 9 s}
+        - {node: governor 1, at: 1 s}
+        - {node: replica 3, at: 20 s, restart: 21 s}
+      duration: 60 s
+  # A governor sends one replica a RESUME of its own. One signature is one too few.
+  - name: rival-governor
+    set: {byzantine.1: {nodes: governor 2, behaviours: [forgeResume]}}
+
+expect:
+  Agreement: violated
+  L1: holds
+  NoFalseHalt: holds
+  HaltSpreads: holds
+  Accountable: holds
+  I4: holds
+  EpochUnique: holds
+  ModeReturn: holds
+  KeepsHistory: holds
