@@ -23,7 +23,8 @@ duration: 40 s
 seeds: 1..10
 
 # The fork violates every property that assumes at most f faults. These hold beyond that bound.
-properties: [Agreement, L1, Validity, NoFalseHalt, HaltSpreads, Accountable, I4, EpochUnique, ModeAuthority, ModeReturn]
+properties: [Agreement, L1, Validity, NoFalseHalt, HaltSpreads, Accountable, I4, EpochUnique, ModeAuthority, ModeReturn,
+  KeepsHistory]
 formulas:
   # The cut keeps the slots of the first five seconds, and starts from their stable checkpoint.
   KeepsHistory: "forall c: G (resumed(cut: c) -> c >= 20)"

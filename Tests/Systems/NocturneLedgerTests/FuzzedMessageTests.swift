@@ -16,6 +16,10 @@ struct FuzzedMessageTests {
     var configuration = NormalCaseTests.configuration(
       replicas: 4, commands: 30, outstanding: 2)
     configuration.clients = 2
+    if seed % 2 == 1 {
+      (configuration.governors, configuration.governorThreshold) = (1, 1)
+      (configuration.operators.halts, configuration.operators.modes) = (true, ModeSettings())
+    }
     configuration.parameters.window = 8
     configuration.parameters.checkpointInterval = 4
     configuration.workload.lanes = 2
@@ -36,7 +40,8 @@ struct FuzzedMessageTests {
         guard let (message, isClient) = fuzzer.message(run.delivered),
           isClient == (context.me == byzantine[1])
         else { continue }
-        context.broadcast(message, to: NodeSet(0..<5))
+        context.broadcast(
+          message, to: NodeSet(run.harness.members.indices).subtracting([byzantine[1]]))
         sent += 1
       }
       return false
@@ -94,7 +99,7 @@ struct MessageFuzzer {
     case .client(.outcome(let report)), .client(.deliver(let report)):
       let forged = self.report(report)
       return (samples.flag() ? .client(.outcome(forged)) : .client(.deliver(forged)), false)
-    case .consensus, .client(.refusal):
+    case .consensus, .client(.refusal), .operators:
       return (samples.message(samples.below(LedgerMessage.labels.count)), false)
     }
   }

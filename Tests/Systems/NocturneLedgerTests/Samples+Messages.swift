@@ -52,7 +52,8 @@ extension Samples {
     case 14: return .consensus(.fetchBatch(BatchID(slot: number(), batch: digest())))
     case 15: return .consensus(.batch(batch()))
     case 16: return .consensus(.have(offer()))
-    default: return .consensus(.want(offer()))
+    case 17: return .consensus(.want(offer()))
+    default: return .operators(operatorMessage(LedgerMessage.labels[label]))
     }
   }
 
@@ -154,6 +155,8 @@ extension Samples {
     case 5: return .consensus(.newView(newView()))
     case 6: return .consensus(.snapshot(snapshot()))
     case 8: return .local(.client(clientSnapshot()))
+    case 9: return .local(.halt(forkProof()))
+    case 10: return .local(.resume(resumption(), keepsHistory: flag()))
     default:
       return .local(
         .rejections(

@@ -1,0 +1,122 @@
+name: noc-mutants-operators
+about: >-
+  The mutants of Magneto, the modes, Phoenix's halt and Shadowcat. Each case names the mutant and the property that
+  catches it. The same case without its mutant violates nothing.
+system: nocturne
+n: 4
+f: 1
+crypto: ideal
+
+clients:
+  count: 1
+  load: {rate: 10/s, commands: 20}
+links:
+  default: {delay: 5 ms}
+stores:
+  ledger: {delay: 20 ms}
+duration: 12 s
+
+let:
+  modes: {modes: true, tick: 100 ms, storeLatency: 20 ms}
+  slowStore: [{kind: delay, nodes: replica 3, until: 1 s, by: 100 ms}]
+  # A real fork after one second. Only the properties that hold beyond the fault bound are checked.
+  fork: {nodes: replicas 0..1, from: 1 s, behaviours: [equivocatePrePrepare, doublePrepare, doubleCommit]}
+  beyond: [NoFalseHalt, HaltSpreads, Accountable, I4, EpochUnique]
+  twoClients: {count: 2, load: {rate: 10/s, commands: 20, together: true}}
+
+cases:
+  - name: appliesWhenProposing
+    set: {mutant: appliesWhenProposing, parameters: {domains: 2, sessions: 2}, properties: [I2]}
+    expect: {I2: violated}
+  - name: quarantinesLaggards
+    set:
+      mutant: quarantinesLaggards
+      parameters: {coherence: true, lag: 2}
+      pauses: [{node: replica 3, at: 100 ms, until: 1 s}]
+    expect: {NoFalseQuarantine: violated}
+
+  - name: votesWhenDegraded
+    set: {mutant: votesWhenDegraded, parameters: $modes, stores.ledger.faults: $slowStore}
+    expect: {ModeAuthority: violated}
+  - name: showsUnfinalWhenVerifying
+    set:
+      mutant: showsUnfinalWhenVerifying
+      parameters: $modes
+      stores.ledger.faults: $slowStore
+      clients.load.commands: 50
+    expect: {ModeAuthority: violated}
+  # The failures stop soon, so that only the hold time delays the return.
+  - name: noHold
+    set:
+      mutant: noHold
+      parameters: {modes: true, tick: 100 ms, storeLatency: 20 ms, hold: 30}
+      stores.ledger.faults: $slowStore
+    expect: {NoFlap: violated}
+  - name: votersOnlyDegraded
+    set: {mutant: votersOnlyDegraded, parameters: $modes, stores.ledger.faults: $slowStore}
+    expect: {ModeReturn: presumably-violated}
+  # The Byzantine replica repeats its false ANCHOR, as its slots never become final for it.
+  - name: peerBlame
+    set:
+      mutant: peerBlame
+      parameters: {modes: true}
+      byzantine: [{nodes: replica 3, behaviours: [wrongDigest, replay]}]
+      clients.load.commands: 100
+      duration: 60 s
+      properties: [ModeReturn]
+    expect: {ModeReturn: presumably-violated}
+
+  - name: haltsUnverified
+    set:
+      mutant: haltsUnverified
+      parameters: {governors: 1}
+      byzantine: [{nodes: replica 3, behaviours: [falseHalt]}]
+      properties: [NoFalseHalt]
+    expect: {NoFalseHalt: violated}
+  # Replicas 0 to 2 fork the ledger and are removed. Then replica 3 sends the old proof again.
+  - name: haltsOnOldProof
+    set:
+      mutant: haltsOnOldProof
+      n: 7
+      f: 2
+      unsafe: true
+      parameters: {governors: 1}
+      clients: $twoClients
+      byzantine:
+        - {nodes: replicas 0..2, from: 1 s, behaviours: [equivocatePrePrepare, doublePrepare, doubleCommit]}
+        - {nodes: replica 6, from: 3 s, behaviours: [falseHalt]}
+      properties: [NoFalseHalt]
+    expect: {NoFalseHalt: violated}
+  # Only replica 2 gets messages from replica 3.
+  - name: haltsSilently
+    set:
+      mutant: haltsSilently
+      unsafe: true
+      parameters: {governors: 1}
+      clients: $twoClients
+      byzantine: [$fork]
+      links.slow: {from: replica 2, to: replica 3, delay: 50 ms}
+      properties: $beyond
+    expect: {HaltSpreads: presumably-violated}
+  - name: accusesAllSigners
+    set: {mutant: accusesAllSigners, unsafe: true, parameters: {governors: 1}, clients: $twoClients, byzantine: [$fork], properties: $beyond}
+    expect: {Accountable: violated}
+  - name: resumesFromGenesis
+    set: {mutant: resumesFromGenesis, unsafe: true, parameters: {governors: 1}, clients: $twoClients, byzantine: [$fork], properties: $beyond}
+    expect: {I4: violated}
+  - name: resumesOnOneSignature
+    set:
+      mutant: resumesOnOneSignature
+      unsafe: true
+      parameters: {governors: 3}
+      clients: $twoClients
+      byzantine: [$fork, {nodes: governor 2, behaviours: [forgeResume]}]
+      properties: $beyond
+    expect: {EpochUnique: violated}
+
+  - name: servesObservers
+    set: {mutant: servesObservers, parameters: {observers: 1}, byzantine: [{nodes: observer 0, behaviours: [meddle]}]}
+    expect: {I5: violated}
+  - name: showsObserversUnstored
+    set: {mutant: showsObserversUnstored, parameters: {observers: 1}}
+    expect: {ObservedDurable: violated}
