@@ -1,0 +1,4 @@
+----------------------------- MODULE MCHardHalt -----------------------------
+(* The configurations give all constants directly. *)
+EXTENDS HardHalt
+=============================================================================

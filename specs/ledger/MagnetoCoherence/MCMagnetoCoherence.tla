@@ -1,0 +1,6 @@
+------------------------- MODULE MCMagnetoCoherence -------------------------
+(* Two domains. *)
+EXTENDS MagnetoCoherence
+
+MCTwoSlots == <<"east", "west">>
+=============================================================================

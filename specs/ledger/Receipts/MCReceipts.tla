@@ -1,0 +1,4 @@
+----------------------------- MODULE MCReceipts -----------------------------
+(* The configurations give all constants directly. *)
+EXTENDS Receipts
+=============================================================================

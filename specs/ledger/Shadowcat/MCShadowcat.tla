@@ -1,0 +1,4 @@
+---------------------------- MODULE MCShadowcat -----------------------------
+(* The configurations give all constants directly. *)
+EXTENDS Shadowcat
+=============================================================================
