@@ -27,7 +27,9 @@ cases:
   - name: repaired-false-proofs
     set:
       parameters: {governors: 3, modes: true}
-      byzantine.1: {nodes: replica 3, behaviours: [falseHalt, forgeResume, forgeHealth]}
+      byzantine:
+        - {nodes: client 1, behaviours: [doubleSubmit]}
+        - {nodes: replica 3, behaviours: [falseHalt, forgeResume, forgeHealth]}
       clients.groups.correct.load.commands: 120
       clients.groups.attacker.load.commands: 1
       duration: 70 s

@@ -22,5 +22,5 @@ cases:
     set:
       parameters: {modes: true}
       formulas:
-        TripsInTime: "G (cluster(replicas: 1) & !O mode(mode: 1) -> F[<=5s] mode(mode: 1))"
+        TripsInTime: "G (entered(mode: 0, onTick: 0) -> F[<=5s] mode(mode: 1))"
     expect: {TripsInTime: holds, NoFlap: holds, ModeReturn: holds, ModeAuthority: holds, completed: 10}

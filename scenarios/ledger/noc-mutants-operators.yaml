@@ -55,13 +55,12 @@ cases:
   - name: votersOnlyDegraded
     set: {mutant: votersOnlyDegraded, parameters: $modes, stores.ledger.faults: $slowStore}
     expect: {ModeReturn: presumably-violated}
-  # The Byzantine replica repeats its false ANCHOR, as its slots never become final for it.
+  # The Byzantine replica sends a false ANCHOR on every tick.
   - name: peerBlame
     set:
       mutant: peerBlame
       parameters: {modes: true}
-      byzantine: [{nodes: replica 3, behaviours: [wrongDigest, replay]}]
-      clients.load.commands: 100
+      byzantine: [{nodes: replica 3, behaviours: [forgeHealth]}]
       duration: 60 s
       properties: [ModeReturn]
     expect: {ModeReturn: presumably-violated}
@@ -87,16 +86,20 @@ cases:
         - {nodes: replica 6, from: 3 s, behaviours: [falseHalt]}
       properties: [NoFalseHalt]
     expect: {NoFalseHalt: violated}
-  # Only replica 2 gets messages from replica 3.
+  # Replica 6 is down during the fork, so only a HALTPROOF or the governors can stop it.
   - name: haltsSilently
     set:
       mutant: haltsSilently
+      n: 7
+      f: 2
       unsafe: true
       parameters: {governors: 1}
       clients: $twoClients
-      byzantine: [$fork]
-      links.slow: {from: replica 2, to: replica 3, delay: 50 ms}
-      properties: $beyond
+      byzantine:
+        - {nodes: replicas 0..3, from: 1 s, behaviours: [equivocatePrePrepare, doublePrepare, doubleCommit]}
+        - {nodes: replicas 0..3, from: 1500 ms, behaviours: [silent]}
+      crashes: [{node: replica 6, at: 900 ms, restart: 2 s}]
+      properties: [HaltSpreads]
     expect: {HaltSpreads: presumably-violated}
   - name: accusesAllSigners
     set: {mutant: accusesAllSigners, unsafe: true, parameters: {governors: 1}, clients: $twoClients, byzantine: [$fork], properties: $beyond}

@@ -17,8 +17,9 @@ links:
 stores:
   ledger: {delay: 20 ms}
 parameters: {governors: 3, threshold: 2, review: 3 s, modes: true, tick: 500 ms}
-byzantine:
-  - {nodes: replicas 0..1, from: 5 s, behaviours: [equivocatePrePrepare, doublePrepare, doubleCommit]}
+let:
+  fork: {nodes: replicas 0..1, from: 5 s, behaviours: [equivocatePrePrepare, doublePrepare, doubleCommit]}
+byzantine: [$fork]
 duration: 40 s
 seeds: 1..10
 
@@ -43,7 +44,7 @@ cases:
       duration: 60 s
   # A governor sends one replica a RESUME of its own. One signature is one too few.
   - name: rival-governor
-    set: {byzantine.1: {nodes: governor 2, behaviours: [forgeResume]}}
+    set: {byzantine: [$fork, {nodes: governor 2, behaviours: [forgeResume]}]}
 
 expect:
   Agreement: violated

@@ -18,7 +18,7 @@ seeds: 1..5
 
 let:
   magneto: {coherence: true, domains: 2, sessions: 2, lag: 8}
-  formulas:
+  watched:
     NoAlarm: "G (cluster(replicas: 4) -> !lagAlarm(peer: 3))"
     NoQuarantine: "G (cluster(replicas: 4) -> !quarantined(peer: 3))"
 
@@ -26,12 +26,12 @@ cases:
   - name: repaired-lagging
     set:
       parameters: $magneto
-      formulas: $formulas
+      formulas: $watched
       pauses: [{node: replica 3, at: 1 s, until: 4 s}]
     expect: {S4: holds, I2: holds, NoAlarm: violated, NoQuarantine: holds, completed: 60}
   - name: repaired-false-state
     set:
       parameters: $magneto
-      formulas: $formulas
+      formulas: $watched
       byzantine: [{nodes: replica 3, behaviours: [wrongDigest]}]
     expect: {S4: holds, I2: holds, NoFalseQuarantine: holds, NoAlarm: holds, NoQuarantine: violated, completed: 60}

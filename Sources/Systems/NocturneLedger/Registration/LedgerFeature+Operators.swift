@@ -47,7 +47,7 @@ extension LedgerFeature {
         about: "the budget for storing a slot; a p95 of twice that is a failure"),
     ], properties: ["ModeAuthority", "NoFlap", "ModeReturn"],
     behaviours: [
-      behaviour(.forgeHealth, about: "sends false MODEVOTEs, and a false status to observers")
+      behaviour(.forgeHealth, about: "sends false MODEVOTEs, ANCHORs and statuses")
         .restricted(to: "replica")
     ]
   ) { $0.boolean("modes") == true }

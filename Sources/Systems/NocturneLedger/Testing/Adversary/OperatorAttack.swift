@@ -6,7 +6,7 @@ public enum OperatorAttack: UInt8, Canonical {
   case falseHalt
   /// A replica or governor sends resumptions that too few governors have signed.
   case forgeResume
-  /// A replica sends each peer another opinion of its health, and its observers a false status.
+  /// A replica sends false MODEVOTEs and ANCHORs to its peers, and a false status to observers.
   case forgeHealth
   /// An observer sends requests and questions to the replicas.
   case meddle
@@ -23,7 +23,9 @@ public enum OperatorAttack: UInt8, Canonical {
       if case .received(.operators(.draft(let draft)), _) = input {
         governor.sendRivals(of: draft, &effects, &context)
       }
-    case (.forgeHealth, .replica): Self.forgeHealth(&effects, &context)
+    case (.forgeHealth, .replica(let replica)):
+      Self.forgeHealth(&effects, &context)
+      if input == .timerFired(.tick) { replica.sendFalseAnchor(&effects, &context) }
     case (.meddle, .observer):
       guard case .received(_, let replica) = input else { return }
       let command = Command(
@@ -71,6 +73,11 @@ extension Replica {
       }
     }
     return nil
+  }
+
+  fileprivate func sendFalseAnchor(_ effects: inout InterceptedEffects<Ledger>, _ context: inout Context<Ledger>) {
+    let body = AnchorBody(epoch: epoch, slot: xavier.log.lastDurable, execution: .zero, replica: xavier.id)
+    effects.send(.consensus(.anchor(context.signed(body, .anchor))), to: xavier.peers)
   }
 
   /// Proofs that each fail one check: the signatures, the quorum, the conflict, the slot.
