@@ -25,8 +25,9 @@ let:
   twoClients: {count: 2, load: {rate: 10/s, commands: 20, together: true}}
 
 cases:
+  # Without a payload, each command adds to a counter.
   - name: appliesWhenProposing
-    set: {mutant: appliesWhenProposing, parameters: {domains: 2, sessions: 2}, properties: [I2]}
+    set: {mutant: appliesWhenProposing, clients.payload: 0 B, parameters: {domains: 2, sessions: 2}, properties: [I2]}
     expect: {I2: violated}
   - name: quarantinesLaggards
     set:

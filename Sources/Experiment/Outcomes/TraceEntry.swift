@@ -62,6 +62,8 @@ public struct TraceEntry: Canonical {
 
   /// Adds a fact, with `+` if it starts to hold and `-` if it stops.
   public mutating func addFact(_ fact: Any, _ change: FactChange) {
+    // A case that only groups the facts of another enum is left out.
+    let fact = Mirror(reflecting: fact).children.first?.value as? any Labelled ?? fact
     facts.append((change == .latch ? "+" : change == .unlatch ? "-" : "") + "\(fact)")
   }
 

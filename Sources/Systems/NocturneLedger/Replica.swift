@@ -8,8 +8,8 @@ public import NocturneKit
 /// ```
 ///
 /// Xavier is PBFT. It drives these operators, which `Pipeline` connects. Around them, and only if
-/// ``OperatorSettings`` says so, Magneto compares the replicas, the modes react to failures, Phoenix
-/// halts on a fork, and Shadowcat observes.
+/// ``OperatorSettings`` says so, Magneto compares the replicas, the modes react to failures,
+/// Phoenix halts on a fork, and Shadowcat observes.
 @Canonical
 public struct Replica: Canonical {
   var xavier: Xavier

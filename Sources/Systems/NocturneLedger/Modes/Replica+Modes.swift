@@ -8,7 +8,7 @@ extension Replica {
     xavier.application.phoenix.mode = next
     modes?.didChangeMode()
     context.observe(.entered(replica: xavier.id, mode: next, onTick: onTick))
-    context.measure(.mode(next.name))
+    context.measure(.mode(next.description))
     if setup.mutant(.votesWhenDegraded) { return }
     xavier.setPaused(!next.isServing, &context)
   }

@@ -1,7 +1,7 @@
 public import NocturneKit
 
 /// A replica's mode of operation (`Protocol.md`, "Modes").
-public enum ReplicaMode: UInt8, CaseIterable, Canonical, FactValue {
+public enum ReplicaMode: UInt8, CaseIterable, Canonical, FactValue, CustomStringConvertible {
   /// SYNC_WS: normal operation.
   case normal
   /// DEGRADED_SOFT: the replica follows the log, but neither votes nor serves clients.
@@ -12,7 +12,7 @@ public enum ReplicaMode: UInt8, CaseIterable, Canonical, FactValue {
   case halted
 
   /// The name that the paper gives the mode.
-  public var name: String {
+  public var description: String {
     switch self {
     case .normal: "SYNC_WS"
     case .degraded: "DEGRADED_SOFT"

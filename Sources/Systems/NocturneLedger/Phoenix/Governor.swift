@@ -3,8 +3,8 @@ public import NocturneKit
 /// A governor. After a halt, a threshold of them begin a new epoch.
 ///
 /// The first governor collects the reports and drafts the resumption. The others verify and sign
-/// it. Each logs a draft before it signs, and signs one for each epoch. Halted replicas repeat their
-/// reports, and that makes the first governor repeat whatever was lost.
+/// it. Each logs a draft before it signs, and signs one for each epoch. Halted replicas repeat
+/// their reports, and that makes the first governor repeat whatever was lost.
 @Canonical
 public struct Governor: Canonical {
   let index: UInt16

@@ -16,7 +16,7 @@ public enum LedgerMutant: UInt8, CaseIterable, Canonical {
   case skipExecutedCheck
   /// Forgets executed commands at checkpoints, but does not block their sequence numbers.
   case frozenFloors
-  /// Applies a command when it proposes it, and again when it is decided.
+  /// Applies a command when it proposes it, and again when it is decided. Additions count twice.
   case appliesWhenProposing
 
   // MARK: Magneto

@@ -110,7 +110,7 @@ extension Replica {
     }
   }
 
-  /// Orders everybody back to the genesis, with this replica's signature in place of the governors'.
+  /// Orders everybody back to the genesis. This replica signs in place of the governors.
   fileprivate func sendFalseResumption(
     _ effects: inout InterceptedEffects<Ledger>, _ colluders: NodeSet,
     _ context: inout Context<Ledger>
