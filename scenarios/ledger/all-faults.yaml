@@ -40,6 +40,11 @@ stores:
       - {kind: truncateTail, nodes: $bad, by: 50 ms}
       - {kind: rollback, nodes: $bad, by: 500 ms}
       - {kind: bitRot, nodes: $bad, chance: 5 %}
+  views:
+    delay: 2 ms
+    faults:
+      - {kind: unavailable, nodes: replica 0, from: 100 ms, until: 2 s, chance: 50 %}
+      - {kind: torn, chance: 50 %}
 clocks:
   one: {nodes: replica 0, skew: 0 ms, drift: 0 ppm}
   other: {nodes: replica 0, skew: 0 ms, drift: 0 ppm, from: 1 s}
@@ -62,6 +67,8 @@ byzantine:
   - {nodes: $bad, behaviours: [silent]}
   - {nodes: client 1, behaviours: [doubleSubmit]}
   - {nodes: $bad, behaviours: [equivocateNewView]}
+  - {nodes: $bad, behaviours: [forgeHistory, forgeAnswer]}
+  - {nodes: client 1, behaviours: [forgeQuery]}
 parameters:
   window: 8
   checkpoint: 4
@@ -76,6 +83,11 @@ parameters:
   summary: 4 s
   lag: 4
   subscribers: 1
+  handover: true
+  objects: 2
+  teleportEvery: 2
+  reads: 1
+  keys: 2
 liveness: {after: 4 s, within: 12 s}
 duration: 30 s
 limits: {events: 500k}
@@ -118,6 +130,10 @@ draw:
   stores.ledger.faults.4: {chance: 10 %}
   stores.ledger.faults.5: {chance: 10 %}
   stores.ledger.faults.6: {chance: 10 %}
+  stores.views.delay: {oneOf: [0 ms, 2 ms, {uniform: [1 ms, 300 ms]}]}
+  stores.views.faults.0: {chance: 30 %}
+  stores.views.faults.0.nodes: {some: replicas, count: [1, 4]}
+  stores.views.faults.1: {chance: 30 %}
 
   clocks.one.nodes: {some: replicas, count: [1, 4]}
   clocks.one.skew: {chance: 40 %, between: ["-300 ms", 300 ms]}
@@ -208,6 +224,14 @@ draw:
       - [forgeNewView, equivocatePrePrepare, doublePrepare, doubleCommit]
       - [forgeNewView, {kind: equivocatePrePrepare, swap: 50 ms}, doubleCommit]
   byzantine.4.from: {chance: 30 %, between: [0 ms, 2 s]}
+  byzantine.5: {chance: 30 %}
+  byzantine.6: {chance: 10 %}
+
+  parameters.joinAfter: {chance: 70 %, between: [0 ms, 3 s]}
+  parameters.objects: {oneOf: [1, 2]}
+  parameters.openEvery: {chance: 30 %, oneOf: [5]}
+  parameters.reads: {oneOf: [1, 2]}
+  parameters.trust: {oneOf: [local, quorum, proof]}
 
   gst: {chance: 15 %, between: [1 s, 4 s]}
 
@@ -254,3 +278,11 @@ expect:
   LagBound: [holds, vacuous]
   SummaryRate: [holds, vacuous]
   Participation: [holds, vacuous]
+  I1: [holds, vacuous]
+  Conservation: [holds, vacuous]
+  NoDoubleTeleport: [holds, vacuous]
+  Delivery: holds
+  RYFW: holds
+  TrueAnswer: [holds, vacuous]
+  NoSilentDrop: holds
+  ReadsComplete: holds

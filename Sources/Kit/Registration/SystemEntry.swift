@@ -41,7 +41,7 @@ public struct SystemEntry: Sendable {
     schema.messages = N.S.Message.labels
     schema.messageType = { bytes in (try? N.S.Message(canonicalBytes: bytes))?.labelText }
     schema.timers = N.S.Timer.labels
-    schema.stages = N.S.stages + (N.S.decisionStage.map { [$0] } ?? [])
+    schema.stages = N.S.stages + (N.S.decisionStage.map { [$0] } ?? []) + schema.stages
     schema.properties = blueprint.properties.map(\.name)
     schema.publishedProperties = blueprint.properties.filter { $0.published != nil }.map(\.name)
     schema.facts = blueprint.facts

@@ -15,6 +15,9 @@ public enum Ledger: System {
 
   public static let decisionStage: String? = "consensus"
 
+  /// The name of the read latency in reports: from the first QUERY to the accepted answer.
+  static let readStage = "read"
+
   /// A request whose final outcome is a receipt counts as rejected.
   public static func milestone(of fact: LedgerFact) -> RequestMilestone? {
     switch fact {
@@ -46,7 +49,7 @@ public enum Ledger: System {
       case .consensus(.snapshot(let snapshot)): last = max(last, snapshot.proof.slot)
       case .local(.rejections(let summary)):
         interval = max(interval, summary.body.interval.saturatingSum(with: 1))
-      case .consensus, .local: break
+      case .consensus, .local, .reads: break
       }
     }
     var through = last

@@ -61,6 +61,7 @@ public struct LedgerConfiguration: Sendable {
   public var hasDurableClients = false
   public var subscriptions: [LedgerSubscription] = []
   public var operators = OperatorSettings()
+  public var reading = ReadSettings()
   /// The name of a ``PlantedBug``.
   public var mutant: String?
 
@@ -100,7 +101,7 @@ public struct LedgerConfiguration: Sendable {
       genesis: genesis, plantedBug: plantedBug, quorum: configuration.quorum,
       timing: configuration.timing,
       retention: configuration.retention, subscriptions: configuration.subscriptions,
-      operators: configuration.operators)
+      operators: configuration.operators, reading: configuration.reading)
     cryptographer.setChainID(to: setup.chain)
     var crypto = cryptographer
     let state = LedgerState(setup: setup, crypto: &crypto)

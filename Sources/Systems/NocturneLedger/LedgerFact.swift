@@ -5,7 +5,8 @@ public import NocturneKit
 @Labelled(
   "joined", "offered", "admitted", "submitted", "rejected", "ordered", "exec", "bound", "refused",
   "durable", "anchored", "final", "discarded", "shown", "shownFinal", "delivered", "cluster",
-  "kept", "summarised", "view", "height", "snapshot", "resolved", "declined", "voted", "operators")
+  "kept", "summarised", "view", "height", "snapshot", "resolved", "declined", "voted", "operators",
+  "reads")
 public enum LedgerFact: Labelled {
   /// A correct client with this key has started.
   case joined(client: PublicKey)
@@ -56,6 +57,7 @@ public enum LedgerFact: Labelled {
   /// A replica sent its PREPREPARE or PREPARE for the first time.
   case voted(replica: UInt16, view: UInt32, slot: UInt64)
   indirect case operators(OperatorFact)
+  indirect case reads(ReadFact)
 
   /// The fact as a restarted client emits it: it may already have been emitted before the crash.
   var afterRestart: LedgerFact {

@@ -5,6 +5,7 @@ public import NocturneKit
 public enum LedgerRecord: Labelled {
   case consensus(PBFTRecord<Ledger>)
   case local(LocalRecord)
+  case reads(ReadRecord)
 }
 
 /// A record that is not replicated.

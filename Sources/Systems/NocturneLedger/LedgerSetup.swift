@@ -10,7 +10,9 @@ public final class LedgerSetup: Canonical {
   /// Ascending by session, then by client.
   public let subscriptions: [LedgerSubscription]
   public let operators: OperatorSettings
+  public let reading: ReadSettings
 
+  let hasObjects: Bool
   let consensus: PBFTConfiguration
   /// The root of an empty Merkle tree.
   let emptyTree: Digest
@@ -21,7 +23,8 @@ public final class LedgerSetup: Canonical {
   public init(
     genesis: Genesis, plantedBug: PlantedBug? = nil, quorum: Int? = nil,
     timing: LedgerTiming = LedgerTiming(), retention: UInt32 = 0,
-    subscriptions: [LedgerSubscription] = [], operators: OperatorSettings = OperatorSettings()
+    subscriptions: [LedgerSubscription] = [], operators: OperatorSettings = OperatorSettings(),
+    reading: ReadSettings = ReadSettings()
   ) {
     self.genesis = genesis
     self.plantedBug = plantedBug
@@ -29,6 +32,8 @@ public final class LedgerSetup: Canonical {
     self.retention = retention
     self.subscriptions = subscriptions.sorted()
     self.operators = operators
+    self.reading = reading
+    hasObjects = genesis.domains.contains { !$0.objects.isEmpty }
     var consensus = PBFTConfiguration(
       keys: genesis.replicaKeys, faults: Int(genesis.faults), quorum: quorum,
       plantedBug: plantedBug?.inConsensus)
@@ -78,6 +83,7 @@ public final class LedgerSetup: Canonical {
     writer.put(retention)
     writer.encode(subscriptions)
     writer.encode(operators)
+    writer.encode(reading)
   }
 
   public convenience init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
@@ -85,7 +91,7 @@ public final class LedgerSetup: Canonical {
       genesis: try reader.decode(), plantedBug: try reader.decode(PlantedBug?.self),
       quorum: try reader.decode(Int.self), timing: try reader.decode(),
       retention: try reader.take(), subscriptions: try reader.decodeAscendingList(),
-      operators: try reader.decode())
+      operators: try reader.decode(), reading: try reader.decode())
   }
 }
 

@@ -4,7 +4,7 @@ public import NocturneKit
 @Canonical
 @Labelled(
   "due", "retry", "think", "resend", "fan-out", "request", "view-change", "summary", "tick", "halt",
-  "review")
+  "review", "poll", "query", "not-yet", "project")
 public enum LedgerTimer: Labelled {
   /// The next request of an open-loop client is due. The engine fires this timer.
   case due
@@ -25,6 +25,14 @@ public enum LedgerTimer: Labelled {
   case halt
   /// The governors have waited long enough for reports.
   case review
+  /// A subscriber sends SUBSCRIBE to the next replica.
+  case poll
+  /// A client's read has timed out.
+  case query(read: UInt64)
+  /// A replica has held the query with this hash for T_q.
+  case notYet(query: Digest)
+  /// A replica repeats a failed write of its view.
+  case project
 
   public var slot: UInt64 { if case .fanOut(let slot, _) = self { slot } else { 0 } }
 }

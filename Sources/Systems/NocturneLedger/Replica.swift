@@ -18,6 +18,8 @@ public struct Replica: Canonical {
   /// Nil unless the replica is in DEGRADED_HARD.
   var halt: Halt?
   var epochs: Epochs
+  /// Nil if no client subscribes by SUBSCRIBE or reads.
+  var readSide: ReadSide?
 
   var setup: LedgerSetup { epochs.setup }
   var epoch: UInt32 { xavier.configuration.epoch }
@@ -76,8 +78,13 @@ public struct Replica: Canonical {
     }
   }
 
-  /// Passes an input to the pipeline.
+  /// Passes an input to the pipeline, and then to the read side.
   mutating func serve(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
+    stepPipeline(input, &context)
+    readSide?.step(input, &xavier, &context)
+  }
+
+  private mutating func stepPipeline(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
     switch input {
     case .received(.client(let message), let sender):
       guard case .request(let request) = message else { return }
@@ -130,7 +137,8 @@ extension Replica {
     self.init(
       xavier: Xavier(setup.consensus, id: index, application: pipeline),
       coherence: operators.checksCoherence || operators.reportsModes ? Coherence() : nil,
-      modes: operators.modes.map(ModeController.init), halt: nil, epochs: Epochs(setup: setup))
+      modes: operators.modes.map(ModeController.init), halt: nil, epochs: Epochs(setup: setup),
+      readSide: ReadSide(setup: setup, genesis: state))
   }
 
   /// A replica in the state of the genesis.

@@ -17,7 +17,7 @@ struct MutantScenarioTests {
     var testDescription: String { "\(file) \(scenario.name)" }
   }
 
-  static let files = ["noc-mutants", "noc-mutants-views"]
+  static let files = ["noc-mutants", "noc-mutants-views", "noc-mutants-reads"]
 
   static let cases: [Case] = cases(mutant: nil)
   static let honest: [Case] = cases(mutant: "none")
@@ -60,7 +60,10 @@ struct MutantScenarioTests {
       #expect(allowed.allSatisfy(Self.isViolation), "\(mutant.name): \(mutant.breaks)")
       // Every property is checked and has an expectation.
       let demanded = Ledger.properties.filter { $0.published == nil }
-      #expect(scenario.properties == demanded.map(\.name))
+      let applicable = demanded.map(\.name).filter {
+        SystemEntry.nocturne.schema.isPropertyApplicable($0, scenario.parameters, scenario.cluster)
+      }
+      #expect(scenario.properties == applicable && applicable.contains(mutant.breaks))
       for property in scenario.properties {
         #expect(scenario.expectations.contains { $0.subject == property }, "\(property)")
       }

@@ -24,6 +24,7 @@ struct FuzzedMessageTests {
     configuration.parameters.checkpointInterval = 4
     configuration.workload.lanes = 2
     configuration.subscriptions = [LedgerSubscription(session: Name(known: "main"), client: 0)]
+    if seed % 2 == 1 { configuration.enableReads(TrustLevel.allCases[Int(seed) / 2]) }
     let run = try ClusterRun(configuration, seed: seed, delay: 1...3, wal: 0, ledger: 0)
     var fuzzer = MessageFuzzer(
       samples: Samples(seed: seed), harness: run.harness, replica: seed % 3 == 0 ? 0 : 3, client: 5)
@@ -99,8 +100,33 @@ struct MessageFuzzer {
     case .client(.outcome(let report)), .client(.deliver(let report)):
       let forged = self.report(report)
       return (samples.flag() ? .client(.outcome(forged)) : .client(.deliver(forged)), false)
+    case .reads(let message): return read(message)
     case .consensus, .client(.refusal), .operators:
       return (samples.message(samples.below(LedgerMessage.labels.count)), false)
+    }
+  }
+
+  private mutating func read(_ model: ReadMessage) -> (LedgerMessage, isClient: Bool) {
+    switch model {
+    case .subscribe(var request):
+      request.body.client = harness.publicKey(client)
+      request.body.after = number(near: request.body.after)
+      request.signature = sign(request.body, .subscribe, by: client)
+      return (.reads(.subscribe(request)), true)
+    case .history(let reports): return (.reads(.history(reports.map { report($0) })), false)
+    case .query(var query):
+      query.body.client = harness.publicKey(client)
+      query.body.minSlot = number(near: query.body.minSlot)
+      query.body.level = TrustLevel.allCases[samples.below(3)]
+      if samples.flag() { query.body.item.name = samples.name() }
+      query.signature = sign(query.body, .query, by: client)
+      return (.reads(.query(query)), true)
+    case .answer(var answer, let proof):
+      answer.body.replica = who()
+      answer.body.slot = samples.flag() ? nil : number(near: answer.body.slot ?? 0)
+      answer.body.row = samples.row()
+      answer.signature = sign(answer.body, .answer)
+      return (.reads(.answer(answer, samples.flag() ? proof : samples.stateProof())), false)
     }
   }
 

@@ -50,7 +50,7 @@ struct MonitorTests {
   }
 
   static let histories: [History] =
-    [
+    readHistories + [
       History("S1", "two events", breaksAt: 2, [bound(0), bound(1, hash: 2)]),
       History("S1", "even one replica's", breaksAt: 2, [bound(0), bound(0, hash: 2)]),
       History(
@@ -156,8 +156,9 @@ struct MonitorTests {
     let end = RunPosition(step: 0, microseconds: 0, node: 0)
     for property in Ledger.properties where property.published == nil {
       #expect(property.makeMonitor().finalResult(end: end) == MonitorResult(.vacuous))
-      // The specifications have no time, which Participation needs.
-      #expect(property.tla?.contains("!") ?? (property.name == "Participation"))
+      // The specifications have no time, which Participation needs, and no false answers.
+      #expect(
+        property.tla?.contains("!") ?? ["Participation", "TrueAnswer"].contains(property.name))
     }
   }
 

@@ -42,7 +42,7 @@ struct ProgressMonitorTests {
   }
 
   static let endings: [Ending] =
-    [
+    MonitorTests.readEndings + [
       Ending(
         property: "L1", description: "one is left", verdict: .presumablyViolated,
         facts: [submitted(1), submitted(2), final(1, at: 30)]),

@@ -8,6 +8,7 @@ import Determinism
 /// Random messages and records.
 extension Samples {
   mutating func message(_ label: Int) -> LedgerMessage {
+    if let message = readMessage(LedgerMessage.labels[label]) { return .reads(message) }
     switch label {
     case 0: return .client(.request(signedCommand()))
     case 1:
@@ -140,6 +141,7 @@ extension Samples {
   }
 
   mutating func stored(_ label: Int) -> LedgerRecord {
+    if LedgerRecord.labels[label] == "READVIEW" { return .reads(.view(readView())) }
     switch label {
     case 0:
       let (slot, epoch): (UInt64, UInt32) = (number(), number())

@@ -32,6 +32,13 @@ struct SlotPhaseTimes: Sendable {
   var proposer: Int?
 }
 
+/// The times of the operations of one name, such as reads, in microseconds.
+struct OperationTimes {
+  /// The beginnings of the operations that have not ended, by host and ID.
+  var open = LookupTable<UInt64, UInt64>()
+  var latencies = Histogram(digits: .four)
+}
+
 // Per-node metrics, the latency breakdown, and resource utilisation.
 extension PerformanceMeter {
   /// The number of recent consensus slots whose phase times are kept.
@@ -45,6 +52,15 @@ extension PerformanceMeter {
     case .count(let name, let step): nodes[host].counters[name, default: 0] += UInt64(step)
     case .refused(let reason): refusals[reason, default: 0] += 1
     case .mode: break
+    case .operation(let name, let id, let hasEnded):
+      let key = UInt64(host) << 32 | UInt64(id)
+      if !hasEnded {
+        _ = operations[name, default: .init()].open.getOrInsert(key, now)
+      } else if let start = operations[name, default: .init()].open.remove(key),
+        isInMeasurementWindow(start, now)
+      {
+        operations[name, default: .init()].latencies.record(now - start)
+      }
     case .saturated(let name, let isFull):
       nodes[host].gauges[name, default: .init()].setSaturated(isFull, now: now)
     case .phase(0, let slot):
@@ -101,6 +117,13 @@ extension PerformanceMeter {
       where !request.isAnswered && regions[index].clients.contains(NodeID(Int(request.host))) {
         measured.details[index].unfinished.record(end - request.due)
       }
+    }
+    for operation in operations {
+      var record = LatencyRecord(stage: operation.key, histogram: operation.value.latencies)
+      for (_, start) in operation.value.open.sorted() where start <= end {
+        record.unfinished.record(end - start)
+      }
+      measured.details.append(record)
     }
     guard let decisionStage else { return }
     measured.decisionStage = decisionStage

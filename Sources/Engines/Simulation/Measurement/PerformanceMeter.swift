@@ -38,6 +38,7 @@ struct PerformanceMeter {
   var recoveries: [RecoveryTracker] = []
   /// The completion latency of each region's clients.
   var regions: [(clients: NodeSet, latency: LatencyRecord)] = []
+  var operations = OrderedMap<String, OperationTimes>()
   var nodes: [NodeMetrics]
   var refusals = OrderedMap<String, UInt64>()
   /// The link or network interface that was busy for longest, and that time in microseconds.

@@ -22,12 +22,23 @@ extension Client {
     guard certificate.body.epoch > epoch, certificate.isSigned(setup, &context) else { return }
     resumption = certificate.body
     contact = setup.consensus(after: resumption).primary(of: 0)
+    forgetSlots(after: certificate.body.cut)
     for lane in lanes.indices {
       for position in lanes[lane].open.indices {
         lanes[lane].open[position].tally = ReplyTally()
         lanes[lane].open[position].attempt = 0
       }
       if !lanes[lane].open.isEmpty { setRetryTimer(lane: lane, attempt: 0, &context) }
+    }
+  }
+
+  /// Drops what the client may have learned from slots that a resumption has cut.
+  private mutating func forgetSlots(after cut: UInt64) {
+    (sessionToken, placements) = (min(sessionToken, cut), OrderedMap())
+    for session in cursors.keys { cursors[session]?.buffered = OrderedMap() }
+    for read in reads {
+      reads[read.key]?.token = min(read.value.token, cut)
+      reads[read.key]?.answers = OrderedMap()
     }
   }
 

@@ -46,6 +46,9 @@ extension Client {
       if case .receipt(let receipt) = report.outcome {
         context.measure(.refused(receipt.reason.name))
       }
+      if workload.learnsFromOutcomes {
+        learn(from: report.outcome, of: lanes[lane].open[position], &context)
+      }
       completeRequest(lane, position, &context)
     }
   }
@@ -86,7 +89,7 @@ extension Client {
   }
 
   /// Verifies the outcome's Merkle path. Returns the digests of the outcome and the header, or nil.
-  private func verifyMerkleInclusion(
+  func verifyMerkleInclusion(
     _ report: OutcomeReport, _ context: inout Context<Ledger>
   ) -> (OutcomeDigest, Digest)? {
     let digest = report.outcome.digest(&context)
@@ -100,7 +103,7 @@ extension Client {
   }
 
   /// Whether a quorum has signed the header, or a later header in the same hash chain.
-  private func verifyFinalityProof(
+  func verifyFinalityProof(
     _ header: ExecutionHeader, _ execution: Digest, _ proof: FinalityProof,
     _ context: inout Context<Ledger>
   ) -> Bool {
@@ -136,28 +139,5 @@ extension Client {
       if !isValid { return false }
     }
     return true
-  }
-
-  // MARK: Deliveries
-
-  /// Handles a DELIVER. Final events are delivered to the subscriber in sequence order.
-  mutating func receive(delivery report: OutcomeReport, _ context: inout Context<Ledger>) {
-    guard case .proof(let proof) = report.backing, case .event(let event) = report.outcome,
-      setup.subscriptions.contains(LedgerSubscription(session: event.session, client: index))
-    else { return }
-    var cursor = cursors[event.session] ?? DeliveryCursor()
-    guard event.sequence > cursor.sequence, cursor.buffered[event.sequence] == nil,
-      cursor.buffered.count < Self.maxBufferedEvents,
-      let (digest, execution) = verifyMerkleInclusion(report, &context),
-      verifyFinalityProof(report.header, execution, proof, &context)
-    else { return }
-    if setup.mutant(.skipDeliveryOrder) { cursor.sequence = event.sequence - 1 }
-    cursor.buffered[event.sequence] = digest.hash
-    while let hash = cursor.buffered.remove(cursor.sequence + 1) {
-      cursor.sequence += 1
-      context.observe(
-        .delivered(client: index, session: event.session, sequence: cursor.sequence, event: hash))
-    }
-    cursors[event.session] = cursor
   }
 }

@@ -13,6 +13,13 @@ public struct Client: Canonical {
   var contact: UInt16 = 0
   var lanes: [ClientLane]
   var cursors = OrderedMap<Name, DeliveryCursor>()
+  /// The number of replicas that the subscriber, and the reader, has moved on by.
+  var pollTurn: UInt16 = 0
+  var readTurn: UInt16 = 0
+  var placements = OrderedMap<Item, KnownPlacement>()
+  /// The highest slot that the client has seen final; 0 if it does not read.
+  var sessionToken: UInt64 = 0
+  var reads = OrderedMap<UInt64, PendingRead>()
   var served = ServedOffers()
   /// The latest resumption that the client has verified; nil in the first epoch.
   var resumption: ResumeBody?
@@ -40,6 +47,15 @@ public struct Client: Canonical {
     case .received(.consensus(.want(let offer)), let sender):
       receive(want: offer, from: sender, &context)
     case .received(.operators(.newEpoch(let certificate)), _): receive(certificate, &context)
+    case .received(.reads(.history(let reports)), let sender):
+      receive(history: reports, from: sender, &context)
+    case .received(.reads(.answer(let answer, let proof)), let sender):
+      if let proof, (proof.finality.chain.last ?? proof.header).epoch > epoch {
+        context.send(operators: .askEpoch(epoch), to: sender)
+      }
+      receive(answer: answer, proof, &context)
+    case .timerFired(.poll): pollNextReplica(&context)
+    case .timerFired(.query(let read)): retryRead(read, &context)
     case .timerFired(.due): generateRequest(&context)
     case .timerFired(.think): handleThinkTimer(&context)
     case .timerFired(.retry(let lane)): retryRequest(lane: Int(lane), &context)
@@ -53,6 +69,7 @@ public struct Client: Canonical {
       .cluster(
         replicas: setup.genesis.replicas, faults: setup.genesis.faults,
         quorum: UInt16(setup.quorum)))
+    startSubscriptions(&context)
     startLoad(clientCount: setup.genesis.clientKeys.count, &context)
   }
 
@@ -67,7 +84,10 @@ public struct Client: Canonical {
       }
       retryRequest(lane: lane, &context)
     }
-    for cursor in snapshot.cursors { cursors[cursor.key] = DeliveryCursor(sequence: cursor.value) }
+    (cursors, placements) = (snapshot.cursors, snapshot.placements)
+    (sessionToken, reads) = (snapshot.sessionToken, snapshot.reads)
+    startSubscriptions(&context)
+    for read in reads.keys { retryRead(read, &context) }
     resumeLoad(inFlight: lanes.reduce(0) { $0 + $1.open.count }, &context)
   }
 
@@ -134,11 +154,9 @@ extension Client: LoadGenerator {
 
   public mutating func sendRequest(_ request: UInt64, lane: Int, _ context: inout Context<Ledger>) {
     lanes[lane].sequence += 1
-    let command = Command(
-      client: key, lane: UInt16(lane), sequence: lanes[lane].sequence,
-      session: workload.sessions[Int((load.sent - 1) % UInt64(workload.sessions.count))],
-      kind: .stateTransition, payload: workload.payload(number: load.sent, seed: request),
-      clientTime: context.now.microseconds)
+    var command = makeCommand(seed: request)
+    (command.lane, command.sequence) = (UInt16(lane), lanes[lane].sequence)
+    command.clientTime = context.now.microseconds
     let signed = SignedCommand(command: command, signature: context.sign(command, .command))
     let hash = context.hash(command, .command)
     context.observe(.submitted(request: request, command: hash))

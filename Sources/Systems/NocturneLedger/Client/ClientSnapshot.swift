@@ -1,7 +1,7 @@
 public import NocturneKit
 
 /// The state that a client needs after a crash: its sequence numbers, pending requests and
-/// subscription cursors.
+/// reads, subscription cursors, and what it knows of the ledger.
 @Canonical
 public struct ClientSnapshot: Canonical {
   /// A request without a final outcome.
@@ -23,8 +23,12 @@ public struct ClientSnapshot: Canonical {
   let offered: UInt64
   let sent: UInt64
   let lanes: [Lane]
-  /// The sequence number of the last delivered event, by session.
-  let cursors: OrderedMap<Name, UInt64>
+  /// The last delivered event of each session.
+  var cursors: OrderedMap<Name, DeliveryCursor>
+  let placements: OrderedMap<Item, KnownPlacement>
+  let sessionToken: UInt64
+  /// The pending reads, without their retries and answers.
+  var reads: OrderedMap<UInt64, PendingRead>
   let resumption: ResumeBody?
   /// The facts to emit once this snapshot is durable. A restarted client emits them again, in case
   /// it crashed first.
@@ -38,8 +42,14 @@ public struct ClientSnapshot: Canonical {
       let open = lane.open.map { Request(number: $0.number, signed: $0.signed) }
       return Lane(sequence: lane.sequence, open: open)
     }
-    var cursors = OrderedMap<Name, UInt64>()
-    for cursor in client.cursors { cursors[cursor.key] = cursor.value.sequence }
-    self.cursors = cursors
+    (cursors, placements) = (OrderedMap(), client.placements)
+    for cursor in client.cursors where cursor.value.sequence > 0 {
+      cursors[cursor.key] = DeliveryCursor(sequence: cursor.value.sequence, head: cursor.value.head)
+    }
+    (sessionToken, reads) = (client.sessionToken, client.reads)
+    for read in client.reads {
+      reads[read.key]?.attempt = 0
+      reads[read.key]?.answers = OrderedMap()
+    }
   }
 }

@@ -34,7 +34,7 @@ public struct DurableClient: Canonical {
         case .submitted, .admitted, .delivered: self = .fact(fact)
         case .joined, .offered, .rejected, .ordered, .executed, .bound, .refused, .durable,
           .anchored, .finalised, .discarded, .shown, .shownFinal, .cluster, .kept, .snapshot,
-          .summarised, .view, .height, .resolved, .declined, .voted, .operators:
+          .summarised, .view, .height, .resolved, .declined, .voted, .operators, .reads:
           return nil
         }
       case .setTimer, .cancelTimer, .write, .deleteRecords, .byzantine, .measure: return nil

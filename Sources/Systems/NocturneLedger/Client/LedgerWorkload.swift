@@ -25,8 +25,17 @@ public struct LedgerWorkload: Hashable, Canonical {
   public var perLane: UInt16 = 1
   /// Whether new requests go to all replicas, instead of one that forwards them to the primary.
   public var sendsToAllReplicas = false
+  /// Makes every so many-th command a teleport; 0 for none.
+  public var teleportEvery: UInt16 = 0
+  /// Makes every so many-th command open a session, even if it would be a teleport; 0 for none.
+  public var openEvery: UInt16 = 0
+  /// How often the client reads back what a command has written; at most 255.
+  public var reads: UInt16 = 0
+  public var trust = TrustLevel.local
 
   public init() {}
+
+  var learnsFromOutcomes: Bool { teleportEvery > 0 || reads > 0 }
 
   /// The payload of a client's `number`-th command, from 1. `seed` generates the value of a `put`.
   func payload(number: UInt64, seed: UInt64) -> [UInt8] {

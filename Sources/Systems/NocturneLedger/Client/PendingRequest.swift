@@ -30,12 +30,3 @@ struct ClientLane: Canonical {
   /// The requests in flight.
   var open: [PendingRequest] = []
 }
-
-/// A subscriber's position in the events of a session.
-@Canonical
-struct DeliveryCursor: Canonical {
-  /// The sequence number of the last delivered event.
-  var sequence: UInt64 = 0
-  /// The hashes of the events that arrived out of order, by sequence number.
-  var buffered = OrderedMap<UInt64, Digest>()
-}

@@ -5,11 +5,12 @@ public import NocturneKit
   "REQUEST", "PREPREPARE", "PREPARE", "COMMIT", "ANCHOR", "CHECKPOINT", "FETCH", "SLOTS", "NACK",
   "OUTCOME", "DELIVER", "VIEWCHANGE", "NEWVIEW", "STATE", "FETCHBATCH", "BATCH", "HAVE", "WANT",
   "MODEVOTE", "COMPARE", "HALTPROOF", "REPORT", "DRAFT", "ENDORSE", "RESUME", "ASKEPOCH",
-  "NEWEPOCH", "STATUS")
+  "NEWEPOCH", "STATUS", "SUBSCRIBE", "HISTORY", "QUERY", "ANSWER")
 public enum LedgerMessage: Labelled {
   case consensus(PBFTMessage<Ledger>)
   case client(LedgerClientMessage)
   case operators(OperatorMessage)
+  case reads(ReadMessage)
 }
 
 /// The messages between clients and replicas.

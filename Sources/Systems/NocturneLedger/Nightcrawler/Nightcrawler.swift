@@ -86,7 +86,10 @@ struct Nightcrawler: Canonical {
     _ batch: Batch<Ledger>, hashes: [Digest], _ status: ReplicaStatus,
     _ context: inout Context<Ledger>
   ) -> (SlotOutcomes, Digest) {
+    let before = setup.hasObjects ? state : nil
     let outcomes = state.apply(batch, hashes: hashes, setup: setup, crypto: &context)
+    if let before { state.emitTeleports(since: before, batch, outcomes, &context) }
+    if setup.reading.hasViews { state.emitContents(&context) }
     let digest = state.digest(setup: setup, crypto: &context)
     pool.didExecute(batch.commands, hashes: hashes, status, state.lanes.lastSequence)
     return (outcomes, digest)

@@ -19,8 +19,13 @@ struct Phoenix: Canonical {
   private var cachedReplies = OrderedMap<LaneKey, OutcomeReport>()
   /// The reply addresses of the clients whose keys were registered after the genesis.
   private var addresses = OrderedMap<PublicKey, NodeID>()
+  /// The subscribers that get live events, ascending. After a restart they must subscribe again.
+  var subscriptions: [LedgerSubscription]
 
-  init(setup: LedgerSetup) { self.setup = setup }
+  init(setup: LedgerSetup) {
+    self.setup = setup
+    subscriptions = setup.reading.hasHandover ? [] : setup.subscriptions
+  }
 
   // MARK: Holding outcomes
 
@@ -77,8 +82,14 @@ struct Phoenix: Canonical {
     {
       let (replica, command) = (log.replica, outcome.command)
       switch outcome {
-      case .event:
+      case .event(let event):
         context.observe(.finalised(replica: replica, command: command, event: digest.hash))
+        guard setup.reading.hasHandover else { continue }
+        for subscription in setup.subscriptions where subscription.session == event.session {
+          context.observe(
+            .finalEvent(
+              client: subscription.client, session: event.session, sequence: event.sequence))
+        }
       case .receipt:
         context.observe(.discarded(replica: replica, command: command, receipt: digest.hash))
       }
@@ -137,7 +148,7 @@ struct Phoenix: Canonical {
       context.send(.client(.outcome(report)), to: client)
     }
     guard case .event(let event) = outcome else { return }
-    for subscription in setup.subscriptions where subscription.session == event.session {
+    for subscription in subscriptions where subscription.session == event.session {
       context.send(.client(.deliver(report)), to: setup.node(ofClient: Int(subscription.client)))
     }
   }

@@ -6,6 +6,7 @@ extension Ledger {
   static let propertyFiles = [
     ("NocturneLedger", PackageResources.NocturneLedger_properties),
     ("Operators", PackageResources.Operators_properties),
+    ("Reads", PackageResources.Reads_properties),
   ].map { PropertyFile<LedgerProjection>(SourceText(name: $0 + ".properties", bytes: $1)) }
 
   /// The ledger's properties. Those that end in `_pub` are the forms published in the paper.

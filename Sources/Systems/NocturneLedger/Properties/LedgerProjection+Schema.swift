@@ -14,7 +14,7 @@ extension LedgerProjection {
 
   /// The propositions and parameters that formulas can name.
   public static let schema = FactSchema(
-    corePropositions + OperatorFact.propositions,
+    corePropositions + OperatorFact.propositions + ReadFact.propositions,
     parameters: ["within", "replicas", "quorum", "lag"])
 
   static let corePropositions = [

@@ -32,6 +32,7 @@ extension LedgerProjection {
     case .declined: isUsedByFormula(.claimed)
     case .summarised: isUsedByFormula(.summary)
     case .height: isUsedByFormula(.height, .coreHeight, .missed)
+    case .reads(let fact): base.isUsedByFormula(fact.proposition)
     case .operators(let fact): OperatorTracker.isRelevant(fact, base)
     }
   }

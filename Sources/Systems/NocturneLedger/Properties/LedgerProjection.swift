@@ -91,6 +91,7 @@ public struct LedgerProjection: FactProjection {
       base.insert(.summary, summaries.recordSummary(summary, at: moment.microseconds))
     case .height(let replica, let slot, let lag):
       projectHeight(replica, slot, lag: lag, &base)
+    case .reads(let fact): base.insert(fact)
     case .operators(let fact): projectOperatorFact(fact, &base)
     case .offered, .admitted, .durable, .anchored, .shown, .shownFinal, .snapshot:
       break  // Unused by formulas, or handled by `updateStoredOutcomes`.

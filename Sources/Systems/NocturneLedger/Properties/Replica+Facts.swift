@@ -33,6 +33,7 @@ extension LedgerMessage {
     case .consensus(.prePrepare), .consensus(.prepare): .vote
     case .client(.outcome(let report)), .client(.deliver(let report)):
       report.level == .final ? .finalOutcome : .committedOutcome
+    case .reads(.history), .reads(.answer): .finalOutcome
     default: nil
     }
   }

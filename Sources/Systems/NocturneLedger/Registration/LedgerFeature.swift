@@ -9,6 +9,6 @@ struct LedgerFeature: Sendable {
   let isEnabled: @Sendable (Parameters) -> Bool
 
   static let all: [LedgerFeature] = [
-    domains, coherence, modes, halting, observers,
+    domains, coherence, modes, halting, observers, teleports, handover, reads,
   ]
 }

@@ -8,7 +8,8 @@ extension SystemEntry {
       properties: Ledger.properties, requestTimer: .due,
       behaviours: BehaviourDefinition.all + BehaviourDefinition.ledger
         + LedgerFeature.all.flatMap(\.behaviours),
-      views: { .pbft($0, resendTimers: [.summary]) }, hints: { .ledger($0) }
+      views: { .pbft($0, resendTimers: [.summary, .poll, .query(read: 0), .project]) },
+      hints: { .ledger($0) }
     ) { scenario, cryptographer in
       do throws(LedgerConfigurationError) {
         return try LedgerConfiguration.cluster(
@@ -31,7 +32,13 @@ extension SystemEntry {
     schema.addSignatureCosts([
       ("cmd", "a client's command"), ("nack", "a NACK"), ("rs", "a REJECTSUMMARY"),
       ("mv", "a MODEVOTE"), ("rg", "a RESUME"),
+      ("sub", "a SUBSCRIBE"), ("qry", "a QUERY"), ("ans", "an ANSWER"),
     ])
+    schema.operations += [
+      .init("work.cache", about: "a lookup in the cache"),
+      .init("work.view", about: "a lookup in the view, or in the state for a proof"),
+    ]
+    schema.stages = [Ledger.readStage]
     schema.parameters = nocturneParameters + LedgerFeature.all.flatMap(\.parameters)
     schema.isPropertyApplicable = { name, parameters, cluster in
       // Within the fault bound there is no fork, so nobody halts or resumes.
@@ -92,7 +99,7 @@ extension SystemEntry {
         return Arrivals.thinkTimeErrors(scenario) + [scenarioFieldError(of: error, in: group)]
       }
     }
-    return Arrivals.thinkTimeErrors(scenario)
+    return Arrivals.thinkTimeErrors(scenario) + configuration.readErrors(scenario.parameters)
   }
 
   /// Attaches a configuration error to the scenario field that caused it.
@@ -186,6 +193,7 @@ extension LedgerConfiguration {
     subscriptions = (0..<min(given.count("subscribers") ?? 0, clients)).flatMap { client in
       names.map { LedgerSubscription(session: $0, client: UInt16(client)) }
     }
+    configureReads(given)
     for group in scenario.clientGroups {
       workload.configure(for: group)
       parameters.lanes = max(parameters.lanes, workload.lanes)

@@ -90,7 +90,7 @@ extension DomainKey {
 
 /// The value of an entry of a domain.
 @Canonical
-enum DomainValue: Canonical {
+enum DomainValue: Hashable, Canonical {
   case header(DomainHeader)
   case session(SessionState)
   case value([UInt8])
@@ -110,7 +110,7 @@ enum DomainValue: Canonical {
 }
 
 /// A domain's configuration and quarantine status.
-struct DomainHeader: Canonical {
+struct DomainHeader: Hashable, Canonical {
   var nodes: [Name]
   var lag: UInt32
   var isQuarantined = false
@@ -134,7 +134,7 @@ extension DomainHeader {
 }
 
 /// A session: whether it is open, who may use it, and its last event.
-struct SessionState: Canonical {
+struct SessionState: Hashable, Canonical {
   var isOpen = true
   var access: [PublicKey]
   var head: LatestSessionEvent
@@ -158,7 +158,7 @@ extension SessionState {
 
 /// The virtual node that holds an object, and the command that moved it there.
 @Canonical
-struct ObjectPlacement: Canonical {
+struct ObjectPlacement: Hashable, Canonical {
   var node: Name
   var version: UInt64
   var lastCommand: Digest

@@ -13,7 +13,7 @@ extension LedgerState {
     guard let domain else { return .invariantViolation }
     switch command.kind {
     case .stateTransition: return applyStateOperations(command, domain)
-    case .teleport: return moveObject(command, domain, logPosition)
+    case .teleport: return moveObject(command, domain, logPosition, setup)
     case .registerKey: return registerKey(command, logPosition, setup, &crypto)
     case .revokeKey: return revokeKey(command, logPosition, setup)
     case .openSession: return openSession(command, &crypto)
@@ -58,7 +58,7 @@ extension LedgerState {
   }
 
   private mutating func moveObject(
-    _ command: Command, _ domain: Int, _ logPosition: LogPosition
+    _ command: Command, _ domain: Int, _ logPosition: LogPosition, _ setup: LedgerSetup
   ) -> RejectionReason? {
     guard let order = try? MoveObjectPayload(canonicalBytes: command.payload),
       order.domain == domains[domain].name, order.from != order.to,
@@ -66,10 +66,16 @@ extension LedgerState {
     else { return .invariantViolation }
     let nodes = domains[domain].header.nodes
     guard nodes.contains(order.from), nodes.contains(order.to) else { return .invariantViolation }
-    guard owner.node == order.from else { return .teleportNotOwner }
-    guard owner.version == order.expectedVersion else { return .teleportVersion }
-    domains[domain].entries[.placement(order.object)] = .placement(
+    let key = DomainKey.placement(order.object)
+    let moved = DomainValue.placement(
       ObjectPlacement(node: order.to, version: owner.version + 1, lastCommand: logPosition.hash))
+    if setup.mutant(.movesBeforeCheck) { domains[domain].entries[key] = moved }
+    if setup.mutant(.takesBeforeCheck) { domains[domain].entries[key] = nil }
+    var isCurrent = owner.version == order.expectedVersion
+    if setup.mutant(.skipObjectVersion) { isCurrent = true }
+    guard owner.node == order.from else { return .teleportNotOwner }
+    guard isCurrent else { return .teleportVersion }
+    domains[domain].entries[key] = moved
     return nil
   }
 

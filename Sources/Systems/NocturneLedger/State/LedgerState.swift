@@ -86,10 +86,17 @@ public struct LedgerState: Canonical {
   /// the remaining fields.
   mutating func digest(
     setup: LedgerSetup, crypto: inout some CryptoVerifier & ~Copyable
-  ) -> Digest {
+  ) -> Digest { merkleTree(setup: setup, crypto: &crypto).root }
+
+  /// The number of leaves of ``merkleTree(setup:crypto:)`` that follow those of the domains.
+  static let partsAfterDomains = 3
+
+  mutating func merkleTree(
+    setup: LedgerSetup, crypto: inout some CryptoVerifier & ~Copyable
+  ) -> MerkleTree {
     let empty = setup.emptyTree
     var parts: [Digest] = []
-    parts.reserveCapacity(domains.count + 3)
+    parts.reserveCapacity(domains.count + Self.partsAfterDomains)
     for index in domains.indices {
       parts.append(domains[index].entries.computeRootHash(&crypto, empty: empty))
     }
@@ -98,7 +105,7 @@ public struct LedgerState: Canonical {
     let rest = GlobalStateHashInput(
       epoch: epoch, lastTime: lastTime, executedCommands: executedDigest)
     parts.append(crypto.hash(rest, .global))
-    return MerkleTree(of: parts, in: DomainSeparator(chain: setup.chain), crypto.hashCache).root
+    return MerkleTree(of: parts, in: DomainSeparator(chain: setup.chain), crypto.hashCache)
   }
 
 }

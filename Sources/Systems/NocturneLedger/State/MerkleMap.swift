@@ -104,6 +104,12 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
     return levels[level].first ?? empty
   }
 
+  /// The path from an entry to the root. Call `computeRootHash` first.
+  func inclusionProof(at position: Int) -> MerklePath {
+    let siblings = levels.indices.compactMap { levels[$0].element(at: (position >> $0) ^ 1) }
+    return MerklePath(index: UInt32(position), count: UInt32(count), siblings: siblings)
+  }
+
   func encode(into writer: inout CanonicalWriter) {
     writer.put(UInt32(keys.count))
     for position in keys.indices {
@@ -128,7 +134,7 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
 
 /// A key and its value, as hashed.
 @Canonical
-private struct MapEntry<Key: Canonical, Value: Canonical>: Canonical {
+struct MapEntry<Key: Canonical, Value: Canonical>: Canonical {
   let key: Key
   let value: Value
 }

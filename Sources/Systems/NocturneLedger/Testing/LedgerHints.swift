@@ -58,14 +58,14 @@ extension Replica {
         || nightcrawler.pool.contains(request)
       return isKnown && xavier.configuration.isReplica(sender) ? .obsolete : .actionable
     case .client: return .obsolete
-    case .operators: return .actionable
+    case .operators, .reads: return .actionable
     }
   }
 
   fileprivate func commutativity(
     of input: Input<Ledger>, _ assumptions: SearchAssumptions, _ hasOneRequest: Bool
   ) -> Commutativity {
-    if isSupervised { return .never }
+    if isSupervised || readSide != nil { return .never }
     // A primary proposes a command again if the request arrives after a view change carried the
     // command over. That is harmless unless a mutant executes duplicates.
     let setup = nightcrawler.setup
@@ -105,6 +105,8 @@ extension Client {
     -> Commutativity
   {
     guard case .received(.client(.outcome), _) = input, !mayChangeContact else { return .never }
+    // The order of outcomes decides what the client teleports and reads next.
+    if workload.learnsFromOutcomes { return .never }
     // Unless the ledger can fork, there is no other outcome that the client could accept.
     let isUnique = assumptions.byzantineCount <= setup.faults && setup.plantedBug == nil
     return isUnique ? .unlessDelayCanViolate : .unlessObserved
@@ -114,7 +116,7 @@ extension Client {
     switch message {
     case .client(.outcome(let report)): relevance(of: report)
     case .client(.deliver): setup.subscriptions.isEmpty ? .obsolete : .actionable
-    case .consensus(.want), .operators: .actionable
+    case .consensus(.want), .operators, .reads: .actionable
     case .client(.request), .client(.refusal), .consensus: .obsolete
     }
   }

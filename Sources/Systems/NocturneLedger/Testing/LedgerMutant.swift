@@ -85,6 +85,44 @@ public enum LedgerMutant: UInt8, CaseIterable, Canonical {
   /// Ignores its log after a crash, and reuses sequence numbers.
   case forgetsRequests
 
+  // MARK: Teleports
+
+  /// Moves an object before it checks the owner and the version.
+  case movesBeforeCheck
+  /// Takes an object from its node before those checks, and does not put it back.
+  case takesBeforeCheck
+  /// Checks an object's owner, but not its version.
+  case skipObjectVersion
+
+  // MARK: Subscribers
+
+  /// Delivers the events of a history without looking for a gap.
+  case trustsHistory
+  /// Delivers the events of a history even if they came live before.
+  case keepsOverlap
+  /// Sends one SUBSCRIBE, and then relies on live events.
+  case subscribesOnce
+
+  // MARK: Reads
+
+  /// Stores a view's cursor one transaction later than its rows.
+  case cursorAfterView
+  /// Skips events of an unknown kind without counting them.
+  case dropsUnknownEvents
+  /// Stops projecting after a failed write.
+  case stopsOnStoreError
+  /// Keeps a cached row when the view changes.
+  case staleCache
+  /// Queries without `minSlot`.
+  case forgetsSessionToken
+  /// Accepts one answer to a `quorum` query instead of f + 1.
+  case believeOneAnswer
+  case skipAnswerSignature
+  /// Does not verify the Merkle paths of an answer's proof.
+  case skipStatePath
+  /// Does not verify that the state of an answer's proof is final.
+  case skipStateFinality
+
   fileprivate var brokenProperty: String {
     switch self {
     case .frozenSequence: "S1"
@@ -106,7 +144,15 @@ public enum LedgerMutant: UInt8, CaseIterable, Canonical {
     case .resumesOnOneSignature: "EpochUnique"
     case .servesObservers: "I5"
     case .showsObserversUnstored: "ObservedDurable"
-    case .skipDeliveryOrder: "S3"
+    case .skipDeliveryOrder, .trustsHistory, .keepsOverlap: "S3"
+    case .subscribesOnce: "Delivery"
+    case .movesBeforeCheck: "I1"
+    case .takesBeforeCheck: "Conservation"
+    case .skipObjectVersion: "NoDoubleTeleport"
+    case .cursorAfterView, .dropsUnknownEvents: "NoSilentDrop"
+    case .stopsOnStoreError: "ReadsComplete"
+    case .staleCache, .forgetsSessionToken: "RYFW"
+    case .believeOneAnswer, .skipAnswerSignature, .skipStatePath, .skipStateFinality: "TrueAnswer"
     case .neverRetry, .forgetsRequests: "L1"
     case .unboundedBackoff: "L1t"
     case .obeyRefusals: "ReceiptComplete"

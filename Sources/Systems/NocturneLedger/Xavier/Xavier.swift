@@ -32,7 +32,9 @@ extension Ledger: PBFTSystem {
     case .resend: .resend
     case .request: .request
     case .viewChange: .viewChange
-    case .due, .retry, .think, .fanOut, .summary, .tick, .halt, .review: nil
+    case .due, .retry, .think, .fanOut, .summary, .tick, .halt, .review, .poll, .query, .notYet,
+      .project:
+      nil
     }
   }
 

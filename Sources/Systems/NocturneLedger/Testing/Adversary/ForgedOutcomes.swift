@@ -166,7 +166,7 @@ extension ByzantineReplica<Pipeline> {
     }
   }
 
-  private func signAgain(_ original: OutcomeReport, _ context: inout Context<Ledger>)
+  func signAgain(_ original: OutcomeReport, _ context: inout Context<Ledger>)
     -> OutcomeReport?
   {
     var report = original

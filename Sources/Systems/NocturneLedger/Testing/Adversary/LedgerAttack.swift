@@ -11,6 +11,7 @@ public enum LedgerAttack: Forger {
   /// With each command, a client sends two more: with the next and with the same sequence number.
   case doubleSubmit
   case operators(OperatorAttack)
+  case reads(ReadAttack)
 
   public mutating func rewriteEffects(
     _ effects: inout InterceptedEffects<Ledger>, after input: Input<Ledger>, at node: LedgerNode,
@@ -31,6 +32,7 @@ public enum LedgerAttack: Forger {
       Self.submitConflictingCommands(&effects, as: client.key, &context)
     case (.operators(let attack), _):
       attack.rewriteEffects(&effects, after: input, at: node, among: colluders, &context)
+    case (.reads(let attack), _): attack.rewrite(&effects, at: node, &context)
     default: break  // The attack is for another role.
     }
   }

@@ -20,6 +20,7 @@ extension LedgerNode: PBFTNode {
   public static func withBrokenSignature(_ message: LedgerMessage) -> LedgerMessage? {
     switch message {
     case .consensus(let message): return message.withBrokenSignature.map { .consensus($0) }
+    case .reads(let message): return .reads(message.withBrokenSignature)
     case .client(.request(var request)):
       request.signature.corrupt()
       return .client(.request(request))
@@ -87,7 +88,7 @@ extension LedgerNode: PBFTNode {
       } else {
         nil
       }
-    case .client(.request), .client(.refusal), .operators: nil
+    case .client(.request), .client(.refusal), .operators, .reads: nil
     }
   }
 
@@ -98,6 +99,7 @@ extension LedgerNode: PBFTNode {
     case .consensus(let message): adversary?.signAgain(message, &context).map { .consensus($0) }
     case .client(let message): adversary?.signAgain(message, &context).map { .client($0) }
     case .operators: nil  // Behaviours forge these; a schedule cannot.
+    case .reads(let message): adversary?.signAgain(message, &context).map { .reads($0) }
     }
   }
 }

@@ -1,0 +1,116 @@
+public import NocturneKit
+
+/// The facts about teleports, subscribers and reads. ``summaries`` describes each.
+@Canonical @Labelled @Facts
+public enum ReadFact: Facts {
+  case owners(object: Item, count: Int)
+  case moved(object: Item, before: UInt64, after: UInt64, events: Int, node: Name, target: Name)
+  case teleported(object: Item, version: UInt64, epoch: UInt32, slot: UInt64, index: UInt32)
+  case subscribed(client: UInt16, session: Name)
+  case finalEvent(client: UInt16, session: Name, sequence: UInt64)
+  case held(slot: UInt64, item: Item, value: UInt64)
+  case contents(slot: UInt64, items: UInt64, events: UInt64)
+  case projected(replica: UInt16, slot: UInt64, items: UInt64, events: UInt64)
+  case asked(read: UInt64)
+  case answered(read: UInt64)
+  case read(
+    replica: UInt16, trust: TrustLevel, item: Item, value: UInt64, slot: UInt64, token: UInt64)
+
+  public static let pulsed = ["owners", "moved", "projected", "read"]
+}
+
+extension ReadFact: FeatureFact {
+  static let firstProposition = OperatorFact.firstProposition + OperatorFact.labels.count
+
+  static let summaries = [
+    "A slot has touched an object, and now this many virtual nodes of its domain hold it.",
+    "A slot has touched an object: its versions, its teleport events, its node, and their target.",
+    "A slot has an event for a teleport that names this version of an object.",
+    "A client wants all events of a session. It may send its first SUBSCRIBE later.",
+    "A replica holds the proof that an event for a subscriber is final; only with `handover`.",
+    "After a slot, an item of the replicated state has the value with this fingerprint.",
+    "After a slot, the state has this fingerprint of all items, and this number of events.",
+    "A view is durable, with its cursor at `slot`. `events` counts applied and unknown events.",
+    "A client began a read.",
+    "A client ended a read.",
+    "A client accepts an answer: `trust` is 0 local, 1 quorum, 2 proof; `token` is its session token.",
+  ]
+}
+
+extension Context<Ledger> {
+  mutating func observe(_ fact: ReadFact) { observe(.reads(fact)) }
+}
+
+extension Name: FactValue {
+  public static var factKind: ValueKind { .name }
+  /// The number that `FactBase.internName` gives the name.
+  public var factValue: UInt64 { Fingerprint.hash64(Array(text.utf8)) }
+}
+
+extension Item: FactValue {
+  public static var factKind: ValueKind { .digest }
+  public var factValue: UInt64 { fingerprint }
+}
+
+extension TrustLevel: FactValue {
+  public var factValue: UInt64 { UInt64(rawValue) }
+}
+
+extension Canonical {
+  /// A hash for facts. It costs no virtual time.
+  var fingerprint: UInt64 { Fingerprint.hash64(canonicalBytes) }
+}
+
+extension ReadView {
+  func fact(at replica: UInt16) -> ReadFact {
+    var items = OrderedMap<Item, DomainValue>()
+    for row in rows { items[row.key] = row.value.value }
+    return .projected(
+      replica: replica, slot: cursor, items: items.fingerprint, events: applied + unknown)
+  }
+}
+
+// These facts come from the state itself, so that they do not depend on the code that they check.
+extension LedgerState {
+  /// Emits the content of the state, against which views and answers are checked.
+  func emitContents(_ context: inout Context<Ledger>) {
+    let items = items
+    for item in items {
+      context.observe(.held(slot: slot, item: item.key, value: item.value.fingerprint))
+    }
+    var events: UInt64 = 0
+    for case .session(let session) in domains.flatMap(\.entries.values) {
+      events += session.head.sequence
+    }
+    context.observe(.contents(slot: slot, items: items.fingerprint, events: events))
+  }
+
+  /// Emits the last slot's teleport events, and each object that has changed or has an event.
+  func emitTeleports(
+    since before: LedgerState, _ batch: Batch<Ledger>, _ outcomes: SlotOutcomes,
+    _ context: inout Context<Ledger>
+  ) {
+    var orders: [MoveObjectPayload] = []
+    for case (let signed, .event(let event)?) in zip(batch.commands, outcomes.bodies) {
+      guard let order = signed.command.teleport else { continue }
+      orders.append(order)
+      context.observe(
+        .teleported(
+          object: order.item, version: order.expectedVersion, epoch: epoch, slot: slot,
+          index: event.index))
+    }
+    for (old, new) in zip(before.domains, domains) {
+      for case (let key, .placement(let was)) in zip(old.entries.keys, old.entries.values) {
+        let object = Item(kind: .object, scope: old.name, name: key.scope)
+        let (now, moves) = (new.placement(key.scope), orders.filter { $0.item == object })
+        if now == was, moves.isEmpty { continue }
+        context.observe(.owners(object: object, count: new.header.nodes.count { $0 == now?.node }))
+        guard let now else { continue }
+        context.observe(
+          .moved(
+            object: object, before: was.version, after: now.version, events: moves.count,
+            node: now.node, target: moves.last?.to ?? was.node))
+      }
+    }
+  }
+}
