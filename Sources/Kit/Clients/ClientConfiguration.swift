@@ -51,14 +51,17 @@ public struct ClientConfiguration: Canonical {
       errors.append(
         .init("parameters.retryLimit", "'retryLimit' is below 'retry'", hint: "raise 'retryLimit'"))
     }
-    if let field = fieldThatRestartsClient(scenario) {
-      errors.append(
-        .init(
-          field, "the clients of '\(scenario.system)' keep no log, so they cannot restart",
-          hint: field == "check.crashing"
-            ? "write 'crashing: replicas'" : "pause the client instead"))
-    }
-    return errors
+    return errors + restartErrors(scenario)
+  }
+
+  /// Returns an error if the scenario restarts a client. Use it for clients that keep no log.
+  public static func restartErrors(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
+    guard let field = fieldThatRestartsClient(scenario) else { return [] }
+    return [
+      .init(
+        field, "the clients of '\(scenario.system)' keep no log, so they cannot restart",
+        hint: field == "check.crashing" ? "write 'crashing: replicas'" : "pause the client instead")
+    ]
   }
 
   /// Returns the path of a scenario field that restarts a client, if any. A restarted client would

@@ -7,7 +7,9 @@ import TemporalLogic
 /// A registered system: its scenario schema, and its entry points for both engines.
 public struct SystemEntry: Sendable {
   /// The names that scenario files may use.
-  public let schema: SystemSchema
+  public private(set) var schema: SystemSchema
+  /// The variants that have nodes of their own. ``variant(for:)`` selects among them.
+  public private(set) var otherVariants: [SystemEntry] = []
   /// The properties' TLA+ operators, by name.
   public let tlaOperators: [(property: String, tla: String?)]
   /// A one-sentence description of each property.
@@ -16,7 +18,7 @@ public struct SystemEntry: Sendable {
   public let facts: [String]
   private let runSeed: @Sendable (Scenario, RunRequest) throws(ScheduleError) -> RunOutcome
 
-  /// Model checks a scenario within the given bounds.
+  /// Model checks a scenario of this entry's own variant within the given bounds.
   public let explore:
     @Sendable (Scenario, CheckSettings, ModelCheckRequest) throws(ModelCheckError) -> CheckOutcome
   /// Starts an interactive walk through a scenario's states, with the named properties monitored.
@@ -69,9 +71,38 @@ public struct SystemEntry: Sendable {
     classifyProperty = { scenario, name in blueprint.classifyProperty(scenario, name) }
   }
 
+  /// Returns the system with a further variant, which a scenario selects by `variant: name`.
+  ///
+  /// The variant keeps its own nodes, parameters, properties and behaviours. A scenario that sets
+  /// what only another variant has is refused.
+  ///
+  /// - Precondition: The system has no variant of this name yet.
+  public func addingVariant(_ name: String, _ entry: SystemEntry) -> SystemEntry {
+    precondition(
+      !([self] + otherVariants).contains { $0.schema.variants.contains(name) },
+      "'\(schema.name)' has the variant '\(name)' twice")
+    var (system, variant) = (self, entry)
+    (variant.schema.name, variant.schema.variants) = (schema.name, [name])
+    system.otherVariants.append(variant)
+    system.schema.otherVariants.append(variant.schema)
+    return system
+  }
+
+  /// Returns the entry whose nodes run a scenario of this system.
+  ///
+  /// - Precondition: The scenario was validated against this entry's schema.
+  public func variant(for scenario: Scenario) -> SystemEntry {
+    let name = scenario.variant.base.rawValue
+    if schema.variants.contains(name) { return self }
+    guard let entry = otherVariants.first(where: { $0.schema.variants.contains(name) }) else {
+      preconditionFailure("validation has let the unknown variant '\(name)' through")
+    }
+    return entry
+  }
+
   /// Runs one seed. The caller must apply the scenario's `draw:` first, as `ScenarioRunner` does.
   package func run(_ scenario: Scenario, _ request: RunRequest) throws(ScheduleError) -> RunOutcome
   {
-    try runSeed(scenario, request)
+    try variant(for: scenario).runSeed(scenario, request)
   }
 }

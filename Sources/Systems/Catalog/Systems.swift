@@ -1,13 +1,20 @@
 import Classics
 import NocturneLedger
 public import NocturneKit
+import PublishedLedger
 import ReplicatedCounter
 import SignedVote
 
 /// The built-in systems. To add a system, list its entry in ``all``.
 public enum Systems {
   /// All systems, in the order in which `list` shows them.
-  public static let all: [SystemEntry] = [.nocturne, .threePhase, .signedVote, .replicatedCounter]
+  public static let all: [SystemEntry] = [nocturne, .threePhase, .signedVote, .replicatedCounter]
+
+  /// The repaired ledger, the design as published, and the paper's two baselines.
+  private static let nocturne = SystemEntry.nocturne
+    .addingVariant("published", .publishedLedger)
+    .addingVariant("crdt", .lastWriterWins)
+    .addingVariant("central", .centralServer)
 
   public static func schemas(_ entries: [SystemEntry]) -> [SystemSchema] { entries.map(\.schema) }
 }

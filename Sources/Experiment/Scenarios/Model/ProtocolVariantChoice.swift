@@ -1,11 +1,16 @@
 /// Selects the published or the repaired protocol, optionally per operator (protocol component).
 public struct ProtocolVariantChoice: Hashable, Sendable {
-  /// A version of a paper's protocol.
-  public enum Variant: String, CaseIterable, Sendable {
+  /// A version of a paper's protocol, or a baseline that the paper compares it with.
+  public struct Variant: Hashable, Sendable {
     /// The protocol exactly as published.
-    case published
+    public static let published = Variant("published")
     /// The protocol with its known flaws fixed.
-    case repaired
+    public static let repaired = Variant("repaired")
+
+    /// The name in scenario files and result paths.
+    public let rawValue: String
+
+    public init(_ name: String) { rawValue = name }
   }
 
   /// The variant of all protocol components that are not listed in ``operators``.

@@ -3,20 +3,15 @@ import Determinism
 extension FieldType where Value == ProtocolVariantChoice {
   /// Accepts one protocol variant, or a mapping from operators to variants.
   static var variant: FieldType {
-    FieldType(
-      shape: .either([
-        .words(ProtocolVariantChoice.Variant.allCases.map(\.rawValue)),
-        .map(
-          key: "operators", value: .words(ProtocolVariantChoice.Variant.allCases.map(\.rawValue))),
-      ]),
+    let name = ValueSyntax.scalar(noun: "the name of a variant", example: "published", pattern: nil)
+    return FieldType(
+      shape: .either([name, .map(key: "operators", value: name)]),
       read: { node, context in
         guard case .mapping(let entries) = node.content else {
           return readVariant(node, context).map { ProtocolVariantChoice(base: $0) }
         }
         let known = ["default"] + context.system.operators
-        let base =
-          context.system.variants.first.flatMap(ProtocolVariantChoice.Variant.init) ?? .repaired
-        var choice = ProtocolVariantChoice(base: base)
+        var choice = ProtocolVariantChoice(base: context.system.defaultVariant)
         for entry in entries {
           guard known.contains(entry.key) else {
             context.reportUnknownName(
@@ -44,15 +39,18 @@ extension FieldType where Value == ProtocolVariantChoice {
   private static func readVariant(
     _ node: YAMLNode, _ context: ParseContext
   ) -> ProtocolVariantChoice.Variant? {
-    let kind = FieldType<ProtocolVariantChoice.Variant>.enumKeyword("variant")
-    guard let variant = kind.read(node, context) else { return nil }
-    if !context.system.isUnknown, !context.system.variants.contains(variant.rawValue) {
+    let available = context.system.variants + context.system.otherVariants.flatMap(\.variants)
+    let common = [ProtocolVariantChoice.Variant.published, .repaired].map(\.rawValue)
+    let words = common + available.filter { !common.contains($0) }
+    guard let name = FieldType<String>.readKeyword(node, context, words: words, noun: "variant")
+    else { return nil }
+    if !context.system.isUnknown, !context.system.variants.contains(name) {
       context.report(
         .notYetExecutable, node.location,
-        "the variant '\(variant.rawValue)' of '\(context.system.name)' cannot be executed yet",
-        hint: "available: \(context.system.variants.joined(separator: ", "))")
+        "the variant '\(name)' of '\(context.system.name)' cannot be executed yet",
+        hint: "available: \(available.joined(separator: ", "))")
     }
-    return variant
+    return ProtocolVariantChoice.Variant(name)
   }
 }
 
@@ -81,7 +79,8 @@ extension Parameters {
       let reader = MappingReader(
         node, name: owner, fields: fields, context: context, noun: noun, code: .unknownParameter)
     else { return nil }
-    let parameters = Parameters(values: fields.map { Named($0.name, reader[$0]) })
+    let parameters = Parameters(
+      values: fields.map { Named($0.name, reader[$0]) }, written: node.entries.map(\.key))
     reader.finishAndRecordSettings()
     return parameters
   }

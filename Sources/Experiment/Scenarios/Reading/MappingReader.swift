@@ -142,7 +142,7 @@ final class MappingReader {
     let system = context.system
     if system.isUnknown || system.implements.contains(setting) { return }
     rejectIfSet(
-      written, "in the system '\(system.name)'",
+      written, "in \(system.title)",
       hint: "remove it; if the nodes do use it, add '.\(setting)' to the system's 'implements'")
   }
 

@@ -41,7 +41,7 @@ final class ParseContext {
   /// The `$name` reference through which the current value was reached, if any.
   private var origin: YAMLNode?
 
-  /// Creates the context for a tree, and selects the schema named by its `system:` field.
+  /// Creates the context for a tree, and selects the schema that `system:` and `variant:` name.
   init(_ tree: YAMLNode, texts: [SourceText], systems: [SystemSchema]) {
     self.texts = texts
     self.tree = tree
@@ -50,6 +50,12 @@ final class ParseContext {
     let name = tree["system"]?.text
     system = systems.first { $0.name == name } ?? SystemSchema(name: "", about: "")
     systemNames = systems.map(\.name)
+    // Parsing the field `variant` reports its errors.
+    let variant = withoutReporting {
+      let node = tree["variant"].flatMap(resolveReference)
+      return node?["default"].flatMap(resolveReference) ?? node
+    }
+    system = system.selectingVariant(variant?.text)
   }
 
   /// Whether the error limit is reached, so that further diagnostics are dropped.
@@ -95,6 +101,14 @@ final class ParseContext {
     of owner: String? = nil, known: [String], code: ScenarioDiagnostic
   ) {
     guard !(system.isUnknown && code.dependsOnSystemSchema) else { return }
+    // A behaviour's option has the same code as a parameter, and may share its name.
+    let others = noun == "option" ? [] : system.otherVariants(declaring: name, refusedWith: code)
+    if !others.isEmpty {
+      return report(
+        code, location, "\(system.title) has no \(noun) '\(name)'",
+        hint: "it belongs to: \(others.joined(separator: ", ")); "
+          + "a case or --set removes a field with the value 'off'")
+    }
     let plural = plural ?? (noun.hasSuffix("y") ? "\(noun.dropLast())ies" : noun + "s")
     let whose = owner.map { " of \($0)" } ?? ""
     report(

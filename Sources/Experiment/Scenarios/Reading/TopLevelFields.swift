@@ -16,7 +16,7 @@ enum TopLevelFields {
   static let variant = Field(
     "variant", FieldType<ProtocolVariantChoice>.variant.optional,
     absent: .derived(nil, description: "the system's"),
-    "`published`, `repaired`, or a mapping from operators (and `default`) to these.")
+    "`published`, `repaired` or a baseline; or a mapping from operators (and `default`) to these.")
   static let replicas = Field(
     "n", FieldType<Int>.integerInRange(1...ClusterSize.maxReplicas), "4",
     "The number of replicas, in a system that has them.")
@@ -260,8 +260,7 @@ extension Scenario {
 
   private static func readVariant(_ reader: MappingReader) -> ProtocolVariantChoice {
     if let choice = reader[TopLevelFields.variant] { return choice }
-    let base = reader.context.system.variants.first.flatMap(ProtocolVariantChoice.Variant.init)
-    let choice = ProtocolVariantChoice(base: base ?? .repaired)
+    let choice = ProtocolVariantChoice(base: reader.context.system.defaultVariant)
     reader.recordComputedDefault(TopLevelFields.variant, choice.base.rawValue)
     return choice
   }

@@ -11,8 +11,10 @@ public struct SystemSchema: Sendable {
   public var name: String
   /// A one-sentence description.
   public var about: String
-  /// The supported variants (`published`, `repaired`), with the default first.
+  /// The variants that this schema describes (`published`, `repaired`), with the default first.
   public var variants: [String] = ["repaired"]
+  /// The system's variants that have nodes, and so a schema, of their own.
+  public var otherVariants: [SystemSchema] = []
   /// The protocol components whose variant can be chosen separately.
   public var operators: [String] = []
   /// The groups of nodes, in the order of the cluster's node identifiers.

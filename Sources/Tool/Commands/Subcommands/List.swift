@@ -75,9 +75,9 @@ struct ListCommand {
 
   func showSystems(_ console: any Console) {
     console.writeLine("Systems, for 'system:' in a scenario, and their properties:")
-    for system in systems {
+    for (title, system) in systems.flatMap(\.titledVariants) {
       let schema = system.schema
-      console.writeLine("  \(schema.name): \(schema.about)")
+      console.writeLine("  \(title): \(schema.about)")
       for summary in system.summaries {
         console.writeWrapped("\(summary.property): \(summary.text)", indent: 4)
       }
@@ -90,9 +90,9 @@ struct ListCommand {
   func showMutants(_ console: any Console) {
     if systems.allSatisfy(\.schema.mutants.isEmpty) { return }
     console.writeLine("Mutants, for 'mutant:' in a scenario:")
-    for system in systems {
+    for (title, system) in systems.flatMap(\.titledVariants) {
       for mutant in system.schema.mutants {
-        console.writeLine("  \(mutant.name) (\(system.schema.name)) breaks \(mutant.breaks)")
+        console.writeLine("  \(mutant.name) (\(title)) breaks \(mutant.breaks)")
       }
     }
   }
@@ -151,16 +151,21 @@ struct ListCommand {
         hint: DidYouMean.hint(for: name, among: systems.map(\.schema.name), kind: "systems"))
       return Command.failWithDiagnostics([diagnostic], .badInput, arguments, console)
     }
-    let propositions = system.schema.facts?.propositions ?? []
     if arguments.has(.json) {
-      console.writeLine(jsonDocument(propositions, system.facts))
+      console.writeLine(jsonDocument(system.schema.facts?.propositions ?? [], system.facts))
       return .met
     }
+    for (title, variant) in system.titledVariants { showPropositions(of: variant, title, console) }
+    return .met
+  }
+
+  private func showPropositions(of system: SystemEntry, _ title: String, _ console: any Console) {
+    let propositions = system.schema.facts?.propositions ?? []
     if propositions.isEmpty {
       for fact in system.facts { console.writeLine(fact) }
-      return .met
+      return
     }
-    console.writeLine("Propositions, for 'formulas:' in a scenario of \(name):")
+    console.writeLine("Propositions, for 'formulas:' in a scenario of \(title):")
     for proposition in propositions {
       let places = proposition.fields.map { "\($0.name): \($0.kind.rawValue)" }
       console.writeLine("  \(proposition.name)(\(places.joined(separator: ", ")))")
@@ -176,7 +181,6 @@ struct ListCommand {
     if !parameters.isEmpty {
       console.writeLine("  parameters: \(parameters.joined(separator: ", "))")
     }
-    return .met
   }
 
   /// The document of `list --propositions SYSTEM --json`.
@@ -195,5 +199,13 @@ struct ListCommand {
       json.writeArray("facts", of: facts)
     }
     return json.text
+  }
+}
+
+extension SystemEntry {
+  /// The system and its other variants, each with its heading in a list.
+  fileprivate var titledVariants: [(title: String, entry: SystemEntry)] {
+    [(schema.name, self)]
+      + otherVariants.map { ("\(schema.name), variant \($0.schema.variants[0])", $0) }
   }
 }

@@ -18,6 +18,7 @@ package struct ScenarioCheckTarget: CheckTarget {
   private var skippedFigures: [String] = []
 
   private var scenario: Scenario { input.cases[0].scenario }
+  private var system: SystemEntry { input.system.variant(for: scenario) }
 
   /// - Parameter input: The case, from `LoadedScenario.loadForCheck`.
   /// - Parameter overrides: The caller's own overrides, which `input` already includes.
@@ -69,7 +70,7 @@ package struct ScenarioCheckTarget: CheckTarget {
         throw .diagnostics(
           .checkArgumentError(arguments, RunDiagnostic.unknownProperty, text, hint: "add it there"))
       } else if unchecked.contains(name) {
-        if options.isAroundSchedule, input.system.classifyProperty(scenario, name).isLiveness {
+        if options.isAroundSchedule, system.classifyProperty(scenario, name).isLiveness {
           continue
         }
         let text = "'\(name)' has no formula, or needs a timer that may not fire"
@@ -82,7 +83,7 @@ package struct ScenarioCheckTarget: CheckTarget {
 
   private func validateReductions() throws(RunFailure) {
     let words = [input.reference, "--reduce", reductions.argument]
-    if reductions == [.hints], !input.system.hasHints {
+    if reductions == [.hints], !system.hasHints {
       throw .checkCommandError(
         words, CheckDiagnostic.unsupportedReduction,
         "the system '\(scenario.system)' has no hints", hint: "'--reduce por' needs none")
@@ -107,7 +108,7 @@ package struct ScenarioCheckTarget: CheckTarget {
             "'\(input.reference)' checks no property '\(name)'",
             hint: DidYouMean.hint(for: name, among: scenario.properties, kind: "properties")))
       }
-      if options.isAroundSchedule, input.system.classifyProperty(scenario, name).isLiveness {
+      if options.isAroundSchedule, system.classifyProperty(scenario, name).isLiveness {
         throw .checkCommandError(
           words, CheckDiagnostic.engineFailure,
           "'\(name)' is a liveness property, which '--around' cannot check",
@@ -117,8 +118,8 @@ package struct ScenarioCheckTarget: CheckTarget {
     if !options.properties.isEmpty { return options.properties }
     let expected = options.isAroundSchedule ? [] : check.expectations.map(\.subject)
     return scenario.properties.filter { name in
-      let (isFormula, isLiveness) = input.system.classifyProperty(scenario, name)
-      let timed = input.system.schema.timerDependentProperties.first { $0.property == name }
+      let (isFormula, isLiveness) = system.classifyProperty(scenario, name)
+      let timed = system.schema.timerDependentProperties.first { $0.property == name }
       return isFormula && (!isLiveness || expected.contains(name))
         && timed.map { check.timers.mayFire($0.timer) } ?? true
     }
@@ -136,11 +137,11 @@ package struct ScenarioCheckTarget: CheckTarget {
   }
 
   package func search(_ request: ModelCheckRequest) throws(ModelCheckError) -> CheckOutcome {
-    try input.system.explore(scenario, check, request)
+    try system.explore(scenario, check, request)
   }
 
   package func startWalk() throws(ModelCheckError) -> any SteppableModel {
-    try input.system.walk(scenario, check, properties)
+    try system.walk(scenario, check, properties)
   }
 
   package func addNameAndSettings(_ record: inout ModelCheckResult) {

@@ -18,7 +18,7 @@ package struct LoadedScenario {
   package var hasSingleCase: Bool { caseNames.count == 1 }
   /// The names of all cases of the file, in order.
   package let caseNames: [String]
-  /// The system under test.
+  /// The system under test, with all its variants. Cases may differ in theirs.
   package let system: SystemEntry
   /// The digest of the file with its overrides.
   package let digest: Digest

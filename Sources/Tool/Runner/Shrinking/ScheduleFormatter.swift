@@ -11,6 +11,8 @@ struct ScheduleFormatter {
   /// The events of the run, for comments.
   let events: [TraceEntry]
 
+  private var schema: SystemSchema { system.variant(for: scenario).schema }
+
   /// Returns the `schedule:` field without its final `then:`.
   ///
   /// `until` is inserted into the header comment. `remarks` gives the comments above an event's
@@ -74,7 +76,7 @@ struct ScheduleFormatter {
     switch step.action {
     case .deliver(let label, let from, let to, let nth):
       var fields = [
-        "type: \(system.schema.messages[Int(label)])", "from: \(nodeName(from))",
+        "type: \(schema.messages[Int(label)])", "from: \(nodeName(from))",
         "to: \(nodeName(to))",
       ]
       if nth > 1 { fields.append("nth: \(nth)") }
@@ -83,7 +85,7 @@ struct ScheduleFormatter {
       return "deliver: {\(fields.joined(separator: ", "))}"
     case .timer(let label, let node, let nth):
       let rest = nth > 1 ? ", nth: \(nth)" : ""
-      return "timer: {node: \(nodeName(node)), name: \(system.schema.timers[Int(label)])\(rest)}"
+      return "timer: {node: \(nodeName(node)), name: \(schema.timers[Int(label)])\(rest)}"
     case .stored(let node, let store, let nth):
       let rest = nth > 1 ? ", nth: \(nth)" : ""
       return
@@ -92,7 +94,7 @@ struct ScheduleFormatter {
     case .crash(let node): return "crash: \(nodeName(node))"
     case .restart(let node): return "restart: \(nodeName(node))"
     case .inject(let label, let sender, let receiver, let message):
-      let type = system.schema.messages[Int(label)]
+      let type = schema.messages[Int(label)]
       let bytes = hexadecimalText(message)
       return
         "say: {type: \(type), from: \(nodeName(sender)), to: \(nodeName(receiver)), message: \"\(bytes)\"}"

@@ -20,16 +20,19 @@ extension CaseAggregator {
     loadModel = scenarioCase.scenario.loadModelName
     point = scenarioCase.point
     self.keepsEverySeed = keepsEverySeed
-    messageTypes = system.schema.messages
+    messageTypes = system.variant(for: scenarioCase.scenario).schema.messages
   }
 }
 
 extension RunReport {
   package init(_ input: LoadedScenario, _ seeds: SeedRange, _ cases: [CaseReport]) {
     let scenario = input.cases[0].scenario
+    let variants = input.cases.map(\.scenario.variant.text).reduce(into: [String]()) {
+      if !$0.contains($1) { $0.append($1) }
+    }
     self.init(
       scenario: scenario.name, reference: input.reference, scenarioDigest: input.digest.hex,
-      variant: scenario.variant.text, crypto: input.cryptoMode(of: scenario).rawValue,
+      variant: variants.joined(separator: ", "), crypto: input.cryptoMode(of: scenario).rawValue,
       seeds: seeds, cases: cases)
     about = scenario.about
     settings = input.settings.filter { $0.key != "variant" }.map(\.argument)

@@ -1,0 +1,41 @@
+extension SystemSchema {
+  var defaultVariant: ProtocolVariantChoice.Variant {
+    variants.first.map(ProtocolVariantChoice.Variant.init) ?? .repaired
+  }
+
+  /// Returns the schema of the named variant; this schema if no other describes it.
+  func selectingVariant(_ name: String?) -> SystemSchema {
+    guard let name, let index = otherVariants.firstIndex(where: { $0.variants.contains(name) })
+    else { return self }
+    var (selected, replaced) = (otherVariants[index], self)
+    replaced.otherVariants = []
+    selected.otherVariants = [replaced] + otherVariants[..<index] + otherVariants[(index + 1)...]
+    return selected
+  }
+
+  /// Returns the other variants that know a name which this schema refused with `code`.
+  func otherVariants(declaring name: String, refusedWith code: ScenarioDiagnostic) -> [String] {
+    otherVariants.filter { $0.names(checkedBy: code).contains(name) }.flatMap(\.variants)
+  }
+
+  private func names(checkedBy code: ScenarioDiagnostic) -> [String] {
+    switch code {
+    case .unknownParameter: parameters.map(\.name)
+    case .unknownStore: stores.map(\.name)
+    case .unknownTimer: timers
+    case .unknownMessage: messages
+    case .unknownOperation: operations.map(\.name)
+    case .unknownBehaviour: behaviours.filter(\.isAvailable).map(\.name)
+    case .unknownProperty: properties
+    case .unknownExpectation: properties + allFigures.map(\.name)
+    case .unknownMutant: mutants.map(\.name)
+    default: []
+    }
+  }
+
+  /// The system in diagnostics, with its variant if others have a schema of their own.
+  var title: String {
+    (otherVariants.isEmpty ? "the system" : "the variant '\(defaultVariant.rawValue)' of")
+      + " '\(name)'"
+  }
+}
