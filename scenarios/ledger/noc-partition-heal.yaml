@@ -34,6 +34,17 @@ cases:
   - name: two-against-two
     expect:
       {visible.min: at most 500 ms, visible.max: at least 9 s, final.max: at most 18.5 s}
+  # Each side has a client, and continues the one session without a quorum. The gateways halt when they meet again.
+  - name: published-two-against-two
+    set:
+      variant: published
+      stores: {ledger: {delay: 20 ms}}
+      parameters: {sharedSession: true}
+      partitions: [{from: 5 s, until: 15 s, sides: [[replica 0, replica 2, client 0], [replica 1, replica 3, client 1]]}]
+      duration: 20 s
+      properties: [S1, NoFalseHalt]
+      expect: {}
+    expect: {S1: violated, NoFalseHalt: violated}
 
 expect:
   Agreement: holds

@@ -2,8 +2,9 @@ name: noc-s2-storage
 about: >-
   What a client has seen stays durable. A power cut crashes all replicas during writes, and loses what their ledger
   stores had acknowledged but not written. One such faulty store is tolerated, because the other ledgers have the data.
-  With two, a final outcome is in a single ledger; if the logs are lost too, the others decide the slot again. In the
-  last case the power fails between a slot's write and its anchor, which is signed at the restart.
+  With two, a final outcome is in a single ledger; if the logs are lost too, the others decide the slot again. If the
+  power fails between a slot's write and its anchor, the anchor is signed at the restart. The published design loses
+  final events with one faulty store.
 system: nocturne
 n: 4
 f: 1
@@ -81,6 +82,40 @@ cases:
       L2c: [holds, vacuous]
       visible.min: at least 1 s
       completed: 1
+
+  - name: published-no-faulty-store
+    set: {variant: published, stores.wal: off, duration: 5 s, expect: {}}
+    expect: {S2: holds, Durability: holds, L1: holds, completed: 20}
+
+  # Gateway 0 cannot reach its peers. Its write calls return at once, so it finalises five events of client 0, one in
+  # 110 ms. The power cut loses them, and no gateway can accept that client's sixth event.
+  - name: published-one-faulty-store
+    set:
+      variant: published
+      stores.wal: off
+      stores.ledger.faults: [{kind: ackBeforeDurable, nodes: replica 0, by: 2 s}]
+      partitions: [{until: 600 ms, sides: [[replica 0], [replicas 1..3]]}]
+      duration: 5 s
+      expect: {}
+    expect: {S2: violated, Durability: violated, L1: presumably-violated, completed: 15}
+
+  # The event is durable at 65 ms, and would be signed at 85 ms. The retry counts as a duplicate. So the client holds a
+  # receipt for an event that is in the ledger, and that no gateway has signed.
+  - name: published-power-cut-before-signature
+    set:
+      variant: published
+      n: 1
+      f: 0
+      stores.wal: off
+      links.default.delay: 5 ms
+      clients: {count: 1, load: {rate: 1/s, commands: 1}}
+      costs: {sign.a: 20 ms}
+      crashes: [{node: replicas, at: 75 ms, restart: 1 s}]
+      parameters.retransmission: new
+      formulas: {ReceiptIsTrue: "forall m: G !(discarded(command: m) & stored(outcome: m))"}
+      duration: 2 s
+      expect: {}
+    expect: {ReceiptIsTrue: violated, rejected: 1}
 
 expect:
   S1: holds

@@ -2,7 +2,7 @@ name: noc-view-change
 about: >-
   Seven replicas, and the primaries of the first two views are dead from the start. The backups learn of a command
   when its client retries. They time out in views 0 and 1, and continue in view 2 at the normal latency. Nothing is
-  lost and nothing forks.
+  lost and nothing forks. The paper has no view change, and does not say what a client does if its gateway is dead.
 system: nocturne
 n: 7
 f: 2
@@ -22,6 +22,29 @@ crashes:
   - {node: replica 1, at: 0 s}
 duration: 60 s
 seeds: 1..5
+
+cases:
+  - {name: repaired}
+
+  - name: published-no-failover
+    set:
+      variant: published
+      stores.wal: off
+      parameters.failover: false
+      duration: 5 s
+      expect: {}
+      check:
+        with: {n: 2, f: 0, crashes: [], properties: [L1]}
+        timers: {finalise: 1, retry: 1}
+        budgets: {crash: 1}
+        crashing: replica 0
+        expect: {L1: violated}
+    expect: {L1: presumably-violated, completed: 0}
+
+  # If clients try all gateways, any one can answer. The cost is in noc-s1-fork: no quorum prevents a fork.
+  - name: published-failover
+    set: {variant: published, stores.wal: off, clients.load.commands: 4, duration: 5 s, expect: {}}
+    expect: {L1: holds, S1: holds, completed: 8, final.min: at least 570 ms}
 
 expect:
   Agreement: holds

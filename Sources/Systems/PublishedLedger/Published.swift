@@ -90,7 +90,8 @@ enum Published: System {
 
     static let revocable = ["stored"]
     static let pulsed = [
-      "submitting", "shown", "answered", "candidate", "resolved", "called", "polled", "drifted", "halted",
+      "submitting", "shown", "answered", "candidate", "resolved", "called", "polled", "drifted",
+      "halted",
       "resumed", "entered", "switched", "delivered", "writing",
     ]
   }

@@ -17,15 +17,25 @@ enum PublishedAttack: Forger {
   /// A gateway offers Xavier an empty state whose utility is the greatest, or NaN.
   case forgeUtility(isNaN: Bool)
 
+  /// A gateway that forges reports must not compare them, or it would halt over its own state.
+  mutating func filterInput(
+    _ input: Input<Published>, at node: PublishedNode, _ context: inout Context<Published>
+  ) -> Bool {
+    guard case (.forgeReport(let isNaN, _), .received(.report(let counters), _)) = (self, input)
+    else { return true }
+    self = .forgeReport(isNaN: isNaN, copied: counters)
+    return false
+  }
+
   mutating func rewriteEffects(
     _ effects: inout InterceptedEffects<Published>, after input: Input<Published>,
     at node: PublishedNode, among colluders: NodeSet, _ context: inout Context<Published>
   ) {
-    switch (self, node, input) {
-    case (.falseHalt(hasSent: false), .gateway(let gateway), _):
+    switch (self, node) {
+    case (.falseHalt(hasSent: false), .gateway(let gateway)):
       effects.send(.halt, to: gateway.reading.gateways.subtracting([context.me]))
       self = .falseHalt(hasSent: true)
-    case (.spamRequests(let every, let sentUntil), .client(let client), _):
+    case (.spamRequests(let every, let sentUntil), .client(let client)):
       let interval = max(every, Ticks(1))
       let due = (context.now - sentUntil).microseconds / interval.microseconds
       for number in 0..<min(due, 1_000) {
@@ -34,8 +44,6 @@ enum PublishedAttack: Forger {
           .request(SignedEvent(body: event, signature: .zero)), to: client.reading.gateways)
       }
       self = .spamRequests(every: every, sentUntil: sentUntil + interval * due)
-    case (.forgeReport(let isNaN, _), _, .received(.report(let counters), _)):
-      self = .forgeReport(isNaN: isNaN, copied: counters)
     default:
       effects.rewriteMessages { [self] outgoing, effects in
         rewrite(outgoing, at: node, effects, &context)
@@ -60,7 +68,9 @@ enum PublishedAttack: Forger {
       return [effects.forge(outgoing, .request(early.signed(&context)))]
     case (.forgeReceipt, .final(let event, _), _):
       let receipt = DiscardReceipt(event: event, reason: .signatureInvalid)
-      return [effects.forge(outgoing, .receipt(receipt, context.sign(receipt, .receipt))), outgoing]
+      return [
+        effects.forge(outgoing, .receipt(receipt, context.sign(receipt, .receipt))), outgoing,
+      ]
     case (.forgeReport(let isNaN, let copied), .report(let own), _):
       return [effects.forge(outgoing, .report(counters: isNaN ? nil : copied ?? own))]
     case (.forgeUtility(let isNaN), .state, _):

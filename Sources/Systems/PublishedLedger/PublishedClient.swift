@@ -39,7 +39,7 @@ struct PublishedClient: Node, LoadGenerator {
     case .timerFired(.subscribe): context.send(.getHistory, to: gateway)
     case .timerFired(.retry):
       guard let pending else { return }
-      context.broadcast(pending.message, to: reading.gateways)
+      context.broadcast(pending.message, to: reading.failsOver ? reading.gateways : [gateway])
       context.setTimer(.retry, after: reading.retry)
     case .received(let message, let sender) where sender.index < reading.gatewayCount:
       receive(message, from: sender, &context)
@@ -62,7 +62,9 @@ struct PublishedClient: Node, LoadGenerator {
       guard let request = pending?.request, let own = pending?.event, own.hash == event
       else { return }
       advance(to: own, &context)
-      if reading.hasReads { context.send(.query(session: session, after: own.sequence), to: sender) }
+      if reading.hasReads {
+        context.send(.query(session: session, after: own.sequence), to: sender)
+      }
       finish(.reached(request: request, stage: 1, completes: true), &context)
     case .receipt(let receipt, let signature):
       guard reading.isSigned(receipt, .receipt, signature, byGateway: sender, &context)

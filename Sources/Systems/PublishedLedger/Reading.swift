@@ -9,6 +9,7 @@ struct Reading: Canonical {
   let faults: Int
   let sessions: Int
   let retry: Ticks
+  let failsOver: Bool
   let usesWallClock: Bool
   let haltsOnDuplicate: Bool
   let haltsOnGap: Bool
@@ -17,6 +18,7 @@ struct Reading: Canonical {
   let neverFinalises: Bool
   let xavierPeriod: Ticks
   let trustsUtility: Bool
+  let prefersHighestHash: Bool
   let hasOwnCandidate: Bool
   let magnetoPeriod: Ticks
   let epsilon: UInt64
@@ -44,7 +46,8 @@ struct Reading: Canonical {
     _ body: some Canonical, _ tag: Tag, _ signature: Signature, byGateway signer: NodeID,
     _ context: inout Context<Published>
   ) -> Bool {
-    signer.index < gatewayCount && context.verify(signature, of: body, tag, by: keys[Int(signer.index)])
+    signer.index < gatewayCount
+      && context.verify(signature, of: body, tag, by: keys[Int(signer.index)])
   }
 
   /// Whether a known client has signed the event, for a session that it may write to.
@@ -60,7 +63,8 @@ extension Reading {
   /// Each default is the reading that is most favourable to the paper.
   static let parameters: [SystemSchema.Parameter] = [
     .init("sharedSession", .boolean, "false", about: "whether all clients write to one session"),
-    .init("retry", .duration, "400 ms", about: "how often a client retries with all gateways"),
+    .init("retry", .duration, "400 ms", about: "how often a client sends its request again"),
+    .init("failover", .boolean, "true", about: "whether a retry goes to all gateways"),
     .init(
       "timestamps", .word(["logical", "wall"]), "logical",
       about: "whether a timestamp is raised above that of the previous event"),
@@ -95,7 +99,8 @@ extension Reading {
       "teleporters", .count(0...256), "0",
       about: "how many clients, from the last, teleport instead of writing"),
     .init("proof", .duration, "64 us", about: "the time between a teleport's read and its write"),
-    .init("subscribers", .count(0...256), "0", about: "how many clients, from the first, subscribe"),
+    .init(
+      "subscribers", .count(0...256), "0", about: "how many clients, from the first, subscribe"),
     .init("subscribeAt", .duration, "0 s", about: "when a subscriber asks for the history"),
     .init(
       "reads", .boolean, "false",
@@ -116,12 +121,14 @@ extension Reading {
     self.init(
       keys: keys, gatewayCount: scenario.cluster.replicas, faults: scenario.cluster.faults,
       sessions: isOn("sharedSession") ? 1 : max(1, scenario.clientNodes.count),
-      retry: time("retry"), usesWallClock: given.word("timestamps") == "wall",
+      retry: time("retry"), failsOver: isOn("failover"),
+      usesWallClock: given.word("timestamps") == "wall",
       haltsOnDuplicate: given.word("duplicate") == "halt", haltsOnGap: given.word("gap") == "halt",
       answersRetransmissions: given.word("retransmission") == "answer",
       finaliseAfter: time("finalise"), neverFinalises: scenario.mutant == "neverFinalises",
       xavierPeriod: time("xavier"), trustsUtility: given.word("utility") == "reported",
-      hasOwnCandidate: isOn("ownCandidate"), magnetoPeriod: time("magneto"),
+      prefersHighestHash: scenario.mutant == "highestHash", hasOwnCandidate: isOn("ownCandidate"),
+      magnetoPeriod: time("magneto"),
       epsilon: UInt64(count("epsilon")), resurrectAfter: time("resurrect"),
       hasBreaker: isOn("modes"), failureThreshold: count("failures"), quietTime: time("quiet"),
       recoveryTime: time("recovery"), forgetAfter: time("forget"),

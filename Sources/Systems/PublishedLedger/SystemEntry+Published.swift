@@ -20,7 +20,9 @@ extension Published {
     ("xavier", ["utility", "ownCandidate"], ["S5", "NoPanic"]),
     ("magneto", ["epsilon"], ["NoFalseQuarantine"]),
     ("resurrect", [], ["I4"]),
-    ("modes", ["failures", "quiet", "recovery", "forget", "lastFailure"], ["NoFlap", "ModeReturn"]),
+    (
+      "modes", ["failures", "quiet", "recovery", "forget", "lastFailure"], ["NoFlap", "ModeReturn"]
+    ),
     ("teleporters", ["proof"], ["I1", "NoDoubleTeleport", "TeleportLogged"]),
     ("subscribers", ["subscribeAt"], ["S3"]),
     ("reads", ["unknownType"], ["NoSilentDrop", "ViewCatchesUp", "RYFW"]),
@@ -43,7 +45,7 @@ extension Published {
     schema.stores = [.init("ledger", delay: "100 ms"), .init("views", delay: "2 ms")]
     schema.operations = [.init("sign.a", about: "a gateway's signature of an event")]
     schema.parameters = Reading.parameters
-    schema.mutants = [.init("neverFinalises", breaks: "L1")]
+    schema.mutants = [.init("neverFinalises", breaks: "L1"), .init("highestHash", breaks: "S5")]
     schema.isPropertyApplicable = { name, parameters, _ in
       parts.allSatisfy { !$0.properties.contains(name) || isOn($0.name, parameters) }
     }
@@ -74,7 +76,8 @@ extension Published {
   }
 
   @Sendable
-  static func makeCluster(_ scenario: Scenario, _ crypto: CryptoProvider) -> Cluster<PublishedNode> {
+  static func makeCluster(_ scenario: Scenario, _ crypto: CryptoProvider) -> Cluster<PublishedNode>
+  {
     let loads = scenario.clientGroups.flatMap { repeatElement($0.load, count: $0.count) }
     let replicas = scenario.cluster.replicas
     let keys =
@@ -95,7 +98,8 @@ extension Published {
     }
     for index in 0..<(scenario.parameters.count("observers") ?? 0) {
       let observer = Observer(
-        gateway: NodeID(index % replicas), period: reading.observePeriod, lockTime: reading.lockTime)
+        gateway: NodeID(index % replicas), period: reading.observePeriod, lockTime: reading.lockTime
+      )
       cluster.members.append(.init(group: "observer", index: index, node: .observer(observer)))
     }
     return cluster

@@ -378,7 +378,8 @@ extension Scenario {
     if let names = reader[TopLevelFields.properties] { return names }
     let system = reader.context.system
     let names = system.properties.filter {
-      !system.publishedProperties.contains($0) && system.isPropertyApplicable($0, parameters, cluster)
+      !system.publishedProperties.contains($0)
+        && system.isPropertyApplicable($0, parameters, cluster)
     }
     reader.recordComputedDefault(TopLevelFields.properties, "[\(names.joined(separator: ", "))]")
     return names

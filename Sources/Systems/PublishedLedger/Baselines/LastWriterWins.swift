@@ -41,7 +41,8 @@ struct RegisterReplica: Forging {
     (stamp / UInt64(replicas) &+ 1) &* UInt64(replicas) &+ UInt64(writer.index)
   }
 
-  private mutating func merge(_ stamp: UInt64, _ value: UInt64, _ context: inout Context<Baseline>) {
+  private mutating func merge(_ stamp: UInt64, _ value: UInt64, _ context: inout Context<Baseline>)
+  {
     guard stamp > self.stamp else { return }
     (self.stamp, self.value) = (stamp, value)
     context.observe(.bound(sequence: stamp, event: value))

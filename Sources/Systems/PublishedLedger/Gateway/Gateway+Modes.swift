@@ -71,7 +71,8 @@ extension Gateway {
     install(EventLog(sessions: reading.sessions), &context)
     write(.halted(false), &context)
     context.observe(
-      .resumed(replica: context.me, events: ledger.events.count, finalised: finalised.count), .pulse)
+      .resumed(replica: context.me, events: ledger.events.count, finalised: finalised.count), .pulse
+    )
     (waiting, finalised, teleports) = ([], [], [])
     (candidates, reports, subscribers) = (OrderedMap(), OrderedMap(), OrderedMap())
     breaker = Breaker(lastFailure: Breaker.unixTime(context.now))

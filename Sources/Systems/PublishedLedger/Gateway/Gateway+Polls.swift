@@ -47,7 +47,9 @@ extension Gateway {
       if utility == best { maxima.append((log, hash)) }
     }
     context.observe(.called(replica: context.me, maxima: maxima.count), .pulse)
-    guard let chosen = maxima.min(by: { $0.hash.factValue < $1.hash.factValue }) else { return nil }
+    maxima.sort { $0.hash.factValue < $1.hash.factValue }
+    if reading.prefersHighestHash { maxima.reverse() }
+    guard let chosen = maxima.first else { return nil }
     context.observe(.resolved(replica: context.me, state: chosen.hash), .pulse)
     return chosen.log
   }

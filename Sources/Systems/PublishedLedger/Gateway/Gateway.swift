@@ -69,7 +69,8 @@ struct Gateway: Node {
     projectNextEvent(&context)
   }
 
-  private mutating func start(from durable: [Published.Record], _ context: inout Context<Published>) {
+  private mutating func start(from durable: [Published.Record], _ context: inout Context<Published>)
+  {
     var isHalted = false
     for record in durable {
       switch record {
