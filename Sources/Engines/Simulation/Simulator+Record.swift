@@ -34,6 +34,7 @@ extension Simulator {
     record.measured = meter.finishMeasurements(
       at: meter.load.offered > 0 || meter.hasUnsentCommands ? end : now, hosts: members)
     record.measured.virtualUs = now
+    meter.writeModes(of: &record, until: end, hosts: members)
     record.measured.series.appendWindows(through: max(now, record.idleFrom.microseconds, 1) - 1)
     meter.writeLatencyHistograms(
       of: &record.measured, stages: N.S.stages, phases: N.S.phases, decisionStage: N.S.decisionStage

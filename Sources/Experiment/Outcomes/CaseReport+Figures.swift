@@ -13,7 +13,9 @@ extension CaseReport {
   /// - `queue.longest`, `memory.peak`, `memory.quarter1` to `4`, `memory.history`: the maximum over
   ///   all runs.
   /// - `runs`, `digest.distinct`: the number of runs, and of distinct trace digests.
-  public func metricValue(_ name: String) -> MetricValue? {
+  /// - The figures of ``rangeOverSeeds(_:)``: the value in the seed that is worst for `limit`.
+  public func metricValue(_ name: String, against limit: MetricBound? = nil) -> MetricValue? {
+    if let worst = worstValueOverSeeds(name, against: limit) { return worst }
     let parts = name.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
     if let stage = (measured.latencies + measured.details).first(where: { $0.stage == parts[0] }),
       parts.count == 2
@@ -49,7 +51,7 @@ extension CaseReport {
     }
     addNames("crypto.", ["signs", "verifies", "distinct"])
     addNames("", ["runs", "digest.distinct"])
-    return names
+    return names + measured.ranges.map(\.name).filter { rangeOverSeeds($0) != nil }
   }
 
   private func topLevelMetric(_ name: String) -> MetricValue? {

@@ -11,7 +11,7 @@ extension Measurements {
       && series.windows.count <= TimeSeries.maxWindows
       && series.windows.allSatisfy { $0.latency.isMergeable(.two) }
       && messages.drops.count == MessageStatistics.DropReason.allCases.count
-      && memory.quarters.count == 4
+      && memory.quarters.count == 4 && ranges.allSatisfy { $0.lowest <= $0.highest }
   }
 }
 

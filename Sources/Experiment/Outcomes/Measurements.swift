@@ -52,6 +52,10 @@ public struct Measurements: Canonical {
 
   /// The planned faults that all runs share; nil without runs.
   public var windows: [FaultWindow]?
+  /// The figures that every seed must meet by itself. Merging sorts them by name.
+  public var ranges: [FigureRange] = []
+  /// The modes over time, in the lowest seed that reported any.
+  public var modes: ModeHistory?
 
   public init() {}
 
@@ -108,6 +112,9 @@ public struct Measurements: Canonical {
     clientResources += other.clientResources.filter { !clientResources.contains($0) }
     clientResources.sort()
     phases.merge(other.phases, by: \.name) { $0.value &+= $1.value }
+    ranges.merge(other.ranges, by: \.name) { $0.merge($1) }
+    ranges.sort { $0.name < $1.name }
+    modes = [modes, other.modes].compactMap(\.self).min { $0.seed < $1.seed }
     for path in [\Self.refusals, \.counters, \.busy] {
       self[keyPath: path] = NamedCount.summedByNameAndNode(
         self[keyPath: path] + other[keyPath: path])

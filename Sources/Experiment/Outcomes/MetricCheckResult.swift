@@ -31,7 +31,7 @@ public struct MetricCheckResult: Canonical {
 
   /// Evaluates an expectation on `report`. `unit` is used only if the report lacks the metric.
   public init(name: String, unit: String, limit: MetricBound, in report: CaseReport) {
-    let figure = report.metricValue(name)
+    let figure = report.metricValue(name, against: limit)
     self.init(
       name: name, unit: figure?.unit.rawValue ?? unit, value: figure?.value, limit: limit,
       isMet: figure?.meets(limit) ?? false)

@@ -43,4 +43,6 @@ public enum MetricUnit: String, CaseIterable, Sendable {
   /// A rate per second, multiplied by 1,000.
   case perSecondMilli
   case bytes
+  /// A share, such as that of the time.
+  case partsPerBillion
 }

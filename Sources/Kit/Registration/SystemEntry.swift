@@ -100,6 +100,14 @@ public struct SystemEntry: Sendable {
     return entry
   }
 
+  /// Returns a copy whose scenarios can bound the modes and counters that its nodes report.
+  public func reporting(modes: [String] = [], counters: [String] = []) -> SystemEntry {
+    var entry = self
+    entry.schema.modes += modes
+    entry.schema.counters += counters
+    return entry
+  }
+
   /// Runs one seed. The caller must apply the scenario's `draw:` first, as `ScenarioRunner` does.
   package func run(_ scenario: Scenario, _ request: RunRequest) throws(ScheduleError) -> RunOutcome
   {

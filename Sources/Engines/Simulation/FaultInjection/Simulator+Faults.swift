@@ -133,6 +133,7 @@ extension Simulator {
     unsafe hosts[host].blockedBy = hosts[host].pauses > 0 ? .paused : []
     unsafe hosts[host].incarnation += 1
     meter.countMissedRequests(host: host, now: now)
+    meter.nodes[host].modes.interrupt(by: .unreported, at: now)
     handleOrQueueInput(
       EventQueue.Entry(
         time: now, order: EventClass.fault.tieBreakKey(lastSequenceNumber), slot: 0,
@@ -205,6 +206,7 @@ extension Simulator {
     timers.removeAll(host: host)
     interruptTransfers(crashed: host)
     meter.endResourceSaturation(host: host, now: now)
+    meter.nodes[host].modes.interrupt(by: .down, at: now)
     for store in stores[host].indices { stores[host][store].crash(at: now, &tally) }
     while let entry = unsafe hosts[host].inputQueue.popFirst() { discardInput(entry) }
     unsafe nodes[host] = cluster.members[Int(hosts[host].identity.index)].node

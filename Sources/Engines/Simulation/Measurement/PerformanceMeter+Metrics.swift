@@ -11,6 +11,7 @@ struct NodeMetrics {
   /// The due times of requests that this client has not handled yet, or has lost.
   var unreported: ArraySlice<UInt64> = []
   var wait = ReplyWait()
+  var modes = ModeTracker()
   var offered = 0
 
   /// Accumulates the time for which a resource is saturated, in microseconds.
@@ -51,7 +52,6 @@ extension PerformanceMeter {
     case .milestone: break  // Handled in `Simulator.performEffect`.
     case .count(let name, let step): nodes[host].counters[name, default: 0] += UInt64(step)
     case .refused(let reason): refusals[reason, default: 0] += 1
-    case .mode: break
     case .operation(let name, let id, let hasEnded):
       let key = UInt64(host) << 32 | UInt64(id)
       if !hasEnded {
@@ -61,6 +61,7 @@ extension PerformanceMeter {
       {
         operations[name, default: .init()].latencies.record(now - start)
       }
+    case .mode(let name): nodes[host].modes.enter(name, at: now)
     case .saturated(let name, let isFull):
       nodes[host].gauges[name, default: .init()].setSaturated(isFull, now: now)
     case .phase(0, let slot):
@@ -161,6 +162,26 @@ extension PerformanceMeter {
     return result
   }
 
+  /// The share of the whole seconds of the load in which a request completed; nil without any.
+  ///
+  /// A closed-loop load lasts until its last reply, or to the end of the run if it is unfinished.
+  private var availability: FigureRange? {
+    let loadEnd = plan.loadEnd.flatMap { $0 == .never ? Ticks(end) : $0 } ?? throughput.until
+    let seconds = (loadEnd - plan.from).microseconds / 1_000_000
+    guard seconds > 0, load.offered > 0 || hasUnsentCommands else { return nil }
+    // The last, incomplete second is not counted.
+    let served = servedSeconds.count - (servedSeconds.next > seconds ? 1 : 0)
+    return FigureRange("availability", served, of: seconds)
+  }
+
+  /// Returns the figures that every seed must meet, except those of modes.
+  private func figureRanges(counters: [NamedCount]) -> [FigureRange] {
+    var sums = OrderedMap<String, UInt64>()
+    for counter in counters { sums[counter.name, default: 0] += counter.value }
+    return [availability].compactMap(\.self)
+      + sums.map { FigureRange(FigureRange.name(ofCounter: $0.key), $0.value) }
+  }
+
   /// Accounts for the clients that still wait for a reply at the end of the run.
   ///
   /// - Returns: The time for which faults stalled the cluster or a client, and the worst fault's
@@ -225,6 +246,7 @@ extension PerformanceMeter {
       recordBusyTime("faults", stall.time, at: stall.fault)
     }
     measured.windows = recoveries.map(\.result)
+    measured.ranges = figureRanges(counters: measured.counters)
     measured.busy = busiest.values
     measured.clientResources = busiest.keys.filter { resource in
       plan.clients.contains { nodes[Int($0.index)].gauges[resource] != nil }

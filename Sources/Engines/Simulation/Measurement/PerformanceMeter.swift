@@ -33,6 +33,8 @@ struct PerformanceMeter {
   /// The minimum latency from sending to reply, among requests that saw no fault begin or end.
   var minLatency: Ticks?
   var wait = ReplyWait()
+  /// The number of seconds of the load in which a request completed, and the index after the last.
+  var servedSeconds: (count: UInt64, next: UInt64) = (0, 0)
   /// The lengths of the intervals during faults in which requests waited and none was answered.
   var gaps = Histogram(digits: .two)
   var recoveries: [RecoveryTracker] = []
@@ -177,6 +179,10 @@ struct PerformanceMeter {
   private mutating func recordCompletion(_ request: Request, slot: UInt64, at now: UInt64) {
     load.completed += 1
     if plan.windowContains(now) { inWindow.completed += 1 }
+    if Ticks(now) >= plan.from, Ticks(now) < plan.loadEnd ?? .never {
+      let second = (now - plan.from.microseconds) / 1_000_000
+      if second >= servedSeconds.next { servedSeconds = (servedSeconds.count + 1, second + 1) }
+    }
     recordReply(request, at: now)
     series[at: now].latency.record(now - request.due)
     if Ticks(now - request.sent) < minLatency ?? .never,

@@ -7,6 +7,7 @@ extension SystemSchema {
     var figures = ["offered", "admitted", "completed", "rejected", "censored", "missed", "events"]
       .map { MetricDefinition($0, .count) }
     figures.append(MetricDefinition("throughput", .perSecondMilli))
+    figures.append(MetricDefinition("availability", .partsPerBillion))
     figures.append(MetricDefinition("virtualTime", .microseconds))
     figures += ["sent", "delivered", "dropped", "duplicated"]
       .map { MetricDefinition("messages.\($0)", .count) }
@@ -32,7 +33,15 @@ extension SystemSchema {
     stages.flatMap { stage in
       Self.latencyFigures.map { MetricDefinition("\(stage).\($0)", .microseconds) }
         + [MetricDefinition("\(stage).count", .count)]
-    } + Self.commonFigures + behaviourFigures + figures
+    } + Self.commonFigures + behaviourFigures + modeFigures + figures
+      + counters.map { MetricDefinition(FigureRange.name(ofCounter: $0), .count) }
+  }
+
+  private var modeFigures: [MetricDefinition] {
+    if modes.isEmpty { return [] }
+    return [MetricDefinition("modes.changes", .count)]
+      + modes.map { MetricDefinition("modes.\($0).share", .partsPerBillion) }
+      + modes.map { MetricDefinition("modes.\($0).first", .microseconds) }
   }
 
   /// The fault counts of each Byzantine behaviour. Those of Twins are in `commonFigures`.
@@ -57,6 +66,7 @@ extension MetricUnit {
     case .count: .integerInRange(0...(1 << 53 - 1))
     case .perSecondMilli: .throughput
     case .bytes: .size
+    case .partsPerBillion: .probability
     }
   }
 }

@@ -51,6 +51,10 @@ public struct SystemSchema: Sendable {
   public var mutants: [Mutant] = []
   /// The stages of a request whose latency is measured, such as `visible` and `final`.
   public var stages: [String] = []
+  /// The modes that nodes report by `Metric.mode`. Expectations can name only these.
+  public var modes: [String] = []
+  /// The counters that nodes report by `Metric.count`. Expectations can name only these.
+  public var counters: [String] = []
   /// The system-specific metrics.
   public var figures: [MetricDefinition] = []
   /// The supported scenario features. Using any other feature produces a diagnostic.

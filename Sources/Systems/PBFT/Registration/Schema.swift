@@ -7,6 +7,7 @@ extension SystemSchema {
   public mutating func addPBFT() {
     stores = [.init("wal", delay: "2 ms"), .init("ledger", delay: "100 ms")] + stores
     implements.append(.quorum)
+    counters.append("slots voted for")
     parameters = Self.pbftParameters + parameters
     addSignatureCosts([
       ("pp", "a PREPREPARE"), ("p", "a PREPARE"), ("c", "a COMMIT"), ("a", "an ANCHOR"),

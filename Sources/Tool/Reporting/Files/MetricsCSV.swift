@@ -24,7 +24,7 @@ public enum MetricsCSV {
 
   private static func csvRowForMetric(_ name: String, _ item: CaseReport) -> [String] {
     let expected = item.figures.first { $0.name == name }
-    let figure = item.metricValue(name)
+    let figure = item.metricValue(name, against: expected?.limit)
     let unit = figure?.unit.rawValue ?? expected?.unit ?? MetricUnit.microseconds.rawValue
     let row = [item.name, name, unit, figure.map { String($0.value) } ?? ""]
     guard let expected else { return row + ["", "", "", ""] }

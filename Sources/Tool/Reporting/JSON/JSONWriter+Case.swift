@@ -98,6 +98,27 @@ extension JSONWriter {
     }
     writeField("realSignaturesAgree", item.agreesWithRealSignatures.map { $0 ? "yes" : "no" })
     writeObject("series") { $0.writeFields(of: item.series) }
+    writeObjects("ranges", item.ranges) { json, figure in
+      let range = item.rangeOverSeeds(figure.name)
+      json.writeField("name", figure.name)
+      json.writeField("unit", range?.unit.rawValue)
+      json.writeField("lowest", range?.values.lowerBound)
+      json.writeField("highest", range?.values.upperBound)
+    }
+    if let modes = item.modes { writeObject("modes") { $0.writeFields(of: modes) } }
+  }
+
+  private mutating func writeFields(of modes: ModeHistory) {
+    writeField("seed", modes.seed)
+    writeObjects("bands", modes.bands) { json, band in
+      json.writeField("node", band.node)
+      json.writeField("byzantine", band.isByzantine)
+      json.writeObjects("spans", modes.intervals(of: band)) { json, span in
+        json.writeField("mode", span.state.name)
+        json.writeField("fromUs", span.from.microseconds)
+        json.writeField("untilUs", span.until.microseconds)
+      }
+    }
   }
 
   private mutating func writeFields(of throughput: Throughput) {

@@ -32,16 +32,34 @@ struct CaseHTMLSections {
         ("median", { window, _ in window.latency.value(at: .p50) }),
         ("slowest", { window, _ in window.latency.max }),
       ])
-    let rates = timeSeriesPlot(
+    let more: Markup =
+      "\(percentileTable(client))<div class='pair'>\(percentilePlot(client))<div>\(phases)</div></div>"
+    return
+      "<div class='pair'>\(waits.markup)\(ratePlot.markup)</div>\(HTMLReport.renderCollapsible("Percentiles, and where the time goes", more, isOpen: isOnlyCase))"
+  }
+
+  private var ratePlot: Plot {
+    timeSeriesPlot(
       "Requests per second",
       [
         ("completed", { Measurements.ratePerThousandSeconds($0.completed, in: $1) }),
         ("offered", { Measurements.ratePerThousandSeconds($0.offered, in: $1) }),
       ])
-    let more: Markup =
-      "\(percentileTable(client))<div class='pair'>\(percentilePlot(client))<div>\(phases)</div></div>"
+  }
+
+  /// Renders the mode bands above the request rate, on one time axis. `modes` selects the colours.
+  func modeBands(colouredAs modes: [String]) -> Markup {
+    guard let history = item.modes else { return HTMLReport.renderNote("No mode was reported.") }
+    var rates = ratePlot
+    rates.end = max(Double(max(history.until, item.idleFrom).microseconds), 1) / 1e6
+    let bands = ModeBands(history: history, modes: modes, timeline: rates)
+    let notes = [
+      item.modesText, item.runs > 1 ? "The bands are those of seed \(history.seed)" : nil,
+      history.bands.count > ModeBands.maxBands
+        ? "Only the first \(ModeBands.maxBands) nodes are drawn" : nil,
+    ]
     return
-      "<div class='pair'>\(waits)\(rates)</div>\(HTMLReport.renderCollapsible("Percentiles, and where the time goes", more, isOpen: isOnlyCase))"
+      "<div class='modes'>\(bands.markup)\(item.load.offered > 0 ? rates.markup : "")</div>\(HTMLReport.renderNote(notes.compactMap { $0.map { $0 + "." } }.joined(separator: " ")))"
   }
 
   /// The time series up to the end of activity. Sparse time windows are merged into wider ones.
@@ -63,7 +81,7 @@ struct CaseHTMLSections {
   private func timeSeriesPlot(
     _ title: String, allowsLogScale: Bool = false,
     _ lines: [(String, (TimeSeries.Window, _ microsecondsOfAllRuns: UInt64) -> UInt64?)]
-  ) -> Markup {
+  ) -> Plot {
     let series = series
     let width = Double(series.widthUs) / 1e6
     return Plot(
@@ -83,8 +101,7 @@ struct CaseHTMLSections {
       bands: (item.windows ?? []).filter { !$0.isConstant }.map {
         ($0.kind, Double($0.from.microseconds) / 1e6, Double($0.until.microseconds) / 1e6)
       },
-      allowsLogScale: allowsLogScale
-    ).markup
+      allowsLogScale: allowsLogScale)
   }
 
   private func percentileTable(_ client: LatencyRecord) -> Markup {
@@ -176,6 +193,7 @@ struct CaseHTMLSections {
     }
     var notes =
       (item.refusals.isEmpty && load.missed == 0 ? [] : [item.requestsText]) + item.counterTexts
+      + [item.availabilityText].compactMap(\.self)
     let decisions = item.decisions
     if decisions > 0 {
       notes.insert(

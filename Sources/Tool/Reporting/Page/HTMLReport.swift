@@ -35,7 +35,7 @@ public struct HTMLReport {
         + (report.cases.count == 1 && report.cases[0].name != "default"
           ? ", case \(report.cases[0].name)" : ""),
       answer: answer,
-      [
+      modeSection + [
         ("latency", "Latency", latency),
         (
           "throughput", "Throughput",
@@ -62,6 +62,18 @@ public struct HTMLReport {
       html += "<p class='bad'>Some planned runs have no result.</p>"
     }
     return (2...6).contains(report.cases.count) ? "\(html)\(overview)" : html
+  }
+
+  /// The section with the mode bands; empty if no node reported a mode.
+  private var modeSection: [(id: String, title: String, body: Markup)] {
+    let spans = report.cases.flatMap { $0.modes?.bands ?? [] }.flatMap(\.spans)
+    if spans.isEmpty { return [] }
+    // A mode has the same colour in all cases.
+    var modes: [String] = []
+    for span in spans.sorted(by: { $0.from < $1.from }) {
+      if case .mode(let name) = span.state, !modes.contains(name) { modes.append(name) }
+    }
+    return [("modes", "Modes", renderEachCase { $0.modeBands(colouredAs: modes) })]
   }
 
   private var latency: Markup {
@@ -200,6 +212,8 @@ extension HTMLReport {
     .band{fill:#e69f00;opacity:.2}.whisker{stroke:var(--blue);stroke-width:9;opacity:.3}
     .s0{color:var(--blue)}.s1{color:var(--bad);stroke-dasharray:6 3}.s2{color:#009e73;stroke-dasharray:2 3}
     .s3{color:#cc79a7;stroke-dasharray:9 3 2 3}.s4{color:#e69f00;stroke-dasharray:12 4}.s5{color:var(--ink);stroke-dasharray:4 6}.s6{color:var(--dim)}
+    .modes .plot{padding-left:76px}.modes .clip{overflow:hidden}.modes text.in{fill:#000;font-size:11px;pointer-events:none}
+    .m0{fill:#56b4e9}.m1{fill:#f0e442}.m2{fill:#3cc39b}.m3{fill:#f08040}.m4{fill:#dd9cc1}.m5{fill:#b9a6f5}.down{fill:#a3abb5}.mixed{fill:#c9b08a}
     @media print{nav{display:none}.scroll{overflow:visible}.st{min-width:0}h2,summary{break-after:avoid}}
     """
 }

@@ -35,11 +35,7 @@ struct Plot {
       svg +=
         "<line class='grid' x2='100%' y1='\(height)%' y2='\(height)%'/><text class='y' x='-6' y='\(height)%' dy='4'>\(text)</text>"
     }
-    for (value, text) in x.ticks {
-      svg +=
-        "<text class='x' x='\(percentage(x.relativePosition(value)))%' y='100%' dy='20'>\(text)</text>"
-    }
-    svg += "<text class='x' x='50%' y='100%' dy='38'>\(xTitle)</text>"
+    svg = "\(svg)\(renderLabels(of: x))"
     for (xValue, low, high) in whiskers {
       let left = percentage(x.relativePosition(xValue))
       svg +=
@@ -73,8 +69,19 @@ struct Plot {
       "<figure><figcaption><b>\(title)\(scale)</b> \(legend)</figcaption><div class='plot'><svg role='img' aria-label='\(title)'>\(svg)</svg></div></figure>"
   }
 
+  /// Renders the numbers and the title below the x axis.
+  func renderLabels(of axis: Axis) -> Markup {
+    var svg: Markup = ""
+    for (value, text) in axis.ticks {
+      svg +=
+        "<text class='x' x='\(Axis.format(axis.relativePosition(value) * 100, decimals: 2))%' y='100%' dy='20'>\(text)</text>"
+    }
+    svg += "<text class='x' x='50%' y='100%' dy='38'>\(xTitle)</text>"
+    return svg
+  }
+
   /// Renders the shaded bands. Omits labels that could overlap on a narrow screen.
-  private func renderShadedIntervals(_ axis: Axis) -> Markup {
+  func renderShadedIntervals(_ axis: Axis) -> Markup {
     var (svg, free): (Markup, Double) = ("", 0)
     for (name, from, until) in bands where axis.relativePosition(from) < 1 {
       let (left, right) = (axis.relativePosition(from) * 100, axis.relativePosition(until) * 100)

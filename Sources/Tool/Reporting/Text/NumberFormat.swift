@@ -36,6 +36,12 @@ enum NumberFormat {
     Axis.format(Double(microseconds) / 1e6) + " s"
   }
 
+  /// Parts per billion in percent, with at most three decimals: `99.9 %`. Only 0 prints as `0 %`.
+  static func percent(_ partsPerBillion: UInt64) -> String {
+    (1..<10_000).contains(partsPerBillion)
+      ? "< 0.001 %" : Axis.format(Double(partsPerBillion / 10_000) / 1_000) + " %"
+  }
+
   /// Formats a value with its unit, which is the raw value of a `MetricUnit`.
   static func withUnit(_ value: UInt64, unit: String) -> String {
     switch unit {
@@ -43,6 +49,7 @@ enum NumberFormat {
     case "count": withCommas(value)
     case "perSecondMilli": milliTo3Decimals(value) + "/s"
     case "bytes": withCommas(value) + " bytes"
+    case "partsPerBillion": percent(value)
     default: withCommas(value) + " " + Text.printable(unit)
     }
   }

@@ -77,6 +77,12 @@ public struct RunSummary: Sendable {
     }
     if let limit = item.bottleneckText { lines += Self.labelledRow("limited by", limit) }
     if item.load.offered > 0 { lines += Self.labelledRow("requests", item.requestsText) }
+    if item.rangeOverSeeds("availability")?.values.lowerBound != 1_000_000_000,
+      let text = item.availabilityText
+    {
+      lines += Self.labelledRow("available", text)
+    }
+    if let text = item.modesText { lines += Self.labelledRow("modes", text) }
     for text in item.counterTexts.prefix(2) { lines += Self.labelledRow("nodes", text) }
     lines += Self.labelledRow("messages", item.messagesText)
     let faults = item.faults.map {

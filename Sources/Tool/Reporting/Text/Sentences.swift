@@ -185,6 +185,33 @@ extension CaseReport {
       ? text : text + ", \(NumberFormat.withCommas(messages.duplicated)) duplicated"
   }
 
+  /// The availability in the worst seed; nil if a seed had less than a second of load.
+  var availabilityText: String? {
+    rangeOverSeeds("availability").map {
+      "a request completed in \(NumberFormat.percent($0.values.lowerBound)) of the seconds of the load"
+        + (runs > 1 ? ", in the worst seed" : "")
+    }
+  }
+
+  /// The mode figures of the correct nodes, such as `8 changes; SYNC_WS 90 %, SYNC_FV 10 %`.
+  var modesText: String? {
+    func text(_ name: String) -> String? {
+      guard let (unit, values) = rangeOverSeeds(name) else { return nil }
+      let ends = [values.lowerBound, values.upperBound].map {
+        NumberFormat.withUnit($0, unit: unit.rawValue)
+      }
+      return ends[0] == ends[1] ? ends[0] : ends.joined(separator: " to ")
+    }
+    guard let changes = text("modes.changes") else { return nil }
+    let shares = measured.ranges.filter {
+      $0.name.hasPrefix("modes.") && $0.name.hasSuffix(".share")
+    }
+    .sorted { $0.highest > $1.highest }
+    .map { "\($0.name.dropFirst("modes.".count).dropLast(".share".count)) \(text($0.name) ?? "")" }
+    return "\(changes) \(changes == "1" ? "change" : "changes") at correct nodes; "
+      + shares.joined(separator: ", ")
+  }
+
   /// One line per counter, with each node's value. For more than four nodes, only the range.
   var counterTexts: [String] {
     var (rest, texts) = (measured.counters[...], [String]())

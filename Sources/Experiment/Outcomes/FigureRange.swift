@@ -1,0 +1,65 @@
+public import Determinism
+import Machine
+
+/// The lowest and the highest value of a figure in any run. An expectation must hold for both.
+@Canonical
+public struct FigureRange: Canonical {
+  /// The name under `expect:`, such as `availability`.
+  public var name: String
+  public var lowest: UInt64
+  public var highest: UInt64
+  /// The number of runs in which the figure had a value.
+  public var runs: UInt64 = 1
+
+  /// Creates the range of one run.
+  public init(_ name: String, _ value: UInt64) {
+    (self.name, lowest, highest) = (name, value, value)
+  }
+
+  /// Creates the range of one run for a share, rounded down to parts per billion.
+  public init(_ name: String, _ part: UInt64, of whole: UInt64) {
+    self.init(name, UInt64(UInt128(part) * 1_000_000_000 / UInt128(max(whole, 1))))
+  }
+
+  /// Returns the figure's name for a counter: `counters.lag-alarms` for `lag alarms`.
+  public static func name(ofCounter counter: String) -> String {
+    "counters." + counter.split(separator: " ").joined(separator: "-")
+  }
+
+  mutating func merge(_ other: Self) {
+    (lowest, highest) = (min(lowest, other.lowest), max(highest, other.highest))
+    runs &+= other.runs
+  }
+}
+
+extension CaseReport {
+  /// Returns the values that a figure has in the seeds; nil if it has no value in some seed.
+  ///
+  /// - `availability`: the share of the whole seconds of the load in which a request completed.
+  /// - `counters.<name>`, `modes.changes`: the sum over the correct nodes.
+  /// - `modes.<mode>.share`: the share of the time that correct nodes spent in any mode.
+  /// - `modes.<mode>.first`: the time at which the first correct node entered the mode.
+  public func rangeOverSeeds(_ name: String) -> (unit: MetricUnit, values: ClosedRange<UInt64>)? {
+    let range = measured.ranges.first { $0.name == name }
+    let unit: MetricUnit
+    var isZeroIfAbsent = false
+    if name.hasPrefix("counters.") {
+      (unit, isZeroIfAbsent) = (.count, runs > 0)
+    } else if name.hasPrefix("modes."), name.hasSuffix(".share") {
+      (unit, isZeroIfAbsent) = (.partsPerBillion, rangeOverSeeds("modes.changes") != nil)
+    } else if name.hasPrefix("modes.") {
+      unit = name.hasSuffix(".first") ? .microseconds : .count
+    } else {
+      unit = .partsPerBillion
+    }
+    if let range, range.runs == runs { return (unit, range.lowest...range.highest) }
+    return isZeroIfAbsent ? (unit, 0...(range?.highest ?? 0)) : nil
+  }
+
+  /// Returns a figure of the seed that is worst for `limit`; without a limit, the lowest value.
+  func worstValueOverSeeds(_ name: String, against limit: MetricBound?) -> MetricValue? {
+    guard let (unit, values) = rangeOverSeeds(name) else { return nil }
+    let isHighestWorst = limit.map { $0.isMet(by: values.lowerBound) && !$0.isMet(by: .max) }
+    return MetricValue(unit, isHighestWorst == true ? values.upperBound : values.lowerBound)
+  }
+}

@@ -1,0 +1,134 @@
+import NocturneKit
+import Outcomes
+import Testing
+
+@testable import Commands
+
+/// A replica is CALM for 3 s and BUSY for 1 s, in turns.
+private enum Seasons: System {
+  @Canonical @Labelled
+  enum Message: Labelled { case unused }
+  @Canonical @Labelled
+  enum Timer: Labelled { case change }
+  @Canonical @Labelled @Facts
+  enum Fact: Facts { case changed(count: Int) }
+
+  @Canonical
+  struct Replica: Forging {
+    var isBusy = true
+
+    mutating func step(_ input: Input<Seasons>, _ context: inout Context<Seasons>) {
+      isBusy.toggle()
+      context.measure(.mode(isBusy ? "BUSY" : "CALM"))
+      if isBusy { context.measure(.count("busy spells")) }
+      context.setTimer(.change, after: Ticks(isBusy ? 1_000_000 : 3_000_000))
+    }
+
+    func signableMessages(given _: [Message], _: inout Context<Seasons>) -> [Message] { [] }
+  }
+
+  static let entry = SystemEntry(replicated: "seasons", about: "", replica: { _, _ in Replica() })
+    .reporting(modes: ["CALM", "BUSY", "NEVER"], counters: ["busy spells", "others"])
+}
+
+@Suite("Modes, counters and availability")
+struct ModeFigureTests {
+  /// Runs the toy system, and renders the page from the stored result.
+  private func run(_ text: String, _ options: String...) throws -> (answer: Answer, page: String) {
+    let folder = try TemporaryFolder()
+    let file = try folder.file("seasons.yaml", "name: seasons\nsystem: seasons\nn: 4\n" + text)
+    let (console, page) = (CapturedConsole(), folder.path + "/page.html")
+    let exit = Command.main(
+      ["run", file, "--out", folder.path] + options, console: console, systems: [Seasons.entry])
+    _ = Command.main(
+      ["report", folder.path, "--out", page], console: CapturedConsole(), systems: [Seasons.entry])
+    return ((exit, console.output, console.errors), (try? fileText(page)) ?? "")
+  }
+
+  @Test("The figures leave out Byzantine nodes and the time that a node is down")
+  func figures() throws {
+    // Replicas 0 and 1 are BUSY from 3 to 4 and from 7 to 8 s. Replica 2 is up for 5.5 s, and BUSY
+    // for 0.5 s of them. So 4.5 of 25.5 s are BUSY, and there are 4 + 4 + 2 changes.
+    let (answer, page) = try run(
+      """
+      duration: 10 s
+      unsafe: true
+      byzantine: [{nodes: [3], behaviours: [silent]}]
+      crashes: [{node: 2, at: 3500 ms, restart: 8 s}]
+      expect:
+        modes.changes: 10
+        modes.BUSY.share: 17.647 % +- 0.001 %
+        modes.BUSY.first: 3 s
+        modes.NEVER.share: 0 %
+        counters.busy-spells: 5
+        counters.others: 0
+      """)
+    #expect(answer.exit == .met, "\(answer)")
+    #expect(answer.output.contains("10 changes at correct nodes; CALM 82.352 %, BUSY 17.647 %"))
+    #expect(page.contains("class='down' x='35%' y='61' width='45%'") && page.contains("replica 3*"))
+    #expect(page.contains("<rect class='band' x='35%' width='45%'"), "the crash is shaded")
+  }
+
+  @Test(
+    "A mode that no node entered misses every bound on its time, and a wrong name is refused",
+    arguments: [
+      ("modes.NEVER.first: at most 1 h", ExitCode.unmet), ("modes.BUSSY.share: 0 %", .badInput),
+      ("counters.other: 0", .badInput), ("availability: at least 0 %", .unmet),
+    ])
+  func absent(expectation: String, exit: ExitCode) throws {
+    #expect(try run("duration: 5 s\nexpect:\n  " + expectation).answer.exit == exit)
+  }
+
+  @Test("Every seed must meet a bound")
+  func seeds() {
+    var report = CaseReport(name: "", parameters: [])
+    for value: UInt64? in [4, 9, nil] {
+      var run = Measurements()
+      run.ranges = [FigureRange("modes.changes", value ?? 5)]
+      if let value { run.ranges += ["counters.a", "modes.A.first"].map { FigureRange($0, value) } }
+      report.measured.merge(run)
+      report.runs += 1
+    }
+    func isMet(_ name: String, _ limit: MetricBound) -> Bool {
+      MetricCheckResult(name: name, unit: "", limit: limit, in: report).isMet
+    }
+    for limit in [MetricBound.atLeast(4), .atMost(9), .equal(6, tolerance: 3)] {
+      #expect(isMet("modes.changes", limit))
+    }
+    for limit in [
+      MetricBound.above(4), .below(9), .equal(4, tolerance: 4), .equal(9, tolerance: 4),
+    ] {
+      #expect(!isMet("modes.changes", limit))
+    }
+    #expect(!isMet("counters.a", .atLeast(1)) && !isMet("modes.A.first", .atMost(9)))
+  }
+
+  @Test("A long run keeps a bounded band and exact figures")
+  func bounded() throws {
+    let (answer, page) = try run(
+      "duration: 1001 s\nexpect: {modes.changes: 2000}", "--json", "--seeds", "3..4")
+    #expect(answer.exit == .met && page.contains("rapid changes") && page.contains("of seed 3"))
+    #expect(answer.output.ranges(of: "\"mode\":").count == 4 * ModeHistory.Band.maxSpans)
+  }
+
+  @Test(
+    "Availability counts the seconds after a system has stopped",
+    arguments: [
+      "{rate: 2/s}", "{rate: 2/s, commands: 20}", "{model: closed, think: 450 ms, commands: 100}",
+    ],
+    ["crashes: [{node: replicas, at: 2900 ms}]", "crashes: [{node: clients, at: 2900 ms}]"])
+  func availability(load: String, fault: String) throws {
+    let answer = try TemporaryFolder().run(
+      """
+      crypto: ideal
+      properties: [Agreement]
+      links: {default: {delay: 5 ms}}
+      clients: {load: \(load)}
+      duration: 10500 ms
+      \(fault)
+      expect: {availability: 30 %}
+      """)
+    #expect(answer.exit == .met, "\(answer)")
+    #expect(answer.output.contains("in 30 % of the seconds") && !answer.output.contains("modes"))
+  }
+}
