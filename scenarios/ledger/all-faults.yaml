@@ -262,6 +262,7 @@ expect:
   S3: [holds, vacuous]
   S4: holds
   S5: [holds, vacuous]
+  I3: [holds, vacuous]
   L1: holds
   L1t: [holds, vacuous]
   L2: holds

@@ -88,6 +88,19 @@ cases:
       MonotoneFinality: [holds, violated]
       L1: [holds, presumably-violated]
 
+  # The same. The primary of view 2 chooses the batch of view 1, and replica 0 that of view 0.
+  - name: prefersOwnBatch
+    set:
+      mutant: prefersOwnBatch
+      clients.lanes: 2
+      clients.load.commands: 2
+      partitions:
+        - {from: 15 ms, until: 25 ms, sides: [replica 1, replica 2, replica 3]}
+        - {from: 25 ms, until: 950 ms, sides: [replica 0, [replicas 1..3, client 0]]}
+        - {from: 585 ms, until: 595 ms, sides: [replica 1, replica 2]}
+        - {from: 605 ms, until: 5 s, sides: [replica 3, [replicas 0..2, client 0]]}
+    expect: {I3: violated, S5: violated}
+
   # The PREPAREs of view 0 and the first VIEWCHANGEs are lost. Both are resent 600 ms later, the PREPAREs only by
   # replicas that still vote in view 0. Replicas 0, 2 and 3 then commit, and only replica 3 decides. At the same time
   # the VIEWCHANGEs, which carry no certificate, begin view 1. Replica 1 has no part in view 0.
@@ -308,6 +321,7 @@ expect:
   S3: [holds, vacuous]
   S4: [holds, vacuous]
   S5: [holds, vacuous]
+  I3: [holds, vacuous]
   L1: [holds, vacuous]
   L1t: [holds, vacuous]
   ReceiptComplete: [holds, vacuous]

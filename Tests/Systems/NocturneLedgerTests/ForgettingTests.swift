@@ -46,7 +46,7 @@ struct ForgettingTests {
       switch property.name {
       case "QuorumIntersection", "ViewMonotone":
         #expect(held[0].window == 0 && held[0].history <= 1_024, "as much as there are views")
-      case "LagBound", "SummaryRate", "S5", "Participation":
+      case "LagBound", "SummaryRate", "S5", "I3", "Participation":
         #expect(held[0].window <= 1_024 && held[0].history == 0, "as much as there are replicas")
       case "Validity", "OutcomeUnique": #expect(held[0].history > 0 && held[0].history < 16_384)
       case "L1", "L1t": #expect(held[0].window > 0)

@@ -42,6 +42,12 @@ extension MonitorTests {
       "S5", "a lower view", breaksAt: 2, [resolved(1, of: (1, 1)), resolved(1, of: (1, 1), (3, 2))]),
     History("S5", "the least of two", breaksAt: nil, [resolved(1, of: (3, 1), (3, 2), (1, 0))]),
     History("S5", "the greater of two", breaksAt: 1, [resolved(2, of: (3, 1), (3, 2))]),
+    History(
+      "I3", "the same set in another order", breaksAt: 2,
+      [resolved(1, of: (3, 1), (3, 2)), resolved(2, of: (3, 2), (3, 1), (3, 2))]),
+    History(
+      "I3", "other views are another set", breaksAt: nil,
+      [resolved(1, of: (3, 1), (2, 2)), resolved(2, of: (3, 1), (4, 2))]),
     History("S5", "none of them", breaksAt: 1, [resolved(4, of: (3, 1), (3, 2))]),
     History("S3", "the second before the first", breaksAt: 3, chain + [delivered(2)]),
     History("S3", "one twice", breaksAt: 4, chain + [delivered(1), delivered(1)]),

@@ -6,7 +6,7 @@ extension LedgerProjection {
     case joined, submitted, rejected, ordered, executed, bound, accepted, outcome, final, discarded
     case shown, shownFinal, delivered, cluster, view, healed
     case stored, finalSlot, coreHeight, summary, submitting, height
-    case candidate, resolved, claimed, missed
+    case candidate, resolved, chose, claimed, missed
   }
 
   /// Indices into the parameters of ``schema``.
@@ -132,6 +132,10 @@ extension LedgerProjection {
         .init("replica", .number), .init("view", .number), .init("slot", .number),
         .init("batch", .digest),
       ], "A replica has chosen this batch for a slot of a new view.", lifetime: .pulsed),
+    Proposition(
+      "chose", [.init("replica", .number), .init("candidates", .digest), .init("batch", .digest)],
+      "A replica chose among different batches; `candidates` identifies them, with their slot and views."
+    ),
     Proposition(
       "claimed",
       [

@@ -179,6 +179,17 @@ public struct LedgerProjection: FactProjection {
         .candidate, FactValues(replica, view, slot, candidate.batch.value, UInt64(candidate.view)))
     }
     base.insert(.resolved, FactValues(replica, view, slot, resolution.batch.value))
+    // A single batch is no choice. Leaving it out keeps the monitor small over many view changes.
+    guard resolution.candidates.contains(where: { $0.batch != resolution.candidates[0].batch })
+    else { return }
+    let sorted = resolution.candidates.sorted { ($0.view, $0.batch) < ($1.view, $1.batch) }
+    var set = CanonicalWriter()
+    set.put(slot)
+    for (index, candidate) in sorted.enumerated() where index == 0 || candidate != sorted[index - 1]
+    {
+      set.encode(candidate)
+    }
+    base.insert(.chose, FactValues(replica, set.fingerprint, resolution.batch.value))
   }
 
   private mutating func projectDelivery(

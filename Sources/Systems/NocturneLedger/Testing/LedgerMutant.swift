@@ -178,6 +178,7 @@ extension PBFTMutant {
     case .finalAtOneAnchor: "S2f"
     case .ownClock: "S4"
     case .carriesLowestView: "S5"
+    case .prefersOwnBatch: "I3"
     case .changeBeforeLog, .forgetsViewOnRestart: "ViewMonotone"
     case .majorityQuorum: "QuorumIntersection"
     case .ownClockOnTransfer: "MonotoneFinality"

@@ -57,6 +57,8 @@ public enum PBFTMutant: UInt8, CaseIterable, Canonical {
   case noPreparedCarry
   /// Carries over the batch that was prepared in the lowest view.
   case carriesLowestView
+  /// Carries over the batch that it has prepared itself, if that is a candidate.
+  case prefersOwnBatch
   /// Does not recompute the PREPREPAREs of a NEWVIEW.
   case newViewUnchecked
   /// Does not resend the NEWVIEW to a peer in an older view.

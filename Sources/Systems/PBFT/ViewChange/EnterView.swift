@@ -28,6 +28,11 @@ extension PBFTReplica {
 
   /// Picks the highest view. A tie needs more than f Byzantine replicas; the lowest digest wins it.
   private func highestViewProposal(among candidates: [ProposalBody]) -> ProposalBody? {
+    if mutant(.prefersOwnBatch),
+      let own = candidates.first(where: { $0 == window[$0.slot]?.prepared?.body })
+    {
+      return own
+    }
     var view = candidates.map { $0.view }.max()
     if mutant(.carriesLowestView) { view = candidates.map { $0.view }.min() }
     return candidates.filter { $0.view == view }.min { $0.batch < $1.batch }
