@@ -17,6 +17,15 @@ protocol AnyClusterCore: AnyObject, Sendable {
   func runAfterGST(_ nodes: [(local: UInt32, inputs: [UInt32])], _ monitorState: UInt32) -> UInt32
   func unstartedState(_ nodeIndex: Int) -> UInt32
 
+  /// Returns a node's moves for an input, whatever the bounds allow; none if it cannot happen.
+  func forceMoves(_ pending: PrefixInput, at local: UInt32, goalState: UInt32) -> [ForcedMove]
+  func describeStart(_ move: Move, at nodeIndex: Int, goalState: UInt32) -> ForcedMove
+  /// Whether the prefix's `until` condition with this index has held.
+  func isGoalReached(_ goal: Int, in goalState: UInt32) -> Bool
+  func isInInbox(_ input: UInt32, of local: UInt32) -> Bool
+  /// Returns the local state with its full budgets for timers and forgeries.
+  func renewingBudgets(of local: UInt32) -> UInt32
+
   var permutations: Permutations { get }
   /// Returns the local state's ID under each node permutation; empty if the symmetry check failed.
   func permutedStates(of local: UInt32) -> [UInt32]

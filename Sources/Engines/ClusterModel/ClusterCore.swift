@@ -44,6 +44,8 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   private(set) var localLetters: [UInt64] = []
   private var localIDs = LookupTable<UInt64, UInt32>()
   var monitors: MonitorStates<N.S.Fact>
+  /// The monitors for the `until` formulas of a prefix. They are not part of a state.
+  var goals: MonitorStates<N.S.Fact>
   var snapshotLetters: [UInt64] = []
   var snapshotSummaries: [SnapshotSummary] = []
   var moves: [Move] = []
@@ -101,6 +103,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     diffNodes = setting.differences
     monitors = MonitorStates(
       setting.properties, correct: correct, factsArePermanent: setting.bounds.crashes == 0)
+    goals = MonitorStates(setting.prefixGoals, correct: correct, factsArePermanent: false)
     (adversary, maxForgeriesPerSlot) = (setting.adversary, setting.maxForgeriesPerSlot)
     let originals = setting.cluster.members
     grants = setting.coalitions.flatMap { nodes in

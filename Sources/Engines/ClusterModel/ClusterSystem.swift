@@ -58,6 +58,9 @@ public struct ClusterSystem: CompiledModel {
   var canonicaliser: SymmetryCanonicaliser
   /// Generates the successors if this system is the ``condensed`` reduction; otherwise nil.
   var condensedSteps: CondensedSteps?
+  var prefix: [PrefixStep] = []
+  /// The runs whose last states are the initial states; empty without a prefix.
+  var prefixRuns: [PrefixRun] = []
 
   /// - Precondition: Every fact property is a formula. There are at most 64 propositions, counting
   ///   two for each fact property.
@@ -99,8 +102,16 @@ public struct ClusterSystem: CompiledModel {
 
   // MARK: Steps
 
-  /// Starts all nodes in index order. Each combination of their choices gives one initial state.
   public mutating func appendInitialStates(to buffer: inout SuccessorBuffer) {
+    for row in prefixRuns.isEmpty ? startStates() : prefixRuns.map(\.row) {
+      buffer.emit(
+        Int(actionTable.actionIndex(.start, at: 0)),
+        condensedSteps?.convertToCondensedState(of: row) ?? row)
+    }
+  }
+
+  /// Starts all nodes in index order. Each combination of their choices gives one state.
+  mutating func startStates() -> [[UInt32]] {
     let unstarted = (0..<nodeCount).map { core.unstartedState($0) }
     var rows = [unstarted + [initialBudgets, 0, 0, 0]]
     for nodeIndex in 0..<nodeCount {
@@ -121,11 +132,7 @@ public struct ClusterSystem: CompiledModel {
         }
       }
     }
-    for row in rows {
-      buffer.emit(
-        Int(actionTable.actionIndex(.start, at: 0)),
-        condensedSteps?.convertToCondensedState(of: row) ?? recomputingFingerprintSum(row))
-    }
+    return rows.map(recomputingFingerprintSum)
   }
 
   public mutating func appendSuccessors(
@@ -213,7 +220,7 @@ public struct ClusterSystem: CompiledModel {
   }
 
   /// Returns the state with its fingerprint sum computed from scratch.
-  private func recomputingFingerprintSum(_ row: [UInt32]) -> [UInt32] {
+  func recomputingFingerprintSum(_ row: [UInt32]) -> [UInt32] {
     var sum = cache.monitorKeys[Int(row[monitorWord])].low
     for nodeIndex in 0..<nodeCount { sum &+= cache.localKeys[Int(row[nodeIndex])].low }
     return row[..<sumWord] + [

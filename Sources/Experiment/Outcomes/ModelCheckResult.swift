@@ -39,6 +39,9 @@ public struct ModelCheckResult: Sendable {
   public var acceptsNotFound = false
   /// If the search explored only variations of a recorded run, the length of that run; else nil.
   public var around: Int?
+  /// The scripted run after which the search started: its number of steps, and its items as text.
+  /// The verdicts cover only the runs that begin with it. Nil if the search started at the beginning.
+  public var prefix: (steps: Int, items: [String])?
   /// Whether every reachable state was explored.
   public var isComplete: Bool
   /// The limit that stopped the search: `states`, `memory`, `time`, `depth` or `interrupt`.
@@ -161,6 +164,8 @@ public struct ModelCheckResult: Sendable {
 
     public var initial: [Variable]
     public var steps: [Step]
+    /// The number of leading ``steps`` that belong to the scripted prefix.
+    public var prefixLength = 0
     /// The number of steps before the loop of a lasso; nil for a finite path.
     public var stem: Int?
     /// One entry for each fairness constraint that the lasso satisfies.

@@ -15,21 +15,13 @@ extension Blueprint {
     guard let script = scenario.schedule else {
       throw .unsupported(UnsupportedField("schedule", "there is no schedule to look around"))
     }
-    let cryptographer = CryptoProvider(mode: .ideal, seed: CheckOutcome.seed)
-    let cluster = cluster(scenario, cryptographer)
     var taken = script.steps
     for (number, step) in script.steps.enumerated() {
       let unsupported = UnsupportedField(
         "schedule.\(number)", "a step like this one is not explored")
       if step.flippedBit != nil || step.action == .heal { throw .unsupported(unsupported) }
-      guard case .inject(let label, let forger, let receiver, let bytes) = step.action else {
-        continue
-      }
-      guard let message = signInjectedMessage(bytes, by: forger, cluster, cryptographer) else {
-        throw .unsupported(unsupported)
-      }
-      taken[number].action = .inject(
-        label: label, from: forger, to: receiver, message: message.canonicalBytes)
+      guard let signed = signingInjection(step, scenario) else { throw .unsupported(unsupported) }
+      taken[number] = signed
     }
     var system = system
     do {
@@ -83,6 +75,23 @@ extension Blueprint {
       forgers: scenario.byzantineNodes.map { forger in
         (forger, ForgeableMessages(injected.filter { $0.forger == forger }.map(\.message)))
       }, perSlot: injected.count)
+  }
+
+  /// Returns the step with the search's signatures on its injected message, if it has one; nil if
+  /// the sender cannot sign the message.
+  @_semantics("optimize.sil.specialize.generic.never")
+  func signingInjection(_ step: Schedule.Step, _ scenario: Scenario) -> Schedule.Step? {
+    guard case .inject(let label, let forger, let receiver, let bytes) = step.action else {
+      return step
+    }
+    let cryptographer = CryptoProvider(mode: .ideal, seed: CheckOutcome.seed)
+    var step = step
+    guard
+      let message = signInjectedMessage(
+        bytes, by: forger, cluster(scenario, cryptographer), cryptographer)
+    else { return nil }
+    step.action = .inject(label: label, from: forger, to: receiver, message: message.canonicalBytes)
+    return step
   }
 
   private func signInjectedMessage(

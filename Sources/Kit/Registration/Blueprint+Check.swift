@@ -150,6 +150,10 @@ extension ClusterSystem {
 }
 
 extension Blueprint {
+  /// The formulas that a search monitors: its properties, and those that end items of its prefix.
+  @usableFromInline
+  typealias Monitored = (checked: [Property<N.S.Fact>], goals: [Property<N.S.Fact>])
+
   /// The Byzantine nodes of a search. Each may send any message that it can forge, at any time.
   @usableFromInline
   struct Adversary: Sendable {
@@ -168,7 +172,7 @@ extension Blueprint {
   @usableFromInline
   static func makeTransitionSystem<Wrapped: Node>(
     of cluster: Cluster<Wrapped>, _ cryptographer: CryptoProvider, _ scenario: Scenario,
-    _ check: CheckSettings, _ properties: [Property<Wrapped.S.Fact>], due: Wrapped.S.Timer?,
+    _ check: CheckSettings, _ properties: Monitored, due: Wrapped.S.Timer?,
     views: ViewStructure<Wrapped>?, hints: ReductionHints<Wrapped>?, adversary: Adversary? = nil,
     signatureReuse: ClusterSetting<Wrapped>.SignatureReuse? = nil,
     unwrap: @escaping @Sendable (Wrapped) -> Any
@@ -194,11 +198,12 @@ extension Blueprint {
     }
     setting.signatureReuse = signatureReuse
     setting.coalitions = plan.coalitions
-    setting.isFair = properties.contains { $0.isLiveness }
+    setting.isFair = properties.checked.contains { $0.isLiveness }
     setting.stabilises = check.stabilises
     setting.interchangeable = check.symmetry
     (setting.views, setting.hints) = (views, hints)
-    setting.properties = properties
+    (setting.properties, setting.prefixGoals) = properties
+    setting.crashedInPrefix = check.prefix.map(\.value).crashedNodes
     let openGroups = scenario.clientGroups.filter { $0.load.model == .open }
     if let due, !openGroups.isEmpty {
       setting.requests = openGroups.flatMap(\.nodes).map { .init($0, due) }
@@ -228,14 +233,19 @@ extension Blueprint {
     let cluster = cluster(scenario, cryptographer)
     let hints = usesHints ? hints?(cluster) : nil
     let scripted = isAround ? try scriptedAdversary(scenario, cluster, cryptographer) : nil
+    let monitored = (properties, try prefixGoals(check))
+    var system: ClusterSystem
     if scripted == nil, let modelWithBehaviours, !scenario.faultPlan.coalitions.isEmpty {
-      return modelWithBehaviours(cryptographer, scenario, check, properties, hints)
+      system = modelWithBehaviours(cryptographer, scenario, check, monitored, hints)
+    } else {
+      system = Self.makeTransitionSystem(
+        of: cluster, cryptographer, scenario, check, monitored,
+        due: requestTimer, views: views?(cluster), hints: hints, adversary: scripted ?? adversary,
+        signatureReuse: adversary.flatMap { scripted == nil ? signatureReuse?(cluster, $0) : nil }
+      ) { $0 }
     }
-    return Self.makeTransitionSystem(
-      of: cluster, cryptographer, scenario, check, properties,
-      due: requestTimer, views: views?(cluster), hints: hints, adversary: scripted ?? adversary,
-      signatureReuse: adversary.flatMap { scripted == nil ? signatureReuse?(cluster, $0) : nil }
-    ) { $0 }
+    try applyPrefix(scenario, check, to: &system)
+    return system
   }
 
   private func makeAdversary(
@@ -290,6 +300,10 @@ extension Blueprint {
   private func runSingleSearch(
     _ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest
   ) throws(ModelCheckError) -> CheckOutcome {
+    if !check.prefix.isEmpty, request.usesHints || request.options.usesSymmetry {
+      throw .unsupported(
+        UnsupportedField("check.prefix", "after a prefix, the only reduction is '--reduce por'"))
+    }
     let isSymmetric = request.options.usesSymmetry && !request.isAroundSchedule
     var system = try makeTransitionSystem(
       scenario, isSymmetric ? check : check.withoutSymmetry, request.properties,
@@ -306,6 +320,7 @@ extension Blueprint {
           (property.premise.map { $0 + "; " } ?? "") + "forgeries use only the first requests"
       }
       if request.isAroundSchedule { record.around = scenario.schedule?.steps.count }
+      record.prefix = system.prefixLength.map { ($0, check.prefix.map(\.name)) }
       return CheckOutcome(record: record, scripts: scripts)
     } catch {
       if case .unsound(let why) = error, system.asymmetry != nil {

@@ -21,7 +21,7 @@ public struct Blueprint<N: Node>: Sendable {
   /// Builds the transition system of a scenario whose nodes have Byzantine behaviours.
   let modelWithBehaviours:
     (
-      @Sendable (CryptoProvider, Scenario, CheckSettings, [Property<N.S.Fact>], ReductionHints<N>?)
+      @Sendable (CryptoProvider, Scenario, CheckSettings, Monitored, ReductionHints<N>?)
         ->
         ClusterSystem
     )?
@@ -132,7 +132,7 @@ public struct Blueprint<N: Node>: Sendable {
   private static func makeTransitionSystem(
     wrapped: Cluster<ByzantineWrapper<N>>, _ cryptographer: CryptoProvider, _ scenario: Scenario,
     _ check: CheckSettings,
-    _ properties: [Property<N.S.Fact>], due: N.S.Timer?, views: ViewStructure<N>?,
+    _ properties: Monitored, due: N.S.Timer?, views: ViewStructure<N>?,
     hints: ReductionHints<N>?
   ) -> ClusterSystem where N: Forging {
     makeTransitionSystem(

@@ -174,11 +174,18 @@ struct ModelCheckRunner {
       row = step.row
       return ModelCheckResult.ExampleTrace.Step(action: action, changes: changes)
     }
-    let variables = model.describeVariables(of: initial.span)
+    var cluster = model as? ClusterSystem
+    let prefix = cluster?.prefix(before: initial)
+    let start = prefix?.start ?? initial
+    let variables = model.describeVariables(of: start.span)
     var example = ModelCheckResult.ExampleTrace(
       initial: variables.map { .init($0.name, $0.value) }, steps: described)
-    var cluster = model as? ClusterSystem
     example.cluster = cluster?.trace(from: initial, steps, explaining: property)
+    let scripted = (example.cluster?.events ?? []).filter { $0.step > 0 }.prefix(
+      prefix?.length ?? 0)
+    example.steps.insert(
+      contentsOf: scripted.map(ModelCheckResult.ExampleTrace.Step.init(scripted:)), at: 0)
+    example.prefixLength = scripted.count
     return example
   }
 
@@ -189,17 +196,28 @@ struct ModelCheckRunner {
   private func makeTrace(_ run: FairLasso, for property: String) -> ModelCheckResult.ExampleTrace {
     let steps = (run.stem + run.cycle).map { ($0.action, $0.row) }
     var example = makeTrace(from: run.initial, steps, for: property)
-    example.stem = run.stem.count
+    let stem = example.prefixLength + run.stem.count
+    example.stem = stem
     example.fairness = run.fairness.map { reason in
       let met: ModelCheckResult.FairnessEvidence.Reason =
         switch reason.kind {
-        case .taken(let step): .taken(step: run.stem.count + step + 1)
-        case .disabled(let step): .disabled(step: run.stem.count + step + 1)
+        case .taken(let step): .taken(step: stem + step + 1)
+        case .disabled(let step): .disabled(step: stem + step + 1)
         case .neverEnabled: .neverEnabled
         }
       return ModelCheckResult.FairnessEvidence(demand: reason.condition.name, reason: met)
     }
     return example
+  }
+}
+
+extension ModelCheckResult.ExampleTrace.Step {
+  /// Describes a step of a prefix. It has no action of the search, since it ignores the bounds.
+  init(scripted event: TraceEntry) {
+    let link = (event.from.map { "\($0) -> " } ?? "") + event.node
+    self.init(
+      action: "\(event.action) \(link)" + (event.label.isEmpty ? "" : ": \(event.label)"),
+      changes: event.changes.map { .init("\(event.node) \($0.path)", $0.after ?? "gone") })
   }
 }
 

@@ -61,7 +61,7 @@ extension ClusterCore {
     var moves: [Move] = []
   }
 
-  private func makeMoveList(of local: UInt32) -> MoveList {
+  func makeMoveList(of local: UInt32) -> MoveList {
     let number = locals[Int(local)].snapshot
     let summary = snapshotSummaries[Int(number)]
     return MoveList(
@@ -98,19 +98,20 @@ extension ClusterCore {
             Event(kind: .duplicate, cost: .duplicate, sender: sender, input: input), &list)
         }
       }
-      if bounds.drops > 0, !isSet {
-        var rest = list.inbox
-        rest.remove(at: position)
-        list.moves.append(
-          Move(
-            action: actionTable.actionIndex(.drop, at: list.nodeIndex, from: Int(sender)),
-            cost: .drop,
-            local: replaceInbox(of: list.local, with: rest), input: input, kind: .drop))
-      }
+      if bounds.drops > 0, !isSet { appendDropMove(at: position, &list) }
     }
   }
 
-  private func appendCrashMove(_ list: inout MoveList) {
+  func appendDropMove(at position: Int, _ list: inout MoveList) {
+    var rest = list.inbox
+    let input = rest.remove(at: position)
+    list.moves.append(
+      Move(
+        action: actionTable.actionIndex(.drop, at: list.nodeIndex, from: Int(senderOfInput(input))),
+        cost: .drop, local: replaceInbox(of: list.local, with: rest), input: input, kind: .drop))
+  }
+
+  func appendCrashMove(_ list: inout MoveList) {
     let inbox = internInbox(list.inbox.filter(isMessage), at: list.nodeIndex)
     list.moves.append(
       Move(
@@ -123,7 +124,7 @@ extension ClusterCore {
   /// Appends one move for each result of an event.
   ///
   /// - Parameter position: The inbox entry that the event consumes. A `set` network keeps messages.
-  private func appendMoves(_ event: Event, _ list: inout MoveList, removing position: Int? = nil) {
+  func appendMoves(_ event: Event, _ list: inout MoveList, removing position: Int? = nil) {
     let (kind, pending) = (event.kind, event.input)
     let hint =
       hints != nil && kind == .deliver

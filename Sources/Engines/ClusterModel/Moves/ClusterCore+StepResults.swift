@@ -206,7 +206,8 @@ extension ClusterCore {
       }
     case .timer:
       let count = bounds.timerBudgetIndex(of: inputSummaries[Int(event.input)].timerLabel).index
-      if let count { snapshot.timerBudgets[count] -= 1 }
+      // A prefix may fire a timer that has no budget.
+      if let count, snapshot.timerBudgets[count] > 0 { snapshot.timerBudgets[count] -= 1 }
     case .stored: completeOldestWrite(&snapshot.stores[store], of: id)
     case .storeFailed: snapshot.stores[store].pending.removeFirst()
     case .start:

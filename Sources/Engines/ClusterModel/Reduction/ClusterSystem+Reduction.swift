@@ -9,6 +9,7 @@ extension ClusterSystem {
   /// The cluster under a stronger reduction, which takes commuting moves immediately. Nil if there
   /// are no hints, or they do not apply.
   public var condensed: Self? {
+    guard usesHints else { return nil }
     var system = reduced(to: .condensed)
     guard let traits = system.specialised.condensedOptions else { return nil }
     let condensed = CondensedSteps(system.specialised, nodeCount: nodeCount, traits)
@@ -21,6 +22,10 @@ extension ClusterSystem {
     system.specialised = specialised.reduced(level)
     system.isCompound = true
     system.clearCaches()
+    // The new core has other IDs, so it repeats the prefix.
+    guard (try? system.start(after: prefix)) != nil else {
+      preconditionFailure("a node took different steps in the same prefix")
+    }
     return system
   }
 

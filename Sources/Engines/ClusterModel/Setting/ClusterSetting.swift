@@ -88,6 +88,10 @@ public struct ClusterSetting<N: Node> {
   public var modelProperties: [ModelProperty] = []
   /// Properties of the facts that nodes emit. Each must be a formula.
   public var properties: [Property<N.S.Fact>] = []
+  /// The `until` formulas of the prefix, in order. See ``ClusterSystem/start(after:)``.
+  public var prefixGoals: [Property<N.S.Fact>] = []
+  /// The nodes that are down after the prefix.
+  public var crashedInPrefix = NodeSet()
   /// Whether weak fairness applies to correct nodes: their messages arrive, their timers fire,
   /// their writes complete, and they restart.
   public var isFair = false

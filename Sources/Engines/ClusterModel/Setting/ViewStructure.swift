@@ -84,7 +84,10 @@ extension ClusterSetting {
       return nil
     }
     let faulty = premise.correctNodes.first { node in
-      let mayStayDown = bounds.crashes > bounds.restarts && bounds.crashing?.contains(node) ?? true
+      let mayBeDown =
+        crashedInPrefix.contains(node)
+        || bounds.crashes > 0 && bounds.crashing?.contains(node) ?? true
+      let mayStayDown = mayBeDown && bounds.crashes + crashedInPrefix.count > bounds.restarts
       return mayStayDown || byzantineIndices.contains(node)
     }
     if let faulty {

@@ -10,10 +10,14 @@ extension ClusterSystem {
   /// - Returns: Nil if the path has a failed write, which a schedule cannot express.
   public mutating func schedule(for path: StatePath) -> [Schedule.Step]? {
     var links = InFlightMessages()
-    for (nodeIndex, move) in startMoves(of: path.start).enumerated() {
-      recordSentMessages(move, from: nodeIndex, &links)
-    }
     var (row, steps) = (path.initial, [Schedule.Step]())
+    if prefixRuns.isEmpty {
+      for (nodeIndex, move) in startMoves(of: path.start).enumerated() {
+        recordSentMessages(move, from: nodeIndex, &links)
+      }
+    } else {
+      (links, steps) = (prefixRuns[path.start].links, prefixRuns[path.start].schedule)
+    }
     for step in path.steps {
       guard let (move, nodeIndex) = enabledMoves(from: row.span).dropFirst(step.ordinal).first,
         move.kind != .storeFailed
@@ -59,7 +63,7 @@ extension ClusterSystem {
     }
   }
 
-  private func makeScheduleStep(
+  func makeScheduleStep(
     _ move: Move, at nodeIndex: Int, _ links: inout InFlightMessages
   ) -> Schedule.Step? {
     let node = routes.nodeID(nodeIndex)

@@ -6,7 +6,7 @@ public import Outcomes
 import TemporalLogic
 
 extension ClusterSystem {
-  /// Converts a run to the events that a simulation would report.
+  /// Converts a run to the events that a simulation would report. They include the prefix.
   ///
   /// `steps` is each step's action and successor state. A stuttering step has no action.
   /// `property` is the name of the property whose violation is to be explained.
@@ -20,11 +20,13 @@ extension ClusterSystem {
     else {
       return nil
     }
-    var moves = startMoves(of: start).enumerated().map {
+    let prefix = prefixRuns.isEmpty ? nil : prefixRuns[start]
+    var moves = startMoves(of: prefix?.start.index ?? start).enumerated().map {
       TracedMove(step: 0, before: core.unstartedState($0), move: $1)
     }
+    moves += prefix?.moves ?? []
     var row = initial
-    for (number, step) in zip(UInt64(1)..., steps) {
+    for (number, step) in zip(UInt64((prefix?.moves.count ?? 0) + 1)..., steps) {
       guard let action = step.action else { continue }
       guard let (move, nodeIndex) = findMove(ofAction: action, from: row.span, to: step.row.span)
       else { return nil }
@@ -32,6 +34,12 @@ extension ClusterSystem {
       row = step.row
     }
     return core.buildTrace(moves, explaining: property)
+  }
+
+  /// Returns the state before the prefix that leads to `initial`, and the prefix's length; nil
+  /// without a prefix.
+  public func prefix(before initial: [UInt32]) -> (start: [UInt32], length: Int)? {
+    prefixRuns.first { $0.row == initial }.map { ($0.start.row, $0.moves.count) }
   }
 }
 

@@ -2,7 +2,7 @@ public import Determinism
 public import Faults
 
 /// The `check:` section of a scenario: the bounds and expected results of model checking.
-public struct CheckSettings: Hashable, Sendable {
+public struct CheckSettings: Equatable, Sendable {
   /// The model of time.
   public enum TimeModel: Hashable, Sendable {
     /// There is no clock: a pending timer may fire at any point.
@@ -81,6 +81,8 @@ public struct CheckSettings: Hashable, Sendable {
 
   /// The overrides that apply only to model checking, by field path.
   public internal(set) var overrides: [Named<String>]
+  /// The scripted run after which the search starts. Each item is named by its text.
+  public internal(set) var prefix: [Named<PrefixStep>]
   public internal(set) var network: NetworkSemantics
   public internal(set) var time: TimeModel
   /// The total number of commands from all clients.
@@ -109,11 +111,12 @@ public struct CheckSettings: Hashable, Sendable {
     return check
   }
 
-  /// Returns a copy whose bounds are large enough for every step of `script`.
+  /// Returns a copy whose bounds are large enough for every step of `script`, without a prefix.
   public func withBoundsCovering(_ script: Schedule) -> Self {
     var (check, timersOf) = (self, OrderedMap<NodeID, Int>())
     var counts = FaultBudgets(drop: 0, duplicate: 0, crash: 0, restart: 0, store: 0)
     var requests = 0
+    check.prefix = []
     for step in script.steps {
       if step.keepsCopy { counts.duplicate += 1 }
       switch step.action {

@@ -5,6 +5,9 @@ import Faults
 enum ModelCheckFields {
   private static let with = Field(
     "with", withMap, "{}", "Overrides that apply only to `check`.")
+  private static let prefix = Field(
+    "prefix", PrefixFields.prefix, "[]",
+    "A scripted run. The search starts after it, and the bounds apply from there.")
   private static let network = Field(
     "network", FieldType<NetworkSemantics>.enumKeyword("network"), "bag",
     "`set`: a message can be delivered repeatedly; `bag`: once, in any order; `fifo`: "
@@ -50,12 +53,14 @@ enum ModelCheckFields {
   static let kind = FieldType<CheckSettings>.mappingWithFields(
     "an exploration",
     [
-      with, network, time, commands, timers, views, budgets, crashing, byzantine, heals, symmetry,
+      with, prefix, network, time, commands, timers, views, budgets, crashing, byzantine, heals,
+      symmetry,
       reduce, limits, expect,
     ]
   ) {
     CheckSettings(
-      overrides: $0[with], network: $0[network], time: $0[time], commands: $0[commands],
+      overrides: $0[with], prefix: $0[prefix], network: $0[network], time: $0[time],
+      commands: $0[commands],
       timers: $0[timers], views: $0[views], budgets: $0[budgets], crashing: $0[crashing],
       byzantine: $0[byzantine], stabilises: $0[heals], symmetry: $0[symmetry],
       reduction: $0[reduce], limits: $0[limits], expectations: $0[expect]

@@ -46,7 +46,7 @@ enum ScheduleFields {
     var ending: ActionAfterLastStep?
   }
 
-  private static let item = FieldType<StepOrEnding>.mappingWithFields(
+  static let item = FieldType<StepOrEnding>.mappingWithFields(
     "a step", [deliver, timer, stored, client, crash, restart, say, heal, at, then]
   ) { reader in
     let delivery = reader[deliver]

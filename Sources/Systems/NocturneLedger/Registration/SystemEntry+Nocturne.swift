@@ -48,7 +48,7 @@ extension SystemEntry {
     schema.mutants = PlantedBug.allCases.map { .init($0.name, breaks: $0.breaks) }
     schema.timerDependentProperties = [("SummaryRate", "summary"), ("NoFlap", "tick")]
     schema.modes = ["SYNC_WS", "DEGRADED_SOFT", "SYNC_FV", "DEGRADED_HARD"]
-    schema.counters = ["lag alarms", "quarantines"]
+    schema.counters = ["lag alarms", "quarantines", "discarded logs"]
     schema.check = validateScenario
     schema.progressBound = { LedgerConfiguration($0).progressBoundAfterGST($0) }
     schema.stores = [.init("epochs", delay: "2 ms"), .init("views")]

@@ -12,13 +12,16 @@ struct CounterexampleText {
 
   /// Describes the counterexample's length, such as `a run of 8 steps; none is shorter`.
   var title: String {
-    let length = "a run of " + NumberFormat.pluralised(run.steps.count, "step")
+    let length =
+      "a run of " + NumberFormat.pluralised(run.steps.count, "step")
+      + (record.prefix == nil ? "" : " (\(NumberFormat.withCommas(run.prefixLength)) scripted)")
     if let stem = run.stem {
       let cycle = run.steps.count - stem
       let last = cycle == 1 ? "one is" : "\(NumberFormat.withCommas(cycle)) are"
       return "\(length), of which the last \(last) repeated for ever"
     }
     if !record.hasShortestTraces { return length + "; others may be shorter" }
+    if record.prefix != nil { return length + "; none with this prefix is shorter" }
     return length + (record.around == nil ? "; none is shorter" : "; none around it is shorter")
   }
 
@@ -62,6 +65,7 @@ struct CounterexampleText {
         }
       }
     }
+    if run.prefixLength > 0 { lines[run.prefixLength] += wordWrappedLines("the prefix ends here") }
     if let stem = run.stem {
       lines[stem + 1].insert(contentsOf: wordWrappedLines("loop starts here"), at: 0)
       lines[run.steps.count] += wordWrappedLines("returns to step \(stem)")

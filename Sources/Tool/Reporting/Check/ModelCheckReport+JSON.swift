@@ -64,6 +64,12 @@ extension JSONWriter {
     }
     writeArray("reductions", of: record.reductions)
     if let around = record.around { writeField("around", around) }
+    if let (steps, items) = record.prefix {
+      writeObject("prefix") { json in
+        json.writeField("steps", steps)
+        json.writeArray("items", of: items)
+      }
+    }
     writeField("complete", record.isComplete)
     writeField("limit", record.limit)
     writeField("distinct", record.counts.distinct)

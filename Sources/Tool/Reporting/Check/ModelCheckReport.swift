@@ -68,7 +68,8 @@ public struct ModelCheckReport: Sendable {
     }
     return record.properties.contains(where: \.isUndecided)
       ? "No violation was found, but this is no proof."
-      : "No checked property is violated in any run within the bounds."
+      : "No checked property is violated in any run within the bounds"
+        + (record.prefix == nil ? "." : " that begins with the scripted prefix.")
   }
 
   func replayCommand(for property: ModelCheckResult.CheckedProperty) -> String {
@@ -79,7 +80,8 @@ public struct ModelCheckReport: Sendable {
   var verdictCounts: String {
     let labels: [(Verdict, String)] = [
       (.violated, "violated"), (.inconclusive, "undecided"), (.notFound, "not found"),
-      (.holds, "proved"), (.vacuous, "not exercised"),
+      (.holds, record.prefix == nil ? "proved" : "proved after the prefix"),
+      (.vacuous, "not exercised"),
     ]
     let parts = labels.compactMap { verdict, label in
       let count = record.properties.count { $0.verdict == verdict }
@@ -97,6 +99,10 @@ public struct ModelCheckReport: Sendable {
     var rows = [("properties", verdictCounts)]
     if !record.unchecked.isEmpty {
       rows.append(("NOT checked", record.unchecked.joined(separator: ", ") + "; see --property"))
+    }
+    if let (steps, items) = record.prefix {
+      let length = NumberFormat.pluralised(steps, "scripted step")
+      rows.append(("prefix", "the search starts after \(length): " + items.joined(separator: ", ")))
     }
     if !bounds.isEmpty { rows.append(("bounds", bounds.joined(separator: ", "))) }
     rows.append(("search", searchText))

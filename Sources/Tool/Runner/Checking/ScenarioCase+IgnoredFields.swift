@@ -7,13 +7,14 @@ extension ScenarioCase {
   /// A field in the file gets a warning, because `run` still uses it. A `--set` gets an error.
   func diagnoseFieldsIgnored(by check: CheckSettings, overrides: [Setting]) -> [Diagnostic] {
     let budgets = check.budgets
+    let mayBeDown = budgets.crash > 0 || !check.prefix.map(\.value).crashedNodes.isEmpty
     let isSet = check.network == .set
     let loses = scenario.links.contains { $0.loss ?? .never != .never }
     let duplicates = scenario.links.contains { $0.duplicate ?? .never != .never }
     let faults: [(field: String, isIgnored: Bool, budget: String)] = [
       ("crashes", !scenario.crashes.isEmpty && budgets.crash == 0, "crash"),
       ("check.crashing", !check.crashing.isEmpty && budgets.crash == 0, "crash"),
-      ("check.budgets.restart", budgets.restart > 0 && budgets.crash == 0, "crash"),
+      ("check.budgets.restart", budgets.restart > 0 && !mayBeDown, "crash"),
       ("partitions", !scenario.partitions.isEmpty && budgets.drop == 0 && !isSet, "drop"),
       ("links", loses && budgets.drop == 0 && !isSet, "drop"),
       ("links", duplicates && budgets.duplicate == 0 && !isSet, "duplicate"),

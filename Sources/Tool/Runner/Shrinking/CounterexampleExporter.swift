@@ -35,7 +35,9 @@ package struct CounterexampleExporter {
       let scenario = ShrunkScenario(
         source: .init(
           reference: input.reference, caseName: input.hasSingleCase ? nil : scenarioCase.name,
-          replay: command, isChecked: true, isShortest: isShortest && !script.isLiveness),
+          replay: command, isChecked: true,
+          isShortest: isShortest && !script.isLiveness
+            && scenarioCase.scenario.check?.prefix.isEmpty != false),
         property: script.property, seed: seed, before: run.size, run: run, system: input.system,
         isPartial: false, events: runner.captureTrace(of: run))
       return scenario.text

@@ -1,0 +1,240 @@
+import Determinism
+public import Faults
+import Machine
+import ModelChecking
+
+/// An item of a prefix cannot happen.
+public struct PrefixError: Error, Sendable {
+  /// The index of the item, from 0.
+  public let item: Int
+  /// What went wrong, as a clause for a diagnostic.
+  public let reason: String
+}
+
+/// One way through a prefix. There are several only if nodes make nondeterministic choices.
+struct PrefixRun: Sendable {
+  /// The index of the cluster's initial state, and that state.
+  let start: (index: Int, row: [UInt32])
+  var row: [UInt32]
+  /// The messages, timers and writes that wait, oldest first.
+  var pending: [PrefixInput] = []
+  var goalState: UInt32 = 0
+  var links = InFlightMessages()
+  var moves: [TracedMove] = []
+  var schedule: [Schedule.Step] = []
+}
+
+extension ClusterSystem {
+  private static let (maxPrefixSteps, maxPrefixRuns) = (5_000, 256)
+
+  /// The number of steps in the longest way through the prefix; nil without a prefix.
+  public var prefixLength: Int? { prefixRuns.map(\.moves.count).max() }
+
+  /// Makes the states after `prefix` the initial states.
+  ///
+  /// The monitors observe the prefix. The prefix spends no budget, and ignores the bounds on timers.
+  ///
+  /// - Precondition: ``ClusterSetting/prefixGoals`` has the `until` formulas of `prefix`. The
+  ///   setting has no hints and no interchangeable nodes.
+  /// - Throws: An error that names the first item that cannot happen.
+  public mutating func start(after prefix: [PrefixStep]) throws(PrefixError) {
+    (self.prefix, prefixRuns) = (prefix, [])
+    if prefix.isEmpty { return }
+    var runs = startStates().enumerated().map { index, row in
+      var run = PrefixRun(start: (index, row), row: row)
+      for (nodeIndex, move) in startMoves(of: index).enumerated() {
+        let forced = core.describeStart(move, at: nodeIndex, goalState: run.goalState)
+        record(forced, at: nodeIndex, &run)
+      }
+      return run
+    }
+    for (index, item) in prefix.enumerated() {
+      var (next, reason) = ([PrefixRun](), "")
+      for run in runs {
+        switch item {
+        case .single(let step):
+          next += perform(step, in: run)
+          reason = "this step cannot happen; " + describePending(run)
+        case .lose(let selection):
+          next += lose(selection, in: run)
+          reason = "no such message is in flight; " + describePending(run)
+        case .run: next += try runInOrder(index, from: run, reason: &reason)
+        }
+      }
+      if next.isEmpty { throw PrefixError(item: index, reason: reason) }
+      try checkSize(next.count, item: index)
+      runs = next
+    }
+    prefixRuns = runs.map { run in
+      var run = run
+      for nodeIndex in 0..<nodeCount {
+        run.row[nodeIndex] = core.renewingBudgets(of: run.row[nodeIndex])
+      }
+      refreshCache()
+      run.row = recomputingFingerprintSum(run.row)
+      return run
+    }
+  }
+
+  private func checkSize(_ runs: Int, item: Int) throws(PrefixError) {
+    if runs <= Self.maxPrefixRuns { return }
+    throw PrefixError(
+      item: item, reason: "the nodes' choices give more than \(Self.maxPrefixRuns) different runs")
+  }
+
+  // MARK: Items
+
+  private mutating func perform(_ step: Schedule.Step, in run: PrefixRun) -> [PrefixRun] {
+    guard let node = step.action.node else { return [] }
+    func takeNth(_ nth: Int, _ kind: ActionTable.Kind, _ matches: (PrefixInput) -> Bool)
+      -> PrefixInput?
+    {
+      run.pending.filter { $0.kind == kind && routes.nodeID($0.nodeIndex) == node && matches($0) }
+        .dropFirst(nth - 1).first
+    }
+    var input: PrefixInput?
+    switch step.action {
+    case .deliver(let label, let from, _, let nth):
+      let selection = PrefixStep.Selection(from: [from], to: nil, labels: [label])
+      input = takeNth(nth, .deliver) { isSelected($0, by: selection) }
+      if step.keepsCopy { input?.kind = .duplicate }
+    case .timer(let label, _, let nth):
+      input = takeNth(nth, .timer) { core.inputHeader(of: $0.input).label == label }
+    case .stored(_, let store, let nth): input = takeNth(nth, .stored) { $0.store == store.index }
+    case .client: input = PrefixInput(kind: .request, nodeIndex: Int(node.index))
+    case .crash: input = PrefixInput(kind: .crash, nodeIndex: Int(node.index))
+    case .restart: input = PrefixInput(kind: .start, nodeIndex: Int(node.index))
+    case .inject(_, let forger, _, let bytes):
+      // Only a forgery that the search itself could deliver is possible.
+      let isForged = { [core] (move: Move) in
+        core.deliversForgery(move) && core.encodedMessage(of: move.input) == (bytes, forger)
+      }
+      var row = run.row
+      row[Int(node.index)] = core.renewingBudgets(of: row[Int(node.index)])
+      input = enabledMoves(from: row.span).first { $0.nodeIndex == node.index && isForged($0.move) }
+        .map { PrefixInput(kind: .deliver, nodeIndex: $0.nodeIndex, input: $0.move.input) }
+    case .heal: break
+    }
+    return input.map { take($0, in: run) } ?? []
+  }
+
+  private mutating func lose(_ selection: PrefixStep.Selection, in run: PrefixRun) -> [PrefixRun] {
+    let lost = run.pending.filter { $0.kind == .deliver && isSelected($0, by: selection) }
+    var run = run
+    for var message in lost {
+      message.kind = .drop
+      run = take(message, in: run).first ?? run
+    }
+    return lost.isEmpty ? [] : [run]
+  }
+
+  /// Performs the `run` item at `index`. If a run fails, `reason` says why.
+  private mutating func runInOrder(_ index: Int, from first: PrefixRun, reason: inout String)
+    throws(PrefixError) -> [PrefixRun]
+  {
+    guard case .run(let selection, let timers, let until) = prefix[index] else { return [] }
+    let goal = prefix[..<index].count { $0.goal != nil }
+    var (open, done) = ([first], [PrefixRun]())
+    while let run = open.popLast() {
+      let isReached = until != nil && core.isGoalReached(goal, in: run.goalState)
+      let next = isReached ? [] : takeOldest(selection, timers: timers, in: run)
+      open += next.reversed()
+      try checkSize(open.count + done.count, item: index)
+      if run.moves.count > Self.maxPrefixSteps {
+        throw PrefixError(item: index, reason: "it does not end in \(Self.maxPrefixSteps) steps")
+      } else if !next.isEmpty {
+        continue
+      } else if run.moves.count == first.moves.count {
+        reason =
+          isReached ? "'until' has held before" : "it takes no step; " + describePending(run)
+      } else if until != nil, !isReached {
+        reason = "'until' is still false when nothing is left to do; " + describePending(run)
+      } else {
+        done.append(run)
+      }
+    }
+    return done
+  }
+
+  private mutating func takeOldest(
+    _ selection: PrefixStep.Selection, timers: [UInt8], in run: PrefixRun
+  ) -> [PrefixRun] {
+    let selected = run.pending.filter { isSelected($0, by: selection) }
+    let due = selected.filter {
+      $0.kind == .timer && timers.contains(core.inputHeader(of: $0.input).label)
+    }
+    for input in selected.filter({ $0.kind != .timer }) + due {
+      let next = take(input, in: run)
+      if !next.isEmpty { return next }
+    }
+    return []
+  }
+
+  /// Whether a message is selected, or the node of a write or timer is a selected receiver.
+  private func isSelected(_ input: PrefixInput, by selection: PrefixStep.Selection) -> Bool {
+    if selection.receivers?.contains(routes.nodeID(input.nodeIndex)) == false { return false }
+    return input.kind != .deliver
+      || selection.labels.contains(core.inputHeader(of: input.input).label)
+        && selection.senders?.contains(core.encodedMessage(of: input.input).sender) != false
+  }
+
+  // MARK: Steps
+
+  /// Returns the runs after one input: one for each choice of the node, or none if it cannot happen.
+  private mutating func take(_ input: PrefixInput, in run: PrefixRun) -> [PrefixRun] {
+    let (nodeIndex, local) = (input.nodeIndex, run.row[input.nodeIndex])
+    return core.forceMoves(input, at: local, goalState: run.goalState).flatMap { forced in
+      refreshCache()
+      var (next, free, consumed) = (run, forced.move, input)
+      free.cost = .free
+      var draft = next.row.mutableSpan
+      applyMove(free, at: nodeIndex, &draft)
+      if input.kind == .drop { consumed.kind = .deliver }
+      if let position = next.pending.firstIndex(of: consumed) { next.pending.remove(at: position) }
+      if input.kind == .crash {
+        next.pending.removeAll { $0.nodeIndex == nodeIndex && $0.kind == .stored }
+      }
+      // A lost message needs no step: a schedule never delivers it.
+      if input.kind != .drop {
+        next.moves.append(
+          TracedMove(step: UInt64(next.moves.count + 1), before: local, move: forced.move))
+      }
+      if let step = makeScheduleStep(forced.move, at: nodeIndex, &next.links) {
+        next.schedule.append(step)
+      }
+      record(forced, at: nodeIndex, &next)
+      // An adversary node overhears at once, since a schedule has no step for that.
+      let overheard = next.pending.first { core.isAdversary(UInt16($0.nodeIndex)) }
+      return overheard.map { take($0, in: next) } ?? [next]
+    }
+  }
+
+  /// Queues the inputs that a move has created, and forgets the timers that it has ended.
+  private func record(_ forced: ForcedMove, at nodeIndex: Int, _ run: inout PrefixRun) {
+    run.goalState = forced.goalState
+    recordSentMessages(forced.move, from: nodeIndex, &run.links)
+    for input in forced.created {
+      if input.kind == .timer { run.pending.removeAll { $0 == input } }
+      run.pending.append(input)
+    }
+    let local = run.row[nodeIndex]
+    run.pending.removeAll {
+      $0.kind == .timer && $0.nodeIndex == nodeIndex && !core.isInInbox($0.input, of: local)
+    }
+  }
+
+  private func describePending(_ run: PrefixRun) -> String {
+    let texts = run.pending.prefix(12).map { input in
+      let node = actionTable.nodeNames[input.nodeIndex]
+      let move = Move(action: 0, local: 0, input: input.input, kind: input.kind)
+      guard let text = core.describeInput(of: move) else { return "a write at \(node)" }
+      let name = text.prefix { $0 != " " }
+      if input.kind == .timer { return "timer \(name) of \(node)" }
+      let sender = Int(core.encodedMessage(of: input.input).sender.index)
+      return "\(name) from \(actionTable.nodeNames[sender]) to \(node)"
+    }
+    return texts.isEmpty
+      ? "nothing waits"
+      : "these wait: " + texts.joined(separator: ", ") + (run.pending.count > 12 ? ", …" : "")
+  }
+}

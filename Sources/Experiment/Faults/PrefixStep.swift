@@ -1,0 +1,46 @@
+public import Determinism
+
+/// One item of a prefix: the scripted run after which a model check starts.
+public enum PrefixStep: Equatable, Sendable {
+  /// One step of a schedule.
+  case single(Schedule.Step)
+  /// Delivers the selected messages and completes the receivers' writes, oldest first.
+  ///
+  /// - Parameters:
+  ///   - timers: The labels of the timers that fire, oldest first, when nothing else is left.
+  ///   - until: A safety formula whose violation ends the item; nil to go on while anything is left.
+  case run(Selection, timers: [UInt8], until: String?)
+  /// Loses the selected messages that are in flight.
+  case lose(Selection)
+
+  /// A set of messages, by link and type.
+  public struct Selection: Equatable, Sendable {
+    /// The senders; nil for all nodes.
+    public var senders: NodeSet?
+    /// The receivers; nil for all nodes.
+    public var receivers: NodeSet?
+    /// The labels of the message types.
+    public var labels: [UInt8]
+
+    public init(from senders: NodeSet?, to receivers: NodeSet?, labels: [UInt8]) {
+      (self.senders, self.receivers, self.labels) = (senders, receivers, labels)
+    }
+  }
+
+  /// The formula that ends a `run` item.
+  public var goal: String? { if case .run(_, _, let until) = self { until } else { nil } }
+}
+
+extension [PrefixStep] {
+  /// The nodes that have crashed and not restarted at the end of the prefix.
+  public var crashedNodes: NodeSet {
+    reduce(NodeSet()) { down, item in
+      guard case .single(let step) = item else { return down }
+      return switch step.action {
+      case .crash(let node): down.union([node])
+      case .restart(let node): down.subtracting([node])
+      default: down
+      }
+    }
+  }
+}
