@@ -1,6 +1,8 @@
+import Audit
 import Catalog
 import Classics
 import Commands
+import Cryptography
 import Determinism
 import Diagnostics
 import NocturneLedger
@@ -48,6 +50,7 @@ struct FuzzTarget: Sendable {
         precondition(!error.diagnostics.isEmpty, "rejected without a diagnostic")
       }
     },
+    FuzzTarget(name: "audit", run: auditEditedLedger),
     LogicTargets.formula,
     LogicTargets.automaton,
     LogicTargets.properties,
@@ -55,6 +58,36 @@ struct FuzzTarget: Sendable {
 
   /// The target named on the command line. It is global, because a C callback cannot capture it.
   static let chosen = all.first { CommandLine.arguments.dropFirst().first == $0.name }
+
+  /// A valid ledger of one slot with two commands.
+  private static let ledger: [(path: String, bytes: [UInt8])] = {
+    var configuration = LedgerConfiguration()
+    (configuration.parameters.lanes, configuration.workload.lanes) = (2, 2)
+    guard var ledger = try? ScriptedLedger(configuration) else { preconditionFailure("no ledger") }
+    ledger.appendFullSlot()
+    ledger.seal()
+    return ledger.writer.files
+  }()
+
+  /// Reads the bytes as edits (record, two bytes of offset, value), and repairs the checksums.
+  @Sendable
+  private static func auditEditedLedger(_ bytes: [UInt8]) {
+    var reader = CanonicalReader(ledger[1].bytes)
+    var bodies = [ledger[0].bytes]
+    while let body = try? reader.readLengthPrefixedBytes(), (try? reader.readRawBytes(8)) != nil {
+      bodies.append(body)
+    }
+    let original = bodies
+    for edit in stride(from: 0, to: bytes.count - 3, by: 4) {
+      let record = Int(bytes[edit]) % bodies.count
+      let offset = (Int(bytes[edit + 1]) << 8 | Int(bytes[edit + 2])) % bodies[record].count
+      bodies[record][offset] = bytes[edit + 3]
+    }
+    let segment = bodies[1...].flatMap { $0.canonicalBytes + Hashing.blake2b($0).bytes[..<8] }
+    let files = LedgerFiles([(ledger[0].path, bodies[0]), (ledger[1].path, segment)])
+    let report = try? files.audit(workers: SingleWorker())
+    precondition((report?.failure == nil) == (bodies == original), "a wrong verdict")
+  }
 
   /// Checks that decoded bytes encode to the same bytes, and decode again to the same value.
   private static func roundTrip<Value: Canonical>(_ type: Value.Type, _ bytes: [UInt8]) {

@@ -70,6 +70,7 @@ extension Simulator {
     record.measured.crypto.distinct = counters.distinct
     nextStateMeasurement = 0
     _ = measureMemoryUse()
+    measureStores()
     record.measured.memory = memory
     return record
   }

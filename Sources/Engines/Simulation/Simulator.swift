@@ -216,6 +216,11 @@ public struct Simulator<N: Node>: ~Copyable {
     return unsafe nodes[Int(node.index)]
   }
 
+  /// The acknowledged records of a node's stores, store by store and oldest first.
+  public func durableRecords(of node: NodeID) -> [N.S.Record] {
+    stores[Int(node.index)].flatMap { $0.durable.map(\.record) }
+  }
+
   /// The size of the link table in bytes.
   public var linkBytes: Int { network.bytes }
 

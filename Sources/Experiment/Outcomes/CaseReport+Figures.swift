@@ -10,8 +10,8 @@ extension CaseReport {
   ///   `messages.<TYPE>.*`, `faults.<kind>.*`, `crypto.*`: the mean per run, so that an expectation
   ///   works for any number of seeds.
   /// - `throughput` (or `perSecond`): completed requests per 1,000 s of the measurement window.
-  /// - `queue.longest`, `memory.peak`, `memory.quarter1` to `4`, `memory.history`: the maximum over
-  ///   all runs.
+  /// - `queue.longest`, `memory.peak`, `memory.quarter1` to `4`, `memory.history`,
+  ///   `stores.<name>.bytes`: the maximum over all runs.
   /// - `runs`, `digest.distinct`: the number of runs, and of distinct trace digests.
   /// - The figures of ``rangeOverSeeds(_:)``: the value in the seed that is worst for `limit`.
   public func metricValue(_ name: String, against limit: MetricBound? = nil) -> MetricValue? {
@@ -27,6 +27,8 @@ extension CaseReport {
     case ("faults", 3): return faultMetric(kind: parts[1], parts[2])
     case ("crypto", 2): return cryptoMetric(parts[1])
     case ("memory", 2): return memoryMetric(parts[1])
+    case ("stores", 3) where parts[2] == "bytes":
+      return measured.memory.stores[parts[1]].map { MetricValue(.bytes, $0) }
     default: return topLevelMetric(name)
     }
   }
@@ -42,6 +44,7 @@ extension CaseReport {
       "", ["offered", "admitted", "completed", "rejected", "censored", "missed", "throughput"])
     addNames("", ["virtualTime", "events", "queue.longest"])
     addNames("memory.", ["peak", "quarter1", "quarter2", "quarter3", "quarter4", "history"])
+    addNames("stores.", measured.memory.stores.keys.map { $0 + ".bytes" })
     addNames("messages.", ["sent", "delivered", "dropped", "duplicated", "bytes"])
     for type in measured.messages.byType {
       addNames("messages.\(type.label).", ["sent", "delivered", "bytes"])

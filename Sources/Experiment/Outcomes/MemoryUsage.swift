@@ -13,6 +13,8 @@ public struct MemoryUsage: Canonical {
   public var quarters: [UInt64] = [0, 0, 0, 0]
   /// The bytes that property monitors and intermediate trace digests use at the end of the run.
   public var history: UInt64 = 0
+  /// For each store name, the most bytes that one node's store holds at the end of the run.
+  public var stores = OrderedMap<String, UInt64>()
 
   public init() {}
 
@@ -29,5 +31,6 @@ public struct MemoryUsage: Canonical {
       quarters[index] = max(quarters[index], bytes)
     }
     history = max(history, other.history)
+    for store in other.stores { stores[store.key] = max(stores[store.key] ?? 0, store.value) }
   }
 }

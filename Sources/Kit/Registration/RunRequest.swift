@@ -22,6 +22,8 @@ public struct RunRequest: Sendable {
   public var property: String?
   /// Replaces the scenario's schedule.
   public var schedule: Schedule?
+  /// If set, its result becomes ``RunOutcome/ledger``.
+  public var exportLedger: LedgerExport.Function?
 
   /// Called periodically with the virtual time.
   public var progress: (@Sendable (Ticks) -> Void)?
@@ -61,6 +63,8 @@ public struct RunOutcome: Sendable {
   public var performedSteps: [RunJournal.Entry] = []
   /// The names of the stores, indexed by `StoreID`.
   public var stores: [String] = []
+  /// The result of ``RunRequest/exportLedger``.
+  public var ledger: LedgerExport?
 
   public init(
     record: RunRecord, captured: [TraceEntry], states: [(node: String, text: String)] = []

@@ -71,6 +71,18 @@ struct SimulationSetup<N: Node> {
     outcome.journal = simulator.journal
     outcome.performedSteps = simulator.performedSteps
     outcome.stores = cluster.stores
+    if let export = request.exportLedger {
+      var nodes: [FinishedNode] = []
+      for (index, member) in cluster.members.enumerated() {
+        let node = NodeID(index)
+        if plan.faults.byzantine.contains(node) { continue }
+        nodes.append(
+          FinishedNode(
+            state: unwrap(simulator[node]), records: simulator.durableRecords(of: node),
+            key: member.key))
+      }
+      outcome.ledger = export(nodes, cryptographer)
+    }
     return outcome
   }
 }

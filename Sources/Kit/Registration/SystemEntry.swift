@@ -29,6 +29,8 @@ public struct SystemEntry: Sendable {
 
   /// Whether the system supports the heuristic reduction `--reduce hints`.
   public let hasHints: Bool
+  /// Makes the files of `run --ledger`; nil if the system keeps no ledger.
+  public private(set) var exportLedger: LedgerExport.Function?
 
   /// Every system has this behaviour, because the engines implement it.
   private static let twins = SystemSchema.Behaviour(
@@ -105,6 +107,13 @@ public struct SystemEntry: Sendable {
     var entry = self
     entry.schema.modes += modes
     entry.schema.counters += counters
+    return entry
+  }
+
+  /// Returns a copy that supports `run --ledger`.
+  public func withLedger(_ export: @escaping LedgerExport.Function) -> SystemEntry {
+    var entry = self
+    entry.exportLedger = export
     return entry
   }
 

@@ -46,17 +46,7 @@ public enum FileSystem {
 
   /// Reads at most `bytes` bytes from the start of a file.
   package static func readPrefix(of path: String, bytes: Int) throws(FileError) -> [UInt8] {
-    // Safe: the C call only borrows the path.
-    let descriptor = unsafe nocturne_open_read(path)
-    guard descriptor >= 0 else { throw FileError("read", path, code: descriptor) }
-    defer { close(descriptor) }
-    var content: [UInt8] = []
-    do {
-      while content.count < bytes, let chunk = try readChunk(descriptor) { content += chunk }
-    } catch {
-      throw FileError("read", path, code: error.code)
-    }
-    return Array(content.prefix(bytes))
+    try FileReader(path).read(bytes)
   }
 
   /// Reads up to 64 KiB; returns nil at the end of the file.

@@ -10,12 +10,13 @@ package func runBenchmarks(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
-  let names = BenchmarkTable.all.map(\.name)
+  let known = BenchmarkTable.all + AuditBenchmarks.long
+  let names = known.map(\.name)
   var chosen: [Benchmark] = []
   var diagnostics: [Diagnostic] = []
   for (index, word) in arguments.operands.enumerated() {
     // A prefix such as `engine-phold` selects all its rows.
-    let rows = BenchmarkTable.all.filter { $0.name == word || $0.name.hasPrefix(word + "-") }
+    let rows = known.filter { $0.name == word || $0.name.hasPrefix(word + "-") }
     chosen += rows
     if rows.isEmpty {
       diagnostics.append(

@@ -10,6 +10,8 @@ struct Benchmark: Sendable {
     case perSecond(limit: UInt64)
     /// CPU time per round. The ratio is the limit divided by our time.
     case microseconds(limit: UInt64)
+    /// Peak memory. The ratio is the limit divided by ours.
+    case bytes(limit: UInt64)
   }
 
   /// The workload that a benchmark is compared with.
@@ -37,8 +39,8 @@ struct Benchmark: Sendable {
   /// The minimum acceptable ratio, in thousandths; nil if there is no requirement.
   let gateMilli: UInt64?
   var baseline: Baseline?
-  /// Runs the workload once. The result is in picoseconds per item, items per second or
-  /// microseconds, depending on `measure`.
+  /// Runs the workload once. The result is in picoseconds per item, items per second,
+  /// microseconds or bytes, depending on `measure`.
   let run: @Sendable () -> UInt64
 }
 
@@ -55,7 +57,7 @@ struct BenchmarkResult: Sendable {
     switch benchmark.measure {
     case .nanoseconds: peer.map { $0 * 1_000 / max(ours, 1) }
     case .perSecond(let limit): ours * 1_000 / limit
-    case .microseconds(let limit): limit * 1_000 / max(ours, 1)
+    case .microseconds(let limit), .bytes(let limit): limit * 1_000 / max(ours, 1)
     }
   }
 

@@ -4,7 +4,7 @@ import Cryptography
 enum BenchmarkTable {
   static let all: [Benchmark] =
     queue + engine + exchange + signed + [idle, seedSweep] + LedgerBenchmarks.rows
-    + [monitor] + TranslationBenchmarks.rows + ModelBenchmarks.rows + costs
+    + [AuditBenchmarks.quick, monitor] + TranslationBenchmarks.rows + ModelBenchmarks.rows + costs
 
   private static func pholdBaseline(_ population: Int) -> Benchmark.Baseline {
     .program(

@@ -6,11 +6,18 @@ package struct Program: Sendable {
   let models: [ModelEntry]
   /// The action of `bench`; nil if the program has no such command.
   let bench: Subcommand.Action?
+  /// The same for `audit`.
+  let audit: Subcommand.Action?
 
-  package init(systems: [SystemEntry], models: [ModelEntry] = [], bench: Subcommand.Action? = nil) {
-    (self.systems, self.models, self.bench) = (systems, models, bench)
+  package init(
+    systems: [SystemEntry], models: [ModelEntry] = [], bench: Subcommand.Action? = nil,
+    audit: Subcommand.Action? = nil
+  ) {
+    (self.systems, self.models, self.bench, self.audit) = (systems, models, bench, audit)
   }
 
   /// The commands, in the order of the help.
-  var commands: [Command] { Command.allCases.filter { $0 != .bench || bench != nil } }
+  var commands: [Command] {
+    Command.allCases.filter { ($0 != .bench || bench != nil) && ($0 != .audit || audit != nil) }
+  }
 }

@@ -10,6 +10,7 @@ public enum UsageDiagnostic: String, DiagnosticCode {
   case unknownCode = "unknown-code"
   case badName = "bad-new-name"
   case occupied = "occupied-path"
+  case noLedger = "no-ledger"
   case fileSystem = "file-system"
 
   public var explanation: Explanation {
@@ -50,8 +51,15 @@ public enum UsageDiagnostic: String, DiagnosticCode {
     case .occupied:
       Explanation(
         "The output file already exists",
-        "'shrink' and 'check' overwrite only files that they wrote themselves.",
+        "'shrink' and 'check' overwrite only files that they wrote themselves, and '--ledger' none.",
         example: "nocturne shrink noc-quorum-fork --seed 1 --out small.yaml")
+    case .noLedger:
+      Explanation(
+        "The run leaves no ledger to write",
+        """
+        '--ledger' writes the final slots of one correct replica, from slot 1 on. It needs a replica \
+        that is up at the end, has a final slot, and has not compacted its log.
+        """, example: "nocturne run noc-cold-replay --ledger ledger")
     case .fileSystem:
       Explanation(
         "The system would not read or write a file",

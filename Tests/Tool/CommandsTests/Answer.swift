@@ -1,3 +1,4 @@
+import Audit
 import Benchmarks
 import Catalog
 import Registration
@@ -6,7 +7,8 @@ import Registration
 @testable import Host
 
 extension Program {
-  static let shipped = Program(systems: Systems.all, models: Models.all, bench: runBenchmarks)
+  static let shipped = Program(
+    systems: Systems.all, models: Models.all, bench: runBenchmarks, audit: runAudit)
 }
 
 extension Command {

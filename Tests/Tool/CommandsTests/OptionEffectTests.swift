@@ -20,7 +20,7 @@ struct OptionEffectTests {
     "new scenario a --folder @/o", "ltl parse G!p", "ltl check G!p", "ltl translate G!p",
     "ltl eval G!p --cycle -",
     "ltl explain G!p --cycle -", "ltl monitor G!p --finite p", "ltl equivalent G!p q",
-    "ltl batch @/t.csv",
+    "ltl batch @/t.csv", "audit @/s",
   ]
 
   /// Values that differ from the defaults. Options without one get a value by their form.
@@ -29,13 +29,14 @@ struct OptionEffectTests {
     "emit": "marks",
     "shard": "1/2", "property": "Consistent", "memory": "1 MiB", "time": "1 min", "states": "5",
     "compare": "@/r",
-    "checkpoint-every": "1 s", "seed": "3", "dialect": "spin", "propositions": "three-phase",
+    "checkpoint-every": "1 s", "genesis": "@/t.csv", "seed": "3", "dialect": "spin",
+    "propositions": "three-phase",
   ]
 
   /// Options whose effect these lines cannot show, with the start of those lines. Other tests cover
   /// them.
   private static let unseen = [
-    "jobs": "run", "workers": "check two-phase-commit --out",
+    "jobs": "", "workers": "check two-phase-commit --out",
     "spill": "check two-phase-commit --out",  // Speed and memory.
     "quiet": "run @/v.yaml --json",  // Progress on a terminal.
     "quick": "ltl translate",  // Large formulas.

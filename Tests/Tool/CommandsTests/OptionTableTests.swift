@@ -32,12 +32,12 @@ struct OptionTableTests {
     arguments: [
       (
         Command.run,
-        "seed seeds jobs variant case set crypto verify each trace out json quiet"
+        "seed seeds jobs variant case set crypto verify each ledger trace out json quiet"
       ),
       (.replay, "seed case until trace json"),
       (.check, "property bounds variant workers search reduce graph save explore no-expect json"),
       (.list, "scenarios systems mutants propositions json"),
-      (.bench, "json"),
+      (.bench, "json"), (.audit, "genesis json"),
     ])
   func contract(command: Command, names: String) {
     let known = OptionTable.options(of: command).map(\.name)

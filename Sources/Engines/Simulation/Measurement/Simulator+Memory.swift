@@ -25,6 +25,14 @@ extension Simulator {
     return bytes + memory.history
   }
 
+  mutating func measureStores() {
+    for (member, devices) in zip(cluster.members, stores) {
+      for (name, device) in zip(member.stores, devices) {
+        memory.stores[name] = max(memory.stores[name] ?? 0, device.bytes)
+      }
+    }
+  }
+
   private mutating func measureStateSizes() {
     stateBytes = 0
     for host in 0..<hostCount {

@@ -35,6 +35,11 @@ extension SystemSchema {
         + [MetricDefinition("\(stage).count", .count)]
     } + Self.commonFigures + behaviourFigures + modeFigures + figures
       + counters.map { MetricDefinition(FigureRange.name(ofCounter: $0), .count) }
+      + storeFigures
+  }
+
+  private var storeFigures: [MetricDefinition] {
+    stores.map { MetricDefinition("stores.\($0.name).bytes", .bytes) }
   }
 
   private var modeFigures: [MetricDefinition] {

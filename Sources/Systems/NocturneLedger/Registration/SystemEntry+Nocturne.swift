@@ -17,7 +17,8 @@ extension SystemEntry {
       } catch {
         preconditionFailure("validation has let through what makes no cluster: \(error)")
       }
-    }.withProjection(LedgerProjection.self))
+    }.withProjection(LedgerProjection.self)
+  ).withLedger(LedgerExport.nocturne)
 
   private static var nocturneSchema: SystemSchema {
     var schema = SystemSchema(

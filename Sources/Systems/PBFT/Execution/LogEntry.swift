@@ -14,7 +14,7 @@ public struct LogEntry<S: PBFTSystem>: Canonical {
   @Omissible(.recoveryState) var ticket: WriteTicket?
   @Omissible(.certificateSignatures) var ownAnchorSignature: Signature?
   /// A quorum's signatures for this very slot. They also make all earlier slots final.
-  var proof: FinalityProof?
+  public internal(set) var proof: FinalityProof?
 }
 
 /// A link in the hash chain of executed slots. Its hash is the slot's *execution digest*.

@@ -1,6 +1,6 @@
 /// The names of the subcommands of `nocturne`.
 public enum Command: String, CaseIterable, Sendable {
-  case run, replay, check, ltl, report, merge, results, shrink
+  case run, replay, check, ltl, audit, report, merge, results, shrink
   case list, new, explain, bench, completion, help, version
 
   /// The command's help text and implementation.
@@ -14,6 +14,7 @@ public enum Command: String, CaseIterable, Sendable {
     case .run: .run
     case .replay: .replay
     case .list: .list
+    case .audit: .audit
     case .bench: .bench
     case .shrink: .shrink
     case .ltl: .logic

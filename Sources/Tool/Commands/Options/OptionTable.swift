@@ -9,7 +9,7 @@ public enum OptionTable {
   /// All options, in the order of the help.
   public static let all: [Option] = [
     .seed, .seeds, .jobs, .failFast, .variant, .case, .set, .crypto, .verify, .each, .explain,
-    .until, .only, .trace, .property, .budget, .out, .emit, .peers, .rounds,
+    .until, .only, .trace, .property, .budget, .out, .ledger, .genesis, .emit, .peers, .rounds,
     .bounds, .search, .reduce, .workers, .walks, .steps, .states, .memory, .time, .depth,
     .spill, .checkpoint, .resume, .checkpointEvery, .noExpect, .graph, .save, .explore, .around,
     .scenarios, .systems, .models, .mutants, .propositions,
@@ -36,8 +36,8 @@ extension Option {
     "seeds", "A..B", .seeds, [.run], excludes: ["seed"],
     "One run for each seed from A to B, both included")
   public static let jobs = valueOption(
-    "jobs", "N", .integer(1...1024), [.run],
-    "Work on N runs at a time; the results do not depend on N (default: the processors)")
+    "jobs", "N", .integer(1...1024), [.run, .audit],
+    "Work with N threads; the results do not depend on N (default: the processors)")
   public static let failFast = valueOption(
     "fail-fast", "N", .integer(1...(1 << 53)), [.run], excludes: ["shard"],
     "End each case after N failing seeds; the results are those of the seeds so far")
@@ -77,6 +77,11 @@ extension Option {
     "out", "PATH", .path, [.run, .check, .shrink, .report, .merge, .results],
     "The folder of results (default: $NOCTURNE_RESULTS, or results); for 'shrink' and 'report' the file to write"
   )
+  public static let ledger = valueOption(
+    "ledger", "DIR", .path, [.run],
+    "Write the ledger of one seed and case to this new folder, with real signatures, for 'audit'")
+  public static let genesis = valueOption(
+    "genesis", "FILE", .path, [.audit], "The genesis that you trust (default: the ledger's own)")
   public static let property = repeatableOption(
     "property", "P", .text, [.shrink, .check],
     "For 'shrink', the property that must stay violated; for 'check', one to check (default: all)")
@@ -213,7 +218,8 @@ extension Option {
   public static let package = valueOption(
     "package", "DIR", .path, [.new], "The sources of nocturne that a new system depends on")
   public static let json = flag(
-    "json", [.run, .replay, .check, .shrink, .list, .ltl, .bench, .report, .merge, .results],
+    "json",
+    [.run, .replay, .check, .shrink, .list, .ltl, .audit, .bench, .report, .merge, .results],
     excludes: ["emit", "graph", "explore", "shard", "format"],
     "One JSON document on standard output")
   public static let quiet = flag(

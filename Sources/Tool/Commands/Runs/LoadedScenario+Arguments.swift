@@ -18,7 +18,14 @@ extension LoadedScenario {
   init(
     _ word: String, _ arguments: ParsedArguments, _ systems: [SystemEntry]
   ) throws(RunFailure) {
-    try self.init(arguments.scenarioSelection(word), systems, command: arguments.command.rawValue)
+    var selection = arguments.scenarioSelection(word)
+    var input = try LoadedScenario(selection, systems, command: arguments.command.rawValue)
+    // Nobody could audit a ledger with ideal signatures.
+    if arguments.has(.ledger), input.cryptoMode(of: input.cases[0].scenario) == .ideal {
+      selection.crypto = .memo
+      input = try LoadedScenario(selection, systems, command: arguments.command.rawValue)
+    }
+    self = input
   }
 
   /// Loads the scenario of a stored plan, and verifies that it gives the same plan.

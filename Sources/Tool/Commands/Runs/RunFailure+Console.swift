@@ -1,6 +1,6 @@
 import Diagnostics
 import Host
-import Runner
+package import Runner
 
 extension RunFailure {
   /// A usage error that points to the value of `option`.
@@ -16,7 +16,7 @@ extension RunFailure {
   }
 
   /// Prints the error, also as JSON under `--json`, and returns the exit code.
-  func printError(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
+  package func printError(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
     let (exit, diagnostics) = writeDiagnostics(console)
     Command.printErrorJSON(diagnostics, exit, arguments, console)
     return exit

@@ -13,6 +13,8 @@ struct ScenarioRun {
   let sweep: ScenarioSweep
   /// The merged results of shards, by case; nil if the seeds have yet to run.
   var sums: [CaseTotals]?
+  /// The folder of `--ledger`.
+  var ledger: LedgerFolder?
 
   /// The maximum number of failing seeds per case that get a folder with a trace.
   private static let maxSavedSeeds = 3

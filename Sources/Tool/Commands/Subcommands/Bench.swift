@@ -5,7 +5,8 @@ extension Subcommand {
       Each row is the median of five rounds of CPU time, ours and the peer's in turn, since other \
       load moves absolute figures. The peers are programs in the folder that --peers names: phold \
       and pbft, which '.ci/bench' builds from Tests/Baselines; for 'check', SPIN and gcc where they are installed. Only a release build is measured. \
-      The rows 'translate-241' need the folder Tests/Fixtures/Vectors of the sources that were built.
+      The rows 'translate-241' need the folder Tests/Fixtures/Vectors of the sources that were built. \
+      The rows 'audit-million' take minutes, and run only when they are named.
       """,
     operands: Operands("[NAME…]", count: 0...Operands.many)
   ) { arguments, console, program in program.bench?(arguments, console, program) ?? .usage }

@@ -77,6 +77,9 @@ struct RunCommand {
     diagnostics += input.warnings
     var run = ScenarioRun(input, arguments, console)
     run.sums = shardTotals
+    if let path = arguments.stringValue(.ledger) {
+      run.ledger = try LedgerFolder(path, input, arguments)
+    }
     if !arguments.has(.emit), !arguments.has(.shard) { try run.validateAndWritePlan() }
     runs.append(run)
   }
@@ -96,6 +99,10 @@ struct RunCommand {
     // Print first, so that the verdict survives a failed write.
     printOrCollectReport(report)
     try run.writeResultFolders(report)
+    if let ledger = run.ledger, !report.isInterrupted {
+      try ledger.write()
+      console.writeErrorLine("ledger: \(ledger.path)")
+    }
     if arguments.has(.report) {
       console.writeErrorLine("report: \(try run.writeHTMLReport(report))")
     }

@@ -1,0 +1,34 @@
+import CPlatform
+
+/// Reads a file from its start, piece by piece.
+package final class FileReader {
+  private let path: String
+  private let descriptor: CInt
+  private var buffered: ArraySlice<UInt8> = []
+
+  package init(_ path: String) throws(FileError) {
+    // Safe: the C call only borrows the path.
+    let descriptor = unsafe nocturne_open_read(path)
+    guard descriptor >= 0 else { throw FileError("read", path, code: descriptor) }
+    (self.path, self.descriptor) = (path, descriptor)
+  }
+
+  deinit { close(descriptor) }
+
+  /// Returns the next `count` bytes; fewer at the end of the file.
+  package func read(_ count: Int) throws(FileError) -> [UInt8] {
+    var bytes: [UInt8] = []
+    while bytes.count < count {
+      if buffered.isEmpty {
+        do { buffered = try FileSystem.readChunk(descriptor)?[...] ?? [] } catch {
+          throw FileError("read", path, code: error.code)
+        }
+        if buffered.isEmpty { break }
+      }
+      let piece = buffered.prefix(count - bytes.count)
+      bytes += piece
+      buffered = buffered.dropFirst(piece.count)
+    }
+    return bytes
+  }
+}

@@ -1,0 +1,82 @@
+import Audit
+import CSodium
+import Host
+import NocturneKit
+import NocturneLedger
+import Synchronization
+
+/// Benchmarks of the audit, on ledgers of four replicas with 64 events in each slot.
+enum AuditBenchmarks {
+  static let quick = rate(name: "audit-20k", events: 20_000)
+
+  /// The rows that run only when they are named. The memory is the peak of the whole process.
+  static let long = [
+    rate(name: "audit-million", events: 1_000_000),
+    Benchmark(
+      name: "audit-million-memory", unit: "process", measure: .bytes(limit: 200_000_000),
+      gateMilli: 1_000,
+      run: {
+        if mostEvents.load(ordering: .relaxed) < 1_000_000 { _ = measureAudit(events: 1_000_000) }
+        return ProcessClock.peakBytes
+      }),
+  ]
+
+  /// The size of the largest audit in this process.
+  private static let mostEvents = Atomic(0)
+
+  private static func rate(name: String, events: Int) -> Benchmark {
+    Benchmark(
+      name: name, unit: "signature", measure: .nanoseconds, gateMilli: 800,
+      baseline: .kernel("libsodium's verify", { measureVerify(count: min(events, 200_000)) }),
+      run: { measureAudit(events: events) })
+  }
+
+  /// Writes a ledger to disk and audits it. Returns the audit's CPU picoseconds per signature.
+  private static func measureAudit(events: Int) -> UInt64 {
+    var configuration = LedgerConfiguration()
+    configuration.clients = 4
+    do {
+      let made = try Subprocess(executable: "/bin/sh", arguments: ["-c", "mktemp -d"]).run()
+      let folder = String(made.outputText.prefix { $0 != "\n" })
+      precondition(made.exitCode == 0 && !folder.isEmpty, "there is no temporary folder")
+      defer { try? FileSystem.remove(folder) }
+      var ledger = try ScriptedLedger(configuration)
+      let slots = (events + 63) / 64
+      for slot in 1...slots {
+        ledger.appendFullSlot()
+        if slot == slots { ledger.seal() }
+        while let file = ledger.writer.files.popLast() {
+          try AtomicFile.write(file.bytes, to: Path.join(folder, file.path))
+        }
+      }
+      let clock = CPUStopwatch()
+      let report = try LedgerFiles(folder: folder).audit(workers: ThreadPool())
+      precondition(report.failure == nil && report.counts.events >= events, "\(report)")
+      mostEvents.max(events, ordering: .relaxed)
+      return clock.picoseconds(per: report.counts.signatures)
+    } catch {
+      preconditionFailure("the benchmark's ledger cannot be written or read: \(error)")
+    }
+  }
+
+  /// Verifies signatures of messages as long as a command. Returns picoseconds per signature.
+  private static func measureVerify(count: Int) -> UInt64 {
+    let crypto = CryptoProvider(mode: .full, seed: 1)
+    let (key, tag) = (crypto.makeKey(role: "client", index: 0), Tag("cmd"))
+    let publicKey = crypto.publicKey(of: key).bytes
+    // Distinct signatures, because the time of one depends on what the branch predictor has seen.
+    let signed = (0..<2_048).map { number in
+      let body = [UInt64](repeating: UInt64(number), count: 10)
+      return (crypto.sign(body, tag, with: key).bytes, crypto.domain.taggedBytes(body, tag))
+    }
+    let clock = CPUStopwatch()
+    for number in 0..<count {
+      let (signature, message) = signed[number % signed.count]
+      // Safe: the arrays have the sizes that libsodium expects.
+      let status = unsafe crypto_sign_verify_detached(
+        signature, message, UInt64(message.count), publicKey)
+      precondition(status == 0, "a valid signature does not verify")
+    }
+    return clock.picoseconds(per: UInt64(count))
+  }
+}

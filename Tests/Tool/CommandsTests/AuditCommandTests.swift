@@ -1,0 +1,101 @@
+import Testing
+
+@testable import Commands
+@testable import Host
+
+@Suite("run --ledger and audit")
+struct AuditCommandTests {
+  private static let small = """
+    n: 4
+    clients: {count: 2, load: {rate: 20/s, commands: 10}}
+    parameters: {window: 8, checkpoint: 4}
+    crypto: ideal
+
+    """
+
+  /// Runs a shipped scenario with `--ledger`, and audits the result.
+  private func runAndAudit(_ words: String...) throws -> Answer {
+    let folder = try TemporaryFolder()
+    let ledger = folder.path + "/ledger"
+    let run = nocturne(["run"] + words + ["--ledger", ledger, "--out", folder.path])
+    try #require(run.exit == .met, "\(run.errors)\(run.output)")
+    return nocturne(["audit", ledger])
+  }
+
+  @Test("A ledger of 10,000 events passes")
+  func coldReplay() throws {
+    let answer = try runAndAudit("noc-cold-replay")
+    #expect(answer.exit == .met && answer.output.hasPrefix("PASS\n"))
+    #expect(answer.output.contains("events: 10000, receipts: 0"))
+  }
+
+  @Test("A ledger passes after a fork and a resurrection", arguments: ["fork", "crashes"])
+  func resurrection(name: String) throws {
+    let answer = try runAndAudit("noc-resurrect", "--case", name, "--seed", "1")
+    #expect(answer.exit == .met && answer.output.contains("epoch: 1\n"), "\(answer.output)")
+  }
+
+  @Test(
+    "The audit finds a replica's planted bug in its ledger",
+    arguments: [("quorumOffByOne", "A5"), ("frozenSequence", "A9"), ("finalAtOneAnchor", "A10")])
+  func plantedBug(mutant: String, check: String) throws {
+    let folder = try TemporaryFolder()
+    let ledger = folder.path + "/ledger"
+    _ = try folder.run(Self.small + "mutant: \(mutant)", "--ledger", ledger)
+    #expect(nocturne(["audit", ledger]).output.hasPrefix("FAIL \(check) slot 1 index 0\n"))
+  }
+
+  @Test("The lines, the JSON document and the exit codes")
+  func output() throws {
+    let folder = try TemporaryFolder()
+    let ledger = folder.path + "/ledger"
+    try FileSystem.makeFolders(ledger)
+    #expect(nocturne(["audit", ledger]).output.hasPrefix("FAIL A1 slot 0 index 0\n"))
+    #expect(try folder.run(Self.small, "--ledger", ledger + "/").exit == .met)
+    let passed = nocturne(["audit", ledger, "--json", "--genesis", ledger + "/genesis"])
+    #expect(passed.exit == .met)
+    #expect(
+      passed.output.contains(
+        #""verdict":"PASS","check":null,"slot":null,"index":null,"events":20,"#))
+    let foreign = nocturne(["audit", ledger, "--genesis", try folder.file("other", "")])
+    #expect(foreign.exit == .unmet && foreign.output.hasPrefix("FAIL A2 slot 0 index 0\n"))
+    let segment = ledger + "/000001.segment"
+    try AtomicFile.write(try FileSystem.content(of: segment).dropLast(), to: segment)
+    let cut = nocturne(["audit", ledger, "--json"])
+    #expect(cut.exit == .unmet && cut.output.contains(#""verdict":"FAIL","check":"A1""#))
+    #expect(nocturne(["audit", ledger + "/none"]).exit == .inputOutput)
+  }
+
+  @Test(
+    "A ledger that cannot be written is refused, and nothing is left",
+    arguments: [
+      ("--seeds 1..2", ExitCode.usage, "needs one seed"),
+      ("--crypto ideal", .usage, "needs real signatures"),
+      ("--set parameters.retention=1", .badInput, "snapshots have replaced"),
+      ("--set duration=1ms", .badInput, "has a final slot"),
+    ])
+  func refusal(options: String, exit: ExitCode, text: String) throws {
+    let folder = try TemporaryFolder()
+    let file = try folder.file("a.yaml", "name: a\nsystem: nocturne\n" + Self.small)
+    let line = "run \(file) --out \(folder.path) --ledger \(folder.path)/ledger \(options)"
+    let answer = nocturne(line.split(separator: " ").map(String.init))
+    #expect(answer.exit == exit && answer.errors.contains(text), "\(answer.errors)")
+    #expect(FileSystem.kind(of: folder.path + "/ledger") == nil)
+  }
+
+  @Test("Other files, several cases and other systems are refused")
+  func otherRefusals() throws {
+    let folder = try TemporaryFolder()
+    let own = try folder.file("ledger/genesis", "mine")
+    for (scenario, text) in [
+      ("noc-happy-160", "not an empty folder"), ("noc-mutants", "choose one with --case"),
+      ("three-phase", "has no ledger to write"),
+    ] {
+      let answer = nocturne([
+        "run", scenario, "--ledger", Path.parent(of: own), "--out", folder.path,
+      ])
+      #expect(answer.exit == .usage && answer.errors.contains(text), "\(answer.errors)")
+    }
+    #expect(try fileText(own) == "mine")
+  }
+}
