@@ -69,6 +69,8 @@ byzantine:
   - {nodes: $bad, behaviours: [equivocateNewView]}
   - {nodes: $bad, behaviours: [forgeHistory, forgeAnswer]}
   - {nodes: client 1, behaviours: [forgeQuery]}
+  - {nodes: $bad, behaviours: [falseHalt]}
+  - {nodes: observer 0, behaviours: [meddle]}
 parameters:
   window: 8
   checkpoint: 4
@@ -88,6 +90,18 @@ parameters:
   teleportEvery: 2
   reads: 1
   keys: 2
+  sessions: 2
+  domains: 2
+  governors: 1
+  observers: 1
+  # Ticks are short, so that a replica can degrade and return within the time after GST.
+  modes: true
+  tick: 400 ms
+  healthWindow: 3
+  hold: 2
+  recoverAfter: 1
+  normalAfter: 1
+  storeLatency: 40 ms
 liveness: {after: 4 s, within: 12 s}
 duration: 30 s
 limits: {events: 500k}
@@ -226,6 +240,13 @@ draw:
   byzantine.4.from: {chance: 30 %, between: [0 ms, 2 s]}
   byzantine.5: {chance: 30 %}
   byzantine.6: {chance: 10 %}
+  byzantine.7: {chance: 30 %}
+  byzantine.7.behaviours:
+    oneOf: [[falseHalt], [forgeResume], [forgeHealth], [falseHalt, forgeResume, forgeHealth]]
+  byzantine.8: {chance: 20 %}
+
+  # With 1000, replicas never degrade.
+  parameters.degradeAt: {oneOf: [2, 5, 1000]}
 
   parameters.joinAfter: {chance: 70 %, between: [0 ms, 3 s]}
   parameters.objects: {oneOf: [1, 2]}
@@ -287,3 +308,11 @@ expect:
   TrueAnswer: [holds, vacuous]
   NoSilentDrop: holds
   ReadsComplete: holds
+  I2: holds
+  NoFalseQuarantine: [holds, vacuous]
+  ModeAuthority: holds
+  NoFlap: [holds, vacuous]
+  ModeReturn: [holds, vacuous]
+  NoFalseHalt: holds
+  I5: [holds, vacuous]
+  ObservedDurable: [holds, vacuous]

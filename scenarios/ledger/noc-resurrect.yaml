@@ -11,6 +11,7 @@ unsafe: true
 
 clients:
   count: 2
+  lanes: 4
   load: {rate: 4/s, commands: 100, together: true}
 links:
   default: {delay: {uniform: [2 ms, 10 ms]}}

@@ -10,6 +10,7 @@ crypto: ideal
 
 clients:
   count: 1
+  lanes: 4
   load: {rate: 10/s, commands: 60}
 links:
   default: {delay: {uniform: [2 ms, 10 ms]}}

@@ -17,7 +17,7 @@ struct MutantScenarioTests {
     var testDescription: String { "\(file) \(scenario.name)" }
   }
 
-  static let files = ["noc-mutants", "noc-mutants-views", "noc-mutants-reads"]
+  static let files = ["", "-views", "-reads", "-operators"].map { "noc-mutants" + $0 }
 
   static let cases: [Case] = cases(mutant: nil)
   static let honest: [Case] = cases(mutant: "none")
@@ -58,12 +58,15 @@ struct MutantScenarioTests {
       guard let mutant = PlantedBug(named: one.scenario.name) else { continue }
       let allowed = Self.allowed(mutant.breaks, in: scenario)
       #expect(allowed.allSatisfy(Self.isViolation), "\(mutant.name): \(mutant.breaks)")
+      #expect(scenario.properties.contains(mutant.breaks))
+      // A real fork violates most properties, so the operators' cases choose theirs.
+      if one.file == "noc-mutants-operators" { continue }
       // Every property is checked and has an expectation.
       let demanded = Ledger.properties.filter { $0.published == nil }
       let applicable = demanded.map(\.name).filter {
         SystemEntry.nocturne.schema.isPropertyApplicable($0, scenario.parameters, scenario.cluster)
       }
-      #expect(scenario.properties == applicable && applicable.contains(mutant.breaks))
+      #expect(scenario.properties == applicable)
       for property in scenario.properties {
         #expect(scenario.expectations.contains { $0.subject == property }, "\(property)")
       }

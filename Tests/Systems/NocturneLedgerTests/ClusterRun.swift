@@ -147,4 +147,9 @@ final class ClusterRun: @unchecked Sendable {
 extension Ledger {
   /// The properties that must hold.
   static var demanded: [Property<LedgerFact>] { properties.filter { $0.published == nil } }
+
+  /// The properties that apply when all optional parts are off.
+  static var basic: [Property<LedgerFact>] {
+    demanded.filter { !LedgerFeature.all.flatMap(\.properties).contains($0.name) }
+  }
 }

@@ -29,7 +29,7 @@ struct ForgettingTests {
   func sameVerdicts(seed: UInt64) throws {
     let run = try Self.forgetting(seed: seed)
     let end = try #require(run.facts.last).at
-    for property in Ledger.demanded {
+    for property in Ledger.basic {
       let held = [true, false].map { forgets in
         var monitor = property.makeMonitor()
         if forgets { monitor.runDidStart(correct: NodeSet(0..<5)) }

@@ -130,12 +130,13 @@ struct MonitorTests {
           .finalised(replica: 1, command: digest(1), event: digest(2)),
         ]),
     ]
-    + laterHistories + standingHistories
+    + laterHistories + standingHistories + operatorHistories
 
   @Test("A violation is reported at the fact that causes it", arguments: histories)
   func verdicts(history: History) throws {
     let property = try #require(Ledger.properties.first { $0.name == history.property })
     var monitor = property.makeMonitor()
+    monitor.runDidStart(correct: NodeSet(0..<4))
     for (index, fact) in history.facts.enumerated() {
       let moment = RunPosition(step: UInt64(index + 1), microseconds: 7, node: 0)
       let violation = monitor.observe(fact, .latch, at: moment)
@@ -156,9 +157,9 @@ struct MonitorTests {
     let end = RunPosition(step: 0, microseconds: 0, node: 0)
     for property in Ledger.properties where property.published == nil {
       #expect(property.makeMonitor().finalResult(end: end) == MonitorResult(.vacuous))
-      // The specifications have no time, which Participation needs, and no false answers.
-      #expect(
-        property.tla?.contains("!") ?? ["Participation", "TrueAnswer"].contains(property.name))
+      // The specifications have no time, no false answers, and no observer of stores.
+      let unspecified = ["Participation", "TrueAnswer", "ObservedDurable"]
+      #expect(property.tla?.contains("!") ?? unspecified.contains(property.name))
     }
   }
 
@@ -174,7 +175,7 @@ struct MonitorTests {
   @Test("Every property has a history that breaks it")
   func coverage() {
     let broken = Set(Self.histories.filter { $0.breaksAt != nil }.map(\.property))
-      .union(ProgressMonitorTests.endings.filter { $0.verdict != .holds }.map(\.property))
+      .union(ProgressMonitorTests.allEndings.filter { $0.verdict != .holds }.map(\.property))
     #expect(broken == Set(Ledger.demanded.map(\.name)))
   }
 

@@ -164,10 +164,11 @@ struct ProgressMonitorTests {
       facts: [height(0, 9), height(1, 9), height(2, 9), height(3, 1)]),
   ]
 
-  @Test("The verdict at the end of a run", arguments: endings)
+  @Test("The verdict at the end of a run", arguments: allEndings)
   func verdicts(ending: Ending) throws {
     let property = try #require(Ledger.properties.first { $0.name == ending.property })
     var monitor = property.makeMonitor()
+    monitor.runDidStart(correct: NodeSet(0..<4))
     var healed = ending.healed
     var violation: Violation?
     func moment(_ time: UInt64) -> RunPosition {

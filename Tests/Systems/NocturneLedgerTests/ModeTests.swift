@@ -1,0 +1,95 @@
+import Cryptography
+import Determinism
+import Machine
+import Testing
+
+@testable import NocturneLedger
+@testable import PBFT
+
+/// Drives replica 0 tick by tick. The defaults are T_w = T_rec = T_ws = 10 and T_hold = 5.
+@Suite("Modes")
+struct ModeTests {
+  var harness: NodeHarness
+  var ticks: UInt64 = 0
+
+  init() throws {
+    var configuration = LedgerConfiguration()
+    configuration.operators.modes = ModeSettings()
+    harness = try NodeHarness(configuration)
+    _ = harness.effects(0, .start(durable: []))
+  }
+
+  var mode: ReplicaMode? { harness.nodes[0].consensus?.application.phoenix.mode }
+
+  mutating func vote(_ kind: ModeVote.Kind, by peer: Int, tick: UInt64, signer: Int? = nil) {
+    let body = ModeVote(epoch: 0, kind: kind, tick: tick, replica: UInt16(peer))
+    let signed = Signed(body: body, signature: harness.sign(body, .modeVote, by: signer ?? peer))
+    _ = harness.effects(
+      0, .received(.operators(.modeVote(signed, stable: nil)), from: NodeID(peer)))
+  }
+
+  /// Runs ticks, each after these votes of replicas 1, 2, …. Returns the ticks that change the mode.
+  mutating func run(_ count: Int, votes: [ModeVote.Kind]) -> [String] {
+    (0..<count).compactMap { _ in
+      ticks += 1
+      for (index, kind) in votes.enumerated() { vote(kind, by: index + 1, tick: ticks) }
+      let before = mode
+      _ = harness.effects(0, .timerFired(.tick))
+      return mode == before ? nil : mode.map { "\(ticks) \($0)" }
+    }
+  }
+
+  /// Two failed writes weigh 6.
+  mutating func fail() {
+    for _ in 0..<2 { _ = harness.effects(0, .storeFailed(WriteTicket(99))) }
+  }
+
+  // The failures leave the window after tick 10, so ticks 11 to 20 are calm.
+  @Test("A burst degrades the replica after the hold time, and it returns in two stages")
+  mutating func roundTrip() {
+    fail()
+    #expect(run(40, votes: [.resume, .resume]) == ["5 DEGRADED_SOFT", "20 SYNC_FV", "25 SYNC_WS"])
+  }
+
+  @Test("Each stage of the return needs a quorum of votes")
+  mutating func quorums() {
+    fail()
+    #expect(run(30, votes: [.resume, .alive, .alive]) == ["5 DEGRADED_SOFT"])
+    #expect(run(30, votes: [.resume, .recover, .alive]) == ["31 SYNC_FV"])
+    #expect(run(5, votes: [.resume, .resume]) == ["61 SYNC_WS"])
+  }
+
+  @Test("New failures in SYNC_FV degrade the replica again, after the hold time")
+  mutating func relapse() {
+    fail()
+    #expect(run(20, votes: [.resume, .resume]).last == "20 SYNC_FV")
+    fail()
+    #expect(run(10, votes: [.resume, .resume]) == ["25 DEGRADED_SOFT"])
+  }
+
+  // The first three ticks do not count, and each later one weighs 1.
+  @Test("Replayed and forged votes do not make up a quorum")
+  mutating func silence() {
+    vote(.resume, by: 2, tick: 1)
+    var changes: [String] = []
+    for tick in UInt64(2)...12 {
+      vote(.resume, by: 2, tick: 1)
+      vote(.resume, by: 3, tick: tick, signer: 1)
+      changes += run(1, votes: [.resume])
+    }
+    #expect(changes == ["8 DEGRADED_SOFT"])
+  }
+
+  @Test("A degraded replica refuses requests")
+  mutating func refusal() {
+    fail()
+    _ = run(5, votes: [])
+    let effects = harness.effects(
+      0, .received(.client(.request(harness.request(4))), from: NodeID(4)))
+    guard case .send(.client(.refusal(let nack)), to: NodeID(4)) = effects.last else {
+      Issue.record("\(effects)")
+      return
+    }
+    #expect(nack.body.reason == .modeBlocked && nack.body.mode == ReplicaMode.degraded.rawValue)
+  }
+}
