@@ -24,7 +24,7 @@ enum Vocabulary {
   /// Names that file formats fix, and a cited title.
   private static let exceptions = [
     #""findings"#, #""censored"#, "`censored`", "censored:", #"Tag("judged")"#, "lieState",
-    "lieViewChange", "finding minimum spanning trees",
+    "lieViewChange", "finding minimum spanning trees", "noc-hysteresis-boot", "noc-s4-lag-vs-liar",
   ]
 
   /// One message for each retired word, also inside a camel-case name.

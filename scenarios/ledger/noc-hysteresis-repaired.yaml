@@ -3,6 +3,7 @@ about: >-
   Modes under failures that come and go. A replica degrades when the weight of its recent failures reaches 5. It returns
   through SYNC_FV once they have stopped and a quorum votes for it. It never changes its mode twice within the hold time,
   and one Byzantine replica can degrade nobody.
+  The paper's breaker has no transition back to SYNC_WS.
 system: nocturne
 n: 4
 f: 1
@@ -51,3 +52,25 @@ cases:
       byzantine: [{nodes: replica 0, behaviours: [wrongDigest, forgeHealth, {kind: delayTo, by: 300 ms}]}]
       formulas: $stays
     expect: {StaysNormal: holds, L1: holds, NoFalseQuarantine: holds}
+
+  # The stores fail for 3 s, and each retry counts. The gateways degrade at about 6 s, and stay so.
+  - name: published-listing
+    set:
+      variant: published
+      clients.load: {rate: 1/s, commands: 10}
+      duration: 30 s
+      stores: {ledger: {delay: 20 ms, faults: [{kind: unavailable, from: 1.9 s, until: 5 s}]}}
+      parameters: {modes: true, forget: 0 s}
+      properties: [ModeReturn, NoFlap, L1]
+    expect: {ModeReturn: presumably-violated, NoFlap: holds, L1: presumably-violated}
+
+  # If old failures are forgotten, the gateways serve again, but in SYNC_FV for ever.
+  - name: published-with-reset
+    set:
+      variant: published
+      clients.load: {rate: 1/s, commands: 10}
+      duration: 30 s
+      stores: {ledger: {delay: 20 ms, faults: [{kind: unavailable, from: 1.9 s, until: 5 s}]}}
+      parameters: {modes: true}
+      properties: [ModeReturn, NoFlap, L1]
+    expect: {ModeReturn: presumably-violated, NoFlap: holds, L1: holds, completed: 10}

@@ -66,3 +66,70 @@ cases:
       check: {commands: 0, views: 1, timers: {retry: 1}, budgets: {crash: 1, restart: 1}, crashing: replica 0, heals: true}
       check.expect: {RYFW: holds, NoSilentDrop: holds, ReadsComplete: holds}
     expect: {RYFW: holds, NoSilentDrop: holds, ReadsComplete: holds, read.count: at least 2}
+
+  - name: published-no-fault
+    set:
+      variant: published
+      n: 1
+      f: 0
+      clients: {count: 1, load: {rate: 2/s, commands: 4}}
+      links.default.delay: 5 ms
+      stores: {ledger: {delay: 20 ms}}
+      parameters: {reads: 1}
+    expect: {NoSilentDrop: holds, ViewCatchesUp: holds, RYFW: holds}
+
+  # The first event is durable at 25 ms, the view at 35 ms, and the position would be at 45 ms.
+  - name: published-applied-twice
+    set:
+      variant: published
+      n: 1
+      f: 0
+      clients: {count: 1, load: {rate: 2/s, commands: 4}}
+      links.default.delay: 5 ms
+      stores: {ledger: {delay: 20 ms}}
+      parameters: {reads: 1}
+      stores.views: {delay: 10 ms}
+      crashes: [{node: replica 0, at: 40 ms, restart: 100 ms}]
+      check:
+        with: {crashes: [], properties: [NoSilentDrop]}
+        budgets: {crash: 1, restart: 1}
+        crashing: replicas
+        expect: {NoSilentDrop: violated}
+    expect: {NoSilentDrop: violated}
+
+  - name: published-unknown-type
+    set:
+      variant: published
+      n: 1
+      f: 0
+      clients: {count: 1, load: {rate: 2/s, commands: 4}}
+      links.default.delay: 5 ms
+      stores: {ledger: {delay: 20 ms}}
+      parameters: {reads: 1, unknownType: 3}
+    expect: {NoSilentDrop: violated, RYFW: violated}
+
+  # One write of the second event fails.
+  - name: published-store-error
+    set:
+      variant: published
+      n: 1
+      f: 0
+      clients: {count: 1, load: {rate: 2/s, commands: 4}}
+      links.default.delay: 5 ms
+      stores: {ledger: {delay: 20 ms}}
+      parameters: {reads: 1}
+      stores.views: {faults: [{kind: unavailable, from: 500 ms, until: 600 ms}]}
+    expect: {ViewCatchesUp: presumably-violated, RYFW: violated}
+
+  # The projector reaches the second event at 825 ms. The client reads it back at 635 ms.
+  - name: published-slow-view
+    set:
+      variant: published
+      n: 1
+      f: 0
+      clients: {count: 1, load: {rate: 2/s, commands: 4}}
+      links.default.delay: 5 ms
+      stores: {ledger: {delay: 20 ms}}
+      parameters: {reads: 1}
+      stores.views: {delay: 400 ms}
+    expect: {RYFW: violated, ViewCatchesUp: holds}

@@ -4,6 +4,7 @@ about: >-
   another history. The correct replicas compare their certificates and halt. The proof names the two. The governors cut
   the ledger at the conflict and remove the two, and the others continue in a new epoch. Commands that were cut get
   receipts. Open the page that --report writes.
+  The paper answers a halt with the genesis state. That erases all final events, and does not remove the cause.
 system: nocturne
 n: 4
 f: 1
@@ -46,6 +47,43 @@ cases:
   # A governor sends one replica a RESUME of its own. One signature is one too few.
   - name: rival-governor
     set: {byzantine: [$fork, {nodes: governor 2, behaviours: [forgeResume]}]}
+
+  - name: published-nothing-to-lose
+    set:
+      variant: published
+      clients.load: {rate: 2/s, commands: 10}
+      duration: 8 s
+      formulas: off
+      expect: {}
+      parameters: {resurrect: 1 s}
+      byzantine: [{nodes: replica 3, behaviours: [falseHalt, {kind: silent, to: clients}]}]
+      properties: [I4, Durability]
+    expect: {I4: holds, Durability: holds, completed: 20}
+
+  # The sessions begin again at 1, so their numbers are used twice.
+  - name: published-final-events-lost
+    set:
+      variant: published
+      clients.load: {rate: 2/s, commands: 10}
+      duration: 8 s
+      formulas: off
+      expect: {}
+      parameters: {resurrect: 1 s}
+      byzantine: [{nodes: replica 3, behaviours: [falseHalt, {kind: silent, to: clients}], from: 2 s}]
+      properties: [I4, Durability, S1]
+    expect: {I4: violated, Durability: violated, S1: violated}
+
+  - name: published-halts-again
+    set:
+      variant: published
+      clients.load: {rate: 2/s, commands: 10}
+      duration: 8 s
+      expect: {}
+      parameters: {resurrect: 1 s}
+      byzantine: [{nodes: client 1, behaviours: [doubleSubmit]}]
+      formulas: {NoSecondHalt: "G (resumed(replica: 0) -> G !halted(replica: 0))"}
+      properties: [NoSecondHalt]
+    expect: {NoSecondHalt: violated}
 
 expect:
   Agreement: violated

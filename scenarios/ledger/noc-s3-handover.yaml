@@ -56,3 +56,28 @@ cases:
       check: {commands: 0, views: 1, timers: {poll: 2}, budgets: {drop: 1}, heals: true}
       check.expect: {S3: holds, Delivery: holds}
     expect: {S3: holds, Delivery: holds}
+
+  - name: published-quiet-moment
+    set:
+      variant: published
+      clients: {count: 1, load: {rate: 2/s, commands: 4}}
+      links.default.delay: 5 ms
+      stores.ledger.delay: 20 ms
+      parameters: {subscribers: 1, joinAfter: 200 ms}
+    expect: {S3: holds, completed: 4}
+
+  # The history is read at 520 ms, the second event is committed at 525 ms, and the subscription arrives at 530 ms.
+  - name: published-event-in-between
+    set:
+      variant: published
+      clients: {count: 1, load: {rate: 2/s, commands: 4}}
+      links.default.delay: 5 ms
+      stores.ledger.delay: 20 ms
+      parameters: {subscribers: 1, joinAfter: 515 ms}
+      properties: [S3, NoFalseHalt]
+      check:
+        with: {n: 1, f: 0, properties: [S3], expect: {}}
+        commands: 2
+        timers: {subscribe: 1, finalise: 1}
+        expect: {S3: violated}
+    expect: {S3: violated, NoFalseHalt: violated, completed: 2}

@@ -3,6 +3,8 @@ about: >-
   Magneto must distinguish a replica that lags from one that signs a false state. The repaired replicas compare digests
   at the same slot. A lagging peer raises an alarm and nothing else. A peer is quarantined only for a signed ANCHOR that
   contradicts a final slot.
+  The paper compares the distance between reported states. It flags a correct gateway that lags, and passes a forged
+  report.
 system: nocturne
 n: 4
 f: 1
@@ -36,3 +38,51 @@ cases:
       formulas: $watched
       byzantine: [{nodes: replica 3, behaviours: [wrongDigest]}]
     expect: {S4: holds, I2: holds, NoFalseQuarantine: holds, NoAlarm: holds, NoQuarantine: violated, completed: 60}
+
+  # Messages to gateway 3 take 2 s, so it is ten events behind.
+  - name: published-correct-but-slow
+    set:
+      variant: published
+      clients.load: {rate: 5/s, commands: 25}
+      stores.ledger.delay: 20 ms
+      duration: 8 s
+      links.slow: {to: replica 3, delay: 2 s}
+      parameters: {epsilon: 8}
+      properties: [NoFalseQuarantine, NoFalseHalt, S4]
+    expect: {NoFalseQuarantine: violated, NoFalseHalt: violated, S4: holds}
+
+  # From here on gateway 3 ignores all events, and Xavier is off, so that it stays empty. If it reports that, Magneto
+  # notices. It isolates nobody: all gateways halt.
+  - name: published-true-report
+    set:
+      variant: published
+      clients.load: {rate: 5/s, commands: 25}
+      stores.ledger.delay: 20 ms
+      duration: 8 s
+      parameters: {epsilon: 8, xavier: 0 s}
+      byzantine: [{nodes: replica 3, behaviours: [{kind: censor, of: clients}]}]
+      formulas: {Noticed: "F drifted(second: 3)"}
+      properties: [Noticed, NoFalseQuarantine, NoFalseHalt]
+    expect: {Noticed: holds, NoFalseQuarantine: holds, NoFalseHalt: violated}
+
+  - name: published-copied-report
+    set:
+      variant: published
+      clients.load: {rate: 5/s, commands: 25}
+      stores.ledger.delay: 20 ms
+      duration: 8 s
+      parameters: {epsilon: 8, xavier: 0 s}
+      byzantine: [{nodes: replica 3, behaviours: [{kind: censor, of: clients}, forgeReport]}]
+      formulas: {Noticed: "F drifted(second: 3)"}
+    expect: {Noticed: presumably-violated, completed: 25}
+
+  - name: published-not-a-number
+    set:
+      variant: published
+      clients.load: {rate: 5/s, commands: 25}
+      stores.ledger.delay: 20 ms
+      duration: 8 s
+      parameters: {epsilon: 8, xavier: 0 s}
+      byzantine: [{nodes: replica 3, behaviours: [{kind: censor, of: clients}, {kind: forgeReport, nan: true}]}]
+      formulas: {Noticed: "F drifted(second: 3)"}
+    expect: {Noticed: presumably-violated, completed: 25}

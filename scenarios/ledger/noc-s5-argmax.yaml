@@ -4,6 +4,8 @@ about: >-
   highest view, and the lowest digest breaks a tie. Here two clients contend, and partitions leave different batches
   prepared for slot 1. The formulas say that this never happens, so their violation shows that there was a real choice.
   Links take 10 ms: requests arrive at 10 ms, PREPREPAREs at 20 ms and PREPAREs at 30 ms. At 560 ms the backups time out.
+  The paper's Xavier takes the best of the states that a gateway happens to have. It can panic, and it discards final
+  events.
 system: nocturne
 n: 4
 f: 1
@@ -69,6 +71,101 @@ cases:
       L1: presumably-violated
       Agreement: vacuous
       S1: vacuous
+
+  - name: published-no-fault
+    set:
+      variant: published
+      clients: {count: 3, load: {commands: 1, together: true}}
+      stores: {ledger: {delay: 20 ms}}
+      parameters: {}
+      duration: 3500 ms
+      formulas: off
+      properties: off
+      expect: {}
+    expect: {S5: holds, NoPanic: holds, Durability: holds}
+
+  # Three gateways finalise one event each while they are apart, and their states tie. The paper's formula demands the
+  # lower hash of each pair, which no choice satisfies. The two other events are lost.
+  - name: published-three-tied
+    set:
+      variant: published
+      clients: {count: 3, load: {commands: 1, together: true}}
+      stores: {ledger: {delay: 20 ms}}
+      parameters: {}
+      duration: 3500 ms
+      formulas: off
+      expect: {}
+      partitions: [{until: 500 ms, sides: [replica 0, replica 1, replicas 2..3]}]
+      properties: [S5, S5_pub, Durability]
+    expect: {S5: holds, S5_pub: violated, Durability: violated}
+
+  - name: published-highest-hash
+    set:
+      variant: published
+      clients: {count: 3, load: {commands: 1, together: true}}
+      stores: {ledger: {delay: 20 ms}}
+      parameters: {}
+      duration: 3500 ms
+      formulas: off
+      expect: {}
+      mutant: highestHash
+      partitions: [{until: 500 ms, sides: [replica 0, replica 1, replicas 2..3]}]
+      properties: [S5]
+    expect: {S5: violated}
+
+  - name: published-no-candidate
+    set:
+      variant: published
+      clients: {count: 3, load: {commands: 1, together: true}}
+      stores: {ledger: {delay: 20 ms}}
+      duration: 3500 ms
+      formulas: off
+      expect: {}
+      parameters: {ownCandidate: false}
+      partitions: [{sides: [replicas 0..2, replica 3]}]
+      properties: [NoPanic]
+    expect: {NoPanic: violated}
+
+  # The only candidate of gateway 0 has the utility NaN.
+  - name: published-not-a-number
+    set:
+      variant: published
+      clients: {count: 3, load: {commands: 1, together: true}}
+      stores: {ledger: {delay: 20 ms}}
+      duration: 3500 ms
+      formulas: off
+      expect: {}
+      parameters: {ownCandidate: false, utility: reported}
+      partitions: [{sides: [replica 0, replicas 1..2]}]
+      byzantine: [{nodes: replica 3, behaviours: [{kind: forgeUtility, nan: true}]}]
+      properties: [NoPanic]
+    expect: {NoPanic: violated}
+
+  # An empty state with the greatest utility wins, unless gateways compute the utility themselves.
+  - name: published-reported-utility
+    set:
+      variant: published
+      clients: {count: 3, load: {commands: 1, together: true}}
+      stores: {ledger: {delay: 20 ms}}
+      duration: 3500 ms
+      formulas: off
+      properties: off
+      expect: {}
+      parameters: {utility: reported}
+      byzantine: [{nodes: replica 3, behaviours: [forgeUtility]}]
+    expect: {S5: holds, Durability: violated}
+  - name: published-verified-utility
+    set:
+      variant: published
+      clients: {count: 3, load: {commands: 1, together: true}}
+      stores: {ledger: {delay: 20 ms}}
+      parameters: {}
+      duration: 3500 ms
+      formulas: off
+      properties: off
+      expect: {}
+      byzantine: [{nodes: replica 3, behaviours: [forgeUtility]}]
+    expect: {S5: holds, Durability: holds}
 
 expect:
   S5: holds

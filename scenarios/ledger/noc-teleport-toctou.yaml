@@ -56,3 +56,69 @@ cases:
       check: {commands: 0, views: 1, timers: {retry: 1}, budgets: {crash: 1, restart: 1}, crashing: replica 0}
       check.expect: {I1: holds, Conservation: holds, NoDoubleTeleport: holds}
     expect: {I1: holds, Conservation: holds, NoDoubleTeleport: holds, completed: 1, rejected: 1}
+
+  # The teleport is atomic here, but the state is no longer a function of the events.
+  - name: published-alone
+    set:
+      variant: published
+      n: 1
+      f: 0
+      clients: {count: 1, load: {commands: 1}}
+      links.default.delay: 5 ms
+      stores.ledger.delay: 20 ms
+      parameters: {teleporters: 1}
+    expect: {I1: holds, NoDoubleTeleport: holds, TeleportLogged: holds, S4: violated, completed: 1}
+
+  # The teleport reads at 20 ms and writes at 30 ms. An event changes the source at 25 ms.
+  - name: published-stale
+    set:
+      variant: published
+      n: 1
+      f: 0
+      links.default.delay: 5 ms
+      stores.ledger.delay: 20 ms
+      clients: {groups: {writer: {load: {commands: 1}}, teleporter: {load: {commands: 1, start: 15 ms}}}}
+      parameters: {teleporters: 1, proof: 10 ms}
+      properties: [I1]
+      check: {commands: 2, timers: {teleport: 1}, expect: {I1: violated}}
+    expect: {I1: violated}
+
+  # Two teleports in opposite directions swap the values. No serial order does that.
+  - name: published-swap
+    set:
+      variant: published
+      n: 1
+      f: 0
+      links.default.delay: 5 ms
+      stores.ledger.delay: 20 ms
+      clients: {count: 2, load: {commands: 1, together: true}}
+      parameters: {teleporters: 2}
+      properties: [I1]
+    expect: {I1: violated}
+
+  # The target is written at 5.064 ms, and the proof would be durable 20 ms later.
+  - name: published-crash
+    set:
+      variant: published
+      n: 1
+      f: 0
+      clients: {count: 1, load: {commands: 1}}
+      links.default.delay: 5 ms
+      stores.ledger.delay: 20 ms
+      parameters: {teleporters: 1}
+      crashes: [{node: replica 0, at: 15 ms, restart: 100 ms}]
+      properties: [TeleportLogged]
+    expect: {TeleportLogged: presumably-violated}
+
+  # The client retries before the answer comes, and a second gateway teleports too.
+  - name: published-retry
+    set:
+      variant: published
+      f: 0
+      clients: {count: 1, load: {commands: 1}}
+      links.default.delay: 5 ms
+      stores.ledger.delay: 20 ms
+      n: 2
+      parameters: {teleporters: 1, retry: 20 ms}
+      properties: [NoDoubleTeleport]
+    expect: {NoDoubleTeleport: violated}

@@ -32,7 +32,7 @@ struct PublishedClient: Node, LoadGenerator {
   mutating func step(_ input: Input<Published>, _ context: inout Context<Published>) {
     switch input {
     case .start:
-      if index < reading.subscribers { context.setTimer(.subscribe, after: reading.subscribeAt) }
+      if index < reading.subscribers { context.setTimer(.subscribe, after: reading.joinAfter) }
       startLoad(clientCount: reading.clients.count, &context)
     case .timerFired(.due): generateRequest(&context)
     case .timerFired(.think): handleThinkTimer(&context)

@@ -32,7 +32,7 @@ struct Reading: Canonical {
   let teleporters: Int
   let proofTime: Ticks
   let subscribers: Int
-  let subscribeAt: Ticks
+  let joinAfter: Ticks
   let hasReads: Bool
   let unknownTypeEvery: UInt32
   let observePeriod: Ticks
@@ -101,10 +101,10 @@ extension Reading {
     .init("proof", .duration, "64 us", about: "the time between a teleport's read and its write"),
     .init(
       "subscribers", .count(0...256), "0", about: "how many clients, from the first, subscribe"),
-    .init("subscribeAt", .duration, "0 s", about: "when a subscriber asks for the history"),
+    .init("joinAfter", .duration, "0 s", about: "when a subscriber asks for the history"),
     .init(
-      "reads", .boolean, "false",
-      about: "whether gateways run the projector, and clients read each final event back"),
+      "reads", .count(0...1), "0",
+      about: "how often a client reads a final event back; 1 also runs the projector"),
     .init(
       "unknownType", .count(0...1_000_000), "0",
       about: "every how many events one has a type that the projector lacks; 0 for never"),
@@ -133,8 +133,8 @@ extension Reading {
       hasBreaker: isOn("modes"), failureThreshold: count("failures"), quietTime: time("quiet"),
       recoveryTime: time("recovery"), forgetAfter: time("forget"),
       startsAtZero: given.word("lastFailure") == "zero", teleporters: count("teleporters"),
-      proofTime: time("proof"), subscribers: count("subscribers"), subscribeAt: time("subscribeAt"),
-      hasReads: isOn("reads"), unknownTypeEvery: UInt32(count("unknownType")),
+      proofTime: time("proof"), subscribers: count("subscribers"), joinAfter: time("joinAfter"),
+      hasReads: count("reads") > 0, unknownTypeEvery: UInt32(count("unknownType")),
       observePeriod: time("observe"), lockTime: time("lock"))
   }
 }

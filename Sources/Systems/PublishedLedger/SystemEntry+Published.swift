@@ -24,7 +24,7 @@ extension Published {
       "modes", ["failures", "quiet", "recovery", "forget", "lastFailure"], ["NoFlap", "ModeReturn"]
     ),
     ("teleporters", ["proof"], ["I1", "NoDoubleTeleport", "TeleportLogged"]),
-    ("subscribers", ["subscribeAt"], ["S3"]),
+    ("subscribers", ["joinAfter"], ["S3"]),
     ("reads", ["unknownType"], ["NoSilentDrop", "ViewCatchesUp", "RYFW"]),
     ("observers", ["observe", "lock"], ["I5"]),
   ]
@@ -44,6 +44,7 @@ extension Published {
     schema.implements = [.closedLoad, .think]
     schema.stores = [.init("ledger", delay: "100 ms"), .init("views", delay: "2 ms")]
     schema.operations = [.init("sign.a", about: "a gateway's signature of an event")]
+    schema.modes = Mode.labels
     schema.parameters = Reading.parameters
     schema.mutants = [.init("neverFinalises", breaks: "L1"), .init("highestHash", breaks: "S5")]
     schema.isPropertyApplicable = { name, parameters, _ in

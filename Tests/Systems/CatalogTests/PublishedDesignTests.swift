@@ -55,7 +55,7 @@ struct PublishedDesignTests {
       n: \(gateways)
       clients: {count: 3, load: {pattern: poisson, rate: 2/s, commands: 6}}
       links: {default: {delay: {uniform: [1 ms, 40 ms]}}}
-      parameters: {reads: true, observers: 2}
+      parameters: {reads: 1, observers: 2}
       duration: 15 s
       """)
     #expect(record.properties.filter { MutantScenarioTests.isViolation($0.result.verdict) }.isEmpty)
@@ -81,7 +81,7 @@ struct PublishedDesignTests {
       """
       variant: published
       parameters:
-        {reads: true, modes: true, observers: 1, lock: 5 ms, teleporters: 1, subscribers: 1,
+        {reads: 1, modes: true, observers: 1, lock: 5 ms, teleporters: 1, subscribers: 1,
          resurrect: 100 ms, xavier: 200 ms, magneto: 200 ms, utility: reported, retry: 50 ms}
       """,
     ], UInt64(1)...5)
