@@ -28,7 +28,7 @@ extension LedgerProjection {
     case .delivered: isUsedByFormula(.delivered)
     case .view: isUsedByFormula(.view, .missed)
     case .voted: isUsedByFormula(.missed)
-    case .resolved: isUsedByFormula(.candidate, .resolved)
+    case .resolved: isUsedByFormula(.candidate, .resolved, .chose)
     case .declined: isUsedByFormula(.claimed)
     case .summarised: isUsedByFormula(.summary)
     case .height: isUsedByFormula(.height, .coreHeight, .missed)

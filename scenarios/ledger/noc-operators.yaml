@@ -1,0 +1,240 @@
+name: noc-operators
+about: >-
+  The five operators under 'check', without hints: commands from the client to the observer, a teleport with a crash, a
+  choice among candidates, the modes, and a halt with resurrection. Each of S1 to S5, L1, L2 and I1 to I5 holds in some
+  case. The cases that are named after a mutant repeat such a case with one bug, and find it. 'run' leaves the bugs out.
+system: nocturne
+n: 1
+f: 0
+clients: {count: 1, payload: 0 B, load: {model: closed, commands: 1}}
+links:
+  default: {delay: 5 ms}
+duration: 5 s
+check: {commands: 0, views: 1}
+
+let:
+  operators: {domains: 2, sessions: 2, coherence: true, subscribers: 1, observers: 1, window: 8, checkpoint: 8}
+  silentBackup: {nodes: replica 3, closure: {perTypeViewSlot: 0}}
+  session: {batch: 1, subscribers: 1, window: 8, checkpoint: 8}
+  twoCommands: {count: 1, lanes: 2, load: {model: closed, commands: 2, outstanding: 2}}
+  meddler: [{nodes: observer 0, behaviours: [meddle]}]
+  # One failed write degrades a replica. Two ticks later it may verify, and after two more it may return.
+  modes:
+    {modes: true, degradeAt: 3, recoverAt: 0, healthWindow: 1, hold: 2, recoverAfter: 1, normalAfter: 1, window: 8, checkpoint: 8}
+
+  twoBatches:
+    # Replica 0 alone prepares the command of client 0, in view 0.
+    - run: {from: client 0, to: replica 0}
+    - run: {to: replicas 1..2, types: [PREPREPARE]}
+    - run: {to: replica 0, types: [PREPARE]}
+    - lose: {}
+    # The others prepare the command of client 1 for the same slot, in view 1.
+    - run:
+        {from: [replicas 1..3, client 1], to: [replicas 1..3, client 1], timers: [retry, request], until: "view(replica: 3, view: 1)"}
+    - run: {from: replicas 1..3, to: replicas 1..3, except: [COMMIT]}
+    - lose: {}
+    # Two backups ask for view 2, and one of them crashes.
+    - timer: {node: replica 2, name: request}
+    - timer: {node: replica 3, name: request}
+    - run: {to: replica 3}
+    - crash: replica 3
+    # The clients would only multiply the states.
+    - crash: client 0
+    - crash: client 1
+
+  # Three replicas with quorums of two cannot tolerate this primary.
+  equivocation: [{nodes: replica 0, behaviours: [{kind: equivocatePrePrepare, side: replica 2}, doubleCommit]}]
+  fork:
+    # Slot 1 is uncontested: replica 2 misses the other proposal, and fetches the slot.
+    - client: client 0
+    - run: {to: [replicas 0..1, client 0]}
+    - lose: {to: replica 2, except: [ANCHOR]}
+    - run: {timers: [resend], until: "exec(replica: 2, slot: 1)"}
+    - run: {}
+    # The backups store different batches for slot 2. Their ANCHORs are still in flight, so nobody knows yet.
+    - client: client 0
+    - run: {except: [ANCHOR]}
+    - crash: replica 0
+    - lose: {from: replica 0}
+
+cases:
+  # One command from the client through all five operators, to a subscriber and an observer. One backup is silent.
+  - name: five-operators
+    set:
+      n: 4
+      f: 1
+      parameters: $operators
+      check: {commands: 0, views: 1, byzantine: $silentBackup, reduce: por}
+      check.expect: {S1: holds, S2: holds, S3: holds, S4: holds, I2: holds, ObservedDurable: holds}
+  - name: appliesWhenProposing-S4
+    set:
+      n: 4
+      f: 1
+      parameters: $operators
+      check: {commands: 0, views: 1, byzantine: $silentBackup, reduce: por}
+      properties: [S4]
+      check.with: {mutant: appliesWhenProposing}
+      check.expect: {S4: violated}
+  - name: appliesWhenProposing-I2
+    set:
+      n: 4
+      f: 1
+      parameters: $operators
+      check: {commands: 0, views: 1, byzantine: $silentBackup, reduce: por}
+      properties: [I2]
+      check.with: {mutant: appliesWhenProposing}
+      check.expect: {I2: violated}
+
+  # Two commands of one session at once, in a slot each.
+  - name: two-commands
+    set:
+      parameters: $session
+      clients: $twoCommands
+      check.expect: {S1: holds, S2: holds, S3: holds, L1: holds, L2: holds}
+  - name: frozenSequence
+    set:
+      parameters: $session
+      clients: $twoCommands
+      properties: [S1]
+      check.with: {mutant: frozenSequence}
+      check.expect: {S1: violated}
+  - name: showBeforeDurable
+    set:
+      parameters: $session
+      clients: $twoCommands
+      properties: [S2]
+      check.with: {mutant: showBeforeDurable}
+      check.expect: {S2: violated}
+  - name: skipDeliveryOrder
+    set:
+      parameters: $session
+      clients: $twoCommands
+      properties: [S3]
+      check.with: {mutant: skipDeliveryOrder}
+      check.expect: {S3: violated}
+  - name: rawBatchTime
+    set:
+      parameters: $session
+      clients: $twoCommands
+      properties: [L2]
+      check.with: {mutant: rawBatchTime}
+      check.expect: {L2: violated}
+
+  # Any one message is lost. The nodes resend after GST.
+  - name: lost-message
+    set:
+      check.budgets: {drop: 1}
+      check.heals: true
+      check.expect: {L1: holds}
+  - name: neverRetry
+    set:
+      check.budgets: {drop: 1}
+      check.heals: true
+      properties: [L1]
+      check.with: {mutant: neverRetry}
+      check.expect: {L1: violated}
+
+  # A Byzantine observer answers each status with a request.
+  - name: meddler
+    set:
+      parameters: {observers: 1}
+      byzantine: $meddler
+      check.expect: {I5: holds, L1: holds}
+  - name: servesObservers
+    set:
+      parameters: {observers: 1}
+      byzantine: $meddler
+      properties: [I5]
+      check.with: {mutant: servesObservers}
+      check.expect: {I5: violated}
+
+  # Two clients teleport the same object, and the replica crashes at any moment.
+  - name: teleport-crash
+    set:
+      clients.count: 2
+      parameters: {objects: 1}
+      check: {commands: 0, views: 1, timers: {retry: 1}, budgets: {crash: 1, restart: 1}, crashing: replica 0}
+      check.expect: {I1: holds, Conservation: holds, NoDoubleTeleport: holds}
+  - name: movesBeforeCheck
+    set:
+      clients.count: 2
+      parameters: {objects: 1}
+      check: {commands: 0, views: 1, timers: {retry: 1}, budgets: {crash: 1, restart: 1}, crashing: replica 0}
+      properties: [I1]
+      check.with: {mutant: movesBeforeCheck}
+      check.expect: {I1: violated}
+
+  # View 2 chooses between two batches. I3 is exercised only by such a choice.
+  - name: two-candidates
+    set:
+      n: 4
+      f: 1
+      clients.count: 2
+      check: {commands: 0, views: 3, prefix: $twoBatches, network: fifo}
+      check.expect: {S5: holds, I3: holds, Agreement: holds}
+  - name: carriesLowestView
+    set:
+      n: 4
+      f: 1
+      clients.count: 2
+      check: {commands: 0, views: 3, prefix: $twoBatches, network: fifo}
+      properties: [S5]
+      check.with: {mutant: carriesLowestView}
+      check.expect: {S5: violated}
+  - name: prefersOwnBatch
+    set:
+      n: 4
+      f: 1
+      clients.count: 2
+      check: {commands: 0, views: 3, prefix: $twoBatches, network: fifo}
+      properties: [I3]
+      check.with: {mutant: prefersOwnBatch}
+      check.expect: {I3: violated}
+
+  # Any one write fails, at any moment of a command. The replica degrades, verifies its log, and returns.
+  - name: mode-change
+    set:
+      parameters: $modes
+      check: {commands: 0, timers: {tick: 7}, budgets: {store: 1}, heals: true}
+      check.expect: {ModeAuthority: holds, NoFlap: holds, ModeReturn: holds, L1: holds}
+  - name: noHold
+    set:
+      parameters: $modes
+      check: {commands: 0, timers: {tick: 7}, budgets: {store: 1}, heals: true}
+      properties: [NoFlap]
+      check.with: {mutant: noHold}
+      check.expect: {NoFlap: violated}
+  # Replica 0 cannot store the first slot, and degrades. It needs the vote of replica 1 to leave that mode.
+  - name: mode-votes
+    set:
+      n: 2
+      quorum: 2
+      parameters: $modes
+      check: {commands: 0, timers: {tick: 3}, budgets: {store: 1}, network: fifo, reduce: por}
+      check.expect: {ModeAuthority: holds, NoFlap: holds}
+
+  # The replicas find the fork and halt. The governor removes the primary, and the second command gets its outcome.
+  - name: halt-and-resume
+    set:
+      n: 3
+      quorum: 2
+      unsafe: true
+      parameters: {governors: 1, window: 8, checkpoint: 8}
+      clients.load: {rate: 1/s, commands: 2}
+      byzantine: $equivocation
+      check: {commands: 0, prefix: $fork, timers: {review: 1}, heals: true}
+      properties: [I4, HaltSpreads, Accountable, EpochUnique, L1, Resumes]
+      formulas: {Resumes: "forall r: G (halted(replica: r) -> F member(replica: r, epoch: 1))"}
+      check.expect: {I4: holds, HaltSpreads: holds, Accountable: holds, EpochUnique: holds, L1: holds, Resumes: holds}
+  - name: resumesFromGenesis
+    set:
+      n: 3
+      quorum: 2
+      unsafe: true
+      parameters: {governors: 1, window: 8, checkpoint: 8}
+      clients.load: {rate: 1/s, commands: 2}
+      byzantine: $equivocation
+      check: {commands: 0, prefix: $fork, timers: {review: 1}, heals: true}
+      properties: [I4]
+      check.with: {mutant: resumesFromGenesis}
+      check.expect: {I4: violated}
