@@ -9,7 +9,7 @@ f: 0
 clients: {count: 1, payload: 0 B, load: {model: closed, commands: 1}}
 links:
   default: {delay: 5 ms}
-duration: 5 s
+duration: 10 s
 check: {commands: 0, views: 1}
 
 let:
@@ -21,12 +21,16 @@ let:
   # One failed write degrades a replica. Two ticks later it may verify, and after two more it may return.
   modes:
     {modes: true, degradeAt: 3, recoverAt: 0, healthWindow: 1, hold: 2, recoverAfter: 1, normalAfter: 1, window: 8, checkpoint: 8}
+  neverReturns: {NeverReturns: "G !entered(replica: 0, mode: 0, onTick: 1)"}
 
   twoBatches:
     # Replica 0 alone prepares the command of client 0, in view 0.
     - run: {from: client 0, to: replica 0}
     - run: {to: replicas 1..2, types: [PREPREPARE]}
     - run: {to: replica 0, types: [PREPARE]}
+    # A restart empties its pool of requests, so that only one slot is explored.
+    - crash: replica 0
+    - restart: replica 0
     - lose: {}
     # The others prepare the command of client 1 for the same slot, in view 1.
     - run:
@@ -192,26 +196,36 @@ cases:
       check.expect: {I3: violated}
 
   # Any one write fails, at any moment of a command. The replica degrades, verifies its log, and returns.
+  # The violation of NeverReturns shows that the search gets that far. An expected count lets it go on after that.
   - name: mode-change
     set:
       parameters: $modes
-      check: {commands: 0, timers: {tick: 7}, budgets: {store: 1}, heals: true}
-      check.expect: {ModeAuthority: holds, NoFlap: holds, ModeReturn: holds, L1: holds}
+      check: {commands: 0, timers: {tick: 7, resend: 1}, budgets: {store: 1}, heals: true}
+      formulas: $neverReturns
+      check.expect: {ModeAuthority: holds, NoFlap: holds, ModeReturn: holds, L1: holds, NeverReturns: violated, distinct: above 1}
   - name: noHold
     set:
       parameters: $modes
-      check: {commands: 0, timers: {tick: 7}, budgets: {store: 1}, heals: true}
+      check: {commands: 0, timers: {tick: 7, resend: 1}, budgets: {store: 1}, heals: true}
       properties: [NoFlap]
       check.with: {mutant: noHold}
       check.expect: {NoFlap: violated}
-  # Replica 0 cannot store the first slot, and degrades. It needs the vote of replica 1 to leave that mode.
+
+  # Replica 0 hears no votes, and degrades. It needs the votes of replica 1 to return, while a command is under way.
   - name: mode-votes
     set:
       n: 2
       quorum: 2
-      parameters: $modes
-      check: {commands: 0, timers: {tick: 3}, budgets: {store: 1}, network: fifo, reduce: por}
-      check.expect: {ModeAuthority: holds, NoFlap: holds}
+      parameters: {modes: true, degradeAt: 1, recoverAt: 0, healthWindow: 1, hold: 2, recoverAfter: 1, normalAfter: 1, window: 8, checkpoint: 8}
+      clients.load: {rate: 1/s, commands: 1}
+      formulas: $neverReturns
+      check:
+        prefix: [run: {to: replica 0, timers: [tick], until: "mode(replica: 0, mode: 1)"}, lose: {}]
+        commands: 1
+        timers: {tick: 4}
+        network: fifo
+        reduce: por
+        expect: {ModeAuthority: holds, NoFlap: holds, NeverReturns: violated, distinct: above 1}
 
   # The replicas find the fork and halt. The governor removes the primary, and the second command gets its outcome.
   - name: halt-and-resume

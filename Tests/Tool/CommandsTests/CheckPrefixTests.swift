@@ -52,6 +52,22 @@ struct CheckPrefixTests {
     #expect(run?.output.contains("verdict: Agreement violated") == true, "\(run as Any)")
   }
 
+  @Test("A prefix can send forged messages", arguments: ["none", "por"])
+  func forgeries(reduction: String) throws {
+    let folder = try TemporaryFolder()
+    let search = [
+      "check", "three-phase-forks", "--case", "two-of-four", "--reduce", reduction, "--no-expect",
+      "--property", "Agreement", "--out", folder.path, "--save",
+    ]
+    _ = nocturne(search + [folder.path + "/whole.yaml"])
+    let steps = try fileText(folder.path + "/whole.yaml").matches(of: /say: (\{.*\})/)
+    let prefix = steps.prefix(3).map { "{say: \($0.1)}" }.joined(separator: ", ")
+    let saved = folder.path + "/saved.yaml"
+    let answer = nocturne(search + [saved, "--set", "check.prefix=[\(prefix)]"])
+    #expect(answer.output.contains("a run of 8 steps (3 scripted)"), "\(answer)")
+    #expect(nocturne(["run", saved, "--out", folder.path]).output.contains("Agreement violated"))
+  }
+
   @Test("A proof names its prefix, and a lost message does not arrive")
   func proof() throws {
     let text = Self.twins + "check: {prefix: [lose: {to: 2}, crash: 2]}"

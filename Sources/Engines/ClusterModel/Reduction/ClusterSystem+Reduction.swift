@@ -20,12 +20,13 @@ extension ClusterSystem {
   private func reduced(to level: ReductionLevel) -> Self {
     var system = self
     system.specialised = specialised.reduced(level)
-    system.isCompound = true
     system.clearCaches()
-    // The new core has other IDs, so it repeats the prefix.
+    // The new core has other IDs, so it repeats the prefix, in single moves.
     guard (try? system.start(after: prefix)) != nil else {
       preconditionFailure("a node took different steps in the same prefix")
     }
+    system.isCompound = true
+    system.clearCaches()
     return system
   }
 
