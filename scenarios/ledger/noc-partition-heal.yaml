@@ -34,6 +34,14 @@ cases:
   - name: two-against-two
     expect:
       {visible.min: at most 500 ms, visible.max: at least 9 s, final.max: at most 18.5 s}
+  # A minute without a quorum degrades all replicas. After the heal at 65 s they return within
+  # T_w + T_rec + T_hold + 2 ticks = 27 s.
+  - name: modes
+    set:
+      parameters: {modes: true}
+      partitions.0.until: 65 s
+      formulas: {Rejoins: "forall r: G (entered(replica: r, mode: 2) -> F[<=7s] mode(replica: r, mode: 0))"}
+    expect: {ModeReturn: holds, NoFlap: holds, Rejoins: holds, modes.changes: 12, modes.SYNC_FV.first: at most 87 s}
   # Each side has a client, and continues the one session without a quorum. The gateways halt when they meet again.
   - name: published-two-against-two
     set:

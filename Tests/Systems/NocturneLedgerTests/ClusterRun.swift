@@ -18,6 +18,8 @@ final class ClusterRun: @unchecked Sendable {
   var plan: SimulationPlan<Ledger>
   /// Sees each input before its node does, and returns whether the node gets it.
   var admits: (Input<Ledger>, LedgerNode, inout Context<Ledger>) -> Bool = { _, _, _ in true }
+  /// Changes each input before its node gets it.
+  var replaces: (Input<Ledger>) -> Input<Ledger> = { $0 }
 
   private(set) var facts: [(fact: LedgerFact, at: RunPosition)] = []
   private(set) var delivered: [LedgerMessage] = []
@@ -131,7 +133,7 @@ final class ClusterRun: @unchecked Sendable {
     mutating func step(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
       guard run.admits(input, node, &context) else { return }
       if case .received(let message, _) = input { run.delivered.append(message) }
-      node.step(input, &context)
+      node.step(run.replaces(input), &context)
       let me = Int(context.me.index)
       for effect in context.effects {
         if case .write(let record, let store, let ticket) = effect {

@@ -1,6 +1,8 @@
 import Cryptography
 import Determinism
+import Faults
 import Machine
+import Simulation
 import Testing
 
 @testable import NocturneLedger
@@ -91,5 +93,37 @@ struct ModeTests {
       return
     }
     #expect(nack.body.reason == .modeBlocked && nack.body.mode == ReplicaMode.degraded.rawValue)
+  }
+
+  @Test("A replica whose stored log is damaged fetches the peers' log, and agrees with them again")
+  func damagedLog() throws {
+    var configuration = NormalCaseTests.configuration(replicas: 4, commands: 60)
+    var settings = ModeSettings()
+    settings.tick = .milliseconds(100)
+    configuration.operators.modes = settings
+    let run = try ClusterRun(configuration)
+    run.plan.duration = .seconds(12)
+    run.plan.faults.coalitions = [[NodeID(3)]]
+    run.crash(3, at: 300, restart: 400)
+    run.replaces = { input in
+      guard case .start(var durable) = input else { return input }
+      for index in durable.indices {
+        guard case .consensus(.slot(var record)) = durable[index], record.batch.slot == 2 else {
+          continue
+        }
+        record.batch.time += 1
+        durable[index] = .consensus(.slot(record))
+      }
+      return .start(durable: durable)
+    }
+    try run.finish()
+    var anchors = [[UInt64: Digest]](repeating: [:], count: 4)
+    var hasDiffered = false
+    for case .consensus(.anchor(let anchor)) in run.delivered {
+      let body = anchor.body
+      anchors[Int(body.replica)][body.slot] = body.execution
+      if let other = anchors[0][body.slot], other != body.execution { hasDiffered = true }
+    }
+    #expect(hasDiffered && anchors[3][60] != nil && anchors[3][60] == anchors[0][60])
   }
 }

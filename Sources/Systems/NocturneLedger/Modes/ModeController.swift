@@ -33,7 +33,7 @@ struct ModeController: Canonical {
   let settings: ModeSettings
   var health: HealthWindow
   var stopwatch = StoreStopwatch()
-  /// Whether the log has passed verification since the replica entered SYNC_FV.
+  /// Whether the log has passed verification since the last change of mode.
   var isLogVerified = false
   /// The latest vote of each replica, including this one.
   private var votes = OrderedMap<UInt16, ReceivedVote>()

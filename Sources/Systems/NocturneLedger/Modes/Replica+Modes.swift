@@ -33,7 +33,8 @@ extension Replica {
   mutating func tick(_ context: inout Context<Ledger>) {
     guard let settings = modes?.settings else { return }
     context.observe(.tick(replica: xavier.id, hold: settings.hold))
-    if mode == .verifying, modes?.isLogVerified == false { verifyLog(&context) }
+    // A damaged log causes failures without end, so a degraded replica verifies too.
+    if mode != .normal, modes?.isLogVerified == false { verifyLog(&context) }
     modes?.beginTick(quorum: xavier.configuration.quorum)
     vote(&context)
     if let next = modes?.nextMode(after: mode, xavier), next != mode {

@@ -102,7 +102,7 @@ extension Replica {
         replica: xavier.id, cut: body.cut, execution: body.cutExecution,
         conflict: resumption.proof.slot))
     let keepsHistory =
-      xavier.log.lastDurable >= body.baseSlot && xavier.log[1] != nil
+      setup.retention == 0 && xavier.log.lastDurable >= body.baseSlot && xavier.log[1] != nil
       && xavier.log[body.baseSlot]?.execution == body.baseExecution
     let record = LocalRecord.resume(resumption, keepsHistory: keepsHistory)
     halt?.resumption = record
