@@ -15,7 +15,8 @@ struct OrderTests {
       ignoring.map(\.name) == [
         "S1", "L2", "L2c", "Agreement", "Integrity", "OutcomeUnique", "S4", "L1",
         "ReceiptComplete", "QuorumIntersection", "MonotoneFinality", "ViewMonotone", "S1_pub",
-        "L1_pub_latched", "L2_pub",
+        "L1_pub_latched", "L2_pub", "I2", "NoFalseHalt", "EpochUnique", "NoDoubleTeleport",
+        "Delivery", "ReadsComplete",
       ])
   }
 
@@ -23,7 +24,7 @@ struct OrderTests {
   @Test("Some properties are strictest when a client accepts an outcome early")
   func strictest() {
     func strict(_ pulse: LedgerProjection.PropositionID) -> [String] {
-      Ledger.properties.filter {
+      Ledger.basic.filter {
         guard case .formula(let formula) = $0.implementation, !formula.ignoresOrder else {
           return false
         }
