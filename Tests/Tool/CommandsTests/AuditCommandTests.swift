@@ -87,9 +87,10 @@ struct AuditCommandTests {
   func otherRefusals() throws {
     let folder = try TemporaryFolder()
     let own = try folder.file("ledger/genesis", "mine")
+    let vote = try folder.file("v.yaml", "name: v\nsystem: signed-vote")
     for (scenario, text) in [
       ("noc-happy-160", "not an empty folder"), ("noc-mutants", "choose one with --case"),
-      ("three-phase", "has no ledger to write"),
+      (vote, "has no ledger to write"),
     ] {
       let answer = nocturne([
         "run", scenario, "--ledger", Path.parent(of: own), "--out", folder.path,

@@ -29,7 +29,7 @@ struct OptionEffectTests {
     "emit": "marks",
     "shard": "1/2", "property": "Consistent", "memory": "1 MiB", "time": "1 min", "states": "5",
     "compare": "@/r",
-    "checkpoint-every": "1 s", "genesis": "@/t.csv", "seed": "3", "dialect": "spin",
+    "checkpoint-every": "1 s", "seed": "3", "dialect": "spin",
     "propositions": "three-phase",
   ]
 
