@@ -19,7 +19,7 @@ enum LogicTargets {
       return
     }
     precondition(!diagnostics.hasErrors, "parsed despite an error")
-    checkSourceRanges(text, dialect, isLenient: choice >= 128, store.text(formula))
+    checkSourceRanges(text, dialect, isLenient: choice >= 128, store.formatFormula(formula))
     for style in [FormulaStore.ParenthesisStyle.readable, .full] {
       checkRoundTrip(formula, style, store)
     }
@@ -75,7 +75,8 @@ enum LogicTargets {
         "invalid source range")
     }
     precondition(
-      dialect == .spot || located.store.text(located.formula) == formula, "another formula")
+      dialect == .spot || located.store.formatFormula(located.formula) == formula, "another formula"
+    )
   }
 
   /// The monitor must agree with direct evaluation. A final verdict must hold on an extension.
@@ -96,7 +97,7 @@ enum LogicTargets {
     _ formula: FormulaID, _ style: FormulaStore.ParenthesisStyle, _ store: FormulaStore
   ) {
     var store = store
-    let written = SourceText(name: "again", text: store.text(formula, style))
+    let written = SourceText(name: "again", text: store.formatFormula(formula, style))
     let (again, diagnostics) = FormulaParser.read(written, isLenient: true, into: &store)
     guard let again else {
       // Printing adds parentheses, which may exceed the nesting limit.
