@@ -6,7 +6,7 @@ import TemporalLogic
 
 // Replicas 0 to 3 are correct. In a cluster of six, replicas 4 and 5 are faulty.
 extension MonitorTests {
-  static let sixReplicas = LedgerFact.cluster(replicas: 6, faults: 1, quorum: 4)
+  static let sixReplicas = member(0, epoch: 0, removed: 0)
 
   static func halted(
     _ replica: UInt16, epoch: UInt32 = 0, conflict: UInt64 = 5, final: UInt64 = 4, accused: Int = 2
@@ -33,8 +33,11 @@ extension MonitorTests {
     .executed(replica: replica, slot: slot, execution: digest(execution))
   }
 
-  private static func member(_ replica: UInt16, removed: Int = 2) -> LedgerFact {
-    .operators(.member(replica: replica, epoch: 1, faults: 1, removed: removed))
+  static func member(_ replica: UInt16, epoch: UInt32 = 1, replicas: Int = 6, removed: Int = 2)
+    -> LedgerFact
+  {
+    .operators(
+      .member(replica: replica, epoch: epoch, replicas: replicas, faults: 1, removed: removed))
   }
 
   private static func domain(_ index: Int, at replica: UInt16, _ state: UInt8) -> LedgerFact {
@@ -97,7 +100,7 @@ extension MonitorTests {
   private static let haltHistories: [History] = [
     History(
       "NoFalseHalt", "nobody is faulty", breaksAt: 2,
-      [.cluster(replicas: 4, faults: 1, quorum: 3), halted(0)]),
+      [member(0, epoch: 0, replicas: 4, removed: 0), halted(0)]),
     History(
       "NoFalseHalt", "a second halt after the faulty replicas were removed", breaksAt: 4,
       [sixReplicas, halted(0), member(0), halted(0, epoch: 1)]),
@@ -128,6 +131,10 @@ extension MonitorTests {
 extension ProgressMonitorTests {
   private typealias Facts = MonitorTests
 
+  private static let started: [(at: UInt64, fact: LedgerFact)] = (0..<4).map {
+    (1 + UInt64($0), Facts.member($0, epoch: 0, removed: 0))
+  }
+
   static let allEndings =
     endings + [
       Ending(
@@ -143,9 +150,9 @@ extension ProgressMonitorTests {
       Ending(
         property: "HaltSpreads", description: "one correct replica goes on",
         verdict: .presumablyViolated,
-        facts: [(1, Facts.sixReplicas)] + (0..<3).map { (10 + UInt64($0), Facts.halted($0)) }),
+        facts: started + (0..<3).map { (10 + UInt64($0), Facts.halted($0)) }),
       Ending(
         property: "HaltSpreads", description: "all correct replicas halt", verdict: .holds,
-        facts: [(1, Facts.sixReplicas)] + (0..<4).map { (10 + UInt64($0), Facts.halted($0)) }),
+        facts: started + (0..<4).map { (10 + UInt64($0), Facts.halted($0)) }),
     ]
 }

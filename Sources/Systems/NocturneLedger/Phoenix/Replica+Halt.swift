@@ -137,10 +137,10 @@ extension Replica {
     let (records, proof) = applyResumptions(in: durable)
     if epochs.current != epoch { rebuild(&context) }
     let configuration = xavier.configuration
-    if setup.operators.halts {
+    if coherence != nil {
       context.observe(
         .member(
-          replica: xavier.id, epoch: epoch, faults: configuration.faults,
+          replica: xavier.id, epoch: epoch, replicas: setup.replicas, faults: configuration.faults,
           removed: configuration.removed.count))
     }
     if let proof {

@@ -104,7 +104,6 @@ public struct LedgerProjection: FactProjection {
     base.set(parameter: ParameterID.replicas.rawValue, to: UInt64(replicas))
     base.set(parameter: ParameterID.quorum.rawValue, to: UInt64(quorum))
     base.insert(.cluster, FactValues(UInt64(replicas), UInt64(faults), UInt64(quorum)))
-    operators.recordCluster(replicas: replicas, faults: faults, &base)
   }
 
   private mutating func projectHeight(
@@ -120,7 +119,7 @@ public struct LedgerProjection: FactProjection {
 
   private mutating func projectOperatorFact(_ fact: OperatorFact, _ base: inout FactBase) {
     // Each epoch begins in view 0.
-    if case .member(let replica, let epoch, _, _) = fact, epoch != operators.epoch(of: replica),
+    if case .member(let replica, let epoch, _, _, _) = fact, epoch != operators.epoch(of: replica),
       Int(replica) < views.count
     {
       views[Int(replica)] = 0

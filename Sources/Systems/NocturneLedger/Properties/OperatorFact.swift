@@ -15,7 +15,7 @@ public enum OperatorFact: Facts {
     replica: UInt16, epoch: UInt32, conflict: UInt64, final: UInt64, accused: Int, faults: Int)
   case accused(replica: UInt16)
   case resuming(replica: UInt16, cut: UInt64, execution: Digest, conflict: UInt64)
-  case member(replica: UInt16, epoch: UInt32, faults: Int, removed: Int)
+  case member(replica: UInt16, epoch: UInt32, replicas: Int, faults: Int, removed: Int)
   case addressed(replica: UInt16, disturbed: Bool)
   case observed(replica: UInt16, height: UInt64)
 
@@ -46,7 +46,7 @@ extension OperatorFact: FeatureFact {
     "A replica halted on a proof of a conflict at a slot. `final` is its last final slot.",
     "A proof of a fork names this replica as Byzantine.",
     "A replica accepted a RESUME that keeps the slots up to `cut`.",
-    "A replica starts in an epoch, from which `removed` replicas are excluded.",
+    "A replica starts in an epoch, from which `removed` of the `replicas` are excluded.",
     "A replica got a message from an observer; `disturbed` is 1 if that had any effect.",
     "An observer saw a correct replica's last durable slot.",
     "This replica is Byzantine, or has a store that loses acknowledged data.",

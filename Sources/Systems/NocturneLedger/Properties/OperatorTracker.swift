@@ -15,7 +15,6 @@ struct OperatorTracker: Canonical {
   var correct = NodeSet()
   /// The replicas that must recover: all at first, and the core after GST.
   private var core: NodeSet?
-  private var faultyCount = 0
   private var replicas = OrderedMap<UInt16, ReplicaHistory>()
   /// By epoch, the highest slot that was final at a replica when it halted.
   private var lastFinal = OrderedMap<UInt32, UInt64>()
@@ -29,17 +28,9 @@ struct OperatorTracker: Canonical {
     case .tick: base.usesAny("switched")
     case .entered: base.usesAny("switched", "mode", "recovering")
     case .halted, .resuming: base.usesAny("resumed")
-    case .member: base.usesAny("withinBound", "execAfterResume", "resumed", "view")
+    case .member: base.usesAny("faulty", "withinBound", "execAfterResume", "resumed", "view")
     default: false
     }
-  }
-
-  mutating func recordCluster(replicas count: UInt16, faults: UInt16, _ base: inout FactBase) {
-    guard base.usesAny("faulty", "withinBound") else { return }
-    let faulty = NodeSet(0..<Int(count)).subtracting(correct)
-    faultyCount = faulty.count
-    for node in faulty { base.insert(OperatorFact.faulty(replica: node.index)) }
-    if faultyCount <= faults { base.insert(OperatorFact.withinBound(epoch: 0)) }
   }
 
   mutating func recordStabilisation(core: NodeSet, _ base: inout FactBase) {
@@ -76,12 +67,12 @@ struct OperatorTracker: Canonical {
       let epoch = epoch(of: replica)
       let uncontested = min(lastFinal[epoch] ?? 0, min(firstConflict[epoch] ?? .max, conflict) - 1)
       base.insert(OperatorFact.resumed(cut: cut, execution: execution, uncontested: uncontested))
-    case .member(let replica, let epoch, let faults, let removed):
+    case .member(let replica, let epoch, let count, let faults, let removed):
       replicas[replica, default: ReplicaHistory()].epoch = epoch
+      let faulty = NodeSet(0..<count).subtracting(correct)
+      for node in faulty { base.insert(OperatorFact.faulty(replica: node.index)) }
       // The property Accountable checks that only faulty replicas are removed.
-      if epoch > 0, faultyCount - removed <= faults {
-        base.insert(OperatorFact.withinBound(epoch: epoch))
-      }
+      if faulty.count - removed <= faults { base.insert(OperatorFact.withinBound(epoch: epoch)) }
     default: break
     }
     base.insert(fact)
