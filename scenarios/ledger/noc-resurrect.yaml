@@ -51,7 +51,7 @@ cases:
   - name: published-nothing-to-lose
     set:
       variant: published
-      clients.load: {rate: 2/s, commands: 10}
+      clients: {count: 2, load: {rate: 2/s, commands: 10}}
       duration: 8 s
       formulas: off
       expect: {}
@@ -64,7 +64,7 @@ cases:
   - name: published-final-events-lost
     set:
       variant: published
-      clients.load: {rate: 2/s, commands: 10}
+      clients: {count: 2, load: {rate: 2/s, commands: 10}}
       duration: 8 s
       formulas: off
       expect: {}
@@ -76,7 +76,7 @@ cases:
   - name: published-halts-again
     set:
       variant: published
-      clients.load: {rate: 2/s, commands: 10}
+      clients: {count: 2, load: {rate: 2/s, commands: 10}}
       duration: 8 s
       expect: {}
       parameters: {resurrect: 1 s}

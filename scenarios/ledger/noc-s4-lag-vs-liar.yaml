@@ -43,7 +43,7 @@ cases:
   - name: published-correct-but-slow
     set:
       variant: published
-      clients.load: {rate: 5/s, commands: 25}
+      clients: {count: 1, load: {rate: 5/s, commands: 25}}
       stores.ledger.delay: 20 ms
       duration: 8 s
       links.slow: {to: replica 3, delay: 2 s}
@@ -56,7 +56,7 @@ cases:
   - name: published-true-report
     set:
       variant: published
-      clients.load: {rate: 5/s, commands: 25}
+      clients: {count: 1, load: {rate: 5/s, commands: 25}}
       stores.ledger.delay: 20 ms
       duration: 8 s
       parameters: {epsilon: 8, xavier: 0 s}
@@ -68,7 +68,7 @@ cases:
   - name: published-copied-report
     set:
       variant: published
-      clients.load: {rate: 5/s, commands: 25}
+      clients: {count: 1, load: {rate: 5/s, commands: 25}}
       stores.ledger.delay: 20 ms
       duration: 8 s
       parameters: {epsilon: 8, xavier: 0 s}
@@ -79,7 +79,7 @@ cases:
   - name: published-not-a-number
     set:
       variant: published
-      clients.load: {rate: 5/s, commands: 25}
+      clients: {count: 1, load: {rate: 5/s, commands: 25}}
       stores.ledger.delay: 20 ms
       duration: 8 s
       parameters: {epsilon: 8, xavier: 0 s}
