@@ -10,7 +10,7 @@ import Testing
 /// I5 as a property of two runs: with and without observers.
 @Suite("Observers")
 struct ObserverTests {
-  /// The events of all nodes but the observers, under costs, loss, a crash and a change of mode.
+  /// The events of all nodes but the observers, under costs, loss and a crash.
   static func trace(observers: Int, seed: UInt64, mutant: String = "none") throws -> [TraceEntry] {
     let text = """
       name: observed
@@ -20,7 +20,8 @@ struct ObserverTests {
       links: {default: {delay: {uniform: [1 ms, 20 ms]}, loss: 5 %, duplicate: 5 %}}
       costs: {sign.p: 1 ms, verify.c: 2 ms}
       crashes: [{node: replica 0, at: 150 ms, restart: 1500 ms}]
-      parameters: {modes: true, tick: 200 ms, degradeAt: 2, governors: 1, observers: \(observers)}
+      parameters:
+        {modes: true, tick: 200 ms, summary: 1 s, governors: 1, observers: \(observers)}
       byzantine: [\(observers > 0 ? "{nodes: observer 0, behaviours: [meddle]}" : "")]
       duration: 2 s
       """

@@ -13,7 +13,7 @@ struct OrderTests {
     }
     #expect(
       ignoring.map(\.name) == [
-        "S1", "L2", "L2c", "Agreement", "Integrity", "OutcomeUnique", "S4", "L1",
+        "S1", "L2", "L2c", "Agreement", "Integrity", "OutcomeUnique", "S4", "I3", "L1",
         "ReceiptComplete", "QuorumIntersection", "MonotoneFinality", "ViewMonotone", "S1_pub",
         "L1_pub_latched", "L2_pub", "I2", "NoFalseHalt", "EpochUnique", "NoDoubleTeleport",
         "Delivery", "ReadsComplete",
