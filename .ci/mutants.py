@@ -7,6 +7,8 @@ import sys
 import tempfile
 
 CASES = ["n4", "n7"]
+# These need a fork, and so more faults than `all-faults` draws. `noc-mutants-operators` shows them.
+AFTER_A_FORK = ["haltsOnOldProof", "haltsSilently", "accusesAllSigners", "resumesFromGenesis", "resumesOnOneSignature"]
 
 
 def sweep(program, folder, seeds, *options):
@@ -25,7 +27,7 @@ def sweep(program, folder, seeds, *options):
 def mutants(program, folder, most):
     listing = json.loads(subprocess.run([program, "list", "--json"], stdout=subprocess.PIPE, text=True).stdout)
     rows, found, total = [], 0, 0.0
-    for mutant in (m for m in listing["mutants"] if m["system"] == "nocturne"):
+    for mutant in (m for m in listing["mutants"] if m["system"] == "nocturne" and m["name"] not in AFTER_A_FORK):
         used, row = 0.0, None
         for case in CASES:
             report, cpu = sweep(
@@ -46,7 +48,7 @@ def mutants(program, folder, most):
         table.write(
             "# Mutants\n\n"
             f"Made by `.ci/long mutants`: each mutant of the ledger under `all-faults`, seeds 1 to {most} of each case\n"
-            "in turn, until the first that fails.\n"
+            "in turn, until the first that fails. The mutants that act only after a fork are left out.\n"
             "`check` finds `forgetEarlyPrepares` and `forgetEarlyCommits`, in the case `silent-backup` of `noc-pipeline-large`.\n\n"
             "| mutant | breaks | found by | case | seed | CPU s |\n|---|---|---|---|---:|---:|\n"
             + "\n".join(rows) + "\n")
