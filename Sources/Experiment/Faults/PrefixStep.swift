@@ -8,7 +8,7 @@ public enum PrefixStep: Equatable, Sendable {
   ///
   /// - Parameters:
   ///   - timers: The labels of the timers that fire, oldest first, when nothing else is left.
-  ///   - until: A safety formula whose violation ends the item; nil to go on while anything is left.
+  ///   - until: A safety formula whose violation ends the item; nil to run until nothing is left.
   case run(Selection, timers: [UInt8], until: String?)
   /// Loses the selected messages that are in flight.
   case lose(Selection)

@@ -40,7 +40,7 @@ public struct ModelCheckResult: Sendable {
   /// If the search explored only variations of a recorded run, the length of that run; else nil.
   public var around: Int?
   /// The scripted run after which the search started: its number of steps, and its items as text.
-  /// The verdicts cover only the runs that begin with it. Nil if the search started at the beginning.
+  /// The verdicts cover only the runs that begin with it. Nil if there is no prefix.
   public var prefix: (steps: Int, items: [String])?
   /// Whether every reachable state was explored.
   public var isComplete: Bool

@@ -32,7 +32,7 @@ extension ClusterSystem {
 
   /// Makes the states after `prefix` the initial states.
   ///
-  /// The monitors observe the prefix. The prefix spends no budget, and ignores the bounds on timers.
+  /// The monitors observe the prefix. It spends no budget, and ignores the bounds on timers.
   ///
   /// - Precondition: ``ClusterSetting/prefixGoals`` has the `until` formulas of `prefix`. The
   ///   setting has no hints and no interchangeable nodes.
@@ -180,7 +180,7 @@ extension ClusterSystem {
 
   // MARK: Steps
 
-  /// Returns the runs after one input: one for each choice of the node, or none if it cannot happen.
+  /// Returns one run for each choice that the node has for an input; none if it cannot happen.
   private mutating func take(_ input: PrefixInput, in run: PrefixRun) -> [PrefixRun] {
     let (nodeIndex, local) = (input.nodeIndex, run.row[input.nodeIndex])
     return core.forceMoves(input, at: local, goalState: run.goalState).flatMap { forced in
