@@ -1,7 +1,7 @@
 name: noc-baselines
 about: >-
   The comparison of the paper's section 13: a last-writer-wins CRDT, a central server, and Nocturne. Each meets a bad
-  network, a crash and a Byzantine replica. S1 fails if correct nodes believe in different writes at one place. Both
+  network, a crash and a Byzantine replica. S1 fails if correct nodes give one sequence number to different writes. Both
   baselines diverge under the Byzantine replica, and nothing reveals it. The published design stops instead. Only the
   repair survives all three.
 system: nocturne

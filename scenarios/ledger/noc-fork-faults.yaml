@@ -59,7 +59,7 @@ cases:
   - name: n4
   - name: n7
     set: {n: 7, f: 2, byzantine.0.nodes: replicas 0..2, crashes.0.node: replica 4}
-  # The two sides do not meet for two seconds, so each makes checkpoints of its own history.
+  # The two sides are partitioned for two seconds, so each makes checkpoints of its own history.
   - name: long-fork
     set:
       n: 5

@@ -2,7 +2,7 @@ name: noc-halt-dos
 about: >-
   Can one bad message stop the ledger? A Byzantine client sends one a minute, for ten minutes. The repaired replicas halt
   only on two conflicting quorum certificates, which neither a client nor f replicas can make.
-  In the paper, any violation of an invariant halts the system until an operator acts.
+  In the paper, any violation of an invariant halts the system until a person intervenes.
 system: nocturne
 n: 4
 f: 1
@@ -20,11 +20,11 @@ duration: 610 s
 seeds: 1..3
 
 cases:
-  # Two commands under one number. One becomes an event, and the other gets a receipt.
+  # Two commands with the same sequence number. One becomes an event, and the other gets a receipt.
   - name: repaired
     set: {parameters: {governors: 3, modes: true}}
     expect: {NoFalseHalt: holds, L1: holds}
-  # A replica sends five false proofs with every slot, and orders everybody back to the genesis.
+  # A replica sends five false proofs with every slot, and a forged RESUME that cuts all slots.
   - name: repaired-false-proofs
     set:
       parameters: {governors: 3, modes: true}

@@ -60,7 +60,7 @@ cases:
       parameters: {modes: true, lastFailure: zero}
     expect: {ModeReturn: presumably-violated, NoFlap: violated, modes.SYNC_FV.first: 100 ms}
 
-  # Six failures, 20 s apart. Any distance gives the same.
+  # Six failures, 20 s apart. Any other interval gives the same result.
   - name: published-old-failures
     set:
       variant: published

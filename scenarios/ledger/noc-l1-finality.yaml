@@ -1,7 +1,7 @@
 name: noc-l1-finality
 about: >-
   Three readings of L1. The paper's formula is G F (submitted -> finalized). If a submission is a momentary event, a
-  ledger that finalises nothing satisfies it. If it lasts, a ledger that rightly rejects an event violates it. The
+  ledger that finalises nothing satisfies it. If it stays true, a ledger that rightly rejects an event violates it. The
   repaired L1 demands an event or a receipt, and is the only reading that is right in all cases.
 system: nocturne
 n: 4

@@ -55,7 +55,7 @@ let:
     - lose: {to: replica 2, except: [ANCHOR]}
     - run: {timers: [resend], until: "exec(replica: 2, slot: 1)"}
     - run: {}
-    # The backups store different batches for slot 2. Their ANCHORs are still in flight, so nobody knows yet.
+    # The backups store different batches for slot 2. Their ANCHORs are in flight, so the fork is not detected yet.
     - client: client 0
     - run: {except: [ANCHOR]}
     - crash: replica 0
@@ -196,7 +196,7 @@ cases:
       check.expect: {I3: violated}
 
   # Any one write fails, at any moment of a command. The replica degrades, verifies its log, and returns.
-  # The violation of NeverReturns shows that the search gets that far. An expected count lets it go on after that.
+  # The violation of NeverReturns shows that the search gets that far. With an expected count, the search continues.
   - name: mode-change
     set:
       parameters: $modes

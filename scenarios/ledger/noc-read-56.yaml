@@ -1,7 +1,7 @@
 name: noc-read-56
 about: >-
   The paper's read path: a round trip of 50 ms, 1 ms in the cache and 5 ms in the view. The paper calls the sum of
-  56 ms "cached". It is the cost of a cache miss; a hit takes 51 ms. Both rest on the word of one replica.
+  56 ms "cached". It is the cost of a cache miss; a hit takes 51 ms. Both trust a single replica.
 system: nocturne
 n: 1
 f: 0

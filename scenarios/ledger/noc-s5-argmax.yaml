@@ -2,7 +2,7 @@ name: noc-s5-argmax
 about: >-
   Xavier chooses among candidates in one place: a new view takes, for each slot, the batch that was prepared in the
   highest view, and the lowest digest breaks a tie. Here two clients contend, and partitions leave different batches
-  prepared for slot 1. The formulas say that this never happens, so their violation shows that there was a real choice.
+  prepared for slot 1. The formulas deny this, so their violation is a witness that there was a real choice.
   Links take 10 ms: requests arrive at 10 ms, PREPREPAREs at 20 ms and PREPAREs at 30 ms. At 560 ms the backups time out.
   The paper's Xavier takes the best of the states that a gateway happens to have. It can panic, and it discards final
   events.

@@ -28,7 +28,7 @@ cases:
   # A full slot costs a backup 64 * 128 us for its commands, and at least 960 us for votes: 6,993 events a second.
   - name: one-core
     expect: {throughput: at most 6993/s}
-  # Twice that is enough. The window holds 64 * 64 commands, or 410 ms of load, and no command waits longer.
+  # Twice that rate is enough. The window holds 64 * 64 commands, or 410 ms of load, and no command waits longer.
   # Smaller batches fall short, because votes queue behind proposals: about 7,900/s with 32, and 6,400/s with 16.
   - name: two-cores
     set: {cores: 2}

@@ -17,7 +17,7 @@ protocol AnyClusterCore: AnyObject, Sendable {
   func runAfterGST(_ nodes: [(local: UInt32, inputs: [UInt32])], _ monitorState: UInt32) -> UInt32
   func unstartedState(_ nodeIndex: Int) -> UInt32
 
-  /// Returns a node's moves for an input, whatever the bounds allow; none if it cannot happen.
+  /// Returns a node's moves for an input, ignoring the budgets; empty if the input is not enabled.
   func forceMoves(_ pending: PrefixInput, at local: UInt32, goalState: UInt32) -> [ForcedMove]
   func describeStart(_ move: Move, at nodeIndex: Int, goalState: UInt32) -> ForcedMove
   /// Whether the prefix's `until` condition with this index has held.

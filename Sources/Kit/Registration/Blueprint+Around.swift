@@ -77,8 +77,8 @@ extension Blueprint {
       }, perSlot: injected.count)
   }
 
-  /// Returns the step with the search's signatures on its injected message, if it has one; nil if
-  /// the sender cannot sign the message.
+  /// Signs the step's injected message again, if it has one, with the search's signer. Returns nil
+  /// if the sender cannot sign the message.
   @_semantics("optimize.sil.specialize.generic.never")
   func signingInjection(_ step: Schedule.Step, _ scenario: Scenario) -> Schedule.Step? {
     guard case .inject(let label, let forger, let receiver, let bytes) = step.action else {

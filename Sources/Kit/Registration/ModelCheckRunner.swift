@@ -212,7 +212,7 @@ struct ModelCheckRunner {
 }
 
 extension ModelCheckResult.ExampleTrace.Step {
-  /// Describes a step of a prefix. It has no action of the search, since it ignores the bounds.
+  /// Describes a step of a prefix. It ignores the bounds, so no search action matches it.
   init(scripted event: TraceEntry) {
     let link = (event.from.map { "\($0) -> " } ?? "") + event.node
     self.init(

@@ -15,7 +15,7 @@ public enum LocalRecord: Labelled {
   case rejections(RejectionSummary)
   case client(ClientSnapshot)
   indirect case halt(ForkProof)
-  /// A replica that `keepsHistory` trusts its own older records up to the resumption's base.
+  /// With `keepsHistory`, the replica keeps its own slot records up to the resumption's base.
   indirect case resume(Resumption, keepsHistory: Bool)
 }
 

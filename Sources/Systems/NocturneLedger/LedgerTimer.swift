@@ -23,7 +23,7 @@ public enum LedgerTimer: Labelled {
   case tick
   /// A halted replica repeats its proof and its report.
   case halt
-  /// The governors have waited long enough for reports.
+  /// The first governor has waited long enough for reports.
   case review
   /// A subscriber sends SUBSCRIBE to the next replica.
   case poll

@@ -1,6 +1,6 @@
 public import NocturneKit
 
-/// The optional duties of the operators. By default all are off.
+/// The optional features of the operators. By default all are off.
 @Canonical
 public struct OperatorSettings: Hashable, Canonical {
   /// Whether replicas compare their peers' ANCHORs with their own log. Modes and halting imply it.

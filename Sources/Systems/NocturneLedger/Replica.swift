@@ -7,9 +7,8 @@ public import NocturneKit
 ///           batches        validates  orders   binds events   publishes what is durable
 /// ```
 ///
-/// Xavier is PBFT. It drives these operators, which `Pipeline` connects. Around them, and only if
-/// ``OperatorSettings`` says so, Magneto compares the replicas, the modes react to failures,
-/// Phoenix halts on a fork, and Shadowcat observes.
+/// Xavier is PBFT. It drives these operators, which `Pipeline` connects. ``OperatorSettings`` turns
+/// on the optional features: coherence checks, modes, the halt on a fork, and observers.
 @Canonical
 public struct Replica: Canonical {
   var xavier: Xavier
@@ -23,7 +22,7 @@ public struct Replica: Canonical {
 
   var setup: LedgerSetup { epochs.setup }
   var epoch: UInt32 { xavier.configuration.epoch }
-  /// Whether any of the optional duties is on.
+  /// Whether coherence checks, modes, halting or observers are on.
   var isSupervised: Bool { coherence != nil || setup.operators.observers > 0 }
 
   mutating func step(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
@@ -39,7 +38,7 @@ public struct Replica: Canonical {
     }
   }
 
-  /// Passes an input to the pipeline unless the replica is halted, and watches the result.
+  /// Dispatches an input. Then, unless the replica is halted, checks coherence and health.
   mutating func supervise(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
     let view = xavier.view
     switch input {

@@ -21,7 +21,7 @@ extension PBFTReplica {
   /// The highest slot that a peer has reported as stored.
   public func height(of peer: NodeID) -> UInt64 { peerProgress.heights[Int(peer.index)] }
 
-  /// Stops or continues proposing, sending PREPAREs and timing out.
+  /// Pauses or resumes proposals, PREPAREs and timeouts.
   ///
   /// A paused replica still keeps proposals, decides and executes slots, and joins view changes.
   public mutating func setPaused(_ paused: Bool, _ context: inout Context<S>) {
@@ -30,7 +30,7 @@ extension PBFTReplica {
     updateRequestTimer(&context)
     if paused { return stopViewChangeTimer(&context) }
     for slot in window.lowMark + 1...window.highMark {
-      // The write may have completed during the pause, without a vote.
+      // If the write completed during the pause, no PREPARE was sent. A new write triggers it.
       if let state = window[slot], state.stage == .accepted, let proposal = state.proposal {
         writeRecord(.accepted(proposal), &context)
       }

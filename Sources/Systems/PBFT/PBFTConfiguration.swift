@@ -63,7 +63,7 @@ public struct PBFTConfiguration: Canonical {
   /// Whether this bug is planted in the run.
   public func mutant(_ bug: PBFTMutant) -> Bool { plantedBug == bug }
 
-  /// The members take turns.
+  /// The primary of a view, round-robin over the members of this epoch.
   public func primary(of view: UInt32) -> UInt16 {
     var primary = UInt16(Int(view) % (replicaCount - removed.count))
     for replica in removed where replica <= primary { primary += 1 }

@@ -99,7 +99,7 @@ enum Published: System {
   static let stages = ["visible", "final"]
 }
 
-/// The paper's event (§8.2). The client chooses its place in the session, and signs that.
+/// The paper's event (§8.2). The client chooses the sequence number, and signs the event.
 @Canonical
 struct Event: Canonical {
   var client: NodeID

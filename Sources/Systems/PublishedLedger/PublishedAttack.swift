@@ -3,9 +3,9 @@ import NocturneKit
 /// The attacks on the published design's own messages.
 @Canonical
 enum PublishedAttack: Forger {
-  /// With each event, a client sends the other gateways another with the same sequence number.
+  /// A client equivocates: the other gateways get a different event with the same sequence number.
   case doubleSubmit
-  /// A client sends unauthenticated requests. It has sent those that were due until `sentUntil`.
+  /// A client sends unauthenticated requests. Those due up to `sentUntil` are already sent.
   case spamRequests(every: Ticks, sentUntil: Ticks)
   /// A client gives its events the timestamp 0.
   case backdate
@@ -17,7 +17,7 @@ enum PublishedAttack: Forger {
   /// A gateway offers Xavier an empty state whose utility is the greatest, or NaN.
   case forgeUtility(isNaN: Bool)
 
-  /// A gateway that forges reports must not compare them, or it would halt over its own state.
+  /// A gateway that forges reports must not compare them. It would detect its own drift and halt.
   mutating func filterInput(
     _ input: Input<Published>, at node: PublishedNode, _ context: inout Context<Published>
   ) -> Bool {
@@ -83,7 +83,7 @@ enum PublishedAttack: Forger {
 extension PublishedNode: Forging {
   typealias Forgery = PublishedAttack
 
-  /// For a client: two events for one place in its session. For a gateway: what it can send its
+  /// For a client: two events with the same sequence number. For a gateway: what it can send its
   /// peers without a client's signature.
   func signableMessages(
     given _: [Published.Message], _ context: inout Context<Published>

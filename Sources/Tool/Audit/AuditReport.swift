@@ -69,7 +69,7 @@ extension LedgerFiles {
         verification.work()
       }
       let (next, result, chain) = reading.withLock { ($0.batch, $0.result, $0.chain) }
-      // A bad signature comes before any failure that the reader has found since.
+      // An invalid signature in this batch is earlier in the ledger than any failure of the reader.
       if let (failure, counts) = verification.firstFailure {
         return AuditReport(failure: failure, counts: counts, chain: chain)
       }

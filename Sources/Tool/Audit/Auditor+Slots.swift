@@ -40,7 +40,7 @@ extension Auditor {
     counts.receipts += UInt64(outcomes.count { $0.kind == .receipt })
   }
 
-  /// Checks that a quorum has committed the batch, or that the governors have ordered it.
+  /// Checks that a quorum has committed the batch, or that a RESUME names it.
   private mutating func checkCertificate(of stored: StoredSlot) throws(AuditStop) {
     let (batch, digest) = (stored.batch, stored.header.batch)
     guard batch.epoch == epoch else {

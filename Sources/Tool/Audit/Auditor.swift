@@ -1,7 +1,7 @@
 import Cryptography
 import Machine
 
-/// Checks the records of a ledger in order. It leaves the signatures to its caller.
+/// Checks the records of a ledger in order. It collects the signatures for its caller to verify.
 struct Auditor {
   let genesis: GenesisFile
   let hasher: ChainHasher
@@ -13,7 +13,7 @@ struct Auditor {
   var latest: (execution: Digest, state: Digest)
   /// The execution digests of slot 0 and of the checkpoint slots. A RESUME names one of them.
   var bases: [Digest]
-  /// The order that started the current epoch; nil in epoch 0.
+  /// The RESUME that started the current epoch; nil in epoch 0.
   private(set) var order: ResumeOrder?
   private var reader: RecordReader
   private var signatures = SignatureBatch()
@@ -76,7 +76,7 @@ struct Auditor {
 
   // MARK: Signatures
 
-  /// Queues a signature of the hasher's input.
+  /// Queues a signature for verification. The signed bytes are the hasher's current input.
   mutating func require(
     _ signature: Signature, by key: PublicKey, _ origin: SignatureBatch.Origin
   ) {

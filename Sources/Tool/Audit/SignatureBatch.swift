@@ -12,7 +12,7 @@ struct SignatureBatch: Sendable {
     var index = 0
     /// The replica or governor; nil for a client.
     var signer: UInt16?
-    /// The signed thing, such as "COMMIT".
+    /// The name of the signed message, such as "COMMIT".
     let subject: StaticString
   }
 
@@ -48,7 +48,7 @@ struct SignatureBatch: Sendable {
     return isValid(bytes, bytes.indices)
   }
 
-  /// Verifies message ‖ signature ‖ key. Hashing a record has initialised libsodium before.
+  /// Verifies message ‖ signature ‖ key. The earlier hashing of a record has initialised libsodium.
   private static func isValid(_ bytes: [UInt8], _ range: Range<Int>) -> Bool {
     let length = range.count - 96
     // Safe: the range holds the message, then 64 bytes of signature and 32 bytes of key.

@@ -64,7 +64,7 @@ enum AuditBenchmarks {
     let crypto = CryptoProvider(mode: .full, seed: 1)
     let (key, tag) = (crypto.makeKey(role: "client", index: 0), Tag("cmd"))
     let publicKey = crypto.publicKey(of: key).bytes
-    // Distinct signatures, because the time of one depends on what the branch predictor has seen.
+    // Distinct signatures, because repeating one would train the branch predictor.
     let signed = (0..<2_048).map { number in
       let body = [UInt64](repeating: UInt64(number), count: 10)
       return (crypto.sign(body, tag, with: key).bytes, crypto.domain.taggedBytes(body, tag))

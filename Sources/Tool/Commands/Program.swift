@@ -6,7 +6,7 @@ package struct Program: Sendable {
   let models: [ModelEntry]
   /// The action of `bench`; nil if the program has no such command.
   let bench: Subcommand.Action?
-  /// The same for `audit`.
+  /// The action of `audit`; nil if the program has no such command.
   let audit: Subcommand.Action?
 
   package init(

@@ -2,7 +2,7 @@ import Determinism
 import Faults
 import Machine
 
-/// An input that waits during a prefix.
+/// A pending input during a prefix, such as a message in flight.
 struct PrefixInput: Equatable, Sendable {
   var kind: ActionTable.Kind
   var nodeIndex: Int
@@ -11,7 +11,7 @@ struct PrefixInput: Equatable, Sendable {
   var store: UInt8 = 0
 }
 
-/// A move that a prefix takes whatever the bounds allow.
+/// A move of a prefix. It ignores the budgets.
 struct ForcedMove {
   var move: Move
   /// The messages, timers and writes that the move creates, in order.
@@ -35,7 +35,7 @@ extension ClusterCore {
       case .crash: appendCrashMove(&list)
       case .drop: appendDropMove(at: position ?? 0, &list)
       default:
-        // The event's cost keeps a move that changes nothing. The caller ignores the cost.
+        // The event has a cost only so that a move without effect is not pruned.
         let stays = pending.kind == .duplicate || sender != .max && isAdversary(sender)
         appendMoves(event, &list, removing: stays ? nil : position)
         return list.moves.map { describe($0, from: local, goalState) }

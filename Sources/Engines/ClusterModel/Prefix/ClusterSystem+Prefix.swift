@@ -3,7 +3,7 @@ public import Faults
 import Machine
 import ModelChecking
 
-/// An item of a prefix cannot happen.
+/// The error for a prefix item that cannot be executed.
 public struct PrefixError: Error, Sendable {
   /// The index of the item, from 0.
   public let item: Int
@@ -11,7 +11,7 @@ public struct PrefixError: Error, Sendable {
   public let reason: String
 }
 
-/// One way through a prefix. There are several only if nodes make nondeterministic choices.
+/// One execution of a prefix. There are several only if nodes make nondeterministic choices.
 struct PrefixRun: Sendable {
   /// The index of the cluster's initial state, and that state.
   let start: (index: Int, row: [UInt32])
@@ -27,7 +27,7 @@ struct PrefixRun: Sendable {
 extension ClusterSystem {
   private static let (maxPrefixSteps, maxPrefixRuns) = (5_000, 256)
 
-  /// The number of steps in the longest way through the prefix; nil without a prefix.
+  /// The number of steps in the longest execution of the prefix; nil without a prefix.
   public var prefixLength: Int? { prefixRuns.map(\.moves.count).max() }
 
   /// Makes the states after `prefix` the initial states.
@@ -105,7 +105,7 @@ extension ClusterSystem {
     case .crash: input = PrefixInput(kind: .crash, nodeIndex: Int(node.index))
     case .restart: input = PrefixInput(kind: .start, nodeIndex: Int(node.index))
     case .inject(_, let forger, _, let bytes):
-      // Only a forgery that the search itself could deliver is possible.
+      // A prefix may forge only a message that the search could forge too.
       let isForged = { [core] (move: Move) in
         core.deliversForgery(move) && core.encodedMessage(of: move.input) == (bytes, forger)
       }

@@ -4,7 +4,7 @@ import Outcomes
 /// Records the modes of one node. Its totals stay exact when the band merges short spans.
 struct ModeTracker {
   private(set) var band = ModeHistory.Band()
-  /// The number of reported modes that differ from the one before, also across a restart.
+  /// The number of mode changes. A restart counts only if the node then reports another mode.
   private(set) var changes: UInt64 = 0
   /// The first entry into each mode and the time spent in it, in microseconds.
   private(set) var totals = OrderedMap<String, (first: UInt64, time: UInt64)>()

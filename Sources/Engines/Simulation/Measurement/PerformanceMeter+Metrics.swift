@@ -35,7 +35,7 @@ struct SlotPhaseTimes: Sendable {
 
 /// The times of the operations of one name, such as reads, in microseconds.
 struct OperationTimes {
-  /// The beginnings of the operations that have not ended, by host and ID.
+  /// The start times of the unfinished operations, by host and ID.
   var open = LookupTable<UInt64, UInt64>()
   var latencies = Histogram(digits: .four)
 }
@@ -162,7 +162,8 @@ extension PerformanceMeter {
     return result
   }
 
-  /// The share of the whole seconds of the load in which a request completed; nil without any.
+  /// The share of the whole seconds of the load in which a request completed. Nil if there is no
+  /// load, or it lasts under a second.
   ///
   /// A closed-loop load lasts until its last reply, or to the end of the run if it is unfinished.
   private var availability: FigureRange? {

@@ -33,7 +33,7 @@ struct PerformanceMeter {
   /// The minimum latency from sending to reply, among requests that saw no fault begin or end.
   var minLatency: Ticks?
   var wait = ReplyWait()
-  /// The number of seconds of the load in which a request completed, and the index after the last.
+  /// The count of load seconds with a completed request, and the index after the last such second.
   var servedSeconds: (count: UInt64, next: UInt64) = (0, 0)
   /// The lengths of the intervals during faults in which requests waited and none was answered.
   var gaps = Histogram(digits: .two)

@@ -6,7 +6,7 @@ public import Determinism
 public struct Parameters: Hashable, Sendable {
   /// The values in the order of the schema.
   public internal(set) var values: [Named<ParameterValue>] = []
-  /// The names that the scenario sets itself, so that a system can refuse those without effect.
+  /// The parameters that the scenario sets explicitly. A system can refuse those without effect.
   public internal(set) var written: [String] = []
 
   public subscript(name: String) -> ParameterValue? {

@@ -3,7 +3,7 @@ extension SystemSchema {
     variants.first.map(ProtocolVariantChoice.Variant.init) ?? .repaired
   }
 
-  /// Returns the schema of the named variant; this schema if no other describes it.
+  /// Returns the named variant's own schema; this schema if the variant has none.
   func selectingVariant(_ name: String?) -> SystemSchema {
     guard let name, let index = otherVariants.firstIndex(where: { $0.variants.contains(name) })
     else { return self }
@@ -13,7 +13,7 @@ extension SystemSchema {
     return selected
   }
 
-  /// Returns the other variants that know a name which this schema refused with `code`.
+  /// Returns the other variants that declare `name`. `code` is the diagnostic that refused it here.
   func otherVariants(declaring name: String, refusedWith code: ScenarioDiagnostic) -> [String] {
     otherVariants.filter { $0.names(checkedBy: code).contains(name) }.flatMap(\.variants)
   }
@@ -33,7 +33,7 @@ extension SystemSchema {
     }
   }
 
-  /// The system in diagnostics, with its variant if others have a schema of their own.
+  /// The system's name in diagnostics. It includes the variant if the system has several schemas.
   var title: String {
     (otherVariants.isEmpty ? "the system" : "the variant '\(defaultVariant.rawValue)' of")
       + " '\(name)'"

@@ -13,7 +13,7 @@ public struct SystemSchema: Sendable {
   public var about: String
   /// The variants that this schema describes (`published`, `repaired`), with the default first.
   public var variants: [String] = ["repaired"]
-  /// The system's variants that have nodes, and so a schema, of their own.
+  /// The schemas of the variants that have their own node types.
   public var otherVariants: [SystemSchema] = []
   /// The protocol components whose variant can be chosen separately.
   public var operators: [String] = []
@@ -37,7 +37,7 @@ public struct SystemSchema: Sendable {
   public var properties: [String] = []
   /// The properties that state a paper's original claims. They are checked only on request.
   public var publishedProperties: [String] = []
-  /// Whether a property is checked by default. Return false if these settings turn its subject off.
+  /// Whether a property is checked by default. Return false if its feature is off.
   public var isPropertyApplicable: @Sendable (String, Parameters, ClusterSize) -> Bool = {
     _, _, _ in true
   }

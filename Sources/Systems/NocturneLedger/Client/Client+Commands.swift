@@ -8,7 +8,7 @@ struct KnownPlacement: Canonical {
 }
 
 // The commands of a workload. Every client takes the objects of a domain in the same order, and
-// moves each to the next virtual node. So clients contend, and a stale one gets a receipt.
+// moves each to the next virtual node. So clients contend, and a stale teleport gets a receipt.
 extension Client {
   /// The command that the client sends now, without its lane.
   func makeCommand(seed: UInt64) -> Command {
@@ -34,7 +34,8 @@ extension Client {
     return setup.genesis.domains.first { $0.name == name }
   }
 
-  /// The client's teleport with this number, from 0. The sessions take turns, and then the objects.
+  /// The client's teleport with this number, from 0. Teleports cycle through the sessions, and each
+  /// full cycle takes the next object.
   private func makeTeleport(_ number: UInt64) -> (session: Name, order: MoveObjectPayload)? {
     let (round, turn) = number.quotientAndRemainder(dividingBy: UInt64(workload.sessions.count))
     let session = workload.sessions[Int(turn)]

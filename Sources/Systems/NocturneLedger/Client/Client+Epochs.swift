@@ -5,7 +5,7 @@ import NocturneKit
 extension Client {
   var epoch: UInt32 { resumption?.epoch ?? 0 }
 
-  /// The f and the quorum of the client's epoch.
+  /// The fault bound f and the quorum size in the client's epoch.
   var thresholds: (faults: Int, quorum: Int) {
     guard let resumption else { return (setup.faults, setup.quorum) }
     let configuration = setup.consensus(after: resumption)

@@ -85,7 +85,7 @@ extension Client {
     if setup.mutant(.skipAnswerSignature) { isSigned = true }
     guard isSigned else { return }
     guard var slot = answer.slot else {
-      // "Not yet": another replica may be further.
+      // The answer is "not yet". Another replica may be ahead of this one.
       if read.attempt == 0, query.level != .quorum { retryRead(id, &context) }
       return
     }
@@ -95,7 +95,7 @@ extension Client {
     case .quorum:
       read.answers[answer.replica] = answer
       reads[id] = read
-      // The row is the same at a correct replica from its version up to that replica's slot.
+      // A row is unchanged from its version to the answer's slot, so the lowest slot is safe.
       let slots = read.answers.values.filter { $0.row == answer.row }.compactMap(\.slot)
       var needed = thresholds.faults + 1
       if setup.mutant(.believeOneAnswer) { needed = 1 }

@@ -1,7 +1,7 @@
 import NocturneKit
 
-// A subscriber merges history and live events. It holds an event back until it has delivered the
-// one before, and drops those that it has delivered.
+// A subscriber merges history and live events. It buffers an event until it has delivered the
+// previous one, and drops duplicates.
 extension Client {
   private var subscribedSessions: [Name] {
     setup.subscriptions.filter { $0.client == index }.map(\.session)
@@ -32,7 +32,7 @@ extension Client {
     context.send(.reads(.subscribe(context.signed(body, .subscribe))), to: replica)
   }
 
-  /// Handles a page of history. After a full page that was all new, asks for the next at once.
+  /// Handles a page of history. If a full page advances the cursor, asks for the next at once.
   mutating func receive(
     history: [OutcomeReport], from sender: NodeID, _ context: inout Context<Ledger>
   ) {
@@ -58,7 +58,7 @@ extension Client {
     if setup.mutant(.keepsOverlap), isHistory, event.sequence <= cursor.sequence {
       cursor.jump(before: event)
     }
-    // The next event needs no room, or a full buffer could never drain.
+    // The next event in sequence is exempt from the limit. Otherwise a full buffer never drains.
     guard event.sequence > cursor.sequence, cursor.buffered[event.sequence] == nil,
       cursor.buffered.count < Self.maxBufferedEvents || event.sequence - 1 == cursor.sequence,
       let (digest, execution) = verifyMerkleInclusion(report, &context),

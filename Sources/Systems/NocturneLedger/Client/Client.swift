@@ -13,7 +13,7 @@ public struct Client: Canonical {
   var contact: UInt16 = 0
   var lanes: [ClientLane]
   var cursors = OrderedMap<Name, DeliveryCursor>()
-  /// The number of replicas that the subscriber, and the reader, has moved on by.
+  /// Round-robin offsets that select the replica for the next SUBSCRIBE, and for the next QUERY.
   var pollTurn: UInt16 = 0
   var readTurn: UInt16 = 0
   var placements = OrderedMap<Item, KnownPlacement>()

@@ -25,11 +25,11 @@ public struct LedgerWorkload: Hashable, Canonical {
   public var perLane: UInt16 = 1
   /// Whether new requests go to all replicas, instead of one that forwards them to the primary.
   public var sendsToAllReplicas = false
-  /// Makes every so many-th command a teleport; 0 for none.
+  /// With the value k, every k-th command is a teleport; 0 for none.
   public var teleportEvery: UInt16 = 0
-  /// Makes every so many-th command open a session, even if it would be a teleport; 0 for none.
+  /// With the value k, every k-th command opens a session; 0 for none. Overrides `teleportEvery`.
   public var openEvery: UInt16 = 0
-  /// How often the client reads back what a command has written; at most 255.
+  /// The number of times that the client reads back each write; at most 255.
   public var reads: UInt16 = 0
   public var trust = TrustLevel.local
 

@@ -1,7 +1,7 @@
 import NocturneKit
 
 extension LedgerExport {
-  /// The final slots of the correct replica that has the most, with their proofs.
+  /// Exports the final slots and proofs of the most advanced correct replica that still has slot 1.
   @Sendable
   static func nocturne(_ nodes: [FinishedNode], _ crypto: CryptoProvider) -> LedgerExport {
     var best: (replica: Replica, last: ExecutionHeader, node: FinishedNode)?
@@ -19,7 +19,7 @@ extension LedgerExport {
         best = (replica, last.header, node)
       }
     }
-    // A complete log that ends before a compacted one would pass as the whole ledger.
+    // Refuse if a compacted log is ahead: the shorter log would look like the whole ledger.
     guard !isCompacted || best?.last.slot ?? 0 >= lastFinalSlot(of: nodes) else {
       return .unavailable(
         reason: "no correct replica has all final slots: snapshots have replaced the first ones",

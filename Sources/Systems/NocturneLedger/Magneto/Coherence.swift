@@ -10,12 +10,12 @@ struct Coherence: Canonical {
   private var early = OrderedMap<UInt16, Anchor>()
   /// For each peer, its latest verified ANCHOR that differs from this log.
   private var dissent = OrderedMap<UInt16, Anchor>()
-  /// For each quarantined peer, the ANCHOR that proves it faulty. It raises no more lag alarms.
+  /// For each quarantined peer, the ANCHOR that proves it faulty. Lag alarms skip these peers.
   private(set) var quarantined = OrderedMap<UInt16, Anchor>()
   private var lagging = NodeSet()
 
-  /// Keeps an ANCHOR for ``review(_:_:)``. A forwarded one is ignored, so that no peer can displace
-  /// those of another.
+  /// Keeps an ANCHOR for ``review(_:_:)``. A forwarded ANCHOR is ignored, so a peer cannot
+  /// overwrite another peer's entry.
   mutating func receive(_ anchor: Anchor, from sender: NodeID, _ xavier: Xavier) {
     let (body, peer) = (anchor.body, sender.index)
     guard body.replica == peer, body.epoch == xavier.configuration.epoch,
@@ -45,7 +45,7 @@ struct Coherence: Canonical {
     return differing
   }
 
-  /// Whether more than f peers have signed this digest, so that this replica must be the wrong one.
+  /// Whether more than f peers have signed this digest. Then this replica's own result is wrong.
   func isConfirmed(_ body: AnchorBody, faults: Int) -> Bool {
     dissent.count { $0.value.body.execution == body.execution } > faults
   }
@@ -77,7 +77,8 @@ struct Coherence: Canonical {
 }
 
 extension Replica {
-  /// Acts on peers whose ANCHORs differ: as a sign of a fork, or of a damaged log here.
+  /// Handles peers whose ANCHORs differ from this log. The cause may be a fork, so it sends
+  /// COMPARE. If more than f peers agree, it records a health failure.
   mutating func checkCoherence(_ context: inout Context<Ledger>) {
     for body in coherence?.review(xavier, &context) ?? [] {
       if setup.operators.halts {

@@ -2,9 +2,10 @@ import NocturneKit
 
 /// A failure that counts against a replica's health.
 ///
-/// Clients and f Byzantine peers can cause none of them, so they cannot degrade a replica.
+/// Neither clients nor f Byzantine peers can cause one of these failures directly.
 enum HealthFailure {
-  /// An own timeout has started a view change. The first f in a window may be faulty primaries.
+  /// This replica has timed out and started a view change. The first f timeouts in a window do not
+  /// count, because faulty primaries may cause them.
   case viewChange
   /// Fewer than a quorum of replicas have sent a MODEVOTE lately.
   case quorumSilent
@@ -46,7 +47,7 @@ struct HealthWindow: Canonical {
     buckets[buckets.count - 1].weight += failure.weight
   }
 
-  /// Records an own timeout. The first `tolerated` in the window have no weight.
+  /// Records a timeout of this replica. The first `tolerated` in the window have no weight.
   mutating func recordTimeout(tolerated: Int) {
     buckets[buckets.count - 1].timeouts += 1
     if buckets.reduce(0, { $0 + $1.timeouts }) > tolerated { record(.viewChange) }
@@ -63,11 +64,12 @@ struct HealthWindow: Canonical {
 struct StoreStopwatch: Canonical {
   /// The execution times of the slots that are not durable yet.
   private var started = OrderedMap<UInt64, Ticks>()
-  /// The slots stored since the last tick, and how many of them took twice the budget.
+  /// The slots stored since the last tick, and how many of them took over twice the budget.
   private var stored = 0
   private var late = 0
 
-  /// Catches up with the log. Returns the number of writes that were slow.
+  /// Starts timing the last executed slot, and stops timing durable slots. Returns the number of
+  /// slow writes.
   mutating func update(_ log: ExecutionLog<Ledger>, now: Ticks, _ settings: ModeSettings) -> Int {
     if log.lastExecuted > max(log.lastDurable, started.last?.key ?? 0) {
       started[log.lastExecuted] = now

@@ -3,7 +3,7 @@ public import NocturneKit
 /// The signed part of a MODEVOTE.
 @Canonical
 public struct ModeVote: Hashable, Canonical {
-  /// A replica's opinion of its own health. Each kind includes those before it.
+  /// A replica's opinion of its own health. A vote also counts for the earlier kinds.
   public enum Kind: UInt8, Canonical {
     case alive
     /// Healthy enough for SYNC_FV.
@@ -14,7 +14,7 @@ public struct ModeVote: Hashable, Canonical {
 
   public var epoch: UInt32
   public var kind: Kind
-  /// Greater in each vote of a replica, so that a replayed vote does not count again.
+  /// Increases with each vote of a replica, so that a replayed vote does not count again.
   public var tick: UInt64
   public var replica: UInt16
 }
@@ -26,7 +26,7 @@ struct ModeController: Canonical {
   struct ReceivedVote: Canonical {
     let kind: ModeVote.Kind
     let tick: UInt64
-    /// The ticks of this replica for which the vote still counts.
+    /// The number of the receiver's ticks for which the vote still counts.
     var lifetime = ModeSettings.voteLifetime
   }
 
@@ -60,7 +60,8 @@ struct ModeController: Canonical {
     votes.count { $0.value.lifetime > 0 && $0.value.kind.rawValue >= kind.rawValue }
   }
 
-  /// Replicas vote in every mode. Otherwise one degraded replica could never find a quorum.
+  /// The kind of the next MODEVOTE. Healthy replicas vote too; otherwise a single degraded replica
+  /// would never get a quorum.
   func opinion(in mode: ReplicaMode, isStoreReachable: Bool) -> ModeVote.Kind {
     guard health.weight <= settings.recoverAt, isStoreReachable else { return .alive }
     let isVerified = mode == .normal || mode == .verifying && isLogVerified

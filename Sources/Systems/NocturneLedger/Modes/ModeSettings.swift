@@ -22,9 +22,9 @@ public struct ModeSettings: Hashable, Canonical {
   public var recoverAfter: UInt16 = 10
   /// The ticks without any failure before SYNC_WS, T_ws.
   public var normalAfter: UInt16 = 10
-  /// The time that a write to the ledger should take. Three times as long is a failure.
+  /// The nominal time of a ledger write. A write that takes over three times as long is a failure.
   public var storeLatency = Ticks.milliseconds(100)
-  /// The time from executing a slot to storing it. A 95th percentile of twice that is a failure.
+  /// The budget from executing a slot to storing it. A p95 above twice the budget is a failure.
   public var latencyBudget = Ticks.milliseconds(200)
 
   public init() {}

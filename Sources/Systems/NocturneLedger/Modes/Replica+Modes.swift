@@ -33,7 +33,7 @@ extension Replica {
   mutating func tick(_ context: inout Context<Ledger>) {
     guard let settings = modes?.settings else { return }
     context.observe(.tick(replica: xavier.id, hold: settings.hold))
-    // A damaged log causes failures without end, so a degraded replica verifies too.
+    // A degraded replica verifies too. Otherwise a damaged log would keep it degraded for ever.
     if mode != .normal, modes?.isLogVerified == false { verifyLog(&context) }
     modes?.beginTick(quorum: xavier.configuration.quorum)
     vote(&context)
@@ -48,7 +48,7 @@ extension Replica {
     guard let controller = modes else { return }
     var kind = controller.opinion(in: mode, isStoreReachable: !xavier.hasFailedWrites)
     if setup.mutant(.votersOnlyDegraded), mode == .normal { kind = .alive }
-    // The clock keeps the number rising across a restart.
+    // The clock makes the tick number increase across a restart too.
     let tick = max(
       controller.lastTick(of: xavier.id) + 1,
       context.now.microseconds / controller.settings.tick.microseconds)
@@ -72,7 +72,8 @@ extension Replica {
     if mode != .normal, let stable { xavier.learn(stable, from: sender, &context) }
   }
 
-  /// Executes the log again from the stable checkpoint. A damaged log is replaced by the peers'.
+  /// Executes the log again from the stable checkpoint. Discards a damaged log and fetches it from
+  /// the peers.
   private mutating func verifyLog(_ context: inout Context<Ledger>) {
     if xavier.isBehindCheckpoint { return }
     if isLogIntact(&context) {

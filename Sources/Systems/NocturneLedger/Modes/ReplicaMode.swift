@@ -4,9 +4,9 @@ public import NocturneKit
 public enum ReplicaMode: UInt8, CaseIterable, Canonical, FactValue, CustomStringConvertible {
   /// SYNC_WS: normal operation.
   case normal
-  /// DEGRADED_SOFT: the replica follows the log, but neither votes nor serves clients.
+  /// DEGRADED_SOFT: the replica follows the log, but sends no PREPARE and serves no client.
   case degraded
-  /// SYNC_FV: the replica votes, and shows only final outcomes.
+  /// SYNC_FV: the replica takes part in ordering, and sends only final outcomes.
   case verifying
   /// DEGRADED_HARD: the replica holds the proof of a fork, and waits for the governors.
   case halted
@@ -23,7 +23,7 @@ public enum ReplicaMode: UInt8, CaseIterable, Canonical, FactValue, CustomString
 
   public var factValue: UInt64 { UInt64(rawValue) }
 
-  /// Whether the replica accepts requests and queries, and votes.
+  /// Whether the replica accepts requests and queries, and takes part in ordering.
   var isServing: Bool { self == .normal || self == .verifying }
 
   func mayShow(_ level: OutcomeReport.FinalityLevel) -> Bool {

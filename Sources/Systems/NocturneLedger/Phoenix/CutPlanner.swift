@@ -35,7 +35,7 @@ struct CutPlanner {
     }
   }
 
-  /// The proof of the earliest conflict, and the replicas that it names.
+  /// The proof of the earliest conflict, and the replicas that it shows to be faulty.
   func firstFork(_ context: inout Context<Ledger>) -> (proof: ForkProof, culprits: NodeSet)? {
     var proofs = reports.map(\.proof)
     if let rivals = certified.first(where: { $0.value.count > 1 })?.value.elements {
@@ -66,7 +66,7 @@ struct CutPlanner {
           ?? epochs.last?.records.first(where: { $0.batch.slot == slot }),
         let outcomes = replay.execute(record.batch, &context)
       else { break }
-      // A certificate does not cover the outcomes, so the reporter's cannot be trusted.
+      // A certificate does not cover the outcomes, so the reported outcomes are not trusted.
       record.outcomes = outcomes
       records.append(record)
     }

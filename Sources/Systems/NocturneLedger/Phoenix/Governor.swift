@@ -3,8 +3,8 @@ public import NocturneKit
 /// A governor. After a halt, a threshold of them begin a new epoch.
 ///
 /// The first governor collects the reports and drafts the resumption. The others verify and sign
-/// it. Each logs a draft before it signs, and signs one for each epoch. Halted replicas repeat
-/// their reports, and that makes the first governor repeat whatever was lost.
+/// it. Each governor logs a draft before it signs, and signs at most one draft per epoch. Halted
+/// replicas resend their reports, and the first governor then resends its own messages.
 @Canonical
 public struct Governor: Canonical {
   let index: UInt16
@@ -111,7 +111,7 @@ public struct Governor: Canonical {
       return context.send(operators: .askEpoch(epochs.current), to: sender)
     }
     if let known = epochs.resumptions.element(at: Int(proposed.body.epoch) - 1) {
-      // The first governor has lost the end of that epoch in a crash.
+      // The first governor has lost this completed RESUME in a crash.
       return context.send(operators: .resume(known), to: sender)
     }
     if draft == nil, epochs.isValidSuccessor(proposed, &context) {
@@ -123,7 +123,7 @@ public struct Governor: Canonical {
 
   // MARK: Signing
 
-  /// Logs the draft, or else signs it and sends it on.
+  /// Writes the draft to the log. Once it is durable, signs it and sends it.
   private mutating func advanceDraft(_ context: inout Context<Ledger>) {
     guard let draft, promises[draft.body.epoch] ?? draft.body == draft.body else { return }
     guard isDraftDurable else {

@@ -38,7 +38,8 @@ struct Replay {
     return isCertified && execute(batch, &context) == record.outcomes
   }
 
-  /// Executes a batch on trust. Returns its outcomes; nil if it is not a batch for the next slot.
+  /// Executes a batch without checking a certificate. Returns its outcomes; nil if the batch is
+  /// unsorted, or not for the next slot.
   mutating func execute(_ batch: Batch<Ledger>, _ context: inout Context<Ledger>)
     -> [OutcomeDigest]?
   {

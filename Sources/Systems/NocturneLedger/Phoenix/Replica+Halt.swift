@@ -6,7 +6,8 @@ struct Halt: Canonical {
   let proof: ForkProof
   /// The write of the proof, or of the resumption, that is in flight.
   var ticket: WriteTicket?
-  /// Whether the proof is durable. Only then is the log reported, because it can no longer grow.
+  /// Whether the proof is durable. The replica reports its log only then, because a restart can no
+  /// longer undo the halt and extend the log.
   var isDurable = false
   /// The accepted resumption. It takes effect once it is durable.
   var resumption: LocalRecord?
@@ -93,7 +94,7 @@ extension Replica {
       epochs.isValidSuccessor(resumption, &context)
     else { return }
     halt(on: resumption.proof, &context)
-    // A final slot may be cut only from a proven conflict on. Otherwise the replica stays halted.
+    // The replica gives up final slots only if the proven conflict directly follows the cut.
     var losesFinalSlots = xavier.log.lastFinal > body.cut && resumption.proof.slot > body.cut + 1
     if setup.mutant(.resumesFromGenesis) { losesFinalSlots = false }
     guard !losesFinalSlots, !body.removed.contains(xavier.id) else { return }
@@ -116,7 +117,8 @@ extension Replica {
     start(from: slots + [.local(resumption)], isResuming: true, &context)
   }
 
-  /// Brings a node that is in an earlier epoch one step forward.
+  /// Updates a node that is in the earlier epoch `known`. A member or governor gets the next
+  /// RESUME, and a client gets the latest certificate.
   func sendEpoch(after known: UInt32, to node: NodeID, _ context: inout Context<Ledger>) {
     guard let next = epochs.resumptions.element(at: Int(known)), let last = epochs.last else {
       return
@@ -130,7 +132,7 @@ extension Replica {
 
   // MARK: Starting
 
-  /// Recovers from the records. Those that a resumption has cut are left out.
+  /// Recovers from the durable records, except those that a resumption has cut.
   mutating func start(
     from durable: [LedgerRecord], isResuming: Bool = false, _ context: inout Context<Ledger>
   ) {
@@ -186,7 +188,7 @@ extension Replica {
     return (records, proof)
   }
 
-  /// Resets all but the epochs and Magneto's count of rejected requests.
+  /// Resets the replica for the current epoch. Keeps the epochs and Magneto's rejection count.
   private mutating func rebuild(_ context: inout Context<Ledger>) {
     var fresh = Replica(setup: setup, index: xavier.id, &context)
     fresh.xavier.application.magneto = xavier.application.magneto

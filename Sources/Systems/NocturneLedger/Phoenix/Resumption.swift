@@ -73,7 +73,7 @@ struct Epochs: Canonical {
     epoch <= current ? setup.consensus(after: resumptions.element(at: Int(epoch) - 1)?.body) : nil
   }
 
-  /// The replicas that are removed once these culprits are; nil if no replica would be left.
+  /// The replicas removed so far, plus these culprits; nil if no member would be left.
   func removed(adding culprits: NodeSet) -> [UInt16]? {
     let members = configuration.replicas.subtracting(culprits)
     return members.isEmpty ? nil : setup.allReplicas.subtracting(members).map(\.index)

@@ -9,7 +9,8 @@ protocol FeatureFact: Facts {
 }
 
 extension FeatureFact {
-  /// A field named `slot` lets monitors discard a latched fact after log compaction.
+  /// One proposition for each case. If a latched fact has a field named `slot`, monitors can
+  /// discard it after log compaction.
   static var propositions: [Proposition] {
     zip(DirectProjection<Self>.schema.propositions, summaries).map { direct, summary in
       Proposition(

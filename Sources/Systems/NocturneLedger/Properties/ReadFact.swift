@@ -70,7 +70,7 @@ extension ReadView {
   }
 }
 
-// These facts come from the state itself, so that they do not depend on the code that they check.
+// These facts are derived from the state, independently of the code under test.
 extension LedgerState {
   /// Emits the content of the state, against which views and answers are checked.
   func emitContents(_ context: inout Context<Ledger>) {

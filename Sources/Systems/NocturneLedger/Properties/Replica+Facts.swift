@@ -1,6 +1,6 @@
 import NocturneKit
 
-// These facts come from a step's real effects, so they do not trust the guards that they check.
+// These facts are derived from a step's effects, independently of the guards under test.
 extension Replica {
   /// Emits a fact for each kind of message in this step that depends on the mode.
   func observeServices(since mark: Int, _ context: inout Context<Ledger>) {
@@ -18,7 +18,7 @@ extension Replica {
     }
   }
 
-  /// Drops a message from an observer, and emits whether that has changed or sent anything.
+  /// Drops a message from an observer. Emits a fact for I5: whether the message had any effect.
   mutating func ignoreObserver(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
     let (before, mark) = (self, context.count)
     if setup.mutant(.servesObservers) { supervise(input, &context) }

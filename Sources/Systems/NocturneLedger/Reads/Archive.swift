@@ -2,9 +2,10 @@ import NocturneKit
 
 /// The state after the last final slot, and all events up to it.
 ///
-/// The pipeline has neither: its state is ahead of the final slot, and Phoenix drops events once it
-/// has published them. So the archive executes each final slot again, from the log. That also
-/// rebuilds it after a restart, and after a state transfer once the skipped slots have arrived.
+/// The pipeline cannot supply these. Its state is ahead of the final slot, and Phoenix drops events
+/// once it has published them. So the archive executes each final slot again, from the log. That
+/// also rebuilds it after a restart, and after a state transfer once the skipped slots have
+/// arrived.
 @Canonical
 struct Archive: Canonical {
   private let setup: LedgerSetup
@@ -56,7 +57,7 @@ extension StateProof {
   func includes(
     _ item: Item, _ value: DomainValue, _ genesis: Genesis, _ context: inout Context<Ledger>
   ) -> Bool {
-    // Two domains may have objects of one name. A session's name is unique in the ledger.
+    // Two domains may have objects with the same name. A session's name is unique in the ledger.
     guard let domain = genesis.domains.element(at: Int(domainPath.index)),
       item.kind != .object || item.scope == domain.name
     else { return false }

@@ -71,7 +71,7 @@ extension LedgerState {
     return items
   }
 
-  /// The index of the domain in which a key may read a session; nil if it may not.
+  /// The index of the session's domain; nil if the key may not read the session.
   func readableDomain(of session: Name, for key: PublicKey) -> Int? {
     guard let status = keys[key], status.revokedSlot == nil, let found = findSession(session),
       found.session.allowsClient(key)

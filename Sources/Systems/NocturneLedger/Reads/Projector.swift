@@ -26,7 +26,7 @@ struct Projector: Canonical {
     (self.setup, view) = (setup, ReadView(genesis: genesis))
   }
 
-  /// Resumes at the stored cursor. A view of slots that the log no longer has is built again.
+  /// Resumes at the stored cursor. Ignores a stored view that does not match the log.
   mutating func restore(
     from records: [LedgerRecord], _ log: ExecutionLog<Ledger>, _ context: inout Context<Ledger>
   ) {
@@ -57,7 +57,7 @@ struct Projector: Canonical {
     transaction?.ticket = context.write(.reads(.view(record)), to: .views)
   }
 
-  /// Ends the transaction, if the write is its own. Returns whether it was.
+  /// Commits the open transaction if `ticket` is its write. Returns false for any other ticket.
   mutating func commit(
     _ ticket: WriteTicket, replica: UInt16, _ context: inout Context<Ledger>
   ) -> Bool {

@@ -39,7 +39,7 @@ public enum TrustLevel: UInt8, CaseIterable, Canonical {
 @Canonical
 public struct QueryBody: Hashable, Canonical {
   var client: PublicKey
-  /// The ID of the read, unique within the run. It keeps old answers from matching.
+  /// The ID of the read, unique within the run. An answer to an earlier read cannot match it.
   var read: UInt64
   /// The session whose access list applies: the item's own, or any in an object's domain.
   var session: Name
@@ -84,7 +84,7 @@ public struct ReadSettings: Hashable, Canonical {
   public var poll = Ticks.milliseconds(500)
   /// Whether replicas keep a view and answer queries.
   public var hasViews = false
-  /// The longest that a replica holds a query that is ahead of it, T_q.
+  /// The longest time that a replica holds a query before it answers "not yet", T_q.
   public var queryWait = Ticks.milliseconds(200)
 
   public init() {}

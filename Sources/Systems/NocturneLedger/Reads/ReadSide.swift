@@ -13,10 +13,10 @@ struct ReadSide: Canonical {
   private var archive: Archive
   /// Nil if clients do not read.
   private var projector: Projector?
-  /// The queries that are ahead of this replica, by hash.
+  /// The queries that this replica cannot answer yet, by hash.
   private var waiting = OrderedMap<Digest, QueryBody>()
 
-  /// Returns nil if the cluster has no use for a read side.
+  /// Returns nil if both handover and views are off.
   init?(setup: LedgerSetup, genesis: LedgerState) {
     guard setup.reading.hasHandover || setup.reading.hasViews else { return nil }
     self.setup = setup
@@ -24,7 +24,7 @@ struct ReadSide: Canonical {
     projector = setup.reading.hasViews ? Projector(setup: setup, genesis: genesis) : nil
   }
 
-  /// Handles any input of the replica, after the pipeline has.
+  /// Handles an input of the replica. Call it after the pipeline has handled that input.
   mutating func step(
     _ input: Input<Ledger>, _ xavier: inout Xavier, _ context: inout Context<Ledger>
   ) {
@@ -54,7 +54,7 @@ struct ReadSide: Canonical {
 
   // MARK: Subscribers
 
-  /// Registers the subscriber first and then reads the history, so that no event falls between.
+  /// Registers the subscriber first and then reads the history, so that no event is missed.
   private func receive(
     _ request: Signed<SubscribeBody>, _ xavier: inout Xavier, _ context: inout Context<Ledger>
   ) {

@@ -44,7 +44,7 @@ extension LedgerState {
 
   /// Gives a receipt to each command of a resume slot, unless it has an outcome below the cut.
   ///
-  /// Lanes advance, because their clients may have gone on after an outcome that was cut.
+  /// Lanes advance, because a client may have seen a cut outcome and sent its next command.
   mutating func supersede(
     _ batch: Batch<Ledger>, hashes: [Digest], time: UInt64, setup: LedgerSetup
   ) -> [Outcome?] {

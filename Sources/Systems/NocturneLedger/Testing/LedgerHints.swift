@@ -46,7 +46,7 @@ extension Replica {
   fileprivate func relevance(of message: LedgerMessage, from sender: NodeID, _ isInLastView: Bool)
     -> MessageRelevance
   {
-    // The hints know nothing of pauses, halts and the comparison of ANCHORs.
+    // The hints do not model pauses, halts or the comparison of ANCHORs.
     if isSupervised { return .actionable }
     switch message {
     case .consensus(let message): return xavier.relevance(of: message, isInLastView: isInLastView)

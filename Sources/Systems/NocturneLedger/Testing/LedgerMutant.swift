@@ -38,7 +38,7 @@ public enum LedgerMutant: UInt8, CaseIterable, Canonical {
   case noHold
   /// Sends no votes for recovery while in SYNC_WS.
   case votersOnlyDegraded
-  /// Counts one peer's differing ANCHOR as a failure of its own.
+  /// Counts a single peer's differing ANCHOR against its own health.
   case peerBlame
 
   // MARK: Phoenix
@@ -49,7 +49,7 @@ public enum LedgerMutant: UInt8, CaseIterable, Canonical {
   case haltsOnOldProof
   /// Halts without sending the proof.
   case haltsSilently
-  /// Names all signers of one certificate, not those of both.
+  /// Accuses all signers of one certificate, not only the common signers of both.
   case accusesAllSigners
   /// Resumes from the genesis, as the paper does.
   case resumesFromGenesis

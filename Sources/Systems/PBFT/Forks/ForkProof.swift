@@ -22,8 +22,9 @@ public struct ForkProof: Hashable, Canonical {
 extension PBFTConfiguration {
   /// Verifies a proof, and returns the replicas that it shows to be faulty; nil if it is invalid.
   ///
-  /// These are at least 2Q − n. For COMMITs of different views that needs the VIEWCHANGEs of the
-  /// first NEWVIEW that dropped the earlier batch. Otherwise the set may be smaller.
+  /// The set has at least 2Q − n replicas. For COMMITs of different views, the proof must hold the
+  /// VIEWCHANGEs of the first NEWVIEW that dropped the earlier batch. Without them the set may be
+  /// smaller.
   public func culprits(of proof: ForkProof, _ crypto: inout some CryptoVerifier & ~Copyable)
     -> NodeSet?
   {
@@ -57,7 +58,7 @@ extension PBFTConfiguration {
     guard prepared.body.view == committed.view, prepared.body.batch != committed.digest else {
       return []
     }
-    // They voted for another batch in the same view.
+    // The signers of this prepared certificate voted for another batch in the same view.
     let voters = prepared.endorsements.map(\.replica) + [primary(of: committed.view)]
     return committed.signers.intersection(NodeSet(voters.map { NodeID(Int($0)) }))
   }
@@ -73,7 +74,8 @@ extension PBFTReplica {
     (slot - min(slot, configuration.window)..<slot).flatMap { log[$0 + 1]?.certificates ?? [] }
   }
 
-  /// Looks for the first of a peer's certificates that is valid and conflicts with this log.
+  /// Returns a proof from the peer's first certificate that conflicts with this log; nil if there
+  /// is none, or if it is invalid.
   public func findFork(
     in certificates: [QuorumCertificate], viewChanges: [ViewChange], _ context: inout Context<S>
   ) -> ForkProof? {
@@ -82,7 +84,7 @@ extension PBFTReplica {
         continue
       }
       let proof = ForkProof(own, theirs, viewChanges: lastViewChanges + viewChanges)
-      // Only a Byzantine peer sends an invalid certificate, so the rest is not worth verifying.
+      // Only a Byzantine peer sends an invalid certificate, so its other ones are skipped.
       return configuration.culprits(of: proof, &context) == nil ? nil : proof
     }
     return nil

@@ -19,7 +19,7 @@ public struct QuorumCertificate: Hashable, Canonical {
   public var state = Digest.zero
   public var endorsements: [ReplicaSignature]
 
-  /// Whether the two cannot both exist while at most f replicas are faulty.
+  /// Whether the certificates conflict. If both are valid, more than f replicas are faulty.
   public func conflicts(with other: Self) -> Bool {
     kind == other.kind && epoch == other.epoch && slot == other.slot && digest != other.digest
   }

@@ -212,7 +212,7 @@ extension PBFTReplica {
         header.batch == digest,
         header.outcomes
           == record.outcomeMerkleTree(chain: configuration.chain, context.hashCache).root,
-        // Other members or the governors certified the slots up to this epoch's first.
+        // Earlier epochs certified the slots up to `origin`, and the governors the next one.
         epoch > 0 && slot <= configuration.origin + 1
           || configuration.hasCommitCertificate(record, digest: digest, &context)
       else { break }

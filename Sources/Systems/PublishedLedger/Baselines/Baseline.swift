@@ -7,7 +7,7 @@ enum Baseline: ClientSystem {
   enum Message: Labelled {
     /// Writes the value `request`.
     case request(UInt64)
-    /// The place of a write among all writes.
+    /// The position of a write in the order of all writes.
     case reply(request: UInt64, sequence: UInt64)
     case update(sequence: UInt64, value: UInt64)
 
@@ -34,7 +34,7 @@ enum Baseline: ClientSystem {
   enum Fact: Facts {
     case submitted(command: UInt64)
     case final(command: UInt64)
-    /// A node believes that this value has this place among all writes.
+    /// A node has bound this value to this sequence number.
     case bound(sequence: UInt64, event: UInt64)
   }
 

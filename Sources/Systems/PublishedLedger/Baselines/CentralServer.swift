@@ -6,9 +6,9 @@ public import NocturneKit
 @Canonical
 struct CentralServer: Forging {
   let clients: Int
-  /// The place of each durable write, by request.
+  /// The sequence number of each durable write, by request.
   var places = OrderedMap<UInt64, UInt64>()
-  /// The highest place that a write has, durable or not.
+  /// The highest sequence number given to a write, durable or not.
   var last: UInt64 = 0
   var writes = OrderedMap<WriteTicket, Acknowledgement>()
 
@@ -35,7 +35,7 @@ struct CentralServer: Forging {
     }
   }
 
-  /// The first two places, for each request so far and for each client's first request.
+  /// Replies with the first two sequence numbers, for each known request and each client's first.
   func signableMessages(
     given _: [Baseline.Message], _ context: inout Context<Baseline>
   ) -> [Baseline.Message] {

@@ -54,7 +54,7 @@ struct RegisterReplica: Forging {
       .update(sequence: stamp, value: value), to: NodeSet(0..<replicas).subtracting([context.me]))
   }
 
-  /// Two values under one stamp. Replicas that take different ones never merge them.
+  /// Two values with the same timestamp. Replicas that accept different ones never converge.
   func signableMessages(
     given _: [Baseline.Message], _ context: inout Context<Baseline>
   ) -> [Baseline.Message] {

@@ -7,7 +7,7 @@ struct Candidate: Canonical {
   let utility: UInt64?
 }
 
-/// The operators that run on a period: Xavier and Magneto.
+/// The operators that run periodically: Xavier and Magneto.
 extension Gateway {
   func startPolling(_ context: inout Context<Published>) {
     if reading.xavierPeriod > .zero { context.setTimer(.xavier, after: reading.xavierPeriod) }

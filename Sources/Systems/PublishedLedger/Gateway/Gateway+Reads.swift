@@ -65,7 +65,7 @@ extension Gateway {
   }
 }
 
-/// Shadowcat. It observes one gateway again and again.
+/// Shadowcat. It observes one gateway periodically.
 @Canonical
 struct Observer: Canonical {
   let gateway: NodeID

@@ -1,7 +1,7 @@
 import NocturneKit
 
 /// A replica of the published design. It validates an event, stores it, signs it and broadcasts it
-/// (§8.1). No other gateway has a say.
+/// (§8.1). It asks no other gateway.
 @Canonical
 struct Gateway: Node {
   static let ledgerStore = StoreID(0)
@@ -61,7 +61,7 @@ struct Gateway: Node {
     case .stored(let ticket):
       if let write = writes.remove(ticket) { complete(write, &context) }
     case .storeFailed(let ticket):
-      // The projector's `?` ends its loop, so it stays busy for ever.
+      // In the paper's Rust code, `?` ends the projector's loop. It never runs again.
       writes.remove(ticket)
       recordFailure(&context)
     }
@@ -101,7 +101,7 @@ struct Gateway: Node {
     case .observe: lendState(to: sender, &context)
     case .release: readers.remove(sender)
     case .request(let event) where !isServing:
-      // None of the three reasons of a receipt fits.
+      // None of the paper's three rejection reasons applies, so there is no receipt.
       context.observe(.rejected(command: event.body.hash(&context)))
     case _ where !isServing: break
     case .request(let event):
@@ -236,7 +236,7 @@ struct Gateway: Node {
     }
   }
 
-  /// Signs a stored event and broadcasts it. The finaliser needs only its age.
+  /// Signs a stored event and broadcasts it. The event becomes final after a fixed time.
   private mutating func announce(
     _ event: SignedEvent, for client: NodeID, _ context: inout Context<Published>
   ) {
@@ -246,7 +246,7 @@ struct Gateway: Node {
     setTimerOnce(.finalise(client: client, event: hash), after: reading.finaliseAfter, &context)
   }
 
-  /// Setting a running timer again for each retry could postpone it for ever.
+  /// Sets a timer unless it is running. Otherwise retries could postpone it for ever.
   mutating func setTimerOnce(
     _ timer: Published.Timer, after delay: Ticks, _ context: inout Context<Published>
   ) {
@@ -274,7 +274,7 @@ struct Gateway: Node {
       context.observe(.stored(replica: context.me, outcome: hash), .unlatch)
     }
     ledger = new
-    // The new record hides the events that are being written, so they are written again.
+    // The new state record supersedes the event writes in flight, so they are queued again.
     waiting = eventsBeingWritten + waiting
     writes.removeAll {
       switch $0.value.record {

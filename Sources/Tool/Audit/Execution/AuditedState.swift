@@ -94,7 +94,7 @@ struct AuditedState {
 
   // MARK: Commands
 
-  /// Whether the command has an outcome already, or a checkpoint has closed its number.
+  /// Whether the command has an outcome already, or its number is at or below its lane's `floor`.
   func isRepeated(_ request: Request, hash: Digest) -> Bool {
     executed[hash] != nil || request.sequence <= lanes[request.lane]?.floor ?? 0
   }

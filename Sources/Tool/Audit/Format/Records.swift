@@ -71,7 +71,7 @@ enum Record: Canonical {
   case anchors(slot: UInt64, SortedList<Endorsement>)
   /// A quorum's CHECKPOINTs for the slot before this record.
   case checkpoint(slot: UInt64, SortedList<Endorsement>)
-  /// The governors' order that starts an epoch. Its resume slot follows.
+  /// The governors' RESUME, which starts an epoch. Its resume slot follows.
   case resume(ResumeOrder, SortedList<Endorsement>)
   case rejections(Rejections, Signature)
   /// The last record of the ledger.
@@ -172,7 +172,7 @@ struct ResumeOrder: Canonical {
   let cutExecution: Digest
   /// The digest of the resume slot's batch.
   let batch: Digest
-  /// The replicas that this and all earlier orders have removed.
+  /// The replicas that this and all earlier RESUMEs have removed.
   let removed: SortedList<UInt16>
 }
 

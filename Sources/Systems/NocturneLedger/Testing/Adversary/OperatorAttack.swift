@@ -8,7 +8,7 @@ public enum OperatorAttack: UInt8, Canonical {
   case forgeResume
   /// A replica sends false MODEVOTEs and ANCHORs to its peers, and a false status to observers.
   case forgeHealth
-  /// An observer sends requests and questions to the replicas.
+  /// An observer answers each status with an unauthenticated request.
   case meddle
 
   func rewriteEffects(
@@ -65,7 +65,7 @@ public enum OperatorAttack: UInt8, Canonical {
 }
 
 extension Replica {
-  /// The slot that this step announces as stored. The attacks strike once for each.
+  /// The log entry for which this step sends an ANCHOR. The attacks run once per ANCHOR.
   private func anchoredEntry(_ effects: InterceptedEffects<Ledger>) -> LogEntry<Ledger>? {
     for outgoing in effects.outgoingMessages where outgoing.behaviours.isEmpty {
       if case .consensus(.anchor(let anchor)) = outgoing.message {
@@ -110,7 +110,7 @@ extension Replica {
     }
   }
 
-  /// Orders everybody back to the genesis. This replica signs in place of the governors.
+  /// Sends a RESUME that cuts all slots. This replica signs in place of the governors.
   fileprivate func sendFalseResumption(
     _ effects: inout InterceptedEffects<Ledger>, _ colluders: NodeSet,
     _ context: inout Context<Ledger>

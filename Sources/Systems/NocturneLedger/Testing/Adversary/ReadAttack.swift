@@ -107,7 +107,7 @@ extension ReadMessage {
 }
 
 extension ByzantineReplica<Pipeline> {
-  /// Signs a message again with this replica's key. Returns nil if it forges another's signature.
+  /// Signs a message again with this replica's key. Returns nil if that needs another node's key.
   func signAgain(_ message: ReadMessage, _ context: inout Context<Ledger>) -> ReadMessage? {
     switch message {
     case .subscribe(let request):
