@@ -70,6 +70,14 @@ cases:
       parameters: $operators
       check: {commands: 0, views: 1, byzantine: $silentBackup, reduce: por}
       check.expect: {S1: holds, S2: holds, S3: holds, S4: holds, I2: holds, ObservedDurable: holds}
+  # Liveness has no partial-order reduction, so here the links keep their order.
+  - name: five-operators-live
+    set:
+      n: 4
+      f: 1
+      parameters: $operators
+      check: {commands: 0, views: 1, byzantine: $silentBackup, network: fifo}
+      check.expect: {L1: holds}
   - name: appliesWhenProposing-S4
     set:
       n: 4
@@ -252,3 +260,16 @@ cases:
       properties: [I4]
       check.with: {mutant: resumesFromGenesis}
       check.expect: {I4: violated}
+  # Two of three governors must sign, and any one message is lost.
+  - name: three-governors
+    set:
+      n: 3
+      quorum: 2
+      unsafe: true
+      parameters: {governors: 3, window: 8, checkpoint: 8}
+      clients.load: {rate: 1/s, commands: 2}
+      byzantine: $equivocation
+      check: {commands: 0, prefix: $fork, timers: {review: 1}, heals: true, network: fifo, budgets: {drop: 1}}
+      properties: [I4, HaltSpreads, Accountable, EpochUnique, L1, Resumes]
+      formulas: {Resumes: "forall r: G (halted(replica: r) -> F member(replica: r, epoch: 1))"}
+      check.expect: {I4: holds, HaltSpreads: holds, Accountable: holds, EpochUnique: holds, L1: holds, Resumes: holds}
