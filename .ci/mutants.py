@@ -8,7 +8,8 @@ import tempfile
 
 CASES = ["n4", "n7"]
 # These need a fork, and so more faults than `all-faults` draws. `noc-mutants-operators` shows them.
-AFTER_A_FORK = ["haltsOnOldProof", "haltsSilently", "accusesAllSigners", "resumesFromGenesis", "resumesOnOneSignature"]
+AFTER_A_FORK = ["haltsOnOldProof", "haltsSilently", "accusesAllSigners", "resumesFromGenesis", "resumesOnOneSignature",
+                "cutsWithoutReceipts", "waitsForAllReports"]
 
 
 def sweep(program, folder, seeds, *options):

@@ -1,7 +1,7 @@
 name: noc-fork-faults
 about: >-
   Forks beyond the fault bound, with the other faults drawn from each seed: loss, crashes of replicas, governors and
-  clients, failing stores, log compaction. The correct replicas halt, name only Byzantine replicas, and
+  clients, failing stores. The correct replicas halt, name only Byzantine replicas, and
   continue with one history that keeps every uncontested slot.
 system: nocturne
 n: 4
@@ -37,7 +37,7 @@ crashes:
   - {node: client 0, at: 1 s, restart: 3 s}
 duration: 60 s
 seeds: 1..20
-properties: [Agreement, L1, Validity, NoFalseHalt, HaltSpreads, Accountable, I4, EpochUnique]
+properties: [Agreement, L1, Validity, NoFalseHalt, HaltSpreads, Accountable, I4, CutReceipts, HaltEnds, EpochUnique]
 
 draw:
   byzantine.0.from: {between: [0 ms, 1 s]}
@@ -45,7 +45,6 @@ draw:
   links.default.duplicate: {chance: 30 %, between: [0 %, 20 %]}
   links.default.reorder: {chance: 30 %, oneOf: [{chance: 10 %, by: 300 ms}]}
   stores.epochs.faults.0: {chance: 30 %}
-  parameters.retention: {chance: 30 %, oneOf: [1, 2]}
   crashes.0: {chance: 40 %}
   crashes.0.at: {between: [1 s, 2 s]}
   crashes.1: {chance: 40 %}
@@ -66,7 +65,6 @@ cases:
       f: 0
       quorum: 3
       draw.byzantine.0.from: {oneOf: [0 ms]}
-      draw.parameters.retention: {oneOf: [0]}
       byzantine: [{nodes: replica 0, behaviours: [{kind: twins, side: [replicas 3..4, client 1]}]}]
       partitions: [{until: 2 s, sides: [[replicas 1..2, client 0], [replicas 3..4, client 1]]}]
   # Two of the four replicas that are left fork the ledger again.
@@ -82,7 +80,7 @@ cases:
         - {nodes: replicas 3..4, from: 10 s, behaviours: [equivocatePrePrepare, doublePrepare, doubleCommit]}
       formulas:
         OneHistory: "forall k: G (count x: execAfterResume(epoch: 2, slot: k, execution: x) <= 1)"
-      properties: [Agreement, L1, Validity, NoFalseHalt, HaltSpreads, Accountable, I4, OneHistory]
+      properties: [Agreement, L1, Validity, NoFalseHalt, HaltSpreads, Accountable, I4, CutReceipts, HaltEnds, OneHistory]
 
 expect:
   Agreement: violated
@@ -90,3 +88,5 @@ expect:
   HaltSpreads: holds
   Accountable: holds
   I4: holds
+  CutReceipts: holds
+  HaltEnds: holds

@@ -23,7 +23,7 @@ cases:
   # Two commands with the same sequence number. One becomes an event, and the other gets a receipt.
   - name: repaired
     set: {parameters: {governors: 3, modes: true}}
-    expect: {NoFalseHalt: holds, L1: holds}
+    expect: {NoFalseHalt: holds, L1: holds, availability: at least 99.9 %, modes.changes: 0}
   # A replica sends five false proofs with every slot, and a forged RESUME that cuts all slots.
   - name: repaired-false-proofs
     set:
@@ -34,7 +34,7 @@ cases:
       clients.groups.correct.load.commands: 120
       clients.groups.attacker.load.commands: 1
       duration: 70 s
-    expect: {NoFalseHalt: holds, L1: holds}
+    expect: {NoFalseHalt: holds, L1: holds, availability: at least 99.9 %, modes.changes: 0}
 
   # The same attack. The correct client has completed its requests of 0 s to 29.5 s, and no later one: 30 s of 600 s.
   - name: published

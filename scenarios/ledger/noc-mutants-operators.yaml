@@ -21,7 +21,7 @@ let:
   slowStore: [{kind: delay, nodes: replica 3, until: 1 s, by: 100 ms}]
   # A real fork after one second. Only the properties that hold beyond the fault bound are checked.
   fork: {nodes: replicas 0..1, from: 1 s, behaviours: [equivocatePrePrepare, doublePrepare, doubleCommit]}
-  beyond: [NoFalseHalt, HaltSpreads, Accountable, I4, EpochUnique]
+  beyond: [NoFalseHalt, HaltSpreads, Accountable, I4, EpochUnique, CutReceipts, HaltEnds]
   twoClients: {count: 2, load: {rate: 10/s, commands: 20, together: true}}
 
 cases:
@@ -117,6 +117,29 @@ cases:
       byzantine: [$fork, {nodes: governor 2, behaviours: [forgeResume]}]
       properties: $beyond
     expect: {EpochUnique: violated}
+  # Each side makes its own slots final, until the sides meet.
+  - name: cutsWithoutReceipts
+    set:
+      mutant: cutsWithoutReceipts
+      n: 5
+      f: 0
+      quorum: 3
+      unsafe: true
+      parameters: {governors: 1}
+      clients: $twoClients
+      byzantine: [{nodes: replica 0, behaviours: [{kind: twins, side: [replicas 3..4, client 1]}]}]
+      partitions: [{until: 1 s, sides: [[replicas 1..2, client 0], [replicas 3..4, client 1]]}]
+      properties: $beyond
+    expect: {CutReceipts: violated}
+  - name: waitsForAllReports
+    set:
+      mutant: waitsForAllReports
+      unsafe: true
+      parameters: {governors: 1}
+      clients: $twoClients
+      byzantine: [$fork, {nodes: replicas 0..1, behaviours: [{kind: silent, to: governors}]}]
+      properties: $beyond
+    expect: {HaltEnds: presumably-violated}
 
   - name: servesObservers
     set: {mutant: servesObservers, parameters: {observers: 1}, byzantine: [{nodes: observer 0, behaviours: [meddle]}]}

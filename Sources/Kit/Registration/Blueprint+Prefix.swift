@@ -22,7 +22,7 @@ extension Blueprint {
         throw .unsupported(
           UnsupportedField(
             "check.prefix.\(index)",
-            "'until' must not refer to later steps, and a prefix can use it 32 times"))
+            "'until' must not refer to later steps, and a prefix can use it at most 32 times"))
       }
       goals.append(goal)
     }

@@ -23,10 +23,10 @@ public struct Replica: Canonical {
   var setup: LedgerSetup { epochs.setup }
   var epoch: UInt32 { xavier.configuration.epoch }
   /// Whether coherence checks, modes, halting or observers are on.
-  var isSupervised: Bool { coherence != nil || setup.operators.observers > 0 }
+  var hasOptionalDuties: Bool { coherence != nil || setup.operators.observers > 0 }
 
   mutating func step(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
-    guard isSupervised else { return serve(input, &context) }
+    guard hasOptionalDuties else { return serve(input, &context) }
     if case .received(_, let sender) = input, setup.isObserver(sender) {
       return ignoreObserver(input, &context)
     }

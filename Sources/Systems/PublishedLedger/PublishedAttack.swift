@@ -33,7 +33,7 @@ enum PublishedAttack: Forger {
   ) {
     switch (self, node) {
     case (.falseHalt(hasSent: false), .gateway(let gateway)):
-      effects.send(.halt, to: gateway.reading.gateways.subtracting([context.me]))
+      effects.send(.halt, to: gateway.interpretation.gateways.subtracting([context.me]))
       self = .falseHalt(hasSent: true)
     case (.spamRequests(let every, let sentUntil), .client(let client)):
       let interval = max(every, Ticks(1))
@@ -41,7 +41,7 @@ enum PublishedAttack: Forger {
       for number in 0..<min(due, 1_000) {
         let event = client.nextEvent(payload: .max - number, &context)
         effects.send(
-          .request(SignedEvent(body: event, signature: .zero)), to: client.reading.gateways)
+          .request(SignedEvent(body: event, signature: .zero)), to: client.interpretation.gateways)
       }
       self = .spamRequests(every: every, sentUntil: sentUntil + interval * due)
     default:
@@ -59,7 +59,7 @@ enum PublishedAttack: Forger {
     case (.doubleSubmit, .request(let event), .client(let client)):
       var other = event.body
       other.payload = ~other.payload
-      let others = client.reading.gateways.subtracting([client.gateway])
+      let others = client.interpretation.gateways.subtracting([client.gateway])
       let forged = effects.forge(outgoing, .request(other.signed(&context)))
       return [outgoing, others.isEmpty ? forged : forged.withReceivers(others)]
     case (.backdate, .request(let event), _):
@@ -92,7 +92,7 @@ extension PublishedNode: Forging {
     case .client(let client):
       return [0, 1].map { .request(client.nextEvent(payload: $0, &context).signed(&context)) }
     case .gateway(let gateway):
-      let counters = Array(repeating: UInt32.max, count: gateway.reading.sessions)
+      let counters = Array(repeating: UInt32.max, count: gateway.interpretation.sessions)
       return [
         .halt, .state([], utility: .max), .state([], utility: nil), .report(counters: counters),
         .report(counters: nil),

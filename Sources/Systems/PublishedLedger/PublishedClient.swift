@@ -16,7 +16,7 @@ struct PublishedClient: Node, LoadGenerator {
     var isVisible = false
   }
 
-  let reading: Reading
+  let interpretation: Interpretation
   var load: ClientLoad
   /// The last event of its session that the client has seen.
   var head = Head()
@@ -24,24 +24,27 @@ struct PublishedClient: Node, LoadGenerator {
   var resurrections: UInt32 = 0
 
   private var index: Int { Int(load.client) }
-  private var session: UInt16 { UInt16(index % reading.sessions) }
+  private var session: UInt16 { UInt16(index % interpretation.sessions) }
   /// The gateway that gets the first attempt of each request.
-  var gateway: NodeID { NodeID(index % reading.gatewayCount) }
+  var gateway: NodeID { NodeID(index % interpretation.gatewayCount) }
   var freeLane: Int? { pending == nil ? 0 : nil }
 
   mutating func step(_ input: Input<Published>, _ context: inout Context<Published>) {
     switch input {
     case .start:
-      if index < reading.subscribers { context.setTimer(.subscribe, after: reading.joinAfter) }
-      startLoad(clientCount: reading.clients.count, &context)
+      if index < interpretation.subscribers {
+        context.setTimer(.subscribe, after: interpretation.joinAfter)
+      }
+      startLoad(clientCount: interpretation.clients.count, &context)
     case .timerFired(.due): generateRequest(&context)
     case .timerFired(.think): handleThinkTimer(&context)
     case .timerFired(.subscribe): context.send(.getHistory, to: gateway)
     case .timerFired(.retry):
       guard let pending else { return }
-      context.broadcast(pending.message, to: reading.failsOver ? reading.gateways : [gateway])
-      context.setTimer(.retry, after: reading.retry)
-    case .received(let message, let sender) where sender.index < reading.gatewayCount:
+      context.broadcast(
+        pending.message, to: interpretation.failsOver ? interpretation.gateways : [gateway])
+      context.setTimer(.retry, after: interpretation.retry)
+    case .received(let message, let sender) where sender.index < interpretation.gatewayCount:
       receive(message, from: sender, &context)
     default: break
     }
@@ -52,22 +55,24 @@ struct PublishedClient: Node, LoadGenerator {
   ) {
     switch message {
     case .event(let event, let signature) where event.body.session == session:
-      guard reading.isSigned(event.body, .anchor, signature, byGateway: sender, &context),
-        reading.isAuthentic(event, &context)
+      guard interpretation.isSigned(event.body, .anchor, signature, byGateway: sender, &context),
+        interpretation.isAuthentic(event, &context)
       else { return }
       show(event.body, &context)
     case .final(let event, let signature):
-      guard reading.isSigned(event, .final, signature, byGateway: sender, &context) else { return }
+      guard interpretation.isSigned(event, .final, signature, byGateway: sender, &context) else {
+        return
+      }
       context.observe(.final(command: event))
       guard let request = pending?.request, let own = pending?.event, own.hash == event
       else { return }
       advance(to: own, &context)
-      if reading.hasReads {
+      if interpretation.hasReads {
         context.send(.query(session: session, after: own.sequence), to: sender)
       }
       finish(.reached(request: request, stage: 1, completes: true), &context)
     case .receipt(let receipt, let signature):
-      guard reading.isSigned(receipt, .receipt, signature, byGateway: sender, &context)
+      guard interpretation.isSigned(receipt, .receipt, signature, byGateway: sender, &context)
       else { return }
       context.observe(.discarded(command: receipt.event))
       guard let pending, pending.event?.hash == receipt.event else { return }
@@ -118,8 +123,8 @@ struct PublishedClient: Node, LoadGenerator {
 
   private mutating func submit(_ request: UInt64, _ context: inout Context<Published>) {
     let next: Pending
-    let fromLast = reading.clients.count - 1 - index
-    if fromLast < reading.teleporters {
+    let fromLast = interpretation.clients.count - 1 - index
+    if fromLast < interpretation.teleporters {
       // Two teleporters copy in opposite directions.
       let message = Published.Message.teleport(request: request, source: fromLast % 2 == 1)
       next = Pending(request: request, message: message, event: nil)
@@ -134,15 +139,15 @@ struct PublishedClient: Node, LoadGenerator {
     }
     pending = next
     context.send(next.message, to: gateway)
-    context.setTimer(.retry, after: reading.retry)
+    context.setTimer(.retry, after: interpretation.retry)
   }
 
   /// The event that continues the client's session.
   func nextEvent(payload: UInt64, _ context: inout Context<Published>) -> Event {
-    let (sequence, every) = (head.sequence &+ 1, reading.unknownTypeEvery)
+    let (sequence, every) = (head.sequence &+ 1, interpretation.unknownTypeEvery)
     return Event(
       client: context.me, session: session, sequence: sequence, previous: head.hash,
-      time: reading.usesWallClock ? context.now : max(context.now, head.time + Ticks(1)),
+      time: interpretation.usesWallClock ? context.now : max(context.now, head.time + Ticks(1)),
       payload: payload, hasKnownType: every == 0 || sequence % every != 0)
   }
 }

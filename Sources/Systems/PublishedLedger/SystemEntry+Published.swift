@@ -45,7 +45,7 @@ extension Published {
     schema.stores = [.init("ledger", delay: "100 ms"), .init("views", delay: "2 ms")]
     schema.operations = [.init("sign.a", about: "a gateway's signature of an event")]
     schema.modes = Mode.labels
-    schema.parameters = Reading.parameters
+    schema.parameters = Interpretation.parameters
     schema.mutants = [.init("neverFinalises", breaks: "L1"), .init("highestHash", breaks: "S5")]
     schema.isPropertyApplicable = { name, parameters, _ in
       parts.allSatisfy { !$0.properties.contains(name) || isOn($0.name, parameters) }
@@ -84,22 +84,23 @@ extension Published {
     let keys =
       (0..<replicas).map { crypto.makeKey(role: "replica", index: UInt32($0)) }
       + loads.indices.map { crypto.makeKey(role: "client", index: UInt32($0)) }
-    let reading = Reading(scenario, keys: keys.map(crypto.publicKey))
+    let interpretation = Interpretation(scenario, keys: keys.map(crypto.publicKey))
     var cluster = Cluster<PublishedNode>(
       (0..<replicas).map {
         .init(
-          group: "replica", index: $0, node: .gateway(Gateway(reading)), key: keys[$0],
+          group: "replica", index: $0, node: .gateway(Gateway(interpretation)), key: keys[$0],
           stores: ["ledger", "views"])
       })
     for (index, settings) in loads.enumerated() {
       let load = ClientLoad(Arrivals(settings), client: UInt16(index))
-      let client = PublishedClient(reading: reading, load: load)
+      let client = PublishedClient(interpretation: interpretation, load: load)
       cluster.members.append(
         .init(group: "client", index: index, node: .client(client), key: keys[replicas + index]))
     }
     for index in 0..<(scenario.parameters.count("observers") ?? 0) {
       let observer = Observer(
-        gateway: NodeID(index % replicas), period: reading.observePeriod, lockTime: reading.lockTime
+        gateway: NodeID(index % replicas), period: interpretation.observePeriod,
+        lockTime: interpretation.lockTime
       )
       cluster.members.append(.init(group: "observer", index: index, node: .observer(observer)))
     }

@@ -11,7 +11,7 @@ extension Auditor {
       throw .failed(.a1, "The command's payload exceeds 64 KiB.", index: index)
     }
     guard batch.slot == slot else {
-      throw .failed(.a3, "Slot \(batch.slot) stands where slot \(slot) is due.")
+      throw .failed(.a3, "Expected slot \(slot), found slot \(batch.slot).")
     }
     guard hasher.hash(Tag("batch"), { $0.encode(batch) }) == header.batch else {
       throw .failed(.a4, "The batch does not have the digest that the slot's header states.")
@@ -105,7 +105,8 @@ extension Auditor {
       where kind != .none && state.isRepeated(request, hash: hashes[index]):
         throw .failed(.a13, "The command, or its number, has an outcome already.", index: index)
       default:
-        let text = "The stored outcome (\(claimed.kind)) is not that of the rules (\(hash.kind))."
+        let text =
+          "The stored outcome (\(claimed.kind)) differs from the executed one (\(hash.kind))."
         throw .failed(.a7, text, index: index)
       }
     }

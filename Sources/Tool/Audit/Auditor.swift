@@ -14,7 +14,7 @@ struct Auditor {
   /// The execution digests of slot 0 and of the checkpoint slots. A RESUME names one of them.
   var bases: [Digest]
   /// The RESUME that started the current epoch; nil in epoch 0.
-  private(set) var order: ResumeOrder?
+  private(set) var order: ResumeBody?
   private var reader: RecordReader
   private var signatures = SignatureBatch()
   /// The last slots that have a quorum's ANCHORs, and a quorum's CHECKPOINTs.
@@ -53,7 +53,7 @@ struct Auditor {
     while !signatures.isFull {
       slot = counts.slots + 1
       guard let record = try reader.next() else {
-        throw .failed(.a10, "The ledger is cut: it does not end with a seal.")
+        throw .failed(.a10, "The ledger is truncated: it does not end with a seal.")
       }
       let isStart = if case .start = record { true } else { false }
       guard isStart == (reader.recordCount == 1) else {
@@ -151,7 +151,7 @@ struct Auditor {
     }
   }
 
-  private mutating func check(_ next: ResumeOrder, _ governors: SortedList<Endorsement>)
+  private mutating func check(_ next: ResumeBody, _ governors: SortedList<Endorsement>)
     throws(AuditStop)
   {
     func expect(_ condition: Bool, _ defect: String) throws(AuditStop) {
@@ -187,7 +187,7 @@ struct Auditor {
     slot = counts.slots
     if let last = lastSummary, last.replica != summary.replica || last.interval >= summary.interval
     {
-      throw .failed(.a14, "The rejection summaries are not one replica's, in the order of time.")
+      throw .failed(.a14, "The rejection summaries are from several replicas, or out of order.")
     }
     lastSummary = summary
     hasher.prepare(Tag("rs")) { $0.encode(summary) }

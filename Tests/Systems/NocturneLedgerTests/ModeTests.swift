@@ -23,11 +23,13 @@ struct ModeTests {
 
   var mode: ReplicaMode? { harness.nodes[0].consensus?.application.phoenix.mode }
 
-  mutating func vote(_ kind: ModeVote.Kind, by peer: Int, tick: UInt64, signer: Int? = nil) {
+  mutating func vote(
+    _ kind: ModeVote.Kind, by peer: Int, tick: UInt64, signer: Int? = nil, via link: Int? = nil
+  ) {
     let body = ModeVote(epoch: 0, kind: kind, tick: tick, replica: UInt16(peer))
     let signed = Signed(body: body, signature: harness.sign(body, .modeVote, by: signer ?? peer))
     _ = harness.effects(
-      0, .received(.operators(.modeVote(signed, stable: nil)), from: NodeID(peer)))
+      0, .received(.operators(.modeVote(signed, stable: nil)), from: NodeID(link ?? peer)))
   }
 
   /// Runs ticks, each after these votes of replicas 1, 2, …. Returns the ticks that change the mode.
@@ -50,36 +52,45 @@ struct ModeTests {
   @Test("A burst degrades the replica after the hold time, and it returns in two stages")
   mutating func roundTrip() {
     fail()
-    #expect(run(40, votes: [.resume, .resume]) == ["5 DEGRADED_SOFT", "20 SYNC_FV", "25 SYNC_WS"])
+    #expect(
+      run(40, votes: [.readyForNormal, .readyForNormal]) == [
+        "5 DEGRADED_SOFT", "20 SYNC_FV", "25 SYNC_WS",
+      ])
   }
 
   @Test("Each stage of the return needs a quorum of votes")
   mutating func quorums() {
     fail()
-    #expect(run(30, votes: [.resume, .alive, .alive]) == ["5 DEGRADED_SOFT"])
-    #expect(run(30, votes: [.resume, .recover, .alive]) == ["31 SYNC_FV"])
-    #expect(run(5, votes: [.resume, .resume]) == ["61 SYNC_WS"])
+    #expect(run(30, votes: [.readyForNormal, .alive, .alive]) == ["5 DEGRADED_SOFT"])
+    #expect(run(30, votes: [.readyForNormal, .readyToVerify, .alive]) == ["31 SYNC_FV"])
+    #expect(run(5, votes: [.readyForNormal, .readyForNormal]) == ["61 SYNC_WS"])
   }
 
   @Test("New failures in SYNC_FV degrade the replica again, after the hold time")
   mutating func relapse() {
     fail()
-    #expect(run(20, votes: [.resume, .resume]).last == "20 SYNC_FV")
+    #expect(run(20, votes: [.readyForNormal, .readyForNormal]).last == "20 SYNC_FV")
     fail()
-    #expect(run(10, votes: [.resume, .resume]) == ["25 DEGRADED_SOFT"])
+    #expect(run(10, votes: [.readyForNormal, .readyForNormal]) == ["25 DEGRADED_SOFT"])
   }
 
   // The first three ticks do not count, and each later one weighs 1.
   @Test("Replayed and forged votes do not make up a quorum")
   mutating func silence() {
-    vote(.resume, by: 2, tick: 1)
+    vote(.readyForNormal, by: 2, tick: 1)
     var changes: [String] = []
     for tick in UInt64(2)...12 {
-      vote(.resume, by: 2, tick: 1)
-      vote(.resume, by: 3, tick: tick, signer: 1)
-      changes += run(1, votes: [.resume])
+      vote(.readyForNormal, by: 2, tick: 1, via: 1)
+      vote(.readyForNormal, by: 3, tick: tick, signer: 1)
+      changes += run(1, votes: [.readyForNormal])
     }
     #expect(changes == ["8 DEGRADED_SOFT"])
+  }
+
+  @Test("A peer's votes count again after its clock has stepped back")
+  mutating func earlierClock() {
+    vote(.readyForNormal, by: 2, tick: 3_600)
+    #expect(run(20, votes: [.readyForNormal, .readyForNormal]) == [])
   }
 
   @Test("A degraded replica refuses requests")

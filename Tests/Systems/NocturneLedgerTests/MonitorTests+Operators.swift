@@ -120,6 +120,12 @@ extension MonitorTests {
       "I4", "final slots from the conflict on are cut", breaksAt: nil,
       [executed(0, 4, 4), halted(0, final: 8), resuming(cut: 4, 4)]),
     History(
+      "CutReceipts", "a cut command has no receipt", breaksAt: 2,
+      [0, 1].map { .operators(.began(replica: 0, asAgreed: true, unanswered: $0)) }),
+    History(
+      "CutReceipts", "the replica recovers another state", breaksAt: 1,
+      [.operators(.began(replica: 0, asAgreed: false, unanswered: 0))]),
+    History(
       "EpochUnique", "two resume slots", breaksAt: 6,
       [
         executed(0, 5, 1), executed(1, 5, 2), member(0), member(1), executed(0, 5, 3),
@@ -137,6 +143,9 @@ extension ProgressMonitorTests {
 
   static let allEndings =
     endings + [
+      Ending(
+        property: "HaltEnds", description: "stays halted", verdict: .presumablyViolated,
+        facts: [(10, Facts.entered(.halted, onTick: false))]),
       Ending(
         property: "ModeReturn", description: "stays in SYNC_FV", verdict: .presumablyViolated,
         facts: [(10, Facts.entered(.degraded)), (20, Facts.entered(.verifying))]),

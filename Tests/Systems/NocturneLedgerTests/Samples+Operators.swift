@@ -9,7 +9,7 @@ extension Samples {
   mutating func operatorMessage(_ name: String) -> OperatorMessage {
     switch name {
     case "MODEVOTE":
-      let vote = ModeVote(epoch: epoch(), kind: .recover, tick: number(), replica: number())
+      let vote = ModeVote(epoch: epoch(), kind: .readyToVerify, tick: number(), replica: number())
       return .modeVote(Signed(body: vote, signature: signature()), stable: flag() ? proof() : nil)
     case "COMPARE":
       return .compare(list(3) { $0.quorumCertificate() }, viewChanges: list(2) { $0.viewChange() })

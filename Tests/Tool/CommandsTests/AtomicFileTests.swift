@@ -113,7 +113,7 @@ struct AtomicFileTests {
   }
 
   @Test("Reading names the path and the reason")
-  func readErrors() throws {
+  func validateReads() throws {
     let folder = try TemporaryFolder()
     let missing = Path.join(folder.path, "missing")
     #expect(throws: FileError("read", missing, reason: "No such file or directory")) {

@@ -19,7 +19,11 @@ extension Client {
   }
 
   mutating func receive(_ certificate: ResumeCertificate, _ context: inout Context<Ledger>) {
-    guard certificate.body.epoch > epoch, certificate.isSigned(setup, &context) else { return }
+    let removed = certificate.body.removed
+    guard certificate.body.epoch > epoch, removed.isStrictlyAscending(by: { $0 }),
+      removed.count < setup.replicas, removed.last ?? 0 < setup.replicas,
+      certificate.isSigned(setup, &context)
+    else { return }
     resumption = certificate.body
     contact = setup.consensus(after: resumption).primary(of: 0)
     forgetSlots(after: certificate.body.cut)
@@ -47,6 +51,12 @@ extension Client {
   {
     var signed = report.header
     if case .proof(let proof) = report.backing, let last = proof.chain.last { signed = last }
+    askForEpoch(of: signed, from: sender, &context)
+  }
+
+  func askForEpoch(
+    of signed: ExecutionHeader, from sender: NodeID, _ context: inout Context<Ledger>
+  ) {
     if signed.epoch > epoch { context.send(operators: .askEpoch(epoch), to: sender) }
   }
 }

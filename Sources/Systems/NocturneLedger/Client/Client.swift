@@ -50,8 +50,8 @@ public struct Client: Canonical {
     case .received(.reads(.history(let reports)), let sender):
       receive(history: reports, from: sender, &context)
     case .received(.reads(.answer(let answer, let proof)), let sender):
-      if let proof, (proof.finality.chain.last ?? proof.header).epoch > epoch {
-        context.send(operators: .askEpoch(epoch), to: sender)
+      if let proof {
+        askForEpoch(of: proof.finality.chain.last ?? proof.header, from: sender, &context)
       }
       receive(answer: answer, proof, &context)
     case .timerFired(.poll): pollNextReplica(&context)

@@ -7,9 +7,9 @@ public struct ModeVote: Hashable, Canonical {
   public enum Kind: UInt8, Canonical {
     case alive
     /// Healthy enough for SYNC_FV.
-    case recover
+    case readyToVerify
     /// Healthy enough for SYNC_WS.
-    case resume
+    case readyForNormal
   }
 
   public var epoch: UInt32
@@ -52,6 +52,12 @@ struct ModeController: Canonical {
 
   func lastTick(of replica: UInt16) -> UInt64 { votes[replica]?.tick ?? 0 }
 
+  /// Whether a vote is no replay. A replica that restarts with an earlier clock has lower ticks, so
+  /// its own link is trusted once its last vote has expired.
+  func isNew(_ vote: ModeVote, isFromAuthor: Bool) -> Bool {
+    vote.tick > lastTick(of: vote.replica) || isFromAuthor && votes[vote.replica]?.lifetime == 0
+  }
+
   mutating func record(_ vote: ModeVote) {
     votes[vote.replica] = ReceivedVote(kind: vote.kind, tick: vote.tick)
   }
@@ -65,7 +71,8 @@ struct ModeController: Canonical {
   func opinion(in mode: ReplicaMode, isStoreReachable: Bool) -> ModeVote.Kind {
     guard health.weight <= settings.recoverAt, isStoreReachable else { return .alive }
     let isVerified = mode == .normal || mode == .verifying && isLogVerified
-    return isVerified && ticksWithoutFailure >= settings.normalAfter ? .resume : .recover
+    return isVerified && ticksWithoutFailure >= settings.normalAfter
+      ? .readyForNormal : .readyToVerify
   }
 
   // MARK: Ticks
@@ -96,12 +103,12 @@ struct ModeController: Canonical {
     case .normal: return health.weight >= settings.degradeAt ? .degraded : mode
     case .degraded:
       let hasRecovered = ticksBelowThreshold >= settings.recoverAfter && !xavier.hasFailedWrites
-      return hasRecovered && freshVotes(atLeast: .recover) >= quorum ? .verifying : mode
+      return hasRecovered && freshVotes(atLeast: .readyToVerify) >= quorum ? .verifying : mode
     case .verifying:
       if health.weight >= settings.degradeAt { return .degraded }
       let isReady =
         isLogVerified && !xavier.isBehindCheckpoint && ticksWithoutFailure >= settings.normalAfter
-      return isReady && freshVotes(atLeast: .resume) >= quorum ? .normal : mode
+      return isReady && freshVotes(atLeast: .readyForNormal) >= quorum ? .normal : mode
     case .halted: return mode
     }
   }

@@ -64,7 +64,8 @@ extension Replica {
     _ context: inout Context<Ledger>
   ) {
     let body = vote.body
-    guard let last = modes?.lastTick(of: body.replica), body.tick > last, body.epoch == epoch,
+    guard modes?.isNew(body, isFromAuthor: sender.index == body.replica) == true,
+      body.epoch == epoch,
       body.replica != xavier.id,
       xavier.configuration.verify(vote, .modeVote, by: body.replica, &context)
     else { return }

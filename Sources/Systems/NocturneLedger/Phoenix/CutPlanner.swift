@@ -40,10 +40,10 @@ struct CutPlanner {
     var proofs = reports.map(\.proof)
     if let rivals = certified.first(where: { $0.value.count > 1 })?.value.elements {
       let certificates = rivals.map { QuorumCertificate(committing: $0.value, digest: $0.key) }
-      proofs.append(
-        ForkProof(certificates[0], certificates[1], viewChanges: reports.flatMap(\.viewChanges)))
+      proofs.append(ForkProof(certificates[0], certificates[1], viewChanges: []))
     }
-    let forks = proofs.compactMap { proof in
+    let evidence = reports.flatMap(\.viewChanges)
+    let forks = proofs.map { $0.adding(evidence) }.compactMap { proof in
       epochs.configuration.culprits(of: proof, &context).map { (proof: proof, culprits: $0) }
     }
     return forks.min { ($0.proof.slot, $1.culprits.count) < ($1.proof.slot, $0.culprits.count) }
@@ -61,9 +61,10 @@ struct CutPlanner {
     var records: [SlotRecord<Ledger>] = []
     while replay.slot + 1 < conflict {
       let slot = replay.slot + 1
+      // The last resume slot comes first: a view change may have certified a null batch there.
       guard
-        var record = certified[slot]?.first?.value
-          ?? epochs.last?.records.first(where: { $0.batch.slot == slot }),
+        var record = epochs.last?.records.first(where: { $0.batch.slot == slot })
+          ?? certified[slot]?.first?.value,
         let outcomes = replay.execute(record.batch, &context)
       else { break }
       // A certificate does not cover the outcomes, so the reported outcomes are not trusted.
@@ -71,7 +72,10 @@ struct CutPlanner {
       records.append(record)
     }
     let (cut, cutExecution) = (replay.slot, replay.execution)
-    guard cut + 1 == conflict || certified.last?.key ?? 0 <= cut else { return nil }
+    // A missing slot was never decided, unless a checkpoint has passed it.
+    guard cut + 1 == conflict || latestBase(below: .max, &context)?.proof.slot ?? 0 <= cut else {
+      return nil
+    }
     let batch = Batch<Ledger>(
       slot: cut + 1, time: 0, epoch: epochs.current + 1, commands: commands(after: cut, &context))
     guard let receipts = replay.execute(batch, &context) else { return nil }
@@ -96,10 +100,11 @@ struct CutPlanner {
   /// The commands that the cut removes, sorted by hash. If one batch cannot hold all, it takes
   /// those of the earliest slots.
   private func commands(after cut: UInt64, _ context: inout Context<Ledger>) -> [SignedCommand] {
+    if epochs.setup.mutant(.cutsWithoutReceipts) { return [] }
     var commands = OrderedMap<Digest, SignedCommand>()
     for command in certified.filter({ $0.key > cut }).flatMap(\.value.values).flatMap(
       \.batch.commands)
-    where commands.count < Batch<Ledger>.commandLimit {
+    where commands.count < Batch<Ledger>.commandLimit && command.hasValidSignature(&context) {
       commands[command.digest(&context)] = command
     }
     return commands.values

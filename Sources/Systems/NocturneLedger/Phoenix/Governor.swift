@@ -99,6 +99,7 @@ public struct Governor: Canonical {
     else { return }
     let next = setup.consensus.inEpoch(epochs.current + 1, after: 0, without: removed)
     guard reports.count(where: { !removed.contains($0.key) }) >= next.quorum else { return }
+    if setup.mutant(.waitsForAllReports), reports.count < setup.replicas { return }
     draft = planner.draft(proof, removing: removed, &context)
     advanceDraft(&context)
   }

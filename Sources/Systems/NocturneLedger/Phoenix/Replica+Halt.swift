@@ -10,7 +10,7 @@ struct Halt: Canonical {
   /// longer undo the halt and extend the log.
   var isDurable = false
   /// The accepted resumption. It takes effect once it is durable.
-  var resumption: LocalRecord?
+  var resumeRecord: LocalRecord?
   var repeats: UInt8 = 0
 }
 
@@ -23,6 +23,8 @@ extension Replica {
   mutating func halt(on proof: ForkProof, isStored: Bool = false, _ context: inout Context<Ledger>)
   {
     guard halt == nil, setup.operators.halts else { return }
+    // The sender may have left out the VIEWCHANGEs that would show who is faulty.
+    let proof = proof.adding(xavier.lastViewChanges)
     var culprits = xavier.configuration.culprits(of: proof, &context)
     if setup.mutant(.haltsUnverified) { culprits = culprits ?? [] }
     if setup.mutant(.haltsOnOldProof) { culprits = setup.consensus.culprits(of: proof, &context) }
@@ -48,7 +50,7 @@ extension Replica {
     switch input {
     case .timerFired(.halt): announceHalt(&context)
     case .stored(let ticket) where ticket == halt?.ticket:
-      if let record = halt?.resumption { return beginEpoch(record, &context) }
+      if let record = halt?.resumeRecord { return beginEpoch(record, &context) }
       halt?.ticket = nil
       halt?.isDurable = true
       report(&context)
@@ -62,8 +64,8 @@ extension Replica {
   /// Sends the proof and the report, and repeats a failed write.
   private mutating func announceHalt(_ context: inout Context<Ledger>) {
     guard var state = halt else { return }
-    if state.ticket == nil, state.resumption != nil || !state.isDurable {
-      state.ticket = context.write(.local(state.resumption ?? .halt(state.proof)), to: .epochs)
+    if state.ticket == nil, state.resumeRecord != nil || !state.isDurable {
+      state.ticket = context.write(.local(state.resumeRecord ?? .halt(state.proof)), to: .epochs)
     }
     let timeouts = setup.timing.consensus
     let backoff = RetryPolicy(initial: timeouts.resend, limit: timeouts.resendLimit)
@@ -76,7 +78,7 @@ extension Replica {
   }
 
   private func report(_ context: inout Context<Ledger>) {
-    guard let halt, halt.isDurable, halt.resumption == nil else { return }
+    guard let halt, halt.isDurable, halt.resumeRecord == nil else { return }
     if setup.mutant(.haltsSilently) { return }
     let report = HaltReport(
       proof: halt.proof, snapshot: xavier.stableSnapshot,
@@ -89,32 +91,35 @@ extension Replica {
 
   mutating func receive(_ resumption: Resumption, _ context: inout Context<Ledger>) {
     let body = resumption.body
-    guard setup.operators.halts, body.epoch == epoch + 1, halt?.resumption == nil,
+    guard setup.operators.halts, body.epoch == epoch + 1, halt?.resumeRecord == nil,
       resumption.certificate.isSigned(setup, &context),
       epochs.isValidSuccessor(resumption, &context)
     else { return }
     halt(on: resumption.proof, &context)
-    // The replica gives up final slots only if the proven conflict directly follows the cut.
-    var losesFinalSlots = xavier.log.lastFinal > body.cut && resumption.proof.slot > body.cut + 1
-    if setup.mutant(.resumesFromGenesis) { losesFinalSlots = false }
-    guard !losesFinalSlots, !body.removed.contains(xavier.id) else { return }
+    // The replica gives up slots only if the proven conflict directly follows the cut. Any stored
+    // slot may be final: a restart loses the proofs.
+    var losesSlots = xavier.log.lastDurable > body.cut && resumption.proof.slot > body.cut + 1
+    if setup.mutant(.resumesFromGenesis) { losesSlots = false }
+    guard !losesSlots, !body.removed.contains(xavier.id) else { return }
     context.observe(
       .resuming(
         replica: xavier.id, cut: body.cut, execution: body.cutExecution,
         conflict: resumption.proof.slot))
     let keepsHistory =
-      setup.retention == 0 && xavier.log.lastDurable >= body.baseSlot && xavier.log[1] != nil
+      xavier.log.lastDurable >= body.baseSlot && xavier.log[1] != nil
       && xavier.log[body.baseSlot]?.execution == body.baseExecution
     let record = LocalRecord.resume(resumption, keepsHistory: keepsHistory)
-    halt?.resumption = record
+    halt?.resumeRecord = record
     halt?.ticket = context.write(.local(record), to: .epochs)
   }
 
   /// Replaces this replica by one that recovers from the resumption, as if after a crash.
   private mutating func beginEpoch(_ resumption: LocalRecord, _ context: inout Context<Ledger>) {
     context.cancelTimer(.halt)
-    let slots = xavier.log.entries.map { LedgerRecord.consensus(.slot($0.record)) }
+    let old = xavier.log
+    let slots = old.entries.map { LedgerRecord.consensus(.slot($0.record)) }
     start(from: slots + [.local(resumption)], isResuming: true, &context)
+    observeNewEpoch(after: old, &context)
   }
 
   /// Updates a node that is in the earlier epoch `known`. A member or governor gets the next
@@ -167,25 +172,25 @@ extension Replica {
   /// - Returns: The records that still count, and the proof that has halted the last epoch.
   private mutating func applyResumptions(in durable: [LedgerRecord]) -> ([LedgerRecord], ForkProof?)
   {
-    var records: [LedgerRecord] = []
-    var proof: ForkProof?
-    for record in durable {
-      switch record {
-      case .local(.halt(let stored)): proof = stored
-      case .local(.resume(let resumption, let keepsHistory)):
-        guard resumption.body.epoch == epochs.current + 1 else { continue }
-        records.removeAll {
-          guard case .consensus(let old) = $0 else { return false }
-          guard case .slot = old else { return true }
-          return !keepsHistory || old.slot > resumption.body.baseSlot
-        }
-        records += resumption.consensusRecords.map { .consensus($0) }
-        epochs.resumptions.append(resumption)
-        proof = nil
-      default: records.append(record)
-      }
+    var stored = OrderedMap<UInt32, (resumption: Resumption, keepsHistory: Bool)>()
+    for case .local(.resume(let resumption, let keepsHistory)) in durable {
+      stored[resumption.body.epoch] = (resumption, keepsHistory)
     }
-    return (records, proof)
+    // Records are selected by their epoch, because the order between stores is not defined.
+    var records = durable
+    while let (resumption, keepsHistory) = stored[epochs.current + 1] {
+      records.removeAll {
+        guard case .consensus(let old) = $0, old.epoch <= epochs.current else { return false }
+        guard case .slot = old else { return true }
+        return !keepsHistory || old.slot > resumption.body.baseSlot
+      }
+      records = resumption.consensusRecords.map { .consensus($0) } + records
+      epochs.resumptions.append(resumption)
+    }
+    for case .local(.halt(let proof)) in durable where proof.first.epoch == epochs.current {
+      return (records, proof)
+    }
+    return (records, nil)
   }
 
   /// Resets the replica for the current epoch. Keeps the epochs and Magneto's rejection count.

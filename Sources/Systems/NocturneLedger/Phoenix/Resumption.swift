@@ -91,7 +91,8 @@ struct Epochs: Canonical {
       next.records.dropLast().allSatisfy({ replay.verify($0, &context) }),
       (replay.slot, replay.execution) == (body.cut, body.cutExecution),
       let resumeSlot = next.records.last, resumeSlot.batch.epoch == body.epoch,
-      context.hash(resumeSlot.batch, .batch) == body.batch
+      context.hash(resumeSlot.batch, .batch) == body.batch,
+      resumeSlot.batch.commands.allSatisfy({ $0.hasValidSignature(&context) })
     else { return false }
     return replay.execute(resumeSlot.batch, &context).map {
       resumeSlot == SlotRecord(uncertified: resumeSlot.batch, outcomes: $0)

@@ -15,6 +15,7 @@ public enum OperatorFact: Facts {
     replica: UInt16, epoch: UInt32, conflict: UInt64, final: UInt64, accused: Int, faults: Int)
   case accused(replica: UInt16)
   case resuming(replica: UInt16, cut: UInt64, execution: Digest, conflict: UInt64)
+  case began(replica: UInt16, asAgreed: Bool, unanswered: Int)
   case member(replica: UInt16, epoch: UInt32, replicas: Int, faults: Int, removed: Int)
   case addressed(replica: UInt16, disturbed: Bool)
   case observed(replica: UInt16, height: UInt64)
@@ -28,7 +29,8 @@ public enum OperatorFact: Facts {
   case execAfterResume(epoch: UInt32, slot: UInt64, execution: Digest)
 
   public static let pulsed = [
-    "tick", "entered", "served", "resuming", "addressed", "observed", "switched", "resumed",
+    "tick", "entered", "served", "resuming", "began", "addressed", "observed", "switched",
+    "resumed",
   ]
   public static let revocable = ["mode", "recovering"]
 }
@@ -46,6 +48,7 @@ extension OperatorFact: FeatureFact {
     "A replica halted on a proof of a conflict at a slot. `final` is its last final slot.",
     "A proof of a fork names this replica as Byzantine.",
     "A replica accepted a RESUME that keeps the slots up to `cut`.",
+    "A replica began a new epoch. `unanswered` commands of its final slots were cut without a receipt.",
     "A replica starts in an epoch, from which `removed` of the `replicas` are excluded.",
     "A replica got a message from an observer; `disturbed` is 1 if that had any effect.",
     "An observer saw a correct replica's last durable slot.",

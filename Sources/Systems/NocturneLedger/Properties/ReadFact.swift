@@ -24,7 +24,7 @@ extension ReadFact: FeatureFact {
 
   static let summaries = [
     "A slot has touched an object, and now this many virtual nodes of its domain hold it.",
-    "A slot has touched an object: its versions, its teleport events, its node, and their target.",
+    "A slot has touched an object. The fields compare its state with its teleport events.",
     "A slot has an event for a teleport that names this version of an object.",
     "A client wants all events of a session. It may send its first SUBSCRIBE later.",
     "A replica holds the proof that an event for a subscriber is final; only with `handover`.",

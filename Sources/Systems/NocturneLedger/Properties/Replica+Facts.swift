@@ -2,6 +2,19 @@ import NocturneKit
 
 // These facts are derived from a step's effects, independently of the guards under test.
 extension Replica {
+  /// Emits how the state at the start of an epoch relates to the RESUME and to the old log.
+  func observeNewEpoch(after old: ExecutionLog<Ledger>, _ context: inout Context<Ledger>) {
+    guard let body = epochs.last?.body else { return }
+    let state = xavier.application.state
+    let cutOff = old.entries.filter { $0.header.slot > body.cut && $0.header.slot <= old.lastFinal }
+    let unanswered = cutOff.flatMap(\.record.batch.commands).count {
+      $0.sequence > state.lanes.lastSequence(of: $0.laneKey)
+        && state.findExecutedCommand($0.digest(&context)) == nil
+    }
+    let asAgreed = xavier.log[body.cut + 1]?.header.previous == body.cutExecution
+    context.observe(.began(replica: xavier.id, asAgreed: asAgreed, unanswered: unanswered))
+  }
+
   /// Emits a fact for each kind of message in this step that depends on the mode.
   func observeServices(since mark: Int, _ context: inout Context<Ledger>) {
     guard context.count > mark else { return }

@@ -32,7 +32,7 @@ extension LedgerFeature {
         about: "the weight of failures that allows recovery, θ_down"),
       .init(
         "hold", .count(1...1_000), "5",
-        about: "ticks that a replica stays in a mode at least, T_hold"),
+        about: "the minimum number of ticks in a mode, T_hold"),
       .init(
         "recoverAfter", .count(1...1_000), "10",
         about: "ticks with few failures before SYNC_FV, T_rec"),
@@ -80,7 +80,9 @@ extension LedgerFeature {
   ) { $0.count("observers") != 0 }
 
   /// The properties that need a real fork, and so more than f faulty replicas.
-  static let forkProperties = ["HaltSpreads", "Accountable", "I4", "EpochUnique"]
+  static let forkProperties = [
+    "HaltSpreads", "Accountable", "I4", "EpochUnique", "CutReceipts", "HaltEnds",
+  ]
 
   private static func behaviour(_ attack: OperatorAttack, about: String) -> BehaviourDefinition<
     LedgerNode
@@ -112,10 +114,22 @@ extension LedgerFeature {
         "parameters.review", "'review' has no effect", "add 'governors: 3'"
       ),
       (
-        threshold > governors || threshold > 0 && 2 * threshold <= governors,
-        "parameters.threshold",
-        "\(threshold) of \(governors) governors are no majority",
-        "take more than half of 'governors', and at most all"
+        threshold > governors, "parameters.threshold",
+        "'threshold' is above the \(governors) governors",
+        "raise 'governors'"
+      ),
+      (
+        threshold > 0 && 2 * threshold <= governors, "parameters.threshold",
+        "\(threshold) of \(governors) governors are no majority", "raise 'threshold'"
+      ),
+      (
+        governors > 0 && given.count("retention") != 0, "parameters.retention",
+        "'retention' deletes the slots that a resurrection needs",
+        "leave 'retention' out, or 'governors'"
+      ),
+      (
+        given.count("subscribers") ?? 0 > scenario.clientNodes.count, "parameters.subscribers",
+        "there are more subscribers than clients", "lower 'subscribers'"
       ),
       (
         given.count("domains") ?? 1 > given.count("sessions") ?? 1, "parameters.domains",
@@ -128,6 +142,27 @@ extension LedgerFeature {
       ),
     ]
     return problems.filter(\.isPresent).map { .init($0.path, $0.message, hint: $0.hint) }
+      + idleBehaviours(in: scenario)
+  }
+
+  /// The errors for behaviours whose part of the ledger is off, or whose node has nothing to forge.
+  private static func idleBehaviours(in scenario: Scenario) -> [SystemSchema.ValidationError] {
+    let coordinator = NodeID(scenario.cluster.replicas + scenario.clientNodes.count)
+    return scenario.byzantine.enumerated().flatMap { index, group in
+      group.behaviours.compactMap { behaviour in
+        let (name, path) = (behaviour.kind, "byzantine.\(index).behaviours")
+        let feature = all.first { $0.behaviours.contains { $0.behaviour.name == name } }
+        if let feature, !feature.isEnabled(scenario.parameters) {
+          let needed = feature.parameters[0].name
+          return .init(
+            path, "'\(name)' has no effect without '\(needed)'", hint: "set 'parameters.\(needed)'")
+        }
+        guard name == "forgeResume", group.nodes.contains(coordinator) else { return nil }
+        return .init(
+          path, "'forgeResume' changes the first governor's draft, so governor 0 cannot use it",
+          hint: "take another governor")
+      }
+    }
   }
 }
 

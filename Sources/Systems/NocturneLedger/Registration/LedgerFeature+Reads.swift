@@ -10,7 +10,7 @@ extension LedgerFeature {
         "virtualNodes", .count(2...64), "3", about: "virtual nodes in each domain with objects"),
       .init(
         "teleportEvery", .count(1...1_000), "1",
-        about: "with objects, every so many-th command is a teleport"),
+        about: "with the value k, every k-th command is a teleport; needs objects"),
     ], properties: ["I1", "Conservation", "NoDoubleTeleport"], behaviours: []
   ) { $0.count("objects") ?? 0 > 0 }
 
@@ -40,7 +40,8 @@ extension LedgerFeature {
         about: "how long a replica holds a query that is ahead of it, T_q"),
       .init(
         "openEvery", .count(0...1_000), "0",
-        about: "every so many-th command opens a session, an event that views do not know"),
+        about:
+          "with the value k, every k-th command opens a session, an event that views do not know"),
     ], properties: ["RYFW", "TrueAnswer", "NoSilentDrop", "ReadsComplete"],
     behaviours: [
       .read(.forgeAnswer, of: "replica", about: "answers queries with false and stale values"),
@@ -81,7 +82,7 @@ extension LedgerConfiguration {
   }
 
   /// Refuses the settings of teleports, subscribers and reads that have no effect or cannot work.
-  func readErrors(_ given: Parameters) -> [SystemSchema.ValidationError] {
+  func validateReads(_ given: Parameters) -> [SystemSchema.ValidationError] {
     var errors: [SystemSchema.ValidationError] = []
     func refuse(_ name: String, if isWrong: Bool, _ message: String, hint: String) {
       if isWrong { errors.append(.init("parameters.\(name)", "'\(name)' \(message)", hint: hint)) }

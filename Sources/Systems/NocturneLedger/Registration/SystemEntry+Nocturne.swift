@@ -48,7 +48,7 @@ extension SystemEntry {
     }
     schema.mutants = PlantedBug.allCases.map { .init($0.name, breaks: $0.breaks) }
     schema.timerDependentProperties = [("SummaryRate", "summary"), ("NoFlap", "tick")]
-    schema.modes = ["SYNC_WS", "DEGRADED_SOFT", "SYNC_FV", "DEGRADED_HARD"]
+    schema.modes = ReplicaMode.allCases.map(\.description)
     schema.counters = ["lag alarms", "quarantines", "discarded logs"]
     schema.check = validateScenario
     schema.progressBound = { LedgerConfiguration($0).progressBoundAfterGST($0) }
@@ -102,7 +102,7 @@ extension SystemEntry {
         return Arrivals.thinkTimeErrors(scenario) + [scenarioFieldError(of: error, in: group)]
       }
     }
-    return Arrivals.thinkTimeErrors(scenario) + configuration.readErrors(scenario.parameters)
+    return Arrivals.thinkTimeErrors(scenario) + configuration.validateReads(scenario.parameters)
   }
 
   /// Attaches a configuration error to the scenario field that caused it.

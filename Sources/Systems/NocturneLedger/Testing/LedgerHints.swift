@@ -47,7 +47,7 @@ extension Replica {
     -> MessageRelevance
   {
     // The hints do not model pauses, halts or the comparison of ANCHORs.
-    if isSupervised { return .actionable }
+    if hasOptionalDuties { return .actionable }
     switch message {
     case .consensus(let message): return xavier.relevance(of: message, isInLastView: isInLastView)
     case .client(.request(let request)):
@@ -65,7 +65,7 @@ extension Replica {
   fileprivate func commutativity(
     of input: Input<Ledger>, _ assumptions: SearchAssumptions, _ hasOneRequest: Bool
   ) -> Commutativity {
-    if isSupervised || readSide != nil { return .never }
+    if hasOptionalDuties || readSide != nil { return .never }
     // A primary proposes a command again if the request arrives after a view change carried the
     // command over. That is harmless unless a mutant executes duplicates.
     let setup = nightcrawler.setup

@@ -54,6 +54,9 @@ public enum LedgerMutant: UInt8, CaseIterable, Canonical {
   /// Resumes from the genesis, as the paper does.
   case resumesFromGenesis
   case resumesOnOneSignature
+  case cutsWithoutReceipts
+  /// Waits for the reports of the named replicas too.
+  case waitsForAllReports
 
   // MARK: Shadowcat
 
@@ -142,6 +145,8 @@ public enum LedgerMutant: UInt8, CaseIterable, Canonical {
     case .accusesAllSigners: "Accountable"
     case .resumesFromGenesis: "I4"
     case .resumesOnOneSignature: "EpochUnique"
+    case .cutsWithoutReceipts: "CutReceipts"
+    case .waitsForAllReports: "HaltEnds"
     case .servesObservers: "I5"
     case .showsObserversUnstored: "ObservedDurable"
     case .skipDeliveryOrder, .trustsHistory, .keepsOverlap: "S3"

@@ -17,6 +17,11 @@ public struct ForkProof: Hashable, Canonical {
   }
 
   public var slot: UInt64 { first.slot }
+
+  /// The proof with further evidence.
+  public func adding(_ changes: [ViewChange]) -> Self {
+    Self(first, second, viewChanges: viewChanges + changes.filter { !viewChanges.contains($0) })
+  }
 }
 
 extension PBFTConfiguration {

@@ -12,6 +12,18 @@ public enum PBFTRecord<S: PBFTSystem>: Labelled {
   case newView(NewView)
   indirect case snapshot(Snapshot<S>)
 
+  public var epoch: UInt32 {
+    switch self {
+    case .accepted(let proposal): proposal.body.epoch
+    case .prepared(let certificate): certificate.body.epoch
+    case .stable(let proof): proof.epoch
+    case .slot(let record): record.batch.epoch
+    case .viewChange(let change): change.body.epoch
+    case .newView(let newView): newView.body.epoch
+    case .snapshot(let snapshot): snapshot.proof.epoch
+    }
+  }
+
   public var view: UInt32 {
     switch self {
     case .accepted(let proposal): proposal.body.view

@@ -9,8 +9,6 @@ extension PBFTReplica {
     // On timeout, the replica asks for the progress of the peers that have not reported it.
     if durable.isEmpty, configuration.replicaCount > 1 { armResendTimer(&context) }
     restoreState(from: durable.compactMap { S.unwrap(record: $0) }, &context)
-    emit(.view(view), &context)
-    emit(.height(slot: log.lastDurable), &context)
     if !durable.isEmpty { rejoinCluster(&context) }
   }
 
@@ -25,6 +23,8 @@ extension PBFTReplica {
     emit(.logReplayed, &context)
     window.acceptedThrough = log.lastExecuted
     restoreViewAndVotes(from: records, &context)
+    emit(.view(view), &context)
+    emit(.height(slot: log.lastDurable), &context)
   }
 
   /// Executes the stored slots again. Starts from a snapshot only if that reaches a later slot.

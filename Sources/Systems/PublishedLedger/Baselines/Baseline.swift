@@ -56,7 +56,7 @@ enum Baseline: ClientSystem {
   }
 
   private static let formulas = """
-    /// No two nodes believe in different writes at one place. Nothing would reveal that they do.
+    /// No two nodes give one sequence number to different writes. Nothing would reveal that they do.
     property S1 = forall q: G (count h: bound(sequence: q, event: h) <= 1)
 
     /// Every write is eventually acknowledged.

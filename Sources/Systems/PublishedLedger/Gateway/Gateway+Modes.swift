@@ -18,25 +18,27 @@ struct Breaker: Canonical {
   static func unixTime(_ now: Ticks) -> Ticks { now + .seconds(1_766_244_600) }
 
   /// The listing's `should_transition`, after our optional reset of the count.
-  mutating func poll(at now: Ticks, _ reading: Reading) -> Mode? {
+  mutating func poll(at now: Ticks, _ interpretation: Interpretation) -> Mode? {
     // An unsigned subtraction wraps in a release build of Rust.
     let quiet = Ticks(Self.unixTime(now).microseconds &- lastFailure.microseconds)
-    if reading.forgetAfter > .zero, quiet > reading.forgetAfter { failures = 0 }
-    if failures > reading.failureThreshold, quiet > reading.quietTime { return .degradedSoft }
-    return failures == 0 && quiet > reading.recoveryTime ? .syncFV : nil
+    if interpretation.forgetAfter > .zero, quiet > interpretation.forgetAfter { failures = 0 }
+    if failures > interpretation.failureThreshold, quiet > interpretation.quietTime {
+      return .degradedSoft
+    }
+    return failures == 0 && quiet > interpretation.recoveryTime ? .syncFV : nil
   }
 }
 
 /// The breaker, the Hard Halt and Phoenix.
 extension Gateway {
   mutating func recordFailure(_ context: inout Context<Published>) {
-    guard reading.hasBreaker else { return }
+    guard interpretation.hasBreaker else { return }
     breaker = Breaker(failures: breaker.failures + 1, lastFailure: Breaker.unixTime(context.now))
   }
 
   mutating func pollBreaker(_ context: inout Context<Published>) {
     context.setTimer(.breaker, after: Breaker.period)
-    guard let next = breaker.poll(at: context.now, reading), next != mode else { return }
+    guard let next = breaker.poll(at: context.now, interpretation), next != mode else { return }
     if let modeSince {
       context.observe(.switched(replica: context.me, after: context.now - modeSince), .pulse)
     }
@@ -52,23 +54,26 @@ extension Gateway {
   /// The Hard Halt of §5.2. A HALT carries no evidence, and peers obey it.
   mutating func halt(announcing: Bool = true, _ context: inout Context<Published>) {
     guard mode != .degradedHard else { return }
-    if announcing { context.broadcast(.halt, to: reading.gateways.subtracting([context.me])) }
+    if announcing {
+      context.broadcast(.halt, to: interpretation.gateways.subtracting([context.me]))
+    }
     write(.halted(true), &context)
     enterHardHalt(&context)
   }
 
   mutating func enterHardHalt(_ context: inout Context<Published>) {
-    let needed = reading.gatewayCount - min(reading.faults, reading.gatewayCount)
+    let needed =
+      interpretation.gatewayCount - min(interpretation.faults, interpretation.gatewayCount)
     context.observe(.halted(replica: context.me, needed: needed), .pulse)
     enter(.degradedHard, &context)
-    if reading.resurrectAfter > .zero {
-      context.setTimer(.resurrect, after: reading.resurrectAfter)
+    if interpretation.resurrectAfter > .zero {
+      context.setTimer(.resurrect, after: interpretation.resurrectAfter)
     }
   }
 
   /// The listing of §6.4: the state becomes the trusted genesis state.
   mutating func resurrect(_ context: inout Context<Published>) {
-    install(EventLog(sessions: reading.sessions), &context)
+    install(EventLog(sessions: interpretation.sessions), &context)
     write(.halted(false), &context)
     context.observe(
       .resumed(replica: context.me, events: ledger.events.count, finalised: finalised.count), .pulse
@@ -77,7 +82,7 @@ extension Gateway {
     (candidates, reports, subscribers) = (OrderedMap(), OrderedMap(), OrderedMap())
     breaker = Breaker(lastFailure: Breaker.unixTime(context.now))
     resurrections += 1
-    context.broadcast(.genesis(count: resurrections), to: reading.clients)
+    context.broadcast(.genesis(count: resurrections), to: interpretation.clients)
     enter(.syncWS, &context)
     startPolling(&context)
   }

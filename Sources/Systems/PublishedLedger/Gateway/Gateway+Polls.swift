@@ -10,18 +10,22 @@ struct Candidate: Canonical {
 /// The operators that run periodically: Xavier and Magneto.
 extension Gateway {
   func startPolling(_ context: inout Context<Published>) {
-    if reading.xavierPeriod > .zero { context.setTimer(.xavier, after: reading.xavierPeriod) }
-    if reading.magnetoPeriod > .zero { context.setTimer(.magneto, after: reading.magnetoPeriod) }
-    if reading.hasBreaker { context.setTimer(.breaker, after: Breaker.period) }
+    if interpretation.xavierPeriod > .zero {
+      context.setTimer(.xavier, after: interpretation.xavierPeriod)
+    }
+    if interpretation.magnetoPeriod > .zero {
+      context.setTimer(.magneto, after: interpretation.magnetoPeriod)
+    }
+    if interpretation.hasBreaker { context.setTimer(.breaker, after: Breaker.period) }
     sendState(&context)
   }
 
   /// Installs the best of the states that arrived in the last period, and sends the result.
   mutating func runXavier(_ context: inout Context<Published>) {
-    context.setTimer(.xavier, after: reading.xavierPeriod)
+    context.setTimer(.xavier, after: interpretation.xavierPeriod)
     guard isServing else { return }
     var states: [(log: EventLog, utility: UInt64)] = []
-    if reading.hasOwnCandidate { states.append((ledger, UInt64(ledger.events.count))) }
+    if interpretation.hasOwnCandidate { states.append((ledger, UInt64(ledger.events.count))) }
     for candidate in candidates.values {
       // `f64::max` skips a NaN, and a NaN equals no maximum.
       guard let utility = candidate.utility, utility >= states.map(\.utility).max() ?? 0,
@@ -48,7 +52,7 @@ extension Gateway {
     }
     context.observe(.called(replica: context.me, maxima: maxima.count), .pulse)
     maxima.sort { $0.hash.factValue < $1.hash.factValue }
-    if reading.prefersHighestHash { maxima.reverse() }
+    if interpretation.prefersHighestHash { maxima.reverse() }
     guard let chosen = maxima.first else { return nil }
     context.observe(.resolved(replica: context.me, state: chosen.hash), .pulse)
     return chosen.log
@@ -57,24 +61,25 @@ extension Gateway {
   /// Returns the state of these events; nil if a signature or a link is wrong.
   private func verified(_ events: [SignedEvent], _ context: inout Context<Published>) -> EventLog? {
     if events == ledger.events { return ledger }
-    let log = EventLog(events, sessions: reading.sessions, &context)
+    let log = EventLog(events, sessions: interpretation.sessions, &context)
     if log.heads == ledger.heads, log.events.count == events.count { return ledger }
-    guard log.events.count == events.count, events.allSatisfy({ reading.isAuthentic($0, &context) })
+    guard log.events.count == events.count,
+      events.allSatisfy({ interpretation.isAuthentic($0, &context) })
     else { return nil }
     return log
   }
 
   private func sendState(_ context: inout Context<Published>) {
-    guard reading.xavierPeriod > .zero else { return }
+    guard interpretation.xavierPeriod > .zero else { return }
     context.broadcast(
       .state(ledger.events, utility: UInt64(ledger.events.count)),
-      to: reading.gateways.subtracting([context.me]))
+      to: interpretation.gateways.subtracting([context.me]))
   }
 
   /// The listing of §6.2. It compares the reports of the last period, which the gateways took at
   /// one instant if their clocks agree. A gateway without a report is skipped.
   mutating func runMagneto(_ context: inout Context<Published>) {
-    context.setTimer(.magneto, after: reading.magnetoPeriod)
+    context.setTimer(.magneto, after: interpretation.magnetoPeriod)
     let all = reports.elements
     if all.count > 1 { context.observe(.polled(replica: context.me), .pulse) }
     for first in all {
@@ -86,13 +91,16 @@ extension Gateway {
     let counters = ledger.heads.map(\.sequence)
     reports = OrderedMap()
     reports[context.me] = counters
-    context.broadcast(.report(counters: counters), to: reading.gateways.subtracting([context.me]))
+    context.broadcast(
+      .report(counters: counters), to: interpretation.gateways.subtracting([context.me]))
   }
 
   /// Whether the Euclidean distance is at least ε.
   private func hasDrifted(_ left: [UInt32], _ right: [UInt32]) -> Bool {
     // The cap changes no result, and keeps the sum from overflowing.
-    let gaps = zip(left, right).map { min(UInt64(max($0, $1) - min($0, $1)), reading.epsilon) }
-    return gaps.reduce(0) { $0 + $1 * $1 } >= reading.epsilon * reading.epsilon
+    let gaps = zip(left, right).map {
+      min(UInt64(max($0, $1) - min($0, $1)), interpretation.epsilon)
+    }
+    return gaps.reduce(0) { $0 + $1 * $1 } >= interpretation.epsilon * interpretation.epsilon
   }
 }

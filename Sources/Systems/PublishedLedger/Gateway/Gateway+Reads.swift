@@ -16,7 +16,8 @@ struct Projector: Canonical {
 extension Gateway {
   /// Applies one event and commits the view. The stream's position is committed afterwards.
   mutating func projectNextEvent(_ context: inout Context<Published>) {
-    guard reading.hasReads, !projector.isBusy, ledger.events.indices.contains(projector.cursor)
+    guard interpretation.hasReads, !projector.isBusy,
+      ledger.events.indices.contains(projector.cursor)
     else { return }
     let event = ledger.events[projector.cursor].body
     if event.hasKnownType, event.session < projector.view.count {
@@ -39,8 +40,8 @@ extension Gateway {
 
   /// Empties the view, so that it is built again from a newly installed state.
   mutating func restartProjector(_ context: inout Context<Published>) {
-    guard reading.hasReads else { return }
-    projector = Projector(sessions: reading.sessions)
+    guard interpretation.hasReads else { return }
+    projector = Projector(sessions: interpretation.sessions)
     _ = context.write(.view(projector.view), to: Self.viewStore)
     _ = context.write(.cursor(0), to: Self.viewStore)
   }
@@ -59,8 +60,8 @@ extension Gateway {
 
   /// The `observe` of §6.5. The borrow needs a read lock, which blocks writers until its release.
   mutating func lendState(to observer: NodeID, _ context: inout Context<Published>) {
-    guard observer.index >= reading.keys.count else { return }
-    if reading.lockTime > .zero { readers.insert(observer) }
+    guard observer.index >= interpretation.keys.count else { return }
+    if interpretation.lockTime > .zero { readers.insert(observer) }
     context.send(.snapshot(state: ledger.digest(&context)), to: observer)
   }
 }

@@ -17,7 +17,7 @@ extension Gateway {
   mutating func readSource(
     _ source: Bool, request: UInt64, for client: NodeID, _ context: inout Context<Published>
   ) {
-    if reading.answersRetransmissions,
+    if interpretation.answersRetransmissions,
       let known = teleports.first(where: { $0.client == client && $0.request == request })
     {
       let isLogged =
@@ -31,7 +31,7 @@ extension Gateway {
     let teleport = Teleport(
       client: client, request: request, source: source, value: value, proof: proof)
     teleports.append(teleport)
-    setTimerOnce(.teleport(teleport), after: reading.proofTime, &context)
+    setTimerOnce(.teleport(teleport), after: interpretation.proofTime, &context)
   }
 
   mutating func writeTarget(_ teleport: Teleport, _ context: inout Context<Published>) {

@@ -21,7 +21,7 @@ struct Gateway: Node {
     let client: NodeID?
   }
 
-  let reading: Reading
+  let interpretation: Interpretation
   var ledger: EventLog
   var writes = OrderedMap<WriteTicket, Write>()
   /// The events that wait for their predecessor, or for an observer's lock.
@@ -44,10 +44,10 @@ struct Gateway: Node {
   /// The observers that borrow the state.
   var readers = NodeSet()
 
-  init(_ reading: Reading) {
-    self.reading = reading
-    ledger = EventLog(sessions: reading.sessions)
-    projector = Projector(sessions: reading.sessions)
+  init(_ interpretation: Interpretation) {
+    self.interpretation = interpretation
+    ledger = EventLog(sessions: interpretation.sessions)
+    projector = Projector(sessions: interpretation.sessions)
   }
 
   /// SYNC_FV serves too: the paper does not say that it blocks.
@@ -75,7 +75,8 @@ struct Gateway: Node {
     for record in durable {
       switch record {
       case .event(let event): ledger.append(event, &context)
-      case .state(let events): ledger = EventLog(events, sessions: reading.sessions, &context)
+      case .state(let events):
+        ledger = EventLog(events, sessions: interpretation.sessions, &context)
       case .teleport(let teleport): recover(teleport, &context)
       case .halted(let value): isHalted = value
       case .view(let view): projector.view = view
@@ -86,7 +87,7 @@ struct Gateway: Node {
     context.observe(.started(replica: context.me))
     for index in ledger.events.indices { observeStored(at: index, &context) }
     observeState(&context)
-    breaker.lastFailure = reading.startsAtZero ? .zero : Breaker.unixTime(context.now)
+    breaker.lastFailure = interpretation.startsAtZero ? .zero : Breaker.unixTime(context.now)
     if isHalted { return enterHardHalt(&context) }
     enter(.syncWS, &context)
     startPolling(&context)
@@ -95,7 +96,7 @@ struct Gateway: Node {
   private mutating func receive(
     _ message: Published.Message, from sender: NodeID, _ context: inout Context<Published>
   ) {
-    let isPeer = sender.index < reading.gatewayCount
+    let isPeer = sender.index < interpretation.gatewayCount
     switch message {
     case .halt where isPeer: halt(announcing: false, &context)
     case .observe: lendState(to: sender, &context)
@@ -105,24 +106,27 @@ struct Gateway: Node {
       context.observe(.rejected(command: event.body.hash(&context)))
     case _ where !isServing: break
     case .request(let event):
-      if reading.isAuthentic(event, &context) { return enqueue(event, for: sender, &context) }
+      if interpretation.isAuthentic(event, &context) {
+        return enqueue(event, for: sender, &context)
+      }
       recordFailure(&context)
       reject(event.body.hash(&context), .signatureInvalid, to: sender, &context)
     case .event(let event, let signature):
-      guard reading.isSigned(event.body, .anchor, signature, byGateway: sender, &context),
-        reading.isAuthentic(event, &context)
+      guard interpretation.isSigned(event.body, .anchor, signature, byGateway: sender, &context),
+        interpretation.isAuthentic(event, &context)
       else { return recordFailure(&context) }
       enqueue(event, for: nil, &context)
     case .state(let events, let utility) where isPeer:
       candidates[sender] = Candidate(
-        events: events, utility: reading.trustsUtility ? utility : UInt64(events.count))
+        events: events, utility: interpretation.trustsUtility ? utility : UInt64(events.count))
     case .report(let counters) where isPeer:
       // A NaN makes each distance NaN, and `NaN >= epsilon` is false. So it is never compared.
       reports[sender] = counters
     case .teleport(let request, let source):
       readSource(source, request: request, for: sender, &context)
     case .getHistory: context.send(.history(ledger.heads.map(\.hash)), to: sender)
-    case .subscribe(let heads) where heads.count == reading.sessions: subscribers[sender] = heads
+    case .subscribe(let heads) where heads.count == interpretation.sessions:
+      subscribers[sender] = heads
     case .query(let session, let after) where session < projector.view.count:
       context.send(.answer(events: projector.view[Int(session)], after: after), to: sender)
     default: break
@@ -139,7 +143,7 @@ struct Gateway: Node {
     case .breaker: pollBreaker(&context)
     case .teleport(let teleport): writeTarget(teleport, &context)
     case .finalise(let client, let event) where isServing && ledger.hashes.contains(event):
-      if reading.neverFinalises { return }
+      if interpretation.neverFinalises { return }
       if !finalised.contains(event) { finalised.append(event) }
       context.send(.final(event: event, context.sign(event, .final)), to: client)
     default: break
@@ -170,7 +174,7 @@ struct Gateway: Node {
     if eventsBeingWritten.contains(where: { $0.event.body.session == event.session }) {
       return false
     }
-    if event.sequence > head.sequence + 1, !reading.haltsOnGap { return false }
+    if event.sequence > head.sequence + 1, !interpretation.haltsOnGap { return false }
     if head.isFollowed(by: event) {
       write(.event(arrival.event), for: arrival.client, &context)
       return true
@@ -183,9 +187,9 @@ struct Gateway: Node {
       return true
     }
     let isTaken = event.sequence <= head.sequence
-    if isKnown, reading.answersRetransmissions {
+    if isKnown, interpretation.answersRetransmissions {
       announce(arrival.event, for: client, &context)
-    } else if !isKnown, isTaken ? reading.haltsOnDuplicate : reading.haltsOnGap {
+    } else if !isKnown, isTaken ? interpretation.haltsOnDuplicate : interpretation.haltsOnGap {
       halt(&context)
     } else {
       reject(hash, isTaken ? .duplicateSequence : .invariantViolation, to: client, &context)
@@ -240,10 +244,11 @@ struct Gateway: Node {
   private mutating func announce(
     _ event: SignedEvent, for client: NodeID, _ context: inout Context<Published>
   ) {
-    let receivers = reading.gateways.union(reading.clients).subtracting([context.me])
+    let receivers = interpretation.gateways.union(interpretation.clients).subtracting([context.me])
     context.broadcast(.event(event, context.sign(event.body, .anchor)), to: receivers)
     let hash = event.body.hash(&context)
-    setTimerOnce(.finalise(client: client, event: hash), after: reading.finaliseAfter, &context)
+    setTimerOnce(
+      .finalise(client: client, event: hash), after: interpretation.finaliseAfter, &context)
   }
 
   /// Sets a timer unless it is running. Otherwise retries could postpone it for ever.
@@ -260,7 +265,9 @@ struct Gateway: Node {
     context.observe(
       .bound(session: event.session, sequence: event.sequence, event: hash, time: event.time))
     context.observe(.stored(replica: context.me, outcome: hash))
-    if reading.hasReads { context.observe(.appended(replica: context.me, position: index + 1)) }
+    if interpretation.hasReads {
+      context.observe(.appended(replica: context.me, position: index + 1))
+    }
   }
 
   func observeState(_ context: inout Context<Published>) {

@@ -46,7 +46,7 @@ public enum OperatorAttack: UInt8, Canonical {
         stable?.slot &*= 2
         return outgoing.receivers.flatMap { peer in
           var (own, impersonating) = (genuine.body, genuine.body)
-          own.kind = peer.index % 2 == 0 ? .resume : .alive
+          own.kind = peer.index % 2 == 0 ? .readyForNormal : .alive
           // If accepted, the highest tick would block all later votes of the victim.
           (impersonating.replica, impersonating.tick) = (peer.index ^ 1, .max)
           return [own, impersonating].map {
@@ -75,8 +75,11 @@ extension Replica {
     return nil
   }
 
-  fileprivate func sendFalseAnchor(_ effects: inout InterceptedEffects<Ledger>, _ context: inout Context<Ledger>) {
-    let body = AnchorBody(epoch: epoch, slot: xavier.log.lastDurable, execution: .zero, replica: xavier.id)
+  fileprivate func sendFalseAnchor(
+    _ effects: inout InterceptedEffects<Ledger>, _ context: inout Context<Ledger>
+  ) {
+    let body = AnchorBody(
+      epoch: epoch, slot: xavier.log.lastDurable, execution: .zero, replica: xavier.id)
     effects.send(.consensus(.anchor(context.signed(body, .anchor))), to: xavier.peers)
   }
 

@@ -2,7 +2,7 @@ import NocturneKit
 
 /// The cluster's keys, and our reading of each point that the paper leaves open.
 @Canonical
-struct Reading: Canonical {
+struct Interpretation: Canonical {
   /// The keys of the gateways, then those of the clients.
   let keys: [PublicKey]
   let gatewayCount: Int
@@ -59,7 +59,7 @@ struct Reading: Canonical {
   }
 }
 
-extension Reading {
+extension Interpretation {
   /// Each default is the reading that is most favourable to the paper.
   static let parameters: [SystemSchema.Parameter] = [
     .init("sharedSession", .boolean, "false", about: "whether all clients write to one session"),
@@ -107,7 +107,7 @@ extension Reading {
       about: "how often a client reads a final event back; 1 also runs the projector"),
     .init(
       "unknownType", .count(0...1_000_000), "0",
-      about: "every how many events one has a type that the projector lacks; 0 for never"),
+      about: "with the value k, every k-th event has a type that the projector lacks; 0 for never"),
     .init("observers", .count(0...64), "0", about: "how many observers there are"),
     .init("observe", .duration, "100 ms", about: "the pause between two observations"),
     .init("lock", .duration, "0 ms", about: "how long an observer borrows the state; 0 for a copy"),
