@@ -27,7 +27,7 @@ seeds: 1..10
 
 # The fork violates every property that assumes at most f faults. These hold beyond that bound.
 properties: [Agreement, L1, Validity, NoFalseHalt, HaltSpreads, Accountable, I4, EpochUnique, ModeAuthority, ModeReturn,
-  KeepsHistory]
+  CutReceipts, HaltEnds, KeepsHistory]
 formulas:
   # The cut keeps the slots of the first five seconds, and starts from their stable checkpoint.
   KeepsHistory: "forall c: G (resumed(cut: c) -> c >= 20)"
@@ -94,4 +94,6 @@ expect:
   I4: holds
   EpochUnique: holds
   ModeReturn: holds
+  CutReceipts: holds
+  HaltEnds: holds
   KeepsHistory: holds

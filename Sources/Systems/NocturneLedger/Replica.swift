@@ -34,7 +34,7 @@ public struct Replica: Canonical {
     supervise(input, &context)
     if modes != nil { observeServices(since: mark, &context) }
     if let status, case let new = observedStatus, new != status {
-      context.broadcast(operators: .status(new), to: setup.observers)
+      context.broadcast(operators: new.message, to: setup.observers)
     }
   }
 

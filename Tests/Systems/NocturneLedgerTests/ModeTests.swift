@@ -32,7 +32,7 @@ struct ModeTests {
       0, .received(.operators(.modeVote(signed, stable: nil)), from: NodeID(link ?? peer)))
   }
 
-  /// Runs ticks, each after these votes of replicas 1, 2, …. Returns the ticks that change the mode.
+  /// Runs ticks, each after these votes of replicas 1, 2, …. Returns the changes of mode.
   mutating func run(_ count: Int, votes: [ModeVote.Kind]) -> [String] {
     (0..<count).compactMap { _ in
       ticks += 1

@@ -30,7 +30,8 @@ extension Samples {
       return .status(
         ObservedStatus(
           mode: ReplicaMode.allCases[below(4)], epoch: epoch(), view: number(), height: number(),
-          execution: digest(), lastFinal: number(), failures: number(), queuedRequests: below(9)))
+          execution: digest(), lastFinal: number(), failures: number(), queuedRequests: below(9)),
+        checksum: number())
     }
   }
 

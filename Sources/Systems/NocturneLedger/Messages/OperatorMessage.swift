@@ -21,8 +21,8 @@ public enum OperatorMessage: Labelled {
   case askEpoch(UInt32)
   /// The part of a RESUME that a client needs.
   indirect case newEpoch(ResumeCertificate)
-  /// A replica's state, for observers.
-  indirect case status(ObservedStatus)
+  /// A replica's state, for observers. The checksum detects corruption on the link.
+  indirect case status(ObservedStatus, checksum: UInt64)
 }
 
 extension Context<Ledger> {

@@ -14,6 +14,10 @@ public struct ObservedStatus: Hashable, Canonical {
   /// The weight of the recent failures; 0 without modes.
   public var failures: UInt32
   public var queuedRequests: Int
+
+  /// A signature would cost the replica time, and so disturb it.
+  var checksum: UInt64 { Fingerprint.hash128(canonicalBytes).low }
+  var message: OperatorMessage { .status(self, checksum: checksum) }
 }
 
 /// An observer (`Protocol.md`, P13). It keeps the latest status of each replica.
@@ -25,7 +29,9 @@ public struct Shadowcat: Canonical {
   private(set) var replicas = OrderedMap<UInt16, ObservedStatus>()
 
   mutating func step(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
-    guard case .received(.operators(.status(let status)), let sender) = input else { return }
+    guard case .received(.operators(.status(let status, let checksum)), let sender) = input,
+      checksum == status.checksum
+    else { return }
     replicas[sender.index] = status
     context.observe(.observed(replica: sender.index, height: status.height))
   }

@@ -55,9 +55,9 @@ public enum OperatorAttack: UInt8, Canonical {
               .operators(.modeVote(context.signed($0, .modeVote), stable: stable)))
           }
         }
-      case .operators(.status(var status)):
+      case .operators(.status(var status, _)):
         status.height &+= 1
-        return [effects.forge(outgoing, .operators(.status(status)))]
+        return [effects.forge(outgoing, .operators(status.message))]
       default: return [outgoing]
       }
     }
