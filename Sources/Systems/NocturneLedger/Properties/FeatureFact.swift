@@ -15,7 +15,8 @@ extension FeatureFact {
     zip(DirectProjection<Self>.schema.propositions, summaries).map { direct, summary in
       Proposition(
         direct.name, direct.fields, summary, lifetime: direct.lifetime,
-        slot: direct.lifetime == .latched ? direct.fields.firstIndex { $0.name == "slot" } : nil)
+        slot: direct.lifetime == .latched ? direct.fields.firstIndex { $0.name == "slot" } : nil,
+        verb: "reported")
     }
   }
 

@@ -115,6 +115,7 @@ public struct CheckSummary: Sendable {
     var notes = Text.wrapped(
       unchecked.isEmpty
         ? "" : "NOT checked in some or all cases: " + unchecked.joined(separator: ", "), hanging: 2)
+    notes += Text.wrapped(largestBounds, hanging: 2)
     let decided = cases.flatMap(\.record.properties).filter { $0.verdict != .vacuous }
     if decided.contains(where: { $0.premise != nil }) { notes += ["Premises apply; see --verbose"] }
     let rowCount = max(height - notes.count - 4, cases.count { $0.record.outcome != .met })
@@ -125,6 +126,22 @@ public struct CheckSummary: Sendable {
     let omitted = cases.count - table.rows.count
     let rest = omitted == 0 ? [] : ["  … and \(omitted) more, whose expectations are met"]
     return ["Cases"] + table.renderLines() + rest + [""] + notes
+  }
+
+  /// The largest value that any case gives each bound, and the number of cases with a prefix.
+  private var largestBounds: String {
+    var largest: [(name: String, value: Int)] = []
+    for (name, value) in cases.flatMap(\.record.bounds) where value > 0 {
+      if let index = largest.firstIndex(where: { $0.name == name }) {
+        largest[index].value = max(largest[index].value, value)
+      } else {
+        largest.append((name, value))
+      }
+    }
+    if largest.isEmpty { return "" }
+    let scripted = cases.count { $0.record.prefix != nil }
+    return "Bounds, at most: " + largest.map { "\($0.name)=\($0.value)" }.joined(separator: ", ")
+      + (scripted > 0 ? "; \(scripted) of the cases start after a scripted prefix" : "")
   }
 
   private static func caseTableRow(of document: ModelCheckReport) -> [String] {
