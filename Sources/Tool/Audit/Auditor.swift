@@ -14,7 +14,7 @@ struct Auditor {
   /// The execution digests of slot 0 and of the checkpoint slots. A RESUME names one of them.
   var bases: [Digest]
   /// The RESUME that started the current epoch; nil in epoch 0.
-  private(set) var order: ResumeBody?
+  private(set) var order: ResumeOrder?
   private var reader: RecordReader
   private var signatures = SignatureBatch()
   /// The last slots that have a quorum's ANCHORs, and a quorum's CHECKPOINTs.
@@ -151,7 +151,7 @@ struct Auditor {
     }
   }
 
-  private mutating func check(_ next: ResumeBody, _ governors: SortedList<Endorsement>)
+  private mutating func check(_ next: ResumeOrder, _ governors: SortedList<Endorsement>)
     throws(AuditStop)
   {
     func expect(_ condition: Bool, _ defect: String) throws(AuditStop) {

@@ -72,7 +72,7 @@ enum Record: Canonical {
   /// A quorum's CHECKPOINTs for the slot before this record.
   case checkpoint(slot: UInt64, SortedList<Endorsement>)
   /// The governors' RESUME, which starts an epoch. Its resume slot follows.
-  case resume(ResumeBody, SortedList<Endorsement>)
+  case resume(ResumeOrder, SortedList<Endorsement>)
   case rejections(Rejections, Signature)
   /// The last record of the ledger.
   case seal(Seal, Signature)
@@ -162,7 +162,7 @@ struct OutcomeHash: Canonical {
 }
 
 @Canonical
-struct ResumeBody: Canonical {
+struct ResumeOrder: Canonical {
   /// The new epoch.
   let epoch: UInt32
   let baseSlot: UInt64
