@@ -52,13 +52,12 @@ enum LogicTargets {
   static let properties = FuzzTarget(name: "properties") { bytes in
     let text = SourceText(name: "properties", bytes: bytes)
     let file = PropertyFile<LedgerProjection>(text)
-    precondition(
-      file.diagnostics.isEmpty || !file.diagnostics.rendered.isEmpty,
-      "rejected without a diagnostic")
+    let isValid = file.diagnostics.isEmpty
+    precondition(isValid || !file.diagnostics.rendered.isEmpty, "rejected without a diagnostic")
     for (number, name) in file.names.enumerated() {
       precondition(
         !name.isEmpty && !file.names.prefix(number).contains(name), "empty or duplicate name")
-      _ = file.property(name).makeMonitor()
+      if isValid { _ = file.property(name).makeMonitor() }
     }
   }
 

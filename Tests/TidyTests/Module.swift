@@ -44,7 +44,7 @@ struct Module {
   var toolchainImports: [String] {
     switch layer {
     case "Platform", "Tool": ["FoundationEssentials", "Synchronization", "Darwin", "Glibc", "Musl"]
-    case "Engines": ["Synchronization"]
+    case "Engines", "Logic": ["Synchronization"]
     default: []
     }
   }

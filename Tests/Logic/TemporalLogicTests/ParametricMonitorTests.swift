@@ -11,11 +11,11 @@ struct ParametricMonitorTests {
     let (property, diagnostics) = PropertyParser.read(
       text, name: "P", summary: "", ToyProjection.schema)
     #expect(diagnostics == [], "\(diagnostics.map(\.description))")
-    var read = try #require(property)
+    let read = try #require(property)
     var layout = FactTableLayout(ToyProjection.schema)
     let (plan, refused) = PropertyPlanner.makePlan(read, &layout)
     #expect(refused == [], "\(refused.map(\.description))")
-    read.table = try #require(plan).table
+    try #require(plan != nil)
     return read
   }
 

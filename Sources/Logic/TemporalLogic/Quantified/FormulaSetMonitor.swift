@@ -1,4 +1,5 @@
 public import Determinism
+import Diagnostics
 
 /// Monitors several formulas on one run, over a shared ``FactBase``.
 public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitoring {
@@ -18,9 +19,8 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
   init(_ properties: [ParsedProperty]) {
     var layout = FactTableLayout(Projection.schema)
     let plans = properties.map { property in
-      guard let plan = PropertyPlanner.makePlan(property, &layout).plan else {
-        preconditionFailure("the property '\(property.name)' was refused")
-      }
+      let (plan, errors) = PropertyPlanner.makePlan(property, &layout)
+      guard let plan else { preconditionFailure(errors.rendered) }
       return plan
     }
     base = FactBase(Projection.schema, projections: layout.projections)

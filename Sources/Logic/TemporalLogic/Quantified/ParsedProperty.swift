@@ -116,8 +116,13 @@ struct ParsedProperty: Sendable {
   let range: Range<Int>
   let body: Range<Int>
   let text: SourceText
-  /// The cached monitor table, set once the property is compiled.
-  var table: MonitorTable?
+  /// Shared by all copies, so that a formula is compiled at most once, and only if it is used.
+  let cache = CompiledFormula.Cache()
+
+  /// Nil if the formula is too large to monitor.
+  var compiled: CompiledFormula? { cache.value { CompiledFormula(formula, in: store) } }
+
+  var table: MonitorTable? { compiled?.table }
 
   /// Whether the bindings are known in advance: every `forall` variable has an explicit range.
   var hasFixedBindings: Bool { quantifiedCount == domains.count }

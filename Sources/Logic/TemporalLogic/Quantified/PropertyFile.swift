@@ -55,38 +55,38 @@ extension FactProjection {
   ) {}
 }
 
-/// The parsed and compiled contents of a `.properties` file.
+/// The parsed contents of a `.properties` file.
+///
+/// A property is compiled when it is first used, because every start of the program reads the files
+/// of all systems. Test that ``diagnostics`` is empty: using an invalid property traps.
 public struct PropertyFile<Projection: FactProjection>: Sendable {
   private let properties: [ParsedProperty]
-  public let diagnostics: [Diagnostic]
+  private let syntaxErrors: [Diagnostic]
 
-  /// Parses a file. Invalid properties are skipped and reported in ``diagnostics``.
   public init(_ text: SourceText) {
-    let (read, diagnostics) = PropertyParser.read(text, Projection.schema)
-    var layout = FactTableLayout(Projection.schema)
-    var (kept, wrong): ([ParsedProperty], [Diagnostic]) = ([], diagnostics)
-    for var property in read {
-      let (plan, more) = PropertyPlanner.makePlan(property, &layout)
-      wrong += more
-      guard let plan else { continue }
-      property.table = plan.table
-      kept.append(property)
-    }
-    properties = kept
-    self.diagnostics = wrong
+    (properties, syntaxErrors) = PropertyParser.read(text, Projection.schema)
   }
 
-  /// The names of the properties, in the order of the file.
+  /// All errors in the file. Compiles every property.
+  public var diagnostics: [Diagnostic] {
+    var layout = FactTableLayout(Projection.schema)
+    return syntaxErrors + properties.flatMap { PropertyPlanner.makePlan($0, &layout).diagnostics }
+  }
+
+  /// The names of the properties that have no syntax error, in the order of the file.
   public var names: [String] { properties.map(\.name) }
 
-  /// - Precondition: The file has a valid property with this name.
+  /// - Precondition: ``names`` contains the name.
   public func property(_ name: String) -> Property<Projection.Fact> {
     guard let text = properties.first(where: { $0.name == name }) else {
-      let why = diagnostics.map(\.description).joined(separator: "\n")
-      preconditionFailure("there is no property '\(name)'; \(why)")
+      preconditionFailure("there is no property '\(name)'; \(syntaxErrors.rendered)")
     }
     return Property(text, Projection.self)
   }
 
-  public var all: [Property<Projection.Fact>] { names.map(property) }
+  /// - Precondition: The file has no syntax error, so no property is left out.
+  public var all: [Property<Projection.Fact>] {
+    precondition(!syntaxErrors.contains { $0.severity == .error }, syntaxErrors.rendered)
+    return properties.map { Property($0, Projection.self) }
+  }
 }

@@ -17,9 +17,7 @@ public struct PropertyFormula: Sendable {
     // Add the warnings, which may explain an error. Report each code once.
     diagnostics +=
       more + read.warnings.filter { warning in !more.contains { $0.code == warning.code } }
-    guard let plan else { return (nil, diagnostics) }
-    property?.table = plan.table
-    return (property.map { PropertyFormula(text: $0) }, diagnostics)
+    return (plan == nil ? nil : PropertyFormula(text: read), diagnostics)
   }
 
   /// Combines the formula with a system's projection into a property that engines can check.

@@ -40,15 +40,13 @@ struct PropertyPlanner {
       return makeErrorResult(
         .formulaTooLarge, "'forall' has more than \(FactValues.maxCount) variables")
     }
-    guard let table = text.table ?? MonitorTable(text.formula, in: text.store) else {
+    guard let compiled = text.compiled else {
       return makeErrorResult(
         .formulaTooLarge,
         "the formula is too large to monitor, or has a future operator inside a past operator",
         "a monitor takes at most 12 propositions; split the property")
     }
-    if text.table == nil, let check = FormulaAnalysis(text.formula, in: text.store),
-      check.isStutterInvariant == false
-    {
+    if compiled.isStutterSensitive {
       return makeErrorResult(
         .stutterSensitive, "the formula counts steps, but unrelated nodes also take steps",
         "remove X and Y, and express order with U, F, O or S")
@@ -59,7 +57,7 @@ struct PropertyPlanner {
         "write G (p -> F[<=500ms] q) or G (p -> G[<=500ms] q), and anything else in another property"
       )
     }
-    return makePlan(table)
+    return makePlan(compiled.table)
   }
 
   private mutating func makePlan(_ table: MonitorTable) -> (

@@ -1,4 +1,5 @@
-package import NocturneKit
+// A `package import` here would keep other modules from specialising the generic replica.
+public import NocturneKit
 
 extension SlotRecord {
   /// Makes a slot of view 0 without running the protocol, for tests and benchmarks.
@@ -6,7 +7,7 @@ extension SlotRecord {
   /// - Parameters:
   ///   - signers: The replicas that sign a COMMIT, ascending.
   ///   - execute: Returns the outcomes of the batch, given the hashes of its commands.
-  package static func scripted(
+  public static func scripted(
     _ commands: [S.Command], slot: UInt64, time: UInt64, epoch: UInt32,
     signers: [(replica: UInt16, key: SigningKey)], _ crypto: CryptoProvider,
     execute: (Batch<S>, [Digest]) -> [S.OutcomeHash]
