@@ -67,6 +67,16 @@ cases:
       draw.byzantine.0.from: {oneOf: [0 ms]}
       byzantine: [{nodes: replica 0, behaviours: [{kind: twins, side: [replicas 3..4, client 1]}]}]
       partitions: [{until: 2 s, sides: [[replicas 1..2, client 0], [replicas 3..4, client 1]]}]
+  # One side gets more than a window ahead, so the other side receives a state transfer.
+  - name: fork-behind-a-state-transfer
+    set:
+      n: 5
+      f: 0
+      quorum: 3
+      clients: {groups: {busy: {load: {rate: 10/s, commands: 50}}, quiet: {load: {rate: 10/s, commands: 10}}}}
+      draw.byzantine.0.from: {oneOf: [0 ms]}
+      byzantine: [{nodes: replica 0, behaviours: [{kind: twins, side: [replicas 3..4, client 1]}]}]
+      partitions: [{until: 8 s, sides: [[replicas 1..2, client 0], [replicas 3..4, client 1]]}]
   # Two of the four replicas that are left fork the ledger again.
   - name: two-forks
     set:

@@ -50,6 +50,10 @@ public struct Replica: Canonical {
       if anchor.body.epoch > epoch { context.send(operators: .askEpoch(epoch), to: sender) }
       coherence?.receive(anchor, from: sender, xavier)
       serve(input, &context)
+    case .received(.consensus(.slots(let transfer)), let sender) where !transfer.headers.isEmpty:
+      serve(input, &context)
+      // A state transfer hides a fork from the comparison of ANCHORs.
+      if let slot = xavier.slotBeforeUnclosedGap { compare(through: slot, with: sender, &context) }
     default: serve(input, &context)
     }
     guard halt == nil else { return }

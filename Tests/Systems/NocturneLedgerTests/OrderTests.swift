@@ -1,3 +1,4 @@
+import Diagnostics
 import TemporalLogic
 import Testing
 
@@ -5,6 +6,9 @@ import Testing
 
 @Suite("Order-independent properties")
 struct OrderTests {
+  @Test("Every formula compiles")
+  func formulas() { #expect(Ledger.propertyFiles.flatMap(\.diagnostics).map(\.message) == []) }
+
   /// Counts and eventualities do not depend on the order of facts. Precedence does.
   @Test("They are recognised from their formulas")
   func known() {

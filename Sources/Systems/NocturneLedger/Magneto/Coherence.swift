@@ -77,16 +77,19 @@ struct Coherence: Canonical {
 }
 
 extension Replica {
+  /// Sends a peer the certificates up to a slot, so that it can prove a fork.
+  func compare(through slot: UInt64, with peer: NodeID, _ context: inout Context<Ledger>) {
+    guard setup.operators.halts, xavier.configuration.isReplica(peer) else { return }
+    context.send(
+      operators: .compare(xavier.certificates(through: slot), viewChanges: xavier.lastViewChanges),
+      to: peer)
+  }
+
   /// Handles peers whose ANCHORs differ from this log. The cause may be a fork, so it sends
   /// COMPARE. If more than f peers agree, it records a health failure.
   mutating func checkCoherence(_ context: inout Context<Ledger>) {
     for body in coherence?.review(xavier, &context) ?? [] {
-      if setup.operators.halts {
-        context.send(
-          operators: .compare(
-            xavier.certificates(through: body.slot), viewChanges: xavier.lastViewChanges),
-          to: NodeID(Int(body.replica)))
-      }
+      compare(through: body.slot, with: NodeID(Int(body.replica)), &context)
       var isOutvoted = coherence?.isConfirmed(body, faults: xavier.configuration.faults) == true
       if setup.mutant(.peerBlame) { isOutvoted = true }
       if isOutvoted { modes?.health.record(.outvoted) }

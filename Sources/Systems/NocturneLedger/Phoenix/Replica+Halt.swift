@@ -82,7 +82,8 @@ extension Replica {
     if setup.mutant(.haltsSilently) { return }
     let report = HaltReport(
       proof: halt.proof, snapshot: xavier.stableSnapshot,
-      records: xavier.log.entries.filter { $0.header.epoch == epoch }.map(\.record),
+      records: (xavier.log.entriesBeforeGap + xavier.log.entries)
+        .filter { $0.header.epoch == epoch }.map(\.record),
       viewChanges: xavier.lastViewChanges)
     context.send(operators: .report(report), to: setup.coordinator)
   }

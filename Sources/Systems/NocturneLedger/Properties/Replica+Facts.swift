@@ -6,7 +6,7 @@ extension Replica {
   func observeNewEpoch(after old: ExecutionLog<Ledger>, _ context: inout Context<Ledger>) {
     guard let body = epochs.last?.body else { return }
     let state = xavier.application.state
-    let cutOff = old.entries.filter { $0.header.slot > body.cut && $0.header.slot <= old.lastFinal }
+    let cutOff = old.finalEntries.filter { $0.header.slot > body.cut }
     let unanswered = cutOff.flatMap(\.record.batch.commands).count {
       $0.sequence > state.lanes.lastSequence(of: $0.laneKey)
         && state.findExecutedCommand($0.digest(&context)) == nil

@@ -11,7 +11,7 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
   private(set) var base: UInt64 = 0
   private(set) var baseExecution: Digest
   /// The entries from before a state transfer. They rejoin the log once the skipped slots arrive.
-  private(set) var entriesBeforeGap: [LogEntry<S>] = []
+  public private(set) var entriesBeforeGap: [LogEntry<S>] = []
   /// All slots up to this one are durable at this replica.
   public private(set) var lastDurable: UInt64 = 0
   /// All slots up to this one are durable at a quorum.
@@ -33,6 +33,12 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
   /// The entry of a slot, even if it is before the gap that a state transfer left.
   public func entryIncludingBeforeGap(_ slot: UInt64) -> LogEntry<S>? {
     slot > 0 && slot <= entriesBeforeGap.count ? entriesBeforeGap[Int(slot) - 1] : self[slot]
+  }
+
+  /// The entries known to be final, including those from before a state transfer.
+  public var finalEntries: [LogEntry<S>] {
+    let proven = entriesBeforeGap.lastIndex { $0.proof != nil } ?? -1
+    return entriesBeforeGap.prefix(proven + 1) + entries.filter { $0.header.slot <= lastFinal }
   }
 
   func index(of slot: UInt64) -> Int? {

@@ -76,8 +76,14 @@ extension PBFTReplica {
   /// The certificates of one window of slots, up to `slot`. A peer on another history can find the
   /// conflict in them.
   public func certificates(through slot: UInt64) -> [QuorumCertificate] {
-    (slot - min(slot, configuration.window)..<slot).flatMap { log[$0 + 1]?.certificates ?? [] }
+    (slot - min(slot, configuration.window)..<slot).flatMap {
+      log.entryIncludingBeforeGap($0 + 1)?.certificates ?? []
+    }
   }
+
+  /// The last slot from before a state transfer, if exactly the next slot is still missing. If that
+  /// lasts, the transferred state belongs to another history.
+  public var slotBeforeUnclosedGap: UInt64? { firstSlotOfGap == log.base ? log.base - 1 : nil }
 
   /// Returns a proof from the peer's first certificate that conflicts with this log; nil if there
   /// is none, or if it is invalid.
@@ -85,9 +91,8 @@ extension PBFTReplica {
     in certificates: [QuorumCertificate], viewChanges: [ViewChange], _ context: inout Context<S>
   ) -> ForkProof? {
     for theirs in certificates {
-      guard let own = log[theirs.slot]?.certificates.first(where: theirs.conflicts) else {
-        continue
-      }
+      let entry = log.entryIncludingBeforeGap(theirs.slot)
+      guard let own = entry?.certificates.first(where: theirs.conflicts) else { continue }
       let proof = ForkProof(own, theirs, viewChanges: lastViewChanges + viewChanges)
       // Only a Byzantine peer sends an invalid certificate, so its other ones are skipped.
       return configuration.culprits(of: proof, &context) == nil ? nil : proof

@@ -210,6 +210,9 @@ extension PBFTReplica {
       let digest = context.hash(record.batch, .batch)
       guard record.batch.slot == slot, header.slot == slot, header.digest(&context) == execution,
         header.batch == digest,
+        // After a fork the two parts do not fit. The gap then stays open, and is fetched again.
+        slot > gapStart
+          || header.previous == log.entriesBeforeGap.last?.execution ?? header.previous,
         header.outcomes
           == record.outcomeMerkleTree(chain: configuration.chain, context.hashCache).root,
         // Earlier epochs certified the slots up to `origin`, and the governors the next one.
