@@ -35,7 +35,7 @@ public struct FigureRange: Canonical {
 extension CaseReport {
   /// Returns the values that a figure has in the seeds; nil if it has no value in some seed.
   ///
-  /// - `availability`: the share of the whole seconds of the load in which a request completed.
+  /// - `availability`: the share of the seconds with demand in which a request completed.
   /// - `counters.<name>`, `modes.changes`: the sum over the correct nodes.
   /// - `modes.<mode>.share`: the share of the time that correct nodes spent in any mode.
   /// - `modes.<mode>.first`: the time at which the first correct node entered the mode.

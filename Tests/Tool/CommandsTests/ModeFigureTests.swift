@@ -131,4 +131,25 @@ struct ModeFigureTests {
     #expect(answer.exit == .met, "\(answer)")
     #expect(answer.output.contains("in 30 % of the seconds") && !answer.output.contains("modes"))
   }
+
+  /// Requests at 0 s, 4 s, 8 s and 12 s. The third waits through the seconds 8 and 9.
+  @Test(
+    "Availability leaves out the seconds without demand",
+    arguments: [
+      ("", "100 %"),
+      ("partitions: [{sides: [replicas, clients], from: 7 s, until: 10 s}]", "66.7 %"),
+    ])
+  func idleSeconds(fault: String, share: String) throws {
+    let answer = try TemporaryFolder().run(
+      """
+      crypto: ideal
+      properties: [Agreement]
+      links: {default: {delay: 5 ms}}
+      clients: {count: 1, load: {every: 4 s, commands: 4}}
+      duration: 20 s
+      \(fault)
+      expect: {availability: \(share) +- 0.1 %}
+      """)
+    #expect(answer.exit == .met, "\(answer)")
+  }
 }

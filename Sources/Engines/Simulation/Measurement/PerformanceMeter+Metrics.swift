@@ -162,24 +162,13 @@ extension PerformanceMeter {
     return result
   }
 
-  /// The share of the whole seconds of the load in which a request completed. Nil if there is no
-  /// load, or it lasts under a second.
-  ///
-  /// A closed-loop load lasts until its last reply, or to the end of the run if it is unfinished.
-  private var availability: FigureRange? {
-    let loadEnd = plan.loadEnd.flatMap { $0 == .never ? Ticks(end) : $0 } ?? throughput.until
-    let seconds = (loadEnd - plan.from).microseconds / 1_000_000
-    guard seconds > 0, load.offered > 0 || hasUnsentCommands else { return nil }
-    // The last, incomplete second is not counted.
-    let served = servedSeconds.count - (servedSeconds.next > seconds ? 1 : 0)
-    return FigureRange("availability", served, of: seconds)
-  }
-
   /// Returns the figures that every seed must meet, except those of modes.
   private func figureRanges(counters: [NamedCount]) -> [FigureRange] {
     var sums = OrderedMap<String, UInt64>()
     for counter in counters { sums[counter.name, default: 0] += counter.value }
-    return [availability].compactMap(\.self)
+    let share = availability.result(
+      end: Ticks(end) - plan.from, hasUnsentCommands: hasUnsentCommands)
+    return [share].compactMap(\.self)
       + sums.map { FigureRange(FigureRange.name(ofCounter: $0.key), $0.value) }
   }
 

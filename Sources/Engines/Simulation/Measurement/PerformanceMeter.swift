@@ -33,8 +33,7 @@ struct PerformanceMeter {
   /// The minimum latency from sending to reply, among requests that saw no fault begin or end.
   var minLatency: Ticks?
   var wait = ReplyWait()
-  /// The count of load seconds with a completed request, and the index after the last such second.
-  var servedSeconds: (count: UInt64, next: UInt64) = (0, 0)
+  var availability = AvailabilityTracker()
   /// The lengths of the intervals during faults in which requests waited and none was answered.
   var gaps = Histogram(digits: .two)
   var recoveries: [RecoveryTracker] = []
@@ -179,11 +178,12 @@ struct PerformanceMeter {
   private mutating func recordCompletion(_ request: Request, slot: UInt64, at now: UInt64) {
     load.completed += 1
     if plan.windowContains(now) { inWindow.completed += 1 }
-    if Ticks(now) >= plan.from, Ticks(now) < plan.loadEnd ?? .never {
-      let second = (now - plan.from.microseconds) / 1_000_000
-      if second >= servedSeconds.next { servedSeconds = (servedSeconds.count + 1, second + 1) }
-    }
     recordReply(request, at: now)
+    if Ticks(now) >= plan.from {
+      availability.recordCompletion(at: Ticks(now) - plan.from, othersWait: wait.open > 0)
+    } else if wait.open == 0 {
+      availability = AvailabilityTracker()
+    }
     series[at: now].latency.record(now - request.due)
     if Ticks(now - request.sent) < minLatency ?? .never,
       !recoveries.contains(where: { $0.faultBeginsOrEnds(request.sent, now) })
@@ -219,6 +219,7 @@ struct PerformanceMeter {
     if plan.windowContains(instant) { inWindow.offered += 1 }
     dueTimes = (dueTimes?.first ?? instant, instant)
     wait.recordRequest(at: instant)
+    availability.recordRequest(at: Ticks(instant) - plan.from)
     nodes[host].wait.recordRequest(at: instant)
     series[at: instant].offered += 1
     for index in recoveries.indices { recoveries[index].recordOfferedRequest(due: instant) }

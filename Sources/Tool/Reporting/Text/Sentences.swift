@@ -188,7 +188,7 @@ extension CaseReport {
   /// The availability in the worst seed; nil if a seed had less than a second of load.
   var availabilityText: String? {
     rangeOverSeeds("availability").map {
-      "a request completed in \(NumberFormat.percent($0.values.lowerBound)) of the seconds of the load"
+      "a request completed in \(NumberFormat.percent($0.values.lowerBound)) of the seconds with demand"
         + (runs > 1 ? ", in the worst seed" : "")
     }
   }

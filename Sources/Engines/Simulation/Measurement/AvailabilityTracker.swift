@@ -1,0 +1,43 @@
+import Determinism
+import Outcomes
+
+/// Counts the seconds in which a request completed, and those in which clients waited in vain.
+///
+/// A second without demand is neither. All times count from the start of the measurement.
+struct AvailabilityTracker {
+  private static let second: UInt64 = 1_000_000
+  private var served: UInt64 = 0
+  private var unserved: UInt64 = 0
+  /// The first second that is not counted yet.
+  private var next: UInt64 = 0
+  /// Only a completion ends a wait, so that a system which refuses every request is unavailable.
+  private var waitingSince: Ticks?
+
+  mutating func recordRequest(at time: Ticks) { waitingSince = waitingSince ?? time }
+
+  mutating func recordCompletion(at time: Ticks, othersWait: Bool) {
+    let current = time.microseconds / Self.second
+    if current >= next {
+      unserved += secondsWaited(until: time)
+      (served, next) = (served + 1, current + 1)
+    }
+    waitingSince = othersWait ? time : nil
+  }
+
+  /// The share of the served seconds; nil if no second had demand.
+  ///
+  /// - Parameter hasUnsentCommands: Whether a client has stopped before its last command.
+  func result(end: Ticks, hasUnsentCommands: Bool) -> FigureRange? {
+    var tracker = self
+    if hasUnsentCommands { tracker.recordRequest(at: .zero) }
+    let seconds = served + unserved + tracker.secondsWaited(until: end)
+    return seconds > 0 ? FigureRange("availability", served, of: seconds) : nil
+  }
+
+  /// The whole seconds of the current wait that are not counted yet.
+  private func secondsWaited(until time: Ticks) -> UInt64 {
+    guard let waitingSince else { return 0 }
+    let first = max(next, (waitingSince.microseconds + Self.second - 1) / Self.second)
+    return max(time.microseconds / Self.second, first) - first
+  }
+}
