@@ -3,7 +3,7 @@ about: >-
   A fork beyond the fault bound, and the recovery. After five seconds, two of four replicas send each correct replica a
   different history. The correct replicas compare their certificates and halt. The proof names both culprits. The
   governors cut the ledger at the conflict and remove the culprits. The others continue in a new epoch. Commands that
-  were cut get receipts. Open the page that --report writes.
+  were cut get receipts.
   The paper answers a halt with the genesis state. That erases all final events, and does not remove the cause.
 system: nocturne
 n: 4

@@ -21,15 +21,17 @@ public struct ScenarioFile: Sendable {
   ///   - text: The file's contents.
   ///   - overrides: The `--set` overrides. Later overrides win.
   ///   - name: The only case to load and validate. If nil or unknown, all cases are loaded.
+  ///   - subset: The cases to load if `name` is nil. If none of them exists, all are loaded.
   ///   - systems: The schemas of the registered systems.
   ///   - readFile: Reads a file that the scenario refers to; nil if it cannot be read.
   public static func load(
     _ text: SourceText, overrides: [CommandLineOverride] = [], only name: String? = nil,
-    systems: [SystemSchema], readFile: @escaping (String) -> SourceText? = { _ in nil }
+    subset: [String] = [], systems: [SystemSchema],
+    readFile: @escaping (String) -> SourceText? = { _ in nil }
   ) -> ScenarioFile {
     var loader = ScenarioLoader(text: text, systems: systems)
     loader.readFile = readFile
-    return loader.load(overrides, only: name)
+    return loader.load(overrides, only: name.map { [$0] } ?? subset)
   }
 
   /// Loads only the case names and the first case. Does not validate the other cases.
@@ -39,6 +41,6 @@ public struct ScenarioFile: Sendable {
     var loader = ScenarioLoader(text: text, systems: systems)
     loader.isOutline = true
     loader.readFile = readFile
-    return loader.load([], only: nil)
+    return loader.load([], only: [])
   }
 }

@@ -24,8 +24,8 @@ struct ScenarioLoader {
     self.systems = systems
   }
 
-  /// Loads the case called `name` if it exists, and all cases otherwise.
-  mutating func load(_ overrides: [CommandLineOverride], only name: String?) -> ScenarioFile {
+  /// Loads the named cases, or all cases if none of these exists.
+  mutating func load(_ overrides: [CommandLineOverride], only names: [String]) -> ScenarioFile {
     texts += overrides.map(\.source)
     let (parsed, problems) = YAMLParser.parse(texts[0], textIndex: 0)
     appendUniqueDiagnostics(problems)
@@ -59,11 +59,11 @@ struct ScenarioLoader {
     }
     expansion.reportUnusedOverrides(in: tree, original: original)
     expansion.forEachCase { each, _ in caseNames.append(each) }
-    let only = name.flatMap { caseNames.contains($0) ? $0 : nil }
+    let only = Set(names).intersection(caseNames)
     var cases: [ScenarioCase] = []
     expansion.forEachCase { each, expand in
       if isOutline, !cases.isEmpty { return }
-      guard !hasTooManyErrors, !budget.isExceeded, only == nil || only == each,
+      guard !hasTooManyErrors, !budget.isExceeded, only.isEmpty || only.contains(each),
         let expanded = expand(),
         let read = readCase(expanded, at: location)
       else { return }

@@ -7,6 +7,7 @@ public enum RunDiagnostic: String, DiagnosticCode {
   case unknownCase = "unknown-case"
   case unknownForm = "unknown-form"
   case manyCases = "many-cases"
+  case otherVariant = "other-variant"
   case unknownProperty = "no-such-property"
   case nothingFails = "nothing-fails"
   case impossibleStep = "impossible-step"
@@ -38,6 +39,12 @@ public enum RunDiagnostic: String, DiagnosticCode {
         "The scenario has several cases",
         "'replay' and 'shrink' look at one run, so they need one case.",
         example: "nocturne replay noc-write-pbft-sweep --seed 1 --case n=4,replicaDelay=25ms")
+    case .otherVariant:
+      Explanation(
+        "Cases are written for another variant",
+        "Each variant has its own parameters and properties. So '--variant' selects the cases "
+          + "that are written for it. If there are none, it replaces the variant of every case.",
+        example: "nocturne run noc-s1-fork --variant published")
     case .unknownProperty:
       Explanation(
         "The scenario checks no such property",

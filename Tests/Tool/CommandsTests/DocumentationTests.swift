@@ -16,7 +16,7 @@ struct DocumentationTests {
 
   @Test(
     "The scenario that a document shows runs as it stands, and meets its expectations",
-    arguments: ["README.md", "Sources/Guides/ScenarioFiles.md"])
+    arguments: ["README.md", "Sources/Guides/ScenarioFiles.md", "Sources/Guides/TheLedger.md"])
   func example(document: String) throws {
     let text = try Self.text(of: document)
     let parts = text.split(separator: "```yaml\n", maxSplits: 1)

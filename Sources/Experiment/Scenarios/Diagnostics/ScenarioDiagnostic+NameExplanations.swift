@@ -12,8 +12,8 @@ extension ScenarioDiagnostic {
       example: "parameters: {windows: 64}\n\n# mended\nparameters: {window: 64}"),
     .unknownOperator: Explanation(
       "The system has no operator of this name",
-      "A variant can be chosen for each operator of the system; `default` is for all others.",
-      example: "variant: {xavir: published}\n\n# mended\nvariant: {xavier: published}"),
+      "Only a system that declares `operators` can have a variant for each. No shipped one does.",
+      example: "variant: {xavier: published}\n\n# mended\nvariant: published"),
     .unknownNode: Explanation(
       "There is no such node",
       "Nodes are called by group and number, from 0: replica 0, replicas 0..2, clients, all. How "

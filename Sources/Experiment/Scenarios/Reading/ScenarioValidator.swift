@@ -158,6 +158,14 @@ struct ScenarioValidator {
     where context.system.properties.contains(entry.key)
       && !scenario.properties.contains(entry.key)
     {
+      guard context.system.isPropertyApplicable(entry.key, scenario.parameters, scenario.cluster)
+      else {
+        context.report(
+          .conflictingFields, entry.location,
+          "something is expected of '\(entry.key)', which does not apply with these settings",
+          hint: "turn on the part of the system that it is about, or remove the expectation")
+        continue
+      }
       context.report(
         .conflictingFields, entry.location,
         "something is expected of '\(entry.key)', which 'properties:' leaves out",

@@ -16,7 +16,8 @@ enum TopLevelFields {
   static let variant = Field(
     "variant", FieldType<ProtocolVariantChoice>.variant.optional,
     absent: .derived(nil, description: "the system's"),
-    "`published`, `repaired` or a baseline; or a mapping from operators (and `default`) to these.")
+    "`published`, `repaired` or a baseline. A mapping needs a system that declares `operators`; no shipped one does."
+  )
   static let replicas = Field(
     "n", FieldType<Int>.integerInRange(1...ClusterSize.maxReplicas), "4",
     "The number of replicas, in a system that has them.")

@@ -61,7 +61,8 @@ struct RecordReader {
 
   func readGenesis() throws(AuditStop) -> [UInt8] {
     guard files.names.contains("genesis") else {
-      throw .failed(.a1, "The file 'genesis' is missing.")
+      let noLedger = "The folder holds no ledger. 'nocturne run --ledger FOLDER' writes one."
+      throw .failed(.a1, segments.isEmpty ? noLedger : "The file 'genesis' is missing.")
     }
     do { return try files.open("genesis")(Self.sizeLimit) } catch { throw .unreadable(error) }
   }

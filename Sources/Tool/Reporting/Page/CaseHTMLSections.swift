@@ -34,8 +34,11 @@ struct CaseHTMLSections {
       ])
     let more: Markup =
       "\(percentileTable(client))<div class='pair'>\(percentilePlot(client))<div>\(phases)</div></div>"
+    // The section on modes draws the rate under its bands.
+    let hasBands = item.modes?.bands.contains { !$0.spans.isEmpty } == true
+    let rates: Markup = hasBands ? "" : ratePlot.markup
     return
-      "<div class='pair'>\(waits.markup)\(ratePlot.markup)</div>\(HTMLReport.renderCollapsible("Percentiles, and where the time goes", more, isOpen: isOnlyCase))"
+      "<div class='pair'>\(waits.markup)\(rates)</div>\(HTMLReport.renderCollapsible("Percentiles, and where the time goes", more, isOpen: isOnlyCase))"
   }
 
   private var ratePlot: Plot {

@@ -36,11 +36,14 @@ struct TextTable {
     return table
   }
 
-  /// The table with its first column truncated to fit the terminal.
+  /// The table without the last columns that do not fit the terminal.
+  /// The first column stays whole, because commands need its names.
   var fitted: TextTable {
     var table = self
-    let room = max(widths[0] - (width + 2 - Text.width), 8)
-    for index in rows.indices { table.rows[index][0] = Text.truncated(rows[index][0], to: room) }
+    while table.width + 2 > Text.width, table.columns.count > 2 {
+      table.columns.removeLast()
+      for index in rows.indices { table.rows[index].removeLast() }
+    }
     return table
   }
 

@@ -76,22 +76,23 @@ package struct LoadedScenario {
     readFile: @escaping (String) -> SourceText?
   ) throws(RunFailure) {
     var complete = source
-    let file = ScenarioFile.load(
-      SourceText(name: path, bytes: source.text),
-      overrides: source.settings.map { CommandLineOverride(key: $0.key, value: $0.value) },
-      only: source.caseName, systems: systems.map(\.schema)
-    ) { name in
-      let table = readFile(name)
-      if let table, !complete.tables.contains(where: { $0.name == name }) {
-        complete.tables.append(.init(name: name, bytes: table.bytes))
+    let (file, notes) = try source.loadCases(path: path) { settings, subset in
+      ScenarioFile.load(
+        SourceText(name: path, bytes: source.text),
+        overrides: settings.map { CommandLineOverride(key: $0.key, value: $0.value) },
+        only: source.caseName, subset: subset, systems: systems.map(\.schema)
+      ) { name in
+        let table = readFile(name)
+        if let table, !complete.tables.contains(where: { $0.name == name }) {
+          complete.tables.append(.init(name: name, bytes: table.bytes))
+        }
+        return table
       }
-      return table
     }
-    if file.diagnostics.hasErrors { throw .diagnostics(file.diagnostics) }
     (self.source, self.path) = (complete, path)
     let seeds = seeds ?? file.cases[0].scenario.seeds
     self.seeds = seeds
-    warnings = file.diagnostics
+    warnings = file.diagnostics + notes
     digest = Hashing.blake2b(Array(file.canonicalText.utf8))
     cases = file.cases
     caseNames = file.caseNames
