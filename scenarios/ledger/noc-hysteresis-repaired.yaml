@@ -30,6 +30,13 @@ cases:
       stores.ledger.faults: [{kind: delay, nodes: replica 3, from: 5 s, until: 15 s, by: 400 ms}]
       formulas: {OthersStayNormal: "forall r, m: G (mode(replica: r, mode: m) -> (r = 3 | m = 0))"}
     expect: {NoFlap: holds, ModeReturn: holds, OthersStayNormal: holds, completed: 160, final.max: at most 200 ms}
+  # A replica that crashes for good while it is degraded need not return. The others must.
+  - name: crash-while-degraded
+    set:
+      parameters: $modes
+      stores.ledger.faults: [{kind: unavailable, from: 5 s, until: 15 s}]
+      crashes: [{node: replica 3, at: 14 s}]
+    expect: $healthy
   - name: all-stores-fail
     set:
       parameters: $modes

@@ -48,7 +48,7 @@ cases:
     set:
       check.byzantine: {nodes: replica 0, closure: {types: [NACK]}}
       check.expect: {Agreement: not-found, S1: not-found, S2: not-found, S2f: not-found, L1: not-found}
-  # The primary sends whatever it can construct from two requests, to anyone at any time; nobody times out. With the
+  # The primary sends whatever it can forge from two requests, to anyone at any time; nobody times out. With the
   # mutant quorumOffByOne it forks the ledger in 8 steps.
   - name: forging-primary
     set:
@@ -100,7 +100,7 @@ cases:
       check.timers: 0
       byzantine: [{nodes: replica 3, behaviours: [usurp, {kind: silent, to: [replica 0, replica 2, client 0]}]}]
       check.expect: {Agreement: not-found, S1: not-found, S2: not-found, S2f: not-found, L1: not-found}
-  # A backup sends whatever it can construct, including checkpoint states; the other three still decide. A replica that
+  # A backup sends whatever it can forge, including checkpoint states; the other three still decide. A replica that
   # it helps ahead stops voting, so another is left behind. 'heals' lets that one ask for what it lacks.
   - name: forging-backup
     set:
@@ -137,7 +137,7 @@ cases:
       check.heals: true
       check.byzantine: {nodes: replica 3, closure: {perTypeViewSlot: 2}}
       check.expect: {Agreement: not-found, S1: not-found, S2: not-found, S2f: not-found, L1: not-found}
-  # The first primary sends whatever it can construct, in both views.
+  # The first primary sends whatever it can forge, in both views.
   - name: forging-primary-1
     set:
       parameters.askAll: true
@@ -164,8 +164,7 @@ cases:
         closure:
           perTypeViewSlot: 2
           types: [
-            REQUEST, PREPREPARE, PREPARE, COMMIT, VIEWCHANGE, NEWVIEW, NACK, DELIVER, CHECKPOINT, STATE, FETCH, SLOTS, FETCHBATCH,
-            BATCH]
+            REQUEST, PREPREPARE, PREPARE, COMMIT, VIEWCHANGE, NEWVIEW, NACK, DELIVER, CHECKPOINT, STATE, SLOTS, BATCH]
       check.expect: {L1: not-found}
   # The first primary forges any message for two commands; for the second, once the client has sent it.
   - name: forging-primary-2

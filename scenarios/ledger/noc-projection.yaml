@@ -37,6 +37,11 @@ cases:
     set:
       stores.views.faults: [{kind: unavailable, nodes: replicas, from: 0 s, until: 2 s}]
     expect: {RYFW: holds, NoSilentDrop: holds, ReadsComplete: holds, read.count: at least 48, read.max: at least 1.5 s}
+  # A client that trusts one faulty replica may read false values. RYFW allows that.
+  - name: byzantine-local
+    set:
+      byzantine: [{nodes: replica 0, behaviours: [forgeAnswer]}]
+    expect: {RYFW: holds, NoSilentDrop: holds}
   - name: byzantine-quorum
     set:
       parameters.trust: quorum

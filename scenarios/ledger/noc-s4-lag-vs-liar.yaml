@@ -32,6 +32,18 @@ cases:
       formulas: $watched
       pauses: [{node: replica 3, at: 1 s, until: 4 s}]
     expect: {S4: holds, I2: holds, NoAlarm: violated, NoQuarantine: holds, completed: 60}
+  # A restart loses the peers' heights. That is no reason for an alarm.
+  - name: repaired-restart
+    set:
+      parameters: $magneto
+      crashes: [{node: replicas, at: 15 s, restart: 16 s}]
+    expect: {counters.lag-alarms: 0, completed: 60}
+  # Each of the three restarted replicas still notices the peer that stays down.
+  - name: repaired-restart-without-one
+    set:
+      parameters: $magneto
+      crashes: [{node: replicas 0..2, at: 2 s, restart: 2100 ms}, {node: replica 3, at: 2 s}]
+    expect: {counters.lag-alarms: 3, completed: 60}
   - name: repaired-false-state
     set:
       parameters: $magneto

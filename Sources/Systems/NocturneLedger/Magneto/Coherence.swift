@@ -13,6 +13,12 @@ struct Coherence: Canonical {
   /// For each quarantined peer, the ANCHOR that proves it faulty. Lag alarms skip these peers.
   private(set) var quarantined = OrderedMap<UInt16, Anchor>()
   private var lagging = NodeSet()
+  /// The height assumed for a peer that has reported none. After a restart it is nil until more
+  /// than f peers have reported theirs.
+  private var assumedHeight: UInt64? = 0
+
+  /// A restart loses the peers' heights, so a peer without one need not be behind.
+  mutating func didRestart() { assumedHeight = nil }
 
   /// Keeps an ANCHOR for ``review(_:_:)``. A forwarded ANCHOR is ignored, so a peer cannot
   /// overwrite another peer's entry.
@@ -60,8 +66,14 @@ struct Coherence: Canonical {
 
   private mutating func raiseLagAlarms(_ xavier: Xavier, _ context: inout Context<Ledger>) {
     let setup = xavier.application.setup
+    if assumedHeight == nil {
+      let heights = xavier.peers.map { xavier.height(of: $0) }.filter { $0 > 0 }.sorted(by: >)
+      assumedHeight = heights.dropFirst(xavier.configuration.faults).first
+    }
     for peer in xavier.peers where quarantined[peer.index] == nil {
-      guard xavier.height(of: peer).saturatingSum(with: UInt64(setup.maxLag)) < xavier.log.lastFinal
+      let reported = xavier.height(of: peer)
+      guard let height = reported > 0 ? reported : assumedHeight,
+        height.saturatingSum(with: UInt64(setup.maxLag)) < xavier.log.lastFinal
       else {
         lagging.remove(peer)
         continue

@@ -151,6 +151,10 @@ extension Replica {
           replica: xavier.id, epoch: epoch, replicas: setup.replicas, faults: configuration.faults,
           removed: configuration.removed.count))
     }
+    if setup.operators.reportsModes, setup.operators.stopping.contains(context.me) {
+      context.observe(.stops(replica: xavier.id))
+    }
+    if !durable.isEmpty { coherence?.didRestart() }
     if let proof {
       xavier.application.phoenix.mode = .halted
       xavier.application.magneto.restoreSummaryInterval(from: records)

@@ -104,6 +104,8 @@ public struct LedgerProjection: FactProjection {
     base.set(parameter: ParameterID.replicas.rawValue, to: UInt64(replicas))
     base.set(parameter: ParameterID.quorum.rawValue, to: UInt64(quorum))
     base.insert(.cluster, FactValues(UInt64(replicas), UInt64(faults), UInt64(quorum)))
+    // Replicas report `member` only with coherence, but RYFW needs `faulty` without it.
+    operators.recordFaulty(among: Int(replicas), &base)
   }
 
   private mutating func projectHeight(

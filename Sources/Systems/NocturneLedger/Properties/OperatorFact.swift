@@ -19,6 +19,7 @@ public enum OperatorFact: Facts {
   case member(replica: UInt16, epoch: UInt32, replicas: Int, faults: Int, removed: Int)
   case addressed(replica: UInt16, disturbed: Bool)
   case observed(replica: UInt16, height: UInt64)
+  case stops(replica: UInt16)
 
   case faulty(replica: UInt16)
   case withinBound(epoch: UInt32)
@@ -52,6 +53,7 @@ extension OperatorFact: FeatureFact {
     "A replica starts in an epoch, from which `removed` of the `replicas` are excluded.",
     "A replica got a message from an observer; `disturbed` is 1 if that had any effect.",
     "An observer saw a correct replica's last durable slot.",
+    "The scenario crashes or pauses this replica for good, and has neither `liveness:` nor `check:`.",
     "This replica is Byzantine, or has a store that loses acknowledged data.",
     "At most f members of this epoch are faulty.",
     "A replica is in this mode.",

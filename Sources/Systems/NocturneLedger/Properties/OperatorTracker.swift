@@ -47,6 +47,13 @@ struct OperatorTracker: Canonical {
     base.insert(OperatorFact.execAfterResume(epoch: epoch, slot: slot, execution: execution))
   }
 
+  @discardableResult
+  func recordFaulty(among replicas: Int, _ base: inout FactBase) -> NodeSet {
+    let faulty = NodeSet(0..<replicas).subtracting(correct)
+    for node in faulty { base.insert(OperatorFact.faulty(replica: node.index)) }
+    return faulty
+  }
+
   func epoch(of replica: UInt16) -> UInt32 { replicas[replica]?.epoch ?? 0 }
 
   mutating func project(_ fact: OperatorFact, _ base: inout FactBase) {
@@ -69,8 +76,7 @@ struct OperatorTracker: Canonical {
       base.insert(OperatorFact.resumed(cut: cut, execution: execution, uncontested: uncontested))
     case .member(let replica, let epoch, let count, let faults, let removed):
       replicas[replica, default: ReplicaHistory()].epoch = epoch
-      let faulty = NodeSet(0..<count).subtracting(correct)
-      for node in faulty { base.insert(OperatorFact.faulty(replica: node.index)) }
+      let faulty = recordFaulty(among: count, &base)
       // The property Accountable checks that only faulty replicas are removed.
       if faulty.count - removed <= faults { base.insert(OperatorFact.withinBound(epoch: epoch)) }
     default: break

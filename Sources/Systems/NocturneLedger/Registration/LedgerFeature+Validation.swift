@@ -1,0 +1,62 @@
+import NocturneKit
+
+extension LedgerFeature {
+  /// The types that the adversary of `check` can send (`LedgerNode+Forging.swift`).
+  private static let forgedTypes = [
+    "REQUEST", "PREPREPARE", "PREPARE", "COMMIT", "ANCHOR", "CHECKPOINT", "SLOTS", "NACK",
+    "OUTCOME", "DELIVER", "VIEWCHANGE", "NEWVIEW", "STATE", "BATCH",
+  ]
+
+  /// Refuses a `check` that would claim a proof against messages that its adversary never sends.
+  static func validateAdversary(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
+    guard let check = scenario.check, check.overrides.isEmpty, !check.byzantine.nodes.isEmpty,
+      case let bounds = check.byzantine.messageBounds, bounds.perTypeViewSlot > 0
+    else { return [] }
+    let (path, given) = ("check.byzantine.closure.types", scenario.parameters)
+    let hint =
+      "use a behaviour under 'byzantine:', or list 'types' among "
+      + forgedTypes.joined(separator: ", ")
+    let hasOtherMessages =
+      [coherence, observers, reads].contains { $0.isEnabled(given) }
+      || given.count("subscribers") != 0
+    if bounds.types.isEmpty, hasOtherMessages {
+      let message = "the adversary of 'check' does not forge the messages of the optional parts"
+      return [.init(path, message, hint: hint)]
+    }
+    return bounds.types.filter { !forgedTypes.contains($0) }.map {
+      .init(path, "the adversary of 'check' never forges \($0)", hint: hint)
+    }
+  }
+
+  /// Refuses the counters, stores and costs of parts that are off.
+  static func validateUnusedSettings(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
+    func counter(_ name: String) -> (String, Bool) {
+      let subject = "counters.\(name)"
+      return ("expect.\(subject)", scenario.expectations.contains { $0.subject == subject })
+    }
+    func cost(_ name: String) -> (String, Bool) {
+      ("costs.\(name)", scenario.costs.contains { $0.name == name && $0.value != .zero })
+    }
+    func store(_ name: String, defaultDelay: Ticks) -> (String, Bool) {
+      let isSet = scenario.stores.filter { $0.name == name }.map(\.value).contains {
+        !$0.faults.isEmpty || !$0.hasChecksums
+          || Ticks($0.delay.sampler.quantile(at: .max)) != defaultDelay
+      }
+      return ("stores.\(name)", isSet)
+    }
+    let parts: [(LedgerFeature, [(path: String, isSet: Bool)])] = [
+      (coherence, [counter("lag-alarms"), counter("quarantines")]),
+      (modes, [counter("discarded-logs")]),
+      (halting, [store("epochs", defaultDelay: .milliseconds(2))]),
+      (reads, [store("views", defaultDelay: .zero), cost("work.cache"), cost("work.view")]),
+    ]
+    return parts.filter { !$0.0.isEnabled(scenario.parameters) }.flatMap { feature, settings in
+      let needed = feature.parameters[0].name
+      return settings.filter(\.isSet).map {
+        SystemSchema.ValidationError(
+          $0.path, "'\($0.path)' has no effect without '\(needed)'",
+          hint: "set 'parameters.\(needed)', or leave it out")
+      }
+    }
+  }
+}
