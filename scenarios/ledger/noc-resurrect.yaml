@@ -33,7 +33,9 @@ formulas:
   KeepsHistory: "forall c: G (resumed(cut: c) -> c >= 20)"
 
 cases:
+  # The counters are sums over the two correct replicas.
   - name: fork
+    expect: {counters.resurrections: 2, counters.replicas-removed: 4, counters.slots-cut: at least 1}
   - name: lossy
     set: {links.default.loss: 10 %, duration: 90 s}
   - name: crashes

@@ -13,6 +13,12 @@ extension Replica {
     }
     let asAgreed = xavier.log[body.cut + 1]?.header.previous == body.cutExecution
     context.observe(.began(replica: xavier.id, asAgreed: asAgreed, unanswered: unanswered))
+    let cut = old.lastExecuted - min(body.cut, old.lastExecuted)
+    let removedBefore = epochs.resumptions.dropLast().last?.body.removed.count ?? 0
+    context.measure(.count("resurrections"))
+    context.measure(.count("slots cut", by: UInt32(clamping: cut)))
+    context.measure(
+      .count("replicas removed", by: UInt32(clamping: body.removed.count - removedBefore)))
   }
 
   /// Emits a fact for each kind of message in this step that depends on the mode.

@@ -47,6 +47,7 @@ extension LedgerFeature {
     let parts: [(LedgerFeature, [(path: String, isSet: Bool)])] = [
       (coherence, [counter("lag-alarms"), counter("quarantines")]),
       (modes, [counter("discarded-logs")]),
+      (halting, ["resurrections", "slots-cut", "replicas-removed"].map(counter)),
       (halting, [store("epochs", defaultDelay: .milliseconds(2))]),
       (reads, [store("views", defaultDelay: .zero), cost("work.cache"), cost("work.view")]),
     ]

@@ -49,7 +49,10 @@ extension SystemEntry {
     schema.mutants = PlantedBug.allCases.map { .init($0.name, breaks: $0.breaks) }
     schema.timerDependentProperties = [("SummaryRate", "summary"), ("NoFlap", "tick")]
     schema.modes = ReplicaMode.allCases.map(\.description)
-    schema.counters = ["lag alarms", "quarantines", "discarded logs"]
+    schema.counters = [
+      "lag alarms", "quarantines", "discarded logs", "resurrections", "slots cut",
+      "replicas removed",
+    ]
     schema.check = validateScenario
     schema.progressBound = { LedgerConfiguration($0).progressBoundAfterGST($0) }
     schema.stores = [.init("epochs", delay: "2 ms"), .init("views")]
