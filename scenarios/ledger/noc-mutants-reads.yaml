@@ -130,6 +130,7 @@ expect:
   S3: [holds, vacuous]
   S4: [holds, vacuous]
   S5: [holds, vacuous]
+  I3: [holds, vacuous]
   L1: [holds, vacuous]
   L1t: [holds, vacuous]
   ReceiptComplete: [holds, vacuous]

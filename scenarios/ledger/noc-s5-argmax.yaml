@@ -50,6 +50,7 @@ cases:
   - name: prefersOwnBatch
     set: {partitions: $twoViews, mutant: prefersOwnBatch}
     expect: {NoChoice: violated, NoTie: holds, S5: violated, I3: violated}
+  # A batch's digest covers its signatures, so the winner of the tie depends on the crypto mode.
   - name: tie
     set: {n: 3, f: 0, quorum: 2, unsafe: true, byzantine: $equivocation, crashes: [{node: replica 0, at: 15 ms}]}
     expect: {NoChoice: violated, NoTie: violated}

@@ -72,14 +72,15 @@ public enum RunDiagnostic: String, DiagnosticCode {
         A node or a model overflowed, indexed out of range, failed a precondition or overflowed its \
         stack. The backtrace shows where. Set NOCTURNE_WORKER=off to use a debugger.
         """, example: "NOCTURNE_WORKER=off lldb -- nocturne check signed-vote")
-    case .notDeterministic:
-      Explanation(
-        "Two runs of one seed differ",
-        """
-        The build, the scenario and the seed decide every event. A node that reads a clock, a \
-        global or the order of a dictionary breaks that. The message names the first event in \
-        which two processes differ.
-        """, example: "nocturne run noc-happy-160 --verify")
+    case .notDeterministic: Self.notDeterministicExplanation
     }
   }
+
+  private static let notDeterministicExplanation = Explanation(
+    "Two runs of one seed differ",
+    """
+    The build, the scenario and the seed decide every event. A node that reads a clock, a \
+    global or the order of a dictionary breaks that. The message names the first event in \
+    which two processes differ.
+    """, example: "nocturne run noc-happy-160 --verify")
 }

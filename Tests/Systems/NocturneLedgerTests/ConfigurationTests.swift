@@ -58,7 +58,7 @@ struct ConfigurationTests {
     let cryptographer = CryptoProvider(mode: .ideal, seed: 1)
     let cluster = try LedgerConfiguration.cluster(configuration, cryptographer: cryptographer)
     #expect(cluster.members.map(\.name).last == "client 2")
-    #expect(cluster.members.map(\.stores.count) == [2, 2, 2, 2, 0, 0, 0])
+    #expect(cluster.members.map(\.stores.count) == [4, 4, 4, 4, 0, 0, 0])
     let keys = cluster.members.compactMap { $0.key.map(cryptographer.publicKey) }
     #expect(Set(keys).count == 7)
     #expect(cryptographer.domain.chain != .zero)

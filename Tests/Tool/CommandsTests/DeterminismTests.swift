@@ -71,7 +71,9 @@ private enum RepeatedRuns {
     #expect(memo == mode("full"))
     // Case, seed, trace digest, shape digest, events.
     let shape = { (line: [Substring]) in [line[0], line[1], line[3], line[4]] }
-    #expect(ideal.map(shape) == memo.map(shape))
+    // The batch digest breaks a tie between candidates, and that digest covers signatures.
+    let hasNoTie = { (line: [Substring]) in line[0] != "tie" }
+    #expect(ideal.filter(hasNoTie).map(shape) == memo.filter(hasNoTie).map(shape))
     #expect(ideal.map { $0[2] } != memo.map { $0[2] })
   }
 

@@ -25,8 +25,10 @@ struct ShrinkLivenessTests {
     static func allFaults(
       _ mutant: String, _ seed: UInt64, _ property: String, _ verdict: String, steps: Int
     ) -> Subject {
-      Subject(
-        words: ["all-faults", "--case", "n4", "--seed", "\(seed)", "--set", "mutant=\(mutant)"],
+      let file = Path.join(
+        ReferenceTests.root, "Tests/Fixtures/ScenarioFiles/Runs/consensus-faults.yaml")
+      return Subject(
+        words: [file, "--case", "n4", "--seed", "\(seed)", "--set", "mutant=\(mutant)"],
         property: property, verdict: verdict, steps: steps)
     }
   }

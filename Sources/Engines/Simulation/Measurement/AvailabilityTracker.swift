@@ -37,7 +37,8 @@ struct AvailabilityTracker {
   /// The whole seconds of the current wait that are not counted yet.
   private func secondsWaited(until time: Ticks) -> UInt64 {
     guard let waitingSince else { return 0 }
-    let first = max(next, (waitingSince.microseconds + Self.second - 1) / Self.second)
+    let (second, rest) = waitingSince.microseconds.quotientAndRemainder(dividingBy: Self.second)
+    let first = max(next, rest == 0 ? second : second + 1)
     return max(time.microseconds / Self.second, first) - first
   }
 }

@@ -38,20 +38,22 @@ extension LedgerFeature {
       ("costs.\(name)", scenario.costs.contains { $0.name == name && $0.value != .zero })
     }
     func store(_ name: String, defaultDelay: Ticks) -> (String, Bool) {
+      // The shrinker sets the delay of every store to 0.
       let isSet = scenario.stores.filter { $0.name == name }.map(\.value).contains {
         !$0.faults.isEmpty || !$0.hasChecksums
-          || Ticks($0.delay.sampler.quantile(at: .max)) != defaultDelay
+          || ![.zero, defaultDelay].contains(Ticks($0.delay.sampler.quantile(at: .max)))
       }
       return ("stores.\(name)", isSet)
     }
-    let parts: [(LedgerFeature, [(path: String, isSet: Bool)])] = [
+    let parts: [(feature: LedgerFeature, settings: [(path: String, isSet: Bool)])] = [
       (coherence, [counter("lag-alarms"), counter("quarantines")]),
       (modes, [counter("discarded-logs")]),
       (halting, ["resurrections", "slots-cut", "replicas-removed"].map(counter)),
       (halting, [store("epochs", defaultDelay: .milliseconds(2))]),
       (reads, [store("views", defaultDelay: .zero), cost("work.cache"), cost("work.view")]),
     ]
-    return parts.filter { !$0.0.isEnabled(scenario.parameters) }.flatMap { feature, settings in
+    return parts.filter { !$0.feature.isEnabled(scenario.parameters) }.flatMap {
+      feature, settings in
       let needed = feature.parameters[0].name
       return settings.filter(\.isSet).map {
         SystemSchema.ValidationError(
