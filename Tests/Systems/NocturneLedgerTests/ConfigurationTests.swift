@@ -51,7 +51,7 @@ struct ConfigurationTests {
     #expect(quorum <= replicas - faults)
   }
 
-  @Test("The cluster is replicas with two stores, then clients, all with keys of their own")
+  @Test("The cluster is replicas with four stores, then clients, all with keys of their own")
   func members() throws {
     var configuration = LedgerConfiguration()
     configuration.clients = 3
