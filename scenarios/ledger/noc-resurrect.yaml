@@ -37,7 +37,7 @@ cases:
   - name: fork
     expect: {counters.resurrections: 2, counters.replicas-removed: 4, counters.slots-cut: at least 1}
   - name: lossy
-    set: {links.default.loss: 10 %, duration: 90 s}
+    set: {links.default.loss: 10 %, duration: 150 s}
   - name: crashes
     set:
       crashes:

@@ -49,7 +49,10 @@ private enum RepeatedRuns {
     (6_001...100_000).contains(ReferenceTests.events($0))
   }
   /// These are left to `.ci/long verify`.
-  static let huge = ["ledger/noc-soak.yaml", "ledger/noc-throughput.yaml"]
+  static let huge = [
+    "cold-replay", "halt-dos", "mutants-operators", "soak", "storage-size", "throughput",
+    "throughput-10k",
+  ].map { "ledger/noc-\($0).yaml" }
 
   private static func lines(_ scenario: String, _ words: String...) -> [[Substring]] {
     let console = CapturedConsole()
