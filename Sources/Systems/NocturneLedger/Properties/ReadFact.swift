@@ -1,6 +1,6 @@
 public import NocturneKit
 
-/// The facts about teleports, subscribers and reads. ``summaries`` describes each.
+/// The facts about teleports, subscribers and reads. `summaries` describes each.
 @Canonical @Labelled @Facts
 public enum ReadFact: Facts {
   case owners(object: Item, count: Int)

@@ -4,9 +4,8 @@ public import NocturneKit
 extension SlotRecord {
   /// Makes a slot of view 0 without running the protocol, for tests and benchmarks.
   ///
-  /// - Parameters:
-  ///   - signers: The replicas that sign a COMMIT, ascending.
-  ///   - execute: Returns the outcomes of the batch, given the hashes of its commands.
+  /// Each of `signers`, which must be ascending, signs a COMMIT. `execute` returns the outcomes of
+  /// the batch, given the hashes of its commands.
   public static func scripted(
     _ commands: [S.Command], slot: UInt64, time: UInt64, epoch: UInt32,
     signers: [(replica: UInt16, key: SigningKey)], _ crypto: CryptoProvider,
