@@ -59,7 +59,7 @@ def histogram():
 
 def junit():
     import junitparser
-    assert len(list(junitparser.JUnitXml.fromstring(export("junit").encode()))) == 3
+    assert len(list(junitparser.JUnitXml.fromstring(export("junit").encode()))) == 5
 
 
 def itf():

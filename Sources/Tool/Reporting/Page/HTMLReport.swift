@@ -214,6 +214,7 @@ extension HTMLReport {
     .s3{color:#cc79a7;stroke-dasharray:9 3 2 3}.s4{color:#e69f00;stroke-dasharray:12 4}.s5{color:var(--ink);stroke-dasharray:4 6}.s6{color:var(--dim)}
     .modes .plot{padding-left:76px}.modes .clip{overflow:hidden}.modes text.in{fill:#000;font-size:11px;pointer-events:none}
     .m0{fill:#56b4e9}.m1{fill:#f08040}.m2{fill:#3cc39b}.m3{fill:#dd9cc1}.m4{fill:#f0e442}.m5{fill:#b9a6f5}.down{fill:#a3abb5}.mixed{fill:#c9b08a}
+    @media (max-width:900px){.clip{display:none}}
     @media print{nav{display:none}.scroll{overflow:visible}.st{min-width:0}h2,summary{break-after:avoid}}
     """
 }
