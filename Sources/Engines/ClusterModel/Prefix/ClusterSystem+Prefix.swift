@@ -7,7 +7,7 @@ import ModelChecking
 public struct PrefixError: Error, Sendable {
   /// The index of the item, from 0.
   public let item: Int
-  /// What went wrong, as a clause for a diagnostic.
+  /// The cause of the failure, as a clause for a diagnostic.
   public let reason: String
 }
 
