@@ -56,9 +56,13 @@ extension Rule {
   static let vocabulary = Rule(name: "names, comments and texts use no retired word") { file in
     let exempt = ["Tests/TidyTests/Vocabulary.swift", "Tests/TidyTests/Fixtures.swift"]
     guard !exempt.contains(file.path) else { return [] }
+    // A market has prices.
+    let isAboutMarket = ["arket", "README.md", "CHANGELOG.md"].contains { file.path.contains($0) }
     // Line 0 is the path.
     return ([file.path[...]] + file.lines).enumerated().flatMap { line, text in
-      Vocabulary.complaints(text).map { file.violation(line, $0) }
+      Vocabulary.complaints(text).filter { !isAboutMarket || !$0.hasPrefix("'price") }.map {
+        file.violation(line, $0)
+      }
     }
   }
 }

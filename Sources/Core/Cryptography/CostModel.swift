@@ -25,9 +25,17 @@ public struct CostModel: Hashable, Sendable {
     public var cost: Ticks
   }
 
+  @usableFromInline
+  struct Override: Hashable, Sendable {
+    let nodes: NodeSet
+    let costs: CostModel
+  }
+
   /// The costs, in the order in which they were first set.
   public private(set) var entries: [Entry] = []
-  /// Whether all costs are 0.
+  /// The nodes that have costs of their own.
+  private var overrides: [Override] = []
+  /// Whether all costs are 0, at all nodes.
   public private(set) var isFree = true
 
   public init() {}
@@ -50,17 +58,26 @@ public struct CostModel: Hashable, Sendable {
     } else {
       entries.append(Entry(operation: operation, tag: tag, cost: cost))
     }
-    isFree = entries.allSatisfy { $0.cost == .zero }
+    isFree = entries.allSatisfy { $0.cost == .zero } && overrides.allSatisfy(\.costs.isFree)
   }
 
-  /// The cost for this tag if set, or else the operation's default cost.
+  /// Replaces all costs for some nodes. If a node is named twice, the first call counts.
+  public mutating func setCosts(_ costs: CostModel, at nodes: NodeSet) {
+    overrides.append(Override(nodes: nodes, costs: costs))
+    isFree = isFree && costs.isFree
+  }
+
+  /// A node's cost for this tag if set, or else its default cost of the operation.
   @inlinable
-  public func cost(of operation: Operation, _ tag: Tag) -> Ticks {
-    isFree ? .zero : lookUpCost(operation, tag)
+  public func cost(of operation: Operation, _ tag: Tag, at node: NodeID = NodeID(0)) -> Ticks {
+    isFree ? .zero : lookUpCost(operation, tag, at: node)
   }
 
   @usableFromInline
-  func lookUpCost(_ operation: Operation, _ tag: Tag) -> Ticks {
+  func lookUpCost(_ operation: Operation, _ tag: Tag, at node: NodeID) -> Ticks {
+    for other in overrides where other.nodes.contains(node) {
+      return other.costs.cost(of: operation, tag, at: node)
+    }
     var general = Ticks.zero
     for entry in entries where entry.operation == operation {
       if entry.tag == tag { return entry.cost }

@@ -49,6 +49,6 @@ extension Context {
   @inline(__always)
   mutating func addCPUCost(_ operation: CostModel.Operation, _ tag: Tag) {
     if costs.isFree { return }
-    accumulatedCost = accumulatedCost + costs.cost(of: operation, tag)
+    accumulatedCost = accumulatedCost + costs.cost(of: operation, tag, at: node)
   }
 }

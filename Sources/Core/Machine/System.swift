@@ -104,6 +104,10 @@ public enum RequestMilestone: Hashable, Sendable {
 public enum Metric: Equatable, Sendable {
   /// Increments a per-node counter, such as `slots voted for`. Adding 0 creates the counter.
   case count(String, by: UInt32 = 1)
+  /// Sets a per-node gauge, such as `queued tasks`. It keeps its value until the node sets it again.
+  case gauge(String, UInt64)
+  /// Adds a sample to a named latency that ends now, such as the age of a message on arrival.
+  case latency(String, Ticks)
   /// A request was refused, with the reason.
   case refused(String)
   /// A named resource, such as `window`, became saturated (true) or available again (false).

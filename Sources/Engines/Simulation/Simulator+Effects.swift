@@ -43,8 +43,9 @@ extension Simulator {
       if unsafe hosts[host].isCorrect {
         recordRequestMilestone(milestone, slot: slot, host, due: due)
       }
-    case .measure(.operation) where unsafe !hosts[host].isCorrect: break  // Safe: as above.
-    case .measure(let metric): meter.recordMetric(metric, host: host, now: now)
+    case .measure(let metric):
+      // Safe: as above.
+      meter.recordMetric(metric, host: host, isCorrect: unsafe hosts[host].isCorrect, now: now)
     case .byzantine(let effects): perform(byzantineEffects: effects, of: host)
     }
   }

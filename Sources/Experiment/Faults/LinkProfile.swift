@@ -7,6 +7,9 @@ public struct LinkProfile: Equatable, Sendable {
   public var delay: Sampler
   /// An extra delay, drawn independently; nil adds none.
   public var jitter: Sampler?
+  /// The delay in a relay; nil for a direct link. A relayed link has two legs, and each draws its
+  /// own delay, jitter and loss.
+  public var relay: Sampler?
   /// The probability that a message is lost.
   public var loss: Probability
   /// The probability that a message is duplicated. The copy has an independent delay.
@@ -25,8 +28,25 @@ public struct LinkProfile: Equatable, Sendable {
   public var allowsFastPath: Bool {
     @inlinable get {
       duplicate == .never && reorder == .never && corrupt == .never
-        && bytesPerSecond == 0 && !isOrdered
+        && bytesPerSecond == 0 && !isOrdered && relay == nil
     }
+  }
+
+  /// Draws whether a message is lost, on either leg of a relayed link.
+  @inlinable
+  public func drawLoss(from stream: inout RandomStream) -> Bool {
+    loss != .never && (stream.randomBool(loss) || relay != nil && stream.randomBool(loss))
+  }
+
+  /// Draws a message's delay, with jitter and relay.
+  @inlinable
+  public func drawDelay(from stream: inout RandomStream) -> Ticks {
+    func drawLeg() -> Ticks {
+      Ticks(delay.draw(from: &stream)) + Ticks(jitter?.draw(from: &stream) ?? 0)
+    }
+    let first = drawLeg()
+    guard let relay else { return first }
+    return first + Ticks(relay.draw(from: &stream)) + drawLeg()
   }
 
   /// Removes all faults, and keeps the delays, the bandwidth and the order.

@@ -13,8 +13,12 @@ extension CaseReport {
   /// - `queue.longest`, `memory.peak`, `memory.quarter1` to `4`, `memory.history`,
   ///   `stores.<name>.bytes`: the maximum over all runs.
   /// - `runs`, `digest.distinct`: the number of runs, and of distinct trace digests.
+  /// - `counters.<a>/<b>`: the ratio of two counters, each summed over all runs.
   /// - The figures of ``rangeOverSeeds(_:)``: the value in the seed that is worst for `limit`.
   public func metricValue(_ name: String, against limit: MetricBound? = nil) -> MetricValue? {
+    if name.hasPrefix("counters."), name.contains("/") {
+      return counterRatio(name.dropFirst("counters.".count).split(separator: "/"))
+    }
     if let worst = worstValueOverSeeds(name, against: limit) { return worst }
     let parts = name.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
     if let stage = (measured.latencies + measured.details).first(where: { $0.stage == parts[0] }),
@@ -55,6 +59,16 @@ extension CaseReport {
     addNames("crypto.", ["signs", "verifies", "distinct"])
     addNames("", ["runs", "digest.distinct"])
     return names + measured.ranges.map(\.name).filter { rangeOverSeeds($0) != nil }
+  }
+
+  private func counterRatio(_ names: [Substring]) -> MetricValue? {
+    let sums = names.map { name in
+      measured.counters.filter { FigureRange.hyphenated($0.name) == name }.reduce(0) {
+        $0 &+ $1.value
+      }
+    }
+    guard sums.count == 2, sums[1] > 0 else { return nil }
+    return MetricValue(.ratio, UInt128(sums[0]) * 1_000_000_000, over: sums[1])
   }
 
   private func topLevelMetric(_ name: String) -> MetricValue? {

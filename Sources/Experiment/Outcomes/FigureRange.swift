@@ -21,9 +21,9 @@ public struct FigureRange: Canonical {
     self.init(name, UInt64(UInt128(part) * 1_000_000_000 / UInt128(max(whole, 1))))
   }
 
-  /// Returns the figure's name for a counter: `counters.lag-alarms` for `lag alarms`.
-  public static func name(ofCounter counter: String) -> String {
-    "counters." + counter.split(separator: " ").joined(separator: "-")
+  /// Returns the name of a counter or gauge as figures spell it: `lag-alarms` for `lag alarms`.
+  public static func hyphenated(_ name: String) -> String {
+    name.split(separator: " ").joined(separator: "-")
   }
 
   mutating func merge(_ other: Self) {
@@ -32,11 +32,29 @@ public struct FigureRange: Canonical {
   }
 }
 
+/// A statistic of a gauge, over the correct nodes that report it.
+public enum GaugeStatistic: String, CaseIterable, Sendable {
+  /// The mean of the nodes' final values.
+  case last
+  case min, max
+  /// The mean of the nodes' means over time. Each counts from the node's first report.
+  case mean
+  /// The extremes in the last quarter of the planned duration.
+  case tailMin = "tail.min"
+  case tailMax = "tail.max"
+
+  /// Returns the name under `expect:`, such as `gauges.queued-tasks.max`.
+  public func figureName(gauge: String) -> String {
+    "gauges.\(FigureRange.hyphenated(gauge)).\(rawValue)"
+  }
+}
+
 extension CaseReport {
   /// Returns the values that a figure has in the seeds; nil if it has no value in some seed.
   ///
   /// - `availability`: the share of the seconds with demand in which a request completed.
   /// - `counters.<name>`, `modes.changes`: the sum over the correct nodes.
+  /// - `gauges.<name>.<statistic>`: see ``GaugeStatistic``.
   /// - `modes.<mode>.share`: the share of the time that correct nodes spent in any mode.
   /// - `modes.<mode>.first`: the time at which the first correct node entered the mode.
   public func rangeOverSeeds(_ name: String) -> (unit: MetricUnit, values: ClosedRange<UInt64>)? {
@@ -45,6 +63,8 @@ extension CaseReport {
     var isZeroIfAbsent = false
     if name.hasPrefix("counters.") {
       (unit, isZeroIfAbsent) = (.count, runs > 0)
+    } else if name.hasPrefix("gauges.") {
+      unit = .count
     } else if name.hasPrefix("modes."), name.hasSuffix(".share") {
       (unit, isZeroIfAbsent) = (.partsPerBillion, rangeOverSeeds("modes.changes") != nil)
     } else if name.hasPrefix("modes.") {

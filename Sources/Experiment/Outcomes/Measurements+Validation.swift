@@ -12,6 +12,9 @@ extension Measurements {
       && series.windows.allSatisfy { $0.latency.isMergeable(.two) }
       && messages.drops.count == MessageStatistics.DropReason.allCases.count
       && memory.quarters.count == 4 && ranges.allSatisfy { $0.lowest <= $0.highest }
+      && (history.map { $0.counters + $0.gauges } ?? []).allSatisfy {
+        $0.windows.count <= TimeSeries.maxWindows
+      }
   }
 }
 

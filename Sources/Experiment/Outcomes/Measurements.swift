@@ -56,6 +56,8 @@ public struct Measurements: Canonical {
   public var ranges: [FigureRange] = []
   /// The modes over time, in the lowest seed that reported any.
   public var modes: ModeHistory?
+  /// The counters and gauges over time, in the lowest seed that reported any.
+  public var history: MetricHistory?
 
   public init() {}
 
@@ -115,6 +117,7 @@ public struct Measurements: Canonical {
     ranges.merge(other.ranges, by: \.name) { $0.merge($1) }
     ranges.sort { $0.name < $1.name }
     modes = [modes, other.modes].compactMap(\.self).min { $0.seed < $1.seed }
+    history = [history, other.history].compactMap(\.self).min { $0.seed < $1.seed }
     for path in [\Self.refusals, \.counters, \.busy] {
       self[keyPath: path] = NamedCount.summedByNameAndNode(
         self[keyPath: path] + other[keyPath: path])

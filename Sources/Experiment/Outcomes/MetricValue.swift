@@ -45,4 +45,6 @@ public enum MetricUnit: String, CaseIterable, Sendable {
   case bytes
   /// A share, such as that of the time.
   case partsPerBillion
+  /// A quotient, multiplied by 10^9.
+  case ratio = "ratioNano"
 }

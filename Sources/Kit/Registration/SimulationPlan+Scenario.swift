@@ -23,9 +23,7 @@ extension SimulationPlan {
       } ?? StoreProfile()
     }
     self.stores = { _, store in storeProfiles[Int(store.index)] }
-    let coreCount = scenario.cores
-    cores = { _ in coreCount }
-    costs = Self.costModel(scenario)
+    configureProcessors(scenario)
     faults = scenario.faultPlan
     faults.stores = Self.storeFaults(scenario, stores: stores)
     if scenario.gst != .never {
@@ -67,9 +65,20 @@ extension SimulationPlan {
     isLoadEndless = groups.contains { $0.load.commands == nil && $0.load.drainTime == nil }
   }
 
-  private static func costModel(_ scenario: Scenario) -> CostModel {
+  /// Sets the cores and costs of all nodes, and those of each class.
+  private mutating func configureProcessors(_ scenario: Scenario) {
+    let (classes, coreCount) = (scenario.classes.map(\.value), scenario.cores)
+    cores = { node in classes.first { $0.nodes.contains(node) }?.cores ?? coreCount }
+    costs = Self.costModel(scenario.costs)
+    for hardware in classes where !hardware.costs.isEmpty {
+      let own = scenario.costs.map { cost in hardware.costs.first { $0.name == cost.name } ?? cost }
+      costs.setCosts(Self.costModel(own), at: hardware.nodes)
+    }
+  }
+
+  private static func costModel(_ costs: [Named<Ticks>]) -> CostModel {
     do throws(CostNameError) {
-      return try CostModel(scenario.costs.map { ($0.name, $0.value) })
+      return try CostModel(costs.map { ($0.name, $0.value) })
     } catch {
       preconditionFailure("the schema names an operation that has no cost: \(error)")
     }

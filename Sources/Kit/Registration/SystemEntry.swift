@@ -102,11 +102,14 @@ public struct SystemEntry: Sendable {
     return entry
   }
 
-  /// Returns a copy whose scenarios can bound the modes and counters that its nodes report.
-  public func reporting(modes: [String] = [], counters: [String] = []) -> SystemEntry {
+  /// Returns a copy whose scenarios can bound the modes, counters and gauges that its nodes report.
+  public func reporting(modes: [String] = [], counters: [String] = [], gauges: [String] = [])
+    -> SystemEntry
+  {
     var entry = self
     entry.schema.modes += modes
     entry.schema.counters += counters
+    entry.schema.gauges += gauges
     return entry
   }
 

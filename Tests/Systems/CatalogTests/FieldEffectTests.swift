@@ -89,13 +89,20 @@ struct FieldEffectTests {
       "bandwidth.wal.in=1 Mbit/s",
       "bandwidth.wal.nodes=1; bandwidth.wal.in=2 Mbit/s; bandwidth.wal.out=1 Mbit/s"
     ),
+    ("links.wal.loss=9 %", "links.wal.relay=0 ms; topology=ring"),
+    (
+      "classes.wal={nodes: 0, costs: {verify.p: 5 ms}}",
+      "classes.wal.nodes=1; classes.wal.cores=4; classes.wal.costs.wal=1 ms; classes.wal.costs.verify.p=1 ms; classes.wal.bandwidth.in=1 Mbit/s; classes.wal.bandwidth.out=1 Mbit/s"
+    ),
     ("n=31", "limits.memory=1 KiB"),
     ("gst=0 s", "delta=1 ms"),
     (heal, "liveness.core=replicas 1..3; liveness.after=50 ms; liveness.within=1 ms"),
   ]
 
   /// The probes that the ledger refuses. All others must change its run.
-  private static let refused = ["system", "variant", "mode", "unsafe", "clients.mix"]
+  private static let refused = [
+    "system", "variant", "mode", "unsafe", "clients.mix", "topology", "classes.wal.costs.wal",
+  ]
   /// Fields that name, select or check runs. The tests of cases, draws and commands cover them.
   private static let outsideRuns = [
     "name", "about", "seeds", "draw", "canary", "check", "cases", "sweep", "expect",
@@ -165,7 +172,7 @@ struct FieldEffectTests {
       SystemSchema.OptionalNodeSetting.allCases,
       [
         "quorum=3", "clients.lanes=2", "clients.payload=1 B", closed + "; clients.load.think=1 s",
-        "clients.load.rate=2/s", closed, "liveness={after: 1 s, within: 1 s}",
+        "clients.load.rate=2/s", closed, "liveness={after: 1 s, within: 1 s}", "topology=ring",
       ]))
   func own(setting: SystemSchema.OptionalNodeSetting, values: String) {
     var schema = SystemSchema(name: "own", about: "")

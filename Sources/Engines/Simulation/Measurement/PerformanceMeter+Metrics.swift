@@ -7,7 +7,7 @@ struct NodeMetrics {
   /// The total CPU time of the node's steps.
   var work = Ticks.zero
   var counters = OrderedMap<String, UInt64>()
-  var gauges = OrderedMap<String, SaturationTimer>()
+  var resources = OrderedMap<String, SaturationTimer>()
   /// The due times of requests that this client has not handled yet, or has lost.
   var unreported: ArraySlice<UInt64> = []
   var wait = ReplyWait()
@@ -40,6 +40,16 @@ struct OperationTimes {
   var latencies = Histogram(digits: .four)
 }
 
+extension Metric {
+  /// Whether reports include the metric if a Byzantine node measures it.
+  fileprivate var countsAtByzantineNodes: Bool {
+    switch self {
+    case .count, .gauge, .latency, .operation, .milestone: false
+    case .refused, .saturated, .mode, .phase, .decided: true
+    }
+  }
+}
+
 // Per-node metrics, the latency breakdown, and resource utilisation.
 extension PerformanceMeter {
   /// The number of recent consensus slots whose phase times are kept.
@@ -47,10 +57,18 @@ extension PerformanceMeter {
 
   @usableFromInline
   @inline(never)
-  mutating func recordMetric(_ metric: Metric, host: Int, now: UInt64) {
+  mutating func recordMetric(_ metric: Metric, host: Int, isCorrect: Bool, now: UInt64) {
     switch metric {
     case .milestone: break  // Handled in `Simulator.performEffect`.
-    case .count(let name, let step): nodes[host].counters[name, default: 0] += UInt64(step)
+    case _ where !isCorrect && !metric.countsAtByzantineNodes: break
+    case .count(let name, let step):
+      nodes[host].counters[name, default: 0] += UInt64(step)
+      history.count(name, by: step, at: now)
+    case .gauge(let name, let value): history.setGauge(name, to: value, host: host, at: now)
+    case .latency(let name, let time):
+      let time = min(time.microseconds, Sampler.maxDuration)
+      guard isInMeasurementWindow(now - min(time, now), now) else { return }
+      operations[name, default: .init()].latencies.record(time)
     case .refused(let reason): refusals[reason, default: 0] += 1
     case .operation(let name, let id, let hasEnded):
       let key = UInt64(host) << 32 | UInt64(id)
@@ -63,7 +81,7 @@ extension PerformanceMeter {
       }
     case .mode(let name): nodes[host].modes.enter(name, at: now)
     case .saturated(let name, let isFull):
-      nodes[host].gauges[name, default: .init()].setSaturated(isFull, now: now)
+      nodes[host].resources[name, default: .init()].setSaturated(isFull, now: now)
     case .phase(0, let slot):
       // A new proposal for a slot resets its phase times.
       slots.insert(slot, SlotPhaseTimes(ends: [now], proposer: host))
@@ -95,7 +113,9 @@ extension PerformanceMeter {
 
   /// Marks all resources of a node as available, after a crash or at the end of the run.
   mutating func endResourceSaturation(host: Int, now: UInt64) {
-    for name in nodes[host].gauges.keys { nodes[host].gauges[name]?.setSaturated(false, now: now) }
+    for name in nodes[host].resources.keys {
+      nodes[host].resources[name]?.setSaturated(false, now: now)
+    }
   }
 
   /// Writes the latency histograms of a finished run. An unfinished request is recorded with its
@@ -169,7 +189,7 @@ extension PerformanceMeter {
     let share = availability.result(
       end: Ticks(end) - plan.from, hasUnsentCommands: hasUnsentCommands)
     return [share].compactMap(\.self)
-      + sums.map { FigureRange(FigureRange.name(ofCounter: $0.key), $0.value) }
+      + sums.map { FigureRange("counters." + FigureRange.hyphenated($0.key), $0.value) }
   }
 
   /// Accounts for the clients that still wait for a reply at the end of the run.
@@ -195,8 +215,6 @@ extension PerformanceMeter {
   }
 
   /// Returns the load, recovery and utilisation statistics of a finished run.
-  ///
-  /// Counters of Byzantine nodes are left out.
   @inline(never)
   mutating func finishMeasurements(
     at now: UInt64, hosts: [(name: String, cores: Int, isCorrect: Bool)]
@@ -223,13 +241,11 @@ extension PerformanceMeter {
       guard min(time, span) > busiest[resource]?.value ?? 0 else { return }
       busiest[resource] = NamedCount(resource, min(time, span), at: node())
     }
-    for (host, (name, cores, isCorrect)) in hosts.enumerated() {
+    for (host, (name, cores, _)) in hosts.enumerated() {
       endResourceSaturation(host: host, now: now)
-      if isCorrect {
-        measured.counters += nodes[host].counters.map { NamedCount($0.key, $0.value, at: name) }
-      }
+      measured.counters += nodes[host].counters.map { NamedCount($0.key, $0.value, at: name) }
       recordBusyTime("cores", nodes[host].work.microseconds / UInt64(max(cores, 1)), at: name)
-      for gauge in nodes[host].gauges { recordBusyTime(gauge.key, gauge.value.total, at: name) }
+      for timer in nodes[host].resources { recordBusyTime(timer.key, timer.value.total, at: name) }
     }
     recordBusyTime("link", busiestLink.time, at: busiestLink.name)
     if let stall = recordUnansweredClients() {
@@ -239,7 +255,7 @@ extension PerformanceMeter {
     measured.ranges = figureRanges(counters: measured.counters)
     measured.busy = busiest.values
     measured.clientResources = busiest.keys.filter { resource in
-      plan.clients.contains { nodes[Int($0.index)].gauges[resource] != nil }
+      plan.clients.contains { nodes[Int($0.index)].resources[resource] != nil }
     }
     return measured
   }

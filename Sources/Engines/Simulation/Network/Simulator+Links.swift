@@ -7,8 +7,8 @@ import Outcomes
 extension Simulator {
   /// Sends one copy of a message, applying every kind of link fault.
   ///
-  /// Random draws have a fixed order: loss, delay, jitter, reordering, corruption, duplication. A
-  /// fault with probability 0 draws nothing.
+  /// Random draws have a fixed order: loss, delay, jitter, relay, reordering, corruption,
+  /// duplication. A fault with probability 0 draws nothing.
   ///
   /// - Parameter delay: The extra delay that a Byzantine sender adds.
   @usableFromInline
@@ -31,7 +31,7 @@ extension Simulator {
     recordTwinsHadEffect(from: host, to: target)
     var profile = unsafe network.profiles[Int(link.pointee.profile)]
     if isAfterGST { profile.removeFaults() }
-    if profile.loss != .never, unsafe link.pointee.stream.randomBool(profile.loss) {
+    if unsafe profile.drawLoss(from: &link.pointee.stream) {
       spendBandwidthOnLostMessage(makeTransfer(of: number, from: host, to: target, profile))
       return recordRandomLoss(number, to: receiver)
     }
@@ -137,11 +137,7 @@ extension Simulator {
     var number = number
     // Safe: the link table outlives this call, and the message is in the slab.
     let transfer = makeTransfer(of: number, from: host, to: target, profile)
-    var arrival = Ticks(now)
-    arrival = arrival + Ticks(unsafe profile.delay.draw(from: &link.pointee.stream))
-    if let jitter = profile.jitter {
-      arrival = arrival + Ticks(unsafe jitter.draw(from: &link.pointee.stream))
-    }
+    var arrival = unsafe Ticks(now) + profile.drawDelay(from: &link.pointee.stream)
     if profile.reorder != .never, unsafe link.pointee.stream.randomBool(profile.reorder) {
       tally.countInjectedFault(.reorder, isEffective: profile.reorderBy > .zero)
       arrival = arrival + profile.reorderBy

@@ -22,7 +22,13 @@ enum FieldPath {
   /// Splits a path into components; nil if it is malformed.
   static func components(_ path: String) -> [String]? {
     let parts = path.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
-    let isPath = parts.count <= 16 && parts.allSatisfy(isValidComponent)
+    let isPath =
+      parts.count <= 16
+      && parts.allSatisfy {
+        // The name of a ratio has a slash, as in `expect.counters.sent/jobs`.
+        $0.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)
+          .allSatisfy { isValidComponent(String($0)) }
+      }
     return isPath ? rejoinDottedKeys(parts) : nil
   }
 
@@ -36,6 +42,9 @@ enum FieldPath {
     switch parts[0] {
     case "expect", "costs": break
     case "draw": if drawFields.contains(parts[parts.count - 1]) { inner -= 1 }
+    case "classes":
+      guard parts.count > 2, parts[2] == "costs" else { return parts }
+      outer = 3
     case "check":
       guard parts.count > 1, ["with", "expect"].contains(parts[1]) else { return parts }
       outer = 2

@@ -11,5 +11,12 @@ public struct ClusterSize: Hashable, Sendable {
 
   /// The maximum n. It is below the limit on all nodes, because replicas communicate all-to-all.
   static let maxReplicas = 1_024
+  /// The maximum n of a system whose replicas talk to their neighbours.
+  static let maxReplicasWithTopology = 8_192
+}
 
+extension SystemSchema {
+  var maxReplicas: Int {
+    implements.contains(.topology) ? ClusterSize.maxReplicasWithTopology : ClusterSize.maxReplicas
+  }
 }

@@ -10,6 +10,7 @@ public struct LinkRule: Hashable, Sendable {
   public internal(set) var to: NodeSet
   public internal(set) var delay: Delay?
   public internal(set) var jitter: Delay?
+  public internal(set) var relay: Delay?
   public internal(set) var loss: Probability?
   public internal(set) var duplicate: Probability?
   public internal(set) var reorder: Probability?
@@ -23,6 +24,7 @@ public struct LinkRule: Hashable, Sendable {
   public func apply(to profile: inout LinkProfile) {
     if let delay { profile.delay = delay.sampler }
     if let jitter { profile.jitter = jitter == .none ? nil : jitter.sampler }
+    if let relay { profile.relay = relay.sampler }
     if let loss { profile.loss = loss }
     if let duplicate { profile.duplicate = duplicate }
     if let reorder { profile.reorder = reorder }

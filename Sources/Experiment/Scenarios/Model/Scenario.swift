@@ -21,6 +21,8 @@ public struct Scenario: Sendable {
   public internal(set) var groups: [NodeGroup]
   /// The clients and their load; none in a system without clients.
   public internal(set) var clientGroups: [ClientGroup]
+  /// The shape of the graph among the servers. See ``neighbours()``.
+  var topology: Topology
   /// The link rules. Later rules override earlier rules.
   public internal(set) var links: [LinkRule]
   /// The nodes in each geographic region. ``links`` includes the delays between regions.
@@ -34,6 +36,8 @@ public struct Scenario: Sendable {
   public internal(set) var costs: [Named<Ticks>]
   /// The number of CPU cores per node.
   public internal(set) var cores: Int
+  /// The nodes that have their own cores and costs. ``bandwidth`` includes their rules.
+  public internal(set) var classes: [Named<NodeClass>]
   public internal(set) var partitions: [Partition]
   public internal(set) var crashes: [Outage]
   public internal(set) var pauses: [Outage]
@@ -133,6 +137,17 @@ extension Scenario {
   /// The replicas; in a system without replicas, all nodes but the clients.
   public var serverNodes: NodeSet {
     groups.first { $0.role == .replicas }?.nodes ?? NodeSet(0..<nodeCount).subtracting(clientNodes)
+  }
+
+  /// Builds the graph of `topology:` among the ``serverNodes``. It is undirected and connected.
+  ///
+  /// The engines deliver messages between any two nodes, so the nodes must keep to this graph.
+  ///
+  /// - Returns: One list for each server, with its neighbours in ascending order.
+  /// - Complexity: Linear in the number of edges. Call it once for a cluster.
+  public func neighbours() -> [[NodeID]] {
+    let servers = Array(serverNodes)
+    return topology.adjacencyLists(size: servers.count).map { $0.map { servers[$0] } }
   }
 
   public var nodeCount: Int { groups.reduce(0) { $0 + $1.count } }

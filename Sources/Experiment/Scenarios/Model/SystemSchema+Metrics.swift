@@ -34,8 +34,22 @@ extension SystemSchema {
       Self.latencyFigures.map { MetricDefinition("\(stage).\($0)", .microseconds) }
         + [MetricDefinition("\(stage).count", .count)]
     } + Self.commonFigures + behaviourFigures + modeFigures + figures
-      + counters.map { MetricDefinition(FigureRange.name(ofCounter: $0), .count) }
-      + storeFigures
+      + counterFigures + gaugeFigures + storeFigures
+  }
+
+  /// Each counter, and the ratio of each pair of counters.
+  private var counterFigures: [MetricDefinition] {
+    let names = counters.map(FigureRange.hyphenated)
+    return names.map { MetricDefinition("counters.\($0)", .count) }
+      + names.flatMap { top in
+        names.filter { $0 != top }.map { MetricDefinition("counters.\(top)/\($0)", .ratio) }
+      }
+  }
+
+  private var gaugeFigures: [MetricDefinition] {
+    gauges.flatMap { gauge in
+      GaugeStatistic.allCases.map { MetricDefinition($0.figureName(gauge: gauge), .count) }
+    }
   }
 
   private var storeFigures: [MetricDefinition] {
@@ -72,6 +86,7 @@ extension MetricUnit {
     case .perSecondMilli: .throughput
     case .bytes: .size
     case .partsPerBillion: .probability
+    case .ratio: .ratio
     }
   }
 }

@@ -12,6 +12,10 @@ enum LinkFields {
   private static let jitter = Field.optional(
     "jitter", FieldType<Delay>.delay, description: "from earlier rules, else 0 ms",
     "An extra delay, drawn independently.")
+  private static let relay = Field.optional(
+    "relay", FieldType<Delay>.delay, description: "from earlier rules, else a direct link",
+    "The delay in a relay. The link then has two legs, each with its own `delay`, `jitter` and `loss`."
+  )
   private static let loss = Field.optional(
     "loss", FieldType<Probability>.probability, description: "from earlier rules, else 0 %",
     "The probability that a message is lost.")
@@ -33,12 +37,12 @@ enum LinkFields {
 
   private static let rule = FieldType<LinkRule>.mappingWithFields(
     "a link rule",
-    [from, to, delay, jitter, loss, duplicate, reorder, corrupt, bandwidth, fifo]
+    [from, to, delay, jitter, relay, loss, duplicate, reorder, corrupt, bandwidth, fifo]
   ) { reader in
     let held = reader[reorder]
     return LinkRule(
       name: "", from: reader[from], to: reader[to], delay: reader[delay], jitter: reader[jitter],
-      loss: reader[loss], duplicate: reader[duplicate], reorder: held?.chance,
+      relay: reader[relay], loss: reader[loss], duplicate: reader[duplicate], reorder: held?.chance,
       reorderBy: held?.by, corrupt: reader[corrupt], bytesPerSecond: reader[bandwidth],
       isOrdered: reader[fifo])
   }
@@ -91,10 +95,10 @@ enum LinkFields {
 /// Declares and parses the fields of `bandwidth:`.
 enum BandwidthFields {
   private static let nodes = Field("nodes", FieldType<NodeSet>.nodes, "all", "The nodes.")
-  private static let incoming = Field.optional(
+  static let incoming = Field.optional(
     "in", FieldType<UInt64>.bandwidth, description: "from earlier rules, else unlimited",
     "The rate at which each node receives, over all its links.")
-  private static let outgoing = Field.optional(
+  static let outgoing = Field.optional(
     "out", FieldType<UInt64>.bandwidth, description: "from earlier rules, else unlimited",
     "The rate at which each node sends, over all its links.")
 

@@ -12,6 +12,8 @@ struct ScenarioValidator {
 
   func validateAll() {
     checkClusterSize()
+    checkTopology()
+    checkNodeClasses()
     checkClientGroupNames()
     checkWarmup()
     checkByzantineCount()
@@ -83,7 +85,7 @@ struct ScenarioValidator {
   /// Suggests how to satisfy n ≥ 3f + 1: a larger n if within the limit, otherwise a smaller f.
   private func suggestedClusterSize(_ size: ClusterSize) -> String {
     let needed = model.minReplicas(faults: size.faults)
-    return needed <= ClusterSize.maxReplicas
+    return needed <= context.system.maxReplicas
       ? "n: \(needed)" : "f: \(model.maxFaults(replicas: size.replicas)) or less"
   }
 

@@ -55,6 +55,8 @@ public struct SystemSchema: Sendable {
   public var modes: [String] = []
   /// The counters that nodes report by `Metric.count`. Expectations can name only these.
   public var counters: [String] = []
+  /// The gauges that nodes report by `Metric.gauge`. Expectations can name only these.
+  public var gauges: [String] = []
   /// The system-specific metrics.
   public var figures: [MetricDefinition] = []
   /// The supported scenario features. Using any other feature produces a diagnostic.
@@ -94,6 +96,8 @@ extension SystemSchema {
     case closedLoad
     /// `liveness.within`. A property must enforce the bound that `networkDidStabilise` receives.
     case deadline
+    /// `topology`. The nodes get their neighbours from `Scenario.neighbours()`.
+    case topology
   }
 
   /// A role of nodes, such as replica or client.

@@ -45,7 +45,7 @@ struct ExpressionEvaluator {
       rest = Substring(rest.unicodeScalars.dropFirst())
       isNegative = sign == "-"
     } while true
-    switch total.exactInteger(times: 1, over: 1) {
+    switch total.exactInteger(times: dimension.unit(spelled: "")?.numerator ?? 1, over: 1) {
     case .number(let value): return value
     case .tooLarge: throw tooLarge
     case .fraction:
@@ -104,15 +104,25 @@ struct ExpressionEvaluator {
     if let (number, after) = Decimal.parsePrefix(of: value[...]), after.isEmpty {
       return .number(number)
     }
-    return .quantity(Decimal(Int128(try dimension.parse(value))))
+    return makeFactor(baseUnits: try dimension.parse(value))
   }
 
   private func parseFactor(_ number: Decimal, unit: String) throws(ScalarParseError) -> Factor {
     if unit.isEmpty { return .number(number) }
     let unit = try dimension.parseUnit(after: text, rest: unit)
-    let base = try dimension.valueInBaseUnits(of: number, in: unit, text: text)
-    return dimension.unit(spelled: "") == nil
-      ? .quantity(Decimal(Int128(base))) : .number(Decimal(Int128(base)))
+    return makeFactor(baseUnits: try dimension.valueInBaseUnits(of: number, in: unit, text: text))
+  }
+
+  /// Where no unit is needed, a value with a unit is a plain number too: `5 %` is 0.05.
+  private func makeFactor(baseUnits: Int64) -> Factor {
+    var value = Decimal(Int128(baseUnits))
+    guard let one = dimension.unit(spelled: "") else { return .quantity(value) }
+    // The base unit is a power of ten.
+    value.scale = String(one.numerator).count - 1
+    while value.scale > 0, value.coefficient.isMultiple(of: 10) {
+      (value.coefficient, value.scale) = (value.coefficient / 10, value.scale - 1)
+    }
+    return .number(value)
   }
 
   private mutating func skipSpaces() { rest = rest.drop { $0 == " " } }

@@ -116,6 +116,12 @@ extension QuantityKind {
     ],
     range: 0...1_000_000_000, rangeText: "0 % to 100 %")
 
+  /// A quotient in billionths.
+  static let ratio = QuantityKind(
+    noun: "a ratio", baseUnit: "0.000000001", example: "3.5",
+    units: [Unit("", numerator: 1_000_000_000), Unit("%", numerator: 10_000_000)],
+    range: 0...(1 << 53 - 1), rangeText: "0 to 9,007,199")
+
   /// A throughput in thousandths of a request per second.
   static let throughput = QuantityKind(
     noun: "a rate", baseUnit: "0.001/s", example: "200/s",

@@ -106,6 +106,22 @@ extension JSONWriter {
       json.writeField("highest", range?.values.upperBound)
     }
     if let modes = item.modes { writeObject("modes") { $0.writeFields(of: modes) } }
+    if let history = item.history { writeObject("history") { $0.writeFields(of: history) } }
+  }
+
+  private mutating func writeFields(of history: MetricHistory) {
+    writeField("seed", history.seed)
+    writeField("untilUs", history.until.microseconds)
+    for (kind, curves) in [("counters", history.counters), ("gauges", history.gauges)] {
+      writeObjects(kind, curves) { json, curve in
+        let windows = curve.windows.compactMap(\.self)
+        json.writeField("name", curve.name)
+        json.writeField("widthUs", curve.widthUs)
+        json.writeField("firstWindow", UInt64(curve.windows.count - windows.count))
+        json.writeArray("lowest") { for window in windows { $0.writeElement(window.lowest) } }
+        json.writeArray("highest") { for window in windows { $0.writeElement(window.highest) } }
+      }
+    }
   }
 
   private mutating func writeFields(of modes: ModeHistory) {

@@ -101,10 +101,14 @@ struct CaseHTMLSections {
             }
           })
       }, end: max(Double(item.idleFrom.microseconds) / 1e6, width),
-      bands: (item.windows ?? []).filter { !$0.isConstant }.map {
-        ($0.kind, Double($0.from.microseconds) / 1e6, Double($0.until.microseconds) / 1e6)
-      },
-      allowsLogScale: allowsLogScale)
+      bands: faultBands, allowsLogScale: allowsLogScale)
+  }
+
+  /// The times of the faults, in seconds.
+  var faultBands: [(name: String, from: Double, until: Double)] {
+    (item.windows ?? []).filter { !$0.isConstant }.map {
+      ($0.kind, Double($0.from.microseconds) / 1e6, Double($0.until.microseconds) / 1e6)
+    }
   }
 
   private func percentileTable(_ client: LatencyRecord) -> Markup {

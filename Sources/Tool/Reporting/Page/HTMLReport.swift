@@ -40,7 +40,9 @@ public struct HTMLReport {
         (
           "throughput", "Throughput",
           "\(report.cases.count > 6 ? overview : "")\(renderEachCase { $0.throughput })"
-        ), ("faults", "Faults", faults),
+        ),
+      ] + historySection + [
+        ("faults", "Faults", faults),
         (
           "verdicts", "Verdicts",
           "\(report.cases.count > 4 ? Self.renderNote("\(report.cases.count(where: \.isMet)) of \(report.cases.count) cases are as expected.") : "")\(renderEachCase { $0.verdicts })"
@@ -74,6 +76,12 @@ public struct HTMLReport {
       if case .mode(let name) = span.state, !modes.contains(name) { modes.append(name) }
     }
     return [("modes", "Modes", renderEachCase { $0.modeBands(colouredAs: modes) })]
+  }
+
+  /// The section with the plots of gauges and counters; empty if no node reported any.
+  private var historySection: [(id: String, title: String, body: Markup)] {
+    if report.cases.allSatisfy({ $0.history == nil }) { return [] }
+    return [("gauges", "Gauges and counters", renderEachCase { $0.history })]
   }
 
   private var latency: Markup {

@@ -42,6 +42,16 @@ enum NumberFormat {
       ? "< 0.001 %" : Axis.format(Double(partsPerBillion / 10_000) / 1_000) + " %"
   }
 
+  /// Billionths as a decimal without trailing zeros: `3.012`. It keeps four significant digits.
+  static func ratio(_ billionths: UInt64) -> String {
+    let dropped = min(max(String(billionths).count - 4, 0), 6)
+    let step = (0..<dropped).reduce(UInt64(1)) { step, _ in step * 10 }
+    let rounded = (min(billionths, .max - step) + step / 2) / step * step
+    var decimals = String(rounded % 1_000_000_000 + 1_000_000_000).dropFirst()
+    while decimals.last == "0" { decimals.removeLast() }
+    return withCommas(rounded / 1_000_000_000) + (decimals.isEmpty ? "" : "." + decimals)
+  }
+
   /// Formats a value with its unit, which is the raw value of a `MetricUnit`.
   static func withUnit(_ value: UInt64, unit: String) -> String {
     switch unit {
@@ -50,6 +60,7 @@ enum NumberFormat {
     case "perSecondMilli": milliTo3Decimals(value) + "/s"
     case "bytes": withCommas(value) + " bytes"
     case "partsPerBillion": percent(value)
+    case "ratioNano": ratio(value)
     default: withCommas(value) + " " + Text.printable(unit)
     }
   }

@@ -84,6 +84,7 @@ public struct RunSummary: Sendable {
     }
     if let text = item.modesText { lines += Self.labelledRow("modes", text) }
     for text in item.counterTexts.prefix(2) { lines += Self.labelledRow("nodes", text) }
+    for text in item.gaugeTexts.prefix(2) { lines += Self.labelledRow("gauge", text) }
     lines += Self.labelledRow("messages", item.messagesText)
     let faults = item.faults.map {
       "\($0.kind) \(NumberFormat.withCommas($0.effective)) of \(NumberFormat.withCommas($0.injected))"

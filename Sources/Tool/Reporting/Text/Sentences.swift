@@ -193,21 +193,35 @@ extension CaseReport {
     }
   }
 
+  /// The values of a figure in the seeds, such as `3 to 5`; nil if some seed has none.
+  private func rangeText(_ name: String) -> String? {
+    guard let (unit, values) = rangeOverSeeds(name) else { return nil }
+    let ends = [values.lowerBound, values.upperBound].map {
+      NumberFormat.withUnit($0, unit: unit.rawValue)
+    }
+    return ends[0] == ends[1] ? ends[0] : ends.joined(separator: " to ")
+  }
+
+  /// One line per gauge, such as `queued tasks: last 3, min 0, max 9, mean 4`.
+  var gaugeTexts: [String] {
+    (measured.history?.gauges ?? []).compactMap { gauge in
+      let parts = [GaugeStatistic.last, .min, .max, .mean].compactMap { statistic in
+        rangeText(statistic.figureName(gauge: gauge.name)).map { "\(statistic.rawValue) \($0)" }
+      }
+      return parts.isEmpty ? nil : "\(gauge.name): " + parts.joined(separator: ", ")
+    }
+  }
+
   /// The mode figures of the correct nodes, such as `8 changes; SYNC_WS 90 %, SYNC_FV 10 %`.
   var modesText: String? {
-    func text(_ name: String) -> String? {
-      guard let (unit, values) = rangeOverSeeds(name) else { return nil }
-      let ends = [values.lowerBound, values.upperBound].map {
-        NumberFormat.withUnit($0, unit: unit.rawValue)
-      }
-      return ends[0] == ends[1] ? ends[0] : ends.joined(separator: " to ")
-    }
-    guard let changes = text("modes.changes") else { return nil }
+    guard let changes = rangeText("modes.changes") else { return nil }
     let shares = measured.ranges.filter {
       $0.name.hasPrefix("modes.") && $0.name.hasSuffix(".share")
     }
     .sorted { $0.highest > $1.highest }
-    .map { "\($0.name.dropFirst("modes.".count).dropLast(".share".count)) \(text($0.name) ?? "")" }
+    .map {
+      "\($0.name.dropFirst("modes.".count).dropLast(".share".count)) \(rangeText($0.name) ?? "")"
+    }
     return "\(changes) \(changes == "1" ? "change" : "changes") at correct nodes; "
       + shares.joined(separator: ", ")
   }

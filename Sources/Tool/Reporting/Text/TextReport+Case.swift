@@ -125,6 +125,7 @@ extension TextReport {
     appendTable("Requests, \(Text.printable(item.loadModel)) loop", table)
     let notes =
       (item.refusals.isEmpty && load.missed == 0 ? [] : [item.requestsText]) + item.counterTexts
+      + item.gaugeTexts
       + [item.availabilityText].compactMap(\.self)
     for note in notes + (item.bottleneckText.map { ["limited by \($0)"] } ?? []) {
       appendLines(Text.wrapped(note, indent: 2, hanging: 4))

@@ -48,7 +48,8 @@ extension ScenarioCase {
   }
 
   private static let simulationFields = [
-    "links", "bandwidth", "regions", "stores", "clocks", "costs", "cores", "partitions", "crashes",
+    "links", "bandwidth", "regions", "stores", "clocks", "costs", "cores", "classes", "partitions",
+    "crashes",
     "pauses", "expect", "gst", "duration", "warmup", "limits", "seeds", "crypto",
   ]
 }

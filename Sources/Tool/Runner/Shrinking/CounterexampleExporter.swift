@@ -134,7 +134,7 @@ package struct CounterexampleExporter {
     for field in ["expect", "check", "canary", "draw", "schedule"] { document.removeField(field) }
     // Remove bandwidth limits: the model checker has no send queues, so a crash loses no sent
     // message.
-    for field in ["bandwidth", "regions.bandwidth"]
+    for field in ["bandwidth", "regions.bandwidth", "classes"]
       + document.mappingKeys("links").map({ "links.\($0).bandwidth" })
     {
       document.removeField(field)

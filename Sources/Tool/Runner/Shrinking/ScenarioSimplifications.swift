@@ -80,6 +80,7 @@ struct ScenarioSimplifications {
     }
     for rule in document.mappingKeys("bandwidth") { addFieldRemoval("bandwidth.\(rule)") }
     for clock in document.mappingKeys("clocks") { addFieldRemoval("clocks.\(clock)") }
+    for name in document.mappingKeys("classes") { addFieldRemoval("classes.\(name)") }
   }
 
   /// Adds candidates in which a Byzantine node has fewer behaviours, options or time limits.
@@ -97,6 +98,7 @@ struct ScenarioSimplifications {
   }
 
   private mutating func addLinkEdits() {
+    addFieldRemoval("topology")
     for rule in document.mappingKeys("links") {
       addFieldRemoval("links.\(rule)")
       for field in document.mappingKeys("links.\(rule)") where field != "from" && field != "to" {

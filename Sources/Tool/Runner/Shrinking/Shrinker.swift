@@ -202,6 +202,7 @@ struct Shrinker {
   private func scenarioWithoutLinkFaults(keepsPartitions: Bool) -> ScenarioDocument {
     var document = best.document
     for field in ["crashes", "gst", "mode", "bandwidth"]
+      + document.mappingKeys("classes").map({ "classes.\($0).bandwidth" })
       + (keepsPartitions ? [] : ["partitions", "pauses"])
     {
       document.removeField(field)
@@ -209,7 +210,7 @@ struct Shrinker {
     addPlaceholderSchedule(of: &document, isHealed: true)
     for rule in document.mappingKeys("links") {
       for field in document.mappingKeys("links.\(rule)")
-      where !["from", "to", "delay"].contains(field) {
+      where !["from", "to", "delay", "relay"].contains(field) {
         document.removeField("links.\(rule).\(field)")
       }
     }
@@ -241,7 +242,8 @@ struct Shrinker {
   private static let maxScheduleLength = 20_000
 
   private static let fieldsReplacedBySchedule = [
-    "links", "bandwidth", "costs", "cores", "partitions", "crashes", "pauses", "gst", "delta",
+    "links", "bandwidth", "classes", "costs", "cores", "partitions", "crashes", "pauses", "gst",
+    "delta",
     "warmup", "duration", "mode", "liveness", "schedule",
   ]
 

@@ -1,0 +1,12 @@
+public import Determinism
+import Faults
+
+/// A named entry of `classes:`: the hardware of some nodes.
+public struct NodeClass: Sendable {
+  public let nodes: NodeSet
+  /// The number of CPU cores; nil for the scenario's number.
+  public let cores: Int?
+  /// The costs that replace the scenario's costs of the same name.
+  public let costs: [Named<Ticks>]
+  let bandwidth: NodeBandwidth?
+}
