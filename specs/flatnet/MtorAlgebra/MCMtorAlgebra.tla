@@ -1,0 +1,4 @@
+--------------------------- MODULE MCMtorAlgebra ----------------------------
+(* The configurations give all constants directly. *)
+EXTENDS MtorAlgebra
+=============================================================================

@@ -1,0 +1,17 @@
+---------------------------- MODULE MCMtorOrder -----------------------------
+(* Node 1 is a correct origin, and node 4 a Byzantine one. *)
+EXTENDS MtorOrder
+
+Intent(id, origin, number, time, irrevocable) ==
+    [id |-> id, origin |-> origin, number |-> number, time |-> time, irrevocable |-> irrevocable]
+
+First == Intent(1, 1, 1, 2, TRUE)
+Second == Intent(2, 1, 2, 3, FALSE)
+BackDated == Intent(3, 4, 1, 1, FALSE)
+SameTime == Intent(4, 4, 1, 2, FALSE)
+
+MCEquivocation == {First, BackDated, SameTime}
+MCChain == {First, Second, BackDated}
+MCBackDated == {First, BackDated}
+MCGenuine == {First, Second}
+=============================================================================

@@ -1,0 +1,4 @@
+---------------------------- MODULE MCRtaAttest -----------------------------
+(* The configurations give all constants directly. *)
+EXTENDS RtaAttest
+=============================================================================

@@ -1,0 +1,4 @@
+--------------------------- MODULE MCRtaFailover ----------------------------
+(* The configurations give all constants directly. *)
+EXTENDS RtaFailover
+=============================================================================
