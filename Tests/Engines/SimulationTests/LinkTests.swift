@@ -44,6 +44,21 @@ struct LinkTests {
     #expect(outcome.inFlight == 0)
   }
 
+  @Test("A relayed link draws loss and delay for each of its two legs")
+  func relay() throws {
+    let leg = try Sampler.uniform(low: 5, high: 500)
+    let outcome = Self.flood {
+      ($0.delay, $0.relay, $0.loss) = (leg, .constantDelay(Ticks(7)), .percent(10))
+    }
+    var stream = Self.stream()
+    let expected = Self.expected { _ -> [UInt64] in
+      if stream.randomBool(.percent(10)) || stream.randomBool(.percent(10)) { return [] }
+      return [leg.draw(from: &stream) + 7 + leg.draw(from: &stream)]
+    }
+    #expect(outcome.log(1) == expected)
+    #expect((310...450).contains(outcome.record.messages.dropped), "19 % of 2,000")
+  }
+
   @Test("A duplicate is a second copy with a delay of its own")
   func duplication() throws {
     let delay = try Sampler.uniform(low: 5, high: 500)

@@ -9,7 +9,7 @@ enum SampleSystems {
   static let ledger: SystemSchema = {
     var system = SystemSchema(name: "ledger", about: "A replicated event ledger.")
     system.variants = ["repaired"]
-    system.implements = SystemSchema.OptionalNodeSetting.allCases
+    system.implements = SystemSchema.OptionalNodeSetting.allCases.filter { $0 != .topology }
     system.operators = ["xavier", "phoenix"]
     system.groups = [
       .init("replica", "replicas", count: .replicas),

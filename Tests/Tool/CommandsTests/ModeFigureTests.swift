@@ -21,6 +21,8 @@ private enum Seasons: System {
       isBusy.toggle()
       context.measure(.mode(isBusy ? "BUSY" : "CALM"))
       if isBusy { context.measure(.count("busy spells")) }
+      context.measure(.count("spells"))
+      context.measure(.gauge("heat", (isBusy ? 100 : 20) + 10 * UInt64(context.me.index)))
       context.setTimer(.change, after: Ticks(isBusy ? 1_000_000 : 3_000_000))
     }
 
@@ -28,10 +30,12 @@ private enum Seasons: System {
   }
 
   static let entry = SystemEntry(replicated: "seasons", about: "", replica: { _, _ in Replica() })
-    .reporting(modes: ["CALM", "BUSY", "NEVER"], counters: ["busy spells", "others"])
+    .reporting(
+      modes: ["CALM", "BUSY", "NEVER"], counters: ["busy spells", "spells", "others"],
+      gauges: ["heat", "cold"])
 }
 
-@Suite("Modes, counters and availability")
+@Suite("Modes, counters, gauges and availability")
 struct ModeFigureTests {
   /// Runs the toy system, and renders the page from the stored result.
   private func run(_ text: String, _ options: String...) throws -> (answer: Answer, page: String) {
@@ -69,14 +73,68 @@ struct ModeFigureTests {
     #expect(page.contains("<rect class='band' x='35%' width='45%'"), "the crash is shaded")
   }
 
+  @Test("Gauges and ratios are those of the correct nodes")
+  func gauges() throws {
+    // Replicas 0 to 2 are BUSY for 2 of 10.5 s, last from 7 to 8 s. The tail begins at 7.875 s.
+    // Their mean is 30 when CALM, so it is 30 + 80 * 2 / 10.5 over time.
+    let (answer, page) = try run(
+      """
+      duration: 10500 ms
+      byzantine: [{nodes: [3], behaviours: [silent]}]
+      let: {share: 10 %}
+      expect:
+        gauges.heat.last: 30
+        gauges.heat.min: 20
+        gauges.heat.max: 120
+        gauges.heat.mean: 45
+        gauges.heat.tail.min: 20
+        gauges.heat.tail.max: 120
+        counters.busy-spells/spells: 4 * $share
+        counters.spells/busy-spells: 2.5
+        counters.others/spells: 0
+      """)
+    #expect(answer.exit == .met, "\(answer)")
+    #expect(answer.output.contains("heat: last 30, min 20, max 120, mean 45"))
+    #expect(page.contains("aria-label='heat'") && page.contains("aria-label='spells'"))
+    // The tail now begins at 8.1 s.
+    #expect(try run("duration: 10800 ms\nexpect: {gauges.heat.tail.max: 50}").answer.exit == .met)
+  }
+
+  @Test("A curve keeps the extremes of an oscillation that is faster than its windows")
+  func curve() {
+    var curve = MetricHistory.Curve(name: "")
+    for second: UInt64 in 10..<1_000 { curve.record(second % 2 + 5, at: second * 1_000_000) }
+    #expect(curve.widthUs == 8_000_000 && curve.windows.count == 125 && curve.windows[0] == nil)
+    #expect(curve.windows.dropFirst().allSatisfy { $0?.lowest == 5 && $0?.highest == 6 })
+  }
+
   @Test(
-    "A mode that no node entered misses every bound on its time, and a wrong name is refused",
+    "A figure without a value misses every bound, and a wrong name is refused",
     arguments: [
       ("modes.NEVER.first: at most 1 h", ExitCode.unmet), ("modes.BUSSY.share: 0 %", .badInput),
       ("counters.other: 0", .badInput), ("availability: at least 0 %", .unmet),
+      ("gauges.cold.max: at most 9", .unmet), ("counters.spells/others: at least 0", .unmet),
+      ("gauges.heat.max: below 130", .unmet), ("counters.spells/busy-spells: 2.999", .unmet),
     ])
   func absent(expectation: String, exit: ExitCode) throws {
     #expect(try run("duration: 5 s\nexpect:\n  " + expectation).answer.exit == exit)
+  }
+
+  @Test("Only the nodes of a class pay its costs")
+  func classes() throws {
+    // The slow replica is needed only if another one is down. Then each client waits for it.
+    let answer = try TemporaryFolder().run(
+      """
+      crypto: ideal
+      properties: [Agreement]
+      links: {default: {delay: 5 ms}}
+      clients: {load: {commands: 1}}
+      classes: {slow: {nodes: replica 3, costs: {verify.p: 1 s}}}
+      cases:
+        - {name: spare, expect: {final.max: below 1 s}}
+        - {name: needed, set: {crashes: [{node: 2, at: 0 s}]}, expect: {final.max: above 1 s}}
+      """)
+    #expect(answer.exit == .met, "\(answer)")
   }
 
   @Test("Every seed must meet a bound")
