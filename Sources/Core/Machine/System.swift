@@ -104,7 +104,7 @@ public enum RequestMilestone: Hashable, Sendable {
 public enum Metric: Equatable, Sendable {
   /// Increments a per-node counter, such as `slots voted for`. Adding 0 creates the counter.
   case count(String, by: UInt32 = 1)
-  /// Sets a per-node gauge, such as `queued tasks`. It keeps its value until the node sets it again.
+  /// Sets a per-node gauge, such as `queued tasks`. The value holds until the node sets another.
   case gauge(String, UInt64)
   /// Adds a sample to a named latency that ends now, such as the age of a message on arrival.
   case latency(String, Ticks)

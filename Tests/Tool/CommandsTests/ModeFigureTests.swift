@@ -22,7 +22,8 @@ private enum Seasons: System {
       context.measure(.mode(isBusy ? "BUSY" : "CALM"))
       if isBusy { context.measure(.count("busy spells")) }
       context.measure(.count("spells"))
-      context.measure(.gauge("heat", (isBusy ? 100 : 20) + 10 * UInt64(context.me.index)))
+      let heat = (isBusy ? 100 : 20) + 10 * UInt64(context.me.index)
+      context.measure(.gauge("heat", heat))
       context.setTimer(.change, after: Ticks(isBusy ? 1_000_000 : 3_000_000))
     }
 

@@ -15,12 +15,12 @@ extension Lexer {
     }
     let start = cursor
     guard start < text.bytes.count else { return nil }
-    if text.bytes[start...].starts(with: Array("///".utf8)) {
+    if text.bytes[start...].starts(with: "///".utf8) {
       cursor = lineEnd
       let line = String(decoding: text.bytes[start + 3..<cursor], as: UTF8.self)
       return Token(kind: .doc(Self.trimmed(line)), range: start..<cursor)
     }
-    if text.bytes[start...].starts(with: Array("!=".utf8)) {
+    if text.bytes[start...].starts(with: "!=".utf8) {
       cursor += 2
       return Token(kind: .sign("!="), range: start..<cursor)
     }
