@@ -20,6 +20,13 @@ costs: {sign.a: 64 us}
 parameters: {fanOut: 10 ms}
 duration: 30 s
 
+paper:
+  visible.p50:
+    says: 160 ms +- 0.5 ms
+    source: Nocturne 11.1
+    mark: chosen
+    why: the four delays are the paper's own, and nothing is replicated
+
 expect:
   Agreement: holds
   S1: holds

@@ -24,10 +24,14 @@ duration: 30 s
 cases:
   - name: miss
     expect: {read.count: at least 20, read.min: 56 ms, read.max: 56 ms, final.max: 150 ms}
+    paper:
+      read.min: {says: 56 ms, source: Nocturne 11.1, mark: chosen, why: the three delays are the paper's own}
   # Of four reads after each write, the first misses: (56 + 3 × 51) / 4 = 52.25 ms.
   - name: hit
     set: {parameters.reads: 4}
     expect: {read.count: at least 80, read.min: 51 ms, read.mean: 52.25 ms, read.max: 56 ms, final.max: 150 ms}
+    paper:
+      read.min: {says: 56 ms, source: Nocturne 11.1, mark: contradicted, why: a cached read does not go to the view}
   # A quorum read waits for the second of four answers. Each link adds up to 5 ms.
   - name: quorum
     set:

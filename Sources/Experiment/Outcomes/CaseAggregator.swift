@@ -81,6 +81,7 @@ public struct CaseAggregator: Sendable {
     report.figures = expectations.figures.map {
       MetricCheckResult(name: $0.name, unit: $0.unit, limit: $0.limit, in: report)
     }
+    report.paper = expectations.paper.map { .init(figure: $0, check: $0.check(in: report)) }
     if seeds.count == 1 { report.drawn = seeds[0].drawn }
     if let first = seeds.first, seeds.allSatisfy({ $0.computed == first.computed }) {
       report.computed = first.computed

@@ -4,6 +4,8 @@ public struct CaseExpectations: Sendable {
   public var properties: [(name: String, expectation: VerdictExpectation)] = []
   /// The bound on each metric, and the unit of the bound.
   public var figures: [(name: String, unit: String, limit: MetricBound)] = []
+  /// The figures that a paper states.
+  public var paper: [PaperFigure] = []
 
   public init() {}
 

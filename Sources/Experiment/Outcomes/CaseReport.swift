@@ -25,6 +25,10 @@ public struct CaseReport: HasMeasurements, Canonical {
   public var properties: [PropertySummary] = []
   /// The metrics for which the scenario has an expectation.
   public var figures: [MetricCheckResult] = []
+  /// The figures that a paper states, with their marks.
+  public var paper: [PaperFigureResult] = []
+  /// The checks of ``figures`` and of the marks in ``paper``.
+  public var figureChecks: [MetricCheckResult] { figures + paper.map(\.check) }
   /// `open` for open-loop load, `closed` for closed-loop load.
   public var loadModel = "open"
   public var measured = Measurements()
@@ -73,13 +77,14 @@ public struct CaseReport: HasMeasurements, Canonical {
   public var hasFailed: Bool {
     !traps.isEmpty || agreesWithRealSignatures == false
       || properties.contains { !$0.isExpected && $0.verdict != .inconclusive }
-      || limit == nil && figures.contains { !$0.isMet && !$0.isUndecided }
+      || limit == nil && figureChecks.contains { !$0.isMet && !$0.isUndecided }
   }
 
   /// Whether an expectation could not be evaluated, or a resource limit stopped a case that has no
   /// expectations.
   public var isInconclusive: Bool {
     if properties.contains(where: { $0.verdict == .inconclusive && !$0.isExpected }) { return true }
+    let figures = figureChecks
     guard limit != nil else { return figures.contains(where: \.isUndecided) }
     return figures.contains { !$0.isMet } || properties.isEmpty && figures.isEmpty
   }

@@ -27,6 +27,8 @@ public struct RunReport: Canonical {
   public var cases: [CaseReport]
   /// The runs with planted bugs. Only seed sweeps have them.
   public var canaries: [PlantedBugReport] = []
+  /// The curves of `scaling:`. The report of one case of a sweep keeps the whole curves.
+  public var scaling: [ScalingCurve] = []
   /// Whether the sweep ended early because enough seeds had failed.
   public var hasFailedFast = false
   /// Whether an interrupt came before all seeds, planted-bug runs and determinism checks finished.
@@ -51,14 +53,18 @@ public struct RunReport: Canonical {
   public var isMet: Bool { outcome == .met }
   /// Whether all planned work has a result.
   public var isComplete: Bool { !isInterrupted && !hasFailedFast && missing.isEmpty }
-  /// Whether runs are missing, or a case has an undecided expectation.
-  public var isInconclusive: Bool { !isComplete || cases.contains { $0.isInconclusive } }
+  /// Whether runs are missing, or an expectation is undecided.
+  public var isInconclusive: Bool {
+    !isComplete || cases.contains { $0.isInconclusive }
+      || scaling.contains { $0.status == .undecided }
+  }
 
   /// The overall result. The exit code and every report format are derived from it.
   public var outcome: OverallResult {
     if mismatches > 0 || cases.contains(where: \.hasFailed) || !canaries.allSatisfy(\.isCaught) {
       return .unmet
     }
+    if scaling.contains(where: { $0.status == .unmet }) { return .unmet }
     return isInconclusive || !cases.allSatisfy(\.isMet) ? .inconclusive : .met
   }
 }

@@ -19,6 +19,8 @@ public struct ScenarioCase: Sendable {
   /// The source texts, kept to parse the case again for each seed.
   let texts: [SourceText]
   let systems: [SystemSchema]
+  /// The case's place on the curves of `scaling:`; nil without that field.
+  public internal(set) var scalingPosition: ScalingPosition?
 
   /// Returns the source location of a schedule step. Steps are counted from 0.
   public func location(ofStep step: Int) -> (text: SourceText, range: Range<Int>)? {

@@ -147,10 +147,16 @@ struct ScenarioLoader {
     let canaries = (isOutline ? [] : scenario.canaries).compactMap {
       readPlantedBugCase($0, of: expanded, reader)
     }
+    var position: ScalingPosition?
+    if let field = scenario.scaling?.against, !field.isEmpty {
+      let context = ParseContext(expanded.tree, texts: texts, systems: systems)
+      position = expanded.scalingPosition(against: field, context)
+      appendUniqueDiagnostics(context.diagnostics)
+    }
     return ScenarioCase(
       name: expanded.name, parameters: expanded.parameters, scenario: scenario,
       settings: outcome.settings, document: outcome.document, canaries: canaries,
-      drawPlan: outcome.drawPlan, texts: texts, systems: systems)
+      drawPlan: outcome.drawPlan, texts: texts, systems: systems, scalingPosition: position)
   }
 
   /// Builds the variation of a case that has a planted bug, from an entry of `canary:`.

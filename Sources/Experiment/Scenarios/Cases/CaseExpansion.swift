@@ -9,6 +9,8 @@ struct CaseExpansion {
     var tree: YAMLNode
     /// The paths of the overridden fields. They are excluded from random draws.
     var overriddenPaths: [[String]]
+    /// The swept fields, each with its label in the case's name and its value in this case.
+    var swept: [(axis: SweepAxis, label: String, value: YAMLNode)]
   }
 
   static let maxCases = 10_000
@@ -152,24 +154,35 @@ struct CaseExpansion {
         key: axes[axis].key, path: axes[axis].path, location: axes[axis].location, value: value)
       isValid = tree.applyOverride(target, context) && isValid
     }
-    if let own = spec?.expectations { mergeExpectations(own, into: &tree) }
+    merge(spec?.expectations, under: "expect", depth: 1, into: &tree)
+    merge(spec?.paper, under: "paper", depth: 2, into: &tree)
+    merge(spec?.scaling, under: "scaling", depth: 3, into: &tree)
     for override in overrides { isValid = tree.applyOverride(override, context) && isValid }
     let overriddenPaths =
       (spec?.values ?? []).map(\.path) + axes.map(\.path) + overrides.map(\.path)
     return isValid
       ? ExpandedCase(
-        name: name, parameters: parameters, tree: tree, overriddenPaths: overriddenPaths) : nil
+        name: name, parameters: parameters, tree: tree, overriddenPaths: overriddenPaths,
+        swept: axes.indices.map { (axes[$0], labels[$0], axes[$0].values[position[$0]]) }) : nil
   }
 
-  private func mergeExpectations(_ own: YAMLNode, into tree: inout YAMLNode) {
+  /// Merges a case's section into the scenario's section `key`, through `depth` levels of mappings.
+  private func merge(_ own: YAMLNode?, under key: String, depth: Int, into tree: inout YAMLNode) {
+    guard let own else { return }
     // Either section may be a `$name` reference. Parsing the case reports an undefined variable.
     let scope = ParseContext(tree, texts: context.texts, systems: [])
-    guard case .mapping(let entries)? = scope.resolveReference(own)?.content,
-      let written = tree["expect"]
-    else { return tree.setValue(own, under: "expect") }
-    guard var merged = scope.resolveReference(written) else { return }
-    merged.content = .mapping(merged.removingKeys(entries.map(\.key)).entries + entries)
-    tree.setValue(merged, under: "expect")
+    func merged(_ own: YAMLNode, _ written: YAMLNode?, _ depth: Int) -> YAMLNode {
+      guard depth > 0, let written,
+        case .mapping(var entries)? = scope.resolveReference(own)?.content
+      else { return own }
+      guard var node = scope.resolveReference(written) else { return written }
+      for (index, entry) in entries.enumerated() {
+        entries[index].value = merged(entry.value, node[entry.key], depth - 1)
+      }
+      node.content = .mapping(node.removingKeys(entries.map(\.key)).entries + entries)
+      return node
+    }
+    tree.setValue(merged(own, tree[key], depth), under: key)
   }
 
   /// The label of each sweep axis: the last path component if unique, otherwise the whole path.
@@ -210,7 +223,8 @@ extension YAMLNode {
       return items.flatMap { $0.referencedVariables(isExpectation: isExpectation) }
     case .mapping(let entries):
       return entries.flatMap {
-        $0.value.referencedVariables(isExpectation: isExpectation || $0.key.contains("expect"))
+        $0.value.referencedVariables(
+          isExpectation: isExpectation || $0.key.contains("expect") || $0.key.hasSuffix("says"))
       }
     }
   }

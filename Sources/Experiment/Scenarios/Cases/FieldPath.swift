@@ -35,6 +35,9 @@ enum FieldPath {
   /// The options of a `draw:` entry, such as the last component of `draw.gst.chance`.
   private static let drawFields = ["chance", "oneOf", "between", "some", "count", "split"]
 
+  /// The fields of a figure under `paper:` or `scaling:`.
+  private static let figureFields = ["says", "source", "mark", "why", "exponent", "paper"]
+
   /// Rejoins keys that contain dots, such as `visible.p50` in `expect.visible.p50`.
   private static func rejoinDottedKeys(_ parts: [String]) -> [String] {
     var outer = 1
@@ -45,6 +48,9 @@ enum FieldPath {
     case "classes":
       guard parts.count > 2, parts[2] == "costs" else { return parts }
       outer = 3
+    case "paper", "scaling":
+      if parts[0] == "scaling" { outer = 2 }
+      if figureFields.contains(parts[parts.count - 1]) { inner -= 1 }
     case "check":
       guard parts.count > 1, ["with", "expect"].contains(parts[1]) else { return parts }
       outer = 2

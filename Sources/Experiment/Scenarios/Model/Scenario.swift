@@ -1,6 +1,7 @@
 public import Cryptography
 public import Determinism
 public import Faults
+public import Outcomes
 public import TemporalLogic
 
 /// One case of a scenario file, validated and with all defaults filled in.
@@ -74,6 +75,10 @@ public struct Scenario: Sendable {
   public internal(set) var check: CheckSettings?
   /// The expected verdicts and metrics.
   public internal(set) var expectations: [ScenarioExpectation]
+  /// The figures that a paper states, with their marks.
+  public internal(set) var paper: [PaperFigure]
+  /// The expected growth of figures over a sweep.
+  public internal(set) var scaling: ScalingSettings?
 }
 
 extension Scenario {

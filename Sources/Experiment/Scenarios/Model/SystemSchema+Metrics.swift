@@ -52,6 +52,9 @@ extension SystemSchema {
     }
   }
 
+  /// Returns the metric with this name; nil if the system has none.
+  func figure(named name: String) -> MetricDefinition? { allFigures.first { $0.name == name } }
+
   private var storeFigures: [MetricDefinition] {
     stores.map { MetricDefinition("stores.\($0.name).bytes", .bytes) }
   }

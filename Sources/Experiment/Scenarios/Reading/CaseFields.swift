@@ -6,6 +6,8 @@ struct CaseSpec: Sendable {
   var values: [FieldOverride]
   /// Expectations that extend or replace the scenario's expectations.
   var expectations: YAMLNode?
+  /// Additions to the scenario's `paper:` and `scaling:`.
+  var paper, scaling: YAMLNode?
 }
 
 /// An override of one field, from a case, a sweep, a draw or `--set`.
@@ -39,11 +41,19 @@ enum CaseFields {
   private static let expect = Field.optional(
     "expect", FieldType<YAMLNode>.unparsedYAML("expectations, as in 'expect:'"),
     description: "the scenario's", "Expectations that replace the scenario's own of the same name.")
+  private static let paper = Field.optional(
+    "paper", FieldType<YAMLNode>.unparsedYAML("figures, as in 'paper:'"),
+    description: "the scenario's", "Figures of a paper. Each field replaces the scenario's own.")
+  private static let scaling = Field.optional(
+    "scaling", FieldType<YAMLNode>.unparsedYAML("fields, as in 'scaling:'"),
+    description: "the scenario's", "Expected growth. Each field replaces the scenario's own.")
 
   private static let caseEntry = FieldType<CaseSpec>.mappingWithFields(
-    "a case", [name, values, expect]
+    "a case", [name, values, expect, paper, scaling]
   ) {
-    CaseSpec(name: $0[name], values: $0[values], expectations: $0[expect])
+    CaseSpec(
+      name: $0[name], values: $0[values], expectations: $0[expect], paper: $0[paper],
+      scaling: $0[scaling])
   }
 
   private static let list = FieldType<[CaseSpec]>.list(of: caseEntry)

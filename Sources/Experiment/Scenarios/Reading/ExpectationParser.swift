@@ -120,7 +120,7 @@ enum ExpectationParser {
 
   // MARK: Metrics
 
-  private static func parseBound(
+  static func parseBound(
     _ node: YAMLNode, _ unit: MetricUnit, _ context: ParseContext
   ) -> MetricBound? {
     switch node.content {
@@ -151,7 +151,7 @@ enum ExpectationParser {
     }
   }
 
-  private static let comparisons: [(String, @Sendable (UInt64) -> MetricBound)] = [
+  static let comparisons: [(String, @Sendable (UInt64) -> MetricBound)] = [
     ("at least ", { .atLeast($0) }), ("at most ", { .atMost($0) }),
     ("above ", { .above($0) }), ("below ", { .below($0) }), (">=", { .atLeast($0) }),
     ("<=", { .atMost($0) }), (">", { .above($0) }), ("<", { .below($0) }),

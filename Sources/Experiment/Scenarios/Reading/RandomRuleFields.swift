@@ -72,7 +72,7 @@ enum RandomRuleFields {
   private static let undrawableFields =
     TopLevelFields.sharedByAllCases + [
       "variant", "crypto", "formulas", "properties", "draw", "canary", "schedule", "check",
-      "expect",
+      "expect", "paper", "scaling",
     ]
 
   /// Accepts a mapping from field paths to draw rules.

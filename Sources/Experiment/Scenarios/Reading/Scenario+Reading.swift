@@ -62,6 +62,7 @@ extension Scenario {
     _ = reader[TopLevelFields.cases]
     _ = reader[TopLevelFields.sweep]
     expectations = reader[TopLevelFields.expect]
+    (paper, scaling) = (reader[TopLevelFields.paper], reader[TopLevelFields.scaling])
     fillLivenessDefaults(reader)
     ScenarioValidator(reader: reader, scenario: self).validateAll()
     reader.finishAndRecordSettings()

@@ -138,6 +138,10 @@ enum TopLevelFields {
   static let expect = Field(
     "expect", ExpectationParser.forSimulation, "{}",
     "The expected verdict of a property, or value of a figure.")
+  static let paper = Field(
+    "paper", PaperFields.figures, "{}", "Figures that a paper states. The run verifies each mark.")
+  static let scaling = Field.optional(
+    "scaling", ScalingFields.kind, description: "none", "The growth of figures over a sweep.")
 
   /// Accepts a number of replicas, up to the limit of the selected system.
   private static func replicaCount(atLeast minimum: Int) -> FieldType<Int> {
@@ -183,6 +187,6 @@ enum TopLevelFields {
     topology, links, bandwidth, regions, stores, clocks, costs, cores, classes, partitions, crashes,
     pauses, byzantine,
     gst, delta, duration, warmup, limits, seeds, crypto, mode, formulas, properties, mutant,
-    liveness, draw, canary, schedule, check, cases, sweep, expect,
+    liveness, draw, canary, schedule, check, cases, sweep, expect, paper, scaling,
   ]
 }

@@ -68,13 +68,22 @@ extension FieldType {
   @inline(never)
   static func enumKeyword(_ noun: String) -> FieldType
   where Value: CaseIterable & RawRepresentable<String> {
-    let words = Value.allCases.map(\.rawValue)
+    keyword(noun, spelled: \.rawValue)
+  }
+
+  /// Accepts the word that `spelled` gives for one of an enum's cases.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
+  static func keyword(_ noun: String, spelled: @escaping @Sendable (Value) -> String) -> FieldType
+  where Value: CaseIterable {
+    let words = Value.allCases.map(spelled)
     return FieldType(
       shape: .words(words),
       read: { node, context in
-        FieldType<String>.readKeyword(node, context, words: words, noun: noun).flatMap(Value.init)
+        let word = FieldType<String>.readKeyword(node, context, words: words, noun: noun)
+        return Value.allCases.first { spelled($0) == word }
       },
-      write: \.rawValue)
+      write: spelled)
   }
 }
 

@@ -46,6 +46,11 @@ public struct ScenarioDocument: Sendable {
     tree.remove(at: components[...])
   }
 
+  /// Removes the fields that say what `run` must give. They do not affect the run.
+  public mutating func removeExpectations() {
+    for field in ["expect", "paper", "scaling"] { removeField(field) }
+  }
+
   /// Removes the top-level fields that hold an empty list or mapping.
   public mutating func removeEmptyFields() {
     for entry in tree.entries {

@@ -14,6 +14,6 @@ enum BriefReport {
       }
       text += "digest: \(scenarioCase.digest)\nreplay: \(scenarioCase.replay)\n"
     }
-    return report.isMet ? text : text + "status: \(report.conclusion)\n"
+    return report.isMet && report.isScalingChecked ? text : text + "status: \(report.conclusion)\n"
   }
 }

@@ -184,6 +184,7 @@ extension RunReport {
   /// Merges another report into this one. A case that both contain is kept once.
   mutating func append(_ other: RunReport) {
     cases += other.cases.filter { new in !cases.contains { $0.name == new.name } }
+    addScalingPoints(of: other.scaling, measured: other.cases.map(\.name))
     canaries += other.canaries.filter { !canaries.contains($0) }
     missing += other.missing.filter { !missing.contains($0) }
     seeds = SeedRange(min(seeds.first, other.seeds.first), max(seeds.last, other.seeds.last))

@@ -232,6 +232,7 @@ struct ScenarioRun {
     let item = report.cases[index]
     (alone.cases, alone.missing) = ([item], [])
     alone.canaries = report.canaries.filter { $0.caseName == item.name }
+    alone.scaling = report.scaling.filter { $0.points.contains { $0.caseName == item.name } }
     let isShort = item.runs + UInt64(item.traps.count) < report.seeds.count
     alone.hasFailedFast = report.hasFailedFast && isShort
     alone.isInterrupted = report.isInterrupted && (isShort || item.isUnconfirmed)

@@ -103,6 +103,7 @@ private struct LoadedResults {
     if runs.count == 1 { return runs[0].report }
     var whole = runs[0].report
     (whole.cases, whole.canaries, whole.missing, whole.settings, whole.about) = ([], [], [], [], "")
+    whole.scaling = []
     whole.scenario = Set(runs.map(\.report.scenario)).sorted().joined(separator: ", ")
     for (var run, folder) in runs.map({ ($0.report, $0.path) }) {
       let label =
@@ -111,6 +112,7 @@ private struct LoadedResults {
       for index in run.canaries.indices {
         run.canaries[index].caseName = label + run.canaries[index].caseName
       }
+      for index in run.scaling.indices { run.scaling[index].name = label + run.scaling[index].name }
       run.missing = run.missing.map { label + $0 }
       whole.append(run)
     }

@@ -40,6 +40,10 @@ public enum ExportFormat: String, CaseIterable, Sendable {
         + rows.map { "| " + $0.map(Self.escapeMarkdown).joined(separator: " | ") + " |\n" }.joined()
     case .junit:
       var suites = report.cases.map { Self.junitSuite($0, of: report) }
+      // A fit that is not checked must not appear as a test that passed.
+      let fits = report.scaling.filter { $0.status != .notChecked }
+        .map { ($0.title, $0.status == .met ? nil : $0.sentence) }
+      if !fits.isEmpty { suites.append(Self.junitSuite(report.scenario + ".scaling", fits)) }
       if !report.isMet {
         let missing = report.missing.map { ($0, "planned, but there is no result" as String?) }
         suites.append(Self.junitSuite(report.scenario, [("status", report.conclusion)] + missing))
@@ -71,6 +75,7 @@ public enum ExportFormat: String, CaseIterable, Sendable {
           : "\(TextReport.formatMetricValue($0)), expected \(TextReport.formatExpectedRange($0))"
       )
     }
+    tests += item.paper.map { ("paper \($0.figure.name)", $0.check.isMet ? nil : $0.sentence) }
     tests += item.traps.map { ("seed \($0.seed)", "\($0). \($0.replay)") }
     tests += report.canaries.filter { $0.caseName == item.name }.map {
       ("canary \($0.overrides)", $0.isCaught ? nil : "not caught")

@@ -49,6 +49,7 @@ extension JSONWriter {
     writeField("limit", item.limit)
     writeField("replay", item.replay)
     writeDetailedStatistics(of: item)
+    if !item.paper.isEmpty { writeObjects("paper", item.paper) { $0.writeFields(of: $1) } }
   }
 
   private mutating func writeLoadStatistics(of item: CaseReport) {

@@ -76,6 +76,9 @@ extension JSONWriter {
     writeObjects("cases", report.cases) { $0.writeFields(of: $1) }
     writeField("complete", report.isComplete)
     if !report.missing.isEmpty { writeArray("missing", of: report.missing) }
+    if !report.scaling.isEmpty {
+      writeObjects("scaling", report.scaling) { $0.writeFields(of: $1) }
+    }
     if report.canaries.isEmpty { return }
     writeObjects("canaries", report.canaries) { json, canary in
       json.writeField("case", canary.caseName)

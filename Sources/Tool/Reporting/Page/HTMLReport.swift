@@ -35,7 +35,7 @@ public struct HTMLReport {
         + (report.cases.count == 1 && report.cases[0].name != "default"
           ? ", case \(report.cases[0].name)" : ""),
       answer: answer,
-      modeSection + [
+      PaperSections(report: report).sections + modeSection + [
         ("latency", "Latency", latency),
         (
           "throughput", "Throughput",
@@ -213,6 +213,7 @@ extension HTMLReport {
     .pair{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(420px,100%),1fr));gap:0 36px}.pair>*{min-width:0}
     figure{margin:8px 0;break-inside:avoid}figcaption{font-size:13px}figcaption span{margin-left:10px;display:inline-block}
     .plot{height:150px;padding:24px 22px 46px 52px}section>figure .plot{height:300px}
+    .tall .plot{height:240px}.claim{padding-left:12px;border-left:3px solid var(--rule)}
     .plot>svg{width:100%;height:100%;display:block}figure svg{overflow:visible}
     figure text{font-size:12px;fill:var(--dim)}text.x{text-anchor:middle}text.y{text-anchor:end}.grid{stroke:var(--rule)}
     figure path{fill:none;stroke:currentColor;stroke-width:2;vector-effect:non-scaling-stroke;stroke-linejoin:round}

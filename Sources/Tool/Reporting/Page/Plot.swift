@@ -10,6 +10,8 @@ struct Plot {
     var points: [(x: Double, y: Double)?]
     /// The index of a point to highlight with a circle.
     var highlightedIndex: Int?
+    /// Whether the line is computed for comparison. It is then grey, and has no dots.
+    var isReference = false
   }
 
   var title: String
@@ -23,11 +25,14 @@ struct Plot {
   var whiskers: [(x: Double, low: Double, high: Double)] = []
   /// Whether values that span more than a factor of 20 get a logarithmic axis.
   var allowsLogScale = false
+  /// Whether both axes are logarithmic. All coordinates must then be positive.
+  var isLogLog = false
 
   var markup: Markup {
     let points = lines.flatMap(\.points).compactMap(\.self)
-    let x = categories.isEmpty ? Axis(points.map(\.x), end: end) : Axis(categories)
-    let y = Axis(points.map(\.y) + whiskers.map(\.high), allowsLogScale: allowsLogScale)
+    var x = categories.isEmpty ? Axis(points.map(\.x), end: end) : Axis(categories)
+    var y = Axis(points.map(\.y) + whiskers.map(\.high), allowsLogScale: allowsLogScale)
+    if isLogLog { (x, y) = (Axis(logTicksAt: points.map(\.x)), Axis(logAround: points.map(\.y))) }
     func percentage(_ fraction: Double) -> String { Axis.format(fraction * 100, decimals: 2) }
     var svg = renderShadedIntervals(x)
     for (value, text) in y.ticks {
@@ -52,19 +57,20 @@ struct Plot {
         let starts = index == 0 || line.points[index - 1] == nil
         let ends = index == line.points.count - 1 || line.points[index + 1] == nil
         path += "\(starts ? "M" : "L")\(left) \(top)"
-        if line.points.count <= 16 || starts && ends {
+        if !line.isReference, line.points.count <= 16 || starts && ends {
           dots.append("<circle cx='\(left)%' cy='\(top)%' r='3'/>")
         }
         if index == line.highlightedIndex {
           dots.append("<circle class='ring' cx='\(left)%' cy='\(top)%' r='8'/>")
         }
       }
+      let style = line.isReference ? 6 : number % 7
       svg +=
-        "<g class='s\(number % 7)'><svg viewBox='0 0 100 100' preserveAspectRatio='none'><path d='\(path)'/></svg>\(dots)</g>"
+        "<g class='s\(style)'><svg viewBox='0 0 100 100' preserveAspectRatio='none'><path d='\(path)'/></svg>\(dots)</g>"
       legend =
-        "\(legend)<span><svg class='s\(number % 7)' width='26' height='8'><path d='M0 4H26'/></svg> \(line.name)</span> "
+        "\(legend)<span><svg class='s\(style)' width='26' height='8'><path d='M0 4H26'/></svg> \(line.name)</span> "
     }
-    let scale = y.isLogarithmic ? ", log scale" : ""
+    let scale = isLogLog ? ", log-log" : y.isLogarithmic ? ", log scale" : ""
     return
       "<figure><figcaption><b>\(title)\(scale)</b> \(legend)</figcaption><div class='plot'><svg role='img' aria-label='\(title)'>\(svg)</svg></div></figure>"
   }
@@ -123,7 +129,35 @@ struct Axis {
       high = end ?? (maximum / step).rounded(.up) * step
       marks = Array(stride(from: 0, through: high + step / 1_000, by: step))
     }
-    ticks = marks.map {
+    ticks = Self.labelled(marks)
+  }
+
+  /// Creates a logarithmic axis over positive values, with ticks at those that are far enough apart.
+  init(logTicksAt values: [Double]) {
+    (isLogarithmic, low, high) = (true, (values.min() ?? 1) / 1.1, (values.max() ?? 1) * 1.1)
+    var marks: [Double] = []
+    for value in values.sorted()
+    where marks.last.map({ relativePosition(value) - relativePosition($0) > 0.1 }) ?? true {
+      marks.append(value)
+    }
+    ticks = Self.labelled(marks)
+  }
+
+  /// Creates a logarithmic axis between the round numbers that enclose positive values.
+  init(logAround values: [Double]) {
+    let (minimum, maximum) = (values.min() ?? 1, values.max() ?? 1)
+    let steps: [Double] = maximum > 300 * minimum ? [1] : [1, 2, 5]
+    let round = sequence(first: 0.001) { $0 < 1e20 ? $0 * 10 : nil }
+      .flatMap { power in steps.map { $0 * power } }
+    let (first, last) = (
+      round.last { $0 < minimum } ?? minimum / 2, round.first { $0 > maximum } ?? maximum * 2
+    )
+    (isLogarithmic, low, high) = (true, first, last)
+    ticks = Self.labelled(round.filter { $0 >= first && $0 <= last })
+  }
+
+  private static func labelled(_ marks: [Double]) -> [(value: Double, text: String)] {
+    marks.map {
       (
         $0,
         $0 >= 1e6

@@ -17,12 +17,14 @@ public struct RunSummary: Sendable {
     self.report = report
     appendOverallResult()
     lines.append("")
-    let closing = footerLines(folder)
+    let footer = footerLines(folder)
+    // Ten lines stay for the metrics or the cases.
+    let closing = paperLines(rows: Self.height - lines.count - footer.count - 10) + footer
     if report.cases.count == 1 {
       appendMetricLines(report.cases[0])
       lines = Array(lines.prefix(Self.height - closing.count))
     } else {
-      appendCaseTable(rows: Self.height - lines.count - closing.count - 3)
+      appendCaseTable(rows: max(Self.height - lines.count - closing.count - 3, 1))
     }
     lines += closing
   }
@@ -115,6 +117,30 @@ public struct RunSummary: Sendable {
     if cases.count > rows {
       lines.append("  … and \(NumberFormat.withCommas(cases.count - rows)) more cases")
     }
+  }
+
+  /// The marks of the paper's figures and the fits, in about `rows` lines.
+  private func paperLines(rows: Int) -> [String] {
+    let marks = report.cases.flatMap { item in
+      item.paper.map { result in
+        (report.cases.count > 1 ? "\(item.name): " : "") + result.comparisonText + "; "
+          + (result.confirmedMark?.text ?? result.markText)
+      }
+    }
+    let lists = [("paper", marks), ("scaling", report.scaling.map(\.sentence))]
+      .filter { !$1.isEmpty }
+    let lines = lists.flatMap { title, texts in
+      var lines: [String] = []
+      for (index, text) in texts.enumerated() {
+        let next = Self.labelledRow(index == 0 ? title : "", text)
+        if index > 0, lines.count + next.count >= rows / lists.count {
+          return lines + Self.labelledRow("", "… and \(texts.count - index) more")
+        }
+        lines += next
+      }
+      return lines
+    }
+    return lines.isEmpty || report.cases.count == 1 ? lines : [""] + lines
   }
 
   private func footerLines(_ folder: String?) -> [String] {

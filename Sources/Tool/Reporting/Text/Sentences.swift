@@ -85,7 +85,8 @@ extension CaseReport {
         replay
       )
     }
-    return sentences + verdictSentences(false) + missed + verdictSentences(true)
+    let marks = limit == nil ? unconfirmedMarkTexts.map { ($0 + ".", replay) } : []
+    return sentences + verdictSentences(false) + missed + marks + verdictSentences(true)
   }
 
   /// The number of properties by verdict, such as `18 hold, 3 were not exercised`.
@@ -255,6 +256,7 @@ extension RunReport {
   public var conclusion: String {
     if mismatches > 0 { return "NOT DETERMINISTIC: a second process gave other runs" }
     return switch outcome {
+    case .met where !isScalingChecked: "scaling is not checked; all other expectations are met"
     case .met: "all expectations are met"
     case .unmet: "NOT as expected"
     case .inconclusive where !missing.isEmpty:
@@ -262,9 +264,12 @@ extension RunReport {
         + Text.truncated(missing.joined(separator: ", "), to: 60)
     case .inconclusive where !isComplete: "UNDECIDED, because the run did not finish"
     case .inconclusive
-    where cases.contains(where: { $0.limit == nil && $0.figures.contains(where: \.isUndecided) }):
+    where cases.contains(where: {
+      $0.limit == nil && $0.figureChecks.contains(where: \.isUndecided)
+    }):
       cases.flatMap(\.figures).contains { $0.isUndecided && $0.hasFewSamples }
         ? "UNDECIDED, because of too few samples" : "UNDECIDED, because requests are unfinished"
+    case .inconclusive where cases.allSatisfy(\.isMet): "UNDECIDED, because a case ended too early"
     case .inconclusive: "UNDECIDED, because a limit came first"
     }
   }
@@ -278,8 +283,10 @@ extension RunReport {
         $0.replay
       )
     }
-    if cases.count == 1 { return uncaught + cases[0].headlines }
-    return uncaught
+    let general =
+      uncaught + failedCurves.map { ("Over the sweep, \($0.sentence).", $0.replay) }
+    if cases.count == 1 { return general + cases[0].headlines }
+    return general
       + (cases.filter { !$0.isMet } + cases.filter(\.isMet)).compactMap { item in
         item.headlines.first.map { ("In case \(item.name), \($0.sentence)", $0.replay) }
       }

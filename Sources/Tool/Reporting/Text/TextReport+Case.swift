@@ -16,6 +16,7 @@ extension TextReport {
     appendScenarioValueTable(item.computed, title: "Derived from other fields")
     appendVerdictSection(item)
     appendExpectedMetricsTable(item)
+    appendPaperFigures(item)
     appendLatencyTable(item)
     appendRequestCountTable(item)
     appendMessageCountTable(item)

@@ -19,6 +19,7 @@ public struct TextReport: Sendable {
       let (title, table) = CaseOverviewTable.make(report.cases)
       appendTable(title, table.fitted)
     }
+    appendScalingSection()
     for index in report.cases.indices { appendCaseSection(index) }
     appendClosingSummary()
   }
@@ -88,7 +89,7 @@ public struct TextReport: Sendable {
         "NOT DETERMINISTIC: the second run of some seeds differs from the first; trust no figure.")
     }
     appendCanaryResults()
-    let unmet = report.cases.flatMap(unmetExpectations)
+    let unmet = report.cases.flatMap(unmetExpectations) + report.failedCurves.map(\.sentence)
     if report.isMet {
       appendLines(Text.wrapped("All expectations are met: \(expectations)."))
     } else {
@@ -100,6 +101,9 @@ public struct TextReport: Sendable {
       if unmet.count > Self.maxListLength {
         appendLines("  … and \(NumberFormat.withCommas(unmet.count - Self.maxListLength)) more")
       }
+    }
+    for curve in report.scaling.filter({ $0.status == .notChecked }).prefix(Self.maxListLength) {
+      appendLines(Text.wrapped("Note: \(curve.sentence).", hanging: 2))
     }
     if report.hasFailedFast {
       appendLines("ENDED EARLY, because enough seeds had failed; the report covers those that ran.")
@@ -131,9 +135,11 @@ public struct TextReport: Sendable {
 
   private var expectations: String {
     let verdicts = report.cases.reduce(0) { $0 + $1.properties.count }
-    let figures = report.cases.reduce(0) { $0 + $1.figures.count }
+    let figures = report.cases.reduce(0) { $0 + $1.figureChecks.count }
     var text = NumberFormat.pluralised(verdicts, "verdict")
     if figures > 0 { text += " and " + NumberFormat.pluralised(figures, "figure") }
+    let exponents = report.scaling.count { $0.status == .met }
+    if exponents > 0 { text += " and " + NumberFormat.pluralised(exponents, "exponent") }
     return report.cases.count > 1
       ? text + " in \(NumberFormat.withCommas(report.cases.count)) cases" : text
   }
@@ -149,6 +155,7 @@ public struct TextReport: Sendable {
     let real =
       item.agreesWithRealSignatures == false ? [prefix + "other verdicts with real signatures"] : []
     return item.traps.map { "\(prefix)\($0)" } + real + properties + figures
+      + item.unconfirmedMarkTexts.map { prefix + $0 }
   }
 
   /// The closing paragraph on the limits of the results.

@@ -49,7 +49,7 @@ extension ScenarioCase {
 
   private static let simulationFields = [
     "links", "bandwidth", "regions", "stores", "clocks", "costs", "cores", "classes", "partitions",
-    "crashes",
-    "pauses", "expect", "gst", "duration", "warmup", "limits", "seeds", "crypto",
+    "crashes", "pauses", "expect", "paper", "scaling", "gst", "duration", "warmup", "limits",
+    "seeds", "crypto",
   ]
 }

@@ -75,7 +75,9 @@ extension ScenarioRunner {
     }
     let cases = loaded.map { $0.cases[0] }
     let known = options.properties.filter(cases.flatMap(\.scenario.properties).contains)
-    let fields = cases.map { $0.settings.filter { !$0.name.hasPrefix("expect") } }
+    let fields = cases.map {
+      $0.settings.filter { !["expect", "paper", "scaling"].contains(where: $0.name.hasPrefix) }
+    }
     var warnings = input.warnings.filter { $0.code == RunDiagnostic.otherVariant.rawValue }
     var planned: [(ScenarioCheckTarget, CheckOptions)] = []
     for (index, current) in cases.enumerated() {

@@ -34,7 +34,8 @@ struct CandidateRunner {
     let drawn = try? scenario.samplingRandomFields(seed: seed, listsSettings: true)
     guard var document = drawn?.document else { return nil }
     // These fields do not affect the run, and may refer to fields that shrinking removes.
-    for field in ["expect", "check", "canary", "draw"] { document.removeField(field) }
+    document.removeExpectations()
+    for field in ["check", "canary", "draw"] { document.removeField(field) }
     return reproduceFailure(document, nil)
   }
 

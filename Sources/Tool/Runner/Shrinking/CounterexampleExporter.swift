@@ -131,7 +131,8 @@ package struct CounterexampleExporter {
   /// only the messages that the schedule injects.
   private func scenarioForSchedule(_ document: ScenarioDocument) -> ScenarioDocument {
     var document = document
-    for field in ["expect", "check", "canary", "draw", "schedule"] { document.removeField(field) }
+    document.removeExpectations()
+    for field in ["check", "canary", "draw", "schedule"] { document.removeField(field) }
     // Remove bandwidth limits: the model checker has no send queues, so a crash loses no sent
     // message.
     for field in ["bandwidth", "regions.bandwidth", "classes"]

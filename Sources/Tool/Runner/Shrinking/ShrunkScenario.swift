@@ -108,7 +108,8 @@ struct ShrunkScenario {
 extension ScenarioDocument {
   /// Removes empty and obsolete fields, and sets the name and the seed.
   mutating func prepareForSaving(name parts: [String?], seed: UInt64) {
-    for field in ["expect", "about", "schedule"] { removeField(field) }
+    removeExpectations()
+    for field in ["about", "schedule"] { removeField(field) }
     for store in mappingKeys("stores") {
       if itemCount("stores.\(store).faults") == 0 { removeField("stores.\(store).faults") }
       if mappingKeys("stores.\(store)").isEmpty { removeField("stores.\(store)") }

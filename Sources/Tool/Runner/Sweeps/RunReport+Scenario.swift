@@ -1,5 +1,6 @@
 package import NocturneKit
 package import Outcomes
+import Reporting
 
 extension CaseAggregator {
   /// Prepares to collect the results of a case's seeds, and to compare them with its expectations.
@@ -14,6 +15,7 @@ extension CaseAggregator {
         expectations.figures.append((expectation.subject, unit.rawValue, bound))
       }
     }
+    expectations.paper = scenarioCase.scenario.paper
     self.init(
       name: scenarioCase.name, parameters: scenarioCase.parameters.map { ($0.name, $0.value) },
       expectations: expectations)
@@ -36,6 +38,24 @@ extension RunReport {
       seeds: seeds, cases: cases)
     about = scenario.about
     settings = input.settings.filter { $0.key != "variant" }.map(\.argument)
+    for item in cases { addScalingPoints(of: item, input) }
+  }
+
+  /// Adds the figures of a case to the curves of `scaling:`.
+  mutating func addScalingPoints(of item: CaseReport, _ input: LoadedScenario) {
+    guard let scenarioCase = input.cases.first(where: { $0.name == item.name }),
+      let settings = scenarioCase.scenario.scaling, let position = scenarioCase.scalingPosition
+    else { return }
+    var source = input.source
+    source.caseName = nil
+    addScalingPoints(
+      of: settings.laws.map { law in
+        var curve = ScalingCurve(
+          name: position.curve, against: settings.against, law: law, size: position.size, in: item)
+        curve.replay = ShellQuoting.commandLine(
+          [CommandLineText.program] + source.runArguments(seeds))
+        return curve
+      })
   }
 }
 

@@ -41,6 +41,7 @@ package struct ScenarioSweep {
         scenarioCase, &item, includesExpected: options.explainsExpectedViolations)
       report.cases.append(item)
       if Interrupt.isRequested { break }
+      report.addScalingPoints(of: item, input)
       try onCase(index, item)
     }
     if seeds.count > 1 {
@@ -100,7 +101,7 @@ package struct ScenarioSweep {
       report.cases[index].isUnconfirmed = isShort || lacksCanary || isUnverified
       if isShort, !report.isInterrupted { report.hasFailedFast = true }
       // No single seed shows these failures, so the replay line repeats the whole case.
-      let missesFigure = seeds.count > 1 && item.figures.contains { !$0.isMet }
+      let missesFigure = seeds.count > 1 && item.figureChecks.contains { !$0.isMet }
       if missesFigure || lacksCanary || isUnverified || item.agreesWithRealSignatures == false {
         report.cases[index].replay = sweepCommand(item.name)
       }

@@ -1,0 +1,79 @@
+public import Determinism
+import Machine
+
+/// A figure that a paper states, with the mark that a scenario gives it.
+@Canonical
+public struct PaperFigure: Canonical {
+  /// The relation between the paper's figure and a run.
+  @Canonical
+  public enum Mark: CaseIterable, Canonical {
+    /// The run agrees with the paper, because the scenario's inputs were chosen to give the figure.
+    case chosen
+    /// The run agrees with the paper, and no input was chosen for that.
+    case emerges
+    /// The run disagrees with the paper.
+    case contradicted
+  }
+
+  /// The name of the metric, such as `visible.p50`.
+  public var name: String
+  /// The raw value of a ``MetricUnit``.
+  public var unit: String
+  /// The values that agree with the paper.
+  public var says: MetricBound
+  /// The place in the paper, such as `FLATNET 4.1`.
+  public var source: String
+  public var mark: Mark
+  /// The reason for the mark.
+  public var why: String
+
+  public init(
+    name: String, unit: String, says: MetricBound, source: String, mark: Mark, why: String
+  ) {
+    (self.name, self.unit, self.says) = (name, unit, says)
+    (self.source, self.mark, self.why) = (source, mark, why)
+  }
+
+  /// Compares the figure with a case. `isMet` of the result says whether the case confirms the mark.
+  ///
+  /// A contradiction needs as much evidence as an agreement. A value for each seed must be on the
+  /// same side of `says` in all seeds, and a figure without a value confirms no mark.
+  func check(in report: CaseReport) -> MetricCheckResult {
+    func compare(_ limit: MetricBound) -> MetricCheckResult {
+      MetricCheckResult(name: name, unit: unit, limit: limit, in: report)
+    }
+    var result = compare(says)
+    if mark == .contradicted {
+      let sides = says.complement.map(compare)
+      result = sides.first(where: \.isMet) ?? sides.first(where: \.isUndecided) ?? sides[0]
+      result.limit = says
+    }
+    if result.value == nil { (result.isMet, result.isUndecided) = (false, report.limit != nil) }
+    return result
+  }
+}
+
+/// A paper's figure, compared with the runs of a case.
+@Canonical
+public struct PaperFigureResult: Canonical {
+  public var figure: PaperFigure
+  /// The measured value, and whether it confirms the mark.
+  public var check: MetricCheckResult
+
+  /// The mark; nil unless the runs confirm it.
+  public var confirmedMark: PaperFigure.Mark? { check.isMet ? figure.mark : nil }
+}
+
+extension MetricBound {
+  /// The one or two bounds that together allow exactly the values that this bound excludes.
+  fileprivate var complement: [MetricBound] {
+    switch self {
+    case .equal(let value, let tolerance):
+      [.above(value + tolerance)] + (value > tolerance ? [.below(value - tolerance)] : [])
+    case .atLeast(let value): [.below(value)]
+    case .atMost(let value): [.above(value)]
+    case .above(let value): [.atMost(value)]
+    case .below(let value): [.atLeast(value)]
+    }
+  }
+}
