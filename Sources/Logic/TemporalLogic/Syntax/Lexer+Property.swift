@@ -17,8 +17,9 @@ extension Lexer {
     guard start < text.bytes.count else { return nil }
     if text.bytes[start...].starts(with: "///".utf8) {
       cursor = lineEnd
-      let line = String(decoding: text.bytes[start + 3..<cursor], as: UTF8.self)
-      return Token(kind: .doc(Self.trimmed(line)), range: start..<cursor)
+      var line = text.bytes[start + 3..<cursor].drop { $0 == UInt8(ascii: " ") }
+      while line.last == UInt8(ascii: " ") { line.removeLast() }
+      return Token(kind: .doc(String(decoding: line, as: UTF8.self)), range: start..<cursor)
     }
     if text.bytes[start...].starts(with: "!=".utf8) {
       cursor += 2
@@ -32,10 +33,6 @@ extension Lexer {
 
   private var lineEnd: Int {
     text.bytes[cursor...].firstIndex { $0 == 0x0A || $0 == 0x0D } ?? text.bytes.count
-  }
-
-  private static func trimmed(_ line: String) -> String {
-    String(line.drop { $0 == " " }.reversed().drop { $0 == " " }.reversed())
   }
 
   /// Scans an integer with an optional time unit. The value must be below 2^53.
