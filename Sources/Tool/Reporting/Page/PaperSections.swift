@@ -27,6 +27,7 @@ struct PaperSections {
       html +=
         "\(result.figure.source) says <b>\(result.statedText)</b>; the run gives <b>\(result.measuredText)</b>.<br>\(mark)</p>"
     }
+    html = "<div class='pair'>\(html)</div>"
     if shown.count < all.count {
       html += HTMLReport.renderNote("\(shown.count) of \(all.count) figures.")
     }
