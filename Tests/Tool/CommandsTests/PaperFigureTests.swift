@@ -19,7 +19,8 @@ private enum Census: System {
     mutating func step(_ input: Input<Census>, _ context: inout Context<Census>) {
       context.measure(.count("starts"))
       context.measure(.count("greetings", by: UInt32(count)))
-      context.measure(.count("dice", by: UInt32(context.choose(10))))
+      let pips = UInt32(context.choose(10))
+      context.measure(.count("dice", by: pips))
       context.observe(.started(count: count))
     }
 
@@ -194,7 +195,8 @@ struct ScalingTests {
   @Test("Too few points are not checked, until report joins them")
   func fewPoints() throws {
     let text = Self.scaling("counters.starts", "2")
-    let (scenario, other) = (try CensusScenario(text), try CensusScenario(text))
+    let scenario = try CensusScenario(text)
+    let other = try CensusScenario(text)
     let answers =
       ["n=4", "n=8", "n=16"].map { scenario.run("--case", $0) }
       + [other.run("--set", "n=7"), other.run("--set", "sweep.n=[4, 7]", "--quiet")]
