@@ -1,4 +1,5 @@
 import Classics
+import ComputeMarket
 import IntentAlgebra
 import NocturneLedger
 public import NocturneKit
@@ -9,7 +10,9 @@ import SignedVote
 /// The built-in systems. To add a system, list its entry in ``all``.
 public enum Systems {
   /// All systems, in the order in which `list` shows them.
-  public static let all: [SystemEntry] = [nocturne, .threePhase, .signedVote, .replicatedCounter, .intentAlgebra]
+  public static let all: [SystemEntry] = [
+    nocturne, .threePhase, .signedVote, .replicatedCounter, .intentAlgebra, .computeMarket,
+  ]
 
   /// The repaired ledger, the design as published, and the paper's two baselines.
   private static let nocturne = SystemEntry.nocturne

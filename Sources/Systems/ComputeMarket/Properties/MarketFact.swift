@@ -1,0 +1,56 @@
+import NocturneKit
+
+/// The time bounds of the liveness properties. No node acts on them.
+@Canonical
+struct ProgressBounds: Canonical {
+  /// The time from which progress is required; `never` if the liveness phase decides that.
+  let stableFrom: Ticks
+  /// The time within which a task must end.
+  let completion: Ticks
+  /// The time from a worker's last heartbeat until its tasks have new leases, T_fo.
+  let failover: Ticks
+}
+
+/// An event of the exchange. Times are the router's.
+@Canonical @Labelled
+enum RouterEvent: Labelled {
+  case heard(worker: NodeID, at: Ticks)
+  case challenged(at: Ticks)
+  /// A right answer to the latest challenge has arrived, perhaps too late.
+  case answered(worker: NodeID, at: Ticks)
+  case opened(task: TaskID)
+  case leased(task: TaskID, epoch: UInt16, worker: NodeID, isAudit: Bool, at: Ticks)
+  case returned(task: TaskID)
+  /// The router has stopped waiting for the lease holder. `isRevoked`: its claim has ended too.
+  case expired(task: TaskID, isRevoked: Bool)
+  case paid(task: TaskID, worker: NodeID, value: UInt64, price: Tokens)
+  case closed(task: TaskID, TaskOutcome)
+  case slashed(worker: NodeID)
+  /// A transfer, with the two balances after it.
+  case moved(from: Account, left: Tokens, to: Account, reached: Tokens)
+}
+
+@Canonical @Labelled
+enum MarketFact: Labelled {
+  case configured(MarketRules, ProgressBounds)
+
+  // From routers.
+  case router(RouterEvent)
+  /// The router events that follow belong to this slot of PBFT.
+  case executing(slot: UInt64)
+  case executed(slot: UInt64, state: Digest)
+
+  // From workers.
+  case joined(cost: Tokens, realms: [Realm])
+  case beat
+  case proved
+  case started(task: TaskID, epoch: UInt16)
+  case computed(task: TaskID, value: UInt64)
+
+  // From clients.
+  case submitted(task: TaskID, realm: Realm, limit: Tokens)
+  case accepted(task: TaskID, TaskOutcome)
+
+  /// A client or worker uses a session key for `peer`. In truth, `sharedWith` has the key.
+  case session(task: TaskID, peer: NodeID, sharedWith: NodeID)
+}

@@ -1,0 +1,160 @@
+import NocturneKit
+
+/// Turns the nodes' facts into propositions. It never reads the router's state.
+///
+/// It keeps books of its own from the router's events. It compares them with what correct clients
+/// and workers have really asked, computed and accepted.
+@Canonical
+struct MarketProjection: FactProjection, Canonical {
+  @Canonical
+  struct WorkerHistory: Canonical {
+    /// The worker's own terms; the realms are nil for a Byzantine worker.
+    var cost: Tokens = 0
+    var realms: [Realm]?
+    var hasProved = false
+    var heard: Ticks?
+    var attestedUntil = Ticks.zero
+    /// The lanes of the tasks that need a new lease if this worker crashes.
+    var watchedLanes: [Int] = []
+  }
+
+  static var schema: FactSchema { MarketProposition.schema }
+
+  var correct = NodeSet()
+  var rules: MarketRules?
+  var stableFrom = Ticks.never
+  var isStable = false
+  /// The highest slot that a router has executed, and whether the current router only repeats one.
+  var lastSlot: UInt64 = 0
+  var isRepeating = false
+
+  var ledger: TokenLedger?
+  var minted: Tokens = 0
+  var total: Tokens = 0
+  var roundStart = Ticks.zero
+  /// Indexed by node ID.
+  var workers: [WorkerHistory] = []
+  var lanes: [LaneHistory] = []
+
+  mutating func runDidStart(correct: NodeSet, _ base: inout FactBase) { self.correct = correct }
+
+  var memory: MonitorMemoryUsage {
+    MonitorMemoryUsage(
+      window: workers.count * MemoryLayout<WorkerHistory>.stride
+        + lanes.count * MemoryLayout<LaneHistory>.stride)
+  }
+
+  func encodeState(into writer: inout CanonicalWriter) -> Bool {
+    writer.encode(self)
+    return true
+  }
+
+  mutating func networkDidStabilise(
+    core: NodeSet, within bound: UInt64, at moment: RunPosition, _ base: inout FactBase
+  ) {
+    isStable = true
+    base.insert(.healed, FactValues())
+  }
+
+  mutating func project(
+    _ fact: MarketFact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
+  ) {
+    if case .configured(let rules, let bounds) = fact { configure(rules, bounds, &base) }
+    if !isStable, moment.microseconds >= stableFrom.microseconds {
+      networkDidStabilise(core: correct, within: 0, at: moment, &base)
+    }
+    let (node, now) = (Int(moment.node), moment.microseconds)
+    while workers.count <= node { workers.append(WorkerHistory()) }
+    switch fact {
+    case .configured: break
+    case .router(let event): if !isRepeating { project(event, now: now, &base) }
+    case .executing(let slot): (isRepeating, lastSlot) = (slot <= lastSlot, max(slot, lastSlot))
+    case .executed(let slot, let state): base.insert(.executed, FactValues(slot, state.factValue))
+    case .joined(let cost, let realms): (workers[node].cost, workers[node].realms) = (cost, realms)
+    case .proved: workers[node].hasProved = true
+    case .beat: for lane in workers[node].watchedLanes { renewWatch(lane, now: now, &base) }
+    case .started(let task, let epoch): checkStart(task, epoch: epoch, by: NodeID(node), &base)
+    case .computed(let task, let value):
+      guard let lane = currentLane(of: task) else { return }
+      lanes[lane].results.append(.init(worker: NodeID(node), value: value))
+    case .submitted(let task, let realm, let limit):
+      lanes[lane(of: task)].order = .init(task: task, realm: realm, limit: limit)
+      base.insert(.submitted, FactValues(task))
+    case .accepted(let task, let outcome): checkReceipt(task, outcome, &base)
+    case .session(let task, let peer, let other):
+      guard correct.contains(peer) else { return }
+      base.insert(.session, FactValues(task, peer.factValue, other.factValue))
+    }
+  }
+
+  private mutating func configure(
+    _ rules: MarketRules, _ bounds: ProgressBounds, _ base: inout FactBase
+  ) {
+    guard self.rules == nil else { return }
+    let roles = rules.roles
+    (self.rules, stableFrom, ledger) = (rules, bounds.stableFrom, TokenLedger(rules))
+    minted = Tokens(roles.clientCount) * rules.funds + Tokens(roles.workerCount) * rules.stake
+    total = minted
+    workers += repeatElement(WorkerHistory(), count: roles.nodeCount - workers.count)
+    lanes = Array(repeating: LaneHistory(), count: roles.laneCount)
+    base.set(parameter: MarketProposition.Bound.within.rawValue, to: bounds.completion.microseconds)
+    base.set(parameter: MarketProposition.Bound.failover.rawValue, to: bounds.failover.microseconds)
+  }
+
+  private mutating func project(_ event: RouterEvent, now: UInt64, _ base: inout FactBase) {
+    guard let rules else { return }
+    switch event {
+    case .heard(let worker, let time): workers[Int(worker.index)].heard = time
+    case .challenged(let time): roundStart = time
+    case .answered(let worker, let time):
+      guard time - roundStart <= rules.proofDeadline else { return }
+      workers[Int(worker.index)].attestedUntil =
+        roundStart + rules.attestEvery + rules.proofDeadline
+    case .opened(let task): open(task, client: rules.roles.client(of: task))
+    case .leased(let task, let epoch, let worker, let isAudit, let time):
+      checkRoute(task, to: worker, at: time, rules, &base)
+      checkGrant(task, .init(worker: worker, epoch: epoch, isAudit: isAudit), &base)
+      if !isAudit { watch(lane(of: task), heldBy: worker, now: now, &base) }
+    case .returned(let task): watch(lane(of: task), heldBy: nil, now: now, &base)
+    case .expired(let task, let isRevoked):
+      if isRevoked { lanes[lane(of: task)].holders = [] }
+      base.insert(.expired, FactValues(task))
+    case .paid(let task, let worker, let value, let price):
+      checkPayment(task, .init(worker: worker, value: value), price: price, &base)
+    case .closed(let task, let outcome):
+      watch(lane(of: task), heldBy: nil, now: now, &base)
+      (lanes[lane(of: task)].outcome, lanes[lane(of: task)].holders) = (outcome, [])
+      checkBooks(stranded: ledger?[.escrow(lane: lane(of: task))] ?? 0, &base)
+    case .slashed(let worker):
+      base.insert(.slashed, FactValues(worker.factValue, correct.contains(worker).factValue))
+    case .moved(let source, let left, let target, let reached):
+      total += left - (ledger?[source] ?? 0) + reached - (ledger?[target] ?? 0)
+      ledger?[source] = left
+      ledger?[target] = reached
+      checkBooks(overdrawn: min(left, reached, 0), &base)
+    }
+  }
+
+  private func checkBooks(overdrawn: Tokens = 0, stranded: Tokens = 0, _ base: inout FactBase) {
+    base.insert(
+      .books,
+      FactValues(
+        UInt64(bitPattern: total), minted.magnitude, overdrawn.magnitude, stranded.magnitude))
+  }
+
+  private func checkRoute(
+    _ task: TaskID, to worker: NodeID, at time: Ticks, _ rules: MarketRules, _ base: inout FactBase
+  ) {
+    let known = workers[Int(worker.index)]
+    // In the published design, the fingerprint on a heartbeat is the attestation.
+    let isAttested =
+      (time < known.attestedUntil || rules.isPublished(.attestation) && known.heard != nil)
+      && (known.hasProved || !correct.contains(worker))
+    let hasRealm = order(of: task).flatMap { known.realms?.contains($0.realm) } ?? true
+    let isFresh = known.heard.map { time - $0 < rules.suspectAfter } ?? false
+    base.insert(
+      .routed,
+      FactValues(task, worker.factValue, isAttested.factValue, hasRealm.factValue, isFresh.factValue)
+    )
+  }
+}

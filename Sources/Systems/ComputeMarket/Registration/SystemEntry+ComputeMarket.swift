@@ -1,0 +1,62 @@
+import Diagnostics
+public import NocturneKit
+import PBFT
+
+extension SystemEntry {
+  /// The system `compute-market`: the marketplace of the RTAIOS paper, repaired or as published.
+  public static let computeMarket = SystemEntry(
+    Market.schema,
+    Blueprint<MarketNode>(
+      properties: Market.propertyFile.all, requestTimer: .client(.due),
+      behaviours: BehaviourDefinition.market, cluster: Market.makeCluster
+    ).withProjection(MarketProjection.self)
+  ).reporting(counters: MarketCounter.allCases.map(\.rawValue), gauges: ["price"])
+}
+
+extension Market {
+  static let propertyFile = PropertyFile<MarketProjection>(
+    SourceText(name: "ComputeMarket.properties", bytes: PackageResources.ComputeMarket_properties))
+
+  fileprivate static var schema: SystemSchema {
+    var schema = SystemSchema(
+      name: "compute-market",
+      about: "RTAIOS MTOR: a market for GPU time, with tunnels, leases, escrow and attestation")
+    schema.variants = ["repaired", "published"]
+    schema.operators = Flaw.labels
+    schema.groups = [
+      .init("router", "routers", count: .replicas),
+      .init("relay", "relays", count: .parameter("relays")),
+      .init("worker", "workers", count: .parameter("workers")),
+      .init("client", "clients", count: .clients),
+    ]
+    schema.defaults = [Named("n", "1")]
+    schema.requestKinds = Realm.labels
+    schema.implements = [.lanes, .closedLoad, .think, .deadline]
+    schema.stages = ["recovery"]
+    schema.parameters = MarketRules.parameters
+    schema.operations = [
+      .init("work.proof", about: "a worker's zero-knowledge proof for a challenge"),
+      .init("work.kem", about: "one operation of the KEM: a key pair, sealing or opening"),
+      .init("work.enclave", about: "entering the enclave for a task"),
+    ]
+    schema.mutants =
+      MarketMutant.allCases.map { .init($0.labelText, breaks: $0.breaks) }
+      + [.init(PBFTMutant.quorumOffByOne.name, breaks: "Agreement")]
+    schema.isPropertyApplicable = { name, parameters, size in
+      switch name {
+      case "R4": parameters.time("flight") > .zero
+      case "FairSlashing": parameters.probability("audit") != .never
+      case "Agreement": size.replicas > 1
+      default: true
+      }
+    }
+    schema.progressBound = { $0.parameters.duration("deadline") }
+    schema.check = MarketValidator.validate
+    schema.addPBFT()
+    schema.addSignatureCosts([
+      ("cmd", "a command to the router"), ("notice", "a router's notice"), ("offer", "an OFFER"),
+      ("input", "an INPUT"),
+    ])
+    return schema
+  }
+}

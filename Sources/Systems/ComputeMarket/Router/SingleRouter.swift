@@ -1,0 +1,46 @@
+import NocturneKit
+
+@Canonical @Labelled
+enum RouterTimer: Labelled {
+  case deadline
+}
+
+/// One trusted router. It executes each command on arrival, and keeps no log.
+@Canonical
+struct SingleRouter: Canonical {
+  let bounds: ProgressBounds
+  var exchange: Exchange
+  /// The time for which the timer is set.
+  var alarm = Ticks.never
+
+  mutating func step(_ input: Input<Market>, _ context: inout Context<Market>) {
+    switch input {
+    case .start:
+      context.announce(exchange.rules, bounds)
+      exchange.execute(EmptyCollection(), at: context.now, &context)
+    case .received(.command(let command), _):
+      guard exchange.isAuthentic(command, &context) else { return }
+      exchange.execute(CollectionOfOne(command), at: context.now, &context)
+    case .timerFired:
+      // The model checker has no clock. There, time advances only from deadline to deadline.
+      let time = max(context.now, alarm)
+      alarm = .never
+      exchange.execute(EmptyCollection(), at: time, &context)
+    default: return
+    }
+    for letter in exchange.outbox { exchange.send(letter, &context) }
+    exchange.outbox.removeAll(keepingCapacity: true)
+    if let next = exchange.nextDeadline()?.time, next < alarm {
+      alarm = next
+      context.setTimer(.router(.deadline), after: next - context.now)
+    }
+  }
+}
+
+extension Context where S == Market {
+  /// Gives the properties their constants, and creates the counters. A router calls it on starting.
+  mutating func announce(_ rules: MarketRules, _ bounds: ProgressBounds) {
+    emit(.configured(rules, bounds))
+    for counter in MarketCounter.allCases { increment(counter, by: 0) }
+  }
+}
