@@ -17,7 +17,7 @@ parameters:
   lease: 2 s
   flight: 1 s
   deadline: 8 s
-clients: {count: 3, lanes: 10, load: {rate: 10/s, commands: 30}}
+clients: {count: 4, lanes: 10, load: {rate: 10/s, commands: 30}}
 links:
   default: {delay: {uniform: [1 ms, 5 ms]}}
 pauses:
@@ -26,8 +26,77 @@ byzantine:
   - {nodes: worker 0, behaviours: [forgeResults]}
   - {nodes: worker 1, behaviours: [proxyProofs]}
   - {nodes: relay 0, behaviours: [interceptHandshake, impersonateWorkers]}
+  - {nodes: client 3, behaviours: [equivocateInput]}
 duration: 14 s
 seeds: 1..5
 
 cases:
   - name: correct
+    expect: {R1: holds, R2: holds, R3: holds, R4: holds, R5: holds, R6: holds, R7: holds, R10: holds, R11: holds, FairSlashing: holds}
+  - name: refundsInFull
+    set: {mutant: refundsInFull, properties: [R1]}
+    expect: {R1: violated}
+  - name: keepsChange
+    set: {mutant: keepsChange, properties: [R1]}
+    expect: {R1: violated}
+  - name: burnsNothing
+    set: {mutant: burnsNothing, properties: [R1]}
+    expect: {R1: violated}
+  - name: paysDuplicates
+    set: {mutant: paysDuplicates, properties: [R2]}
+    expect: {R2: violated}
+  - name: reusesEpoch
+    set: {mutant: reusesEpoch, properties: [R3]}
+    expect: {R3: violated}
+  - name: keepsSilentWorkersLeases
+    set: {mutant: keepsSilentWorkersLeases, properties: [R4]}
+    expect: {R4: violated}
+  - name: forgetsExpiredTask
+    set: {mutant: forgetsExpiredTask, properties: [R5]}
+    expect: {R5: violated}
+  - name: cancelsEarly
+    set: {mutant: cancelsEarly, properties: [R5]}
+    expect: {R5: violated}
+  - name: ignoresRealm
+    set: {mutant: ignoresRealm, properties: [R6]}
+    expect: {R6: violated}
+  - name: acceptsLateProof
+    set: {mutant: acceptsLateProof, properties: [R6]}
+    expect: {R6: violated}
+  - name: routesToSilentWorkers
+    set: {mutant: routesToSilentWorkers, properties: [R6]}
+    expect: {R6: violated}
+  - name: ignoresLimit
+    set: {mutant: ignoresLimit, properties: [R10]}
+    expect: {R10: violated}
+  - name: ignoresCost
+    set: {mutant: ignoresCost, properties: [R10]}
+    expect: {R10: violated}
+  - name: skipsInputCheck
+    set: {mutant: skipsInputCheck, properties: [FairSlashing]}
+    expect: {FairSlashing: violated}
+  - name: escrow-published
+    set: {variant: {escrow: published}, properties: [R1]}
+    expect: {R1: violated}
+  - name: leases-published
+    set: {variant: {leases: published}, properties: [R2]}
+    expect: {R2: violated}
+  - name: pricing-published
+    set: {variant: {pricing: published}, properties: [R5]}
+    expect: {R5: violated}
+  - name: attestation-published
+    set: {variant: {attestation: published}, properties: [R7]}
+    expect: {R7: violated}
+  - name: handshake-published
+    set: {variant: {handshake: published}, properties: [R11]}
+    expect: {R11: violated}
+
+  - name: correct-replicated
+    set: {n: 4, byzantine.0: {nodes: router 0, behaviours: [forgeNotices, equivocatePrePrepare, doubleCommit]}}
+    expect: {Agreement: holds, R3: holds, R7: holds, faults.forgeNotices.effective: above 0}
+  - name: trustsOneRouter
+    set: {n: 4, byzantine.0: {nodes: router 0, behaviours: [forgeNotices, equivocatePrePrepare, doubleCommit]}, mutant: trustsOneRouter, properties: [R3, R7]}
+    expect: {R3: violated, R7: violated}
+  - name: quorumOffByOne
+    set: {n: 4, byzantine.0: {nodes: router 0, behaviours: [forgeNotices, equivocatePrePrepare, doubleCommit]}, mutant: quorumOffByOne, properties: [Agreement], duration: 2 s}
+    expect: {Agreement: violated}
