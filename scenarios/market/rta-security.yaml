@@ -17,7 +17,7 @@ cases:
       parameters.relays: 1
       byzantine: [{nodes: relay 0, behaviours: [interceptHandshake]}]
       paper:
-        counters.exposed/sessions: {says: at most 1 ppm, source: RTAIOS 5.2, mark: contradicted, why: a KEM does not authenticate}
+        counters.exposed/sessions: {says: at most 0.0001 %, source: RTAIOS 5.2, mark: contradicted, why: a KEM does not authenticate}
     expect: {R11: violated, completed: 200, counters.exposed/sessions: 100 %}
   - name: man-in-the-middle
     set: {byzantine: [{nodes: relay 0, behaviours: [interceptHandshake]}]}

@@ -106,8 +106,9 @@ struct Buyer: LoadGenerator, Canonical {
     context.send(.input(sealed, isSigned ? context.sign(sealed, .input) : nil), to: relay)
   }
 
-  private mutating func finish(_ lane: Int, _ outcome: TaskOutcome, _ context: inout Context<Market>)
-  {
+  private mutating func finish(
+    _ lane: Int, _ outcome: TaskOutcome, _ context: inout Context<Market>
+  ) {
     guard let request = lanes[lane].request.take() else { return }
     let task = lanes[lane].task
     context.emit(.accepted(task: task, outcome))

@@ -24,8 +24,9 @@ struct Relay: Canonical {
     }
   }
 
-  private func forward(_ message: MarketMessage, to worker: NodeID, _ context: inout Context<Market>)
-  {
+  private func forward(
+    _ message: MarketMessage, to worker: NodeID, _ context: inout Context<Market>
+  ) {
     if roles.isWorker(worker), !flooded.contains(worker) { context.send(message, to: worker) }
   }
 

@@ -154,7 +154,8 @@ struct MarketProjection: FactProjection, Canonical {
     let isFresh = known.heard.map { time - $0 < rules.suspectAfter } ?? false
     base.insert(
       .routed,
-      FactValues(task, worker.factValue, isAttested.factValue, hasRealm.factValue, isFresh.factValue)
+      FactValues(
+        task, worker.factValue, isAttested.factValue, hasRealm.factValue, isFresh.factValue)
     )
   }
 }

@@ -33,11 +33,15 @@ extension Registry {
       let rank = members[region].count
       // The nearest relays. Workers take relays at the same distance in turn.
       let relays = (0..<roles.relayCount).map { roles.routerCount + ($0 + rank) % roles.relayCount }
-        .sorted { map.roundTrips[region][map.regions[$0]] < map.roundTrips[region][map.regions[$1]] }
+        .sorted {
+          map.roundTrips[region][map.regions[$0]] < map.roundTrips[region][map.regions[$1]]
+        }
       workers.append(
         WorkerProfile(
           cost: scenario.parameters.spread("Cost", index, of: roles.workerCount),
-          realms: (0..<scenario.parameters.number("realms")).map { Realm.allCases[(rank + $0) % 4] },
+          realms: (0..<scenario.parameters.number("realms")).map {
+            Realm.allCases[(rank + $0) % 4]
+          },
           region: region,
           relays: relays.prefix(rules.isPublished(.tunnels) ? 1 : 2).map(NodeID.init)))
       ranks.append(rank)
@@ -101,7 +105,9 @@ extension Market {
     }
   }
 
-  private static func makeClients(_ scenario: Scenario, _ rules: MarketRules, _ quorum: RouterQuorum)
+  private static func makeClients(
+    _ scenario: Scenario, _ rules: MarketRules, _ quorum: RouterQuorum
+  )
     -> [MarketNode]
   {
     let bounds = ProgressBounds(scenario, rules)

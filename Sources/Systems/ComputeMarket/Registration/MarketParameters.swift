@@ -8,7 +8,8 @@ extension MarketRules {
     .init("realms", .count(1...4), "4", about: "how many of the four realms one worker serves"),
     .init("capacity", .count(1...64), "1", about: "how many tasks one worker runs at a time"),
     .init("service", .duration, "50 ms", about: "the GPU time of a task"),
-    .init("slo", .duration, "1 s", about: "the longest round trip between client and worker regions"),
+    .init(
+      "slo", .duration, "1 s", about: "the longest round trip between client and worker regions"),
 
     .init("market", .word(["posted", "call"]), "posted", about: "how the price is found"),
     .init("period", .duration, "1 s", about: "the time between auctions or price changes, Θ"),
@@ -19,7 +20,8 @@ extension MarketRules {
     .init("lowestCost", .count(0...most), "110k", about: "workers' costs are spread from here"),
     .init("highestCost", .count(0...most), "110k", about: "workers' costs are spread up to here"),
     .init("lowestLimit", .count(1...most), "490k", about: "a group's limits are spread from here"),
-    .init("highestLimit", .count(1...most), "490k", about: "a group's limits are spread up to here"),
+    .init(
+      "highestLimit", .count(1...most), "490k", about: "a group's limits are spread up to here"),
     .init("funds", .count(1...100_000 * most), "1000000M", about: "a client's first balance"),
     .init("stake", .count(1...100_000 * most), "10M", about: "a worker's first stake"),
     .init("penalty", .count(1...100_000 * most), "10M", about: "the stake that one slashing burns"),

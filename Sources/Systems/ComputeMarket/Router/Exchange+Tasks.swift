@@ -163,7 +163,9 @@ extension Exchange {
   mutating func settle(_ run: Int, of lane: Int, _ context: inout Context<Market>) {
     let client = rules.roles.client(of: tasks[lane].id)
     let (holder, price) = (tasks[lane].runs[run], tasks[lane].price)
-    pay(run, of: lane, from: rules.isPublished(.escrow) ? .balance(client) : .escrow(lane: lane), &context)
+    pay(
+      run, of: lane, from: rules.isPublished(.escrow) ? .balance(client) : .escrow(lane: lane),
+      &context)
     close(lane, .done(worker: holder.worker, value: holder.value ?? 0, price: price), &context)
   }
 

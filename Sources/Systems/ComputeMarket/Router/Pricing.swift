@@ -51,7 +51,8 @@ extension Exchange {
     let supply =
       Int128(sellers * rules.capacity) * Int128(rules.period.microseconds)
       / Int128(max(rules.service.microseconds, 1_000))
-    let new = PostedPrice.adjust(old, gainPercent: rules.gainPercent, demand: demand, supply: supply)
+    let new = PostedPrice.adjust(
+      old, gainPercent: rules.gainPercent, demand: demand, supply: supply)
     demand = 0
     price =
       rules.isPublished(.pricing)

@@ -110,7 +110,9 @@ struct ReplicatedRouter: ReplicatedApplication {
 
 extension PBFTReplica<ReplicatedRouter> {
   mutating func route(_ input: Input<Market>, _ context: inout Context<Market>) {
-    if case .start = input { context.announce(application.state.exchange.rules, application.bounds) }
+    if case .start = input {
+      context.announce(application.state.exchange.rules, application.bounds)
+    }
     guard case .received(.command(let command), _) = input else { return step(input, &context) }
     application.enqueue(command, status, &context)
     updateRequestTimer(&context)

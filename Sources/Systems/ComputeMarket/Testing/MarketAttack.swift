@@ -127,7 +127,10 @@ enum MarketAttack: Forger {
     effects.rewriteMessages { outgoing, effects in
       guard case .command(let command) = outgoing.message else { return [outgoing] }
       switch (attack, command.body.request) {
-      case (.forgeResults(let remaining, let inAudits, let together), .result(let task, let epoch, let value)):
+      case (
+        .forgeResults(let remaining, let inAudits, let together),
+        .result(let task, let epoch, let value)
+      ):
         let isAudit = worker.jobs[.init(task: task, epoch: epoch)]?.offer.lease.purpose == .audit
         guard remaining > 0, inAudits || !isAudit else { return [outgoing] }
         self = .forgeResults(remaining: remaining - 1, inAudits: inAudits, together: together)

@@ -1,0 +1,83 @@
+name: rta-small
+about: >-
+  Small markets for 'check'. Each published flaw has a shortest counterexample, and the same search proves the repair within its
+  bounds. The router's time advances from deadline to deadline, whenever its timer fires.
+system: compute-market
+parameters: {workers: 2, relays: 0, service: 0 ms, lease: 200 ms, attempts: 2, period: 60 s, attestEvery: 60 s}
+clients: {mix: {chat: 1}, load: {commands: 1, start: 100 ms}}
+links:
+  default: {delay: 1 ms}
+duration: 2 s
+check:
+  # The workers are attested first.
+  prefix: [{run: {}}]
+  commands: 1
+
+cases:
+  # The first lease may expire at any moment, and the task moves to the second worker.
+  - name: leases
+    set:
+      check.timers: {deadline: 4}
+      check.expect: {R1: holds, R2: holds, R3: holds, R6: holds, R7: holds, R10: holds, R11: holds}
+  - name: leases-published
+    set:
+      variant: {leases: published}
+      check.timers: {deadline: 4}
+      properties: [R2]
+      check.expect: {R2: violated}
+
+  # One of the worker's two relays is Byzantine.
+  - name: relay
+    set:
+      parameters.workers: 1
+      parameters.relays: 2
+      byzantine: [{nodes: relay 0, behaviours: [interceptHandshake, impersonateWorkers]}]
+      check.expect: {R7: holds, R11: holds}
+  - name: handshake-published
+    set:
+      variant: {handshake: published}
+      parameters.workers: 1
+      parameters.relays: 1
+      byzantine: [{nodes: relay 0, behaviours: [interceptHandshake]}]
+      properties: [R11]
+      check.expect: {R11: violated}
+    expect: {R11: violated}
+  - name: attestation-published
+    set:
+      variant: {attestation: published}
+      parameters.workers: 1
+      parameters.relays: 1
+      byzantine: [{nodes: relay 0, behaviours: [impersonateWorkers]}]
+      properties: [R7]
+      check.expect: {R7: violated}
+    expect: {R7: violated}
+
+  # The client's funds cover one of its two tasks.
+  - name: escrow
+    set:
+      parameters.funds: 150k
+      parameters.lowestLimit: 150k
+      parameters.highestLimit: 150k
+      clients: {lanes: 2, mix: {chat: 1}, load: {pattern: burst, burst: 2, commands: 2, start: 100 ms}}
+      check.commands: 2
+      check.expect: {R1: holds, R5: holds}
+  - name: escrow-published
+    set:
+      variant: {escrow: published}
+      parameters.funds: 150k
+      parameters.lowestLimit: 150k
+      parameters.highestLimit: 150k
+      clients: {lanes: 2, mix: {chat: 1}, load: {pattern: burst, burst: 2, commands: 2, start: 100 ms}}
+      check.commands: 2
+      properties: [R1]
+      check.expect: {R1: violated}
+    expect: {R1: violated}
+
+  # One of three workers forges its result, and every result is audited.
+  - name: audit
+    set:
+      parameters.workers: 3
+      parameters.audit: 100 %
+      byzantine: [{nodes: worker 0, behaviours: [forgeResults]}]
+      check.timers: {deadline: 1}
+      check.expect: {R1: holds, FairSlashing: holds}
