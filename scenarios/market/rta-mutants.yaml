@@ -82,7 +82,7 @@ cases:
     set: {variant: {leases: published}, properties: [R2]}
     expect: {R2: violated}
   - name: pricing-published
-    set: {variant: {pricing: published}, properties: [R5]}
+    set: {variant: {pricing: published}, pauses.0.node: workers, pauses.0.at: 100 ms, pauses.0.until: 2 s, properties: [R5]}
     expect: {R5: violated}
   - name: attestation-published
     set: {variant: {attestation: published}, properties: [R7]}
@@ -95,7 +95,7 @@ cases:
     set: {n: 4, byzantine.0: {nodes: router 0, behaviours: [forgeNotices, equivocatePrePrepare, doubleCommit]}}
     expect: {Agreement: holds, R3: holds, R7: holds, faults.forgeNotices.effective: above 0}
   - name: trustsOneRouter
-    set: {n: 4, byzantine.0: {nodes: router 0, behaviours: [forgeNotices, equivocatePrePrepare, doubleCommit]}, mutant: trustsOneRouter, properties: [R3, R7]}
+    set: {n: 4, byzantine.0: {nodes: router 0, behaviours: [forgeNotices]}, mutant: trustsOneRouter, properties: [R3, R7], duration: 3 s}
     expect: {R3: violated, R7: violated}
   - name: quorumOffByOne
     set: {n: 4, byzantine.0: {nodes: router 0, behaviours: [forgeNotices, equivocatePrePrepare, doubleCommit]}, mutant: quorumOffByOne, properties: [Agreement], duration: 2 s}
