@@ -51,7 +51,10 @@ cases:
     expect: {FairSlashing: holds, counters.workers-caught: 5, counters.wrong-results: 0, completed: 200}
   # A limit of the repair: two workers that agree on a wrong result outvote a correct one.
   - name: colluding-cheats
-    set: {parameters.audit: 100 %, byzantine: [{nodes: workers 0..1, behaviours: [{kind: forgeResults, together: true}]}]}
+    set:
+      parameters.audit: 100 %
+      clients.load: {rate: 1/s, commands: 2, start: 500 ms}
+      byzantine: [{nodes: workers 0..1, behaviours: [{kind: forgeResults, together: true}]}]
     expect: {FairSlashing: violated, counters.wrong-results: above 0}
 
   # R12: a tunnel is down for o = 1.3 s, is found after D = 48.4 s, and is replaced after P = 50 s. (D - o) / P = 94.2 %.

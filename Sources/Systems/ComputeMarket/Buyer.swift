@@ -14,8 +14,7 @@ struct Buyer: LoadGenerator, Canonical {
     var request: UInt64?
   }
 
-  let rules: MarketRules
-  let bounds: ProgressBounds
+  let constants: MarketConstants
   /// The most that this client pays for a task.
   let limit: Tokens
   /// The weight of each realm.
@@ -27,10 +26,12 @@ struct Buyer: LoadGenerator, Canonical {
   var lanes: [Lane] = []
   var idleLanes: [Int] = []
 
+  var rules: MarketRules { constants.rules }
+
   mutating func step(_ input: Input<Market>, _ context: inout Context<Market>) {
     switch input {
     case .start:
-      context.emit(.configured(rules, bounds))
+      context.announce(constants, counters: MarketCounter.ofClients)
       startLoad(clientCount: rules.roles.clientCount, &context)
     case .received(.notice(let notice, let signed, _), _):
       guard case .receipt(let task, let outcome) = notice, let lane = openLane(of: task),

@@ -81,6 +81,12 @@ extension Tag {
 extension Context where S == Market {
   mutating func emit(_ fact: MarketFact) { observe(fact, .pulse) }
 
+  /// Gives the properties their constants, and creates counters that may stay at zero.
+  mutating func announce(_ constants: MarketConstants, counters: [MarketCounter]) {
+    emit(.configured(constants))
+    for counter in counters { increment(counter, by: 0) }
+  }
+
   mutating func increment(_ counter: MarketCounter, by amount: UInt32 = 1) {
     measure(.count(counter.rawValue, by: amount))
   }
@@ -103,4 +109,9 @@ enum MarketCounter: String, CaseIterable {
   case exposed
   case busy = "busy ms"
   case capacity = "capacity ms"
+
+  static let ofRouters: [Self] = [
+    .beatsHeard, .attestations, .leases, .payments, .audits, .slashes, .workersCaught,
+  ]
+  static let ofClients: [Self] = [.declined, .cancelled, .wrongResults, .sessions, .exposed]
 }

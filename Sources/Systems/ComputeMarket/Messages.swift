@@ -8,8 +8,10 @@ typealias TaskID = UInt64
 typealias Tokens = Int64
 
 @Canonical @Labelled
-enum Realm: Labelled, CaseIterable {
+enum Realm: Labelled, CaseIterable, CustomStringConvertible {
   case chat, vision, speech, code
+
+  var description: String { labelText }
 }
 
 // MARK: To the router
@@ -79,12 +81,20 @@ struct Lease: Canonical {
 }
 
 @Canonical
-enum TaskOutcome: Canonical {
+enum TaskOutcome: Canonical, CustomStringConvertible {
   case done(worker: NodeID, value: UInt64, price: Tokens)
   /// The price is above the task's limit, or the client lacks the funds.
   case declined(price: Tokens)
   /// The last lease has ended without a result.
   case cancelled
+
+  var description: String {
+    switch self {
+    case .done(let worker, let value, let price): "value \(value) by node \(worker) for \(price)"
+    case .declined(let price): "declined at \(price)"
+    case .cancelled: "cancelled"
+    }
+  }
 }
 
 /// An output of the router. Its receiver waits for equal notices from f + 1 routers.

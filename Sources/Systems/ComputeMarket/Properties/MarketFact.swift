@@ -1,14 +1,17 @@
 import NocturneKit
 
-/// The time bounds of the liveness properties. No node acts on them.
+/// The constants that the properties need. No node acts on the time bounds.
 @Canonical
-struct ProgressBounds: Canonical {
+struct MarketConstants: Canonical, CustomStringConvertible {
+  let rules: MarketRules
   /// The time from which progress is required; `never` if the liveness phase decides that.
   let stableFrom: Ticks
   /// The time within which a task must end.
   let completion: Ticks
   /// The time from a worker's last heartbeat until its tasks have new leases, T_fo.
   let failover: Ticks
+
+  var description: String { "workers: \(rules.roles.workerCount)" }
 }
 
 /// An event of the exchange. Times are the router's.
@@ -32,7 +35,7 @@ enum RouterEvent: Labelled {
 
 @Canonical @Labelled
 enum MarketFact: Labelled {
-  case configured(MarketRules, ProgressBounds)
+  case configured(MarketConstants)
 
   // From routers.
   case router(RouterEvent)

@@ -59,7 +59,7 @@ struct MarketProjection: FactProjection, Canonical {
   mutating func project(
     _ fact: MarketFact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
   ) {
-    if case .configured(let rules, let bounds) = fact { configure(rules, bounds, &base) }
+    if case .configured(let constants) = fact { configure(constants, &base) }
     if !isStable, moment.microseconds >= stableFrom.microseconds {
       networkDidStabilise(core: correct, within: 0, at: moment, &base)
     }
@@ -87,11 +87,9 @@ struct MarketProjection: FactProjection, Canonical {
     }
   }
 
-  private mutating func configure(
-    _ rules: MarketRules, _ bounds: ProgressBounds, _ base: inout FactBase
-  ) {
+  private mutating func configure(_ bounds: MarketConstants, _ base: inout FactBase) {
     guard self.rules == nil else { return }
-    let roles = rules.roles
+    let (rules, roles) = (bounds.rules, bounds.rules.roles)
     (self.rules, stableFrom, ledger) = (rules, bounds.stableFrom, TokenLedger(rules))
     minted = Tokens(roles.clientCount) * rules.funds + Tokens(roles.workerCount) * rules.stake
     total = minted
@@ -114,7 +112,8 @@ struct MarketProjection: FactProjection, Canonical {
     case .leased(let task, let epoch, let worker, let isAudit, let time):
       checkRoute(task, to: worker, at: time, rules, &base)
       checkGrant(task, .init(worker: worker, epoch: epoch, isAudit: isAudit), &base)
-      if !isAudit { watch(lane(of: task), heldBy: worker, now: now, &base) }
+      guard !isAudit, order(of: task) != nil else { return }
+      watch(lane(of: task), heldBy: worker, now: now, &base)
     case .returned(let task): watch(lane(of: task), heldBy: nil, now: now, &base)
     case .expired(let task, let isRevoked):
       if isRevoked { lanes[lane(of: task)].holders = [] }

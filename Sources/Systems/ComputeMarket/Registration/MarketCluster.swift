@@ -83,11 +83,11 @@ extension Market {
   }
 
   private static func makeRouters(_ scenario: Scenario, _ exchange: Exchange) -> [MarketNode] {
-    let (count, bounds) = (scenario.cluster.replicas, ProgressBounds(scenario, exchange.rules))
-    if count == 1 { return [.single(SingleRouter(bounds: bounds, exchange: exchange))] }
+    let (count, constants) = (scenario.cluster.replicas, MarketConstants(scenario, exchange.rules))
+    if count == 1 { return [.single(SingleRouter(constants: constants, exchange: exchange))] }
     let configuration = PBFTConfiguration(scenario, keys: Array(exchange.registry.keys[..<count]))
     let router = ReplicatedRouter(
-      bounds: bounds, checkpointInterval: configuration.checkpointInterval,
+      constants: constants, checkpointInterval: configuration.checkpointInterval,
       state: ReplicatedState(exchange: exchange))
     return (0..<count).map {
       .replica(PBFTReplica(configuration, id: UInt16($0), application: router))
@@ -110,13 +110,13 @@ extension Market {
   )
     -> [MarketNode]
   {
-    let bounds = ProgressBounds(scenario, rules)
+    let constants = MarketConstants(scenario, rules)
     let places = scenario.clientGroups.flatMap { group in (0..<group.count).map { (group, $0) } }
     return places.enumerated().map { client, place in
       let (group, index) = place
       return .client(
         Buyer(
-          rules: rules, bounds: bounds,
+          constants: constants,
           limit: scenario.parameters.spread("Limit", index, of: group.count), mix: group.mix,
           laneLimit: group.lanes, routers: quorum,
           load: ClientLoad(Arrivals(group.load), client: UInt16(client))))

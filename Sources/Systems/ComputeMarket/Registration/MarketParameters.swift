@@ -69,9 +69,10 @@ extension MarketRules {
   }
 }
 
-extension ProgressBounds {
+extension MarketConstants {
   init(_ scenario: Scenario, _ rules: MarketRules) {
     self.init(
+      rules: rules,
       stableFrom: scenario.liveness != nil ? .never : scenario.gst == .never ? .zero : scenario.gst,
       completion: scenario.liveness?.within ?? scenario.parameters.time("deadline"),
       failover: rules.suspectAfter + scenario.parameters.time("flight") + rules.reroute)

@@ -15,14 +15,14 @@ struct ReplicatedState: Canonical {
 struct ReplicatedRouter: ReplicatedApplication {
   typealias S = Market
 
-  let bounds: ProgressBounds
+  let constants: MarketConstants
   let checkpointInterval: UInt64
   var state: ReplicatedState
   var pool = CommandPool()
   /// The notices of the slots that are not durable yet.
   var unsent = OrderedMap<UInt64, [Exchange.Letter]>()
 
-  private var roles: Roles { state.exchange.rules.roles }
+  private var roles: Roles { constants.rules.roles }
 
   /// A backup forwards each new command, because its author may have left the primary out.
   mutating func enqueue(
@@ -111,7 +111,7 @@ struct ReplicatedRouter: ReplicatedApplication {
 extension PBFTReplica<ReplicatedRouter> {
   mutating func route(_ input: Input<Market>, _ context: inout Context<Market>) {
     if case .start = input {
-      context.announce(application.state.exchange.rules, application.bounds)
+      context.announce(application.constants, counters: MarketCounter.ofRouters)
     }
     guard case .received(.command(let command), _) = input else { return step(input, &context) }
     application.enqueue(command, status, &context)

@@ -8,7 +8,7 @@ enum RouterTimer: Labelled {
 /// One trusted router. It executes each command on arrival, and keeps no log.
 @Canonical
 struct SingleRouter: Canonical {
-  let bounds: ProgressBounds
+  let constants: MarketConstants
   var exchange: Exchange
   /// The time for which the timer is set.
   var alarm = Ticks.never
@@ -16,7 +16,7 @@ struct SingleRouter: Canonical {
   mutating func step(_ input: Input<Market>, _ context: inout Context<Market>) {
     switch input {
     case .start:
-      context.announce(exchange.rules, bounds)
+      context.announce(constants, counters: MarketCounter.ofRouters)
       exchange.execute(EmptyCollection(), at: context.now, &context)
     case .received(.command(let command), _):
       guard exchange.isAuthentic(command, &context) else { return }
@@ -34,13 +34,5 @@ struct SingleRouter: Canonical {
       alarm = next
       context.setTimer(.router(.deadline), after: next - context.now)
     }
-  }
-}
-
-extension Context where S == Market {
-  /// Gives the properties their constants, and creates the counters. A router calls it on starting.
-  mutating func announce(_ rules: MarketRules, _ bounds: ProgressBounds) {
-    emit(.configured(rules, bounds))
-    for counter in MarketCounter.allCases { increment(counter, by: 0) }
   }
 }

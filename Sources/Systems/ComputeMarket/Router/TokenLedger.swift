@@ -1,11 +1,20 @@
 import NocturneKit
 
 @Canonical
-enum Account: Canonical {
+enum Account: Canonical, CustomStringConvertible {
   case balance(NodeID)
   case stake(NodeID)
   case escrow(lane: Int)
   case burnt
+
+  var description: String {
+    switch self {
+    case .balance(let node): "balance \(node)"
+    case .stake(let node): "stake \(node)"
+    case .escrow(let lane): "escrow \(lane)"
+    case .burnt: "burnt"
+    }
+  }
 }
 
 /// The balance of each account. Tokens are minted at the start only: funds and stakes.
