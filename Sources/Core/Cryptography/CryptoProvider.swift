@@ -50,6 +50,7 @@ public final class CryptoProvider {
   private let secret: Bytes32
   private var signatureCache: TwoGenerationCache<Signature>
   private var verificationCache: TwoGenerationCache<Bool>
+  private var sharedKeyCache: TwoGenerationCache<[UInt8]>
 
   /// The default number of entries after which a signature cache evicts its older half. All caches
   /// together then take about 30 MB.
@@ -70,6 +71,7 @@ public final class CryptoProvider {
     hashCache = mode == .full ? nil : HashCache(base: base)
     signatureCache = TwoGenerationCache(limit: cacheLimit)
     verificationCache = TwoGenerationCache(limit: cacheLimit)
+    sharedKeyCache = TwoGenerationCache(limit: cacheLimit)
     setChainID(to: .zero)
   }
 
@@ -229,6 +231,42 @@ public final class CryptoProvider {
     // Safe: the pointer does not outlive the call.
     unsafe scratch.withUnsafeBytes { unsafe fingerprint.absorb($0) }
     return fingerprint
+  }
+}
+
+extension CryptoProvider {
+  /// The number of bytes that ``seal(_:with:for:)`` adds to a plaintext.
+  public static var sealOverhead: Int { SealedBox.overhead }
+
+  /// Encrypts and authenticates `plaintext` with libsodium's `crypto_box`.
+  ///
+  /// The bytes are the same in every mode, so hashes of them are too. Equal plaintexts give equal
+  /// boxes: include a sequence number to hide repetitions.
+  ///
+  /// - Returns: Nil if `receiver` is not a valid public key.
+  public func seal(_ plaintext: [UInt8], with key: SigningKey, for receiver: PublicKey) -> [UInt8]?
+  {
+    guard let shared = sharedKey(of: key, receiver) else { return nil }
+    let nonceKey = Hashing.blake2b(keys[Int(key.position)].seed.bytes + receiver.bytes)
+    return SealedBox.seal(plaintext, key: shared, nonceKey: nonceKey.raw)
+  }
+
+  /// Decrypts a box. Returns nil unless it is intact, and one of the two owners sealed it for the
+  /// other.
+  public func open(_ box: [UInt8], with key: SigningKey, from sender: PublicKey) -> [UInt8]? {
+    sharedKey(of: key, sender).flatMap { SealedBox.open(box, key: $0) }
+  }
+
+  /// The key agreement is the slow part. Except in `full` mode, each pair of keys needs only one.
+  private func sharedKey(of key: SigningKey, _ peer: PublicKey) -> [UInt8]? {
+    let record = keys[Int(key.position)]
+    var pair = KeyedFingerprint(secret: secret)
+    pair.absorb(min(record.publicKey, peer).raw)
+    pair.absorb(max(record.publicKey, peer).raw)
+    if let known = sharedKeyCache.lookUpAndPromote(pair.words) { return known }
+    let shared = SealedBox.sharedKey(seed: record.seed, own: record.publicKey, peer: peer)
+    if mode != .full, let shared { sharedKeyCache.insert(pair.words, shared) }
+    return shared
   }
 }
 

@@ -34,6 +34,24 @@ extension Context {
     return cryptographer.verify(signature, of: body, tag, by: key)
   }
 
+  /// Encrypts bytes so that only this node and the owner of `receiver` can read them.
+  ///
+  /// It charges no cost; call `work(_:)` for that.
+  ///
+  /// - Returns: Nil if `receiver` is not a valid public key.
+  /// - Precondition: The node has a key.
+  @inlinable
+  public func seal(_ plaintext: [UInt8], for receiver: PublicKey) -> [UInt8]? {
+    guard let key else { preconditionFailure("node \(me) has no key to seal with") }
+    return cryptographer.seal(plaintext, with: key, for: receiver)
+  }
+
+  /// Decrypts a box between this node and the owner of `sender`; nil for any other bytes.
+  @inlinable
+  public func open(_ box: [UInt8], from sender: PublicKey) -> [UInt8]? {
+    key.flatMap { cryptographer.open(box, with: $0, from: sender) }
+  }
+
   /// Returns the hash of `body`, domain-separated by `tag` and the run's chain ID.
   @inlinable
   public mutating func hash(_ body: some Canonical, _ tag: Tag) -> Digest {

@@ -1,5 +1,6 @@
 import Classics
 import ComputeMarket
+import Flatnet
 import IntentAlgebra
 import NocturneLedger
 public import NocturneKit
@@ -11,7 +12,7 @@ import SignedVote
 public enum Systems {
   /// All systems, in the order in which `list` shows them.
   public static let all: [SystemEntry] = [
-    nocturne, .threePhase, .signedVote, .replicatedCounter, .intentAlgebra, .computeMarket,
+    nocturne, .flatnet, .threePhase, .signedVote, .replicatedCounter, .intentAlgebra, .computeMarket,
   ]
 
   /// The repaired ledger, the design as published, and the paper's two baselines.

@@ -12,7 +12,7 @@ extension ScenarioDiagnostic {
       example: "parameters: {windows: 64}\n\n# mended\nparameters: {window: 64}"),
     .unknownOperator: Explanation(
       "The system has no operator of this name",
-      "Only a system that declares `operators` can have a variant for each. No shipped one does.",
+      "Only a system that declares `operators` can have a variant for each, as `flatnet` does.",
       example: "variant: {xavier: published}\n\n# mended\nvariant: published"),
     .unknownNode: Explanation(
       "There is no such node",

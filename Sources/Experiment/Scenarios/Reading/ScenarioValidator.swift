@@ -56,11 +56,12 @@ struct ScenarioValidator {
 
   private func checkClusterSize() {
     let size = scenario.cluster
-    if size.quorum > size.replicas {
+    let voters = model.voters(replicas: size.replicas, faults: size.faults)
+    if size.quorum > voters {
       context.report(
         .outOfRange, reader.location(of: TopLevelFields.quorum),
-        "a quorum of \(size.quorum) votes cannot be had from \(size.replicas) replicas",
-        hint: "at most \(size.replicas)")
+        "a quorum of \(size.quorum) votes cannot be had from \(voters) replicas",
+        hint: "at most \(voters)")
     }
     guard !size.isUnsafe else { return }
     let maxByzantine = model.maxByzantine(faults: size.faults)
@@ -70,11 +71,11 @@ struct ScenarioValidator {
         "\(size.replicas) replicas cannot tolerate f = \(size.faults): "
           + "n must be at least \(model.replicasPerFault)f + 1",
         hint: "take \(suggestedClusterSize(size)), or set 'unsafe: true' to allow this")
-    } else if 2 * size.quorum - size.replicas <= maxByzantine {
-      let common = max(0, 2 * size.quorum - size.replicas)
+    } else if 2 * size.quorum - voters <= maxByzantine {
+      let common = max(0, 2 * size.quorum - voters)
       context.report(
         .quorumTooSmall, reader.location(of: TopLevelFields.quorum),
-        "two quorums of \(size.quorum) out of \(size.replicas) may share only "
+        "two quorums of \(size.quorum) out of \(voters) may share only "
           + "\(common) of the replicas, and \(maxByzantine) may be Byzantine",
         hint: "take quorum: "
           + "\(model.quorumSize(replicas: size.replicas, faults: size.faults)), "

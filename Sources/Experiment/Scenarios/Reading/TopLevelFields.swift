@@ -16,7 +16,7 @@ enum TopLevelFields {
   static let variant = Field(
     "variant", FieldType<ProtocolVariantChoice>.variant.optional,
     absent: .derived(nil, description: "the system's"),
-    "`published`, `repaired` or a baseline. A mapping needs a system that declares `operators`; no shipped one does."
+    "`published`, `repaired` or a baseline. A mapping needs a system that declares `operators`, as `flatnet` does."
   )
   static let replicas = Field(
     "n", replicaCount(atLeast: 1), "4",

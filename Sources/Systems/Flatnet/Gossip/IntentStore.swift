@@ -1,0 +1,115 @@
+import NocturneKit
+
+/// A stored intent.
+@Canonical
+struct StoredIntent: Canonical {
+  let intent: Intent
+  let id: Digest
+  /// The time by which the node sorts it. It is the signed time, except under ``Flaw/zeroTime``.
+  let time: Ticks
+
+  var tip: ChainTip { ChainTip(intent.body, id: id) }
+}
+
+/// A node's knowledge of one origin.
+@Canonical
+struct Chain: Canonical {
+  /// The index in ``IntentStore/intents`` of each sequence number.
+  var indices = OrderedMap<UInt32, Int>()
+  /// Intents with a sequence number that another intent holds.
+  var rivals: [Int] = []
+  /// Authentic intents that wait for their predecessor or for their time.
+  var early = OrderedMap<UInt32, Intent>()
+  /// The last stable intent. It is the same at all nodes that have the same cuts.
+  var stable = ChainTip()
+  /// The proof against the origin. A node that has one stores no more of its intents.
+  var proof: EquivocationProof?
+  /// Whether a cut has the proof. That cut and all later ones exclude the origin.
+  var isQuarantined = false
+
+  var height: UInt32 { indices.last?.key ?? 0 }
+}
+
+/// An intent or a proof that the node has, and that is in no cut yet.
+@Canonical
+struct TentativeItem: Canonical {
+  /// The position in the order of arrival, from 1.
+  let arrival: UInt64
+  let origin: NodeID
+  /// The index in ``IntentStore/intents``; nil for the proof against the origin.
+  let index: Int?
+}
+
+/// The intents that a node has. Only origins that have issued something take space.
+@Canonical
+struct IntentStore: Canonical {
+  /// In the order of arrival.
+  private(set) var intents: [StoredIntent] = []
+  var chains = OrderedMap<NodeID, Chain>()
+  /// In the order of arrival, so an intent comes after its predecessor.
+  private(set) var tentative: [TentativeItem] = []
+  private(set) var arrivals: UInt64 = 0
+  /// The origins with intents that wait for their time.
+  var postponed = NodeSet()
+  /// The highest timestamp so far, for ``Flaw/replayGuard``.
+  private(set) var newestTime = Ticks.zero
+
+  subscript(origin: NodeID) -> Chain {
+    get { chains[origin] ?? Chain() }
+    _modify { yield &chains[origin, default: Chain()] }
+  }
+
+  /// The index of the intent that holds a place in a chain.
+  func index(_ origin: NodeID, _ sequence: UInt32) -> Int? { chains[origin]?.indices[sequence] }
+
+  /// The index of a stored intent with this body. It needs neither a hash nor a signature.
+  func index(of body: Intent.Body) -> Int? {
+    guard let chain = chains[body.origin] else { return nil }
+    if let index = chain.indices[body.sequence], intents[index].intent.body == body { return index }
+    return chain.rivals.first { intents[$0].intent.body == body }
+  }
+
+  /// Appends an intent, and returns its index.
+  mutating func append(_ stored: StoredIntent) -> Int {
+    let (origin, sequence, new) = (
+      stored.intent.body.origin, stored.intent.body.sequence, intents.count
+    )
+    intents.append(stored)
+    newestTime = max(newestTime, stored.time)
+    if index(origin, sequence) == nil {
+      self[origin].indices[sequence] = new
+    } else {
+      self[origin].rivals.append(new)
+    }
+    return new
+  }
+
+  mutating func addTentative(of origin: NodeID, index: Int?) {
+    arrivals += 1
+    tentative.append(TentativeItem(arrival: arrivals, origin: origin, index: index))
+  }
+
+  /// Gives a stable intent its place in the chain. It displaces a tentative rival.
+  mutating func markStable(_ stable: Int) {
+    let body = intents[stable].intent.body
+    if let rival = index(body.origin, body.sequence), rival != stable {
+      self[body.origin].rivals.append(rival)
+      self[body.origin].indices[body.sequence] = stable
+    }
+    self[body.origin].stable = intents[stable].tip
+    self[body.origin].early[body.sequence] = nil
+  }
+
+  /// Removes the items that no future cut needs.
+  mutating func removeSettledItems() {
+    tentative = tentative.filter { item in
+      let chain = self[item.origin]
+      guard let index = item.index else { return !chain.isQuarantined }
+      return chain.proof == nil && intents[index].intent.body.sequence > chain.stable.sequence
+    }
+  }
+
+  func cutItem(for item: TentativeItem) -> CutItem? {
+    item.index.map { .intent(intents[$0].intent) } ?? self[item.origin].proof.map(CutItem.proof)
+  }
+}

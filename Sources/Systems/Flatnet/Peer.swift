@@ -1,0 +1,134 @@
+import NocturneKit
+import PBFT
+
+/// A node of the network. Members of the committee also run PBFT, with the peer as its application.
+@Canonical
+enum FlatnetNode: Node {
+  case member(PBFTReplica<Peer>)
+  case follower(Peer)
+
+  typealias S = Flatnet
+
+  var peer: Peer {
+    switch self {
+    case .member(let replica): replica.application
+    case .follower(let peer): peer
+    }
+  }
+
+  mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
+    // Consuming the node avoids a copy of its arrays.
+    switch consume self {
+    case .member(var replica):
+      replica.stepAsMember(input, &context)
+      self = .member(replica)
+    case .follower(var peer):
+      peer.step(input, &context)
+      self = .follower(peer)
+    }
+  }
+}
+
+/// The protocol that every node runs: it issues, stores and spreads intents, and applies cuts.
+@Canonical
+struct Peer: Canonical {
+  typealias S = Flatnet
+
+  let settings: Settings
+  let neighbours: NodeSet
+  /// The time of the node's first intent; nil if it issues none.
+  let firstIssue: Ticks?
+  /// Nil at a node with a fixed address.
+  var tunnel: Tunnel?
+
+  /// The end of the node's own chain, including intents that are not durable yet.
+  var ownTip = ChainTip()
+  var store = IntentStore()
+  var cuts: [Cut] = []
+  /// The last cut that a NOTICE made the node ask for. Further NOTICEs of it are ignored.
+  var requestedCut: UInt64 = 0
+  var history = History()
+  /// The IDs of the intents whose effect has fired, or fires once the journal has stored that.
+  var fired = OrderedMap<Digest, Bool>()
+  var journal = Journal()
+  var proposer = Proposer()
+
+  func isPublished(_ flaw: Flaw) -> Bool { settings.isPublished(flaw) }
+  func mutant(_ bug: FlatnetMutant) -> Bool { settings.mutant(bug) }
+
+  /// Handles one input. PBFT's inputs are ignored.
+  mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
+    switch input {
+    case .start(let durable): start(from: durable, &context)
+    case .received(.gossip(let message), let sender):
+      if tunnel == nil || passesTunnel(message, from: sender, &context) {
+        receive(message, from: sender, &context)
+      }
+    case .timerFired(.peer(.issue)): issueIntent(&context)
+    case .timerFired(.peer(.summary)): sendSummary(&context)
+    case .timerFired(.peer(.audit)): audit(&context)
+    case .timerFired(.peer(.tunnel)): tunnelTimerFired(&context)
+    case .stored(let ticket): journalWriteCompleted(ticket, &context)
+    case .storeFailed(let ticket): journal.markFailed(ticket)
+    case .received(.consensus, _), .timerFired(.peer(.cut)), .timerFired(.consensus): break
+    }
+    journal.flush(&context)
+  }
+
+  private mutating func receive(
+    _ message: GossipMessage, from sender: NodeID, _ context: inout Context<S>
+  ) {
+    switch message {
+    case .push(let intent, let hops): receive(intent, hops: hops, from: sender, &context)
+    case .summary(let summary): receive(summary, from: sender, &context)
+    case .pull(let origin, let first, let last):
+      answerPull(of: origin, first: first, last: last, from: sender, &context)
+    case .proof(let proof): receive(proof, &context)
+    case .notice(let cut): receiveNotice(of: cut, from: sender, &context)
+    case .pullCuts(let first): sendCuts(from: first, to: sender, &context)
+    case .cuts(let cuts): receive(cuts, from: sender, &context)
+    case .address(let address): context.send(gossip: .addressAck(address), to: sender)
+    case .addressAck: break  // `passesTunnel` handles it.
+    }
+  }
+
+  private mutating func start(from durable: [S.Record], _ context: inout Context<S>) {
+    let committee = settings.committee
+    context.observe(
+      .started(node: context.me, committee: committee.replicaCount, quorum: committee.quorum))
+    for name in Flatnet.counters { context.measure(.count(name, by: 0)) }
+    recover(from: durable, &context)
+    if let firstIssue, ownTip.sequence < settings.intentCount {
+      context.setTimer(.peer(.issue), after: firstIssue - context.now)
+    }
+    context.setTimer(.peer(.summary), after: settings.summaryInterval)
+    if settings.auditInterval > .zero {
+      context.setTimer(.peer(.audit), after: settings.auditInterval)
+    }
+    if tunnel != nil { closeTunnel(&context) }
+  }
+
+  /// Signs the next intent. The journal sends it once it is durable.
+  private mutating func issueIntent(_ context: inout Context<S>) {
+    // A hybrid logical clock: the intent follows the node's own, and all that are stable here.
+    let time = max(context.now, max(ownTip.time, history.latestStableTime) + Ticks(1))
+    let intent = settings.makeIntent(after: &ownTip, at: time, &context)
+    context.measure(.milestone(.started(request: intent.body.request)))
+    journal.waiting.issued.append(intent)
+    if mutant(.sendsBeforeDurable) { publish(intent, &context) }
+    if ownTip.sequence < settings.intentCount {
+      context.setTimer(.peer(.issue), after: settings.issueInterval)
+    }
+  }
+
+  /// Sends a message to the neighbours, except to the one that it came from.
+  @discardableResult
+  func flood(_ message: GossipMessage, except sender: NodeID? = nil, _ context: inout Context<S>)
+    -> Int
+  {
+    var receivers = neighbours
+    if let sender { receivers.remove(sender) }
+    if !receivers.isEmpty { context.broadcast(.gossip(message), to: receivers) }
+    return receivers.count
+  }
+}

@@ -1,0 +1,133 @@
+import NocturneKit
+import PBFT
+
+extension Flatnet {
+  static let parameters: [SystemSchema.Parameter] = [
+    .init("origins", .nodes, "[]", about: "the nodes that issue intents; all when empty"),
+    .init("intents", .count(1...10_000_000), "3", about: "how many intents each origin issues"),
+    .init("every", .duration, "100 ms", about: "the time between two intents of an origin"),
+    .init("start", .duration, "10 ms", about: "the time of the first intent"),
+    .init("together", .boolean, "false", about: "whether all origins issue at the same instants"),
+    .init("targets", .nodes, "[]", about: "the nodes that intents address in turn; all when empty"),
+    .init(
+      "effect", .word(["mixed"] + EffectKind.allCases.map { "\($0)" }), "mixed",
+      about: "the kind of effect that intents have"),
+    .init("payload", .size, "16 B", about: "the size of an intent's parameters before encryption"),
+    .init("summary", .duration, "250 ms", about: "the time between a node's summaries, T_ae"),
+    .init("cut", .duration, "100 ms", about: "how long the primary collects intents for a cut, Θ"),
+    .init("future", .duration, "500 ms", about: "how far a timestamp may be in the future, Δ_f"),
+    .init("audit", .duration, "0 ms", about: "the time between reconstructions; none when 0"),
+    .init("tunnelled", .nodes, "[]", about: "the nodes behind a tunnel"),
+    .init("tunnelSetup", .duration, "3 s", about: "the time to open a tunnel, as in appendix A.2"),
+    .init("tunnelLifetime", .duration, "0 ms", about: "how long an address lasts; for ever when 0"),
+  ]
+
+  /// PBFT's mutants that scenarios can plant, each with the property that it violates.
+  private static let consensusMutants: [(PBFTMutant, String)] = [
+    (.commitWithoutPrepared, "M1"), (.neverViewChange, "M4t"), (.quorumOffByOne, "M12"),
+  ]
+
+  /// All members exchange messages with all, and every node verifies each cut's signatures.
+  private static let maxFaults = 42
+
+  static var schema: SystemSchema {
+    var schema = SystemSchema(
+      name: "flatnet", about: "MTOR FLATNET: signed intents, flooded over a graph, and certified cuts"
+    )
+    schema.variants = ["repaired", "published"]
+    schema.operators = Flaw.allCases.map { "\($0)" }
+    schema.groups = [.init("node", "nodes", count: .replicas)]
+    schema.faultModel = .byzantineCommittee
+    schema.implements = [.deadline, .topology]
+    schema.parameters = parameters
+    schema.stores = [.init("log", delay: "2 ms")]
+    schema.operations = [
+      .init("sign", about: "any signature"), .init("verify", about: "verifying any signature"),
+      .init("work.effect", about: "decrypting and executing an intent at its target"),
+    ]
+    schema.addSignatureCosts([("int", "an intent")])
+    schema.mutants =
+      FlatnetMutant.allCases.map { .init("\($0)", breaks: $0.breaks) }
+      + consensusMutants.map { .init($0.name, breaks: $1) }
+    schema.isPropertyApplicable = { name, parameters, _ in
+      name != "M10" || parameters.duration("audit") != .zero
+    }
+    schema.addPBFT()
+    schema.check = { [check = schema.check] in check($0) + validate($0) }
+    return schema
+  }
+
+  private static func validate(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
+    var errors = validateBehaviours(scenario) + validateCommittee(scenario)
+    let given = scenario.parameters
+    func refuse(_ name: String, _ problem: String, hint: String) {
+      errors.append(.init("parameters.\(name)", "'\(name)' \(problem)", hint: hint))
+    }
+    for name in ["every", "summary", "cut", "future"] where given.duration(name) == .zero {
+      refuse(name, "is 0", hint: "write, for example, '100 ms'")
+    }
+    if !(5...1 << 20).contains(given.size("payload") ?? 0) {
+      refuse("payload", "is out of range", hint: "from 5 B to 1 MiB")
+    }
+    if given.duration("start") ?? .zero >= scenario.duration {
+      refuse("start", "is not before the end of the run", hint: "lengthen 'duration'")
+    }
+    for name in ["tunnelSetup", "tunnelLifetime"]
+    where given.written.contains(name) && given.nodes("tunnelled")?.isEmpty == true {
+      refuse(name, "has no effect without 'tunnelled'", hint: "set that too, or remove it")
+    }
+    return errors
+  }
+
+  private static func validateCommittee(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
+    var errors: [SystemSchema.ValidationError] = []
+    let (given, committee) = (scenario.parameters, scenario.committee)
+    let members = "nodes 0..\(committee.count - 1)"
+    if scenario.cluster.faults > maxFaults {
+      errors.append(
+        .init(
+          "f", "f = \(scenario.cluster.faults) needs a committee of \(committee.count) nodes",
+          hint: "set 'f' to \(maxFaults) or less; the first 3f + 1 nodes vote, whatever 'n' is"))
+    }
+    // A file keeps the committee's parameters, so that `--variant published` can run it.
+    if scenario.isPublished(.finality) { return errors }
+    if committee.count > 1, given.duration("cut") ?? .zero >= given.duration("requestTimeout") ?? .zero {
+      errors.append(
+        .init(
+          "parameters.cut", "the backups would time out before each cut",
+          hint: "keep 'cut' below 'requestTimeout'"))
+    }
+    if given.nodes("tunnelled")?.intersection(committee).isEmpty == false {
+      errors.append(
+        .init(
+          "parameters.tunnelled", "the members of the committee need fixed addresses",
+          hint: "leave out \(members), or lower 'f'"))
+    }
+    if let core = scenario.liveness?.core, core.intersection(committee).count < scenario.cluster.quorum {
+      errors.append(
+        .init(
+          "liveness.core", "the core has no quorum of the committee",
+          hint: "include \(scenario.cluster.quorum) correct nodes of \(members)"))
+    }
+    return errors
+  }
+
+  /// Refuses a behaviour that none of its nodes can use.
+  private static func validateBehaviours(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
+    let voters = scenario.isPublished(.finality) ? NodeSet() : scenario.committee
+    let needs = [
+      (BehaviourDefinition<FlatnetNode>.issuing, scenario.origins, "a node of 'origins'"),
+      (BehaviourDefinition<FlatnetNode>.voting, voters, "a member of the committee"),
+    ]
+    return scenario.byzantine.enumerated().flatMap { index, group in
+      needs.filter { group.nodes.intersection($0.1).isEmpty }.flatMap { definitions, _, role in
+        group.behaviours.filter { chosen in definitions.contains { $0.behaviour.name == chosen.kind } }
+          .map {
+            .init(
+              "byzantine.\(index).behaviours", "'\($0.kind)' has no effect on these nodes",
+              hint: "give it to \(role)")
+          }
+      }
+    }
+  }
+}

@@ -1,0 +1,134 @@
+import Diagnostics
+public import NocturneKit
+import PBFT
+
+extension SystemEntry {
+  /// MTOR FLATNET, as repaired and as published. `variant:` can choose for each part separately.
+  public static let flatnet = SystemEntry(
+    Flatnet.schema,
+    Blueprint<FlatnetNode>(
+      properties: Flatnet.propertyFile.all, behaviours: BehaviourDefinition.flatnet,
+      views: { .pbft($0, resendTimers: [.peer(.summary), .peer(.cut)]) },
+      cluster: Flatnet.makeCluster
+    ).withProjection(FlatnetProjection.self)
+  ).reporting(counters: Flatnet.counters, gauges: ["depth"])
+}
+
+extension Flatnet {
+  static let propertyFile = PropertyFile<FlatnetProjection>(
+    SourceText(name: "Flatnet.properties", bytes: PackageResources.Flatnet_properties))
+
+  /// The guide describes them.
+  static let counters = [
+    "intents", "pushes", "pulled", "stored", "cuts", "effects", "convictions", "view changes",
+    "tunnels", "misaddressed", "refused as old",
+  ]
+
+  @Sendable
+  static func makeCluster(_ scenario: Scenario, _ crypto: CryptoProvider) -> Cluster<FlatnetNode> {
+    let keys = (0..<scenario.nodeCount).map { crypto.makeKey(role: "node", index: UInt32($0)) }
+    let settings = Settings(scenario, keys: keys.map(crypto.publicKey))
+    let (given, neighbours) = (scenario.parameters, scenario.neighbours())
+    let tunnelled = given.nodes("tunnelled") ?? NodeSet()
+    let origins = scenario.origins
+    // The origins take turns, unless they are to collide.
+    let gap = given.boolean("together") == true ? 0 : settings.issueInterval.microseconds
+    var firstIssues = [Ticks?](repeating: nil, count: keys.count)
+    for (turn, origin) in origins.enumerated() {
+      firstIssues[Int(origin.index)] =
+        (given.duration("start") ?? .zero) + Ticks(gap / UInt64(origins.count)) * UInt64(turn)
+    }
+    let stores = PBFTConfiguration.stores + ["log"]
+    return Cluster(
+      keys.indices.map { index in
+        let peer = Peer(
+          settings: settings, neighbours: NodeSet(neighbours[index]), firstIssue: firstIssues[index],
+          tunnel: tunnelled.contains(NodeID(index)) ? Tunnel() : nil)
+        let isMember = index < settings.committee.replicaCount && !settings.isPublished(.finality)
+        let node: FlatnetNode =
+          isMember
+          ? .member(PBFTReplica(settings.committee, id: UInt16(index), application: peer))
+          : .follower(peer)
+        return .init(group: "node", index: index, node: node, key: keys[index], stores: stores)
+      })
+  }
+}
+
+extension Scenario {
+  var committee: NodeSet {
+    NodeSet(
+      0..<FaultModel.byzantineCommittee.voters(replicas: cluster.replicas, faults: cluster.faults))
+  }
+
+  /// The nodes that issue intents.
+  var origins: NodeSet { parameters.nodes("origins").flatMap { $0.isEmpty ? nil : $0 } ?? serverNodes }
+
+  func isPublished(_ flaw: Flaw) -> Bool { variant.variant(of: "\(flaw)") == .published }
+}
+
+extension Settings {
+  init(_ scenario: Scenario, keys: [PublicKey]) {
+    let given = scenario.parameters
+    func duration(_ name: String) -> Ticks { given.duration(name) ?? .zero }
+    self.init(
+      registry: KeyRegistry(keys),
+      committee: PBFTConfiguration(scenario, keys: Array(keys.prefix(scenario.committee.count))),
+      flaws: Flaw.allCases.filter(scenario.isPublished).reduce(0) { $0 | 1 << $1.rawValue },
+      plantedBug: FlatnetMutant.allCases.first { "\($0)" == scenario.mutant },
+      intentCount: UInt32(given.count("intents") ?? 0), issueInterval: duration("every"),
+      targets: Array(given.nodes("targets") ?? NodeSet()),
+      effect: EffectKind.allCases.first { "\($0)" == given.word("effect") },
+      payloadSize: given.size("payload") ?? 0, summaryInterval: duration("summary"),
+      cutInterval: duration("cut"), futureTolerance: duration("future"),
+      auditInterval: duration("audit"), tunnelLifetime: duration("tunnelLifetime"),
+      tunnelSetup: duration("tunnelSetup"))
+  }
+}
+
+extension BehaviourDefinition where N == FlatnetNode {
+  /// The behaviours that misuse the node's own intents.
+  static var issuing: [Self] {
+    let span = SystemSchema.Parameter("by", .duration, "10 s", about: "how far")
+    @Sendable func misuse(_ misuse: FlatnetAttack.Misuse) -> Behaviour<N>.Attack {
+      .forge(.issue(misuse, tip: ChainTip()))
+    }
+    return [
+      Self(.init("backdate", about: "dates its intents in the past", options: [span])) {
+        misuse(.backdate(by: $0.duration("by") ?? .zero))
+      },
+      Self(.init("futureDate", about: "dates its intents in the future", options: [span])) {
+        misuse(.futureDate(by: $0.duration("by") ?? .zero))
+      },
+      Self(.init("zeroTime", about: "gives its first intent the time 0")) { _ in misuse(.zeroTime) },
+      Self(.init("equivocateIntent", about: "sends half of its neighbours a rival intent")) { _ in
+        misuse(.equivocate)
+      },
+    ]
+  }
+
+  /// The behaviours that only a member of the committee can use.
+  static var voting: [Self] {
+    let own = Self(.init("badCut", about: "proposes forged, future or missing intents, as primary")) {
+      _ in .forge(.badCut)
+    }
+    return [own]
+      + pbft { .consensus($0) }.map { definition in
+        var definition = definition
+        definition.behaviour.groups = []
+        return definition
+      }
+  }
+
+  static var flatnet: [Self] {
+    let gossiping: [(String, String, FlatnetAttack)] = [
+      ("forgeIntent", "sends intents in other nodes' names", .forgeIntent),
+      ("forgeProof", "sends false proofs against correct origins", .forgeProof),
+      ("forgeCut", "sends cuts that no quorum has certified", .forgeCut),
+      ("withhold", "announces intents and cuts, but never sends them", .withhold),
+      ("falseSummary", "claims, asks for and acknowledges what does not exist", .falseSummary),
+    ]
+    return all + issuing + voting
+      + gossiping.map { name, about, attack in Self(.init(name, about: about)) { _ in .forge(attack) }
+      }
+  }
+}

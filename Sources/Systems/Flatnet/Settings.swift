@@ -1,0 +1,128 @@
+import NocturneKit
+import PBFT
+
+/// A part of the protocol that `variant:` can turn back into the paper's version.
+enum Flaw: UInt8, CaseIterable {
+  /// Algorithm 3.1: a node appends and applies every copy of an intent that arrives.
+  case propagation
+  /// Appendix A.1: the log is sorted by timestamp only, so the order of arrival breaks ties.
+  case order
+  /// Appendix A.1: handlers run on arrival, and the state follows the order of arrival.
+  case execution
+  /// §4.3: a node refuses an intent that is older than the newest that it has. There are no chains.
+  case replayGuard
+  /// Appendix A.1: verifying a signature returns true.
+  case signatures
+  /// Appendix A.1: reconstructing a past state applies the log to the live state again.
+  case reconstruction
+  /// Appendix A.1: each receiver replaces the timestamp zero by its own clock.
+  case zeroTime
+  /// §2.3 and §4.2: there is no vote. Each node takes its own log as final.
+  case finality
+  /// §4.2: nothing detects an origin that signs two intents for one place. Both are applied.
+  case equivocation
+}
+
+/// A bug that can be planted, to show that the properties catch it.
+enum FlatnetMutant: UInt8, CaseIterable, Canonical {
+  /// Takes a cut without verifying its certificate.
+  case skipCertificate
+  /// Ignores summaries, so a lost PUSH is never repaired.
+  case neverPulls
+  /// Does not announce the new address of its tunnel.
+  case keepsAddressSecret
+  /// Does not restore the list of fired effects after a restart.
+  case forgetsFired
+  /// Sends its own intent before that is durable, and so can sign its number again after a crash.
+  case sendsBeforeDurable
+  /// Keeps a proof of equivocation to itself.
+  case hidesProof
+  /// Takes any two signed intents as a proof.
+  case trustsProof
+  /// Votes for a cut without checking its items.
+  case skipCutValidation
+
+  /// The property that the bug violates.
+  var breaks: String {
+    switch self {
+    case .skipCertificate: "M1"
+    case .neverPulls: "M3"
+    case .keepsAddressSecret: "M4"
+    case .forgetsFired: "M5"
+    case .hidesProof: "M8"
+    case .skipCutValidation: "M9"
+    case .sendsBeforeDurable, .trustsProof: "NoFalseConviction"
+    }
+  }
+}
+
+/// The constants that all nodes share. ``Flatnet/parameters`` describes them.
+@Canonical
+struct Settings: Canonical {
+  let registry: KeyRegistry
+  let committee: PBFTConfiguration
+  /// One bit for each ``Flaw``.
+  let flaws: UInt16
+  let plantedBug: FlatnetMutant?
+
+  let intentCount: UInt32
+  let issueInterval: Ticks
+  /// Empty for all nodes.
+  let targets: [NodeID]
+  /// Nil for each kind in turn.
+  let effect: EffectKind?
+  let payloadSize: Int
+
+  let summaryInterval: Ticks
+  let cutInterval: Ticks
+  let futureTolerance: Ticks
+  let auditInterval: Ticks
+  let tunnelLifetime: Ticks
+  let tunnelSetup: Ticks
+
+  /// The most intents that one PULL returns, and that wait for a gap in one chain.
+  static var pullLimit: UInt32 { 256 }
+  /// The most cuts in one message.
+  static var cutLimit: Int { 16 }
+
+  func isPublished(_ flaw: Flaw) -> Bool { flaws >> flaw.rawValue & 1 == 1 }
+  func mutant(_ bug: FlatnetMutant) -> Bool { plantedBug == bug }
+
+  /// Whether the intent is well-formed, and signed by its origin.
+  func isAuthentic(_ intent: Intent, _ context: inout Context<Flatnet>) -> Bool {
+    let body = intent.body
+    guard let key = registry[body.origin], registry[body.target] != nil,
+      (1..<UInt32.max).contains(body.sequence), body.sequence > 1 || body.previous == .zero,
+      body.time > .zero || isPublished(.zeroTime)
+    else { return false }
+    return isPublished(.signatures) || context.verify(intent.signature, of: body, .intent, by: key)
+  }
+
+  func isValid(_ proof: EquivocationProof, _ context: inout Context<Flatnet>) -> Bool {
+    guard !isPublished(.equivocation), proof.intents.count == 2,
+      proof.intents.allSatisfy({ isAuthentic($0, &context) })
+    else { return false }
+    if mutant(.trustsProof) { return true }
+    return proof.isContradictory(&context)
+  }
+
+  /// Signs the next intent of the running node's chain, and moves `tip` to it.
+  ///
+  /// - Parameter version: Varies the parameters. A correct origin signs only one version.
+  func makeIntent(
+    after tip: inout ChainTip, at time: Ticks, version: UInt8 = 0,
+    _ context: inout Context<Flatnet>
+  ) -> Intent {
+    let sequence = tip.sequence + 1
+    let turn = Int(context.me.index) + Int(sequence)
+    let target = targets.isEmpty ? NodeID(turn % registry.count) : targets[turn % targets.count]
+    let parameters = sequence.canonicalBytes + repeatElement(version, count: payloadSize - 4)
+    let body = Intent.Body(
+      origin: context.me, sequence: sequence, previous: tip.id, time: time, target: target,
+      effect: effect ?? EffectKind.allCases[turn % EffectKind.allCases.count],
+      sealed: registry[target].flatMap { context.seal(parameters, for: $0) } ?? [])
+    let intent = Intent(signing: body, &context)
+    tip = ChainTip(body, id: intent.id(&context))
+    return intent
+  }
+}
