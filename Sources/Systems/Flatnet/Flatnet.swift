@@ -53,7 +53,9 @@ enum CutItem: PBFTCommand {
     }
   }
 
-  var payloadSize: Int { if case .intent(let intent) = self { intent.body.sealed.count } else { 0 } }
+  var payloadSize: Int {
+    if case .intent(let intent) = self { intent.body.sealed.count } else { 0 }
+  }
 }
 
 /// The outcome of ordering an item, which has none.

@@ -4,6 +4,7 @@ import Cryptography
 enum BenchmarkTable {
   static let all: [Benchmark] =
     queue + engine + exchange + signed + [idle, seedSweep] + LedgerBenchmarks.rows
+    + ScaleBenchmarks.rows
     + [AuditBenchmarks.quick, monitor] + TranslationBenchmarks.rows + ModelBenchmarks.rows + costs
 
   private static func pholdBaseline(_ population: Int) -> Benchmark.Baseline {

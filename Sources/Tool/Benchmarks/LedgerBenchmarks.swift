@@ -67,7 +67,7 @@ enum LedgerBenchmarks {
   private static let busyUnmonitored = loadScenario(busyText + "\nproperties: []")
 
   /// Loads the first case of a scenario, which must be valid.
-  private static func loadScenario(_ text: String) -> ScenarioCase {
+  static func loadScenario(_ text: String) -> ScenarioCase {
     let file = ScenarioFile.load(
       SourceText(name: "benchmark", bytes: Array(text.utf8)), overrides: [],
       systems: Systems.all.map(\.schema))
@@ -81,22 +81,21 @@ enum LedgerBenchmarks {
   private static func countEvents(
     of scenarioCase: ScenarioCase, seeds: ClosedRange<UInt64>
   ) -> UInt64 {
+    seeds.reduce(0) { $0 + (run(scenarioCase, seed: $1)?.events ?? 0) }
+  }
+
+  /// Runs one seed with ideal signatures.
+  static func run(_ scenarioCase: ScenarioCase, seed: UInt64) -> RunRecord? {
     guard let system = Systems.all.first(where: { $0.schema.name == scenarioCase.scenario.system })
     else {
       preconditionFailure("no system '\(scenarioCase.scenario.system)'")
     }
-    var events: UInt64 = 0
-    for seed in seeds {
-      do throws(SeedFailure) {
-        let run = SeedRunner(system: system, scenarioCase: scenarioCase, replay: "bench")
-        events +=
-          try run.runUnlessKnownToTrap(request: RunRequest(seed: seed, crypto: .ideal))?.record
-          .events ?? 0
-      } catch {
-        preconditionFailure("a benchmark's scenario cannot run: \(error)")
-      }
+    do throws(SeedFailure) {
+      let run = SeedRunner(system: system, scenarioCase: scenarioCase, replay: "bench")
+      return try run.runUnlessKnownToTrap(request: RunRequest(seed: seed, crypto: .ideal))?.record
+    } catch {
+      preconditionFailure("a benchmark's scenario cannot run: \(error)")
     }
-    return events
   }
 
   private static func picosecondsPerEvent(of scenarioCase: ScenarioCase) -> UInt64 {

@@ -10,7 +10,8 @@ struct SealTests {
 
   /// The X25519 key pair of a node, derived as `makeKey` documents it, by libsodium alone.
   private func boxKeys(index: UInt8) -> (publicKey: [UInt8], secret: [UInt8]) {
-    let seed = Array("nct-key".utf8) + UInt64(7).canonicalBytes + Array("n".utf8) + [0, 0, 0, index]
+    let seed =
+      Array("nct-key".utf8) + UInt64(7).canonicalBytes + Array("n".utf8) + [0, 0, 0, index]
     let empty = [UInt8](repeating: 0, count: 32)
     var (signing, signingSecret, point, secret) = (empty, empty + empty, empty, empty)
     #expect(crypto_sign_seed_keypair(&signing, &signingSecret, Hashing.sha256(seed).bytes) == 0)
@@ -23,7 +24,8 @@ struct SealTests {
   func matchesLibsodium(mode: CryptoMode) throws {
     let crypto = CryptoProvider(mode: mode, seed: 7)
     let keys = (0..<2).map { crypto.makeKey(role: "n", index: $0) }
-    let box = try #require(crypto.seal(plaintext, with: keys[0], for: crypto.publicKey(of: keys[1])))
+    let box = try #require(
+      crypto.seal(plaintext, with: keys[0], for: crypto.publicKey(of: keys[1])))
     var expected = [UInt8](repeating: 0, count: 16 + plaintext.count)
     let status = crypto_box_easy(
       &expected, plaintext, UInt64(plaintext.count), Array(box[..<24]),

@@ -1,1 +1,111 @@
+import Diagnostics
+import FoundationEssentials
+import NocturneKit
+import Outcomes
+import PBFT
 import Testing
+
+@testable import Flatnet
+
+@Suite("MTOR FLATNET")
+struct FlatnetTests {
+  private static func load(_ text: String, _ overrides: [String: String] = [:]) -> ScenarioFile {
+    ScenarioFile.load(
+      SourceText(name: "flatnet.yaml", text: text),
+      overrides: overrides.map { CommandLineOverride(key: $0, value: $1) },
+      systems: [SystemEntry.flatnet.schema])
+  }
+
+  private func scenario(_ fields: String) throws -> Scenario {
+    let file = Self.load("name: f\nsystem: flatnet\n" + fields)
+    return try #require(file.cases.first, "\(file.diagnostics)").scenario
+  }
+
+  private func run(_ scenario: Scenario) throws -> RunRecord {
+    try SystemEntry.flatnet.run(scenario, RunRequest(seed: 1, crypto: .ideal)).record
+  }
+
+  private func failures(_ scenario: Scenario) throws -> [String] {
+    try run(scenario).properties.filter { ![.holds, .vacuous].contains($0.result.verdict) }
+      .map(\.name)
+  }
+
+  private static func mutantCases(_ overrides: [String: String]) throws -> [ScenarioCase] {
+    let root = #filePath.split(separator: "/").dropLast(4).joined(separator: "/")
+    let data = try Data(contentsOf: URL(filePath: "/\(root)/scenarios/flatnet/mtr-mutants.yaml"))
+    return load(String(decoding: data, as: UTF8.self), overrides).cases
+  }
+
+  @Test("Every flaw and mutant has a case, and together they break every property")
+  func mutantsBreakEverything() throws {
+    let schema = SystemEntry.flatnet.schema
+    #expect(Flatnet.propertyFile.diagnostics.isEmpty)
+    let cases = try Self.mutantCases([:])
+    #expect(cases.map(\.name).sorted() == (schema.operators + schema.mutants.map(\.name)).sorted())
+    var broken: Set<String> = []
+    for one in cases {
+      let failed = try failures(one.scenario)
+      let named = schema.mutants.first { $0.name == one.name }?.breaks
+      #expect(named.map(failed.contains) ?? !failed.isEmpty, "\(one.name)")
+      broken.formUnion(failed)
+    }
+    #expect(broken == Set(schema.properties))
+  }
+
+  @Test("Without its flaw or mutant, each case breaks nothing")
+  func repairedHolds() throws {
+    let all = SystemEntry.flatnet.schema.properties.joined(separator: ", ")
+    let cases = try Self.mutantCases([
+      "mutant": "none", "variant": "repaired", "properties": "[\(all)]", "duration": "15 s",
+    ])
+    #expect(cases.count > 15)
+    for one in cases { #expect(try failures(one.scenario) == [], "\(one.name)") }
+  }
+
+  @Test("Only the target can read an intent's parameters")
+  func confidentiality() throws {
+    let crypto = CryptoProvider(mode: .ideal, seed: 1)
+    let cluster = Flatnet.makeCluster(
+      try scenario("parameters: {targets: node 2, payload: 64 B}"), crypto)
+    let keys = cluster.members.compactMap(\.key)
+    var origin = cluster.members[0].node
+    let effects = origin.effects(of: .timerFired(.peer(.issue)), with: crypto, key: keys[0])
+    var sealed: [UInt8] = []
+    for case .write(.peer(.journal(let record)), _, _) in effects {
+      sealed = record.issued[0].body.sealed
+    }
+    let parameters = UInt32(1).canonicalBytes + repeatElement(0, count: 60)
+    let opened = keys.dropFirst().map {
+      crypto.open(sealed, with: $0, from: crypto.publicKey(of: keys[0]))
+    }
+    #expect(opened == [nil, parameters, nil])
+    #expect(sealed.count == 104 && !sealed.contains(parameters.suffix(8)))
+    #expect(try FlatnetNode(canonicalBytes: origin.canonicalBytes) == origin)
+  }
+
+  @Test("Neither a node's state nor its summary grows with the number of nodes")
+  func sparseness() throws {
+    let sizes = try [100, 400].map { size in
+      let ring = try scenario(
+        "n: \(size)\nf: 1\ntopology: ring\nduration: 300 ms\nparameters: {origins: node 9, intents: 1}"
+      )
+      let node = Flatnet.makeCluster(ring, CryptoProvider(mode: .ideal, seed: 1)).members[9].node
+      let summaries = try run(ring).measured.messages.byType.filter { $0.type == "SUMMARY" }
+      return [node.canonicalBytes.count] + summaries.map { Int($0.bytes / $0.sent) }
+    }
+    #expect(sizes[0].count == 2 && sizes[0] == sizes[1])
+  }
+
+  @Test(
+    "An impossible setting gets one diagnostic, at its line",
+    arguments: [
+      "parameters: {every: 0 ms}", "parameters: {payload: 4 B}", "parameters: {start: 61 s}",
+      "parameters: {cut: 500 ms}", "parameters: {tunnelled: node 3}", "quorum: 5",
+      "parameters: {tunnelLifetime: 1 s}", "byzantine: [{nodes: node 5, behaviours: [badCut]}]",
+      "liveness: {core: nodes 2..5, after: 1 s, within: 1 s}", "variant: {gossip: published}",
+    ])
+  func diagnostics(field: String) {
+    let file = Self.load("name: f\nsystem: flatnet\nn: 6\nf: 1\n" + field)
+    #expect(file.diagnostics.map(\.position.line) == [5])
+  }
+}

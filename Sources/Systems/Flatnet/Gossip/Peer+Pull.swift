@@ -37,7 +37,8 @@ extension Peer {
       if let held, store.intents[held].id == head.id { continue }
       // If another intent holds the place, the answer completes a proof.
       let first = min(head.sequence, store[head.origin].height + 1)
-      context.send(gossip: .pull(origin: head.origin, first: first, last: head.sequence), to: sender)
+      context.send(
+        gossip: .pull(origin: head.origin, first: first, last: head.sequence), to: sender)
     }
   }
 

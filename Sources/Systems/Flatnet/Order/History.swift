@@ -65,7 +65,9 @@ extension Peer {
 
   private func fold(through time: Ticks, into start: VirtualState) -> VirtualState {
     var state = start
-    for entry in history.entries where entry.time <= time { state.apply(store.intents[entry.index]) }
+    for entry in history.entries where entry.time <= time {
+      state.apply(store.intents[entry.index])
+    }
     return state
   }
 

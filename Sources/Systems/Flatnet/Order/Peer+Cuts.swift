@@ -77,7 +77,8 @@ extension Peer {
   /// Runs the handler. Only the target can decrypt the parameters that it needs.
   func fire(_ intent: Intent, _ context: inout Context<S>) {
     let body = intent.body
-    guard let origin = settings.registry[body.origin], context.open(body.sealed, from: origin) != nil
+    guard let origin = settings.registry[body.origin],
+      context.open(body.sealed, from: origin) != nil
     else { return context.log("cannot decrypt \(body.name)") }
     context.work(.effect)
     context.observe(.fired(node: context.me, intent: intent.id(&context), effect: body.effect))

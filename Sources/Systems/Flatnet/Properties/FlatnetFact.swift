@@ -54,7 +54,10 @@ enum FlatnetProposition: Int, CaseIterable {
     case .voted: ("node cut", .latched, "The member has accepted a proposal for the cut.")
     case .cut: ("node number digest at", .latched, "The node took the cut, at this true time.")
     case .stable:
-      ("node intent cut needed", .pulsed, "The intent is final here; so many correct votes must exist.")
+      (
+        "node intent cut needed", .pulsed,
+        "The intent is final here; so many correct votes must exist."
+      )
     case .placed:
       ("node intent position first", .pulsed, "A final intent's position, and its first one here.")
     case .applied:
@@ -62,7 +65,10 @@ enum FlatnetProposition: Int, CaseIterable {
     case .state:
       ("node time set state", .latched, "The stable state as of a time, and its set of intents.")
     case .fired:
-      ("node intent effect cut", .pulsed, "Effect 2 is irrevocable. Cut 0: the intent is in no cut.")
+      (
+        "node intent effect cut", .pulsed,
+        "Effect 2 is irrevocable. Cut 0: the intent is in no cut."
+      )
     case .read: ("node stable tentative at", .latched, "An audit has read the node's two states.")
     case .reconstructed:
       ("node time state before after", .pulsed, "A past state, and the live state around the call.")

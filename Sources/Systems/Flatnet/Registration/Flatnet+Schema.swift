@@ -32,7 +32,8 @@ extension Flatnet {
 
   static var schema: SystemSchema {
     var schema = SystemSchema(
-      name: "flatnet", about: "MTOR FLATNET: signed intents, flooded over a graph, and certified cuts"
+      name: "flatnet",
+      about: "MTOR FLATNET: signed intents, flooded over a graph, and certified cuts"
     )
     schema.variants = ["repaired", "published"]
     schema.operators = Flaw.allCases.map { "\($0)" }
@@ -91,7 +92,9 @@ extension Flatnet {
     }
     // A file keeps the committee's parameters, so that `--variant published` can run it.
     if scenario.isPublished(.finality) { return errors }
-    if committee.count > 1, given.duration("cut") ?? .zero >= given.duration("requestTimeout") ?? .zero {
+    if committee.count > 1,
+      given.duration("cut") ?? .zero >= given.duration("requestTimeout") ?? .zero
+    {
       errors.append(
         .init(
           "parameters.cut", "the backups would time out before each cut",
@@ -103,7 +106,9 @@ extension Flatnet {
           "parameters.tunnelled", "the members of the committee need fixed addresses",
           hint: "leave out \(members), or lower 'f'"))
     }
-    if let core = scenario.liveness?.core, core.intersection(committee).count < scenario.cluster.quorum {
+    if let core = scenario.liveness?.core,
+      core.intersection(committee).count < scenario.cluster.quorum
+    {
       errors.append(
         .init(
           "liveness.core", "the core has no quorum of the committee",
@@ -121,12 +126,14 @@ extension Flatnet {
     ]
     return scenario.byzantine.enumerated().flatMap { index, group in
       needs.filter { group.nodes.intersection($0.1).isEmpty }.flatMap { definitions, _, role in
-        group.behaviours.filter { chosen in definitions.contains { $0.behaviour.name == chosen.kind } }
-          .map {
-            .init(
-              "byzantine.\(index).behaviours", "'\($0.kind)' has no effect on these nodes",
-              hint: "give it to \(role)")
-          }
+        group.behaviours.filter { chosen in
+          definitions.contains { $0.behaviour.name == chosen.kind }
+        }
+        .map {
+          .init(
+            "byzantine.\(index).behaviours", "'\($0.kind)' has no effect on these nodes",
+            hint: "give it to \(role)")
+        }
       }
     }
   }

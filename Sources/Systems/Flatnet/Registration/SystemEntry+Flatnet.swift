@@ -42,7 +42,8 @@ extension Flatnet {
     return Cluster(
       keys.indices.map { index in
         let peer = Peer(
-          settings: settings, neighbours: NodeSet(neighbours[index]), firstIssue: firstIssues[index],
+          settings: settings, neighbours: NodeSet(neighbours[index]),
+          firstIssue: firstIssues[index],
           tunnel: tunnelled.contains(NodeID(index)) ? Tunnel() : nil)
         let isMember = index < settings.committee.replicaCount && !settings.isPublished(.finality)
         let node: FlatnetNode =
@@ -61,7 +62,9 @@ extension Scenario {
   }
 
   /// The nodes that issue intents.
-  var origins: NodeSet { parameters.nodes("origins").flatMap { $0.isEmpty ? nil : $0 } ?? serverNodes }
+  var origins: NodeSet {
+    parameters.nodes("origins").flatMap { $0.isEmpty ? nil : $0 } ?? serverNodes
+  }
 
   func isPublished(_ flaw: Flaw) -> Bool { variant.variant(of: "\(flaw)") == .published }
 }
@@ -99,7 +102,8 @@ extension BehaviourDefinition where N == FlatnetNode {
       Self(.init("futureDate", about: "dates its intents in the future", options: [span])) {
         misuse(.futureDate(by: $0.duration("by") ?? .zero))
       },
-      Self(.init("zeroTime", about: "gives its first intent the time 0")) { _ in misuse(.zeroTime) },
+      Self(.init("zeroTime", about: "gives its first intent the time 0")) { _ in misuse(.zeroTime)
+      },
       Self(.init("equivocateIntent", about: "sends half of its neighbours a rival intent")) { _ in
         misuse(.equivocate)
       },
@@ -108,7 +112,8 @@ extension BehaviourDefinition where N == FlatnetNode {
 
   /// The behaviours that only a member of the committee can use.
   static var voting: [Self] {
-    let own = Self(.init("badCut", about: "proposes forged, future or missing intents, as primary")) {
+    let own = Self(.init("badCut", about: "proposes forged, future or missing intents, as primary"))
+    {
       _ in .forge(.badCut)
     }
     return [own]
@@ -128,7 +133,8 @@ extension BehaviourDefinition where N == FlatnetNode {
       ("falseSummary", "claims, asks for and acknowledges what does not exist", .falseSummary),
     ]
     return all + issuing + voting
-      + gossiping.map { name, about, attack in Self(.init(name, about: about)) { _ in .forge(attack) }
+      + gossiping.map { name, about, attack in
+        Self(.init(name, about: about)) { _ in .forge(attack) }
       }
   }
 }

@@ -100,7 +100,9 @@ enum FlatnetAttack: Forger {
     effects.rewriteMessages { outgoing, effects in
       guard case .consensus(.prePrepare(var proposal)) = outgoing.message,
         peer.settings.committee.primary(of: proposal.body.view) == context.me.index,
-        case .intent(let intent)? = proposal.batch.commands.first
+        case .intent(let intent)? = proposal.batch.commands.first(where: {
+          peer.client(of: $0) != context.me
+        })
       else { return [outgoing] }
       var (items, tip) = (proposal.batch.commands, peer.ownTip)
       switch (proposal.body.slot + UInt64(proposal.body.view)) % 5 {

@@ -1,0 +1,57 @@
+import Host
+import NocturneKit
+import Outcomes
+
+/// Benchmarks of clusters with thousands of nodes, with ideal signatures and all properties checked.
+enum ScaleBenchmarks {
+  /// Both sizes send about three million messages.
+  static let rows = rows(
+    "flatnet", size: 4_096, large: flatnet(nodes: 4_096, intents: 6),
+    small: flatnet(nodes: 64, intents: 384))
+
+  /// Speed, the cost of a message beside that at 64 nodes, and the peak memory of the process.
+  private static func rows(_ system: String, size: Int, large: ScenarioCase, small: ScenarioCase)
+    -> [Benchmark]
+  {
+    [
+      Benchmark(
+        name: "\(system)-\(size)", unit: "message", measure: .perSecond(limit: 300_000),
+        gateMilli: 1_000, run: { 1_000_000_000_000 / picosecondsPerMessage(of: large) }),
+      Benchmark(
+        name: "\(system)-\(size)-growth", unit: "message", measure: .nanoseconds, gateMilli: 334,
+        baseline: .kernel("64 nodes", { picosecondsPerMessage(of: small) }),
+        run: { picosecondsPerMessage(of: large) }),
+      Benchmark(
+        name: "\(system)-\(size)-memory", unit: "process", measure: .bytes(limit: 1_000_000_000),
+        gateMilli: 1_000,
+        run: {
+          _ = picosecondsPerMessage(of: large)
+          return ProcessClock.peakBytes
+        }),
+    ]
+  }
+
+  /// Sixteen origins flood a random graph of degree 8, and a committee of four makes the cuts.
+  private static func flatnet(nodes: Int, intents: Int) -> ScenarioCase {
+    LedgerBenchmarks.loadScenario(
+      """
+      name: flatnet
+      system: flatnet
+      n: \(nodes)
+      f: 1
+      topology: {kind: regular, degree: 8}
+      parameters: {origins: nodes 48..63, targets: nodes 32..35, intents: \(intents), every: 200 ms, summary: 1 s}
+      links: {default: {delay: {uniform: [4 ms, 6 ms]}}}
+      duration: \(intents * 200 + 500) ms
+      """)
+  }
+
+  /// Includes the time to build the cluster. A run that fails a property is no measurement.
+  private static func picosecondsPerMessage(of scenarioCase: ScenarioCase) -> UInt64 {
+    let clock = CPUStopwatch()
+    guard let record = LedgerBenchmarks.run(scenarioCase, seed: 1),
+      record.properties.allSatisfy({ [.holds, .vacuous].contains($0.result.verdict) })
+    else { preconditionFailure("the benchmark '\(scenarioCase.scenario.name)' fails a property") }
+    return max(1, clock.picoseconds(per: record.measured.messages.sent))
+  }
+}
