@@ -16,7 +16,7 @@ stores:
   wal: {delay: 100 us}
   ledger: {delay: 100 us}
 classes:
-  ai-worker: {nodes: nodes, cores: 1, costs: {verify: 100 us}, bandwidth: {in: 1 Gbit/s, out: 1 Gbit/s}}
+  ai-worker: {nodes: nodes, cores: 1, costs: {verify.int: 100 us, verify.c: 100 us}, bandwidth: {in: 1 Gbit/s, out: 1 Gbit/s}}
 warmup: 40 ms
 duration: 240 ms
 crypto: ideal
@@ -27,8 +27,8 @@ cases:
   - name: browsers
     set:
       classes:
-        browser: {nodes: nodes, cores: 1, costs: {verify: 128 us}, bandwidth: {in: 1 Gbit/s, out: 1 Gbit/s}}
+        browser: {nodes: nodes, cores: 1, costs: {verify.int: 128 us, verify.c: 128 us}, bandwidth: {in: 1 Gbit/s, out: 1 Gbit/s}}
   - name: pi-zeros
     set:
       classes:
-        pi-zero: {nodes: nodes, cores: 1, costs: {verify: 3 ms}, bandwidth: {in: 20 Mbit/s, out: 20 Mbit/s}}
+        pi-zero: {nodes: nodes, cores: 1, costs: {verify.int: 3 ms, verify.c: 3 ms}, bandwidth: {in: 20 Mbit/s, out: 20 Mbit/s}}

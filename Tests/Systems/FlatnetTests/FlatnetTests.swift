@@ -90,7 +90,7 @@ struct FlatnetTests {
         "n: \(size)\nf: 1\ntopology: ring\nduration: 300 ms\nparameters: {origins: node 9, intents: 1}"
       )
       let node = Flatnet.makeCluster(ring, CryptoProvider(mode: .ideal, seed: 1)).members[9].node
-      let summaries = try run(ring).measured.messages.byType.filter { $0.type == "SUMMARY" }
+      let summaries = try run(ring).measured.messages.byType.filter { $0.label == "SUMMARY" }
       return [node.canonicalBytes.count] + summaries.map { Int($0.bytes / $0.sent) }
     }
     #expect(sizes[0].count == 2 && sizes[0] == sizes[1])

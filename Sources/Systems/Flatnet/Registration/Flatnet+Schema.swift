@@ -43,8 +43,7 @@ extension Flatnet {
     schema.parameters = parameters
     schema.stores = [.init("log", delay: "2 ms")]
     schema.operations = [
-      .init("sign", about: "any signature"), .init("verify", about: "verifying any signature"),
-      .init("work.effect", about: "decrypting and executing an intent at its target"),
+      .init("work.effect", about: "decrypting and executing an intent at its target")
     ]
     schema.addSignatureCosts([("int", "an intent")])
     schema.mutants =
