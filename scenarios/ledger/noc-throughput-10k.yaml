@@ -24,7 +24,7 @@ properties: [Agreement, L1]
 
 expect: {Agreement: holds, L1: holds, censored: 0}
 paper:
-  throughput: {says: 10000/s +- 500/s, source: Nocturne 15.4}
+  throughput: {says: at least 10000/s, source: Nocturne 15.4}
 
 cases:
   # A full slot costs a backup 64 * 128 us for its commands, and at least 960 us for votes: 6,993 events a second.

@@ -34,7 +34,7 @@ public struct PaperFigure: Canonical {
     (self.source, self.mark, self.why) = (source, mark, why)
   }
 
-  /// Compares the figure with a case. `isMet` of the result says whether the case confirms the mark.
+  /// Compares the figure with a case. The result is met if the case confirms the mark.
   ///
   /// A contradiction needs as much evidence as an agreement. A value for each seed must be on the
   /// same side of `says` in all seeds, and a figure without a value confirms no mark.

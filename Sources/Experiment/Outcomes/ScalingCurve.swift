@@ -41,7 +41,7 @@ public struct ScalingCurve: Canonical {
   /// The command that runs the whole sweep.
   public var replay = ""
 
-  /// Creates a curve with the one point of `report`. Of a value for each seed, it takes the highest.
+  /// Creates a curve with the one point of `report`. Of values for each seed, the highest counts.
   public init(name: String, against: String, law: ScalingLaw, size: UInt64, in report: CaseReport) {
     (self.name, self.against, self.law) = (name, against, law)
     let value = report.metricValue(law.figure, against: .below(.max))

@@ -52,7 +52,7 @@ struct Element {
     left.combined(with: right, effects: left.effects | right.effects)
   }
 
-  /// Definition 2.2: the left operand before the timestamp of the right one, and then the right one.
+  /// Definition 2.2: the left operand until the timestamp of the right one, then the right one.
   static func * (left: Element, right: Element) -> Element {
     let late = UInt16.max << (4 * right.timestamp)
     return left.combined(with: right, effects: left.effects & ~late | right.effects & late)

@@ -91,7 +91,7 @@ enum Law: Labelled, CaseIterable {
     }
   }
 
-  /// The number of the 27 ways to give x, y and z a timestamp in which composition does not associate.
+  /// Tries association on the 27 ways to give x, y and z a timestamp.
   static func nonAssociativeOrders(_ reading: Reading) -> (failures: Int, orders: Int) {
     let triples = (0..<3).reduce([[]]) { (triples: [[Element]], effect) in
       let choices = Intent.all.filter { $0.effect == effect }
@@ -155,7 +155,7 @@ enum Law: Labelled, CaseIterable {
 
 /// Describes the first instant at which two terms differ; nil if there is none.
 ///
-/// Timestamps are not compared, so no counterexample rests on a timestamp that we chose for a result.
+/// Only effects are compared. The paper gives a result no timestamp.
 private func differ(_ name: String, _ left: Element, _ other: String, _ right: Element) -> String? {
   if left.effects == right.effects { return nil }
   return Element.instants.first { left.text(at: $0) != right.text(at: $0) }.map {

@@ -132,7 +132,7 @@ struct Axis {
     ticks = Self.labelled(marks)
   }
 
-  /// Creates a logarithmic axis over positive values, with ticks at those that are far enough apart.
+  /// Creates a logarithmic axis over positive values, with ticks at those that have room.
   init(logTicksAt values: [Double]) {
     (isLogarithmic, low, high) = (true, (values.min() ?? 1) / 1.1, (values.max() ?? 1) * 1.1)
     var marks: [Double] = []
