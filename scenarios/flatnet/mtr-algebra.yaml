@@ -20,6 +20,8 @@ expect:
   StateIsSum: violated
   M11: holds
 
+# The flaws in the signatures and the reconstruction of the paper's code are cases of mtr-mutants.
+
 # Every step is exhaustive, so `check` expects the same. A state count makes it go on after a violation.
 check:
   expect:
