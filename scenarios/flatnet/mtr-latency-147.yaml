@@ -9,7 +9,7 @@ f: 0
 topology: line
 
 # A hop is 22 + 5 + 22 = 49 ms, with a deviation of 4.79 ms * sqrt(2) = 6.775 ms.
-# Three hops are 147 ms, with a deviation of 11.73 ms; 95 % are within 23 ms.
+# Three hops are 147 ms, with a deviation of 11.73 ms; 95 % are within 23 ms, and the 95th percentile is 166.3 ms.
 links:
   default: {delay: {normal: {mean: 22 ms, deviation: 4.79 ms}}, relay: 5 ms}
 stores:
@@ -21,10 +21,14 @@ seeds: 1..5
 
 cases:
   - name: three-hops
+    paper:
+      delivery.mean: {says: 147 ms +- 1.5 ms, source: FLATNET 4.1, mark: chosen, why: three hops of 49 ms are our input}
+      delivery.p95:
+        says: 166.3 ms +- 3.5 ms
+        source: FLATNET 4.1
+        mark: chosen
+        why: we chose the deviation of a hop so that 95 % are within 23 ms
     expect:
-      delivery.mean: 147 ms +- 1.5 ms
-      # 147 + 1.645 * 11.73
-      delivery.p95: 166.3 ms +- 3.5 ms
       # The primary waits 100 ms and writes twice. Each hop then takes a NOTICE, a PULLCUTS and a CUTS.
       stable.mean: 100 ms + 4 ms + 9 * 49 ms +- 3 ms
   - name: six-hops

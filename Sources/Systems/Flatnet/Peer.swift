@@ -45,8 +45,7 @@ struct Peer: Canonical {
   var ownTip = ChainTip()
   var store = IntentStore()
   var cuts: [Cut] = []
-  /// The last cut that a NOTICE made the node ask for. Further NOTICEs of it are ignored.
-  var requestedCut: UInt64 = 0
+  var cutRequest = CutRequest()
   var history = History()
   /// The IDs of the intents whose effect has fired, or fires once the journal has stored that.
   var fired = OrderedMap<Digest, Bool>()
@@ -98,9 +97,7 @@ struct Peer: Canonical {
       .started(node: context.me, committee: committee.replicaCount, quorum: committee.quorum))
     for name in Flatnet.counters { context.measure(.count(name, by: 0)) }
     recover(from: durable, &context)
-    if let firstIssue, ownTip.sequence < settings.intentCount {
-      context.setTimer(.peer(.issue), after: firstIssue - context.now)
-    }
+    scheduleIntent(after: ownTip, &context)
     context.setTimer(.peer(.summary), after: settings.summaryInterval)
     if settings.auditInterval > .zero {
       context.setTimer(.peer(.audit), after: settings.auditInterval)
@@ -116,9 +113,14 @@ struct Peer: Canonical {
     context.measure(.milestone(.started(request: intent.body.request)))
     journal.waiting.issued.append(intent)
     if mutant(.sendsBeforeDurable) { publish(intent, &context) }
-    if ownTip.sequence < settings.intentCount {
-      context.setTimer(.peer(.issue), after: settings.issueInterval)
-    }
+    scheduleIntent(after: ownTip, &context)
+  }
+
+  /// The times are fixed in advance, so a busy node does not lower the load that it offers.
+  func scheduleIntent(after tip: ChainTip, _ context: inout Context<S>) {
+    guard let firstIssue, tip.sequence < settings.intentCount else { return }
+    let due = firstIssue + settings.issueInterval * UInt64(tip.sequence)
+    context.setTimer(.peer(.issue), after: due - context.now)
   }
 
   /// Sends a message to the neighbours, except to the one that it came from.

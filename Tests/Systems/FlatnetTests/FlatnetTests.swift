@@ -101,6 +101,7 @@ struct FlatnetTests {
     arguments: [
       "parameters: {every: 0 ms}", "parameters: {payload: 4 B}", "parameters: {start: 61 s}",
       "parameters: {cut: 500 ms}", "parameters: {tunnelled: node 3}", "quorum: 5",
+      "classes: {worker: {nodes: node 1, cores: 2}}",
       "parameters: {tunnelLifetime: 1 s}", "byzantine: [{nodes: node 5, behaviours: [badCut]}]",
       "liveness: {core: nodes 2..5, after: 1 s, within: 1 s}", "variant: {gossip: published}",
     ])

@@ -1,6 +1,15 @@
 import NocturneKit
 import PBFT
 
+/// The last cut that a NOTICE made a node ask for.
+@Canonical
+struct CutRequest: Canonical {
+  var cut: UInt64 = 0
+  /// The highest NOTICE that came while the node waited for the answer, and its sender.
+  var later: UInt64 = 0
+  var laterSender = NodeID(0)
+}
+
 // Anti-entropy: neighbours compare summaries, and pull what they lack. It repairs lost messages,
 // and merges the sides of a partition. Cuts travel the same way.
 extension Peer {
@@ -61,9 +70,13 @@ extension Peer {
 
   /// Pulls a new cut from the first neighbour that has it. If that one fails, summaries follow.
   mutating func receiveNotice(of cut: UInt64, from sender: NodeID, _ context: inout Context<S>) {
-    guard cut > cuts.count, requestedCut <= cuts.count else { return }
-    requestedCut = UInt64(cuts.count) + 1
-    pullCuts(from: sender, &context)
+    guard cut > cuts.count else { return }
+    if cutRequest.cut <= cuts.count {
+      cutRequest = CutRequest(cut: UInt64(cuts.count) + 1)
+      pullCuts(from: sender, &context)
+    } else if cut > max(cutRequest.cut, cutRequest.later) {
+      (cutRequest.later, cutRequest.laterSender) = (cut, sender)
+    }
   }
 
   private func pullCuts(from neighbour: NodeID, _ context: inout Context<S>) {
@@ -84,7 +97,8 @@ extension Peer {
     }
     guard cuts.count > before else { return }
     flood(.notice(cut: UInt64(cuts.count)), except: sender, &context)
-    if received.count == Settings.cutLimit { pullCuts(from: sender, &context) }
+    if received.count == Settings.cutLimit { return pullCuts(from: sender, &context) }
+    receiveNotice(of: cutRequest.later, from: cutRequest.laterSender, &context)
   }
 
   private func isCertified(_ cut: Cut, _ context: inout Context<S>) -> Bool {

@@ -156,9 +156,7 @@ extension Peer {
     }
     let intent = settings.makeIntent(after: &tip, at: time, &context)
     effects.send(.gossip(.push(intent, hops: 1)), to: receivers)
-    if tip.sequence < settings.intentCount {
-      context.setTimer(.peer(.issue), after: settings.issueInterval)
-    }
+    scheduleIntent(after: tip, &context)
   }
 
   /// Pairs that prove nothing: one intent twice, a forged rival, and two intents of one chain.
