@@ -130,6 +130,7 @@ public struct RunSummary: Sendable {
     let lists = [("paper", marks), ("scaling", report.scaling.map(\.sentence))]
       .filter { !$1.isEmpty }
     let lines = lists.flatMap { title, texts in
+      if title == "scaling", texts.count > 3 { return scalingTableLines(rows: rows / lists.count) }
       var lines: [String] = []
       for (index, text) in texts.enumerated() {
         let next = Self.labelledRow(index == 0 ? title : "", text)
@@ -141,6 +142,15 @@ public struct RunSummary: Sendable {
       return lines
     }
     return lines.isEmpty || report.cases.count == 1 ? lines : [""] + lines
+  }
+
+  /// The table of fits, which is shorter than many sentences.
+  private func scalingTableLines(rows: Int) -> [String] {
+    var table = report.scalingTable.fitted
+    let hidden = max(table.rows.count - max(rows - 3, 1), 0)
+    table.rows.removeLast(hidden)
+    return [RunReport.scalingTitle] + table.renderLines()
+      + (hidden > 0 ? ["  … and \(hidden) more"] : [])
   }
 
   private func footerLines(_ folder: String?) -> [String] {
