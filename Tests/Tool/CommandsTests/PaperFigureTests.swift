@@ -222,6 +222,7 @@ struct ScalingTests {
       ("scaling.figures={}", "no-effect"), ("scaling.figures={a: {}}", "unknown-expectation"),
       ("scaling.figures.counters.starts.exponent=fast", "bad-value"),
       ("scaling.figures.counters.starts.paper=log", "unknown-word"),
+      ("scaling.figures.counters.starts/dice.paper=n", "missing-field"),
       ("paper={events: {says: 1}}", "missing-field"),
     ])
   func diagnostics(setting: String, code: String) throws {

@@ -96,7 +96,7 @@ extension Option.ValueFormat {
       !key.isEmpty
       && key.unicodeScalars.allSatisfy {
         $0.properties.isAlphabetic || ("0"..."9").contains($0)
-          || "._-[]".unicodeScalars.contains($0)
+          || "._-/[]".unicodeScalars.contains($0)
       }
     guard isKey else {
       return .failure(
