@@ -66,7 +66,9 @@ struct TidyTests {
     let found = Repository.documents.flatMap { path, text in
       (path + "\n" + text).split(separator: "\n", omittingEmptySubsequences: false).enumerated()
         .flatMap { line, text in
-          Vocabulary.complaints(text).map { Violation(path: path, line: line, message: $0) }
+          Vocabulary.complaints(text, in: path).map {
+            Violation(path: path, line: line, message: $0)
+          }
         }
     }
     #expect(found.isEmpty, "\n\(Self.lines(found))")

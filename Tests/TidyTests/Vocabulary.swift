@@ -33,6 +33,14 @@ enum Vocabulary {
     return scan(exceptions.reduce(text) { $0.replacing($1, with: "") })
   }
 
+  /// The same for a line of a file. A market has prices.
+  static func complaints(_ text: Substring, in path: String) -> [String] {
+    let messages = complaints(text)
+    guard !messages.isEmpty, ["arket", "README.md", "CHANGELOG.md"].contains(where: path.contains)
+    else { return messages }
+    return messages.filter { !$0.hasPrefix("'price") }
+  }
+
   private static func scan(_ text: Substring) -> [String] {
     var messages: [String] = []
     var word: [UInt8] = []
@@ -56,13 +64,9 @@ extension Rule {
   static let vocabulary = Rule(name: "names, comments and texts use no retired word") { file in
     let exempt = ["Tests/TidyTests/Vocabulary.swift", "Tests/TidyTests/Fixtures.swift"]
     guard !exempt.contains(file.path) else { return [] }
-    // A market has prices.
-    let isAboutMarket = ["arket", "README.md", "CHANGELOG.md"].contains { file.path.contains($0) }
     // Line 0 is the path.
     return ([file.path[...]] + file.lines).enumerated().flatMap { line, text in
-      Vocabulary.complaints(text).filter { !isAboutMarket || !$0.hasPrefix("'price") }.map {
-        file.violation(line, $0)
-      }
+      Vocabulary.complaints(text, in: file.path).map { file.violation(line, $0) }
     }
   }
 }

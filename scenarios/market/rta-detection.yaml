@@ -12,9 +12,10 @@ links:
   default: {delay: 1 ms}
 byzantine:
   - {nodes: workers 0..399, behaviours: [{kind: forgeResults, tasks: $m, audits: false}]}
-duration: 12 s
+duration: 14 s
 expect: {FairSlashing: holds}
 
+# Each burst gives every cheat one task, unless it is busy with an audit. So there are a few more than m bursts.
 cases:
   # 400 * 0.1 = 40.
   - name: m-1
@@ -22,11 +23,11 @@ cases:
     expect: {faults.forgeResults.injected: 400, counters.workers-caught: 40 +- 24}
   # 400 * (1 - 0.9^5) = 163.8.
   - name: m-5
-    set: {m: 5, clients.load.commands: 100, duration: 4 s}
+    set: {m: 5, clients.load.commands: 160, duration: 6 s}
     expect: {faults.forgeResults.injected: 2000, counters.workers-caught: 164 +- 39}
   # 400 * (1 - 0.9^20) = 351.4.
   - name: m-20
-    set: {m: 20, clients.load.commands: 400}
+    set: {m: 20, clients.load.commands: 480}
     expect: {faults.forgeResults.injected: 8000, counters.workers-caught: 351 +- 26}
   - name: published
     set:

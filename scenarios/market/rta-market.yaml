@@ -37,6 +37,10 @@ cases:
       paper:
         gauges.price.last: {says: 500000 +- 10000, source: RTAIOS 1.1, mark: emerges, why: price discovery; no node knows where supply and demand cross}
     expect: {gauges.price.tail.min: 500000 +- 10000, gauges.price.tail.max: 500000 +- 10000}
+  # Supply and demand move in steps of 10,000. Near the bound, a cycle of up to 1 / (2 - 2κ) = 5 steps remains.
+  - name: gain-90
+    set: {parameters.gain: 90}
+    expect: {gauges.price.tail.min: 500000 +- 55000, gauges.price.tail.max: 500000 +- 55000}
   - name: gain-110
     set: {parameters.gain: 110}
     expect: {gauges.price.tail.min: below 250000, gauges.price.tail.max: above 750000}

@@ -90,6 +90,13 @@ cases:
   - name: handshake-published
     set: {variant: {handshake: published}, properties: [R11]}
     expect: {R11: violated}
+  - name: tunnels-published
+    set:
+      variant: {tunnels: published}
+      byzantine: []
+      formulas.Resumed: "forall q: G (expired(task: q) -> F[<=1s] (started(task: q) | ended(task: q)))"
+      properties: [Resumed]
+    expect: {Resumed: violated}
 
   - name: correct-replicated
     set: {n: 4, byzantine.0: {nodes: router 0, behaviours: [forgeNotices, equivocatePrePrepare, doubleCommit]}}

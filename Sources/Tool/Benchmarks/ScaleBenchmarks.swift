@@ -5,9 +5,13 @@ import Outcomes
 /// Benchmarks of clusters with thousands of nodes, with ideal signatures and all properties checked.
 enum ScaleBenchmarks {
   /// Both sizes send about three million messages.
-  static let rows = rows(
-    "flatnet", size: 4_096, large: flatnet(nodes: 4_096, intents: 6),
-    small: flatnet(nodes: 64, intents: 384))
+  static let rows =
+    rows(
+      "flatnet", size: 4_096, large: flatnet(nodes: 4_096, intents: 6),
+      small: flatnet(nodes: 64, intents: 384))
+    + rows(
+      "market", size: 1_024, large: market(workers: 1_024, seconds: 24),
+      small: market(workers: 64, seconds: 369))
 
   /// Speed, the cost of a message beside that at 64 nodes, and the peak memory of the process.
   private static func rows(_ system: String, size: Int, large: ScenarioCase, small: ScenarioCase)
@@ -43,6 +47,19 @@ enum ScaleBenchmarks {
       parameters: {origins: nodes 48..63, targets: nodes 32..35, intents: \(intents), every: 200 ms, summary: 1 s}
       links: {default: {delay: {uniform: [4 ms, 6 ms]}}}
       duration: \(intents * 200 + 500) ms
+      """)
+  }
+
+  /// One router and 14 relays. Each worker runs six tasks a second, and 5 % are audited.
+  private static func market(workers: Int, seconds: Int) -> ScenarioCase {
+    LedgerBenchmarks.loadScenario(
+      """
+      name: market
+      system: compute-market
+      parameters: {workers: \(workers), relays: 14, audit: 5 %, highestCost: 200k}
+      clients: {count: \(workers / 8), lanes: 32, load: {pattern: poisson, rate: 48/s, rest: 1 s}}
+      links: {default: {delay: {uniform: [4 ms, 6 ms]}}}
+      duration: \(seconds) s
       """)
   }
 

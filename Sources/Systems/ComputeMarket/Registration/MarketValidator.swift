@@ -81,7 +81,7 @@ struct MarketValidator {
         let trips = registry.roundTrips[
           registry.clientRegions[Int(client.index) - rules.roles.firstClient]]
         for (index, realm) in Realm.allCases.enumerated() where group.mix[index] > 0 {
-          let count = zip(supply, trips).reduce(0) { $0 + ($1.1 <= rules.slo ? $1.0[index] : 0) }
+          let count = zip(supply, trips).map { $1 <= rules.slo ? $0[index] : 0 }.reduce(0, +)
           guard count < needed else { continue }
           return refuse(
             "slo", "realms", "workers", "audit",

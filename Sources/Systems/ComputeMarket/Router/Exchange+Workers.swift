@@ -94,7 +94,7 @@ extension Exchange {
     }
   }
 
-  /// Returns the free worker with the least cost, then latency, then index, that passes `isAllowed`.
+  /// Returns the free and allowed worker with the least cost, then latency, then index.
   ///
   /// It looks at the best candidate of each region, not at every worker.
   func chooseWorker(for lane: Int, where isAllowed: (NodeID) -> Bool) -> Int? {

@@ -1,0 +1,116 @@
+import Diagnostics
+import NocturneKit
+import Outcomes
+import PBFT
+import Testing
+
+@testable import ComputeMarket
+
+@Suite("The compute market")
+struct MarketTests {
+  private func load(_ fields: String) -> ScenarioFile {
+    ScenarioFile.load(
+      SourceText(name: "market.yaml", text: "name: m\nsystem: compute-market\n" + fields),
+      systems: [SystemEntry.computeMarket.schema])
+  }
+
+  private func scenario(_ fields: String) throws -> Scenario {
+    let file = load(fields)
+    return try #require(file.cases.first, "\(file.diagnostics)").scenario
+  }
+
+  @Test("Every property compiles")
+  func properties() { #expect(Market.propertyFile.diagnostics.isEmpty) }
+
+  @Test(
+    "An impossible or idle parameter gets a diagnostic at its line",
+    arguments: [
+      ("", "heartbeat: 0 ms", "is 0"), ("", "service: 5 s", "a lease ends before"),
+      ("", "proofDeadline: 6 s", "next challenge"), ("", "rotation: 3 s", "before it has started"),
+      ("", "price: 500k", "above the ceiling"), ("", "floor: 120k", "below the floor"),
+      ("", "highestCost: 1", "range of costs"), ("", "funds: 1", "escrow"),
+      ("", "penalty: 11M", "enough stake"), ("audit: 1 %", "workers: 2", "an audit needs 3"),
+      ("workers: 3", "realms: 1", "0 of the workers for 'code'"),
+      ("market: call", "gain: 10", "no effect"), ("relays: 0", "rotation: 9 s", "no effect"),
+      ("", "window: 32", "belongs to PBFT"),
+    ])
+  func diagnostics(context: String, parameter: String, message: String) {
+    let diagnostics = load("parameters:\n  \(context)\n  \(parameter)\n").diagnostics
+    #expect(diagnostics.map(\.line) == [5])
+    #expect(diagnostics.allSatisfy { $0.message.contains(message) && $0.hint != nil })
+  }
+
+  @Test("Only a replicated router may crash")
+  func routerCrash() {
+    let crash = "crashes: [{node: router 0, at: 1 s, restart: 2 s}]"
+    #expect(load(crash).diagnostics.map(\.line) == [3])
+    #expect(load(crash + "\nn: 4").diagnostics.isEmpty)
+  }
+
+  @Test("A task takes ten hops and its service time")
+  func latency() throws {
+    let scenario = try scenario(
+      "links: {default: {delay: 10 ms}}\nclients: {load: {commands: 1, start: 1 s}}\nduration: 2 s")
+    let record = try SystemEntry.computeMarket.run(scenario, RunRequest(seed: 1, crypto: .ideal))
+    #expect(record.record.measured.latencies[0].histogram.map(\.lowest) == [150_000])
+  }
+
+  @Test("The index of candidates chooses the same worker as a scan of all workers")
+  func routing() throws {
+    let scenario = try scenario(
+      """
+      parameters: {workers: 60, realms: 2, lowestCost: 1, highestCost: 9, slo: 100 ms}
+      clients: {count: 3}
+      regions: {routers: [], relays: [], workers: [us-east-1, eu-west-2, us-west-2], clients: [us-east-1, eu-west-2, us-west-2]}
+      """)
+    let rules = MarketRules(scenario)
+    let registry = Registry(scenario, rules, keys: [], secret: 0)
+    var exchange = Exchange(rules, registry)
+    var (random, found) = (SplitMix64(state: 3), 0)
+    for _ in 0..<500 {
+      let (changed, lane) = (Int(random.next() % 60), Int(random.next() % 3))
+      exchange.workers[changed] = WorkerRecord(
+        freshUntil: random.next() % 3 == 0 ? nil : .never, attestedUntil: Ticks(random.next() % 3),
+        lanes: random.next() % 3 == 0 ? [0] : [])
+      exchange.updateCandidates(changed)
+      let (realm, excluded) = (Realm.allCases[Int(random.next() % 4)], Int(random.next() % 10))
+      exchange.tasks[lane].realm = realm
+      func rank(_ index: Int) -> (Tokens, Ticks, Int) {
+        let worker = registry.workers[index]
+        return (
+          worker.cost, registry.roundTrips[registry.clientRegions[lane]][worker.region], index
+        )
+      }
+      let expected = exchange.workers.enumerated().filter { index, worker in
+        worker.freshUntil != nil && worker.attestedUntil > .zero && worker.lanes.isEmpty
+          && registry.workers[index].realms.contains(realm) && rank(index).1 <= rules.slo
+          && index != excluded
+      }.map(\.offset).min { rank($0) < rank($1) }
+      #expect(exchange.chooseWorker(for: lane) { $0 != rules.roles.worker(excluded) } == expected)
+      if expected != nil { found += 1 }
+    }
+    #expect(found > 400)
+  }
+
+  @Test("A newer command does not restart a backup's wait, and an older one does not end it")
+  func pool() {
+    let roles = Roles(
+      routerCount: 4, relayCount: 0, workerCount: 1, clientCount: 0, lanesPerClient: 1)
+    let beats = (0..<4).map {
+      SignedCommand(
+        body: .init(author: NodeID(4), number: $0, request: .heartbeat), signature: .zero)
+    }
+    let topic = Topic(beats[0].body, roles)
+    var pool = CommandPool()
+    var isNew = [pool.insert(beats[2], in: topic)]
+    pool.updateAll { $0.isTimed = true }
+    isNew += [pool.insert(beats[3], in: topic), pool.insert(beats[1], in: topic)]
+    #expect(isNew == [true, true, false])
+    var backlogs = [pool.backlog]
+    for number: UInt64 in 1...3 {
+      pool.didExecute(upTo: number, in: topic)
+      backlogs.append(pool.backlog)
+    }
+    #expect(backlogs == [.timed, .timed, .untimed, .empty])
+  }
+}
