@@ -205,6 +205,15 @@ cases:
     set:
       draw.bad.some: nodes 4..5
       byzantine.4: off
+  # All nine flaws under the same faults. There is no committee to attack.
+  - name: published
+    set:
+      variant: published
+      byzantine.4: off
+      parameters: {intents: 6, every: 400 ms, summary: 500 ms, audit: 1 s}
+      canary: []
+      properties: [M4, M4t, M7, M10, M12]
+      expect: {M4: presumably-violated, M4t: violated, M7: violated, M10: violated, M12: violated}
 
 # One run may not exercise every property; over many seeds all must hold.
 expect:

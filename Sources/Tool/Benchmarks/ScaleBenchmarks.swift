@@ -2,7 +2,7 @@ import Host
 import NocturneKit
 import Outcomes
 
-/// Benchmarks of clusters with thousands of nodes, with ideal signatures and all properties checked.
+/// Benchmarks of thousands of nodes, with ideal signatures and all properties checked.
 enum ScaleBenchmarks {
   /// Both sizes send about three million messages.
   static let rows =

@@ -6,7 +6,7 @@ import NocturneKit
 /// neighbour has acknowledged the current address. So it loses at least what the relay would.
 @Canonical
 struct Tunnel: Canonical {
-  /// The time at which the tunnel opened, which serves as its address; nil while it is being set up.
+  /// The time at which the tunnel opened, which serves as its address; nil during the setup.
   var address: Ticks?
   /// The neighbours that know the address.
   var informed = NodeSet()

@@ -91,14 +91,20 @@ extension Flatnet {
     var errors: [SystemSchema.ValidationError] = []
     let (given, committee) = (scenario.parameters, scenario.committee)
     let members = "nodes 0..\(committee.count - 1)"
-    if scenario.cluster.faults > maxFaults {
+    if scenario.cluster.faults > maxFaults, !scenario.isPublished(.finality) {
       errors.append(
         .init(
           "f", "f = \(scenario.cluster.faults) needs a committee of \(committee.count) nodes",
           hint: "set 'f' to \(maxFaults) or less; the first 3f + 1 nodes vote, whatever 'n' is"))
     }
-    // A file keeps the committee's parameters, so that `--variant published` can run it.
-    if scenario.isPublished(.finality) { return errors }
+    if scenario.isPublished(.finality) {
+      let used = parameters.map(\.name).filter { $0 != "cut" && $0 != "future" }
+      return given.written.filter { !used.contains($0) }.map {
+        .init(
+          "parameters.\($0)", "'\($0)' has no effect, because the published design has no cuts",
+          hint: "remove it, or add 'finality: repaired' to 'variant'")
+      }
+    }
     if committee.count > 1,
       given.duration("cut") ?? .zero >= given.duration("requestTimeout") ?? .zero
     {
@@ -126,22 +132,23 @@ extension Flatnet {
 
   /// Refuses a behaviour that none of its nodes can use.
   private static func validateBehaviours(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
+    typealias Definition = BehaviourDefinition<FlatnetNode>
     let voters = scenario.isPublished(.finality) ? NodeSet() : scenario.committee
-    let needs = [
-      (BehaviourDefinition<FlatnetNode>.issuing, scenario.origins, "a node of 'origins'"),
-      (BehaviourDefinition<FlatnetNode>.voting, voters, "a member of the committee"),
+    let roles = [
+      (Definition.issuing.map(\.behaviour.name), scenario.origins, "a node of 'origins'"),
+      (Definition.voting.map(\.behaviour.name), voters, "a member of the committee"),
     ]
-    return scenario.byzantine.enumerated().flatMap { index, group in
-      needs.filter { group.nodes.intersection($0.1).isEmpty }.flatMap { definitions, _, role in
-        group.behaviours.filter { chosen in
-          definitions.contains { $0.behaviour.name == chosen.kind }
-        }
-        .map {
-          .init(
-            "byzantine.\(index).behaviours", "'\($0.kind)' has no effect on these nodes",
-            hint: "give it to \(role)")
+    var errors: [SystemSchema.ValidationError] = []
+    for (index, group) in scenario.byzantine.enumerated() {
+      for (names, able, role) in roles where group.nodes.intersection(able).isEmpty {
+        for name in group.behaviours.map(\.kind) where names.contains(name) {
+          errors.append(
+            .init(
+              "byzantine.\(index).behaviours", "'\(name)' has no effect on these nodes",
+              hint: "give it to \(role)"))
         }
       }
     }
+    return errors
   }
 }
