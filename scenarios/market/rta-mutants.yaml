@@ -82,7 +82,12 @@ cases:
     set: {variant: {leases: published}, properties: [R2]}
     expect: {R2: violated}
   - name: pricing-published
-    set: {variant: {pricing: published}, pauses.0.node: workers, pauses.0.at: 100 ms, pauses.0.until: 2 s, properties: [R5]}
+    set:
+      variant: {pricing: published}
+      pauses: [{node: workers, at: 100 ms, until: 2 s}]
+      parameters.deadline: off
+      liveness: {after: 2 s, within: 8 s}
+      properties: [R5]
     expect: {R5: violated}
   - name: attestation-published
     set: {variant: {attestation: published}, properties: [R7]}
@@ -94,7 +99,7 @@ cases:
     set:
       variant: {tunnels: published}
       byzantine: []
-      formulas.Resumed: "forall q: G (expired(task: q) -> F[<=1s] (started(task: q) | ended(task: q)))"
+      formulas.Resumed: "forall q: G (expired(task: q) -> F[<=failover] (started(task: q) | ended(task: q)))"
       properties: [Resumed]
     expect: {Resumed: violated}
 

@@ -6,6 +6,8 @@ struct MarketConstants: Canonical, CustomStringConvertible {
   let rules: MarketRules
   /// The time from which progress is required; `never` if the liveness phase decides that.
   let stableFrom: Ticks
+  /// False if a schedule may delay anything. A missed bound would then prove nothing.
+  let hasTimeBounds: Bool
   /// The time within which a task must end.
   let completion: Ticks
   /// The time from a worker's last heartbeat until its tasks have new leases, T_fo.

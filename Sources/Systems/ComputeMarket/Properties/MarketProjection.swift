@@ -87,16 +87,19 @@ struct MarketProjection: FactProjection, Canonical {
     }
   }
 
-  private mutating func configure(_ bounds: MarketConstants, _ base: inout FactBase) {
+  private mutating func configure(_ constants: MarketConstants, _ base: inout FactBase) {
     guard self.rules == nil else { return }
-    let (rules, roles) = (bounds.rules, bounds.rules.roles)
-    (self.rules, stableFrom, ledger) = (rules, bounds.stableFrom, TokenLedger(rules))
+    let (rules, roles) = (constants.rules, constants.rules.roles)
+    (self.rules, stableFrom, ledger) = (rules, constants.stableFrom, TokenLedger(rules))
     minted = Tokens(roles.clientCount) * rules.funds + Tokens(roles.workerCount) * rules.stake
     total = minted
     workers += repeatElement(WorkerHistory(), count: roles.nodeCount - workers.count)
     lanes = Array(repeating: LaneHistory(), count: roles.laneCount)
-    base.set(parameter: MarketProposition.Bound.within.rawValue, to: bounds.completion.microseconds)
-    base.set(parameter: MarketProposition.Bound.failover.rawValue, to: bounds.failover.microseconds)
+    guard constants.hasTimeBounds else { return }
+    base.set(
+      parameter: MarketProposition.Bound.within.rawValue, to: constants.completion.microseconds)
+    base.set(
+      parameter: MarketProposition.Bound.failover.rawValue, to: constants.failover.microseconds)
   }
 
   private mutating func project(_ event: RouterEvent, now: UInt64, _ base: inout FactBase) {

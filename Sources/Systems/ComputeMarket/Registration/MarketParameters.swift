@@ -74,6 +74,7 @@ extension MarketConstants {
     self.init(
       rules: rules,
       stableFrom: scenario.liveness != nil ? .never : scenario.gst == .never ? .zero : scenario.gst,
+      hasTimeBounds: scenario.schedule == nil || scenario.liveness != nil,
       completion: scenario.liveness?.within ?? scenario.parameters.time("deadline"),
       failover: rules.suspectAfter + scenario.parameters.time("flight") + rules.reroute)
   }
