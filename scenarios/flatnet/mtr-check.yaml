@@ -1,7 +1,8 @@
 name: mtr-check
 about: >-
-  Small clusters for `nocturne check`, which explores every order of their messages. Each flaw of the paper has a shortest
-  counterexample here, and the repaired nodes have none in the same setting. `run` only samples these clusters without faults.
+  Small clusters for `nocturne check`, which explores every order of their messages. The flaws of the paper have
+  counterexamples, and the repaired nodes have none. `run` only samples the clusters, without flaws or faults.
+  The flaw `propagation` is in mtr-dup-triangle. The flaw `zeroTime` needs clocks, so only mtr-mutants shows it.
 system: flatnet
 n: 3
 f: 0
@@ -78,7 +79,8 @@ cases:
       unsafe: true
       check.timers: {cut: 1}
       check.byzantine: {nodes: node 2, closure: {types: [PUSH, PROOF, CUTS]}}
-      check.expect: {M1: holds, M2: holds, M6: holds, M8: holds, M9: holds, NoFalseConviction: holds}
+      # No correct node issues an intent here, so any intent in the name of one would violate M9.
+      check.expect: {M1: holds, M2: holds, M6: holds, M8: holds, M9: vacuous, NoFalseConviction: holds}
   - name: signatures
     set:
       unsafe: true
@@ -94,16 +96,17 @@ cases:
       check.expect: {M8: violated}
 
   # The primary of a committee is Byzantine. The fourth member is left out; the quorum is still 3.
+  # The backups are not neighbours, so that each must decide for itself.
   - name: byzantine-primary
     set:
-      check.with: {f: 1, quorum: 3, unsafe: true, properties: [M1, M6, M12]}
+      check.with: {f: 1, quorum: 3, topology: tree, unsafe: true, properties: [M1, M6, M12]}
       check.timers: 0
       check.views: 1
       check.byzantine: {nodes: node 0, closure: {types: [PREPREPARE, COMMIT]}}
       check.expect: {M1: holds, M6: holds, M12: holds}
   - name: quorumOffByOne
     set:
-      check.with: {f: 1, quorum: 3, unsafe: true, mutant: quorumOffByOne, properties: [M1]}
+      check.with: {f: 1, quorum: 3, topology: tree, unsafe: true, mutant: quorumOffByOne, properties: [M1]}
       check.timers: 0
       check.views: 1
       check.byzantine: {nodes: node 0, closure: {types: [PREPREPARE, COMMIT]}}
