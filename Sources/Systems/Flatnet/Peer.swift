@@ -2,30 +2,29 @@ import NocturneKit
 import PBFT
 
 /// A node of the network. Members of the committee also run PBFT, with the peer as its application.
+///
+/// Exactly one property is set. An enum would move the whole node out and back at each step, which
+/// takes a fifth of a large run.
 @Canonical
-enum FlatnetNode: Node {
-  case member(PBFTReplica<Peer>)
-  case follower(Peer)
+struct FlatnetNode: Node {
+  var consensus: PBFTReplica<Peer>?
+  private var follower: Peer?
 
   typealias S = Flatnet
 
+  /// - Parameter member: The node's index in the committee; nil for any other node.
+  init(_ peer: Peer, member: UInt16?) {
+    consensus = member.map { PBFTReplica(peer.settings.committee, id: $0, application: peer) }
+    follower = member == nil ? peer : nil
+  }
+
   var peer: Peer {
-    switch self {
-    case .member(let replica): replica.application
-    case .follower(let peer): peer
-    }
+    guard let peer = follower ?? consensus?.application else { preconditionFailure("no peer") }
+    return peer
   }
 
   mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
-    // Consuming the node avoids a copy of its arrays.
-    switch consume self {
-    case .member(var replica):
-      replica.stepAsMember(input, &context)
-      self = .member(replica)
-    case .follower(var peer):
-      peer.step(input, &context)
-      self = .follower(peer)
-    }
+    if follower?.step(input, &context) == nil { consensus?.stepAsMember(input, &context) }
   }
 }
 

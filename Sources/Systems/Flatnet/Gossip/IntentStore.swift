@@ -45,7 +45,7 @@ struct TentativeItem: Canonical {
 struct IntentStore: Canonical {
   /// In the order of arrival.
   private(set) var intents: [StoredIntent] = []
-  var chains = OrderedMap<NodeID, Chain>()
+  private var chains = OrderedMap<NodeID, Chain>()
   /// In the order of arrival, so an intent comes after its predecessor.
   private(set) var tentative: [TentativeItem] = []
   private(set) var arrivals: UInt64 = 0
@@ -54,19 +54,34 @@ struct IntentStore: Canonical {
   /// The highest timestamp so far, for ``Flaw/replayGuard``.
   private(set) var newestTime = Ticks.zero
 
+  /// The chain of an origin. Reading it copies nothing.
   subscript(origin: NodeID) -> Chain {
-    get { chains[origin] ?? Chain() }
+    _read {
+      let (all, position) = (chains.elements, chains.lowerBoundIndex(of: origin))
+      if position < all.count, all[position].key == origin {
+        yield all[position].value
+      } else {
+        yield Chain()
+      }
+    }
     _modify { yield &chains[origin, default: Chain()] }
   }
 
   /// The index of the intent that holds a place in a chain.
-  func index(_ origin: NodeID, _ sequence: UInt32) -> Int? { chains[origin]?.indices[sequence] }
+  func index(_ origin: NodeID, _ sequence: UInt32) -> Int? { self[origin].indices[sequence] }
 
   /// The index of a stored intent with this body. It needs neither a hash nor a signature.
   func index(of body: Intent.Body) -> Int? {
-    guard let chain = chains[body.origin] else { return nil }
-    if let index = chain.indices[body.sequence], intents[index].intent.body == body { return index }
-    return chain.rivals.first { intents[$0].intent.body == body }
+    if let index = index(body.origin, body.sequence), intents[index].intent.body == body {
+      return index
+    }
+    return self[body.origin].rivals.first { intents[$0].intent.body == body }
+  }
+
+  /// Whether the store has the intent. Most copies are of the latest few, which are in the cache.
+  func contains(_ body: Intent.Body) -> Bool {
+    intents.indices.suffix(3).reversed().contains { intents[$0].intent.body == body }
+      || index(of: body) != nil
   }
 
   /// Appends an intent, and returns its index.

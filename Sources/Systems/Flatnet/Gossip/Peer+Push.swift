@@ -5,7 +5,7 @@ extension Peer {
   /// Stores and sends an intent of this node.
   mutating func publish(_ intent: Intent, _ context: inout Context<S>) {
     context.observe(.issued(origin: context.me, intent: intent.id(&context)))
-    guard store.index(of: intent.body) == nil else { return }
+    guard !store.contains(intent.body) else { return }
     admit(intent, hops: 0, from: nil, &context)
   }
 
@@ -14,10 +14,10 @@ extension Peer {
   ) {
     let body = intent.body
     if isPublished(.replayGuard), body.time > .zero, body.time < store.newestTime {
-      if store.index(of: body) == nil { context.measure(.count("refused as old")) }
+      if !store.contains(body) { context.measure(.count("refused as old")) }
       return context.log("refuses \(body.name) as a replay")
     }
-    if store.index(of: body) != nil {
+    if store.contains(body) {
       if isPublished(.propagation) { addTentatively(intent, &context) }
       return
     }
@@ -55,7 +55,7 @@ extension Peer {
   mutating func admitEarlyIntents(of origin: NodeID, _ context: inout Context<S>) {
     while let next = store[origin].early.first, next.key <= store[origin].height + 1 {
       store[origin].early[next.key] = nil
-      if store.index(of: next.value.body) != nil { continue }
+      if store.contains(next.value.body) { continue }
       guard admitIfReady(next.value, hops: 0, from: nil, &context) else { return }
     }
   }

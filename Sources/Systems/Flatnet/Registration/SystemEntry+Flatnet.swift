@@ -46,10 +46,7 @@ extension Flatnet {
           firstIssue: firstIssues[index],
           tunnel: tunnelled.contains(NodeID(index)) ? Tunnel() : nil)
         let isMember = index < settings.committee.replicaCount && !settings.isPublished(.finality)
-        let node: FlatnetNode =
-          isMember
-          ? .member(PBFTReplica(settings.committee, id: UInt16(index), application: peer))
-          : .follower(peer)
+        let node = FlatnetNode(peer, member: isMember ? UInt16(index) : nil)
         return .init(group: "node", index: index, node: node, key: keys[index], stores: stores)
       })
   }

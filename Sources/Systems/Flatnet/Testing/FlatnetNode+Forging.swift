@@ -17,11 +17,6 @@ extension Peer: AttackableApplication {
 extension FlatnetNode: PBFTNode {
   typealias Forgery = FlatnetAttack
 
-  var consensus: PBFTReplica<Peer>? {
-    get { if case .member(let replica) = self { replica } else { nil } }
-    set { if let newValue { self = .member(newValue) } }
-  }
-
   static func command(in message: S.Message) -> CutItem? {
     if case .gossip(.push(let intent, _)) = message { .intent(intent) } else { nil }
   }
