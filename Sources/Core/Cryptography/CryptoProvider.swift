@@ -251,8 +251,9 @@ extension CryptoProvider {
     return SealedBox.seal(plaintext, key: shared, nonceKey: nonceKey.raw)
   }
 
-  /// Decrypts a box. Returns nil unless it is intact, and one of the two owners sealed it for the
-  /// other.
+  /// Decrypts a box between the owners of `key` and `sender`, in either direction.
+  ///
+  /// - Returns: Nil if the box was changed, or was sealed for another pair of keys.
   public func open(_ box: [UInt8], with key: SigningKey, from sender: PublicKey) -> [UInt8]? {
     sharedKey(of: key, sender).flatMap { SealedBox.open(box, key: $0) }
   }

@@ -35,6 +35,7 @@ public struct MetricHistory: Canonical {
   /// A value in equal windows of virtual time. The windows widen like those of ``TimeSeries``.
   @Canonical
   public struct Curve: Canonical {
+    /// The name of the counter or gauge.
     public var name: String
     /// The width of a window in microseconds.
     public private(set) var widthUs: UInt64 = 15_625

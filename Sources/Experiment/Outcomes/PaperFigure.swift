@@ -23,6 +23,7 @@ public struct PaperFigure: Canonical {
   public var says: MetricBound
   /// The place in the paper, such as `FLATNET 4.1`.
   public var source: String
+  /// The mark that the scenario declares. The runs may not confirm it.
   public var mark: Mark
   /// The reason for the mark.
   public var why: String
@@ -36,8 +37,8 @@ public struct PaperFigure: Canonical {
 
   /// Compares the figure with a case. The result is met if the case confirms the mark.
   ///
-  /// A contradiction needs as much evidence as an agreement. A value for each seed must be on the
-  /// same side of `says` in all seeds, and a figure without a value confirms no mark.
+  /// A contradiction needs as much evidence as an agreement. If each seed has its own value, all
+  /// must be on the same side of `says`. A figure without a value confirms no mark.
   func check(in report: CaseReport) -> MetricCheckResult {
     func compare(_ limit: MetricBound) -> MetricCheckResult {
       MetricCheckResult(name: name, unit: unit, limit: limit, in: report)
@@ -56,6 +57,7 @@ public struct PaperFigure: Canonical {
 /// A paper's figure, compared with the runs of a case.
 @Canonical
 public struct PaperFigureResult: Canonical {
+  /// The figure as the scenario declares it.
   public var figure: PaperFigure
   /// The measured value, and whether it confirms the mark.
   public var check: MetricCheckResult

@@ -4,7 +4,7 @@ import Machine
 /// The values of one figure in the cases that differ only in a swept size, such as `n`.
 @Canonical
 public struct ScalingCurve: Canonical {
-  /// The fewest points that are checked. A straight line fits any two.
+  /// The number of points that a verdict needs. A straight line fits any two.
   public static let minimumPoints = 3
 
   /// The figure in one case.
@@ -16,8 +16,9 @@ public struct ScalingCurve: Canonical {
     var whole: UInt64?
     /// The thousandths that remain, as in a mean over seeds.
     var thousandths: UInt16
-    /// Whether a limit or unfinished requests leave the value open.
+    /// Whether the value is uncertain, because of a limit or unfinished requests.
     public var isUndecided: Bool
+    /// The name of the case that gave the point.
     public var caseName: String
 
     /// The figure in thousandths of its unit; nil if it has no value.
@@ -35,13 +36,14 @@ public struct ScalingCurve: Canonical {
   public var name: String
   /// The name of the swept field.
   public var against: String
+  /// The figure and its expected growth.
   public var law: ScalingLaw
   /// The points, by ascending size.
   public var points: [Point]
   /// The command that runs the whole sweep.
   public var replay = ""
 
-  /// Creates a curve with the one point of `report`. Of values for each seed, the highest counts.
+  /// Creates a curve with the one point of `report`. If seeds differ, the highest value counts.
   public init(name: String, against: String, law: ScalingLaw, size: UInt64, in report: CaseReport) {
     (self.name, self.against, self.law) = (name, against, law)
     let value = report.metricValue(law.figure, against: .below(.max))
@@ -67,6 +69,7 @@ public struct ScalingCurve: Canonical {
     return LogLogFit.exponent(points.map { (UInt128($0.size), value($0)) })
   }
 
+  /// The verdict on the fit. A missing value, or a value of 0, makes it `unmet`.
   public var status: Status {
     if points.count < Self.minimumPoints { return .notChecked }
     if points.contains(where: \.isUndecided) { return .undecided }

@@ -10,7 +10,7 @@ public struct ScalingLaw: Canonical {
   public var unit: String
   /// The lowest exponent that meets the expectation, in thousandths; nil if there is no bound.
   public var lowest: Int64?
-  /// The highest such exponent.
+  /// The highest exponent that meets the expectation, in thousandths; nil if there is no bound.
   public var highest: Int64?
   /// The growth that a paper states, for comparison.
   public var paper: Growth?
@@ -36,7 +36,7 @@ public struct ScalingLaw: Canonical {
       }
     }
 
-    /// Returns the curve's value at a positive `size`, times a constant of the curve.
+    /// Returns the curve's value at a positive `size`, up to a constant factor.
     public func value(at size: UInt64) -> UInt128 {
       let size = UInt128(size)
       return switch self {

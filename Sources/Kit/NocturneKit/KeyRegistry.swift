@@ -13,7 +13,7 @@ public struct KeyRegistry: Canonical {
   @usableFromInline let keys: [PublicKey]
   private let fingerprint: UInt64
 
-  /// - Parameter keys: The key of each node, in the order of node IDs.
+  /// Creates a registry from the key of each node, in the order of node IDs.
   public init(_ keys: [PublicKey]) {
     self.keys = keys
     fingerprint = Fingerprint.hash64(keys.canonicalBytes)
@@ -23,7 +23,7 @@ public struct KeyRegistry: Canonical {
   @inlinable
   public var count: Int { keys.count }
 
-  /// The key of a node; nil if there is no such node, as a forged message may claim.
+  /// The key of a node; nil if there is no such node. A forged message may name any node.
   @inlinable
   public subscript(node: NodeID) -> PublicKey? {
     Int(node.index) < keys.count ? keys[Int(node.index)] : nil

@@ -5,12 +5,12 @@ import NocturneKit
 struct Buyer: LoadGenerator, Canonical {
   typealias S = Market
 
-  /// A sequence of tasks, of which one is open at a time.
+  /// A sequence of tasks. At most one of them is open at a time.
   @Canonical
   struct Lane: Canonical {
     var task: TaskID
     var realm = Realm.chat
-    /// The ID of the open task in the load; nil if the lane is idle.
+    /// The load generator's ID for the open task; nil if the lane is idle.
     var request: UInt64?
   }
 

@@ -1,7 +1,7 @@
 import NocturneKit
 import PBFT
 
-/// The system `compute-market`: clients buy GPU time from workers, and a router keeps the books.
+/// The system `compute-market`: clients buy GPU time from workers, and a router keeps the ledger.
 ///
 /// - Source: *RTAIOS MTOR*, §3 to §5. The paper names the parts; the protocol is ours.
 enum Market: PBFTSystem {
@@ -81,7 +81,7 @@ extension Tag {
 extension Context where S == Market {
   mutating func emit(_ fact: MarketFact) { observe(fact, .pulse) }
 
-  /// Gives the properties their constants, and creates counters that may stay at zero.
+  /// Gives the properties their constants, and creates the counters with the value 0.
   mutating func announce(_ constants: MarketConstants, counters: [MarketCounter]) {
     emit(.configured(constants))
     for counter in counters { increment(counter, by: 0) }

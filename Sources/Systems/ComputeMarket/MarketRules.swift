@@ -3,7 +3,7 @@ import NocturneKit
 /// A part of the design that the paper gets wrong or leaves out. `variant:` chooses each one.
 @Canonical @Labelled
 enum Flaw: Labelled, CaseIterable {
-  /// §5.2: the KEM alone is to stop a man in the middle. Nothing is signed.
+  /// §5.2: the paper relies on the KEM alone against a man in the middle. Nothing is signed.
   case handshake
   /// §5.2: a static hardware fingerprint identifies a worker. No challenge, and no re-execution.
   case attestation
@@ -65,7 +65,7 @@ struct MarketRules: Canonical {
   let penalty: Tokens
 
   let heartbeat: Ticks
-  /// The silence after which the router suspects a worker, k·h.
+  /// The time without a heartbeat after which the router suspects a worker, k·h.
   let suspectAfter: Ticks
   let reroute: Ticks
   let leaseTime: Ticks

@@ -2,7 +2,7 @@ import NocturneKit
 import Outcomes
 import PBFT
 
-/// A task's number. The remainder by the number of lanes is its lane; it grows within a lane.
+/// A task's number. Its lane is this number modulo the lane count. Numbers rise within a lane.
 typealias TaskID = UInt64
 /// An amount of tokens.
 typealias Tokens = Int64
@@ -114,9 +114,9 @@ struct RouterSignature: Canonical {
 
 // MARK: Between a client and a worker
 
-/// The first message of the handshake: a worker shows its lease and a fresh public key of the KEM.
+/// The first message of the handshake: a worker sends its lease and its public key of the KEM.
 ///
-/// The KEM is ideal. A public key is the name of the node that has the private key.
+/// The KEM is ideal: `keyOwner`, the node that has the private key, stands for the public key.
 @Canonical
 struct Offer: Canonical {
   var lease: Lease

@@ -45,7 +45,7 @@ struct Worker: Canonical {
 
   let rules: MarketRules
   let profile: WorkerProfile
-  /// The times at which workers crash for good. They serve only to measure the recovery.
+  /// The times of permanent crashes. They serve only to measure the latency `recovery`.
   let crashTimes: OrderedMap<NodeID, Ticks>
   var routers: RouterQuorum
   var signer = CommandSigner()
@@ -75,7 +75,7 @@ struct Worker: Canonical {
     context.emit(.joined(cost: profile.cost, realms: profile.realms))
     if rules.isPublished(.attestation) { context.emit(.proved) }
     if rules.rotation > .zero {
-      // The two tunnels rotate in turn, so that one of them is always open.
+      // The tunnels rotate in turn. One is always open if a start takes at most half a rotation.
       handle(.rotate(tunnel: 0), &context)
       let half = Ticks(rules.rotation.microseconds / 2)
       if profile.relays.count > 1 { context.setTimer(.worker(.rotate(tunnel: 1)), after: half) }
@@ -192,7 +192,7 @@ struct Worker: Canonical {
     sendThroughTunnels(message, &context)
   }
 
-  /// The standby tunnel carries a copy of everything, so one faulty relay cannot cut a worker off.
+  /// The standby tunnel carries a copy of everything, so one faulty relay cannot isolate a worker.
   private func sendThroughTunnels(_ message: MarketMessage, _ context: inout Context<Market>) {
     for relay in profile.relays where !closed.contains(relay) { context.send(message, to: relay) }
   }

@@ -16,7 +16,7 @@ enum Flatnet: PBFTSystem {
   typealias State = UInt64
   typealias OutcomeHash = NoOutcome
 
-  /// The target has stored an intent; the intent is stable at the target.
+  /// `delivery`: the target has stored the intent. `stable`: the intent is stable at the target.
   static let stages = ["delivery", "stable"]
 
   static func wrap(message: PBFTMessage<Self>) -> Message { .consensus(message) }
@@ -58,7 +58,7 @@ enum CutItem: PBFTCommand {
   }
 }
 
-/// The outcome of ordering an item, which has none.
+/// A placeholder: PBFT needs an outcome for each command, and the items of a cut have none.
 enum NoOutcome: UInt8, OutcomeCommitment {
   case noOutcome
 
@@ -81,11 +81,11 @@ enum GossipMessage: Labelled {
   case cuts([Cut])
   /// The sender's tunnel has this address. It is sent through the tunnel provider's directory.
   case address(Ticks)
-  /// The first message to a new address.
+  /// Acknowledges an ADDRESS. It is the first message that passes the new tunnel.
   case addressAck(Ticks)
 }
 
-/// The holdings of a node. Its size depends on the tentative intents, not on the number of nodes.
+/// The cuts, intents and proofs that a node has. Its size depends only on the tentative items.
 @Canonical
 struct Summary: Canonical {
   /// The last intent of a chain. Its ID commits to all earlier ones.
@@ -96,7 +96,7 @@ struct Summary: Canonical {
     var id: Digest
   }
 
-  /// The number of cuts, which stands for everything stable.
+  /// The number of cuts. It identifies all stable intents.
   var cuts: UInt64
   /// The chains that have tentative intents.
   var heads: [Head] = []

@@ -12,7 +12,7 @@ struct Intent: Canonical {
     var sequence: UInt32
     /// The ID of the origin's previous intent; zero for the first.
     var previous: Digest
-    /// The origin's timestamp. It rises along the chain, and is never zero.
+    /// The origin's timestamp. It rises along the chain. A correct origin never uses zero.
     var time: Ticks
     var target: NodeID
     var effect: EffectKind

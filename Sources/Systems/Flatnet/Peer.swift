@@ -106,7 +106,7 @@ struct Peer: Canonical {
 
   /// Signs the next intent. The journal sends it once it is durable.
   private mutating func issueIntent(_ context: inout Context<S>) {
-    // A hybrid logical clock: the intent follows the node's own, and all that are stable here.
+    // A hybrid logical clock: the time is above that of every own intent and every stable intent.
     let time = max(context.now, max(ownTip.time, history.latestStableTime) + Ticks(1))
     let intent = settings.makeIntent(after: &ownTip, at: time, &context)
     context.measure(.milestone(.started(request: intent.body.request)))
@@ -122,7 +122,7 @@ struct Peer: Canonical {
     context.setTimer(.peer(.issue), after: due - context.now)
   }
 
-  /// Sends a message to the neighbours, except to the one that it came from.
+  /// Sends a message to all neighbours except `sender`. Returns the number of receivers.
   @discardableResult
   func flood(_ message: GossipMessage, except sender: NodeID? = nil, _ context: inout Context<S>)
     -> Int

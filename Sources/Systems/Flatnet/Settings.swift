@@ -9,7 +9,7 @@ enum Flaw: UInt8, CaseIterable {
   case order
   /// Appendix A.1: handlers run on arrival, and the state follows the order of arrival.
   case execution
-  /// §4.3: a node refuses an intent that is older than the newest that it has. There are no chains.
+  /// §4.3: a node refuses an intent that is older than its newest one, and accepts gaps in a chain.
   case replayGuard
   /// Appendix A.1: verifying a signature returns true.
   case signatures
@@ -19,7 +19,7 @@ enum Flaw: UInt8, CaseIterable {
   case zeroTime
   /// §2.3 and §4.2: there is no vote. Each node takes its own log as final.
   case finality
-  /// §4.2: nothing detects an origin that signs two intents for one place. Both are applied.
+  /// §4.2: nothing detects an origin that signs two intents with one number. Both are applied.
   case equivocation
 }
 
@@ -67,9 +67,9 @@ struct Settings: Canonical {
 
   let intentCount: UInt32
   let issueInterval: Ticks
-  /// Empty for all nodes.
+  /// The nodes that intents address in turn; all nodes if empty.
   let targets: [NodeID]
-  /// Nil for each kind in turn.
+  /// The kind of every effect; nil to use the kinds in turn.
   let effect: EffectKind?
   let payloadSize: Int
 
@@ -80,7 +80,7 @@ struct Settings: Canonical {
   let tunnelLifetime: Ticks
   let tunnelSetup: Ticks
 
-  /// The most intents that one PULL returns, and that wait for a gap in one chain.
+  /// The most intents that one PULL returns. It also limits ``Chain/early``.
   static var pullLimit: UInt32 { 256 }
   /// The most cuts in one message.
   static var cutLimit: Int { 16 }

@@ -1,6 +1,6 @@
 import NocturneKit
 
-/// A law of the algebra. Each is one property, and the message that has the checker try it.
+/// A law of the algebra. Each law is one property. As a message, it asks the checker to try it.
 @Canonical
 @Labelled(
   "NullAbsorbs", "SumAssociates", "SumCommutes", "NullIsNeutral", "SumHasInverses", "Associates",
@@ -121,7 +121,7 @@ enum Law: Labelled, CaseIterable {
     }
   }
 
-  /// Swaps of neighbours generate all orders, and the search tries every order as a start.
+  /// Compares each order of arrival with those that swap two adjacent intents. That covers all.
   private static func arrivalCounterexample(_ bug: PlantedBug?) -> String? {
     func failure(_ arrivals: [Intent]) -> String? {
       for index in arrivals.indices.dropLast() {

@@ -13,7 +13,7 @@ enum ScaleBenchmarks {
       "market", size: 1_024, large: market(workers: 1_024, seconds: 24),
       small: market(workers: 64, seconds: 369))
 
-  /// Speed, the cost of a message beside that at 64 nodes, and the peak memory of the process.
+  /// Three rows: speed, the cost of a message relative to 64 nodes, and the process's peak memory.
   private static func rows(_ system: String, size: Int, large: ScenarioCase, small: ScenarioCase)
     -> [Benchmark]
   {

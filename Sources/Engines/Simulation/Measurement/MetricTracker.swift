@@ -17,7 +17,7 @@ struct MetricTracker {
     /// The sum of the readings' values.
     var sum: UInt128 = 0
 
-    /// Accounts for the time up to `now` in which a reading's value held.
+    /// Adds the reading's value, from `since` to `now`, to its integral and to the tail's extremes.
     mutating func close(_ reading: inout Reading, at now: UInt64, tailStart: UInt64) {
       reading.integral += UInt128(reading.value) * UInt128(now - reading.since)
       reading.since = now

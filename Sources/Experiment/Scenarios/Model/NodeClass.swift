@@ -3,6 +3,7 @@ import Faults
 
 /// A named entry of `classes:`: the hardware of some nodes.
 public struct NodeClass: Sendable {
+  /// The nodes of the class. A node has at most one class.
   public let nodes: NodeSet
   /// The number of CPU cores; nil for the scenario's number.
   public let cores: Int?

@@ -4,6 +4,7 @@ public import Outcomes
 public struct ScalingSettings: Sendable {
   /// The swept field, as `sweep:` or the names of the cases write it.
   public let against: String
+  /// The expected growth of each figure.
   public let laws: [ScalingLaw]
 }
 

@@ -37,7 +37,7 @@ public struct Scenario: Sendable {
   public internal(set) var costs: [Named<Ticks>]
   /// The number of CPU cores per node.
   public internal(set) var cores: Int
-  /// The nodes that have their own cores and costs. ``bandwidth`` includes their rules.
+  /// The classes of nodes with their own hardware. ``bandwidth`` includes their bandwidth rules.
   public internal(set) var classes: [Named<NodeClass>]
   public internal(set) var partitions: [Partition]
   public internal(set) var crashes: [Outage]

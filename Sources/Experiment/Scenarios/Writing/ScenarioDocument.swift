@@ -46,7 +46,7 @@ public struct ScenarioDocument: Sendable {
     tree.remove(at: components[...])
   }
 
-  /// Removes the fields that say what `run` must give. They do not affect the run.
+  /// Removes `expect:`, `paper:` and `scaling:`. They do not affect the run.
   public mutating func removeExpectations() {
     for field in ["expect", "paper", "scaling"] { removeField(field) }
   }

@@ -10,7 +10,7 @@ struct MarketConstants: Canonical, CustomStringConvertible {
   let hasTimeBounds: Bool
   /// The time within which a task must end.
   let completion: Ticks
-  /// The time from a worker's last heartbeat until its tasks have new leases, T_fo.
+  /// The longest time from a worker's last heartbeat until its tasks have new leases, T_fo.
   let failover: Ticks
 
   var description: String { "workers: \(rules.roles.workerCount)" }
@@ -21,7 +21,7 @@ struct MarketConstants: Canonical, CustomStringConvertible {
 enum RouterEvent: Labelled {
   case heard(worker: NodeID, at: Ticks)
   case challenged(at: Ticks)
-  /// A right answer to the latest challenge has arrived, perhaps too late.
+  /// A correct answer to the latest challenge has arrived, perhaps too late.
   case answered(worker: NodeID, at: Ticks)
   case opened(task: TaskID)
   case leased(task: TaskID, epoch: UInt16, worker: NodeID, isAudit: Bool, at: Ticks)
@@ -31,7 +31,7 @@ enum RouterEvent: Labelled {
   case paid(task: TaskID, worker: NodeID, value: UInt64, price: Tokens)
   case closed(task: TaskID, TaskOutcome)
   case slashed(worker: NodeID)
-  /// A transfer, with the two balances after it.
+  /// A transfer. `left` and `reached` are the new balances of `from` and `to`.
   case moved(from: Account, left: Tokens, to: Account, reached: Tokens)
 }
 
@@ -56,6 +56,6 @@ enum MarketFact: Labelled {
   case submitted(task: TaskID, realm: Realm, limit: Tokens)
   case accepted(task: TaskID, TaskOutcome)
 
-  /// A client or worker uses a session key for `peer`. In truth, `sharedWith` has the key.
+  /// A client or worker uses a session key for `peer`. `sharedWith` is the node that has the key.
   case session(task: TaskID, peer: NodeID, sharedWith: NodeID)
 }

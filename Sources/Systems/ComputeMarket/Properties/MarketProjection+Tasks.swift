@@ -61,7 +61,7 @@ extension MarketProjection {
 
   // MARK: Leases
 
-  /// A lease with the same epoch counts as valid too, because the epoch is the fencing token.
+  /// Records a new lease. An earlier one with the same epoch is not fenced, so it counts as valid.
   mutating func checkGrant(_ task: TaskID, _ grant: LaneHistory.Grant, _ base: inout FactBase) {
     let lane = lane(of: task)
     let twins = lanes[lane].grants.count { $0.epoch == grant.epoch }
@@ -79,8 +79,9 @@ extension MarketProjection {
     base.insert(.leases, FactValues(task, UInt64(lanes[lane].holders.count + 1)))
   }
 
-  /// Moves the obligation of a failover to a new holder, or ends it. No node reports its own crash,
-  /// so each heartbeat of the holder starts the time bound again.
+  /// Starts R4's time bound for a new lease holder, or ends it if `worker` is nil.
+  ///
+  /// No node reports its own crash, so each heartbeat of the holder restarts the time bound.
   mutating func watch(_ lane: Int, heldBy worker: NodeID?, now: UInt64, _ base: inout FactBase) {
     guard base.isUsedByFormula(MarketProposition.watched.rawValue) else { return }
     if let old = lanes[lane].watchedWorker.take() {

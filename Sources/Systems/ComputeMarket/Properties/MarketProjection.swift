@@ -2,13 +2,13 @@ import NocturneKit
 
 /// Turns the nodes' facts into propositions. It never reads the router's state.
 ///
-/// It keeps books of its own from the router's events. It compares them with what correct clients
-/// and workers have really asked, computed and accepted.
+/// It builds its own ledger and leases from the router's events. It compares them with what correct
+/// clients and workers have submitted, computed and accepted.
 @Canonical
 struct MarketProjection: FactProjection, Canonical {
   @Canonical
   struct WorkerHistory: Canonical {
-    /// The worker's own terms; the realms are nil for a Byzantine worker.
+    /// The cost and realms that the worker has emitted; 0 and nil for a Byzantine worker.
     var cost: Tokens = 0
     var realms: [Realm]?
     var hasProved = false
@@ -24,8 +24,9 @@ struct MarketProjection: FactProjection, Canonical {
   var rules: MarketRules?
   var stableFrom = Ticks.never
   var isStable = false
-  /// The highest slot that a router has executed, and whether the current router only repeats one.
+  /// The highest slot that any router has executed.
   var lastSlot: UInt64 = 0
+  /// Whether the router events that follow belong to a slot that was executed before.
   var isRepeating = false
 
   var ledger: TokenLedger?

@@ -1,7 +1,9 @@
 import NocturneKit
 import PBFT
 
-/// The regions of a scenario's nodes. Nodes that `regions:` does not place share one more region.
+/// The regions of a scenario's nodes.
+///
+/// Nodes that `regions:` does not place share one more region. Its round trips count as 0.
 struct Geography {
   /// The region of each node.
   let regions: [Int]

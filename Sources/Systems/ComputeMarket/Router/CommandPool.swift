@@ -1,7 +1,7 @@
 import NocturneKit
 import PBFT
 
-/// The commands of one author that replace each other: its heartbeats, or its requests in a lane.
+/// A class of commands in which a newer one replaces an older one: same author, kind and lane.
 @Canonical
 struct Topic: Comparable, Canonical {
   private let key: UInt64
@@ -27,7 +27,7 @@ struct CommandPool: Canonical {
   @Canonical
   struct Entry: Canonical {
     var command: SignedCommand
-    /// A backup waits until the topic has reached this number. A newer command does not extend it.
+    /// The command number that a backup's request timer waits for. A newer command keeps it.
     var awaited: UInt64
     var isProposed = false
     var isTimed = false

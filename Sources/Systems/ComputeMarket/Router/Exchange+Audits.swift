@@ -9,7 +9,7 @@ extension Exchange {
     return draw % UInt64(Probability.certainty) < rules.auditPartsPerBillion
   }
 
-  /// Decides the audit if it can. Otherwise it recruits the auditors that are missing.
+  /// Decides the audit if it can. Otherwise it leases the task to more auditors.
   mutating func continueAudit(_ lane: Int, _ context: inout Context<Market>) {
     guard case .audited(let end) = tasks[lane].stage, let holder = tasks[lane].holder else {
       return

@@ -35,7 +35,7 @@ struct TaskRecord: Canonical {
   var price: Tokens = 0
   var stage = Stage.unused
   var runs: [Run] = []
-  /// The task's one deadline: its next attempt to find a worker, or the end of its lease.
+  /// The task's only deadline: the next attempt to find a worker, or the end of a lease or audit.
   var due = Ticks.never
 
   /// The index in ``runs`` of the latest lease. The runs after it are its audits.
@@ -70,7 +70,7 @@ extension Exchange {
   mutating func dispatch(_ lane: Int, _ context: inout Context<Market>) {
     tasks[lane].stage = .queued
     if !rules.isCallMarket {
-      // Every comparison with NaN is false: the task is not declined, and no worker fits.
+      // A nil price stands for NaN. Every comparison with it is false, so the task stays queued.
       guard let price else { return }
       if tasks[lane].limit < price, !mutant(.ignoresLimit) {
         return close(lane, .declined(price: price), &context)
@@ -194,7 +194,7 @@ extension Exchange {
 
   // MARK: Failover
 
-  /// Takes a task away from a worker that has fallen silent.
+  /// Takes a task away from a worker whose heartbeats have stopped.
   mutating func withdraw(_ worker: NodeID, from lane: Int, _ context: inout Context<Market>) {
     if tasks[lane].stage == .leased { return endLease(lane, &context) }
     revokeRuns(of: lane) { $0.worker == worker }

@@ -5,7 +5,7 @@ import NocturneKit
 struct WorkerRecord: Canonical {
   /// The number of the latest heartbeat, so that a replayed one does not count.
   var lastBeat: UInt64 = 0
-  /// The time at which the worker becomes suspect; nil if it is.
+  /// The time at which the worker becomes suspect; nil while it is suspect.
   var freshUntil: Ticks?
   var attestedUntil = Ticks.zero
   /// The lanes of the tasks that it runs.

@@ -38,9 +38,9 @@ struct Exchange: Canonical {
   var ledger: TokenLedger
   /// The latest task of each lane. A new task replaces a closed one, so memory does not grow.
   var tasks: [TaskRecord]
-  /// Nil stands for the NaN that the published design computes from a supply of zero.
+  /// The market's price. Nil stands for NaN, which the published design gets from zero supply.
   var price: Tokens?
-  /// The number of tasks in this period whose limit has reached the posted price.
+  /// The number of new tasks in this period whose limit is at least the posted price.
   var demand = 0
 
   var workers: [WorkerRecord]
@@ -112,7 +112,7 @@ struct Exchange: Canonical {
     }
   }
 
-  /// Returns the earliest deadline, after dropping those that tasks no longer have.
+  /// Drops obsolete task deadlines from the front of the queue, and returns the earliest deadline.
   mutating func nextDeadline() -> DeadlineQueue.Entry? {
     while let next = deadlines.first, case .task(let lane) = next.event,
       tasks[lane].due != next.time

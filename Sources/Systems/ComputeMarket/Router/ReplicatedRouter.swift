@@ -8,9 +8,10 @@ struct ReplicatedState: Canonical {
   var executed = OrderedMap<Topic, UInt64>()
 }
 
-/// The exchange as an application of PBFT. Its time is that of the batches.
+/// The exchange as an application of PBFT.
 ///
-/// So a deadline takes effect with the next command. Heartbeats and retries keep those coming.
+/// Its clock is the timestamp of the latest batch, so a deadline takes effect with the next batch.
+/// Heartbeats and retries ensure that there is a next batch.
 @Canonical
 struct ReplicatedRouter: ReplicatedApplication {
   typealias S = Market
@@ -24,7 +25,7 @@ struct ReplicatedRouter: ReplicatedApplication {
 
   private var roles: Roles { constants.rules.roles }
 
-  /// A backup forwards each new command, because its author may have left the primary out.
+  /// A backup forwards each new command, because the primary may not have received it.
   mutating func enqueue(
     _ command: SignedCommand, _ status: ReplicaStatus, _ context: inout Context<Market>
   ) {
@@ -77,7 +78,7 @@ struct ReplicatedRouter: ReplicatedApplication {
     let letters = state.exchange.outbox
     state.exchange.outbox = []
     if !letters.isEmpty { unsent[batch.slot] = letters }
-    // Hashing the state takes time for each worker. Only a checkpoint's state is ever transferred.
+    // The state grows with the workers, so only a checkpoint hashes it. Other slots hash notices.
     let digest =
       batch.slot % checkpointInterval == 0
       ? context.hash(state, .marketState) : context.hash(letters, .notice)

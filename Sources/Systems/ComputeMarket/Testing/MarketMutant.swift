@@ -1,6 +1,6 @@
 import NocturneKit
 
-/// A planted bug. R7 and R11 also fail with a published ``Flaw``.
+/// A planted bug. R11 has none: ``Flaw/handshake`` violates it.
 @Canonical @Labelled
 enum MarketMutant: Labelled, CaseIterable {
   case refundsInFull, keepsChange, burnsNothing

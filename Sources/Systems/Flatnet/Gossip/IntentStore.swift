@@ -22,7 +22,7 @@ struct Chain: Canonical {
   var early = OrderedMap<UInt32, Intent>()
   /// The last stable intent. It is the same at all nodes that have the same cuts.
   var stable = ChainTip()
-  /// The proof against the origin. A node that has one stores no more of its intents.
+  /// The proof against the origin. With a proof, the node takes its intents only from cuts.
   var proof: EquivocationProof?
   /// Whether a cut has the proof. That cut and all later ones exclude the origin.
   var isQuarantined = false
@@ -67,7 +67,7 @@ struct IntentStore: Canonical {
     _modify { yield &chains[origin, default: Chain()] }
   }
 
-  /// The index of the intent that holds a place in a chain.
+  /// The index in ``intents`` of an origin's intent with this sequence number.
   func index(_ origin: NodeID, _ sequence: UInt32) -> Int? { self[origin].indices[sequence] }
 
   /// The index of a stored intent with this body. It needs neither a hash nor a signature.

@@ -13,7 +13,7 @@ struct CutRequest: Canonical {
 // Anti-entropy: neighbours compare summaries, and pull what they lack. It repairs lost messages,
 // and merges the sides of a partition. Cuts travel the same way.
 extension Peer {
-  /// Sends the summary. The same timer repeats all else that may be stuck.
+  /// Sends the summary. Also retries postponed intents, a failed write and the tunnel's ADDRESS.
   mutating func sendSummary(_ context: inout Context<S>) {
     let postponed = store.postponed
     store.postponed = NodeSet()
@@ -44,7 +44,7 @@ extension Peer {
     for head in summary.heads where store[head.origin].proof == nil {
       let held = store.index(head.origin, head.sequence)
       if let held, store.intents[held].id == head.id { continue }
-      // If another intent holds the place, the answer completes a proof.
+      // If the node has another intent with this sequence number, the answer completes a proof.
       let first = min(head.sequence, store[head.origin].height + 1)
       context.send(
         gossip: .pull(origin: head.origin, first: first, last: head.sequence), to: sender)
@@ -68,7 +68,7 @@ extension Peer {
 
   // MARK: Cuts
 
-  /// Pulls a new cut from the first neighbour that has it. If that one fails, summaries follow.
+  /// Pulls a new cut from the first neighbour that has it. If no answer comes, a SUMMARY retries.
   mutating func receiveNotice(of cut: UInt64, from sender: NodeID, _ context: inout Context<S>) {
     guard cut > cuts.count else { return }
     if cutRequest.cut <= cuts.count {

@@ -29,7 +29,7 @@ extension Peer {
     }
   }
 
-  /// Stores an authentic intent, keeps it for later, or convicts its origin.
+  /// Stores an authentic intent and returns true, or keeps it for later, or convicts its origin.
   private mutating func admitIfReady(
     _ intent: Intent, hops: UInt16, from sender: NodeID?, _ context: inout Context<S>
   ) -> Bool {
@@ -75,7 +75,7 @@ extension Peer {
     if isPublished(.finality) { insertWithoutVote(index, &context) }
   }
 
-  /// Stores an intent, and fires the effect that needs no stability. Returns its index.
+  /// Stores an intent and returns its index. The target requests an effect that needs no cut.
   mutating func add(_ intent: Intent, id: Digest, _ context: inout Context<S>) -> Int {
     let body = intent.body
     let time = body.time == .zero ? context.now + Ticks(1) : body.time

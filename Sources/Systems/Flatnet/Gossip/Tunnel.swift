@@ -1,15 +1,16 @@
 import NocturneKit
 
-/// The way into a node behind NAT. Each new tunnel has a new public address (§3.3).
+/// The inbound connection of a node behind NAT. Each new tunnel has a new public address (§3.3).
 ///
 /// Messages carry no address here. Instead the node drops what a neighbour sends, until that
-/// neighbour has acknowledged the current address. So it loses at least what the relay would.
+/// neighbour has acknowledged the current address.
 @Canonical
 struct Tunnel: Canonical {
   /// The time at which the tunnel opened, which serves as its address; nil during the setup.
   var address: Ticks?
   /// The neighbours that know the address.
   var informed = NodeSet()
+  /// Whether this tunnel replaces an earlier one. Only a mutant reads it.
   var hasChanged = false
 }
 

@@ -41,8 +41,8 @@ extension PBFTReplica where Application == Peer {
   }
 }
 
-// The primary proposes its tentative items. A backup waits for its own, so the primary cannot
-// leave out an intent without losing its view.
+// The primary proposes its tentative items. A backup's request timer covers the backup's tentative
+// items, so a primary that censors an intent causes a view change.
 extension Peer: ReplicatedApplication {
   fileprivate var unproposed: ArraySlice<TentativeItem> {
     store.tentative[store.tentative.prefixCount { $0.arrival <= proposer.proposedThrough }...]
@@ -81,7 +81,7 @@ extension Peer: ReplicatedApplication {
     if status.isPrimary { context.measure(.count("view changes")) }
   }
 
-  /// The verdict depends on the batch alone, so a batch that a new view carries over passes again.
+  /// The verdict depends on the batch alone, so a valid batch stays valid in a new view.
   func validate(_ batch: Batch<S>, isFresh: Bool, _ context: inout Context<S>) -> Validation {
     if mutant(.skipCutValidation) { return .accept }
     let isValid = batch.commands.allSatisfy { item in

@@ -7,7 +7,7 @@ import NocturneKit
 @Canonical
 struct VirtualState: Canonical {
   private var lists = OrderedMap<NodeID, UInt64>()
-  /// The sum over all lists. Properties compare states by it.
+  /// The sum of the lists' fingerprints. Properties compare states by it.
   private(set) var fingerprint: UInt64 = 0
 
   mutating func apply(_ stored: StoredIntent) {

@@ -1,7 +1,7 @@
 import NocturneKit
 import PBFT
 
-/// One write to a node's log. Tentative intents of other nodes are not kept: it pulls them again.
+/// One write to a node's log. It omits other nodes' tentative intents, which can be pulled.
 @Canonical
 struct JournalRecord: Canonical {
   /// The node's own intents. After a restart it must not sign their numbers again.
@@ -56,7 +56,7 @@ extension Peer {
     for intent in record.fired { fire(intent, &context) }
   }
 
-  /// Rebuilds the stable state from the log, and sends the node's unstable intents again.
+  /// Rebuilds the stable state from the log, and sends the node's own tentative intents again.
   mutating func recover(from durable: [S.Record], _ context: inout Context<S>) {
     var records: [JournalRecord] = []
     for case .peer(.journal(let record)) in durable { records.append(record) }

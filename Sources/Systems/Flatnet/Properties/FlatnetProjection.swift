@@ -1,6 +1,6 @@
 import NocturneKit
 
-/// Follows which node has which intent. Each fact takes constant time, except a restart.
+/// Tracks which node has which intent. Only a restart and GST visit all intents.
 struct FlatnetProjection: FactProjection {
   /// The history of one intent at one node. The counts saturate.
   @Canonical
@@ -40,7 +40,7 @@ struct FlatnetProjection: FactProjection {
   /// The nodes that must make progress: the correct ones, or the core of the liveness phase.
   private var live = NodeSet()
   private var nodeCount = 0
-  /// The number of correct members in every quorum.
+  /// The least number of correct members in a quorum.
   private var neededVotes: UInt64?
   private var intents: [TrackedIntent] = []
   private var indices = LookupTable<UInt64, Int>()
@@ -197,7 +197,7 @@ struct FlatnetProjection: FactProjection {
     base.set(.partial, FactValues(intents[index].origin.factValue, id), to: isPartial)
   }
 
-  /// A restarted node has only what it reports again.
+  /// Forgets a restarted node's intents and convictions. The node emits those that it recovers.
   private mutating func forgetMemory(of node: NodeID, _ base: inout FactBase) {
     stableSets[Int(node.index)] = 0
     for index in intents.indices {

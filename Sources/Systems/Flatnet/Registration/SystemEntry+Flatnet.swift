@@ -18,7 +18,7 @@ extension Flatnet {
   static let propertyFile = PropertyFile<FlatnetProjection>(
     SourceText(name: "Flatnet.properties", bytes: PackageResources.Flatnet_properties))
 
-  /// The guide describes them.
+  /// The names of the counters. `Sources/Guides/Flatnet.md` describes them.
   static let counters = [
     "intents", "pushes", "pulled", "stored", "cuts", "effects", "convictions", "view changes",
     "tunnels", "misaddressed", "refused as old",
@@ -31,7 +31,7 @@ extension Flatnet {
     let (given, neighbours) = (scenario.parameters, scenario.neighbours())
     let tunnelled = given.nodes("tunnelled") ?? NodeSet()
     let origins = scenario.origins
-    // The origins take turns, unless they are to collide.
+    // The origins' first intents are spread over one interval, unless `together` is set.
     let gap = given.boolean("together") == true ? 0 : settings.issueInterval.microseconds
     var firstIssues = [Ticks?](repeating: nil, count: keys.count)
     for (turn, origin) in origins.enumerated() {

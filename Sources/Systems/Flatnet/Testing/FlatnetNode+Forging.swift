@@ -21,7 +21,7 @@ extension FlatnetNode: PBFTNode {
     if case .gossip(.push(let intent, _)) = message { .intent(intent) } else { nil }
   }
 
-  /// No node sends an intent as it starts. So the adversary proposes only its own.
+  /// Empty, because no node sends an intent at its start. The adversary proposes only its own.
   static func commandsBySlot(given observed: [S.Message]) -> [[CutItem]]? { [] }
 
   static func withBrokenSignature(_ message: S.Message) -> S.Message? {
@@ -42,7 +42,7 @@ extension FlatnetNode: PBFTNode {
     }
   }
 
-  /// Three rival intents; from a member also PBFT's messages for a first cut of the valid two.
+  /// Three rival intents. A member adds PBFT's messages for a first cut with the two valid ones.
   func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S.Message] {
     let intents = firstIntents(&context)
     let votes = adversary?.signableMessages([intents.dropFirst().map(CutItem.intent)], &context)

@@ -15,7 +15,7 @@ extension PaperFigureResult {
   var statedText: String { TextReport.formatExpectedRange(check) }
   var measuredText: String { TextReport.formatMetricValue(check) }
 
-  /// The mark with its reason. A mark that the runs do not confirm is replaced by that fact.
+  /// The mark with its reason; UNDECIDED or NOT CONFIRMED if the runs do not confirm it.
   var markText: String {
     if let confirmedMark { return "\(confirmedMark.text): \(figure.why)" }
     if check.isUndecided { return "UNDECIDED: the run ended too early" }

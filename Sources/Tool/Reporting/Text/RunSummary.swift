@@ -18,7 +18,7 @@ public struct RunSummary: Sendable {
     appendOverallResult()
     lines.append("")
     let footer = footerLines(folder)
-    // Ten lines stay for the metrics or the cases.
+    // Ten lines are reserved for the metrics or the cases.
     let closing = paperLines(rows: Self.height - lines.count - footer.count - 10) + footer
     if report.cases.count == 1 {
       appendMetricLines(report.cases[0])
