@@ -30,7 +30,8 @@ parameters:
   tunnelStart: 300 ms
   # A view change or two, and the wait for a spare worker's attestation.
   flight: 6 s
-  deadline: 12 s
+  # Three leases and their audits may each time out: 12 s, and the wait for free workers.
+  deadline: 16 s
   window: 32
   checkpoint: 8
   resend: 250 ms
@@ -38,7 +39,8 @@ parameters:
   requestTimeout: 300 ms
   viewTimeout: 400 ms
   timeoutLimit: 1200 ms
-clients: {count: 3, lanes: 2, load: {rate: 2/s, commands: 12}}
+# Each task is sent by 6 s, so its deadline is within the run.
+clients: {count: 3, lanes: 9, load: {rate: 1.5/s, commands: 9}}
 links:
   default: {delay: {uniform: [1 ms, 10 ms]}}
 stores:
@@ -79,13 +81,15 @@ byzantine:
   - {nodes: client 2, behaviours: [equivocateInput]}
 gst: 3 s
 delta: 50 ms
-duration: 20 s
+duration: 23 s
 seeds: 1..20
+# R5 allows a justified refusal. This bound shows that most of the 18 tasks are really served.
+expect: {completed: at least 9}
 
 draw:
   bad: {some: routers, count: 1}
   parameters.audit: {oneOf: [10 %, 30 %, 100 %]}
-  parameters.rotation: {chance: 30 %, oneOf: [2 s, 5 s]}
+  parameters.rotation: {chance: 30 %, oneOf: [3300 ms, 7 s]}
   parameters.retention: {chance: 30 %, oneOf: [1]}
 
   links.default.delay:

@@ -37,7 +37,8 @@ enum MarketTimer: Labelled {
 @Canonical
 enum MarketNode: Node {
   case single(SingleRouter)
-  case replica(PBFTReplica<ReplicatedRouter>)
+  /// One element. A step moves the node, and an inline replica would make every node 2.4 KB large.
+  case replica([PBFTReplica<ReplicatedRouter>])
   case relay(Relay)
   case worker(Worker)
   case client(Buyer)
@@ -51,7 +52,7 @@ enum MarketNode: Node {
       router.step(input, &context)
       self = .single(router)
     case .replica(var replica):
-      replica.route(input, &context)
+      replica[0].route(input, &context)
       self = .replica(replica)
     case .relay(var relay):
       relay.step(input, &context)

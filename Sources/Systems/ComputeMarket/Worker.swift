@@ -37,7 +37,7 @@ struct Worker: Canonical {
 
   @Canonical
   struct Job: Canonical {
-    let offer: Offer
+    let purpose: Lease.Purpose
     let received: Ticks
     /// The result; nil until the input has arrived.
     var value: UInt64?
@@ -51,7 +51,10 @@ struct Worker: Canonical {
   var signer = CommandSigner()
   /// The relays whose tunnel is being replaced.
   var closed = NodeSet()
+  /// The recent leases. A finished one stays, so that a copy of it does not start the task again.
   var jobs = OrderedMap<JobID, Job>()
+  /// The offers of the jobs that wait for their input.
+  var offers = OrderedMap<JobID, Offer>()
   var lastRound: UInt64 = 0
 
   mutating func step(_ input: Input<Market>, _ context: inout Context<Market>) {
@@ -91,12 +94,13 @@ struct Worker: Canonical {
     case .heartbeat:
       let oldest = context.now - rules.leaseTime
       jobs.removeAll { $0.value.received < oldest }
+      offers.removeAll { [jobs] in jobs[$0.key] == nil }
       let capacity = (rules.heartbeat * UInt64(rules.capacity)).microseconds / 1_000
       context.increment(.capacity, by: UInt32(clamping: capacity))
       sendHeartbeat(next: rules.heartbeat, &context)
     case .computed(let task, let epoch): sendResult(JobID(task: task, epoch: epoch), &context)
     case .coldStart(let task, let epoch):
-      if let job = jobs[JobID(task: task, epoch: epoch)] { sendOffer(job.offer, &context) }
+      if let offer = offers[JobID(task: task, epoch: epoch)] { sendOffer(offer, &context) }
     case .rotate(let tunnel):
       closed.insert(profile.relays[tunnel])
       context.send(.tunnel(.open(address: context.now.microseconds)), to: profile.relays[tunnel])
@@ -129,7 +133,7 @@ struct Worker: Canonical {
     let id = JobID(task: lease.task, epoch: lease.epoch)
     guard lease.worker == context.me, jobs[id] == nil else { return }
     let offer = Offer(lease: lease, certificate: certificate, keyOwner: context.me)
-    jobs[id] = Job(offer: offer, received: context.now)
+    (jobs[id], offers[id]) = (Job(purpose: lease.purpose, received: context.now), offer)
     if rules.isPublished(.tunnels), case .takeover = lease.purpose {
       let timer = WorkerTimer.coldStart(task: lease.task, epoch: lease.epoch)
       return context.setTimer(.worker(timer), after: rules.tunnelStart)
@@ -158,8 +162,7 @@ struct Worker: Canonical {
     _ sealed: SealedInput, _ signature: Signature?, _ context: inout Context<Market>
   ) {
     let id = JobID(task: sealed.task, epoch: sealed.epoch)
-    guard sealed.keyOwner == context.me, var job = jobs[id], job.value == nil else { return }
-    let lease = job.offer.lease
+    guard sealed.keyOwner == context.me, let lease = offers[id]?.lease else { return }
     if !rules.isPublished(.handshake) {
       guard let signature, context.verify(signature, of: sealed, .input, by: lease.clientKey)
       else { return }
@@ -171,8 +174,8 @@ struct Worker: Canonical {
     guard context.hash(sealed.input, .input) == lease.input || rules.mutant(.skipsInputCheck)
     else { return }
     context.work(.enclave)
-    job.value = compute(sealed.input)
-    jobs[id] = job
+    offers[id] = nil
+    jobs[id]?.value = compute(sealed.input)
     if rules.service == .zero { return sendResult(id, &context) }
     context.setTimer(.worker(.computed(task: id.task, epoch: id.epoch)), after: rules.service)
   }

@@ -37,7 +37,7 @@ enum RouterEvent: Labelled {
 
 @Canonical @Labelled
 enum MarketFact: Labelled {
-  case configured(MarketConstants)
+  indirect case configured(MarketConstants)
 
   // From routers.
   case router(RouterEvent)

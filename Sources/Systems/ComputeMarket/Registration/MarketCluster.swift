@@ -92,7 +92,7 @@ extension Market {
       constants: constants, checkpointInterval: configuration.checkpointInterval,
       state: ReplicatedState(exchange: exchange))
     return (0..<count).map {
-      .replica(PBFTReplica(configuration, id: UInt16($0), application: router))
+      .replica([PBFTReplica(configuration, id: UInt16($0), application: router)])
     }
   }
 

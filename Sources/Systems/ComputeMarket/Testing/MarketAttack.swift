@@ -131,7 +131,7 @@ enum MarketAttack: Forger {
         .forgeResults(let remaining, let inAudits, let together),
         .result(let task, let epoch, let value)
       ):
-        let isAudit = worker.jobs[.init(task: task, epoch: epoch)]?.offer.lease.purpose == .audit
+        let isAudit = worker.jobs[.init(task: task, epoch: epoch)]?.purpose == .audit
         guard remaining > 0, inAudits || !isAudit else { return [outgoing] }
         self = .forgeResults(remaining: remaining - 1, inAudits: inAudits, together: together)
         let wrong = value + 1 + (together ? 0 : me.factValue)
@@ -210,8 +210,8 @@ extension MarketNode: PBFTNode {
   typealias Forgery = MarketAttack
 
   var consensus: PBFTReplica<ReplicatedRouter>? {
-    get { if case .replica(let replica) = self { replica } else { nil } }
-    set { if let newValue { self = .replica(newValue) } }
+    get { if case .replica(let replica) = self { replica.first } else { nil } }
+    set { if let newValue { self = .replica([newValue]) } }
   }
 
   static func command(in message: MarketMessage) -> SignedCommand? {
