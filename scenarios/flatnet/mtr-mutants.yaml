@@ -58,6 +58,8 @@ cases:
   - name: equivocation
     set:
       variant: {equivocation: published}
+      parameters: {origins: node 3, intents: 1}
+      liveness: {core: nodes, after: 1 s, within: 3 s}
       byzantine: [{nodes: node 3, behaviours: [equivocateIntent]}]
       properties: [M8]
     expect: {M8: presumably-violated}

@@ -92,9 +92,11 @@ extension Flatnet {
     let (given, committee) = (scenario.parameters, scenario.committee)
     let members = "nodes 0..\(committee.count - 1)"
     if scenario.cluster.faults > maxFaults, !scenario.isPublished(.finality) {
+      let isDefault = scenario.cluster.faults == (scenario.cluster.replicas - 1) / 3
       errors.append(
         .init(
-          "f", "f = \(scenario.cluster.faults) needs a committee of \(committee.count) nodes",
+          isDefault ? "n" : "f",
+          "f = \(scenario.cluster.faults) needs a committee of \(committee.count) nodes",
           hint: "set 'f' to \(maxFaults) or less; the first 3f + 1 nodes vote, whatever 'n' is"))
     }
     if scenario.isPublished(.finality) {
