@@ -7,11 +7,12 @@ crypto: ideal
 parameters:
   workers: 12
   realms: 2
-  audit: 30 %
+  audit: 50 %
   lowestCost: 100k
   highestCost: 200k
   lowestLimit: 50k
   highestLimit: 650k
+  ceiling: 200k
   funds: 3M
   service: 200 ms
   lease: 2 s
@@ -21,7 +22,7 @@ clients: {count: 4, lanes: 10, load: {rate: 10/s, commands: 30}}
 links:
   default: {delay: {uniform: [1 ms, 5 ms]}}
 pauses:
-  - {node: workers 2..3, at: 1100 ms, until: 4 s}
+  - {node: workers 2..5, at: 550 ms, until: 1600 ms}
 byzantine:
   - {nodes: worker 0, behaviours: [forgeResults]}
   - {nodes: worker 1, behaviours: [proxyProofs]}
@@ -49,7 +50,7 @@ cases:
     set: {mutant: reusesEpoch, properties: [R3]}
     expect: {R3: violated}
   - name: keepsSilentWorkersLeases
-    set: {mutant: keepsSilentWorkersLeases, properties: [R4]}
+    set: {mutant: keepsSilentWorkersLeases, byzantine: [], pauses: [{node: workers 0..3, at: 550 ms, until: 4 s}], properties: [R4]}
     expect: {R4: violated}
   - name: forgetsExpiredTask
     set: {mutant: forgetsExpiredTask, properties: [R5]}
