@@ -39,7 +39,7 @@ cases:
         Merged: "forall s, x, t: G (read(stable: s, tentative: x, at: t) & t > 50000000 -> s = x)"
     expect:
       {M3: holds, M4: holds, M6: holds, M7: holds, M12: holds, MajorityCuts: holds, MinorityWaits: holds,
-      MinorityIsTentative: holds, Merged: holds, counters.effects: 42}
+      MinorityIsTentative: holds, Merged: holds, counters.effects: 42, gauges.tentative.last: 0}
   - name: four-and-three
     set:
       partitions.0.sides: [nodes 0..3, nodes 4..6]

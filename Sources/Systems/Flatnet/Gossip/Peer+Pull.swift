@@ -32,6 +32,7 @@ extension Peer {
       summary.heads.append(.init(origin: item.origin, sequence: tip.sequence, id: tip.id))
     }
     flood(.summary(summary), &context)
+    context.measure(.gauge("tentative", UInt64(store.tentative.count)))
     context.setTimer(.peer(.summary), after: settings.summaryInterval)
   }
 

@@ -11,7 +11,7 @@ extension SystemEntry {
       views: { .pbft($0, resendTimers: [.peer(.summary), .peer(.cut)]) },
       cluster: Flatnet.makeCluster
     ).withProjection(FlatnetProjection.self)
-  ).reporting(counters: Flatnet.counters, gauges: ["depth"])
+  ).reporting(counters: Flatnet.counters, gauges: ["tentative", "depth"])
 }
 
 extension Flatnet {
