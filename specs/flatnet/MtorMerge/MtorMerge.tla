@@ -21,7 +21,7 @@
 EXTENDS Integers, Sequences, FiniteSets
 
 CONSTANTS
-    Nodes,    \* the nodes
+    Nodes,    \* the nodes; all of them vote
     Q,        \* the quorum size
     Splits,   \* the sets of nodes that a partition may separate from the others
     Intents,  \* the intents: records [origin, time]

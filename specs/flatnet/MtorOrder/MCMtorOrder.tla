@@ -11,6 +11,7 @@ BackDated == Intent(3, 4, 1, 1, FALSE)
 SameTime == Intent(4, 4, 1, 2, FALSE)
 
 MCEquivocation == {First, BackDated, SameTime}
+MCNoEffects == {[First EXCEPT !.irrevocable = FALSE], BackDated, SameTime}
 MCChain == {First, Second, BackDated}
 MCBackDated == {First, BackDated}
 MCGenuine == {First, Second}

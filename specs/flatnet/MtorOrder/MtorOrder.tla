@@ -7,14 +7,19 @@
 (* stands for its hash. Each origin numbers its intents from 1. A          *)
 (* Byzantine origin may sign any time, and two intents with one number.    *)
 (*                                                                         *)
-(* A cut is a set of intents. PBFT chooses one cut for each slot; here     *)
-(* that is one step, and XavierPBFT checks it. A node appends the chosen   *)
-(* cuts to its stable log, each sorted by time and id.                     *)
+(* A cut is a set of whole intents. PBFT chooses one cut for each slot;    *)
+(* here that is one step, and XavierPBFT checks it. A node appends the     *)
+(* chosen cuts to its stable log, each sorted by time and id.              *)
 (*                                                                         *)
-(* The module is abstract, so that the nodes can refine it. It has no      *)
-(* clocks, messages or quarantine: they only remove choices. An empty cut  *)
-(* is a stuttering step. Voters refuse a cut that omits an old intent;     *)
-(* here that rule is the fairness of Choose.                               *)
+(* The module is abstract, so that the nodes can refine it:                *)
+(* - A cut is the part of a batch that counts: the intents that continue   *)
+(*   their stable chains. An empty cut is a stuttering step.               *)
+(* - The variables hold all that a node has ever had, so a crash is a      *)
+(*   stuttering step too.                                                  *)
+(* - Clocks, messages and quarantine are left out. They only remove steps. *)
+(* - A proof is two intents with one number. The nodes also accept a       *)
+(*   broken link of a chain, which is not modelled.                        *)
+(* - The view change against censorship is the fairness of Choose.         *)
 (*                                                                         *)
 (* Variants:                                                               *)
 (* - published: appendix A.1. There are no cuts. A node fires an intent on *)
@@ -22,9 +27,8 @@
 (* - guarded: published, with the replay guard of section 4.3.2. A node    *)
 (*   refuses an intent that is not later than all that it has.             *)
 (* - repaired: as described above.                                         *)
-(* - oneRoundCut: one round of votes certifies a cut. Nodes must vote      *)
-(*   again after a timeout, so two cuts can both get a quorum.             *)
-(* - blindVote: a node votes for intents that it does not have.            *)
+(* - skipCertificate: a node applies a cut that PBFT has not chosen.       *)
+(* - idsOnly: a cut has only the ids, and no voter needs the intents.      *)
 (* - dropsSecond: a second intent with a known number counts as a          *)
 (*   duplicate.                                                            *)
 (* - firesEarly: an irrevocable effect fires before its intent is stable.  *)
@@ -34,8 +38,6 @@ EXTENDS Integers, Sequences, FiniteSets
 CONSTANTS
     Correct,    \* the nodes that follow the protocol
     Byzantine,  \* the other nodes
-    Committee,  \* the nodes that vote on cuts
-    Q,          \* the quorum size
     Intents,    \* the intents that may be signed
     Variant
 
@@ -43,11 +45,9 @@ CONSTANTS
 Conflict(i, j) == i # j /\ i.origin = j.origin /\ i.number = j.number
 
 ASSUME /\ Correct \cap Byzantine = {}
-       /\ Committee \subseteq Correct \cup Byzantine
-       /\ Q \in 1..Cardinality(Committee)
        /\ \A i, j \in Intents : /\ i.id = j.id => i = j
                                 /\ Conflict(i, j) => i.origin \in Byzantine
-       /\ Variant \in {"published", "guarded", "repaired", "oneRoundCut", "blindVote",
+       /\ Variant \in {"published", "guarded", "repaired", "skipCertificate", "idsOnly",
                        "dropsSecond", "firesEarly"}
 
 VARIABLES
@@ -108,32 +108,30 @@ Inject(v, i) == i.origin \in Byzantine /\ Admit(v, i)
 (* A push or a pull brings an intent from another correct node. *)
 Receive(v, i) == (\E u \in Correct : i \in store[u]) /\ Admit(v, i)
 
-(* Cut c adds to the earlier cuts, without a gap or a conflict in any chain. *)
+(* Cut c adds signed intents to the earlier cuts, without a gap or a conflict in any chain. *)
 IsValid(c, earlier) ==
     LET old == Covered(earlier)
     IN  /\ c # {}
         /\ c \cap old = {}
+        /\ \A i \in c : i.origin \in Correct => i \in store[i.origin]
         /\ \A i \in c : Continues(i, old \cup c) /\ \A j \in old \cup c : ~Conflict(i, j)
-
-(* The members of the committee that can vote for a cut. *)
-Voters(c) == {v \in Committee : v \in Byzantine \/ Variant = "blindVote" \/ c \subseteq store[v]}
 
 Choose(c) ==
     /\ HasCuts
-    /\ Cardinality(Voters(c)) >= Q
     /\ IsValid(c, chosen)
     /\ chosen' = Append(chosen, c)
     /\ UNCHANGED <<store, cuts, log, fired>>
 
 Apply(v, c) ==
-    /\ c \subseteq store[v]
+    /\ Variant = "idsOnly" => c \subseteq store[v]
+    /\ store' = [store EXCEPT ![v] = @ \cup c]
     /\ cuts' = [cuts EXCEPT ![v] = Append(@, c)]
     /\ log' = [log EXCEPT ![v] = @ \o Sorted(c)]
-    /\ UNCHANGED <<store, chosen, fired>>
+    /\ UNCHANGED <<chosen, fired>>
 
 Learn(v) ==
-    IF Variant = "oneRoundCut"
-    THEN \E c \in SUBSET store[v] : Cardinality(Voters(c)) >= Q /\ IsValid(c, cuts[v]) /\ Apply(v, c)
+    IF Variant = "skipCertificate"
+    THEN \E c \in SUBSET Intents : IsValid(c, cuts[v]) /\ Apply(v, c)
     ELSE Len(cuts[v]) < Len(chosen) /\ Apply(v, chosen[Len(cuts[v]) + 1])
 
 Fire(v, i) ==
@@ -153,7 +151,7 @@ Genuine == {i \in Intents : i.origin \in Correct}
 (* The steps that need no help from a Byzantine node. *)
 Progress ==
     \/ \E v \in Correct : Learn(v) \/ \E i \in Intents : Receive(v, i)
-    \/ \E c \in SUBSET Genuine : Cardinality(Voters(c) \cap Correct) >= Q /\ Choose(c)
+    \/ \E c \in SUBSET Genuine : Choose(c)
 
 (* Each step can happen only once, so one condition is fair to all of them. *)
 Spec == Init /\ [][Next]_vars /\ WF_vars(Progress)

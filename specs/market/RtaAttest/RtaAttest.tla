@@ -11,8 +11,8 @@
 (* The deadline leaves a GPU time for one answer, and no time to ask a     *)
 (* remote GPU. That is an assumption about the hardware.                   *)
 (*                                                                         *)
-(* In the handshake, the client sends a public key of the KEM. The worker  *)
-(* encapsulates a session key for it. Each signs what it has seen so far.  *)
+(* In the handshake, the worker offers a public key of the KEM. The        *)
+(* client seals a session key for it. Each signs the keys so far.          *)
 (*                                                                         *)
 (* Variants:                                                               *)
 (* - published: a fixed fingerprint identifies a worker. Nobody signs the  *)
@@ -21,7 +21,7 @@
 (* - noNonce: an answer to an earlier challenge is still valid.            *)
 (* - noDeadline: a cheat has time to pass a challenge to a rented GPU.     *)
 (* - oneByOne: a round challenges only one identity.                       *)
-(* - unsignedHello: only the worker signs the handshake.                   *)
+(* - unsignedOffer: only the client signs the handshake.                   *)
 (* - signsNameOnly: the handshake's signatures do not cover the keys.      *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets
@@ -37,7 +37,7 @@ CONSTANTS
 ASSUME /\ Honest \cap Cheats = {}
        /\ {Gpus, MaxRounds} \subseteq Nat
        /\ Variant \in {"published", "repaired", "noNonce", "noDeadline", "oneByOne",
-                       "unsignedHello", "signsNameOnly"}
+                       "unsignedOffer", "signsNameOnly"}
 
 VARIABLES
     round,     \* the number of the latest round, which is also its nonce
@@ -58,16 +58,16 @@ vars == <<attestation, results, handshake>>
 Workers == Honest \cup Cheats
 
 (* A key is named after the party that made it. A reply is a session key, sealed for a public key. *)
-Hellos == [by : {"client"}, key : {"client", "attacker"}]
-Replies == [by : {"worker"}, key : {"client", "attacker"}, secret : {"worker", "attacker"}]
+Offers == [by : {"worker"}, key : {"worker", "attacker"}]
+Replies == [by : {"client"}, key : {"worker", "attacker"}, secret : {"client", "attacker"}]
 
 TypeOK ==
     /\ round \in 0..MaxRounds
     /\ passed \subseteq asked /\ asked \cup attested \subseteq Workers
     /\ answers \subseteq Workers \X (1..MaxRounds)
     /\ produced \cup accepted \subseteq Honest \X Results
-    /\ signed \subseteq Hellos \cup Replies
-    /\ session \in [{"client", "worker"} -> {"none", "worker", "attacker"}]
+    /\ signed \subseteq Offers \cup Replies
+    /\ session \in [{"client", "worker"} -> {"none", "client", "attacker"}]
 
 Init ==
     /\ round = 0 /\ asked = {} /\ answers = {} /\ passed = {} /\ attested = {}
@@ -131,37 +131,37 @@ Accept(w, r) ==
 (* The relay can deliver any message that passes this check. *)
 Verifies(m) ==
     CASE Variant = "published" -> TRUE
-      [] Variant = "unsignedHello" /\ m.by = "client" -> TRUE
+      [] Variant = "unsignedOffer" /\ m.by = "worker" -> TRUE
       [] Variant = "signsNameOnly" -> \E s \in signed : s.by = m.by
       [] OTHER -> m \in signed
 
-Hello ==
-    /\ signed' = signed \cup {[by |-> "client", key |-> "client"]}
+Offer ==
+    /\ signed' = signed \cup {[by |-> "worker", key |-> "worker"]}
     /\ UNCHANGED <<attestation, results, session>>
 
 Reply(m) ==
-    /\ session.worker = "none"
+    /\ session.client = "none"
     /\ Verifies(m)
-    /\ signed' = signed \cup {[by |-> "worker", key |-> m.key, secret |-> "worker"]}
-    /\ session' = [session EXCEPT !.worker = "worker"]
+    /\ signed' = signed \cup {[by |-> "client", key |-> m.key, secret |-> "client"]}
+    /\ session' = [session EXCEPT !.client = "client"]
     /\ UNCHANGED <<attestation, results>>
 
 (* The session keys that the attacker has: its own, and those sealed for its public key. *)
-Leaked == {"attacker"} \cup {m.secret : m \in {m \in signed : m.by = "worker" /\ m.key = "attacker"}}
+Leaked == {"attacker"} \cup {m.secret : m \in {m \in signed : m.by = "client" /\ m.key = "attacker"}}
 
 Finish(m) ==
-    /\ session.client = "none" /\ \E s \in signed : s.by = "client"
-    /\ m.key = "client"
+    /\ session.worker = "none" /\ \E s \in signed : s.by = "worker"
+    /\ m.key = "worker"
     /\ m \in signed \/ m.secret \in Leaked
     /\ Verifies(m)
-    /\ session' = [session EXCEPT !.client = m.secret]
+    /\ session' = [session EXCEPT !.worker = m.secret]
     /\ UNCHANGED <<attestation, results, signed>>
 
 Next ==
     \/ Challenge \/ Deadline
     \/ \E w \in Workers : Respond(w) \/ Proxy(w) \/ Replay(w)
     \/ \E w \in Honest, r \in Results : Produce(w, r) \/ Accept(w, r)
-    \/ Hello \/ (\E m \in Hellos : Reply(m)) \/ (\E m \in Replies : Finish(m))
+    \/ Offer \/ (\E m \in Offers : Reply(m)) \/ (\E m \in Replies : Finish(m))
 
 Spec == Init /\ [][Next]_vars
 
@@ -170,11 +170,11 @@ Spec == Init /\ [][Next]_vars
 R7 == accepted \subseteq produced
 
 (* The attacker has the session key of neither party. *)
-R11 == session.client \notin Leaked /\ session.worker \notin Leaked
+R11 == session.worker \notin Leaked /\ session.client \notin Leaked
 
 (* The attacker has no more attested identities than GPUs. *)
 OneGpuEach == Cardinality(attested \cap Cheats) <= Gpus
 
 (* A witness: the honest parties get through all three protocols. *)
-NeverAllSucceed == ~(Honest \subseteq attested /\ accepted # {} /\ session.client = "worker")
+NeverAllSucceed == ~(Honest \subseteq attested /\ accepted # {} /\ session.worker = "client")
 =============================================================================

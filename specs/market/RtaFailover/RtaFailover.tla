@@ -12,7 +12,7 @@
 (* tick. A tick cannot pass while a step is due.                           *)
 (*                                                                         *)
 (* Variants:                                                               *)
-(* - published: no standby tunnel. The router first starts a tunnel, which *)
+(* - published: no standby tunnel. A takeover must start a tunnel, which   *)
 (*   takes 3 s in appendix A.2 of the FLATNET paper.                       *)
 (* - repaired: every worker keeps a standby tunnel.                        *)
 (* - sharedTimer: a heartbeat of any worker resets the timers of all.      *)

@@ -12,6 +12,8 @@
 (* one state machine, whether or not PBFT replicates it. The market may    *)
 (* choose any cost within both parties' limits. There are no clocks: a     *)
 (* lease may expire at any time, and a result may arrive late or twice.    *)
+(* Re-executions are not leases here. Their verdict is Pay, or Expire,     *)
+(* and Slash for each worker that was wrong.                               *)
 (*                                                                         *)
 (* Variants:                                                               *)
 (* - published: the paper names neither leases nor escrow. The router      *)
@@ -28,13 +30,14 @@ EXTENDS Integers, Sequences, FiniteSets
 CONSTANTS
     Clients,    \* the clients
     Workers,    \* the workers
-    Reliable,   \* the workers that neither crash nor cheat; only fairness depends on them
+    Reliable,   \* the workers that never crash, cheat or miss a challenge; may be empty
     Tasks,      \* the tasks: records [id, client, realm, limit]
     Realms,     \* per worker: the realms that it serves
     Ask,        \* per worker: the least cost at which it works
     Costs,      \* the costs that the market can choose, in tokens
     Funds,      \* per client and worker: its first balance
-    Stake,      \* the stake of each worker
+    Stake,      \* the first stake of each worker
+    Penalty,    \* the stake that a wrong result costs
     MaxLeases,  \* the maximum number of leases for one task
     Variant
 
@@ -45,7 +48,8 @@ ASSUME /\ Clients \cap Workers = {}
        /\ \A t \in Tasks : t.client \in Clients /\ t.limit \in Nat
        /\ Ask \in [Workers -> Nat]
        /\ Funds \in [Accounts -> Nat]
-       /\ Costs \cup {Stake, MaxLeases} \subseteq Nat
+       /\ Costs \cup {Stake, Penalty, MaxLeases} \subseteq Nat
+       /\ Penalty <= Stake
        /\ Variant \in {"published", "repaired", "refundsAll", "anyWorker", "ignoresLimit",
                        "neverExpires"}
 
@@ -56,7 +60,7 @@ VARIABLES
     payments,  \* per task: the sequence of the epochs that were paid
     balance,   \* per client and worker: its tokens
     escrow,    \* per task: the tokens that the router holds for it
-    stake,     \* per worker: the tokens that it loses if it cheats
+    stake,     \* per worker: the tokens that it can lose by cheating
     burnt,     \* the tokens that cheats have lost
     attested,  \* the workers that have passed attestation
     fresh      \* the workers with a recent heartbeat
@@ -99,7 +103,7 @@ Admit(t) ==
            /\ escrow' = [escrow EXCEPT ![t] = held]
     /\ UNCHANGED <<leases, result, payments, stake, burnt, workers>>
 
-IsEligible(t, w) == w \in attested /\ w \in fresh /\ t.realm \in Realms[w]
+IsEligible(t, w) == w \in attested \cap fresh /\ stake[w] >= Penalty /\ t.realm \in Realms[w]
 IsWithinLimits(t, w, cost) == Ask[w] <= cost /\ cost <= t.limit
 
 Assign(t, w, cost) ==
@@ -142,35 +146,34 @@ Expire(t) ==
     /\ result' = [result EXCEPT ![t] = 0]
     /\ UNCHANGED <<leases, payments, tokens, workers>>
 
-(* The router may give up on a waiting task at any time. It must do so after the last lease. *)
+(* The router may decline a task that has no lease. It must give up after the last lease. *)
 Cancel(t) ==
-    /\ phase[t] = "queued"
+    /\ phase[t] \in {"new", "queued"}
     /\ Enter(t, "cancelled")
     /\ balance' = [balance EXCEPT ![t.client] = @ + escrow[t]]
     /\ escrow' = [escrow EXCEPT ![t] = 0]
     /\ UNCHANGED <<leases, result, payments, stake, burnt, workers>>
 
-Attest(w) ==
-    /\ w \notin attested /\ stake[w] = Stake
-    /\ attested' = attested \cup {w}
-    /\ UNCHANGED <<tasks, tokens, fresh>>
+Attest(w) == w \notin attested /\ attested' = attested \cup {w} /\ UNCHANGED <<tasks, tokens, fresh>>
+
+(* A worker misses a challenge. *)
+Lapse(w) == w \in attested \ Reliable /\ attested' = attested \ {w} /\ UNCHANGED <<tasks, tokens, fresh>>
 
 Beat(w) == w \notin fresh /\ fresh' = fresh \cup {w} /\ UNCHANGED <<tasks, tokens, attested>>
 
 Suspect(w) == w \in fresh /\ fresh' = fresh \ {w} /\ UNCHANGED <<tasks, tokens, attested>>
 
 Slash(w) ==
-    /\ w \in attested \ Reliable
-    /\ attested' = attested \ {w}
-    /\ stake' = [stake EXCEPT ![w] = 0]
-    /\ burnt' = burnt + stake[w]
-    /\ UNCHANGED <<tasks, balance, escrow, fresh>>
+    /\ w \notin Reliable
+    /\ LET lost == IF stake[w] < Penalty THEN stake[w] ELSE Penalty
+       IN  stake' = [stake EXCEPT ![w] = @ - lost] /\ burnt' = burnt + lost
+    /\ UNCHANGED <<tasks, balance, escrow, workers>>
 
 Next ==
     \/ \E t \in Tasks : Admit(t) \/ Pay(t) \/ Expire(t) \/ Cancel(t)
     \/ \E t \in Tasks, w \in Workers, cost \in Costs : Assign(t, w, cost)
     \/ \E t \in Tasks, epoch \in 1..MaxLeases : Finish(t, epoch)
-    \/ \E w \in Workers : Attest(w) \/ Beat(w) \/ Suspect(w) \/ Slash(w)
+    \/ \E w \in Workers : Attest(w) \/ Lapse(w) \/ Beat(w) \/ Suspect(w) \/ Slash(w)
 
 (* The steps that must happen to a task. An unreliable worker need not finish. *)
 Advance(t) ==
@@ -207,13 +210,13 @@ R5 == \A t \in Tasks :
            /\ \E w \in Reliable, cost \in Costs : t.realm \in Realms[w] /\ IsWithinLimits(t, w, cost))
           ~> phase[t] \in {"paid", "cancelled"}
 
-(* A new lease goes to an attested worker of the task's realm, with a recent heartbeat. *)
+(* A new lease goes to an attested worker of the task's realm, with a recent heartbeat and stake. *)
 R6 == [][\A t \in Tasks : Epoch(t)' > Epoch(t) => IsEligible(t, leases'[t][Epoch(t) + 1].worker)]_vars
 
 (* No trade is outside the limit of the client or the worker. *)
 R10 == \A t \in Tasks : \A k \in 1..Epoch(t) : IsWithinLimits(t, leases[t][k].worker, leases[t][k].cost)
 
-(* A witness: a second worker is paid, after the first has lost its lease and its stake. *)
+(* A witness: a second worker is paid, after the first has lost its lease and some stake. *)
 NeverPaidAfterFailover ==
-    ~\E t \in Tasks : payments[t] = <<2>> /\ stake[leases[t][1].worker] = 0 /\ stake[leases[t][2].worker] > 0
+    ~\E t \in Tasks : payments[t] = <<2>> /\ stake[leases[t][1].worker] < stake[leases[t][2].worker]
 =============================================================================
