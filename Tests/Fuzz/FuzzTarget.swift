@@ -37,7 +37,7 @@ struct FuzzTarget: Sendable {
     },
     FuzzTarget(name: "scenario") { bytes in
       let text = SourceText(name: "fuzz.yaml", bytes: bytes)
-      let file = ScenarioFile.load(text, systems: Systems.schemas(Systems.all))
+      let file = ScenarioFile.load(text, systems: Systems.all.schemas)
       precondition(file.cases.isEmpty == file.diagnostics.hasErrors, "neither cases nor an error")
       precondition(!file.diagnostics.hasErrors || !file.diagnostics.rendered.isEmpty)
     },

@@ -18,7 +18,7 @@ public struct ScenarioCase: Sendable {
   let drawPlan: RandomFieldPlan?
   /// The source texts, kept to parse the case again for each seed.
   let texts: [SourceText]
-  let systems: [SystemSchema]
+  let systems: Registry<SystemSchema>
   /// The case's place on the curves of `scaling:`; nil without that field.
   public internal(set) var scalingPosition: ScalingPosition?
 

@@ -26,7 +26,7 @@ public struct ScenarioFile: Sendable {
   ///   - readFile: Reads a file that the scenario refers to; nil if it cannot be read.
   public static func load(
     _ text: SourceText, overrides: [CommandLineOverride] = [], only name: String? = nil,
-    subset: [String] = [], systems: [SystemSchema],
+    subset: [String] = [], systems: Registry<SystemSchema>,
     readFile: @escaping (String) -> SourceText? = { _ in nil }
   ) -> ScenarioFile {
     var loader = ScenarioLoader(text: text, systems: systems)
@@ -36,7 +36,7 @@ public struct ScenarioFile: Sendable {
 
   /// Loads only the case names and the first case. Does not validate the other cases.
   public static func loadNamesAndFirstCase(
-    _ text: SourceText, systems: [SystemSchema], readFile: @escaping (String) -> SourceText?
+    _ text: SourceText, systems: Registry<SystemSchema>, readFile: @escaping (String) -> SourceText?
   ) -> ScenarioFile {
     var loader = ScenarioLoader(text: text, systems: systems)
     loader.isOutline = true

@@ -2,7 +2,7 @@ import Diagnostics
 
 /// Loads a scenario file: parses the YAML, applies overrides, then expands and validates the cases.
 struct ScenarioLoader {
-  private let systems: [SystemSchema]
+  private let systems: Registry<SystemSchema>
   private var texts: [SourceText]
   private var diagnostics: [Diagnostic] = []
   private var known: Set<Diagnostic> = []
@@ -19,7 +19,7 @@ struct ScenarioLoader {
   /// The number of combinations of random field values validated so far.
   private var samples = 0
 
-  init(text: SourceText, systems: [SystemSchema]) {
+  init(text: SourceText, systems: Registry<SystemSchema>) {
     texts = [text]
     self.systems = systems
   }

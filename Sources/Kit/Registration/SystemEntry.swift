@@ -126,3 +126,14 @@ public struct SystemEntry: Sendable {
     try variant(for: scenario).runSeed(scenario, request)
   }
 }
+
+extension SystemEntry: RegistryEntry {
+  public var name: String { schema.name }
+}
+
+extension Registry<SystemEntry> {
+  /// The schemas of the systems, for loading scenario files.
+  public var schemas: Registry<SystemSchema> {
+    indices.reduce([]) { schemas, index in schemas.adding(names[index], self[index].schema) }
+  }
+}

@@ -11,15 +11,18 @@ import SignedVote
 /// The built-in systems. To add a system, list its entry in ``all``.
 public enum Systems {
   /// All systems, in the order in which `list` shows them.
-  public static let all: [SystemEntry] = [
-    nocturne, .flatnet, .threePhase, .signedVote, .replicatedCounter, .intentAlgebra, .computeMarket,
-  ]
+  public static let all: Registry<SystemEntry> = Registry()
+    .adding("nocturne", nocturne)
+    .adding("flatnet", .flatnet)
+    .adding("intent-algebra", .intentAlgebra)
+    .adding("compute-market", .computeMarket)
+    .adding("three-phase", .threePhase)
+    .adding("signed-vote", .signedVote)
+    .adding("replicated-counter", .replicatedCounter)
 
   /// The repaired ledger, the design as published, and the paper's two baselines.
   private static let nocturne = SystemEntry.nocturne
     .addingVariant("published", .publishedLedger)
     .addingVariant("crdt", .lastWriterWins)
     .addingVariant("central", .centralServer)
-
-  public static func schemas(_ entries: [SystemEntry]) -> [SystemSchema] { entries.map(\.schema) }
 }

@@ -70,7 +70,7 @@ enum LedgerBenchmarks {
   static func loadScenario(_ text: String) -> ScenarioCase {
     let file = ScenarioFile.load(
       SourceText(name: "benchmark", bytes: Array(text.utf8)), overrides: [],
-      systems: Systems.all.map(\.schema))
+      systems: Systems.all.schemas)
     guard let only = file.cases.first else {
       preconditionFailure("a benchmark's scenario is wrong: \(file.diagnostics.rendered)")
     }
@@ -86,7 +86,7 @@ enum LedgerBenchmarks {
 
   /// Runs one seed with ideal signatures.
   static func run(_ scenarioCase: ScenarioCase, seed: UInt64) -> RunRecord? {
-    guard let system = Systems.all.first(where: { $0.schema.name == scenarioCase.scenario.system })
+    guard let system = Systems.all[named: scenarioCase.scenario.system]
     else {
       preconditionFailure("no system '\(scenarioCase.scenario.system)'")
     }

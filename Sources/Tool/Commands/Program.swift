@@ -1,8 +1,9 @@
 package import Registration
+package import Scenarios
 
 /// The systems, models and benchmarks that an executable is built with.
 package struct Program: Sendable {
-  let systems: [SystemEntry]
+  let systems: Registry<SystemEntry>
   let models: [ModelEntry]
   /// The action of `bench`; nil if the program has no such command.
   let bench: Subcommand.Action?
@@ -10,7 +11,7 @@ package struct Program: Sendable {
   let audit: Subcommand.Action?
 
   package init(
-    systems: [SystemEntry], models: [ModelEntry] = [], bench: Subcommand.Action? = nil,
+    systems: Registry<SystemEntry>, models: [ModelEntry] = [], bench: Subcommand.Action? = nil,
     audit: Subcommand.Action? = nil
   ) {
     (self.systems, self.models, self.bench, self.audit) = (systems, models, bench, audit)

@@ -1,6 +1,7 @@
 public import Diagnostics
 import Host
 public import Registration
+public import Scenarios
 
 /// Runs, shrinks and checks the scenarios of a set of systems.
 ///
@@ -11,7 +12,7 @@ public import Registration
 /// Calls run in this process and write no results. A trap in a node ends the process, like any
 /// other trap in a test. The replay command is printed first.
 public struct ScenarioRunner: Sendable {
-  public let systems: [SystemEntry]
+  public let systems: Registry<SystemEntry>
   public let models: [ModelEntry]
   /// Called from any thread as the work advances. `total` is 0 if it is unknown.
   public var progress: (@Sendable (_ done: UInt64, _ total: UInt64) -> Void)?
@@ -22,7 +23,7 @@ public struct ScenarioRunner: Sendable {
     try? FileSystem.writeAll(Array($0.rendered.utf8), to: 2)
   }
 
-  public init(systems: [SystemEntry], models: [ModelEntry] = []) {
+  public init(systems: Registry<SystemEntry>, models: [ModelEntry] = []) {
     (self.systems, self.models) = (systems, models)
   }
 

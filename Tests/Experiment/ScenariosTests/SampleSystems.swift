@@ -3,7 +3,7 @@ import Scenarios
 
 /// Schemas for tests, modelled on the ledger's.
 enum SampleSystems {
-  static let all = [ledger, counter]
+  static let all: Registry = [ledger, counter]
 
   /// A system that uses every part of the schema.
   static let ledger: SystemSchema = {

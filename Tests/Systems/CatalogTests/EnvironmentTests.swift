@@ -28,7 +28,7 @@ struct EnvironmentTests {
       \(lines)
       """
     let file = ScenarioFile.load(
-      SourceText(name: "environment.yaml", text: text), systems: Systems.schemas(Systems.all))
+      SourceText(name: "environment.yaml", text: text), systems: Systems.all.schemas)
     #expect(file.diagnostics.map(\.message) == [])
     let one = try #require(file.cases.first)
     return try seeds.map {

@@ -124,7 +124,7 @@ struct FieldEffectTests {
       "name: f\nsystem: \(system)\ncrypto: ideal\nduration: 300 ms\nlinks: {default: {delay: 5 ms}}\n"
     if system == "nocturne" { text += "clients: {lanes: 2, load: {rate: 100/s, commands: 2}}" }
     let file = ScenarioFile.load(
-      SourceText(name: "f", text: text), overrides: overrides, systems: Systems.all.map(\.schema))
+      SourceText(name: "f", text: text), overrides: overrides, systems: Systems.all.schemas)
     guard let scenario = file.cases.first?.scenario else { return nil }
     let entry = try #require(Systems.all.first { $0.schema.name == scenario.system })
     return "\(try entry.run(scenario, RunRequest(seed: 1, crypto: scenario.crypto)).record)"

@@ -31,7 +31,7 @@ struct PublishedDesignTests {
       let text = SourceText(
         name: name, bytes: Array(try Data(contentsOf: URL(filePath: folder + name))))
       guard text.text.contains("variant: published") else { continue }
-      let file = ScenarioFile.load(text, systems: Systems.schemas(Systems.all))
+      let file = ScenarioFile.load(text, systems: Systems.all.schemas)
       for scenario in file.cases.map(\.scenario) where scenario.variant.base == .published {
         for expectation in scenario.expectations {
           guard case .verdict(let verdicts, _) = expectation.content else { continue }

@@ -11,7 +11,7 @@ struct VariantTests {
   static func load(_ lines: String) -> ScenarioFile {
     let head = "name: v\nsystem: nocturne\ncrypto: ideal\n"
     return ScenarioFile.load(
-      SourceText(name: "v.yaml", text: head + lines), systems: Systems.schemas(Systems.all))
+      SourceText(name: "v.yaml", text: head + lines), systems: Systems.all.schemas)
   }
 
   @Test(

@@ -1,6 +1,7 @@
 import Audit
 import Benchmarks
 import Catalog
+import Scenarios
 import Registration
 
 @testable import Commands
@@ -13,7 +14,7 @@ extension Program {
 
 extension Command {
   /// Performs a command line of the shipped program, or of a program with other systems.
-  static func main(_ words: [String], console: any Console, systems: [SystemEntry]? = nil)
+  static func main(_ words: [String], console: any Console, systems: Registry<SystemEntry>? = nil)
     -> ExitCode
   {
     main(words, console: console, program: systems.map { Program(systems: $0) } ?? .shipped)

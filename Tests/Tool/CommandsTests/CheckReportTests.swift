@@ -1,4 +1,5 @@
 import Catalog
+import Scenarios
 import Outcomes
 import Reporting
 import Runner

@@ -57,7 +57,7 @@ final class ProgressBoundTests {
     let overrides = changes.map { CommandLineOverride(key: $0.0, value: $0.1) }
     let result = ScenarioFile.load(
       SourceText(name: file, text: Self.scenario), overrides: overrides,
-      systems: Systems.schemas(Systems.all))
+      systems: Systems.all.schemas)
     #expect(result.diagnostics.isEmpty)
     return try #require(result.cases.first?.scenario.liveness).within
   }

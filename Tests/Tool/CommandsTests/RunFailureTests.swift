@@ -23,7 +23,7 @@ struct RunFailureTests {
         - $again
       """
     let file = ScenarioFile.load(
-      SourceText(name: "steps.yaml", text: text), systems: Systems.all.map(\.schema))
+      SourceText(name: "steps.yaml", text: text), systems: Systems.all.schemas)
     return try #require(file.cases.first, "\(file.diagnostics.rendered)")
   }
 

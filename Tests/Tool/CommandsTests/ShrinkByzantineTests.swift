@@ -85,7 +85,7 @@ struct ShrinkByzantineTests {
     #expect(again.output.hasPrefix("verdict: \(subject.property) violated\n"), "\(again.errors)")
     let text = String(decoding: try FileSystem.content(of: file), as: UTF8.self)
     let result = ScenarioFile.load(
-      SourceText(name: file, text: text), systems: Systems.schemas(Systems.all))
+      SourceText(name: file, text: text), systems: Systems.all.schemas)
     #expect(result.diagnostics.isEmpty)
     let steps = try #require(result.cases.first?.scenario.schedule).steps.count
     #expect(steps <= subject.steps, "\(steps) steps")

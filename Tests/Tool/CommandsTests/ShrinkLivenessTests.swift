@@ -59,7 +59,7 @@ struct ShrinkLivenessTests {
 
     let text = String(decoding: try FileSystem.content(of: file), as: UTF8.self)
     let result = ScenarioFile.load(
-      SourceText(name: file, text: text), systems: Systems.schemas(Systems.all))
+      SourceText(name: file, text: text), systems: Systems.all.schemas)
     #expect(result.diagnostics.isEmpty)
     let schedule = try #require(result.cases.first?.scenario.schedule, "\(text)")
     #expect(schedule.steps.last?.action == .heal)

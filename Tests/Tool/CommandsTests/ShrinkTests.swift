@@ -123,7 +123,7 @@ struct ShrinkTests {
     let (run, _) = try subject.failing()
     let text = String(decoding: try FileSystem.content(of: file), as: UTF8.self)
     let result = ScenarioFile.load(
-      SourceText(name: file, text: text), systems: Systems.schemas(Systems.all))
+      SourceText(name: file, text: text), systems: Systems.all.schemas)
     let scenario = try #require(result.cases.first).scenario
     #expect(result.diagnostics.isEmpty)
     let steps = try #require(scenario.schedule).steps
@@ -232,7 +232,7 @@ struct ShrinkTests {
       properties: [Agreement]
       """
     let file = ScenarioFile.load(
-      SourceText(name: "faulty", text: yaml), systems: Systems.schemas(Systems.all))
+      SourceText(name: "faulty", text: yaml), systems: Systems.all.schemas)
     #expect(file.diagnostics.isEmpty)
     let one = try #require(file.cases.first)
     let drawn = try one.samplingRandomFields(seed: 1, listsSettings: true)

@@ -1,4 +1,5 @@
 import Catalog
+import Scenarios
 import Determinism
 import FoundationEssentials
 import Outcomes

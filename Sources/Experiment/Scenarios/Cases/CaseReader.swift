@@ -3,7 +3,7 @@ import Diagnostics
 /// Parses and validates the YAML tree of one case.
 struct CaseReader {
   let texts: [SourceText]
-  let systems: [SystemSchema]
+  let systems: Registry<SystemSchema>
 
   /// A parsed case with its diagnostics.
   struct ParsedCase {

@@ -42,14 +42,14 @@ final class ParseContext {
   private var origin: YAMLNode?
 
   /// Creates the context for a tree, and selects the schema that `system:` and `variant:` name.
-  init(_ tree: YAMLNode, texts: [SourceText], systems: [SystemSchema]) {
+  init(_ tree: YAMLNode, texts: [SourceText], systems: Registry<SystemSchema>) {
     self.texts = texts
     self.tree = tree
     variables = Array((tree["let"]?.entries ?? []).prefix(Self.maxVariables))
     values = Dictionary(variables.map { ($0.key, $0.value) }) { first, _ in first }
     let name = tree["system"]?.text
-    system = systems.first { $0.name == name } ?? SystemSchema(name: "", about: "")
-    systemNames = systems.map(\.name)
+    system = name.flatMap { systems[named: $0] } ?? SystemSchema(name: "", about: "")
+    systemNames = systems.names
     // Parsing the field `variant` reports its errors.
     let variant = withoutReporting {
       let node = tree["variant"].flatMap(resolveReference)

@@ -4,13 +4,14 @@ import Host
 import Registration
 import Reporting
 import Runner
+import Scenarios
 
 /// Runs the searches of `nocturne check`, writes their results, and prints the report.
 struct CheckCommand {
   let jobs: [CheckJob]
   let arguments: ParsedArguments
   let console: any Console
-  let systems: [SystemEntry]
+  let systems: Registry<SystemEntry>
 
   func run() throws(RunFailure) -> ExitCode {
     printWarnings()

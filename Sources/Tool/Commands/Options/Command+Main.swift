@@ -3,6 +3,7 @@ import Host
 public import Registration
 import Reporting
 import Runner
+import Scenarios
 
 extension Command {
   /// Performs a command line in this process. `words` follow the program's name.
@@ -19,7 +20,7 @@ extension Command {
   public static func main(
     systems: @autoclosure () -> [SystemEntry], models: @autoclosure () -> [ModelEntry] = []
   ) -> ExitCode {
-    main(Program(systems: systems(), models: models()))
+    main(Program(systems: Registry(systems()), models: models()))
   }
 
   /// Runs this process's command line. `program` is lazy, because a supervisor does not need it.

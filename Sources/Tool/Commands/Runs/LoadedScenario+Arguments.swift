@@ -16,7 +16,7 @@ extension ParsedArguments {
 
 extension LoadedScenario {
   init(
-    _ word: String, _ arguments: ParsedArguments, _ systems: [SystemEntry]
+    _ word: String, _ arguments: ParsedArguments, _ systems: Registry<SystemEntry>
   ) throws(RunFailure) {
     var selection = arguments.scenarioSelection(word)
     var input = try LoadedScenario(selection, systems, command: arguments.command.rawValue)
@@ -29,7 +29,7 @@ extension LoadedScenario {
   }
 
   /// Loads the scenario of a stored plan, and verifies that it gives the same plan.
-  init(_ plan: RunPlan, in folder: String, _ systems: [SystemEntry]) throws(RunFailure) {
+  init(_ plan: RunPlan, in folder: String, _ systems: Registry<SystemEntry>) throws(RunFailure) {
     let path = Path.join(folder, ResultFolder.recordFile)
     try self.init(stored: plan.source, path: path, seeds: plan.outline.seeds, systems)
     guard RunPlan(self) == plan else { throw .damagedResultError(folder) }

@@ -14,7 +14,7 @@ struct RecordedRun {
   let report: RunReport
 
   /// Loads the result folder that the command line names; nil if it names a scenario instead.
-  static func loadIfResultFolder(_ arguments: ParsedArguments, _ systems: [SystemEntry])
+  static func loadIfResultFolder(_ arguments: ParsedArguments, _ systems: Registry<SystemEntry>)
     throws(RunFailure)
     -> RecordedRun?
   {

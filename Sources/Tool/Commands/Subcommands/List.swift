@@ -32,7 +32,7 @@ private func runListCommand(
 
 /// Prints the scenarios, systems, models and mutants for `list`.
 struct ListCommand {
-  let systems: [SystemEntry]
+  let systems: Registry<SystemEntry>
   let models: [ModelEntry]
 
   private struct ListedScenario {
@@ -49,7 +49,7 @@ struct ListCommand {
       let maxBytes = ScenarioFile.maxBytes + 1
       let bytes = (try? FileSystem.readPrefix(of: path, bytes: maxBytes)) ?? []
       let file = ScenarioFile.loadNamesAndFirstCase(
-        SourceText(name: path, bytes: bytes), systems: systems.map(\.schema),
+        SourceText(name: path, bytes: bytes), systems: systems.schemas,
         readFile: ScenarioLocator.makeFileReader(beside: path))
       guard let first = file.cases.first?.scenario else {
         return ListedScenario(
@@ -108,7 +108,7 @@ struct ListCommand {
         json.writeArray("variants", of: line.variants)
         json.writeArray("cases", of: line.cases)
       }
-      json.writeArray("systems", of: isSectionShown(.systems) ? systems.map(\.schema.name) : [])
+      json.writeArray("systems", of: isSectionShown(.systems) ? systems.names : [])
       json.writeArray("mutants") { json in
         for system in systems where isSectionShown(.mutants) {
           for mutant in system.schema.mutants {
@@ -144,11 +144,11 @@ struct ListCommand {
   func showPropositions(
     of name: String, _ arguments: ParsedArguments, _ console: any Console
   ) -> ExitCode {
-    guard let system = systems.first(where: { $0.schema.name == name }) else {
+    guard let system = systems[named: name] else {
       let line = CommandLineText(["list", "--propositions", name])
       let diagnostic = line.diagnostic(
         RunDiagnostic.unknownSystem, at: 2, "there is no system '\(name)'",
-        hint: DidYouMean.hint(for: name, among: systems.map(\.schema.name), kind: "systems"))
+        hint: DidYouMean.hint(for: name, among: systems.names, kind: "systems"))
       return Command.failWithDiagnostics([diagnostic], .badInput, arguments, console)
     }
     if arguments.has(.json) {

@@ -119,7 +119,7 @@ private struct LoadedResults {
     return whole
   }
 
-  func makeHTMLReport(_ systems: [SystemEntry]) -> HTMLReport {
+  func makeHTMLReport(_ systems: Registry<SystemEntry>) -> HTMLReport {
     var (commands, diagrams) = ([String](), [(name: String, diagram: SpaceTimeDiagram)]())
     for run in runs {
       var plan = run.plan

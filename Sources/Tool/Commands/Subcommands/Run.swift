@@ -32,7 +32,7 @@ private func runScenarios(
 struct RunCommand {
   private let arguments: ParsedArguments
   private let console: any Console
-  private let systems: [SystemEntry]
+  private let systems: Registry<SystemEntry>
   private var runs: [ScenarioRun] = []
   private var reports: [RunReport] = []
   private var diagnostics: [Diagnostic] = []
@@ -40,7 +40,7 @@ struct RunCommand {
   /// The path of each scenario, by name.
   private var files: [String: String] = [:]
 
-  init(_ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry]) {
+  init(_ arguments: ParsedArguments, _ console: any Console, _ systems: Registry<SystemEntry>) {
     self.arguments = arguments
     self.console = console
     self.systems = systems

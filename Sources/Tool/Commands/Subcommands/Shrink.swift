@@ -3,6 +3,7 @@ import Host
 import Registration
 import Reporting
 import Runner
+import Scenarios
 
 extension Subcommand {
   static let shrink = Subcommand(
@@ -45,7 +46,7 @@ struct ShrinkCommand {
   let input: LoadedScenario
   let arguments: ParsedArguments
   let console: any Console
-  let systems: [SystemEntry]
+  let systems: Registry<SystemEntry>
 
   func shrinkAndReport() throws(RunFailure) -> ExitCode {
     try checkOutputWritable()

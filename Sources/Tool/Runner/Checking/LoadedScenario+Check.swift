@@ -4,7 +4,7 @@ import Diagnostics
 extension LoadedScenario {
   /// Loads one case again, with the overrides of its `check.with` and of `--bounds`.
   func loadForCheck(
-    _ scenarioCase: ScenarioCase, _ options: CheckOptions, _ systems: [SystemEntry]
+    _ scenarioCase: ScenarioCase, _ options: CheckOptions, _ systems: Registry<SystemEntry>
   ) throws(RunFailure) -> LoadedScenario {
     let bounds = try overridesForBounds(options)
     let fileOverrides = (scenarioCase.scenario.check?.overrides ?? []).map {

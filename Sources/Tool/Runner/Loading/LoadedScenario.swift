@@ -31,7 +31,7 @@ package struct LoadedScenario {
   package let warnings: [Diagnostic]
 
   /// Finds and loads a scenario. `command` is the subcommand that diagnostics quote.
-  package init(_ selection: ScenarioSelection, _ systems: [SystemEntry], command: String)
+  package init(_ selection: ScenarioSelection, _ systems: Registry<SystemEntry>, command: String)
     throws(RunFailure)
   {
     let word = selection.scenario
@@ -63,7 +63,7 @@ package struct LoadedScenario {
 
   /// Loads a stored scenario. No file is opened: `path` appears only in diagnostics.
   package init(
-    stored source: ScenarioSource, path: String, seeds: SeedRange, _ systems: [SystemEntry]
+    stored source: ScenarioSource, path: String, seeds: SeedRange, _ systems: Registry<SystemEntry>
   ) throws(RunFailure) {
     try self.init(source, path: path, seeds: seeds, isRun: true, systems) { name in
       source.tables.first { $0.name == name }.map { SourceText(name: path, bytes: $0.bytes) }
@@ -72,7 +72,7 @@ package struct LoadedScenario {
 
   private init(
     _ source: ScenarioSource, path: String, seeds: SeedRange?, isRun: Bool,
-    _ systems: [SystemEntry],
+    _ systems: Registry<SystemEntry>,
     readFile: @escaping (String) -> SourceText?
   ) throws(RunFailure) {
     var complete = source
@@ -80,7 +80,7 @@ package struct LoadedScenario {
       ScenarioFile.load(
         SourceText(name: path, bytes: source.text),
         overrides: settings.map { CommandLineOverride(key: $0.key, value: $0.value) },
-        only: source.caseName, subset: subset, systems: systems.map(\.schema)
+        only: source.caseName, subset: subset, systems: systems.schemas
       ) { name in
         let table = readFile(name)
         if let table, !complete.tables.contains(where: { $0.name == name }) {
@@ -102,7 +102,7 @@ package struct LoadedScenario {
       && !file.cases.contains(where: \.scenario.hasChosenCrypto)
     crypto = isIdealByDefault ? .ideal : chosen
     let name = cases[0].scenario.system
-    guard let entry = systems.first(where: { $0.schema.name == name }) else {
+    guard let entry = systems[named: name] else {
       preconditionFailure("validation has let the unknown system '\(name)' through")
     }
     system = entry

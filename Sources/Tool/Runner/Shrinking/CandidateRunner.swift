@@ -6,7 +6,7 @@ import Outcomes
 
 /// Runs simplified scenarios (candidates) for the shrinker, to see whether they still fail.
 struct CandidateRunner {
-  let systems: [SystemEntry]
+  let systems: Registry<SystemEntry>
   var seed: UInt64
   /// Overrides the scenario's signature mode, if set.
   let crypto: CryptoMode?
@@ -53,10 +53,11 @@ struct CandidateRunner {
   }
 
   /// Parses a single-case scenario. Returns nil if it is invalid.
-  static func parseScenario(_ document: ScenarioDocument, _ systems: [SystemEntry]) -> ScenarioCase?
+  static func parseScenario(_ document: ScenarioDocument, _ systems: Registry<SystemEntry>)
+    -> ScenarioCase?
   {
     let file = ScenarioFile.load(
-      SourceText(name: "candidate", text: document.yaml), systems: systems.map(\.schema))
+      SourceText(name: "candidate", text: document.yaml), systems: systems.schemas)
     return file.cases.count == 1 ? file.cases[0] : nil
   }
 
@@ -98,7 +99,7 @@ struct CandidateRunner {
   private func simulateCandidate(
     _ scenario: ScenarioCase, _ steps: [Schedule.Step]?, seed: UInt64, keepsEvents: Bool
   ) -> RunOutcome? {
-    guard let system = systems.first(where: { $0.schema.name == scenario.scenario.system }) else {
+    guard let system = systems[named: scenario.scenario.system] else {
       return nil
     }
     var request = RunRequest(

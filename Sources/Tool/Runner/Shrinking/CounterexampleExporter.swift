@@ -6,9 +6,9 @@ import Outcomes
 package struct CounterexampleExporter {
   let input: LoadedScenario
   let scenarioCase: ScenarioCase
-  let systems: [SystemEntry]
+  let systems: Registry<SystemEntry>
 
-  package init(input: LoadedScenario, scenarioCase: ScenarioCase, systems: [SystemEntry]) {
+  package init(input: LoadedScenario, scenarioCase: ScenarioCase, systems: Registry<SystemEntry>) {
     (self.input, self.scenarioCase, self.systems) = (input, scenarioCase, systems)
   }
 
