@@ -25,6 +25,7 @@ cases:
       delivery.mean: {says: 147 ms +- 1.5 ms, source: FLATNET 4.1, mark: chosen, why: three hops of 49 ms are our input}
       delivery.p95:
         says: 166.3 ms +- 3.5 ms
+        quote: "147ms ±23ms (95%)"
         source: FLATNET 4.1
         mark: chosen
         why: we chose the deviation of a hop so that 95 % are within 23 ms

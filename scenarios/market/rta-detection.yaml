@@ -34,5 +34,5 @@ cases:
       variant: {attestation: published}
       duration: 2 s
       paper:
-        counters.workers-caught: {says: 400, source: RTAIOS 5.2, mark: contradicted, why: a fingerprint says nothing about a result}
+        counters.workers-caught: {says: 400, quote: "100% against node spoofing", source: RTAIOS 5.2, mark: contradicted, why: a fingerprint says nothing about a result}
     expect: {counters.workers-caught: 0, counters.wrong-results: 400, FairSlashing: vacuous}

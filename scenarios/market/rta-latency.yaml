@@ -43,5 +43,5 @@ cases:
       paper:
         reply.p95: {says: at most 100 ms, source: RTAIOS abstract, mark: contradicted, why: measured round trips to one router}
         reply.p99: {says: 127 ms +- 8 ms, source: RTAIOS 4.2, mark: contradicted, why: measured round trips to one router}
-        reply.p50: {says: below 150 ms, source: RTAIOS 4.3, mark: contradicted, why: 89 % of the regions would need it}
+        reply.p50: {says: below 150 ms, quote: "sub-150ms across 89% of populated regions", source: RTAIOS 4.3, mark: contradicted, why: 89 % of the regions would need it}
     expect: {completed: 1400, us-east-1.p50: below 50 ms, ap-southeast-2.p50: above 380 ms}

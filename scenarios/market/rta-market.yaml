@@ -35,7 +35,7 @@ cases:
     set:
       parameters.gain: 70
       paper:
-        gauges.price.last: {says: 500000 +- 10000, source: RTAIOS 1.1, mark: emerges, why: price discovery; no node knows where supply and demand cross}
+        gauges.price.last: {says: 500000 +- 10000, quote: "Hayekian price discovery", source: RTAIOS 1.1, mark: emerges, why: price discovery; no node knows where supply and demand cross}
     expect: {gauges.price.tail.min: 500000 +- 10000, gauges.price.tail.max: 500000 +- 10000}
   # Supply and demand move in steps of 10,000. Near the bound, a cycle of up to 1 / (2 - 2κ) = 5 steps remains.
   - name: gain-90
@@ -75,13 +75,13 @@ cases:
       parameters: {workers: 100, relays: 1, service: 500 ms, heartbeat: 1 s}
       clients: {count: 1, lanes: 100, load: {rate: 44/s}}
       paper:
-        gauges.price.last: {says: 110000, source: RTAIOS 4.2, mark: chosen, why: the workers' cost is our input}
+        gauges.price.last: {says: 110000, quote: "$0.11", source: RTAIOS 4.2, mark: chosen, why: the workers' cost is our input}
     expect: {counters.busy-ms/capacity-ms: 22 % +- 1 %}
   - name: pooled
     set:
       parameters: {workers: 100, relays: 1, service: 500 ms, heartbeat: 1 s}
       clients: {count: 1, lanes: 100, load: {rate: 140.8/s}}
       paper:
-        counters.busy-ms/capacity-ms: {says: 70.4 % +- 2 %, source: RTAIOS abstract, mark: chosen, why: 3.2 times the load of the case 'owned' is our input}
-        gauges.price.last: {says: 269500 +- 2500, source: RTAIOS abstract, mark: contradicted, why: "45 % below 0.49; the paper's own 0.11 is 77.6 % below"}
+        counters.busy-ms/capacity-ms: {says: 70.4 % +- 2 %, quote: "3.2× improved resource utilization", source: RTAIOS abstract, mark: chosen, why: 3.2 times the load of the case 'owned' is our input}
+        gauges.price.last: {says: 269500 +- 2500, quote: "45% cost reduction", source: RTAIOS abstract, mark: contradicted, why: "45 % below 0.49; the paper's own 0.11 is 77.6 % below"}
     expect: {counters.busy-ms/capacity-ms: 70.4 % +- 2 %, gauges.price.last: 110000}

@@ -17,7 +17,7 @@ cases:
       parameters.relays: 1
       byzantine: [{nodes: relay 0, behaviours: [interceptHandshake]}]
       paper:
-        counters.exposed/sessions: {says: at most 0.0001 %, source: RTAIOS 5.2, mark: contradicted, why: a KEM does not authenticate}
+        counters.exposed/sessions: {says: at most 0.0001 %, quote: "99.9999% against MITM attacks", source: RTAIOS 5.2, mark: contradicted, why: a KEM does not authenticate}
     expect: {R11: violated, completed: 200, counters.exposed/sessions: 100 %}
   - name: man-in-the-middle
     set: {byzantine: [{nodes: relay 0, behaviours: [interceptHandshake]}]}
@@ -28,7 +28,7 @@ cases:
       variant: {attestation: published}
       byzantine: [{nodes: relay 0, behaviours: [impersonateWorkers]}]
       paper:
-        counters.wrong-results: {says: 0, source: RTAIOS 5.2, mark: contradicted, why: a relay sees the fingerprint and can repeat it}
+        counters.wrong-results: {says: 0, quote: "100% against node spoofing", source: RTAIOS 5.2, mark: contradicted, why: a relay sees the fingerprint and can repeat it}
     expect: {R7: violated, counters.wrong-results: 200}
   - name: replayed-signature
     set: {byzantine: [{nodes: relay 0, behaviours: [impersonateWorkers]}]}

@@ -69,7 +69,7 @@ public struct CostModel: Hashable, Sendable {
 
   /// A node's cost for this tag if set, or else its default cost of the operation.
   @inlinable
-  public func cost(of operation: Operation, _ tag: Tag, at node: NodeID = NodeID(0)) -> Ticks {
+  public func cost(of operation: Operation, _ tag: Tag, at node: NodeID) -> Ticks {
     isFree ? .zero : lookUpCost(operation, tag, at: node)
   }
 

@@ -9,7 +9,7 @@ extension Simulator {
   mutating func beginMeasuring() {
     context.collectsMetrics = true
     meter.plan = plan.measurement
-    meter.history.tailStart = plan.duration.microseconds / 4 * 3
+    meter.tracker.tailStart = plan.duration.microseconds / 4 * 3
     meter.recoveries = plan.faultWindows.map(RecoveryTracker.init)
     meter.regions = plan.regions.map {
       ($0.clients, LatencyRecord(stage: $0.name, histogram: Histogram(digits: .four)))
@@ -36,7 +36,7 @@ extension Simulator {
       at: meter.load.offered > 0 || meter.hasUnsentCommands ? end : now, hosts: members)
     record.measured.virtualUs = now
     meter.writeModes(of: &record, until: end, hosts: members)
-    meter.history.write(to: &record, until: end)
+    meter.tracker.write(to: &record, until: end)
     record.measured.series.appendWindows(through: max(now, record.idleFrom.microseconds, 1) - 1)
     meter.writeLatencyHistograms(
       of: &record.measured, stages: N.S.stages, phases: N.S.phases, decisionStage: N.S.decisionStage

@@ -137,7 +137,10 @@ public struct Measurements: Canonical {
     if throughput.keepsUp == true { return nil }
     let physical = ["cores", "link"]
     let serverResources = busy.map(\.name).filter { !clientResources.contains($0) }
-    let order = physical + ["faults"] + serverResources + clientResources
+    let order =
+      physical + ["faults"] + serverResources
+      // Without any answer, full lanes are an effect and not the cause.
+      + (load.completed > 0 ? clientResources : [])
     var thresholds: [(String, UInt64)] = order.map { ($0, physical.contains($0) ? 90 : 25) }
     // If no resource was saturated, even a short outage (3 % of the time) counts as the cause.
     if throughput.keepsUp == false { thresholds.append(("faults", 3)) }

@@ -24,15 +24,18 @@ public struct PaperFigure: Canonical {
   /// The place in the paper, such as `FLATNET 4.1`.
   public var source: String
   /// The mark that the scenario declares. The runs may not confirm it.
+  /// The paper's own words, if `says` is derived from them.
+  public var quote: String?
   public var mark: Mark
   /// The reason for the mark.
   public var why: String
 
   public init(
-    name: String, unit: String, says: MetricBound, source: String, mark: Mark, why: String
+    name: String, unit: String, says: MetricBound, source: String, quote: String?, mark: Mark,
+    why: String
   ) {
     (self.name, self.unit, self.says) = (name, unit, says)
-    (self.source, self.mark, self.why) = (source, mark, why)
+    (self.source, self.quote, self.mark, self.why) = (source, quote, mark, why)
   }
 
   /// Compares the figure with a case. The result is met if the case confirms the mark.

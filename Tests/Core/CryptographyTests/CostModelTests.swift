@@ -11,11 +11,11 @@ struct CostModelTests {
       [("verify.cmd", Ticks(70)), ("sign.a", Ticks(64)), ("verify", Ticks(10))],
     ] {
       let list = try CostModel(costs)
-      #expect(list.cost(of: .verify, Tag("cmd")) == Ticks(70))
-      #expect(list.cost(of: .verify, Tag("pp")) == Ticks(10))
-      #expect(list.cost(of: .sign, Tag("a")) == Ticks(64))
-      #expect(list.cost(of: .sign, Tag("cmd")) == .zero, "the default is 0")
-      #expect(list.cost(of: .hash, Tag("cmd")) == .zero)
+      #expect(list.cost(of: .verify, Tag("cmd"), at: NodeID(0)) == Ticks(70))
+      #expect(list.cost(of: .verify, Tag("pp"), at: NodeID(0)) == Ticks(10))
+      #expect(list.cost(of: .sign, Tag("a"), at: NodeID(0)) == Ticks(64))
+      #expect(list.cost(of: .sign, Tag("cmd"), at: NodeID(0)) == .zero, "the default is 0")
+      #expect(list.cost(of: .hash, Tag("cmd"), at: NodeID(0)) == .zero)
       #expect(!list.isFree)
     }
   }
@@ -23,8 +23,8 @@ struct CostModelTests {
   @Test("A tag can override the default cost with 0")
   func freeTag() throws {
     let list = try CostModel([("work", Ticks(5)), ("work.fanout", .zero)])
-    #expect(list.cost(of: .work, Tag("fanout")) == .zero)
-    #expect(list.cost(of: .work, Tag("execute")) == Ticks(5))
+    #expect(list.cost(of: .work, Tag("fanout"), at: NodeID(0)) == .zero)
+    #expect(list.cost(of: .work, Tag("execute"), at: NodeID(0)) == Ticks(5))
   }
 
   @Test("A model is free exactly if all its costs are 0")
@@ -34,7 +34,7 @@ struct CostModelTests {
     #expect(CostModel().isFree)
     list.setCost(.sign, to: Ticks(1))
     #expect(!list.isFree)
-    #expect(list.cost(of: .sign, Tag("a")) == Ticks(1))
+    #expect(list.cost(of: .sign, Tag("a"), at: NodeID(0)) == Ticks(1))
     list.setCost(.sign, to: .zero)
     #expect(list.isFree)
     #expect(list.entries.count == 2, "setting a cost again replaces it")

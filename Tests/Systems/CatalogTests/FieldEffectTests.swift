@@ -94,6 +94,7 @@ struct FieldEffectTests {
       "classes.wal={nodes: 0, costs: {verify.p: 5 ms}}",
       "classes.wal.nodes=1; classes.wal.cores=4; classes.wal.costs.wal=1 ms; classes.wal.costs.verify.p=1 ms; classes.wal.bandwidth.in=1 Mbit/s; classes.wal.bandwidth.out=1 Mbit/s"
     ),
+    ("links.default.relay=0 ms; links.wal.from=0", "links.wal.relay=none"),
     ("n=31", "limits.memory=1 KiB"),
     ("gst=0 s", "delta=1 ms"),
     (heal, "liveness.core=replicas 1..3; liveness.after=50 ms; liveness.within=1 ms"),

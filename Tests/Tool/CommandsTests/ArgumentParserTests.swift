@@ -1,5 +1,6 @@
 import Determinism
 import Diagnostics
+import Scenarios
 import Testing
 
 @testable import Commands

@@ -30,7 +30,7 @@ struct OptionEffectTests {
     "shard": "1/2", "property": "Consistent", "memory": "1 MiB", "time": "1 min", "states": "5",
     "compare": "@/r",
     "checkpoint-every": "1 s", "seed": "3", "dialect": "spin",
-    "propositions": "three-phase",
+    "propositions": "three-phase", "parameters": "three-phase",
   ]
 
   /// Options whose effect these lines cannot show, with the start of those lines. Other tests cover

@@ -63,8 +63,8 @@ extension PerformanceMeter {
     case _ where !isCorrect && !metric.countsAtByzantineNodes: break
     case .count(let name, let step):
       nodes[host].counters[name, default: 0] += UInt64(step)
-      history.count(name, by: step, at: now)
-    case .gauge(let name, let value): history.setGauge(name, to: value, host: host, at: now)
+      tracker.count(name, by: step, at: now)
+    case .gauge(let name, let value): tracker.setGauge(name, to: value, host: host, at: now)
     case .latency(let name, let time):
       let time = min(time.microseconds, Sampler.maxDuration)
       guard isInMeasurementWindow(now - min(time, now), now) else { return }

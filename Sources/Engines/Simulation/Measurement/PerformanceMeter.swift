@@ -41,7 +41,7 @@ struct PerformanceMeter {
   var regions: [(clients: NodeSet, latency: LatencyRecord)] = []
   var operations = OrderedMap<String, OperationTimes>()
   var nodes: [NodeMetrics]
-  var history = MetricTracker()
+  var tracker = MetricTracker()
   var refusals = OrderedMap<String, UInt64>()
   /// The link or network interface that was busy for longest, and that time in microseconds.
   var busiestLink: (name: String, time: UInt64) = ("", 0)

@@ -9,6 +9,9 @@ public struct Delay: Hashable, Sendable, CustomStringConvertible {
 
   public static let none = Delay(constant: .zero)
 
+  /// The value of `relay: none`, which makes a link direct.
+  static let noRelay = Delay("none", .instant)
+
   init(_ description: String, _ sampler: Sampler) {
     self.description = description
     self.sampler = sampler

@@ -24,7 +24,7 @@ public struct LinkRule: Hashable, Sendable {
   public func apply(to profile: inout LinkProfile) {
     if let delay { profile.delay = delay.sampler }
     if let jitter { profile.jitter = jitter == .none ? nil : jitter.sampler }
-    if let relay { profile.relay = relay.sampler }
+    if let relay { profile.relay = relay == .noRelay ? nil : relay.sampler }
     if let loss { profile.loss = loss }
     if let duplicate { profile.duplicate = duplicate }
     if let reorder { profile.reorder = reorder }

@@ -13,7 +13,7 @@ enum LinkFields {
     "jitter", FieldType<Delay>.delay, description: "from earlier rules, else 0 ms",
     "An extra delay, drawn independently.")
   private static let relay = Field.optional(
-    "relay", FieldType<Delay>.delay, description: "from earlier rules, else a direct link",
+    "relay", relayDelay, description: "from earlier rules, else none",
     "The delay in a relay. The link then has two legs, each with its own `delay`, `jitter` and `loss`."
   )
   private static let loss = Field.optional(
@@ -34,6 +34,11 @@ enum LinkFields {
   private static let fifo = Field.optional(
     "fifo", FieldType<Bool>.boolean, description: "from earlier rules, else false",
     "Whether messages keep their order.")
+
+  private static let relayDelay = FieldType<Delay>(
+    shape: .either([.words([Delay.noRelay.description]), FieldType<Delay>.delay.shape]),
+    read: { $0.text == Delay.noRelay.description ? .noRelay : FieldType<Delay>.delay.read($0, $1) },
+    write: \.description)
 
   private static let rule = FieldType<LinkRule>.mappingWithFields(
     "a link rule",

@@ -8,6 +8,9 @@ enum PaperFields {
   private static let source = Field(
     "source", FieldType<String>.textWithMaxLength(100), absent: .required(placeholder: ""),
     "The paper and its section.")
+  private static let quote = Field.optional(
+    "quote", FieldType<String>.textWithMaxLength(200), description: "none",
+    "The paper's own words, if `says` is derived from them.")
   private static let mark = Field(
     "mark", FieldType<PaperFigure.Mark>.keyword("mark") { "\($0)" },
     absent: .required(placeholder: .chosen),
@@ -17,7 +20,7 @@ enum PaperFields {
     "The reason for the mark.")
 
   static let figures = FieldType<[PaperFigure]>.byFigure(
-    "a paper's figure", [says, source, mark, why]
+    "a paper's figure", [says, source, quote, mark, why]
   ) { figure, reader in
     let bound = reader[says].flatMap { node in
       reader.context.withPathComponent(says.name) {
@@ -26,9 +29,15 @@ enum PaperFields {
         }
       }
     }
+    let (reason, isGiven) = reader.read(why)
+    if isGiven, reason.isEmpty {
+      reader.context.report(
+        .missingValue, reader.location(of: why), "the reason is empty",
+        hint: "say why the figure has this mark")
+    }
     return PaperFigure(
       name: figure.name, unit: figure.unit.rawValue, says: bound ?? .atLeast(0),
-      source: reader[source], mark: reader[mark], why: reader[why])
+      source: reader[source], quote: reader[quote], mark: reader[mark], why: reason)
   }
 }
 

@@ -45,7 +45,8 @@ enum IneffectiveOptions {
       case .list:
         [
           exclusiveModeRule(
-            .propositions, takes: [.json], line, "'--propositions' lists nothing else")
+            .propositions, takes: [.json], line, "'--propositions' lists nothing else"),
+          exclusiveModeRule(.parameters, takes: [], line, "'--parameters' lists nothing else"),
         ]
       case .new: [(verb != "system", [.package], "it belongs to 'new system'")]
       default: []

@@ -12,7 +12,7 @@ public enum OptionTable {
     .until, .only, .trace, .property, .budget, .out, .ledger, .genesis, .emit, .peers, .rounds,
     .bounds, .search, .reduce, .workers, .walks, .steps, .states, .memory, .time, .depth,
     .spill, .checkpoint, .resume, .checkpointEvery, .noExpect, .graph, .save, .explore, .around,
-    .scenarios, .systems, .models, .mutants, .propositions,
+    .scenarios, .systems, .models, .mutants, .propositions, .parameters,
     .dialect, .prefix, .cycle, .finite, .to, .quick, .automaton, .task,
     .shard, .report, .format, .compare, .threshold,
     .folder, .package,
@@ -186,6 +186,9 @@ extension Option {
   public static let mutants = flag("mutants", [.list], "Only the mutants and what each breaks")
   public static let propositions = valueOption(
     "propositions", "SYSTEM", .text, [.list], "The facts that the properties of a system may name")
+  public static let parameters = valueOption(
+    "parameters", "SYSTEM", .text, [.list],
+    "The parameters, costs and Byzantine behaviours of a system, with their defaults")
 
   // MARK: Formulas
 

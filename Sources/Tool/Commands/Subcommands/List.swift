@@ -15,8 +15,9 @@ private func runListCommand(
 ) -> ExitCode {
   let chosen = [Option.scenarios, .systems, .models, .mutants].filter(arguments.has)
   let listing = ListCommand(systems: program.systems, models: program.models)
-  if let name = arguments.stringValue(.propositions) {
-    return listing.showPropositions(of: name, arguments, console)
+  for option in [Option.propositions, .parameters] {
+    guard let name = arguments.stringValue(option) else { continue }
+    return listing.showDetails(option, of: name, arguments, console)
   }
   func isSectionShown(_ part: Option) -> Bool { chosen.isEmpty || arguments.has(part) }
   if arguments.has(.json) {
@@ -141,11 +142,12 @@ struct ListCommand {
     return json.text
   }
 
-  func showPropositions(
-    of name: String, _ arguments: ParsedArguments, _ console: any Console
+  /// Prints the propositions or the parameters of one system.
+  func showDetails(
+    _ option: Option, of name: String, _ arguments: ParsedArguments, _ console: any Console
   ) -> ExitCode {
     guard let system = systems[named: name] else {
-      let line = CommandLineText(["list", "--propositions", name])
+      let line = CommandLineText(["list", "--" + option.name, name])
       let diagnostic = line.diagnostic(
         RunDiagnostic.unknownSystem, at: 2, "there is no system '\(name)'",
         hint: DidYouMean.hint(for: name, among: systems.names, kind: "systems"))
@@ -155,8 +157,33 @@ struct ListCommand {
       console.writeLine(jsonDocument(system.schema.facts?.propositions ?? [], system.facts))
       return .met
     }
-    for (title, variant) in system.titledVariants { showPropositions(of: variant, title, console) }
+    let show = option.name == Option.parameters.name ? showParameters : showPropositions(of:_:_:)
+    for (title, variant) in system.titledVariants { show(variant, title, console) }
     return .met
+  }
+
+  private func showParameters(of system: SystemEntry, _ title: String, _ console: any Console) {
+    func describe(_ parameter: SystemSchema.Parameter) -> String {
+      "\(parameter.name) (\(parameter.defaultValue ?? "required")): \(parameter.about)"
+    }
+    let schema = system.schema
+    let behaviours = schema.behaviours.filter(\.isAvailable).map { behaviour in
+      (["\(behaviour.name): \(behaviour.about)"] + behaviour.options.map(describe))
+        .joined(separator: "; ")
+    }
+    let sections = [
+      ("Parameters, for 'parameters:'", schema.parameters.map(describe)),
+      (
+        "Costs, for 'costs:'",
+        schema.operations.map { "\($0.name) (\($0.defaultCost)): \($0.about)" }
+      ),
+      ("Behaviours, for 'byzantine:'", behaviours),
+      ("Switches, for 'variant:'", schema.operators),
+    ]
+    for (heading, lines) in sections where !lines.isEmpty {
+      console.writeLine("\(heading) in a scenario of \(title):")
+      for line in lines { console.writeWrapped(line, indent: 2) }
+    }
   }
 
   private func showPropositions(of system: SystemEntry, _ title: String, _ console: any Console) {

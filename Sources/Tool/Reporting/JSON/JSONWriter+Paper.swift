@@ -5,6 +5,7 @@ extension JSONWriter {
   mutating func writeFields(of result: PaperFigureResult) {
     writeFields(of: result.check)
     writeField("source", result.figure.source)
+    writeField("quote", result.figure.quote)
     writeField("declared", "\(result.figure.mark)")
     writeField("mark", result.confirmedMark?.text)
     writeField("why", result.check.isMet ? result.figure.why : nil)

@@ -21,6 +21,13 @@ extension CaseHTMLSections {
     return html
   }
 
+  /// The plot of the first gauge, with the case's name; nil without gauges.
+  var firstGaugePlot: Markup? {
+    guard let history = item.history, var curve = history.gauges.first else { return nil }
+    curve.name += ", case \(item.name)"
+    return plot(curve, until: history.until, isGauge: true).markup
+  }
+
   private func plot(_ curve: MetricHistory.Curve, until: Ticks, isGauge: Bool) -> Plot {
     let (width, end) = (Double(curve.widthUs) / 1e6, max(Double(until.microseconds), 1) / 1e6)
     func line(_ name: String, _ value: (MetricHistory.Extremes) -> UInt64) -> Plot.Line {

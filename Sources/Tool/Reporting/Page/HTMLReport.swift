@@ -54,7 +54,7 @@ public struct HTMLReport {
   private var answer: Markup {
     let sentences = report.headlines.map { Text.abbreviatingHashes($0.sentence) }
     let lead =
-      sentences.first ?? (report.isMet ? "No property is violated." : report.conclusion + ".")
+      sentences.first ?? (report.isMet ? report.noViolationText : report.conclusion + ".")
     var html: Markup =
       "<p class='lead \(report.isMet ? "met" : "unmet")'>\(lead) \(performanceSummary)</p>"
     let seeds = (report.seeds.count == 1 ? "Seed " : "Seeds ") + report.seeds.description
@@ -81,7 +81,16 @@ public struct HTMLReport {
   /// The section with the plots of gauges and counters; empty if no node reported any.
   private var historySection: [(id: String, title: String, body: Markup)] {
     if report.cases.allSatisfy({ $0.history == nil }) { return [] }
-    return [("gauges", "Gauges and counters", renderEachCase { $0.history })]
+    // More than four cases start collapsed, so show the first gauge of the first few.
+    let preview = report.cases.prefix(report.cases.count > 4 ? 4 : 0).enumerated().compactMap {
+      CaseHTMLSections(item: $1, index: $0, isOnlyCase: false).firstGaugePlot
+    }
+    return [
+      (
+        "gauges", "Gauges and counters",
+        "<div class='pair'>\(preview)</div>\(renderEachCase { $0.history })"
+      )
+    ]
   }
 
   private var latency: Markup {
@@ -98,8 +107,11 @@ public struct HTMLReport {
     return Self.renderCollapsible(title, overview, isOpen: true)
   }
 
-  /// Latency and throughput in a sentence.
+  /// The first scaling law, or else latency and throughput, in a sentence.
   private var performanceSummary: String {
+    if let curve = report.scaling.first(where: { $0.status == .met }) {
+      return curve.sentence + "."
+    }
     let served = report.cases.map(\.measured).filter { $0.load.completed > 0 }
     func formatRange(_ values: [UInt64]) -> String {
       let (low, high) = (

@@ -12,7 +12,10 @@ extension PaperFigure.Mark {
 }
 
 extension PaperFigureResult {
-  var statedText: String { TextReport.formatExpectedRange(check) }
+  var statedText: String {
+    (figure.quote.map { "'\($0)', which we read as " } ?? "")
+      + TextReport.formatExpectedRange(check)
+  }
   var measuredText: String { TextReport.formatMetricValue(check) }
 
   /// The mark with its reason; UNDECIDED or NOT CONFIRMED if the runs do not confirm it.

@@ -41,7 +41,7 @@ public struct RunSummary: Sendable {
       + [(report.seeds.count == 1 ? "seed " : "seeds ") + report.seeds.description]
     lines += [Text.printable(subject.joined(separator: ", ") + ": " + report.conclusion), ""]
     let sentences = report.headlines
-    if sentences.isEmpty { lines.append("No property is violated.") }
+    if sentences.isEmpty { lines.append(report.noViolationText) }
     for (index, item) in sentences.prefix(3).enumerated() {
       lines += Self.wrappedLines(item.sentence, hanging: 2)
       if index == 0 || item.replay != sentences[index - 1].replay {
@@ -85,7 +85,12 @@ public struct RunSummary: Sendable {
       lines += Self.labelledRow("available", text)
     }
     if let text = item.modesText { lines += Self.labelledRow("modes", text) }
-    for text in item.counterTexts.prefix(2) { lines += Self.labelledRow("nodes", text) }
+    let (counters, totals) = (item.counterTexts, item.counterTotalsText)
+    if counters.count <= 2 {
+      for text in counters { lines += Self.labelledRow("nodes", text) }
+    } else if !totals.isEmpty {
+      lines += Self.labelledRow("counters", totals)
+    }
     for text in item.gaugeTexts.prefix(2) { lines += Self.labelledRow("gauge", text) }
     lines += Self.labelledRow("messages", item.messagesText)
     let faults = item.faults.map {

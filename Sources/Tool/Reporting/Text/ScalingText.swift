@@ -26,7 +26,13 @@ extension ScalingCurve {
 
   /// The paper's curve with the exponent that it has at the same sizes, such as `log n: 0.220`.
   var paperText: String? {
-    law.paper.map { $0.text + (paperExponent.map { ": \(Self.format($0))" } ?? "") }
+    law.paper.map { $0.text + (paperExponent.map { ": \(Self.format($0))" } ?? "") + contradiction }
+  }
+
+  /// `, contradicted` if the fit is met, and its whole range is above the paper's exponent.
+  private var contradiction: String {
+    guard status == .met, let lowest = law.lowest, let paperExponent else { return "" }
+    return lowest > paperExponent ? ", contradicted" : ""
   }
 
   /// The fit in a sentence, without a full stop.
@@ -44,7 +50,7 @@ extension ScalingCurve {
     let fit = "\(title) has the exponent \(exponentText) for \(against) = \(sizesText)"
     guard status == .met else { return fit + ", but the scenario expects \(expectedText)" }
     guard let growth = law.paper, let paperExponent else { return fit }
-    return fit + "; the paper's \(growth.text) has \(Self.format(paperExponent))"
+    return fit + "; the paper's \(growth.text) has \(Self.format(paperExponent))" + contradiction
   }
 }
 

@@ -227,6 +227,14 @@ extension CaseReport {
       + shares.joined(separator: ", ")
   }
 
+  /// The counters that are above 0, such as `leases 5, payments 4`. Each is a sum over nodes.
+  var counterTotalsText: String {
+    measured.ranges.filter { $0.name.hasPrefix("counters.") && $0.highest > 0 }.compactMap {
+      range in
+      rangeText(range.name).map { "\(range.name.dropFirst("counters.".count)) \($0)" }
+    }.joined(separator: ", ")
+  }
+
   /// One line per counter, with each node's value. For more than four nodes, only the range.
   var counterTexts: [String] {
     var (rest, texts) = (measured.counters[...], [String]())
@@ -234,9 +242,8 @@ extension CaseReport {
       var counts = Array(rest.prefix { $0.name == name })
       rest.removeFirst(counts.count)
       if counts.allSatisfy({ $0.value == counts[0].value }) {
-        texts.append(
-          "\(name): \(NumberFormat.withCommas(counts[0].value)) at each of \(counts.count) correct nodes"
-        )
+        let place = counts.count == 1 ? counts[0].node : "each of \(counts.count) correct nodes"
+        texts.append("\(name): \(NumberFormat.withCommas(counts[0].value)) at \(place)")
         continue
       }
       let isLong = counts.count > 4
@@ -252,6 +259,13 @@ extension CaseReport {
 }
 
 extension RunReport {
+  /// The first sentence of a report without violations. It says so if the runs showed nothing.
+  var noViolationText: String {
+    let verdicts = cases.flatMap { $0.properties.map(\.verdict) }
+    return !verdicts.isEmpty && verdicts.allSatisfy { $0 == .vacuous }
+      ? "No property was exercised, so this shows nothing about them." : "No property is violated."
+  }
+
   /// The overall result in a few words, such as `all expectations are met`.
   public var conclusion: String {
     if mismatches > 0 { return "NOT DETERMINISTIC: a second process gave other runs" }
