@@ -147,7 +147,13 @@ draw:
   pauses.0.until: {between: [1001 ms, 3 s]}
 
   byzantine.0.behaviours:
-    oneOf: [[backdate], [{kind: futureDate, by: 450 ms}], [{kind: futureDate, by: 2 s}], [zeroTime], [equivocateIntent]]
+    oneOf:
+      - [backdate]
+      - [{kind: futureDate, by: 450 ms}]
+      - [{kind: futureDate, by: 2 s}]
+      - [zeroTime]
+      - [equivocateIntent]
+      - [breakChain]
   byzantine.0.from: {chance: 30 %, between: [0 ms, 2 s]}
   byzantine.1: {chance: 60 %}
   byzantine.1.behaviours:
@@ -167,9 +173,12 @@ draw:
       - [{kind: censor, of: node 4}]
   byzantine.3.from: {chance: 30 %, between: [0 ms, 3 s]}
   byzantine.4: {chance: 60 %}
+  byzantine.4.from: {chance: 30 %, between: [0 ms, 2 s]}
   byzantine.4.behaviours:
     oneOf:
       - [badCut]
+      - [oddCut]
+      - [oddCut, doublePrepare, doubleCommit]
       - [badCut, doublePrepare, doubleCommit]
       - [equivocatePrePrepare, doublePrepare, doubleCommit]
       - [{kind: equivocatePrePrepare, swap: 50 ms}, doubleCommit, lieViewChange]
@@ -230,3 +239,7 @@ expect:
   M10: holds
   M12: holds
   NoFalseConviction: [holds, vacuous]
+  StateAgreement: holds
+  ChainOrder: holds
+  Quarantine: [holds, vacuous]
+  NoStall: holds

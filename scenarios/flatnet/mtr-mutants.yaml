@@ -143,3 +143,34 @@ cases:
       byzantine: [{nodes: node 3, behaviours: [forgeProof]}]
       properties: [NoFalseConviction]
     expect: {NoFalseConviction: violated}
+  # The first cut has one rival, and comes before the proof's. After its restart, node 1 applies it without a proof.
+  - name: quarantinesEarly
+    set:
+      mutant: quarantinesEarly
+      byzantine: [{nodes: node 3, behaviours: [equivocateIntent]}]
+      parameters.cut: 1 ms
+      crashes: [{node: node 1, at: 1 s, restart: 2 s}]
+      properties: [StateAgreement]
+    expect: {StateAgreement: violated}
+  # The primary is convicted for the rivals in its first cut, and goes on proposing intents of its own.
+  - name: ignoresQuarantine
+    set:
+      mutant: ignoresQuarantine
+      byzantine: [{nodes: node 0, behaviours: [oddCut]}]
+      parameters.intents: 8
+      properties: [Quarantine]
+    expect: {Quarantine: violated}
+  - name: ignoresChain
+    set:
+      mutant: ignoresChain
+      byzantine: [{nodes: node 0, behaviours: [oddCut]}]
+      properties: [ChainOrder]
+    expect: {ChainOrder: violated}
+  # Every intent is stable everywhere, but the target fires no effect.
+  - name: neverRetriesWrite
+    set:
+      mutant: neverRetriesWrite
+      stores.log.faults: [{kind: unavailable, nodes: node 1, until: 1 s}]
+      parameters: {origins: node 0, targets: node 1, effect: irrevocable}
+      properties: [M4, NoStall]
+    expect: {M4: holds, NoStall: presumably-violated, counters.effects: 0}

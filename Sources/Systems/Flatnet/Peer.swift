@@ -110,6 +110,7 @@ struct Peer: Canonical {
     let time = max(context.now, max(ownTip.time, history.latestStableTime) + Ticks(1))
     let intent = settings.makeIntent(after: &ownTip, at: time, &context)
     context.measure(.milestone(.started(request: intent.body.request)))
+    context.observe(.signed(origin: context.me, intent: ownTip.id))
     journal.waiting.issued.append(intent)
     if mutant(.sendsBeforeDurable) { publish(intent, &context) }
     scheduleIntent(after: ownTip, &context)

@@ -41,6 +41,14 @@ enum FlatnetMutant: UInt8, CaseIterable, Canonical {
   case trustsProof
   /// Votes for a cut without checking its items.
   case skipCutValidation
+  /// Leaves an origin's intents out of a cut as soon as it has a proof, before any cut has that.
+  case quarantinesEarly
+  /// Still counts the intents of an origin in quarantine.
+  case ignoresQuarantine
+  /// Counts every new intent of a cut, even a rival of a stable one.
+  case ignoresChain
+  /// Stops writing its log after one failed write.
+  case neverRetriesWrite
 
   /// The property that the bug violates.
   var breaks: String {
@@ -51,6 +59,10 @@ enum FlatnetMutant: UInt8, CaseIterable, Canonical {
     case .forgetsFired: "M5"
     case .hidesProof: "M8"
     case .skipCutValidation: "M9"
+    case .quarantinesEarly: "StateAgreement"
+    case .ignoresQuarantine: "Quarantine"
+    case .ignoresChain: "ChainOrder"
+    case .neverRetriesWrite: "NoStall"
     case .sendsBeforeDurable, .trustsProof: "NoFalseConviction"
     }
   }

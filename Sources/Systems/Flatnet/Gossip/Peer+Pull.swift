@@ -18,7 +18,7 @@ extension Peer {
     let postponed = store.postponed
     store.postponed = NodeSet()
     for origin in postponed { admitEarlyIntents(of: origin, &context) }
-    journal.hasFailed = false
+    if !mutant(.neverRetriesWrite) { journal.hasFailed = false }
     announceAddress(&context)
 
     var summary = Summary(cuts: UInt64(cuts.count))

@@ -85,6 +85,7 @@ extension Peer {
     context.measure(.count("stored"))
     if isPublished(.execution) { history.state.apply(store.intents[index]) }
     guard body.target == context.me else { return index }
+    context.observe(.arrived(target: context.me, intent: id, effect: body.effect))
     context.measure(.milestone(.reached(request: body.request, stage: 0, completes: false)))
     if body.effect != .irrevocable || isPublished(.execution) { requestEffect(of: index, &context) }
     return index

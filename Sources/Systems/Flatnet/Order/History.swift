@@ -102,6 +102,7 @@ extension Peer {
         history.state = fold(through: .never, into: VirtualState())
       }
     }
-    context.observe(.state(node: context.me, time: .never, state: history.state.fingerprint))
+    context.observe(
+      .state(node: context.me, cut: 0, time: .never, state: history.state.fingerprint))
   }
 }

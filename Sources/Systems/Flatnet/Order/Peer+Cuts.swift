@@ -21,7 +21,9 @@ extension Peer {
       .cut(node: context.me, number: cut.batch.slot, digest: context.hash(cut.batch, .batch)))
     for case .proof(let proof) in cut.batch.commands where proof.intents.count == 2 {
       convict(by: proof, &context)
-      store[proof.intents[0].body.origin].isQuarantined = true
+      let origin = proof.intents[0].body.origin
+      context.observe(.quarantined(origin: origin, cut: cut.batch.slot))
+      store[origin].isQuarantined = true
     }
     var intents: [Intent] = []
     for case .intent(let intent) in cut.batch.commands { intents.append(intent) }
@@ -34,7 +36,9 @@ extension Peer {
       didBecomeStable(at: history.entries.count - 1, cut: cut.batch.slot, &context)
     }
     context.observe(
-      .state(node: context.me, time: history.watermark, state: history.state.fingerprint))
+      .state(
+        node: context.me, cut: cut.batch.slot, time: history.watermark,
+        state: history.state.fingerprint))
     store.removeSettledItems()
     for intent in intents { admitEarlyIntents(of: intent.body.origin, &context) }
   }
@@ -42,10 +46,11 @@ extension Peer {
   /// Returns the intent's index in the store; nil if the intent does not count.
   private mutating func extendStableChain(by intent: Intent, _ context: inout Context<S>) -> Int? {
     let origin = intent.body.origin
-    guard !store[origin].isQuarantined, store[origin].stable.isContinued(by: intent.body) else {
-      return nil
-    }
+    if mutant(.quarantinesEarly), store[origin].proof != nil { return nil }
+    guard !store[origin].isQuarantined || mutant(.ignoresQuarantine) else { return nil }
     var index = store.index(of: intent.body)
+    guard store[origin].stable.isContinued(by: intent.body) || mutant(.ignoresChain) && index == nil
+    else { return nil }
     if index == nil {
       if let proof = proof(against: intent) { convict(by: proof, &context) }
       index = add(intent, id: intent.id(&context), &context)

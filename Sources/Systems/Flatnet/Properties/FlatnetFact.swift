@@ -5,17 +5,22 @@ import NocturneKit
 enum FlatnetFact: Labelled {
   /// The node starts or restarts, with nothing in memory.
   case started(node: NodeID, committee: Int, quorum: Int)
+  case signed(origin: NodeID, intent: Digest)
   case issued(origin: NodeID, intent: Digest)
   case stored(node: NodeID, origin: NodeID, sequence: UInt32, intent: Digest)
+  /// The intent that the node has just stored is for the node itself.
+  case arrived(target: NodeID, intent: Digest, effect: EffectKind)
   case convicted(node: NodeID, origin: NodeID)
+  /// The cut has a proof against the origin.
+  case quarantined(origin: NodeID, cut: UInt64)
   /// A member of the committee has accepted a proposal for this cut.
   case voted(node: NodeID, cut: UInt64)
   case cut(node: NodeID, number: UInt64, digest: Digest)
   /// The node takes the intent's position as final. Positions count from 1; cut 0 means no cut.
   case stable(node: NodeID, intent: Digest, cut: UInt64, position: Int)
   case moved(node: NodeID, intent: Digest, position: Int)
-  /// The node's stable state as of `time`.
-  case state(node: NodeID, time: Ticks, state: UInt64)
+  /// The node's stable state as of `time`, after this cut.
+  case state(node: NodeID, cut: UInt64, time: Ticks, state: UInt64)
   case fired(node: NodeID, intent: Digest, effect: EffectKind)
   case read(node: NodeID, stable: UInt64, tentative: UInt64)
   /// `before` and `after` are the node's live state around the reconstruction.
@@ -26,6 +31,7 @@ enum FlatnetFact: Labelled {
 enum FlatnetProposition: Int, CaseIterable {
   case correct, healed, issued, stored, partial, delivered, abandoned, convicted, evidence, voted
   case cut, stable, placed, applied, state, fired, read, reconstructed
+  case reached, ranked, quarantined, owes
 
   var declaration: Proposition {
     let (fields, lifetime, summary) = description
@@ -72,6 +78,12 @@ enum FlatnetProposition: Int, CaseIterable {
     case .read: ("node stable tentative at", .latched, "An audit has read the node's two states.")
     case .reconstructed:
       ("node time state before after", .pulsed, "A past state, and the live state around the call.")
+    case .reached: ("node cut state", .latched, "The node's stable state after the cut.")
+    case .ranked:
+      ("origin sequence rank cut", .latched, "The cut makes the origin's rank-th intent stable.")
+    case .quarantined: ("origin cut", .latched, "The cut has a proof against the origin.")
+    case .owes:
+      ("node intent", .revocable, "A live node has yet to send the intent, or to fire its effect.")
     }
   }
 }

@@ -17,11 +17,18 @@ struct FlatnetProjection: FactProjection {
   struct TrackedIntent: Canonical {
     let id: UInt64
     let origin: NodeID
+    let sequence: UInt32
     var holdings: [Holding]
     /// The numbers of live nodes that have the intent, and at which it is stable.
     var holders = 0
     var stableHolders = 0
     var isPartial = false
+    /// Whether a cut has made the intent stable at some node.
+    var isRanked = false
+    /// The target of an irrevocable intent, which owes the effect once that is stable there.
+    var waitingTarget: NodeID?
+    /// Whether the target crashed while it owed the effect. Its log may say that it has fired.
+    var mayBeLost = false
   }
 
   /// An origin that has equivocated, or that some node has convicted.
@@ -49,6 +56,10 @@ struct FlatnetProjection: FactProjection {
   private var suspects = OrderedMap<NodeID, Suspect>()
   /// For each node, the sum of the IDs of its stable intents.
   private var stableSets: [UInt64] = []
+  /// For each origin, the number of its ranked intents.
+  private var ranks = OrderedMap<NodeID, UInt64>()
+  /// For an intent's ID, the node that must send it or fire its effect.
+  private var debtors = OrderedMap<UInt64, NodeID>()
 
   var memory: MonitorMemoryUsage {
     MonitorMemoryUsage(history: intents.count * nodeCount * MemoryLayout<Holding>.stride)
@@ -71,11 +82,19 @@ struct FlatnetProjection: FactProjection {
         neededVotes
         ?? UInt64(max(1, quorum - (0..<committee).count { !correct.contains(NodeID($0)) }))
       forgetMemory(of: node, &base)
+    case .signed(let origin, let intent): addDebt(intent.factValue, of: origin, &base)
     case .issued(let origin, let intent):
+      removeDebt(intent.factValue, of: origin, &base)
       base.insert(.issued, FactValues(origin.factValue, intent.factValue))
       if !live.contains(origin) { base.insert(.abandoned, FactValues(intent.factValue)) }
     case .stored(let node, let origin, let sequence, let intent):
       recordStored(intent.factValue, of: origin, sequence, at: node, &base)
+    case .arrived(let target, let intent, .irrevocable):
+      intents[index(of: intent.factValue)].waitingTarget = target
+    case .arrived(let target, let intent, _):
+      effectIsDue(of: index(of: intent.factValue), at: target, &base)
+    case .quarantined(let origin, let cut):
+      base.insert(.quarantined, FactValues(origin.factValue, cut))
     case .convicted(let node, let origin):
       base.insert(.convicted, FactValues(node.factValue, origin.factValue))
       suspects[origin, default: Suspect()].convictedBy.insert(node)
@@ -88,7 +107,8 @@ struct FlatnetProjection: FactProjection {
       recordPosition(position, of: intent.factValue, at: node, &base)
     case .moved(let node, let intent, let position):
       recordPosition(position, of: intent.factValue, at: node, &base)
-    case .state(let node, let time, let state):
+    case .state(let node, let cut, let time, let state):
+      if cut > 0 { base.insert(.reached, FactValues(node.factValue, cut, state)) }
       let set = stableSets[Int(node.index)]
       base.insert(.state, FactValues(node.factValue, time.factValue, set, state))
     case .fired(let node, let intent, let effect):
@@ -106,6 +126,9 @@ struct FlatnetProjection: FactProjection {
     base.set(parameter: 0, to: bound)
     base.insert(.healed, FactValues())
     live = core.intersection(correct)
+    for debt in debtors where !live.contains(debt.value) {
+      removeDebt(debt.key, of: debt.value, &base)
+    }
     for index in intents.indices {
       let holdings = live.map { intents[index].holdings[Int($0.index)] }
       intents[index].holders = holdings.count { $0.timesStored > 0 }
@@ -121,6 +144,7 @@ struct FlatnetProjection: FactProjection {
   func encodeState(into writer: inout CanonicalWriter) -> Bool {
     writer.encode(intents.sorted { $0.id < $1.id })
     writer.encode(suspects)
+    writer.encode(debtors)
     return true
   }
 
@@ -132,7 +156,7 @@ struct FlatnetProjection: FactProjection {
     let index = indices.getOrInsert(id, intents.count)
     if index == intents.count {
       let holdings = Array(repeating: Holding(), count: nodeCount)
-      intents.append(TrackedIntent(id: id, origin: origin, holdings: holdings))
+      intents.append(TrackedIntent(id: id, origin: origin, sequence: sequence, holdings: holdings))
       let first = firstAtPlace.getOrInsert(origin.factValue << 32 | UInt64(sequence), id)
       if first != id {
         let known = suspects[origin]?.rivals[sequence] ?? [first]
@@ -156,6 +180,14 @@ struct FlatnetProjection: FactProjection {
     base.insert(.applied, FactValues(node.factValue, id, times))
     base.insert(.stable, FactValues(node.factValue, id, cut, neededVotes ?? 1))
     guard times == 1 else { return }
+    if intents[index].waitingTarget == node { effectIsDue(of: index, at: node, &base) }
+    if cut > 0, !intents[index].isRanked {
+      intents[index].isRanked = true
+      let (origin, sequence) = (intents[index].origin, UInt64(intents[index].sequence))
+      let rank = (ranks[origin] ?? 0) + 1
+      ranks[origin] = rank
+      base.insert(.ranked, FactValues(origin.factValue, sequence, rank, cut))
+    }
     stableSets[Int(node.index)] &+= id
     if live.contains(node) { intents[index].stableHolders += 1 }
     updateSpread(of: index, &base)
@@ -178,9 +210,30 @@ struct FlatnetProjection: FactProjection {
     let (index, column) = (index(of: id), Int(node.index))
     let cut = UInt64(intents[index].holdings[column].cut)
     base.insert(.fired, FactValues(node.factValue, id, effect.factValue, cut))
+    removeDebt(id, of: node, &base)
     if effect == .pure { return }
     let times = intents[index].holdings[column].timesFired.increment()
     base.insert(.applied, FactValues(node.factValue, id, times))
+  }
+
+  /// A Byzantine origin's parameters may not decrypt, so its effects need not fire.
+  private mutating func effectIsDue(of index: Int, at target: NodeID, _ base: inout FactBase) {
+    guard correct.contains(intents[index].origin), !intents[index].mayBeLost,
+      intents[index].holdings[Int(target.index)].timesFired == 0
+    else { return }
+    addDebt(intents[index].id, of: target, &base)
+  }
+
+  private mutating func addDebt(_ id: UInt64, of node: NodeID, _ base: inout FactBase) {
+    guard live.contains(node) else { return }
+    debtors[id] = node
+    base.insert(.owes, FactValues(node.factValue, id))
+  }
+
+  private mutating func removeDebt(_ id: UInt64, of node: NodeID, _ base: inout FactBase) {
+    guard debtors[id] == node else { return }
+    debtors[id] = nil
+    base.set(.owes, FactValues(node.factValue, id), to: false)
   }
 
   private func index(of id: UInt64) -> Int {
@@ -200,6 +253,10 @@ struct FlatnetProjection: FactProjection {
   /// Forgets a restarted node's intents and convictions. The node emits those that it recovers.
   private mutating func forgetMemory(of node: NodeID, _ base: inout FactBase) {
     stableSets[Int(node.index)] = 0
+    for debt in debtors where debt.value == node {
+      if let index = indices[debt.key] { intents[index].mayBeLost = true }
+      removeDebt(debt.key, of: node, &base)
+    }
     for index in intents.indices {
       let old = intents[index].holdings[Int(node.index)]
       intents[index].holdings[Int(node.index)] = Holding(

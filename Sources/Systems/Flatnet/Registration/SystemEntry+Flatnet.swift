@@ -104,16 +104,21 @@ extension BehaviourDefinition where N == FlatnetNode {
       Self(.init("equivocateIntent", about: "sends half of its neighbours a rival intent")) { _ in
         misuse(.equivocate)
       },
+      Self(.init("breakChain", about: "signs late rivals, gaps, wrong links and unreadable data")) {
+        _ in misuse(.breakChain)
+      },
     ]
   }
 
   /// The behaviours that only a member of the committee can use.
   static var voting: [Self] {
-    let own = Self(.init("badCut", about: "proposes forged, future or missing intents, as primary"))
-    {
+    let bad = Self(.init("badCut", about: "proposes forgeries and future intents, as primary")) {
       _ in .forge(.badCut)
     }
-    return [own]
+    let odd = Self(.init("oddCut", about: "proposes valid cuts with rivals, gaps and repeats")) {
+      _ in .forge(.oddCut)
+    }
+    return [bad, odd]
       + pbft { .consensus($0) }.map { definition in
         var definition = definition
         definition.behaviour.groups = []

@@ -11,6 +11,7 @@ enum FlatnetAttack: Forger {
     case futureDate(by: Ticks)
     case zeroTime
     case equivocate
+    case breakChain
   }
 
   /// Issues the node's intents in its place. `tip` is the end of the chain that it has signed.
@@ -21,6 +22,7 @@ enum FlatnetAttack: Forger {
   case withhold
   case falseSummary
   case badCut
+  case oddCut
   case consensus(PBFTAttack<FlatnetNode>)
 
   typealias N = FlatnetNode
@@ -55,7 +57,7 @@ enum FlatnetAttack: Forger {
       }
     case .withhold: Self.withhold(&effects)
     case .falseSummary: Self.exaggerate(&effects)
-    case .badCut: Self.spoilProposals(&effects, node.peer, &context)
+    case .badCut, .oddCut: spoilProposals(&effects, node.peer, &context)
     case .consensus(var attack):
       attack.rewriteEffects(&effects, after: input, at: node, among: colluders, &context)
       self = .consensus(attack)
@@ -93,8 +95,8 @@ enum FlatnetAttack: Forger {
     }
   }
 
-  /// Changes each proposal in one of five ways, by view and slot.
-  private static func spoilProposals(
+  /// Changes each proposal in one of three ways, by view and slot. Those of `oddCut` stay valid.
+  private func spoilProposals(
     _ effects: inout Effects, _ peer: Peer, _ context: inout Context<N.S>
   ) {
     effects.rewriteMessages { outgoing, effects in
@@ -104,14 +106,21 @@ enum FlatnetAttack: Forger {
           peer.client(of: $0) != context.me
         })
       else { return [outgoing] }
-      var (items, tip) = (proposal.batch.commands, peer.ownTip)
-      switch (proposal.body.slot + UInt64(proposal.body.view)) % 5 {
-      case 1: items.append(.intent(intent.forgedSuccessor(&context)))
-      case 2: items.append(.proof(EquivocationProof(intents: [intent, intent])))
-      case 3: items.append(.intent(peer.settings.makeIntent(after: &tip, at: .never, &context)))
-      // The last two are valid. They leave out an intent, and repeat a stable one.
-      case 4 where items.count > 1: items.removeFirst()
-      default: items = peer.cuts.first?.batch.commands ?? items
+      var (items, tip) = (proposal.batch.commands, peer.store[context.me].stable)
+      switch (self, (proposal.body.slot + UInt64(proposal.body.view)) % 3) {
+      case (.badCut, 1): items.append(.intent(intent.forgedSuccessor(&context)))
+      case (.badCut, 2): items.append(.proof(EquivocationProof(intents: [intent, intent])))
+      case (.badCut, _):
+        items.append(.intent(peer.settings.makeIntent(after: &tip, at: .never, &context)))
+      case (_, 1):
+        for version: UInt8 in 2...3 {
+          var branch = tip
+          let rival = peer.settings.makeIntent(
+            after: &branch, at: tip.time + Ticks(1), version: version, &context)
+          items.append(.intent(rival))
+        }
+      case (_, 2) where items.count > 1: items.removeFirst()
+      default: items += (peer.cuts.first?.batch.commands ?? []).filter { !items.contains($0) }
       }
       proposal.batch.commands = items.sorted { $0.digest(&context) < $1.digest(&context) }
       proposal.body.batch = context.hash(proposal.batch, .batch)
@@ -144,7 +153,7 @@ extension Peer {
       case .backdate(let span): max(earliest, context.now - span)
       case .futureDate(let span): max(earliest, context.now + span)
       case .zeroTime: tip.sequence == 0 ? .zero : max(earliest, context.now)
-      case .equivocate: max(earliest, context.now)
+      case .equivocate, .breakChain: max(earliest, context.now)
       }
     var receivers = neighbours
     if misuse == .equivocate {
@@ -154,7 +163,20 @@ extension Peer {
       effects.send(.gossip(.push(rival, hops: 1)), to: side)
       receivers = neighbours.subtracting(side)
     }
-    let intent = settings.makeIntent(after: &tip, at: time, &context)
+    let previous = tip
+    var intent = settings.makeIntent(after: &tip, at: time, &context)
+    if misuse == .breakChain, previous.sequence > 0 {
+      var body = intent.body
+      switch context.choose(5) {
+      case 0: (body.sequence, body.previous) = (1, .zero)
+      case 1: body.previous.corrupt()
+      case 2: body.time = previous.time
+      case 3: body.sequence += 1
+      default: body.sealed.reverse()
+      }
+      intent = Intent(signing: body, &context)
+      tip.id = intent.id(&context)
+    }
     effects.send(.gossip(.push(intent, hops: 1)), to: receivers)
     scheduleIntent(after: tip, &context)
   }
