@@ -15,10 +15,9 @@ parameters:
   service: 300 ms
   lowestCost: 100k
   highestCost: 200k
-  lowestLimit: 300k
-  highestLimit: 600k
-  ceiling: 300k
-  funds: 3M
+  lowestLimit: 500k
+  highestLimit: 800k
+  funds: 5M
   penalty: 5M
   audit: 30 %
   heartbeat: 400 ms
@@ -88,6 +87,7 @@ expect: {completed: at least 9}
 
 draw:
   bad: {some: routers, count: 1}
+  parameters.market: {oneOf: [posted, call]}
   parameters.audit: {oneOf: [10 %, 30 %, 100 %]}
   parameters.rotation: {chance: 30 %, oneOf: [3300 ms, 7 s]}
   parameters.retention: {chance: 30 %, oneOf: [1]}

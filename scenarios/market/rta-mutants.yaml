@@ -77,7 +77,12 @@ cases:
     set: {mutant: skipsInputCheck, properties: [FairSlashing]}
     expect: {FairSlashing: violated}
   - name: escrow-published
-    set: {variant: {escrow: published}, properties: [R1]}
+    set:
+      variant: {escrow: published}
+      parameters.funds: 200k
+      parameters.lowestLimit: 200k
+      parameters.highestLimit: 200k
+      properties: [R1]
     expect: {R1: violated}
   - name: leases-published
     set: {variant: {leases: published}, properties: [R2]}

@@ -73,6 +73,23 @@ cases:
       check.expect: {R1: violated}
     expect: {R1: violated}
 
+  # The first worker crashes during its task. 'check' has no clock, so only 'run' sees the cold start of 3 s.
+  - name: tunnels
+    set:
+      parameters: {workers: 2, relays: 0, service: 100 ms, heartbeat: 500 ms}
+      crashes: [{node: worker 0, at: 150 ms}]
+      duration: 6 s
+      formulas.Resumed: "forall q: G (expired(task: q) -> F[<=failover] started(task: q))"
+    expect: {Resumed: holds}
+  - name: tunnels-published
+    set:
+      variant: {tunnels: published}
+      parameters: {workers: 2, relays: 0, service: 100 ms, heartbeat: 500 ms}
+      crashes: [{node: worker 0, at: 150 ms}]
+      duration: 6 s
+      formulas.Resumed: "forall q: G (expired(task: q) -> F[<=failover] started(task: q))"
+    expect: {Resumed: violated}
+
   # One of three workers forges its result, and every result is audited.
   - name: audit
     set:

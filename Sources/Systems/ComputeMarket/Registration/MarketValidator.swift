@@ -118,7 +118,10 @@ struct MarketValidator {
     if ["quorumOffByOne", "trustsOneRouter"].contains(scenario.mutant) {
       errors.append(.init("mutant", "this mutant has no effect with one router", hint: hint))
     }
-    if scenario.stores.contains(where: { !$0.value.faults.isEmpty }) {
+    let defaults = Market.schema.stores.map(\.delay)
+    if scenario.stores.map(\.value.delay.description) != defaults
+      || scenario.stores.contains(where: { !$0.value.faults.isEmpty })
+    {
       errors.append(.init("stores", "a single router has no stores", hint: hint))
     }
     let mayCrash = scenario.check.map {

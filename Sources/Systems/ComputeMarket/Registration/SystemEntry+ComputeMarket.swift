@@ -17,7 +17,7 @@ extension Market {
   static let propertyFile = PropertyFile<MarketProjection>(
     SourceText(name: "ComputeMarket.properties", bytes: PackageResources.ComputeMarket_properties))
 
-  fileprivate static var schema: SystemSchema {
+  static var schema: SystemSchema {
     var schema = SystemSchema(
       name: "compute-market",
       about: "RTAIOS MTOR: a market for GPU time, with tunnels, leases, escrow and attestation")

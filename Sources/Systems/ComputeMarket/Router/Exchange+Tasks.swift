@@ -22,6 +22,7 @@ struct TaskRecord: Canonical {
     let worker: NodeID
     let epoch: UInt16
     let isAudit: Bool
+    let price: Tokens
     var isRevoked = false
     var value: UInt64?
 
@@ -102,7 +103,8 @@ extension Exchange {
     let (task, worker) = (tasks[lane].id, rules.roles.worker(index))
     var epoch = UInt16(clamping: tasks[lane].runs.count + 1)
     if mutant(.reusesEpoch) { epoch = 1 }
-    tasks[lane].runs.append(.init(worker: worker, epoch: epoch, isAudit: purpose == .audit))
+    tasks[lane].runs.append(
+      .init(worker: worker, epoch: epoch, isAudit: purpose == .audit, price: tasks[lane].price))
     workers[index].lanes.append(lane)
     updateCandidates(index)
     context.emit(
@@ -172,7 +174,7 @@ extension Exchange {
   private mutating func pay(
     _ run: Int, of lane: Int, from source: Account, _ context: inout Context<Market>
   ) {
-    let (payee, price) = (tasks[lane].runs[run], tasks[lane].price)
+    let (payee, price) = (tasks[lane].runs[run], tasks[lane].runs[run].price)
     move(price, from: source, to: .balance(payee.worker), &context)
     context.increment(.payments)
     context.emit(
