@@ -47,7 +47,7 @@ cases:
 
   # One origin sends two intents, and the network swaps them.
   - name: two-intents
-    set: {n: 2, parameters.intents: 2, check.timers: {issue: 2, cut: 2}, check.expect: {M3: holds, M4: holds}}
+    set: {n: 2, parameters.intents: 2, check.timers: {issue: 2, cut: 2}, check.expect: {M3: holds, M4: holds, NoStall: holds}}
   - name: replayGuard
     set:
       n: 2
