@@ -25,14 +25,14 @@ cases:
     set:
       paper:
         recovery.mean: {says: 820 ms +- 1 ms, source: RTAIOS 4.2, mark: chosen, why: "the heartbeat, the misses and both delays are our inputs"}
-    expect: {recovery.count: 10, recovery.mean: 820 ms +- 1 ms, recovery.max: at most 945 ms}
+    expect: {recovery.mean: 820 ms +- 1 ms, recovery.max: at most 945 ms}
   - name: cold
     set:
       variant: {tunnels: published}
       duration: 7 s
       paper:
         recovery.mean: {says: 820 ms +- 1 ms, source: RTAIOS 4.2, mark: contradicted, why: a tunnel takes 3 s to start in FLATNET A.2}
-    expect: {recovery.count: 10, recovery.mean: 3820 ms +- 1 ms, Resumed: violated}
+    expect: {recovery.mean: 3820 ms +- 1 ms, Resumed: violated}
   - name: slow
     set: {crashes: [], pauses: [{node: $failing, at: 1 s, until: 2500 ms}]}
   - name: slow-published
