@@ -68,6 +68,22 @@ cases:
       properties: [R1, R5, R10]
     expect: {R5: violated}
 
+  # One worker supplies two thirds of a task in a period. Nobody asks before 3 s, so the price stays at the floor.
+  - name: long-task
+    set:
+      parameters: {workers: 1, service: 1500 ms, lowestLimit: 200k, highestLimit: 200k}
+      clients: {load: {commands: 1, start: 3500 ms}}
+      duration: 6 s
+    expect: {completed: 1}
+  # The four workers cost 50k, 150k, 250k and 350k. The first keeps the price at the floor, but only the last serves 'code'.
+  - name: costly-realm
+    set:
+      parameters: {workers: 4, realms: 1, lowestCost: 0, highestCost: 400k, lowestLimit: 200k, highestLimit: 200k, deadline: 2 s}
+      clients: {mix: {chat: 1, code: 1}, load: {rate: 5/s, commands: 20, start: 500 ms}}
+      properties: [R1, R5, R10]
+      duration: 7 s
+    expect: {R5: holds, counters.declined: above 0, gauges.price.max: 110000}
+
   # The paper's cost is $0.11 against $0.49. A GPU is busy for load * service / workers of the time: 44 or 140.8 tasks a second.
   # The figure is lower by the last half second of the run.
   - name: owned

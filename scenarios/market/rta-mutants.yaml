@@ -43,6 +43,12 @@ cases:
   - name: burnsNothing
     set: {mutant: burnsNothing, properties: [R1]}
     expect: {R1: violated}
+  - name: paysWholeEscrow
+    set: {mutant: paysWholeEscrow, properties: [R1]}
+    expect: {R1: violated}
+  - name: refundsFirstClient
+    set: {mutant: refundsFirstClient, properties: [R1]}
+    expect: {R1: violated}
   - name: paysDuplicates
     set: {mutant: paysDuplicates, properties: [R2]}
     expect: {R2: violated}
@@ -58,6 +64,12 @@ cases:
   - name: cancelsEarly
     set: {mutant: cancelsEarly, properties: [R5]}
     expect: {R5: violated}
+  - name: inventsPrice
+    set: {mutant: inventsPrice, properties: [R5]}
+    expect: {R5: violated}
+  - name: endsLeasesEarly
+    set: {mutant: endsLeasesEarly, properties: [R5]}
+    expect: {R5: violated}
   - name: ignoresRealm
     set: {mutant: ignoresRealm, properties: [R6]}
     expect: {R6: violated}
@@ -67,6 +79,18 @@ cases:
   - name: routesToSilentWorkers
     set: {mutant: routesToSilentWorkers, properties: [R6]}
     expect: {R6: violated}
+  - name: acceptsWrongProof
+    set: {mutant: acceptsWrongProof, properties: [R6], byzantine.1.behaviours: [guessProofs]}
+    expect: {R6: violated}
+  - name: ignoresStake
+    set: {mutant: ignoresStake, properties: [R6], parameters.audit: 100 %}
+    expect: {R6: violated}
+  - name: altersReceipt
+    set: {mutant: altersReceipt, properties: [R7]}
+    expect: {R7: violated}
+  - name: skipsCertificate
+    set: {mutant: skipsCertificate, properties: [R11], byzantine.1.behaviours: [forgeLeases]}
+    expect: {R11: violated}
   - name: ignoresLimit
     set: {mutant: ignoresLimit, properties: [R10]}
     expect: {R10: violated}

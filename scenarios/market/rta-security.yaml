@@ -23,6 +23,11 @@ cases:
     set: {byzantine: [{nodes: relay 0, behaviours: [interceptHandshake]}]}
     expect: {R11: holds, completed: 200, counters.exposed: 0, faults.interceptHandshake.effective: at least 200}
 
+  # A worker shows its own key under the name of another. The routers' certificate does not fit.
+  - name: forged-lease
+    set: {byzantine: [{nodes: worker 0, behaviours: [forgeLeases]}]}
+    expect: {R11: holds, completed: 200, counters.exposed: 0, faults.forgeLeases.effective: above 0}
+
   - name: replayed-fingerprint-published
     set:
       variant: {attestation: published}
@@ -41,6 +46,9 @@ cases:
   - name: proxy
     set: {costs.work.proof: 300 ms, byzantine: [{nodes: workers 0..4, behaviours: [{kind: proxyProofs, by: 300 ms}]}]}
     expect: {R6: holds, counters.attestations: 45}
+  - name: guessed-proofs
+    set: {byzantine: [{nodes: workers 0..4, behaviours: [guessProofs]}]}
+    expect: {R6: holds, counters.attestations: 45}
   - name: one-gpu-for-five
     set: {costs.work.proof: 300 ms, byzantine: [{nodes: workers 0..4, behaviours: [{kind: shareGPU, each: 300 ms}]}]}
     expect: {R6: holds, counters.attestations: 46}
@@ -56,6 +64,13 @@ cases:
       clients.load: {rate: 1/s, commands: 2, start: 500 ms}
       byzantine: [{nodes: workers 0..1, behaviours: [{kind: forgeResults, together: true}]}]
     expect: {FairSlashing: violated, counters.wrong-results: above 0}
+  # Another limit: a client that sends no input holds a worker for all four leases, and pays nothing.
+  - name: withheld-input
+    set:
+      parameters.lease: 500 ms
+      clients.load: {rate: 1/s, commands: 1, start: 500 ms}
+      byzantine: [{nodes: client 0, behaviours: [withholdInput]}]
+    expect: {R1: holds, R5: holds, counters.leases: 5, counters.payments: 1}
 
   # R12: a tunnel is down for o = 1.3 s, is found after D = 48.4 s, and is replaced after P = 50 s. (D - o) / P = 94.2 %.
   - name: flood

@@ -91,6 +91,7 @@ struct Buyer: LoadGenerator, Canonical {
     let lease = offer.lease
     guard openLane(of: lease.task) != nil,
       routers.isCertified(.lease(lease), by: offer.certificate, &context)
+        || rules.mutant(.skipsCertificate)
     else { return }
     let isSigned = !rules.isPublished(.handshake)
     if isSigned {

@@ -29,10 +29,11 @@ struct MarketTests {
       ("", "proofDeadline: 6 s", "next challenge"), ("", "rotation: 3 s", "before it has started"),
       ("", "price: 500k", "above the ceiling"), ("", "floor: 120k", "below the floor"),
       ("", "highestCost: 1", "range of costs"), ("", "funds: 1", "escrow"),
-      ("", "penalty: 11M", "enough stake"), ("audit: 1 %", "workers: 2", "an audit needs 3"),
+      ("audit: 1 %", "penalty: 11M", "enough stake"),
+      ("audit: 1 %", "workers: 2", "an audit needs 3"),
       ("workers: 3", "realms: 1", "0 of the workers for 'code'"),
       ("market: call", "gain: 10", "no effect"), ("relays: 0", "rotation: 9 s", "no effect"),
-      ("", "window: 32", "belongs to PBFT"),
+      ("", "window: 32", "belongs to PBFT"), ("", "penalty: 1k", "no effect"),
     ])
   func diagnostics(context: String, parameter: String, message: String) {
     let diagnostics = load("parameters:\n  \(context)\n  \(parameter)\n").diagnostics

@@ -12,6 +12,7 @@ struct MarketConstants: Canonical, CustomStringConvertible {
   let completion: Ticks
   /// The longest time from a worker's last heartbeat until its tasks have new leases, T_fo.
   let failover: Ticks
+  let highestCost: Tokens
 
   var description: String { "workers: \(rules.roles.workerCount)" }
 }
@@ -20,17 +21,17 @@ struct MarketConstants: Canonical, CustomStringConvertible {
 @Canonical @Labelled
 enum RouterEvent: Labelled {
   case heard(worker: NodeID, at: Ticks)
-  case challenged(at: Ticks)
-  /// A correct answer to the latest challenge has arrived, perhaps too late.
-  case answered(worker: NodeID, at: Ticks)
+  case challenged(nonce: UInt64, at: Ticks)
+  /// The router takes this for the answer to the latest challenge, perhaps a late one.
+  case answered(worker: NodeID, proof: UInt64, at: Ticks)
+  case priced(Tokens)
   case opened(task: TaskID)
   case leased(task: TaskID, epoch: UInt16, worker: NodeID, isAudit: Bool, at: Ticks)
   case returned(task: TaskID)
   /// The router has stopped waiting for the lease holder. `isRevoked`: its claim has ended too.
-  case expired(task: TaskID, isRevoked: Bool)
+  case expired(task: TaskID, isRevoked: Bool, at: Ticks)
   case paid(task: TaskID, worker: NodeID, value: UInt64, price: Tokens)
   case closed(task: TaskID, TaskOutcome)
-  case slashed(worker: NodeID)
   /// A transfer. `left` and `reached` are the new balances of `from` and `to`.
   case moved(from: Account, left: Tokens, to: Account, reached: Tokens)
 }

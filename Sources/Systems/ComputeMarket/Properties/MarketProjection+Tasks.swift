@@ -33,6 +33,12 @@ struct LaneHistory: Canonical {
   var holders: [NodeID] = []
   /// The results that correct workers have computed.
   var results: [Result] = []
+  var leaseEnd = Ticks.never
+  /// The number of leases that have ended for a reason.
+  var failures = 0
+  /// The receipts that the task's payments would justify.
+  var payments: [TaskOutcome] = []
+  /// The router's outcome; nil if it has given none, or one without a reason.
   var outcome: TaskOutcome?
   /// The highest task that was paid. Tasks grow within a lane, so this finds any second payment.
   var lastPaid: TaskID?
@@ -79,6 +85,14 @@ extension MarketProjection {
     base.insert(.leases, FactValues(task, UInt64(lanes[lane].holders.count + 1)))
   }
 
+  /// Counts a lease as failed if its time is over, its holder is silent, or it was audited.
+  mutating func countFailure(of task: TaskID, at time: Ticks, _ rules: MarketRules) {
+    let lane = lane(of: task)
+    guard let last = lanes[lane].grants.last else { return }
+    let isSilent = time - (workers[Int(last.worker.index)].heard ?? .zero) >= rules.suspectAfter
+    if last.isAudit || isSilent || time >= lanes[lane].leaseEnd { lanes[lane].failures += 1 }
+  }
+
   /// Starts R4's time bound for a new lease holder, or ends it if `worker` is nil.
   ///
   /// No node reports its own crash, so each heartbeat of the holder restarts the time bound.
@@ -112,6 +126,7 @@ extension MarketProjection {
     let (lane, worker) = (lane(of: task), result.worker)
     let times: UInt64 = lanes[lane].lastPaid.map { $0 >= task } == true ? 2 : 1
     lanes[lane].lastPaid = max(task, lanes[lane].lastPaid ?? 0)
+    lanes[lane].payments.append(.done(worker: worker, value: result.value, price: price))
     let holder = currentLane(of: task).flatMap { lanes[$0].holders.last }
     base.insert(.paid, FactValues(task, worker.factValue, holder?.factValue ?? 0, times))
     let isGenuine = !correct.contains(worker) || lanes[lane].results.contains(result)
@@ -122,18 +137,22 @@ extension MarketProjection {
   }
 
   /// A refusal ends a task only with a reason. Otherwise, refusing everything would be progress.
-  func checkReceipt(_ task: TaskID, _ outcome: TaskOutcome, _ base: inout FactBase) {
-    guard let rules, let order = order(of: task) else { return }
+  func hasReason(_ outcome: TaskOutcome, for task: TaskID, _ rules: MarketRules) -> Bool {
     let history = lanes[lane(of: task)]
-    var isValid = history.task == task && history.outcome == outcome
     switch outcome {
-    case .done(let worker, _, _):
-      isValid = isValid && history.lastPaid == task
+    case .done: return history.payments.contains(outcome)
+    case .declined(let asked):
+      guard let limit = order(of: task)?.limit else { return false }
+      return limit < asked && (asked == price || asked <= highestCost) || history.funds < limit
+    case .cancelled: return history.failures >= rules.attempts
+    }
+  }
+
+  func checkReceipt(_ task: TaskID, _ outcome: TaskOutcome, _ base: inout FactBase) {
+    let isValid = currentLane(of: task).map { lanes[$0].outcome == outcome } ?? false
+    if case .done(let worker, _, _) = outcome {
       base.insert(.credited, FactValues(task, worker.factValue, isValid.factValue))
       base.insert(.served, FactValues(task))
-    case .declined(let price):
-      isValid = isValid && (order.limit < price || history.funds < order.limit)
-    case .cancelled: isValid = isValid && history.grants.count { !$0.isAudit } >= rules.attempts
     }
     if isValid { base.insert(.ended, FactValues(task)) }
   }

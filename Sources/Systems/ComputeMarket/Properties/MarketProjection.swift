@@ -18,6 +18,14 @@ struct MarketProjection: FactProjection, Canonical {
     var watchedLanes: [Int] = []
   }
 
+  /// Tokens that have reached a worker. The router's next event must report them as a payment.
+  @Canonical
+  struct Transfer: Canonical {
+    let source: Account
+    let worker: NodeID
+    let amount: Tokens
+  }
+
   static var schema: FactSchema { MarketProposition.schema }
 
   var correct = NodeSet()
@@ -32,7 +40,12 @@ struct MarketProjection: FactProjection, Canonical {
   var ledger: TokenLedger?
   var minted: Tokens = 0
   var total: Tokens = 0
+  var unreported: Transfer?
+  /// The price that the router has announced to all.
+  var price: Tokens = 0
+  var highestCost: Tokens = 0
   var roundStart = Ticks.zero
+  var nonce: UInt64 = 0
   /// Indexed by node ID.
   var workers: [WorkerHistory] = []
   var lanes: [LaneHistory] = []
@@ -93,7 +106,7 @@ struct MarketProjection: FactProjection, Canonical {
     let (rules, roles) = (constants.rules, constants.rules.roles)
     (self.rules, stableFrom, ledger) = (rules, constants.stableFrom, TokenLedger(rules))
     minted = Tokens(roles.clientCount) * rules.funds + Tokens(roles.workerCount) * rules.stake
-    total = minted
+    (total, price, highestCost) = (minted, rules.initialPrice, constants.highestCost)
     workers += repeatElement(WorkerHistory(), count: roles.nodeCount - workers.count)
     lanes = Array(repeating: LaneHistory(), count: roles.laneCount)
     guard constants.hasTimeBounds else { return }
@@ -107,35 +120,72 @@ struct MarketProjection: FactProjection, Canonical {
     guard let rules else { return }
     switch event {
     case .heard(let worker, let time): workers[Int(worker.index)].heard = time
-    case .challenged(let time): roundStart = time
-    case .answered(let worker, let time):
-      guard time - roundStart <= rules.proofDeadline else { return }
+    case .challenged(let nonce, let time): (self.nonce, roundStart) = (nonce, time)
+    case .priced(let price): self.price = price
+    case .answered(let worker, let proof, let time):
+      guard time - roundStart <= rules.proofDeadline,
+        proof == Exchange.proof(of: worker, nonce: nonce)
+      else { return }
       workers[Int(worker.index)].attestedUntil =
         roundStart + rules.attestEvery + rules.proofDeadline
     case .opened(let task): open(task, client: rules.roles.client(of: task))
     case .leased(let task, let epoch, let worker, let isAudit, let time):
       checkRoute(task, to: worker, at: time, rules, &base)
       checkGrant(task, .init(worker: worker, epoch: epoch, isAudit: isAudit), &base)
+      if !isAudit { lanes[lane(of: task)].leaseEnd = time + rules.leaseTime }
       guard !isAudit, order(of: task) != nil else { return }
       watch(lane(of: task), heldBy: worker, now: now, &base)
     case .returned(let task): watch(lane(of: task), heldBy: nil, now: now, &base)
-    case .expired(let task, let isRevoked):
+    case .expired(let task, let isRevoked, let time):
+      countFailure(of: task, at: time, rules)
       if isRevoked { lanes[lane(of: task)].holders = [] }
       base.insert(.expired, FactValues(task))
     case .paid(let task, let worker, let value, let price):
+      checkTransfer(for: task, to: worker, price: price, rules.roles, &base)
       checkPayment(task, .init(worker: worker, value: value), price: price, &base)
     case .closed(let task, let outcome):
       watch(lane(of: task), heldBy: nil, now: now, &base)
-      (lanes[lane(of: task)].outcome, lanes[lane(of: task)].holders) = (outcome, [])
+      lanes[lane(of: task)].outcome = hasReason(outcome, for: task, rules) ? outcome : nil
+      lanes[lane(of: task)].holders = []
+      if let transfer = unreported.take() { checkBooks(stranded: transfer.amount, &base) }
       checkBooks(stranded: ledger?[.escrow(lane: lane(of: task))] ?? 0, &base)
-    case .slashed(let worker):
-      base.insert(.slashed, FactValues(worker.factValue, correct.contains(worker).factValue))
     case .moved(let source, let left, let target, let reached):
+      let amount = (ledger?[source] ?? 0) - left
       total += left - (ledger?[source] ?? 0) + reached - (ledger?[target] ?? 0)
       ledger?[source] = left
       ledger?[target] = reached
-      checkBooks(overdrawn: min(left, reached, 0), &base)
+      let isAllowed = checkMove(amount, from: source, to: target, rules.roles, &base)
+      checkBooks(overdrawn: min(left, reached, 0), stranded: isAllowed ? 0 : amount, &base)
     }
+  }
+
+  /// Returns whether tokens may take this way. The sum alone would not show a theft.
+  private mutating func checkMove(
+    _ amount: Tokens, from source: Account, to target: Account, _ roles: Roles,
+    _ base: inout FactBase
+  ) -> Bool {
+    switch (source, target) {
+    case (.stake(let worker), _):
+      base.insert(.slashed, FactValues(worker.factValue, correct.contains(worker).factValue))
+      return target == .burnt
+    case (.balance(let client), .escrow(let lane)): return client == roles.client(of: TaskID(lane))
+    case (_, .balance(let worker)) where roles.isWorker(worker):
+      defer { unreported = Transfer(source: source, worker: worker, amount: amount) }
+      return unreported == nil
+    case (.escrow(let lane), .balance(let client)): return client == roles.client(of: TaskID(lane))
+    default: return false
+    }
+  }
+
+  /// Compares a payment that the router reports with the tokens that it has moved.
+  private mutating func checkTransfer(
+    for task: TaskID, to worker: NodeID, price: Tokens, _ roles: Roles, _ base: inout FactBase
+  ) {
+    guard let transfer = unreported.take() else { return checkBooks(stranded: price, &base) }
+    let isOwn = [.escrow(lane: lane(of: task)), .balance(roles.client(of: task))]
+      .contains(transfer.source)
+    let error = transfer.amount - (isOwn && transfer.worker == worker ? price : 0)
+    if error != 0 { checkBooks(stranded: error, &base) }
   }
 
   private func checkBooks(overdrawn: Tokens = 0, stranded: Tokens = 0, _ base: inout FactBase) {
@@ -153,6 +203,7 @@ struct MarketProjection: FactProjection, Canonical {
     let isAttested =
       (time < known.attestedUntil || rules.isPublished(.attestation) && known.heard != nil)
       && (known.hasProved || !correct.contains(worker))
+      && ledger?[.stake(worker)] ?? 0 >= rules.penalty
     let hasRealm = order(of: task).flatMap { known.realms?.contains($0.realm) } ?? true
     let isFresh = known.heard.map { time - $0 < rules.suspectAfter } ?? false
     base.insert(

@@ -28,7 +28,7 @@ enum MarketProposition: Int, CaseIterable {
     case .books:
       declare(
         "total minted overdrawn stranded",
-        "The sum of all accounts, an account's debt, and the escrow that a closed task has left.")
+        "The sum of all accounts, an account's debt, and the tokens that are in a wrong account.")
     case .paid:
       declare("task worker holder times", "A task is paid; `holder` has its valid lease, or is 0.")
     case .leases: declare("task valid", "The number of a task's valid leases, as one begins.")

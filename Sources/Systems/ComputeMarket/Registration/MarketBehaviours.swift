@@ -21,6 +21,7 @@ extension BehaviourDefinition<MarketNode> {
       define("equivocateInput", "client", "sends another input for every lease but the first") {
         _ in .equivocateInput
       },
+      define("withholdInput", "client", "takes leases, but sends no input") { _ in .withholdInput },
       define("overspend", "client", "bids negative amounts, and more than it has") { _ in .overspend
       },
       define(
@@ -45,6 +46,10 @@ extension BehaviourDefinition<MarketNode> {
           together: $0.boolean("together") == true)
       },
       define("hoardLeases", "worker", "sends heartbeats, but no results") { _ in .hoardLeases },
+      define("guessProofs", "worker", "has no GPU, and sends wrong proofs") { _ in .guessProofs },
+      define("forgeLeases", "worker", "offers its own key in a correct worker's name") { _ in
+        .forgeLeases
+      },
       define("claimAllEpochs", "worker", "sends each result again, for every epoch") { _ in
         .claimAllEpochs
       },

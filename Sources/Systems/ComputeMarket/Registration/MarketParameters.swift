@@ -76,7 +76,8 @@ extension MarketConstants {
       stableFrom: scenario.liveness != nil ? .never : scenario.gst == .never ? .zero : scenario.gst,
       hasTimeBounds: scenario.schedule == nil || scenario.liveness != nil,
       completion: scenario.liveness?.within ?? scenario.parameters.time("deadline"),
-      failover: rules.suspectAfter + scenario.parameters.time("flight") + rules.reroute)
+      failover: rules.suspectAfter + scenario.parameters.time("flight") + rules.reroute,
+      highestCost: scenario.parameters.tokens("highestCost"))
   }
 }
 

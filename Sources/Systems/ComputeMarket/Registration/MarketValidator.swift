@@ -100,6 +100,7 @@ struct MarketValidator {
     let idle = [
       (names(["gain", "price", "floor", "ceiling"], if: rules.isCallMarket), "in a call market"),
       (names(["rotation"], if: rules.roles.relayCount == 0), "without relays"),
+      (names(["stake", "penalty"], if: rules.auditPartsPerBillion == 0), "without 'audit'"),
       (names(["slo"], if: scenario.regions.isEmpty), "without 'regions:'"),
       (names(["deadline"], if: scenario.liveness != nil), "beside 'liveness:'; set its 'within'"),
     ]

@@ -47,7 +47,6 @@ extension Exchange {
     let stake = ledger[.stake(worker)]
     if stake == rules.stake { context.increment(.workersCaught) }
     context.increment(.slashes)
-    context.emit(.router(.slashed(worker: worker)))
     move(min(stake, rules.penalty), from: .stake(worker), to: .burnt, &context)
     updateCandidates(rules.roles.index(ofWorker: worker))
   }

@@ -76,6 +76,7 @@ extension Exchange {
       if tasks[lane].limit < price, !mutant(.ignoresLimit) {
         return close(lane, .declined(price: price), &context)
       }
+      if mutant(.inventsPrice) { return close(lane, .declined(price: .max), &context) }
       tasks[lane].price = price
     }
     let (limit, runs) = (tasks[lane].limit, tasks[lane].runs)
@@ -85,7 +86,13 @@ extension Exchange {
     // A worker that has already failed at this task comes last.
     let untried = chooseWorker(for: lane) { worker in !runs.contains { $0.worker == worker } }
     guard let index = affordable(untried) ?? affordable(chooseWorker(for: lane) { _ in true })
-    else { return setDeadline(of: lane, to: now + rules.reroute) }
+    else {
+      // The workers of other realms can keep the price low, so this task would wait for ever.
+      if untried != nil, let cost = leastCost(for: lane), cost > limit {
+        return close(lane, .declined(price: cost), &context)
+      }
+      return setDeadline(of: lane, to: now + rules.reroute)
+    }
     // If the workers at the market's price are busy, the task pays the cost of the next one.
     if !mutant(.ignoresCost) {
       tasks[lane].price = max(tasks[lane].price, registry.workers[index].cost)
@@ -95,6 +102,7 @@ extension Exchange {
     grant(lane, to: index, purpose ?? .first, &context)
     tasks[lane].stage = .leased
     setDeadline(of: lane, to: now + rules.leaseTime)
+    if mutant(.endsLeasesEarly) { setDeadline(of: lane, to: now + rules.reroute) }
   }
 
   mutating func grant(
@@ -168,14 +176,17 @@ extension Exchange {
     pay(
       run, of: lane, from: rules.isPublished(.escrow) ? .balance(client) : .escrow(lane: lane),
       &context)
-    close(lane, .done(worker: holder.worker, value: holder.value ?? 0, price: price), &context)
+    var value = holder.value ?? 0
+    if mutant(.altersReceipt) { value ^= 1 }
+    close(lane, .done(worker: holder.worker, value: value, price: price), &context)
   }
 
   private mutating func pay(
     _ run: Int, of lane: Int, from source: Account, _ context: inout Context<Market>
   ) {
     let (payee, price) = (tasks[lane].runs[run], tasks[lane].runs[run].price)
-    move(price, from: source, to: .balance(payee.worker), &context)
+    let amount = mutant(.paysWholeEscrow) ? tasks[lane].limit : price
+    move(amount, from: source, to: .balance(payee.worker), &context)
     context.increment(.payments)
     context.emit(
       .router(
@@ -188,7 +199,8 @@ extension Exchange {
     var refund = ledger[.escrow(lane: lane)]
     if mutant(.refundsInFull) { refund = tasks[lane].limit }
     if mutant(.keepsChange) { refund = 0 }
-    move(refund, from: .escrow(lane: lane), to: .balance(client), &context)
+    let owner = mutant(.refundsFirstClient) ? NodeID(rules.roles.firstClient) : client
+    move(refund, from: .escrow(lane: lane), to: .balance(owner), &context)
     (tasks[lane].stage, tasks[lane].due) = (.closed(outcome), .never)
     context.emit(.router(.closed(task: task, outcome)))
     outbox.append(Letter(notice: .receipt(task: task, outcome), receiver: client))
@@ -206,7 +218,8 @@ extension Exchange {
   /// Ends the lease without pay. The escrow stays for the next lease, if there is one.
   mutating func endLease(_ lane: Int, _ context: inout Context<Market>) {
     revokeRuns(of: lane) { _ in true }
-    context.emit(.router(.expired(task: tasks[lane].id, isRevoked: !rules.isPublished(.leases))))
+    context.emit(
+      .router(.expired(task: tasks[lane].id, isRevoked: !rules.isPublished(.leases), at: now)))
     if tasks[lane].runs.count(where: { !$0.isAudit }) >= rules.attempts || mutant(.cancelsEarly) {
       return close(lane, .cancelled, &context)
     }

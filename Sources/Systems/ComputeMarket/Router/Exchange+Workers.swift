@@ -53,7 +53,7 @@ extension Exchange {
   /// Challenges all workers at once, so that one GPU cannot answer for several of them in time.
   mutating func challengeAll(_ context: inout Context<Market>) {
     (round, roundStart) = (round + 1, now)
-    context.emit(.router(.challenged(at: now)))
+    context.emit(.router(.challenged(nonce: nonce, at: now)))
     for index in workers.indices {
       updateCandidates(index)
       outbox.append(
@@ -65,9 +65,9 @@ extension Exchange {
   mutating func attest(_ worker: NodeID, proof: UInt64, _ context: inout Context<Market>) {
     let index = rules.roles.index(ofWorker: worker)
     let end = roundStart + rules.attestEvery + rules.proofDeadline
-    guard proof == Self.proof(of: worker, nonce: nonce), workers[index].attestedUntil < end
-    else { return }
-    context.emit(.router(.answered(worker: worker, at: now)))
+    let isRight = proof == Self.proof(of: worker, nonce: nonce) || mutant(.acceptsWrongProof)
+    guard isRight, workers[index].attestedUntil < end else { return }
+    context.emit(.router(.answered(worker: worker, proof: proof, at: now)))
     guard now <= roundStart + rules.proofDeadline || mutant(.acceptsLateProof) else { return }
     context.increment(.attestations)
     workers[index].attestedUntil = end
@@ -80,7 +80,7 @@ extension Exchange {
   func isUsable(_ index: Int) -> Bool {
     let isFresh = now < workers[index].freshUntil ?? .zero || mutant(.routesToSilentWorkers)
     return isFresh && now < workers[index].attestedUntil
-      && ledger[.stake(rules.roles.worker(index))] >= rules.penalty
+      && (ledger[.stake(rules.roles.worker(index))] >= rules.penalty || mutant(.ignoresStake))
   }
 
   mutating func updateCandidates(_ index: Int) {
@@ -111,5 +111,14 @@ extension Exchange {
       }
     }
     return best?.index
+  }
+
+  /// Returns the least cost among the workers that could run the task, busy or not.
+  func leastCost(for lane: Int) -> Tokens? {
+    let trips = registry.roundTrips[registry.clientRegions[lane / rules.roles.lanesPerClient]]
+    return registry.workers.enumerated().first { index, worker in
+      worker.realms.contains(tasks[lane].realm) && trips[worker.region] <= rules.slo
+        && isUsable(index)
+    }?.element.cost
   }
 }

@@ -40,6 +40,7 @@ extension Exchange {
       for realm in Realm.allCases { holdAuction(realm, &context) }
     } else {
       adjustPostedPrice()
+      if let price { context.emit(.router(.priced(price))) }
     }
     if let price { context.measure(.gauge("price", UInt64(clamping: price))) }
     deadlines.insert(.period, at: now + rules.period)
@@ -48,11 +49,12 @@ extension Exchange {
   private mutating func adjustPostedPrice() {
     guard let old = price else { return }
     let sellers = workers.indices.count { registry.workers[$0].cost <= old && isUsable($0) }
-    let supply =
-      Int128(sellers * rules.capacity) * Int128(rules.period.microseconds)
-      / Int128(max(rules.service.microseconds, 1_000))
+    // Thousandths of a task, rounded up: a task that outlasts the period is still supply.
+    let service = Int128(max(rules.service.microseconds, 1_000))
+    let time = Int128(1_000 * sellers * rules.capacity) * Int128(rules.period.microseconds)
+    let supply = (time + service - 1) / service
     let new = PostedPrice.adjust(
-      old, gainPercent: rules.gainPercent, demand: demand, supply: supply)
+      old, gainPercent: rules.gainPercent, demand: 1_000 * demand, supply: supply)
     demand = 0
     price =
       rules.isPublished(.pricing)
@@ -72,6 +74,7 @@ extension Exchange {
     let bids = bidders.map { CallMarket.Order(limit: tasks[$0].limit, id: tasks[$0].id) }
     guard let (cleared, winners) = CallMarket.clear(bids: bids, asks: asks) else { return }
     price = cleared
+    context.emit(.router(.priced(cleared)))
     for winner in winners {
       let lane = rules.roles.lane(of: winner.id)
       tasks[lane].price = cleared

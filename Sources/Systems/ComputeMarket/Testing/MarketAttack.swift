@@ -16,7 +16,10 @@ enum MarketAttack: Forger {
   case hoardLeases
   case claimAllEpochs
   case delayProofs(by: Ticks, perColluder: Ticks)
+  case guessProofs
+  case forgeLeases
   // Clients.
+  case withholdInput
   case equivocateInput
   case overspend
   case floodTunnels(discovery: Ticks)
@@ -50,6 +53,8 @@ enum MarketAttack: Forger {
     case (.interceptHandshake, _): Self.interceptHandshake(&effects, as: context.me)
     case (.impersonateWorkers(let seen), .relay(let relay)):
       Self.answerLease(in: input, with: seen, relay.roles, &effects)
+    case (.forgeLeases, .worker(let worker)):
+      Self.forgeLeases(worker.rules.roles, among: colluders, &effects, &context)
     case (_, .worker(let worker)): attack(as: worker, among: colluders, &effects, &context)
     case (.floodTunnels(let discovery), .client(let client)):
       Self.flood(after: input, discovery: discovery, client.rules.roles, &effects)
@@ -146,11 +151,29 @@ enum MarketAttack: Forger {
             let request = Request.result(task: task, epoch: UInt16(clamping: $0), value: value)
             return effects.forge(outgoing, signed(command, request, later: $0))
           }
+      case (.guessProofs, .proof(let value)):
+        return [effects.forge(outgoing, signed(command, .proof(value: value ^ 1)))]
       case (.delayProofs(let delay, let each), .proof):
         let total = delay + each * UInt64(colluders.count { $0 < me })
         return [total == .zero ? outgoing : effects.delayedMessage(outgoing, by: total)]
       default: return [outgoing]
       }
+    }
+  }
+
+  /// Adds to each offer a copy in a correct worker's name, with the attacker's own keys.
+  private static func forgeLeases(
+    _ roles: Roles, among colluders: NodeSet, _ effects: inout InterceptedEffects<Market>,
+    _ context: inout Context<Market>
+  ) {
+    let me = context.me
+    effects.rewriteMessages { outgoing, effects in
+      guard case .offer(var offer, _) = outgoing.message,
+        let victim = (0..<roles.workerCount).lazy.map(roles.worker)
+          .first(where: { $0 != me && !colluders.contains($0) })
+      else { return [outgoing] }
+      offer.lease.worker = victim
+      return [outgoing, effects.forge(outgoing, .offer(offer, context.sign(offer, .offer)))]
     }
   }
 
@@ -164,6 +187,9 @@ enum MarketAttack: Forger {
       case (.equivocateInput, .input(var sealed, _)) where sealed.epoch > 1:
         sealed.input ^= 1
         return [effects.forge(outgoing, .input(sealed, context.sign(sealed, .input)))]
+      case (.withholdInput, .input):
+        effects.recordDroppedMessage(from: outgoing.receivers)
+        return []
       case (.overspend, .command(var command)):
         guard case .submit(let task, let realm, let limit, let input) = command.body.request
         else { return [outgoing] }
