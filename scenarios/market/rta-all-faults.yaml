@@ -149,8 +149,9 @@ draw:
   byzantine.3.behaviours:
     oneOf: [[interceptHandshake], [impersonateWorkers], [silent], [replay], [badSignature], [{kind: delayTo, by: 900 ms}]]
   byzantine.4.behaviours: {oneOf: [[forgeResults], [forgeResults, claimAllEpochs], [{kind: badSignature, as: workers 2..3}]]}
-  byzantine.5.behaviours: {oneOf: [[hoardLeases], [forgeResults], [claimAllEpochs], [{kind: proxyProofs, by: 2 s}], [replay]]}
-  byzantine.6.behaviours: {oneOf: [[equivocateInput], [overspend], [replay], [{kind: floodTunnels, discovery: 30 s}]]}
+  byzantine.5.behaviours: {oneOf: [[hoardLeases], [forgeResults], [claimAllEpochs, forgeLeases], [{kind: proxyProofs, by: 2 s}], [replay]]}
+  # A flood of both tunnels is beyond the fault bound. It is in rta-security.
+  byzantine.6.behaviours: {oneOf: [[equivocateInput], [overspend], [replay], [badSignature]]}
 
 canary:
   - {set: {variant: published}, seeds: 1..10, breaks: [R2, R3, R7, R11]}

@@ -69,7 +69,7 @@ cases:
     set:
       parameters.lease: 500 ms
       clients.load: {rate: 1/s, commands: 1, start: 500 ms}
-      byzantine: [{nodes: client 0, behaviours: [withholdInput]}]
+      byzantine: [{nodes: client 0, behaviours: [{kind: silent, to: relays}]}]
     expect: {R1: holds, R5: holds, counters.leases: 5, counters.payments: 1}
 
   # R12: a tunnel is down for o = 1.3 s, is found after D = 48.4 s, and is replaced after P = 50 s. (D - o) / P = 94.2 %.

@@ -2,6 +2,7 @@ import NocturneKit
 import PBFT
 
 extension BehaviourDefinition<MarketNode> {
+  /// These are 32 behaviours, the most that a `BehaviourSet` holds.
   static var market: [Self] {
     let consensus = pbft { .consensus($0) }.map {
       var definition = $0
@@ -21,7 +22,6 @@ extension BehaviourDefinition<MarketNode> {
       define("equivocateInput", "client", "sends another input for every lease but the first") {
         _ in .equivocateInput
       },
-      define("withholdInput", "client", "takes leases, but sends no input") { _ in .withholdInput },
       define("overspend", "client", "bids negative amounts, and more than it has") { _ in .overspend
       },
       define(

@@ -19,7 +19,6 @@ enum MarketAttack: Forger {
   case guessProofs
   case forgeLeases
   // Clients.
-  case withholdInput
   case equivocateInput
   case overspend
   case floodTunnels(discovery: Ticks)
@@ -161,7 +160,7 @@ enum MarketAttack: Forger {
     }
   }
 
-  /// Adds to each offer a copy in a correct worker's name, with the attacker's own keys.
+  /// Adds to each offer a copy in the name of the last worker outside the attack.
   private static func forgeLeases(
     _ roles: Roles, among colluders: NodeSet, _ effects: inout InterceptedEffects<Market>,
     _ context: inout Context<Market>
@@ -169,7 +168,7 @@ enum MarketAttack: Forger {
     let me = context.me
     effects.rewriteMessages { outgoing, effects in
       guard case .offer(var offer, _) = outgoing.message,
-        let victim = (0..<roles.workerCount).lazy.map(roles.worker)
+        let victim = (0..<roles.workerCount).reversed().lazy.map(roles.worker)
           .first(where: { $0 != me && !colluders.contains($0) })
       else { return [outgoing] }
       offer.lease.worker = victim
@@ -187,9 +186,6 @@ enum MarketAttack: Forger {
       case (.equivocateInput, .input(var sealed, _)) where sealed.epoch > 1:
         sealed.input ^= 1
         return [effects.forge(outgoing, .input(sealed, context.sign(sealed, .input)))]
-      case (.withholdInput, .input):
-        effects.recordDroppedMessage(from: outgoing.receivers)
-        return []
       case (.overspend, .command(var command)):
         guard case .submit(let task, let realm, let limit, let input) = command.body.request
         else { return [outgoing] }
