@@ -104,7 +104,7 @@ struct Buyer: LoadGenerator, Canonical {
     if offer.keyOwner != lease.worker { context.increment(.exposed) }
     let sealed = SealedInput(
       task: lease.task, epoch: lease.epoch, worker: lease.worker, keyOwner: offer.keyOwner,
-      sealer: context.me, input: Self.input(of: lease.task))
+      keyTime: offer.keyTime, sealer: context.me, input: Self.input(of: lease.task))
     context.send(.input(sealed, isSigned ? context.sign(sealed, .input) : nil), to: relay)
   }
 

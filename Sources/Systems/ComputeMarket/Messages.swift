@@ -122,6 +122,8 @@ struct Offer: Canonical {
   var lease: Lease
   var certificate: [RouterSignature]
   var keyOwner: NodeID
+  /// The time at which the worker made the key. Each offer has a new key.
+  var keyTime: Ticks
 }
 
 /// The second message: a session key for the offered public key, and the input encrypted with it.
@@ -133,6 +135,7 @@ struct SealedInput: Canonical {
   var epoch: UInt16
   var worker: NodeID
   var keyOwner: NodeID
+  var keyTime: Ticks
   var sealer: NodeID
   var input: UInt64
 }

@@ -132,7 +132,8 @@ struct Worker: Canonical {
   ) {
     let id = JobID(task: lease.task, epoch: lease.epoch)
     guard lease.worker == context.me, jobs[id] == nil else { return }
-    let offer = Offer(lease: lease, certificate: certificate, keyOwner: context.me)
+    let offer = Offer(
+      lease: lease, certificate: certificate, keyOwner: context.me, keyTime: context.now)
     (jobs[id], offers[id]) = (Job(purpose: lease.purpose, received: context.now), offer)
     if rules.isPublished(.tunnels), case .takeover = lease.purpose {
       let timer = WorkerTimer.coldStart(task: lease.task, epoch: lease.epoch)
@@ -162,7 +163,10 @@ struct Worker: Canonical {
     _ sealed: SealedInput, _ signature: Signature?, _ context: inout Context<Market>
   ) {
     let id = JobID(task: sealed.task, epoch: sealed.epoch)
-    guard sealed.keyOwner == context.me, let lease = offers[id]?.lease else { return }
+    // A relay can replay a forgotten lease. The old input then does not fit the new key.
+    guard sealed.keyOwner == context.me, let offer = offers[id], sealed.keyTime == offer.keyTime
+    else { return }
+    let lease = offer.lease
     if !rules.isPublished(.handshake) {
       guard let signature, context.verify(signature, of: sealed, .input, by: lease.clientKey)
       else { return }

@@ -56,6 +56,35 @@ struct MarketTests {
     #expect(record.record.measured.latencies[0].histogram.map(\.lowest) == [150_000])
   }
 
+  @Test("A worker that has forgotten a task does not run it again when a relay replays it")
+  func replay() throws {
+    let crypto = CryptoProvider(mode: .ideal, seed: 1)
+    let members = try Market.makeCluster(scenario("parameters: {workers: 1, relays: 1}"), crypto)
+      .members
+    let (router, relay, worker, client) = (NodeID(0), NodeID(1), NodeID(2), NodeID(3))
+    var context = Context<Market>(
+      cryptographer: crypto, costs: CostModel(), choices: .scripted(answers: [], alternatives: []))
+    context.beginStep(as: router, at: .zero, key: members[0].key, nextTicket: 0)
+    let keys = members.compactMap(\.key).map(crypto.publicKey)
+    let lease = Lease(
+      task: 0, epoch: 1, purpose: .first, input: context.hash(UInt64(7), .input), worker: worker,
+      workerKey: keys[2], clientKey: keys[3])
+    let notice = context.signedNotice(.lease(lease), to: worker)
+    context.beginStep(as: client, at: .zero, key: members[3].key, nextTicket: 0)
+    let sealed = SealedInput(
+      task: 0, epoch: 1, worker: worker, keyOwner: worker, keyTime: Ticks(5), sealer: client,
+      input: 7)
+    let messages = [notice, .input(sealed, context.sign(sealed, .input))]
+    let runs = [Ticks(5), Ticks(9)].map { time in
+      var fresh = members[2].node
+      return messages.flatMap {
+        fresh.effects(
+          of: .received($0, from: relay), as: worker, at: time, with: crypto, key: members[2].key)
+      }.contains { if case .setTimer(.worker(.computed), _) = $0 { true } else { false } }
+    }
+    #expect(runs == [true, false])
+  }
+
   @Test("The index of candidates chooses the same worker as a scan of all workers")
   func routing() throws {
     let scenario = try scenario(
