@@ -236,7 +236,7 @@ public final class CryptoProvider {
 
 extension CryptoProvider {
   /// The number of bytes that ``seal(_:with:for:)`` adds to a plaintext.
-  public static var sealOverhead: Int { SealedBox.overhead }
+  public static var sealOverhead: Int { AuthenticatedBox.overhead }
 
   /// Encrypts and authenticates `plaintext` with libsodium's `crypto_box`.
   ///
@@ -248,14 +248,14 @@ extension CryptoProvider {
   {
     guard let shared = sharedKey(of: key, receiver) else { return nil }
     let nonceKey = Hashing.blake2b(keys[Int(key.position)].seed.bytes + receiver.bytes)
-    return SealedBox.seal(plaintext, key: shared, nonceKey: nonceKey.raw)
+    return AuthenticatedBox.seal(plaintext, key: shared, nonceKey: nonceKey.raw)
   }
 
   /// Decrypts a box between the owners of `key` and `sender`, in either direction.
   ///
   /// - Returns: Nil if the box was changed, or was sealed for another pair of keys.
   public func open(_ box: [UInt8], with key: SigningKey, from sender: PublicKey) -> [UInt8]? {
-    sharedKey(of: key, sender).flatMap { SealedBox.open(box, key: $0) }
+    sharedKey(of: key, sender).flatMap { AuthenticatedBox.open(box, key: $0) }
   }
 
   /// The key agreement is the slow part. Except in `full` mode, each pair of keys needs only one.
@@ -265,7 +265,7 @@ extension CryptoProvider {
     pair.absorb(min(record.publicKey, peer).raw)
     pair.absorb(max(record.publicKey, peer).raw)
     if let known = sharedKeyCache.lookUpAndPromote(pair.words) { return known }
-    let shared = SealedBox.sharedKey(seed: record.seed, own: record.publicKey, peer: peer)
+    let shared = AuthenticatedBox.sharedKey(seed: record.seed, own: record.publicKey, peer: peer)
     if mode != .full, let shared { sharedKeyCache.insert(pair.words, shared) }
     return shared
   }

@@ -8,7 +8,7 @@ import Determinism
 ///
 /// - Source: Bernstein, *Cryptography in NaCl* (2009); Rogaway and Shrimpton, *Deterministic
 ///   Authenticated-Encryption* (EUROCRYPT 2006), for the nonce.
-enum SealedBox {
+enum AuthenticatedBox {
   private static let nonceSize = Int(crypto_box_NONCEBYTES)
   static let overhead = nonceSize + crypto_box_macbytes()
 
