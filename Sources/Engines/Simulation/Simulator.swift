@@ -250,7 +250,9 @@ public struct Simulator<N: Node>: ~Copyable {
         !faults.twins[..<position].contains { $0.node == twin.node },
         "node \(twin.node) has two twins")
     }
-    precondition(plan.behaviours.count <= BehaviourSet.capacity, "too many behaviours")
+    precondition(
+      plan.behaviours.count <= BehaviourSet.capacity,
+      "a system has at most \(BehaviourSet.capacity) Byzantine behaviours")
     for node in faults.byzantine {
       precondition(Int(node.index) < nodeCount, "Byzantine node \(node) of \(nodeCount) nodes")
     }

@@ -357,6 +357,16 @@ extension Blueprint {
             "formulas.\(name)",
             "'\(name)' waits for a next step, but a search's runs end; write it with G or U"))
       }
+      // `within` stands for "eventually, once the network is stable". Other bounds are figures.
+      if case .formula(let formula) = property.implementation,
+        formula.hasTimeBound(otherThan: "within")
+      {
+        throw .unsupported(
+          UnsupportedField(
+            "properties",
+            "'\(name)' has a time bound, but a search has no clock; use 'run', or a formula without the bound"
+          ))
+      }
       chosen.append(property)
     }
     // A state has 64 proposition bits, and each property takes two.

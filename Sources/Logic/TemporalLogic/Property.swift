@@ -66,6 +66,12 @@ public struct FormulaProperty<Fact: Sendable>: Sendable {
     return (0..<table.stateCount).contains { table.verdict(UInt16($0)) == .presumablyFalse }
   }
 
+  /// Returns whether the formula has a time bound that is not the named parameter.
+  public func hasTimeBound(otherThan parameter: String) -> Bool {
+    guard let span = text.bound?.span else { return false }
+    return span != schema.parameters.firstIndex(of: parameter).map(TimeBoundDuration.parameter)
+  }
+
   public var usesNextOrPrevious: Bool {
     text.store.mayBeStutterSensitive(text.formula)
   }

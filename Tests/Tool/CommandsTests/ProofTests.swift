@@ -73,6 +73,14 @@ struct ProofTests {
     #expect(answer.errors.contains("waits for a next step"), "\(answer)")
   }
 
+  @Test("A formula with a time bound is refused, because a search cannot decide it")
+  func timeBound() {
+    let answer = check(
+      "alone", "--set", "formulas.Fast='G (submitted() -> F[<=1us] ordered())'", "--property",
+      "Fast")
+    #expect(answer.exit == .badInput && answer.errors.contains("has a time bound"), "\(answer)")
+  }
+
   @Test("A client that thinks still sends all its commands, and unchecked properties are named")
   func thinking() {
     let answer = check(
