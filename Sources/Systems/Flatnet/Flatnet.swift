@@ -70,7 +70,7 @@ enum NoOutcome: UInt8, OutcomeCommitment {
 @Labelled("PUSH", "SUMMARY", "PULL", "PROOF", "NOTICE", "PULLCUTS", "CUTS", "ADDRESS", "ADDRESSACK")
 enum GossipMessage: Labelled {
   /// An intent. `hops` counts the links that it has crossed, for the reports only.
-  case push(Intent, hops: UInt16)
+  indirect case push(Intent, hops: UInt16)
   case summary(Summary)
   /// Asks for an origin's intents. A node that has convicted the origin sends the proof instead.
   case pull(origin: NodeID, first: UInt32, last: UInt32)
@@ -104,10 +104,11 @@ struct Summary: Canonical {
   var convicted: [NodeID] = []
 }
 
+/// The large cases are indirect, because the simulator moves each message several times.
 @Flattened
 enum FlatnetMessage: Labelled {
   case gossip(GossipMessage)
-  case consensus(PBFTMessage<Flatnet>)
+  indirect case consensus(PBFTMessage<Flatnet>)
 }
 
 extension FlatnetMessage: TraceDescribable {
@@ -146,7 +147,7 @@ enum PeerRecord: Labelled {
 @Flattened
 enum FlatnetRecord: Labelled {
   case peer(PeerRecord)
-  case consensus(PBFTRecord<Flatnet>)
+  indirect case consensus(PBFTRecord<Flatnet>)
 }
 
 extension Context where S == Flatnet {

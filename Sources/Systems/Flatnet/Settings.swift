@@ -21,6 +21,8 @@ enum Flaw: UInt8, CaseIterable {
   case finality
   /// §4.2: nothing detects an origin that signs two intents with one number. Both are applied.
   case equivocation
+
+  func isAmong(_ bits: UInt16) -> Bool { bits >> rawValue & 1 == 1 }
 }
 
 /// A bug that can be planted, to show that the properties catch it.
@@ -97,7 +99,7 @@ struct Settings: Canonical {
   /// The most cuts in one message.
   static var cutLimit: Int { 16 }
 
-  func isPublished(_ flaw: Flaw) -> Bool { flaws >> flaw.rawValue & 1 == 1 }
+  func isPublished(_ flaw: Flaw) -> Bool { flaw.isAmong(flaws) }
   func mutant(_ bug: FlatnetMutant) -> Bool { plantedBug == bug }
 
   /// Whether the intent is well-formed, and signed by its origin.

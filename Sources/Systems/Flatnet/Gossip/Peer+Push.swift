@@ -13,12 +13,14 @@ extension Peer {
     _ intent: Intent, hops: UInt16, from sender: NodeID, _ context: inout Context<S>
   ) {
     let body = intent.body
-    if isPublished(.replayGuard), body.time > .zero, body.time < store.newestTime {
+    // The hottest path, so it reads one field and calls no method on the whole peer.
+    let flaws = settings.flaws
+    if Flaw.replayGuard.isAmong(flaws), body.time > .zero, body.time < store.newestTime {
       if !store.contains(body) { context.measure(.count("refused as old")) }
       return context.log("refuses \(body.name) as a replay")
     }
     if store.contains(body) {
-      if isPublished(.propagation) { addTentatively(intent, &context) }
+      if Flaw.propagation.isAmong(flaws) { addTentatively(intent, &context) }
       return
     }
     guard store[body.origin].proof == nil, store[body.origin].early[body.sequence]?.body != body,
