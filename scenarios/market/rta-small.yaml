@@ -78,6 +78,7 @@ cases:
     set:
       parameters: {workers: 2, relays: 0, service: 100 ms, heartbeat: 500 ms}
       crashes: [{node: worker 0, at: 150 ms}]
+      check.with.crashes: []
       duration: 6 s
       formulas.Resumed: "forall q: G (expired(task: q) -> F[<=failover] started(task: q))"
     expect: {Resumed: holds}
@@ -86,6 +87,7 @@ cases:
       variant: {tunnels: published}
       parameters: {workers: 2, relays: 0, service: 100 ms, heartbeat: 500 ms}
       crashes: [{node: worker 0, at: 150 ms}]
+      check.with.crashes: []
       duration: 6 s
       formulas.Resumed: "forall q: G (expired(task: q) -> F[<=failover] started(task: q))"
     expect: {Resumed: violated}
