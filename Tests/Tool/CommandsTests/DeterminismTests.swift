@@ -49,10 +49,15 @@ private enum RepeatedRuns {
     (6_001...100_000).contains(ReferenceTests.events($0))
   }
   /// These are left to `.ci/long verify`.
-  static let huge = [
-    "cold-replay", "halt-dos", "mutants-operators", "soak", "storage-size", "throughput",
-    "throughput-10k",
-  ].map { "ledger/noc-\($0).yaml" }
+  static let huge =
+    [
+      "cold-replay", "halt-dos", "mutants-operators", "soak", "storage-size", "throughput",
+      "throughput-10k",
+    ].map { "ledger/noc-\($0).yaml" }
+    + ["complexity", "throughput-10k"].map { "flatnet/mtr-\($0).yaml" }
+    + ["detection", "failover-820", "latency", "market", "mutants", "security", "soak"].map {
+      "market/rta-\($0).yaml"
+    }
 
   private static func lines(_ scenario: String, _ words: String...) -> [[Substring]] {
     let console = CapturedConsole()
@@ -77,7 +82,8 @@ private enum RepeatedRuns {
     // The batch digest breaks a tie between candidates, and that digest covers signatures.
     let hasNoTie = { (line: [Substring]) in line[0] != "tie" }
     #expect(ideal.filter(hasNoTie).map(shape) == memo.filter(hasNoTie).map(shape))
-    #expect(ideal.map { $0[2] } != memo.map { $0[2] })
+    let hasSignatures = scenario != "flatnet/mtr-algebra.yaml"
+    #expect((ideal.map { $0[2] } != memo.map { $0[2] }) == hasSignatures)
   }
 
   static func capture(_ scenario: String) {

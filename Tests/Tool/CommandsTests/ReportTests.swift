@@ -32,7 +32,9 @@ struct ReportTests {
     let (html, json) = (try fileText(place + "report.html"), try fileText(place + "result.json"))
     let sections = html.matches(of: /<section id='(\w+)'/).map { String($0.1) }
     #expect(
-      sections == ["answer", "latency", "throughput", "faults", "verdicts", "diagram", "again"])
+      sections == [
+        "answer", "latency", "throughput", "gauges", "faults", "verdicts", "diagram", "again",
+      ])
     let figures = html.matches(of: /data-json='([^']+)'>([^<]+)/)
     #expect(figures.count > 40)
     for figure in figures {
