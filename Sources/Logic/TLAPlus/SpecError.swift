@@ -1,0 +1,67 @@
+public import Diagnostics
+
+/// The errors in a module or a configuration.
+public struct SpecError: Error, Sendable {
+  public var diagnostics: [Diagnostic]
+
+  public init(_ diagnostics: [Diagnostic]) { self.diagnostics = diagnostics }
+}
+
+/// The diagnostic codes of TLA+ modules and configurations.
+public enum SpecDiagnostic: String, DiagnosticCode {
+  case syntax = "tla-syntax"
+  case unknownName = "tla-unknown-name"
+  case configuration = "tla-configuration"
+  case level = "tla-level"
+  case unsupported = "tla-unsupported"
+  case evaluation = "tla-evaluation"
+  case assertion = "tla-assertion"
+  case tooLarge = "tla-too-large"
+
+  public var explanation: Explanation {
+    switch self {
+    case .syntax:
+      Explanation(
+        "The module is not valid TLA+",
+        "In a bulleted list, each item must stay to the right of its bullet.",
+        example: "Init == x = (1 + 2")
+    case .unknownName:
+      Explanation(
+        "A name is not defined",
+        "Define each name before its use, or add its module to EXTENDS.",
+        example: "Size == Cardinality({1})   \\* needs EXTENDS FiniteSets")
+    case .configuration:
+      Explanation(
+        "The configuration does not fit the module",
+        "It must give each constant a value, and name a SPECIFICATION, or an INIT and a NEXT.",
+        example: "CONSTANT N = 3\nSPECIFICATION Spec\nINVARIANT TypeOK")
+    case .level:
+      Explanation(
+        "A formula has the wrong level",
+        "An invariant cannot have primes, an action cannot have temporal operators, and no "
+          + "expression can be primed twice.",
+        example: "Inv == x' > x   \\* write the PROPERTY [][x' > x]_x")
+    case .unsupported:
+      Explanation(
+        "The specification uses something that Nocturne cannot check",
+        "Nocturne has no real numbers, random values, hidden variables or input and output. "
+          + "A configuration can replace such a definition with `Name <- Other`.",
+        example: "Next == x' = RandomElement(S)   \\* write x' \\in S")
+    case .evaluation:
+      Explanation(
+        "An expression has no value",
+        "The trace leads to the state in which it was evaluated.",
+        example: "Next == x' = Head(<<>>)")
+    case .assertion:
+      Explanation(
+        "The condition of an Assert is false",
+        "The trace leads to the state in which it was evaluated.",
+        example: "Next == Assert(x < 3, \"too large\") /\\ x' = x + 1")
+    case .tooLarge:
+      Explanation(
+        "An evaluation needs too much memory, time or stack",
+        "Use smaller constants, and check that each recursion ends.",
+        example: "Init == x \\in SUBSET (1..100)")
+    }
+  }
+}

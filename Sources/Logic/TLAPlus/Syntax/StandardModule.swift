@@ -1,0 +1,46 @@
+/// A module that is built in, and is never read from a file.
+struct StandardModule: Sendable {
+  let name: String
+  /// The standard modules whose operators it exports too.
+  let extends: [String]
+  /// Each operator, with the arity of each of its parameters.
+  let operators: [(name: String, parameters: [Int])]
+
+  /// - Parameter operators: Entries such as `SelectSeq:01`, with a digit for each parameter.
+  private init(_ name: String, extends: [String] = [], _ operators: String) {
+    (self.name, self.extends) = (name, extends)
+    self.operators = operators.split(whereSeparator: \.isWhitespace).map { entry in
+      let colon = entry.lastIndex(of: ":") ?? entry.endIndex
+      return (String(entry[..<colon]), entry[colon...].compactMap(\.wholeNumberValue))
+    }
+  }
+
+  static func named(_ name: String) -> StandardModule? { all.first { $0.name == name } }
+
+  /// The operators of the language itself.
+  static let language = StandardModule(
+    "",
+    #"""
+    TRUE FALSE BOOLEAN STRING ~:0 =>:00 <=>:00 /\:00 \/:00 =:00 #:00 \in:00 \notin:00 \subseteq:00
+    \cup:00 \cap:00 \:00 SUBSET:0 UNION:0 DOMAIN:0 ':0 UNCHANGED:0 ENABLED:0 \cdot:00 []:0 <>:0
+    ~>:00 -+->:00
+    """#)
+
+  /// Some of these operators are only declared. Evaluating one is an error that names it.
+  static let all = [
+    StandardModule(
+      "Naturals", #"Nat +:00 -:00 *:00 ^:00 <:00 >:00 <=:00 >=:00 %:00 \div:00 ..:00"#),
+    StandardModule("Integers", extends: ["Naturals"], "Int -.:0"),
+    StandardModule("Reals", extends: ["Integers"], "Real Infinity /:00"),
+    StandardModule(
+      "Sequences", #"Seq:0 Len:0 \o:00 Append:00 Head:0 Tail:0 SubSeq:000 SelectSeq:01"#),
+    StandardModule("FiniteSets", "IsFiniteSet:0 Cardinality:0"),
+    StandardModule(
+      "TLC",
+      """
+      Print:00 PrintT:0 Assert:00 JavaTime TLCGet:0 TLCSet:00 :>:00 @@:00 Permutations:0 SortSeq:02
+      RandomElement:0 Any ToString:0 TLCEval:0
+      """),
+    StandardModule("Randomization", "RandomSubset:00 RandomSetOfSubsets:000 RandomSubsetSet:000"),
+  ]
+}
