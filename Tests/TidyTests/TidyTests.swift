@@ -23,7 +23,9 @@ struct TidyTests {
     #expect(violations.isEmpty, "\n\(Self.lines(violations))")
     let unlisted = Repository.files.filter { $0.isSource && $0.module == nil }
     #expect(
-      Set(unlisted.map { $0.path.split(separator: "/")[2] }) == ["DerivingMacros", "nocturne"])
+      Set(unlisted.map { $0.path.split(separator: "/")[2] }) == [
+        "DerivingMacros", "EmbedSpecs", "nocturne",
+      ])
     for module in Module.all {
       let folder = "\(Repository.root)/Tests/\(module.layer)/\(module.name)Tests"
       #expect(FileManager.default.fileExists(atPath: folder) == module.hasTests, "\(module.name)")

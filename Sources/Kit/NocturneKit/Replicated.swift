@@ -6,6 +6,7 @@
 @_exported public import Machine
 @_exported public import Registration
 @_exported public import Scenarios
+@_exported public import ShippedSpecs
 @_exported public import TemporalLogic
 
 extension SystemEntry {

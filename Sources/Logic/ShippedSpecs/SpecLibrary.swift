@@ -1,0 +1,25 @@
+public import Diagnostics
+
+/// The files of `specs/`, which are compiled into the program.
+///
+/// Each text is named by its path in the repository, such as `specs/ledger/Teleport/Teleport.tla`.
+public enum SpecLibrary {
+  /// The paths of all files, sorted.
+  public static var paths: [String] { embeddedFiles.map(\.path) }
+
+  /// The file with this path, or with this name in any folder; nil if there is none.
+  public static func file(_ name: String) -> SourceText? {
+    embeddedFiles.first { $0.path == name || $0.path.hasSuffix("/" + name) }
+      .map { SourceText(name: $0.path, text: $0.text) }
+  }
+
+  /// The module with this name, such as `Teleport` or `MCTeleport`; nil if there is none.
+  public static func module(_ name: String) -> SourceText? { file(name + ".tla") }
+
+  /// The configurations in the folder of a module such as `Teleport`, sorted by name.
+  public static func configurations(of module: String) -> [SourceText] {
+    embeddedFiles.filter {
+      $0.path.hasSuffix(".cfg") && $0.path.split(separator: "/").dropLast().last == module[...]
+    }.map { SourceText(name: $0.path, text: $0.text) }
+  }
+}
