@@ -2,11 +2,13 @@
 @_exported public import ClusterModel
 @_exported public import Cryptography
 @_exported public import Determinism
+@_exported public import Diagnostics
 @_exported public import Faults
 @_exported public import Machine
 @_exported public import Registration
 @_exported public import Scenarios
 @_exported public import ShippedSpecs
+@_exported public import TLAPlus
 @_exported public import TemporalLogic
 
 extension SystemEntry {

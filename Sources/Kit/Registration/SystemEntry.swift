@@ -31,6 +31,8 @@ public struct SystemEntry: Sendable {
   public let hasHints: Bool
   /// Makes the files of `run --ledger`; nil if the system keeps no ledger.
   public private(set) var exportLedger: LedgerExport.Function?
+  /// The modules against which `--spec` checks every step.
+  public private(set) var specs: [SpecBinding] = []
 
   /// Every system has this behaviour, because the engines implement it.
   private static let twins = SystemSchema.Behaviour(
@@ -117,6 +119,15 @@ public struct SystemEntry: Sendable {
   public func withLedger(_ export: @escaping LedgerExport.Function) -> SystemEntry {
     var entry = self
     entry.exportLedger = export
+    return entry
+  }
+
+  /// Returns a copy whose steps `--spec` also checks against this module.
+  ///
+  /// The mapping must be for the system's node type. It does not apply to ``otherVariants``.
+  public func withSpec(_ binding: SpecBinding) -> SystemEntry {
+    var entry = self
+    entry.specs.append(binding)
     return entry
   }
 

@@ -1,0 +1,130 @@
+public import Determinism
+public import Diagnostics
+public import Machine
+public import TLAPlus
+
+/// A TLA+ module with a refinement mapping. ``SystemEntry/withSpec(_:)`` adds it to a system.
+public struct SpecBinding: Sendable {
+  /// The name in reports. A mismatch violates the property `Spec:<name>`.
+  public let name: String
+  let module: SourceText
+  let find: @Sendable (String) -> SourceText?
+  /// A `MappingFactory` for the system's node type.
+  let factory: any Sendable
+
+  /// Binds a module with a mapping that keeps its own history.
+  ///
+  /// - Parameters:
+  ///   - module: The module's file.
+  ///   - name: The name in reports; nil for the name of the file without `.tla`.
+  ///   - find: Returns the file of a module that `module` extends or instantiates.
+  ///   - mapping: The mapping's type.
+  public init<M: SpecMapping>(
+    _ module: SourceText, name: String? = nil,
+    find: @escaping @Sendable (String) -> SourceText? = { _ in nil }, mapping: M.Type
+  ) {
+    let factory = MappingFactory<M.N> { cluster throws(SpecRefusal) in
+      try M.model(of: cluster)
+    } start: {
+      MappingWithHistory(history: M($0, &$1))
+    }
+    self.init(module, name, find, factory)
+  }
+
+  /// Binds a module with a function from the correct nodes' states to the module's variables.
+  ///
+  /// A crashed node keeps its last state until it restarts.
+  ///
+  /// - Parameters:
+  ///   - module: The module's file. It must define `Init` and `Next`.
+  ///   - sequence: Groups of variables, if one step of a node can be several steps of the module.
+  ///     Each group changes in a step of its own, in this order. All other variables change last.
+  ///   - constants: Returns a value for every constant.
+  ///   - variables: Returns a value for every variable.
+  public init<N: Node>(
+    _ module: SourceText, sequence: [[String]] = [],
+    constants: @escaping @Sendable (MappedCluster<N>) throws(SpecRefusal) -> SpecValues,
+    variables: @escaping @Sendable (NodeStates<N>) -> SpecValues
+  ) {
+    let factory = MappingFactory<N> { cluster throws(SpecRefusal) in
+      SpecModel(constants: try constants(cluster))
+    } start: { cluster, spec in
+      let nodes = NodeStates(correct: cluster.correct, states: cluster.members.map(\.node))
+      spec.begin(variables(nodes))
+      return MappingOfStates(nodes: nodes, sequence: sequence, variables: variables)
+    }
+    self.init(module, nil, { _ in nil }, factory)
+  }
+
+  private init(
+    _ module: SourceText, _ name: String?, _ find: @escaping @Sendable (String) -> SourceText?,
+    _ factory: any Sendable
+  ) {
+    let file = module.name.split(separator: "/").last ?? ""
+    self.name = name ?? String(file.prefix { $0 != "." })
+    (self.module, self.find, self.factory) = (module, find, factory)
+  }
+}
+
+/// The current states of a cluster's correct nodes.
+public struct NodeStates<N: Node>: Sendable {
+  /// The nodes that are not Byzantine.
+  public let correct: NodeSet
+  var states: [N]
+
+  /// The state of a node. A Byzantine node keeps its initial state.
+  public subscript(node: NodeID) -> N { states[Int(node.index)] }
+
+  /// Returns a function on the correct nodes, as `[r \in Correct |-> value(r)]`.
+  public func each(_ value: (N) -> TLAValue) -> TLAValue { .perNode(correct) { value(self[$0]) } }
+}
+
+/// The entry points of a mapping for one node type.
+struct MappingFactory<N: Node>: Sendable {
+  let model: @Sendable (MappedCluster<N>) throws(SpecRefusal) -> SpecModel
+  let start: @Sendable (MappedCluster<N>, inout SpecSteps) -> any RunningMapping<N>
+}
+
+/// A mapping of either kind, during a run.
+protocol RunningMapping<N>: Sendable {
+  associatedtype N: Node
+
+  mutating func observe(_ step: NodeStep<N>, _ spec: inout SpecSteps)
+  mutating func observeCrash(of node: NodeID, _ spec: inout SpecSteps)
+  func encode(into writer: inout CanonicalWriter)
+}
+
+private struct MappingWithHistory<M: SpecMapping>: RunningMapping {
+  var history: M
+
+  mutating func observe(_ step: NodeStep<M.N>, _ spec: inout SpecSteps) {
+    history.observe(step, &spec)
+  }
+
+  mutating func observeCrash(of node: NodeID, _ spec: inout SpecSteps) {
+    history.observeCrash(of: node, &spec)
+  }
+
+  func encode(into writer: inout CanonicalWriter) { writer.encode(history) }
+}
+
+private struct MappingOfStates<N: Node>: RunningMapping {
+  var nodes: NodeStates<N>
+  let sequence: [[String]]
+  let variables: @Sendable (NodeStates<N>) -> SpecValues
+
+  mutating func observe(_ step: NodeStep<N>, _ spec: inout SpecSteps) {
+    if step.isByzantine || nodes[step.node] == step.state { return }
+    nodes.states[Int(step.node.index)] = step.state
+    var groups = [[SpecUpdate]](repeating: [], count: sequence.count + 1)
+    for (name, value) in variables(nodes).pairs {
+      let group = sequence.firstIndex { $0.contains(name) } ?? sequence.count
+      groups[group].append(.assign(name, value))
+    }
+    for updates in groups where !updates.isEmpty { spec.step(updates) }
+  }
+
+  func observeCrash(of node: NodeID, _ spec: inout SpecSteps) {}
+
+  func encode(into writer: inout CanonicalWriter) { writer.encode(nodes.states) }
+}

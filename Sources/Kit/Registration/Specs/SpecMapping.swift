@@ -1,0 +1,108 @@
+public import Determinism
+public import Machine
+public import Scenarios
+
+/// A refinement mapping: it translates the steps of nodes into steps of a TLA+ module.
+///
+/// The value is the mapping's history. A model check keeps it in every explored state, so keep only
+/// what later steps need. A mapping translates and does not decide: the guards belong in the module.
+public protocol SpecMapping: Canonical {
+  associatedtype N: Node
+
+  /// Returns the module's constants for a run, or refuses a scenario that the mapping cannot cover.
+  ///
+  /// The module is compiled once for each distinct result, so avoid values that vary with the seed.
+  static func model(of cluster: MappedCluster<N>) throws(SpecRefusal) -> SpecModel
+
+  /// Makes the history before any node starts. It can begin instances of the module.
+  init(_ cluster: MappedCluster<N>, _ spec: inout SpecSteps)
+
+  /// Translates a step of a node into any number of steps of the module. None is a stutter.
+  ///
+  /// A model check may skip a step that changes no state and has no effects.
+  mutating func observe(_ step: NodeStep<N>, _ spec: inout SpecSteps)
+
+  /// Translates a crash. The default is a stutter. The restart is a step with `Input.start`.
+  mutating func observeCrash(of node: NodeID, _ spec: inout SpecSteps)
+}
+
+extension SpecMapping {
+  public mutating func observeCrash(of node: NodeID, _ spec: inout SpecSteps) {}
+}
+
+/// A cluster before its first step, as a refinement mapping sees it.
+public struct MappedCluster<N: Node>: Sendable {
+  /// The scenario, after the seed's random draws.
+  public let scenario: Scenario
+  /// The nodes in their initial states, indexed by `NodeID`.
+  public let members: [Cluster<N>.Member]
+  /// The Byzantine nodes: those of `byzantine:`, and in a model check those of `check.byzantine`.
+  public let byzantine: NodeSet
+
+  /// The nodes of all groups that are not Byzantine.
+  public var correct: NodeSet { NodeSet(members.indices).subtracting(byzantine) }
+}
+
+/// One step of a node.
+///
+/// The step is seen when the node takes it. A crash can still lose its effects, if it costs CPU time.
+public struct NodeStep<N: Node> {
+  public let node: NodeID
+  public let isByzantine: Bool
+  /// The node's state after the step.
+  public let state: N
+  public let input: Input<N.S>
+  /// The step's effects, in order. Only a simulation has `measure` effects.
+  public let effects: [Effect<N.S>]
+
+  /// The facts that the step emitted and did not retract, in order.
+  public var facts: [N.S.Fact] {
+    var facts: [N.S.Fact] = []
+    for case .observe(let fact, let change) in effects where change != .unlatch {
+      facts.append(fact)
+    }
+    return facts
+  }
+
+  /// The messages that the step sent, in order, including those of Byzantine behaviours.
+  public var messages: [(message: N.S.Message, to: NodeSet)] {
+    var messages: [(message: N.S.Message, to: NodeSet)] = []
+    for effect in effects {
+      switch effect {
+      case .send(let message, let receiver): messages.append((message, [receiver]))
+      case .broadcast(let message, let receivers): messages.append((message, receivers))
+      case .byzantine(let forged):
+        for case .message(let message, let receivers, _, _) in forged {
+          messages.append((message, receivers))
+        }
+      default: break
+      }
+    }
+    return messages
+  }
+}
+
+/// The constants and the configuration of a module for one run.
+public struct SpecModel: Sendable {
+  /// Values for the module's constants. They replace those of the configuration.
+  public var constants: SpecValues
+  /// The text of a `.cfg` file. It names the initial predicate and the next-state relation, and can
+  /// replace definitions. Its invariants and properties are not evaluated.
+  public var configuration: String
+  /// What the mapping does not cover in this scenario, such as `state transfer`. Reports list it.
+  public var omissions: [String]
+
+  public init(
+    constants: SpecValues, configuration: String = "INIT Init NEXT Next", omissions: [String] = []
+  ) {
+    (self.constants, self.configuration, self.omissions) = (constants, configuration, omissions)
+  }
+}
+
+/// The reason why a mapping cannot cover a scenario.
+public struct SpecRefusal: Error, Sendable {
+  /// A clause that names the setting, such as `the scenario changes its membership`.
+  public let reason: String
+
+  public init(_ reason: String) { self.reason = reason }
+}
