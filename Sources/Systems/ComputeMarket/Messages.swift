@@ -38,6 +38,10 @@ struct SignedCommand: PBFTCommand {
 
   var body: Body
   var signature: Signature
+
+  func digest(_ crypto: inout some CryptoVerifier & ~Copyable) -> Digest {
+    crypto.hash(body, .command)
+  }
 }
 
 /// Numbers and signs the commands of one node.

@@ -21,10 +21,17 @@ public protocol PBFTSystem: System {
 
   /// Whether a state has the slot and epoch of a header. Implement it if the state stores them.
   static func isConsistent(_ state: State, with header: ExecutionHeader) -> Bool
+
+  /// Whether the lowest digest wins if two batches were prepared for a slot in the same view.
+  ///
+  /// Such a tie needs more than f Byzantine replicas. By default the VIEWCHANGE of the lowest
+  /// replica wins. A batch's digest covers signatures, so its order depends on the crypto mode.
+  static var breaksTiesByDigest: Bool { get }
 }
 
 extension PBFTSystem {
   public static func isConsistent(_ state: State, with header: ExecutionHeader) -> Bool { true }
+  public static var breaksTiesByDigest: Bool { false }
 }
 
 extension PBFTSystem where Timer == PBFTTimer {
@@ -40,6 +47,9 @@ extension PBFTSystem where Record == PBFTRecord<Self> {
 /// A value that PBFT orders.
 public protocol PBFTCommand: Canonical {
   /// The hash that identifies the command. By default it covers the whole encoding.
+  ///
+  /// A signed command should leave out its signature. The hashes decide the order in a batch,
+  /// which would otherwise depend on the crypto mode.
   func digest(_ crypto: inout some CryptoVerifier & ~Copyable) -> Digest
   /// The size in bytes, for congestion control. The default, 0, treats every command as small.
   var payloadSize: Int { get }

@@ -41,6 +41,18 @@ struct MarketTests {
     #expect(diagnostics.allSatisfy { $0.message.contains(message) && $0.hint != nil })
   }
 
+  @Test("A command's digest, which orders a batch, leaves out the signature")
+  func commandDigest() {
+    var crypto = CryptoProvider(mode: .ideal, seed: 1)
+    let digests = [(1, 1), (1, 2), (2, 1)].map { (number: UInt64, byte: UInt8) in
+      SignedCommand(
+        body: .init(author: NodeID(0), number: number, request: .heartbeat),
+        signature: Signature(bytes: Array(repeating: byte, count: Signature.count))
+      ).digest(&crypto)
+    }
+    #expect(digests[0] == digests[1] && digests[0] != digests[2])
+  }
+
   @Test("Only a replicated router may crash")
   func routerCrash() {
     let crash = "crashes: [{node: router 0, at: 1 s, restart: 2 s}]"

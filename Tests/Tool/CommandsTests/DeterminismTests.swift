@@ -14,6 +14,16 @@ struct DeterminismTests {
     arguments: RepeatedRuns.short)
   func modes(scenario: String) { RepeatedRuns.modes(scenario) }
 
+  @Test("The crypto mode decides neither a tie between batches nor the order within a batch")
+  func ties() {
+    let shapes = ["ideal", "memo"].map { mode in
+      RepeatedRuns.lines(
+        "market/rta-mutants.yaml", "--case", "quorumOffByOne", "--seed", "1", "--crypto", mode
+      ).map { $0[3] }
+    }
+    #expect(shapes[0].count == 1 && shapes[0] == shapes[1])
+  }
+
   @Test("Tracing does not change the digest", arguments: RepeatedRuns.short)
   func watched(scenario: String) { RepeatedRuns.capture(scenario) }
 
@@ -59,7 +69,7 @@ private enum RepeatedRuns {
       "market/rta-\($0).yaml"
     }
 
-  private static func lines(_ scenario: String, _ words: String...) -> [[Substring]] {
+  static func lines(_ scenario: String, _ words: String...) -> [[Substring]] {
     let console = CapturedConsole()
     let path = Path.join(ReferenceTests.folder, scenario)
     let exit = Command.main(["run", path, "--emit", "digests"] + words, console: console)
@@ -79,7 +89,7 @@ private enum RepeatedRuns {
     #expect(memo == mode("full"))
     // Case, seed, trace digest, shape digest, events.
     let shape = { (line: [Substring]) in [line[0], line[1], line[3], line[4]] }
-    // The batch digest breaks a tie between candidates, and that digest covers signatures.
+    // In the ledger the batch digest breaks a tie, and that digest covers signatures.
     let hasNoTie = { (line: [Substring]) in line[0] != "tie" }
     #expect(ideal.filter(hasNoTie).map(shape) == memo.filter(hasNoTie).map(shape))
     let hasSignatures = scenario != "flatnet/mtr-algebra.yaml"

@@ -47,6 +47,9 @@ extension Ledger: PBFTSystem {
   public static func isConsistent(_ state: LedgerState, with header: ExecutionHeader) -> Bool {
     state.slot == header.slot && state.epoch == header.epoch
   }
+
+  /// The paper's rule, which the property S5 checks.
+  public static var breaksTiesByDigest: Bool { true }
 }
 
 extension SignedCommand: LaneCommand {

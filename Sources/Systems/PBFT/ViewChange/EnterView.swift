@@ -26,7 +26,7 @@ extension PBFTReplica {
     }
   }
 
-  /// Picks the highest view. A tie needs more than f Byzantine replicas; the lowest digest wins it.
+  /// Picks the highest view. The candidates are in the order of the replicas that sent them.
   private func highestViewProposal(among candidates: [ProposalBody]) -> ProposalBody? {
     if mutant(.prefersOwnBatch),
       let own = candidates.first(where: { $0 == window[$0.slot]?.prepared?.body })
@@ -35,7 +35,8 @@ extension PBFTReplica {
     }
     var view = candidates.map { $0.view }.max()
     if mutant(.carriesLowestView) { view = candidates.map { $0.view }.min() }
-    return candidates.filter { $0.view == view }.min { $0.batch < $1.batch }
+    let tied = candidates.filter { $0.view == view }
+    return S.breaksTiesByDigest ? tied.min { $0.batch < $1.batch } : tied.first
   }
 
   mutating func makeNewView(
