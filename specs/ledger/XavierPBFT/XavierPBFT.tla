@@ -9,7 +9,8 @@
 (*                                                                         *)
 (* Sent messages stay available to all replicas, so a correct replica's    *)
 (* votes and view determine its messages. A batch is ordered when Q        *)
-(* COMMITs for it exist. Checkpoints are not modelled.                     *)
+(* COMMITs for it exist. Checkpoints are not modelled: a replica that has  *)
+(* discarded a slot takes no more steps in it.                             *)
 (*                                                                         *)
 (* Byzantine replicas have no state: every message that they can sign is   *)
 (* always available. They prepare and commit every batch. A Byzantine      *)
@@ -23,6 +24,9 @@
 (*   A silent primary blocks it for ever.                                  *)
 (* - repaired: a new primary proposes the batch of the highest prepared    *)
 (*   certificate in Q VIEWCHANGEs, and the backups verify that.            *)
+(* - longLog: repaired, in a log that continues after MaxSlot. The last    *)
+(*   slot may then be a gap. `--spec` checks each slot of the ledger's     *)
+(*   replicas against this variant.                                        *)
 (* - noPreparedCarry: a new primary ignores the certificates.              *)
 (* - anyCert: a new primary uses any certificate instead of the highest.   *)
 (* - noSignatures: replicas do not verify the clients' signatures.         *)
@@ -40,24 +44,25 @@ CONSTANTS
     Batches,     \* all batches, including forged ones
     Submitted,   \* the batches that clients have signed
     Null, Free,  \* the empty batch; the marker of a slot that a NEWVIEW leaves open
-    Variant      \* "published", "repaired", "noPreparedCarry", "anyCert" or "noSignatures"
+    Variant      \* one of the variants above
 
 ASSUME /\ {N, F, Q, MaxView, MaxSlot} \subseteq Nat
        /\ Byz \subseteq 0..(N - 1)
        /\ Forgetful \subseteq (0..(N - 1)) \ Byz
        /\ Submitted \subseteq Batches
        /\ {Null, Free} \cap Batches = {}
-       /\ Variant \in {"published", "repaired", "noPreparedCarry", "anyCert", "noSignatures"}
+       /\ Variant \in {"published", "repaired", "longLog", "noPreparedCarry", "anyCert", "noSignatures"}
        /\ Variant = "published" => MaxView = 0
 
 VARIABLES
-    view,    \* per replica: its view
-    active,  \* per replica: whether it has accepted the NEWVIEW of its view
-    vote,    \* per replica, view and slot: the batches in its PREPREPARE or PREPARE
-    commit,  \* per replica, view and slot: the batches in its COMMIT
-    newView  \* per view: the plan that a correct primary has sent, or {}
+    view,     \* per replica: its view
+    active,   \* per replica: whether it has accepted the NEWVIEW of its view
+    vote,     \* per replica: its PREPREPAREs and PREPAREs, as <<view, slot, batch>>
+    commit,   \* per replica: its COMMITs, as <<view, slot, batch>>
+    newView,  \* per replica: its NEWVIEWs, as <<view, plan>>
+    decided   \* per slot: the batches that correct replicas have decided
 
-vars == <<view, active, vote, commit, newView>>
+vars == <<view, active, vote, commit, newView, decided>>
 
 Replicas == 0..(N - 1)
 Correct == Replicas \ Byz
@@ -68,118 +73,151 @@ Plans == [Slots -> Votes \cup {Free}]
 
 Primary(v) == v % N
 
+(* The value of Batches and Submitted under `--spec`, where a batch is its digest. *)
+Digests == STRING
+
 TypeOK ==
     /\ view \in [Correct -> Views]
     /\ active \in [Correct -> BOOLEAN]
-    /\ vote \in [Correct -> [Views -> [Slots -> SUBSET Votes]]]
-    /\ commit \in [Correct -> [Views -> [Slots -> SUBSET Votes]]]
-    /\ newView \in [Views -> SUBSET Plans]
-    /\ \A v \in Views : Cardinality(newView[v]) <= 1
+    /\ vote \in [Correct -> SUBSET (Views \X Slots \X Votes)]
+    /\ commit \in [Correct -> SUBSET (Views \X Slots \X Votes)]
+    /\ newView \in [Correct -> SUBSET (Views \X Plans)]
+    /\ \A r \in Correct \ Forgetful : \A m, n \in newView[r] : m[1] = n[1] => m = n
+    /\ decided \in [Slots -> SUBSET Votes]
 
 Init ==
     /\ view = [r \in Correct |-> 0]
     /\ active = [r \in Correct |-> TRUE]
-    /\ vote = [r \in Correct |-> [v \in Views |-> [k \in Slots |-> {}]]]
-    /\ commit = [r \in Correct |-> [v \in Views |-> [k \in Slots |-> {}]]]
-    /\ newView = [v \in Views |-> {}]
+    /\ vote = [r \in Correct |-> {}]
+    /\ commit = [r \in Correct |-> {}]
+    /\ newView = [r \in Correct |-> {}]
+    /\ decided = [k \in Slots |-> {}]
 
 ---------------------------------------------------------------------------
 (* Certificates. Byzantine replicas sign every certificate. *)
 
 Enough(replicas) == Cardinality(replicas) + Cardinality(Byz) >= Q
 
+Signers(sent, v, k, d) == {r \in Correct : <<v, k, d>> \in sent[r]}
+
+HasSent(messages, v, k) == \E m \in messages : m[1] = v /\ m[2] = k
+
 PreparedCert(v, k, d) ==
-    /\ Primary(v) \notin Byz => d \in vote[Primary(v)][v][k]
-    /\ Enough({r \in Correct : d \in vote[r][v][k]})
+    /\ Primary(v) \notin Byz => <<v, k, d>> \in vote[Primary(v)]
+    /\ Enough(Signers(vote, v, k, d))
 
-CommitCert(v, k, d) == Enough({r \in Correct : d \in commit[r][v][k]})
+CommitCert(v, k, d) == Enough(Signers(commit, v, k, d))
 
-(* The certificates for slot k in a VIEWCHANGE for view v: Shown by correct replica r, and *)
-(* CanBeShown by a Byzantine replica.                                                      *)
-Shown(r, v, k) ==
-    IF r \in Forgetful THEN {} ELSE {c \in (0..(v - 1)) \X Votes : c[2] \in commit[r][c[1]][k]}
+(* Some view has a commit certificate for batch d in slot k. *)
+IsOrdered(k, d) == Enough({}) \/ \E r \in Correct : \E m \in commit[r] : CommitCert(m[1], k, d)
 
-CanBeShown(v, k) == {c \in (0..(v - 1)) \X Votes : PreparedCert(c[1], k, c[2])}
+(* A VIEWCHANGE for view v reports for each slot a prepared certificate <<view, batch>>, or none. *)
+NoCert == <<-1, Free>>
+Certs(v) == {NoCert} \cup ((0..(v - 1)) \X Votes)
+IsGenuine(c, k) == c = NoCert \/ PreparedCert(c[1], k, c[2])
 
-Highest(certs) == {c \in certs : \A e \in certs : e[1] <= c[1]}
+(* Certificate c is at least as high as each COMMIT that r sent for slot k before view v. It can be *)
+(* higher, because a replica may prepare and leave the view before its COMMIT is sent.              *)
+Covers(c, r, v, k) == r \in Forgetful \/ \A m \in commit[r] : m[2] = k /\ m[1] < v => m[1] <= c[1]
 
-(* Whether `certs` justify `plan`. Gaps get the empty batch, and later slots stay free. *)
-Follows(plan, certs) ==
-    \A k \in Slots :
-        IF certs[k] # {}
-        THEN \E c \in IF Variant = "anyCert" THEN certs[k] ELSE Highest(certs[k]) : plan[k] = c[2]
-        ELSE plan[k] = IF \E j \in Slots : j > k /\ certs[j] # {} THEN Null ELSE Free
+(* Whether the VIEWCHANGEs of `senders` for view v can have c as their highest certificate. *)
+IsHighest(c, senders, v, k) == IsGenuine(c, k) /\ \A r \in senders : Covers(c, r, v, k)
 
-(* The choices of certificates that Byzantine replicas can report for view v. *)
-Claims(v) ==
-    {claim \in [Slots -> SUBSET (UNION {CanBeShown(v, k) : k \in Slots})] :
-        \A k \in Slots : claim[k] \subseteq CanBeShown(v, k) /\ Cardinality(claim[k]) <= IF Byz = {} THEN 0 ELSE 1}
+(* Whether a slot without a certificate may get batch d. Gaps get Null, and later slots stay free. *)
+Fills(d, plan, k) ==
+    IF \E j \in Slots : j > k /\ plan[j] # Free THEN d = Null ELSE d = Free \/ (d = Null /\ Variant = "longLog")
 
-PossiblePlans(v) ==
-    LET senders == {s \in SUBSET {r \in Correct : view[r] >= v} : Enough(s)}
-    IN IF Variant = "noPreparedCarry"
-       THEN {[k \in Slots |-> Free] : s \in senders}
-       ELSE {plan \in Plans : \E s \in senders, claim \in Claims(v) :
-                Follows(plan, [k \in Slots |-> claim[k] \cup UNION {Shown(r, v, k) : r \in s}])}
+(* Whether the VIEWCHANGEs of `senders` for view v justify the plan's batch for slot k. *)
+Follows(plan, senders, v, k) ==
+    \/ Fills(plan[k], plan, k) /\ (Variant = "noPreparedCarry" \/ IsHighest(NoCert, senders, v, k))
+    \/ /\ plan[k] # Free /\ Variant # "noPreparedCarry"
+       /\ \E u \in 0..(v - 1) : IsHighest(<<u, plan[k]>>, IF Variant = "anyCert" THEN {} ELSE senders, v, k)
+
+(* Whether a NEWVIEW for view v can contain the VIEWCHANGEs of exactly these correct replicas. *)
+AreSenders(senders, v) ==
+    /\ Enough(senders)
+    /\ \A r \in senders : view[r] >= v \/ r \in Forgetful
 
 ---------------------------------------------------------------------------
 (* The steps of a correct replica. *)
 
-(* Replica r enters its view, and votes for the proposals of the NEWVIEW. *)
-Enter(r, plan) ==
+(* Replica r enters view v, and votes for the proposals of the NEWVIEW. *)
+Enter(r, v, plan) ==
+    /\ view' = [view EXCEPT ![r] = v]
     /\ active' = [active EXCEPT ![r] = TRUE]
-    /\ vote' = [vote EXCEPT ![r][view[r]] =
-                   [k \in Slots |-> IF plan[k] = Free THEN vote[r][view[r]][k] ELSE {plan[k]}]]
-    /\ UNCHANGED <<view, commit>>
+    /\ vote' = [vote EXCEPT ![r] = @ \cup {<<v, k, plan[k]>> : k \in {j \in Slots : plan[j] # Free}}]
+    /\ UNCHANGED <<commit, decided>>
 
 NewView(r) ==
     /\ r = Primary(view[r])
     /\ ~active[r]
-    /\ newView[view[r]] = {}
-    /\ \E plan \in PossiblePlans(view[r]) :
-         /\ newView' = [newView EXCEPT ![view[r]] = {plan}]
-         /\ Enter(r, plan)
+    /\ \E senders \in SUBSET Correct :
+         /\ AreSenders(senders, view[r])
+         /\ \E plan \in Plans :
+              /\ \A k \in Slots : Follows(plan, senders, view[r], k)
+              /\ newView' = [newView EXCEPT ![r] = @ \cup {<<view[r], plan>>}]
+              /\ Enter(r, view[r], plan)
 
+(* A backup accepts a NEWVIEW for the view that it waits for, or for a later one. *)
 FollowNewView(r) ==
-    /\ r # Primary(view[r])
-    /\ ~active[r]
-    /\ \E plan \in IF Primary(view[r]) \in Byz THEN PossiblePlans(view[r]) ELSE newView[view[r]] : Enter(r, plan)
-    /\ UNCHANGED newView
+    \E target \in view[r]..MaxView :
+        /\ target = view[r] => ~active[r]
+        /\ r # Primary(target)
+        /\ \E senders \in SUBSET Correct :
+             /\ AreSenders(senders, target)
+             /\ \E plan \in Plans :
+                  /\ Primary(target) \notin Byz => <<target, plan>> \in newView[Primary(target)]
+                  /\ \A k \in Slots : Follows(plan, senders, target, k)
+                  /\ Enter(r, target, plan)
+        /\ UNCHANGED newView
 
-(* The batches that r may vote for in a free slot. A backup must follow a correct primary. *)
-Proposals(r, v, k) ==
+(* Whether r may vote for d in a free slot. A backup must follow a correct primary. *)
+IsProposed(r, v, k, d) ==
     IF r = Primary(v) \/ Primary(v) \in Byz
-    THEN IF Variant = "noSignatures" THEN Batches ELSE Submitted
-    ELSE vote[Primary(v)][v][k]
+    THEN d \in IF Variant = "noSignatures" THEN Batches ELSE Submitted
+    ELSE <<v, k, d>> \in vote[Primary(v)]
 
 (* The primary sends a PREPREPARE, or a backup sends a PREPARE. *)
 Vote(r, k) ==
-    LET v == view[r]
-    IN /\ active[r]
-       /\ r \notin Forgetful => vote[r][v][k] = {}
-       /\ k > 1 => vote[r][v][k - 1] # {}
-       /\ \E d \in Proposals(r, v, k) : vote' = [vote EXCEPT ![r][v][k] = @ \cup {d}]
-       /\ UNCHANGED <<view, active, commit, newView>>
+    /\ active[r]
+    /\ r \notin Forgetful => ~HasSent(vote[r], view[r], k)
+    /\ k > 1 => HasSent(vote[r], view[r], k - 1)
+    /\ \E batch \in Votes :
+         /\ IsProposed(r, view[r], k, batch)
+         /\ vote' = [vote EXCEPT ![r] = @ \cup {<<view[r], k, batch>>}]
+    /\ UNCHANGED <<view, active, commit, newView, decided>>
 
 PrePrepare(r, k) == r = Primary(view[r]) /\ Vote(r, k)
 
 Prepare(r, k) == r # Primary(view[r]) /\ Vote(r, k)
 
 Commit(r, k) ==
-    LET v == view[r]
-    IN /\ active[r]
-       /\ r \notin Forgetful => commit[r][v][k] = {}
-       /\ \E d \in vote[r][v][k] :
-            /\ PreparedCert(v, k, d)
-            /\ commit' = [commit EXCEPT ![r][v][k] = @ \cup {d}]
-       /\ UNCHANGED <<view, active, vote, newView>>
+    /\ active[r]
+    /\ r \notin Forgetful => ~HasSent(commit[r], view[r], k)
+    /\ \E batch \in Votes :
+         /\ <<view[r], k, batch>> \in vote[r]
+         /\ PreparedCert(view[r], k, batch)
+         /\ commit' = [commit EXCEPT ![r] = @ \cup {<<view[r], k, batch>>}]
+    /\ UNCHANGED <<view, active, vote, newView, decided>>
 
-(* Replica r sends a VIEWCHANGE. There are no clocks, so this can happen at any time. *)
+(* Some replica decides a batch. It may have received the COMMITs, or fetched their certificate. *)
+Decide(k) ==
+    \E batch \in Votes :
+        /\ batch \notin decided[k]
+        /\ IsOrdered(k, batch)
+        /\ decided' = [decided EXCEPT ![k] = @ \cup {batch}]
+        /\ UNCHANGED <<view, active, vote, commit, newView>>
+
+(* Replica r sends a VIEWCHANGE for a later view. There are no clocks, so this can happen at any *)
+(* time. The report is not stored: IsHighest allows every report that r can have sent.           *)
 Timeout(r) ==
-    /\ view[r] < MaxView
-    /\ view' = [view EXCEPT ![r] = @ + 1]
-    /\ active' = [active EXCEPT ![r] = FALSE]
-    /\ UNCHANGED <<vote, commit, newView>>
+    \E target \in (view[r] + 1)..MaxView :
+        \E report \in [Slots -> Certs(target)] :
+            /\ \A k \in Slots : IsGenuine(report[k], k)
+            /\ \A k \in Slots : Covers(report[k], r, target, k)
+            /\ view' = [view EXCEPT ![r] = target]
+            /\ active' = [active EXCEPT ![r] = FALSE]
+            /\ UNCHANGED <<vote, commit, newView, decided>>
 
 (* Replica r crashes, and restarts in view 0 without its log. *)
 Forget(r) ==
@@ -187,32 +225,32 @@ Forget(r) ==
     /\ view[r] > 0
     /\ view' = [view EXCEPT ![r] = 0]
     /\ active' = [active EXCEPT ![r] = TRUE]
-    /\ UNCHANGED <<vote, commit, newView>>
+    /\ UNCHANGED <<vote, commit, newView, decided>>
 
 Step(r) ==
     \/ NewView(r)
     \/ FollowNewView(r)
     \/ \E k \in Slots : PrePrepare(r, k) \/ Prepare(r, k) \/ Commit(r, k)
 
-Next == \E r \in Correct : Step(r) \/ Timeout(r) \/ Forget(r)
+Next ==
+    \/ \E r \in Correct : Step(r) \/ Timeout(r) \/ Forget(r)
+    \/ \E k \in Slots : Decide(k)
 
 (* A step that needs no Byzantine message. Only such steps are fair, because Byzantine replicas *)
 (* may stay silent.                                                                             *)
 Unaided(r) ==
-    LET v == view[r]
-    IN /\ Primary(v) \notin Byz
-       /\ Step(r)
-       /\ newView'[v] # newView[v] => Cardinality({s \in Correct : view[s] >= v}) >= Q
-       /\ \A k \in Slots, d \in Votes :
-            d \in commit'[r][v][k] \ commit[r][v][k] => Cardinality({s \in Correct : d \in vote[s][v][k]}) >= Q
+    /\ Step(r)
+    /\ Primary(view'[r]) \notin Byz
+    /\ newView' # newView => Cardinality({s \in Correct : view[s] >= view[r]}) >= Q
+    /\ \A m \in commit'[r] \ commit[r] : Cardinality(Signers(vote, m[1], m[2], m[3])) >= Q
 
 Spec == Init /\ [][Next]_vars /\ \A r \in Correct : WF_vars(Unaided(r)) /\ WF_vars(Timeout(r))
 
 ---------------------------------------------------------------------------
 Ordered(k) == {d \in Votes : \E v \in Views : CommitCert(v, k, d)}
 
-(* No two batches are ordered at one slot. *)
-Agreement == \A k \in Slots : Cardinality(Ordered(k)) <= 1
+(* No two batches are ordered or decided at one slot. *)
+Agreement == \A k \in Slots : Cardinality(Ordered(k) \cup decided[k]) <= 1
 
 (* Every ordered batch was submitted, or is the empty batch. *)
 Validity == \A k \in Slots : Ordered(k) \subseteq Submitted \cup {Null}
@@ -229,7 +267,7 @@ QuorumIntersection ==
 ViewMonotone == [][\A r \in Correct : view'[r] >= view[r]]_vars
 
 (* Correct replicas alone form a commit certificate for batch d in slot k. *)
-OrderedByCorrect(k, d) == \E v \in Views : Cardinality({r \in Correct : d \in commit[r][v][k]}) >= Q
+OrderedByCorrect(k, d) == \E v \in Views : Cardinality(Signers(commit, v, k, d)) >= Q
 
 (* Every submitted batch is eventually ordered. This needs a correct last primary, and a slot for *)
 (* each batch.                                                                                    *)
@@ -241,19 +279,20 @@ AllOrdered == <>(\A k \in Slots : \E d \in Votes : OrderedByCorrect(k, d))
 (***************************************************************************)
 (* L1t is a bounded form of L1 that needs no clock: once all replicas are  *)
 (* in the last view, every step decreases Remaining. Remaining is at most  *)
-(* 1 + Cardinality(Correct) * (1 + 2 * MaxSlot).                           *)
+(* MaxSlot + Cardinality(Correct) * (1 + 2 * MaxSlot).                     *)
 (***************************************************************************)
 Settled == \A r \in Correct : view[r] = MaxView
 
 Remaining ==
     Cardinality({r \in Correct : ~active[r]})
-    + Cardinality({p \in Correct \X Slots : vote[p[1]][MaxView][p[2]] = {}})
-    + Cardinality({p \in Correct \X Slots : commit[p[1]][MaxView][p[2]] = {}})
+    + Cardinality({p \in Correct \X Slots : ~HasSent(vote[p[1]], MaxView, p[2])})
+    + Cardinality({p \in Correct \X Slots : ~HasSent(commit[p[1]], MaxView, p[2])})
+    + Cardinality({k \in Slots : decided[k] = {}})
 
 L1t == [][Settled => Remaining' < Remaining]_vars
 
 (* Witnesses: a violation shows that the situation is reachable, and guards against vacuity. *)
 NeverOrderedAfterChange == ~\E k \in Slots, d \in Votes : CommitCert(MaxView, k, d)
-NeverCarried == ~\E v \in 1..MaxView, plan \in Plans : plan \in newView[v] /\ \E k \in Slots : plan[k] # Free
+NeverCarried == \A r \in Correct : \A m \in newView[r], k \in Slots : m[2][k] = Free
 NeverNull == \A k \in Slots : Null \notin Ordered(k)
 =============================================================================

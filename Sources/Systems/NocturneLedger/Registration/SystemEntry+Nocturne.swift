@@ -19,6 +19,7 @@ extension SystemEntry {
       }
     }.withProjection(LedgerProjection.self)
   ).withLedger(LedgerExport.nocturne)
+    .withSpec(.pbft(LedgerNode.self))
 
   private static var nocturneSchema: SystemSchema {
     var schema = SystemSchema(

@@ -71,6 +71,16 @@ extension OutcomeDigest: OutcomeCommitment {
   public static var noOutcome: OutcomeDigest { .none }
 }
 
+extension LedgerNode: SpecifiedPBFTNode {
+  public static func event(in fact: LedgerFact) -> PBFTEvent? {
+    switch fact {
+    case .view(_, let view): .view(view)
+    case .ordered(_, let slot, let batch): .decided(slot: slot, batch: batch)
+    default: nil
+    }
+  }
+}
+
 extension PBFTEvent {
   /// Emits the ledger's fact or metric for this event.
   func emitFact(replica: UInt16, _ setup: LedgerSetup, _ context: inout Context<Ledger>) {
