@@ -11,9 +11,9 @@
 (* here that is one step, and XavierPBFT checks it. A node appends the     *)
 (* chosen cuts to its stable log, each sorted by time and id.              *)
 (*                                                                         *)
-(* The module is abstract, so that the nodes can refine it:                *)
+(* With --spec, each step of the system flatnet must refine this module:   *)
 (* - A cut is the part of a batch that counts: the intents that continue   *)
-(*   their stable chains. An empty cut is a stuttering step.               *)
+(*   their stable chains. It can be empty.                                 *)
 (* - The variables hold all that a node has ever had, so a crash is a      *)
 (*   stuttering step too.                                                  *)
 (* - Clocks, messages and quarantine are left out. They only remove steps. *)
@@ -39,14 +39,14 @@ CONSTANTS
     Correct,    \* the nodes that follow the protocol
     Byzantine,  \* the other nodes
     Intents,    \* the intents that may be signed
+    MaxEmpty,   \* the maximum number of empty cuts
     Variant
 
 (* Two intents conflict if together they prove that their origin equivocates. *)
 Conflict(i, j) == i # j /\ i.origin = j.origin /\ i.number = j.number
 
 ASSUME /\ Correct \cap Byzantine = {}
-       /\ \A i, j \in Intents : /\ i.id = j.id => i = j
-                                /\ Conflict(i, j) => i.origin \in Byzantine
+       /\ MaxEmpty \in Nat
        /\ Variant \in {"published", "guarded", "repaired", "skipCertificate", "idsOnly",
                        "dropsSecond", "firesEarly"}
 
@@ -55,7 +55,7 @@ VARIABLES
     chosen,  \* the sequence of cuts that PBFT has chosen
     cuts,    \* per correct node: the sequence of cuts that it has applied
     log,     \* per correct node: the sequence of its stable intents
-    fired    \* per correct node: the irrevocable intents whose effects it has fired
+    fired    \* per correct node: the sequence of the irrevocable intents that it has fired
 
 vars == <<store, chosen, cuts, log, fired>>
 
@@ -66,7 +66,8 @@ Covered(s) == UNION Range(s)
 IsPrefix(s, t) == Len(s) <= Len(t) /\ s = SubSeq(t, 1, Len(s))
 
 Before(i, j) == i.time < j.time \/ (i.time = j.time /\ i.id < j.id)
-Sorted(S) == [k \in 1..Cardinality(S) |-> CHOOSE i \in S : Cardinality({j \in S : Before(j, i)}) = k - 1]
+Sorted(S) == LET rank == [i \in S |-> Cardinality({j \in S : Before(j, i)}) + 1]
+             IN  [k \in 1..Cardinality(S) |-> CHOOSE i \in S : rank[i] = k]
 
 (* The set has the intent that comes before i in the chain of its origin. *)
 Continues(i, S) == i.number = 1 \/ \E j \in S : j.origin = i.origin /\ j.number = i.number - 1
@@ -77,14 +78,14 @@ Equivocators(S) == {i.origin : i \in {i \in S : \E j \in S : Conflict(i, j)}}
 TypeOK ==
     /\ store \in [Correct -> SUBSET Intents]
     /\ Covered(chosen) \subseteq Intents
-    /\ \A v \in Correct : Covered(cuts[v]) \cup Range(log[v]) \cup fired[v] \subseteq store[v]
+    /\ \A v \in Correct : Covered(cuts[v]) \cup Range(log[v]) \cup Range(fired[v]) \subseteq store[v]
 
 Init ==
     /\ store = [v \in Correct |-> {}]
     /\ chosen = <<>>
     /\ cuts = [v \in Correct |-> <<>>]
     /\ log = [v \in Correct |-> <<>>]
-    /\ fired = [v \in Correct |-> {}]
+    /\ fired = [v \in Correct |-> <<>>]
 
 (* Published: the intent goes behind all that are not later. *)
 Inserted(s, i) ==
@@ -97,10 +98,15 @@ Admit(v, i) ==
     /\ store' = [store EXCEPT ![v] = @ \cup {i}]
     /\ IF HasCuts THEN UNCHANGED <<log, fired>>
        ELSE /\ log' = [log EXCEPT ![v] = Inserted(@, i)]
-            /\ fired' = [fired EXCEPT ![v] = IF i.irrevocable THEN @ \cup {i} ELSE @]
+            /\ fired' = [fired EXCEPT ![v] = IF i.irrevocable THEN Append(@, i) ELSE @]
     /\ UNCHANGED <<chosen, cuts>>
 
-Issue(i) == i.origin \in Correct /\ Continues(i, store[i.origin]) /\ Admit(i.origin, i)
+(* A correct origin extends its chain. It never signs a number twice. *)
+Issue(i) ==
+    /\ i.origin \in Correct
+    /\ Continues(i, store[i.origin])
+    /\ \A j \in store[i.origin] : ~Conflict(i, j)
+    /\ Admit(i.origin, i)
 
 (* A Byzantine origin sends an intent to one node, at any time. *)
 Inject(v, i) == i.origin \in Byzantine /\ Admit(v, i)
@@ -111,7 +117,7 @@ Receive(v, i) == (\E u \in Correct : i \in store[u]) /\ Admit(v, i)
 (* Cut c adds signed intents to the earlier cuts, without a gap or a conflict in any chain. *)
 IsValid(c, earlier) ==
     LET old == Covered(earlier)
-    IN  /\ c # {}
+    IN  /\ c = {} => Cardinality({k \in DOMAIN earlier : earlier[k] = {}}) < MaxEmpty
         /\ c \cap old = {}
         /\ \A i \in c : i.origin \in Correct => i \in store[i.origin]
         /\ \A i \in c : Continues(i, old \cup c) /\ \A j \in old \cup c : ~Conflict(i, j)
@@ -136,8 +142,9 @@ Learn(v) ==
 
 Fire(v, i) ==
     /\ i.irrevocable
-    /\ i \in (IF Variant = "firesEarly" THEN store[v] ELSE Range(log[v])) \ fired[v]
-    /\ fired' = [fired EXCEPT ![v] = @ \cup {i}]
+    /\ i \in (IF Variant = "firesEarly" THEN store[v] ELSE Range(log[v]))
+    /\ i \notin Range(fired[v])
+    /\ fired' = [fired EXCEPT ![v] = Append(@, i)]
     /\ UNCHANGED <<store, chosen, cuts, log>>
 
 Next ==
@@ -170,7 +177,7 @@ M4 == \A i \in Genuine : i \in store[i.origin] ~> \A v \in Correct : i \in Range
 M6 == \A u, v \in Correct : Range(log[u]) = Range(log[v]) => log[u] = log[v]
 
 (* An irrevocable effect fires only after its intent is in a cut. *)
-M7 == \A v \in Correct : fired[v] \subseteq Covered(cuts[v])
+M7 == \A v \in Correct : Range(fired[v]) \subseteq Covered(cuts[v])
 
 (* If correct nodes have conflicting intents, all correct nodes get the proof. *)
 M8 == \A o \in Byzantine :
@@ -181,6 +188,6 @@ OnePerNumber == \A v \in Correct : Equivocators(Range(log[v])) = {}
 
 (* Witnesses: a violation shows that the situation is reachable, and guards against vacuity. *)
 NeverLateIntent ==
-    \A v \in Correct : ~\E k \in 2..Len(log[v]) : fired[v] # {} /\ log[v][k].time < log[v][k - 1].time
+    \A v \in Correct : ~\E k \in 2..Len(log[v]) : fired[v] # <<>> /\ log[v][k].time < log[v][k - 1].time
 NeverProofAfterCut == \A v \in Correct : \A i \in Range(log[v]), j \in store[v] : ~Conflict(i, j)
 =============================================================================

@@ -1,6 +1,7 @@
 public import Determinism
 public import Diagnostics
 public import Machine
+import ShippedSpecs
 public import TLAPlus
 
 /// A TLA+ module with a refinement mapping. ``SystemEntry/withSpec(_:)`` adds it to a system.
@@ -29,6 +30,16 @@ public struct SpecBinding: Sendable {
       MappingWithHistory(history: M($0, &$1))
     }
     self.init(module, name, find, factory)
+  }
+
+  /// Binds a module of `specs/`. If there is a module `Run<name>`, it is the root.
+  ///
+  /// - Precondition: `specs/` has the module.
+  public init<M: SpecMapping>(shipped name: String, mapping: M.Type) {
+    guard let root = SpecLibrary.module("Run" + name) ?? SpecLibrary.module(name) else {
+      preconditionFailure("specs/ has no module \(name)")
+    }
+    self.init(root, name: name, find: SpecLibrary.module, mapping: mapping)
   }
 
   /// Binds a module with a function from the correct nodes' states to the module's variables.

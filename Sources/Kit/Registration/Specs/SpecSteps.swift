@@ -65,6 +65,11 @@ public struct SpecValues: ExpressibleByDictionaryLiteral, Sendable {
 }
 
 extension TLAValue {
+  /// An integer, or the nearest one that has 32 bits.
+  public static func clamping(_ value: some BinaryInteger) -> TLAValue {
+    .int(Int(Int32(clamping: value)))
+  }
+
   /// A node as an integer: its index.
   public static func node(_ node: NodeID) -> TLAValue { .int(Int(node.index)) }
 

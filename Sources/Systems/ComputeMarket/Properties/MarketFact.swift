@@ -24,13 +24,16 @@ enum RouterEvent: Labelled {
   case challenged(nonce: UInt64, at: Ticks)
   /// The router takes this for the answer to the latest challenge, perhaps a late one.
   case answered(worker: NodeID, proof: UInt64, at: Ticks)
+  case attested(worker: NodeID, until: Ticks, at: Ticks)
   case priced(Tokens)
-  case opened(task: TaskID)
-  case leased(task: TaskID, epoch: UInt16, worker: NodeID, isAudit: Bool, at: Ticks)
-  case returned(task: TaskID)
+  case opened(task: TaskID, realm: Realm, limit: Tokens)
+  /// The task's limit is in escrow.
+  case admitted(task: TaskID)
+  case leased(task: TaskID, epoch: UInt16, worker: NodeID, isAudit: Bool, price: Tokens, at: Ticks)
+  case returned(task: TaskID, epoch: UInt16)
   /// The router has stopped waiting for the lease holder. `isRevoked`: its claim has ended too.
   case expired(task: TaskID, isRevoked: Bool, at: Ticks)
-  case paid(task: TaskID, worker: NodeID, value: UInt64, price: Tokens)
+  case paid(task: TaskID, epoch: UInt16, worker: NodeID, value: UInt64, price: Tokens)
   case closed(task: TaskID, TaskOutcome)
   /// A transfer. `left` and `reached` are the new balances of `from` and `to`.
   case moved(from: Account, left: Tokens, to: Account, reached: Tokens)

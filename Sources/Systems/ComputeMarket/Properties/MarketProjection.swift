@@ -121,6 +121,7 @@ struct MarketProjection: FactProjection, Canonical {
     switch event {
     case .heard(let worker, let time): workers[Int(worker.index)].heard = time
     case .challenged(let nonce, let time): (self.nonce, roundStart) = (nonce, time)
+    case .attested, .admitted: break  // The properties do not trust these verdicts.
     case .priced(let price): self.price = price
     case .answered(let worker, let proof, let time):
       guard time - roundStart <= rules.proofDeadline,
@@ -128,19 +129,19 @@ struct MarketProjection: FactProjection, Canonical {
       else { return }
       workers[Int(worker.index)].attestedUntil =
         roundStart + rules.attestEvery + rules.proofDeadline
-    case .opened(let task): open(task, client: rules.roles.client(of: task))
-    case .leased(let task, let epoch, let worker, let isAudit, let time):
+    case .opened(let task, _, _): open(task, client: rules.roles.client(of: task))
+    case .leased(let task, let epoch, let worker, let isAudit, _, let time):
       checkRoute(task, to: worker, at: time, rules, &base)
       checkGrant(task, .init(worker: worker, epoch: epoch, isAudit: isAudit), &base)
       if !isAudit { lanes[lane(of: task)].leaseEnd = time + rules.leaseTime }
       guard !isAudit, order(of: task) != nil else { return }
       watch(lane(of: task), heldBy: worker, now: now, &base)
-    case .returned(let task): watch(lane(of: task), heldBy: nil, now: now, &base)
+    case .returned(let task, _): watch(lane(of: task), heldBy: nil, now: now, &base)
     case .expired(let task, let isRevoked, let time):
       countFailure(of: task, at: time, rules)
       if isRevoked { lanes[lane(of: task)].holders = [] }
       base.insert(.expired, FactValues(task))
-    case .paid(let task, let worker, let value, let price):
+    case .paid(let task, _, let worker, let value, let price):
       checkTransfer(for: task, to: worker, price: price, rules.roles, &base)
       checkPayment(task, .init(worker: worker, value: value), price: price, &base)
     case .closed(let task, let outcome):

@@ -11,6 +11,7 @@ extension SystemEntry {
       behaviours: BehaviourDefinition.market, cluster: Market.makeCluster
     ).withProjection(MarketProjection.self)
   ).reporting(counters: MarketCounter.allCases.map(\.rawValue), gauges: ["price"])
+    .withSpec(SpecBinding(shipped: "RtaTask", mapping: TaskMapping.self))
 }
 
 extension Market {

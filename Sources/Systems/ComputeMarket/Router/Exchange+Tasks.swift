@@ -55,13 +55,14 @@ extension Exchange {
     default: return
     }
     tasks[lane] = task
-    context.emit(.router(.opened(task: task.id)))
+    context.emit(.router(.opened(task: task.id, realm: task.realm, limit: task.limit)))
     guard task.limit > 0, task.limit <= ledger[.balance(client)] else {
       return close(lane, .declined(price: 0), &context)
     }
     if !rules.isPublished(.escrow) {
       move(task.limit, from: .balance(client), to: .escrow(lane: lane), &context)
     }
+    context.emit(.router(.admitted(task: task.id)))
     if rules.isCallMarket { return tasks[lane].stage = .bidding }
     if let price, task.limit >= price { demand += 1 }
     dispatch(lane, &context)
@@ -117,7 +118,9 @@ extension Exchange {
     updateCandidates(index)
     context.emit(
       .router(
-        .leased(task: task, epoch: epoch, worker: worker, isAudit: purpose == .audit, at: now)))
+        .leased(
+          task: task, epoch: epoch, worker: worker, isAudit: purpose == .audit,
+          price: tasks[lane].price, at: now)))
     let lease = Lease(
       task: task, epoch: epoch, purpose: purpose, input: tasks[lane].input, worker: worker,
       workerKey: registry.keys[Int(worker.index)],
@@ -160,7 +163,7 @@ extension Exchange {
     tasks[lane].runs[run].value = value
     release(worker, from: lane)
     if old.isAudit { return continueAudit(lane, &context) }
-    context.emit(.router(.returned(task: task)))
+    context.emit(.router(.returned(task: task, epoch: epoch)))
     if isAudited(task, epoch: epoch) {
       context.increment(.audits)
       tasks[lane].stage = .audited(until: now + rules.leaseTime)
@@ -190,7 +193,9 @@ extension Exchange {
     context.increment(.payments)
     context.emit(
       .router(
-        .paid(task: tasks[lane].id, worker: payee.worker, value: payee.value ?? 0, price: price)))
+        .paid(
+          task: tasks[lane].id, epoch: payee.epoch, worker: payee.worker, value: payee.value ?? 0,
+          price: price)))
   }
 
   /// Refunds the rest of the escrow, and sends the receipt.

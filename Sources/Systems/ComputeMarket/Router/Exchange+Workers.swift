@@ -24,8 +24,7 @@ extension Exchange {
     workers[index].freshUntil = now + rules.suspectAfter
     guard wasSuspect else { return }
     if rules.isPublished(.attestation), workers[index].attestedUntil == .zero {
-      workers[index].attestedUntil = .never
-      context.increment(.attestations)
+      markAttested(index, until: .never, &context)
     }
     deadlines.insert(.silence(worker: index), at: now + rules.suspectAfter)
     updateCandidates(index)
@@ -69,9 +68,16 @@ extension Exchange {
     guard isRight, workers[index].attestedUntil < end else { return }
     context.emit(.router(.answered(worker: worker, proof: proof, at: now)))
     guard now <= roundStart + rules.proofDeadline || mutant(.acceptsLateProof) else { return }
-    context.increment(.attestations)
-    workers[index].attestedUntil = end
+    markAttested(index, until: end, &context)
     updateCandidates(index)
+  }
+
+  private mutating func markAttested(
+    _ index: Int, until end: Ticks, _ context: inout Context<Market>
+  ) {
+    workers[index].attestedUntil = end
+    context.increment(.attestations)
+    context.emit(.router(.attested(worker: rules.roles.worker(index), until: end, at: now)))
   }
 
   // MARK: Routing

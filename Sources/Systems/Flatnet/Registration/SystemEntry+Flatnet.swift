@@ -12,6 +12,7 @@ extension SystemEntry {
       cluster: Flatnet.makeCluster
     ).withProjection(FlatnetProjection.self)
   ).reporting(counters: Flatnet.counters, gauges: ["tentative", "depth"])
+    .withSpec(SpecBinding(shipped: "MtorOrder", mapping: OrderMapping.self))
 }
 
 extension Flatnet {
