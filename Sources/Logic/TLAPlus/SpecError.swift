@@ -11,6 +11,9 @@ public struct SpecError: Error, Sendable {
 public enum SpecDiagnostic: String, DiagnosticCode {
   case syntax = "tla-syntax"
   case unknownName = "tla-unknown-name"
+  case duplicate = "tla-duplicate"
+  case arguments = "tla-arguments"
+  case module = "tla-module"
   case configuration = "tla-configuration"
   case level = "tla-level"
   case unsupported = "tla-unsupported"
@@ -30,6 +33,23 @@ public enum SpecDiagnostic: String, DiagnosticCode {
         "A name is not defined",
         "Define each name before its use, or add its module to EXTENDS.",
         example: "Size == Cardinality({1})   \\* needs EXTENDS FiniteSets")
+    case .duplicate:
+      Explanation(
+        "A name is defined twice",
+        "TLA+ has no shadowing: a parameter or a bound name must differ from every name in scope.",
+        example: "VARIABLE x\nInv == \\A x \\in S : x > 0   \\* rename the bound x")
+    case .arguments:
+      Explanation(
+        "An operator or an instance gets the wrong arguments",
+        "An operator needs one argument for each parameter. An instance needs a value for each "
+          + "constant and variable of its module: from WITH, or from the same name in scope.",
+        example: "Longer == Append(log)   \\* write Append(log, entry)")
+    case .module:
+      Explanation(
+        "A module cannot be loaded",
+        "Module M must be in the file M.tla, beside the root module or in a --library folder. "
+          + "Modules cannot import each other in a cycle.",
+        example: "EXTENDS SequencesExt   \\* needs --library CommunityModules/modules")
     case .configuration:
       Explanation(
         "The configuration does not fit the module",

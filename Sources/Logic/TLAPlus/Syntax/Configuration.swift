@@ -37,11 +37,16 @@ public struct Configuration: Sendable {
   var alias: Name?
   var postconditions: [Name] = []
   public internal(set) var checksDeadlock = true
-  /// The identifiers and strings, in order of appearance.
+  /// The model values and strings, in order of appearance.
   var words: [String] = []
+
+  public var invariantNames: [String] { invariants.map(\.text) }
+  public var propertyNames: [String] { properties.map(\.text) }
 
   /// Parses a configuration.
   public init(parsing source: SourceText) throws(SpecError) {
     self.source = source
+    var parser = Parser(source: source, file: Self.file, tokens: try Lexer.tokens(in: source))
+    try parser.sections(into: &self)
   }
 }

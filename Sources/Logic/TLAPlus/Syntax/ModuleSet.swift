@@ -8,6 +8,27 @@ public struct ModuleSet: Sendable {
   private(set) var modules: [Module] = []
   /// The identifiers and strings of all files, in the order in which TLC first meets them.
   private(set) var words: [String] = []
+  /// The names that two imports define differently. As in TLC, the first definition counts.
+  public private(set) var warnings: [Diagnostic] = []
+
+  /// The words that TLC meets before it reads a configuration. TLC 2.15 has none.
+  static let predefinedWords: [String] = []
+
+  /// The name of the root module.
+  public var name: String { modules[0].name.text }
+
+  /// The operators, instances and named assumptions that the root module itself defines.
+  public var definitions: [(name: String, line: Int)] {
+    let names = modules[0].units.compactMap { unit -> Name? in
+      switch unit {
+      case .definition(let definition, _): definition.name
+      case .instance(let instance, _): instance.name
+      case .assumption(let name, _): name
+      case .constants, .variables, .recursive, .submodule: nil
+      }
+    }
+    return names.map { ($0.text, sources[0].position(at: $0.span.range.lowerBound).line) }
+  }
 
   /// Parses a module and its imports, and checks that every name is defined.
   ///
@@ -15,5 +36,22 @@ public struct ModuleSet: Sendable {
   ///   - root: The module's file.
   ///   - find: Returns the file of a module that is not a standard module; nil if there is none.
   public init(root: SourceText, find: (String) -> SourceText?) throws(SpecError) {
+    var loader = ModuleLoader()
+    try loader.load(root, find: find)
+    sources = loader.files.map(\.parser.source)
+    modules = loader.files.map(\.module)
+    words = loader.words
+    var check = NameCheck(sources: sources)
+    for file in loader.dependenciesFirst { check.add(modules[file]) }
+    guard !check.diagnostics.hasErrors else { throw SpecError(check.diagnostics) }
+    warnings = check.diagnostics
+    for file in modules.indices {
+      let offsets = check.subexpressions.filter { $0.file == file }.map(\.range.lowerBound)
+      guard !offsets.isEmpty else { continue }
+      var parser = Parser(
+        source: sources[file], file: file, tokens: loader.files[file].parser.tokens)
+      parser.subexpressions = offsets
+      modules[file] = try parser.module()
+    }
   }
 }

@@ -41,6 +41,38 @@ struct StandardModule: Sendable {
       Print:00 PrintT:0 Assert:00 JavaTime TLCGet:0 TLCSet:00 :>:00 @@:00 Permutations:0 SortSeq:02
       RandomElement:0 Any ToString:0 TLCEval:0
       """),
-    StandardModule("Randomization", "RandomSubset:00 RandomSetOfSubsets:000 RandomSubsetSet:000"),
+    StandardModule(
+      "Randomization",
+      "RandomSubset:00 RandomSetOfSubsets:000 RandomSubsetSet:000 TestRandomSetOfSubsets:000"),
+    // The TLA+ text of the following modules is a placeholder for Java code.
+    StandardModule(
+      "TLCExt",
+      """
+      AssertEq:00 AssertError:00 TLCGetOrDefault:00 TLCGetAndSet:0200 Trace CounterExample ToTrace:0
+      TLCModelValue:0 TLCDefer:0 TLCNoOp:0 PickSuccessor:0 TLCCache:00 TLCFP:0 TLCEvalDefinition:0
+      """),
+    StandardModule("Toolbox", "_TETrace _TEPosition"),
+    StandardModule(
+      "Json",
+      """
+      ToJson:0 ToJsonArray:0 ToJsonObject:0 JsonSerialize:00 JsonDeserialize:0 ndJsonSerialize:00
+      ndJsonDeserialize:0
+      """),
+    StandardModule(
+      "IOUtils",
+      """
+      IOSerialize:000 IODeserialize:00 Serialize:000 Deserialize:00 IOExec:0 IOEnvExec:00
+      IOExecTemplate:00 IOEnvExecTemplate:000 IOEnv atoi:0 zeroPadN:00
+      """),
+    StandardModule("CSV", "CSVWrite:000 CSVWriteRecord:0000 CSVRead:000 CSVRecords:0"),
+    StandardModule("GraphViz", "DotDiGraph:011"),
+    StandardModule("Statistics", extends: ["Naturals"], "ChiSquare:000"),
+    StandardModule(
+      "SVG",
+      """
+      SVGElem:0000 Line:00000 Circle:0000 Rect:00000 Text:0000 Image:000000 Group:00 Svg:00
+      SVGDoc:000000 SVGElemToString:0 NodeOfRingNetwork:00000 NodesOfDirectedMultiGraph:000
+      PointOnLine:000 SVGSerialize:000
+      """),
   ]
 }
