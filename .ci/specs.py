@@ -10,6 +10,7 @@ JAR is tla2tools.jar. specs/README.md explains where to get it, and the format o
 TLC runs with one worker, so that its search is breadth-first and its traces are shortest.
 """
 import argparse
+import os
 import pathlib
 import re
 import shutil
@@ -22,7 +23,9 @@ ROOT = pathlib.Path(__file__).resolve().parent.parent
 SPECS = ROOT / "specs"
 EXPECT = "\\* expect: "
 CLAIMS = "\\* claims: "
-JAVA = ["-XX:+UseSerialGC", "-Xmx3g", "-cp"]
+# A module may instantiate the modules of other folders.
+LIBRARY = os.pathsep.join(sorted({str(path.parent) for path in SPECS.rglob("*.tla")}))
+JAVA = ["-XX:+UseSerialGC", "-Xmx3g", f"-DTLA-Library={LIBRARY}", "-cp"]
 TLC = ["tlc2.TLC", "-workers", "1", "-fp", "0", "-seed", "1", "-lncheck", "final"]
 
 

@@ -11,8 +11,9 @@
 (* Consensus is one step, which appends to `log` (XavierPBFT checks that). *)
 (* The primary may be Byzantine: it chooses any time, repeats commands,    *)
 (* and proposes empty batches. A value stands for its own hash. The module *)
-(* covers one epoch. It omits the pruning of executed commands, and the    *)
-(* limit on a client's receipts.                                           *)
+(* covers one epoch. The application has one rule, a compare-and-swap.     *)
+(* NocturneSystem refines this module, and `--spec` checks the nodes of    *)
+(* the system `nocturne` against it.                                       *)
 (*                                                                         *)
 (* Variants:                                                               *)
 (* - published: there is no consensus. Each replica appends the commands   *)
@@ -31,16 +32,17 @@ CONSTANTS
     Correct,       \* the replicas that follow the protocol
     ByzCount,      \* the number of Byzantine replicas; they anchor everything
     Q,             \* the quorum size
-    Commands,      \* records [hash, lane, number, session, clock]; a lane belongs to one client
-    Admits(_, _),  \* the application's rules: may this command follow these events?
+    Commands,      \* a subset of AnyCommand, with distinct hashes
+    Subscribers,   \* records [client, session]
     Times,         \* the times that a primary may propose
     MaxBatch,      \* the maximum number of commands in a batch
     MaxIdle,       \* the maximum number of slots that order no new command
+    Interval,      \* the number of slots from one checkpoint to the next
+    ReceiptLimit,  \* a client's maximum number of receipts for wrong numbers, in one such interval
     Variant
 
-ASSUME /\ {ByzCount, Q, MaxBatch, MaxIdle} \subseteq Nat
-       /\ Times \subseteq Nat
-       /\ \A m, o \in Commands : m.hash = o.hash => m = o
+ASSUME /\ {ByzCount, Q, MaxBatch, MaxIdle, ReceiptLimit} \subseteq Nat
+       /\ Interval \in Nat \ {0}
        /\ Variant \in {"published", "repaired", "rawBatchTime", "localClock", "skipLaneCheck",
                        "skipExecutedCheck", "skipGap", "nackIsFinal"}
 
@@ -48,14 +50,18 @@ VARIABLES
     submitted,  \* the commands that clients have signed
     nacked,     \* the commands that got a NACK, and wait for retransmission
     log,        \* the decided batches: records [time, commands]
-    ledger,     \* per replica: the executed slots, as records [lastTime, outcomes]
+    ledger,     \* per replica: the executed slots, as records [time, size, outcomes]
     durable,    \* per replica: the number of slots that are stored and anchored
     final,      \* the slots that have Q equal ANCHORs
-    delivered   \* per session: the events that its subscriber has accepted
+    delivered   \* per subscriber: the events that it has accepted
 
 vars == <<submitted, nacked, log, ledger, durable, final, delivered>>
 
-Sessions == {m.session : m \in Commands}
+(* A command changes its object. Unless its version is negative, it expects that many earlier changes. *)
+AnyCommand ==
+    [hash : Nat, client : Nat, lane : Nat, number : Nat, session : STRING, clock : Nat,
+     object : STRING, version : Int]
+AnyTime == Nat
 
 Max(a, b) == IF a > b THEN a ELSE b
 Range(s) == {s[i] : i \in DOMAIN s}
@@ -66,48 +72,66 @@ Compatible(s, t) == IsPrefix(s, t) \/ IsPrefix(t, s)
 ---------------------------------------------------------------------------
 (* Execution. The replicated state is a function of the earlier outcomes, `past`. *)
 
-RECURSIVE Outcomes(_)
-Outcomes(slots) == IF slots = <<>> THEN <<>> ELSE Head(slots).outcomes \o Outcomes(Tail(slots))
+RECURSIVE OutcomesUpTo(_, _)
+OutcomesUpTo(slots, k) == IF k = 0 THEN <<>> ELSE OutcomesUpTo(slots, k - 1) \o slots[k].outcomes
+Outcomes(slots) == OutcomesUpTo(slots, Len(slots))
 
 IsEvent(o) == o.kind = "event"
 Events(past) == SelectSeq(past, IsEvent)
 Chain(past, s) == SelectSeq(past, LAMBDA o : IsEvent(o) /\ o.command.session = s)
 
 (* The link to the last event of a chain. It is empty before the first event. *)
-Link(chain) == IF chain = <<>> THEN <<>> ELSE <<chain[Len(chain)]>>
+Link(chain) == IF chain = <<>> THEN <<>> ELSE <<chain[Len(chain)].command.hash, chain[Len(chain)].time>>
+
+Count(past, Test(_)) == Len(SelectSeq(past, Test))
+SameLane(m, other) == m.client = other.client /\ m.lane = other.lane
 
 (* A command uses up its number even if the application refuses it. *)
-LastNumber(past, lane) ==
-    Len(SelectSeq(past, LAMBDA o : o.command.lane = lane /\ o.kind \in {"event", "REFUSED"}))
+UsesNumber(o) == o.kind \in {"event", "REFUSED"}
+LastNumber(past, m) == Count(past, LAMBDA o : SameLane(o.command, m) /\ UsesNumber(o))
+
+WrongNumbers(past, m) == Count(past, LAMBDA o : o.command.client = m.client /\ ~UsesNumber(o))
+
+Admits(past, m) ==
+    m.version < 0 \/ m.version = Count(past, LAMBDA o : IsEvent(o) /\ o.command.object = m.object)
 
 (* The outcome of command m at time t: a sequence of length 0 or 1. The first matching rule wins. *)
-Outcome(past, m, t) ==
+(* The prefix `old` of `past` has the outcomes up to the last checkpoint.                         *)
+Outcome(old, past, m, t) ==
     LET chain == Chain(past, m.session)
-        next == LastNumber(past, m.lane) + 1
+        next == LastNumber(past, m) + 1
         Receipt(reason) == <<[kind |-> reason, command |-> m, time |-> t]>>
         Event(q, time) ==
             <<[kind |-> "event", command |-> m, time |-> time, sequence |-> q, previous |-> Link(chain)]>>
     IN  IF Variant # "skipExecutedCheck" /\ \E o \in Range(past) : o.command = m THEN <<>>
         ELSE IF Variant = "published" THEN Event(m.number, m.clock)
-        ELSE IF Variant # "skipLaneCheck" /\ m.number < next THEN Receipt("DUPLICATE_SEQ")
-        ELSE IF Variant # "skipLaneCheck" /\ m.number > next THEN Receipt("OUT_OF_ORDER")
-        ELSE IF ~Admits(m, Events(past)) THEN Receipt("REFUSED")
+        ELSE IF m.number <= LastNumber(old, m) THEN <<>>
+        ELSE IF Variant # "skipLaneCheck" /\ m.number # next
+             THEN IF WrongNumbers(past, m) - WrongNumbers(old, m) >= ReceiptLimit THEN <<>>
+                  ELSE Receipt(IF m.number < next THEN "DUPLICATE_SEQ" ELSE "OUT_OF_ORDER")
+        ELSE IF ~Admits(past, m) THEN Receipt("REFUSED")
         ELSE Event(Len(chain) + 1, t)
 
 (* The outcomes of a set of commands, in the order of their hashes and one microsecond apart. *)
-RECURSIVE Run(_, _, _)
-Run(past, commands, t) ==
+RECURSIVE Run(_, _, _, _)
+Run(old, past, commands, t) ==
     IF commands = {} THEN <<>>
     ELSE LET m == CHOOSE m \in commands : \A o \in commands : m.hash <= o.hash
-             outcome == Outcome(past, m, t)
-         IN  outcome \o Run(past \o outcome, commands \ {m}, t + 1)
+             outcome == Outcome(old, past, m, t)
+         IN  outcome \o Run(old, past \o outcome, commands \ {m}, t + 1)
 
-(* The slots after one more batch. *)
+(* The time of a slot's first command: the primary's time, unless earlier slots have passed that. *)
+Start(time, last) == IF Variant = "rawBatchTime" THEN time ELSE Max(time, last + 1)
+
+RECURSIVE LastTime(_, _)
+LastTime(slots, k) == IF k = 0 THEN 0 ELSE Start(slots[k].time, LastTime(slots, k - 1)) + slots[k].size
+
+(* The slot that a batch adds to these slots. *)
 Apply(slots, batch) ==
-    LET last == IF slots = <<>> THEN 0 ELSE slots[Len(slots)].lastTime
-        t == IF Variant = "rawBatchTime" THEN batch.time ELSE Max(batch.time, last + 1)
-    IN  Append(slots, [lastTime |-> t + Cardinality(batch.commands),
-                       outcomes |-> Run(Outcomes(slots), batch.commands, t)])
+    LET k == Len(slots)
+    IN  [time |-> batch.time, size |-> Cardinality(batch.commands),
+         outcomes |-> Run(OutcomesUpTo(slots, k - (k % Interval)), Outcomes(slots), batch.commands,
+                          Start(batch.time, LastTime(slots, k)))]
 
 ---------------------------------------------------------------------------
 Ordered(k) == UNION {log[i].commands : i \in 1..k}
@@ -133,7 +157,7 @@ Init ==
     /\ ledger = [r \in Correct |-> <<>>]
     /\ durable = [r \in Correct |-> 0]
     /\ final = <<>>
-    /\ delivered = [s \in Sessions |-> <<>>]
+    /\ delivered = [s \in Subscribers |-> <<>>]
 
 Submit(m) ==
     /\ m \notin submitted
@@ -173,7 +197,12 @@ NextBatches(r) ==
         ELSE {log[k]}
 
 Execute(r) ==
-    /\ \E batch \in NextBatches(r) : ledger' = [ledger EXCEPT ![r] = Apply(@, batch)]
+    /\ \E batch \in NextBatches(r) : ledger' = [ledger EXCEPT ![r] = Append(@, Apply(@, batch))]
+    /\ UNCHANGED <<submitted, nacked, log, durable, final, delivered>>
+
+(* State transfer: the replica installs the snapshot of a final slot. *)
+Transfer(r) ==
+    /\ \E k \in Len(ledger[r]) + 1 .. Len(final) : ledger' = [ledger EXCEPT ![r] = Prefix(final, k)]
     /\ UNCHANGED <<submitted, nacked, log, durable, final, delivered>>
 
 (* The store acknowledges the next slot, and the replica sends its ANCHOR. *)
@@ -196,19 +225,19 @@ Finalise ==
     /\ UNCHANGED <<submitted, nacked, log, ledger, durable, delivered>>
 
 (* The subscriber has F + 1 equal copies of the event, so one is from a correct replica. *)
-Deliver(e) ==
-    LET s == e.command.session
-        next == Len(delivered[s]) + 1
-    IN  /\ IF Variant = "skipGap" THEN e.sequence >= next ELSE e.sequence = next
+Deliver(s, e) ==
+    LET next == Len(delivered[s]) + 1
+    IN  /\ e.command.session = s.session
+        /\ IF Variant = "skipGap" THEN e.sequence >= next ELSE e.sequence = next
         /\ delivered' = [delivered EXCEPT ![s] = Append(@, e)]
         /\ UNCHANGED <<submitted, nacked, log, ledger, durable, final>>
 
 Next ==
     \/ \E m \in Commands : Submit(m) \/ Nack(m) \/ Retransmit(m)
     \/ \E commands \in SUBSET submitted, time \in Times : Decide(commands, time)
-    \/ \E r \in Correct : Execute(r) \/ Persist(r) \/ Restart(r)
+    \/ \E r \in Correct : Execute(r) \/ Transfer(r) \/ Persist(r) \/ Restart(r)
     \/ Finalise
-    \/ \E e \in Bound : Deliver(e)
+    \/ \E s \in Subscribers, e \in Bound : Deliver(s, e)
 
 Order(m) == m \in Unordered \ nacked /\ \E time \in Times : Decide({m}, time)
 
@@ -227,7 +256,7 @@ SameSession(e, f) == e.command.session = f.command.session
 S1 == \A e, f \in Bound : SameSession(e, f) /\ e.sequence = f.sequence => e = f
 
 (* Each event that a subscriber accepts links to the one that it accepted before. *)
-S3 == \A s \in Sessions : \A i \in DOMAIN delivered[s] :
+S3 == \A s \in Subscribers : \A i \in DOMAIN delivered[s] :
           delivered[s][i].previous = Link(Prefix(delivered[s], i - 1))
 
 (* Replicas that have executed a slot have reached the same state. *)
@@ -240,7 +269,7 @@ L2 == \A e, f \in Bound : SameSession(e, f) /\ e.sequence < f.sequence => e.time
 L2c == \A r \in Correct :
            LET events == Events(Outcomes(Stored(r)))
            IN  \A i, j \in DOMAIN events :
-                   i < j /\ events[i].command.lane = events[j].command.lane
+                   i < j /\ SameLane(events[i].command, events[j].command)
                        => events[i].command.number < events[j].command.number
 
 (* A command has at most one outcome. *)
@@ -254,7 +283,8 @@ OutcomeUnique == \A m \in Commands : \A a, b \in Settled(m) : IsEvent(a) = IsEve
 (* A final slot stays final, and no replica executes it differently. *)
 MonotoneFinality == [][IsPrefix(final, final') /\ \A r \in Correct : Compatible(final', ledger'[r])]_vars
 
-(* Every command is eventually final or discarded. *)
+(* Every command is eventually final or discarded. A command with a wrong number may get no outcome *)
+(* if a checkpoint or the limit on receipts intervenes.                                             *)
 L1 == \A m \in Commands : m \in submitted ~> Settled(m) # {}
 
 (* A command that got a NACK eventually has an outcome. *)
@@ -262,6 +292,6 @@ ReceiptComplete == \A m \in Commands : m \in nacked ~> \E o \in Committed : o.co
 
 (* A witness: a violation shows that the situation is reachable, and guards against vacuity. *)
 NeverChainAndReceipt ==
-    ~(/\ \E s \in Sessions : Len(delivered[s]) >= 2
+    ~(/\ \E s \in Subscribers : Len(delivered[s]) >= 2
       /\ \E o \in Range(Outcomes(final)) : ~IsEvent(o))
 =============================================================================

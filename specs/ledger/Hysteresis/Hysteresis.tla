@@ -14,7 +14,8 @@
 (* ModeReturn needs.                                                       *)
 (*                                                                         *)
 (* Counters saturate, so time is unbounded. HardHalt and Resurrection      *)
-(* decide when a HaltProof or a RESUME is valid.                           *)
+(* decide when a HaltProof or a RESUME is valid. `--spec` checks the       *)
+(* replicas of the system `nocturne` against this module.                  *)
 (*                                                                         *)
 (* Variants:                                                               *)
 (* - repaired: the protocol.                                               *)
@@ -55,11 +56,12 @@ VARIABLES      \* all are per correct replica
                \* calm, quiet: the ticks in a row with a weight of at most Down, and of 0
     heard,     \* per peer: its last vote, and the number of ticks since that arrived
     inbox,     \* per correct peer: its votes that are in flight, oldest first
+    unordered, \* the correct peers whose old votes may count again
     storeUp,   \* whether the store is reachable
     replay,    \* in SYNC_FV: "pending", "done", or done but "behind" a newer stable checkpoint
     output     \* the last thing that the replica sent in its current mode
 
-vars == <<mode, dwell, health, heard, inbox, storeUp, replay, output>>
+vars == <<mode, dwell, health, heard, inbox, unordered, storeUp, replay, output>>
 
 WS == "SYNC_WS"
 FV == "SYNC_FV"
@@ -96,6 +98,7 @@ TypeOK ==
     /\ health \in [Correct -> [window : [1..Window -> 0..Up], calm : 0..Recovery, quiet : 0..Stable]]
     /\ \A r \in Correct : heard[r] \in [Peers(r) -> [kind : 0..ResumeWS, age : 0..Fresh]]
     /\ \A r \in Correct : inbox[r] \in [Correct \ {r} -> Seq(Alive..ResumeWS)]
+    /\ unordered \in [Correct -> SUBSET Correct]
     /\ storeUp \in [Correct -> BOOLEAN]
     /\ replay \in [Correct -> {"pending", "done", "behind"}]
     /\ output \in [Correct -> {"nothing", "prepare", "committed", "final"}]
@@ -106,6 +109,7 @@ Init ==
     /\ health = [r \in Correct |-> Healthy]
     /\ heard = [r \in Correct |-> Presumed(r)]
     /\ inbox = [r \in Correct |-> [p \in Correct \ {r} |-> <<>>]]
+    /\ unordered = [r \in Correct |-> {}]
     /\ storeUp = [r \in Correct |-> TRUE]
     /\ replay = [r \in Correct |-> "pending"]
     /\ output = [r \in Correct |-> "nothing"]
@@ -159,7 +163,7 @@ Tick(r) ==
         /\ health' = [health EXCEPT ![r] = [h EXCEPT !.window = <<0>> \o SubSeq(@, 1, Window - 1)]]
         /\ heard' = [heard EXCEPT ![r] = [p \in Peers(r) |-> Older(@[p])]]
         /\ inbox' = [p \in Correct |-> IF p = r THEN inbox[p] ELSE [inbox[p] EXCEPT ![r] = Append(@, vote)]]
-        /\ UNCHANGED storeUp
+        /\ UNCHANGED <<unordered, storeUp>>
 
 ---------------------------------------------------------------------------
 (* Between ticks. *)
@@ -174,32 +178,44 @@ Receive(r, p) ==
     \E i \in DOMAIN inbox[r][p] :
         /\ Hear(r, p, inbox[r][p][i])
         /\ inbox' = [inbox EXCEPT ![r][p] = SubSeq(@, i + 1, Len(@))]
+        /\ UNCHANGED unordered
+
+(* A restart loses the ticks. So a replica also accepts an old vote once the last one has expired. *)
+Repeat(r, p) ==
+    /\ p \in unordered[r] \/ heard[r][p] = Expired
+    /\ \E kind \in Alive..ResumeWS : Hear(r, p, kind)
+    /\ unordered' = [unordered EXCEPT ![r] = @ \cup {p}]
+    /\ UNCHANGED inbox
 
 Lose(r, p) ==
     /\ inbox[r][p] # <<>>
     /\ inbox' = [inbox EXCEPT ![r][p] = Tail(@)]
-    /\ UNCHANGED <<mode, dwell, health, heard, storeUp, replay, output>>
+    /\ UNCHANGED <<mode, dwell, health, heard, unordered, storeUp, replay, output>>
 
-ByzantineVote(r) == \E p \in Byzantine, kind \in Alive..ResumeWS : Hear(r, p, kind) /\ UNCHANGED inbox
+ByzantineVote(r) ==
+    \E p \in Byzantine, kind \in Alive..ResumeWS : Hear(r, p, kind) /\ UNCHANGED <<inbox, unordered>>
 
 (* A failure that F Byzantine replicas cannot cause, such as a slow store. *)
 Fail(r) ==
     /\ mode[r] \in Running
     /\ \E weight \in Weights : health' = [health EXCEPT ![r].window = Add(@, weight)]
-    /\ UNCHANGED <<mode, dwell, heard, inbox, storeUp, replay, output>>
+    /\ UNCHANGED <<mode, dwell, heard, inbox, unordered, storeUp, replay, output>>
 
-(* The protocol ignores a bad message. *)
-BadMessage(r) == Variant = "peerBlame" /\ Byzantine # {} /\ Fail(r)
+(* The protocol ignores bad messages, unless two quorums may share only Byzantine replicas. *)
+BadMessage(r) ==
+    /\ \/ Cardinality(Byzantine) >= 2 * Q - Cardinality(Correct \cup Byzantine)
+       \/ Variant = "peerBlame" /\ Byzantine # {}
+    /\ Fail(r)
 
 SetStore(r, isUp) ==
     /\ storeUp[r] # isUp
     /\ storeUp' = [storeUp EXCEPT ![r] = isUp]
-    /\ UNCHANGED <<mode, dwell, health, heard, inbox, replay, output>>
+    /\ UNCHANGED <<mode, dwell, health, heard, inbox, unordered, replay, output>>
 
 SetReplay(r, status) ==
     /\ mode[r] = FV
     /\ replay' = [replay EXCEPT ![r] = status]
-    /\ UNCHANGED <<mode, dwell, health, heard, inbox, storeUp, output>>
+    /\ UNCHANGED <<mode, dwell, health, heard, inbox, unordered, storeUp, output>>
 
 (* The replica has fetched and verified its ledger up to the highest stable checkpoint that it knows. *)
 Replay(r) == replay[r] # "done" /\ SetReplay(r, "done")
@@ -209,7 +225,7 @@ FallBehind(r) == replay[r] = "done" /\ SetReplay(r, "behind")
 
 Send(r, what) ==
     /\ output' = [output EXCEPT ![r] = what]
-    /\ UNCHANGED <<mode, dwell, health, heard, inbox, storeUp, replay>>
+    /\ UNCHANGED <<mode, dwell, health, heard, inbox, unordered, storeUp, replay>>
 
 (* A PREPREPARE or a PREPARE. *)
 Prepare(r) ==
@@ -227,19 +243,22 @@ Reset(r, m) ==
     /\ heard' = [heard EXCEPT ![r] = Presumed(r)]
     /\ UNCHANGED <<inbox, storeUp>>
 
-Halt(r) == mode[r] \in Running /\ Reset(r, Hard)
-Resume(r) == mode[r] = Hard /\ Reset(r, FV)
+Halt(r) == mode[r] \in Running /\ Reset(r, Hard) /\ UNCHANGED unordered
+Resume(r) == mode[r] = Hard /\ Reset(r, FV) /\ UNCHANGED unordered
 
-(* A HaltProof is durable, so the crash of a halted replica changes nothing. *)
-Crash(r) == mode[r] \in Running /\ Reset(r, Off)
+(* A halted replica halts again after its restart, but only if it has stored the HaltProof. *)
+Crash(r) == mode[r] # Off /\ Reset(r, Off) /\ UNCHANGED unordered
 
-(* A replica starts in SYNC_FV if it knows that it is behind. *)
-Restart(r) == mode[r] = Off /\ \E m \in {WS, FV} : Reset(r, m)
+(* A replica starts in SYNC_FV if it knows that it is behind. Its own ticks may be lower than before. *)
+Restart(r) ==
+    /\ mode[r] = Off
+    /\ \E m \in {WS, FV} : Reset(r, m)
+    /\ unordered' = [p \in Correct |-> IF p = r THEN Correct \ {r} ELSE unordered[p] \cup {r}]
 
 Next ==
     \E r \in Correct :
         \/ Tick(r) \/ Replay(r) \/ Prepare(r) \/ Show(r)
-        \/ \E p \in Correct \ {r} : Receive(r, p) \/ Lose(r, p)
+        \/ \E p \in Correct \ {r} : Receive(r, p) \/ Repeat(r, p) \/ Lose(r, p)
         \/ ByzantineVote(r) \/ BadMessage(r)
         \/ Fail(r) \/ SetStore(r, ~storeUp[r]) \/ FallBehind(r)
         \/ Halt(r) \/ Resume(r) \/ Crash(r) \/ Restart(r)

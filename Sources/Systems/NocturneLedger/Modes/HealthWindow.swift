@@ -36,7 +36,7 @@ struct HealthWindow: Canonical {
   }
 
   /// Oldest first. The last bucket is filling.
-  private var buckets: [Bucket]
+  private(set) var buckets: [Bucket]
 
   init(ticks: UInt16) { buckets = Array(repeating: Bucket(), count: Int(ticks)) }
 

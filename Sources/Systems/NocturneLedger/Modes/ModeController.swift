@@ -36,12 +36,12 @@ struct ModeController: Canonical {
   /// Whether the log has passed verification since the last change of mode.
   var isLogVerified = false
   /// The latest vote of each replica, including this one.
-  private var votes = OrderedMap<UInt16, ReceivedVote>()
+  private(set) var votes = OrderedMap<UInt16, ReceivedVote>()
   // These count ticks, and stop at the value that a transition needs.
-  private var ticksInMode: UInt16 = 0
-  private var ticksBelowThreshold: UInt16 = 0
-  private var ticksWithoutFailure: UInt16 = 0
-  private var ticksSinceStart: UInt8 = 0
+  private(set) var ticksInMode: UInt16 = 0
+  private(set) var ticksBelowThreshold: UInt16 = 0
+  private(set) var ticksWithoutFailure: UInt16 = 0
+  private(set) var ticksSinceStart: UInt8 = 0
 
   init(_ settings: ModeSettings) {
     self.settings = settings
