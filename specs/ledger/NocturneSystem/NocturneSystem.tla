@@ -188,8 +188,13 @@ Next ==
 Spec == Init /\ [][Next]_vars /\ WF_vars(Progress) /\ \A m \in Commands : WF_vars(Retransmit(m))
 
 ---------------------------------------------------------------------------
-(* Every step is a step of EventLedger, or changes none of its variables. So its safety properties hold. *)
-Refinement == Ledger!Init /\ [][Ledger!Next]_(Ledger!vars)
+(* The system starts as EventLedger does. Every step is a step of EventLedger, or changes none of *)
+(* its variables. So all of its safety properties hold.                                           *)
+InitialRefinement == Ledger!Init
+Refinement == [][Ledger!Next]_(Ledger!vars)
+
+(* Phoenix's counters are the lengths of the ledgers, so the mapping hides no slot. *)
+Lengths == Len(final) = shownFinal /\ \A r \in Running : Len(ledger[r]) = cache[r]
 
 (* Every command is eventually final or discarded. This needs a correct primary, and enough slots. *)
 L1 == Ledger!L1

@@ -20,6 +20,8 @@ extension SystemEntry {
     }.withProjection(LedgerProjection.self)
   ).withLedger(LedgerExport.nocturne)
     .withSpec(.pbft(LedgerNode.self))
+    .withSpec(SpecBinding(shipped: "EventLedger", mapping: EventLedgerMapping.self))
+    .withSpec(SpecBinding(shipped: "Hysteresis", mapping: HysteresisMapping.self))
 
   private static var nocturneSchema: SystemSchema {
     var schema = SystemSchema(

@@ -46,9 +46,9 @@ struct EventLedgerMapping: SpecMapping {
       constants: [
         "Correct": .nodes(cluster.soundReplicas),
         "ByzCount": .int(setup.replicas - cluster.soundReplicas.count), "Q": .int(setup.quorum),
-        "Subscribers": .set(subscribers(cluster)), "MaxBatch": .count(parameters.batchLimit),
-        "MaxIdle": .int(Int(Int32.max)), "Interval": .count(parameters.checkpointInterval),
-        "ReceiptLimit": .count(parameters.receiptLimit), "Variant": "repaired",
+        "Subscribers": .set(subscribers(cluster)), "MaxBatch": .clamping(parameters.batchLimit),
+        "MaxIdle": .int(Int(Int32.max)), "Interval": .clamping(parameters.checkpointInterval),
+        "ReceiptLimit": .clamping(parameters.receiptLimit), "Variant": "repaired",
       ],
       configuration: "INIT Init NEXT Next CONSTANTS Commands <- AnyCommand Times <- AnyTime",
       omissions: ["the application's state", "the replies that clients accept"])
@@ -99,7 +99,8 @@ struct EventLedgerMapping: SpecMapping {
       switch fact {
       case .submitted(_, let hash, _) where stages[hash] == nil:
         guard let (lane, position) = client.findPendingRequest(hash) else { continue }
-        submit(history.record(client.lanes[lane].open[position].signed.command, client.setup), &spec)
+        submit(
+          history.record(client.lanes[lane].open[position].signed.command, client.setup), &spec)
       case .delivered(let index, let session, let sequence, let hash, let again):
         let subscription = LedgerSubscription(session: session, client: index)
         // A restarted client reports its last deliveries again.
@@ -188,11 +189,13 @@ struct EventLedgerMapping: SpecMapping {
       if stages[hash] == nil, let client = history.requests[hash]?.client, !sound.contains(client) {
         submit(hash, &spec)
       }
-      if stages[hash] == .nacked { updates.append(.remove("nacked", history.value(ofCommand: hash))) }
+      if stages[hash] == .nacked {
+        updates.append(.remove("nacked", history.value(ofCommand: hash)))
+      }
       stages[hash] = .ordered
     }
     let (commands, time) = (
-      TLAValue.set(slot.commands.map(history.value(ofCommand:))), TLAValue.count(slot.time)
+      TLAValue.set(slot.commands.map(history.value(ofCommand:))), TLAValue.clamping(slot.time)
     )
     spec.step(
       "Decide", witnesses: ["commands": commands, "time": time],

@@ -27,11 +27,11 @@ struct HysteresisMapping: SpecMapping {
     return SpecModel(
       constants: [
         "Correct": .nodes(sound), "Byzantine": .nodes(setup.allReplicas.subtracting(sound)),
-        "Q": .int(setup.quorum), "Weights": .set((1...settings.degradeAt).map { .count($0) }),
-        "Up": .count(settings.degradeAt), "Down": .count(settings.recoverAt),
-        "Window": .count(settings.window), "Hold": .count(settings.hold),
-        "Recovery": .count(settings.recoverAfter), "Stable": .count(settings.normalAfter),
-        "Fresh": .count(ModeSettings.voteLifetime), "Variant": "repaired",
+        "Q": .int(setup.quorum), "Weights": .set((1...settings.degradeAt).map { .clamping($0) }),
+        "Up": .clamping(settings.degradeAt), "Down": .clamping(settings.recoverAt),
+        "Window": .clamping(settings.window), "Hold": .clamping(settings.hold),
+        "Recovery": .clamping(settings.recoverAfter), "Stable": .clamping(settings.normalAfter),
+        "Fresh": .clamping(ModeSettings.voteLifetime), "Variant": "repaired",
       ],
       omissions: ["the weights of local failures"]
         + (setup.operators.halts ? ["a replica's steps after its RESUME"] : []))
@@ -46,7 +46,10 @@ struct HysteresisMapping: SpecMapping {
     }
     let rows = tracked.map { (replica: TLAValue.node($0.key), values: $0.value.variables.values) }
     let variables = (rows.first?.values ?? []).enumerated().map { index, variable in
-      (name: variable.name, value: TLAValue.function(rows.map { ($0.replica, $0.values[index].value) }))
+      (
+        name: variable.name,
+        value: TLAValue.function(rows.map { ($0.replica, $0.values[index].value) })
+      )
     }
     let inbox = TLAValue.perNode(sound) { .perNode(sound.subtracting([$0])) { _ in .tuple([]) } }
     spec.begin(
@@ -69,7 +72,8 @@ struct HysteresisMapping: SpecMapping {
     tracked[replica]?.variables = new
     spec.step(
       action, witnesses: SpecValues([("r", .node(replica))] + witnesses.pairs),
-      new.values(differingFrom: old).map { .assign($0.name, at: [.node(replica)], $0.value) } + links
+      new.values(differingFrom: old).map { .assign($0.name, at: [.node(replica)], $0.value) }
+        + links
     )
   }
 
@@ -99,7 +103,8 @@ struct HysteresisMapping: SpecMapping {
       let links = sound.subtracting([node]).flatMap { peer -> [SpecUpdate] in
         [(node, peer), (peer, node)].map { .insert("unordered", at: [.node($0)], .node($1)) }
       }
-      reset(node, to: replica.halt == nil ? replica.mode : .normal, by: "Restart", links: links, &spec)
+      reset(
+        node, to: replica.halt == nil ? replica.mode : .normal, by: "Restart", links: links, &spec)
     } else if replica.epoch > 0 {
       reset(node, to: replica.mode, by: "Resume", &spec)
     }
@@ -121,11 +126,19 @@ struct HysteresisMapping: SpecMapping {
     _ spec: inout SpecSteps
   ) {
     let node = step.node
-    var now = ModeVariables(controller, in: replica.mode, peers: replica.xavier.peers)
-    now.isStoreUp = !replica.xavier.hasFailedWrites
+    let isStoreUp = !replica.xavier.hasFailedWrites
+    var replay = ModeVariables.ReplayStatus.pending
     if replica.mode == .verifying, controller.isLogVerified {
-      now.replay = replica.xavier.isBehindCheckpoint ? .behind : .done
+      replay = replica.xavier.isBehindCheckpoint ? .behind : .done
     }
+    // Most steps change none of this.
+    if let old = tracked[node], old.controller == controller, old.variables.mode == replica.mode,
+      old.variables.isStoreUp == isStoreUp, old.variables.replay == replay
+    {
+      return
+    }
+    var now = ModeVariables(controller, in: replica.mode, peers: replica.xavier.peers)
+    (now.isStoreUp, now.replay) = (isStoreUp, replay)
     take("SetStore", at: node, &spec) { $0.isStoreUp = now.isStoreUp }
     var cause = "Fail"
     switch step.input {
@@ -166,7 +179,7 @@ struct HysteresisMapping: SpecMapping {
     var links: [SpecUpdate] = []
     for peer in sound where peer != node {
       tracked[peer]?.inbox[node, default: []].append(vote)
-      links.append(.append("inbox", at: [.node(peer), .node(node)], .count(vote.kind.rank)))
+      links.append(.append("inbox", at: [.node(peer), .node(node)], .clamping(vote.kind.rank)))
     }
     take("Tick", at: node, links: links, &spec) {
       if $0.mode != now.mode { ($0.replay, $0.output) = (.pending, nil) }
@@ -187,7 +200,7 @@ struct HysteresisMapping: SpecMapping {
     var (action, links) = ("ByzantineVote", [SpecUpdate]())
     if let votes = before.inbox[peer], let position = votes.firstIndex(of: vote) {
       func inbox(from first: Int) -> [SpecUpdate] {
-        [.assign("inbox", at: link, .tuple(votes[first...].map { .count($0.kind.rank) }))]
+        [.assign("inbox", at: link, .tuple(votes[first...].map { .clamping($0.kind.rank) }))]
       }
       for lost in 0..<position {
         take("Lose", at: node, witnesses: sender, links: inbox(from: lost + 1), &spec) { _ in }

@@ -61,16 +61,16 @@ struct LedgerHistory: Canonical {
   // MARK: Values
 
   /// The first 31 bits of a hash. They keep the order of the commands in a batch.
-  private func value(ofHash hash: Digest) -> TLAValue { .count(hash.value >> 33) }
+  private func value(ofHash hash: Digest) -> TLAValue { .clamping(hash.value >> 33) }
 
   func value(ofCommand hash: Digest) -> TLAValue {
     guard let request = requests[hash] else { return .record(["hash": value(ofHash: hash)]) }
     return .record([
       "hash": value(ofHash: hash), "client": request.client.map(TLAValue.node) ?? -1,
-      "lane": .count(request.lane), "number": .count(request.number),
+      "lane": .clamping(request.lane), "number": .clamping(request.number),
       "session": .string(request.session.text), "clock": 0,
       "object": .string(request.move.map { "\($0.domain) \($0.object)" } ?? ""),
-      "version": request.move.map { .count($0.expectedVersion) } ?? -1,
+      "version": request.move.map { .clamping($0.expectedVersion) } ?? -1,
     ])
   }
 
@@ -79,7 +79,7 @@ struct LedgerHistory: Canonical {
 
   func value(of slot: Slot) -> TLAValue {
     .record([
-      "time": .count(slot.time), "size": .int(slot.commands.count),
+      "time": .clamping(slot.time), "size": .int(slot.commands.count),
       "outcomes": .tuple(slot.outcomes.map(value(of:))),
     ])
   }
@@ -88,16 +88,16 @@ struct LedgerHistory: Canonical {
     let command = value(ofCommand: outcome.command)
     switch outcome {
     case .event(let event):
-      let link = events[event.previous].map { [value(ofHash: $0.command), .count($0.time)] }
+      let link = events[event.previous].map { [value(ofHash: $0.command), .clamping($0.time)] }
       return .record([
-        "kind": "event", "command": command, "time": .count(event.time),
-        "sequence": .count(event.sequence), "previous": .tuple(link ?? []),
+        "kind": "event", "command": command, "time": .clamping(event.time),
+        "sequence": .clamping(event.sequence), "previous": .tuple(link ?? []),
       ])
     case .receipt(let receipt):
       let isWrongNumber = receipt.reason == .duplicateSequence || receipt.reason == .outOfOrder
       return .record([
         "kind": .string(isWrongNumber ? receipt.reason.name : "REFUSED"), "command": command,
-        "time": .count(receipt.time),
+        "time": .clamping(receipt.time),
       ])
     }
   }

@@ -13,8 +13,3 @@ extension MappedCluster<LedgerNode> {
 
   var soundReplicas: NodeSet { sound.intersection(setup.allReplicas) }
 }
-
-extension TLAValue {
-  /// An unsigned number. The evaluator reports one that has more than 31 bits.
-  static func count(_ number: some UnsignedInteger) -> TLAValue { .int(Int(clamping: number)) }
-}

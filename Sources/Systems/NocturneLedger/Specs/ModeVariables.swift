@@ -60,17 +60,20 @@ struct ModeVariables: Equatable, Canonical {
       }
     }
     add("mode", \.mode) { .string(mode?.description ?? "crashed") }
-    add("dwell", \.dwell) { .count(dwell) }
+    add("dwell", \.dwell) { .clamping(dwell) }
     add("health", \.health) {
       .record([
-        "window": .tuple(health.window.map { .count($0) }), "calm": .count(health.calm),
-        "quiet": .count(health.quiet),
+        "window": .tuple(health.window.map { .clamping($0) }), "calm": .clamping(health.calm),
+        "quiet": .clamping(health.quiet),
       ])
     }
     add("heard", \.heard) {
       .function(
         heard.map {
-          (.node($0.key), .record(["kind": .count($0.value.kind), "age": .count($0.value.age)]))
+          (
+            .node($0.key),
+            .record(["kind": .clamping($0.value.kind), "age": .clamping($0.value.age)])
+          )
         })
     }
     add("storeUp", \.isStoreUp) { .bool(isStoreUp) }
