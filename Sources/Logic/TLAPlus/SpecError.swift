@@ -19,6 +19,7 @@ public enum SpecDiagnostic: String, DiagnosticCode {
   case unsupported = "tla-unsupported"
   case evaluation = "tla-evaluation"
   case assertion = "tla-assertion"
+  case falseFormula = "tla-false"
   case tooLarge = "tla-too-large"
 
   public var explanation: Explanation {
@@ -77,6 +78,12 @@ public enum SpecDiagnostic: String, DiagnosticCode {
         "The condition of an Assert is false",
         "The trace leads to the state in which it was evaluated.",
         example: "Next == Assert(x < 3, \"too large\") /\\ x' = x + 1")
+    case .falseFormula:
+      Explanation(
+        "The conjunct that makes a formula false",
+        "It is the first false conjunct of a violated property, or of the action that came "
+          + "nearest to a step.",
+        example: "Inv == x > 0 /\\ x < 3   \\* for x = 3, the note points at x < 3")
     case .tooLarge:
       Explanation(
         "An evaluation needs too much memory, time or stack",

@@ -1,17 +1,185 @@
+public import Diagnostics
+
 /// A module with its configuration, compiled and ready to be evaluated on any thread.
-public struct Specification: Sendable {
-  /// The variables, in order of declaration.
-  public private(set) var variables: [String] = []
+///
+/// Its copies share one table of values, which only grows.
+public struct Specification: @unchecked Sendable {
+  // Sendable is unchecked, because a node is a pointer into an immutable program.
+  let program: Program
+  /// Nil if the configuration has no behaviour, and only the assumptions are checked.
+  private(set) var behaviour: (initial: Node, next: Node)?
+  private(set) var view: Node?
+  private(set) var alias: Node?
+  /// The symmetry group without the identity. Each permutation is a function on model values.
+  private(set) var permutations: [Value] = []
+
   /// The names of the actions of the next-state relation.
   public private(set) var actions: [String] = []
+  public private(set) var assumptions: [Predicate] = []
+  /// The invariants, then the properties, in the configuration's order.
+  public private(set) var properties: [SpecProperty] = []
+  public private(set) var constraints: [Predicate] = []
+  public private(set) var actionConstraints: [Predicate] = []
+  public private(set) var fairness: [FairnessCondition] = []
+  /// The specification's temporal conjuncts other than `[][Next]_v`, `WF` and `SF`.
+  public private(set) var temporalAssumptions: [TemporalFormula] = []
+  public private(set) var warnings: [Diagnostic] = []
+  public let checksDeadlock: Bool
+
+  /// The variables, in order of declaration.
+  public var variables: [String] { program.variables.map(\.text) }
+  public var hasBehaviour: Bool { behaviour != nil }
+  public var hasSymmetry: Bool { !permutations.isEmpty }
+  public var hasView: Bool { view != nil }
+  /// The memory that the values take so far.
+  public var valueBytes: Int { program.store.bytes }
 
   /// - Parameters:
   ///   - modules: The module and its imports.
   ///   - configuration: What to check.
   ///   - constants: Values that replace those of the configuration.
+  ///   - limits: The bounds on each evaluation.
   public init(
     _ modules: ModuleSet, _ configuration: Configuration,
-    constants: [(name: String, value: TLAValue)] = []
+    constants: [(name: String, value: TLAValue)] = [], limits: EvaluationLimits = EvaluationLimits()
   ) throws(SpecError) {
+    let compiler = Compiler(modules, configuration, limits)
+    let root = try compiler.loadRoot(configuration, constants: constants)
+    (program, checksDeadlock) = (compiler.program, configuration.checksDeadlock)
+    func formula(_ name: Name, upTo level: Level) throws(SpecError) -> Predicate {
+      try compiler.compile(name, in: root, upTo: level)
+    }
+    func formulas(_ names: [Name], upTo level: Level) throws(SpecError) -> [Predicate] {
+      try names.map { name throws(SpecError) in try formula(name, upTo: level) }
+    }
+    func node(_ name: Name?, upTo level: Level) throws(SpecError) -> Node? {
+      try name.map { name throws(SpecError) in try formula(name, upTo: level).node }
+    }
+    if let name = configuration.postconditions.first {
+      throw compiler.error("POSTCONDITION is not supported", at: name.span, .unsupported)
+    }
+    for (expression, scope) in compiler.assumptions {
+      let node = try compiler.compile(expression, .init(scope: scope))
+      guard node.level == .constant else {
+        throw compiler.error("an assumption cannot use variables", at: expression.span, .level)
+      }
+      assumptions.append(Predicate(node: node, bindings: []))
+    }
+    constraints = try formulas(configuration.constraints, upTo: .state)
+    actionConstraints = try formulas(configuration.actionConstraints, upTo: .action)
+    view = try node(configuration.view, upTo: .state)
+    alias = try node(configuration.alias, upTo: .action)
+    for name in configuration.invariants {
+      properties.append(
+        SpecProperty(name: name.text, invariants: [try formula(name, upTo: .state)]))
+    }
+    let temporal = try formulas(configuration.properties, upTo: .temporal)
+    let symmetry = try node(configuration.symmetry, upTo: .constant)
+    try addBehaviour(configuration, compiler, root)
+    let evaluator = Evaluator(program)
+    for (name, formula) in zip(configuration.properties, temporal) {
+      properties.append(
+        try evaluator.run(at: name.span) { () throws(Failed) in
+          try Self.split(formula, named: name.text, evaluator)
+        })
+    }
+    if let symmetry {
+      permutations = try evaluator.run(at: program[symmetry].span) { () throws(Failed) in
+        try evaluator.group(generatedBy: try evaluator.enumerate(symmetry))
+      }
+    }
+    warnings = compiler.warnings
+  }
+
+  private static func split(_ formula: Predicate, named name: String, _ evaluator: Evaluator)
+    throws(Failed) -> SpecProperty
+  {
+    var property = SpecProperty(name: name)
+    for conjunct in try evaluator.conjuncts(of: formula) {
+      let node = conjunct.node.uncached
+      if node.level <= .state {
+        property.initial.append(conjunct)
+      } else if node.operation == .always && node[0].level <= .state {
+        property.invariants.append(evaluator.part(0, of: conjunct))
+      } else if let action = evaluator.boxedAction(conjunct) {
+        property.steps.append(action)
+      } else {
+        property.temporal.append(try evaluator.temporal(conjunct))
+      }
+    }
+    return property
+  }
+
+  private mutating func addBehaviour(
+    _ configuration: Configuration, _ compiler: Compiler, _ root: Scope
+  ) throws(SpecError) {
+    var (initial, next): ([Predicate], [Predicate]) = ([], [])
+    if let name = configuration.initial {
+      initial = [try compiler.compile(name, in: root, upTo: .state)]
+    }
+    if let name = configuration.next {
+      next = [try compiler.compile(name, in: root, upTo: .action)]
+    }
+    if let name = configuration.specification {
+      let formula = try compiler.compile(name, in: root, upTo: .temporal)
+      let evaluator = Evaluator(program)
+      try evaluator.run(at: name.span) { () throws(Failed) in
+        for conjunct in try evaluator.conjuncts(of: formula) {
+          if conjunct.node.level <= .state {
+            initial.append(conjunct)
+          } else if let action = evaluator.boxedAction(conjunct) {
+            next.append(evaluator.part(0, of: action))
+          } else if conjunct.node.operation == .fairness {
+            fairness.append(evaluator.fairness(conjunct))
+          } else {
+            temporalAssumptions.append(try evaluator.temporal(conjunct))
+          }
+        }
+      }
+    }
+    let named = [configuration.specification, configuration.initial, configuration.next]
+    let needing = named.compactMap { $0 } + configuration.invariants + configuration.properties
+    guard let span = needing.first?.span ?? program.variables.first?.span else { return }
+    guard !initial.isEmpty, next.count == 1, !program.variables.isEmpty else {
+      let missing =
+        program.variables.isEmpty
+        ? "variables"
+        : initial.isEmpty ? "initial predicate" : next.isEmpty ? "next-state relation" : nil
+      throw compiler.error(
+        missing.map { "the model has no \($0)" } ?? "the model has several next-state relations",
+        at: span, .configuration,
+        hint: "name a SPECIFICATION of the form Init /\\ [][Next]_vars, or an INIT and a NEXT")
+    }
+    let conjuncts = try initial.map(compiler.closed)
+    behaviour = (
+      conjuncts.count == 1 ? conjuncts[0] : try compiler.make(.and, conjuncts, at: span),
+      try compiler.markActions(in: try compiler.closed(next[0]), [], &actions)
+    )
+  }
+}
+
+extension Compiler {
+  /// Compiles a definition that the configuration names.
+  fileprivate func compile(_ name: Name, in root: Scope, upTo level: Level) throws(SpecError)
+    -> Predicate
+  {
+    let node = try compile(try symbol(named: name, in: root), isPrimed: false, at: name.span)
+    if node.level <= level { return Predicate(node: node, bindings: []) }
+    let kinds = ["a constant", "a state predicate", "an action", "a temporal formula"]
+    throw error(
+      "'\(name.text)' is \(kinds[Int(node.level.rawValue)]), but must be \(kinds[Int(level.rawValue)])",
+      at: name.span, .level, hint: node.level == .temporal ? "list it as a PROPERTY" : nil)
+  }
+
+  /// A node that binds the predicate's names itself.
+  fileprivate func closed(_ predicate: Predicate) throws(SpecError) -> Node {
+    var node = predicate.node
+    let span = program[node].span
+    for (register, bound) in predicate.bindings.reversed() {
+      let set = try value(at: span) { workspace throws(Failed) in try workspace.singleton(bound) }
+      node = try make(
+        .exists, [try make(.literal, [], at: span, value: set), node], at: span, index: register)
+    }
+    return node
   }
 }

@@ -90,6 +90,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
           of: state, to: rows.withState(state - 1) { system.truePropositions(whenQuiescent: $0) })
       }
     }
+    if system.hasFailed { throw .failed }
     graph.finishOutgoingSteps(of: state, enabled: enabled)
     rows.freeBlocks(before: state)
   }

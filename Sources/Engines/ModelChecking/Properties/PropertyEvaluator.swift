@@ -4,6 +4,8 @@ struct PropertyEvaluator: Sendable {
   private let properties: [StateProperty]
   /// The properties that read step propositions, and so must be evaluated on every step.
   let stepProperties: UInt64
+  /// Whether one of ``stepProperties`` also reads a proposition of states.
+  let stepPropertiesReadStates: Bool
   /// The properties without a counterexample or witness so far, as a bit set.
   var undecided: UInt64
   private var letters: [UInt64]
@@ -16,6 +18,9 @@ struct PropertyEvaluator: Sendable {
     undecided = properties.isEmpty ? 0 : ~0 >> UInt64(64 - properties.count)
     stepProperties = properties.indices.reduce(0) {
       $0 | (properties[$1].condition.reads & pulses == 0 ? 0 : 1 << UInt64($1))
+    }
+    stepPropertiesReadStates = properties.contains {
+      $0.condition.reads & pulses != 0 && $0.condition.reads & ~pulses != 0
     }
     (letters, answers) = ([], [])
     letters = Array(repeating: 0, count: 64)

@@ -111,7 +111,8 @@ extension BreadthFirstSearch {
       },
       failure: try failure.map { number throws(ExplorationError) in
         // A failure among the initial states has no source state, so use the first of them.
-        try replayPath(
+        if counts.initial == 0 { throw .failed }
+        return try replayPath(
           to: number == PackedParentPointer.root
             ? number << PackedParentPointer.ordinalBits : try readParentPointer(of: number))
       },

@@ -181,7 +181,9 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
 
   func checkStepProperties(from first: Int) {
     for index in first..<buffer.count {
-      let letter = buffer.withState(index) { system.truePropositions(in: $0) }
+      let letter =
+        evaluator.stepPropertiesReadStates
+        ? buffer.withState(index) { system.truePropositions(in: $0) } : 0
       recordCounterexampleOrWitness(
         evaluator.violatedOrReachedProperties(by: letter | buffer.stepPropositions(index))
           & evaluator.stepProperties,

@@ -34,6 +34,9 @@ public protocol TransitionSystem: Sendable {
   var hasSymmetry: Bool { get }
   /// Whether the system has a state constraint, like TLC's `CONSTRAINT`. False by default.
   var hasConstraint: Bool { get }
+  /// Whether a proposition or a fairness condition had no value. A search for liveness then fails.
+  /// False by default.
+  var hasFailed: Bool { get }
 
   mutating func appendInitialStates(to buffer: inout SuccessorBuffer)
 
@@ -124,6 +127,7 @@ extension TransitionSystem {
   public var usesHints: Bool { false }
   public var hasSymmetry: Bool { false }
   public var hasConstraint: Bool { false }
+  public var hasFailed: Bool { false }
 
   public mutating func truePropositions(whenQuiescent row: Span<UInt32>) -> UInt64 {
     truePropositions(in: row)

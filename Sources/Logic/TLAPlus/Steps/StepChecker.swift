@@ -42,26 +42,104 @@ public enum StepMatch: Sendable {
   case mismatch(StepMismatch)
 }
 
+/// What a refinement mapping says about a step. Hints can only reject more steps, never fewer.
+struct StepHints {
+  var action: String?
+  var witnesses: [(name: String, value: Value)] = []
+
+  /// Whether an `action` node is the named action, or a part of it.
+  func allows(_ detail: NodeDetail) -> Bool {
+    action == nil || detail.uses.contains { $0.name == action }
+  }
+
+  func witness(for name: String) -> Value? { witnesses.first { $0.name == name }?.value }
+}
+
 /// Checks given states and steps against a specification. One thread may use it at a time.
 ///
 /// Every method throws if an expression has no value.
 public final class StepChecker {
   public let specification: Specification
+  private let evaluator: Evaluator
+  private let variables: [String]
+  /// The next-state relation without the actions that a hint excludes, by the hint.
+  private var relations: [(action: String?, relation: Relation?)] = []
 
-  public init(_ specification: Specification) { self.specification = specification }
+  /// The part of the next-state relation above the actions.
+  private indirect enum Relation {
+    case formula(Node)
+    case action(Int, Relation)
+    case and([Relation])
+    case or([Relation])
+    case exists(Node, name: String, Relation)
+    case conditional(Node, then: Relation?, else: Relation?)
+  }
+
+  public init(_ specification: Specification) {
+    (self.specification, variables) = (specification, specification.variables)
+    evaluator = Evaluator(specification.program)
+  }
+
+  /// The place of errors that belong to no expression.
+  private var moduleSpan: SourceSpan {
+    specification.program.variables.first?.span ?? SourceSpan(file: 0, range: 0..<0)
+  }
 
   /// Makes a state from a value for each variable.
   public func makeState(_ values: [(name: String, value: TLAValue)]) throws(SpecError) -> SpecState
   {
-    throw SpecError([])
+    var state = SpecState(words: variables.map { _ in Value.unset.word })
+    for (name, value) in values { try apply(.assign(name, value), to: &state) }
+    guard let missing = state.words.firstIndex(of: Value.unset.word) else { return state }
+    let (message, program) = ("the mapping gives no value to this variable", specification.program)
+    throw SpecError([program.diagnostic(message, at: program.variables[missing].span, .evaluation)])
   }
 
   /// Changes a state. Assigning to a new key extends a function.
-  public func apply(_ update: SpecUpdate, to state: inout SpecState) throws(SpecError) {}
+  public func apply(_ update: SpecUpdate, to state: inout SpecState) throws(SpecError) {
+    try evaluator.run(at: moduleSpan) { () throws(Failed) in
+      switch update {
+      case .assign(let name, let path, let value), .insert(let name, let path, let value),
+        .remove(let name, let path, let value), .append(let name, let path, let value):
+        guard let index = variables.firstIndex(of: name) else {
+          throw evaluator.fail("the mapping changes '\(name)', which is not a variable")
+        }
+        let old = Value(word: state.words[index])
+        state.words[index] = try apply(update, try evaluator.make(value), to: old, at: path[...])
+          .word
+      }
+    }
+  }
+
+  private func apply(
+    _ update: SpecUpdate, _ value: Value, to old: Value, at path: ArraySlice<TLAValue>
+  ) throws(Failed) -> Value {
+    guard let first = path.first else {
+      switch update {
+      case .assign: return value
+      case .insert: return try evaluator.union(old, try evaluator.singleton(value))
+      case .remove: return try evaluator.filter(old) { $0 != value }
+      case .append: return try evaluator.append(value, to: old)
+      }
+    }
+    let key = try evaluator.make(first)
+    if case .assign = update, path.count == 1,
+      try evaluator.position(of: key, inDomainOf: old) == nil
+    {
+      return try evaluator.merge(old, try evaluator.mapping(key, to: value))
+    }
+    let part = try apply(update, value, to: try evaluator.apply(old, to: key), at: path.dropFirst())
+    return try evaluator.replacing(
+      try evaluator.position(of: key, inDomainOf: old) ?? 0, in: old, with: part)
+  }
 
   /// Returns nil if the state satisfies the initial predicate.
   public func checkInitial(_ state: SpecState) throws(SpecError) -> StepMismatch? {
-    throw SpecError([])
+    try evaluator.run(at: moduleSpan) { () throws(Failed) in
+      let initial = try behaviour().initial
+      evaluator.load(state.words.span)
+      return try evaluator.test(initial) ? nil : mismatch(initial, StepHints(), named: "Init")
+    }
   }
 
   /// Checks a step against the next-state relation.
@@ -76,9 +154,108 @@ public final class StepChecker {
     from state: SpecState, to next: SpecState, action: String? = nil,
     witnesses: [(name: String, value: TLAValue)] = []
   ) throws(SpecError) -> StepMatch {
-    throw SpecError([])
+    if state == next { return .stutter }
+    return try evaluator.run(at: moduleSpan) { () throws(Failed) in
+      var hints = StepHints(action: action)
+      for (name, value) in witnesses { hints.witnesses.append((name, try evaluator.make(value))) }
+      evaluator.load(state.words.span)
+      evaluator.load(next.words.span, primed: true)
+      var matched = 0
+      if try holds(try relation(for: hints), hints, &matched) { return .action(matched) }
+      var mismatch = mismatch(try behaviour().next, hints, named: action ?? "Next")
+      mismatch.changes = evaluator.changes(from: state.words, to: next.words)
+      return .mismatch(mismatch)
+    }
   }
 
   /// Returns each variable with its value in TLA+ syntax.
-  public func describe(_ state: SpecState) -> [(name: String, value: String)] { [] }
+  public func describe(_ state: SpecState) -> [(name: String, value: String)] {
+    evaluator.describe(state.words)
+  }
+
+  private func behaviour() throws(Failed) -> (initial: Node, next: Node) {
+    if let behaviour = specification.behaviour { return behaviour }
+    throw evaluator.fail("the configuration names no specification", .configuration)
+  }
+
+  private func mismatch(_ node: Node, _ hints: StepHints, named name: String) -> StepMismatch {
+    let (blame, program) = (evaluator.blame(node, hints), specification.program)
+    let span = program[blame?.node ?? node].span
+    return StepMismatch(
+      nearest: blame?.action ?? name, conjunct: program.text(at: span),
+      place: program.diagnostic("this conjunct is false", at: span, .falseFormula, .note),
+      values: blame.map(evaluator.values) ?? [], changes: [])
+  }
+
+  // MARK: Matching
+
+  private func relation(for hints: StepHints) throws(Failed) -> Relation {
+    let known = relations.first { $0.action == hints.action }
+    let relation = known != nil ? known?.relation : try prune(try behaviour().next, hints)
+    if known == nil { relations.append((hints.action, relation)) }
+    if let relation { return relation }
+    throw evaluator.fail(
+      "the mapping names '\(hints.action ?? "")', which is not an action",
+      hint: DidYouMean.hint(for: hints.action ?? "", among: specification.actions, kind: "actions"))
+  }
+
+  /// Returns nil if the hint excludes the formula.
+  private func prune(_ formula: Node, _ hints: StepHints) throws(Failed) -> Relation? {
+    let node = formula.uncached
+    try evaluator.checkDepth()
+    func parts(_ nodes: some Collection<Node>) throws(Failed) -> [Relation?] {
+      try nodes.map { node throws(Failed) in try prune(node, hints) }
+    }
+    switch node.operation {
+    case .action:
+      guard hints.allows(specification.program[node]) else { return nil }
+      return try prune(node[0], hints).map { .action(node.index, $0) }
+    case _ where node.level < .action: return .formula(formula)
+    case .and:
+      let kept = try parts(node.operands).compactMap { $0 }
+      return kept.count < node.operands.count ? nil : .and(kept)
+    case .or:
+      let kept = try parts(node.operands).compactMap { $0 }
+      return kept.isEmpty ? nil : .or(kept)
+    case .exists:
+      let name = specification.program.registerNames[node.index]
+      return try prune(node[1], hints).map { .exists(node, name: name, $0) }
+    case .conditional:
+      let branches = try parts(node.operands[1...])
+      if branches.allSatisfy({ $0 == nil }) { return nil }
+      return .conditional(node[0], then: branches[0], else: branches[1])
+    default: return .formula(formula)
+    }
+  }
+
+  private func holds(_ relation: Relation, _ hints: StepHints, _ action: inout Int) throws(Failed)
+    -> Bool
+  {
+    switch relation {
+    case .formula(let node): return try evaluator.test(node)
+    case .action(let index, let body):
+      action = index
+      return try holds(body, hints, &action)
+    case .and(let parts):
+      for part in parts where !(try holds(part, hints, &action)) { return false }
+      return true
+    case .or(let parts):
+      for part in parts where try holds(part, hints, &action) { return true }
+      return false
+    case .conditional(let condition, let then, let other):
+      guard let branch = try evaluator.test(condition) ? then : other else { return false }
+      return try holds(branch, hints, &action)
+    case .exists(let node, let name, let body):
+      func holdsFor(_ element: Value) throws(Failed) -> Bool {
+        try evaluator.binding(node.index, to: element) { () throws(Failed) in
+          try holds(body, hints, &action)
+        }
+      }
+      if let witness = hints.witness(for: name) {
+        return try evaluator.contains(node[0], witness) ? holdsFor(witness) : false
+      }
+      for element in try evaluator.enumerate(node[0]) where try holdsFor(element) { return true }
+      return false
+    }
+  }
 }

@@ -1,0 +1,62 @@
+public import ModelChecking
+import TLAPlus
+import TemporalLogic
+
+extension TLASystem {
+  /// The searches that decide the temporal conjuncts of the properties. A property holds if all
+  /// conjuncts with its name do. Check them with stuttering everywhere.
+  ///
+  /// One system has 64 propositions at most, so many conjuncts need several searches.
+  public func livenessChecks() -> [(system: TLASystem, properties: [TemporalProperty])] {
+    var empty = TLASystem(specification)
+    (empty.propositions, empty.pulses, empty.isForLiveness) = ([], 0, true)
+    (empty.stateAtoms, empty.stepAtoms, empty.initialAtoms) = ([], [], [])
+    empty.fairness = specification.fairness.map {
+      ActionFairness(Fairness($0.name, $0.isStrong ? .strong : .weak), actions: [])
+    }
+    var store = FormulaStore()
+    let assumed = empty.translate(.and(specification.temporalAssumptions), &store)
+    var checks: [(system: TLASystem, properties: [TemporalProperty])] = []
+    for property in specification.properties {
+      for conjunct in property.temporal {
+        func adding(to check: (system: TLASystem, properties: [TemporalProperty]))
+          -> (system: TLASystem, properties: [TemporalProperty])
+        {
+          var (system, store) = (check.system, store)
+          var formula = system.translate(conjunct, &store)
+          if assumed != FormulaStore.true { formula = store.make(.implies, [assumed, formula]) }
+          return (system, check.properties + [TemporalProperty(property.name, formula, in: store)])
+        }
+        if let extended = checks.last.map(adding), extended.system.propositions.count <= 64 {
+          checks[checks.count - 1] = extended
+        } else {
+          checks.append(adding(to: (empty, [])))
+        }
+      }
+    }
+    return checks
+  }
+
+  private mutating func translate(_ formula: TemporalFormula, _ store: inout FormulaStore)
+    -> FormulaID
+  {
+    switch formula {
+    case .state(let predicate):
+      let name = "p\(propositions.count)"
+      stateAtoms.append(Atom(predicates: [predicate], bit: addProposition(name)))
+      return store.makeAtom(name)
+    case .step(let predicate):
+      let name = "p\(propositions.count)"
+      let bit = addProposition(name)
+      stepAtoms.append(Atom(predicates: [predicate], bit: bit))
+      pulses |= bit
+      // A step's propositions belong to the position after it.
+      return store.make(.next, store.makeAtom(name))
+    case .not(let part): return store.make(.not, translate(part, &store))
+    case .always(let part): return store.make(.always, translate(part, &store))
+    case .eventually(let part): return store.make(.eventually, translate(part, &store))
+    case .and(let parts): return store.makeSimplified(.and, parts.map { translate($0, &store) })
+    case .or(let parts): return store.makeSimplified(.or, parts.map { translate($0, &store) })
+    }
+  }
+}

@@ -1,0 +1,241 @@
+public import Determinism
+public import ModelChecking
+import Synchronization
+public import TLAPlus
+
+/// The states and steps of a TLA+ specification, for the model checker.
+///
+/// For safety, each property has a proposition that is true where the property is violated. For
+/// liveness, ``livenessChecks()`` makes systems whose propositions are the formulas' predicates.
+public struct TLASystem: TransitionSystem {
+  /// The name of the property that an evaluation error violates.
+  public static let evaluation = "evaluation"
+
+  /// A proposition: whether all its predicates are true, or the opposite.
+  struct Atom: Sendable {
+    var predicates: [Predicate]
+    var bit: UInt64
+    var isNegated = false
+  }
+
+  public let specification: Specification
+  public let width: Int
+  public internal(set) var propositions: [String] = []
+  public internal(set) var pulses: UInt64 = 0
+  public internal(set) var fairness: [ActionFairness] = []
+  /// One for each property with a safety part, after one that an evaluation error violates.
+  public private(set) var stateProperties: [StateProperty] = []
+  public private(set) var hasFailed = false
+  var (stateAtoms, stepAtoms, initialAtoms): ([Atom], [Atom], [Atom]) = ([], [], [])
+  /// Whether states outside the constraints are left out at once, as TLC does for liveness.
+  var isForLiveness = false
+  /// The first error in a search for liveness, which reports no path itself.
+  let firstFailure = FailureRecord()
+  /// A state that counts as an evaluation error, so that a search finds the path to it.
+  var target: [UInt32]?
+  private var workspace: Workspace?
+  private var successor: [UInt32]
+
+  /// Each copy of the system makes its own, on first use.
+  private final class Workspace: @unchecked Sendable {
+    // Sendable is unchecked, because it is used only while it is uniquely referenced.
+    let evaluator: StateEvaluator
+
+    init(_ specification: Specification) { evaluator = StateEvaluator(specification) }
+  }
+
+  final class FailureRecord: Sendable {
+    let value = Mutex<(state: [UInt32], error: SpecError)?>(nil)
+  }
+
+  /// - Precondition: The specification has a behaviour.
+  public init(_ specification: Specification) {
+    precondition(specification.hasBehaviour, "a module of assumptions has no states")
+    (self.specification, width) = (specification, specification.variables.count)
+    successor = Array(repeating: 0, count: width)
+    stateProperties = [.always(Self.evaluation, .init(all: 0, none: addProposition("error")))]
+    for property in specification.properties {
+      var bits: UInt64 = 0
+      if !property.invariants.isEmpty {
+        bits = addProposition(property.name)
+        stateAtoms.append(Atom(predicates: property.invariants, bit: bits, isNegated: true))
+      }
+      if !property.initial.isEmpty || !property.steps.isEmpty {
+        let bit = addProposition(property.name + " step")
+        (pulses, bits) = (pulses | bit, bits | bit)
+        initialAtoms.append(Atom(predicates: property.initial, bit: bit, isNegated: true))
+        stepAtoms.append(Atom(predicates: property.steps, bit: bit, isNegated: true))
+      }
+      if bits != 0 { stateProperties.append(.always(property.name, .init(all: 0, none: bits))) }
+    }
+  }
+
+  /// Returns the new proposition's bit. The model checker refuses more than 64 propositions.
+  mutating func addProposition(_ name: String) -> UInt64 {
+    propositions.append(name)
+    return 1 << UInt64(min(propositions.count - 1, 63))
+  }
+
+  public var actions: [String] { specification.actions }
+  public var hasSymmetry: Bool { specification.hasSymmetry && !isForLiveness }
+  public var hasConstraint: Bool { isConstrained && !isForLiveness }
+  public var memoryBytes: Int { specification.valueBytes }
+
+  var isConstrained: Bool {
+    !specification.constraints.isEmpty || !specification.actionConstraints.isEmpty
+  }
+
+  /// This copy's evaluator.
+  public var evaluator: StateEvaluator {
+    mutating get {
+      if isKnownUniquelyReferenced(&workspace), let workspace { return workspace.evaluator }
+      let fresh = Workspace(specification)
+      workspace = fresh
+      return fresh.evaluator
+    }
+  }
+
+  // MARK: Steps
+
+  public mutating func appendInitialStates(to buffer: inout SuccessorBuffer) {
+    appendSuccessors(of: Span(), to: &buffer)
+  }
+
+  public mutating func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
+    do {
+      try forEachSuccessor(of: row) { state, action, pulses in
+        buffer.emit(action, copying: state, pulses: pulses) { _ in }
+      }
+    } catch {
+      record(error, in: row)
+      buffer.reportFailure()
+    }
+  }
+
+  /// Visits the successors of a state, or the initial states if `row` is empty.
+  @inline(__always)
+  mutating func forEachSuccessor(
+    of row: Span<UInt32>, _ visit: (Span<UInt32>, _ action: Int, _ pulses: UInt64) -> Void
+  ) throws(SpecError) {
+    let evaluator = evaluator
+    var failure: SpecError?
+    do { try evaluator.findSolutions(from: row) } catch { failure = error }
+    let isPlain = stepAtoms.isEmpty && !isConstrained
+    for index in 0..<evaluator.solutionCount {
+      let (action, count) = evaluator.solution(index, into: &successor)
+      var pulses: UInt64 = 0
+      if !isPlain {
+        // For safety too, because an error in a constraint can only be reported from here.
+        if try !isInsideConstraints(successor.span, from: row, evaluator), isForLiveness {
+          continue
+        }
+        evaluator.load(successor.span, next: successor.span)
+        if !row.isEmpty { evaluator.load(row, next: Span()) }
+        pulses = try Self.letter(of: row.isEmpty ? initialAtoms : stepAtoms, evaluator)
+      }
+      for _ in 0..<count { visit(successor.span, action, pulses) }
+    }
+    if let failure { throw failure }
+  }
+
+  private func isInsideConstraints(
+    _ row: Span<UInt32>, from parent: Span<UInt32>, _ evaluator: StateEvaluator
+  ) throws(SpecError) -> Bool {
+    if !isConstrained { return true }
+    evaluator.load(row, next: Span())
+    guard try evaluator.test(specification.constraints) else { return false }
+    if parent.isEmpty || specification.actionConstraints.isEmpty { return true }
+    evaluator.load(parent, next: row)
+    return try evaluator.test(specification.actionConstraints)
+  }
+
+  public mutating func satisfiesConstraint(_ row: Span<UInt32>, from parent: Span<UInt32>) -> Bool {
+    (try? isInsideConstraints(row, from: parent, evaluator)) == true
+  }
+
+  // MARK: Propositions
+
+  @inline(__always)
+  private static func letter(of atoms: [Atom], _ evaluator: StateEvaluator) throws(SpecError)
+    -> UInt64
+  {
+    var letter: UInt64 = 0
+    for atom in atoms where try evaluator.test(atom.predicates) != atom.isNegated {
+      letter |= atom.bit
+    }
+    return letter
+  }
+
+  public mutating func truePropositions(in row: Span<UInt32>) -> UInt64 {
+    if let target { return row.indices.allSatisfy { row[$0] == target[$0] } ? 1 : 0 }
+    do { return try letter(in: row) } catch {
+      record(error, in: row)
+      return 1
+    }
+  }
+
+  /// The propositions of a state. It also throws if the state's `VIEW` has no value.
+  mutating func letter(in row: Span<UInt32>) throws(SpecError) -> UInt64 {
+    let evaluator = evaluator
+    if specification.hasView { _ = try evaluator.fingerprint(of: row) }
+    evaluator.load(row, next: Span())
+    return try Self.letter(of: stateAtoms, evaluator)
+  }
+
+  public mutating func fairActions(
+    takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>
+  ) -> UInt64 {
+    evaluator.load(row, next: next)
+    return fairActions(\.taken, except: 0, in: row)
+  }
+
+  public mutating func fairActions(enabledIn row: Span<UInt32>, taken: UInt64) -> UInt64 {
+    evaluator.load(row, next: Span())
+    return taken | fairActions(\.enabled, except: taken, in: row)
+  }
+
+  @inline(__always)
+  private mutating func fairActions(
+    _ predicate: (FairnessCondition) -> Predicate, except known: UInt64, in row: Span<UInt32>
+  ) -> UInt64 {
+    let evaluator = evaluator
+    var bits: UInt64 = 0
+    do {
+      for index in fairness.indices where known >> index & 1 == 0 {
+        if try evaluator.test(predicate(specification.fairness[index])) { bits |= 1 << index }
+      }
+    } catch { record(error, in: row) }
+    return bits
+  }
+
+  private mutating func record(_ error: SpecError, in row: Span<UInt32>) {
+    hasFailed = true
+    let state = row.indices.map { row[$0] }
+    firstFailure.value.withLock { if $0 == nil { $0 = (state, error) } }
+  }
+
+  // MARK: Identity
+
+  // A state whose view has no value must still be new, so that its error is reported.
+
+  public mutating func fingerprint(of row: Span<UInt32>) -> UInt64 {
+    (try? evaluator.fingerprint(of: row)) ?? 1
+  }
+
+  public mutating func fingerprint128(of row: Span<UInt32>) -> Fingerprint128 {
+    (try? evaluator.fingerprint128(of: row)) ?? Fingerprint128(high: 1, low: 1)
+  }
+
+  /// If a permuted state cannot be built, the state stays as it is. That only costs more states.
+  public mutating func canonicalise(_ row: inout MutableSpan<UInt32>) {
+    try? evaluator.canonicalise(&row)
+  }
+
+  /// The words of a state are valid in this process only, so no checkpoint can be resumed.
+  public mutating func restoreCheckpointData(_ bytes: [UInt8]) -> Bool { false }
+
+  public mutating func describe(_ row: Span<UInt32>) -> String {
+    evaluator.describe(row.indices.map { row[$0] }).map { "\($0.name) = \($0.value)" }
+      .joined(separator: " /\\ ")
+  }
+}

@@ -1,0 +1,53 @@
+extension Compiler {
+  /// Marks the actions of a next-state relation with `action` nodes, so that every path through
+  /// its disjunctions passes exactly one.
+  ///
+  /// - Parameters:
+  ///   - formula: The relation, or a part of it.
+  ///   - outer: The definitions around the formula, innermost first. The first names the action.
+  ///   - names: The actions so far.
+  func markActions(in formula: Node, _ outer: [NodeDetail.Use], _ names: inout [String])
+    throws(SpecError) -> Node
+  {
+    let node = formula.uncached
+    let span = program[node].span
+    try spend(at: span)
+    var own = program[formula].uses
+    if outer.isEmpty { own = own.isEmpty ? [.init(name: "Next", arguments: [])] : own.reversed() }
+    var operands = Array(node.operands)
+    var parts: [Int] = []
+    switch node.operation {
+    case _ where node.level < .action: break
+    case .or: parts = Array(operands.indices)
+    case .exists: parts = [1]
+    case .conditional: parts = operands[1...].allSatisfy(isNamed) ? [1, 2] : []
+    case .and:
+      // An unnamed conjunction is called after its first effect, as in `up[n] /\ Receive(n)`.
+      let effect = operands.firstIndex { $0.level == .action && $0.operation != .unchanged }
+      let isUnnamed = outer.isEmpty || own.isEmpty
+      if let effect, isNamed(operands[effect]), isUnnamed || isChoice(operands[effect]) {
+        parts = [effect]
+      }
+    default: break
+    }
+    for part in parts { operands[part] = try markActions(in: operands[part], own + outer, &names) }
+    var (fields, detail) = (node.fields, program[node])
+    if !parts.isEmpty { return program.add(fields, operands, detail) }
+    detail.uses = own + outer
+    if !names.contains(detail.uses[0].name) { names.append(detail.uses[0].name) }
+    fields.operation = .action
+    fields.index = Int32(names.firstIndex(of: detail.uses[0].name) ?? 0)
+    return program.add(fields, [formula], detail)
+  }
+
+  /// Whether a formula is a defined action, or a choice of them.
+  private func isNamed(_ formula: Node) -> Bool {
+    !program[formula].uses.isEmpty || isChoice(formula)
+  }
+
+  private func isChoice(_ formula: Node) -> Bool {
+    let node = formula.uncached
+    return node.operation == .or && node.operands.allSatisfy(isNamed)
+      || node.operation == .exists && isChoice(node[1])
+  }
+}

@@ -1,0 +1,105 @@
+extension Compiler {
+  /// The operators that are one operation on their arguments.
+  private static let operations: [(name: String, operation: Operation)] = [
+    ("=", .equal), ("\\in", .member), ("~", .not), ("=>", .implies), ("<=>", .equivalent),
+    ("/\\", .and), ("\\/", .or), ("\\cup", .union), ("\\cap", .intersection), ("\\", .difference),
+    ("SUBSET", .powerSet), ("UNION", .flatten), ("STRING", .strings), ("[]", .always),
+    ("<>", .eventually), ("Nat", .naturals), ("Int", .integers), ("+", .add), ("-", .subtract),
+    ("*", .multiply), ("\\div", .divide), ("%", .modulo), ("^", .power), ("<", .less),
+    ("<=", .lessOrEqual), ("..", .range), ("Seq", .sequences), ("Len", .length),
+    ("\\o", .concatenate), ("Append", .append), ("Head", .head), ("Tail", .tail),
+    ("SubSeq", .subsequence), ("Cardinality", .cardinality), ("IsFiniteSet", .isFinite),
+    ("Print", .print), ("Assert", .assert), (":>", .mapping), ("@@", .merge),
+    ("Permutations", .permutations), ("Any", .anything), ("ToString", .toString),
+  ]
+
+  func compileBuiltin(_ name: String, _ arguments: [Symbol], isPrimed: Bool, at span: SourceSpan)
+    throws(SpecError) -> Node
+  {
+    func operand(_ index: Int) throws(SpecError) -> Node {
+      try compile(arguments[index], isPrimed: isPrimed, at: span)
+    }
+    func node(_ operation: Operation, _ operands: Node...) throws(SpecError) -> Node {
+      try make(operation, operands, at: span)
+    }
+    if let entry = Self.operations.first(where: { $0.name == name }) {
+      return try make(entry.operation, try arguments.indices.map(operand), at: span)
+    }
+    switch name {
+    case "TRUE", "FALSE": return try literal(.bool(name == "TRUE"), at: span)
+    case "BOOLEAN": return try literal(.set([false, true]), at: span)
+    case "#": return try node(.not, node(.equal, operand(0), operand(1)))
+    case "\\notin": return try node(.not, node(.member, operand(0), operand(1)))
+    case ">": return try node(.less, operand(1), operand(0))
+    case ">=": return try node(.lessOrEqual, operand(1), operand(0))
+    case "-.": return try node(.subtract, literal(0, at: span), operand(0))
+    case "\\subseteq": return try subset(operand(0), of: operand(1), at: span)
+    case "DOMAIN":
+      let function = try operand(0)
+      return function.uncached.operation == .function
+        ? function.uncached[0] : try node(.domain, function)
+    case "~>": return try node(.always, node(.implies, operand(0), node(.eventually, operand(1))))
+    case "TLCEval": return try operand(0)
+    case "PrintT": return try node(.print, operand(0), literal(true, at: span))
+    case "'": return try primed(arguments[0], isPrimed: isPrimed, at: span)
+    case "UNCHANGED":
+      let next = try primed(arguments[0], isPrimed: isPrimed, at: span)
+      return try unchanged(operand(0), next, at: span)
+    case "ENABLED":
+      let action = try compile(arguments[0], isPrimed: false, at: span)
+      return try make(.enabled, [action], at: span, index: isPrimed ? 1 : 0)
+    case "SelectSeq", "SortSeq":
+      let first = program.registerNames.count
+      var parameters: [Symbol] = []
+      for _ in 0..<(name == "SortSeq" ? 2 : 1) {
+        let register = try make(.register, [], at: span, index: program.addRegister(""))
+        parameters.append(Symbol(.rigid(register)))
+      }
+      let test = try compile(arguments[1], parameters, isPrimed: isPrimed, at: span)
+      let operation: Operation = name == "SortSeq" ? .sortSequence : .selectSequence
+      return try make(operation, [operand(0), test], at: span, index: first)
+    default: return try unsupported("the operator '\(name)'", at: span)
+    }
+  }
+
+  private func primed(_ symbol: Symbol, isPrimed: Bool, at span: SourceSpan) throws(SpecError)
+    -> Node
+  {
+    if isPrimed { throw error("an expression is primed twice", at: span, .level) }
+    let node = try compile(symbol, isPrimed: true, at: span)
+    if node.level == .temporal { throw error("a temporal formula is primed", at: span, .level) }
+    return node.operation == .register ? copy(node) { _, detail in detail.span = span } : node
+  }
+
+  /// `UNCHANGED` assigns to each variable of a tuple, and compares anything else.
+  private func unchanged(_ current: Node, _ next: Node, at span: SourceSpan) throws(SpecError)
+    -> Node
+  {
+    var (variables, others): ([Node], [Node]) = ([], [])
+    var pending = [(current, next)]
+    while let (current, next) = pending.popLast() {
+      try spend(at: span)
+      if current.uncached.operation == .tuple && next.uncached.operation == .tuple {
+        pending += zip(current.uncached.operands, next.uncached.operands).reversed()
+      } else if current.operation == .register && current.level == .state {
+        variables.append(current)
+      } else {
+        others.append(try make(.equal, [next, current], at: span))
+      }
+    }
+    let frame = try make(.unchanged, variables, at: span)
+    return others.isEmpty ? frame : try make(.and, [frame] + others, at: span)
+  }
+
+  /// A variable can be assigned by `\subseteq`. Otherwise a test for each element caches best.
+  private func subset(_ small: Node, of large: Node, at span: SourceSpan) throws(SpecError) -> Node
+  {
+    if small.operation == .register && small.level > .constant {
+      return try make(.member, [small, try make(.powerSet, [large], at: span)], at: span)
+    }
+    let index = program.addRegister("")
+    let test = try make(
+      .member, [try make(.register, [], at: span, index: index), large], at: span)
+    return try make(.forAll, [small, test], at: span, index: index)
+  }
+}

@@ -1,0 +1,210 @@
+extension Compiler {
+  /// Finds the symbol of `I(a)!J!name`.
+  func symbol(_ name: Name, through instances: [Expression.Call], in scope: Scope)
+    throws(SpecError) -> Symbol
+  {
+    var inner = scope
+    for call in instances {
+      let symbol = replaced(try symbol(named: call.name, in: inner))
+      guard case .instance(let instance) = symbol.meaning, let outer = symbol.scope else {
+        let what = "a reference to a part of a definition"
+        return Symbol(.rigid(try unsupported(what, at: call.name.span)))
+      }
+      let given = try arguments(of: call, for: symbol, in: scope)
+      if let known = symbol.instanceScope {
+        inner = known
+        continue
+      }
+      inner = try instantiate(instance, in: bind(instance.parameters, to: given, in: outer))
+      if given.isEmpty { symbol.instanceScope = inner }
+    }
+    return try symbol(named: name, in: inner)
+  }
+
+  func arguments(of call: Expression.Call, for symbol: Symbol, in scope: Scope) throws(SpecError)
+    -> [Symbol]
+  {
+    // The configuration can replace an operator by a value, which ignores its arguments.
+    if case .rigid = symbol.meaning { return [] }
+    let arities = parameters(of: symbol)
+    guard arities.count == call.arguments.count else {
+      let message = "'\(call.name.text)' takes \(arities.count) arguments"
+      throw error(message, at: call.name.span, .unknownName)
+    }
+    var symbols: [Symbol] = []
+    for (value, arity) in zip(call.arguments, arities) {
+      symbols.append(try argument(value, arity: arity, in: scope))
+    }
+    return symbols
+  }
+
+  /// The symbol for a parameter of the given arity.
+  func argument(_ value: Expression, arity: Int, in scope: Scope) throws(SpecError) -> Symbol {
+    if arity == 0 { return Symbol(.argument(value), in: scope) }
+    switch value.kind {
+    case .lambda(let names, let body):
+      let lambda = Definition(
+        name: Name(text: "LAMBDA", span: value.span), parameters: names.map { Parameter(name: $0) },
+        body: body)
+      return Symbol(.definition(lambda, isRecursive: false), in: scope)
+    case .apply(let call, let instances) where call.arguments.isEmpty:
+      return try symbol(call.name, through: instances, in: scope)
+    default: throw error("expected an operator with \(arity) parameters", at: value.span, .syntax)
+    }
+  }
+
+  private func bind(_ parameters: [Parameter], to arguments: [Symbol], in outer: Scope) -> Scope {
+    if parameters.isEmpty { return outer }
+    let scope = makeScope(in: outer)
+    for (parameter, argument) in zip(parameters, arguments) {
+      scope.define(parameter.name.text, argument)
+    }
+    return scope
+  }
+
+  /// Compiles a symbol with its arguments.
+  func compile(_ symbol: Symbol, _ arguments: [Symbol] = [], isPrimed: Bool, at span: SourceSpan)
+    throws(SpecError) -> Node
+  {
+    let symbol = replaced(symbol)
+    try spend(at: span)
+    if case .rigid(let node) = symbol.meaning { return node }
+    guard parameters(of: symbol).count == arguments.count else {
+      throw error(
+        "this operator takes \(parameters(of: symbol).count) arguments", at: span, .syntax)
+    }
+    if let known = symbol.nodes[isPrimed ? 1 : 0] { return known }
+    var node: Node
+    switch (symbol.meaning, symbol.scope) {
+    case (.parameter(let register, let recursion), _):
+      if isPrimed != recursion.isPrimed { recursion.primesParameter = true }
+      return register
+    case (.variable(let index), _):
+      return try make(
+        .register, [], at: span, index: index + (isPrimed ? program.variables.count : 0))
+    case (.builtin(let name, _), _):
+      return try compileBuiltin(name, arguments, isPrimed: isPrimed, at: span)
+    case (.argument(let expression), let scope?):
+      node = try compile(expression, Context(scope: scope, isPrimed: isPrimed))
+    case (.definition(let definition, let isRecursive), let scope?):
+      let context = Context(scope: scope, isPrimed: isPrimed)
+      if isRecursive && !arguments.isEmpty || definition.isFunction {
+        node = try compileRecursive(symbol, definition, arguments, context, at: span)
+      } else {
+        node = try expand(definition, arguments, context)
+      }
+    default: throw error("this name has no value", at: span, .unknownName)
+    }
+    if !arguments.isEmpty { return node }
+    node = cached(node, minimumCost: 10)
+    // TLC evaluates a module's constant definitions beforehand, so they do not fork.
+    if node.operation == .once && symbol.origin != nil {
+      node = copy(node) { fields, _ in fields.forks = false }
+    }
+    symbol.nodes[isPrimed ? 1 : 0] = node
+    compiledSymbols.append((symbol, isPrimed))
+    return node
+  }
+
+  private func expand(_ definition: Definition, _ arguments: [Symbol], _ context: Context)
+    throws(SpecError) -> Node
+  {
+    var inner = context
+    inner.scope = bind(definition.parameters, to: arguments, in: context.scope)
+    let body = try compile(definition.body, inner)
+    if body.level < .action { return body }
+    let use = NodeDetail.Use(name: definition.name.text, arguments: arguments.map { $0.nodes[0] })
+    return copy(body) { _, detail in detail.uses = [use] + detail.uses.prefix(8) }
+  }
+
+  // MARK: Recursion
+
+  private func compileRecursive(
+    _ symbol: Symbol, _ definition: Definition, _ arguments: [Symbol], _ context: Context,
+    at span: SourceSpan
+  ) throws(SpecError) -> Node {
+    if definition.isFunction, case .function(let bounds, let body) = definition.body.kind {
+      let recursion = try recursion(of: symbol, context, names: [""]) {
+        _, registers throws(SpecError) in
+        try compile(body, try bind(bounds, to: registers[0], context))
+      }
+      return try compileBinder(.function, bounds, context, at: definition.body.span) {
+        _, register throws(SpecError) in try call(recursion, [register], at: span)
+      }
+    }
+    guard definition.parameters.allSatisfy({ $0.arity == 0 }) else {
+      return try unsupported("a recursive operator with an operator as its parameter", at: span)
+    }
+    let names = definition.parameters.map(\.name.text)
+    let recursion = try recursion(of: symbol, context, names: names) {
+      recursion, registers throws(SpecError) in
+      let parameters = registers.map { Symbol(.parameter($0, of: recursion)) }
+      return try expand(definition, parameters, context)
+    }
+    var values: [Node] = []
+    for argument in arguments {
+      values.append(try compile(argument, isPrimed: context.isPrimed, at: span))
+    }
+    if values.contains(where: { $0.level > .constant }) { recursion.hasVariableArgument = true }
+    if recursion.primesParameter && recursion.hasVariableArgument {
+      return try unsupported("a recursive operator that primes a parameter", at: span)
+    }
+    return try call(recursion, values, at: span)
+  }
+
+  private func call(_ recursion: Recursion, _ arguments: [Node], at span: SourceSpan)
+    throws(SpecError) -> Node
+  {
+    recursion.isCalled = true
+    return try make(.call, arguments, at: span, index: recursion.index) { detail in
+      detail.reads = Self.merged(detail.reads + recursion.reads)
+      detail.prints = detail.prints || recursion.prints
+    }
+  }
+
+  /// Compiles the body of a recursive definition, once for each symbol.
+  ///
+  /// The calls in the body read what the body reads, which is not yet known. So the body is
+  /// compiled again until its reads no longer grow.
+  private func recursion(
+    of symbol: Symbol, _ context: Context, names: [String],
+    body: (Recursion, _ parameters: [Node]) throws(SpecError) -> Node
+  ) throws(SpecError) -> Recursion {
+    if let known = symbol.recursions[context.isPrimed ? 1 : 0] { return known }
+    guard case .definition(let definition, _) = symbol.meaning else {
+      preconditionFailure("only a definition can be recursive")
+    }
+    let recursion = Recursion(index: program.recursiveOperators.count, isPrimed: context.isPrimed)
+    let registers = program.registerNames.count..<program.registerNames.count + names.count
+    program.registerNames += names
+    program.recursiveOperators.append(.init(parameters: registers.lowerBound))
+    symbol.recursions[context.isPrimed ? 1 : 0] = recursion
+    compiledSymbols.append((symbol, context.isPrimed))
+    var parameters: [Node] = []
+    for index in registers {
+      parameters.append(try make(.register, [], at: definition.name.span, index: index))
+    }
+    let mark = compiledSymbols.count
+    while true {
+      let node = cached(try body(recursion, parameters), minimumCost: 20)
+      if node.level == .temporal {
+        throw error(
+          "a recursive temporal formula is not supported", at: definition.name.span, .unsupported)
+      }
+      let reads = program[node].reads.filter { !registers.contains(Int($0)) }
+      let isStable = reads == recursion.reads && program[node].prints == recursion.prints
+      (recursion.reads, recursion.prints) = (reads, program[node].prints)
+      if isStable || !recursion.isCalled {
+        program.recursiveOperators[recursion.index].body = node
+        return recursion
+      }
+      for (other, isPrimed) in compiledSymbols[mark...] {
+        other.nodes[isPrimed ? 1 : 0] = nil
+        if other !== symbol || isPrimed != context.isPrimed {
+          other.recursions[isPrimed ? 1 : 0] = nil
+        }
+      }
+      compiledSymbols.removeSubrange(mark...)
+    }
+  }
+}

@@ -1,0 +1,112 @@
+import Diagnostics
+
+/// The compiled expressions of a specification. It does not change once the compiler is done.
+///
+/// All state of an evaluation is in registers: first the variables, then the primed variables, then
+/// one for each bound name. A binder restores its register when it is done, so recursion needs no
+/// frames.
+final class Program: @unchecked Sendable {
+  // Sendable is unchecked, because only the compiler writes, and before any thread reads.
+  struct RecursiveOperator {
+    /// The register of the first parameter. The others follow.
+    var parameters: Int
+    var body: Node?
+  }
+
+  let sources: [SourceText]
+  let configurationSource: SourceText
+  let limits: EvaluationLimits
+  let store: ValueStore
+  /// See ``Workspace/rankedLimit``.
+  var rankedLimit = UInt32.max
+  var variables: [Name] = []
+  /// The name of each register; empty for those that users do not see.
+  var registerNames: [String] = []
+  var details: [NodeDetail] = []
+  var recursiveOperators: [RecursiveOperator] = []
+  /// The registers that form the key of each cache.
+  var cacheKeys: [RawArray<Int32>] = []
+  var unsupportedMessages: [(message: String, hint: String?)] = []
+  private var nodes = Arena<Node.Fields>()
+  private var operands = Arena<Node>()
+  private var keys = Arena<Int32>()
+
+  init(_ sources: [SourceText], configuration: SourceText, _ limits: EvaluationLimits) {
+    (self.sources, configurationSource, self.limits) = (sources, configuration, limits)
+    store = ValueStore(maxBytes: limits.valueBytes)
+  }
+
+  deinit {
+    nodes.free()
+    operands.free()
+    keys.free()
+  }
+
+  subscript(node: Node) -> NodeDetail { details[Int(node.fields.detail)] }
+
+  func add(_ fields: Node.Fields, _ children: [Node], _ detail: NodeDetail) -> Node {
+    var fields = fields
+    (fields.operands, fields.detail) = (operands.add(children), Int32(details.count))
+    details.append(detail)
+    return Node(nodes.add([fields]))
+  }
+
+  /// Adds two caches with this key, and returns the first. The second counts forks.
+  func addCaches(key: [Int32]) -> Int {
+    cacheKeys += repeatElement(keys.add(key), count: 2)
+    return cacheKeys.count - 2
+  }
+
+  func addRegister(_ name: String) -> Int {
+    registerNames.append(name)
+    return registerNames.count - 1
+  }
+
+  func source(of span: SourceSpan) -> SourceText {
+    span.file == Configuration.file ? configurationSource : sources[span.file]
+  }
+
+  /// The source text of a span, on one line.
+  func text(at span: SourceSpan) -> String {
+    String(decoding: source(of: span).bytes[span.range], as: UTF8.self)
+      .split(whereSeparator: \.isNewline)
+      .flatMap { $0.split(separator: "\\*", omittingEmptySubsequences: false).prefix(1) }
+      .flatMap { $0.split(whereSeparator: \.isWhitespace) }.joined(separator: " ")
+  }
+
+  func diagnostic(
+    _ message: String, at span: SourceSpan, _ code: SpecDiagnostic, _ severity: Severity = .error,
+    hint: String? = nil
+  ) -> Diagnostic {
+    Diagnostic(
+      in: source(of: span), at: span.range, code: code, severity: severity, message: message,
+      hint: hint)
+  }
+}
+
+/// Memory for elements that never move, and are freed together.
+private struct Arena<Element> {
+  private var blocks: [RawArray<Element>] = []
+  private var used = 0
+
+  mutating func add(_ elements: [Element]) -> RawArray<Element> {
+    if blocks.last.map({ used + elements.count > $0.count }) ?? true {
+      blocks.append(RawArray(capacity: max(1024, elements.count)))
+      used = 0
+    }
+    let part = blocks[blocks.count - 1].part(from: used, count: elements.count)
+    for index in elements.indices { part[index] = elements[index] }
+    used += elements.count
+    return part
+  }
+
+  func free() { for block in blocks { block.free() } }
+}
+
+/// The address of the calling thread's stack pointer, roughly. Stacks grow downwards.
+@inline(__always)
+func stackAddress() -> Int {
+  var marker: UInt8 = 0
+  // Safe: the pointer is not dereferenced.
+  return unsafe withUnsafeMutablePointer(to: &marker) { Int(bitPattern: $0) }
+}

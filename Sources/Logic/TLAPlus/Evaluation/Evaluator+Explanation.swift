@@ -1,0 +1,102 @@
+import Diagnostics
+
+extension Evaluator {
+  /// The reason why a formula is false.
+  struct Blame {
+    /// How far the formula is from true. A wrong effect weighs more than a false guard.
+    var distance: Int
+    var action: String?
+    /// The first false conjunct.
+    var node: Node
+    /// The registers that it reads, with their values.
+    var registers: [(index: Int, value: Value)]
+  }
+
+  /// Returns nil if the formula is true. Among disjuncts, it blames the one that is nearest to true.
+  ///
+  /// It goes on after a false guard, so a conjunct that has no value counts as false.
+  ///
+  /// - Parameter hints: Restricts the actions and quantifiers.
+  func blame(_ formula: Node, _ hints: StepHints = StepHints()) -> Blame? {
+    let (node, mark) = (formula.uncached, scratch.count)
+    defer { scratch.count = mark }
+    let isAction = node.level == .action
+    func blameBody(_ element: Value) -> Blame? {
+      try? binding(node.index, to: element) { () throws(Failed) in blame(node[1], hints) }
+    }
+    switch node.operation {
+    case _ where (try? checkDepth()) == nil: break
+    case .action:
+      var found = blame(node[0], hints)
+      found?.action = describeAction(node)
+      if hints.allows(program[node]) { return found }
+      return Blame(distance: 1 << 20, node: node, registers: [])
+    case .and: return Self.all(node.operands.map { blame($0, hints) })
+    case .or where isAction: return Self.nearest(node.operands.map { blame($0, hints) })
+    case .forAll:
+      guard let elements = try? enumerate(node[0]) else { break }
+      return elements.lazy.compactMap(blameBody).first
+    case .exists where isAction:
+      if let witness = hints.witness(for: program.registerNames[node.index]) {
+        let isInside = (try? contains(node[0], witness)) == true
+        var outside = leaf(node[0], distance: 1)
+        outside.registers.append((node.index, witness))
+        return Self.all([isInside ? nil : outside, blameBody(witness)])
+      }
+      guard let elements = try? enumerate(node[0]), !elements.isEmpty else { break }
+      return Self.nearest(elements.map(blameBody))
+    case .conditional, .implies:
+      guard let isTrue = try? test(node[0]) else { break }
+      return isTrue
+        ? blame(node[1], hints) : node.operation == .implies ? nil : blame(node[2], hints)
+    case .cases: if let arm = try? arm(of: node) { return blame(arm, hints) }
+    case .unchanged:
+      let changed = node.operands.map(\.index).filter {
+        registers[$0] != registers[variableCount + $0]
+      }
+      if changed.isEmpty { return nil }
+      let values = changed.flatMap { [$0, variableCount + $0] }.map { ($0, registers[$0]) }
+      return Blame(distance: 4 * changed.count, node: node, registers: values)
+    default: break
+    }
+    if (try? test(node)) == true { return nil }
+    return leaf(node, distance: !isAction ? 1 : node.operation == .exists ? 12 : 4)
+  }
+
+  private func leaf(_ node: Node, distance: Int) -> Blame {
+    let values = program[node].reads.map { (Int($0), registers[Int($0)]) }
+    return Blame(distance: distance, node: node, registers: values)
+  }
+
+  private static func all(_ parts: [Blame?]) -> Blame? {
+    let failed = parts.compactMap { $0 }
+    guard var first = failed.first else { return nil }
+    first.distance = failed.reduce(0) { min($0 + $1.distance, 1 << 30) }
+    first.action = failed.lazy.compactMap(\.action).first
+    return first
+  }
+
+  private static func nearest(_ parts: [Blame?]) -> Blame? {
+    parts.contains { $0 == nil } ? nil : parts.compactMap { $0 }.min { $0.distance < $1.distance }
+  }
+
+  /// The named registers of a false conjunct, with their values.
+  func values(of blame: Blame) -> [(name: String, value: String)] {
+    blame.registers.filter { !program.registerNames[$0.index].isEmpty }
+      .map { (program.registerNames[$0.index], text($0.value, limit: 400)) }
+  }
+
+  /// The parts in which two states differ.
+  func changes(from state: [UInt32], to next: [UInt32])
+    -> [(name: String, before: String, after: String)]
+  {
+    begin()
+    return program.variables.indices.flatMap {
+      differences(program.variables[$0].text, Value(word: state[$0]), Value(word: next[$0]))
+    }
+  }
+
+  func describe(_ state: [UInt32]) -> [(name: String, value: String)] {
+    zip(program.variables, state).map { ($0.text, text(Value(word: $1))) }
+  }
+}

@@ -1,0 +1,264 @@
+import Diagnostics
+
+/// Evaluates the nodes of a program. One thread may use it at a time.
+final class Evaluator: Workspace {
+  let program: Program
+  let variableCount: Int
+  /// See ``Program``.
+  let registers: RawArray<Value>
+  let caches: RawArray<ResultCache>
+  let recursiveOperators: RawArray<Program.RecursiveOperator>
+  /// The memory that the caches may still take, in words.
+  var cacheBudget = 1 << 24
+  var search = SolutionSearch()
+  /// The states that the search has found: their values, their action and how often each counts.
+  var solutions = RawStack<Value>()
+  /// If set, the search adds the action of each solution, with its arguments.
+  var actionLabels: [String]?
+  /// If set, `Print` adds to it.
+  var printed: [String]?
+  var stackLimit = 0
+  private var workLimit: Int
+
+  init(_ program: Program) {
+    self.program = program
+    variableCount = program.variables.count
+    registers = RawArray(repeating: .unset, count: program.registerNames.count)
+    caches = RawArray(capacity: program.cacheKeys.count)
+    for index in caches.indices { caches[index] = ResultCache(key: program.cacheKeys[index]) }
+    recursiveOperators = RawArray(capacity: program.recursiveOperators.count)
+    for index in recursiveOperators.indices {
+      recursiveOperators[index] = program.recursiveOperators[index]
+    }
+    workLimit = program.limits.work
+    super.init(program.store, rankedLimit: program.rankedLimit, program.limits)
+  }
+
+  deinit {
+    for cache in caches { cache.entries.free() }
+    caches.free()
+    registers.free()
+    recursiveOperators.free()
+    solutions.storage.free()
+  }
+
+  /// Prepares a new evaluation. The previous one may have failed at any point.
+  @inline(__always)
+  func begin() {
+    // After one runaway, the other states of the search must not take as long each.
+    if fuel < 0 { workLimit = min(workLimit, 1 << 20) }
+    (fuel, scratch.count, incomparable.0) = (workLimit, 0, .unset)
+    stackLimit = stackAddress() &- limits.stackBytes
+  }
+
+  @inline(__always)
+  func load(_ state: Span<UInt32>, primed: Bool = false) {
+    let first = primed ? variableCount : 0
+    for index in 0..<variableCount { registers[first &+ index].word = state[index] }
+  }
+
+  /// Runs an evaluation, and turns its failure into a diagnostic.
+  func run<Result>(at span: SourceSpan, _ body: () throws(Failed) -> Result) throws(SpecError)
+    -> Result
+  {
+    begin()
+    do { return try body() } catch { throw SpecError([failureDiagnostic(at: span)]) }
+  }
+
+  func failureDiagnostic(at span: SourceSpan) -> Diagnostic {
+    program.diagnostic(failure.message, at: failure.span ?? span, failure.code, hint: failure.hint)
+  }
+
+  /// Gives the current failure a place, if it has none.
+  @inline(never)
+  func locate(_ error: Failed, at node: Node) -> Failed {
+    if failure.span == nil { failure.span = program[node].span }
+    return error
+  }
+
+  @inline(__always)
+  func checkDepth() throws(Failed) {
+    try spend(1)
+    if stackAddress() < stackLimit { throw fail("the recursion is too deep", .tooLarge) }
+  }
+
+  /// Sets a register while `body` runs.
+  @inline(__always)
+  func binding<Result>(_ register: Int, to value: Value, _ body: () throws(Failed) -> Result)
+    throws(Failed) -> Result
+  {
+    let outer = registers[register]
+    registers[register] = value
+    defer { registers[register] = outer }
+    return try body()
+  }
+
+  // MARK: Values
+
+  @inline(__always)
+  func evaluate(_ node: Node) throws(Failed) -> Value {
+    if node.operation == .literal { return node.value }
+    if node.operation == .register || node.operation == .once {
+      let value = registers[node.index]
+      if value != .unset { return value }
+    }
+    return try compute(node)
+  }
+
+  @inline(__always)
+  func integer(_ node: Node) throws(Failed) -> Int { try integer(try evaluate(node)) }
+
+  /// The elements of a set that a loop will visit.
+  @inline(__always)
+  func enumerate(_ node: Node) throws(Failed) -> RawArray<Value> {
+    let set = try evaluate(node)
+    if heap.kind(set) != .set { throw locate(fail(expected: "a set", found: set), at: node) }
+    try spend(heap.items(set).count)
+    return heap.items(set)
+  }
+
+  @inline(never)
+  private func compute(_ node: Node) throws(Failed) -> Value {
+    do {
+      switch node.operation {
+      case .apply: return try apply(try evaluate(node[0]), to: try evaluate(node[1]))
+      case .cached: return try lookUp(node, countsForks: false)
+      case .conditional: return try evaluate(try test(node[0]) ? node[1] : node[2])
+      case .add: return try makeInteger(try integer(node[0]) &+ integer(node[1]))
+      case .subtract: return try makeInteger(try integer(node[0]) &- integer(node[1]))
+      case .except: return try update(try evaluate(node[0]), node, step: 1)
+      case .and, .or, .not, .implies, .equivalent, .equal, .member, .less, .lessOrEqual, .forAll,
+        .exists, .unchanged, .enabled, .action:
+        return Value(try decide(node))
+      case .set, .tuple, .record, .map, .function: return try construct(node)
+      case .union, .intersection, .difference, .filter, .choose, .cardinality, .range:
+        return try computeSet(node)
+      case .length, .append, .head, .tail, .concatenate, .subsequence, .selectSequence,
+        .sortSequence, .domain, .mapping, .merge, .component, .applyBody:
+        return try computeFunction(node)
+      case .flatten, .isFinite, .permutations, .powerSet, .functionSet, .recordSet, .naturals,
+        .integers, .strings, .anything, .sequences:
+        return try computeLargeSet(node)
+      case .multiply, .divide, .modulo, .power: return try computeArithmetic(node)
+      case .cases: return try evaluate(try arm(of: node))
+      case .call: return try call(node) { body throws(Failed) in try evaluate(body) }
+      case .literal, .register, .once, .unsupported, .print, .assert, .toString, .always,
+        .eventually, .fairness:
+        return try computeOther(node)
+      }
+    } catch { throw locate(error, at: node) }
+  }
+
+  @inline(never)
+  private func computeOther(_ node: Node) throws(Failed) -> Value {
+    switch node.operation {
+    case .register:
+      throw fail(
+        "\(program.registerNames[node.index]) is read before it has a value",
+        hint: "conjuncts are evaluated in order, and only 'x = e' and 'x \\in S' give x a value")
+    case .once:
+      registers[node.index] = try evaluate(node[0])
+      return registers[node.index]
+    case .unsupported:
+      let (message, hint) = program.unsupportedMessages[node.index]
+      throw fail(message, .unsupported, hint: hint)
+    case .print:
+      let value = try evaluate(node[0])
+      if let count = printed?.count, count < 1_000 { printed?.append(text(value, limit: 10_000)) }
+      return try evaluate(node[1])
+    case .assert:
+      if try test(node[0]) { return .true }
+      throw fail("the assertion fails: \(shortText(try evaluate(node[1])))", .assertion)
+    case .toString: return try makeText(text(try evaluate(node[0])))
+    default: throw fail("a temporal formula has no value in a state", .level)
+    }
+  }
+
+  /// The value of the first arm of a `CASE` whose guard is true.
+  func arm(of node: Node) throws(Failed) -> Node {
+    let count = node.operands.count
+    for index in stride(from: 0, to: count - 1, by: 2) where try test(node[index]) {
+      return node[index + 1]
+    }
+    if count % 2 == 1 { return node[count - 1] }
+    throw fail("no guard of this CASE is true", hint: "add an arm '[] OTHER -> …'")
+  }
+
+  /// Binds the parameters of a recursive operator while `use` runs on its body.
+  @inline(__always)
+  func call<Result>(_ node: Node, _ use: (Node) throws(Failed) -> Result) throws(Failed) -> Result {
+    try checkDepth()
+    let (callee, mark) = (recursiveOperators[node.index], scratch.count)
+    guard let body = callee.body else { preconditionFailure("a recursive operator has no body") }
+    for argument in node.operands { scratch.push(try evaluate(argument)) }
+    exchange(callee.parameters, withScratchAt: mark, count: node.operands.count)
+    defer {
+      exchange(callee.parameters, withScratchAt: mark, count: node.operands.count)
+      scratch.count = mark
+    }
+    return try use(body)
+  }
+
+  @inline(__always)
+  func exchange(_ register: Int, withScratchAt mark: Int, count: Int) {
+    for index in 0..<count { swap(&registers[register &+ index], &scratch.storage[mark &+ index]) }
+  }
+
+  // MARK: Formulas
+
+  @inline(__always)
+  func test(_ node: Node) throws(Failed) -> Bool { try decide(node) }
+
+  @inline(never)
+  private func decide(_ node: Node) throws(Failed) -> Bool {
+    do {
+      switch node.operation {
+      case .and:
+        for part in node.operands where !(try decide(part)) { return false }
+        return true
+      case .or:
+        for part in node.operands where try decide(part) { return true }
+        return false
+      case .not: return !(try decide(node[0]))
+      case .implies: return try decide(node[0]) ? decide(node[1]) : true
+      case .equivalent: return try decide(node[0]) == decide(node[1])
+      case .equal: return try areEqual(try evaluate(node[0]), try evaluate(node[1]))
+      case .member: return try contains(node[1], try evaluate(node[0]))
+      case .less: return try integer(node[0]) < integer(node[1])
+      case .lessOrEqual: return try integer(node[0]) <= integer(node[1])
+      case .forAll: return try first(node, whereBodyIs: false) == nil
+      case .exists: return try first(node, whereBodyIs: true) != nil
+      case .cached: return try boolean(try lookUp(node, countsForks: false))
+      case .unchanged: return try isUnchanged(node)
+      case .enabled: return try isEnabled(node)
+      case .action:
+        search.action = node
+        return try decide(node[0])
+      default: return try boolean(try evaluate(node))
+      }
+    } catch { throw locate(error, at: node) }
+  }
+
+  /// The first element of a binder's set for which its body has the given truth value.
+  @inline(__always)
+  func first(_ node: Node, whereBodyIs wanted: Bool) throws(Failed) -> Value? {
+    let (elements, outer) = (try enumerate(node[0]), registers[node.index])
+    defer { registers[node.index] = outer }
+    for element in elements {
+      registers[node.index] = element
+      if try decide(node[1]) == wanted { return element }
+    }
+    return nil
+  }
+
+  private func isUnchanged(_ node: Node) throws(Failed) -> Bool {
+    for variable in node.operands {
+      let next = registers[variableCount &+ variable.index]
+      if next == .unset {
+        throw fail("\(program.registerNames[variable.index])' is read before it has a value")
+      }
+      if !(try areEqual(next, registers[variable.index])) { return false }
+    }
+    return true
+  }
+}

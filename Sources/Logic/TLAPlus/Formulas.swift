@@ -1,0 +1,143 @@
+/// A formula about a state or a step, with values for the names that are bound around it.
+public struct Predicate: @unchecked Sendable {
+  // Sendable is unchecked, because a node is a pointer into an immutable program.
+  let node: Node
+  let bindings: [(register: Int, value: Value)]
+}
+
+/// A temporal formula in which every quantifier is expanded.
+public indirect enum TemporalFormula: Sendable {
+  case state(Predicate)
+  /// The next step is an `<<A>>_v` step. No stuttering step is one.
+  case step(Predicate)
+  case not(TemporalFormula)
+  case and([TemporalFormula])
+  case or([TemporalFormula])
+  case always(TemporalFormula)
+  case eventually(TemporalFormula)
+}
+
+/// `WF_v(A)` or `SF_v(A)`.
+public struct FairnessCondition: Sendable {
+  /// The source text, with the values of the bound names.
+  public let name: String
+  public let isStrong: Bool
+  /// `ENABLED <<A>>_v`.
+  public let enabled: Predicate
+  /// `<<A>>_v`.
+  public let taken: Predicate
+}
+
+/// An `INVARIANT` or a `PROPERTY`, split into its conjuncts by their form, as TLC does.
+public struct SpecProperty: Sendable {
+  public let name: String
+  /// Conjuncts `P`, which the initial states must satisfy.
+  public internal(set) var initial: [Predicate] = []
+  /// Conjuncts `[]P`.
+  public internal(set) var invariants: [Predicate] = []
+  /// Conjuncts `[][A]_v`.
+  public internal(set) var steps: [Predicate] = []
+  /// All other conjuncts.
+  public internal(set) var temporal: [TemporalFormula] = []
+}
+
+extension Evaluator {
+  func test(_ predicate: Predicate) throws(Failed) -> Bool {
+    for (register, value) in predicate.bindings { registers[register] = value }
+    return try test(predicate.node)
+  }
+
+  /// Splits a temporal formula at `/\` and `\A`.
+  func conjuncts(of formula: Predicate) throws(Failed) -> [Predicate] {
+    let node = formula.node.uncached
+    guard node.level == .temporal else { return [formula] }
+    if node.operation == .implies && node[0].level == .constant {
+      return try test(part(0, of: formula)) ? try conjuncts(of: part(1, of: formula)) : []
+    }
+    guard node.operation == .and || node.operation == .forAll else { return [formula] }
+    return Array(try parts(of: formula).map(conjuncts).joined())
+  }
+
+  /// The operand with this index, under the same bindings.
+  func part(_ index: Int, of formula: Predicate) -> Predicate {
+    Predicate(node: formula.node.uncached[index], bindings: formula.bindings)
+  }
+
+  /// The operands of a connective, or the instances of a quantifier.
+  private func parts(of formula: Predicate) throws(Failed) -> [Predicate] {
+    let node = formula.node.uncached
+    // A part costs far more to check than an operation costs to evaluate.
+    let cost = max(1_000, limits.work >> 18)
+    try spend(cost * node.operands.count)
+    guard node.operation == .forAll || node.operation == .exists else {
+      return node.operands.indices.map { part($0, of: formula) }
+    }
+    guard node[0].level == .constant else {
+      let message = "a quantifier around a temporal formula needs a constant set"
+      throw locate(fail(message, .unsupported), at: node[0])
+    }
+    for (register, value) in formula.bindings { registers[register] = value }
+    let elements = try enumerate(node[0])
+    try spend(cost * elements.count)
+    return elements.map {
+      Predicate(node: node[1], bindings: formula.bindings + [(node.index, $0)])
+    }
+  }
+
+  /// The `[A]_v` of `[][A]_v`; nil if the formula has another form.
+  func boxedAction(_ formula: Predicate) -> Predicate? {
+    let node = formula.node.uncached
+    let isBoxed =
+      node.operation == .always && program[node[0].uncached].isSubscripted
+      && node[0].uncached.operation == .or
+    return isBoxed ? part(0, of: formula) : nil
+  }
+
+  func fairness(_ formula: Predicate) -> FairnessCondition {
+    let reads = program[formula.node].reads
+    let values = formula.bindings.filter { reads.contains(Int32($0.register)) }
+      .map { "\(program.registerNames[$0.register]) = \(shortText($0.value))" }
+    let text = program.text(at: program[formula.node].span)
+    return FairnessCondition(
+      name: values.isEmpty ? text : "\(text) for \(values.joined(separator: ", "))",
+      isStrong: formula.node.index == 1, enabled: part(0, of: formula), taken: part(1, of: formula))
+  }
+
+  func temporal(_ formula: Predicate) throws(Failed) -> TemporalFormula {
+    let node = formula.node.uncached
+    if node.level <= .state { return .state(formula) }
+    if program[node].isSubscripted {
+      // `[A]_v` is false exactly of the steps that change `v` and are not `A` steps.
+      return node.operation == .and ? .step(formula) : .not(.step(negated(formula)))
+    }
+    if node.operation == .fairness {
+      let condition = fairness(formula)
+      let disabled = TemporalFormula.not(.state(condition.enabled))
+      let taken = TemporalFormula.step(condition.taken)
+      return condition.isStrong
+        ? .or([.eventually(.always(disabled)), .always(.eventually(taken))])
+        : .always(.eventually(.or([disabled, taken])))
+    }
+    guard node.level == .temporal || [.not, .and, .or, .implies].contains(node.operation) else {
+      let message = "an action in a temporal formula must have the form [A]_v or <<A>>_v"
+      throw locate(fail(message, .level), at: node)
+    }
+    let parts = try parts(of: formula).map(temporal)
+    switch node.operation {
+    case .and, .forAll: return .and(parts)
+    case .or, .exists: return .or(parts)
+    case .not: return .not(parts[0])
+    case .implies: return .or([.not(parts[0]), parts[1]])
+    case .equivalent: return .or([.and(parts), .and(parts.map { .not($0) })])
+    case .conditional: return .or([.and([parts[0], parts[1]]), .and([.not(parts[0]), parts[2]])])
+    case .always: return .always(parts[0])
+    default: return .eventually(parts[0])
+    }
+  }
+
+  private func negated(_ formula: Predicate) -> Predicate {
+    let node = formula.node
+    let fields = Node.Fields(operation: .not, level: node.level)
+    return Predicate(node: program.add(fields, [node], program[node]), bindings: formula.bindings)
+  }
+}

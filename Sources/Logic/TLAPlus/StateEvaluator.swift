@@ -1,0 +1,212 @@
+public import Determinism
+public import Diagnostics
+
+/// Evaluates a specification on states, for a model checker. One thread may use it at a time.
+///
+/// A state has one word for each variable. Equal states have equal words in all evaluators of one
+/// ``Specification``, but the words can differ between processes.
+public final class StateEvaluator {
+  private let specification: Specification
+  private let evaluator: Evaluator
+  private let permuter: Permuter?
+  private var stride: Int { evaluator.variableCount &+ 3 }
+
+  public init(_ specification: Specification) {
+    (self.specification, evaluator) = (specification, Evaluator(specification.program))
+    permuter = specification.hasSymmetry ? Permuter() : nil
+  }
+
+  // MARK: Successors
+
+  /// Finds the successors of a state, or the initial states if `state` is empty.
+  ///
+  /// After an error, ``solutionCount`` counts the states that were found before it.
+  public func findSolutions(from state: Span<UInt32>) throws(SpecError) {
+    guard let (initial, next) = specification.behaviour else { return }
+    let node = state.isEmpty ? initial : next
+    evaluator.begin()
+    if !state.isEmpty { evaluator.load(state) }
+    do { try evaluator.findSolutions(of: node, isInitial: state.isEmpty) } catch {
+      throw failure(at: node)
+    }
+  }
+
+  public var solutionCount: Int { evaluator.solutions.count / stride }
+
+  /// Copies a solution into `state`.
+  ///
+  /// - Returns: Its action, and how often TLC generates it in a row.
+  public func solution(_ index: Int, into state: inout [UInt32]) -> (action: Int, count: Int) {
+    precondition(index < solutionCount, "solution \(index) of \(solutionCount)")
+    let words = evaluator.solutions.storage.part(from: index &* stride, count: stride)
+    for variable in 0..<evaluator.variableCount { state[variable] = words[variable].word }
+    return (Int(words[stride &- 3].word), Int(words[stride &- 2].word))
+  }
+
+  /// The action that leads from one state to another, with its arguments, such as `Commit(2)`.
+  public func describeStep(from state: [UInt32], to next: [UInt32]) -> String {
+    evaluator.actionLabels = []
+    defer { evaluator.actionLabels = nil }
+    try? findSolutions(from: state.span)
+    var found = next
+    for index in 0..<solutionCount {
+      let action = solution(index, into: &found).action
+      let label = Int(evaluator.solutions.storage[(index + 1) * stride - 1].word)
+      if found == next {
+        return evaluator.actionLabels?.dropFirst(label).first ?? specification.actions[action]
+      }
+    }
+    return "Next"
+  }
+
+  // MARK: Predicates
+
+  /// Sets the state, and the next state if there is one, for ``test(_:)``.
+  public func load(_ state: Span<UInt32>, next: Span<UInt32>) {
+    evaluator.begin()
+    evaluator.load(state)
+    if !next.isEmpty { evaluator.load(next, primed: true) }
+  }
+
+  /// Whether all predicates are true of the loaded state or step.
+  public func test(_ predicates: [Predicate]) throws(SpecError) -> Bool {
+    for index in predicates.indices where !(try test(predicates[index])) { return false }
+    return true
+  }
+
+  public func test(_ predicate: Predicate) throws(SpecError) -> Bool {
+    let node = predicate.node.uncached
+    for (register, value) in predicate.bindings { evaluator.registers[register] = value }
+    do {
+      // For `[A]_v` and `<<A>>_v`, the subscript often decides, and is far cheaper.
+      if node.operands.count == 2, evaluator.program.details[Int(node.fields.detail)].isSubscripted,
+        node.operation != .not
+      {
+        let isOr = node.operation == .or
+        return try evaluator.test(node[1]) == isOr ? isOr : try evaluator.test(node[0])
+      }
+      return try evaluator.test(predicate.node)
+    } catch { throw failure(at: node) }
+  }
+
+  /// Points at the first false conjunct of the predicates in the loaded state or step.
+  public func explain(_ predicates: [Predicate], _ message: String) -> Diagnostic? {
+    guard let predicate = predicates.first(where: { (try? test($0)) == false }),
+      let blame = evaluator.blame(predicate.node)
+    else { return nil }
+    let values = evaluator.values(of: blame).filter { value in
+      !evaluator.program.registerNames.prefix(2 * evaluator.variableCount).contains(value.name)
+    }
+    let hint = values.map { "\($0.name) = \($0.value)" }.joined(separator: ", ")
+    return evaluator.program.diagnostic(
+      message, at: evaluator.program[blame.node].span, .falseFormula, .note,
+      hint: hint.isEmpty ? nil : "with " + hint)
+  }
+
+  /// Evaluates the assumptions, and returns the place of the first false one.
+  public func checkAssumptions(printing printed: inout [String]) throws(SpecError) -> Diagnostic? {
+    evaluator.printed = []
+    defer { (printed, evaluator.printed) = (evaluator.printed ?? [], nil) }
+    for assumption in specification.assumptions {
+      evaluator.begin()
+      if try test(assumption) { continue }
+      (printed, evaluator.printed) = (evaluator.printed ?? [], nil)
+      defer { evaluator.printed = printed }
+      let span = evaluator.program[assumption.node].span
+      return explain([assumption], "this assumption is false")
+        ?? evaluator.program.diagnostic("this assumption is false", at: span, .falseFormula, .note)
+    }
+    return nil
+  }
+
+  /// A diagnostic at a predicate's place.
+  public func diagnostic(
+    _ message: String, at predicate: Predicate?, _ code: SpecDiagnostic, _ severity: Severity
+  ) -> Diagnostic {
+    let node = predicate?.node ?? specification.behaviour?.initial
+    let span = node.map { evaluator.program[$0].span } ?? SourceSpan(file: 0, range: 0..<0)
+    return evaluator.program.diagnostic(message, at: span, code, severity)
+  }
+
+  @inline(never)
+  private func failure(at node: Node) -> SpecError {
+    SpecError([evaluator.failureDiagnostic(at: evaluator.program[node].span)])
+  }
+
+  // MARK: Identity
+
+  /// A hash of a state's content, or of its `VIEW`. It is equal in all processes.
+  public func fingerprint(of state: Span<UInt32>) throws(SpecError) -> UInt64 {
+    if let view = try view(of: state) { return ValueHeap.mix(0, evaluator.heap.hash(view)) }
+    var hash: UInt64 = 0
+    for index in state.indices {
+      hash = ValueHeap.mix(hash, evaluator.heap.hash(Value(word: state[index])))
+    }
+    return hash
+  }
+
+  /// A hash of a state's words, or of its `VIEW`. Its 128 bits make a collision too unlikely for
+  /// the words' dependence on the process to matter.
+  public func fingerprint128(of state: Span<UInt32>) throws(SpecError) -> Fingerprint128 {
+    var hash = FingerprintAccumulator()
+    if let view = try view(of: state) {
+      hash.combine(UInt64(view.word))
+    } else {
+      for index in state.indices { hash.combine(UInt64(state[index])) }
+    }
+    return hash.value
+  }
+
+  @inline(__always)
+  private func view(of state: Span<UInt32>) throws(SpecError) -> Value? {
+    guard let view = specification.view else { return nil }
+    evaluator.begin()
+    evaluator.load(state)
+    do { return try evaluator.evaluate(view) } catch { throw failure(at: view) }
+  }
+
+  /// Replaces a state by the least of its images under the symmetry group, as TLC does.
+  public func canonicalise(_ state: inout MutableSpan<UInt32>) throws(SpecError) {
+    guard let permuter, let initial = specification.behaviour?.initial else { return }
+    evaluator.begin()
+    evaluator.load(state.span)
+    do {
+      for permutation in specification.permutations {
+        var order = 0
+        for index in state.indices where order <= 0 {
+          let image = try permuter.permute(
+            evaluator.registers[index], by: permutation, in: evaluator)
+          if order == 0 { order = evaluator.compare(image, Value(word: state[index])) }
+          if order < 0 { state[index] = image.word }
+          evaluator.incomparable.0 = .unset
+        }
+      }
+    } catch { throw failure(at: initial) }
+  }
+
+  // MARK: Text
+
+  /// Each variable with its value in TLA+ syntax.
+  public func describe(_ state: [UInt32]) -> [(name: String, value: String)] {
+    evaluator.describe(state)
+  }
+
+  /// The fields of the configuration's `ALIAS`; nil if it has none, or if that has no value.
+  public func describeAlias(_ state: [UInt32], next: [UInt32]) -> [(name: String, value: String)]? {
+    load(state.span, next: next.span)
+    guard let alias = specification.alias, let record = try? evaluator.evaluate(alias),
+      let keys = try? evaluator.domain(record),
+      evaluator.heap.items(keys).allSatisfy({ evaluator.heap.kind($0) == .string })
+    else { return nil }
+    return zip(evaluator.heap.items(keys), evaluator.heap.items(record)).map {
+      (evaluator.characters($0), evaluator.text($1))
+    }
+  }
+
+  /// The parts in which two states differ, such as `view[2]`.
+  public func changes(from state: [UInt32], to next: [UInt32])
+    -> [(name: String, before: String, after: String)]
+  {
+    evaluator.changes(from: state, to: next)
+  }
+}
