@@ -10,7 +10,7 @@ Negative == [id |-> 3, client |-> c, realm |-> "chat", limit |-> -1]
 
 MCOne == {Chat}
 MCTwo == {Chat, Vision}
-MCNegative == {Chat, Negative}
+MCDeclined == {[Vision EXCEPT !.limit = 2], Negative}
 MCRealms == [w \in Workers |-> IF w = w1 THEN {"chat", "vision"} ELSE {"chat"}]
 MCAsk == [w \in Workers |-> IF w = w1 THEN 1 ELSE 2]
 MCFunds == [a \in Accounts |-> IF a = c THEN Budget ELSE 0]
