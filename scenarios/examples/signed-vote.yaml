@@ -24,5 +24,6 @@ cases:
     set: {check.expect: {Agreement: holds}}
     expect: {Agreement: holds}
   - name: broken
-    set: {parameters.votesOnce: false, check.expect: {Agreement: violated}}
-    expect: {Agreement: violated}
+    # With `--spec`, VoteOnce.tla rejects a replica's second vote, before any fork.
+    set: {parameters.votesOnce: false, check.expect: {Agreement: violated, Spec:VoteOnce: violated}}
+    expect: {Agreement: violated, Spec:VoteOnce: violated}

@@ -59,6 +59,7 @@ protocol AnyClusterCore: AnyObject, Sendable {
   /// For each property over emitted facts, whether any of those facts occurred (a vacuity check).
   var exercised: [Bool] { get }
   var skippedSteps: SkippedSteps { get }
+  var specResult: SpecResult? { get }
   /// Merges another search's vacuity flags and skipped steps into this search.
   func mergeCoverageFlags(_ properties: [Bool], skipped other: SkippedSteps)
 }
@@ -94,14 +95,16 @@ extension ClusterCore {
     withLock {
       appendNewEntries(&cache.localKeys, localKeys)
       appendNewEntries(&cache.localLetters, localLetters)
-      appendNewEntries(&cache.monitorKeys, monitors.keys)
-      appendNewEntries(&cache.monitorLetters, monitors.letters)
+      appendNewEntries(&cache.monitorKeys, stepMonitor?.keys ?? monitors.keys)
+      appendNewEntries(&cache.monitorLetters, stepMonitor?.letters ?? monitors.letters)
       appendNewEntries(&cache.moves, moves)
       appendNewEntries(&cache.sentMessages, sentMessages)
     }
   }
 
-  var exercised: [Bool] { withLock { monitors.exercised } }
+  var exercised: [Bool] {
+    withLock { stepMonitor.map { [$0.result.matched > 0] } ?? monitors.exercised }
+  }
   var skippedSteps: SkippedSteps {
     withLock {
       skipped.discardedFacts = monitors.hasDiscarded

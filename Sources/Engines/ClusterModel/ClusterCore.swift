@@ -44,6 +44,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   private(set) var localLetters: [UInt64] = []
   private var localIDs = LookupTable<UInt64, UInt32>()
   var monitors: MonitorStates<N.S.Fact>
+  var stepMonitor: StepMonitorStates<N>?
   /// The monitors for the `until` formulas of a prefix. They are not part of a state.
   var goals: MonitorStates<N.S.Fact>
   var snapshotLetters: [UInt64] = []
@@ -103,6 +104,11 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     diffNodes = setting.differences
     monitors = MonitorStates(
       setting.properties, correct: correct, factsArePermanent: setting.bounds.crashes == 0)
+    precondition(
+      setting.stepMonitor == nil
+        || level == .exact && setting.properties.isEmpty && setting.interchangeable.isEmpty,
+      "a step monitor needs an unreduced search of its own")
+    stepMonitor = setting.stepMonitor.map(StepMonitorStates.init)
     goals = MonitorStates(setting.prefixGoals, correct: correct, factsArePermanent: false)
     (adversary, maxForgeriesPerSlot) = (setting.adversary, setting.maxForgeriesPerSlot)
     let originals = setting.cluster.members

@@ -2,6 +2,7 @@ public import Determinism
 public import Faults
 public import Machine
 public import ModelChecking
+import Outcomes
 import TemporalLogic
 
 /// A cluster as a transition system for the model checker. It runs the same node code as the
@@ -78,11 +79,15 @@ public struct ClusterSystem: CompiledModel {
     overhears = !setting.overheard.isEmpty
     firstMonitorBit = UInt64(setting.propositions.count)
     stabilises = setting.stabilises
+    let spec = setting.stepMonitor?.initialResult
     propositions =
       setting.propositions.map(\.name)
       + setting.properties.flatMap { ["\($0.name)_violated", "\($0.name)_open"] }
-    properties = setting.modelProperties + setting.properties.map(Self.makeModelProperty)
-    factProperties = setting.properties.map(\.name)
+      + (spec == nil ? [] : ["mismatch"])
+    properties =
+      setting.modelProperties + setting.properties.map(Self.makeModelProperty)
+      + (spec.map { [Self.makeModelProperty(of: $0)] } ?? [])
+    factProperties = spec.map { [$0.property] } ?? setting.properties.map(\.name)
     network = setting.bounds.network
     livenessPremise = setting.evaluateLivenessPremise()
     fairness = setting.isFair ? Self.makeFairnessConditions(setting, actionTable) : []

@@ -49,6 +49,7 @@ extension Simulator {
     for index in record.properties.indices {
       record.properties[index].result.violation?.substituteNodeNames(members.map(\.0))
     }
+    finishStepMonitors(&record)
     let faultNames = FaultKind.allCases.map(\.name) + plan.behaviours
     record.measured.faults = zip(faultNames, tally.faults + tally.byBehaviour).compactMap {
       name, count in

@@ -242,6 +242,12 @@ extension Simulator {
   @inlinable
   @inline(__always)
   mutating func callNodeStep(_ host: Int, _ input: Input<N.S>) {
+    if isStepWatched { callWatchedStep(host, input) } else { callUnwatchedStep(host, input) }
+  }
+
+  @inlinable
+  @inline(__always)
+  mutating func callUnwatchedStep(_ host: Int, _ input: Input<N.S>) {
     // Safe: the host index is in bounds.
     let identity = unsafe hosts[host].identity
     context.beginStep(
@@ -250,7 +256,6 @@ extension Simulator {
     // Safe: the index is in bounds. ThreadSanitizer would treat `nodes[host]` as all of `self`.
     let node = unsafe nodes + host
     unsafe node.pointee.step(input, &context)
-    if context.logLines != nil { addLogLinesToTrace() }
     unsafe hosts[host].nextTicket = context.nextTicketNumber
   }
 

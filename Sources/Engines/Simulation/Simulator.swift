@@ -104,6 +104,13 @@ public struct Simulator<N: Node>: ~Copyable {
   /// The state before the latest step that was captured.
   @usableFromInline
   var stateBeforeStep: StateSnapshot<N>?
+  /// Whether the next step of a node is traced, or checked against a specification.
+  @usableFromInline
+  var isStepWatched = false
+  var stepMonitors: [any StepMonitor<N>] = []
+  /// The results of the step monitors so far.
+  var specResults: [SpecResult] = []
+  var mismatchTimes: [(monitor: Int, microseconds: UInt64)] = []
 
   /// Prepares a run. `cryptographer` must be the one that created the cluster's keys.
   public init(

@@ -21,6 +21,8 @@ public struct CaseAggregator: Sendable {
   public var messageTypes: [String] = []
   /// The order in which the report lists kinds of faults; others follow by name.
   public var faultKinds: [String] = []
+  /// The modules about which the scenario expects a verdict, but which were not to be checked.
+  public var skippedSpecs: [SpecResult] = []
 
   public var totals = CaseTotals()
 
@@ -78,6 +80,7 @@ public struct CaseAggregator: Sendable {
     report.runs = UInt64(seeds.count)
     copyMeasurementsToReport(&report)
     report.properties = propertySummaries(first: seeds.first?.seed, replay)
+    report.specs = (totals.specs + skippedSpecs).sorted { $0.name < $1.name }
     report.figures = expectations.figures.map {
       MetricCheckResult(name: $0.name, unit: $0.unit, limit: $0.limit, in: report)
     }

@@ -10,6 +10,7 @@ public struct CaseExpectations: Sendable {
   public init() {}
 
   public func expectedVerdict(_ name: String) -> VerdictExpectation {
-    properties.first { $0.name == name }?.expectation ?? .implicit
+    properties.first { $0.name == name }?.expectation
+      ?? (name.hasPrefix(SpecResult.propertyPrefix) ? .implicitForSpec : .implicit)
   }
 }

@@ -23,6 +23,8 @@ public struct CaseReport: HasMeasurements, Canonical {
   /// The number of runs for each ``RunRecord/EndReason`` that occurred.
   public var endings: [EndReasonCount] = []
   public var properties: [PropertySummary] = []
+  /// The coverage of each module against which the steps were checked, ordered by name.
+  public var specs: [SpecResult] = []
   /// The metrics for which the scenario has an expectation.
   public var figures: [MetricCheckResult] = []
   /// The figures that a paper states, with their marks.

@@ -10,6 +10,7 @@ public struct CaseTotals: Canonical {
   public var agreesWithRealSignatures: Bool?
   var measured = Measurements()
   var tallies: [VerdictAccumulator] = []
+  var specs: [SpecResult] = []
   var seeds: [SeedSummary] = []
   /// The seeds that miss an expectation only because a property was not exercised, or an expected
   /// violation did not occur.
@@ -25,6 +26,7 @@ public struct CaseTotals: Canonical {
   mutating func addRun(_ record: RunRecord, meetsExpectations: Bool) {
     seeds.append(SeedSummary(record, isMet: meetsExpectations))
     measured.merge(record.measured)
+    specs.merge(record.specs, by: \.name) { $0.merge($1) }
     tallies.merge(record.properties.map { VerdictAccumulator($0, seed: record.seed) }, by: \.name) {
       $0.merge($1)
     }
@@ -38,6 +40,7 @@ public struct CaseTotals: Canonical {
     traps += other.traps
     agreesWithRealSignatures = agreesWithRealSignatures ?? other.agreesWithRealSignatures
     measured.merge(other.measured)
+    specs.merge(other.specs, by: \.name) { $0.merge($1) }
     tallies.merge(other.tallies, by: \.name) { $0.merge($1) }
     seeds += other.seeds
     excusedSeeds += other.excusedSeeds

@@ -6,6 +6,8 @@ public struct ClusterTrace: Equatable, Sendable {
   public var violatingSteps: [UInt64] = []
   /// The violation or the unmet obligation, as the property's monitor describes it.
   public var explanation: String?
+  /// The step that the specification does not allow, in a search that checks steps.
+  public var mismatch: SpecMismatch?
 
   public init() {}
 }

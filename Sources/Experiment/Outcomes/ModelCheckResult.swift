@@ -54,6 +54,8 @@ public struct ModelCheckResult: Sendable {
   public var properties: [CheckedProperty] = []
   /// The scenario's properties that were skipped because they need fairness or timers.
   public var unchecked: [String] = []
+  /// The coverage of each module against which the steps were checked.
+  public var specs: [SpecResult] = []
   /// The expectations on state counts and counterexample lengths, with the actual values.
   public var figures: [MetricCheckResult] = []
 
@@ -136,8 +138,12 @@ public struct ModelCheckResult: Sendable {
     /// Whether the property was neither proved nor refuted.
     public var isUndecided: Bool { verdict == .inconclusive || verdict == .notFound }
 
-    /// Whether the verdict contradicts the expectation. Without an expectation, a violation does.
-    public var isRefuted: Bool { !isUndecided && !(isMet ?? (verdict != .violated)) }
+    /// Whether the verdict contradicts the expectation. Without an expectation, a violation does,
+    /// and so does a refinement mapping that only stutters.
+    public var isRefuted: Bool {
+      let onlyStutters = verdict == .vacuous && name.hasPrefix(SpecResult.propertyPrefix)
+      return !isUndecided && !(isMet ?? (verdict != .violated && !onlyStutters))
+    }
   }
 
   /// A counterexample or a witness: a finite path or a lasso.

@@ -14,6 +14,8 @@ public struct RunRecord: HasMeasurements {
   public var ending: EndReason = .quiet
   /// One result per property, in the order in which the system lists them.
   public var properties: [PropertyRunResult] = []
+  /// The coverage of each module against which the steps were checked.
+  public var specs: [SpecResult] = []
   public var measured = Measurements()
   /// The defaults that the system derived from other scenario fields.
   public var computed: [ScenarioFieldValue] = []

@@ -22,14 +22,16 @@ public struct VerdictExpectation: Canonical {
     isExplicit = true
   }
 
-  private init() {
-    verdicts = [.holds, .presumablyHolds, .vacuous]
+  private init(byDefault verdicts: [Verdict]) {
+    self.verdicts = verdicts
     steps = nil
     isExplicit = false
   }
 
   /// The default for a property that the scenario does not list: it holds, or is vacuous.
-  public static let implicit = VerdictExpectation()
+  public static let implicit = VerdictExpectation(byDefault: [.holds, .presumablyHolds, .vacuous])
+  /// The default for a module's steps. A mapping that only stutters has checked nothing.
+  static let implicitForSpec = VerdictExpectation(byDefault: [.holds])
 
   public func isMet(by result: MonitorResult) -> Bool {
     guard verdicts.contains(result.verdict) else { return false }

@@ -43,6 +43,7 @@ public struct CheckOutcome: Sendable {
     var joined = record
     joined.isComplete = record.isComplete && other.record.isComplete
     joined.limit = record.limit ?? other.record.limit
+    joined.specs += other.record.specs
     let known = record.properties + other.record.properties
     joined.properties = names.compactMap { name in known.first { $0.name == name } }
     return Self(record: joined, scripts: scripts + other.scripts)
@@ -58,80 +59,6 @@ public struct ScriptedCounterexample: Sendable {
   public let isLiveness: Bool
 }
 
-extension CheckSettings {
-  /// The bounds of the `check:` section, in the engine's form.
-  var bounds: ClusterBounds {
-    var bounds = ClusterBounds(network: network)
-    switch timers {
-    case .all(let count): bounds.timers = count
-    case .kinds(let counts):
-      bounds.timerKinds = counts.map { TimerBound($0.label, UInt8(clamping: $0.count)) }
-    }
-    bounds.views = views.map { UInt32($0) }
-    bounds.drops = budgets.drop
-    bounds.duplicates = budgets.duplicate
-    bounds.crashes = budgets.crash
-    bounds.crashing = crashing.isEmpty ? nil : crashing
-    bounds.restarts = budgets.restart
-    bounds.storeFaults = budgets.store
-    bounds.requests = commands
-    return bounds
-  }
-
-  /// The bounds with the names that reports print. The first is `commands`.
-  var namedBounds: [(name: String, value: Int)] {
-    let timerBounds =
-      switch timers {
-      case .all(let count): [("timers", count)]
-      case .kinds(let counts): counts.map { ("timers.\($0.name)", $0.count) }
-      }
-    return [("commands", commands)] + timerBounds + (views.map { [("views", $0)] } ?? []) + [
-      ("drop", budgets.drop), ("duplicate", budgets.duplicate), ("crash", budgets.crash),
-      ("restart", budgets.restart), ("store", budgets.store),
-    ]
-  }
-}
-
-extension Scenario {
-  /// The bounds of a search. `commands` includes closed loads, and is absent if one is unlimited.
-  func reportedBounds(_ check: CheckSettings) -> [(name: String, value: Int)] {
-    var bounds = check.namedBounds
-    if loadModelName == "closed" { bounds[0].value = 0 }
-    for group in activeClientGroups where group.load.model == .closed {
-      guard let count = group.load.commands else { return Array(bounds.dropFirst()) }
-      bounds[0].value += count * group.count
-    }
-    return bounds
-  }
-
-  /// Returns the first field that the model checker does not support, if any.
-  func firstUnsupportedField(in check: CheckSettings) -> UnsupportedField? {
-    if case .ticks = check.time {
-      return UnsupportedField("check.time", "exploration has no clock: only 'untimed' is explored")
-    }
-    if let late = byzantine.firstIndex(where: { $0.from > .zero }) {
-      return UnsupportedField(
-        "byzantine.\(late).from", "exploration has no clock, so this behaviour would never begin")
-    }
-    let counts = activeClientGroups.compactMap { group in
-      group.load.model == .closed ? group.load.commands.map { $0 * group.count } : nil
-    }
-    let offered = counts.reduce(0, +)
-    if counts.count == activeClientGroups.count, check.commands > max(offered, 1) {
-      return UnsupportedField(
-        "check.commands",
-        "only an open load takes 'commands' from here; the clients send \(offered)")
-    }
-    // Scenario files are already validated. This catches bounds that `--around` has derived.
-    for (name, value) in check.namedBounds where name != "views" && value > ClusterBounds.maxBudget
-    {
-      return UnsupportedField(
-        "schedule", "its run needs \(name)=\(value), and \(ClusterBounds.maxBudget) is the maximum")
-    }
-    return nil
-  }
-}
-
 extension ClusterSystem {
   /// Runs the searches. It is not generic, so it is compiled once for all systems.
   @inline(never)
@@ -139,7 +66,12 @@ extension ClusterSystem {
     _ request: ModelCheckRequest, _ name: String, _ bounds: [(name: String, value: Int)]
   ) throws(ExplorationError) -> (record: ModelCheckResult, scripts: [ScriptedCounterexample]) {
     var run = ModelCheckRunner(.makeTypeErased(self), request)
-    let record = try run.checkProperties(name, network: nil, bounds)
+    var record = try run.checkProperties(name, network: nil, bounds)
+    if var spec = specResult {
+      spec.states = UInt64(record.counts.distinct)
+      spec.firstMismatch = record.properties.first?.example?.cluster?.mismatch
+      record.specs = [spec]
+    }
     var scripts: [ScriptedCounterexample] = []
     for (name, path, isLiveness) in run.paths {
       guard let steps = schedule(for: path) else { continue }
@@ -150,9 +82,13 @@ extension ClusterSystem {
 }
 
 extension Blueprint {
-  /// The formulas that a search monitors: its properties, and those that end items of its prefix.
+  /// What a search monitors: its properties, the formulas that end items of its prefix, and the
+  /// module that its steps are checked against.
   @usableFromInline
-  typealias Monitored = (checked: [Property<N.S.Fact>], goals: [Property<N.S.Fact>])
+  typealias Monitored = (
+    checked: [Property<N.S.Fact>], goals: [Property<N.S.Fact>],
+    spec: (binding: SpecBinding, cluster: MappedCluster<N>)?
+  )
 
   /// The Byzantine nodes of a search. Each may send any message that it can forge, at any time.
   @usableFromInline
@@ -168,14 +104,14 @@ extension Blueprint {
   /// Builds the transition system of a cluster.
   ///
   /// - Parameter hints: The hints for `--reduce hints`; nil for a sound search.
-  /// - Parameter unwrap: Returns the protocol's node without its wrapper, for printing.
+  /// - Parameter unwrap: Returns the protocol's node without its wrapper.
   @usableFromInline
   static func makeTransitionSystem<Wrapped: Node>(
     of cluster: Cluster<Wrapped>, _ cryptographer: CryptoProvider, _ scenario: Scenario,
     _ check: CheckSettings, _ properties: Monitored, due: Wrapped.S.Timer?,
     views: ViewStructure<Wrapped>?, hints: ReductionHints<Wrapped>?, adversary: Adversary? = nil,
     signatureReuse: ClusterSetting<Wrapped>.SignatureReuse? = nil,
-    unwrap: @escaping @Sendable (Wrapped) -> Any
+    unwrap: @escaping @Sendable (Wrapped) -> N
   ) -> ClusterSystem where Wrapped.S == N.S {
     var setting = ClusterSetting(cluster, cryptographer, check.bounds) {
       NodeStatePrinter.singleLineText(of: unwrap($0))
@@ -202,7 +138,8 @@ extension Blueprint {
     setting.stabilises = check.stabilises
     setting.interchangeable = check.symmetry
     (setting.views, setting.hints) = (views, hints)
-    (setting.properties, setting.prefixGoals) = properties
+    (setting.properties, setting.prefixGoals) = (properties.checked, properties.goals)
+    setting.stepMonitor = properties.spec.flatMap { try? MappingMonitor($0, $1, unwrap: unwrap) }
     setting.crashedInPrefix = check.prefix.map(\.value).crashedNodes
     let openGroups = scenario.clientGroups.filter { $0.load.model == .open }
     if let due, !openGroups.isEmpty {
@@ -216,7 +153,7 @@ extension Blueprint {
   /// Builds the transition system of a scenario, with monitors for the named properties.
   func makeTransitionSystem(
     _ scenario: Scenario, _ check: CheckSettings, _ names: [String], isAround: Bool = false,
-    usesHints: Bool = false
+    usesHints: Bool = false, spec: SpecBinding? = nil
   ) throws(ModelCheckError) -> ClusterSystem {
     if let unsupported = scenario.firstUnsupportedField(in: check) {
       throw .unsupported(unsupported)
@@ -233,7 +170,13 @@ extension Blueprint {
     let cluster = cluster(scenario, cryptographer)
     let hints = usesHints ? hints?(cluster) : nil
     let scripted = isAround ? try scriptedAdversary(scenario, cluster, cryptographer) : nil
-    let monitored = (properties, try prefixGoals(check))
+    let mapped = MappedCluster(scenario, cluster, adversary: check.byzantine.nodes)
+    if let spec {
+      do { _ = try spec.factory(for: N.self).model(mapped) } catch {
+        throw .unsupported(UnsupportedField("system", "\(spec.name): \(error.reason)"))
+      }
+    }
+    let monitored: Monitored = (properties, try prefixGoals(check), spec.map { ($0, mapped) })
     var system: ClusterSystem
     if scripted == nil, let modelWithBehaviours, !scenario.faultPlan.coalitions.isEmpty {
       system = modelWithBehaviours(cryptographer, scenario, check, monitored, hints)
@@ -297,8 +240,10 @@ extension Blueprint {
       with: try runSingleSearch(scenario, check, liveness), inOrder: request.properties)
   }
 
-  private func runSingleSearch(
-    _ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest
+  /// Searches for violations of the request's properties, or for a step that `spec` does not allow.
+  func runSingleSearch(
+    _ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest,
+    spec: SpecBinding? = nil
   ) throws(ModelCheckError) -> CheckOutcome {
     if !check.prefix.isEmpty, request.usesHints || request.options.usesSymmetry {
       throw .unsupported(
@@ -307,7 +252,9 @@ extension Blueprint {
     let isSymmetric = request.options.usesSymmetry && !request.isAroundSchedule
     var system = try makeTransitionSystem(
       scenario, isSymmetric ? check : check.withoutSymmetry, request.properties,
-      isAround: request.isAroundSchedule, usesHints: request.usesHints)
+      isAround: request.isAroundSchedule, usesHints: request.usesHints, spec: spec)
+    var request = request
+    if let spec { request.properties = [spec.property] }
     if request.isAroundSchedule { system = try restrictToSchedule(scenario, system) }
     let adversary = try makeAdversary(scenario, check, .init(mode: .ideal, seed: CheckOutcome.seed))
     let isWeakened = adversary?.forgers.contains { $0.forgeries?.omitsPredictions == true } == true

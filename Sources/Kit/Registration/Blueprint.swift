@@ -92,6 +92,7 @@ public struct Blueprint<N: Node>: Sendable {
         scenario, honest.withByzantineBehaviours(of: scenario, behaviours), cryptographer,
         properties, due: requestTimer
       ) { $0.node }
+      setup.monitorSteps(of: honest, against: request.specs) { $0.node }
       setup.injector = Self.makeMessageInjector(for: honest)
       if scenario.faultPlan.coalitions.isEmpty {
         setup.digestState = { $0.node.encode(into: &$1) }
@@ -175,9 +176,10 @@ public struct Blueprint<N: Node>: Sendable {
     behaviours = []
     runSeed = { scenario, request, properties throws(ScheduleError) in
       let cryptographer = request.makeCryptoProvider(for: scenario)
-      let setup = SimulationSetup(
+      var setup = SimulationSetup(
         scenario, cluster(scenario, cryptographer), cryptographer, properties, due: requestTimer
       ) { $0 }
+      setup.monitorSteps(of: setup.cluster, against: request.specs) { $0 }
       return try simulate(setup, request)
     }
     modelWithBehaviours = nil

@@ -24,6 +24,8 @@ public struct RunRequest: Sendable {
   public var schedule: Schedule?
   /// If set, its result becomes ``RunOutcome/ledger``.
   public var exportLedger: LedgerExport.Function?
+  /// The modules against which the steps are checked.
+  var specs: [SpecBinding] = []
 
   /// Called periodically with the virtual time.
   public var progress: (@Sendable (Ticks) -> Void)?

@@ -25,6 +25,9 @@ struct SimulationSetup<N: Node> {
   @usableFromInline var injector: SimulationPlan<N.S>.MessageInjector?
   /// Encodes a node's final state for the trace digest; nil to encode the whole node.
   @usableFromInline var digestState: (@Sendable (N, inout CanonicalWriter) -> Void)?
+  @usableFromInline var stepMonitors: [any StepMonitor<N>] = []
+  /// The modules whose mappings refuse the scenario.
+  @usableFromInline var refusedSpecs: [SpecResult] = []
 
   @inlinable
   init(
@@ -59,7 +62,9 @@ struct SimulationSetup<N: Node> {
     if request.keptEvents != nil {
       simulator.diffStates = { [unwrap] in StateDifference.changedFields(unwrap($0), unwrap($1)) }
     }
-    let record = try simulator.runToCompletion()
+    simulator.monitorSteps(with: stepMonitors)
+    var record = try simulator.runToCompletion()
+    record.specs += refusedSpecs
     var states: [(node: String, text: String)] = []
     if request.until != nil {
       for (index, member) in cluster.members.enumerated() {

@@ -2,6 +2,7 @@ import Determinism
 package import Faults
 public import Machine
 public import Scenarios
+import TLAPlus
 import TemporalLogic
 
 /// A registered system: its scenario schema, and its entry points for both engines.
@@ -18,9 +19,10 @@ public struct SystemEntry: Sendable {
   public let facts: [String]
   private let runSeed: @Sendable (Scenario, RunRequest) throws(ScheduleError) -> RunOutcome
 
-  /// Model checks a scenario of this entry's own variant within the given bounds.
-  public let explore:
-    @Sendable (Scenario, CheckSettings, ModelCheckRequest) throws(ModelCheckError) -> CheckOutcome
+  private let search:
+    @Sendable (Scenario, CheckSettings, ModelCheckRequest, [SpecBinding]) throws(ModelCheckError) ->
+      CheckOutcome
+
   /// Starts an interactive walk through a scenario's states, with the named properties monitored.
   public let walk:
     @Sendable (Scenario, CheckSettings, [String]) throws(ModelCheckError) -> any SteppableModel
@@ -33,6 +35,10 @@ public struct SystemEntry: Sendable {
   public private(set) var exportLedger: LedgerExport.Function?
   /// The modules against which `--spec` checks every step.
   public private(set) var specs: [SpecBinding] = []
+  /// Whether runs check their steps against ``specs``; see ``checkingSpecs()``.
+  public internal(set) var checksSpecs = false
+  /// Compiles a module for a scenario and an adversary, or returns why its mapping refuses them.
+  let specRefusal: @Sendable (SpecBinding, Scenario, NodeSet) throws(SpecError) -> String?
 
   /// Every system has this behaviour, because the engines implement it.
   private static let twins = SystemSchema.Behaviour(
@@ -66,8 +72,11 @@ public struct SystemEntry: Sendable {
     runSeed = { scenario, request throws(ScheduleError) in
       try blueprint.simulateSeed(scenario, request)
     }
-    explore = { scenario, check, request throws(ModelCheckError) in
-      try blueprint.modelCheck(scenario, check, request)
+    search = { scenario, check, request, specs throws(ModelCheckError) in
+      try blueprint.modelCheck(scenario, check, request, specs: specs)
+    }
+    specRefusal = { binding, scenario, adversary throws(SpecError) in
+      try blueprint.refusal(of: binding, scenario, adversary: adversary)
     }
     walk = { scenario, check, properties throws(ModelCheckError) in
       ModelStepper(try blueprint.makeTransitionSystem(scenario, check.withoutSymmetry, properties))
@@ -128,13 +137,26 @@ public struct SystemEntry: Sendable {
   public func withSpec(_ binding: SpecBinding) -> SystemEntry {
     var entry = self
     entry.specs.append(binding)
+    entry.schema.specProperties.append(binding.property)
     return entry
+  }
+
+  /// Model checks a scenario of this entry's own variant within the given bounds.
+  public func explore(_ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest)
+    throws(ModelCheckError) -> CheckOutcome
+  {
+    try search(scenario, check, request, specs)
   }
 
   /// Runs one seed. The caller must apply the scenario's `draw:` first, as `ScenarioRunner` does.
   package func run(_ scenario: Scenario, _ request: RunRequest) throws(ScheduleError) -> RunOutcome
   {
-    try variant(for: scenario).runSeed(scenario, request)
+    let entry = variant(for: scenario)
+    var request = request
+    request.specs =
+      request.property.map { name in entry.specs.filter { $0.property == name } }
+      ?? checkedSpecs(for: scenario)
+    return try entry.runSeed(scenario, request)
   }
 }
 

@@ -89,5 +89,5 @@ extension SystemEntry {
     Replica(
       keys: keys, quorum: UInt16(scenario.cluster.quorum),
       votesOnce: scenario.parameters.boolean("votesOnce") == true)
-  }
+  }.withSpec(.voteOnce())
 }

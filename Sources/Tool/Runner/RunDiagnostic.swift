@@ -12,6 +12,7 @@ public enum RunDiagnostic: String, DiagnosticCode {
   case nothingFails = "nothing-fails"
   case impossibleStep = "impossible-step"
   case notDeterministic = "not-deterministic"
+  case noMapping = "no-mapping"
   case trapped
 
   public var explanation: Explanation {
@@ -73,8 +74,16 @@ public enum RunDiagnostic: String, DiagnosticCode {
         stack. The backtrace shows where. Set NOCTURNE_WORKER=off to use a debugger.
         """, example: "NOCTURNE_WORKER=off lldb -- nocturne check signed-vote")
     case .notDeterministic: Self.notDeterministicExplanation
+    case .noMapping: Self.noMappingExplanation
     }
   }
+
+  private static let noMappingExplanation = Explanation(
+    "No refinement mapping covers the scenario",
+    """
+    '--spec' checks each step against a TLA+ module, through a mapping that the system gives. This \
+    system, variant or model has none, or its mappings refuse a setting of the scenario.
+    """, example: "nocturne run signed-vote --spec")
 
   private static let notDeterministicExplanation = Explanation(
     "Two runs of one seed differ",

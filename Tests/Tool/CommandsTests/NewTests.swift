@@ -34,9 +34,11 @@ struct NewTests {
     for path in made {
       let text = String(decoding: try FileSystem.content(of: path), as: UTF8.self)
       #expect(!text.contains("{{") && !path.contains("{{") && !text.contains("signed-vote"))
+      // A package binds its own copy of the module.
+      #expect(!text.contains("SpecLibrary"))
       // A committed path would break the build for a colleague.
       #expect(text.contains(ReferenceTests.root) == path.hasSuffix(".nocturne-sources"))
-      if path.contains("/Sources/") { lines += text.count { $0 == "\n" } }
+      if path.contains("/Sources/"), path.hasSuffix(".swift") { lines += text.count { $0 == "\n" } }
     }
     #expect((50...130).contains(lines))
     #expect(try FileSystem.entryNames(in: folder.path) == ["PingPong"])

@@ -117,7 +117,7 @@ extension ClusterCore {
       Move(
         action: actionTable.actionIndex(.crash, at: list.nodeIndex), cost: .crash,
         local: internLocalState(snapshot: snapshotAfterCrash(list.snapshot), inbox: inbox),
-        kind: .crash)
+        factBatch: internCrash(of: list.nodeIndex), kind: .crash)
     )
   }
 

@@ -162,6 +162,9 @@ extension ClusterCore {
       // A write does not commute with a crash.
       if !(mayCrash && outcome.writes) { result.commutativity = order }
       result.choice = UInt32(results.count - first)
+      if stepMonitor != nil {
+        result.factBatch = internStep(event, at: id, outcome, result, recovered: recovered)
+      }
       results.append(result)
     }
     let range = IndexRange(first: UInt32(first), count: UInt32(results.count - first))

@@ -7,7 +7,7 @@ struct Move: Sendable {
   var cost = Budgets.Cost.free
   /// The ID of the local state after the move.
   var local: UInt32
-  /// The ID of the emitted facts; 0 for none.
+  /// The ID of the emitted facts, or of the event if the search checks steps; 0 for none.
   var factBatch: UInt32 = 0
   /// Flags for the messages that the adversary overhears in this move; see `Budgets`.
   var overheard: UInt32 = 0

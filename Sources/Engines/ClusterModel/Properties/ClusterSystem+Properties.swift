@@ -1,6 +1,7 @@
 import Determinism
 import Machine
 import ModelChecking
+import Outcomes
 import TemporalLogic
 
 extension ClusterSystem {
@@ -18,6 +19,13 @@ extension ClusterSystem {
     return ModelProperty(
       property.name, .temporal, "G \(safe) & G F !\(property.name)_open", about: property.summary,
       tla: property.tla)
+  }
+
+  /// States that a step monitor finds no mismatch.
+  static func makeModelProperty(of spec: SpecResult) -> ModelProperty {
+    ModelProperty(
+      spec.property, .always, "!mismatch",
+      about: "\(spec.name) allows every step, and not all steps are stutters")
   }
 
   // Rarely called, so left unspecialised to save compile time.

@@ -88,6 +88,9 @@ public struct ClusterSetting<N: Node> {
   public var modelProperties: [ModelProperty] = []
   /// Properties of the facts that nodes emit. Each must be a formula.
   public var properties: [Property<N.S.Fact>] = []
+  /// Checks every step against a specification. A search with it must have no ``properties``, no
+  /// reduction and no checkpoints.
+  public var stepMonitor: (any StepMonitor<N>)?
   /// The `until` formulas of the prefix, in order. See ``ClusterSystem/start(after:)``.
   public var prefixGoals: [Property<N.S.Fact>] = []
   /// The nodes that are down after the prefix.

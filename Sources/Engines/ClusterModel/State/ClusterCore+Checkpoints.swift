@@ -34,6 +34,7 @@ extension ClusterCore {
         + symmetry.images.count * symmetry.permutations.all.count / 4
       return snapshots.canonicalBytes * 3 / 2 + locals.count * 256
         + moves.count * 2 * MemoryLayout<Move>.stride + others * 64
+        + (stepMonitor?.memoryBytes ?? 0)
     }
   }
 

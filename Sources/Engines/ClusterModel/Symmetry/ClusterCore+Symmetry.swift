@@ -233,6 +233,7 @@ extension ClusterCore {
   /// Returns the monitor state after observing a batch of facts.
   func observeFacts(_ factBatch: UInt32, in state: UInt32) -> UInt32 {
     withLock {
+      if let after = stepMonitor?.state(after: factBatch, in: state) { return after }
       verifySymmetry(.observe(factBatch, to: state))
       return monitors.stateAfterFactBatch(factBatch, in: state)
     }

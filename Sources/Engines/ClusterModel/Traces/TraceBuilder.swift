@@ -56,7 +56,12 @@ extension ClusterCore {
     withLock {
       var builder = TraceBuilder(self, property: property)
       for move in moves { builder.append(move) }
-      return builder.finish()
+      var trace = builder.finish()
+      if let mismatch = stepMonitor?.firstMismatch(in: moves) {
+        (trace.mismatch, trace.explanation) = (mismatch, mismatch.explanation)
+        trace.violatingSteps = [mismatch.step].filter { $0 > 0 }
+      }
+      return trace
     }
   }
 }

@@ -132,6 +132,7 @@ extension Simulator {
     // Safe: the host index is in bounds.
     unsafe hosts[host].blockedBy = hosts[host].pauses > 0 ? .paused : []
     unsafe hosts[host].incarnation += 1
+    passToStepMonitors(.crash(unsafe hosts[host].identity))
     meter.countMissedRequests(host: host, now: now)
     meter.nodes[host].modes.interrupt(by: .unreported, at: now)
     handleOrQueueInput(

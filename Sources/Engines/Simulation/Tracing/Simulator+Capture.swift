@@ -99,8 +99,6 @@ extension Simulator {
   }
 
   /// Moves the log lines of the finished step to its trace entry, and turns logging off.
-  @usableFromInline
-  @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func addLogLinesToTrace() {
     guard let lines = context.logLines.take(), let index = traceIndex(ofEvent: recorder.events)
@@ -159,7 +157,7 @@ extension Simulator {
   /// Turns logging on for the coming step, and keeps the node's state for a diff.
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func beginTracedStep(_ host: Int) {
-    context.logLines = []
+    (context.logLines, isStepWatched) = ([], true)
     guard diffStates != nil else { return }
     // Safe: the host index is in bounds.
     stateBeforeStep = StateSnapshot(

@@ -43,7 +43,8 @@ enum ExpectationParser {
       context.report(.missingValue, value.location, "nothing is expected of '\(entry.key)'")
       return nil
     }
-    if context.system.properties.contains(entry.key) {
+    let properties = context.system.properties + context.system.specProperties
+    if properties.contains(entry.key) {
       let content = context.withSettingsCollapsed(to: value.flowText) {
         Self.parseVerdict(value, context)
       }
@@ -58,7 +59,7 @@ enum ExpectationParser {
         ScenarioExpectation(subject: entry.key, content: .figure(figure.unit, $0))
       }
     }
-    let known = context.system.properties + figures.map(\.name)
+    let known = properties + figures.map(\.name)
     context.reportUnknownName(
       entry.key, entry.location, noun: "property or figure",
       plural: "properties and figures", known: known,

@@ -150,7 +150,9 @@ extension FieldType where Value == [Named<Ticks>] {
 extension FieldType where Value == String {
   /// Accepts the name of one of the selected system's properties.
   static var property: FieldType {
-    FieldType.nameDeclaredBySystem("property", .unknownProperty) { $0.system.properties }
+    FieldType.nameDeclaredBySystem("property", .unknownProperty) {
+      $0.system.properties + $0.system.specProperties
+    }
   }
   /// Accepts the name of one of the selected system's mutants, or `none`.
   static var mutant: FieldType {

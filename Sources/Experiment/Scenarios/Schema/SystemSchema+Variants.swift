@@ -26,8 +26,8 @@ extension SystemSchema {
     case .unknownMessage: messages
     case .unknownOperation: operations.map(\.name)
     case .unknownBehaviour: behaviours.filter(\.isAvailable).map(\.name)
-    case .unknownProperty: properties
-    case .unknownExpectation: properties + allFigures.map(\.name)
+    case .unknownProperty: properties + specProperties
+    case .unknownExpectation: properties + specProperties + allFigures.map(\.name)
     case .unknownMutant: mutants.map(\.name)
     default: []
     }

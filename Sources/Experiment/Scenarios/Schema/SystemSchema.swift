@@ -37,6 +37,8 @@ public struct SystemSchema: Sendable {
   public var properties: [String] = []
   /// The properties that state a paper's original claims. They are checked only on request.
   public var publishedProperties: [String] = []
+  /// The properties of step checking, such as `Spec:XavierPBFT`. They are checked only on request.
+  public var specProperties: [String] = []
   /// Whether a property is checked by default. Return false if its feature is off.
   public var isPropertyApplicable: @Sendable (String, Parameters, ClusterSize) -> Bool = {
     _, _, _ in true

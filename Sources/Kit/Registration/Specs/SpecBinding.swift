@@ -2,16 +2,19 @@ public import Determinism
 public import Diagnostics
 public import Machine
 import ShippedSpecs
+import Outcomes
 public import TLAPlus
 
 /// A TLA+ module with a refinement mapping. ``SystemEntry/withSpec(_:)`` adds it to a system.
 public struct SpecBinding: Sendable {
   /// The name in reports. A mismatch violates the property `Spec:<name>`.
   public let name: String
-  let module: SourceText
-  let find: @Sendable (String) -> SourceText?
+  let compiler: SpecCompiler
   /// A `MappingFactory` for the system's node type.
-  let factory: any Sendable
+  private let factory: any Sendable
+
+  /// The name of the property that a mismatch violates.
+  public var property: String { SpecResult.propertyPrefix + name }
 
   /// Binds a module with a mapping that keeps its own history.
   ///
@@ -73,7 +76,14 @@ public struct SpecBinding: Sendable {
   ) {
     let file = module.name.split(separator: "/").last ?? ""
     self.name = name ?? String(file.prefix { $0 != "." })
-    (self.module, self.find, self.factory) = (module, find, factory)
+    (compiler, self.factory) = (SpecCompiler(module, find: find), factory)
+  }
+
+  func factory<N>(for _: N.Type) -> MappingFactory<N> {
+    guard let factory = factory as? MappingFactory<N> else {
+      preconditionFailure("the mapping to \(name) is not for the system's node type \(N.self)")
+    }
+    return factory
   }
 }
 

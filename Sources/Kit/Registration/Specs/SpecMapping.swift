@@ -43,45 +43,6 @@ public struct MappedCluster<N: Node>: Sendable {
   public var correct: NodeSet { NodeSet(members.indices).subtracting(byzantine) }
 }
 
-/// One step of a node.
-///
-/// The step is seen when the node takes it. A crash can still lose its effects, if it costs CPU time.
-public struct NodeStep<N: Node> {
-  public let node: NodeID
-  public let isByzantine: Bool
-  /// The node's state after the step.
-  public let state: N
-  public let input: Input<N.S>
-  /// The step's effects, in order. Only a simulation has `measure` effects.
-  public let effects: [Effect<N.S>]
-
-  /// The facts that the step emitted and did not retract, in order.
-  public var facts: [N.S.Fact] {
-    var facts: [N.S.Fact] = []
-    for case .observe(let fact, let change) in effects where change != .unlatch {
-      facts.append(fact)
-    }
-    return facts
-  }
-
-  /// The messages that the step sent, in order, including those of Byzantine behaviours.
-  public var messages: [(message: N.S.Message, to: NodeSet)] {
-    var messages: [(message: N.S.Message, to: NodeSet)] = []
-    for effect in effects {
-      switch effect {
-      case .send(let message, let receiver): messages.append((message, [receiver]))
-      case .broadcast(let message, let receivers): messages.append((message, receivers))
-      case .byzantine(let forged):
-        for case .message(let message, let receivers, _, _) in forged {
-          messages.append((message, receivers))
-        }
-      default: break
-      }
-    }
-    return messages
-  }
-}
-
 /// The constants and the configuration of a module for one run.
 public struct SpecModel: Sendable {
   /// Values for the module's constants. They replace those of the configuration.

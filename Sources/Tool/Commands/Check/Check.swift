@@ -69,6 +69,7 @@ extension CheckOptions {
     (isAroundSchedule, ignoresExpectations) = (arguments.has(.around), arguments.has(.noExpect))
     (maxStates, maxDepth) = (arguments.intValue(.states), arguments.intValue(.depth))
     (maxBytes, maxMilliseconds) = (arguments.uint64Value(.memory), arguments.uint64Value(.time))
+    checksSpecs = arguments.has(.spec)
     spillFolder = arguments.stringValue(.spill)
     checkpoint = (arguments.stringValue(.checkpoint) ?? arguments.stringValue(.resume)).map {
       CheckpointFolder($0, resumes: arguments.has(.resume))

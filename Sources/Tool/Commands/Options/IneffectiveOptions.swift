@@ -30,7 +30,8 @@ enum IneffectiveOptions {
           exclusiveModeRule(
             .emit, takes: runs, line, "'--emit' checks nothing and writes no results"),
           exclusiveModeRule(
-            .shard, takes: runs + [.out, .quiet], line, "a shard has no report; 'merge' makes it"),
+            .shard, takes: runs + [.out, .quiet, .spec], line,
+            "a shard has no report; 'merge' makes it"),
           (line.operands.count > 1, [.ledger], "a folder holds the ledger of one scenario"),
           (line.stringValue(.crypto) == "ideal", [.ledger], "a ledger needs real signatures"),
         ]

@@ -8,7 +8,8 @@ import Reporting
 public enum OptionTable {
   /// All options, in the order of the help.
   public static let all: [Option] = [
-    .seed, .seeds, .jobs, .failFast, .variant, .case, .set, .crypto, .verify, .each, .explain,
+    .seed, .seeds, .jobs, .failFast, .variant, .case, .set, .crypto, .spec, .verify, .each,
+    .explain,
     .until, .only, .trace, .property, .budget, .out, .ledger, .genesis, .emit, .peers, .rounds,
     .bounds, .search, .reduce, .workers, .walks, .steps, .states, .memory, .time, .depth,
     .spill, .checkpoint, .resume, .checkpointEvery, .noExpect, .graph, .save, .explore, .around,
@@ -52,6 +53,9 @@ extension Option {
   public static let crypto = valueOption(
     "crypto", "MODE", .word(["ideal", "memo", "full"]), [.run, .replay, .shrink],
     "Signatures: ideal, real and verified once (memo), or real and verified every time (full)")
+  public static let spec = flag(
+    "spec", [.run, .replay, .shrink, .check],
+    "Check that the system's TLA+ modules allow every step of the nodes")
 
   // MARK: Run output
 

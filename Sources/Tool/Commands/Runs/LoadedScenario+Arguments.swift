@@ -8,9 +8,11 @@ extension ParsedArguments {
   /// Combines a scenario's name with the case, seeds and overrides on this command line.
   func scenarioSelection(_ scenario: String) -> ScenarioSelection {
     let variant = stringValue(.variant).map { [Setting(key: "variant", value: $0)] } ?? []
-    return ScenarioSelection(
+    var selection = ScenarioSelection(
       scenario, caseName: stringValue(.case), settings: settings + variant,
       crypto: stringValue(.crypto).flatMap(CryptoMode.init), seeds: seeds)
+    selection.checksSpecs = has(.spec)
+    return selection
   }
 }
 

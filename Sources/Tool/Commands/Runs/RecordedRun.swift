@@ -22,7 +22,7 @@ struct RecordedRun {
     guard FileSystem.kind(of: folder) == .folder else { return nil }
     let hasRecord = FileSystem.kind(of: Path.join(folder, ResultFolder.recordFile)) != nil
     if !hasRecord, ScenarioLocator.resolvePath(folder) != nil { return nil }
-    for option in [Option.case, .set, .variant, .crypto] where arguments.has(option) {
+    for option in [Option.case, .set, .variant, .crypto, .spec] where arguments.has(option) {
       throw .optionError(
         option, arguments, OptionDiagnostic.conflicting,
         "'--\(option.name)' contradicts the folder of results",

@@ -19,22 +19,26 @@ struct RunPlan: Canonical {
     )
   }
 
+  private var specMark: [String] { source.checksSpecs ? ["spec"] : [] }
+
   /// A key that is equal if two plans give the same run for each case and seed.
   var identity: [String] {
     // Ignore the latency table's path: the scenario's digest already covers its content.
-    [outline.scenario, outline.scenarioDigest]
+    [outline.scenario, outline.scenarioDigest] + specMark
       + source.settings.filter { $0.key != "regions.table" }.map(\.argument)
   }
 
   /// A key that is equal if two plans write these seeds of a case to the same folder.
   func folderKey(_ seeds: SeedRange) -> [String] {
-    [outline.scenario, seeds.description, source.crypto ?? ""] + source.settings.map(\.argument)
+    [outline.scenario, seeds.description, source.crypto ?? ""] + specMark
+      + source.settings.map(\.argument)
   }
 
   /// A file name that stays the same when the scenario's text is edited.
   var name: String {
     let seeds = "\(outline.seeds.first)-\(outline.seeds.last)"
-    let parts = [source.caseName, seeds, source.crypto.map { "crypto=\($0)" }].compactMap(\.self)
+    let parts =
+      [source.caseName, seeds, source.crypto.map { "crypto=\($0)" }].compactMap(\.self) + specMark
     return FileName.percentEncoded((parts + source.settings.map(\.argument)).joined(separator: ","))
   }
 
@@ -55,7 +59,7 @@ struct ResultRecord: Canonical {
   }
 
   /// The file's magic string. Increase the version when an encoded type changes.
-  private static let magic = Array("nocturne record 4\n".utf8)
+  private static let magic = Array("nocturne record 5\n".utf8)
 
   var content: Content
   var plan: RunPlan

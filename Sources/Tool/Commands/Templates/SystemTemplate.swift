@@ -15,6 +15,13 @@ extension Template {
         "Sources/{{NAME}}/Protocol.swift",
         try readAsTemplate("Sources/Systems/SignedVote/Protocol.swift")
       ),
+      (
+        "Sources/{{NAME}}/Mapping.swift",
+        try readAsTemplate("Sources/Systems/SignedVote/Mapping.swift").replacing(
+          #"SpecLibrary.module("VoteOnce")!"#,
+          with: #"SourceText(name: "VoteOnce.tla", bytes: PackageResources.VoteOnce_tla)"#)
+      ),
+      ("Sources/{{NAME}}/VoteOnce.tla", try readAsTemplate("specs/examples/VoteOnce/VoteOnce.tla")),
       ("scenarios/{{DASHED}}.yaml", try readAsTemplate("scenarios/examples/signed-vote.yaml")),
       ("Sources/{{NAME}}/main.swift", "import Commands\n\nCommand.main(systems: [.mine]).exit()\n"),
       ("Tests/{{NAME}}Tests/ScenarioTests.swift", tests),
@@ -63,7 +70,8 @@ extension Template {
         .executableTarget(
           name: "{{NAME}}",
           // Add "PBFT" to build on that library.
-          dependencies: ["NocturneKit", "Commands"].map { .product(name: $0, package: "nocturne") }),
+          dependencies: ["NocturneKit", "Commands"].map { .product(name: $0, package: "nocturne") },
+          resources: [.embedInCode("VoteOnce.tla")]),
         .testTarget(
           name: "{{NAME}}Tests",
           dependencies: ["{{NAME}}", .product(name: "Runner", package: "nocturne")]),
@@ -79,7 +87,7 @@ extension Template {
 
     // An unmet expectation throws, and the error shows the replay command.
     @Test func meetsExpectations() throws {
-      try ScenarioRunner(systems: [.mine]).run("{{DASHED}}")
+      try ScenarioRunner(systems: [.mine]).run("{{DASHED}}", options: RunOptions(checksSpecs: true))
     }
 
     """
@@ -90,6 +98,7 @@ extension Template {
     A small Byzantine agreement protocol, to be changed into your own.
 
     - `Sources/{{NAME}}/Protocol.swift`: the messages, the replica, and what a Byzantine replica can sign.
+    - `Sources/{{NAME}}/VoteOnce.tla` and `Mapping.swift`: the TLA+ spec, and how the replicas' states map to it.
     - `scenarios/{{DASHED}}.yaml`: the network, the faults, the formula for Agreement, and two cases.
 
     `./nocturne` builds what has changed and takes every command of `nocturne`:
@@ -97,6 +106,7 @@ extension Template {
         ./nocturne run {{DASHED}}                      # 200 seeds of each case; 'broken' forks
         ./nocturne shrink {{DASHED}} --case broken     # the first fork, cut down to the steps that matter
         ./nocturne check {{DASHED}} --case correct     # every order of messages: no fork
+        ./nocturne run {{DASHED}} --spec               # every step must be a step of VoteOnce.tla
 
     `swift test` runs the scenario as a test. Nocturne's `Sources/Guides/YourOwnSystem.md` continues from here.
 

@@ -17,7 +17,7 @@ public struct CheckSummary: Sendable {
   }
 
   public var text: String {
-    let head = [headline, ""] + answerLines
+    let head = [headline, ""] + answerLines + mismatchLines
     let shown = worstFirst.first { cases[$0].violations.contains { $0.example != nil } }
     let footer = pages[shown ?? worstFirst[0]].map { ["More: --verbose, or \($0)"] } ?? []
     let height = RunSummary.height - head.count - footer.count - 1
@@ -41,6 +41,12 @@ public struct CheckSummary: Sendable {
     if cases.count == 1 { return worst.headline }
     let subject = [worst.record.model] + worst.record.settings + ["\(cases.count) cases"]
     return subject.joined(separator: ", ") + ": " + worst.conclusion
+  }
+
+  /// The details of the most important mismatch with a specification, if there is one.
+  private var mismatchLines: [String] {
+    let spec = worstFirst.lazy.compactMap { cases[$0].record.specs.firstMismatched }.first
+    return spec.map { [""] + $0.mismatchLines(isBrief: true) } ?? []
   }
 
   private var answerLines: [String] {
@@ -101,7 +107,8 @@ public struct CheckSummary: Sendable {
       others.removeAll { $0.verdict == .inconclusive }
     }
     let lines =
-      rows.flatMap(RunSummary.labelledRow) + [""] + document.notableProperties.map(\.verdictLine)
+      rows.flatMap(RunSummary.labelledRow) + document.record.specs.coverageLines + [""]
+      + document.notableProperties.map(\.verdictLine)
     if lines.count + others.count > height { others.removeAll { !$0.isUndecided } }
     return lines + others.map(\.verdictLine)
   }
@@ -118,6 +125,7 @@ public struct CheckSummary: Sendable {
     notes += Text.wrapped(largestBounds, hanging: 2)
     let decided = cases.flatMap(\.record.properties).filter { $0.verdict != .vacuous }
     if decided.contains(where: { $0.premise != nil }) { notes += ["Premises apply; see --verbose"] }
+    notes += SpecResult.totals(of: cases.map(\.record.specs)).coverageLines
     let rowCount = max(height - notes.count - 4, cases.count { $0.record.outcome != .met })
     var table = TextTable([
       .left("case"), .left("met"), .right("states"), .left("search"), .left("properties"),

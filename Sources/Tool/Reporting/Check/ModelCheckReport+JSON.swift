@@ -48,6 +48,7 @@ extension ModelCheckReport {
     json.writeArray("unchecked", of: record.unchecked)
     json.writeField("case", record.caseName)
     json.writeField("met", record.outcome == .met)
+    json.writeSpecs(record.specs)
   }
 }
 

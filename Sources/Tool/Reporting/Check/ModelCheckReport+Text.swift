@@ -9,7 +9,7 @@ extension ModelCheckReport {
     var sections = [
       [headline], sentences.flatMap { Text.wrapped(Text.abbreviatingHashes($0), hanging: 2) },
     ]
-    sections.append(summaryLines)
+    sections += [summaryLines, record.specs.detailedLines]
     sections += (notableProperties + others).map(verdictLines) + [figureLines, actionLines]
     return sections.filter { !$0.isEmpty }.joined(separator: [""]).map { $0 + "\n" }.joined()
   }

@@ -50,6 +50,7 @@ extension JSONWriter {
     writeField("replay", item.replay)
     writeDetailedStatistics(of: item)
     if !item.paper.isEmpty { writeObjects("paper", item.paper) { $0.writeFields(of: $1) } }
+    writeSpecs(item.specs)
   }
 
   private mutating func writeLoadStatistics(of item: CaseReport) {

@@ -51,6 +51,10 @@ public struct RunSummary: Sendable {
     if sentences.count > 3 {
       lines.append("… and \(NumberFormat.withCommas(sentences.count - 3)) more.")
     }
+    let failedFirst = report.cases.filter { !$0.isMet } + report.cases
+    if let spec = failedFirst.lazy.compactMap(\.specs.firstMismatched).first {
+      lines += [""] + spec.mismatchLines(isBrief: true)
+    }
     if let item = report.cases.first(where: { $0.loadWarning != nil }), let text = item.loadWarning
     {
       lines += Self.wrappedLines(
@@ -160,6 +164,7 @@ public struct RunSummary: Sendable {
 
   private func footerLines(_ folder: String?) -> [String] {
     var lines = report.cases.count == 1 ? [] : [""]
+    lines += SpecResult.totals(of: report.cases.map(\.specs)).coverageLines
     lines += Self.labelledRow("signatures", report.signaturesText)
     if !report.canaries.isEmpty {
       lines += Self.labelledRow(

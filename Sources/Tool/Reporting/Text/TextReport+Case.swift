@@ -15,6 +15,7 @@ extension TextReport {
     appendScenarioValueTable(item.drawn, title: "Drawn from the seed")
     appendScenarioValueTable(item.computed, title: "Derived from other fields")
     appendVerdictSection(item)
+    if !item.specs.isEmpty { appendLines([""] + item.specs.detailedLines) }
     appendExpectedMetricsTable(item)
     appendPaperFigures(item)
     appendLatencyTable(item)

@@ -19,6 +19,8 @@ public struct CheckOptions: Sendable {
   public var isAroundSchedule = false
   /// If true, every violation is a failure, even an expected one.
   public var ignoresExpectations = false
+  /// Whether every step is checked against the system's TLA+ modules.
+  public var checksSpecs = false
 
   // The limits apply to each case separately.
   public var maxStates: Int?

@@ -16,6 +16,10 @@ package struct ScenarioCheckTarget: CheckTarget {
   private var unchecked: [String] = []
   /// The expected counts that do not apply, because an option changed the search.
   private var skippedFigures: [String] = []
+  /// The properties of the modules whose mappings cover the scenario.
+  private var specProperties: [String] = []
+  /// The modules that are not checked, each with the reason.
+  private var skippedSpecs: [SpecResult] = []
 
   private var scenario: Scenario { input.cases[0].scenario }
   private var system: SystemEntry { input.system.variant(for: scenario) }
@@ -31,6 +35,7 @@ package struct ScenarioCheckTarget: CheckTarget {
     if !options.bounds.isEmpty { arguments += ["--bounds", options.boundsArgument] }
     arguments += overrides.flatMap { ["--set", $0.argument] }
     if let variant = options.variant { arguments += ["--variant", variant] }
+    if options.checksSpecs { arguments.append("--spec") }
     if options.isAroundSchedule {
       arguments.append("--around")
       guard let schedule = scenarioCase.scenario.schedule else {
@@ -48,6 +53,7 @@ package struct ScenarioCheckTarget: CheckTarget {
     settings = overrides.map(\.argument) + (options.variant.map { ["variant \($0)"] } ?? [])
     reductions = options.reductions?.strongest ?? check.reduction.map { [$0] } ?? []
     try validateReductions()
+    try chooseSpecs(options)
     let chosen = try chooseProperties(options)
     properties = chosen
     if options.properties.isEmpty {
@@ -56,15 +62,56 @@ package struct ScenarioCheckTarget: CheckTarget {
     if !options.ignoresExpectations { try validateExpectations(options) }
   }
 
+  /// Compiles the modules against which the steps are checked.
+  private mutating func chooseSpecs(_ options: CheckOptions) throws(RunFailure) {
+    let entry = options.checksSpecs ? input.system.checkingSpecs() : input.system
+    var specs: [SpecResult] = []
+    if entry.checksSpecs || !entry.checkedSpecs(for: scenario).isEmpty {
+      specs = try input.prepareSpecs(
+        of: entry, scenario, input.cases[0].name, command: "check", adversary: check.byzantine.nodes
+      )
+    }
+    specProperties = specs.filter(\.refusals.isEmpty).map(\.property)
+    skippedSpecs = specs.filter { !$0.refusals.isEmpty }
+    let expected = check.expectations.map(\.subject)
+    if let refused = skippedSpecs.first(where: { expected.contains($0.property) }) {
+      throw .diagnostics(
+        .checkArgumentError(
+          arguments, RunDiagnostic.noMapping,
+          "'check.expect' names '\(refused.property)', but \(refused.refusals[0])",
+          hint: "remove it from 'check.expect'"))
+    }
+    for spec in system.specs
+    where !specProperties.contains(spec.property) && expected.contains(spec.property) {
+      let reason = specs.isEmpty ? "it needs --spec" : "it is not under 'properties'"
+      skippedSpecs.append(SpecResult(spec.name, refusal: reason))
+    }
+    if !specs.isEmpty, options.checkpoint != nil || options.spillFolder != nil {
+      throw .checkCommandError(
+        arguments, CheckDiagnostic.unsupportedField,
+        "a search that checks steps cannot be saved or spilled",
+        hint: "leave out '--checkpoint', '--resume' and '--spill'")
+    }
+  }
+
+  /// The properties that `--property` can name.
+  private var knownProperties: [String] {
+    scenario.properties.filter { !system.schema.specProperties.contains($0) } + specProperties
+  }
+
   /// Reports each entry of `check.expect` that this search would skip.
   private mutating func validateExpectations(_ options: CheckOptions) throws(RunFailure) {
     for expectation in check.expectations {
       let name = expectation.subject
       if case .figure = expectation.content {
         let lacksDepth = name == "depth" && options.search != .bfs && options.search != .iddfs
-        guard lacksDepth || reductions.first != check.reduction else { continue }
+        // The counts of a search that checks steps include the mapping's history.
+        let onlyChecksSteps = !properties.isEmpty && properties.allSatisfy(specProperties.contains)
+        guard lacksDepth || onlyChecksSteps || reductions.first != check.reduction else { continue }
         skippedFigures.append(name)
         warnings += .noEffect([input.reference], "'check.expect.\(name)' is skipped in this search")
+      } else if system.schema.specProperties.contains(name) {
+        continue
       } else if !scenario.properties.contains(name) {
         let text = "'check.expect' names '\(name)', which is not under 'properties'"
         throw .diagnostics(
@@ -101,12 +148,12 @@ package struct ScenarioCheckTarget: CheckTarget {
   private func chooseProperties(_ options: CheckOptions) throws(RunFailure) -> [String] {
     for name in options.properties {
       let words = arguments + ["--property", name]
-      if !scenario.properties.contains(name) {
+      if !knownProperties.contains(name) {
         throw .diagnostics(
           .checkArgumentError(
             words, RunDiagnostic.unknownProperty,
             "'\(input.reference)' checks no property '\(name)'",
-            hint: DidYouMean.hint(for: name, among: scenario.properties, kind: "properties")))
+            hint: DidYouMean.hint(for: name, among: knownProperties, kind: "properties")))
       }
       if options.isAroundSchedule, system.classifyProperty(scenario, name).isLiveness {
         throw .checkCommandError(
@@ -122,7 +169,7 @@ package struct ScenarioCheckTarget: CheckTarget {
       let timed = system.schema.timerDependentProperties.first { $0.property == name }
       return isFormula && (!isLiveness || expected.contains(name))
         && timed.map { check.timers.mayFire($0.timer) } ?? true
-    }
+    } + specProperties
   }
 
   package func configure(_ request: inout ModelCheckRequest) {
@@ -141,13 +188,14 @@ package struct ScenarioCheckTarget: CheckTarget {
   }
 
   package func startWalk() throws(ModelCheckError) -> any SteppableModel {
-    try system.walk(scenario, check, properties)
+    try system.walk(scenario, check, properties.filter { !specProperties.contains($0) })
   }
 
   package func addNameAndSettings(_ record: inout ModelCheckResult) {
     (record.model, record.variant) = (scenario.name, scenario.variant.base.rawValue)
     record.caseName = input.hasSingleCase ? nil : input.cases[0].name
     (record.settings, record.unchecked) = (settings, unchecked)
+    record.specs += skippedSpecs
   }
 
   /// Adds `check.expect` to the record. Trace lengths are compared only if they are the shortest.

@@ -50,6 +50,13 @@ extension ScenarioRunner {
           [name], RunDiagnostic.unknownCase, "a model has no fields or cases",
           hint: "choose its bounds or its variant")
       }
+      if options.checksSpecs {
+        throw .diagnostics(
+          .checkArgumentError(
+            [name, "--spec"], RunDiagnostic.noMapping,
+            "the model '\(name)' has no refinement mapping",
+            hint: "'--spec' checks the steps of a scenario's nodes"))
+      }
       return [try CheckJob(ModelCheckTarget(model, options), options)]
     }
     guard ScenarioLocator.resolvePath(name) != nil || !ScenarioLocator.paths(named: name).isEmpty

@@ -48,7 +48,8 @@ package struct LoadedScenario {
     }
     let source = ScenarioSource(
       reference: word, text: bytes, settings: selection.settings,
-      caseName: selection.caseName, crypto: selection.crypto?.rawValue)
+      caseName: selection.caseName, crypto: selection.crypto?.rawValue,
+      checksSpecs: selection.checksSpecs)
     try self.init(
       source, path: path, seeds: selection.seeds, isRun: command == "run", systems,
       readFile: ScenarioLocator.makeFileReader(beside: path))
@@ -59,6 +60,8 @@ package struct LoadedScenario {
           hint: DidYouMean.hint(for: name, among: caseNames, kind: "cases"))
       ])
     }
+    // A model check has its own Byzantine nodes, so it validates later.
+    if command != "check" { try validateSpecs(command: command) }
   }
 
   /// Loads a stored scenario. No file is opened: `path` appears only in diagnostics.
@@ -105,7 +108,7 @@ package struct LoadedScenario {
     guard let entry = systems[named: name] else {
       preconditionFailure("validation has let the unknown system '\(name)' through")
     }
-    system = entry
+    system = source.checksSpecs ? entry.checkingSpecs() : entry
   }
 
   /// Returns the selected case. Throws if there are several.
@@ -124,7 +127,7 @@ package struct LoadedScenario {
   /// The overrides, as they appear in result paths.
   package var changes: [String] {
     (crypto.map { isIdealByDefault ? [] : ["crypto=\($0.rawValue)"] } ?? [])
-      + settings.map(\.argument)
+      + (source.checksSpecs ? ["spec"] : []) + settings.map(\.argument)
   }
 
   /// The command that replays one seed of a case. `more` holds additional overrides.
@@ -135,6 +138,7 @@ package struct LoadedScenario {
     if let seed { words += ["--seed", "\(seed)"] }
     if !hasSingleCase { words += ["--case", `case`.name] }
     if let crypto { words += ["--crypto", crypto.rawValue] }
+    if source.checksSpecs { words.append("--spec") }
     for setting in settings + more { words += ["--set", setting.argument] }
     return ShellQuoting.commandLine(words)
   }

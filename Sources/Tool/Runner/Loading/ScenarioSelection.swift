@@ -9,6 +9,8 @@ public struct ScenarioSelection: Sendable {
   public var settings: [Setting]
   public var crypto: CryptoMode?
   public var seeds: SeedRange?
+  /// Whether every step is checked against the system's TLA+ modules.
+  public var checksSpecs = false
 
   public init(
     _ scenario: String, caseName: String? = nil, settings: [Setting] = [],
@@ -21,7 +23,7 @@ public struct ScenarioSelection: Sendable {
   /// Validates the arguments of a library call.
   init(
     _ scenario: String, _ caseName: String?, _ seeds: ClosedRange<UInt64>?,
-    _ overrides: KeyValuePairs<String, String>, _ crypto: CryptoMode?
+    _ overrides: KeyValuePairs<String, String>, _ crypto: CryptoMode?, checksSpecs: Bool
   ) throws(RunFailure) {
     if let last = seeds?.upperBound, last >= SeedRange.limit {
       throw .usage([
@@ -32,6 +34,7 @@ public struct ScenarioSelection: Sendable {
     self.init(
       scenario, caseName: caseName, settings: overrides.map(Setting.init), crypto: crypto,
       seeds: seeds.map { SeedRange($0.lowerBound, $0.upperBound) })
+    self.checksSpecs = checksSpecs
   }
 }
 
@@ -70,12 +73,15 @@ package struct ScenarioSource: Canonical {
   /// The values of `--case` and `--crypto`.
   package var caseName: String?
   package var crypto: String?
+  /// Whether `--spec` is given.
+  package var checksSpecs = false
 
   /// The arguments of the `run` command for these seeds.
   package func runArguments(_ seeds: SeedRange) -> [String] {
     var words = ["run", reference, seeds.count == 1 ? "--seed" : "--seeds", seeds.description]
     if let caseName { words += ["--case", caseName] }
     if let crypto { words += ["--crypto", crypto] }
+    if checksSpecs { words.append("--spec") }
     return words + settings.flatMap { ["--set", $0.argument] }
   }
 }

@@ -12,6 +12,8 @@ public struct ShrinkOptions: Sendable {
   public var budget: Int
   /// Overrides the scenario's signature mode.
   public var crypto: CryptoMode?
+  /// Whether a step that the system's TLA+ modules do not allow is a violation too.
+  public var checksSpecs = false
 
   public init(property: String? = nil, budget: Int = 6_000, crypto: CryptoMode? = nil) {
     (self.property, self.budget, self.crypto) = (property, budget, crypto)
@@ -37,7 +39,8 @@ extension ScenarioRunner {
     set overrides: KeyValuePairs<String, String> = [:], options: ShrinkOptions = ShrinkOptions()
   ) throws(RunFailure) -> ShrinkResult {
     let selection = try ScenarioSelection(
-      scenario, caseName, seed.map { $0...$0 }, overrides, options.crypto)
+      scenario, caseName, seed.map { $0...$0 }, overrides, options.crypto,
+      checksSpecs: options.checksSpecs)
     return try shrink(load(selection, command: "shrink"), options: options)
   }
 
@@ -46,7 +49,8 @@ extension ScenarioRunner {
     -> ShrinkResult
   {
     let scenarioCase = try input.requireSingleCase("shrink")
-    let names = scenarioCase.scenario.properties
+    let specs = input.system.checkedSpecs(for: scenarioCase.scenario).map(\.property)
+    let names = scenarioCase.scenario.properties.filter { !specs.contains($0) } + specs
     if let name = options.property, !names.contains(name) {
       throw .diagnostics([
         CommandLineText(["shrink", input.reference, "--property", name]).diagnostic(
@@ -113,7 +117,9 @@ extension LoadedScenario {
     aggregator.addRun(try run(scenarioCase, seed: seed).record)
     let properties = aggregator.makeReport { replayCommand(scenarioCase, seed: $0) }.properties
       .filter { $0.name == name ?? $0.name }
-    let violated = properties.filter { $0.verdict == .violated }
+    // A step that a module does not allow comes before the damage that it does.
+    let all = properties.filter { $0.verdict == .violated }
+    let violated = all.filter { $0.name.hasPrefix(SpecResult.propertyPrefix) } + all
     let open = properties.filter { $0.verdict == .presumablyViolated }
     // A violation that the scenario requires comes before one that it only allows.
     let chosen =

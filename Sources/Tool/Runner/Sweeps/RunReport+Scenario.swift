@@ -6,7 +6,13 @@ extension CaseAggregator {
   /// Prepares to collect the results of a case's seeds, and to compare them with its expectations.
   package init(_ scenarioCase: ScenarioCase, _ system: SystemEntry, keepsEverySeed: Bool) {
     var expectations = CaseExpectations()
-    for expectation in scenarioCase.scenario.expectations {
+    let checked = system.checkedSpecs(for: scenarioCase.scenario).map(\.property)
+    let skipped = system.variant(for: scenarioCase.scenario).specs.filter { spec in
+      !checked.contains(spec.property)
+        && scenarioCase.scenario.expectations.contains { $0.subject == spec.property }
+    }
+    for expectation in scenarioCase.scenario.expectations
+    where !skipped.contains(where: { $0.property == expectation.subject }) {
       switch expectation.content {
       case .verdict(let verdicts, let steps):
         let verdict = VerdictExpectation(verdicts, steps: steps)
@@ -21,6 +27,8 @@ extension CaseAggregator {
       expectations: expectations)
     loadModel = scenarioCase.scenario.loadModelName
     point = scenarioCase.point
+    let reason = checked.isEmpty ? "it needs --spec" : "it is not under 'properties'"
+    skippedSpecs = skipped.map { SpecResult($0.name, refusal: reason) }
     self.keepsEverySeed = keepsEverySeed
     messageTypes = system.variant(for: scenarioCase.scenario).schema.messages
   }

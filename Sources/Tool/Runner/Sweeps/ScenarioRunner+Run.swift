@@ -15,9 +15,14 @@ public struct RunOptions: Sendable {
   public var keepsEverySeed = false
   /// Whether expected violations also get a causal history.
   public var explainsExpectedViolations = false
+  /// Whether every step is checked against the system's TLA+ modules.
+  public var checksSpecs = false
 
-  public init(crypto: CryptoMode? = nil, jobs: Int? = nil, failFast: UInt64? = nil) {
+  public init(
+    crypto: CryptoMode? = nil, jobs: Int? = nil, failFast: UInt64? = nil, checksSpecs: Bool = false
+  ) {
     (self.crypto, self.jobs, self.failFast) = (crypto, jobs, failFast)
+    self.checksSpecs = checksSpecs
   }
 }
 
@@ -45,7 +50,8 @@ extension ScenarioRunner {
     _ scenario: String, case caseName: String? = nil, seeds: ClosedRange<UInt64>? = nil,
     set overrides: KeyValuePairs<String, String> = [:], options: RunOptions = RunOptions()
   ) throws -> RunReport {
-    let selection = try ScenarioSelection(scenario, caseName, seeds, overrides, options.crypto)
+    let selection = try ScenarioSelection(
+      scenario, caseName, seeds, overrides, options.crypto, checksSpecs: options.checksSpecs)
     var sweep = ScenarioSweep(try load(selection, command: "run"), options)
     if let progress {
       let thousandths = Mutex<UInt64>(0)

@@ -1,0 +1,101 @@
+import Determinism
+import Machine
+public import Outcomes
+
+/// Interns the states of a step monitor. In a search that checks steps, they take the place of
+/// ``MonitorStates``, and a node's event takes the place of its batch of facts.
+struct StepMonitorStates<N: Node> {
+  /// The coverage. Each pair of a monitor state and an event counts once.
+  private(set) var result: SpecResult
+  /// For each state, 1 after a mismatch and otherwise 0.
+  private(set) var letters: [UInt64] = []
+  private var states = Interner<any StepMonitor<N>>()
+  private var events = Interner<NodeEvent<N>?>()
+  private var transitions = LookupTable<UInt64, UInt32>()
+
+  init(_ monitor: any StepMonitor<N>) {
+    result = monitor.initialResult
+    // ID 0 is reserved for moves without an event, and for the initial state.
+    _ = events.intern(bytes: []) { nil }
+    _ = intern(monitor)
+  }
+
+  var keys: [Fingerprint128] { states.keys }
+
+  /// An estimate.
+  var memoryBytes: Int {
+    states.canonicalBytes + (states.count + events.count) * 512 + transitions.bytes
+  }
+
+  /// Interns an event. Equal `words` must mean equal events.
+  mutating func intern(_ words: [UInt32], event: () -> NodeEvent<N>) -> UInt32 {
+    events.intern(bytes: words.canonicalBytes, make: event)
+  }
+
+  mutating func state(after event: UInt32, in state: UInt32) -> UInt32 {
+    let key = UInt64(state) << 32 | UInt64(event)
+    if let known = transitions[key] { return known }
+    guard letters[Int(state)] == 0, let event = events[event] else { return state }
+    var monitor = states[state]
+    monitor.observe(event, &result)
+    let after = intern(monitor)
+    transitions.insert(key, after)
+    return after
+  }
+
+  /// Repeats a run, and returns its first mismatch. A state does not keep one, because all runs with
+  /// a mismatch share a state.
+  func firstMismatch(in moves: [TracedMove]) -> SpecMismatch? {
+    var (monitor, uncounted) = (states[0], result)
+    for traced in moves {
+      if let event = events[traced.move.factBatch] { monitor.observe(event, &uncounted) }
+      guard var mismatch = monitor.mismatch else { continue }
+      mismatch.step = traced.step
+      return mismatch
+    }
+    return nil
+  }
+
+  private mutating func intern(_ monitor: any StepMonitor<N>) -> UInt32 {
+    var writer = CanonicalWriter(capacity: 256)
+    let isViolated = monitor.mismatch != nil
+    writer.encode(isViolated)
+    if !isViolated { monitor.encode(into: &writer) }
+    let id = states.intern(bytes: writer.bytes) { monitor }
+    if Int(id) == letters.count { letters.append(isViolated ? 1 : 0) }
+    return id
+  }
+}
+
+extension ClusterCore {
+  /// Interns a step for the step monitor. Returns 0 if the step changes nothing and has no effects.
+  @_semantics("optimize.sil.specialize.generic.never")
+  func internStep(
+    _ event: Event, at id: UInt32, _ outcome: RawStepResult, _ result: StepResult,
+    recovered: [N.S.Fact]
+  ) -> UInt32 {
+    let index = outcome.snapshot.nodeIndex
+    guard let state = outcome.snapshot.node, !isAdversary(index),
+      result.snapshot != id || !outcome.effects.isEmpty
+    else { return 0 }
+    let step = NodeStep(
+      node: routes.nodeID(Int(index)), isByzantine: isByzantine(Int(index)), state: state,
+      input: nodeInput(of: event, at: id),
+      effects: recovered.map { .observe($0, .latch) } + outcome.effects)
+    let words = [id, UInt32(event.kind.rawValue), event.input, UInt32(event.store), result.choice]
+    return stepMonitor?.intern(words + [UInt32(recovered.count)]) { .step(step) } ?? 0
+  }
+
+  /// Interns a crash for the step monitor. Returns 0 if there is no step monitor.
+  func internCrash(of nodeIndex: Int) -> UInt32 {
+    let node = routes.nodeID(nodeIndex)
+    return stepMonitor?.intern([UInt32(node.index)]) { .crash(node) } ?? 0
+  }
+
+  var specResult: SpecResult? { withLock { stepMonitor?.result } }
+}
+
+extension ClusterSystem {
+  /// The coverage of the step monitor in the search so far; nil if there is no step monitor.
+  public var specResult: SpecResult? { core.specResult }
+}

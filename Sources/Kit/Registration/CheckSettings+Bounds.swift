@@ -1,0 +1,78 @@
+import ClusterModel
+import Determinism
+import Faults
+import Scenarios
+
+extension CheckSettings {
+  /// The bounds of the `check:` section, in the engine's form.
+  var bounds: ClusterBounds {
+    var bounds = ClusterBounds(network: network)
+    switch timers {
+    case .all(let count): bounds.timers = count
+    case .kinds(let counts):
+      bounds.timerKinds = counts.map { TimerBound($0.label, UInt8(clamping: $0.count)) }
+    }
+    bounds.views = views.map { UInt32($0) }
+    bounds.drops = budgets.drop
+    bounds.duplicates = budgets.duplicate
+    bounds.crashes = budgets.crash
+    bounds.crashing = crashing.isEmpty ? nil : crashing
+    bounds.restarts = budgets.restart
+    bounds.storeFaults = budgets.store
+    bounds.requests = commands
+    return bounds
+  }
+
+  /// The bounds with the names that reports print. The first is `commands`.
+  var namedBounds: [(name: String, value: Int)] {
+    let timerBounds =
+      switch timers {
+      case .all(let count): [("timers", count)]
+      case .kinds(let counts): counts.map { ("timers.\($0.name)", $0.count) }
+      }
+    return [("commands", commands)] + timerBounds + (views.map { [("views", $0)] } ?? []) + [
+      ("drop", budgets.drop), ("duplicate", budgets.duplicate), ("crash", budgets.crash),
+      ("restart", budgets.restart), ("store", budgets.store),
+    ]
+  }
+}
+
+extension Scenario {
+  /// The bounds of a search. `commands` includes closed loads, and is absent if one is unlimited.
+  func reportedBounds(_ check: CheckSettings) -> [(name: String, value: Int)] {
+    var bounds = check.namedBounds
+    if loadModelName == "closed" { bounds[0].value = 0 }
+    for group in activeClientGroups where group.load.model == .closed {
+      guard let count = group.load.commands else { return Array(bounds.dropFirst()) }
+      bounds[0].value += count * group.count
+    }
+    return bounds
+  }
+
+  /// Returns the first field that the model checker does not support, if any.
+  func firstUnsupportedField(in check: CheckSettings) -> UnsupportedField? {
+    if case .ticks = check.time {
+      return UnsupportedField("check.time", "exploration has no clock: only 'untimed' is explored")
+    }
+    if let late = byzantine.firstIndex(where: { $0.from > .zero }) {
+      return UnsupportedField(
+        "byzantine.\(late).from", "exploration has no clock, so this behaviour would never begin")
+    }
+    let counts = activeClientGroups.compactMap { group in
+      group.load.model == .closed ? group.load.commands.map { $0 * group.count } : nil
+    }
+    let offered = counts.reduce(0, +)
+    if counts.count == activeClientGroups.count, check.commands > max(offered, 1) {
+      return UnsupportedField(
+        "check.commands",
+        "only an open load takes 'commands' from here; the clients send \(offered)")
+    }
+    // Scenario files are already validated. This catches bounds that `--around` has derived.
+    for (name, value) in check.namedBounds where name != "views" && value > ClusterBounds.maxBudget
+    {
+      return UnsupportedField(
+        "schedule", "its run needs \(name)=\(value), and \(ClusterBounds.maxBudget) is the maximum")
+    }
+    return nil
+  }
+}

@@ -1,0 +1,83 @@
+import ClusterModel
+import Cryptography
+import Determinism
+import Faults
+import Machine
+import ModelChecking
+import Outcomes
+import Scenarios
+import TLAPlus
+
+extension MappedCluster {
+  /// - Parameter adversary: The Byzantine nodes that only a model check has.
+  init(_ scenario: Scenario, _ cluster: Cluster<N>, adversary: NodeSet = NodeSet()) {
+    self.init(
+      scenario: scenario, members: cluster.members,
+      byzantine: scenario.faultPlan.byzantine.union(adversary))
+  }
+}
+
+extension SimulationSetup {
+  /// Adds a step monitor for each binding, or records why it refuses the scenario.
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func monitorSteps<Inner: Node>(
+    of honest: Cluster<Inner>, against bindings: [SpecBinding], unwrap: @escaping (N) -> Inner
+  ) where Inner.S == N.S {
+    for binding in bindings {
+      do {
+        stepMonitors.append(
+          try MappingMonitor(binding, MappedCluster(scenario, honest), unwrap: unwrap))
+      } catch {
+        refusedSpecs.append(SpecResult(binding.name, refusal: error.reason))
+      }
+    }
+  }
+}
+
+extension Blueprint {
+  /// Compiles a binding's module for a scenario.
+  ///
+  /// - Returns: The reason why the mapping refuses the scenario; nil if it covers it.
+  @_semantics("optimize.sil.specialize.generic.never")
+  func refusal(of binding: SpecBinding, _ scenario: Scenario, adversary: NodeSet)
+    throws(SpecError) -> String?
+  {
+    let nodes = cluster(scenario, CryptoProvider(mode: .ideal, seed: CheckOutcome.seed))
+    let model: SpecModel
+    do {
+      model = try binding.factory(for: N.self).model(
+        MappedCluster(scenario, nodes, adversary: adversary))
+    } catch {
+      return error.reason
+    }
+    _ = try binding.compiler.lease(for: model)
+    return nil
+  }
+
+  /// Model checks a scenario's properties, then the steps against each requested module.
+  ///
+  /// Each module gets a search of its own, without any reduction: a mapping sees every step and
+  /// every field, and so can distinguish the runs that a reduction treats as one.
+  @_semantics("optimize.sil.specialize.generic.never")
+  func modelCheck(
+    _ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest,
+    specs: [SpecBinding]
+  ) throws(ModelCheckError) -> CheckOutcome {
+    let specs = specs.filter { request.properties.contains($0.property) }
+    if specs.isEmpty { return try modelCheck(scenario, check, request) }
+    var own = request
+    own.properties.removeAll(where: specs.map(\.property).contains)
+    var outcomes = own.properties.isEmpty ? [] : [try modelCheck(scenario, check, own)]
+    own.usesHints = false
+    (own.options.usesPartialOrderReduction, own.options.usesSymmetry) = (false, false)
+    own.properties = []
+    for spec in specs { outcomes.append(try runSingleSearch(scenario, check, own, spec: spec)) }
+    let all = outcomes.dropFirst().reduce(outcomes[0]) {
+      $0.merged(with: $1, inOrder: request.properties)
+    }
+    // The first counterexample is the one that is saved.
+    let mismatches = all.scripts.filter { specs.map(\.property).contains($0.property) }
+    return CheckOutcome(
+      record: all.record, scripts: mismatches + all.scripts.dropLast(mismatches.count))
+  }
+}

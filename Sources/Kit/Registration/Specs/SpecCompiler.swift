@@ -1,0 +1,98 @@
+import Determinism
+import Diagnostics
+import Synchronization
+import TLAPlus
+
+/// Parses a module once, and keeps its compiled forms for the next runs with the same constants.
+final class SpecCompiler: Sendable {
+  /// A checker that one run or search has to itself. It returns to the compiler afterwards.
+  final class Lease {
+    let checker: StepChecker
+    private let compiled: Compiled
+    private let compiler: SpecCompiler
+
+    fileprivate init(_ compiled: Compiled, from compiler: SpecCompiler) {
+      (checker, self.compiled, self.compiler) = (compiled.checker, compiled, compiler)
+    }
+
+    deinit { compiler.keep(compiled) }
+
+    func countStep() { compiled.steps += 1 }
+  }
+
+  // Sendable is unchecked because either the compiler's lock or one lease guards it.
+  fileprivate final class Compiled: @unchecked Sendable {
+    let key: [UInt8]
+    let checker: StepChecker
+    var steps = 0
+
+    init(key: [UInt8], _ checker: StepChecker) { (self.key, self.checker) = (key, checker) }
+  }
+
+  /// The number of steps after which a checker is dropped, because its interned values only grow.
+  private static let maxSteps = 100_000
+  /// The maximum number of idle checkers.
+  private static let maxIdle = 64
+
+  private let root: SourceText
+  private let find: @Sendable (String) -> SourceText?
+  private let parsed = Mutex<Result<ModuleSet, SpecError>?>(nil)
+  /// The idle checkers, oldest first.
+  private let idle = Mutex<[Compiled]>([])
+
+  init(_ root: SourceText, find: @escaping @Sendable (String) -> SourceText?) {
+    (self.root, self.find) = (root, find)
+  }
+
+  func lease(for model: SpecModel) throws(SpecError) -> Lease {
+    var writer = CanonicalWriter(capacity: 256)
+    writer.encode(model.configuration)
+    TLAValue.function(model.constants.pairs.map { (.string($0), $1) }).encode(into: &writer)
+    let key = writer.bytes
+    let known = idle.withLock { idle in
+      idle.lastIndex { $0.key == key }.map { idle.remove(at: $0) }
+    }
+    if let known { return Lease(known, from: self) }
+    let source = SourceText(name: "the configuration of the mapping", text: model.configuration)
+    let specification = try Specification(
+      modules(), Configuration(parsing: source), constants: model.constants.pairs)
+    return Lease(Compiled(key: key, StepChecker(specification)), from: self)
+  }
+
+  private func modules() throws(SpecError) -> ModuleSet {
+    try parsed.withLock { parsed in
+      let result =
+        parsed ?? Result { () throws(SpecError) in try ModuleSet(root: root, find: find) }
+      parsed = result
+      return result
+    }.get()
+  }
+
+  private func keep(_ compiled: Compiled) {
+    guard compiled.steps < Self.maxSteps else { return }
+    idle.withLock { idle in
+      if idle.count == Self.maxIdle { idle.removeFirst() }
+      idle.append(compiled)
+    }
+  }
+}
+
+extension TLAValue {
+  /// Encodes the tree as written. Equal bytes mean equal values, but not the reverse.
+  fileprivate func encode(into writer: inout CanonicalWriter) {
+    let (tag, text, parts): (UInt8, String, [TLAValue]) =
+      switch self {
+      case .bool(let value): (0, "\(value)", [])
+      case .int(let value): (1, "\(value)", [])
+      case .string(let value): (2, value, [])
+      case .model(let name): (3, name, [])
+      case .set(let elements): (4, "", elements)
+      case .tuple(let elements): (5, "", elements)
+      case .function(let pairs): (6, "", pairs.flatMap { [$0.key, $0.value] })
+      }
+    writer.put(tag)
+    writer.encode(text)
+    writer.encode(parts.count)
+    for part in parts { part.encode(into: &writer) }
+  }
+}

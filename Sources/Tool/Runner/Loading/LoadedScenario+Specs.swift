@@ -1,0 +1,58 @@
+import NocturneKit
+import Outcomes
+
+extension LoadedScenario {
+  /// The number of seeds whose random draws a mapping may refuse before the whole case is refused.
+  private static let maxRefusedSeeds = 20
+
+  /// Throws if a case is to be checked against modules, but none covers it or one has an error.
+  func validateSpecs(command: String) throws(RunFailure) {
+    for scenarioCase in cases
+    where system.checksSpecs || !system.checkedSpecs(for: scenarioCase.scenario).isEmpty {
+      var refusal: RunFailure?
+      for seed in seeds.first..<seeds.first + UInt64(min(seeds.count, Self.maxRefusedSeeds)) {
+        // The run reports an invalid draw.
+        guard let drawn = try? scenarioCase.samplingRandomFields(seed: seed) else { break }
+        do throws(RunFailure) {
+          _ = try prepareSpecs(of: system, drawn.scenario, scenarioCase.name, command: command)
+          refusal = nil
+          break
+        } catch {
+          refusal = error
+        }
+      }
+      if let refusal { throw refusal }
+    }
+  }
+
+  /// Compiles the modules that a case is checked against.
+  ///
+  /// - Returns: One empty result per module, with the reason if its mapping refuses the case.
+  /// - Throws: If no mapping covers the case, or a module has an error.
+  func prepareSpecs(
+    of system: SystemEntry, _ scenario: Scenario, _ caseName: String, command: String,
+    adversary: NodeSet = NodeSet()
+  ) throws(RunFailure) -> [SpecResult] {
+    let specs: [(name: String, refusal: String?)]
+    do { specs = try system.prepareSpecs(for: scenario, adversary: adversary) } catch {
+      throw .diagnostics(error.diagnostics)
+    }
+    if specs.contains(where: { $0.refusal == nil }) {
+      return specs.map { SpecResult($0.name, refusal: $0.refusal) }
+    }
+    let subject = (hasSingleCase ? "" : "case '\(caseName)' of ") + "'\(reference)'"
+    let variant =
+      system.otherVariants.isEmpty ? "" : "the variant '\(scenario.variant.base.rawValue)' of "
+    let reasons =
+      specs.isEmpty
+      ? ["\(variant)the system '\(scenario.system)' has no refinement mapping"]
+      : specs.map { "\($0.name): \($0.refusal ?? "")" }
+    throw .diagnostics([
+      CommandLineText([command, reference, "--spec"]).diagnostic(
+        RunDiagnostic.noMapping, at: 2,
+        "the steps of \(subject) cannot be checked: " + reasons.joined(separator: "; "),
+        hint: "leave out '--spec'" + (cases.count > 1 ? ", or choose another case with --case" : "")
+      )
+    ])
+  }
+}

@@ -1,0 +1,4 @@
+----------------------------- MODULE MCVoteOnce -----------------------------
+(* The configurations give all constants directly. *)
+EXTENDS VoteOnce
+=============================================================================
