@@ -5,11 +5,13 @@
     .ci/specs.py JAR Teleport …       those whose names have this prefix (with or without MC)
     .ci/specs.py JAR --write …        replaces the `expect` lines with TLC's results
     .ci/specs.py JAR --table …        also prints the rows of results/specs.md
+    .ci/specs.py JAR --nocturne PROGRAM …   also runs `PROGRAM spec check`, which must agree with TLC
 
 JAR is tla2tools.jar. specs/README.md explains where to get it, and the format of `expect` lines.
 TLC runs with one worker, so that its search is breadth-first and its traces are shortest.
 """
 import argparse
+import json
 import os
 import pathlib
 import re
@@ -93,12 +95,22 @@ def measure(jar, config):
     return text, figures, seconds
 
 
+def measure_natively(program, config):
+    """Runs `spec check`. Returns the fields of an `expect` line, and the CPU seconds taken."""
+    run = subprocess.run([program, "spec", "check", config, "--no-expect", "--json"], capture_output=True, text=True)
+    answer = json.loads(run.stdout or "{}")
+    if answer.get("kind") == "unsupported":
+        answer["verdict"] = "refused"
+    return answer, answer.get("cpuUs", 0) / 1e6
+
+
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("jar", type=pathlib.Path)
     parser.add_argument("names", nargs="*")
     parser.add_argument("--write", action="store_true")
     parser.add_argument("--table", action="store_true")
+    parser.add_argument("--nocturne")
     options = parser.parse_intermixed_args()
     if shutil.which("java") is None or not options.jar.is_file():
         missing = "java" if options.jar.is_file() else options.jar
@@ -119,6 +131,13 @@ def main():
         differences += not same
         print(f"{'same  ' if same else 'DIFFER'} {seconds:6.1f} s  {config.name}: {text}"
               + ("" if same else f"\n       expected: {expected or 'nothing'}"), flush=True)
+        if options.nocturne:
+            answer, cpu = measure_natively(options.nocturne, config)
+            keys = [field.split("=")[0] for field in text.split()]
+            native = " ".join(f"{key}={answer.get(key)}" for key in keys)
+            differences += native != text
+            print(f"{'same  ' if native == text else 'DIFFER'} {cpu:6.1f} s    nocturne"
+                  + ("" if native == text else f": {native}"), flush=True)
         verdict = " ".join(re.findall(r"(?:verdict|violated)=(\S+)", text))
         rows.append(f"| {module_of(config)[2:-4]} | `{config.name}` | {line_of(config, CLAIMS)} "
                     f"| {verdict} | {' | '.join(figures)} | {seconds:.1f} |")

@@ -54,6 +54,7 @@ struct FuzzTarget: Sendable {
     LogicTargets.formula,
     LogicTargets.automaton,
     LogicTargets.properties,
+    .specification,
   ]
 
   /// The target named on the command line. It is global, because a C callback cannot capture it.

@@ -10,7 +10,7 @@ package func runBenchmarks(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
-  let known = BenchmarkTable.all + AuditBenchmarks.long
+  let known = BenchmarkTable.all + AuditBenchmarks.long + SpecBenchmarks.long
   let names = known.map(\.name)
   var chosen: [Benchmark] = []
   var diagnostics: [Diagnostic] = []
@@ -62,6 +62,9 @@ func measureMedians(
   var hasFailedPeer = false
   var ours = benchmarks.map { _ in [UInt64]() }
   var theirs = benchmarks.map { _ in [UInt64]() }
+  lazy var tlc = peers.map { folder in
+    Result { try SpecBenchmarks.measureTLC(jar: Path.join(folder, SpecBenchmarks.jar)) }
+  }
   for round in 1...rounds {
     for (index, benchmark) in benchmarks.enumerated() {
       if Interrupt.isRequested { break }
@@ -80,6 +83,11 @@ func measureMedians(
           console.writeErrorLine("\(benchmark.name): \($0)")
         }) {
           theirs[index].append(figure)
+        }
+      case .tlc(let figure):
+        do { theirs[index] += try tlc.map { [figure(try $0.get())] } ?? [] } catch {
+          if round == 1 { console.writeErrorLine("error: \(benchmark.name): TLC failed: \(error)") }
+          hasFailedPeer = true
         }
       case nil: break
       }

@@ -12,6 +12,8 @@ struct Benchmark: Sendable {
     case microseconds(limit: UInt64)
     /// Peak memory. The ratio is the limit divided by ours.
     case bytes(limit: UInt64)
+    /// Peak memory. The ratio is the baseline's divided by ours.
+    case peakBytes
   }
 
   /// The workload that a benchmark is compared with.
@@ -22,12 +24,15 @@ struct Benchmark: Sendable {
     case kernel(String, @Sendable () -> UInt64)
     /// SPIN's verifier of the same state space.
     case spin(SpinBaseline)
+    /// One of TLC's figures for the same models.
+    case tlc(@Sendable (SpecBenchmarks.Figures) -> UInt64)
 
     var name: String {
       switch self {
       case .program(let peer): peer.name
       case .kernel(let name, _): name
       case .spin: SpinBaseline.name
+      case .tlc: "TLC"
       }
     }
   }
@@ -55,7 +60,7 @@ struct BenchmarkResult: Sendable {
   /// The speed ratio in thousandths; nil if the baseline did not run.
   var ratioMilli: UInt64? {
     switch benchmark.measure {
-    case .nanoseconds: peer.map { $0 * 1_000 / max(ours, 1) }
+    case .nanoseconds, .peakBytes: peer.map { $0 * 1_000 / max(ours, 1) }
     case .perSecond(let limit): ours * 1_000 / limit
     case .microseconds(let limit), .bytes(let limit): limit * 1_000 / max(ours, 1)
     }

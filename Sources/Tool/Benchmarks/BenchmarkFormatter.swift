@@ -12,13 +12,13 @@ enum BenchmarkFormatter {
     case .nanoseconds: "ps a \(benchmark.unit)"
     case .perSecond: "\(benchmark.unit)s a CPU second"
     case .microseconds: "CPU µs a \(benchmark.unit)"
-    case .bytes: "bytes a \(benchmark.unit)"
+    case .bytes, .peakBytes: "bytes a \(benchmark.unit)"
     }
   }
 
   static func performanceTarget(of benchmark: Benchmark) -> UInt64? {
     switch benchmark.measure {
-    case .nanoseconds: nil
+    case .nanoseconds, .peakBytes: nil
     case .perSecond(let limit), .microseconds(let limit), .bytes(let limit): limit
     }
   }
@@ -59,7 +59,7 @@ enum BenchmarkFormatter {
       "\((value + 50) / 1_000).\((value + 50) % 1_000 / 100) ns"
     case .perSecond: "\(ProgressBar.withThousandsSeparators(value))/s"
     case .microseconds: "\((value + 50) / 1_000).\((value + 50) % 1_000 / 100) ms"
-    case .bytes: "\(value / 1_000_000) MB"
+    case .bytes, .peakBytes: "\(value / 1_000_000) MB"
     }
   }
 

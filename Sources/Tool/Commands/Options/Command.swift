@@ -1,6 +1,6 @@
 /// The names of the subcommands of `nocturne`.
 public enum Command: String, CaseIterable, Sendable {
-  case run, replay, check, ltl, audit, report, merge, results, shrink
+  case run, replay, check, spec, ltl, audit, report, merge, results, shrink
   case list, new, explain, bench, completion, help, version
 
   /// The command's help text and implementation.
@@ -19,6 +19,7 @@ public enum Command: String, CaseIterable, Sendable {
     case .shrink: .shrink
     case .ltl: .logic
     case .check: .check
+    case .spec: .specification
     case .report: .report
     case .merge: .merge
     case .results: .results

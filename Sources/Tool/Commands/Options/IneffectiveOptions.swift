@@ -41,6 +41,7 @@ enum IneffectiveOptions {
           (!line.has(.until), [.only], "it belongs to '--until'"),
         ]
       case .check: checkCommandRules(line, program.models)
+      case .spec: specCommandRules(verb, line)
       case .ltl: ltlCommandRules(verb, line)
       case .report: [(!line.has(.compare), [.threshold], "it belongs to '--compare'")]
       case .list:
@@ -85,6 +86,19 @@ enum IneffectiveOptions {
       (
         !line.has(.checkpoint) && !line.has(.resume), [.checkpointEvery],
         "it belongs to '--checkpoint' or '--resume'"
+      ),
+    ]
+  }
+
+  private static func specCommandRules(_ verb: String, _ line: ParsedArguments) -> [Rule] {
+    let search: [Option] = [
+      .config, .workers, .states, .memory, .time, .depth, .noExpect, .verbose,
+    ]
+    return [
+      (verb != "check", search, "it belongs to 'spec check'"),
+      (
+        line.operands.last?.hasSuffix(".cfg") == true, [.config],
+        "the configuration is already given"
       ),
     ]
   }

@@ -13,6 +13,7 @@ public enum OptionTable {
     .until, .only, .trace, .property, .budget, .out, .ledger, .genesis, .emit, .peers, .rounds,
     .bounds, .search, .reduce, .workers, .walks, .steps, .states, .memory, .time, .depth,
     .spill, .checkpoint, .resume, .checkpointEvery, .noExpect, .graph, .save, .explore, .around,
+    .config, .library,
     .scenarios, .systems, .models, .mutants, .propositions, .parameters,
     .dialect, .prefix, .cycle, .finite, .to, .quick, .automaton, .task,
     .shard, .report, .format, .compare, .threshold,
@@ -128,7 +129,7 @@ extension Option {
     "Explore fewer states; 'hints' finds bugs fastest, but proves nothing (default: check.reduce, or none)"
   )
   public static let workers = valueOption(
-    "workers", "N", .integer(1...256), [.check],
+    "workers", "N", .integer(1...256), [.check, .spec],
     "Search breadth first with N threads; the result does not depend on N (default: the processors)"
   )
   public static let walks = valueOption(
@@ -138,15 +139,15 @@ extension Option {
     "steps", "N", .integer(1...1_000_000_000), [.check],
     "With '--search random': how many steps a walk has at most (default: 100)")
   public static let states = valueOption(
-    "states", "N", .amount(.states), [.check], "Stop after this many states")
+    "states", "N", .amount(.states), [.check, .spec], "Stop after this many states")
   public static let memory = valueOption(
-    "memory", "SIZE", .amount(.memory), [.check],
-    "Stop when the search needs this much memory (default: 4 GiB); with --spill, continue on disk"
+    "memory", "SIZE", .amount(.memory), [.check, .spec],
+    "Stop when the search needs this much memory (default: 4 GiB)"
   )
   public static let time = valueOption(
-    "time", "DURATION", .amount(.time), [.check], "Stop after this much time")
+    "time", "DURATION", .amount(.time), [.check, .spec], "Stop after this much time")
   public static let depth = valueOption(
-    "depth", "N", .integer(1...1_000_000_000), [.check],
+    "depth", "N", .integer(1...1_000_000_000), [.check, .spec],
     "Follow no path of more than N states; an initial state alone is 1")
   public static let spill = valueOption(
     "spill", "DIR", .path, [.check], excludes: ["checkpoint", "resume", "graph", "explore"],
@@ -164,7 +165,7 @@ extension Option {
     "checkpoint-every", "DURATION", .amount(.time), [.check],
     "How long to search between two checkpoints (default: 10 min)")
   public static let noExpect = flag(
-    "no-expect", [.check], "Expect nothing: end with 1 on any violation or deadlock")
+    "no-expect", [.check, .spec], "Expect nothing: end with 1 on any violation or deadlock")
   public static let graph = valueOption(
     "graph", "FILE.dot", .path, [.check],
     excludes: ["explore", "save", "spill", "checkpoint", "resume", "json"],
@@ -181,6 +182,13 @@ extension Option {
     "around", [.check],
     "Look for a shorter run by reordering and skipping the steps of the scenario's schedule"
   )
+
+  // MARK: TLA+
+
+  public static let config = valueOption(
+    "config", "FILE.cfg", .path, [.spec], "The model, in TLC's format (default: MODULE.cfg)")
+  public static let library = repeatableOption(
+    "library", "DIR", .path, [.spec], "A further folder in which to look for imported modules")
 
   // MARK: Lists
 
@@ -226,13 +234,15 @@ extension Option {
     "package", "DIR", .path, [.new], "The sources of nocturne that a new system depends on")
   public static let json = flag(
     "json",
-    [.run, .replay, .check, .shrink, .list, .ltl, .audit, .bench, .report, .merge, .results],
+    [
+      .run, .replay, .check, .spec, .shrink, .list, .ltl, .audit, .bench, .report, .merge, .results,
+    ],
     excludes: ["emit", "graph", "explore", "shard", "format"],
     "One JSON document on standard output")
   public static let quiet = flag(
     "quiet", [.run, .merge], excludes: ["verbose"], "Only verdicts, digests and replay lines")
   public static let verbose = flag(
-    "verbose", [.run, .merge, .check], excludes: ["quiet"],
+    "verbose", [.run, .merge, .check, .spec], excludes: ["quiet"],
     "Print the whole report instead of one screen")
   public static let help = flag("help", Command.allCases, "Show this text")
 }

@@ -6,7 +6,8 @@ extension Subcommand {
       load moves absolute figures. The peers are programs in the folder that --peers names: phold \
       and pbft, which '.ci/bench' builds from Tests/Baselines; for 'check', SPIN and gcc where they are installed. Only a release build is measured. \
       The rows 'translate-241' need the folder Tests/Fixtures/Vectors of the sources that were built. \
-      The rows 'audit-million' take minutes, and run only when they are named.
+      The rows 'audit-million' and 'spec-check' take minutes, and run only when they are named. \
+      'spec-check' needs python3, and for TLC java and tla2tools.jar among the peers.
       """,
     operands: Operands("[NAME…]", count: 0...Operands.many)
   ) { arguments, console, program in program.bench?(arguments, console, program) ?? .usage }

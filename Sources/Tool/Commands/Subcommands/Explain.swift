@@ -14,7 +14,7 @@ extension Subcommand {
     OptionDiagnostic.self, UsageDiagnostic.self, RunDiagnostic.self, CheckDiagnostic.self,
     CheckpointDiagnostic.self, SpillDiagnostic.self,
     StoredResultDiagnostic.self,
-    ScenarioDiagnostic.self, LogicDiagnostic.self,
+    ScenarioDiagnostic.self, LogicDiagnostic.self, SpecDiagnostic.self,
   ])
 }
 

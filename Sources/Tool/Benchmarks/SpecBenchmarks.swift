@@ -1,0 +1,153 @@
+import Diagnostics
+import Host
+import ShippedSpecs
+import TLAPlus
+
+#if canImport(Glibc)
+  import Glibc
+#else
+  import Darwin
+#endif
+
+/// Benchmarks of `spec check` against TLC, each with one worker and in a process of its own.
+///
+/// The models are the configurations of `specs/` that hold and have more than 10,000 states. Each
+/// is measured once, because TLC needs a quarter of an hour for them.
+enum SpecBenchmarks {
+  /// Geometric means over the models.
+  struct Figures: Sendable {
+    /// CPU time for each distinct state.
+    var picoseconds: UInt64
+    var peakBytes: UInt64
+  }
+
+  /// A configuration, with the number of states that both checkers must report.
+  struct Model: Sendable {
+    var path: String
+    var states: Int
+  }
+
+  /// The name of TLC's archive in the folder of `--peers`.
+  static let jar = "tla2tools.jar"
+
+  /// These rows run only when they are named.
+  static let long = [
+    Benchmark(
+      name: "spec-check-time", unit: "distinct state", measure: .nanoseconds, gateMilli: 3_000,
+      baseline: .tlc { $0.picoseconds }, run: { ours.picoseconds }),
+    Benchmark(
+      name: "spec-check-memory", unit: "process", measure: .peakBytes, gateMilli: 1_000,
+      baseline: .tlc { $0.peakBytes }, run: { ours.peakBytes }),
+  ]
+
+  static let models = SpecLibrary.paths.filter { $0.hasSuffix(".cfg") }.compactMap { path in
+    let expectation = SpecLibrary.file(path).flatMap { try? SpecExpectation(in: $0) }
+    return expectation?.distinct.flatMap { $0 > 10_000 ? Model(path: path, states: $0) : nil }
+  }
+
+  private static let ours: Figures = {
+    do {
+      return try inCopyOfSpecs { folder throws(FileError) in
+        let program = try Subprocess.ownExecutable()
+        return try measure(models, idleSeconds: 0) { model throws(FileError) in
+          let words = [program, "spec", "check", model.path, "--workers", "1", "--json"]
+          return try run(words, in: folder, expecting: "\"distinct\":\(model.states),")
+        }
+      }
+    } catch {
+      preconditionFailure("\(error)")
+    }
+  }()
+
+  /// TLC's figures. The CPU time of a model with one state is subtracted, for the JVM's start.
+  static func measureTLC(jar: String, on models: [Model] = models) throws(FileError) -> Figures {
+    try inCopyOfSpecs { folder throws(FileError) in
+      try AtomicFile.write(try FileSystem.content(of: jar), to: Path.join(folder, Self.jar))
+      let library = Set(SpecLibrary.paths.map { Path.join(folder, Path.parent(of: $0)) }).sorted()
+      func tlc(_ model: Model) throws(FileError) -> Usage {
+        let (path, name) = (Path.join(folder, model.path), Path.name(of: model.path))
+        // TLC 2.15 has the option `-deadlock` in place of this line.
+        let text = String(decoding: try FileSystem.content(of: path), as: UTF8.self)
+        let plain = text.replacing("CHECK_DEADLOCK FALSE", with: "")
+        try AtomicFile.write(plain, to: path)
+        let words =
+          ["java", "-XX:+UseSerialGC", "-Xmx3g", "-DTLA-Library=" + library.joined(separator: ":")]
+          + ["-cp", Path.join(folder, Self.jar), "tlc2.TLC", "-workers", "1", "-lncheck", "final"]
+          + (plain == text ? [] : ["-deadlock"])
+          + [
+            "-metadir", name + ".states", "-config", name,
+            String(name.prefix { !"_.".contains($0) }),
+          ]
+        return try run(
+          words, in: Path.parent(of: path), expecting: " \(model.states) distinct states found, 0 ")
+      }
+      try AtomicFile.write(idleModule, to: Path.join(folder, "Idle.tla"))
+      try AtomicFile.write("INIT Init NEXT Next", to: Path.join(folder, "Idle.cfg"))
+      return try measure(models, idleSeconds: tlc(Model(path: "Idle.cfg", states: 1)).seconds, tlc)
+    }
+  }
+
+  private static let idleModule = """
+    ---- MODULE Idle ----
+    EXTENDS Integers, Sequences, FiniteSets, TLC
+    VARIABLE x
+    Init == x = 0
+    Next == x' = x
+    ====
+    """
+
+  private typealias Usage = (seconds: Double, bytes: Double)
+
+  private static func measure(
+    _ models: [Model], idleSeconds: Double, _ check: (Model) throws(FileError) -> Usage
+  ) throws(FileError) -> Figures {
+    var (time, bytes) = (1.0, 1.0)
+    for model in models {
+      let usage = try check(model)
+      let picoseconds = max(usage.seconds - idleSeconds, 1e-6) * 1e12 / Double(model.states)
+      time *= pow(picoseconds, 1 / Double(models.count))
+      bytes *= pow(usage.bytes, 1 / Double(models.count))
+    }
+    return Figures(picoseconds: UInt64(time), peakBytes: UInt64(bytes))
+  }
+
+  /// Runs a program that must succeed and print `expected`.
+  ///
+  /// Python starts it, because a direct child would inherit this process's peak memory.
+  private static func run(_ words: [String], in folder: String, expecting expected: String)
+    throws(FileError) -> Usage
+  {
+    let script = """
+      import resource, subprocess, sys
+      code = subprocess.call(sys.argv[2:], cwd=sys.argv[1])
+      use = resource.getrusage(resource.RUSAGE_CHILDREN)
+      print("\\n", use.ru_utime + use.ru_stime, use.ru_maxrss * (1 if sys.platform == "darwin" else 1024))
+      sys.exit(code)
+      """
+    let outcome = try Subprocess(
+      executable: "/usr/bin/env", arguments: ["python3", "-c", script, folder] + words
+    ).run()
+    let figures = outcome.outputText.split(whereSeparator: \.isWhitespace).suffix(2)
+      .compactMap { Double($0) }
+    guard outcome.exitCode == 0, outcome.outputText.contains(expected), figures.count == 2 else {
+      throw FileError(
+        "measure", words[0], reason: "it needs python3, and must succeed and print '\(expected)'")
+    }
+    return (figures[0], figures[1])
+  }
+
+  private static func inCopyOfSpecs(_ body: (String) throws(FileError) -> Figures)
+    throws(FileError) -> Figures
+  {
+    let made = try Subprocess(executable: "/usr/bin/env", arguments: ["mktemp", "-d"]).run()
+    let folder = String(made.outputText.prefix { $0 != "\n" })
+    guard made.exitCode == 0, !folder.isEmpty else {
+      throw FileError("make", "a temporary folder", reason: made.errorText)
+    }
+    defer { try? FileSystem.remove(folder) }
+    for file in SpecLibrary.paths.compactMap(SpecLibrary.file) {
+      try AtomicFile.write(file.text, to: Path.join(folder, file.name))
+    }
+    return try body(folder)
+  }
+}

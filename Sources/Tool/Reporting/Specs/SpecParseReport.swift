@@ -1,0 +1,28 @@
+import Diagnostics
+public import TLAPlus
+
+/// The output of `spec parse` for a valid module.
+public struct SpecParseReport: Sendable {
+  private let modules: ModuleSet
+
+  public init(_ modules: ModuleSet) { self.modules = modules }
+
+  public var text: String {
+    let definitions = NumberFormat.pluralised(modules.definitions.count, "definition")
+    let lines = ["\(modules.name): the syntax and the names are valid; \(definitions)"]
+    let imports = modules.sources.dropFirst().map { "imports " + Text.printable($0.name) }
+    return (lines + imports).joined(separator: "\n")
+  }
+
+  public var json: String {
+    JSONWriter.renderCommandOutput(command: "spec", exit: 0, diagnostics: modules.warnings) {
+      json in
+      json.writeField("module", modules.name)
+      json.writeArray("files", of: modules.sources.map(\.name))
+      json.writeObjects("definitions", modules.definitions) { json, definition in
+        json.writeField("name", definition.name)
+        json.writeField("line", definition.line)
+      }
+    }
+  }
+}
