@@ -73,9 +73,6 @@ Plans == [Slots -> Votes \cup {Free}]
 
 Primary(v) == v % N
 
-(* The value of Batches and Submitted under `--spec`, where a batch is its digest. *)
-Digests == STRING
-
 TypeOK ==
     /\ view \in [Correct -> Views]
     /\ active \in [Correct -> BOOLEAN]

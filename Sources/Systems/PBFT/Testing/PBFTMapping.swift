@@ -9,10 +9,7 @@ public protocol SpecifiedPBFTNode: PBFTNode {
 extension SpecBinding {
   /// Binds the replicas of a system to the module `XavierPBFT`.
   public static func pbft<N: SpecifiedPBFTNode>(_ node: N.Type) -> SpecBinding {
-    guard let module = SpecLibrary.module("XavierPBFT") else {
-      preconditionFailure("the module XavierPBFT is part of the program")
-    }
-    return SpecBinding(module, mapping: PBFTMapping<N>.self)
+    SpecBinding(shipped: "XavierPBFT", mapping: PBFTMapping<N>.self)
   }
 }
 
