@@ -124,7 +124,13 @@ public struct SpecCheck: Sendable {
       } else {
         try explainViolation(at: states, &system)
       }
-    } catch { try report(error) }
+    } catch {
+      try report(error)
+      // TLC counts and shows a successor in which a variable has no value.
+      guard order.last == .max, let values = system.evaluator.incompleteSuccessor else { return }
+      counts?.generated += 1
+      trace.append(State(action: "(incomplete)", values: values, changes: []))
+    }
   }
 
   private mutating func explainViolation(at states: [[UInt32]], _ system: inout TLASystem)

@@ -150,7 +150,8 @@ public struct TLASystem: TransitionSystem {
   }
 
   public mutating func satisfiesConstraint(_ row: Span<UInt32>, from parent: Span<UInt32>) -> Bool {
-    (try? isInsideConstraints(row, from: parent, evaluator)) == true
+    let evaluator = evaluator
+    return (try? isInsideConstraints(row, from: parent, evaluator)) == true
   }
 
   // MARK: Propositions

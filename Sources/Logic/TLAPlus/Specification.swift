@@ -88,7 +88,7 @@ public struct Specification: @unchecked Sendable {
         try evaluator.group(generatedBy: try evaluator.enumerate(symmetry))
       }
     }
-    warnings = compiler.warnings
+    warnings = modules.warnings + compiler.warnings
   }
 
   private static func split(_ formula: Predicate, named name: String, _ evaluator: Evaluator)

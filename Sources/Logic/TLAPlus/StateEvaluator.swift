@@ -26,12 +26,18 @@ public final class StateEvaluator {
     let node = state.isEmpty ? initial : next
     evaluator.begin()
     if !state.isEmpty { evaluator.load(state) }
+    if evaluator.incompleteSuccessor != nil { evaluator.incompleteSuccessor = nil }
     do { try evaluator.findSolutions(of: node, isInitial: state.isEmpty) } catch {
       throw failure(at: node)
     }
   }
 
   public var solutionCount: Int { evaluator.solutions.count / stride }
+
+  /// If the last search failed at a successor with a variable missing, the values that it has.
+  public var incompleteSuccessor: [(name: String, value: String)]? {
+    evaluator.incompleteSuccessor.map { describe($0).filter { $0.value != "…" } }
+  }
 
   /// Copies a solution into `state`.
   ///

@@ -1,4 +1,48 @@
 extension Compiler {
+  /// Compiles `ENABLED`. In an instance, it asks for next values of the instance's own variables,
+  /// and not of the expressions that are substituted for them.
+  ///
+  /// - Source: Lamport, *Specifying Systems* (2002), §17.8.
+  func enabled(
+    in scope: Scope?, isPrimed: Bool, at span: SourceSpan, _ action: () throws(SpecError) -> Node
+  ) throws(SpecError) -> Node {
+    func enabled() throws(SpecError) -> Node {
+      cached(try make(.enabled, [try action()], at: span, index: isPrimed ? 1 : 0), minimumCost: 0)
+    }
+    let variables = scope?.instantiation?.variables ?? []
+    var targets: [Int32] = []
+    for variable in variables {
+      let node = try compile(variable, isPrimed: false, at: span)
+      if node.operation == .register && node.level == .state { targets.append(Int32(node.index)) }
+    }
+    let isRenaming = Self.merged(targets).count == variables.count
+    if isHidingVariables ? variables.first?.hiddenIndex != nil : isRenaming { return try enabled() }
+    guard !isHidingVariables, variables.count <= program.variables.count else {
+      return try unsupported("ENABLED, WF or SF under this instance's substitutions", at: span)
+    }
+    // What was compiled outside has other meanings for the primed variables.
+    let outer = compiledSymbols.map { ($0, $0.symbol.nodes, $0.symbol.recursions) }
+    func forget() {
+      for (symbol, _) in compiledSymbols {
+        (symbol.nodes, symbol.recursions) = ([nil, nil], [nil, nil])
+      }
+      compiledSymbols = []
+    }
+    try spend(outer.count / 8, at: span)
+    forget()
+    isHidingVariables = true
+    for (index, variable) in variables.enumerated() { variable.hiddenIndex = index }
+    let node = try enabled()
+    forget()
+    isHidingVariables = false
+    for variable in variables { variable.hiddenIndex = nil }
+    for (entry, nodes, recursions) in outer {
+      (entry.symbol.nodes, entry.symbol.recursions) = (nodes, recursions)
+      compiledSymbols.append(entry)
+    }
+    return node
+  }
+
   /// Marks the actions of a next-state relation with `action` nodes, so that every path through
   /// its disjunctions passes exactly one.
   ///

@@ -46,8 +46,10 @@ extension Compiler {
       let next = try primed(arguments[0], isPrimed: isPrimed, at: span)
       return try unchanged(operand(0), next, at: span)
     case "ENABLED":
-      let action = try compile(arguments[0], isPrimed: false, at: span)
-      return try make(.enabled, [action], at: span, index: isPrimed ? 1 : 0)
+      return try enabled(in: arguments[0].scope, isPrimed: isPrimed, at: span) {
+        () throws(SpecError) in
+        try compile(arguments[0], isPrimed: false, at: span)
+      }
     case "SelectSeq", "SortSeq":
       let first = program.registerNames.count
       var parameters: [Symbol] = []
@@ -81,7 +83,10 @@ extension Compiler {
       try spend(at: span)
       if current.uncached.operation == .tuple && next.uncached.operation == .tuple {
         pending += zip(current.uncached.operands, next.uncached.operands).reversed()
-      } else if current.operation == .register && current.level == .state {
+      } else if current.operation == .register, current.level == .state,
+        next.operation == .register,
+        next.index == current.index + program.variables.count
+      {
         variables.append(current)
       } else {
         others.append(try make(.equal, [next, current], at: span))

@@ -18,7 +18,8 @@ extension Compiler {
       inner = try instantiate(instance, in: bind(instance.parameters, to: given, in: outer))
       if given.isEmpty { symbol.instanceScope = inner }
     }
-    return try symbol(named: name, in: inner)
+    let symbol = try symbol(named: name, in: inner)
+    return instances.isEmpty ? symbol : Symbol(.imported(symbol))
   }
 
   func arguments(of call: Expression.Call, for symbol: Symbol, in scope: Scope) throws(SpecError)
@@ -79,6 +80,13 @@ extension Compiler {
     case (.parameter(let register, let recursion), _):
       if isPrimed != recursion.isPrimed { recursion.primesParameter = true }
       return register
+    case (.alias(let value), _):
+      guard isPrimed, let index = symbol.hiddenIndex else {
+        return try compile(value, isPrimed: isPrimed, at: span)
+      }
+      return try make(.register, [], at: span, index: program.variables.count + index)
+    case (.variable, _) where isPrimed && isHidingVariables:
+      return try unsupported("this primed variable inside an instance's ENABLED", at: span)
     case (.variable(let index), _):
       return try make(
         .register, [], at: span, index: index + (isPrimed ? program.variables.count : 0))

@@ -9,8 +9,8 @@ extension Compiler {
     case .number(let number): return try literal(.int(number), at: span)
     case .string(let text): return try literal(.string(text), at: span)
     case .apply(let call, let instances):
-      let symbol = replaced(try symbol(call.name, through: instances, in: context.scope))
-      let given = try arguments(of: call, for: symbol, in: context.scope)
+      let symbol = try symbol(call.name, through: instances, in: context.scope)
+      let given = try arguments(of: call, for: replaced(symbol), in: context.scope)
       return try compile(symbol, given, isPrimed: context.isPrimed, at: span)
     case .and(let parts): return try node(.and, parts)
     case .or(let parts): return try node(.or, parts)
@@ -48,8 +48,12 @@ extension Compiler {
       return try subscripted(.and, action, state, context, at: span)
     case .fairness(let isStrong, let action, let state):
       let step = try subscripted(.and, action, state, context, at: span)
-      let enabled = cached(try make(.enabled, [step], at: span), minimumCost: 0)
+      let enabled = try enabled(in: context.scope, isPrimed: false, at: span) {
+        () throws(SpecError) in
+        try subscripted(.and, action, state, context, at: span)
+      }
       return try make(.fairness, [enabled, step], at: span, index: isStrong ? 1 : 0)
+    case .item(let call, let number): return try compileItem(number, of: call, context, at: span)
     case .lambda: throw error("LAMBDA can only be an argument", at: span, .syntax)
     case .unsupported(let what): return try unsupported(what, at: span)
     }
@@ -58,6 +62,26 @@ extension Compiler {
   private func compile(_ expressions: [Expression], _ context: Context) throws(SpecError) -> [Node]
   {
     try expressions.map { expression throws(SpecError) in try compile(expression, context) }
+  }
+
+  /// `Name!2`. Only a bulleted list has its items as operands: `a /\ b /\ c` has two.
+  private func compileItem(_ number: Int, of name: Name, _ context: Context, at span: SourceSpan)
+    throws(SpecError) -> Node
+  {
+    let symbol = try symbol(named: name, in: context.scope)
+    if case .definition(let definition, _) = symbol.meaning, definition.parameters.isEmpty,
+      let scope = symbol.scope, let bullet = program.text(at: definition.body.span).first
+    {
+      switch definition.body.kind {
+      case .and(let items) where "/∧".contains(bullet), .or(let items) where "\\∨".contains(bullet):
+        guard items.indices.contains(number - 1),
+          items[0].span.range.lowerBound > definition.body.span.range.lowerBound
+        else { break }
+        return try compile(items[number - 1], Context(scope: scope, isPrimed: context.isPrimed))
+      default: break
+      }
+    }
+    return try unsupported("this reference to a subexpression", at: span)
   }
 
   // MARK: Bound names
@@ -153,7 +177,8 @@ extension Compiler {
     guard inner.operation == .function, !program[key].reads.contains(Int32(inner.index)) else {
       return try make(.apply, [function, key], at: span)
     }
-    return try make(.applyBody, [inner[0], inner[1], key], at: span, index: inner.index)
+    let node = try make(.applyBody, [inner[0], inner[1], key], at: span, index: inner.index)
+    return function.fields.forks ? node : copy(node) { fields, _ in fields.forks = false }
   }
 
   private func compileExcept(

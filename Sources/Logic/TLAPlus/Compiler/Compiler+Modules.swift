@@ -6,6 +6,7 @@ extension Compiler {
     /// The statement, and the scope of its substitutions; nil for the root.
     let instance: (statement: Instance, scope: Scope)?
     var loaded: [(name: String, scope: Scope)] = []
+    var variables: [Symbol] = []
 
     init(_ instance: (statement: Instance, scope: Scope)? = nil) { self.instance = instance }
   }
@@ -27,6 +28,7 @@ extension Compiler {
       (module, parent) = (inner, symbol.scope)
     }
     let scope = makeScope(in: parent)
+    scope.instantiation = instantiation
     let standard = module == nil ? StandardModule.named(name.text) : nil
     guard
       let imports = module?.extends ?? standard?.extends.map({ Name(text: $0, span: name.span) })
@@ -68,6 +70,10 @@ extension Compiler {
       case .recursive(let declared): recursive += declared.map(\.name.text)
       case .definition(let definition, let isLocal):
         let name = definition.name.text
+        if let module, let finite = try finiteForm(of: definition, in: module.name) {
+          add(name, .alias(finite), isLocal: isLocal)
+          continue
+        }
         add(name, .definition(definition, isRecursive: recursive.contains(name)), isLocal: isLocal)
       case .instance(let instance, let isLocal):
         if let name = instance.name {
@@ -79,7 +85,7 @@ extension Compiler {
           if case .builtin = entry.symbol.meaning {
             scope.define(entry.name, entry.symbol, isExported: !isLocal)
           } else {
-            add(entry.name, .alias(entry.symbol), isLocal: isLocal)
+            add(entry.name, .imported(entry.symbol), isLocal: isLocal)
           }
         }
       case .assumption(let name, let body):
@@ -92,6 +98,16 @@ extension Compiler {
         scope.define("MODULE " + inner.name.text, Symbol(.submodule(inner), in: scope))
       }
     }
+  }
+
+  /// The built-in form of a library's operator that cannot be evaluated as it is written.
+  private func finiteForm(of definition: Definition, in module: String) throws(SpecError) -> Symbol?
+  {
+    guard modules.librariesWithFiniteForms.contains(module) else { return nil }
+    let name = Name(text: EmbeddedModule.finiteForms, span: definition.name.span)
+    let symbol = try load(name, for: Instantiation(), from: nil)[
+      "\(module)_\(definition.name.text)"]
+    return symbol.map(parameters) == definition.parameters.map(\.arity) ? symbol : nil
   }
 
   func instantiate(_ instance: Instance, in scope: Scope) throws(SpecError) -> Scope {
@@ -110,6 +126,7 @@ extension Compiler {
         statement.substitutions.first { $0.name.text == name }?.value
         ?? Expression(kind: .apply(implicit, instances: []), span: statement.module.span)
       symbol = Symbol(.alias(try argument(value, arity: declared.arity, in: outer)))
+      if isVariable { module?.use.variables.append(symbol) }
     } else if isVariable {
       symbol = Symbol(.variable(program.variables.count))
       program.variables.append(declared.name)
@@ -130,9 +147,9 @@ extension Compiler {
     // TLC orders strings and model values by their first appearance.
     var last = Value.emptyTuple
     for (words, kind) in [
-      (ModuleSet.predefinedWords + configuration.words + modules.words, Value.Kind.string),
+      (configuration.words + modules.words, Value.Kind.string),
       (
-        ModuleSet.predefinedWords.filter(configuration.words.contains) + configuration.words, .model
+        configuration.words, .model
       ),
     ] {
       for word in words {
@@ -182,6 +199,7 @@ extension Compiler {
     }
     try replace(
       try symbol(named: name, in: scope), by: replacement, named: name.text, at: name.span)
+    replacements[replacements.count - 1].reachesInstances = assignment.module != nil
   }
 
   private func replace(_ symbol: Symbol, by other: Symbol, named name: String, at span: SourceSpan)
@@ -195,21 +213,23 @@ extension Compiler {
       throw error(
         "'\(name)' and its replacement have different parameters", at: span, .configuration)
     }
-    replacements.append((origin, other))
+    replacements.append((origin, other, false))
   }
 
   /// Follows aliases and the configuration's replacements.
   func replaced(_ symbol: Symbol) -> Symbol {
-    var symbol = symbol
+    var (symbol, isImported) = (symbol, false)
     // The bound ends a cycle of replacements, such as `A <- B` and `B <- A`.
     for _ in 0..<1_000 {
-      if let origin = symbol.origin, let other = replacements.first(where: { $0.origin == origin })
-      {
-        symbol = other.symbol
-      } else if case .alias(let other) = symbol.meaning {
-        symbol = other
-      } else {
-        break
+      let other = replacements.first {
+        $0.origin == symbol.origin && ($0.reachesInstances || !isImported)
+      }
+      switch (other, symbol.meaning) {
+      case (let other?, _): (symbol, isImported) = (other.symbol, false)
+      case (nil, .alias(let next)) where symbol.hiddenIndex == nil:
+        (symbol, isImported) = (next, false)
+      case (nil, .imported(let next)): (symbol, isImported) = (next, true)
+      default: return symbol
       }
     }
     return symbol
@@ -222,7 +242,7 @@ extension Compiler {
     case .instance(let instance): instance.parameters.map(\.arity)
     case .builtin(_, let parameters): parameters
     case .constant(let constant): Array(repeating: 0, count: constant.arity)
-    case .alias(let other): parameters(of: other)
+    case .alias(let other), .imported(let other): parameters(of: other)
     default: []
     }
   }

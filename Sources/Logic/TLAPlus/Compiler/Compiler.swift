@@ -17,10 +17,12 @@ final class Compiler {
   let workspace: Workspace
   var scopes: [Scope] = []
   /// The configuration's replacements, by ``Symbol/origin``.
-  var replacements: [(origin: String, symbol: Symbol)] = []
+  var replacements: [(origin: String, symbol: Symbol, reachesInstances: Bool)] = []
   /// The symbols whose compiled forms were set, so that a recursive definition can undo that.
   var compiledSymbols: [(symbol: Symbol, isPrimed: Bool)] = []
   var assumptions: [(expression: Expression, scope: Scope)] = []
+  /// Whether the primed registers stand for an instance's variables; see ``enabled(in:isPrimed:at:_:)``.
+  var isHidingVariables = false
   var warnings: [Diagnostic] = []
   private let stackLimit: Int
   private var budget: Int
@@ -30,6 +32,11 @@ final class Compiler {
     program = Program(modules.sources, configuration: configuration.source, limits)
     workspace = Workspace(program.store, rankedLimit: .max, limits)
     (stackLimit, budget) = (stackAddress() - limits.stackBytes, limits.nodes)
+  }
+
+  deinit {
+    // An instantiation and its scopes refer to each other.
+    for scope in scopes { scope.instantiation = nil }
   }
 
   func error(_ message: String, at span: SourceSpan, _ code: SpecDiagnostic, hint: String? = nil)
@@ -199,6 +206,7 @@ extension Operation {
   fileprivate func forks(given operands: [Node]) -> Bool {
     switch self {
     case .or, .exists, .call: true
+    case .function, .applyBody: operands[1].fields.forks
     case .and, .forAll, .implies, .conditional, .cases, .action:
       operands.contains { $0.fields.forks }
     default: false

@@ -4,11 +4,13 @@ import Determinism
 final class Scope {
   /// ``Compiler/scopes`` owns all scopes, because they and their symbols refer to each other.
   unowned let parent: Scope?
+  /// The instance to which the scope's module belongs.
+  var instantiation: Compiler.Instantiation?
   private var symbols = LookupTable<Fingerprint128, Int>()
   /// The scope's own names, in order of definition.
   private(set) var entries: [(name: String, symbol: Symbol, isExported: Bool)] = []
 
-  init(in parent: Scope?) { self.parent = parent }
+  init(in parent: Scope?) { (self.parent, instantiation) = (parent, parent?.instantiation) }
 
   subscript(name: String) -> Symbol? {
     let key = Fingerprint.hash128(Array(name.utf8))
@@ -38,8 +40,10 @@ final class Symbol {
     case definition(Definition, isRecursive: Bool)
     /// An argument or a substitution. It is compiled where it is used, as if it were written there.
     case argument(Expression)
-    /// A name that `INSTANCE` has imported.
+    /// A constant or a variable of an instance.
     case alias(Symbol)
+    /// A definition as `INSTANCE` exports it. As in TLC, only `name <- [Module] other` replaces both.
+    case imported(Symbol)
     case builtin(String, parameters: [Int])
     case instance(Instance)
     case submodule(Module)
@@ -52,6 +56,8 @@ final class Symbol {
   let origin: String?
   /// Whether it is a constant or a variable, which `INSTANCE` does not import.
   var isDeclaration = false
+  /// Inside `ENABLED`, the primed register that stands for this variable of an instance.
+  var hiddenIndex: Int?
   /// The compiled forms, unprimed and primed, of a symbol without parameters.
   var nodes: [Node?] = [nil, nil]
   /// The compiled forms, unprimed and primed, of a recursive operator.

@@ -33,7 +33,7 @@ extension Evaluator {
       return Blame(distance: 1 << 20, node: node, registers: [])
     case .and: return Self.all(node.operands.map { blame($0, hints) })
     case .or where isAction: return Self.nearest(node.operands.map { blame($0, hints) })
-    case .forAll:
+    case .forAll where !program.registerNames[node.index].isEmpty:
       guard let elements = try? enumerate(node[0]) else { break }
       return elements.lazy.compactMap(blameBody).first
     case .exists where isAction:

@@ -18,9 +18,7 @@ extension Evaluator {
   @inline(never)
   func computeFunction(_ node: Node) throws(Failed) -> Value {
     if node.operation == .applyBody {
-      let key = try evaluate(node[2])
-      if try contains(node[0], key) { return try evaluate(node[1], with: node.index, as: key) }
-      throw fail("\(shortText(key)) is not in the domain of this function")
+      return try evaluate(node[1], with: node.index, as: try key(of: node))
     }
     let value = try evaluate(node[0])
     switch node.operation {
@@ -47,6 +45,14 @@ extension Evaluator {
       if items.count == node.value.small { return items[node.index] }
       throw fail("\(shortText(value)) is not a tuple of \(node.value.small) elements")
     }
+  }
+
+  /// The argument of an `applyBody` node.
+  @inline(__always)
+  func key(of node: Node) throws(Failed) -> Value {
+    let key = try evaluate(node[2])
+    if try contains(node[0], key) { return key }
+    throw fail("\(shortText(key)) is not in the domain of this function")
   }
 
   /// An insertion sort, as in TLC, so that elements that compare as equal end in the same order.

@@ -120,6 +120,7 @@ extension Evaluator {
         search.action = node
         if actionLabels != nil { labelAction(node) }
         return try satisfy(node[0], rest)
+      case .applyBody: return try satisfy(node[1], with: node.index, as: try key(of: node), rest)
       case .call: return try satisfyCall(node, rest)
       default: return try test(formula) ? proceed(rest) : false
       }
@@ -284,6 +285,9 @@ extension Evaluator {
     let missing = (search.first..<search.first + variableCount).filter { registers[$0] == .unset }
     let names = missing.map { program.registerNames[$0] }.joined(separator: ", ")
     let isInitial = search.level == .state
+    if !isInitial {
+      incompleteSuccessor = registers[search.first...].prefix(variableCount).map(\.word)
+    }
     let error = fail(
       "\(isInitial ? "the initial predicate" : "this action") gives no value to \(names)",
       hint: isInitial ? nil : "list the variables that keep their value in UNCHANGED")
@@ -337,6 +341,11 @@ extension Evaluator {
       case .conditional: return try forks(of: try test(node[0]) ? node[1] : node[2])
       case .cases: return try forks(of: try arm(of: node))
       case .call: return try call(node) { body throws(Failed) in try forks(of: body) }
+      case .applyBody:
+        return try binding(node.index, to: try key(of: node)) { () throws(Failed) in
+          try forks(of: node[1])
+        }
+      case .function: return try test(node) ? 1 : 0
       default:
         try spend(1)
         return try forks(of: node[0])

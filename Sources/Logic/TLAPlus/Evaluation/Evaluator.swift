@@ -15,6 +15,8 @@ final class Evaluator: Workspace {
   var solutions = RawStack<Value>()
   /// If set, the search adds the action of each solution, with its arguments.
   var actionLabels: [String]?
+  /// The last successor in which an action left a variable without a value.
+  var incompleteSuccessor: [UInt32]?
   /// If set, `Print` adds to it.
   var printed: [String]?
   var stackLimit = 0

@@ -68,7 +68,9 @@ struct Expression: Sendable {
     case actionWithChange(Expression, subscript: Expression)
     /// `WF_v(A)` or `SF_v(A)`.
     case fairness(isStrong: Bool, Expression, subscript: Expression)
-    /// Valid TLA+ that cannot be evaluated, such as `\EE`, `1.5` or `Op!1`, with a description.
+    /// `Name!2`.
+    case item(Name, Int)
+    /// Valid TLA+ that cannot be evaluated, such as `\EE`, `1.5` or `Op!1!2`, with a description.
     case unsupported(String)
   }
 

@@ -22,11 +22,25 @@ struct ModuleLoader {
   private var knownWords = WordTable<Bool>()
   private var nodes: [Node] = []
 
+  /// A module beside the root is the user's own, even if it has the name of a library.
+  var librariesWithFiniteForms: [String] {
+    func folder(_ file: Int) -> [Substring] {
+      files[file].parser.source.name.split(separator: "/").dropLast()
+    }
+    return files.indices.filter { folder($0) != folder(0) }.map { files[$0].module.name.text }
+      .filter(["Graphs", "UndirectedGraphs", "SequencesExt"].contains)
+  }
+
   mutating func load(_ root: SourceText, find: (String) -> SourceText?) throws(SpecError) {
     meet(["STRING", "FALSE", "TRUE", "BOOLEAN"])
     try parse(root)
     while let name = firstMissing(\.extends) ?? firstMissing(\.instances) {
       try load(name, find: find)
+    }
+    if !librariesWithFiniteForms.isEmpty,
+      let source = EmbeddedModule.source(of: EmbeddedModule.finiteForms)
+    {
+      try parse(source, isEmbedded: true)
     }
     var done: [Int] = []
     try sort(0, path: [], done: &done)

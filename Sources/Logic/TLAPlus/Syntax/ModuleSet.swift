@@ -11,8 +11,8 @@ public struct ModuleSet: Sendable {
   /// The names that two imports define differently. As in TLC, the first definition counts.
   public private(set) var warnings: [Diagnostic] = []
 
-  /// The words that TLC meets before it reads a configuration. TLC 2.15 has none.
-  static let predefinedWords: [String] = []
+  /// The imported CommunityModules for which ``EmbeddedModule/finiteForms`` has operators.
+  private(set) var librariesWithFiniteForms: [String] = []
 
   /// The name of the root module.
   public var name: String { modules[0].name.text }
@@ -41,6 +41,7 @@ public struct ModuleSet: Sendable {
     sources = loader.files.map(\.parser.source)
     modules = loader.files.map(\.module)
     words = loader.words
+    librariesWithFiniteForms = loader.librariesWithFiniteForms
     var check = NameCheck(sources: sources)
     for file in loader.dependenciesFirst { check.add(modules[file]) }
     guard !check.diagnostics.hasErrors else { throw SpecError(check.diagnostics) }

@@ -10,7 +10,7 @@ extension NameCheck {
       check(body, under: [Expression.Bound(names: names)])
     case .lambda: mismatch(at: expression.span, arity: arity)
     case _ where arity > 0: mismatch(at: expression.span, arity: arity)
-    case .number, .string, .unsupported: break
+    case .number, .string, .item, .unsupported: break
     case .and(let parts), .or(let parts), .product(let parts), .set(let parts), .tuple(let parts):
       check(all: parts)
     case .conditional(let condition, let one, let other): check(all: [condition, one, other])

@@ -99,13 +99,17 @@ extension Parser {
   mutating func reference() throws(SpecError) -> Expression.Kind {
     var isSubexpression = next.kind == .step || subexpressions.contains(next.range.lowerBound)
     var calls = [Expression.Call(name: advance(), arguments: try arguments())]
+    let afterName = position
     while accept("!") {
       if next.kind == .identifier || nextOperator != nil {
         calls.append(.init(name: advance(), arguments: try arguments()))
       } else if !accept(":") {
         isSubexpression = true
         if case .number = next.kind {
-          advance()
+          let isFirst = position == afterName + 1 && calls[0].arguments.isEmpty
+          if let number = Int(advance().text), isFirst, next.mark != "!" {
+            return .item(calls[0].name, number)
+          }
         } else if !(accept("<<") || accept(">>") || accept("@")), try arguments().isEmpty {
           throw expected("a name after '!'")
         }

@@ -1,0 +1,194 @@
+import Determinism
+import Diagnostics
+import FoundationEssentials
+import Host
+import ModelChecking
+import ShippedSpecs
+import TLAModel
+import TLAPlus
+import Testing
+
+/// Compiles a module `M` from its body. Other modules come before it.
+func compile(
+  _ body: String, _ configuration: String, others: [String] = [], limits: EvaluationLimits = .init()
+) throws -> Specification {
+  let text =
+    body.hasPrefix("--") ? body : "---- MODULE M ----\nEXTENDS Integers, TLC\n\(body)\n===="
+  let modules = try ModuleSet(root: SourceText(name: "M.tla", text: text)) { name in
+    others.first { $0.hasPrefix("---- MODULE \(name) ") }.map { SourceText(name: name, text: $0) }
+  }
+  let parsed = try Configuration(parsing: SourceText(name: "M.cfg", text: configuration))
+  return try Specification(modules, parsed, limits: limits)
+}
+
+private func check(
+  _ body: String, _ configuration: String = "INIT Init NEXT Next CHECK_DEADLOCK FALSE",
+  others: [String] = [], limits: EvaluationLimits = .init()
+) throws -> SpecCheck {
+  try SpecCheck(try compile(body, configuration, others: others, limits: limits), SearchOptions())
+}
+
+private func vector(_ name: String) throws -> String {
+  let tests = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../..")
+  return try String(contentsOf: tests.appending(path: "Fixtures/Vectors/\(name)"), encoding: .utf8)
+}
+
+extension SpecCheck {
+  /// The verdict, the distinct and generated states, the depth and the length of the trace.
+  fileprivate var summary: [String] {
+    let figures = [counts?.distinct, counts?.generated, counts?.depth, trace.count]
+    return [kind?.rawValue ?? "holds"] + figures.map { String($0 ?? 0) }
+  }
+}
+
+@Suite struct SpecCheckTests {
+  @Test func smallModulesHaveTheResultsOfTLC() throws {
+    let cases = try vector("tla-micro-specs.txt").split(separator: "\n@@@ ").dropFirst()
+    #expect(cases.count == 64)
+    for text in cases {
+      let expected = text.prefix { $0 != "\n" }.split(separator: " ")
+      let parts = text.drop { $0 != "\n" }.dropFirst().split(separator: "====\n")
+      let found = (try? check(parts[0] + "====", String(parts[1])).summary) ?? ["refused"]
+      let agrees = zip(expected.dropFirst(), found).allSatisfy { $0 == "-" || $0 == $1 }
+      #expect(agrees, "\(expected): \(found)")
+    }
+  }
+
+  @Test(arguments: [true, false]) func operationsEqualTheirDefinitions(usesCaches: Bool) throws {
+    var limits = EvaluationLimits()
+    limits.usesCaches = usesCaches
+    let laws = try vector("Laws.tla")
+    let result = try check(laws, "", limits: limits)
+    #expect(result.kind == nil, "\(result.diagnostics.rendered)")
+    #expect(try check(laws.replacing("= 610", with: "= 611"), "", limits: limits).kind == .assume)
+  }
+
+  @Test(arguments: ["Teleport", "Handover", "Fairness", "XavierArgmax", "MtorMerge"])
+  func cachesAndWorkersChangeNoResult(module: String) throws {
+    let root = try #require(SpecLibrary.module("MC" + module))
+    let modules = try ModuleSet(root: root, find: SpecLibrary.module)
+    for source in SpecLibrary.configurations(of: module) where !source.name.contains("repaired") {
+      var (limits, options) = (EvaluationLimits(), SearchOptions())
+      var results: [[String]] = []
+      for _ in 0..<2 {
+        let specification = try Specification(
+          modules, Configuration(parsing: source), limits: limits)
+        let result = try SpecCheck(specification, options)
+        results.append(
+          result.summary + result.trace.flatMap { [$0.action] + $0.values.map(\.value) })
+        (limits.usesCaches, options.workers) = (false, ThreadPool(count: 3))
+      }
+      #expect(results[0] == results[1], "\(source.name)")
+    }
+  }
+
+  @Test func aTraceNamesActionsChangesAndTheFalseConjunct() throws {
+    let result = try check(
+      """
+      VARIABLE f
+      Init == f = [i \\in 1..2 |-> 0]
+      Bump(i) == f' = [f EXCEPT ![i] = @ + i]
+      Next == \\E i \\in 1..2 : Bump(i)
+      Inv == \\A i \\in 1..2 : f[i] >= 0 /\\ f[i] < 2
+      """, "INIT Init NEXT Next INVARIANT Inv")
+    #expect(result.trace.map(\.action) == ["Init", "Bump(2)"])
+    #expect(
+      result.trace[1].changes.map { [$0.name, $0.before, $0.after] } == [["f[2]", "0", "2"]])
+    let note = try #require(result.diagnostics.first)
+    #expect((note.line, note.column, note.hint) == (7, 37, "with i = 2"))
+  }
+
+  /// Each formula has no value in the state `x = 2`.
+  @Test(arguments: [
+    "INVARIANT Bad", "CONSTRAINT Bad", "ACTION_CONSTRAINT Bad", "VIEW Key", "PROPERTY Often",
+    "PROPERTY Step", "PROPERTY Fair",
+  ])
+  func anEvaluationErrorNeverPasses(line: String) throws {
+    let result = try check(
+      """
+      VARIABLE x
+      Init == x = 0
+      Next == x' = (x + 1) % 3
+      Spec == Init /\\ [][Next]_x /\\ WF_x(Next)
+      Bad == 4 \\div (2 - x) > 0
+      Key == <<x, Bad>>
+      Often == []<>Bad
+      Step == [][Bad]_x
+      Fair == WF_x(Bad /\\ Next)
+      """, "SPECIFICATION Spec \(line)")
+    #expect(result.kind == .evaluation)
+    #expect(result.diagnostics.last?.message == "division by zero")
+    #expect(result.trace.count >= 2)
+  }
+
+  @Test(arguments: ["x = 1 \\div 0", "x = 0 \\/ x = 1 \\div 0"])
+  func anErrorInTheInitialPredicateIsReported(initial: String) throws {
+    let result = try check("VARIABLE x\nInit == \(initial)\nNext == x' = x")
+    #expect(result.kind == .evaluation && result.trace.isEmpty)
+  }
+
+  @Test(arguments: [
+    ("x' = RandomElement({1, 2})", "'RandomElement'"), ("x' = CHOOSE y : y > 0", "without a set"),
+    ("x' = TLCGet(1)", "'TLCGet'"), ("(x' = 1) \\cdot (x' = 2)", "cdot"),
+    ("LET RECURSIVE R(_)\nR(v) == v' = 1 IN R(x)", "primes a parameter"),
+  ])
+  func whatIsUnsupportedIsRefusedByName(next: String, name: String) {
+    let error = #expect(throws: SpecError.self) {
+      try check("VARIABLE x\nInit == x = 0\nNext == \(next)")
+    }
+    #expect(error?.diagnostics.first?.code == "tla-unsupported")
+    #expect(error?.diagnostics.first?.message.contains(name) == true)
+  }
+
+  @Test(arguments: [
+    "LET RECURSIVE R(_)\nR(n) == R(n + 1) IN R(0) = 0", "SUBSET (1..40) = {}", "1..2000000000 = {}",
+    "\\A a, b, c, d \\in 1..1000 : a + b + c + d > 0",
+  ])
+  func aRunawayEnds(formula: String) throws {
+    let result = try check("ASSUME \(formula)", "", limits: .small)
+    #expect(result.kind == .evaluation && result.diagnostics.first?.code == "tla-too-large")
+  }
+
+  @Test func aRecursiveActionKeepsItsCallersNames() throws {
+    let result = try check(
+      """
+      VARIABLES x, y
+      RECURSIVE Pick(_)
+      Pick(n) == \\E i \\in {n, n + 10} : IF n = 0 THEN x' = i ELSE Pick(n - 1) /\\ y' = <<n, i>>
+      Init == x = -1 /\\ y = <<1, 1>>
+      Next == Pick(1)
+      Inv == y \\in {<<1, 1>>, <<1, 11>>}
+      """, "INIT Init NEXT Next INVARIANT Inv")
+    #expect(result.summary == ["holds", "5", "21", "2", "0"])
+  }
+
+  /// With `done <- x = 2`, the instance's action is enabled until `x = 2`.
+  @Test(arguments: [("WF_x(Next)", nil), ("TRUE", SpecCheck.Kind.temporal)])
+  func aRefinementIncludesTheInstancesFairness(fairness: String, kind: SpecCheck.Kind?) throws {
+    let abstract = """
+      ---- MODULE Once ----
+      VARIABLE done
+      Finish == ~done /\\ done' = TRUE
+      Spec == done = FALSE /\\ [][Finish]_done /\\ WF_done(Finish)
+      ====
+      """
+    let result = try check(
+      """
+      VARIABLE x
+      Next == x < 2 /\\ x' = x + 1
+      Spec == x = 0 /\\ [][Next]_x /\\ \(fairness)
+      Once == INSTANCE Once WITH done <- x = 2
+      Refines == Once!Spec
+      """, "SPECIFICATION Spec PROPERTY Refines CHECK_DEADLOCK FALSE", others: [abstract])
+    #expect(result.kind == kind)
+    #expect(result.isStuttering == (kind != nil))
+  }
+
+  @Test func aLimitIsNotAVerdict() throws {
+    var options = SearchOptions()
+    options.limits.states = 100
+    let counter = try compile(
+      "VARIABLE x\nInit == x = 0\nNext == x' = x + 1", "INIT Init NEXT Next")
+    #expect(try SpecCheck(counter, options).limit == .states)
+  }
+}
