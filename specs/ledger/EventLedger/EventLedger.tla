@@ -197,7 +197,8 @@ NextBatches(r) ==
         ELSE {log[k]}
 
 Execute(r) ==
-    /\ \E batch \in NextBatches(r) : ledger' = [ledger EXCEPT ![r] = Append(@, Apply(@, batch))]
+    /\ \E batch \in NextBatches(r) : \E slot \in {Apply(ledger[r], batch)} :
+          ledger' = [ledger EXCEPT ![r] = Append(@, slot)]
     /\ UNCHANGED <<submitted, nacked, log, durable, final, delivered>>
 
 (* State transfer: the replica installs the snapshot of a final slot. *)
@@ -213,8 +214,8 @@ Persist(r) ==
 
 (* The replica crashes and restarts. It loses the slots that are not durable. *)
 Restart(r) ==
-    /\ durable[r] < Len(ledger[r])
     /\ ledger' = [ledger EXCEPT ![r] = Stored(r)]
+    /\ durable[r] < Len(ledger[r])
     /\ UNCHANGED <<submitted, nacked, log, durable, final, delivered>>
 
 (* An ANCHOR covers all slots up to its own. *)
