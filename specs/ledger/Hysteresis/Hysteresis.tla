@@ -175,10 +175,10 @@ Hear(r, p, kind) ==
 
 (* A vote carries its sender's tick, so the votes that it overtakes are void. *)
 Receive(r, p) ==
-    \E i \in DOMAIN inbox[r][p] :
-        /\ Hear(r, p, inbox[r][p][i])
-        /\ inbox' = [inbox EXCEPT ![r][p] = SubSeq(@, i + 1, Len(@))]
-        /\ UNCHANGED unordered
+    /\ \E i \in DOMAIN inbox[r][p] :
+          /\ Hear(r, p, inbox[r][p][i])
+          /\ inbox' = [inbox EXCEPT ![r][p] = SubSeq(@, i + 1, Len(@))]
+    /\ UNCHANGED unordered
 
 (* A restart loses the ticks. So a replica also accepts an old vote once the last one has expired. *)
 Repeat(r, p) ==
@@ -193,7 +193,8 @@ Lose(r, p) ==
     /\ UNCHANGED <<mode, dwell, health, heard, unordered, storeUp, replay, output>>
 
 ByzantineVote(r) ==
-    \E p \in Byzantine, kind \in Alive..ResumeWS : Hear(r, p, kind) /\ UNCHANGED <<inbox, unordered>>
+    /\ \E p \in Byzantine, kind \in Alive..ResumeWS : Hear(r, p, kind)
+    /\ UNCHANGED <<inbox, unordered>>
 
 (* A failure that F Byzantine replicas cannot cause, such as a slow store. *)
 Fail(r) ==
@@ -233,8 +234,9 @@ Prepare(r) ==
     /\ Send(r, "prepare")
 
 Show(r) ==
-    \/ mode[r] \in {WS, FV} /\ Send(r, "final")
-    \/ (mode[r] = WS \/ (Variant = "showsEarly" /\ mode[r] = FV)) /\ Send(r, "committed")
+    /\ mode[r] \in {WS, FV}
+    /\ \E level \in {"final", "committed"} : Send(r, level)
+    /\ output'[r] = "committed" => mode[r] = WS \/ Variant = "showsEarly"
 
 (* The replica changes its mode, and forgets its health and its peers' votes. *)
 Reset(r, m) ==
