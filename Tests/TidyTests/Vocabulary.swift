@@ -36,7 +36,8 @@ enum Vocabulary {
   /// The same for a line of a file. A market has prices.
   static func complaints(_ text: Substring, in path: String) -> [String] {
     let messages = complaints(text)
-    guard !messages.isEmpty, ["arket", "README.md", "CHANGELOG.md"].contains(where: path.contains)
+    guard !messages.isEmpty,
+      ["arket", "README.md", "CHANGELOG.md", "claims.md"].contains(where: path.contains)
     else { return messages }
     return messages.filter { !$0.hasPrefix("'price") }
   }

@@ -36,6 +36,16 @@ cases:
       duration: 70 s
     expect: {NoFalseHalt: holds, L1: holds, availability: at least 99.9 %, modes.changes: 0}
 
+  # One bad signature a minute, from 90 s to 390 s. A client's failures do not count against the replica's health.
+  - name: repaired-bad-signatures
+    set:
+      n: 1
+      f: 0
+      clients.groups.correct.load: {every: 20 s, commands: 20}
+      parameters: {modes: true}
+      byzantine: [{nodes: client 1, behaviours: [{kind: spamRequests, every: 1 min}]}]
+      duration: 400 s
+    expect: {L1: holds, modes.changes: 0, faults.spamRequests.effective: at least 6}
   # The same attack. The correct client has completed its requests of 0 s to 29.5 s, and no later one: 30 s of 600 s.
   - name: published
     set: {variant: published, properties: [NoFalseHalt, L1]}

@@ -32,6 +32,14 @@ cases:
     expect: {read.count: at least 80, read.min: 51 ms, read.mean: 52.25 ms, read.max: 56 ms, final.max: 150 ms}
     paper:
       read.min: {says: 56 ms, source: Nocturne 11.1, mark: contradicted, why: a cached read does not go to the view}
+  # The first client's query takes the core from 175 ms to 181 ms. The second client's command arrives at 177 ms, and waits.
+  - name: shared-core
+    set:
+      clients:
+        groups:
+          first: {load: {rate: 1/s, commands: 10}}
+          second: {load: {rate: 1/s, commands: 10, start: 152 ms}}
+    expect: {final.min: 150 ms, final.max: 154 ms}
   # A quorum read waits for the second of four answers. Each link adds up to 5 ms.
   - name: quorum
     set:

@@ -44,6 +44,13 @@ cases:
       check: {with: {n: 2, properties: [NoFalseHalt], expect: {}}, commands: 2, expect: {NoFalseHalt: violated}}
     expect: {S1: violated, NoFalseHalt: violated, completed: 0}
 
+  # The breaker does not prevent the fork.
+  - name: published-with-breaker
+    set:
+      variant: published
+      parameters: {sharedSession: true, modes: true}
+      properties: [S1]
+    expect: {S1: violated}
   # The repaired ledger's clients always share one session.
   - name: repaired-two-writers
     expect: {Agreement: holds, completed: 6}

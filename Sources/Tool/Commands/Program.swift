@@ -19,6 +19,9 @@ package struct Program: Sendable {
 
   /// The commands, in the order of the help.
   var commands: [Command] {
-    Command.allCases.filter { ($0 != .bench || bench != nil) && ($0 != .audit || audit != nil) }
+    // The evidence of the claims includes an audit, and needs the shipped systems.
+    Command.allCases.filter {
+      ($0 != .bench || bench != nil) && (![.audit, .claims].contains($0) || audit != nil)
+    }
   }
 }

@@ -20,7 +20,7 @@ struct OptionEffectTests {
     "new scenario a --folder @/o", "ltl parse G!p", "ltl check G!p", "ltl translate G!p",
     "ltl eval G!p --cycle -",
     "ltl explain G!p --cycle -", "ltl monitor G!p --finite p", "ltl equivalent G!p q",
-    "ltl batch @/t.csv", "audit @/s",
+    "ltl batch @/t.csv", "audit @/s", "claims MTR-037",
   ]
 
   /// Values that differ from the defaults. Options without one get a value by their form.

@@ -3,7 +3,7 @@ import Diagnostics
 /// A node of a YAML document, with its source location.
 ///
 /// Scalars stay text until a field parses them. So `no` never becomes false, nor `1:30` a number.
-struct YAMLNode: Sendable {
+package struct YAMLNode: Sendable {
   enum Content: Sendable {
     /// A scalar. `isPlain` means unquoted.
     case scalar(String, isPlain: Bool)
@@ -15,7 +15,7 @@ struct YAMLNode: Sendable {
   var location: SourceRange
 
   /// The text of a scalar.
-  var text: String? {
+  package var text: String? {
     if case .scalar(let text, _) = content { text } else { nil }
   }
 
@@ -25,11 +25,11 @@ struct YAMLNode: Sendable {
   }
 
   /// The entries of a mapping, none for other nodes.
-  var entries: [YAMLEntry] {
+  package var entries: [YAMLEntry] {
     if case .mapping(let entries) = content { entries } else { [] }
   }
 
-  subscript(key: String) -> YAMLNode? { entries.first { $0.key == key }?.value }
+  package subscript(key: String) -> YAMLNode? { entries.first { $0.key == key }?.value }
 
   /// A short description of the node, for error messages.
   var noun: String {
@@ -80,10 +80,10 @@ extension YAMLNode {
 }
 
 /// A key-value pair of a YAML mapping.
-struct YAMLEntry: Sendable {
-  var key: String
+package struct YAMLEntry: Sendable {
+  package var key: String
   var location: SourceRange
-  var value: YAMLNode
+  package var value: YAMLNode
 }
 
 /// A byte range in the scenario file or in a `--set` override.

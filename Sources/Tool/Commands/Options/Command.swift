@@ -1,7 +1,7 @@
 /// The names of the subcommands of `nocturne`.
 public enum Command: String, CaseIterable, Sendable {
   case run, replay, check, spec, ltl, audit, report, merge, results, shrink
-  case list, new, explain, bench, completion, help, version
+  case claims, list, new, explain, bench, completion, help, version
 
   /// The command's help text and implementation.
   public var subcommand: Subcommand {
@@ -14,6 +14,7 @@ public enum Command: String, CaseIterable, Sendable {
     case .run: .run
     case .replay: .replay
     case .list: .list
+    case .claims: .claims
     case .audit: .audit
     case .bench: .bench
     case .shrink: .shrink

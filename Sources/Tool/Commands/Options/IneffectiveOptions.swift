@@ -96,6 +96,7 @@ enum IneffectiveOptions {
     ]
     return [
       (verb != "check", search, "it belongs to 'spec check'"),
+      (verb == "xref", [.library], "'spec xref' reads only the shipped modules"),
       (
         line.operands.last?.hasSuffix(".cfg") == true, [.config],
         "the configuration is already given"

@@ -17,7 +17,7 @@ public enum OptionTable {
     .scenarios, .systems, .models, .mutants, .propositions, .parameters,
     .dialect, .prefix, .cycle, .finite, .to, .quick, .automaton, .task,
     .shard, .report, .format, .compare, .threshold,
-    .folder, .package,
+    .folder, .package, .run,
     .json, .quiet, .verbose,
     .help,
   ]
@@ -226,6 +226,11 @@ extension Option {
     "task", "T", .word(LTLBatchCommand.RowOperation.allCases.map(\.rawValue)), [.ltl],
     "What 'batch' does with every row (default: eval)")
 
+  // MARK: Claims
+
+  public static let run = flag(
+    "run", [.claims], "Run the evidence, and compare its verdicts with the predictions")
+
   // MARK: Templates and output formats
 
   public static let folder = valueOption(
@@ -236,6 +241,7 @@ extension Option {
     "json",
     [
       .run, .replay, .check, .spec, .shrink, .list, .ltl, .audit, .bench, .report, .merge, .results,
+      .claims,
     ],
     excludes: ["emit", "graph", "explore", "shard", "format"],
     "One JSON document on standard output")

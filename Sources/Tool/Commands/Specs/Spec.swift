@@ -17,15 +17,27 @@ extension Subcommand {
       violated=Agreement', the exit code is 0 when the result is that one. Otherwise, and with \
       --no-expect, it is 1 for a violation, a deadlock or an expression without a value. It is 2 if \
       a limit or Ctrl-C came first, and 65 if the module is invalid or uses something unsupported. \
-      'parse MODULE.tla' checks only the syntax and the names, also of the imported modules.
+      'parse MODULE.tla' checks only the syntax and the names, also of the imported modules. \
+      'xref' joins the papers' claims with properties, operators, actions and scenarios. It exits \
+      with 1 if a reference dangles.
       """,
-    operands: Operands("check|parse MODULE.tla", count: 2...2, kind: .verb(["check", "parse"])),
+    operands: Operands(
+      "check|parse MODULE.tla | xref", count: 1...2, kind: .verb(["check", "parse", "xref"])),
     action: runSpecCommand)
 }
 
 private func runSpecCommand(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
+  let (verb, count) = (arguments.operands[0], arguments.operands.count)
+  guard count == (verb == "xref" ? 1 : 2) else {
+    let diagnostic = CommandLineText(["spec"] + arguments.operands).diagnostic(
+      count == 1 ? UsageDiagnostic.missingOperand : .extraOperand, at: 2,
+      "'spec \(verb)' takes \(count == 1 ? "a module" : "no further word")",
+      hint: "usage: nocturne spec \(Subcommand.specification.operands.usage)")
+    return Command.failWithDiagnostics([diagnostic], .usage, arguments, console)
+  }
+  if verb == "xref" { return CrossReference.run(arguments, console, program) }
   do throws(RunFailure) {
     let files = try SpecFiles(arguments)
     return arguments.operands[0] == "parse"

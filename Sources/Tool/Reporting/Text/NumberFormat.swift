@@ -1,5 +1,5 @@
 /// Formats numbers for reports, independently of the locale.
-enum NumberFormat {
+package enum NumberFormat {
   /// A number with commas between groups of three digits: `12,345`.
   static func withCommas(_ value: some BinaryInteger) -> String {
     let digits = Array(String(value).utf8)
@@ -53,7 +53,7 @@ enum NumberFormat {
   }
 
   /// Formats a value with its unit, which is the raw value of a `MetricUnit`.
-  static func withUnit(_ value: UInt64, unit: String) -> String {
+  package static func withUnit(_ value: UInt64, unit: String) -> String {
     switch unit {
     case "us": milliseconds(value)
     case "count": withCommas(value)

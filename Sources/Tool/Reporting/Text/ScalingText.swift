@@ -36,7 +36,7 @@ extension ScalingCurve {
   }
 
   /// The fit in a sentence, without a full stop.
-  var sentence: String {
+  package var sentence: String {
     if status == .notChecked {
       return "the scaling of \(title) is not checked: it needs \(Self.minimumPoints) values of "
         + "\(against), and has \(points.count)"

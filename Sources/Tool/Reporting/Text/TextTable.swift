@@ -1,18 +1,20 @@
 /// A plain-text table. Each column is as wide as its widest cell.
-struct TextTable {
-  struct Column {
+package struct TextTable {
+  package struct Column {
     var title: String
     var isRightAligned: Bool
 
-    static func left(_ title: String) -> Column { Column(title: title, isRightAligned: false) }
+    package static func left(_ title: String) -> Column {
+      Column(title: title, isRightAligned: false)
+    }
     static func right(_ title: String) -> Column { Column(title: title, isRightAligned: true) }
   }
 
   var columns: [Column]
   /// Each row has one cell per column.
-  var rows: [[String]] = []
+  package var rows: [[String]] = []
 
-  init(_ columns: [Column]) { self.columns = columns }
+  package init(_ columns: [Column]) { self.columns = columns }
 
   /// Spaces between two columns.
   static let gap = 2
@@ -48,7 +50,7 @@ struct TextTable {
   }
 
   /// Renders the table. The header is omitted if all titles are empty.
-  func renderLines(indent: Int = 2) -> [String] {
+  package func renderLines(indent: Int = 2) -> [String] {
     let widths = widths
     let titles = columns.map(\.title)
     let all = titles.allSatisfy(\.isEmpty) ? rows : [titles] + rows

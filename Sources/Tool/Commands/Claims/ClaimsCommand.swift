@@ -1,0 +1,215 @@
+import Diagnostics
+import Host
+import Reporting
+import Runner
+
+extension Subcommand {
+  static let claims = Subcommand(
+    summary: "List the papers' claims and flaws, or run the experiments that decide them",
+    details: """
+      ID is a claim such as NOC-034, or a flaw such as FN-01, which selects its claims too. Without \
+      --run, only predictions are shown. With it, each experiment runs once; all of them take a few \
+      minutes. The exit code is then 1 if a verdict differs from its prediction. Evidence that is \
+      vacuous, inconclusive or fails to run counts as a difference.
+      """,
+    operands: Operands("[ID…]", count: 0...Operands.many)
+  ) { ClaimsCommand.run(ClaimList(ClaimList.shippedFiles), $0, $1, $2) }
+}
+
+/// Prints claims and flaws, with their results if there are any.
+struct ClaimsCommand {
+  let list: ClaimList
+  let claims: [Claim]
+  let flaws: [Flaw]
+  let console: any Console
+  var results = ClaimResults()
+
+  static func run(
+    _ list: ClaimList, _ arguments: ParsedArguments, _ console: any Console, _ program: Program
+  ) -> ExitCode {
+    let (ids, known) = (arguments.operands, list.ids)
+    let unknown = ids.indices.filter { !known.contains(ids[$0]) }.map { index in
+      let similar = DidYouMean.closestSpelling(to: ids[index], among: known)
+      return CommandLineText(["claims"] + ids).diagnostic(
+        ClaimDiagnostic.unknownClaim, at: index + 1, "there is no claim or flaw '\(ids[index])'",
+        hint: (similar.map { "did you mean '\($0)'? " } ?? "") + "'nocturne claims' lists them")
+    }
+    guard list.diagnostics.isEmpty, unknown.isEmpty else {
+      return Command.failWithDiagnostics(list.diagnostics + unknown, .badInput, arguments, console)
+    }
+    var command = ClaimsCommand(
+      list: list,
+      claims: list.claims.filter {
+        ids.isEmpty || ([$0.id] + $0.flaws).contains(where: ids.contains)
+      },
+      flaws: list.flaws.filter { ids.isEmpty || ids.contains($0.id) }, console: console)
+    var exit = ExitCode.met
+    if arguments.has(.run) {
+      Interrupt.installHandlers()
+      command.results.obtain(command.claims, console) {
+        $0.perform(program, folder: arguments.resultsFolder)
+      }
+      // A selection without any evidence has decided nothing.
+      if Interrupt.isRequested || command.results.experimentCount == 0 { exit = .inconclusive }
+      if command.count(agreeing: false) > 0 { exit = .unmet }
+    }
+    if arguments.has(.json) {
+      command.printJSON(exit)
+      return exit
+    }
+    if arguments.has(.run) { command.printSummary() }
+    if !ids.isEmpty {
+      command.flaws.forEach(command.printDetails)
+      command.claims.forEach(command.printDetails)
+    } else if arguments.has(.run) {
+      command.claims.filter { command.results.agrees($0) == false }.forEach(command.printDetails)
+    } else {
+      command.printList()
+    }
+    return exit
+  }
+
+  private func count(agreeing: Bool) -> Int { claims.count { results.agrees($0) == agreeing } }
+  private var notTestable: Int { claims.count { [.editorial, .notTestable].contains($0.kind) } }
+  private var notRun: Int { claims.count { results.agrees($0) == nil } - notTestable }
+
+  private func claims(of flaw: Flaw) -> [String] {
+    list.claims.filter { $0.flaws.contains(flaw.id) }.map(\.id)
+  }
+
+  // MARK: Text
+
+  private func printList() {
+    for claim in claims {
+      let sides = claim.sides.map { "\($0.design) \($0.predicted)" }.joined(separator: ", ")
+      let status = claim.kindText + (sides.isEmpty ? "" : "; predicted: \(sides)")
+      console.writeWrapped("\(claim.id) \(claim.statement) [\(status)]", indent: 0, hanging: 8)
+    }
+    for flaw in flaws { console.writeWrapped("\(flaw.id) \(flaw.problem)", indent: 0, hanging: 6) }
+    console.writeLine("\n\(claims.count) claims, \(flaws.count) flaws. Nothing was run.")
+    console.writeLine("More: 'nocturne claims ID' shows the evidence, and --run obtains verdicts.")
+  }
+
+  private func printSummary() {
+    console.writeLine(
+      "as predicted: \(count(agreeing: true)), different: \(count(agreeing: false)), "
+        + "not testable: \(notTestable), not run: \(notRun); experiments: \(results.experimentCount)"
+    )
+    for summary in ClaimResults.Summary.allCases {
+      let group = claims.filter { results.summary(of: $0) == summary }
+      if group.isEmpty || claims.count == 1 { continue }
+      let nearest = group.count { $0.kind == .nearest }
+      console.writeLine(
+        "\n\(summary.rawValue): \(group.count), of which \(nearest) by a nearest test")
+      let headlines = group.compactMap { claim in claim.headline.map { "\($0) (\(claim.id))" } }
+      if headlines.isEmpty { continue }
+      console.writeWrapped(headlines.joined(separator: "; "), indent: 2, hanging: 0)
+    }
+    console.writeLine("")
+  }
+
+  private func printDetails(_ flaw: Flaw) {
+    console.writeLine("\(flaw.id), a flaw of \(flaw.paper), \(flaw.section)")
+    console.writeWrapped(flaw.problem, indent: 2, hanging: 0)
+    console.writeWrapped("repair: \(flaw.repair)", indent: 2)
+    console.writeWrapped("claims: " + claims(of: flaw).joined(separator: ", "), indent: 2)
+    console.writeLine("")
+  }
+
+  private func printDetails(_ claim: Claim) {
+    console.writeLine("\(claim.id), a claim of \(claim.paper), \(claim.section)")
+    console.writeWrapped(claim.statement, indent: 2, hanging: 0)
+    if let reason = claim.reason { console.writeWrapped("\(claim.kindText): \(reason)", indent: 2) }
+    if let note = claim.note { console.writeWrapped("our reading: \(note)", indent: 2) }
+    if !claim.flaws.isEmpty { console.writeLine("  flaws: " + claim.flaws.joined(separator: ", ")) }
+    for side in claim.sides {
+      let status = results.verdict(of: side).map {
+        $0 == side.predicted ? "\($0), as predicted" : "\($0), but PREDICTED \(side.predicted)"
+      }
+      console.writeLine("  \(side.design): \(status ?? "not run; predicted: \(side.predicted)")")
+      var previous: ClaimExperiment?
+      for evidence in side.evidence {
+        if evidence.experiment != previous {
+          console.writeLine("    " + evidence.experiment.command)
+        }
+        previous = evidence.experiment
+        let seen = results.result(of: evidence).map { "; got: \($0.text)" } ?? ""
+        console.writeWrapped("the claim needs: \(evidence.text)\(seen)", indent: 6)
+      }
+    }
+    console.writeLine("")
+  }
+
+  // MARK: JSON
+
+  private func printJSON(_ exit: ExitCode) {
+    var json = JSONWriter()
+    json.writeTopLevelObject(command: "claims", exit: Int(exit.rawValue)) { json in
+      json.writeObjectArray("rows", of: claims) { write($1, to: &$0) }
+      json.writeObject("counts") { json in
+        json.writeField("rows", claims.count)
+        json.writeField("agree", count(agreeing: true))
+        json.writeField("differ", count(agreeing: false))
+        json.writeField("notTestable", notTestable)
+        json.writeField("notRun", notRun)
+        json.writeField("experiments", results.experimentCount)
+      }
+      json.writeObjectArray("flaws", of: flaws) { json, flaw in
+        json.writeField("id", flaw.id)
+        json.writeField("paper", flaw.paper)
+        json.writeField("section", flaw.section)
+        json.writeField("problem", flaw.problem)
+        json.writeField("repair", flaw.repair)
+        json.writeArray("claims", of: claims(of: flaw))
+      }
+    }
+    console.writeLine(json.text)
+  }
+
+  private func write(_ claim: Claim, to json: inout JSONWriter) {
+    let evidence = claim.evidence
+    json.writeField("id", claim.id)
+    json.writeField("statement", claim.statement)
+    json.writeField("kind", claim.kind.rawValue)
+    json.writeField("property", evidence.first?.name)
+    json.writeField("scenario", evidence.first { $0.tla == nil }?.experiment.name)
+    json.writeField("tla", evidence.lazy.compactMap(\.tla).first)
+    func writeDesigns(_ key: String, _ verdict: (Claim.Side) -> Claim.Verdict?) {
+      json.writeObject(key) { json in
+        for design in Claim.Design.allCases {
+          json.writeField(design.rawValue, claim[design].flatMap(verdict)?.rawValue)
+        }
+      }
+    }
+    writeDesigns("predicted") { $0.predicted }
+    writeDesigns("obtained") { results.verdict(of: $0) }
+    if let agrees = results.agrees(claim) {
+      json.writeField("agrees", agrees)
+    } else {
+      json.writeNull("agrees")
+    }
+    json.writeField("evidence", evidence.first?.experiment.command)
+    json.writeField("reason", claim.reason)
+    json.writeField("paper", claim.paper)
+    json.writeField("section", claim.section)
+    json.writeField("headline", claim.headline)
+    json.writeField("note", claim.note)
+    json.writeArray("flaws", of: claim.flaws)
+    json.writeField("summary", results.summary(of: claim)?.rawValue)
+    let tests = claim.sides.flatMap { side in side.evidence.map { (side.design, $0) } }
+    json.writeObjectArray("tests", of: tests) { json, test in
+      let result = results.result(of: test.1)
+      json.writeField("design", test.0.rawValue)
+      json.writeField("command", test.1.experiment.command)
+      json.writeField("needs", test.1.text)
+      json.writeField("observed", result?.text)
+      json.writeField("obtained", result?.verdict.rawValue)
+    }
+  }
+}
+
+extension Claim {
+  fileprivate var kindText: String {
+    kind == .testable && sides.isEmpty ? "testable, no experiment yet" : kind.rawValue
+  }
+}

@@ -1,0 +1,97 @@
+import Diagnostics
+import Host
+import Reporting
+import Runner
+import ShippedSpecs
+
+extension CrossReference {
+  /// Performs `spec xref`.
+  static func run(_ arguments: ParsedArguments, _ console: any Console, _ program: Program)
+    -> ExitCode
+  {
+    let list = ClaimList(ClaimList.shippedFiles)
+    guard list.diagnostics.isEmpty else {
+      return Command.failWithDiagnostics(list.diagnostics, .badInput, arguments, console)
+    }
+    let installed = (try? Subprocess.ownExecutable()).flatMap(SourceTree.findRoot)
+    guard let root = SourceTree.exists(at: ".") ? "." : installed else {
+      console.writeErrorLine("error: 'spec xref' reads Nocturne's sources; run it in a checkout")
+      return .inputOutput
+    }
+    let files: [SourceText]
+    do { files = try texts(in: root) } catch {
+      return RunFailure.file(error).printError(arguments, console)
+    }
+    let references = CrossReference(list, citedIn: files, program)
+    let exit = references.dangling.isEmpty ? ExitCode.met : .unmet
+    if arguments.has(.json) {
+      console.writeLine(references.json(exit))
+    } else {
+      console.write(references.text(fileCount: files.count))
+      console.writeError(references.dangling.rendered)
+    }
+    return exit
+  }
+
+  /// The sources, guides, specifications, scenarios and reports of a checkout.
+  static func texts(in root: String, under path: String = "") throws(FileError) -> [SourceText] {
+    let suffixes = [".swift", ".md", ".tla", ".cfg", ".yaml", ".properties", ".py"]
+    let tops = ["README.md", "Sources", "Tests", "specs", "scenarios", "results", ".github", ".ci"]
+    var found: [SourceText] = []
+    for name in path.isEmpty ? tops : try FileSystem.entryNames(in: Path.join(root, path)) {
+      let entry = path.isEmpty ? name : Path.join(path, name)
+      switch FileSystem.kind(of: Path.join(root, entry), followsLink: false) {
+      // The subfolders of `results` hold the user's own runs.
+      case .folder where path != "results": found += try texts(in: root, under: entry)
+      case .file where suffixes.contains(where: name.hasSuffix):
+        found.append(
+          SourceText(name: entry, bytes: try FileSystem.content(of: Path.join(root, entry))))
+      default: break
+      }
+    }
+    return found
+  }
+
+  private func text(fileCount: Int) -> String {
+    let titles = [
+      "claim", "property", "TLA+ operator", "published", "repaired", "scenario", "steps",
+    ]
+    var table = TextTable(titles.map(TextTable.Column.left))
+    table.rows = rows.map { row in
+      [
+        row.claim, row.property, row.tla, row.recorded[.published], row.recorded[.repaired],
+        row.scenario, row.step,
+      ].map { $0 ?? "-" }
+    }
+    let lines =
+      table.renderLines(indent: 0) + [
+        "",
+        "Verdicts are those of TLC that the configurations record; 'claims --run' obtains new ones.",
+        "Steps are the actions that assign a variable which the operator reads.",
+        "\(rows.count) rows, \(fileCount) files searched, \(dangling.count) dangling references",
+      ]
+    return lines.joined(separator: "\n") + "\n"
+  }
+
+  private func json(_ exit: ExitCode) -> String {
+    var json = JSONWriter()
+    json.writeTopLevelObject(command: "spec", exit: Int(exit.rawValue), diagnostics: dangling) {
+      json in
+      json.writeObjectArray("rows", of: rows) { json, row in
+        json.writeField("claim", row.claim)
+        json.writeField("property", row.property)
+        json.writeField("step", row.step)
+        json.writeField("tla", row.tla)
+        json.writeField("scenario", row.scenario)
+        json.writeField("verdictPublished", row.recorded[.published])
+        json.writeField("verdictRepaired", row.recorded[.repaired])
+      }
+      json.writeArray("dangling", of: dangling.map { "\($0.file):\($0.line): \($0.message)" })
+    }
+    return json.text
+  }
+}
+
+extension CrossReference.Row {
+  fileprivate var step: String? { steps.isEmpty ? nil : steps.joined(separator: ", ") }
+}
