@@ -24,33 +24,11 @@ public enum SpecDiagnostic: String, DiagnosticCode {
 
   public var explanation: Explanation {
     switch self {
-    case .syntax:
-      Explanation(
-        "The module is not valid TLA+",
-        "In a bulleted list, each item must stay to the right of its bullet.",
-        example: "Init == x = (1 + 2")
-    case .unknownName:
-      Explanation(
-        "A name is not defined",
-        "Define each name before its use, or add its module to EXTENDS.",
-        example: "Size == Cardinality({1})   \\* needs EXTENDS FiniteSets")
-    case .duplicate:
-      Explanation(
-        "A name is defined twice",
-        "TLA+ has no shadowing: a parameter or a bound name must differ from every name in scope.",
-        example: "VARIABLE x\nInv == \\A x \\in S : x > 0   \\* rename the bound x")
-    case .arguments:
-      Explanation(
-        "An operator or an instance gets the wrong arguments",
-        "An operator needs one argument for each parameter. An instance needs a value for each "
-          + "constant and variable of its module: from WITH, or from the same name in scope.",
-        example: "Longer == Append(log)   \\* write Append(log, entry)")
-    case .module:
-      Explanation(
-        "A module cannot be loaded",
-        "Module M must be in the file M.tla, beside the root module or in a --library folder. "
-          + "Modules cannot import each other in a cycle.",
-        example: "EXTENDS SequencesExt   \\* needs --library CommunityModules/modules")
+    case .syntax: Self.badSyntax
+    case .unknownName: Self.missingName
+    case .duplicate: Self.repeatedName
+    case .arguments: Self.wrongArguments
+    case .module: Self.missingModule
     case .configuration:
       Explanation(
         "The configuration does not fit the module",
@@ -91,4 +69,31 @@ public enum SpecDiagnostic: String, DiagnosticCode {
         example: "Init == x \\in SUBSET (1..100)")
     }
   }
+
+  private static let badSyntax = Explanation(
+    "The module is not valid TLA+",
+    "In a bulleted list, each item must stay to the right of its bullet.",
+    example: "Init == x = (1 + 2")
+
+  private static let missingName = Explanation(
+    "A name is not defined",
+    "Define each name before its use, or add its module to EXTENDS.",
+    example: "Size == Cardinality({1})   \\* needs EXTENDS FiniteSets")
+
+  private static let repeatedName = Explanation(
+    "A name is defined twice",
+    "TLA+ has no shadowing: a parameter or a bound name must differ from every name in scope.",
+    example: "VARIABLE x\nInv == \\A x \\in S : x > 0   \\* rename the bound x")
+
+  private static let wrongArguments = Explanation(
+    "An operator or an instance gets the wrong arguments",
+    "An operator needs one argument for each parameter. An instance needs a value for each "
+      + "constant and variable of its module: from WITH, or from the same name in scope.",
+    example: "Longer == Append(log)   \\* write Append(log, entry)")
+
+  private static let missingModule = Explanation(
+    "A module cannot be loaded",
+    "Module M must be in the file M.tla, beside the root module or in a --library folder. "
+      + "Modules cannot import each other in a cycle.",
+    example: "EXTENDS SequencesExt   \\* needs --library CommunityModules/modules")
 }

@@ -3,12 +3,6 @@ import Host
 import ShippedSpecs
 import TLAPlus
 
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
-
 /// Benchmarks of `spec check` against TLC, each with one worker and in a process of its own.
 ///
 /// The models are the configurations of `specs/` that hold and have more than 10,000 states. Each

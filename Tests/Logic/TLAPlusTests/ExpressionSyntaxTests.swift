@@ -41,6 +41,7 @@ struct ExpressionSyntaxTests {
       ("CASE a -> 1 [] b -> 2 [] OTHER -> 3", "(case a 1 b 2 3)"),
       (#"\A x, y : \E z \in S : p"#, "(all x y (some z:S p))"), ("CHOOSE x : p", "(choose x p)"),
       (#"LET a == 1 f[x \in S] == a p ** q == p IN a"#, "(let3 a)"), ("T!:", "T"),
+      ("Op!2", "(item Op 2)"),
     ])
   func constructs(text: String, expected: String) throws { #expect(try tree(of: text) == expected) }
 
@@ -70,7 +71,7 @@ struct ExpressionSyntaxTests {
 
   @Test(
     "What cannot be evaluated is still parsed",
-    arguments: ["1.5", "2147483648", #"\EE x : p"#, "Op!1", "Op!(x)!<<", "Op(a)!@"])
+    arguments: ["1.5", "2147483648", #"\EE x : p"#, "Op!1!2", "Op!(x)!<<", "Op(a)!@"])
   func unsupported(text: String) throws { #expect(try tree(of: text) == "unsupported") }
 
   @Test(

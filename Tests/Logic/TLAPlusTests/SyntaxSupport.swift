@@ -70,6 +70,7 @@ extension TLAPlus.Expression {
     case .actionWithChange(let action, let variables): list("angle", [action, variables])
     case .fairness(let isStrong, let action, let variables):
       list(isStrong ? "SF" : "WF", [action, variables])
+    case .item(let name, let number): "(item \(name.text) \(number))"
     case .unsupported: "unsupported"
     }
   }

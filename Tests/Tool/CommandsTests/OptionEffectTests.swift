@@ -21,6 +21,7 @@ struct OptionEffectTests {
     "ltl eval G!p --cycle -",
     "ltl explain G!p --cycle -", "ltl monitor G!p --finite p", "ltl equivalent G!p q",
     "ltl batch @/t.csv", "audit @/s", "claims MTR-037",
+    "spec parse @/Count.tla", "spec check @/Count.tla",
   ]
 
   /// Values that differ from the defaults. Options without one get a value by their form.
@@ -36,10 +37,11 @@ struct OptionEffectTests {
   /// Options whose effect these lines cannot show, with the start of those lines. Other tests cover
   /// them.
   private static let unseen = [
-    "jobs": "", "workers": "check two-phase-commit --out",
+    "jobs": "", "workers": "check two-phase-commit --out|spec check",
     "spill": "check two-phase-commit --out",  // Speed and memory.
     "quiet": "run @/v.yaml --json",  // Progress on a terminal.
     "quick": "ltl translate",  // Large formulas.
+    "states": "spec check", "memory": "spec check", "time": "spec check",  // Large models.
     "json": "ltl batch",  // Errors; the answers are always JSON.
   ]
 
@@ -70,6 +72,8 @@ struct OptionEffectTests {
     let file = try folder.file(
       "v.yaml", StatusTests.vote.replacing("cases: [", with: "cases: [\(known), "))
     _ = try folder.file("t.csv", "formula,prefix,cycle\nG!p,p,p\n")
+    _ = try folder.file("Count.tla", SpecCommandTests.module)
+    _ = try folder.file("Count.cfg", "\\* expect: verdict=holds\nSPECIFICATION Spec")
     if line.contains("@/r") { _ = nocturne(["run", file, "--out", root + "/r"]) }
     if line.contains("@/s") { _ = nocturne(["run", file, "--shard", "1/1", "--out", root + "/s"]) }
     func observe(_ words: [String]) throws -> [String] {
@@ -83,9 +87,8 @@ struct OptionEffectTests {
     try #require(try observe(base) == plain, "the line alone must always give the same")
     for option in OptionTable.options(of: try ArgumentParser.parse(base).command) {
       // The second process of `--verify` would be this test program.
-      if option.name == "verify" || Self.unseen[option.name].map(line.hasPrefix) == true {
-        continue
-      }
+      let starts = Self.unseen[option.name]?.split(separator: "|", omittingEmptySubsequences: false)
+      if option.name == "verify" || starts?.contains(where: line.hasPrefix) == true { continue }
       let isIgnored = try observe(base + words(option)) == plain
       #expect(!isIgnored, "--\(option.name)")
     }

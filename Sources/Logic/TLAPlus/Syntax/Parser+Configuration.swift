@@ -28,10 +28,9 @@ extension Parser {
         throw error("\(keyword) appears twice", hint: "remove one of them")
       }
       advance()
-      if try !repeatableSection(keyword, into: &result) {
-        seen.append(keyword)
-        try singleSection(keyword, into: &result)
-      }
+      if try repeatableSection(keyword, into: &result) { continue }
+      seen.append(keyword)
+      try singleSection(keyword, into: &result)
     }
     result.words = strings
   }
