@@ -64,6 +64,7 @@ extension Expression {
   fileprivate var children: [Expression] {
     switch kind {
     case .number, .string, .unsupported: []
+    case .item(let name, _): [Expression(kind: .apply(Call(name: name), instances: []), span: span)]
     case .apply(let call, _): call.arguments
     case .and(let parts), .or(let parts), .product(let parts), .set(let parts), .tuple(let parts):
       parts
