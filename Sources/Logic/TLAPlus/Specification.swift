@@ -82,6 +82,12 @@ public struct Specification: @unchecked Sendable {
         try evaluator.run(at: name.span) { () throws(Failed) in
           try Self.split(formula, named: name.text, evaluator)
         })
+      if formula.node.level <= .state {
+        compiler.warnings.append(
+          program.diagnostic(
+            "'\(name.text)' has no temporal operator, so only the initial states must satisfy it",
+            at: name.span, .level, .warning, hint: "list it as an INVARIANT to check every state"))
+      }
     }
     if let symmetry {
       permutations = try evaluator.run(at: program[symmetry].span) { () throws(Failed) in

@@ -187,7 +187,10 @@ public final class StateEvaluator {
           evaluator.incomparable.0 = .unset
         }
       }
-    } catch { throw failure(at: initial) }
+    } catch {
+      for index in state.indices { state[index] = evaluator.registers[index].word }
+      throw failure(at: initial)
+    }
   }
 
   // MARK: Text

@@ -164,28 +164,31 @@ extension Workspace {
   /// Orders values as TLC does, which decides `CHOOSE`. Returns a negative number, 0 or a positive
   /// number. Values that TLC cannot compare are ordered by kind, and noted in ``incomparable``.
   func compare(_ left: Value, _ right: Value) -> Int {
-    if left == right { return 0 }
-    if left.isSmall && right.isSmall { return left.small &- right.small }
-    let (kind, other) = (heap.kind(left), heap.kind(right))
-    if kind != other { return compareDifferentKinds(left, right) }
-    switch kind {
-    case .boolean: return left == .true ? 1 : -1
-    case .integer: return number(left) - number(right)
-    case .string, .model, .typedModel:
-      if kind == .typedModel && heap.items(left)[0] != heap.items(right)[0] {
-        incomparable = (left, right)
+    // A loop, because values can be nested as deeply as a behaviour is long.
+    var (left, right) = (left, right)
+    while left != right {
+      if left.isSmall && right.isSmall { return left.small &- right.small }
+      let kind = heap.kind(left)
+      if kind != heap.kind(right) { return compareDifferentKinds(left, right) }
+      switch kind {
+      case .boolean: return left == .true ? 1 : -1
+      case .integer: return number(left) - number(right)
+      case .string, .model, .typedModel:
+        if kind == .typedModel && heap.items(left)[0] != heap.items(right)[0] {
+          incomparable = (left, right)
+        }
+        return compareNames(left, right)
+      case .set, .tuple, .function:
+        let (first, second) = (heap.items(left), heap.items(right))
+        if first.count != second.count { return first.count &- second.count }
+        // The domains of functions decide before their values.
+        var index = first.count &- 1
+        if kind != .function || first[index] == second[index] { index = 0 }
+        while first[index] == second[index] { index &+= 1 }
+        (left, right) = (first[index], second[index])
       }
-      return compareNames(left, right)
-    case .set, .tuple, .function:
-      let (first, second) = (heap.items(left), heap.items(right))
-      if first.count != second.count { return first.count &- second.count }
-      if kind == .function, first[first.count &- 1] != second[first.count &- 1] {
-        return compare(first[first.count &- 1], second[first.count &- 1])
-      }
-      var index = 0
-      while first[index] == second[index] { index &+= 1 }
-      return compare(first[index], second[index])
     }
+    return 0
   }
 
   @inline(__always)
