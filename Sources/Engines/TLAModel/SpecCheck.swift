@@ -111,8 +111,9 @@ public struct SpecCheck: Sendable {
     let candidates =
       result.properties.compactMap(\.path).map { ($0, [$0.start] + $0.steps.map(\.ordinal)) }
       + stuck.map { ($0, [$0.start] + $0.steps.map(\.ordinal) + [Int.max]) }
-    let first = candidates.min {
-      ([$0.1.count] + $0.1).lexicographicallyPrecedes([$1.1.count] + $1.1)
+    let first = candidates.min { one, other in
+      one.1.count == other.1.count
+        ? one.1.lexicographicallyPrecedes(other.1) : one.1.count < other.1.count
     }
     guard let (path, order) = first else { return }
     do throws(SpecError) {

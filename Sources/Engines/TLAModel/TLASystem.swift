@@ -126,9 +126,8 @@ public struct TLASystem: TransitionSystem {
       var pulses: UInt64 = 0
       if !isPlain {
         // For safety too, because an error in a constraint can only be reported from here.
-        if try !isInsideConstraints(successor.span, from: row, evaluator), isForLiveness {
-          continue
-        }
+        let isInside = try isInsideConstraints(successor.span, from: row, evaluator)
+        if isForLiveness && !isInside { continue }
         evaluator.load(successor.span, next: successor.span)
         if !row.isEmpty { evaluator.load(row, next: Span()) }
         pulses = try Self.letter(of: row.isEmpty ? initialAtoms : stepAtoms, evaluator)

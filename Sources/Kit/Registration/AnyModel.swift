@@ -31,6 +31,7 @@ struct AnyModel: CompiledModel {
   var compound: Self? { model.compound.map { Self($0) } }
   var condensed: Self? { model.condensed.map { Self($0) } }
   var usesHints: Bool { model.usesHints }
+  var hasFailed: Bool { model.hasFailed }
 
   mutating func appendInitialStates(to buffer: inout SuccessorBuffer) {
     model.appendInitialStates(to: &buffer)

@@ -21,7 +21,7 @@ final class Compiler {
   /// The symbols whose compiled forms were set, so that a recursive definition can undo that.
   var compiledSymbols: [(symbol: Symbol, isPrimed: Bool)] = []
   var assumptions: [(expression: Expression, scope: Scope)] = []
-  /// Whether the primed registers stand for an instance's variables; see ``enabled(in:isPrimed:at:_:)``.
+  /// Whether the primed registers stand for an instance's variables, inside its `ENABLED`.
   var isHidingVariables = false
   var warnings: [Diagnostic] = []
   private let stackLimit: Int

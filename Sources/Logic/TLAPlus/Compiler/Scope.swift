@@ -42,7 +42,7 @@ final class Symbol {
     case argument(Expression)
     /// A constant or a variable of an instance.
     case alias(Symbol)
-    /// A definition as `INSTANCE` exports it. As in TLC, only `name <- [Module] other` replaces both.
+    /// A definition as `INSTANCE` exports it. As in TLC, `name <- other` does not replace it.
     case imported(Symbol)
     case builtin(String, parameters: [Int])
     case instance(Instance)

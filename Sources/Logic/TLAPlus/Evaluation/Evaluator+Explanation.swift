@@ -12,7 +12,7 @@ extension Evaluator {
     var registers: [(index: Int, value: Value)]
   }
 
-  /// Returns nil if the formula is true. Among disjuncts, it blames the one that is nearest to true.
+  /// Returns nil if the formula is true. Among disjuncts, it blames the one nearest to true.
   ///
   /// It goes on after a false guard, so a conjunct that has no value counts as false.
   ///

@@ -5,7 +5,7 @@ import Diagnostics
 /// - Source: Lamport, *Specifying Systems* (2002), sections 18.3 and 9.2.
 enum EmbeddedModule {
   /// The module with equivalents of operators of the CommunityModules. Their own definitions range
-  /// over infinite or huge sets, so TLC replaces them too. `M_Op` stands for `Op` of the module `M`.
+  /// over infinite or huge sets, so TLC replaces them too. `M_Op` stands for `Op` of module `M`.
   static let finiteForms = "NocturneFiniteForms"
 
   static func source(of name: String) -> SourceText? {

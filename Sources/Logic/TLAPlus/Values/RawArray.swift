@@ -8,8 +8,8 @@ struct RawArray<Element>: RandomAccessCollection {
   /// Safe: no element of an empty array is accessed.
   init() { unsafe self.init(UnsafeMutablePointer(bitPattern: 64).unsafelyUnwrapped, count: 0) }
 
-  /// Safe: the caller passes initialised memory, or writes each element before it reads it.
   private init(_ base: UnsafeMutablePointer<Element>, count: Int) {
+    // Safe: the caller passes initialised memory, or writes each element before it reads it.
     unsafe self.base = base
     self.count = count
   }
