@@ -82,7 +82,7 @@ public struct SpecCheck: Sendable {
       if error == .failed { return nil }
       let reason =
         switch error {
-        case .tooMany(let what, let count): "it has \(count) \(what), and the limit is 64"
+        case .tooMany(let what, _): "it has more than 64 \(what)"
         case .notRepeatable: "a counterexample does not replay; the VIEW may hide too much"
         case .unsound(let reason): reason
         default: "\(error)"

@@ -40,6 +40,8 @@ extension TLASystem {
   private mutating func translate(_ formula: TemporalFormula, _ store: inout FormulaStore)
     -> FormulaID
   {
+    // The model checker refuses such a system, so the rest of the formula does not matter.
+    if propositions.count > 64 { return FormulaStore.false }
     switch formula {
     case .state(let predicate):
       let name = "p\(propositions.count)"

@@ -123,6 +123,10 @@ extension Evaluator {
       throw locate(fail(message, .level), at: node)
     }
     let parts = try parts(of: formula).map(temporal)
+    // These two use an operand twice. Counting that work bounds the size of the result.
+    if node.operation == .equivalent || node.operation == .conditional {
+      _ = try self.parts(of: formula).map(temporal)
+    }
     switch node.operation {
     case .and, .forAll: return .and(parts)
     case .or, .exists: return .or(parts)

@@ -1,3 +1,4 @@
+import Determinism
 public import TemporalLogic
 
 /// A counterexample to a temporal formula: a stem, and a cycle that repeats forever. It has been
@@ -72,7 +73,11 @@ extension FairLasso {
     stem = Array(steps.prefix(walk.stem.count - 1))
     cycle = Array(steps.dropFirst(walk.stem.count - 1))
     finitePath = cycle.allSatisfy { $0.action == nil } ? path : nil
-    if cycle.last?.row != stem.last?.row ?? initial { throw .notRepeatable }
+    // Under a TLA+ `VIEW`, different rows can be one state of the graph.
+    let start = stem.last?.row ?? initial
+    if system.fingerprint128(of: row.span) != system.fingerprint128(of: start.span) {
+      throw .notRepeatable
+    }
   }
 
   private static func explainFairness(
