@@ -84,6 +84,7 @@ public struct SpecCheck: Sendable {
         switch error {
         case .tooMany(let what, _): "it has more than 64 \(what)"
         case .notRepeatable: "a counterexample does not replay; the VIEW may hide too much"
+        case .graph(.formulaTooLarge): "a conjunct of a temporal property is too large to translate"
         case .unsound(let reason): reason
         default: "\(error)"
         }

@@ -131,6 +131,8 @@ extension SpecCheck {
     ("x' = RandomElement({1, 2})", "'RandomElement'"), ("x' = CHOOSE y : y > 0", "without a set"),
     ("x' = TLCGet(1)", "'TLCGet'"), ("(x' = 1) \\cdot (x' = 2)", "cdot"),
     ("LET RECURSIVE R(_)\nR(v) == v' = 1 IN R(x)", "primes a parameter"),
+    ("LET RECURSIVE R(_)\nR(v) == ENABLED v IN x' = 1 /\\ R(x' = 2)", "with ENABLED"),
+    ("x' = <<Nat>>", "an infinite set as a value"),
   ])
   func whatIsUnsupportedIsRefusedByName(next: String, name: String) {
     let error = #expect(throws: SpecError.self) {
@@ -182,6 +184,40 @@ extension SpecCheck {
       """, "SPECIFICATION Spec PROPERTY Refines CHECK_DEADLOCK FALSE", others: [abstract])
     #expect(result.kind == kind)
     #expect(result.isStuttering == (kind != nil))
+  }
+
+  /// Each of these passed once, although the property is false.
+  @Test(arguments: [
+    "CONSTANT N = 5 N = 2 INVARIANT Small", "CONSTANT N = 2 \\* a comment\rINVARIANT Small",
+    "CONSTANT N = 5 PROPERTY Moves",
+  ])
+  func aFalsePropertyIsViolated(lines: String) throws {
+    let modules = [
+      "---- MODULE Lib ----\nFair(A, v) == WF_v(A)\n====",
+      "---- MODULE Abs ----\nVARIABLE a\nINSTANCE Lib\nLive == Fair(a' = 1, a)\n====",
+    ]
+    let result = try check(
+      """
+      CONSTANT N
+      VARIABLE x
+      Spec == x = 0 /\\ [][x' = (x + 1) % 3]_x
+      Small == x < N
+      Abs == INSTANCE Abs WITH a <- 0
+      Moves == Abs!Live
+      """, "SPECIFICATION Spec \(lines)", others: modules)
+    #expect(result.violated == (lines.hasSuffix("Small") ? "Small" : "Moves"))
+  }
+
+  @Test func aLassoClosesUnderAView() throws {
+    let result = try check(
+      """
+      VARIABLES x, steps
+      Next == x' = 1 - x /\\ steps' = steps + 1
+      Spec == x = 0 /\\ steps = 0 /\\ [][Next]_x /\\ WF_x(Next)
+      View == x
+      Settles == <>[](x = 0)
+      """, "SPECIFICATION Spec VIEW View PROPERTY Settles")
+    #expect(result.violated == "Settles" && result.backTo != nil)
   }
 
   @Test func aLimitIsNotAVerdict() throws {

@@ -66,6 +66,9 @@ ASSUME \A n \in {1073741823, 1073741824, 2147483646} :
 \* Arguments are evaluated only if they are used, and may be infinite sets.
 Guarded(c, x) == IF c THEN x ELSE 0
 Inside(x, S) == x \in S
+RECURSIVE Down(_, _)
+Down(n, unused) == IF n = 0 THEN 0 ELSE Down(n - 1, unused)
+ASSUME Down(2, Head(<<>>)) = 0 /\ 3 \in [a |-> Nat].a
 ASSUME Guarded(FALSE, Head(<<>>)) = 0 /\ Inside(3, Nat \ {0}) /\ Nat \cap {-1, 1} = {1}
 
 \* Recursion restores its bound names, and sees those around it.

@@ -9,14 +9,11 @@ extension Compiler {
     func enabled() throws(SpecError) -> Node {
       cached(try make(.enabled, [try action()], at: span, index: isPrimed ? 1 : 0), minimumCost: 0)
     }
-    let variables = scope?.instantiation?.variables ?? []
-    var targets: [Int32] = []
-    for variable in variables {
-      let node = try compile(variable, isPrimed: false, at: span)
-      if node.operation == .register && node.level == .state { targets.append(Int32(node.index)) }
+    enabledCount += 1
+    let variables = try substitutedVariables(around: scope, at: span)
+    if isHidingVariables ? variables.first?.hiddenIndex != nil : variables.isEmpty {
+      return try enabled()
     }
-    let isRenaming = Self.merged(targets).count == variables.count
-    if isHidingVariables ? variables.first?.hiddenIndex != nil : isRenaming { return try enabled() }
     guard !isHidingVariables, variables.count <= program.variables.count else {
       return try unsupported("ENABLED, WF or SF under this instance's substitutions", at: span)
     }
@@ -41,6 +38,23 @@ extension Compiler {
       compiledSymbols.append(entry)
     }
     return node
+  }
+
+  /// The variables of the innermost instance that does more than rename variables; else none.
+  private func substitutedVariables(around scope: Scope?, at span: SourceSpan) throws(SpecError)
+    -> [Symbol]
+  {
+    var instantiation = scope?.instantiation
+    while let variables = instantiation?.variables {
+      var targets: [Int32] = []
+      for variable in variables {
+        let node = try compile(variable, isPrimed: false, at: span)
+        if node.operation == .register && node.level == .state { targets.append(Int32(node.index)) }
+      }
+      if Self.merged(targets).count < variables.count { return variables }
+      instantiation = instantiation?.instance?.scope.instantiation
+    }
+    return []
   }
 
   /// Marks the actions of a next-state relation with `action` nodes, so that every path through

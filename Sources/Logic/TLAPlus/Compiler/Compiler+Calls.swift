@@ -153,8 +153,11 @@ extension Compiler {
     for argument in arguments {
       values.append(try compile(argument, isPrimed: context.isPrimed, at: span))
     }
-    if values.contains(where: { $0.level > .constant }) { recursion.hasVariableArgument = true }
-    if recursion.primesParameter && recursion.hasVariableArgument {
+    if recursion.usesEnabled && values.contains(where: { $0.level == .action }) {
+      return try unsupported(
+        "an action as the argument of a recursive operator with ENABLED", at: span)
+    }
+    if recursion.primesParameter {
       return try unsupported("a recursive operator that primes a parameter", at: span)
     }
     return try call(recursion, values, at: span)
@@ -164,6 +167,7 @@ extension Compiler {
     throws(SpecError) -> Node
   {
     recursion.isCalled = true
+    if recursion.usesEnabled { enabledCount += 1 }
     return try make(.call, arguments, at: span, index: recursion.index) { detail in
       detail.reads = Self.merged(detail.reads + recursion.reads)
       detail.prints = detail.prints || recursion.prints
@@ -192,7 +196,7 @@ extension Compiler {
     for index in registers {
       parameters.append(try make(.register, [], at: definition.name.span, index: index))
     }
-    let mark = compiledSymbols.count
+    let (mark, enabledBefore) = (compiledSymbols.count, enabledCount)
     while true {
       let node = cached(try body(recursion, parameters), minimumCost: 20)
       if node.level == .temporal {
@@ -200,7 +204,11 @@ extension Compiler {
           "a recursive temporal formula is not supported", at: definition.name.span, .unsupported)
       }
       let reads = program[node].reads.filter { !registers.contains(Int($0)) }
-      let isStable = reads == recursion.reads && program[node].prints == recursion.prints
+      let usesEnabled = enabledCount > enabledBefore
+      let isStable =
+        reads == recursion.reads && program[node].prints == recursion.prints
+        && usesEnabled == recursion.usesEnabled
+      recursion.usesEnabled = usesEnabled
       (recursion.reads, recursion.prints) = (reads, program[node].prints)
       if isStable || !recursion.isCalled {
         program.recursiveOperators[recursion.index].body = node

@@ -174,6 +174,12 @@ extension Compiler {
   private func apply(_ function: Node, to key: Node, at span: SourceSpan) throws(SpecError) -> Node
   {
     let inner = function.uncached
+    if inner.operation == .record, key.operation == .literal,
+      let field = workspace.heap.items(inner.value).firstIndex(of: key.value),
+      inner[field].fields.isSymbolic
+    {
+      return inner[field]
+    }
     guard inner.operation == .function, !program[key].reads.contains(Int32(inner.index)) else {
       return try make(.apply, [function, key], at: span)
     }

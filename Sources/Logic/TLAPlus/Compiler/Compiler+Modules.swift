@@ -161,11 +161,12 @@ extension Compiler {
     workspace.rankedLimit = program.rankedLimit
     let root = try load(modules.modules[0].name, for: Instantiation(), from: nil)
     program.registerNames = program.variables.map(\.text) + program.variables.map { $0.text + "'" }
+    for assignment in configuration.assignments { try apply(assignment, in: root) }
     for (name, value) in constants {
       let symbol = try symbol(named: Name(text: name, span: start), in: root)
       try replace(symbol, by: Symbol(.rigid(try literal(value, at: start))), named: name, at: start)
     }
-    for assignment in configuration.assignments { try apply(assignment, in: root) }
+
     let missing = root.entries.compactMap { entry -> Diagnostic? in
       guard case .constant(let constant) = replaced(entry.symbol).meaning else { return nil }
       return program.diagnostic(
@@ -199,7 +200,14 @@ extension Compiler {
     }
     try replace(
       try symbol(named: name, in: scope), by: replacement, named: name.text, at: name.span)
-    replacements[replacements.count - 1].reachesInstances = assignment.module != nil
+    let last = replacements.count - 1
+    replacements[last].reachesInstances = assignment.module != nil
+    if assignment.module == nil,
+      replacements[..<last].contains(where: { $0.origin == replacements[last].origin })
+    {
+      let message = "'\(name.text)' is set again; as in TLC, the last value counts"
+      warnings.append(program.diagnostic(message, at: name.span, .configuration, .warning))
+    }
   }
 
   private func replace(_ symbol: Symbol, by other: Symbol, named name: String, at span: SourceSpan)
@@ -221,7 +229,7 @@ extension Compiler {
     var (symbol, isImported) = (symbol, false)
     // The bound ends a cycle of replacements, such as `A <- B` and `B <- A`.
     for _ in 0..<1_000 {
-      let other = replacements.first {
+      let other = replacements.last {
         $0.origin == symbol.origin && ($0.reachesInstances || !isImported)
       }
       switch (other, symbol.meaning) {

@@ -23,6 +23,8 @@ final class Compiler {
   var assumptions: [(expression: Expression, scope: Scope)] = []
   /// Whether the primed registers stand for an instance's variables, inside its `ENABLED`.
   var isHidingVariables = false
+  /// Grows whenever an `ENABLED` is compiled, or a call that leads to one.
+  var enabledCount = 0
   var warnings: [Diagnostic] = []
   private let stackLimit: Int
   private var budget: Int

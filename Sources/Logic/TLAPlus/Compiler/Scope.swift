@@ -80,8 +80,9 @@ final class Recursion {
   var reads: [Int32] = []
   var prints = false
   var isCalled = false
-  /// If both hold, evaluating the arguments first would give a wrong result.
-  var (primesParameter, hasVariableArgument) = (false, false)
+  /// Evaluating the arguments first would give a wrong result if the body primes a parameter, or
+  /// if it has an `ENABLED` and an argument is an action.
+  var (primesParameter, usesEnabled) = (false, false)
 
   init(index: Int, isPrimed: Bool) { (self.index, self.isPrimed) = (index, isPrimed) }
 }

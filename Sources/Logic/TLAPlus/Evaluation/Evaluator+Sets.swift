@@ -97,7 +97,7 @@ extension Evaluator {
         return try singleton(.emptyTuple)
       }
       throw fail(
-        "cannot enumerate an infinite set",
+        Self.infiniteValue, .unsupported,
         hint:
           "it can stand after \\in in a test; or the configuration can replace it: 'Nat <- Small'")
     }

@@ -19,6 +19,8 @@ final class Evaluator: Workspace {
   var incompleteSuccessor: [UInt32]?
   /// If set, `Print` adds to it.
   var printed: [String]?
+  /// Why the last argument without a value has none.
+  private var argumentFailure: Failure?
   var stackLimit = 0
   private var workLimit: Int
 
@@ -113,11 +115,24 @@ final class Evaluator: Workspace {
   /// The elements of a set that a loop will visit.
   @inline(__always)
   func enumerate(_ node: Node) throws(Failed) -> RawArray<Value> {
-    let set = try evaluate(node)
+    let set: Value
+    do { set = try evaluate(node) } catch { throw failToEnumerate(node) }
     if heap.kind(set) != .set { throw locate(fail(expected: "a set", found: set), at: node) }
     try spend(heap.items(set).count)
     return heap.items(set)
   }
+
+  /// TLC can keep an infinite set in a value, which is unsupported here. Neither can loop over one.
+  @inline(never)
+  private func failToEnumerate(_ set: Node) -> Failed {
+    let isItself = set.fields.isSymbolic && ![.set, .map].contains(set.uncached.operation)
+    if failure.message == Self.infiniteValue && isItself {
+      (failure.code, failure.message) = (.evaluation, "cannot enumerate an infinite set")
+    }
+    return Failed()
+  }
+
+  static let infiniteValue = "an infinite set as a value is not supported"
 
   @inline(never)
   private func compute(_ node: Node) throws(Failed) -> Value {
@@ -155,6 +170,10 @@ final class Evaluator: Workspace {
   private func computeOther(_ node: Node) throws(Failed) -> Value {
     switch node.operation {
     case .register:
+      if node.level == .constant, let argumentFailure {
+        failure = argumentFailure
+        throw Failed()
+      }
       throw fail(
         "\(program.registerNames[node.index]) is read before it has a value",
         hint: "conjuncts are evaluated in order, and only 'x = e' and 'x \\in S' give x a value")
@@ -192,13 +211,24 @@ final class Evaluator: Workspace {
     try checkDepth()
     let (callee, mark) = (recursiveOperators[node.index], scratch.count)
     guard let body = callee.body else { preconditionFailure("a recursive operator has no body") }
-    for argument in node.operands { scratch.push(try evaluate(argument)) }
+    for argument in node.operands { scratch.push(try evaluateArgument(argument)) }
     exchange(callee.parameters, withScratchAt: mark, count: node.operands.count)
     defer {
       exchange(callee.parameters, withScratchAt: mark, count: node.operands.count)
       scratch.count = mark
     }
     return try use(body)
+  }
+
+  /// An argument without a value is an error only if the operator uses it.
+  @inline(__always)
+  private func evaluateArgument(_ node: Node) throws(Failed) -> Value {
+    let mark = scratch.count
+    do { return try evaluate(node) } catch {
+      if failure.code == .tooLarge { throw error }
+      (argumentFailure, scratch.count) = (failure, mark)
+      return .unset
+    }
   }
 
   @inline(__always)

@@ -74,7 +74,7 @@ struct Lexer {
     while true {
       offset += run { $0 == " " || ("\t"..."\r").contains($0) }
       if has("\\*") {
-        offset += run { $0 != "\n" }
+        offset += run { $0 != "\n" && $0 != "\r" }
       } else if has("(*") {
         var (length, depth) = (2, 1)
         while depth > 0 {

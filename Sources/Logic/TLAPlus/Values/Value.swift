@@ -9,7 +9,7 @@ struct Value: Equatable, Sendable {
     case boolean
     /// Holds its high and low 16 bits, if it is too large for a word.
     case integer
-    /// Holds its UTF-8 bytes, as do the model values.
+    /// Holds its UTF-16 code units, as in TLC. So do the model values.
     case string
     case model
     /// A model value such as `A_x`. It can only be compared with model values of the type `A`.

@@ -104,7 +104,7 @@ extension Workspace {
 
   // MARK: Sequences
 
-  /// The elements of a sequence or the bytes of a string, which TLC also treats as a sequence.
+  /// The elements of a sequence or the characters of a string, which TLC also treats as a sequence.
   func elements(ofSequenceOrString value: Value) throws(Failed) -> RawArray<Value> {
     heap.kind(value) == .string ? heap.items(value) : try elements(ofSequence: value)
   }

@@ -10,7 +10,7 @@ extension Workspace {
 
   /// The characters of a string or the name of a model value.
   func characters(_ value: Value) -> String {
-    String(decoding: heap.items(value).map { UInt8($0.small) }, as: UTF8.self)
+    String(decoding: heap.items(value).map { UInt16($0.small) }, as: UTF16.self)
   }
 
   private func write(_ value: Value, to text: inout String, limit: Int, depth: Int) {

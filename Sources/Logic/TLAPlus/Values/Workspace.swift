@@ -99,9 +99,9 @@ extension Workspace {
 
   func makeText(_ text: String, _ kind: Value.Kind = .string) throws(Failed) -> Value {
     let mark = scratch.count
-    for byte in text.utf8 { scratch.push(Value(small: Int(byte))) }
-    let bytes = scratch.elements(since: mark)
-    let isTyped = kind == .model && bytes.count > 2 && bytes[1].small == UInt8(ascii: "_")
+    for unit in text.utf16 { scratch.push(Value(small: Int(unit))) }
+    let units = scratch.elements(since: mark)
+    let isTyped = kind == .model && units.count > 2 && units[1].small == UInt8(ascii: "_")
     return try finish(isTyped ? .typedModel : kind, from: mark)
   }
 
