@@ -222,7 +222,7 @@ cases:
       parameters: {intents: 6, every: 400 ms, summary: 500 ms, audit: 1 s}
       canary: []
       properties: [M4, M4t, M7, M10, M12]
-      expect: {M4: presumably-violated, M4t: violated, M7: violated, M10: violated, M12: violated}
+      expect: {M4: presumably-violated, M4t: violated, M7: violated, M10: violated, M12: violated, Spec:MtorOrder: violated}
 
 # One run may not exercise every property; over many seeds all must hold.
 expect:

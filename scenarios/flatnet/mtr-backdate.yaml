@@ -20,11 +20,11 @@ cases:
   # The code of appendix A. It has no replay guard, which would refuse the late intent and many correct ones.
   - name: published-backdate
     set: {variant: {default: published, replayGuard: repaired, propagation: repaired}, properties: [M2, M7, M12]}
-    expect: {M2: violated, M7: violated, M12: violated}
+    expect: {M2: violated, M7: violated, M12: violated, Spec:MtorOrder: violated}
   # One intent from the future makes the replay guard refuse all later ones.
   - name: published-future-date
     set: {variant: published, attack: futureDate, properties: [M4]}
-    expect: {M4: presumably-violated, counters.refused-as-old: above 0}
+    expect: {M4: presumably-violated, counters.refused-as-old: above 0, Spec:MtorOrder: violated}
   # Correct nodes suffice: each has its own intent first.
   - name: published-equal-times
     set:
@@ -32,7 +32,7 @@ cases:
       byzantine: []
       parameters.together: true
       properties: [M6]
-    expect: {M6: violated}
+    expect: {M6: violated, Spec:MtorOrder: violated}
   # Three correct nodes store all 12 intents.
   - name: backdate
     expect:

@@ -31,19 +31,19 @@ cases:
       n: 2
       parameters: $pair
       check.with: {variant: {order: published}, properties: [M6]}
-      check.expect: {M6: violated}
+      check.expect: {M6: violated, Spec:MtorOrder: violated}
   - name: execution
     set:
       n: 2
       parameters: $pair
       check.with: {variant: {execution: published}, properties: [M7]}
-      check.expect: {M7: violated}
+      check.expect: {M7: violated, Spec:MtorOrder: violated}
   - name: finality
     set:
       n: 2
       parameters: $pair
       check.with: {variant: {finality: published}, properties: [M2]}
-      check.expect: {M2: violated}
+      check.expect: {M2: violated, Spec:MtorOrder: violated}
 
   # One origin sends two intents, and the network swaps them.
   - name: two-intents
@@ -86,7 +86,7 @@ cases:
       unsafe: true
       check.byzantine: {nodes: node 2, closure: {types: [PUSH]}}
       check.with: {variant: {signatures: published}, properties: [M9]}
-      check.expect: {M9: violated}
+      check.expect: {M9: violated, Spec:MtorOrder: violated}
   - name: equivocation
     set:
       unsafe: true
@@ -110,4 +110,4 @@ cases:
       check.timers: 0
       check.views: 1
       check.byzantine: {nodes: node 0, closure: {types: [PREPREPARE, COMMIT]}}
-      check.expect: {M1: violated}
+      check.expect: {M1: violated, Spec:MtorOrder: violated}

@@ -18,8 +18,8 @@ cases:
     set:
       variant: published
       properties: [M5]
-      check.expect: {M5: violated}
-    expect: {M5: violated, counters.stored: 5, counters.effects: 2}
+      check.expect: {M5: violated, Spec:MtorOrder: violated}
+    expect: {M5: violated, counters.stored: 5, counters.effects: 2, Spec:MtorOrder: violated}
   - name: only-this-flaw
     set:
       variant: {propagation: published}

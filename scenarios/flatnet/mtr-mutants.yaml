@@ -18,10 +18,10 @@ cases:
     expect: {M5: violated}
   - name: order
     set: {variant: {order: published}, parameters.together: true, properties: [M6]}
-    expect: {M6: violated}
+    expect: {M6: violated, Spec:MtorOrder: violated}
   - name: execution
     set: {variant: {execution: published}, parameters.together: true, properties: [M6, M7]}
-    expect: {M6: violated, M7: violated}
+    expect: {M6: violated, M7: violated, Spec:MtorOrder: violated}
   # The intent of node 4 arrives after the newer one of node 5. No node is faulty, and no message is lost.
   - name: replayGuard
     set:
@@ -38,7 +38,7 @@ cases:
       variant: {signatures: published}
       byzantine: [{nodes: node 3, behaviours: [forgeIntent]}]
       properties: [M9]
-    expect: {M9: violated}
+    expect: {M9: violated, Spec:MtorOrder: violated}
   - name: reconstruction
     set: {variant: {reconstruction: published}, parameters.audit: 500 ms, properties: [M10]}
     expect: {M10: violated}
@@ -48,13 +48,13 @@ cases:
       byzantine: [{nodes: node 3, behaviours: [zeroTime]}]
       links.slow: {from: node 3, to: node 1, delay: 15 ms}
       properties: [M6]
-    expect: {M6: violated}
+    expect: {M6: violated, Spec:MtorOrder: violated}
   - name: finality
     set:
       variant: {finality: published}
       byzantine: [{nodes: node 3, behaviours: [backdate]}]
       properties: [M2, M7, M12]
-    expect: {M2: violated, M7: violated, M12: violated}
+    expect: {M2: violated, M7: violated, M12: violated, Spec:MtorOrder: violated}
   - name: equivocation
     set:
       variant: {equivocation: published}
@@ -72,7 +72,7 @@ cases:
       links.slow: {from: node 2, delay: 500 ms}
       parameters.every: 1 s
       properties: [M1]
-    expect: {M1: violated}
+    expect: {M1: violated, Spec:MtorOrder: violated}
   # A cut in one round of votes. Only node 0 gets them, and the others decide another cut in the next view.
   - name: commitWithoutPrepared
     set:
@@ -82,7 +82,7 @@ cases:
         - {from: 130 ms, until: 4 s, kind: one-way, sides: [node 0, nodes 1..3]}
       duration: 15 s
       properties: [M1]
-    expect: {M1: violated}
+    expect: {M1: violated, Spec:MtorOrder: violated}
   - name: neverPulls
     set:
       mutant: neverPulls
@@ -105,7 +105,7 @@ cases:
     expect: {M4t: violated}
   - name: forgetsFired
     set: {mutant: forgetsFired, crashes: [{node: node 1, at: 1 s, restart: 2 s}], properties: [M5]}
-    expect: {M5: violated}
+    expect: {M5: violated, Spec:MtorOrder: violated}
   # The rivals go round the ring, and meet only at its far side.
   - name: hidesProof
     set:
@@ -122,21 +122,21 @@ cases:
       byzantine: [{nodes: node 0, behaviours: [badCut]}]
       parameters.origins: nodes 1..3
       properties: [M9]
-    expect: {M9: violated}
+    expect: {M9: violated, Spec:MtorOrder: violated}
   - name: quorumOffByOne
     set:
       mutant: quorumOffByOne
       partitions: [{until: 2 s, sides: [nodes 0..1, nodes 2..3]}]
       duration: 15 s
       properties: [M12]
-    expect: {M12: violated}
+    expect: {M12: violated, Spec:MtorOrder: violated}
   - name: sendsBeforeDurable
     set:
       mutant: sendsBeforeDurable
       stores.log.delay: 100 ms
       crashes: [{node: node 1, at: 100 ms, restart: 150 ms}]
       properties: [NoFalseConviction]
-    expect: {NoFalseConviction: violated}
+    expect: {NoFalseConviction: violated, Spec:MtorOrder: violated}
   - name: trustsProof
     set:
       mutant: trustsProof
@@ -151,7 +151,7 @@ cases:
       parameters.cut: 1 ms
       crashes: [{node: node 1, at: 1 s, restart: 2 s}]
       properties: [StateAgreement]
-    expect: {StateAgreement: violated}
+    expect: {StateAgreement: violated, Spec:MtorOrder: violated}
   # The primary is convicted for the rivals in its first cut, and goes on proposing intents of its own.
   - name: ignoresQuarantine
     set:
@@ -165,7 +165,7 @@ cases:
       mutant: ignoresChain
       byzantine: [{nodes: node 0, behaviours: [oddCut]}]
       properties: [ChainOrder]
-    expect: {ChainOrder: violated}
+    expect: {ChainOrder: violated, Spec:MtorOrder: violated}
   # Every intent is stable everywhere, but the target fires no effect.
   - name: neverRetriesWrite
     set:

@@ -23,13 +23,14 @@ cases:
       M4: presumably-violated
       M7: violated
       M12: violated
+      Spec:MtorOrder: violated
       counters.refused-as-old: above 0
   # Without the guard the sets merge. But the merge rewrites logs whose effects have fired.
   - name: published-without-guard
     set:
       variant: {default: published, replayGuard: repaired, propagation: repaired}
       properties: [M2, M3, M6]
-    expect: {M2: violated, M3: holds, M6: violated}
+    expect: {M2: violated, M3: holds, M6: violated, Spec:MtorOrder: violated}
   - name: five-and-two
     set:
       formulas:

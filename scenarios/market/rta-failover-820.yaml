@@ -37,4 +37,4 @@ cases:
     set: {crashes: [], pauses: [{node: $failing, at: 1 s, until: 2500 ms}]}
   - name: slow-published
     set: {variant: {leases: published}, crashes: [], pauses: [{node: $failing, at: 1 s, until: 2500 ms}]}
-    expect: {counters.payments: 1010, R2: violated, R3: violated}
+    expect: {counters.payments: 1010, R2: violated, R3: violated, Spec:RtaTask: violated}

@@ -36,25 +36,25 @@ cases:
     expect: {R1: holds, R2: holds, R3: holds, R4: holds, R5: holds, R6: holds, R7: holds, R10: holds, R11: holds, FairSlashing: holds}
   - name: refundsInFull
     set: {mutant: refundsInFull, properties: [R1]}
-    expect: {R1: violated}
+    expect: {R1: violated, Spec:RtaTask: violated}
   - name: keepsChange
     set: {mutant: keepsChange, properties: [R1]}
-    expect: {R1: violated}
+    expect: {R1: violated, Spec:RtaTask: violated}
   - name: burnsNothing
     set: {mutant: burnsNothing, properties: [R1]}
-    expect: {R1: violated}
+    expect: {R1: violated, Spec:RtaTask: violated}
   - name: paysWholeEscrow
     set: {mutant: paysWholeEscrow, properties: [R1]}
-    expect: {R1: violated}
+    expect: {R1: violated, Spec:RtaTask: violated}
   - name: refundsFirstClient
     set: {mutant: refundsFirstClient, properties: [R1]}
-    expect: {R1: violated}
+    expect: {R1: violated, Spec:RtaTask: violated}
   - name: paysDuplicates
     set: {mutant: paysDuplicates, properties: [R2]}
-    expect: {R2: violated}
+    expect: {R2: violated, Spec:RtaTask: violated}
   - name: reusesEpoch
     set: {mutant: reusesEpoch, properties: [R3]}
-    expect: {R3: violated}
+    expect: {R3: violated, Spec:RtaTask: violated}
   - name: keepsSilentWorkersLeases
     set: {mutant: keepsSilentWorkersLeases, byzantine: [], pauses: [{node: workers 0..3, at: 550 ms, until: 4 s}], properties: [R4]}
     expect: {R4: violated}
@@ -72,19 +72,19 @@ cases:
     expect: {R5: violated}
   - name: ignoresRealm
     set: {mutant: ignoresRealm, properties: [R6]}
-    expect: {R6: violated}
+    expect: {R6: violated, Spec:RtaTask: violated}
   - name: acceptsLateProof
     set: {mutant: acceptsLateProof, properties: [R6]}
     expect: {R6: violated}
   - name: routesToSilentWorkers
     set: {mutant: routesToSilentWorkers, properties: [R6]}
-    expect: {R6: violated}
+    expect: {R6: violated, Spec:RtaTask: violated}
   - name: acceptsWrongProof
     set: {mutant: acceptsWrongProof, properties: [R6], byzantine.1.behaviours: [guessProofs]}
     expect: {R6: violated}
   - name: ignoresStake
     set: {mutant: ignoresStake, properties: [R6], parameters.audit: 100 %}
-    expect: {R6: violated}
+    expect: {R6: violated, Spec:RtaTask: violated}
   - name: altersReceipt
     set: {mutant: altersReceipt, properties: [R7]}
     expect: {R7: violated}
@@ -93,10 +93,10 @@ cases:
     expect: {R11: violated}
   - name: ignoresLimit
     set: {mutant: ignoresLimit, properties: [R10]}
-    expect: {R10: violated}
+    expect: {R10: violated, Spec:RtaTask: violated}
   - name: ignoresCost
     set: {mutant: ignoresCost, properties: [R10]}
-    expect: {R10: violated}
+    expect: {R10: violated, Spec:RtaTask: violated}
   - name: skipsInputCheck
     set: {mutant: skipsInputCheck, properties: [FairSlashing]}
     expect: {FairSlashing: violated}
@@ -107,10 +107,10 @@ cases:
       parameters.lowestLimit: 200k
       parameters.highestLimit: 200k
       properties: [R1]
-    expect: {R1: violated}
+    expect: {R1: violated, Spec:RtaTask: violated}
   - name: leases-published
     set: {variant: {leases: published}, properties: [R2]}
-    expect: {R2: violated}
+    expect: {R2: violated, Spec:RtaTask: violated}
   - name: pricing-published
     set:
       variant: {pricing: published}

@@ -24,7 +24,7 @@ cases:
       variant: {leases: published}
       check.timers: {deadline: 4}
       properties: [R2]
-      check.expect: {R2: violated}
+      check.expect: {R2: violated, Spec:RtaTask: violated}
 
   # One of the worker's two relays is Byzantine.
   - name: relay
@@ -70,8 +70,8 @@ cases:
       clients: {lanes: 2, mix: {chat: 1}, load: {pattern: burst, burst: 2, commands: 2, start: 100 ms}}
       check.commands: 2
       properties: [R1]
-      check.expect: {R1: violated}
-    expect: {R1: violated}
+      check.expect: {R1: violated, Spec:RtaTask: violated}
+    expect: {R1: violated, Spec:RtaTask: violated}
 
   # The first worker crashes during its task. 'check' has no clock, so only 'run' sees the cold start of 3 s.
   - name: tunnels

@@ -16,7 +16,7 @@ struct FlatnetTests {
       systems: [SystemEntry.flatnet.schema])
   }
 
-  private func scenario(_ fields: String) throws -> Scenario {
+  static func scenario(_ fields: String) throws -> Scenario {
     let file = Self.load("name: f\nsystem: flatnet\n" + fields)
     return try #require(file.cases.first, "\(file.diagnostics)").scenario
   }
@@ -30,7 +30,7 @@ struct FlatnetTests {
       .map(\.name)
   }
 
-  private static func mutantCases(_ overrides: [String: String]) throws -> [ScenarioCase] {
+  static func mutantCases(_ overrides: [String: String]) throws -> [ScenarioCase] {
     let root = #filePath.split(separator: "/").dropLast(4).joined(separator: "/")
     let data = try Data(contentsOf: URL(filePath: "/\(root)/scenarios/flatnet/mtr-mutants.yaml"))
     return load(String(decoding: data, as: UTF8.self), overrides).cases
@@ -66,7 +66,7 @@ struct FlatnetTests {
   func confidentiality() throws {
     let crypto = CryptoProvider(mode: .ideal, seed: 1)
     let cluster = Flatnet.makeCluster(
-      try scenario("parameters: {targets: node 2, payload: 64 B}"), crypto)
+      try Self.scenario("parameters: {targets: node 2, payload: 64 B}"), crypto)
     let keys = cluster.members.compactMap(\.key)
     var origin = cluster.members[0].node
     let effects = origin.effects(of: .timerFired(.peer(.issue)), with: crypto, key: keys[0])
@@ -86,7 +86,7 @@ struct FlatnetTests {
   @Test("Neither a node's state nor its summary grows with the number of nodes")
   func sparseness() throws {
     let sizes = try [100, 400].map { size in
-      let ring = try scenario(
+      let ring = try Self.scenario(
         "n: \(size)\nf: 1\ntopology: ring\nduration: 300 ms\nparameters: {origins: node 9, intents: 1}"
       )
       let node = Flatnet.makeCluster(ring, CryptoProvider(mode: .ideal, seed: 1)).members[9].node

@@ -26,11 +26,12 @@ extension Evaluator {
     }
     switch node.operation {
     case _ where (try? checkDepth()) == nil: break
+    case _ where isExcluded(node, by: hints):
+      return Blame(distance: 1 << 20, node: node, registers: [])
     case .action:
       var found = blame(node[0], hints)
       found?.action = describeAction(node)
-      if hints.allows(program[node]) { return found }
-      return Blame(distance: 1 << 20, node: node, registers: [])
+      return found
     case .and: return Self.all(node.operands.map { blame($0, hints) })
     case .or where isAction: return Self.nearest(node.operands.map { blame($0, hints) })
     case .forAll where !program.registerNames[node.index].isEmpty:
@@ -61,6 +62,17 @@ extension Evaluator {
     }
     if (try? test(node)) == true { return nil }
     return leaf(node, distance: !isAction ? 1 : node.operation == .exists ? 12 : 4)
+  }
+
+  /// Whether the formula has only actions that the hints do not allow.
+  private func isExcluded(_ formula: Node, by hints: StepHints) -> Bool {
+    let node = formula.uncached
+    return switch node.operation {
+    case .action: !hints.allows(program[node])
+    case .exists: isExcluded(node[1], by: hints)
+    case .or: node.operands.allSatisfy { isExcluded($0, by: hints) }
+    default: false
+    }
   }
 
   private func leaf(_ node: Node, distance: Int) -> Blame {

@@ -53,8 +53,10 @@ struct TaskMapping: SpecMapping {
         "Variant": "repaired",
       ],
       configuration: "INIT Init NEXT Next CONSTANTS Tasks <- AnyTask Costs <- AnyCost",
-      omissions: ["the steps of clients, relays and workers", "the reasons for attesting and slashing"]
-        + (rules.roles.routerCount > 1 ? ["PBFT's phases"] : []))
+      omissions: [
+        "the steps of clients, relays and workers", "the reasons for attesting and slashing",
+      ]
+        + (rules.roles.routerCount > 1 ? ["PBFT's phases", "agreement between the routers"] : []))
   }
 
   private static func firstBalances(_ rules: MarketRules) -> TLAValue {
