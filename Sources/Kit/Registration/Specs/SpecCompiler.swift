@@ -16,21 +16,18 @@ final class SpecCompiler: Sendable {
     }
 
     deinit { compiler.keep(compiled) }
-
-    func countStep() { compiled.steps += 1 }
   }
 
   // Sendable is unchecked because either the compiler's lock or one lease guards it.
   fileprivate final class Compiled: @unchecked Sendable {
     let key: [UInt8]
     let checker: StepChecker
-    var steps = 0
 
     init(key: [UInt8], _ checker: StepChecker) { (self.key, self.checker) = (key, checker) }
   }
 
-  /// The number of steps after which a checker is dropped, because its interned values only grow.
-  private static let maxSteps = 100_000
+  /// The size of the interned values at which a checker is dropped, because they only grow.
+  private static let maxBytes = 32 << 20
   /// The maximum number of idle checkers.
   private static let maxIdle = 64
 
@@ -69,7 +66,7 @@ final class SpecCompiler: Sendable {
   }
 
   private func keep(_ compiled: Compiled) {
-    guard compiled.steps < Self.maxSteps else { return }
+    guard compiled.checker.specification.valueBytes < Self.maxBytes else { return }
     idle.withLock { idle in
       if idle.count == Self.maxIdle { idle.removeFirst() }
       idle.append(compiled)

@@ -40,7 +40,6 @@ struct SpecInstances {
       SpecMismatch("the mapping uses instance \(key), which is not running")
     }
     let checker = lease.checker
-    lease.countStep()
     switch (item, states[instance]) {
     case (.failure(let reason), _): return SpecMismatch(reason)
     case (.begin, .some), (.copy, .some):
