@@ -1,4 +1,5 @@
 import FoundationEssentials
+import ModelChecking
 import NocturneKit
 import Outcomes
 import Testing
@@ -51,8 +52,8 @@ struct TaskMappingTests {
       ("ignoresStake", ">= Penalty"), ("ignoresLimit", "<= t.limit"), ("ignoresCost", "Ask[w] <="),
     ])
   func mutants(name: String, conjunct: String) throws {
-    let broken = try scenario(name, in: "rta-mutants", ["duration": "4 s"])
-    let mismatch = try #require(steps(of: broken).firstMismatch)
+    let result = try steps(of: scenario(name, in: "rta-mutants", ["duration": "4 s"]))
+    let mismatch = try #require(result.firstMismatch)
     #expect(mismatch.conjunct?.contains(conjunct) == true, "\(mismatch.reason)")
   }
 

@@ -1,3 +1,4 @@
+import ModelChecking
 import NocturneKit
 import Outcomes
 import Testing
@@ -42,8 +43,9 @@ struct OrderMappingTests {
       ("quorumOffByOne", "Learn", "< Len(chosen)"), ("commitWithoutPrepared", "Learn", "cuts'"),
     ])
   func mutants(name: String, action: String, conjunct: String) throws {
-    let broken = try #require(FlatnetTests.mutantCases([:]).first { $0.name == name })
-    let mismatch = try #require(steps(of: broken.scenario).firstMismatch)
+    let cases = try FlatnetTests.mutantCases([:]).filter { $0.name == name }
+    let result = try steps(of: #require(cases.first).scenario)
+    let mismatch = try #require(result.firstMismatch)
     #expect(mismatch.nearest?.hasPrefix(action) == true, "\(mismatch.reason)")
     #expect(mismatch.conjunct?.contains(conjunct) == true, "\(mismatch.reason)")
   }
