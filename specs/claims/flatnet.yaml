@@ -153,7 +153,7 @@ claims:
   MTR-016:
     section: "3.3"
     claim: A map between addresses and tunnels delivers intents across networks.
-    note: A node must announce each new address. The planted bug shows what happens otherwise.
+    note: A node must announce each new address.
     repaired:
       predicted: holds
       run mtr-partition-merge tunnels: [M3, M4]

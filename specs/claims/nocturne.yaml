@@ -221,7 +221,7 @@ claims:
     section: "3.2"
     claim: Every state that a client sees is signed and anchored.
     flaws: [FN-11]
-    note: The published write path signs what it shows, but never anchors it. A crash also leaves a committed record unsigned.
+    nearest: We demand the signature for every committed record, because a replay shows them all. A crash leaves one unsigned. The published write path also has no step that anchors.
     published:
       predicted: refuted
       spec MCWritePath_published_ShownAnchored: ShownAnchored
@@ -1267,7 +1267,7 @@ claims:
     section: "14.2"
     claim: Orders are matched in less than a second.
     flaws: [FN-22]
-    nearest: Finality without faults, with 25 ms between replicas. A view change takes more than a second with the default timeouts.
+    nearest: Finality without faults, with 25 ms between replicas. A view change takes about a second with the default timeouts.
     repaired:
       predicted: holds
       run noc-write-pbft-sweep n=4,replicaDelay=25ms: final.max below 1 s
@@ -1345,11 +1345,14 @@ claims:
     section: "15.4"
     claim: The system handles 10,000 events a second.
     flaws: [FN-22]
-    headline: "10,000 events a second, one at a time"
-    note: One event at a time, as the paper describes it, gives ten a second. Two cores with batches of 64 and many slots in flight keep up; see the case two-cores.
-    repaired:
+    headline: "10,000 events a second"
+    nearest: Both sides run our nodes with the paper's costs. The published side handles one event at a time, as the paper describes. The repaired side has two cores, batches of 64 and many slots in flight.
+    published:
       predicted: refuted
       run noc-throughput-10k sequential: throughput
+    repaired:
+      predicted: holds
+      run noc-throughput-10k two-cores: throughput
   NOC-141:
     section: "15.4"
     claim: The system passes tests with random faults.
