@@ -10,7 +10,7 @@ import sys
 
 GROUPS = ["refuted, and repaired", "refuted", "holds as published",
           "holds, tested on the repaired design only", "undecided"]
-UNTESTED = {"testable": "testable, no experiment yet", "editorial": "a slip in the text",
+UNTESTED = {"testable": "testable, but no experiment yet", "editorial": "editorial",
             "not-testable": "not testable"}
 
 
@@ -50,7 +50,7 @@ def verdict(row, design):
     seen = {}
     for test in row["tests"]:
         if test["design"] == design:
-            seen.setdefault(test["command"], []).append(f"{test['needs']}: {test['observed']}")
+            seen.setdefault(test["command"], []).append(f"needs {test['needs']}, got {test['observed']}")
     lines = [f"**{obtained}**" + ("" if obtained == predicted else f", BUT PREDICTED {predicted}")]
     lines += [f"`{command}` → {'; '.join(results)}" for command, results in seen.items()]
     return "<br>".join(lines)

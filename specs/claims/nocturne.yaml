@@ -86,7 +86,7 @@ claims:
     claim: A cold replay lets an outsider verify the ledger.
     flaws: [FN-19]
     headline: an outsider can audit the ledger
-    note: The auditor shares no code with the ledger, and reads only its files.
+    note: The auditor cannot import the ledger's code, and reads only its files.
     repaired:
       predicted: holds
       audit noc-cold-replay: PASS
