@@ -158,7 +158,11 @@ extension ClusterCore {
       let isIdle =
         move.local == list.local && move.sendCount == 0 && move.factBatch == 0
         && move.overheard == 0
-      if !isIdle || event.cost != .free { list.moves.append(move) }
+      if isIdle, event.cost == .free { continue }
+      if stepMonitor != nil, move.factBatch == 0 {
+        move.factBatch = internStep(event, at: list.snapshot, result, effects: [])
+      }
+      list.moves.append(move)
     }
   }
 

@@ -162,8 +162,10 @@ extension ClusterCore {
       // A write does not commute with a crash.
       if !(mayCrash && outcome.writes) { result.commutativity = order }
       result.choice = UInt32(results.count - first)
-      if stepMonitor != nil {
-        result.factBatch = internStep(event, at: id, outcome, result, recovered: recovered)
+      // A step that does nothing must still look idle. `appendMoves` interns it if it is a move.
+      if stepMonitor != nil, result.snapshot != id || !outcome.effects.isEmpty {
+        let effects = recovered.map { Effect<N.S>.observe($0, .latch) } + outcome.effects
+        result.factBatch = internStep(event, at: id, result, effects: effects)
       }
       results.append(result)
     }

@@ -68,22 +68,19 @@ struct StepMonitorStates<N: Node> {
 }
 
 extension ClusterCore {
-  /// Interns a step for the step monitor. Returns 0 if the step changes nothing and has no effects.
+  /// Interns a step for the step monitor. Returns 0 for an adversary node, which runs no protocol.
   @_semantics("optimize.sil.specialize.generic.never")
-  func internStep(
-    _ event: Event, at id: UInt32, _ outcome: RawStepResult, _ result: StepResult,
-    recovered: [N.S.Fact]
-  ) -> UInt32 {
-    let index = outcome.snapshot.nodeIndex
-    guard let state = outcome.snapshot.node, !isAdversary(index),
-      result.snapshot != id || !outcome.effects.isEmpty
-    else { return 0 }
+  func internStep(_ event: Event, at id: UInt32, _ result: StepResult, effects: [Effect<N.S>])
+    -> UInt32
+  {
+    let index = snapshotSummaries[Int(id)].nodeIndex
+    guard let state = snapshots[result.snapshot].node, !isAdversary(UInt16(index)) else { return 0 }
     let step = NodeStep(
-      node: routes.nodeID(Int(index)), isByzantine: isByzantine(Int(index)), state: state,
-      input: nodeInput(of: event, at: id),
-      effects: recovered.map { .observe($0, .latch) } + outcome.effects)
+      node: routes.nodeID(index), isByzantine: isByzantine(index), state: state,
+      input: nodeInput(of: event, at: id), effects: effects)
+    // The number of effects separates a first start from a restart that recovers facts.
     let words = [id, UInt32(event.kind.rawValue), event.input, UInt32(event.store), result.choice]
-    return stepMonitor?.intern(words + [UInt32(recovered.count)]) { .step(step) } ?? 0
+    return stepMonitor?.intern(words + [UInt32(effects.count)]) { .step(step) } ?? 0
   }
 
   /// Interns a crash for the step monitor. Returns 0 if there is no step monitor.

@@ -76,7 +76,7 @@ struct SpecInstances {
   /// Encodes the states by value. Their words depend on the order in which values were interned.
   func encode(into writer: inout CanonicalWriter) {
     writer.encode(states.keys)
-    for state in states.values { writer.encode(lease.checker.describe(state).map(\.value)) }
+    for state in states.values { writer.encode(lease.checker.hashes(of: state)) }
   }
 }
 

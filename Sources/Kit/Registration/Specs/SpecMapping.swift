@@ -19,7 +19,7 @@ public protocol SpecMapping: Canonical {
 
   /// Translates a step of a node into any number of steps of the module. None is a stutter.
   ///
-  /// A model check may skip a step that changes no state and has no effects.
+  /// A model check skips a step that changes nothing, not even the pending messages.
   mutating func observe(_ step: NodeStep<N>, _ spec: inout SpecSteps)
 
   /// Translates a crash. The default is a stutter. The restart is a step with `Input.start`.

@@ -173,6 +173,11 @@ public final class StepChecker {
     evaluator.describe(state.words)
   }
 
+  /// Returns a hash of each variable's content. Unlike the words, it is equal in all processes.
+  public func hashes(of state: SpecState) -> [UInt64] {
+    state.words.map { evaluator.heap.hash(Value(word: $0)) }
+  }
+
   private func behaviour() throws(Failed) -> (initial: Node, next: Node) {
     if let behaviour = specification.behaviour { return behaviour }
     throw evaluator.fail("the configuration names no specification", .configuration)

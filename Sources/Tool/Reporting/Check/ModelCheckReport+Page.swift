@@ -10,6 +10,8 @@ extension ModelCheckReport {
         "\(property.about)\(property.premise.map(HTMLReport.renderNote) ?? "")",
       ]
     }
+    let table = HTMLReport.renderTable(
+      ["", "result", "expected", "meaning"], verdicts, isText: true)
     let scope = summaryRows.map { row -> [Markup] in ["\(row.title)", "\(row.text)"] }
     let diagrams = violations.compactMap(counterexampleDiagram).map {
       "<div class='scroll'>\($0.markup)</div>" as Markup
@@ -25,7 +27,7 @@ extension ModelCheckReport {
         ),
         (
           "verdicts", "Verdicts",
-          HTMLReport.renderTable(["", "result", "expected", "meaning"], verdicts, isText: true)
+          "\(table)\(record.specs.markup)"
         ),
         ("search", "Search", HTMLReport.renderTable(["", ""], scope, isText: true)),
         ("again", "Reproduce", "<pre>\(command)</pre>"),

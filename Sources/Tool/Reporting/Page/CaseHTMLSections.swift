@@ -275,6 +275,6 @@ struct CaseHTMLSections {
     html += HTMLReport.renderCollapsible(
       "Properties: " + item.verdictCountsText,
       HTMLReport.renderTable(["", "result", "expected", "met"], properties + figures, isText: true))
-    return html
+    return "\(html)\(item.specs.markup)"
   }
 }

@@ -51,7 +51,9 @@ extension CaseReport {
     func sortKey(_ property: PropertySummary) -> (Int, Int, UInt64) {
       let violation = property.result.violation
       let kind = violation == nil ? 2 : violation?.headline == nil ? 1 : 0
-      return (property.isExpected ? 1 : 0, kind, violation?.step ?? 0)
+      // A step that a module does not allow comes before the damage that it does.
+      let isMismatch = violation != nil && property.name.hasPrefix(SpecResult.propertyPrefix)
+      return (property.isExpected ? 1 : 0, isMismatch ? -1 : kind, violation?.step ?? 0)
     }
     return properties.filter(\.isNotable).sorted { sortKey($0) < sortKey($1) }
   }

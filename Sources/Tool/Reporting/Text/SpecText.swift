@@ -10,7 +10,8 @@ extension SpecResult {
         ? "\(name): the mapping only stutters"
         : "\(name): \(NumberFormat.withCommas(matched)) of \(NumberFormat.pluralised(Int(clamping: steps), "step")) match"
     ]
-    if let states {
+    // Random walks store no states.
+    if let states, states > 0 {
       parts[0] += " in \(NumberFormat.withCommas(states)) states, searched without reduction"
     }
     parts.append(
@@ -60,6 +61,9 @@ extension [SpecResult] {
 
   /// The coverage, and every mismatch in full.
   var detailedLines: [String] { coverageLines + flatMap { $0.mismatchLines(isBrief: false) } }
+
+  /// The details for a page; empty without modules.
+  var markup: Markup { isEmpty ? "" : "<pre>\(detailedLines.joined(separator: "\n"))</pre>" }
 
   /// The module with the earliest mismatch.
   var firstMismatched: SpecResult? {

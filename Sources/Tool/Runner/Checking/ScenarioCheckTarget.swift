@@ -164,12 +164,14 @@ package struct ScenarioCheckTarget: CheckTarget {
     }
     if !options.properties.isEmpty { return options.properties }
     let expected = options.isAroundSchedule ? [] : check.expectations.map(\.subject)
-    return scenario.properties.filter { name in
-      let (isFormula, isLiveness) = system.classifyProperty(scenario, name)
-      let timed = system.schema.timerDependentProperties.first { $0.property == name }
-      return isFormula && (!isLiveness || expected.contains(name))
-        && timed.map { check.timers.mayFire($0.timer) } ?? true
-    } + specProperties
+    // The modules come first, so that reports show the wrong step and not the later damage.
+    return specProperties
+      + scenario.properties.filter { name in
+        let (isFormula, isLiveness) = system.classifyProperty(scenario, name)
+        let timed = system.schema.timerDependentProperties.first { $0.property == name }
+        return isFormula && (!isLiveness || expected.contains(name))
+          && timed.map { check.timers.mayFire($0.timer) } ?? true
+      }
   }
 
   package func configure(_ request: inout ModelCheckRequest) {

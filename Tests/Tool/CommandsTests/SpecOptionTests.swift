@@ -1,0 +1,90 @@
+import Testing
+
+@testable import Commands
+@testable import Host
+
+@Suite("The option --spec")
+struct SpecOptionTests {
+  private static let broken = ["signed-vote", "--case", "broken", "--spec"]
+
+  @Test("A mismatch shows its conjunct and values, and its replay command repeats it")
+  func mismatch() throws {
+    let folder = try TemporaryFolder()
+    let run = nocturne(["run"] + Self.broken + ["--seeds", "1..10", "--out", folder.path])
+    #expect(run.exit == .met, "\(run.output)")
+    for part in ["nearest     Vote(", "VoteOnce.tla:", "/\\ voted[r] = {}", "^~~~", "changed  "] {
+      #expect(run.output.contains(part), "\(part)")
+    }
+    let lines = run.output.split(separator: "\n")
+    let replay = try #require(lines.first { $0.hasPrefix("replay: ") })
+    let again = nocturne(replay.split(separator: " ").dropFirst(2).map(String.init))
+    #expect(again.output.contains("verdict: Spec:VoteOnce violated"))
+    let stored = folder.path + "/signed-vote/repaired/broken,spec/1-10"
+    #expect(nocturne(["replay", stored]).output.contains("verdict: Spec:VoteOnce"))
+  }
+
+  @Test(
+    "Both engines write 'spec' into their JSON",
+    arguments: [["run", "--seeds", "1..10"], ["check", "--property", "Spec:VoteOnce"]])
+  func json(command: [String]) throws {
+    let folder = try TemporaryFolder()
+    let answer = nocturne(command + Self.broken + ["--json", "--out", folder.path])
+    #expect(answer.exit == .met)
+    let text = answer.output.filter { !$0.isWhitespace }
+    for part in [#""spec":{"steps":"#, #""firstMismatch":{"step":"#, #""conjunct":"voted[r]={}""#] {
+      #expect(text.contains(part), "\(part)")
+    }
+  }
+
+  @Test("A shrunk run and a saved counterexample replay", arguments: ["shrink", "check"])
+  func saved(command: String) throws {
+    let folder = try TemporaryFolder()
+    let file = folder.path + "/twice.yaml"
+    let options =
+      command == "check"
+      ? ["--reduce", "por", "--save", file, "--out", folder.path] : ["--out", file]
+    #expect(nocturne([command] + Self.broken + options).exit == .met)
+    // Two proposals reach one replica.
+    #expect(try fileText(file).matches(of: /- (deliver|say)/).count == 2)
+    for flag in [[], ["--spec"]] {
+      let run = nocturne(["run", file, "--out", folder.path] + flag)
+      #expect(run.exit == .met && run.output.contains("verdict: Spec:VoteOnce violated"))
+    }
+  }
+
+  @Test("Without the option, an expectation about a module is reported as not checked")
+  func skipped() throws {
+    let folder = try TemporaryFolder()
+    for command in [["run", "--seeds", "1..10"], ["check", "--reduce", "por"]] {
+      let answer = nocturne(command + ["signed-vote", "--case", "broken", "--out", folder.path])
+      #expect(answer.output.contains("VoteOnce is NOT checked: it needs --spec"))
+    }
+  }
+
+  @Test("A reduction does not apply to the search that checks steps")
+  func reduction() throws {
+    let folder = try TemporaryFolder()
+    let words =
+      ["check", "signed-vote", "--case", "correct", "--spec", "--out", folder.path] + [
+        "--set", "check.byzantine.closure.types=[PROPOSE]",
+      ]
+    let rows = ["none", "por"].map { reduction in
+      nocturne(words + ["--reduce", reduction]).output.split(separator: "\n")
+        .first { $0.hasPrefix("spec ") }
+    }
+    #expect(rows[0] == rows[1] && rows[0]?.contains("searched without reduction") == true)
+  }
+
+  @Test(
+    "A system, a variant or a model without a mapping is refused",
+    arguments: [
+      "run three-phase-forks", "check three-phase-forks", "check two-phase-commit",
+      "run noc-s1-fork --variant published",
+    ])
+  func refused(line: String) throws {
+    let folder = try TemporaryFolder()
+    let answer = nocturne(
+      line.split(separator: " ").map(String.init) + ["--spec", "--out", folder.path])
+    #expect(answer.exit == .badInput && answer.errors.contains("no refinement mapping"))
+  }
+}
