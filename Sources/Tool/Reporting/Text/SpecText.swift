@@ -63,7 +63,10 @@ extension [SpecResult] {
   var detailedLines: [String] { coverageLines + flatMap { $0.mismatchLines(isBrief: false) } }
 
   /// The details for a page; empty without modules.
-  var markup: Markup { isEmpty ? "" : "<pre>\(detailedLines.joined(separator: "\n"))</pre>" }
+  var markup: Markup {
+    let lines = detailedLines.map { "\($0)\n" as Markup }
+    return isEmpty ? "" : "<pre>\(lines)</pre>"
+  }
 
   /// The module with the earliest mismatch.
   var firstMismatched: SpecResult? {
