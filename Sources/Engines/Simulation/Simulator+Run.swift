@@ -172,8 +172,13 @@ extension Simulator {
   @inline(__always)
   mutating func deliverMessage(_ entry: EventQueue.Entry) {
     let message = receiveMessage(entry)
-    runNodeStep(
-      Int(entry.to), .received(consume message, from: NodeID(Int(entry.from))), due: entry.time)
+    let (host, sender) = (Int(entry.to), NodeID(Int(entry.from)))
+    // Each branch builds its own input. A shared one would be destroyed by slow, generic code.
+    if isStepWatched {
+      runNodeStepNotInlined(host, .received(consume message, from: sender), due: entry.time)
+    } else {
+      runNodeStep(host, .received(consume message, from: sender), due: entry.time)
+    }
   }
 
   /// Records a delivery, and takes the message out of the slab.
@@ -224,7 +229,7 @@ extension Simulator {
     if isCaptured { addToTrace(timer: timer, kind, entry) }
   }
 
-  /// Runs a node's step. Performs its effects now, or defers them if the step costs CPU time.
+  /// Runs an unwatched step. Performs its effects now, or defers them if the step costs CPU time.
   ///
   /// - Parameter due: The input's due time, which is before now if the input was queued.
   @inlinable
@@ -242,12 +247,6 @@ extension Simulator {
   @inlinable
   @inline(__always)
   mutating func callNodeStep(_ host: Int, _ input: Input<N.S>) {
-    if isStepWatched { callWatchedStep(host, input) } else { callUnwatchedStep(host, input) }
-  }
-
-  @inlinable
-  @inline(__always)
-  mutating func callUnwatchedStep(_ host: Int, _ input: Input<N.S>) {
     // Safe: the host index is in bounds.
     let identity = unsafe hosts[host].identity
     context.beginStep(
@@ -259,11 +258,11 @@ extension Simulator {
     unsafe hosts[host].nextTicket = context.nextTicketNumber
   }
 
-  /// A non-inlined variant of `step`, for cold paths.
+  /// A non-inlined variant of `runNodeStep`, for cold paths and for watched steps.
   @inlinable
   @inline(never)
   mutating func runNodeStepNotInlined(_ host: Int, _ input: Input<N.S>, due: UInt64) {
-    callNodeStep(host, input)
+    if isStepWatched { callWatchedStep(host, input) } else { callNodeStep(host, input) }
     if context.cost == .zero {
       performEffectsNotInlined(of: host, due: due, step: recorder.events)
     } else {

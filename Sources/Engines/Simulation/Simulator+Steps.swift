@@ -18,7 +18,7 @@ extension Simulator {
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func callWatchedStep(_ host: Int, _ input: Input<N.S>) {
-    callUnwatchedStep(host, input)
+    callNodeStep(host, input)
     addLogLinesToTrace()
     isStepWatched = !stepMonitors.isEmpty
     guard isStepWatched else { return }

@@ -141,6 +141,34 @@ struct StepCheckingTests {
     #expect("\(error as Any)".contains("VoteOnce: it needs 4 replicas"))
   }
 
+  @Test("The named action is blamed, and not another whose set is infinite")
+  func blame() throws {
+    let text = """
+      ---- MODULE Jumps ----
+      EXTENDS Naturals
+      VARIABLES a, b, c, d
+      Init == a = 0 /\\ b = 0 /\\ c = 0 /\\ d = 0
+      Jump(n) == a' = n /\\ UNCHANGED <<b, c, d>>
+      Step == a' = 1 /\\ b' = 1 /\\ c' = 1 /\\ d' = 1
+      Next == (\\E n \\in Nat : Jump(n)) \\/ Step
+      ====
+      """
+    let modules = try ModuleSet(root: SourceText(name: "Jumps.tla", text: text)) { _ in nil }
+    let model = try Configuration(parsing: SourceText(name: "cfg", text: "INIT Init NEXT Next"))
+    let checker = StepChecker(try Specification(modules, model))
+    let states = try [0, 2].map { value in
+      try checker.makeState(["a", "b", "c", "d"].map { ($0, .int(value)) })
+    }
+    guard
+      case .mismatch(let found) = try checker.checkStep(
+        from: states[0], to: states[1], action: "Step")
+    else {
+      Issue.record("the step matches")
+      return
+    }
+    #expect(found.conjunct == "a' = 1")
+  }
+
   @Test("A replica that restarts has forgotten its vote")
   func restart() throws {
     let report = try Self.run(
