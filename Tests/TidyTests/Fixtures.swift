@@ -50,6 +50,7 @@ extension Fixture {
   ]
 
   private static let determinism: [Fixture] = [
+    Fixture(.determinism, "let a: TLAValue = .record([\"b\": 1])\nvar c: [Int: TLAValue]", [2]),
     Fixture(
       .determinism,
       """

@@ -45,6 +45,8 @@ struct Module {
     switch layer {
     case "Platform", "Tool": ["FoundationEssentials", "Synchronization", "Darwin", "Glibc", "Musl"]
     case "Engines", "Logic": ["Synchronization"]
+    // The threads of a seed sweep share compiled specifications.
+    case "Kit" where name == "Registration": ["Synchronization"]
     default: []
     }
   }

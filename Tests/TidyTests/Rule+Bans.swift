@@ -60,9 +60,15 @@ extension Rule {
   }
 
   /// `[K: V]` as a type or a literal. A group that touches what precedes it is a subscript.
+  ///
+  /// A refinement mapping writes named TLA+ values as `["name": value]`. They keep their order.
   private static func dictionaries(in file: SourceFile) -> [Violation] {
-    file.tokens.indices.compactMap { index in
+    let isMapping = file.tokens.contains { $0.isWord("TLAValue") || $0.isWord("SpecSteps") }
+    return file.tokens.indices.compactMap { index in
       guard file.tokens[index].isSymbol("["), !isSubscript(index, file) else { return nil }
+      if isMapping, let key = file.token(index + 1), key.kind == .string || key.isSymbol(":") {
+        return nil
+      }
       var position = index + 1
       let end = file.closing(index)
       while position < end {

@@ -2,7 +2,7 @@ public import Determinism
 
 /// One step of a node.
 ///
-/// The step is seen when the node takes it. A crash can still lose its effects, if it costs CPU time.
+/// It is seen when the node takes it. If it costs CPU time, a crash can still lose its effects.
 public struct NodeStep<N: Node> {
   public let node: NodeID
   public let isByzantine: Bool

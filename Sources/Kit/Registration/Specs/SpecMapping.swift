@@ -5,7 +5,7 @@ public import Scenarios
 /// A refinement mapping: it translates the steps of nodes into steps of a TLA+ module.
 ///
 /// The value is the mapping's history. A model check keeps it in every explored state, so keep only
-/// what later steps need. A mapping translates and does not decide: the guards belong in the module.
+/// what later steps need. A mapping translates and does not decide: guards belong in the module.
 public protocol SpecMapping: Canonical {
   associatedtype N: Node
 

@@ -36,7 +36,7 @@ public struct SpecSteps: Sendable {
   ///   - action: The name of the action that must match; nil for any action.
   ///   - witnesses: Values for names that `\E` binds. The quantifier's set is then not enumerated.
   ///   - instance: The instance's key.
-  ///   - updates: The changes to the variables, applied in order. Other variables keep their values.
+  ///   - updates: The changes to the variables, in order. Other variables keep their values.
   public mutating func step(
     _ action: String?, witnesses: SpecValues = [:], instance: Int = 0, _ updates: [SpecUpdate]
   ) {

@@ -1,7 +1,7 @@
 import Outcomes
 
 extension JSONWriter {
-  /// Writes `spec`: the totals of all modules, then each module. Writes nothing if none was checked.
+  /// Writes `spec`: the totals of all modules, then each module. Writes nothing if none ran.
   mutating func writeSpecs(_ specs: [SpecResult]) {
     guard specs.contains(where: { $0.runs > 0 }) else { return }
     writeObject("spec") { json in

@@ -45,18 +45,7 @@ extension ScenarioRunner {
     singleCaseOption: String? = nil
   ) throws(RunFailure) -> [CheckJob] {
     if let model = models.first(where: { $0.name == name }) {
-      guard caseName == nil, overrides.isEmpty else {
-        throw .checkCommandError(
-          [name], RunDiagnostic.unknownCase, "a model has no fields or cases",
-          hint: "choose its bounds or its variant")
-      }
-      if options.checksSpecs {
-        throw .diagnostics(
-          .checkArgumentError(
-            [name, "--spec"], RunDiagnostic.noMapping,
-            "the model '\(name)' has no refinement mapping",
-            hint: "'--spec' checks the steps of a scenario's nodes"))
-      }
+      try refuseScenarioOptions(forModel: name, caseName, overrides, options)
       return [try CheckJob(ModelCheckTarget(model, options), options)]
     }
     guard ScenarioLocator.resolvePath(name) != nil || !ScenarioLocator.paths(named: name).isEmpty
@@ -106,5 +95,22 @@ extension ScenarioRunner {
     }
     planned[0].0.warnings += warnings
     return try planned.map(CheckJob.init)
+  }
+
+  private func refuseScenarioOptions(
+    forModel name: String, _ caseName: String?, _ overrides: [Setting], _ options: CheckOptions
+  ) throws(RunFailure) {
+    guard caseName == nil, overrides.isEmpty else {
+      throw .checkCommandError(
+        [name], RunDiagnostic.unknownCase, "a model has no fields or cases",
+        hint: "choose its bounds or its variant")
+    }
+    if options.checksSpecs {
+      throw .diagnostics(
+        .checkArgumentError(
+          [name, "--spec"], RunDiagnostic.noMapping,
+          "the model '\(name)' has no refinement mapping",
+          hint: "'--spec' checks the steps of a scenario's nodes"))
+    }
   }
 }
