@@ -2,7 +2,8 @@ public import Determinism
 
 /// One step of a node.
 ///
-/// It is seen when the node takes it. If it costs CPU time, a crash can still lose its effects.
+/// A monitor sees the step when the node takes it. If the step costs CPU time, a crash during that
+/// time can still lose its effects.
 public struct NodeStep<N: Node> {
   public let node: NodeID
   public let isByzantine: Bool

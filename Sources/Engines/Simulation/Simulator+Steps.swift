@@ -3,7 +3,7 @@ public import Machine
 public import Outcomes
 import TemporalLogic
 
-// Shows the nodes' steps to traces and to step monitors. Other steps cost only one check of a flag.
+// Passes the nodes' steps to traces and step monitors. An unwatched step only tests one flag.
 extension Simulator {
   /// Checks every step against the monitors' specifications. Call it before the run starts.
   @_semantics("optimize.sil.specialize.generic.never")
@@ -13,7 +13,7 @@ extension Simulator {
     isStepWatched = !monitors.isEmpty
   }
 
-  /// Calls the node's `step`, and passes it to the trace and the step monitors.
+  /// Runs one step of the node, and passes that step to the trace and the step monitors.
   @usableFromInline
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")

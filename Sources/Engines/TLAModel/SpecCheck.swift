@@ -4,9 +4,9 @@ import Synchronization
 public import TLAPlus
 import TemporalLogic
 
-/// The result of model checking a specification. It ends at the first violation, as TLC does.
+/// The result of model checking a specification. As in TLC, the first violation ends the search.
 public struct SpecCheck: Sendable {
-  /// What went wrong.
+  /// The kind of violation or error.
   public enum Kind: String, Sendable {
     case invariant, action, temporal, assume, assert, deadlock, evaluation
   }
@@ -21,7 +21,7 @@ public struct SpecCheck: Sendable {
     public var changes: [(name: String, before: String, after: String)]
   }
 
-  /// Nil if nothing is violated. With a ``limit``, that proves nothing.
+  /// Nil if no violation was found. If ``limit`` is set, nil proves nothing.
   public internal(set) var kind: Kind?
   /// The name of the violated invariant or property.
   public internal(set) var violated: String?
@@ -32,7 +32,7 @@ public struct SpecCheck: Sendable {
   /// Nil if there was no search, because the module has only assumptions or one is false.
   public internal(set) var counts: ExplorationCounts?
   public internal(set) var trace: [State] = []
-  /// The number, from 1, of the state that follows the last state of a lasso.
+  /// For a lasso, the state to which the last state returns. States count from 1.
   public internal(set) var backTo: Int?
   /// Whether a counterexample stutters forever in its last state.
   public internal(set) var isStuttering = false
@@ -93,7 +93,7 @@ public struct SpecCheck: Sendable {
     }
   }
 
-  /// Records an evaluation error as the result. Anything unsupported is refused instead.
+  /// Records an evaluation error as the result. Throws any other error, such as `unsupported`.
   private mutating func report(_ error: SpecError) throws(SpecError) {
     let code = error.diagnostics.first.flatMap { SpecDiagnostic(rawValue: $0.code) }
     guard code == .evaluation || code == .assertion || code == .tooLarge else { throw error }
@@ -155,7 +155,8 @@ public struct SpecCheck: Sendable {
       }
     }
     _ = try system.letter(in: last.span)
-    // Only a limit can fail once and then succeed, because caches save work.
+    // The search met an error that does not repeat here. That can only be an exceeded limit,
+    // because cached results make a second evaluation cheaper.
     throw system.firstFailure.value.withLock { $0?.error } ?? SpecError([])
   }
 

@@ -6,7 +6,7 @@ extension TLASystem {
   /// The searches that decide the temporal conjuncts of the properties. A property holds if all
   /// conjuncts with its name do. Check them with stuttering everywhere.
   ///
-  /// One system has 64 propositions at most, so many conjuncts need several searches.
+  /// A system has at most 64 propositions. Conjuncts that do not fit get another search.
   public func livenessChecks() -> [(system: TLASystem, properties: [TemporalProperty])] {
     var empty = TLASystem(specification)
     (empty.propositions, empty.pulses, empty.isForLiveness) = ([], 0, true)
@@ -40,7 +40,7 @@ extension TLASystem {
   private mutating func translate(_ formula: TemporalFormula, _ store: inout FormulaStore)
     -> FormulaID
   {
-    // The model checker refuses such a system, so the rest of the formula does not matter.
+    // The model checker refuses more than 64 propositions, so the result does not matter.
     if propositions.count > 64 { return FormulaStore.false }
     switch formula {
     case .state(let predicate):
@@ -52,7 +52,7 @@ extension TLASystem {
       let bit = addProposition(name)
       stepAtoms.append(Atom(predicates: [predicate], bit: bit))
       pulses |= bit
-      // A step's propositions belong to the position after it.
+      // The model checker sets a step's proposition in the state after the step.
       return store.make(.next, store.makeAtom(name))
     case .not(let part): return store.make(.not, translate(part, &store))
     case .always(let part): return store.make(.always, translate(part, &store))

@@ -11,7 +11,7 @@ public struct TLASystem: TransitionSystem {
   /// The name of the property that an evaluation error violates.
   public static let evaluation = "evaluation"
 
-  /// A proposition: whether all its predicates are true, or the opposite.
+  /// A proposition: the conjunction of its predicates, or the negation of that conjunction.
   struct Atom: Sendable {
     var predicates: [Predicate]
     var bit: UInt64
@@ -23,21 +23,23 @@ public struct TLASystem: TransitionSystem {
   public internal(set) var propositions: [String] = []
   public internal(set) var pulses: UInt64 = 0
   public internal(set) var fairness: [ActionFairness] = []
-  /// One for each property with a safety part, after one that an evaluation error violates.
+  /// First the property ``evaluation``, then one for each property that has a safety part.
   public private(set) var stateProperties: [StateProperty] = []
   public private(set) var hasFailed = false
   var (stateAtoms, stepAtoms, initialAtoms): ([Atom], [Atom], [Atom]) = ([], [], [])
-  /// Whether states outside the constraints are left out at once, as TLC does for liveness.
+  /// Whether the system is for a liveness search. As in TLC, it then emits no state that is outside
+  /// the constraints.
   var isForLiveness = false
-  /// The first error in a search for liveness, which reports no path itself.
+  /// The first evaluation error of any copy of the system, with its state. The state is empty if
+  /// the initial predicate failed.
   let firstFailure = FailureRecord()
   /// A state that counts as an evaluation error, so that a search finds the path to it.
   var target: [UInt32]?
-  private var workspace: Workspace?
+  private var box: EvaluatorBox?
   private var successor: [UInt32]
 
-  /// Each copy of the system makes its own, on first use.
-  private final class Workspace: @unchecked Sendable {
+  /// Holds the evaluator. Each copy of the system makes its own box on first use.
+  private final class EvaluatorBox: @unchecked Sendable {
     // Sendable is unchecked, because it is used only while it is uniquely referenced.
     let evaluator: StateEvaluator
 
@@ -88,9 +90,9 @@ public struct TLASystem: TransitionSystem {
   /// This copy's evaluator.
   public var evaluator: StateEvaluator {
     mutating get {
-      if isKnownUniquelyReferenced(&workspace), let workspace { return workspace.evaluator }
-      let fresh = Workspace(specification)
-      workspace = fresh
+      if isKnownUniquelyReferenced(&box), let box { return box.evaluator }
+      let fresh = EvaluatorBox(specification)
+      box = fresh
       return fresh.evaluator
     }
   }
@@ -125,7 +127,8 @@ public struct TLASystem: TransitionSystem {
       let (action, count) = evaluator.solution(index, into: &successor)
       var pulses: UInt64 = 0
       if !isPlain {
-        // For safety too, because an error in a constraint can only be reported from here.
+        // A safety search also evaluates the constraints here, because `satisfiesConstraint` cannot
+        // report an error.
         let isInside = try isInsideConstraints(successor.span, from: row, evaluator)
         if isForLiveness && !isInside { continue }
         evaluator.load(successor.span, next: successor.span)
@@ -216,7 +219,8 @@ public struct TLASystem: TransitionSystem {
 
   // MARK: Identity
 
-  // A state whose view has no value must still be new, so that its error is reported.
+  // If the `VIEW` has no value, the fingerprint is 1. The first such state counts as new, so the
+  // search evaluates it and reports the error.
 
   public mutating func fingerprint(of row: Span<UInt32>) -> UInt64 {
     (try? evaluator.fingerprint(of: row)) ?? 1

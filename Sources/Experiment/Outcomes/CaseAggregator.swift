@@ -21,7 +21,7 @@ public struct CaseAggregator: Sendable {
   public var messageTypes: [String] = []
   /// The order in which the report lists kinds of faults; others follow by name.
   public var faultKinds: [String] = []
-  /// The modules about which the scenario expects a verdict, but which were not to be checked.
+  /// The modules that have an expected verdict in the scenario, but were not selected for checking.
   public var skippedSpecs: [SpecResult] = []
 
   public var totals = CaseTotals()

@@ -138,8 +138,8 @@ public struct ModelCheckResult: Sendable {
     /// Whether the property was neither proved nor refuted.
     public var isUndecided: Bool { verdict == .inconclusive || verdict == .notFound }
 
-    /// Whether the verdict contradicts the expectation. Without an expectation, a violation does,
-    /// and so does a refinement mapping that only stutters.
+    /// Whether the verdict contradicts the expectation. Without an expectation, this is true for a
+    /// violation, and for a refinement mapping that only stutters.
     public var isRefuted: Bool {
       let onlyStutters = verdict == .vacuous && name.hasPrefix(SpecResult.propertyPrefix)
       return !isUndecided && !(isMet ?? (verdict != .violated && !onlyStutters))

@@ -14,7 +14,7 @@ public protocol StepMonitor<N> {
 
   /// Checks an event, and counts it in `result`.
   mutating func observe(_ event: NodeEvent<N>, _ result: inout SpecResult)
-  /// Encodes the state by value, so that the bytes do not depend on what other runs came before.
+  /// Encodes the state by value, so that the bytes do not depend on earlier runs.
   func encode(into writer: inout CanonicalWriter)
 }
 

@@ -6,7 +6,7 @@ public struct EvaluationLimits: Sendable {
   public var elements = 1 << 24 - 1
   /// The size of all distinct values together; at most 8 GiB.
   public var valueBytes = 8 << 30
-  /// The stack for recursion. The calling thread needs twice as much.
+  /// The stack space for recursion. The calling thread's stack must be twice as large.
   public var stackBytes = 3 << 20
   /// The number of operations after all definitions are expanded.
   public var nodes = 4_000_000

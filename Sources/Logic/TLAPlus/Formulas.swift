@@ -8,7 +8,7 @@ public struct Predicate: @unchecked Sendable {
 /// A temporal formula in which every quantifier is expanded.
 public indirect enum TemporalFormula: Sendable {
   case state(Predicate)
-  /// The next step is an `<<A>>_v` step. No stuttering step is one.
+  /// The next step satisfies `<<A>>_v`. This is false for every stuttering step.
   case step(Predicate)
   case not(TemporalFormula)
   case and([TemporalFormula])
@@ -66,7 +66,7 @@ extension Evaluator {
   /// The operands of a connective, or the instances of a quantifier.
   private func parts(of formula: Predicate) throws(Failed) -> [Predicate] {
     let node = formula.node.uncached
-    // A part costs far more to check than an operation costs to evaluate.
+    // Model checking a part costs far more than one operation, so each part counts as much work.
     let cost = max(1_000, limits.work >> 18)
     try spend(cost * node.operands.count)
     guard node.operation == .forAll || node.operation == .exists else {
@@ -107,7 +107,7 @@ extension Evaluator {
     let node = formula.node.uncached
     if node.level <= .state { return .state(formula) }
     if program[node].isSubscripted {
-      // `[A]_v` is false exactly of the steps that change `v` and are not `A` steps.
+      // `[A]_v` is `~<<~A>>_v`.
       return node.operation == .and ? .step(formula) : .not(.step(negated(formula)))
     }
     if node.operation == .fairness {
@@ -123,7 +123,8 @@ extension Evaluator {
       throw locate(fail(message, .level), at: node)
     }
     let parts = try parts(of: formula).map(temporal)
-    // These two use an operand twice. Counting that work bounds the size of the result.
+    // `<=>` and `IF` use an operand twice. The second translation is discarded: it only spends
+    // work, so that the work limit also bounds the size of the result.
     if node.operation == .equivalent || node.operation == .conditional {
       _ = try self.parts(of: formula).map(temporal)
     }

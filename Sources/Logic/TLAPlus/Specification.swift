@@ -177,7 +177,7 @@ extension Compiler {
       at: name.span, .level, hint: node.level == .temporal ? "list it as a PROPERTY" : nil)
   }
 
-  /// A node that binds the predicate's names itself.
+  /// The predicate as one node: each binding becomes `\E name \in {value}`.
   fileprivate func closed(_ predicate: Predicate) throws(SpecError) -> Node {
     var node = predicate.node
     let span = program[node].span

@@ -34,14 +34,14 @@ public final class StateEvaluator {
 
   public var solutionCount: Int { evaluator.solutions.count / stride }
 
-  /// If the last search failed at a successor with a variable missing, the values that it has.
+  /// The variables that have a value, if the last search failed because an action left one out.
   public var incompleteSuccessor: [(name: String, value: String)]? {
     evaluator.incompleteSuccessor.map { describe($0).filter { $0.value != "…" } }
   }
 
   /// Copies a solution into `state`.
   ///
-  /// - Returns: Its action, and how often TLC generates it in a row.
+  /// - Returns: Its action, and the number of times that TLC generates this solution.
   public func solution(_ index: Int, into state: inout [UInt32]) -> (action: Int, count: Int) {
     precondition(index < solutionCount, "solution \(index) of \(solutionCount)")
     let words = evaluator.solutions.storage.part(from: index &* stride, count: stride)
@@ -151,8 +151,8 @@ public final class StateEvaluator {
     return hash
   }
 
-  /// A hash of a state's words, or of its `VIEW`. Its 128 bits make a collision too unlikely for
-  /// the words' dependence on the process to matter.
+  /// A hash of a state's words, or of its `VIEW`. It can differ between processes. That affects no
+  /// result, because a collision in 128 bits is very unlikely.
   public func fingerprint128(of state: Span<UInt32>) throws(SpecError) -> Fingerprint128 {
     var hash = FingerprintAccumulator()
     if let view = try view(of: state) {
@@ -200,7 +200,7 @@ public final class StateEvaluator {
     evaluator.describe(state)
   }
 
-  /// The fields of the configuration's `ALIAS`; nil if it has none, or if that has no value.
+  /// The fields of the `ALIAS`; nil if there is none, or if it does not evaluate to a record.
   public func describeAlias(_ state: [UInt32], next: [UInt32]) -> [(name: String, value: String)]? {
     load(state.span, next: next.span)
     guard let alias = specification.alias, let record = try? evaluator.evaluate(alias),

@@ -60,7 +60,7 @@ enum SpecBenchmarks {
       let library = Set(SpecLibrary.paths.map { Path.join(folder, Path.parent(of: $0)) }).sorted()
       func tlc(_ model: Model) throws(FileError) -> Usage {
         let (path, name) = (Path.join(folder, model.path), Path.name(of: model.path))
-        // TLC 2.15 has the option `-deadlock` in place of this line.
+        // TLC 2.15 does not know `CHECK_DEADLOCK FALSE`, and needs the option `-deadlock` instead.
         let text = String(decoding: try FileSystem.content(of: path), as: UTF8.self)
         let plain = text.replacing("CHECK_DEADLOCK FALSE", with: "")
         try AtomicFile.write(plain, to: path)

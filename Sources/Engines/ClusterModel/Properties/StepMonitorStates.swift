@@ -43,8 +43,8 @@ struct StepMonitorStates<N: Node> {
     return after
   }
 
-  /// Repeats a run, and returns its first mismatch. A state does not keep one, because all runs
-  /// with a mismatch share a state.
+  /// Replays a run, and returns its first mismatch. The interned state cannot give it, because all
+  /// runs with a mismatch share one state.
   func firstMismatch(in moves: [TracedMove]) -> SpecMismatch? {
     var (monitor, uncounted) = (states[0], result)
     for traced in moves {

@@ -12,7 +12,7 @@ extension YAMLNode {
   /// The node's bytes in its file.
   package var range: Range<Int> { location.range }
 
-  /// The items of a list. Any other node is a list of itself.
+  /// The items of a list. Any other node counts as a list with one item.
   package var items: [YAMLNode] {
     if case .sequence(let items) = content { items } else { [self] }
   }

@@ -18,7 +18,7 @@ extension MappedCluster {
 }
 
 extension SimulationSetup {
-  /// Adds a step monitor for each binding, or records why it refuses the scenario.
+  /// Adds a step monitor for each binding, or records why its mapping refuses the scenario.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func monitorSteps<Inner: Node>(
     of honest: Cluster<Inner>, against bindings: [SpecBinding], unwrap: @escaping (N) -> Inner
@@ -37,7 +37,7 @@ extension SimulationSetup {
 extension Blueprint {
   /// Compiles a binding's module for a scenario.
   ///
-  /// - Returns: The reason why the mapping refuses the scenario; nil if it covers it.
+  /// - Returns: The reason why the mapping refuses the scenario; nil if the mapping accepts it.
   @_semantics("optimize.sil.specialize.generic.never")
   func refusal(of binding: SpecBinding, _ scenario: Scenario, adversary: NodeSet)
     throws(SpecError) -> String?
@@ -75,7 +75,7 @@ extension Blueprint {
     let all = outcomes.dropFirst().reduce(outcomes[0]) {
       $0.merged(with: $1, inOrder: request.properties)
     }
-    // The first counterexample is the one that is saved.
+    // Only the first counterexample is saved, so the mismatches go first.
     let mismatches = all.scripts.filter { specs.map(\.property).contains($0.property) }
     return CheckOutcome(
       record: all.record, scripts: mismatches + all.scripts.dropLast(mismatches.count))

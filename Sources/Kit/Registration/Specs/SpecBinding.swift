@@ -35,7 +35,7 @@ public struct SpecBinding: Sendable {
     self.init(module, name, find, factory)
   }
 
-  /// Binds a module of `specs/`. If there is a module `Run<name>`, it is the root.
+  /// Binds a module of `specs/`. If the module `Run<name>` exists, that is the root module.
   ///
   /// - Precondition: `specs/` has the module.
   public init<M: SpecMapping>(shipped name: String, mapping: M.Type) {
@@ -106,7 +106,7 @@ struct MappingFactory<N: Node>: Sendable {
   let start: @Sendable (MappedCluster<N>, inout SpecSteps) -> any RunningMapping<N>
 }
 
-/// A mapping of either kind, during a run.
+/// A mapping during a run: a ``SpecMapping``, or a function of the nodes' states.
 protocol RunningMapping<N>: Sendable {
   associatedtype N: Node
 

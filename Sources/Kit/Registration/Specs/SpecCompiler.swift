@@ -5,7 +5,7 @@ import TLAPlus
 
 /// Parses a module once, and keeps its compiled forms for the next runs with the same constants.
 final class SpecCompiler: Sendable {
-  /// A checker that one run or search has to itself. It returns to the compiler afterwards.
+  /// The exclusive use of a checker by one run or search. `deinit` returns it to the compiler.
   final class Lease {
     let checker: StepChecker
     private let compiled: Compiled
@@ -75,7 +75,8 @@ final class SpecCompiler: Sendable {
 }
 
 extension TLAValue {
-  /// Encodes the tree as written. Equal bytes mean equal values, but not the reverse.
+  /// Encodes the tree as written. Equal bytes mean equal values, but equal values can have
+  /// different bytes.
   fileprivate func encode(into writer: inout CanonicalWriter) {
     let (tag, text, parts): (UInt8, String, [TLAValue]) =
       switch self {

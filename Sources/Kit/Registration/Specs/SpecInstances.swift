@@ -3,7 +3,7 @@ import Diagnostics
 import Outcomes
 import TLAPlus
 
-/// The running instances of a module. It checks the steps with which a mapping answers.
+/// The running instances of a module. It checks the steps that a mapping produces.
 struct SpecInstances {
   private let lease: SpecCompiler.Lease
   /// For each action of the specification, its index in ``SpecResult/actions``.
@@ -73,7 +73,7 @@ struct SpecInstances {
     return nil
   }
 
-  /// Encodes the states by value. Their words depend on the order in which values were interned.
+  /// Encodes the states as text, because their words depend on the order of interning.
   func encode(into writer: inout CanonicalWriter) {
     writer.encode(states.keys)
     for state in states.values { writer.encode(lease.checker.hashes(of: state)) }

@@ -4,8 +4,9 @@ public import Scenarios
 
 /// A refinement mapping: it translates the steps of nodes into steps of a TLA+ module.
 ///
-/// The value is the mapping's history. A model check keeps it in every explored state, so keep only
-/// what later steps need. A mapping translates and does not decide: guards belong in the module.
+/// The stored properties are the mapping's history variables. A model check keeps them in every
+/// explored state, so store only what later steps need. A mapping only translates: the guards
+/// belong in the module.
 public protocol SpecMapping: Canonical {
   associatedtype N: Node
 
@@ -17,7 +18,7 @@ public protocol SpecMapping: Canonical {
   /// Makes the history before any node starts. It can begin instances of the module.
   init(_ cluster: MappedCluster<N>, _ spec: inout SpecSteps)
 
-  /// Translates a step of a node into any number of steps of the module. None is a stutter.
+  /// Translates a step of a node into steps of the module. To stutter, add no step.
   ///
   /// A model check skips a step that changes nothing, not even the pending messages.
   mutating func observe(_ step: NodeStep<N>, _ spec: inout SpecSteps)

@@ -1,7 +1,7 @@
 public import Determinism
 public import TLAPlus
 
-/// The answer of a refinement mapping: what a node's step means in the module.
+/// The output of a refinement mapping: the steps of the module for one step of a node.
 ///
 /// A mapping can run independent instances of its module, such as one for each slot. They share the
 /// constants, and each has its own variables and an integer key.
@@ -25,7 +25,7 @@ public struct SpecSteps: Sendable {
     items.append((instance, .begin(variables)))
   }
 
-  /// Begins an instance in the current state of a running one, so that they share their past.
+  /// Begins an instance with a copy of a running instance's state. `Init` is not checked.
   public mutating func begin(instance: Int, copying original: Int) {
     items.append((instance, .copy(of: original)))
   }

@@ -13,8 +13,8 @@ extension SystemEntry {
 
   /// Returns the modules against which a scenario's steps are checked.
   ///
-  /// These are the modules that its `properties:` lists. If it lists none, they are all modules of
-  /// its variant with `--spec`, and none without.
+  /// These are the modules that the scenario lists under `properties:`. If it lists none, `--spec`
+  /// selects all modules of the scenario's variant.
   package func checkedSpecs(for scenario: Scenario) -> [SpecBinding] {
     let all = variant(for: scenario).specs
     let listed = all.filter { scenario.properties.contains($0.property) }

@@ -1,6 +1,6 @@
 extension Compiler {
-  /// Compiles `ENABLED`. In an instance, it asks for next values of the instance's own variables,
-  /// and not of the expressions that are substituted for them.
+  /// Compiles `ENABLED`. In an instance, `ENABLED` quantifies over the instance's own primed
+  /// variables, and not over the expressions that `WITH` substitutes for them.
   ///
   /// - Source: Lamport, *Specifying Systems* (2002), §17.8.
   func enabled(
@@ -17,7 +17,7 @@ extension Compiler {
     guard !isHidingVariables, variables.count <= program.variables.count else {
       return try unsupported("ENABLED, WF or SF under this instance's substitutions", at: span)
     }
-    // What was compiled outside has other meanings for the primed variables.
+    // The primed variables get a new meaning here, so earlier compiled forms cannot be reused.
     let outer = compiledSymbols.map { ($0, $0.symbol.nodes, $0.symbol.recursions) }
     func forget() {
       for (symbol, _) in compiledSymbols {
@@ -40,7 +40,8 @@ extension Compiler {
     return node
   }
 
-  /// The variables of the innermost instance that does more than rename variables; else none.
+  /// The variables of the innermost instance whose substitution is not a one-to-one renaming of
+  /// variables. Empty if there is no such instance.
   private func substitutedVariables(around scope: Scope?, at span: SourceSpan) throws(SpecError)
     -> [Symbol]
   {
@@ -80,7 +81,8 @@ extension Compiler {
     case .exists: parts = [1]
     case .conditional: parts = operands[1...].allSatisfy(isNamed) ? [1, 2] : []
     case .and:
-      // An unnamed conjunction is called after its first effect, as in `up[n] /\ Receive(n)`.
+      // An unnamed conjunction takes the name of its first effect: `up[n] /\ Receive(n)` is the
+      // action `Receive`.
       let effect = operands.firstIndex { $0.level == .action && $0.operation != .unchanged }
       let isUnnamed = outer.isEmpty || own.isEmpty
       if let effect, isNamed(operands[effect]), isUnnamed || isChoice(operands[effect]) {
@@ -98,7 +100,7 @@ extension Compiler {
     return program.add(fields, [formula], detail)
   }
 
-  /// Whether a formula is a defined action, or a choice of them.
+  /// Whether a formula is a defined action, or a disjunction of defined actions.
   private func isNamed(_ formula: Node) -> Bool {
     !program[formula].uses.isEmpty || isChoice(formula)
   }

@@ -1,5 +1,5 @@
 extension Compiler {
-  /// The operators that are one operation on their arguments.
+  /// The operators that compile to a single operation, with their arguments as its operands.
   private static let operations: [(name: String, operation: Operation)] = [
     ("=", .equal), ("\\in", .member), ("~", .not), ("=>", .implies), ("<=>", .equivalent),
     ("/\\", .and), ("\\/", .or), ("\\cup", .union), ("\\cap", .intersection), ("\\", .difference),
@@ -96,7 +96,8 @@ extension Compiler {
     return others.isEmpty ? frame : try make(.and, [frame] + others, at: span)
   }
 
-  /// A variable can be assigned by `\subseteq`. Otherwise a test for each element caches best.
+  /// For a variable, this is `small \in SUBSET large`, which can assign it. Otherwise it is
+  /// `\A e \in small : e \in large`, which makes better use of the caches.
   private func subset(_ small: Node, of large: Node, at span: SourceSpan) throws(SpecError) -> Node
   {
     if small.operation == .register && small.level > .constant {

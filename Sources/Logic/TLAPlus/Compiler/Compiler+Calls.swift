@@ -176,8 +176,8 @@ extension Compiler {
 
   /// Compiles the body of a recursive definition, once for each symbol.
   ///
-  /// The calls in the body read what the body reads, which is not yet known. So the body is
-  /// compiled again until its reads no longer grow.
+  /// A recursive call reads the same registers as the body, and these are not yet known. So the
+  /// body is compiled repeatedly, until that set of registers reaches a fixed point.
   private func recursion(
     of symbol: Symbol, _ context: Context, names: [String],
     body: (Recursion, _ parameters: [Node]) throws(SpecError) -> Node

@@ -64,7 +64,8 @@ extension Compiler {
     try expressions.map { expression throws(SpecError) in try compile(expression, context) }
   }
 
-  /// `Name!2`. Only a bulleted list has its items as operands: `a /\ b /\ c` has two.
+  /// Compiles `Name!2`, for a bulleted list only. TLA+ reads the infix form `a /\ b /\ c` as two
+  /// operands, but our parser keeps three.
   private func compileItem(_ number: Int, of name: Name, _ context: Context, at span: SourceSpan)
     throws(SpecError) -> Node
   {
@@ -106,7 +107,7 @@ extension Compiler {
     }
   }
 
-  /// Compiles an operation that binds one register. With several bounds, it holds their tuple.
+  /// Compiles an operation that binds one register. For several bounds, the register is a tuple.
   func compileBinder(
     _ operation: Operation, _ bounds: [Expression.Bound], _ context: Context, at span: SourceSpan,
     body: (Context, _ register: Node) throws(SpecError) -> Node
@@ -170,7 +171,7 @@ extension Compiler {
     return try make(operation, values, at: span, value: order[fields.count])
   }
 
-  /// A function that is written in place is not built, because its domain may be infinite.
+  /// Compiles `f[key]`. If `f` is `[x \in S |-> e]`, it is not built, because `S` may be infinite.
   private func apply(_ function: Node, to key: Node, at span: SourceSpan) throws(SpecError) -> Node
   {
     let inner = function.uncached

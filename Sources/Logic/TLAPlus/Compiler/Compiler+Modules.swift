@@ -181,7 +181,7 @@ extension Compiler {
     let name = assignment.name
     var scope = root
     if let module = assignment.module {
-      // Only the origins of this instance's symbols are used.
+      // This instance is never evaluated. It is loaded only for the `origin` of its symbols.
       scope = try load(module, for: Instantiation((Instance(module: module), root)), from: root)
     }
     let replacement: Symbol

@@ -5,7 +5,7 @@ import Diagnostics
 /// A definition is expanded at each use, with its arguments in place of its parameters. That is
 /// the meaning that TLA+ gives to operators and instances, and it leaves no work for run time.
 final class Compiler {
-  /// Where an expression stands.
+  /// The scope of an expression, and whether the expression is under a prime.
   struct Context {
     var scope: Scope
     var isPrimed = false
@@ -18,7 +18,7 @@ final class Compiler {
   var scopes: [Scope] = []
   /// The configuration's replacements, by ``Symbol/origin``.
   var replacements: [(origin: String, symbol: Symbol, reachesInstances: Bool)] = []
-  /// The symbols whose compiled forms were set, so that a recursive definition can undo that.
+  /// The symbols that hold a compiled form. Recursion and `ENABLED` use the list to discard them.
   var compiledSymbols: [(symbol: Symbol, isPrimed: Bool)] = []
   var assumptions: [(expression: Expression, scope: Scope)] = []
   /// Whether the primed registers stand for an instance's variables, inside its `ENABLED`.
@@ -77,7 +77,7 @@ final class Compiler {
     return try make(.literal, [], at: span, value: value)
   }
 
-  /// A node that fails when it is evaluated. Specifications often have unused parts like that.
+  /// A node that fails only when it is evaluated, because unsupported parts are often unused.
   func unsupported(_ what: String, at span: SourceSpan, hint: String? = nil) throws(SpecError)
     -> Node
   {
@@ -85,7 +85,7 @@ final class Compiler {
     return try make(.unsupported, [], at: span, index: program.unsupportedMessages.count - 1)
   }
 
-  /// Builds a node, and gives a cache to each costly operand that depends on less than the node.
+  /// Builds a node. A costly operand gets a cache if it reads fewer registers than the node.
   func make(
     _ operation: Operation, _ operands: [Node], at span: SourceSpan, index: Int = 0,
     value: Value = .unset, adjust: (inout NodeDetail) -> Void = { _ in }
@@ -168,7 +168,7 @@ final class Compiler {
     return program.add(fields, [node], detail)
   }
 
-  /// A copy of a node with other details.
+  /// A copy of a node, with changed fields or details.
   func copy(_ node: Node, _ change: (inout Node.Fields, inout NodeDetail) -> Void) -> Node {
     var (fields, detail) = (node.fields, program[node])
     change(&fields, &detail)

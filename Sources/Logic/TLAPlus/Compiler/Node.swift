@@ -20,7 +20,7 @@ enum Operation: UInt8 {
   case cached
   /// Calls the recursive operator `index`.
   case call
-  /// Marks its first operand as the action `index`. The others are the action's arguments.
+  /// Marks its only operand as the action `index`. ``NodeDetail/uses`` has the arguments.
   case action
   /// Fails with the message `index`.
   case unsupported
@@ -47,7 +47,8 @@ enum Operation: UInt8 {
   case add, subtract, multiply, divide, modulo, power
   case set, union, intersection, difference, flatten, cardinality, isFinite, permutations
   case tuple, apply, domain, mapping, merge
-  /// The values in the order of the domain `value`. Likewise `recordSet`.
+  /// `value` is the set of field names, and the operands are in its order. The same for
+  /// `recordSet`.
   case record
   /// The element `index` of a tuple of `value` elements.
   case component

@@ -1,12 +1,12 @@
 import Diagnostics
 
-/// The compiled expressions of a specification. It does not change once the compiler is done.
+/// The compiled expressions of a specification. They change only in `Specification.init`.
 ///
 /// All state of an evaluation is in registers: first the variables, then the primed variables, then
 /// one for each bound name. A binder restores its register when it is done, so recursion needs no
 /// frames.
 final class Program: @unchecked Sendable {
-  // Sendable is unchecked, because only the compiler writes, and before any thread reads.
+  // Sendable is unchecked, because all writes happen before another thread can read.
   struct RecursiveOperator {
     /// The register of the first parameter. The others follow.
     var parameters: Int
@@ -51,7 +51,7 @@ final class Program: @unchecked Sendable {
     return Node(nodes.add([fields]))
   }
 
-  /// Adds two caches with this key, and returns the first. The second counts forks.
+  /// Adds two caches with this key, for values and for fork counts. Returns the first one's index.
   func addCaches(key: [Int32]) -> Int {
     cacheKeys += repeatElement(keys.add(key), count: 2)
     return cacheKeys.count - 2

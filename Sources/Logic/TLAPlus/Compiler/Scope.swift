@@ -62,7 +62,7 @@ final class Symbol {
   var nodes: [Node?] = [nil, nil]
   /// The compiled forms, unprimed and primed, of a recursive operator.
   var recursions: [Recursion?] = [nil, nil]
-  /// The definitions of an instance without parameters.
+  /// For an instance without parameters, the scope of its definitions, once it is loaded.
   unowned var instanceScope: Scope?
 
   init(_ meaning: Meaning, in scope: Scope? = nil, origin: String? = nil) {

@@ -14,7 +14,7 @@ extension Evaluator {
 
   /// Returns nil if the formula is true. Among disjuncts, it blames the one nearest to true.
   ///
-  /// It goes on after a false guard, so a conjunct that has no value counts as false.
+  /// It also evaluates the conjuncts after a false guard. If one has no value, it counts as false.
   ///
   /// - Parameter hints: Restricts the actions and quantifiers.
   func blame(_ formula: Node, _ hints: StepHints = StepHints()) -> Blame? {

@@ -86,7 +86,8 @@ extension Evaluator {
       return try makeInteger((left % right + right) % right)
     default:
       if right < 0 || left == 0 && right == 0 { throw fail("\(left)^\(right) is not defined") }
-      // With a base of 0, 1 or -1, only the exponent's parity matters. Other bases overflow by 32.
+      // The loop can stop early. For the bases 0, 1 and -1, only the exponent's parity matters.
+      // Every other base overflows within 32 multiplications.
       var power = 1
       for _ in 0..<min(right, 34 + right % 2) { power = number(try makeInteger(power * left)) }
       return try makeInteger(power)

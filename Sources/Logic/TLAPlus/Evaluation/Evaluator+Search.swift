@@ -1,6 +1,6 @@
 /// The state of a search for the values of variables that satisfy a formula.
 struct SolutionSearch {
-  /// The first register to assign: of the variables for `Init`, of the primed ones for an action.
+  /// The first register to assign: the first variable for `Init`, else the first primed variable.
   var first = 0
   /// Formulas below this level assign nothing.
   var level = Level.action
@@ -24,7 +24,7 @@ private struct Continuation {
     case conjuncts
     /// The body of the quantifier `node`, for the elements of `value` from `position` on.
     case instances
-    /// Gives the register `position` the `value` that it had outside a recursive call.
+    /// Sets the register `position` back to `value`, which it had before a recursive call.
     case restore
   }
 
@@ -53,8 +53,8 @@ private struct Continuation {
   }
 }
 
-// The search follows TLC's rules, which decide both what a specification means to a model checker
-// and how many successors it counts. Each function returns true to end the search.
+// The search follows TLC's rules, so it finds the same successors and counts them as TLC does. The
+// `satisfy` functions return true to end the search, and false to look for more solutions.
 //
 // Source: Lamport, *Specifying Systems* (2002), §14.2.6.
 extension Evaluator {
@@ -232,7 +232,7 @@ extension Evaluator {
   ) throws(Failed) -> Bool {
     let outer = registers[register]
     return try binding(register, to: value) { () throws(Failed) in
-      // In a recursion, the rest may belong to an outer call that uses the same register.
+      // In a recursion, `rest` may belong to an outer call that uses the same register.
       if search.recursionDepth == 0 { return try satisfy(body, rest) }
       return try Continuation(
         kind: .restore, node: body, position: register, value: outer, rest: rest

@@ -11,15 +11,16 @@ final class Evaluator: Workspace {
   /// The memory that the caches may still take, in words.
   var cacheBudget = 1 << 24
   var search = SolutionSearch()
-  /// The states that the search has found: their values, their action and how often each counts.
+  /// The states that the search has found. Each has its variables' values, then three words: its
+  /// action, its weight, and an index into ``actionLabels``.
   var solutions = RawStack<Value>()
-  /// If set, the search adds the action of each solution, with its arguments.
+  /// If set, the search appends each action that it tries, with its arguments.
   var actionLabels: [String]?
   /// The last successor in which an action left a variable without a value.
   var incompleteSuccessor: [UInt32]?
   /// If set, `Print` adds to it.
   var printed: [String]?
-  /// Why the last argument without a value has none.
+  /// The latest error in an argument of a recursive call. Reading that parameter throws it.
   private var argumentFailure: Failure?
   var stackLimit = 0
   private var workLimit: Int
@@ -49,7 +50,8 @@ final class Evaluator: Workspace {
   /// Prepares a new evaluation. The previous one may have failed at any point.
   @inline(__always)
   func begin() {
-    // After one runaway, the other states of the search must not take as long each.
+    // After one evaluation has exceeded the work limit, lower the limit, so that the search ends
+    // soon.
     if fuel < 0 { workLimit = min(workLimit, 1 << 20) }
     (fuel, scratch.count, incomparable.0) = (workLimit, 0, .unset)
     stackLimit = stackAddress() &- limits.stackBytes
@@ -122,11 +124,12 @@ final class Evaluator: Workspace {
     return heap.items(set)
   }
 
-  /// TLC can keep an infinite set in a value, which is unsupported here. Neither can loop over one.
+  /// An infinite set inside a value is `unsupported`, because TLC allows it. A loop over an
+  /// infinite set is an evaluation error, as in TLC. This turns the first error into the second.
   @inline(never)
   private func failToEnumerate(_ set: Node) -> Failed {
-    let isItself = set.fields.isSymbolic && ![.set, .map].contains(set.uncached.operation)
-    if failure.message == Self.infiniteValue && isItself {
+    let isLoopSet = set.fields.isSymbolic && ![.set, .map].contains(set.uncached.operation)
+    if failure.message == Self.infiniteValue && isLoopSet {
       (failure.code, failure.message) = (.evaluation, "cannot enumerate an infinite set")
     }
     return Failed()

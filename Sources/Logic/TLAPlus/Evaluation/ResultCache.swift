@@ -6,7 +6,7 @@ struct ResultCache {
   static var maxEntries: Int { 1 << 14 }
 
   let key: RawArray<Int32>
-  /// Each entry is a result, or `unset`, and then its key.
+  /// Each entry is a result followed by its key. The result of an empty entry is `unset`.
   var entries = RawArray<Value>()
   var capacity = 0
   var (hits, misses) = (0, 0)

@@ -42,7 +42,7 @@ public enum StepMatch: Sendable {
   case mismatch(StepMismatch)
 }
 
-/// What a refinement mapping says about a step. Hints can only reject more steps, never fewer.
+/// The action and the witnesses that a mapping gives for a step. Hints never allow more steps.
 struct StepHints {
   var action: String?
   var witnesses: [(name: String, value: Value)] = []
@@ -62,10 +62,10 @@ public final class StepChecker {
   public let specification: Specification
   private let evaluator: Evaluator
   private let variables: [String]
-  /// The next-state relation without the actions that a hint excludes, by the hint.
+  /// For each action name that a hint has used, the next-state relation restricted to that action.
   private var relations: [(action: String?, relation: Relation?)] = []
 
-  /// The part of the next-state relation above the actions.
+  /// The structure of the next-state relation, as far as hints can affect it.
   private indirect enum Relation {
     case formula(Node)
     case action(Int, Relation)

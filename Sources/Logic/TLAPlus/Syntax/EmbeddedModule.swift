@@ -4,8 +4,9 @@ import Diagnostics
 ///
 /// - Source: Lamport, *Specifying Systems* (2002), sections 18.3 and 9.2.
 enum EmbeddedModule {
-  /// The module with equivalents of operators of the CommunityModules. Their own definitions range
-  /// over infinite or huge sets, so TLC replaces them too. `M_Op` stands for `Op` of module `M`.
+  /// The module that replaces some operators of the CommunityModules. Their original definitions
+  /// range over infinite or huge sets, so TLC replaces them too. `M_Op` replaces `Op` of module
+  /// `M`.
   static let finiteForms = "NocturneFiniteForms"
 
   static func source(of name: String) -> SourceText? {

@@ -2,8 +2,8 @@ import Diagnostics
 
 /// Parses a module and its imports, in SANY's order.
 ///
-/// The order matters because TLC sorts strings by when it first met their text. It meets the
-/// identifiers of all files while it parses them. It meets string literals later, imports first.
+/// The order matters because TLC sorts strings by the first appearance of their text. TLC first
+/// reads the identifiers of all files. Then it reads the string literals, those of imports first.
 struct ModuleLoader {
   static let maxModules = 200
 
@@ -22,7 +22,8 @@ struct ModuleLoader {
   private var knownWords = WordTable<Bool>()
   private var nodes: [Node] = []
 
-  /// A module beside the root is the user's own, even if it has the name of a library.
+  /// The imported libraries that have finite forms. A module in the root's folder does not count:
+  /// it is the user's own, even if it has a library's name.
   var librariesWithFiniteForms: [String] {
     func folder(_ file: Int) -> [Substring] {
       files[file].parser.source.name.split(separator: "/").dropLast()
@@ -98,7 +99,7 @@ struct ModuleLoader {
     files.append((module, parser))
   }
 
-  /// A built-in module hides a root of the same name from the imports.
+  /// If the root has the name of a built-in module, an import of that name finds the built-in one.
   private func node(named name: Name) -> Int? {
     let isStandard = StandardModule.named(name.text) != nil
     return nodes.firstIndex { $0.name == name.text && ($0.file == nil) == isStandard }

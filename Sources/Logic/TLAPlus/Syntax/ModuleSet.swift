@@ -4,7 +4,7 @@ public import Diagnostics
 public struct ModuleSet: Sendable {
   /// The files, by ``SourceSpan/file``.
   public private(set) var sources: [SourceText] = []
-  /// The top-level module of each file. The root is first. Standard modules are not listed.
+  /// The top-level module of each file. The root is first. A ``StandardModule`` has no file.
   private(set) var modules: [Module] = []
   /// The identifiers and strings of all files, in the order in which TLC first meets them.
   private(set) var words: [String] = []

@@ -26,7 +26,7 @@ struct NameCheck {
 
   let sources: [SourceText]
   private(set) var diagnostics: [Diagnostic] = []
-  /// The `A!b` whose `A` is a definition and not an instance.
+  /// The places of each `A!b` in which `A` is a definition and not an instance.
   var subexpressions: [SourceSpan] = []
   var scope = WordTable<Symbol>()
   /// The names in scope, in order of definition.

@@ -12,7 +12,8 @@ extension Parser {
     try list { parser throws(SpecError) in try parser.expression() }
   }
 
-  /// Parses as far as the operators bind tighter than `left`, the operator before the expression.
+  /// Parses an expression that follows the operator `left`. It ends at the first operator that does
+  /// not bind tighter than `left`.
   mutating func expression(after left: OperatorSymbol? = nil) throws(SpecError) -> Expression {
     let (start, deepestOutside) = (position, deepest)
     deepest = 0
@@ -48,7 +49,7 @@ extension Parser {
       ? .and(operands) : name.text == "\\/" ? .or(operands) : .product(operands)
   }
 
-  /// Whether `symbol` takes the operand that stands between `left` and it.
+  /// In `a left b symbol c`, whether `b` is an operand of `symbol`.
   private func binds(_ symbol: OperatorSymbol, after left: OperatorSymbol?) throws(SpecError)
     -> Bool
   {

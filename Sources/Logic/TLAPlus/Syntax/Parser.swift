@@ -6,7 +6,8 @@ import Diagnostics
 struct Parser {
   /// The greatest height of a syntax tree. Every recursive pass relies on it.
   static let maxDepth = 250
-  /// The most operands in a file. The set of `x, y \in S` counts twice, as later passes see it.
+  /// The maximum number of operands in a file. In `x, y \in S`, the set counts twice, because later
+  /// passes visit it twice.
   static let maxSize = 2_000_000
 
   let source: SourceText
@@ -15,11 +16,12 @@ struct Parser {
   var position = 0
   /// The column of the innermost bullet. A token that is not to its right ends the item.
   var bulletColumn = 0
-  /// The nesting at the current token, and the greatest in the expression that is being parsed.
+  /// The nesting depth at the current token. ``deepest`` is its maximum in the current expression.
   var depth = 0
   var deepest = 0
   var size = 0
-  /// The offsets of the `A!b` whose `A` is no instance. Only the name check can find them.
+  /// The offsets of each `A!b` in which `A` is not an instance. ``NameCheck`` finds them, and the
+  /// file is then parsed again.
   var subexpressions: [Int] = []
   /// The modules that the file instantiates, or that its submodules extend.
   var imports: [Name] = []

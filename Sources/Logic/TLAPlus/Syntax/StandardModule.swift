@@ -44,7 +44,7 @@ struct StandardModule: Sendable {
     StandardModule(
       "Randomization",
       "RandomSubset:00 RandomSetOfSubsets:000 RandomSubsetSet:000 TestRandomSetOfSubsets:000"),
-    // The TLA+ text of the following modules is a placeholder for Java code.
+    // TLC implements the following modules in Java. Their TLA+ text is only a placeholder.
     StandardModule(
       "TLCExt",
       """

@@ -4,7 +4,7 @@ struct Token: Sendable {
     case identifier
     /// A reserved word.
     case keyword
-    /// An operator symbol or punctuation. Rules are `----` and `====`, whatever their length.
+    /// An operator symbol or punctuation. A line of `-` or `=` has the text `----` or `====`.
     case symbol
     /// Nil if the number has a fraction or does not fit in 32 bits.
     case number(Int?)

@@ -1,5 +1,5 @@
-/// A view of memory that its owner frees. It has no reference count, which would halve the
-/// evaluator's speed. Only debug builds check indices.
+/// A view of memory that its owner frees. It has no reference count, because counting would halve
+/// the evaluator's speed. Only debug builds check indices.
 @safe
 struct RawArray<Element>: RandomAccessCollection {
   private let base: UnsafeMutablePointer<Element>

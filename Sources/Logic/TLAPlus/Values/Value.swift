@@ -7,7 +7,7 @@ struct Value: Equatable, Sendable {
 
   enum Kind: UInt32 {
     case boolean
-    /// Holds its high and low 16 bits, if it is too large for a word.
+    /// An integer that needs more than 31 bits holds its high and its low 16 bits.
     case integer
     /// Holds its UTF-16 code units, as in TLC. So do the model values.
     case string

@@ -10,7 +10,8 @@ extension Workspace {
     return try finish(isTuple ? .tuple : .function, from: mark)
   }
 
-  /// Pops keys and values in turn, and returns the function. The first value of a key counts.
+  /// Pops alternating keys and values, and returns the function. A repeated key keeps its first
+  /// value.
   func finishFunction(fromPairsAt mark: Int) throws(Failed) -> Value {
     let end = scratch.count
     for index in stride(from: mark, to: end, by: 2) { scratch.push(scratch.storage[index]) }

@@ -33,7 +33,8 @@ extension Workspace {
   func position(of value: Value, in elements: RawArray<Value>) throws(Failed) -> Int? {
     if elements.count > 64 { return try search(value, in: elements) }
     for index in 0..<elements.count where elements[index] == value { return index }
-    // The last element is not a model value, unless all are. So this detects a wrong type.
+    // Throws if the value has the wrong type. It uses the last element, because model values sort
+    // first and can be compared with anything.
     if elements.count > 0 { _ = try areEqual(value, elements[elements.count &- 1]) }
     return nil
   }

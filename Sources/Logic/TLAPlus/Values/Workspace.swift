@@ -3,7 +3,7 @@ struct Failed: Error {}
 
 /// One thread's access to a ``ValueStore``: it builds, compares and takes apart values.
 ///
-/// ``Evaluator`` inherits from it, because a reference to it would be retained on every call.
+/// ``Evaluator`` is a subclass, because a stored reference would cost a retain on every call.
 class Workspace {
   struct Failure {
     var code: SpecDiagnostic
@@ -23,7 +23,7 @@ class Workspace {
   final var failure = Failure(code: .evaluation, message: "")
   /// The work that the current evaluation may still do.
   final var fuel: Int
-  /// The last two values that ``compare(_:_:)`` met and that TLC refuses to compare.
+  /// The latest pair in ``compare(_:_:)`` that TLC refuses to compare; `unset` if there is none.
   final var incomparable = (Value.unset, Value.unset)
   /// The sets `1..n` for small `n`; `unset` until used.
   final let ranges = RawArray(repeating: Value.unset, count: 256)
@@ -206,7 +206,7 @@ extension Workspace {
       incomparable = (left, right)
       return Int(kind.rawValue) - Int(other.rawValue)
     }
-    // One is a tuple, and the other has another domain.
+    // One is a tuple, and the other is a function whose domain is not `1..n`.
     let (tuple, function, sign) = kind == .tuple ? (left, right, 1) : (right, left, -1)
     let keys = heap.items(heap.items(function)[heap.items(function).count - 1])
     if heap.items(tuple).count != keys.count {

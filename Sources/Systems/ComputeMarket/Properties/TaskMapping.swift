@@ -3,18 +3,19 @@ import PBFT
 
 /// The refinement mapping from the router's events to `specs/market/RtaTask`.
 ///
-/// Replicated routers are one state machine: the first correct router to execute a slot speaks for
-/// all. The property Agreement compares the others with it.
+/// Replicated routers are one state machine. The mapping follows the first correct router that
+/// executes each slot. The property Agreement compares the other routers with it.
 @Canonical
 struct TaskMapping: SpecMapping {
-  /// The times until which a worker is in the module's sets; nil while it is not.
+  /// The times at which a worker leaves the sets `attested` and `fresh`; nil if it is not in the
+  /// set.
   @Canonical
   struct Standing: Canonical {
     var attested: Ticks?
     var fresh: Ticks?
   }
 
-  /// The transfers and the payment that the router has not yet ended with an event of a task.
+  /// The transfers and the payment that wait for a task's event, which determines their action.
   private struct Pending {
     var updates: [SpecUpdate] = []
     var paidTask: TaskID?
@@ -22,7 +23,7 @@ struct TaskMapping: SpecMapping {
 
   typealias N = MarketNode
 
-  /// The most that a client starts with in the module, whose integers have 32 bits.
+  /// A client's maximum initial balance in the module, whose integers have 32 bits.
   private static var mostFunds: Tokens { 2_000_000_000 }
 
   private let roles: Roles
@@ -161,8 +162,8 @@ struct TaskMapping: SpecMapping {
     }
   }
 
-  /// Takes a worker out of the sets whose time is over. The module has no clock, so this waits until
-  /// an event names the worker.
+  /// Removes a worker from `attested` and `fresh` if its time there has expired. The module has no
+  /// clock, so this happens only when an event names the worker.
   private mutating func advance(_ worker: NodeID, to time: Ticks, _ spec: inout SpecSteps) {
     let (index, node) = (roles.index(ofWorker: worker), TLAValue.node(worker))
     if standings[index].attested ?? .never <= time {

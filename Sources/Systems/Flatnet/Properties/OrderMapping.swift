@@ -3,7 +3,7 @@ import PBFT
 
 /// The refinement mapping from the nodes to `specs/flatnet/MtorOrder`.
 ///
-/// The module's variables hold all that a node has ever had. A restarted node assigns the same
+/// The module's variables keep their values across a crash. A restarted node assigns the same
 /// values again, which is a stutter.
 @Canonical
 struct OrderMapping: SpecMapping {
@@ -82,7 +82,9 @@ struct OrderMapping: SpecMapping {
         let intent = step.intent(id)
         let update = SpecUpdate.assign("log", at: [node, .int(position)], intent)
         cut?.intents.append(intent)
-        if cut?.updates.append(update) == nil { spec.step("Learn", witnesses: ["v": node], [update]) }
+        if cut?.updates.append(update) == nil {
+          spec.step("Learn", witnesses: ["v": node], [update])
+        }
       case .state: if let cut = cut.take() { learn(cut, in: step, &spec) }
       case .fired(_, let id, .irrevocable):
         let intent = step.intent(id)
@@ -93,7 +95,7 @@ struct OrderMapping: SpecMapping {
     }
   }
 
-  /// The first node that applies a decided batch shows which of its intents count.
+  /// Translates a cut. The first node that applies a decided batch also takes the step `Choose`.
   private mutating func learn(_ cut: Application, in step: NodeStep<N>, _ spec: inout SpecSteps) {
     let (node, intents) = (TLAValue.node(step.node), TLAValue.set(cut.intents))
     if cut.slot == chosenCount + 1, isDecided(cut, in: step) {
@@ -120,7 +122,8 @@ struct OrderMapping: SpecMapping {
 }
 
 extension NodeStep<FlatnetNode> {
-  /// The module's record of a stored intent. Its ID is the hash's first 31 bits, to keep the order.
+  /// The module's record of a stored intent. Its ID is the hash's first 31 bits, so that IDs sort
+  /// as the hashes do.
   fileprivate func intent(_ id: Digest) -> TLAValue {
     guard let stored = state.peer.store.intents.last(where: { $0.id == id }) else {
       preconditionFailure("node \(node) has not stored intent \(id)")

@@ -168,7 +168,7 @@ struct HysteresisMapping: SpecMapping {
     for case .height in step.facts { weight += HealthFailure.chainBreak.weight }
     let limit = settings.degradeAt
     take("Fail", at: node, &spec) { $0.health.window[0] = min($0.health.window[0] + weight, limit) }
-    // The change to SYNC_WS has cleared the flag of a log that this very tick has verified.
+    // One tick can verify the log and return to SYNC_WS, which clears `isLogVerified` again.
     let hasReturned = before.variables.mode == .verifying && now.mode == .normal
     if before.variables.replay == .pending,
       now.replay != .pending || hasReturned && !replica.xavier.isBehindCheckpoint

@@ -2,7 +2,7 @@ public import NocturneKit
 
 /// A node whose facts report PBFT's views and decisions, so that ``PBFTMapping`` can follow it.
 public protocol SpecifiedPBFTNode: PBFTNode {
-  /// The event that a fact reports. It may be nil for all events but `view` and `decided`.
+  /// The event that a fact reports. Only `view` and `decided` are needed; others may give nil.
   static func event(in fact: S.Fact) -> PBFTEvent?
 }
 
@@ -15,8 +15,9 @@ extension SpecBinding {
 
 /// The refinement mapping from PBFT's replicas to the module `XavierPBFT`.
 ///
-/// Each slot is an instance of the module with one slot. A change of view is a step in every slot
-/// above its checkpoint. Instance 0 stands for all unused slots, and a new slot starts as its copy.
+/// Each slot has its own instance of the module, with `MaxSlot = 1`. A view change is a step in
+/// every slot above its checkpoint. Instance 0 stands for all unused slots, and a new slot starts
+/// as a copy of it.
 @Canonical
 struct PBFTMapping<N: SpecifiedPBFTNode>: SpecMapping {
   private let correct: NodeSet
@@ -40,7 +41,7 @@ struct PBFTMapping<N: SpecifiedPBFTNode>: SpecMapping {
         + (size.isUnsafe ? ["the epochs after a fork"] : []))
   }
 
-  /// The module's `Byz` and `Forgetful`. A store that loses acknowledged writes counts as Byzantine.
+  /// The module's `Byz` and `Forgetful`. A replica that loses acknowledged writes is in `Byz`.
   private static func faultyReplicas(of cluster: MappedCluster<N>) -> (NodeSet, NodeSet) {
     let scenario = cluster.scenario
     var byzantine = cluster.byzantine.subtracting(scenario.byzantineNodes)
@@ -168,7 +169,7 @@ struct PBFTMapping<N: SpecifiedPBFTNode>: SpecMapping {
     return Int(slot)
   }
 
-  /// The instances in which a VIEWCHANGE or NEWVIEW is a step, each with the message's entry for it.
+  /// The instances in which a VIEWCHANGE or NEWVIEW is a step, each with the message's entry.
   private mutating func instances(
     above checkpoint: UInt64, with entries: [ProposalBody], _ spec: inout SpecSteps
   ) -> [(slot: UInt64, entry: ProposalBody?)] {
@@ -179,7 +180,7 @@ struct PBFTMapping<N: SpecifiedPBFTNode>: SpecMapping {
   }
 }
 
-/// A thing that a replica has done, and that the module has an action for.
+/// A part of a replica's step that corresponds to an action of the module.
 private enum ReplicaAct {
   case startInFirstView
   case leaveView(ViewChangeBody)

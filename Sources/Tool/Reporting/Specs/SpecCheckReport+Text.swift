@@ -4,7 +4,7 @@ import TLAModel
 import TLAPlus
 
 extension SpecCheckReport {
-  /// The most lines of a brief trace, and of a brief step.
+  /// The maximum number of lines in a brief trace, and in a brief step.
   private static let (traceHeight, stepHeight) = (30, 8)
 
   /// The answer, the figures, the trace, and a line for each verdict.

@@ -51,7 +51,7 @@ public struct SpecCheckReport: Sendable {
     return isInterrupted && result?.limit == .time ? "interrupt" : result?.limit?.rawValue
   }
 
-  /// Whether a valid module was refused, as opposed to one with a mistake in it.
+  /// Whether the module is valid, but uses something unsupported.
   private var isUnsupported: Bool {
     let errors = diagnostics.filter { $0.severity == .error }
     return errors.allSatisfy { $0.code == SpecDiagnostic.unsupported.rawValue }

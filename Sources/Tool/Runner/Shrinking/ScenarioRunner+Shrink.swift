@@ -117,7 +117,7 @@ extension LoadedScenario {
     aggregator.addRun(try run(scenarioCase, seed: seed).record)
     let properties = aggregator.makeReport { replayCommand(scenarioCase, seed: $0) }.properties
       .filter { $0.name == name ?? $0.name }
-    // A step that a module does not allow comes before the damage that it does.
+    // A mismatch goes first, because it is the cause of any later violation.
     let all = properties.filter { $0.verdict == .violated }
     let violated = all.filter { $0.name.hasPrefix(SpecResult.propertyPrefix) } + all
     let open = properties.filter { $0.verdict == .presumablyViolated }
