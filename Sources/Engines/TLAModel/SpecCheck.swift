@@ -157,7 +157,10 @@ public struct SpecCheck: Sendable {
     _ = try system.letter(in: last.span)
     // The search met an error that does not repeat here. That can only be an exceeded limit,
     // because cached results make a second evaluation cheaper.
-    throw system.firstFailure.value.withLock { $0?.error } ?? SpecError([])
+    guard let error = system.firstFailure.value.withLock({ $0?.error }) else {
+      preconditionFailure("a violation does not repeat")
+    }
+    throw error
   }
 
   private mutating func setTrace(_ states: [[UInt32]], _ evaluator: StateEvaluator) {

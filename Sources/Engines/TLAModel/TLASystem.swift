@@ -13,7 +13,7 @@ public struct TLASystem: TransitionSystem {
 
   /// A proposition: the conjunction of its predicates, or the negation of that conjunction.
   struct Atom: Sendable {
-    var predicates: [Predicate]
+    var predicates: [SpecPredicate]
     var bit: UInt64
     var isNegated = false
   }
@@ -199,7 +199,7 @@ public struct TLASystem: TransitionSystem {
 
   @inline(__always)
   private mutating func fairActions(
-    _ predicate: (FairnessCondition) -> Predicate, except known: UInt64, in row: Span<UInt32>
+    _ predicate: (FairnessCondition) -> SpecPredicate, except known: UInt64, in row: Span<UInt32>
   ) -> UInt64 {
     let evaluator = evaluator
     var bits: UInt64 = 0

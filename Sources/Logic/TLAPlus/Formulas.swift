@@ -1,5 +1,5 @@
 /// A formula about a state or a step, with values for the names that are bound around it.
-public struct Predicate: @unchecked Sendable {
+public struct SpecPredicate: @unchecked Sendable {
   // Sendable is unchecked, because a node is a pointer into an immutable program.
   let node: Node
   let bindings: [(register: Int, value: Value)]
@@ -7,9 +7,9 @@ public struct Predicate: @unchecked Sendable {
 
 /// A temporal formula in which every quantifier is expanded.
 public indirect enum TemporalFormula: Sendable {
-  case state(Predicate)
+  case state(SpecPredicate)
   /// The next step satisfies `<<A>>_v`. This is false for every stuttering step.
-  case step(Predicate)
+  case step(SpecPredicate)
   case not(TemporalFormula)
   case and([TemporalFormula])
   case or([TemporalFormula])
@@ -23,32 +23,32 @@ public struct FairnessCondition: Sendable {
   public let name: String
   public let isStrong: Bool
   /// `ENABLED <<A>>_v`.
-  public let enabled: Predicate
+  public let enabled: SpecPredicate
   /// `<<A>>_v`.
-  public let taken: Predicate
+  public let taken: SpecPredicate
 }
 
 /// An `INVARIANT` or a `PROPERTY`, split into its conjuncts by their form, as TLC does.
 public struct SpecProperty: Sendable {
   public let name: String
   /// Conjuncts `P`, which the initial states must satisfy.
-  public internal(set) var initial: [Predicate] = []
+  public internal(set) var initial: [SpecPredicate] = []
   /// Conjuncts `[]P`.
-  public internal(set) var invariants: [Predicate] = []
+  public internal(set) var invariants: [SpecPredicate] = []
   /// Conjuncts `[][A]_v`.
-  public internal(set) var steps: [Predicate] = []
+  public internal(set) var steps: [SpecPredicate] = []
   /// All other conjuncts.
   public internal(set) var temporal: [TemporalFormula] = []
 }
 
 extension Evaluator {
-  func test(_ predicate: Predicate) throws(Failed) -> Bool {
+  func test(_ predicate: SpecPredicate) throws(Failed) -> Bool {
     for (register, value) in predicate.bindings { registers[register] = value }
     return try test(predicate.node)
   }
 
   /// Splits a temporal formula at `/\` and `\A`.
-  func conjuncts(of formula: Predicate) throws(Failed) -> [Predicate] {
+  func conjuncts(of formula: SpecPredicate) throws(Failed) -> [SpecPredicate] {
     let node = formula.node.uncached
     guard node.level == .temporal else { return [formula] }
     if node.operation == .implies && node[0].level == .constant {
@@ -59,12 +59,12 @@ extension Evaluator {
   }
 
   /// The operand with this index, under the same bindings.
-  func part(_ index: Int, of formula: Predicate) -> Predicate {
-    Predicate(node: formula.node.uncached[index], bindings: formula.bindings)
+  func part(_ index: Int, of formula: SpecPredicate) -> SpecPredicate {
+    SpecPredicate(node: formula.node.uncached[index], bindings: formula.bindings)
   }
 
   /// The operands of a connective, or the instances of a quantifier.
-  private func parts(of formula: Predicate) throws(Failed) -> [Predicate] {
+  private func parts(of formula: SpecPredicate) throws(Failed) -> [SpecPredicate] {
     let node = formula.node.uncached
     // Model checking a part costs far more than one operation, so each part counts as much work.
     let cost = max(1_000, limits.work >> 18)
@@ -80,12 +80,12 @@ extension Evaluator {
     let elements = try enumerate(node[0])
     try spend(cost * elements.count)
     return elements.map {
-      Predicate(node: node[1], bindings: formula.bindings + [(node.index, $0)])
+      SpecPredicate(node: node[1], bindings: formula.bindings + [(node.index, $0)])
     }
   }
 
   /// The `[A]_v` of `[][A]_v`; nil if the formula has another form.
-  func boxedAction(_ formula: Predicate) -> Predicate? {
+  func boxedAction(_ formula: SpecPredicate) -> SpecPredicate? {
     let node = formula.node.uncached
     let isBoxed =
       node.operation == .always && program[node[0].uncached].isSubscripted
@@ -93,7 +93,7 @@ extension Evaluator {
     return isBoxed ? part(0, of: formula) : nil
   }
 
-  func fairness(_ formula: Predicate) -> FairnessCondition {
+  func fairness(_ formula: SpecPredicate) -> FairnessCondition {
     let reads = program[formula.node].reads
     let values = formula.bindings.filter { reads.contains(Int32($0.register)) }
       .map { "\(program.registerNames[$0.register]) = \(shortText($0.value))" }
@@ -103,7 +103,7 @@ extension Evaluator {
       isStrong: formula.node.index == 1, enabled: part(0, of: formula), taken: part(1, of: formula))
   }
 
-  func temporal(_ formula: Predicate) throws(Failed) -> TemporalFormula {
+  func temporal(_ formula: SpecPredicate) throws(Failed) -> TemporalFormula {
     let node = formula.node.uncached
     if node.level <= .state { return .state(formula) }
     if program[node].isSubscripted {
@@ -140,9 +140,10 @@ extension Evaluator {
     }
   }
 
-  private func negated(_ formula: Predicate) -> Predicate {
+  private func negated(_ formula: SpecPredicate) -> SpecPredicate {
     let node = formula.node
     let fields = Node.Fields(operation: .not, level: node.level)
-    return Predicate(node: program.add(fields, [node], program[node]), bindings: formula.bindings)
+    return SpecPredicate(
+      node: program.add(fields, [node], program[node]), bindings: formula.bindings)
   }
 }

@@ -15,11 +15,11 @@ public struct Specification: @unchecked Sendable {
 
   /// The names of the actions of the next-state relation.
   public private(set) var actions: [String] = []
-  public private(set) var assumptions: [Predicate] = []
+  public private(set) var assumptions: [SpecPredicate] = []
   /// The invariants, then the properties, in the configuration's order.
   public private(set) var properties: [SpecProperty] = []
-  public private(set) var constraints: [Predicate] = []
-  public private(set) var actionConstraints: [Predicate] = []
+  public private(set) var constraints: [SpecPredicate] = []
+  public private(set) var actionConstraints: [SpecPredicate] = []
   public private(set) var fairness: [FairnessCondition] = []
   /// The specification's temporal conjuncts other than `[][Next]_v`, `WF` and `SF`.
   public private(set) var temporalAssumptions: [TemporalFormula] = []
@@ -46,10 +46,10 @@ public struct Specification: @unchecked Sendable {
     let compiler = Compiler(modules, configuration, limits)
     let root = try compiler.loadRoot(configuration, constants: constants)
     (program, checksDeadlock) = (compiler.program, configuration.checksDeadlock)
-    func formula(_ name: Name, upTo level: Level) throws(SpecError) -> Predicate {
+    func formula(_ name: Name, upTo level: Level) throws(SpecError) -> SpecPredicate {
       try compiler.compile(name, in: root, upTo: level)
     }
-    func formulas(_ names: [Name], upTo level: Level) throws(SpecError) -> [Predicate] {
+    func formulas(_ names: [Name], upTo level: Level) throws(SpecError) -> [SpecPredicate] {
       try names.map { name throws(SpecError) in try formula(name, upTo: level) }
     }
     func node(_ name: Name?, upTo level: Level) throws(SpecError) -> Node? {
@@ -63,7 +63,7 @@ public struct Specification: @unchecked Sendable {
       guard node.level == .constant else {
         throw compiler.error("an assumption cannot use variables", at: expression.span, .level)
       }
-      assumptions.append(Predicate(node: node, bindings: []))
+      assumptions.append(SpecPredicate(node: node, bindings: []))
     }
     constraints = try formulas(configuration.constraints, upTo: .state)
     actionConstraints = try formulas(configuration.actionConstraints, upTo: .action)
@@ -97,7 +97,7 @@ public struct Specification: @unchecked Sendable {
     warnings = modules.warnings + compiler.warnings
   }
 
-  private static func split(_ formula: Predicate, named name: String, _ evaluator: Evaluator)
+  private static func split(_ formula: SpecPredicate, named name: String, _ evaluator: Evaluator)
     throws(Failed) -> SpecProperty
   {
     var property = SpecProperty(name: name)
@@ -119,7 +119,7 @@ public struct Specification: @unchecked Sendable {
   private mutating func addBehaviour(
     _ configuration: Configuration, _ compiler: Compiler, _ root: Scope
   ) throws(SpecError) {
-    var (initial, next): ([Predicate], [Predicate]) = ([], [])
+    var (initial, next): ([SpecPredicate], [SpecPredicate]) = ([], [])
     if let name = configuration.initial {
       initial = [try compiler.compile(name, in: root, upTo: .state)]
     }
@@ -167,10 +167,10 @@ public struct Specification: @unchecked Sendable {
 extension Compiler {
   /// Compiles a definition that the configuration names.
   fileprivate func compile(_ name: Name, in root: Scope, upTo level: Level) throws(SpecError)
-    -> Predicate
+    -> SpecPredicate
   {
     let node = try compile(try symbol(named: name, in: root), isPrimed: false, at: name.span)
-    if node.level <= level { return Predicate(node: node, bindings: []) }
+    if node.level <= level { return SpecPredicate(node: node, bindings: []) }
     let kinds = ["a constant", "a state predicate", "an action", "a temporal formula"]
     throw error(
       "'\(name.text)' is \(kinds[Int(node.level.rawValue)]), but must be \(kinds[Int(level.rawValue)])",
@@ -178,7 +178,7 @@ extension Compiler {
   }
 
   /// The predicate as one node: each binding becomes `\E name \in {value}`.
-  fileprivate func closed(_ predicate: Predicate) throws(SpecError) -> Node {
+  fileprivate func closed(_ predicate: SpecPredicate) throws(SpecError) -> Node {
     var node = predicate.node
     let span = program[node].span
     for (register, bound) in predicate.bindings.reversed() {

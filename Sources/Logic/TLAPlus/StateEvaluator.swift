@@ -75,12 +75,12 @@ public final class StateEvaluator {
   }
 
   /// Whether all predicates are true of the loaded state or step.
-  public func test(_ predicates: [Predicate]) throws(SpecError) -> Bool {
+  public func test(_ predicates: [SpecPredicate]) throws(SpecError) -> Bool {
     for index in predicates.indices where !(try test(predicates[index])) { return false }
     return true
   }
 
-  public func test(_ predicate: Predicate) throws(SpecError) -> Bool {
+  public func test(_ predicate: SpecPredicate) throws(SpecError) -> Bool {
     let node = predicate.node.uncached
     for (register, value) in predicate.bindings { evaluator.registers[register] = value }
     do {
@@ -96,7 +96,7 @@ public final class StateEvaluator {
   }
 
   /// Points at the first false conjunct of the predicates in the loaded state or step.
-  public func explain(_ predicates: [Predicate], _ message: String) -> Diagnostic? {
+  public func explain(_ predicates: [SpecPredicate], _ message: String) -> Diagnostic? {
     guard let predicate = predicates.first(where: { (try? test($0)) == false }),
       let blame = evaluator.blame(predicate.node)
     else { return nil }
@@ -127,7 +127,7 @@ public final class StateEvaluator {
 
   /// A diagnostic at a predicate's place.
   public func diagnostic(
-    _ message: String, at predicate: Predicate?, _ code: SpecDiagnostic, _ severity: Severity
+    _ message: String, at predicate: SpecPredicate?, _ code: SpecDiagnostic, _ severity: Severity
   ) -> Diagnostic {
     let node = predicate?.node ?? specification.behaviour?.initial
     let span = node.map { evaluator.program[$0].span } ?? SourceSpan(file: 0, range: 0..<0)

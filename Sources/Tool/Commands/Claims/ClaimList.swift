@@ -10,10 +10,10 @@ struct ClaimList {
   /// The file that is being read.
   private var source = SourceText(name: "", text: "")
 
-  /// The files under `specs/claims`. The longest is the main paper's, and comes first.
+  /// The files under `specs/claims`. The main paper's comes first.
   static var shippedFiles: [SourceText] {
     SpecLibrary.paths.filter { $0.hasPrefix("specs/claims/") }.compactMap(SpecLibrary.file)
-      .sorted { $0.bytes.count > $1.bytes.count }
+      .sorted { $0.name.hasSuffix("/nocturne.yaml") && !$1.name.hasSuffix("/nocturne.yaml") }
   }
 
   var ids: [String] { claims.map(\.id) + flaws.map(\.id) }
