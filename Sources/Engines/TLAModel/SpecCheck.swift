@@ -36,6 +36,10 @@ public struct SpecCheck: Sendable {
   public internal(set) var backTo: Int?
   /// Whether a counterexample stutters forever in its last state.
   public internal(set) var isStuttering = false
+  /// The counterexample to a temporal property, with its stuttering steps and its fairness.
+  public internal(set) var lasso: FairLasso?
+  /// An upper bound on the probability that a fingerprint collision hid a state, such as `1.2e-9`.
+  public internal(set) var collisionProbability = "0"
   /// What the assumptions printed with `Print` and `PrintT`.
   public internal(set) var printed: [String] = []
 
@@ -63,6 +67,7 @@ public struct SpecCheck: Sendable {
     }
     guard let result else { preconditionFailure("a system failed without an error") }
     (counts, limit) = (result.counts, result.limit)
+    collisionProbability = result.collisionProbability
     try reportFirstViolation(result, &system, checksDeadlock: options.checksDeadlock)
     if kind != nil { limit = nil }
     if kind == nil && limit == nil { try checkLiveness(system, options, evaluator) }
@@ -197,7 +202,7 @@ public struct SpecCheck: Sendable {
       guard let result else { preconditionFailure("a system failed without an error") }
       if let violation = result.properties.first(where: { $0.run != nil }), let run = violation.run
       {
-        (kind, violated) = (.temporal, violation.name)
+        (kind, violated, lasso) = (.temporal, violation.name, run)
         return setTrace(of: run, evaluator)
       }
       limit = result.limit

@@ -1,6 +1,7 @@
 public import ClusterModel
 public import Cryptography
 import Determinism
+public import Diagnostics
 public import Faults
 public import Machine
 public import ModelChecking
@@ -22,6 +23,8 @@ public struct UnsupportedField: Error, Hashable, Sendable {
 public enum ModelCheckError: Error, Sendable {
   case unsupported(UnsupportedField)
   case engine(ExplorationError)
+  /// An error in a TLA+ module, its constants or its evaluation.
+  case spec([Diagnostic])
 }
 
 /// The result of model checking a scenario.

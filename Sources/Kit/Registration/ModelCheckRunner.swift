@@ -196,9 +196,17 @@ struct ModelCheckRunner {
   private func makeTrace(_ run: FairLasso, for property: String) -> ModelCheckResult.ExampleTrace {
     let steps = (run.stem + run.cycle).map { ($0.action, $0.row) }
     var example = makeTrace(from: run.initial, steps, for: property)
-    let stem = example.prefixLength + run.stem.count
-    example.stem = stem
-    example.fairness = run.fairness.map { reason in
+    example.addLoop(of: run)
+    return example
+  }
+}
+
+extension ModelCheckResult.ExampleTrace {
+  /// Marks where the cycle of a lasso starts, and why it is fair.
+  mutating func addLoop(of run: FairLasso) {
+    let stem = prefixLength + run.stem.count
+    self.stem = stem
+    fairness = run.fairness.map { reason in
       let met: ModelCheckResult.FairnessEvidence.Reason =
         switch reason.kind {
         case .taken(let step): .taken(step: stem + step + 1)
@@ -207,7 +215,6 @@ struct ModelCheckRunner {
         }
       return ModelCheckResult.FairnessEvidence(demand: reason.condition.name, reason: met)
     }
-    return example
   }
 }
 

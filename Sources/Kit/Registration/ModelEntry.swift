@@ -1,9 +1,12 @@
 import ClusterModel
+import Diagnostics
 public import ModelChecking
 public import Outcomes
+public import Scenarios
+import TLAPlus
 
-/// A compiled model, registered for `nocturne check`.
-public struct ModelEntry: Sendable {
+/// A compiled model or a TLA+ module, registered for `nocturne check`.
+public struct ModelEntry: RegistryEntry {
   public let name: String
   /// A one-sentence description, without a full stop.
   public let about: String
@@ -17,10 +20,11 @@ public struct ModelEntry: Sendable {
   public let properties: [ModelProperty]
   /// The supported reductions, as `--reduce` names them.
   public let reductions: [String]
-  public let isCluster: Bool
-  public let run: @Sendable (ModelCheckRequest) throws(ExplorationError) -> ModelCheckResult
-  /// Starts an interactive walk, given a variant's name and the values of all bounds.
-  public let walk: @Sendable (_ variant: String, _ bounds: [Int]) -> any SteppableModel
+  public let engine: ModelCheckResult.CheckedModelKind
+  public let run: @Sendable (ModelCheckRequest) throws(ModelCheckError) -> ModelCheckResult
+  /// Starts an interactive walk, given a variant's name and ``ModelCheckRequest/bounds``.
+  public let walk:
+    @Sendable (_ variant: String, _ bounds: [Int?]) throws(ModelCheckError) -> any SteppableModel
 
   /// Registers a model.
   ///
@@ -39,13 +43,36 @@ public struct ModelEntry: Sendable {
     reductions =
       (sample.independence == nil && sample.compound == nil ? [] : ["por"])
       + (sample.hasSymmetry ? ["symmetry"] : [])
-    isCluster = sample is ClusterSystem
-    walk = { ModelStepper(make($0, $1)) }
-    run = { request throws(ExplorationError) in
-      let model = make(request.variant, request.bounds)
-      let named = zip(bounds, request.bounds).map { ($0.0.name, $0.1) }
+    self.engine = sample is ClusterSystem ? .cluster : .compiled
+    let values = { @Sendable (given: [Int?]) in zip(given, bounds).map { $0 ?? $1.defaultValue } }
+    walk = { ModelStepper(make($0, values($1))) }
+    run = { request throws(ModelCheckError) in
+      let model = make(request.variant, values(request.bounds))
+      let named = zip(bounds, values(request.bounds)).map { ($0.0.name, $0.1) }
       var run = ModelCheckRunner(engine.searches(model), request)
-      return try run.checkProperties(name, network: network, named)
+      do throws(ExplorationError) {
+        return try run.checkProperties(name, network: network, named)
+      } catch { throw .engine(error) }
+    }
+  }
+
+  /// Registers a module of `specs/`. Its configurations give the variants, bounds and properties.
+  ///
+  /// - Precondition: `specs/` has the module, its wrapper and a configuration.
+  public init(_ name: String, module: String, about: String) {
+    let model = ModuleModel(module)
+    (self.name, self.about, network, engine) = (name, "\(about) (\(module).tla)", nil, .tla)
+    (bounds, variants, properties) = (model.bounds, model.variants, model.properties)
+    reductions = variants.contains { $0.reductions != [] } ? ["symmetry"] : []
+    walk = { variant, bounds throws(ModelCheckError) in
+      do throws(SpecError) { return try model.walk(variant, bounds) } catch {
+        throw ModelCheckError(error)
+      }
+    }
+    run = { request throws(ModelCheckError) in
+      do throws(SpecError) { return try model.check(request, as: name) } catch {
+        throw ModelCheckError(error)
+      }
     }
   }
 }
@@ -70,6 +97,15 @@ extension ModelEntry {
   }
 }
 
+extension ModelCheckError {
+  /// A false `ASSUME` is a verdict for `spec check`, but here it means that a bound is invalid.
+  fileprivate init(_ error: SpecError) {
+    var diagnostics = error.diagnostics
+    if let last = diagnostics.indices.last { diagnostics[last].severity = .error }
+    self = .spec(diagnostics)
+  }
+}
+
 /// A size parameter of a model, which `--bounds` can set.
 public struct ModelBound: Hashable, Sendable {
   public let name: String
@@ -88,8 +124,12 @@ public struct ModelVariant: Hashable, Sendable {
   public let name: String
   /// A one-sentence description, without a full stop.
   public let about: String
-  /// All other properties are expected to hold.
+  /// The variant's other ``properties`` are expected to hold.
   public let violates: [String]
+  /// The properties that are checked by default, and have an expected verdict; nil for all.
+  public internal(set) var properties: [String]?
+  /// The supported reductions, which are also the default; nil for those of the model, on request.
+  public internal(set) var reductions: [String]?
 
   public init(_ name: String, about: String, violates: [String] = []) {
     (self.name, self.about, self.violates) = (name, about, violates)
@@ -105,8 +145,8 @@ public struct ModelCheckRequest: Sendable {
   }
 
   public var variant: String
-  /// The values of ``ModelEntry/bounds``, in order.
-  public var bounds: [Int]
+  /// The values of ``ModelEntry/bounds``, in order; nil for a default.
+  public var bounds: [Int?]
   /// The names of the properties to check.
   public var properties: [String]
   public var search = Search.bfs
@@ -123,7 +163,7 @@ public struct ModelCheckRequest: Sendable {
   public var options = SearchOptions()
 
   /// Requests a full search that continues after a violation.
-  public init(variant: String, bounds: [Int], properties: [String], walks: RandomWalks) {
+  public init(variant: String, bounds: [Int?], properties: [String], walks: RandomWalks) {
     (self.variant, self.bounds, self.properties) = (variant, bounds, properties)
     self.walks = walks
     options.stopsAtViolation = false

@@ -1,4 +1,5 @@
 import ClusterModel
+public import Diagnostics
 public import Faults
 public import ModelChecking
 import Simulation
@@ -6,6 +7,9 @@ import Simulation
 /// Step-by-step access to a model's states, for `check --explore` and `check --graph`.
 public protocol SteppableModel: AnyObject {
   var initial: [[UInt32]] { get }
+
+  /// The first error in evaluating a state or its steps. Steps may be missing after one.
+  var errors: [Diagnostic] { get }
 
   /// The enabled steps of a state, in the model's order.
   func enabledSteps(inState row: [UInt32]) -> [EnabledModelStep]
@@ -37,6 +41,7 @@ public struct EnabledModelStep: Hashable, Sendable {
 final class ModelStepper: SteppableModel {
   private var model: AnyModel
   private let cluster: ClusterSystem?
+  let errors: [Diagnostic] = []
 
   init(_ model: some CompiledModel) {
     self.model = AnyModel(model)

@@ -61,7 +61,7 @@ enum ModelBenchmarks {
     _ name: String, _ variant: String, _ size: Int..., property: String, states: UInt64,
     workers: Int = 1
   ) -> UInt64 {
-    guard let entry = Models.all.first(where: { $0.name == name }) else {
+    guard let entry = Models.all[named: name] else {
       preconditionFailure("there is no model \(name)")
     }
     var request = ModelCheckRequest(

@@ -4,14 +4,15 @@ package import Scenarios
 /// The systems, models and benchmarks that an executable is built with.
 package struct Program: Sendable {
   let systems: Registry<SystemEntry>
-  let models: [ModelEntry]
+  let models: Registry<ModelEntry>
   /// The action of `bench`; nil if the program has no such command.
   let bench: Subcommand.Action?
   /// The action of `audit`; nil if the program has no such command.
   let audit: Subcommand.Action?
 
   package init(
-    systems: Registry<SystemEntry>, models: [ModelEntry] = [], bench: Subcommand.Action? = nil,
+    systems: Registry<SystemEntry>, models: Registry<ModelEntry> = [],
+    bench: Subcommand.Action? = nil,
     audit: Subcommand.Action? = nil
   ) {
     (self.systems, self.models, self.bench, self.audit) = (systems, models, bench, audit)

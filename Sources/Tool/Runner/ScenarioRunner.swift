@@ -13,7 +13,7 @@ public import Scenarios
 /// other trap in a test. The replay command is printed first.
 public struct ScenarioRunner: Sendable {
   public let systems: Registry<SystemEntry>
-  public let models: [ModelEntry]
+  public let models: Registry<ModelEntry>
   /// Called from any thread as the work advances. `total` is 0 if it is unknown.
   public var progress: (@Sendable (_ done: UInt64, _ total: UInt64) -> Void)?
 
@@ -23,7 +23,7 @@ public struct ScenarioRunner: Sendable {
     try? FileSystem.writeAll(Array($0.rendered.utf8), to: 2)
   }
 
-  public init(systems: Registry<SystemEntry>, models: [ModelEntry] = []) {
+  public init(systems: Registry<SystemEntry>, models: Registry<ModelEntry> = []) {
     (self.systems, self.models) = (systems, models)
   }
 

@@ -3,6 +3,7 @@ import Determinism
 import ModelChecking
 import Outcomes
 import Registration
+import Scenarios
 import TemporalLogic
 import Testing
 
@@ -16,17 +17,13 @@ struct ModelListTests {
       walks: RandomWalks(seed: .standard, walks: 200, steps: 60))
   }
 
-  /// Models whose variants take seconds in debug.
-  fileprivate static let large = [
-    "teleport", "xavier-argmax", "xavier-pbft", "mtor-gossip", "raft", "raft-membership",
-  ]
+  /// ``ShippedSpecTests`` covers the TLA+ modules.
+  private static let compiled = Models.all.filter { $0.engine != .tla }
 
   @Test(
-    "Each variant violates exactly the properties that it declares",
-    arguments: Models.all.map(\.name).filter { !large.contains($0) })
-  func expectations(name: String) throws { try Self.compare(name) }
-
-  fileprivate static func compare(_ name: String) throws {
+    "Each variant violates exactly the properties that it declares", arguments: compiled.map(\.name)
+  )
+  func expectations(name: String) throws {
     let entry = try #require(Models.all.first { $0.name == name })
     for variant in entry.variants {
       let request = request(entry, variant, entry.bounds.map(\.range.lowerBound))
@@ -45,7 +42,7 @@ struct ModelListTests {
 
   @Test("Each property is violated by some variant, or is a reachability check")
   func mutationCoverage() {
-    for entry in Models.all {
+    for entry in Self.compiled {
       let broken = entry.variants.flatMap(\.violates)
       for property in entry.properties where property.kind != .sometimes {
         let canStick = broken.contains("NoDeadlock") || property.name != "NoDeadlock"
@@ -111,13 +108,4 @@ struct ModelListTests {
     #expect(
       example.fairness.map(\.reason) == [.disabled(step: 3), .taken(step: 2), .neverEnabled])
   }
-}
-
-/// Run in release.
-@Suite("Large models of the catalog, slow")
-struct ModelListTestsSlow {
-  @Test(
-    "Each variant violates exactly the properties that it declares", arguments: ModelListTests.large
-  )
-  func expectations(name: String) throws { try ModelListTests.compare(name) }
 }

@@ -109,29 +109,6 @@ struct ModelTests {
     }
   }
 
-  @Test("Raft needs each of its rules")
-  func raft() throws {
-    #expect(try Self.failedProperties(Raft(timeouts: 2, entries: 1)) == ["CommittedAcrossTerms"])
-    let volatile = Raft(timeouts: 2, entries: 1, variant: .volatileVote)
-    #expect(try Self.failedProperties(volatile).contains("ElectionSafety"))
-    let unchecked = Raft(timeouts: 2, entries: 1, variant: .noLogCheck)
-    #expect(try Self.failedProperties(unchecked).contains("LeaderCompleteness"))
-    // With two servers a majority is both, so no server can miss a committed entry.
-    let two = Raft(servers: 2, timeouts: 3, entries: 2, variant: .commitsOldTerms)
-    #expect(try Self.failedProperties(two) == [])
-  }
-
-  @Test("Raft's membership change is safe if the leader first commits an entry of its term")
-  func raftMembership() throws {
-    let model = RaftMembership(terms: 2, entries: 2, variant: .repaired)
-    #expect(try Self.failedProperties(model) == [])
-    // The bug needs the first leader to be re-elected, which takes a third term.
-    let earlier = RaftMembership(terms: 2, entries: 1, variant: .published)
-    #expect(try Self.failedProperties(earlier) == [])
-    let published = RaftMembership(terms: 3, entries: 1, variant: .published)
-    #expect(try Self.failedProperties(published) == ["ElectionSafety", "LeaderCompleteness"])
-  }
-
   @Test("The state counts are unchanged")
   func counts() throws {
     func states<Model: CompiledModel>(_ model: Model) throws -> Int {
@@ -146,7 +123,5 @@ struct ModelTests {
     #expect(try states(Paxos(ballots: 2)) == 3_921)
     #expect(try states(AlternatingBit(capacity: 2)) == 174)
     #expect(try states(TokenRing(machines: 5)) == 3_125)
-    #expect(try states(Raft(timeouts: 2, entries: 1)) == 4_837)
-    #expect(try states(RaftMembership(terms: 2, entries: 2, variant: .repaired)) == 13_761)
   }
 }

@@ -30,7 +30,7 @@ struct CheckCheckpointTests {
       (commit + ["Consistent", "--property", "AllCommit"], ["500", "3000"], []),
       (["two-phase-commit", "--bounds", "managers=4"], ["100"], []),
       (["atomic-commit", "--bounds", "managers=4", "--variant", "bag"], ["300", "2000"], []),
-      (["projection", "--variant", "published"], ["2"], []),
+      (["peterson", "--variant", "impatient"], ["2"], []),
       (["three-phase-forks", "--case", "two-of-four"], ["200", "3000"], ["--states", "5000"]),
       (
         [

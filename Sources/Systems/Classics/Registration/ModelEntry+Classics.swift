@@ -4,7 +4,7 @@ extension ModelEntry {
   /// The textbook models, in the order in which `nocturne list` shows them.
   public static let classics = [
     twoPhaseCommit, twoPhaseCommitBag, atomicCommit, paxos, philosophers, peterson, alternatingBit,
-    tokenRing, raft, raftMembership,
+    tokenRing,
   ]
 
   private static let managers = ModelBound(

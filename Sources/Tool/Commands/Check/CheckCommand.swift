@@ -168,14 +168,19 @@ struct CheckCommand {
         writer.scenarioYAML(walked: $0, violating: $1, of: job.subject.properties, command: command)
       }
     }
-    var explorer = InteractiveExplorer(try job.startWalk(), save: save, console)
-    return explorer.run()
+    let walk = try job.startWalk()
+    var explorer = InteractiveExplorer(walk, save: save, console)
+    let exit = explorer.run()
+    guard walk.errors.isEmpty else { throw .diagnostics(walk.errors) }
+    return exit
   }
 
   private func writeGraph(of job: CheckJob, to path: String) throws(RunFailure) -> ExitCode {
     try ChecksummedFile.checkReplaceable(path, of: .graph, arguments, comment: "//")
-    var graph = StateGraphWriter(try job.startWalk(), limit: job.options.maxStates ?? 1_000)
+    let walk = try job.startWalk()
+    var graph = StateGraphWriter(walk, limit: job.options.maxStates ?? 1_000)
     let text = graph.renderDOT(name: arguments.operands[0])
+    guard walk.errors.isEmpty else { throw .diagnostics(walk.errors) }
     do { try ChecksummedFile.write(text, to: path, comment: "//") } catch { throw .file(error) }
     console.writeLine(
       "written: \(path), \(graph.stateCount) states"

@@ -37,11 +37,6 @@ struct CrossReference {
         add(property, of: system.name, tla: tla)
       }
     }
-    for model in program.models {
-      for property in model.properties {
-        if let tla = property.tla { add(property.name, of: model.name, tla: tla) }
-      }
-    }
     let ids = Set(list.ids)
     let prefixes = Set(ids.map { Array($0.utf8.prefix { $0 != UInt8(ascii: "-") }) })
     for file in files { checkCitations(in: file, ids, prefixes) }

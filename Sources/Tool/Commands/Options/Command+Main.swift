@@ -20,7 +20,7 @@ extension Command {
   public static func main(
     systems: @autoclosure () -> [SystemEntry], models: @autoclosure () -> [ModelEntry] = []
   ) -> ExitCode {
-    main(Program(systems: Registry(systems()), models: models()))
+    main(Program(systems: Registry(systems()), models: Registry(models())))
   }
 
   /// Runs this process's command line. `program` is lazy, because a supervisor does not need it.

@@ -1,11 +1,12 @@
 import Registration
+import Scenarios
 
 /// Generates shell completion scripts from the commands and the option table.
 struct CompletionScript {
   let program: Program
 
   private var commands: String { program.commands.map(\.rawValue).joined(separator: " ") }
-  private var models: String { program.models.map(\.name).joined(separator: " ") }
+  private var models: String { program.models.names.joined(separator: " ") }
 
   // MARK: bash
 

@@ -1,5 +1,6 @@
 import Runner
 import Registration
+import Scenarios
 
 /// The options that would have no effect, given the rest of the command line. The parser refuses
 /// them.
@@ -67,8 +68,10 @@ enum IneffectiveOptions {
     return (line.has(mode), OptionTable.all.filter { !names.contains($0.name) }, why)
   }
 
-  private static func checkCommandRules(_ line: ParsedArguments, _ models: [ModelEntry]) -> [Rule] {
-    let isModel = models.contains { $0.name == line.operands[0] }
+  private static func checkCommandRules(_ line: ParsedArguments, _ models: Registry<ModelEntry>)
+    -> [Rule]
+  {
+    let isModel = models.names.contains(line.operands[0])
     let search = line.stringValue(.search) ?? "bfs"
     let reductions = line.stringValue(.reduce)?.split(separator: ",") ?? []
     let subject: [Option] = [.variant, .case, .set, .bounds] + (isModel ? [] : [.property])

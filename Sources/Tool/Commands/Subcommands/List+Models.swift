@@ -1,12 +1,18 @@
 import ModelChecking
+import Outcomes
 import Registration
 import Reporting
+import Scenarios
 
 extension ListCommand {
   func showModels(_ console: any Console) {
     console.writeLine("Models, for 'nocturne check NAME':")
     for model in models {
       console.writeWrapped("\(model.name): \(model.about)", indent: 2)
+      if model.engine == .tla {
+        showModule(model, console)
+        continue
+      }
       for bound in model.bounds {
         let range = "\(bound.range.lowerBound) to \(bound.range.upperBound)"
         console.writeWrapped(
@@ -25,6 +31,20 @@ extension ListCommand {
       }
     }
   }
+
+  /// A short form, because the module itself explains its variants, constants and properties.
+  private func showModule(_ model: ModelEntry, _ console: any Console) {
+    let variants = model.variants.map {
+      $0.name + ($0.violates.isEmpty ? "" : " (violates \($0.violates.joined(separator: ", ")))")
+    }
+    let rows = [
+      ("bounds", model.bounds.map { "\($0.name)=\($0.defaultValue)" }), ("variants", variants),
+      ("properties", model.properties.map(\.name)),
+    ]
+    for (title, items) in rows where !items.isEmpty {
+      console.writeWrapped("\(title): \(items.joined(separator: ", "))", indent: 4)
+    }
+  }
 }
 
 extension JSONWriter {
@@ -41,6 +61,7 @@ extension JSONWriter {
   mutating func writeFields(of model: ModelEntry) {
     writeField("name", model.name)
     writeField("about", model.about)
+    writeField("engine", model.engine.rawValue)
     writeField("network", model.network)
     writeObjectArray("bounds", of: model.bounds) { json, bound in
       json.writeField("name", bound.name)

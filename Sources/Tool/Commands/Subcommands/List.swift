@@ -34,7 +34,7 @@ private func runListCommand(
 /// Prints the scenarios, systems, models and mutants for `list`.
 struct ListCommand {
   let systems: Registry<SystemEntry>
-  let models: [ModelEntry]
+  let models: Registry<ModelEntry>
 
   private struct ListedScenario {
     let name: String
@@ -134,7 +134,7 @@ struct ListCommand {
           }
         }
       }
-      json.writeObjectArray("models", of: isSectionShown(.models) ? models : []) {
+      json.writeObjectArray("models", of: isSectionShown(.models) ? Array(models) : []) {
         $0.writeFields(of: $1)
       }
       json.writeArray("propositions", of: [])

@@ -53,7 +53,7 @@ public enum CheckDiagnostic: String, DiagnosticCode {
     case .engineFailure:
       Explanation(
         "The model cannot be explored",
-        "It is too large for its formulas, or it is inconsistent, which is a bug in the model.",
+        "It is too large for its formulas, does not support an option, or is inconsistent, which is a bug.",
         example: "nocturne check two-phase-commit")
     }
   }

@@ -132,6 +132,7 @@ package struct CheckJob {
     }
     return switch error {
     case .unsupported(let obstacle): .diagnostics(diagnostics(for: obstacle))
+    case .spec(let diagnostics): .diagnostics(diagnostics)
     case .engine(.checkpoint(let error)):
       options.checkpoint?.runFailure(for: error, subject: name)
         ?? .internalFault(engineError("the search cannot be saved"))

@@ -3,11 +3,11 @@ import Diagnostics
 import ModelChecking
 import Outcomes
 
-/// A compiled model with its chosen variant and bounds.
+/// A model with its chosen variant and bounds.
 struct ModelCheckTarget: CheckTarget {
   private let model: ModelEntry
   private let variant: ModelVariant
-  private let bounds: [Int]
+  private let bounds: [Int?]
   let properties: [String]
   let reductions: [CheckSettings.Reduction]
   var warnings: [Diagnostic] { [] }
@@ -16,17 +16,28 @@ struct ModelCheckTarget: CheckTarget {
     self.model = model
     variant = try model.chooseVariant(options)
     bounds = try model.chooseBounds(options)
-    properties = try model.chooseProperties(options)
-    reductions = try model.chooseReductions(options)
+    properties = try model.chooseProperties(of: variant, options)
+    reductions = try model.chooseReductions(of: variant, options)
     if options.isAroundSchedule {
       throw .checkCommandError(
         [model.name, "--around"], CheckDiagnostic.noSchedule,
         "a model has no schedule to look around", hint: "check a scenario with 'schedule:'")
     }
+    let refused =
+      options.search != .bfs
+      ? "search" : options.checkpoint?.optionName ?? options.spillFolder.map { _ in "spill" }
+    if model.engine == .tla, let refused {
+      throw .checkCommandError(
+        [model.name, "--" + refused], CheckDiagnostic.engineFailure,
+        "'--\(refused)' does not apply to a TLA+ module",
+        hint: "a module is searched breadth first, in memory; '--bounds' makes it smaller")
+    }
   }
 
   var arguments: [String] {
-    let values = zip(model.bounds, bounds).map { "\($0.name)=\($1)" }.joined(separator: ",")
+    let values = zip(model.bounds, bounds).compactMap { bound, value in
+      value.map { "\(bound.name)=\($0)" }
+    }.joined(separator: ",")
     return [model.name, "--variant", variant.name] + (values.isEmpty ? [] : ["--bounds", values])
   }
 
@@ -36,20 +47,22 @@ struct ModelCheckTarget: CheckTarget {
   }
 
   func search(_ request: ModelCheckRequest) throws(ModelCheckError) -> CheckOutcome {
-    do { return CheckOutcome(record: try model.run(request), scripts: []) } catch {
-      throw .engine(error)
-    }
+    CheckOutcome(record: try model.run(request), scripts: [])
   }
 
-  func startWalk() -> any SteppableModel { model.walk(variant.name, bounds) }
+  func startWalk() throws(ModelCheckError) -> any SteppableModel {
+    try model.walk(variant.name, bounds)
+  }
 
   func addNameAndSettings(_ record: inout ModelCheckResult) {
     (record.model, record.variant) = (model.name, variant.name)
     record.settings = ["variant \(variant.name)"]
+    if model.engine == .tla { record.engine = .tla }
   }
 
   func addExpectations(to record: inout ModelCheckResult) {
-    for (index, property) in record.properties.enumerated() {
+    for (index, property) in record.properties.enumerated()
+    where variant.properties?.contains(property.name) ?? true {
       record.properties[index].expected =
         variant.violates.contains(property.name) ? .violated : .holds
     }
@@ -67,13 +80,16 @@ extension ModelEntry {
         hint: DidYouMean.hint(for: chosen, among: variants.map(\.name), kind: "variants")))
   }
 
-  fileprivate func chooseProperties(_ options: CheckOptions) throws(RunFailure) -> [String] {
-    let defaults = properties.map(\.name)
+  fileprivate func chooseProperties(of variant: ModelVariant, _ options: CheckOptions)
+    throws(RunFailure) -> [String]
+  {
+    let all = properties.map(\.name)
+    let defaults = variant.properties ?? all
     // A model whose runs may end is checked for deadlocks only on request. Partial-order reduction
     // of a cluster merges steps, and so cannot detect them.
-    let mergesSteps = isCluster && options.reductions?.contains(.por) == true
+    let mergesSteps = engine == .cluster && options.reductions?.contains(.por) == true
     let deadlock = ModelProperty.noDeadlock.name
-    let known = defaults.contains(deadlock) || mergesSteps ? defaults : defaults + [deadlock]
+    let known = all.contains(deadlock) || mergesSteps ? all : all + [deadlock]
     if let unknown = options.properties.first(where: { !known.contains($0) }) {
       throw .diagnostics(
         .checkArgumentError(
@@ -82,26 +98,33 @@ extension ModelEntry {
           hint: DidYouMean.hint(for: unknown, among: known, kind: "properties")))
     }
     if !options.properties.isEmpty { return options.properties }
-    return options.ignoresExpectations ? known : defaults
+    return options.ignoresExpectations
+      ? known.filter { defaults.contains($0) || $0 == deadlock } : defaults
   }
 
-  fileprivate func chooseReductions(_ options: CheckOptions) throws(RunFailure) -> [CheckSettings
+  fileprivate func chooseReductions(of variant: ModelVariant, _ options: CheckOptions)
+    throws(RunFailure) -> [CheckSettings
     .Reduction]
   {
-    let chosen = options.reductions ?? []
+    let reductions = variant.reductions ?? reductions
+    let chosen =
+      options.reductions ?? (variant.reductions ?? []).compactMap(CheckSettings.Reduction.init)
     if let unsupported = chosen.first(where: { !reductions.contains($0.rawValue) }) {
       throw .checkCommandError(
         [name, "--reduce", chosen.argument], CheckDiagnostic.unsupportedReduction,
         "'\(name)' does not support the reduction '\(unsupported)'",
         hint: "it allows: \((["none"] + reductions).joined(separator: ", "))")
     }
-    return isCluster ? chosen.strongest : chosen
+    return engine == .cluster ? chosen.strongest : chosen
   }
 
-  /// Returns the values of all bounds, in the model's order.
-  fileprivate func chooseBounds(_ options: CheckOptions) throws(RunFailure) -> [Int] {
+  /// Returns the values of all bounds, in the model's order. A module's defaults stay nil, because
+  /// they differ between its configurations.
+  fileprivate func chooseBounds(_ options: CheckOptions) throws(RunFailure) -> [Int?] {
     func invalidBoundError(_ message: String, nearest: String? = nil) -> RunFailure {
-      let known = bounds.map { "\($0.name) from \($0.range.lowerBound) to \($0.range.upperBound)" }
+      let known = bounds.map {
+        $0.name + (engine == .tla ? "" : " from \($0.range.lowerBound) to \($0.range.upperBound)")
+      }
       let allowed = known.isEmpty ? "it has none" : "bounds: \(known.joined(separator: ", "))"
       return .usage(
         .checkArgumentError(
@@ -110,7 +133,10 @@ extension ModelEntry {
     }
     var values = [Int?](repeating: nil, count: bounds.count)
     for setting in options.bounds {
-      guard let index = bounds.firstIndex(where: { $0.name == setting.key }) else {
+      // `updates` is short for the constant `MaxUpdates`.
+      let spellings = [setting.key, "max" + setting.key]
+      let short = bounds.firstIndex { spellings.contains($0.name.lowercased()) }
+      guard let index = bounds.firstIndex(where: { $0.name == setting.key }) ?? short else {
         throw invalidBoundError(
           "'\(name)' has no bound '\(setting.key)'",
           nearest: DidYouMean.closestSpelling(to: setting.key, among: bounds.map(\.name)))
@@ -121,6 +147,6 @@ extension ModelEntry {
       if values[index] != nil { throw invalidBoundError("'\(setting.key)' is given twice") }
       values[index] = value
     }
-    return zip(values, bounds).map { $0 ?? $1.defaultValue }
+    return engine == .tla ? values : zip(values, bounds).map { $0 ?? $1.defaultValue }
   }
 }

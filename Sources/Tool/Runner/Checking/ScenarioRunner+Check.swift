@@ -44,13 +44,13 @@ extension ScenarioRunner {
     _ name: String, caseName: String?, overrides: [Setting], _ options: CheckOptions,
     singleCaseOption: String? = nil
   ) throws(RunFailure) -> [CheckJob] {
-    if let model = models.first(where: { $0.name == name }) {
+    if let model = models[named: name] {
       try refuseScenarioOptions(forModel: name, caseName, overrides, options)
       return [try CheckJob(ModelCheckTarget(model, options), options)]
     }
     guard ScenarioLocator.resolvePath(name) != nil || !ScenarioLocator.paths(named: name).isEmpty
     else {
-      let known = models.map(\.name) + ScenarioLocator.names
+      let known = models.names + ScenarioLocator.names
       throw .diagnostics(
         .checkArgumentError(
           [name], CheckDiagnostic.unknownSubject, "there is no model and no scenario '\(name)'",

@@ -1,0 +1,124 @@
+import Catalog
+import Diagnostics
+import ModelChecking
+import NocturneKit
+import Outcomes
+import TLAModel
+import TLAPlus
+import Testing
+
+@Suite("The modules of specs/")
+struct ShippedSpecTests {
+  private static let configurations = SpecLibrary.paths.filter { $0.hasSuffix(".cfg") }
+  /// These two violations come after many states, and an `expect` line has no count for them.
+  private static let deep = ["LogMatching", "StateMachineSafety"].map {
+    "specs/classics/RaftMembership/MCRaftMembership_published_\($0).cfg"
+  }
+  fileprivate static let large: [String] = configurations.filter { path in
+    let states: Int? = SpecLibrary.file(path).flatMap { try? SpecExpectation(in: $0)?.distinct }
+    return deep.contains(path) || states ?? 0 > 80_000
+  }
+  fileprivate static let modules = Models.all.filter { $0.engine == .tla }.map(\.name)
+  fileprivate static let smallModules = ["fairness-forms", "hysteresis-pub", "projection"]
+
+  @Test(
+    "The verdict, the counts and the length of the trace equal TLC's",
+    arguments: configurations.filter { !large.contains($0) })
+  func agreement(file: String) throws { #expect(try Self.differences(file) == []) }
+
+  @Test("An edit to a guard changes the result")
+  func editedGuard() throws {
+    let differences = try Self.differences("MCProjection_repaired.cfg") {
+      $0.replacing("budget.crashes > 0", with: "budget.crashes > 1")
+    }
+    #expect(differences.contains("distinct"))
+  }
+
+  /// The keys of a configuration's `expect` line whose values the checker does not reproduce.
+  fileprivate static func differences(_ file: String, edit: (String) -> String = { $0 }) throws
+    -> [String]
+  {
+    let source = try #require(SpecLibrary.file(file))
+    let expected = try #require(try SpecExpectation(in: source))
+    let name = try #require(source.name.split(separator: "/").last).prefix {
+      $0 != "_" && $0 != "."
+    }
+    let root = try #require(SpecLibrary.module(String(name)))
+    let modules = try ModuleSet(root: root) { name in
+      SpecLibrary.module(name).map { SourceText(name: $0.name, text: edit($0.text)) }
+    }
+    let check: SpecCheck
+    do {
+      check = try SpecCheck(
+        Specification(modules, Configuration(parsing: source)), SearchOptions())
+    } catch {
+      if expected.verdict == .refused { return [] }
+      throw error
+    }
+    let verdict =
+      switch check.kind {
+      case nil: check.limit == nil ? "holds" : "unfinished"
+      case .invariant, .action, .temporal: "violated"
+      case let kind?: kind.rawValue
+      }
+    let counts = [
+      ("traceStates", expected.traceStates, check.trace.count),
+      ("distinct", expected.distinct, check.counts?.distinct),
+      ("generated", expected.generated, check.counts?.generated),
+      ("depth", expected.depth, check.counts?.depth),
+    ]
+    return (expected.verdict.rawValue == verdict ? [] : ["verdict"])
+      + (expected.violated == check.violated ? [] : ["violated"])
+      + counts.filter { $0.1 != nil && $0.1 != $0.2 }.map(\.0)
+  }
+
+  @Test("Each variant of a model has the recorded verdicts", arguments: smallModules)
+  func variants(name: String) throws { try Self.compareVariants(name) }
+
+  fileprivate static func compareVariants(_ name: String) throws {
+    let entry = try #require(Models.all[named: name])
+    for variant in entry.variants {
+      let names = try #require(variant.properties)
+      var request = ModelCheckRequest(
+        variant: variant.name, bounds: [], properties: names,
+        walks: RandomWalks(seed: .standard, walks: 0, steps: 0))
+      request.options.usesSymmetry = true
+      let results = try entry.run(request).properties
+      #expect(results.map(\.name).sorted() == names.sorted())
+      for result in results {
+        let isViolated = variant.violates.contains(result.name)
+        #expect(
+          result.verdict == (isViolated ? .violated : .holds), "\(variant.name) \(result.name)")
+        #expect((result.example != nil) == isViolated)
+      }
+    }
+  }
+
+  @Test("A file's name gives the variant, unless a comment names it")
+  func variantNames() throws {
+    let variants = { (name: String) in Models.all[named: name]?.variants.map(\.name) ?? [] }
+    #expect(variants("raft").first == "raft" && variants("raft").contains("no-log-check"))
+    #expect(variants("mtor-algebra").contains("published-left"))
+    #expect(variants("handover") == ["repaired", "faults", "no-drop", "published", "witness"])
+  }
+
+  @Test("No two files have the same name")
+  func fileNames() {
+    let names = SpecLibrary.paths.map { $0.split(separator: "/").last }
+    #expect(Set(names).count == names.count)
+  }
+}
+
+/// Run in release.
+@Suite("The modules of specs/, slow")
+struct ShippedSpecTestsSlow {
+  @Test(
+    "The verdict, the counts and the length of the trace equal TLC's",
+    arguments: ShippedSpecTests.large)
+  func agreement(file: String) throws { #expect(try ShippedSpecTests.differences(file) == []) }
+
+  @Test(
+    "Each variant of a model has the recorded verdicts",
+    arguments: ShippedSpecTests.modules.filter { !ShippedSpecTests.smallModules.contains($0) })
+  func variants(name: String) throws { try ShippedSpecTests.compareVariants(name) }
+}
