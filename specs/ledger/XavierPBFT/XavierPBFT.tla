@@ -117,18 +117,24 @@ IsGenuine(c, k) == c = NoCert \/ PreparedCert(c[1], k, c[2])
 (* higher, because a replica may prepare and leave the view before its COMMIT is sent.              *)
 Covers(c, r, v, k) == r \in Forgetful \/ \A m \in commit[r] : m[2] = k /\ m[1] < v => m[1] <= c[1]
 
-(* Whether the VIEWCHANGEs of `senders` for view v can have c as their highest certificate. *)
-IsHighest(c, senders, v, k) == IsGenuine(c, k) /\ \A r \in senders : Covers(c, r, v, k)
-
 (* Whether a slot without a certificate may get batch d. Gaps get Null, and later slots stay free. *)
 Fills(d, plan, k) ==
     IF \E j \in Slots : j > k /\ plan[j] # Free THEN d = Null ELSE d = Free \/ (d = Null /\ Variant = "longLog")
 
-(* Whether the VIEWCHANGEs of `senders` for view v justify the plan's batch for slot k. *)
+(* The certificates from which a NEWVIEW for view v can derive the plan's batch for slot k. *)
+Grounds(plan, v, k) ==
+    (IF Fills(plan[k], plan, k) THEN {NoCert} ELSE {})
+    \cup (IF plan[k] = Free \/ Variant = "noPreparedCarry" THEN {} ELSE {<<u, plan[k]>> : u \in 0..(v - 1)})
+
+(* The senders whose certificates a primary compares with c. Only the planted bugs skip any. *)
+Compared(senders, c) ==
+    IF Variant = "noPreparedCarry" \/ (Variant = "anyCert" /\ c # NoCert) THEN {} ELSE senders
+
+(* Whether the plan follows the highest certificate for slot k in the VIEWCHANGEs of `senders`. *)
 Follows(plan, senders, v, k) ==
-    \/ Fills(plan[k], plan, k) /\ (Variant = "noPreparedCarry" \/ IsHighest(NoCert, senders, v, k))
-    \/ /\ plan[k] # Free /\ Variant # "noPreparedCarry"
-       /\ \E u \in 0..(v - 1) : IsHighest(<<u, plan[k]>>, IF Variant = "anyCert" THEN {} ELSE senders, v, k)
+    \E c \in Grounds(plan, v, k) :
+        /\ IsGenuine(c, k)
+        /\ \A s \in Compared(senders, c) : Covers(c, s, v, k)
 
 (* Whether a NEWVIEW for view v can contain the VIEWCHANGEs of exactly these correct replicas. *)
 AreSenders(senders, v) ==
@@ -206,7 +212,7 @@ Decide(k) ==
         /\ UNCHANGED <<view, active, vote, commit, newView>>
 
 (* Replica r sends a VIEWCHANGE for a later view. There are no clocks, so this can happen at any *)
-(* time. The report is not stored: IsHighest allows every report that r can have sent.           *)
+(* time. The report is not stored: Follows allows every report that r can have sent.             *)
 Timeout(r) ==
     \E target \in (view[r] + 1)..MaxView :
         \E report \in [Slots -> Certs(target)] :
