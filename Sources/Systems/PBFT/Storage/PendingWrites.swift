@@ -24,6 +24,8 @@ struct PendingWrites: Canonical {
   private(set) var all: [PendingWrite] = []
   /// The durable record from which recovery would restore the view. Truncation must keep it.
   @Omissible(.recoveryState) var viewRecord: WriteTicket?
+  /// The slot of the last durable checkpoint record. Recovery starts the window there.
+  var loggedCheckpoint: UInt64 = 0
 
   func contains(_ kind: PendingWrite.Kind) -> Bool { all.contains { $0.kind == kind } }
 
@@ -65,12 +67,22 @@ extension PBFTReplica {
   }
 
   mutating func writeCompleted(_ ticket: WriteTicket, _ context: inout Context<S>) {
-    guard let write = writes.remove(ticket) else { return }
+    guard var write = writes.remove(ticket) else { return }
+    let recoveredHighMark =
+      max(writes.loggedCheckpoint, configuration.origin) + configuration.window
     switch write.kind {
+    case .accepted where write.slot > recoveredHighMark,
+      .prepared where write.slot > recoveredHighMark:
+      // The checkpoint's write has failed, so recovery would drop this record. The vote must wait.
+      write.hasFailed = true
+      writes.add(write)
+      armResendTimer(&context)
     case .accepted: didLogProposal(write.slot, in: write.view, &context)
     case .prepared: didLogPrepared(write.slot, in: write.view, &context)
     case .slot: didStoreSlot(write.slot, &context)
-    case .stable: truncateWAL(before: ticket, &context)
+    case .stable:
+      writes.loggedCheckpoint = write.slot
+      truncateWAL(before: ticket, &context)
     case .snapshot: didStoreSnapshot(at: write.slot, &context)
     case .viewChange:
       if views.lastNewView == nil { writes.viewRecord = ticket }

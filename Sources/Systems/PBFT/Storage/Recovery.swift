@@ -68,6 +68,7 @@ extension PBFTReplica {
 
   private mutating func restoreCheckpoint(_ proof: CheckpointProof) {
     window.advanceLowMark(to: proof.slot)
+    writes.loggedCheckpoint = proof.slot
     checkpoints.markStable(proof)
     discardSnapshots(below: proof.slot)
     // A checkpoint that was adopted from a peer can be ahead of the log.
@@ -117,10 +118,13 @@ extension PBFTReplica {
   }
 
   /// Restores a vote of the current view. A logged vote may have been sent, so it counts as sent.
+  ///
+  /// Of two proposals for a slot, the later counts. The earlier was outside the window at a restart,
+  /// so its vote was never sent.
   private mutating func restoreCurrentViewVote(_ record: PBFTRecord<S>, _ context: inout Context<S>)
   {
     if case .accepted(let proposal) = record, let index = window.allocateIndex(record.slot),
-      window.slots[index].stage == .open,
+      window.slots[index].stage == .open || window.slots[index].proposal?.body != proposal.body,
       let hashes = proposal.batch.commandHashesIfSorted(&context)
     {
       window.slots[index].proposal = proposal
