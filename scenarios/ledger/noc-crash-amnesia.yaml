@@ -42,6 +42,14 @@ cases:
       L1: [holds, vacuous, presumably-violated]
       OutcomeUnique: [holds, vacuous, violated]
       L2: [holds, vacuous, violated]
+  # The primary pauses, and replica 2 forgets the new view. It is the one faulty replica, so nothing breaks.
+  - name: forgets-its-view
+    set:
+      byzantine: [{nodes: replica 2, behaviours: [amnesia]}]
+      pauses: [{node: replica 0, at: 0 ms, until: 3 s}]
+      crashes: [{node: replica 2, at: 5 s, restart: 6 s}]
+      expect: {}
+    expect: {Agreement: holds, S1: holds, L1: holds, faults.amnesia.effective: at least 1}
 
 expect:
   Agreement: holds

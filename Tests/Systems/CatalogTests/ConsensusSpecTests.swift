@@ -1,3 +1,4 @@
+import Cryptography
 import NocturneLedger
 import Outcomes
 import Scenarios

@@ -119,7 +119,7 @@ extension PBFTReplica {
 
   /// Restores a vote of the current view. A logged vote may have been sent, so it counts as sent.
   ///
-  /// Of two proposals for a slot, the later counts. The earlier was outside the window at a restart,
+  /// Of two proposals for a slot, the later counts. A restart had dropped the earlier one,
   /// so its vote was never sent.
   private mutating func restoreCurrentViewVote(_ record: PBFTRecord<S>, _ context: inout Context<S>)
   {
