@@ -64,7 +64,7 @@ public struct CaseReport: HasMeasurements, Canonical {
 
   /// Whether the case has a failure that no further step or seed can undo.
   public var hasDefinitelyFailed: Bool {
-    !traps.isEmpty || agreesWithRealSignatures == false
+    !traps.isEmpty || agreesWithRealSignatures == false || specs.contains(where: \.hasError)
       || properties.contains {
         $0.verdict == .violated && !$0.expectation.verdicts.contains(.violated)
       }

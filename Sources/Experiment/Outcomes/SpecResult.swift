@@ -63,6 +63,16 @@ public struct SpecResult: Canonical {
   /// The start of the name of every property that step checking decides.
   public static let propertyPrefix = "Spec:"
 
+  /// The reason for a module that has an expected verdict, but was not selected.
+  public static let notRequested = "it needs --spec"
+
+  /// Whether the module was selected, but its mapping refused some runs.
+  public var isRefused: Bool { refusals.contains { $0 != Self.notRequested } }
+  /// Whether the first mismatch is an error in the module. That meets no expectation.
+  public var hasError: Bool {
+    firstMismatch.map { $0.nearest == nil && !$0.place.isEmpty } ?? false
+  }
+
   /// Adds up the results of several cases, by module.
   public static func totals(of cases: [[SpecResult]]) -> [SpecResult] {
     cases.reduce(into: []) { $0.merge($1, by: \.name) { $0.merge($1) } }

@@ -55,7 +55,7 @@ final class SpecStepper: SteppableModel {
     }.withoutRepeats.filter { holds(specification.constraints, in: $0) }
   }
 
-  private func holds(_ predicates: [Predicate], in row: [UInt32]) -> Bool {
+  private func holds(_ predicates: [SpecPredicate], in row: [UInt32]) -> Bool {
     evaluator.load(row.span, next: Span())
     do { return try evaluator.test(predicates) } catch {
       record(error)

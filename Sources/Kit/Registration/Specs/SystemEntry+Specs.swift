@@ -13,12 +13,11 @@ extension SystemEntry {
 
   /// Returns the modules against which a scenario's steps are checked.
   ///
-  /// These are the modules that the scenario lists under `properties:`. If it lists none, `--spec`
-  /// selects all modules of the scenario's variant.
+  /// These are the modules that the scenario lists under `properties:`. With `--spec`, they are all
+  /// modules of the scenario's variant.
   package func checkedSpecs(for scenario: Scenario) -> [SpecBinding] {
     let all = variant(for: scenario).specs
-    let listed = all.filter { scenario.properties.contains($0.property) }
-    return listed.isEmpty && checksSpecs ? all : listed
+    return all.filter { checksSpecs || scenario.properties.contains($0.property) }
   }
 
   /// Compiles the modules of ``checkedSpecs(for:)``.

@@ -235,6 +235,9 @@ struct EventLedgerMapping: SpecMapping {
 
   private mutating func finalise(through slot: Int, _ spec: inout SpecSteps) {
     guard slot > finalHeight else { return }
+    guard slot <= history.slots.count else {
+      return spec.fail("slot \(slot) is final, but no correct replica has executed it")
+    }
     spec.step("Finalise", values(of: finalHeight..<slot).map { .append("final", $0) })
     finalHeight = slot
   }

@@ -12,6 +12,9 @@ enum BriefReport {
       for property in scenarioCase.properties {
         text += "verdict: \(property.name) \(property.verdict.rawValue)\n"
       }
+      for spec in scenarioCase.specs where spec.isRefused {
+        text += "not checked: \(spec.property): \(spec.refusals.joined(separator: "; "))\n"
+      }
       text += "digest: \(scenarioCase.digest)\nreplay: \(scenarioCase.replay)\n"
     }
     return report.isMet && report.isScalingChecked ? text : text + "status: \(report.conclusion)\n"

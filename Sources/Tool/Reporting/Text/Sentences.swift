@@ -273,6 +273,8 @@ extension RunReport {
     if mismatches > 0 { return "NOT DETERMINISTIC: a second process gave other runs" }
     return switch outcome {
     case .met where !isScalingChecked: "scaling is not checked; all other expectations are met"
+    case .met where cases.flatMap(\.specs).contains(where: \.isRefused):
+      "all expectations are met, but a module is NOT checked"
     case .met: "all expectations are met"
     case .unmet: "NOT as expected"
     case .inconclusive where !missing.isEmpty:

@@ -83,8 +83,7 @@ package struct ScenarioCheckTarget: CheckTarget {
     }
     for spec in system.specs
     where !specProperties.contains(spec.property) && expected.contains(spec.property) {
-      let reason = specs.isEmpty ? "it needs --spec" : "it is not under 'properties'"
-      skippedSpecs.append(SpecResult(spec.name, refusal: reason))
+      skippedSpecs.append(SpecResult(spec.name, refusal: SpecResult.notRequested))
     }
     if !specs.isEmpty, options.checkpoint != nil || options.spillFolder != nil {
       throw .checkCommandError(

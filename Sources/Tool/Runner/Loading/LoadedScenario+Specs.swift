@@ -28,7 +28,7 @@ extension LoadedScenario {
   /// Compiles the modules that a case is checked against.
   ///
   /// - Returns: One empty result per module, with the reason if its mapping refuses the case.
-  /// - Throws: If no mapping covers the case, or a module has an error.
+  /// - Throws: If no mapping covers the case, a listed one does not, or a module has an error.
   func prepareSpecs(
     of system: SystemEntry, _ scenario: Scenario, _ caseName: String, command: String,
     adversary: NodeSet = NodeSet()
@@ -37,7 +37,10 @@ extension LoadedScenario {
     do { specs = try system.prepareSpecs(for: scenario, adversary: adversary) } catch {
       throw .diagnostics(error.diagnostics)
     }
-    if specs.contains(where: { $0.refusal == nil }) {
+    let refusesListed = specs.contains {
+      $0.refusal != nil && scenario.properties.contains(SpecResult.propertyPrefix + $0.name)
+    }
+    if !refusesListed, specs.contains(where: { $0.refusal == nil }) {
       return specs.map { SpecResult($0.name, refusal: $0.refusal) }
     }
     let subject = (hasSingleCase ? "" : "case '\(caseName)' of ") + "'\(reference)'"
@@ -46,7 +49,7 @@ extension LoadedScenario {
     let reasons =
       specs.isEmpty
       ? ["\(variant)the system '\(scenario.system)' has no refinement mapping"]
-      : specs.map { "\($0.name): \($0.refusal ?? "")" }
+      : specs.compactMap { spec in spec.refusal.map { "\(spec.name): \($0)" } }
     throw .diagnostics([
       CommandLineText([command, reference, "--spec"]).diagnostic(
         RunDiagnostic.noMapping, at: 2,

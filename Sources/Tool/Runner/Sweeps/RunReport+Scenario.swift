@@ -27,8 +27,7 @@ extension CaseAggregator {
       expectations: expectations)
     loadModel = scenarioCase.scenario.loadModelName
     point = scenarioCase.point
-    let reason = checked.isEmpty ? "it needs --spec" : "it is not under 'properties'"
-    skippedSpecs = skipped.map { SpecResult($0.name, refusal: reason) }
+    skippedSpecs = skipped.map { SpecResult($0.name, refusal: SpecResult.notRequested) }
     self.keepsEverySeed = keepsEverySeed
     messageTypes = system.variant(for: scenarioCase.scenario).schema.messages
   }
