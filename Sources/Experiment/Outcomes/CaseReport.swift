@@ -77,7 +77,7 @@ public struct CaseReport: HasMeasurements, Canonical {
   ///
   /// Metrics are ignored if a limit stopped a run early: the full run might have met them.
   public var hasFailed: Bool {
-    !traps.isEmpty || agreesWithRealSignatures == false
+    !traps.isEmpty || agreesWithRealSignatures == false || specs.contains(where: \.hasError)
       || properties.contains { !$0.isExpected && $0.verdict != .inconclusive }
       || limit == nil && figureChecks.contains { !$0.isMet && !$0.isUndecided }
   }
