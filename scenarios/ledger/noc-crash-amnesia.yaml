@@ -42,6 +42,8 @@ cases:
       L1: [holds, vacuous, presumably-violated]
       OutcomeUnique: [holds, vacuous, violated]
       L2: [holds, vacuous, violated]
+      Spec:XavierPBFT: violated
+      Spec:EventLedger: violated
   # The primary pauses, and replica 2 forgets the new view. It is the one faulty replica, so nothing breaks.
   - name: forgets-its-view
     set:

@@ -40,6 +40,6 @@ cases:
   # The primary is down, and the planted bug keeps the view.
   - name: repaired-never-finalises
     set: {mutant: neverViewChange, crashes: [{node: replica 0, at: 0 s}]}
-    expect: {L1: presumably-violated, L1_pub_latched: presumably-violated, completed: 0}
+    expect: {L1: presumably-violated, L1_pub_latched: presumably-violated, completed: 0, Spec:XavierPBFT: vacuous}
 
 # L1_pub_transient has no expectation in any case, so it must never be violated.

@@ -64,7 +64,7 @@ cases:
       mutant: rawBatchTime
       clocks: {fast: {nodes: replica 0, skew: 900 ms}, slow: {nodes: replicas 1..3, skew: -900 ms}}
       crashes: [{node: replica 0, at: 1.7 s}]
-    expect: {L2: violated}
+    expect: {L2: violated, Spec:EventLedger: violated}
 
 expect:
   L2: holds

@@ -38,24 +38,24 @@ cases:
 
   - name: votesWhenDegraded
     set: {mutant: votesWhenDegraded, parameters: $modes, stores.ledger.faults: $slowStore}
-    expect: {ModeAuthority: violated}
+    expect: {ModeAuthority: violated, Spec:Hysteresis: violated}
   - name: showsUnfinalWhenVerifying
     set:
       mutant: showsUnfinalWhenVerifying
       parameters: $modes
       stores.ledger.faults: $slowStore
       clients.load.commands: 50
-    expect: {ModeAuthority: violated}
+    expect: {ModeAuthority: violated, Spec:Hysteresis: violated}
   # The failures stop soon, so that only the hold time delays the return.
   - name: noHold
     set:
       mutant: noHold
       parameters: {modes: true, tick: 100 ms, storeLatency: 20 ms, hold: 30}
       stores.ledger.faults: $slowStore
-    expect: {NoFlap: violated}
+    expect: {NoFlap: violated, Spec:Hysteresis: violated}
   - name: votersOnlyDegraded
     set: {mutant: votersOnlyDegraded, parameters: $modes, stores.ledger.faults: $slowStore}
-    expect: {ModeReturn: presumably-violated}
+    expect: {ModeReturn: presumably-violated, Spec:Hysteresis: violated}
   # The Byzantine replica sends a false ANCHOR on every tick.
   - name: peerBlame
     set:
@@ -64,7 +64,7 @@ cases:
       byzantine: [{nodes: replica 3, behaviours: [forgeHealth]}]
       duration: 60 s
       properties: [ModeReturn]
-    expect: {ModeReturn: presumably-violated}
+    expect: {ModeReturn: presumably-violated, Spec:Hysteresis: violated}
 
   - name: haltsUnverified
     set:

@@ -21,10 +21,10 @@ cases:
   # Two rivals for one object: the loser's teleport is refused.
   - name: movesBeforeCheck
     set: {mutant: movesBeforeCheck, clients.count: 2, parameters: {objects: 1}}
-    expect: {I1: violated, Conservation: holds, NoDoubleTeleport: [holds, violated]}
+    expect: {I1: violated, Conservation: holds, NoDoubleTeleport: [holds, violated], Spec:EventLedger: violated}
   - name: takesBeforeCheck
     set: {mutant: takesBeforeCheck, clients.count: 2, parameters: {objects: 1}}
-    expect: {I1: holds, Conservation: violated, NoDoubleTeleport: holds}
+    expect: {I1: holds, Conservation: violated, NoDoubleTeleport: holds, Spec:EventLedger: violated}
   # The second client's first teleport arrives when the object is back on its first node.
   - name: skipObjectVersion
     set:
@@ -32,7 +32,7 @@ cases:
       clients.count: 2
       parameters: {objects: 1, virtualNodes: 2}
       partitions: [{from: 0 s, until: 2 s, sides: [replicas, client 1]}]
-    expect: {I1: holds, Conservation: holds, NoDoubleTeleport: violated}
+    expect: {I1: holds, Conservation: holds, NoDoubleTeleport: violated, Spec:EventLedger: violated}
 
   # The first history comes from a Byzantine replica, and lacks its first event.
   - name: trustsHistory
@@ -42,7 +42,7 @@ cases:
       f: 1
       parameters: {subscribers: 1, handover: true, joinAfter: 2 s}
       byzantine: [{nodes: replica 0, behaviours: [forgeHistory]}]
-    expect: {S3: violated, Delivery: presumably-violated}
+    expect: {S3: violated, Delivery: presumably-violated, Spec:EventLedger: violated}
   # A SUBSCRIBE crosses the DELIVER of an event, so the history has that event too.
   - name: keepsOverlap
     set:
@@ -50,7 +50,7 @@ cases:
       links.default.delay: 20 ms
       parameters: {subscribers: 1, handover: true, poll: 25 ms}
       duration: 2 s
-    expect: {S3: violated, Delivery: holds}
+    expect: {S3: violated, Delivery: holds, Spec:EventLedger: violated}
   # The DELIVER of the last event is lost.
   - name: subscribesOnce
     set:

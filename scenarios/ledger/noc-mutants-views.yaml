@@ -34,6 +34,8 @@ cases:
       Integrity: [holds, violated]
       MonotoneFinality: [holds, violated]
       L1: [holds, presumably-violated]
+      Spec:XavierPBFT: violated
+      Spec:EventLedger: violated
 
   - name: hidesPrepared
     set:
@@ -48,6 +50,8 @@ cases:
       Integrity: [holds, violated]
       MonotoneFinality: [holds, violated]
       L1: [holds, presumably-violated]
+      Spec:XavierPBFT: violated
+      Spec:EventLedger: violated
 
   # No PREPARE reaches replicas 0 to 2, so that none of them is prepared. Replica 3 decides all the same, for COMMITs
   # leave with PREPAREs, and is cut off.
@@ -65,6 +69,8 @@ cases:
       Integrity: [holds, violated]
       MonotoneFinality: [holds, violated]
       L1: [holds, presumably-violated]
+      Spec:XavierPBFT: violated
+      Spec:EventLedger: violated
 
   # Replica 0 alone is prepared in view 0, and cut off before it can say so. In view 1 replica 3 alone decides
   # another batch, which replicas 1 and 2 are prepared for, and is cut off. Replica 0 comes back, hears of view 1
@@ -87,6 +93,8 @@ cases:
       Integrity: [holds, violated]
       MonotoneFinality: [holds, violated]
       L1: [holds, presumably-violated]
+      Spec:XavierPBFT: violated
+      Spec:EventLedger: violated
 
   # The same. The primary of view 2 chooses the batch of view 1, and replica 0 that of view 0.
   - name: prefersOwnBatch
@@ -122,6 +130,8 @@ cases:
       Integrity: [holds, violated]
       MonotoneFinality: [holds, violated]
       L1: [holds, presumably-violated]
+      Spec:XavierPBFT: violated
+      Spec:EventLedger: violated
 
   # The primary is dead, view 1 begins; then a replica restarts.
   - name: forgetsViewOnRestart
@@ -130,7 +140,7 @@ cases:
       crashes:
         - {node: replica 0, at: 0 ms}
         - {node: replica 2, at: 1 s, restart: 2 s}
-    expect: {ViewMonotone: violated}
+    expect: {ViewMonotone: violated, Spec:XavierPBFT: violated}
 
   # From here on one replica is Byzantine. The primary equivocates, and later sends each side the other batch. Replica 3
   # gets it late, misses the first votes, and mistakes the second batch for the first.
@@ -151,6 +161,8 @@ cases:
       MonotoneFinality: [holds, violated]
       Durability: [holds, violated]
       L1: [holds, presumably-violated]
+      Spec:XavierPBFT: violated
+      Spec:EventLedger: violated
 
   # Replica 1 is Byzantine. It helps replica 3 to decide, which is then cut off. It begins view 1 as if nothing were
   # prepared: its NEWVIEW omits the batch, or has too few or forged VIEWCHANGEs. Then it proposes another batch.
@@ -173,6 +185,8 @@ cases:
       MonotoneFinality: [holds, violated]
       Durability: [holds, vacuous, violated]
       L1: [holds, presumably-violated]
+      Spec:XavierPBFT: violated
+      Spec:EventLedger: violated
 
   - name: viewChangeUnsigned
     set:
@@ -193,6 +207,8 @@ cases:
       MonotoneFinality: [holds, violated]
       Durability: [holds, vacuous, violated]
       L1: [holds, presumably-violated]
+      Spec:XavierPBFT: violated
+      Spec:EventLedger: violated
 
   # Here replica 2 is not prepared, so two VIEWCHANGEs may carry no certificate.
   - name: newViewBelowQuorum
@@ -215,6 +231,8 @@ cases:
       MonotoneFinality: [holds, violated]
       Durability: [holds, vacuous, violated]
       L1: [holds, presumably-violated]
+      Spec:XavierPBFT: violated
+      Spec:EventLedger: violated
 
   # Replica 2 is Byzantine: it claims to be prepared for a batch that only it knows.
   - name: preparedUnproved
@@ -232,6 +250,8 @@ cases:
       MonotoneFinality: [holds, violated]
       Durability: [holds, vacuous, violated]
       L1: [holds, presumably-violated]
+      Spec:XavierPBFT: violated
+      Spec:EventLedger: violated
 
   # Replica 3 is Byzantine, and receives proposals first. A replica that mistakes its proposal for the primary's cannot
   # prove it to others: neither batch is decided, and no VIEWCHANGE is accepted.
@@ -240,7 +260,7 @@ cases:
       mutant: acceptsAnyPrimary
       links.slow: {from: replica 0, to: replicas 1..2, delay: 100 ms}
       byzantine: [{nodes: replica 3, behaviours: [usurp]}]
-    expect: {L1: presumably-violated}
+    expect: {L1: presumably-violated, Spec:XavierPBFT: violated}
 
   # Replica 3 misses more than a window, and asks a Byzantine node.
   - name: transferUnchecked
@@ -257,6 +277,7 @@ cases:
       MonotoneFinality: [holds, violated]
       Durability: [holds, violated]
       L1: [holds, presumably-violated]
+      Spec:EventLedger: violated
 
   - name: staleCheckpointAccepted
     set:
@@ -273,11 +294,12 @@ cases:
       MonotoneFinality: [holds, violated]
       Durability: [holds, violated]
       L1: [holds, presumably-violated]
+      Spec:EventLedger: violated
 
   # From here on the cluster stands still. The primary is dead in all of these but one.
   - name: neverViewChange
     set: {mutant: neverViewChange, crashes: [{node: replica 0, at: 0 ms}]}
-    expect: {L1: presumably-violated}
+    expect: {L1: presumably-violated, Spec:XavierPBFT: vacuous}
 
   # Replica 3 does not hear of the command.
   - name: noJoin

@@ -19,7 +19,7 @@ duration: 30 s
 cases:
   - name: frozenSequence
     set: {mutant: frozenSequence}
-    expect: {S1: violated}
+    expect: {S1: violated, Spec:EventLedger: violated}
 
   - name: showBeforeDurable
     set: {mutant: showBeforeDurable}
@@ -33,7 +33,7 @@ cases:
       f: 1
       clients.load.commands: 20
       stores.ledger.delay: {uniform: [10 ms, 400 ms]}
-    expect: {S2f: violated, Durability: [holds, violated]}
+    expect: {S2f: violated, Durability: [holds, violated], Spec:EventLedger: violated}
 
   # Two requests at one instant, in a batch each.
   - name: rawBatchTime
@@ -42,7 +42,7 @@ cases:
       clients.lanes: 2
       clients.load: {pattern: burst, burst: 2, rate: 1/s, commands: 2}
       parameters: {batch: 1}
-    expect: {L2: violated}
+    expect: {L2: violated, Spec:EventLedger: violated}
 
   # Two requests at a time in one lane, over a link that holds some back.
   - name: skipLaneCheck
@@ -51,7 +51,7 @@ cases:
       clients.load: {pattern: burst, burst: 2, rate: 1/s, commands: 20}
       links.default.reorder: {chance: 50 %, by: 10 ms}
       parameters: {perLane: 2}
-    expect: {L2c: violated}
+    expect: {L2c: violated, Spec:EventLedger: violated}
 
   # Two copies of the primary, each with a client and a group of its own.
   - name: quorumOffByOne
@@ -70,6 +70,8 @@ cases:
       Integrity: [holds, violated]
       MonotoneFinality: [vacuous, holds, violated]
       L1: [holds, presumably-violated]
+      Spec:XavierPBFT: violated
+      Spec:EventLedger: violated
 
   # Replicas 0 and 1 decide; replica 0 crashes before it has kept that, and comes back beside replica 2.
   - name: skipWAL
@@ -88,6 +90,8 @@ cases:
       S4: [holds, violated]
       Integrity: [holds, violated]
       MonotoneFinality: [holds, violated]
+      Spec:XavierPBFT: violated
+      Spec:EventLedger: violated
 
   # Bits that flip on the way make commands that nobody has signed.
   - name: skipSignatureCheck
@@ -96,7 +100,7 @@ cases:
       clients.load.commands: 20
       links.requests: {from: clients, to: replicas, corrupt: 50 %}
       parameters: {resendLimit: 800 ms}
-    expect: {Validity: violated, L1: [holds, presumably-violated]}
+    expect: {Validity: violated, L1: [holds, presumably-violated], Spec:EventLedger: violated}
 
   # A crash between the log of a proposal and its decision; the client has asked again before that.
   - name: skipExecutedCheck
@@ -106,7 +110,7 @@ cases:
       stores: {wal: {delay: 500 ms}, ledger: {delay: 0 ms}}
       parameters: {retry: 300 ms}
       crashes: [{node: replica 0, at: 600 ms, restart: 700 ms}]
-    expect: {Integrity: violated, OutcomeUnique: [holds, violated]}
+    expect: {Integrity: violated, OutcomeUnique: [holds, violated], Spec:EventLedger: violated}
 
   # Copies of requests that come after later ones, and after a checkpoint.
   - name: frozenFloors
@@ -116,7 +120,7 @@ cases:
       links.requests:
         {from: clients, to: replicas, delay: {empirical: [1 ms, 1 ms, 5 s]}, duplicate: 50 %}
       parameters: {window: 2, checkpoint: 2}
-    expect: {OutcomeUnique: violated, Integrity: [holds, violated]}
+    expect: {OutcomeUnique: violated, Integrity: [holds, violated], Spec:EventLedger: violated}
 
   # A subscriber; a delivery that is held back is overtaken.
   - name: skipDeliveryOrder
@@ -125,7 +129,7 @@ cases:
       clients.load: {rate: 20/s, commands: 20}
       links.deliveries: {from: replicas, to: clients, reorder: {chance: 20 %, by: 500 ms}}
       parameters: {subscribers: 1, batch: 1}
-    expect: {S3: violated}
+    expect: {S3: violated, Spec:EventLedger: violated}
 
   # Requests that are lost.
   - name: neverRetry
@@ -133,7 +137,7 @@ cases:
       mutant: neverRetry
       clients.load.commands: 20
       links.requests: {from: clients, to: replicas, loss: 50 %}
-    expect: {L1: presumably-violated}
+    expect: {L1: presumably-violated, Spec:XavierPBFT: vacuous}
 
   # A partition that outlasts the longest timeout; the core stabilises before it ends.
   - name: unboundedBackoff
@@ -151,7 +155,7 @@ cases:
       clients.load.commands: 1
       partitions: [{from: 0 s, until: 800 ms, sides: [replicas, clients]}]
       crashes: [{node: client 0, at: 100 ms, restart: 900 ms}]
-    expect: {L1: presumably-violated}
+    expect: {L1: presumably-violated, Spec:XavierPBFT: vacuous}
 
   # Requests that are altered on the way, and refused.
   - name: obeyRefusals
@@ -176,6 +180,7 @@ cases:
       S1: [holds, violated]
       Integrity: [holds, violated]
       L1: [holds, presumably-violated]
+      Spec:EventLedger: violated
 
   # Replica 3 hears of a slot when it is final with the others.
   - name: ownClockOnTransfer
@@ -190,6 +195,7 @@ cases:
       L2: [holds, violated]
       S1: [holds, violated]
       Integrity: [holds, violated]
+      Spec:EventLedger: violated
 
   # A checkpoint, and then a restart.
   - name: forgetsLedger
@@ -197,7 +203,7 @@ cases:
       mutant: forgetsLedger
       parameters: {window: 2, checkpoint: 2}
       crashes: [{node: replica 0, at: 10 s, restart: 11 s}]
-    expect: {Durability: violated}
+    expect: {Durability: violated, Spec:EventLedger: violated}
 
   # Requests that are altered on the way: more than one in most intervals.
   - name: summaryPerRequest
@@ -259,6 +265,8 @@ cases:
       Durability: [holds, vacuous, violated]
       MonotoneFinality: [holds, vacuous, violated]
       L1: [holds, presumably-violated]
+      Spec:XavierPBFT: violated
+      Spec:EventLedger: violated
 
   - name: countEveryCommit
     set:
@@ -274,6 +282,8 @@ cases:
       Durability: [holds, vacuous, violated]
       MonotoneFinality: [holds, vacuous, violated]
       L1: [holds, presumably-violated]
+      Spec:XavierPBFT: violated
+      Spec:EventLedger: violated
 
   # One digest, two batches.
   - name: skipBatchDigest
@@ -289,6 +299,7 @@ cases:
       Durability: [holds, vacuous, violated]
       MonotoneFinality: [holds, vacuous, violated]
       L1: [holds, presumably-violated]
+      Spec:EventLedger: violated
 
   - name: slotsUncertified
     set:
@@ -304,6 +315,8 @@ cases:
       Durability: [holds, vacuous, violated]
       MonotoneFinality: [holds, vacuous, violated]
       L1: [holds, presumably-violated]
+      Spec:XavierPBFT: violated
+      Spec:EventLedger: violated
 
   # A backup sends the client made-up outcomes, which arrive first.
   - name: believeOneWord

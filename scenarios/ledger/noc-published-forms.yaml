@@ -37,3 +37,4 @@ cases:
       L2: vacuous
       L2c: vacuous
       L2_pub: vacuous
+      Spec:XavierPBFT: vacuous

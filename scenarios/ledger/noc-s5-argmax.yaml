@@ -45,7 +45,9 @@ cases:
   # All replicas make the same wrong choice, so I3 holds. They overrule the decision of replica 3.
   - name: carriesLowestView
     set: {partitions: $twoViews, mutant: carriesLowestView}
-    expect: {NoChoice: violated, NoTie: holds, S5: violated, Agreement: violated, S1: violated}
+    expect:
+      {NoChoice: violated, NoTie: holds, S5: violated, Agreement: violated, S1: violated,
+       Spec:XavierPBFT: violated, Spec:EventLedger: violated}
   # Replica 0 chooses differently, and rejects the NEWVIEW.
   - name: prefersOwnBatch
     set: {partitions: $twoViews, mutant: prefersOwnBatch}

@@ -88,6 +88,8 @@ cases:
       Agreement: {verdict: violated, steps: at most 54}
       S4: violated
       L1: presumably-violated
+      Spec:XavierPBFT: violated
+      Spec:EventLedger: violated
 
   # Replica 1 has a second batch in its log then, of the other command, for slot 2. The run goes on by itself:
   # both commands come through, the first one at the slot where replica 0 has it.
