@@ -18,6 +18,7 @@ parameters:
   {modes: true, tick: 100 ms, healthWindow: 3, hold: 2, recoverAfter: 1, normalAfter: 8, degradeAt: 2, window: 4, checkpoint: 2,
    resend: 100 ms, retry: 200 ms, askAll: true, subscribers: 1, objects: 1, teleportEvery: 3}
 duration: 8 s
+seeds: 1..5
 properties: [Spec:EventLedger, Spec:Hysteresis]
 
 cases:
@@ -35,6 +36,14 @@ cases:
       links.default.reorder: {chance: 50 %, by: 600 ms}
       clients.load.commands: 2
       crashes: [{node: replicas, at: 1 s, restart: 1010 ms}]
+      duration: 3 s
+  # A Byzantine client reuses and skips numbers, and opens some sessions twice.
+  - name: conflicts
+    set:
+      byzantine: [{nodes: client 1, behaviours: [doubleSubmit]}]
+      parameters.openEvery: 2
+      links.default.reorder: {chance: 50 %, by: 30 ms}
+      clients.load.commands: 16
       duration: 3 s
   # Two Byzantine replicas sign a false result before the slot is final. The correct ones count that as a failure.
   - name: outvoted

@@ -16,6 +16,13 @@ struct LedgerHistory: Canonical {
     let session: Name
     /// The object that a teleport moves, and the version that it expects.
     let move: MoveObjectPayload?
+    let opensSession: Bool
+
+    /// The module's `object` and `version`. To open a session is to change it for the first time.
+    var expectation: (object: String, version: TLAValue) {
+      if let move { return ("\(move.domain) \(move.object)", .clamping(move.expectedVersion)) }
+      return opensSession ? (session.text, 0) : ("", -1)
+    }
   }
 
   /// The result of executing one batch.
@@ -39,7 +46,8 @@ struct LedgerHistory: Canonical {
     let hash = DomainSeparator(chain: setup.chain).hash(command, .command)
     requests[hash] = Request(
       client: setup.node(withKey: command.client), lane: command.lane, number: command.sequence,
-      session: command.session, move: command.teleport)
+      session: command.session, move: command.teleport,
+      opensSession: command.kind == .openSession)
     return hash
   }
 
@@ -69,8 +77,8 @@ struct LedgerHistory: Canonical {
       "hash": value(ofHash: hash), "client": request.client.map(TLAValue.node) ?? -1,
       "lane": .clamping(request.lane), "number": .clamping(request.number),
       "session": .string(request.session.text), "clock": 0,
-      "object": .string(request.move.map { "\($0.domain) \($0.object)" } ?? ""),
-      "version": request.move.map { .clamping($0.expectedVersion) } ?? -1,
+      "object": .string(request.expectation.object),
+      "version": request.expectation.version,
     ])
   }
 
