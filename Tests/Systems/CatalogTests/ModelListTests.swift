@@ -26,7 +26,7 @@ struct ModelListTests {
   func expectations(name: String) throws {
     let entry = try #require(Models.all.first { $0.name == name })
     for variant in entry.variants {
-      let Self.request = request(entry, variant, entry.bounds.map(\.range.lowerBound))
+      let request = Self.request(entry, variant, entry.bounds.map(\.range.lowerBound))
       let record = try entry.run(request)
       #expect(record.isComplete && record.limit == nil)
       let violated = record.properties.filter { $0.verdict == .violated }
