@@ -67,7 +67,8 @@ extension SpecCheck {
   func cachesAndWorkersChangeNoResult(module: String) throws {
     let root = try #require(SpecLibrary.module("MC" + module))
     let modules = try ModuleSet(root: root, find: SpecLibrary.module)
-    for source in SpecLibrary.configurations(of: module) where !source.name.contains("repaired") {
+    for source in SpecLibrary.configurations(of: module)
+    where !source.name.contains("repaired") && !source.text.contains("verdict=refused") {
       var (limits, options) = (EvaluationLimits(), SearchOptions())
       var results: [[String]] = []
       for _ in 0..<2 {

@@ -45,7 +45,7 @@ import Testing
   @Test func hintsOnlyRejectMore() throws {
     #expect(try step(.insert("votes", 2), action: "Vote", witnesses: [("n", 2)]) == "Vote")
     #expect(try step(.insert("votes", 2), witnesses: [("n", 1)]).hasPrefix("Vote(1): votes'"))
-    #expect(try step(.insert("votes", 4), witnesses: [("n", 4)]) == "Vote(4): 1..3")
+    #expect(try step(.insert("votes", 4), witnesses: [("n", 4)]) == "Vote(4): n \\in 1..3")
     #expect(try step(.insert("votes", 2), action: "Decide").hasPrefix("Decide: "))
   }
 

@@ -36,7 +36,7 @@ struct TaskMappingTests {
 
   @Test("Replicated routers take each step once, although one executes its log again")
   func replicas() throws {
-    let overrides = ["crashes": "[{node: router 1, at: 1 s, restart: 2 s}]", "duration": "3 s"]
+    let overrides = ["crashes": "[{node: router 1, at: 1 s, restart: 2 s}]"]
     let result = try steps(of: scenario("correct-replicated", in: "rta-mutants", overrides))
     #expect(result.firstMismatch == nil && !result.uncoveredActions.contains("Pay"))
   }
@@ -52,7 +52,7 @@ struct TaskMappingTests {
       ("ignoresStake", ">= Penalty"), ("ignoresLimit", "<= t.limit"), ("ignoresCost", "Ask[w] <="),
     ])
   func mutants(name: String, conjunct: String) throws {
-    let result = try steps(of: scenario(name, in: "rta-mutants", ["duration": "4 s"]))
+    let result = try steps(of: scenario(name, in: "rta-mutants"))
     let mismatch = try #require(result.firstMismatch)
     #expect(mismatch.conjunct?.contains(conjunct) == true, "\(mismatch.reason)")
   }

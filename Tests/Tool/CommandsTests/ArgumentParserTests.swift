@@ -106,7 +106,7 @@ struct ArgumentParserTests {
 
   @Test("Unknown options are rejected, and so is 'bench' in a program without benchmarks")
   func notAvailable() {
-    #expect(problems("run a --spec") == ["16 unknown-option"])
+    #expect(problems("run a --spectate") == ["16 unknown-option"])
     let failure = #expect(throws: ArgumentParser.Failure.self) {
       try ArgumentParser.parse(["bench"], for: Program(systems: []))
     }

@@ -35,6 +35,7 @@ struct LedgerSpecTests {
       parameters: {window: 2, checkpoint: 2, batch: 1, resend: 50 ms}
       crashes: [\(crashes.joined(separator: ", "))]
       properties: [Spec:XavierPBFT]
+      expect: {Spec:XavierPBFT: holds}
       duration: 3 s
       """, "--seeds", "1..10", "--crypto", "ideal")
     #expect(answer.exit == .met && answer.output.contains(Self.holds), "\(answer.output)")

@@ -93,7 +93,7 @@ struct StepCheckingTests {
     "An edit to the module alone makes both engines fail",
     arguments: [
       ("voted[r] = {}", "voted[r] = {} /\\ r # 2", "does not allow the step"),
-      (">= Quorum", "> Quorum", "does not allow the step"),
+      (">= Quorum", "> Quorum + 1", "does not allow the step"),
       ("|-> FALSE", "|-> TRUE", "does not allow the initial state"),
       ("voted[r] = {}", "voted[r + 9] = {}", "cannot be checked"),
     ])

@@ -10,6 +10,8 @@ extension Evaluator {
     var node: Node
     /// The registers that it reads, with their values.
     var registers: [(index: Int, value: Value)]
+    /// If set, `node` is a set that lacks the witness for this name.
+    var boundName: String?
   }
 
   /// Returns nil if the formula is true. Among disjuncts, it blames the one nearest to true.
@@ -39,10 +41,7 @@ extension Evaluator {
       return elements.lazy.compactMap(blameBody).first
     case .exists where isAction:
       if let witness = hints.witness(for: program.registerNames[node.index]) {
-        let isInside = (try? contains(node[0], witness)) == true
-        var outside = leaf(node[0], distance: 1)
-        outside.registers.append((node.index, witness))
-        return Self.all([isInside ? nil : outside, blameBody(witness)])
+        return Self.all([blame(witness, outside: node), blameBody(witness)])
       }
       guard let elements = try? enumerate(node[0]), !elements.isEmpty else { break }
       return Self.nearest(elements.map(blameBody))
@@ -62,6 +61,20 @@ extension Evaluator {
     }
     if (try? test(node)) == true { return nil }
     return leaf(node, distance: !isAction ? 1 : node.operation == .exists ? 12 : 4)
+  }
+
+  /// Returns nil if a witness is in the set of its quantifier.
+  private func blame(_ witness: Value, outside quantifier: Node) -> Blame? {
+    if (try? contains(quantifier[0], witness)) == true { return nil }
+    var blame = leaf(quantifier[0], distance: 1)
+    blame.registers.append((quantifier.index, witness))
+    blame.boundName = program.registerNames[quantifier.index]
+    var body = quantifier[1].uncached
+    while body.operation == .exists { body = body[1].uncached }
+    if body.operation == .action {
+      blame.action = try? binding(quantifier.index, to: witness) { describeAction(body) }
+    }
+    return blame
   }
 
   /// Whether the formula has only actions that the hints do not allow.

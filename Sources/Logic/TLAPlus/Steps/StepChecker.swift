@@ -187,7 +187,8 @@ public final class StepChecker {
     let (blame, program) = (evaluator.blame(node, hints), specification.program)
     let span = program[blame?.node ?? node].span
     return StepMismatch(
-      nearest: blame?.action ?? name, conjunct: program.text(at: span),
+      nearest: blame?.action ?? name,
+      conjunct: (blame?.boundName.map { "\($0) \\in " } ?? "") + program.text(at: span),
       place: program.diagnostic("this conjunct is false", at: span, .falseFormula, .note),
       values: blame.map(evaluator.values) ?? [], changes: [])
   }
