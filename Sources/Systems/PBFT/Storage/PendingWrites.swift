@@ -29,6 +29,12 @@ struct PendingWrites: Canonical {
 
   func contains(_ kind: PendingWrite.Kind) -> Bool { all.contains { $0.kind == kind } }
 
+  func hasFailedVote(above slot: UInt64) -> Bool {
+    all.contains {
+      $0.hasFailed && $0.slot > slot && ($0.kind == .accepted || $0.kind == .prepared)
+    }
+  }
+
   mutating func add(_ write: PendingWrite) { all.append(write) }
 
   mutating func remove(_ ticket: WriteTicket) -> PendingWrite? {
@@ -73,7 +79,7 @@ extension PBFTReplica {
     switch write.kind {
     case .accepted where write.slot > recoveredHighMark,
       .prepared where write.slot > recoveredHighMark:
-      // The checkpoint's write has failed, so recovery would drop this record. The vote must wait.
+      // The checkpoint is not durable yet, so recovery would drop this record. The vote must wait.
       write.hasFailed = true
       writes.add(write)
       armResendTimer(&context)
@@ -83,6 +89,8 @@ extension PBFTReplica {
     case .stable:
       writes.loggedCheckpoint = write.slot
       truncateWAL(before: ticket, &context)
+      // With several cores, a vote's write can overtake this one. It need not wait for the timer.
+      if writes.hasFailedVote(above: recoveredHighMark) { retryFailedWrites(&context) }
     case .snapshot: didStoreSnapshot(at: write.slot, &context)
     case .viewChange:
       if views.lastNewView == nil { writes.viewRecord = ticket }
