@@ -36,7 +36,7 @@ struct TaskMappingTests {
 
   @Test("Replicated routers take each step once, although one executes its log again")
   func replicas() throws {
-    let overrides = ["crashes": "[{node: router 1, at: 1 s, restart: 2 s}]"]
+    let overrides = ["n": "4", "crashes": "[{node: router 1, at: 1 s, restart: 2 s}]"]
     let result = try steps(of: scenario("correct-replicated", in: "rta-mutants", overrides))
     #expect(result.firstMismatch == nil && !result.uncoveredActions.contains("Pay"))
   }

@@ -37,7 +37,7 @@ struct LedgerSpecTests {
       properties: [Spec:XavierPBFT]
       expect: {Spec:XavierPBFT: holds}
       duration: 3 s
-      """, "--seeds", "1..10", "--crypto", "ideal")
+      """, "--seeds", "1..10", "--crypto", "ideal", "--quiet")
     #expect(answer.exit == .met && answer.output.contains(Self.holds), "\(answer.output)")
   }
 }
