@@ -67,7 +67,7 @@ public final class StateEvaluator {
 
   // MARK: Predicates
 
-  /// Sets the state, and the next state if there is one, for ``test(_:)``.
+  /// Sets the state, and the next state if there is one, for `test(_:)`.
   public func load(_ state: Span<UInt32>, next: Span<UInt32>) {
     evaluator.begin()
     evaluator.load(state)

@@ -2,7 +2,7 @@ public import Diagnostics
 
 /// A model configuration in TLC's `.cfg` format.
 ///
-/// The spans of its names refer to ``source``, and have the file index ``file``.
+/// The spans of its names refer to ``source``, and have the file index `file`.
 public struct Configuration: Sendable {
   /// The file index of a configuration's spans.
   static let file = -1

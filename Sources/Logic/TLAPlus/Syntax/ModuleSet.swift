@@ -2,7 +2,7 @@ public import Diagnostics
 
 /// A parsed module, with all modules that it extends or instantiates.
 public struct ModuleSet: Sendable {
-  /// The files, by ``SourceSpan/file``.
+  /// The files. The root module is first.
   public private(set) var sources: [SourceText] = []
   /// The top-level module of each file. The root is first. A ``StandardModule`` has no file.
   private(set) var modules: [Module] = []

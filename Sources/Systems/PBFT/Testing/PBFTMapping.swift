@@ -1,6 +1,6 @@
 public import NocturneKit
 
-/// A node whose facts report PBFT's views and decisions, so that ``PBFTMapping`` can follow it.
+/// A node whose facts report PBFT's views and decisions, so that `PBFTMapping` can follow it.
 public protocol SpecifiedPBFTNode: PBFTNode {
   /// The event that a fact reports. Only `view` and `decided` are needed; others may give nil.
   static func event(in fact: S.Fact) -> PBFTEvent?
