@@ -12,7 +12,14 @@ public struct SourceText: Sendable {
   public init(name: String, bytes: [UInt8]) {
     self.name = name
     self.bytes = bytes
-    lineStarts = [0] + bytes.indices.filter { bytes[$0] == UInt8(ascii: "\n") }.map { $0 + 1 }
+    // A plain loop, because this module is not optimised and generic algorithms are slow in it.
+    var (starts, offset) = ([0], 0)
+    let (newline, count) = (UInt8(ascii: "\n"), bytes.count)
+    while offset < count {
+      if bytes[offset] == newline { starts.append(offset + 1) }
+      offset += 1
+    }
+    lineStarts = starts
   }
 
   public init(name: String, text: String) {
