@@ -40,7 +40,7 @@ public struct SpecCheck: Sendable {
   public internal(set) var lasso: FairLasso?
   /// An upper bound on the probability that a fingerprint collision hid a state, such as `1.2e-9`.
   public internal(set) var collisionProbability = "0"
-  /// What the assumptions printed with `Print` and `PrintT`.
+  /// The output of `Print` and `PrintT` in the assumptions.
   public internal(set) var printed: [String] = []
 
   /// Checks the assumptions, then safety, then liveness.

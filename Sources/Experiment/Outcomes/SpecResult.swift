@@ -41,7 +41,7 @@ public struct SpecResult: Canonical {
   public var actions: [Action] = []
   /// The mismatch of the lowest seed.
   public var firstMismatch: SpecMismatch?
-  /// What the mapping does not cover.
+  /// The parts that the mapping does not cover.
   public var omissions: [String] = []
   /// The reasons why runs were not checked.
   public var refusals: [String] = []
@@ -102,7 +102,7 @@ public struct SpecMismatch: Canonical {
   public var step: UInt64 = 0
   /// The node's step, such as `replica 1 receives VOTE from replica 2`.
   public var action = ""
-  /// What is wrong, as a clause without a full stop.
+  /// The problem, as a clause without a full stop.
   public var reason: String
   /// The key of the module's instance.
   public var instance = 0

@@ -51,7 +51,7 @@ public struct SpecModel: Sendable {
   /// The text of a `.cfg` file. It names the initial predicate and the next-state relation, and can
   /// replace definitions. Its invariants and properties are not evaluated.
   public var configuration: String
-  /// What the mapping does not cover in this scenario, such as `state transfer`. Reports list it.
+  /// The parts that are not covered in this scenario, such as `state transfer`. Reports list it.
   public var omissions: [String]
 
   public init(

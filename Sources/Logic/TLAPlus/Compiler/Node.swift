@@ -1,4 +1,4 @@
-/// What a formula depends on.
+/// The level of a formula.
 ///
 /// - Source: Lamport, *Specifying Systems* (2002), §17.2.
 enum Level: UInt8, Comparable {
