@@ -1,0 +1,231 @@
+"""What a handler can do. Each effect becomes text at once, so later changes cannot reach it."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Collection, Iterable, Mapping
+from hashlib import blake2b
+from types import MappingProxyType
+from typing import Any
+
+from ._system import Message, System
+
+MILLISECOND = 1_000
+SECOND = 1_000_000
+
+_encode = json.JSONEncoder(
+    separators=(",", ":"), sort_keys=True, allow_nan=False, ensure_ascii=False
+).encode
+_CONTAINERS = (dict, list, tuple)
+
+
+def to_json(value: Any) -> str:
+    """Equal values give equal text. Raises TypeError or ValueError for what JSON cannot hold."""
+    if type(value) is int:
+        return str(value)
+    text = _encode(value)
+    if "{" in text and isinstance(value, _CONTAINERS):
+        _check_keys(value)
+    return text
+
+
+def _check_keys(container: Any) -> None:
+    # `json` would silently turn the key 1 into "1".
+    if isinstance(container, dict):
+        for key in container:
+            if not isinstance(key, str):
+                raise TypeError(f"a key in JSON must be a string, not {key!r}: use a list of pairs")
+        container = container.values()
+    for value in container:
+        if isinstance(value, _CONTAINERS):
+            _check_keys(value)
+
+
+def _natural(value: int, what: str) -> int:
+    if type(value) is int and 0 <= value < 2**53:
+        return value
+    if isinstance(value, int) and not isinstance(value, bool) and 0 <= value < 2**53:
+        return int(value)
+    raise ValueError(f"{what} must be an integer from 0 to 2**53 - 1, not {value!r}")
+
+
+def _unknown(kind: str, name: object, declared: Collection[str]) -> ValueError:
+    return ValueError(f"the {kind} {name!r} is not declared; declared: {list(declared)}")
+
+
+def _signature(signer: int, tag: str, value: Any) -> str:
+    signed = f"{signer:d} {len(tag)} {tag} {to_json(value)}".encode("utf-8", "backslashreplace")
+    return "sig:" + blake2b(signed, digest_size=8).hexdigest()
+
+
+class Context:
+    """A node's only way to the world. Times are in microseconds.
+
+    Bodies, records and results are JSON values; a tuple arrives as a list. A node has one context
+    for its whole life, and may keep it in an attribute.
+    """
+
+    __slots__ = ("_system", "_ask", "_start", "_input", "_effects", "_writes")
+
+    def __init__(self, system: System, ask: Callable[[int], int], start: dict[str, Any]) -> None:
+        self._system, self._ask, self._start = system, ask, start
+        self._input = start
+        self._effects: list[str] | None = None
+        self._writes = 0
+
+    @property
+    def me(self) -> int:
+        """This replica's number, from 0 to n - 1."""
+        return self._start["me"]
+
+    @property
+    def n(self) -> int:
+        """The number of replicas."""
+        return self._start["n"]
+
+    @property
+    def f(self) -> int:
+        """The number of faulty replicas to tolerate."""
+        return self._start["f"]
+
+    @property
+    def quorum(self) -> int:
+        """The scenario's quorum size."""
+        return self._start["quorum"]
+
+    @property
+    def others(self) -> list[int]:
+        """All replicas but this one."""
+        me = self.me
+        return [replica for replica in range(self.n) if replica != me]
+
+    @property
+    def parameters(self) -> Mapping[str, Any]:
+        """The scenario's value for each declared `Parameter`. Read-only."""
+        return MappingProxyType(self._start["parameters"])
+
+    @property
+    def now(self) -> int:
+        """This node's clock. It is 0 under `check`."""
+        return self._input["now"]
+
+    def send(
+        self, to: int | Iterable[int], type: str, body: Any = None, *, round: int = 0, slot: int = 0
+    ) -> None:
+        """Sends to one replica or several. `round` and `slot` are for traces and for bounds."""
+        n = self._start["n"]
+        targets = [to] if isinstance(to, int) else list(to)
+        for target in targets:
+            if target.__class__ is not int or not 0 <= target < n:
+                raise ValueError(f"cannot send to {target!r}: the replicas are 0 to {n - 1}")
+        if isinstance(to, (set, frozenset)):
+            targets.sort()
+        self._add(f'["send",{targets},{self._message(type, body, round, slot)}]')
+
+    def broadcast(self, type: str, body: Any = None, *, round: int = 0, slot: int = 0) -> None:
+        """Sends to all replicas, this one too. To leave it out, use `send(ctx.others, ...)`."""
+        self._add(f'["send",{list(range(self.n))},{self._message(type, body, round, slot)}]')
+
+    def set_timer(self, name: str, delay: int, key: int = 0) -> None:
+        """Sets a timer. It replaces a timer with the same name and key."""
+        delay, key = _natural(delay, "a delay"), _natural(key, "a key")
+        self._add(f'["timer",{self._timer(name)},{delay},{key}]')
+
+    def cancel_timer(self, name: str, key: int = 0) -> None:
+        """Cancels a timer, if it is set."""
+        self._add(f'["cancel",{self._timer(name)},{_natural(key, "a key")}]')
+
+    def write(self, store: str, record: Any) -> int:
+        """Appends to a store, and returns a ticket. `on_stored` or `on_store_failed` follows."""
+        self._add(f'["write",{self._store(store)},{to_json(record)}]')
+        self._writes += 1
+        return self._input["ticket"] + self._writes - 1
+
+    def truncate(self, store: str, ticket: int) -> None:
+        """Deletes a store's records up to and including the write with this ticket."""
+        self._add(f'["truncate",{self._store(store)},{_natural(ticket, "a ticket")}]')
+
+    def durable(self, store: str) -> list[Any]:
+        """The records that survived the last crash, oldest first. Only `on_start` can ask."""
+        self._store(store)
+        # In a later step, the records would be state that the description lacks.
+        if self._input is not self._start:
+            raise RuntimeError("only on_start can read a store")
+        return [entry["record"] for entry in self._start["durable"] if entry["store"] == store]
+
+    def emit(self, fact: str, *values: int) -> None:
+        """Emits a fact, with one integer or boolean for each of its fields."""
+        self._add(f'["fact",{self._fact(fact, values)}]')
+
+    def retract(self, fact: str, *values: int) -> None:
+        """Takes a revocable fact back."""
+        text = self._fact(fact, values)
+        if self._system.facts[fact].lifetime != "revocable":
+            raise ValueError(f'to retract {fact}, declare it with lifetime="revocable"')
+        self._add(f'["retract",{text}]')
+
+    def reply(self, client: int, request: int, result: Any = None) -> None:
+        """Answers a client's request. Any replica can answer."""
+        if self._system.clients is None:
+            raise RuntimeError("there are no clients: pass clients=... to serve")
+        client, request = _natural(client, "a client"), _natural(request, "a request")
+        self._add(f'["reply",{client},{request},{to_json(result)}]')
+
+    def work(self, time: int) -> None:
+        """Makes this step cost virtual CPU time."""
+        self._add(f'["work",{_natural(time, "a time")}]')
+
+    def choose(self, count: int) -> int:
+        """Returns 0 to count - 1. `run` draws from the seed; `check` tries each, up to 1,024."""
+        if _natural(count, "a count") == 0:
+            raise ValueError("cannot choose among 0 values")
+        if self._effects is None:
+            raise RuntimeError("only a handler can choose; forge cannot")
+        return self._ask(int(count))
+
+    def sign(self, value: Any, tag: str) -> str:
+        """Signs a JSON value as this replica. The tag keeps kinds of statements apart."""
+        return _signature(self._start["me"], tag, value)
+
+    def verify(self, signature: object, value: Any, tag: str, *, by: int) -> bool:
+        """Whether replica `by` has signed this value with this tag."""
+        return type(by) is int and signature == _signature(by, tag, value)
+
+    def _add(self, effect: str) -> None:
+        if self._effects is None:
+            raise RuntimeError("only this node's handlers can have effects; forge returns messages")
+        self._effects.append(effect)
+
+    def _message(self, type: str, body: Any, round: int, slot: int) -> str:
+        if type not in self._system.messages:
+            raise _unknown("message type", type, self._system.messages)
+        text = '"' + type + '",' + to_json(body)
+        if round == 0 and slot == 0:
+            return text
+        return f'{text},{_natural(round, "a round")},{_natural(slot, "a slot")}'
+
+    def _forgery(self, forged: Message) -> str:
+        if not isinstance(forged, Message):
+            raise TypeError(f"forge must return Message objects, not {type(forged).__name__}")
+        return f'["forge",{self._message(*forged)}]'
+
+    def _timer(self, name: str) -> str:
+        if name not in self._system.timers:
+            raise _unknown("timer", name, self._system.timers)
+        return '"' + name + '"'
+
+    def _store(self, name: str) -> str:
+        if name not in self._system.stores:
+            raise _unknown("store", name, self._system.stores)
+        return '"' + name + '"'
+
+    def _fact(self, name: str, values: tuple[int, ...]) -> str:
+        if name not in self._system.facts:
+            raise _unknown("fact", name, self._system.facts)
+        fields = self._system.facts[name].fields
+        if len(values) != len(fields):
+            raise ValueError(f"the fact {name} needs one value for each of {fields}")
+        text = '"' + name + '"'
+        for field, value in zip(fields, values):
+            text += "," + to_json(value if type(value) is bool else _natural(value, field))
+        return text

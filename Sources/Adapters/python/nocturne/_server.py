@@ -1,0 +1,180 @@
+"""The child's side of Sources/Guides/WireProtocol.md."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import sys
+from collections.abc import Callable, Sequence
+from typing import Any
+
+from ._context import Context, to_json
+from ._state import CannotDescribe, Describer
+from ._system import Fact, Message, Model, Node, Parameter, System
+
+_decode = json.JSONDecoder().raw_decode
+
+
+def serve(
+    node: type[Node],
+    name: str,
+    *,
+    about: str = "",
+    fault_model: str = "byzantine",
+    facts: Sequence[Fact] = (),
+    parameters: Sequence[Parameter] = (),
+    stores: Sequence[str] = (),
+    clients: str | Model | None = None,
+) -> None:
+    """Hosts nodes of this class until Nocturne ends. From here on, output goes to standard error.
+
+    `name` is what a scenario's `system:` says. `fault_model` is "byzantine" or "crash". `clients`
+    adds clients and the property `Linearizable`: it is "register", "kv", or your own `Model`.
+    """
+    system = System(node, facts, stores, clients)
+    hello = to_json(system.hello(name, about, fault_model, parameters))
+    if os.isatty(0):
+        sys.exit(f"Nocturne starts this program: nocturne --node 'python3 {sys.argv[0]}' list")
+    read, write = _take_standard_streams()
+    try:
+        write(hello)
+        Server(system, read, write).run()
+    except (BrokenPipeError, KeyboardInterrupt):
+        pass  # Nocturne has ended, and says why.
+    except CannotDescribe as error:
+        # Not a panic: the protocol may be right, and a scenario could expect a panic.
+        sys.exit(f"error: {error}")
+
+
+def _take_standard_streams() -> tuple[Callable[[], bytes], Callable[[str], None]]:
+    """Moves the pipes to private descriptors, where `print` and `input` cannot reach them."""
+    source, sink = open(os.dup(0), "rb"), os.dup(1)
+    with open(os.devnull, "rb") as nothing:
+        os.dup2(nothing.fileno(), 0)
+    os.dup2(2, 1)
+    sys.stdout.flush()
+    sys.stdout = sys.stderr
+    flush = sys.stderr.flush
+
+    def write(line: str) -> None:
+        flush()  # A trace shows the output beside the step that wrote it.
+        data = (line + "\n").encode("utf-8", "backslashreplace")
+        while data:
+            data = data[os.write(sink, data) :]
+
+    return source.readline, write
+
+
+class Server:
+    """Answers each input with one reply."""
+
+    def __init__(
+        self, system: System, read: Callable[[], bytes], write: Callable[[str], None]
+    ) -> None:
+        self.system, self.read, self.write = system, read, write
+        self.instances: dict[int, tuple[Node, Context]] = {}
+        # The last description of each instance, to notice a `forge` that changes it.
+        self.states: dict[int, str] = {}
+        self.describe = Describer(system.node).text
+        self.seq = 0
+
+    def run(self) -> None:
+        while line := self.read():
+            given = _decode(line.decode())[0]
+            self.seq = given["seq"]
+            for gone in given.get("drop", ()):
+                self.instances.pop(gone, None)
+                self.states.pop(gone, None)
+            fields = self.step(given) if "id" in given else self.ask_model(given)
+            self.write(f'{{"seq":{self.seq},{fields}}}')
+
+    def step(self, given: dict[str, Any]) -> str:
+        kind, instance = given["in"], given["id"]
+        effects: list[str] = []
+        if kind == "start":
+            ctx = Context(self.system, self.choose, given)
+        else:
+            node, ctx = self.instances[instance]
+        ctx._input, ctx._writes = given, 0
+        ctx._effects = None if kind == "forge" else effects
+        try:
+            if kind == "start":
+                node = self.system.node()
+                self.instances[instance] = node, ctx
+                node.on_start(ctx)
+            elif kind == "forge":
+                seen = [Message(each["type"], each["body"]) for each in given["seen"]]
+                effects.extend(ctx._forgery(forged) for forged in node.forge(ctx, seen))
+            else:
+                self.dispatch(node, ctx, kind, given)
+        except Exception as error:
+            return f'"panic":{to_json(_report(error))}'
+        finally:
+            ctx._effects = None
+        fields = f'"do":[{",".join(effects)}]'
+        if kind == "forge":
+            if instance in self.states and self.states[instance] != self.describe(node):
+                sys.exit(f"error: {type(node).__name__}.forge must not change the node")
+        elif self.states:
+            self.states.pop(instance, None)
+        if given.get("describe"):
+            self.states[instance] = state = self.describe(node)
+            return f'{fields},"state":{state}'
+        return fields
+
+    def dispatch(self, node: Node, ctx: Context, kind: str, given: dict[str, Any]) -> None:
+        if kind == "message":
+            getattr(node, self.system.messages[given["type"]])(ctx, given["from"], given["body"])
+        elif kind == "timer":
+            getattr(node, self.system.timers[given["name"]])(ctx, given["key"])
+        elif kind == "stored":
+            node.on_stored(ctx, given["of"])
+        elif kind == "storeFailed":
+            node.on_store_failed(ctx, given["of"])
+        elif kind == "request":
+            node.on_request(ctx, given["client"], given["request"], given["operation"])
+        else:
+            sys.exit(f"error: this adapter does not know the input {kind!r}")
+
+    def ask_model(self, given: dict[str, Any]) -> str:
+        # An exception here ends the child: a broken model is no verdict on the nodes.
+        model, kind = self.system.clients, given["in"]
+        if isinstance(model, Model) and kind == "generate":
+            return f'"operation":{to_json(model.generate(given["name"], given["number"]))}'
+        if isinstance(model, Model) and kind == "apply":
+            applied = model.apply(given["state"], given["operation"])
+            if not isinstance(applied, tuple) or len(applied) != 2:
+                sys.exit(f"error: {type(model).__name__}.apply must return (state, result)")
+            return f'"state":{to_json(applied[0])},"result":{to_json(applied[1])}'
+        sys.exit(f"error: this adapter does not know the input {kind!r}")
+
+    def choose(self, count: int) -> int:
+        self.write(f'{{"seq":{self.seq},"choose":{count}}}')
+        line = self.read()
+        if not line:
+            sys.exit(0)
+        return json.loads(line)["chosen"]
+
+
+def _report(error: Exception) -> str:
+    """Prints the user's part of the traceback. Returns a text that is equal in every process."""
+    import traceback  # Slow to import, and most children never need it.
+
+    frames = traceback.extract_tb(error.__traceback__)
+    ours = [os.path.dirname(frame.filename) == os.path.dirname(__file__) for frame in frames]
+    while ours and ours[0]:
+        del frames[0], ours[0]
+    # The frames below a call of the context are ours, or belong to `json`.
+    del frames[ours.index(True) if True in ours else len(frames) :]
+    cause = error.__cause__ or (None if error.__suppress_context__ else error.__context__)
+    if cause:
+        traceback.print_exception(type(cause), cause, cause.__traceback__)
+    summary = "".join(traceback.format_exception_only(type(error), error))
+    sys.stderr.write("Traceback (most recent call last):\n" + "".join(frames.format()) + summary)
+    # Addresses, and the order within a set, differ between processes.
+    text = re.sub(r" at 0x[0-9a-fA-F]+", "", summary.splitlines()[0])
+    text = re.sub(r"\{.*", "{...}", text)
+    if frames:
+        text += f" ({os.path.basename(frames[-1].filename)}:{frames[-1].lineno})"
+    return text
