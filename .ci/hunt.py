@@ -46,8 +46,7 @@ def hunt(program, folder, words, seconds):
     _, status, used = os.wait4(child.pid, 0)
     code, cpu = os.waitstatus_to_exitcode(status), used.ru_utime + used.ru_stime
     if code == 1:
-        # A trap in the scenario's own first run gives only the envelope.
-        return cpu, {"violations": [{"property": "NoTrap", "strategy": "seeds", "firstRun": 1}], **json.loads(output)}
+        return cpu, json.loads(output)
     # The system counts CPU time a little differently when it enforces the limit.
     if code != 128 + signal.SIGKILL or cpu < seconds * 0.8:
         sys.exit(f"hunt {' '.join(words)}: exit code {code}")

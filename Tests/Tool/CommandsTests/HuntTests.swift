@@ -117,13 +117,24 @@ struct HuntTests {
     #expect(report.skipped.map(\.name) == ["triggers"] && report.verdict == .notFound)
   }
 
-  @Test("A trap is a violation, with a scenario that traps again")
-  func trap() throws {
+  @Test(
+    "A trap is a violation, with a scenario that traps again",
+    // Seed 17 traps in the run for the profile, which is made whatever the strategies are.
+    arguments: [(1, "seeds,swarm,twins,mutations,triggers"), (17, "seeds"), (17, "swarm")])
+  func trap(seed: Int, strategies: String) throws {
     let folder = try TemporaryFolder()
     let file = try folder.file(
       "o.yaml",
-      "name: o\nsystem: overflow\ncrypto: ideal\nformulas: {Small: 'G !counted(total: 200)'}")
-    let outcome = try runFixtureProgram(["hunt", file, "--time", "20 s", "--out", folder.path])
+      """
+      name: o
+      system: overflow
+      crypto: ideal
+      seeds: \(seed)
+      formulas: {Small: 'G !counted(total: 200)'}
+      """)
+    let outcome = try runFixtureProgram([
+      "hunt", file, "--time", "20 s", "--strategy", strategies, "--out", folder.path,
+    ])
     #expect(outcome.exitCode == 1 && outcome.outputText.contains("verdict: NoTrap violated"))
     let saved = try #require(outcome.outputText.firstMatch(of: /replay: nocturne run (.*)/)?.1)
     #expect(

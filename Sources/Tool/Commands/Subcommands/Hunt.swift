@@ -31,14 +31,7 @@ private func huntScenario(
     )
     .huntAndReport()
   } catch {
-    let failure = error.writeDiagnostics(console)
-    if arguments.has(.json) {
-      var json = JSONWriter()
-      json.writeTopLevelObject(
-        command: "hunt", exit: Int(failure.exit.rawValue), diagnostics: failure.diagnostics)
-      console.writeLine(json.text)
-    }
-    return failure.exit
+    return error.printError(arguments, console)
   }
 }
 

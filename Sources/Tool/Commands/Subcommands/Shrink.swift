@@ -32,13 +32,7 @@ private func shrinkScenario(
       input: input, arguments: arguments, console: console, systems: program.systems
     ).shrinkAndReport()
   } catch {
-    let failure = error.writeDiagnostics(console)
-    if arguments.has(.json) {
-      console.writeLine(
-        ShrinkReport.errorJSON(exit: Int(failure.exit.rawValue), diagnostics: failure.diagnostics)
-      )
-    }
-    return failure.exit
+    return error.printError(arguments, console)
   }
 }
 

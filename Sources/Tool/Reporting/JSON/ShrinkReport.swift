@@ -88,11 +88,6 @@ public struct ShrinkReport: Sendable {
     }
   }
 
-  /// Renders the JSON for a run that cannot be shrunk.
-  public static func errorJSON(exit: Int, diagnostics: [Diagnostic]) -> String {
-    JSONWriter.renderCommandOutput(command: "shrink", exit: exit, diagnostics: diagnostics) { _ in }
-  }
-
   /// The summary for the terminal, with the sizes before and after shrinking.
   public var text: String {
     var table = TextTable([.left(""), .right("before"), .right("after")])

@@ -23,6 +23,8 @@ struct HuntedCase: Sendable {
   private(set) var strategies: [HuntStrategy] = []
   /// The other strategies that were asked for, each with the reason.
   private(set) var skipped: [Named<String>] = []
+  /// The run for the profile, if a node trapped in it. No other run can then be made.
+  private(set) var trappedRun: Run?
   let scenarioCase: ScenarioCase
   let schema: SystemSchema
   private let input: LoadedScenario
@@ -40,8 +42,16 @@ struct HuntedCase: Sendable {
     let scenario = scenarioCase.scenario
     (self.scenarioCase, self.input, self.systems) = (scenarioCase, input, systems)
     schema = input.system(of: scenario).variant(for: scenario).schema
-    let first = try input.run(scenarioCase, RunProfile.request(seed: scenario.seeds.first))
+    let request = RunProfile.request(seed: scenario.seeds.first)
+    let first = try input.runUnlessItTraps(scenarioCase, request)
     profile = RunProfile(first, scenario, schema)
+    if first == nil {
+      let text = plainDocument(seed: request.seed).map {
+        yaml(of: $0, seed: request.seed, crypto: request.crypto, expecting: nil)
+      }
+      (strategies, trappedRun) = ([.seeds], Run(strategy: .seeds, violations: [trap(text)]))
+      return
+    }
     for strategy in wanted {
       if let reason = strategy.reasonToSkip(in: scenario, schema) {
         skipped.append(Named(strategy.rawValue, reason))
@@ -133,9 +143,7 @@ struct HuntedCase: Sendable {
   private func makeScenario(_ strategy: HuntStrategy, seed: UInt64, _ random: RandomStream)
     -> (ScenarioDocument?, (scenario: Scenario?, error: String?))
   {
-    guard var document = scenarioCase.sampledDocument(seed: seed) else { return (nil, (nil, nil)) }
-    document.removeExpectations()
-    for field in ["check", "canary", "draw"] { document.removeField(field) }
+    guard let document = plainDocument(seed: seed) else { return (nil, (nil, nil)) }
     let drawn =
       scenarioCase.hasDraws ? scenarioCase.parse(edited: document) : (scenarioCase.scenario, nil)
     guard strategy != .seeds, let scenario = drawn.0 else { return (document, drawn) }
@@ -144,6 +152,14 @@ struct HuntedCase: Sendable {
       random: random)
     generator.addFaults(of: strategy)
     return (generator.document, scenarioCase.parse(edited: generator.document))
+  }
+
+  /// The scenario with the seed's draws, and without the fields that do not affect a run.
+  private func plainDocument(seed: UInt64) -> ScenarioDocument? {
+    guard var document = scenarioCase.sampledDocument(seed: seed) else { return nil }
+    document.removeExpectations()
+    for field in ["check", "canary", "draw"] { document.removeField(field) }
+    return document
   }
 
   /// Whether the scenario accepts that a property is still pending at the end.
@@ -158,13 +174,14 @@ struct HuntedCase: Sendable {
 
   /// The text of a scenario file that repeats a run.
   private func yaml(
-    of document: ScenarioDocument, seed: UInt64, expecting failure: (String, Verdict)?
+    of document: ScenarioDocument, seed: UInt64, crypto: CryptoMode? = nil,
+    expecting failure: (String, Verdict)?
   ) -> String {
     var document = document
     let scenario = scenarioCase.scenario
     document.prepareForSaving(
       name: [scenario.name, input.hasSingleCase ? nil : scenarioCase.name], seed: seed)
-    document.setField("crypto", input.cryptoMode(of: scenario).rawValue)
+    document.setField("crypto", (crypto ?? input.cryptoMode(of: scenario)).rawValue)
     if let (property, verdict) = failure {
       document.setField("properties", "[\(property)]")
       document.setField("expect", "{\(property): \(verdict.rawValue)}")
@@ -206,5 +223,17 @@ struct HuntedCase: Sendable {
         scenario: script.flatMap { exporter.scenarioYAML($0, command: command, isShortest: false) })
     }
     return Run(strategy: .walks, violations: violations)
+  }
+}
+
+extension LoadedScenario {
+  /// Returns nil if a node traps.
+  fileprivate func runUnlessItTraps(_ scenarioCase: ScenarioCase, _ request: RunRequest)
+    throws(RunFailure) -> RunOutcome?
+  {
+    do { return try run(scenarioCase, request) } catch {
+      guard case .trap = error else { throw error }
+      return nil
+    }
   }
 }

@@ -106,6 +106,11 @@ private struct Hunt {
     (next, last) = (options.shard.number, trapped ?? options.runs ?? .max)
     report = HuntReport(scenario: input.cases[0].scenario.name)
     for hunted in all { listTargets(of: hunted) }
+    for hunted in cases {
+      guard let run = hunted.trappedRun else { continue }
+      countResult(of: run, hunted.scenarioCase.name)
+      last = 0
+    }
   }
 
   /// Lists the strategies, and everything that the runs should reach.
@@ -137,7 +142,9 @@ private struct Hunt {
     let (cases, options, label, first) = (cases, options, label, next)
     var stream = RandomStream(seed: options.seed, name: "hunt.start", index: 0)
     let offset = options.seed == 1 ? 0 : stream.randomBelow(SeedRange.limit)
-    let count = min(UInt64(options.jobs * 16), (last - first) / options.shard.count + 1)
+    // The first batches are small, so that `failFast` does not wait for runs that will not count.
+    let perJob = min(report.runs / UInt64(options.jobs) + 1, 16)
+    let count = min(UInt64(options.jobs) * perJob, (last - first) / options.shard.count + 1)
     let runs = parallelMap(count: Int(count), jobs: options.jobs, shouldStop: shouldStop) { index in
       let number = first + UInt64(index) * options.shard.count
       // The first runs are the cases as written, so that no case is left out.
