@@ -1,0 +1,159 @@
+package main
+
+import (
+	"encoding/json"
+	"log"
+	"os"
+	"time"
+
+	"go.etcd.io/etcd/raft"
+	pb "go.etcd.io/etcd/raft/raftpb"
+
+	"nocturne"
+)
+
+// etcd's defaults: a heartbeat every 100 ms, and an election after 1 to 2 s without one.
+const (
+	tickInterval  = 100 * time.Millisecond
+	electionTicks = 10
+)
+
+var (
+	tick     = nocturne.Timer{Name: "tick"}
+	election = nocturne.Timer{Name: "election"}
+)
+
+// A replica runs the loop that the library's documentation asks for: take a Ready, persist it,
+// send its messages, apply its entries, and advance.
+type replica struct {
+	options
+	raft    *raft.RawNode
+	storage *raft.MemoryStorage
+	// writing is the Ready whose write is not yet durable.
+	writing *raft.Ready
+	store   store
+	// ledTerm and prefixes exist only for the facts.
+	ledTerm  uint64
+	prefixes []uint32
+}
+
+func newReplica(ctx *nocturne.Context) nocturne.Node {
+	return &replica{options: readOptions(ctx), storage: raft.NewMemoryStorage(), store: newStore()}
+}
+
+// The library reports an error when it drops a message or a proposal. That is safe to ignore,
+// because the sender tries again.
+func (r *replica) Step(ctx *nocturne.Context, input nocturne.Input) {
+	useRandomnessOf(ctx, r.untimed)
+	switch input := input.(type) {
+	case nocturne.Start:
+		r.start(ctx, input.Durable)
+	case nocturne.Timer:
+		if input == tick {
+			r.raft.Tick()
+			ctx.SetTimer(tick, tickInterval)
+		} else {
+			_ = r.raft.Campaign()
+			ctx.SetTimer(election, electionTicks*tickInterval)
+		}
+	case nocturne.Received:
+		if m := decodeMessage(ctx, input); m.Type == pb.MsgReadIndex {
+			r.readIndex(m)
+		} else {
+			_ = r.raft.Step(m)
+		}
+	case nocturne.Request:
+		r.request(ctx, input)
+	case nocturne.Stored:
+		ready := r.writing
+		r.writing = nil
+		r.finish(ctx, ready)
+	case nocturne.StoreFailed:
+		r.write(ctx, r.writing)
+	}
+	if status := r.raft.BasicStatus(); status.RaftState == raft.StateLeader && status.Term != r.ledTerm {
+		r.ledTerm = status.Term
+		ctx.Emit("leader", ctx.Me, status.Term)
+	}
+	for r.writing == nil && r.raft.HasReady() {
+		ready := r.raft.Ready()
+		if r.sendBeforePersisting {
+			send(ctx, ready.Messages)
+			ready.Messages = nil
+		}
+		if ready.MustSync {
+			r.write(ctx, &ready)
+		} else {
+			r.finish(ctx, &ready)
+		}
+	}
+}
+
+func (r *replica) start(ctx *nocturne.Context, durable []nocturne.Record) {
+	// Every log begins after a snapshot that lists the members.
+	first := pb.SnapshotMetadata{Index: 1, Term: 1}
+	for _, member := range ctx.All() {
+		first.ConfState.Voters = append(first.ConfState.Voters, raftID(member))
+	}
+	must(r.storage.ApplySnapshot(pb.Snapshot{Metadata: first}))
+	r.prefixes = make([]uint32, first.Index+1)
+	r.keep(ctx, pb.HardState{Term: first.Term, Commit: first.Index}, nil)
+	for _, saved := range durable {
+		var kept record
+		must(json.Unmarshal(saved.Value, &kept))
+		r.keep(ctx, kept.HardState, decodeEntries(kept.Entries))
+	}
+
+	config := raft.Config{
+		ID: raftID(ctx.Me), ElectionTick: electionTicks, HeartbeatTick: 1, Storage: r.storage,
+		MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256, PreVote: r.preVote, CheckQuorum: r.checkQuorum,
+		Logger: &raft.DefaultLogger{Logger: log.New(os.Stderr, "", 0)},
+	}
+	if r.leaseReads {
+		config.ReadOnlyOption = raft.ReadOnlyLeaseBased
+	}
+	var err error
+	r.raft, err = raft.NewRawNode(&config)
+	must(err)
+
+	if !r.untimed {
+		ctx.SetTimer(tick, tickInterval/100*time.Duration(1+ctx.Choose(100)))
+	} else if ctx.Me < ctx.Parameter("candidates").(int) {
+		ctx.SetTimer(election, electionTicks*tickInterval)
+	}
+}
+
+func (r *replica) write(ctx *nocturne.Context, ready *raft.Ready) {
+	r.writing = ready
+	ctx.Write("wal", record{ready.HardState, encodeEntries(ready.Entries)})
+}
+
+// finish does what must wait until a Ready is durable.
+func (r *replica) finish(ctx *nocturne.Context, ready *raft.Ready) {
+	r.keep(ctx, ready.HardState, ready.Entries)
+	send(ctx, ready.Messages)
+	for _, entry := range ready.CommittedEntries {
+		ctx.Emit("applied", entry.Index, hash(0, entry))
+		r.store.apply(ctx, entry)
+	}
+	r.store.answerReads(ctx, ready.ReadStates)
+	r.raft.Advance(*ready)
+}
+
+// keep updates the library's view of the disk.
+func (r *replica) keep(ctx *nocturne.Context, state pb.HardState, entries []pb.Entry) {
+	must(r.storage.Append(entries))
+	if !raft.IsEmptyHardState(state) {
+		must(r.storage.SetHardState(state))
+	}
+	for _, entry := range entries {
+		r.prefixes = append(r.prefixes[:entry.Index], hash(r.prefixes[entry.Index-1], entry))
+		ctx.Emit("logged", entry.Index, entry.Term, uint64(r.prefixes[entry.Index]))
+	}
+}
+
+func must(err error) {
+	if err != nil {
+		panic(err)
+	}
+}

@@ -1,0 +1,20 @@
+name: etcd
+about: >-
+  Three replicas of etcd's Raft serve one key, without faults. This is the scenario for `hunt`, which adds the faults.
+system: etcd-raft
+n: 3
+duration: 6 s
+links:
+  default: {delay: {uniform: [5 ms, 40 ms]}, fifo: true}
+stores:
+  wal: {delay: {uniform: [1 ms, 30 ms]}}
+parameters: {keys: 1}
+clients:
+  count: 6
+  mix: {read: 4, write: 1, cas: 1}
+  load: {model: closed, think: {uniform: [0 ms, 100 ms]}}
+
+formulas:
+  ElectionSafety: "forall t: G (count r: leader(term: t, replica: r) <= 1)"
+  LogMatching: "forall i, t: G (count p: logged(index: i, term: t, prefix: p) <= 1)"
+  StateMachineSafety: "forall i: G (count e: applied(index: i, entry: e) <= 1)"

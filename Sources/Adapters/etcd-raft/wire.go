@@ -1,0 +1,121 @@
+package main
+
+import (
+	"encoding/binary"
+	"encoding/json"
+	"hash/crc32"
+	"math/rand"
+	"sync"
+	"unsafe"
+
+	pb "go.etcd.io/etcd/raft/raftpb"
+
+	"nocturne"
+)
+
+// The library numbers its nodes from 1.
+func raftID(replica int) uint64 { return uint64(replica) + 1 }
+
+// A body is a message of the library, as JSON that is easy to read in a trace.
+type body struct {
+	Term       uint64  `json:"term,omitempty"`
+	Index      uint64  `json:"index,omitempty"`
+	LogTerm    uint64  `json:"logTerm,omitempty"`
+	Commit     uint64  `json:"commit,omitempty"`
+	Reject     bool    `json:"reject,omitempty"`
+	RejectHint uint64  `json:"rejectHint,omitempty"`
+	Context    string  `json:"context,omitempty"`
+	Entries    []entry `json:"entries,omitempty"`
+}
+
+// An entry holds a command, the context of a read, or nothing.
+type entry struct {
+	Index   uint64        `json:"index,omitempty"`
+	Term    uint64        `json:"term,omitempty"`
+	Command nocturne.JSON `json:"command,omitempty"`
+	Context string        `json:"context,omitempty"`
+}
+
+// A record is one write to the store. So its parts become durable together.
+type record struct {
+	HardState pb.HardState `json:"hardState"`
+	Entries   []entry      `json:"entries,omitempty"`
+}
+
+func send(ctx *nocturne.Context, messages []pb.Message) {
+	for _, m := range messages {
+		ctx.Send(int(m.To-1), nocturne.Message{Type: m.Type.String(), Round: m.Term, Body: body{
+			m.Term, m.Index, m.LogTerm, m.Commit, m.Reject, m.RejectHint, string(m.Context),
+			encodeEntries(m.Entries),
+		}})
+	}
+}
+
+func decodeMessage(ctx *nocturne.Context, received nocturne.Received) pb.Message {
+	var b body
+	must(json.Unmarshal(received.Body, &b))
+	return pb.Message{
+		Type: pb.MessageType(pb.MessageType_value[received.Type]),
+		From: raftID(received.From), To: raftID(ctx.Me),
+		Term: b.Term, Index: b.Index, LogTerm: b.LogTerm, Commit: b.Commit,
+		Reject: b.Reject, RejectHint: b.RejectHint,
+		Context: append([]byte(nil), b.Context...), Entries: decodeEntries(b.Entries),
+	}
+}
+
+func encodeEntries(entries []pb.Entry) (encoded []entry) {
+	for _, e := range entries {
+		if len(e.Data) > 0 && e.Data[0] == '{' {
+			encoded = append(encoded, entry{Index: e.Index, Term: e.Term, Command: e.Data})
+		} else {
+			encoded = append(encoded, entry{Index: e.Index, Term: e.Term, Context: string(e.Data)})
+		}
+	}
+	return encoded
+}
+
+func decodeEntries(encoded []entry) (entries []pb.Entry) {
+	for _, e := range encoded {
+		entries = append(entries, pb.Entry{Index: e.Index, Term: e.Term, Data: append(e.Command, e.Context...)})
+	}
+	return entries
+}
+
+func hash(previous uint32, e pb.Entry) uint32 {
+	return crc32.Update(previous, crc32.IEEETable, append(binary.AppendUvarint(nil, e.Term), e.Data...))
+}
+
+// The library draws its election timeouts from a private generator, which it seeds from the clock.
+// There is no option to replace it, so the linker gives us its address.
+//
+//go:linkname globalRand go.etcd.io/etcd/raft.globalRand
+var globalRand unsafe.Pointer
+
+// lockedRand repeats the layout of the library's type.
+type lockedRand struct {
+	_    sync.Mutex
+	rand *rand.Rand
+}
+
+// timeouts is a source of random numbers for the library's only draw, Intn(electionTicks).
+type timeouts struct {
+	ctx     *nocturne.Context
+	untimed bool
+}
+
+func (*timeouts) Seed(int64) {}
+
+// Intn uses the bits from 32 upwards, so it returns exactly the chosen number.
+func (t *timeouts) Int63() int64 {
+	if t.untimed {
+		return 0 // Nothing ticks, so a choice would only add states.
+	}
+	return int64(t.ctx.Choose(electionTicks)) << 32
+}
+
+var source timeouts
+
+func init() { (*lockedRand)(globalRand).rand = rand.New(&source) }
+
+// useRandomnessOf makes the library draw through this step's context.
+func useRandomnessOf(ctx *nocturne.Context, untimed bool) { source = timeouts{ctx, untimed} }

@@ -1,0 +1,212 @@
+package nocturne
+
+import (
+	"encoding/hex"
+	"fmt"
+	"reflect"
+	"regexp"
+	"runtime"
+	"sort"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+)
+
+// describe appends JSON for all that a value reaches, private fields included. "check" merges
+// states with equal descriptions. So describe fails on a value whose contents it cannot see.
+func describe(b []byte, value any, omit []string) []byte {
+	d := describer{text: b, omit: omit, seen: map[address]int{}}
+	d.value(reflect.ValueOf(value))
+	return d.text
+}
+
+type describer struct {
+	text []byte
+	omit []string
+	// seen numbers the pointers and maps in the order of their first visit.
+	seen map[address]int
+	// owner and field name the innermost field, for errors.
+	owner reflect.Type
+	field string
+	depth int
+}
+
+// An address has a type, because a struct and its first field are at the same place.
+type address struct {
+	pointer uintptr
+	of      reflect.Type
+}
+
+// closure matches the names of function literals, method values, and functions made by reflection.
+var closure = regexp.MustCompile(`\.func\d+(\.\d+)*$|-fm$|^reflect\.|\[\.\.\.\]`)
+
+func (d *describer) put(text string) { d.text = append(d.text, text...) }
+
+func (d *describer) refuse(what string) {
+	place := fmt.Sprintf("%v.%s", d.owner, d.field)
+	fail("cannot describe the state: %s holds %s. If it hides no state, "+
+		"tag the field `nocturne:\"-\"`, or add %q to System.Omit", place, what, place)
+}
+
+func (d *describer) omits(name string) bool {
+	for _, omitted := range d.omit {
+		if omitted == name {
+			return true
+		}
+	}
+	return false
+}
+
+func canBeNil(kind reflect.Kind) bool {
+	switch kind {
+	case reflect.Pointer, reflect.Interface, reflect.Map, reflect.Slice, reflect.Func,
+		reflect.Chan, reflect.UnsafePointer:
+		return true
+	}
+	return false
+}
+
+func (d *describer) value(v reflect.Value) {
+	if d.depth++; d.depth > 100_000 {
+		d.refuse("a slice that contains itself, or a value that is too deep")
+	}
+	switch kind := v.Kind(); {
+	case canBeNil(kind) && v.IsNil(), d.omits(strings.TrimPrefix(v.Type().String(), "*")):
+		d.put("null")
+	case kind == reflect.Bool:
+		d.text = strconv.AppendBool(d.text, v.Bool())
+	case v.CanInt():
+		d.text = strconv.AppendInt(d.text, v.Int(), 10)
+	case v.CanUint():
+		d.text = strconv.AppendUint(d.text, v.Uint(), 10)
+	case v.CanFloat(), v.CanComplex(): // As a string, because JSON has no NaN or infinity.
+		d.string(number(v))
+	case kind == reflect.String:
+		d.string(v.String())
+	case kind == reflect.Slice && v.Type().Elem().Kind() == reflect.Uint8:
+		d.string(string(v.Bytes()))
+	case kind == reflect.Slice, kind == reflect.Array:
+		d.put("[")
+		for i := 0; i < v.Len(); i++ {
+			d.separate()
+			d.value(v.Index(i))
+		}
+		d.put("]")
+	case kind == reflect.Struct:
+		d.fields(v)
+	case kind == reflect.Interface:
+		d.put("{")
+		d.key(v.Elem().Type().String())
+		d.value(v.Elem())
+		d.put("}")
+	case kind == reflect.Pointer, kind == reflect.Map:
+		d.reference(v)
+	case kind == reflect.Func:
+		name := runtime.FuncForPC(v.Pointer()).Name()
+		if closure.MatchString(name) {
+			d.refuse("a closure")
+		}
+		d.string(name)
+	default:
+		d.refuse("a " + v.Type().String())
+	}
+	d.depth--
+}
+
+func number(v reflect.Value) string {
+	if v.CanFloat() {
+		return fmt.Sprint(v.Float())
+	}
+	return fmt.Sprint(v.Complex())
+}
+
+// string writes text as it is. Other bytes become "$" and hexadecimal digits.
+func (d *describer) string(s string) {
+	if !utf8.ValidString(s) || strings.HasPrefix(s, "$") {
+		s = "$" + hex.EncodeToString([]byte(s))
+	}
+	d.text = appendString(d.text, s)
+}
+
+func (d *describer) separate() {
+	if last := d.text[len(d.text)-1]; last != '[' && last != '{' {
+		d.put(",")
+	}
+}
+
+func (d *describer) key(name string) {
+	d.separate()
+	d.string(name)
+	d.put(":")
+}
+
+func (d *describer) fields(v reflect.Value) {
+	outer, outerField := d.owner, d.field
+	d.owner = v.Type()
+	d.put("{")
+	for i := 0; i < v.NumField(); i++ {
+		field := v.Type().Field(i)
+		if field.Name == "_" || field.Tag.Get("nocturne") == "-" ||
+			d.omits(v.Type().String()+"."+field.Name) {
+			continue
+		}
+		d.field = field.Name
+		d.key(field.Name)
+		d.value(v.Field(i))
+	}
+	d.put("}")
+	d.owner, d.field = outer, outerField
+}
+
+// reference writes the target of a pointer or a map once. Later visits write "$ref" and its number.
+func (d *describer) reference(v reflect.Value) {
+	place := address{v.Pointer(), v.Type()}
+	if number, ok := d.seen[place]; ok {
+		d.text = fmt.Appendf(d.text, `"$ref %d"`, number)
+		return
+	}
+	// Go does not define whether pointers to empty values are equal.
+	if v.Kind() == reflect.Map || v.Type().Elem().Size() > 0 {
+		d.seen[place] = len(d.seen)
+	}
+	switch {
+	case v.Kind() == reflect.Map:
+		d.entries(v)
+	case canBeNil(v.Elem().Kind()): // A pointer to nil differs from nil.
+		d.put("[")
+		d.value(v.Elem())
+		d.put("]")
+	default:
+		d.value(v.Elem())
+	}
+}
+
+func (d *describer) entries(v reflect.Value) {
+	type entry struct {
+		name  string
+		value reflect.Value
+	}
+	entries := make([]entry, 0, v.Len())
+	for it := v.MapRange(); it.Next(); {
+		entries = append(entries, entry{d.name(it.Key()), it.Value()})
+	}
+	sort.Slice(entries, func(i, j int) bool { return entries[i].name < entries[j].name })
+	d.put("{")
+	for _, entry := range entries {
+		d.key(entry.name)
+		d.value(entry.value)
+	}
+	d.put("}")
+}
+
+// name returns the text of a map's key.
+func (d *describer) name(key reflect.Value) string {
+	if key.Kind() == reflect.String {
+		return key.String()
+	}
+	alone := describer{seen: map[address]int{}, owner: d.owner, field: d.field, depth: d.depth}
+	if alone.value(key); len(alone.seen) > 0 {
+		d.refuse("a map with pointers in its keys, which have no order")
+	}
+	return string(alone.text)
+}

@@ -1,0 +1,3 @@
+module nocturne
+
+go 1.19

@@ -1,0 +1,165 @@
+package nocturne
+
+import (
+	"bufio"
+	"fmt"
+	"io"
+	"os"
+	"runtime"
+	"runtime/debug"
+	"strconv"
+	"time"
+)
+
+// Main hosts the system's nodes until standard input ends. From then on, whatever the program
+// prints to os.Stdout goes to standard error, and so into Nocturne's traces.
+func Main(system System) {
+	runtime.GOMAXPROCS(1) // Nocturne and this process take turns, so more threads only cost time.
+	wire := *os.Stdout
+	*os.Stdout = *os.Stderr // This also redirects a logger that already holds the pointer.
+	if err := serve(system, os.Stdin, &wire, os.Stderr); err != nil {
+		fmt.Fprintln(os.Stderr, "nocturne adapter:", err)
+		os.Exit(1)
+	}
+}
+
+// line has the fields of all inputs. The guide "The wire protocol" defines them.
+type line struct {
+	Seq, ID, Now, Ticket, Key, Of, Request, Number uint64
+	Me, N, F, Quorum, From, Client                 int
+	In, Type, Name                                 string
+	Body, Operation, State                         JSON
+	Describe                                       bool
+	Drop                                           []uint64
+	Parameters                                     map[string]JSON
+	Durable                                        []Record
+	Seen                                           []Received
+}
+
+type instance struct {
+	node    Node
+	context Context
+}
+
+type server struct {
+	system    System
+	in        *bufio.Scanner
+	out, log  io.Writer
+	instances map[uint64]*instance
+	seq       uint64
+	effects   []byte
+}
+
+// A failure is a panic that ends the process, because the fault is not that of a node's step.
+type failure struct{ error }
+
+func fail(format string, values ...any) { panic(failure{fmt.Errorf(format, values...)}) }
+
+func serve(system System, in io.Reader, out, log io.Writer) (err error) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			err = fmt.Errorf("%v", cause)
+		}
+	}()
+	s := &server{system: system, in: bufio.NewScanner(in), out: out, log: log}
+	s.instances = map[uint64]*instance{}
+	s.in.Buffer(nil, 16<<20+1)
+	s.write(appendJSON(nil, struct {
+		Version int `json:"nocturne"`
+		System
+	}{1, system}))
+	var reply []byte
+	for s.in.Scan() {
+		input := decode[line](s.in.Bytes())
+		s.seq = input.Seq
+		for _, id := range input.Drop {
+			delete(s.instances, id)
+		}
+		reply = strconv.AppendUint(append(reply[:0], `{"seq":`...), s.seq, 10)
+		reply = append(s.answer(reply, &input), '}')
+		s.write(reply)
+	}
+	return s.in.Err()
+}
+
+func (s *server) write(text []byte) {
+	if _, err := s.out.Write(append(text, '\n')); err != nil {
+		fail("%v", err)
+	}
+}
+
+func (s *server) choose(count int) int {
+	s.write(fmt.Appendf(nil, `{"seq":%d,"choose":%d}`, s.seq, count))
+	if !s.in.Scan() {
+		fail("the input has ended during a choice")
+	}
+	return decode[struct{ Chosen int }](s.in.Bytes()).Chosen
+}
+
+// answer appends the fields of the reply to b.
+func (s *server) answer(b []byte, in *line) (reply []byte) {
+	defer func() {
+		cause := recover()
+		if _, isFailure := cause.(failure); isFailure {
+			panic(cause)
+		} else if reply == nil { // In Go 1.19, the cause of a panic can be nil.
+			fmt.Fprintf(s.log, "panic: %v\n%s", cause, debug.Stack())
+			delete(s.instances, in.ID)
+			reply = appendString(append(b, `,"panic":`...), fmt.Sprint(cause))
+		}
+	}()
+	switch in.In {
+	case "generate":
+		operation := s.system.Clients.Generate(in.Name, in.Number)
+		return appendJSON(append(b, `,"operation":`...), operation)
+	case "apply":
+		state, result := s.system.Clients.Apply(in.State, in.Operation)
+		text := appendJSON(append(b, `,"state":`...), state)
+		return appendJSON(append(text, `,"result":`...), result)
+	}
+	s.effects = s.effects[:0]
+	node := s.step(in)
+	text := append(append(append(b, `,"do":[`...), s.effects...), ']')
+	if in.Describe {
+		text = describe(append(text, `,"state":`...), node, s.system.Omit)
+	}
+	return text
+}
+
+func (s *server) step(in *line) Node {
+	if in.In == "start" {
+		s.instances[in.ID] = &instance{context: Context{
+			Me: in.Me, N: in.N, F: in.F, Quorum: in.Quorum, parameters: in.Parameters, server: s,
+		}}
+	}
+	it := s.instances[in.ID]
+	if it == nil {
+		fail("there is no instance %d", in.ID)
+	}
+	ctx := &it.context
+	ctx.Now, ctx.ticket = time.Duration(in.Now)*time.Microsecond, in.Ticket
+	switch in.In {
+	case "start":
+		it.node = s.system.New(ctx)
+		it.node.Step(ctx, Start{in.Durable})
+	case "message":
+		it.node.Step(ctx, Received{in.From, in.Type, in.Body})
+	case "timer":
+		it.node.Step(ctx, Timer{in.Name, in.Key})
+	case "stored":
+		it.node.Step(ctx, Stored{in.Of})
+	case "storeFailed":
+		it.node.Step(ctx, StoreFailed{in.Of})
+	case "request":
+		it.node.Step(ctx, Request{in.Client, in.Request, in.Operation})
+	case "forge":
+		if forger, ok := it.node.(Forger); ok {
+			for _, m := range forger.Forge(ctx, in.Seen) {
+				ctx.do("forge", m.Type, m.Body, m.Round, m.Slot)
+			}
+		}
+	default:
+		fail("unknown input %q", in.In)
+	}
+	return it.node
+}

@@ -1,0 +1,150 @@
+// Package nocturne lets Nocturne simulate and model-check nodes that are written in Go.
+//
+// Describe your protocol as a System, call Main, and run the program with
+// "nocturne --node PROGRAM". Nocturne keeps the time, the network, the stores and the randomness.
+// So a node must use no clock, goroutine, file or global variable, and must not depend on the
+// order of a map.
+package nocturne
+
+import (
+	"encoding/json"
+	"time"
+)
+
+// A Node is one replica. It changes only in Step, and acts only through the Context.
+// A panic in Step violates the property NoPanic.
+type Node interface {
+	Step(ctx *Context, input Input)
+}
+
+// A Forger is a Node that can be Byzantine under "equivocate", "mutate" and "check.byzantine".
+type Forger interface {
+	// Forge lists the messages that the node could send. It may reuse parts of those that it has
+	// seen, whose From is not set. It must not change the node, and must not choose.
+	Forge(ctx *Context, seen []Received) []Message
+}
+
+// A System declares a protocol. Nocturne refuses the names that are not declared here.
+type System struct {
+	// Name is the name in a scenario's "system:".
+	Name  string `json:"name"`
+	About string `json:"about,omitempty"`
+	// FaultModel is "byzantine" (the default) or "crash".
+	FaultModel string      `json:"faultModel,omitempty"`
+	Messages   []string    `json:"messages,omitempty"`
+	Timers     []string    `json:"timers,omitempty"`
+	Stores     []string    `json:"stores,omitempty"`
+	Facts      []Fact      `json:"facts,omitempty"`
+	Parameters []Parameter `json:"parameters,omitempty"`
+	Clients    *Clients    `json:"clients,omitempty"`
+
+	// New makes a node, at the start and after each crash. Its first input is Start.
+	New func(ctx *Context) Node `json:"-"`
+
+	// Omit leaves types ("log.Logger") and fields ("raft.raft.tick") out of the description of a
+	// node's state. In your own types, use the field tag `nocturne:"-"`. Omit only what cannot
+	// affect a later step, or follows from the rest: otherwise "check" misses runs.
+	Omit []string `json:"-"`
+}
+
+// A Fact declares an event that formulas can name.
+type Fact struct {
+	Name   string   `json:"name"`
+	Fields []string `json:"fields,omitempty"`
+	// Lifetime is "latched" (the default), "pulsed" or "revocable".
+	Lifetime string `json:"lifetime,omitempty"`
+}
+
+// A Parameter declares a value under a scenario's "parameters:".
+type Parameter struct {
+	Name string
+	// Default also gives the type: a bool, an int, a time.Duration, or a string from Words.
+	Default any
+	Words   []string
+	About   string
+}
+
+// MarshalJSON writes the parameter as the hello declares it.
+func (p Parameter) MarshalJSON() ([]byte, error) {
+	fields := map[string]any{"name": p.Name, "type": p.Words, "default": p.Default, "about": p.About}
+	switch value := p.Default.(type) {
+	case bool:
+		fields["type"] = "boolean"
+	case int:
+		fields["type"] = "integer"
+	case time.Duration:
+		fields["type"], fields["default"] = "duration", value.Microseconds()
+	}
+	return json.Marshal(fields)
+}
+
+// Clients adds Nocturne's clients, and the property Linearizable.
+type Clients struct {
+	// Model is "register", "kv" or "own". Only "own" uses the other fields.
+	Model      string   `json:"model"`
+	Operations []string `json:"operations,omitempty"`
+	Initial    any      `json:"initial,omitempty"`
+	// Generate makes an operation with this name. The number is unique in a run.
+	Generate func(name string, number uint64) (operation any) `json:"-"`
+	// Apply gives the sequential meaning of an operation.
+	Apply func(state, operation JSON) (next, result any) `json:"-"`
+}
+
+// JSON is an encoded value. Read it with json.Unmarshal.
+type JSON = json.RawMessage
+
+// A Message is a message to send.
+type Message struct {
+	Type string
+	// Body is encoded with encoding/json, so only its exported fields travel.
+	Body any
+	// Round and Slot are for traces, "rounds:" and the bounds of "check".
+	Round, Slot uint64
+}
+
+// An Input is a Start, Received, Timer, Stored, StoreFailed or Request.
+type Input interface{ input() }
+
+// Start is a node's first input. After a crash, Durable has what the stores kept, oldest first.
+type Start struct{ Durable []Record }
+
+// A Record is one value that was written to a store.
+type Record struct {
+	Store string
+	Value JSON `json:"record"`
+}
+
+// Received is a message that has arrived. From is the sender on the link.
+type Received struct {
+	From int
+	Type string
+	Body JSON
+}
+
+// A Timer has a declared name. Its key distinguishes timers with the same name.
+// As an input, it has fired.
+type Timer struct {
+	Name string
+	Key  uint64
+}
+
+// Stored reports that a write is durable.
+type Stored struct{ Ticket uint64 }
+
+// StoreFailed reports that a write has failed.
+type StoreFailed struct{ Ticket uint64 }
+
+// A Request is a client's operation. Its number is unique in a run, but a client that gets no
+// reply sends it again.
+type Request struct {
+	Client    int
+	Number    uint64
+	Operation JSON
+}
+
+func (Start) input()       {}
+func (Received) input()    {}
+func (Timer) input()       {}
+func (Stored) input()      {}
+func (StoreFailed) input() {}
+func (Request) input()     {}
