@@ -202,7 +202,7 @@ class Context:
         text = '"' + type + '",' + to_json(body)
         if round == 0 and slot == 0:
             return text
-        return f'{text},{_natural(round, "a round")},{_natural(slot, "a slot")}'
+        return f"{text},{_natural(round, 'a round')},{_natural(slot, 'a slot')}"
 
     def _forgery(self, forged: Message) -> str:
         if not isinstance(forged, Message):
