@@ -45,6 +45,44 @@ struct NewTests {
     #expect(Command.main(words, console: console) == .inputOutput)
   }
 
+  /// Tests/Adapters/python runs these folders.
+  @Test(
+    "A system in another language holds its adapter, and no path but in the ignored note",
+    arguments: [
+      ("python", "protocol.py", "adapter/nocturne/__init__.py"),
+      ("go", "main.go", "adapter/go.mod"),
+    ])
+  func otherLanguage(language: String, node: String, adapter: String) throws {
+    let folder = try TemporaryFolder()
+    let console = CapturedConsole()
+    // Swift has a module of this name.
+    let words = ["new", "system", "TemporalLogic", "--language", language, "--folder", folder.path]
+    #expect(Command.main(words, console: console) == .met)
+    let top = Path.join(folder.path, "TemporalLogic")
+    func text(_ path: String) throws -> String {
+      String(decoding: try FileSystem.content(of: Path.join(top, path)), as: UTF8.self)
+    }
+    let made = console.output.split(separator: "\n").dropLast().map {
+      String($0.dropFirst("made \(top)/".count))
+    }
+    #expect(made.contains(adapter) && !made.contains { $0.contains("_test") })
+    for path in made where path != ".nocturne-program" {
+      for banned in ["{{NAME", "{{DASHED", "signed-vote", "VoteOnce", ReferenceTests.root] {
+        #expect(try !text(path).contains(banned), "\(path): \(banned)")
+      }
+    }
+    #expect(try text(node).contains(#""temporal-logic""#))
+    #expect(try text("scenarios/temporal-logic.yaml").contains("expect: {Agreement: violated}"))
+    #expect(try text(".nocturne-program") == Subprocess.ownExecutable())
+    #expect(try text(".gitignore").contains(".nocturne-program"))
+  }
+
+  @Test("Only a system has a language")
+  func languageOfScenario() {
+    let words = ["new", "scenario", "lossy-link", "--language", "go"]
+    #expect(Command.main(words, console: CapturedConsole()) == .usage)
+  }
+
   @Test(
     "Names that would not work are refused",
     arguments: ["", "-", "a-", "-a", "a--b", "A", "a_b", "ä", "a/b", "..", "a b"])

@@ -51,7 +51,7 @@ enum IneffectiveOptions {
             .propositions, takes: [.json], line, "'--propositions' lists nothing else"),
           exclusiveModeRule(.parameters, takes: [], line, "'--parameters' lists nothing else"),
         ]
-      case .new: [(verb != "system", [.package], "it belongs to 'new system'")]
+      case .new: [(verb != "system", [.language, .package], "it belongs to 'new system'")]
       default: []
       }
     return common + own

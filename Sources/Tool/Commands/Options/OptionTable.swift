@@ -19,7 +19,7 @@ public enum OptionTable {
     .scenarios, .systems, .models, .mutants, .propositions, .parameters,
     .dialect, .prefix, .cycle, .finite, .to, .quick, .automaton, .task,
     .shard, .report, .format, .compare, .threshold,
-    .folder, .package, .run,
+    .language, .folder, .package, .run,
     .json, .quiet, .verbose,
     .help,
   ]
@@ -245,6 +245,9 @@ extension Option {
 
   // MARK: Templates and output formats
 
+  public static let language = valueOption(
+    "language", "L", .word(TemplateLanguage.allCases.map(\.rawValue)), [.new],
+    "The language of a new system (default: swift)")
   public static let folder = valueOption(
     "folder", "DIR", .path, [.new], "Make it below this folder (default: the current one)")
   public static let package = valueOption(

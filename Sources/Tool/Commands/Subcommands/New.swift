@@ -22,11 +22,12 @@ private func createFromTemplate(
   let name = arguments.operands[1]
   let folder = arguments.stringValue(.folder) ?? ""
   let sources = Result { () throws(FileError) in try findNocturneSources(arguments) }
+  let language = arguments.stringValue(.language).flatMap(TemplateLanguage.init) ?? .swift
   let problem =
     kind == "scenario"
     ? NameValidator.violatedNamingRule(scenario: name)
     : NameValidator.violatedNamingRule(
-      system: name, modules: (try? sources.map(SourceTree.modules).get()) ?? [])
+      system: name, in: language, modules: (try? sources.map(SourceTree.modules).get()) ?? [])
   if let problem {
     let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
     let diagnostic = line.diagnostic(
@@ -38,7 +39,7 @@ private func createFromTemplate(
     let made =
       kind == "scenario"
       ? try Template.scenario(for: program.systems.first?.schema).writeFile(name, below: folder)
-      : try Template.systemPackage(from: sources.get()).writeFolder(name, below: folder)
+      : try systemTemplate(in: language, from: sources.get()).writeFolder(name, below: folder)
     for path in made { console.writeLine("made \(path)") }
     if kind == "system" {
       let path = ShellQuoting.quoted(Path.join(folder, name))
@@ -47,6 +48,16 @@ private func createFromTemplate(
     return .met
   } catch {
     return Command.printFileError(error, console)
+  }
+}
+
+private func systemTemplate(
+  in language: TemplateLanguage, from sources: String
+) throws(FileError) -> Template {
+  switch language {
+  case .swift: try .systemPackage(from: sources)
+  case .python: try .pythonSystem(from: sources, program: Subprocess.ownExecutable())
+  case .go: try .goSystem(from: sources, program: Subprocess.ownExecutable())
   }
 }
 
@@ -79,9 +90,12 @@ enum NameValidator {
     return "lower-case letters and digits, joined by single dashes, \(longest) at most: lossy-link"
   }
 
-  /// Returns the rule that a system's name breaks, or nil. It must differ from all `modules`.
-  static func violatedNamingRule(system name: String, modules: [String] = []) -> String? {
-    if (reserved + modules).contains(where: { $0.lowercased() == name.lowercased() }) {
+  /// Returns the rule that a system's name breaks, or nil. In Swift it must not be in `modules`.
+  static func violatedNamingRule(
+    system name: String, in language: TemplateLanguage = .swift, modules: [String] = []
+  ) -> String? {
+    let taken = language == .swift ? reserved + modules : []
+    if taken.contains(where: { $0.lowercased() == name.lowercased() }) {
       return "Swift or this package uses the name already"
     }
     let bytes = Array(name.utf8)

@@ -7,8 +7,7 @@ extension Template {
   /// - Parameter package: The absolute path of this package's sources.
   static func systemPackage(from package: String) throws(FileError) -> Template {
     func readAsTemplate(_ path: String) throws(FileError) -> String {
-      String(decoding: try FileSystem.content(of: Path.join(package, path)), as: UTF8.self)
-        .replacing("signed-vote", with: "{{DASHED}}").replacing("signedVote", with: "mine")
+      try renamed(path, in: package).replacing("signedVote", with: "mine")
     }
     return Template(files: [
       (
@@ -28,6 +27,12 @@ extension Template {
       ("Package.swift", manifest), ("nocturne", launcher), ("README.md", readme),
       (".nocturne-sources", package), (".gitignore", ".build/\n/results/\n.nocturne-sources\n"),
     ])
+  }
+
+  /// A file of the sources, with a placeholder for the name of the signed vote.
+  static func renamed(_ path: String, in package: String) throws(FileError) -> String {
+    String(decoding: try FileSystem.content(of: Path.join(package, path)), as: UTF8.self)
+      .replacing("signed-vote", with: "{{DASHED}}")
   }
 
   private static let launcher = #"""
