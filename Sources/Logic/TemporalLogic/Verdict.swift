@@ -42,6 +42,7 @@ public struct Violation: Equatable, Sendable {
   public var step: UInt64
   /// The virtual time of the step in microseconds.
   public var microseconds: UInt64
+  /// A sentence. Further lines are a drawing, which reports print without wrapping.
   public var explanation: String
   /// The earlier steps involved, such as the first of two conflicting decisions.
   public var against: [UInt64]
@@ -53,7 +54,7 @@ public struct Violation: Equatable, Sendable {
   public mutating func substituteNodeNames(_ names: [String]) {
     func wordsWithNodeNames(_ text: String) -> [String] {
       var words: [String] = []
-      for word in text.split(separator: " ") {
+      for word in text.split(separator: " ", omittingEmptySubsequences: false) {
         let digits = word.prefix { $0.isNumber }
         if words.last == "node", let index = Int(digits), index < names.count {
           words.removeLast()

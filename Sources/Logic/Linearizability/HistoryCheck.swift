@@ -1,0 +1,58 @@
+public import TemporalLogic
+
+/// The result of checking a complete history for linearizability.
+public struct HistoryCheck: Sendable {
+  /// The default limit on the steps of the search: a few seconds, and under a gigabyte.
+  public static let defaultLimit = 200_000_000
+
+  /// `holds`, `violated` or `inconclusive`; `vacuous` if no operation has a result.
+  public private(set) var verdict = Verdict.inconclusive
+  /// The reason for `violated`.
+  public private(set) var conflict: Conflict?
+  /// The number of requests.
+  public private(set) var operations = 0
+  /// The work of the search. It is the same on every machine.
+  public private(set) var steps = 0
+
+  /// Checks the events, each with its client and its line or step.
+  ///
+  /// - Precondition: Each request has one `invoke` event, and then at most one other event.
+  public init<Model: SequentialModel>(
+    _ events: [(event: HistoryEvent<Model.Operation, Model.Result>, client: Int, position: UInt64)],
+    model: Model, limit: Int = defaultLimit
+  ) {
+    var history = PartitionedHistory(model)
+    operations = events.count { if case .invoke = $0.event { true } else { false } }
+    for (event, client, position) in events {
+      switch history.add(event, client: client, at: position) {
+      case .none: break
+      case .malformed(let problem): preconditionFailure(problem)
+      case .ended(let key):
+        steps += key.search.cache.steps
+        key.search.cache.steps = 0
+        if steps > limit { return }
+      }
+    }
+    // The keys take turns, so that a hard key cannot hide a violation in another.
+    var open = history.keys
+    while !open.isEmpty {
+      var unfinished: [KeyHistory<Model>] = []
+      for key in open {
+        let before = key.search.cache.steps
+        let isLinearizable = key.search.run(
+          goal: key.search.returns.count, limit: before + min(100_000, limit - steps))
+        steps += key.search.cache.steps - before
+        if isLinearizable == false {
+          verdict = .violated
+          let goal = min(key.search.furthest + 1, key.search.returns.count)
+          conflict = ConflictReducer.conflict(in: key, goal: goal)
+          return
+        }
+        if isLinearizable == nil { unfinished.append(key) }
+      }
+      open = unfinished
+      if steps >= limit, !open.isEmpty { return }
+    }
+    verdict = history.hasResults ? .holds : .vacuous
+  }
+}
