@@ -73,6 +73,44 @@ struct ShrinkLivenessTests {
     #expect(Command.main(mended, console: repaired) == .unmet)
     #expect(repaired.output.hasPrefix("verdict: \(subject.property) holds\n"), "\(text)")
   }
+
+  @Test("Without a liveness phase, a missed deadline shrinks to a run that only the mutant fails")
+  func deadline() throws {
+    let folder = try TemporaryFolder()
+    let original = try folder.file(
+      "deadline.yaml",
+      """
+      name: deadline
+      system: nocturne
+      crypto: ideal
+      mutant: neverViewChange
+      clients: {count: 2, load: {rate: 10/s, commands: 2, start: 200 ms}}
+      parameters: {requestTimeout: 100 ms, retry: 100 ms}
+      links: {default: {delay: 1 ms, loss: 10 %}}
+      crashes: [{node: replica 0, at: 50 ms}]
+      pauses: [{node: replica 2, at: 10 ms, until: 90 ms}]
+      gst: 100 ms
+      delta: 10 ms
+      duration: 2 s
+      formulas: {Quick: "forall m: G (submitted(command: m) -> F[<=1s] outcome(command: m))"}
+      properties: [Quick]
+      """)
+    let file = Path.join(folder.path, "shrunk.yaml")
+    let words = ["shrink", original, "--seed", "1", "--out", file]
+    #expect(Command.main(words, console: CapturedConsole()) == .met)
+    let text = String(decoding: try FileSystem.content(of: file), as: UTF8.self)
+    for kept in ["gst: 100 ms", "delay: 1 ms", "requestTimeout: 100 ms", "crashes:"] {
+      #expect(text.contains(kept), "\(text)")
+    }
+    for absent in ["schedule:", "pauses:", "loss:"] { #expect(!text.contains(absent), "\(text)") }
+    for (mutant, verdict) in [("neverViewChange", "violated"), ("none", "holds")] {
+      let console = CapturedConsole()
+      _ = Command.main(
+        ["run", file, "--quiet", "--set", "mutant=\(mutant)", "--out", folder.path],
+        console: console)
+      #expect(console.output.hasPrefix("verdict: Quick \(verdict)\n"), "\(text)")
+    }
+  }
 }
 
 @Suite("Shrinking liveness failures, slow")

@@ -14,7 +14,9 @@ struct FewerFaultsSearch {
   private static let losses = ["10 %", "30 %"]
 
   /// Prepares variants of the unscripted `document` with fewer than `limit` faults.
-  init(of document: ScenarioDocument, below limit: Int) {
+  ///
+  /// - Parameter addsLoss: Whether to try lossy links too.
+  init(of document: ScenarioDocument, below limit: Int, addsLoss: Bool = true) {
     let faults = document.faults
     // Keep no fault, or one. The reverse order prefers a crash to a Byzantine node.
     let kept = [nil] + (limit > 1 ? faults.reversed().map(Optional.some) : [])
@@ -22,7 +24,7 @@ struct FewerFaultsSearch {
       var reduced = document
       reduced.removeFaults(faults.filter { $0 != fault })
       return [reduced]
-        + Self.losses.map { loss in
+        + (addsLoss ? Self.losses : []).map { loss in
           var lossy = reduced
           lossy.setField("links", "{default: {delay: {uniform: [1 ms, 10 ms]}, loss: \(loss)}}")
           return lossy

@@ -8,12 +8,15 @@ struct ScenarioSimplifications {
   private let document: ScenarioDocument
   private let scenario: Scenario
   private let isOpen: Bool
+  /// Whether the scenario's own timing, resources and ends of faults are all that promise progress.
+  private let keepsAssumptions: Bool
   private(set) var all: [Edit] = []
 
-  /// - Parameter isOpen: Whether the failure is a pending liveness property. Then GST and timeouts
-  ///   are kept, because removing them would cause that failure trivially.
+  /// - Parameter isOpen: Whether the failure is a lack of progress. Then GST and timeouts are kept,
+  ///   because removing them would cause that failure trivially.
   init(_ document: ScenarioDocument, _ scenario: Scenario, property: String, isOpen: Bool) {
     self.isOpen = isOpen
+    keepsAssumptions = isOpen && scenario.promisesProgressByTiming
     self.document = document
     self.scenario = scenario
     // Simulated signatures make all later candidates faster.
@@ -48,6 +51,11 @@ struct ScenarioSimplifications {
     }
   }
 
+  /// Adds a candidate without a field whose default can be harsher: slower, smaller or endless.
+  private mutating func addReset(_ path: String) {
+    if !keepsAssumptions { addFieldRemoval(path) }
+  }
+
   /// Returns 1, 2, 4, … and `number - 1`, in ascending order.
   private static func candidateSizes(below number: Int) -> [Int] {
     guard number > 1 else { return [] }
@@ -58,7 +66,7 @@ struct ScenarioSimplifications {
   /// It comes early, because these parameters decide how many requests a failure needs.
   private mutating func addRemovalOfCounts() {
     let counts = document.mappingKeys("parameters").filter { scenario.parameters.count($0) != nil }
-    guard counts.count > 1 else { return }
+    guard counts.count > 1, !keepsAssumptions else { return }
     addCandidate { for name in counts { $0.removeField("parameters.\(name)") } }
   }
 
@@ -98,9 +106,9 @@ struct ScenarioSimplifications {
         addFieldRemoval("\(faults).\(item)")
       }
     }
-    for rule in document.mappingKeys("bandwidth") { addFieldRemoval("bandwidth.\(rule)") }
+    for rule in document.mappingKeys("bandwidth") { addReset("bandwidth.\(rule)") }
     for clock in document.mappingKeys("clocks") { addFieldRemoval("clocks.\(clock)") }
-    for name in document.mappingKeys("classes") { addFieldRemoval("classes.\(name)") }
+    for name in document.mappingKeys("classes") { addReset("classes.\(name)") }
   }
 
   /// Adds candidates without a half or a quarter of a long list. A hunt writes dozens of rules.
@@ -120,7 +128,7 @@ struct ScenarioSimplifications {
         addCandidate { $0.removeFaults([rule]) }
         addFieldRemoval("\(rule).leader")
       }
-      for field in ["kind", "messages", "slot"] { addFieldRemoval("\(rule).\(field)") }
+      for field in ["kind", "messages", "slot"] { addReset("\(rule).\(field)") }
     }
   }
 
@@ -134,7 +142,7 @@ struct ScenarioSimplifications {
           addCandidate { $0.setField("\(path).nth", low == high ? "\(low)" : "\(low)..\(high)") }
         }
       }
-      for field in ["nth", "delay", "for", "nodes"] { addFieldRemoval("\(path).\(field)") }
+      for field in ["nth", "delay", "for", "nodes"] { addReset("\(path).\(field)") }
     }
   }
 
@@ -146,18 +154,19 @@ struct ScenarioSimplifications {
       let path = "\(behaviours).\(behaviour)"
       if count > 1 { addFieldRemoval(path) }
       for option in document.mappingKeys(path) where option != "kind" {
-        addFieldRemoval("\(path).\(option)")
+        addReset("\(path).\(option)")
       }
     }
-    for window in ["from", "until"] { addFieldRemoval("\(coalition).\(window)") }
+    for window in ["from", "until"] { addReset("\(coalition).\(window)") }
   }
 
   private mutating func addLinkEdits() {
-    addFieldRemoval("topology")
+    addReset("topology")
     for rule in document.mappingKeys("links") {
-      addFieldRemoval("links.\(rule)")
+      addReset("links.\(rule)")
       for field in document.mappingKeys("links.\(rule)") where field != "from" && field != "to" {
-        addFieldRemoval("links.\(rule).\(field)")
+        let isFault = ["loss", "duplicate", "reorder", "corrupt"].contains(field)
+        if isFault || !keepsAssumptions { addFieldRemoval("links.\(rule).\(field)") }
       }
     }
   }
@@ -165,12 +174,12 @@ struct ScenarioSimplifications {
   private mutating func addParameterEdits() {
     // A liveness deadline is valid only for the timeouts that it was derived from.
     let keepsTimes = isOpen || document.hasField("liveness")
-    for field in ["costs", "cores", "clients.payload"] { addFieldRemoval(field) }
+    for field in ["costs", "cores", "clients.payload"] { addReset(field) }
     if !isOpen { addFieldRemoval("gst") }
     if !keepsTimes { addFieldRemoval("delta") }
     for parameter in document.mappingKeys("parameters")
     where !keepsTimes || scenario.parameters.duration(parameter) == nil {
-      addFieldRemoval("parameters.\(parameter)")
+      addReset("parameters.\(parameter)")
     }
   }
 
@@ -187,21 +196,21 @@ struct ScenarioSimplifications {
       for item in 0..<document.itemCount(list) { addItemRemovals(of: "\(list).\(item).node") }
     }
     for partition in 0..<document.itemCount("partitions") {
-      addFieldRemoval("partitions.\(partition).from")
+      addReset("partitions.\(partition).from")
     }
     for clock in document.mappingKeys("clocks") { addItemRemovals(of: "clocks.\(clock).nodes") }
     for store in document.mappingKeys("stores") { addCosmeticEdits(ofStore: "stores.\(store)") }
-    for field in Self.defaultableFields { addFieldRemoval(field) }
+    for field in Self.defaultableFields { addReset(field) }
   }
 
   private mutating func addCosmeticEdits(ofStore store: String) {
     for item in 0..<document.itemCount("\(store).faults") {
       let fault = "\(store).faults.\(item)"
       addItemRemovals(of: "\(fault).nodes")
-      for field in ["chance", "from", "until"] { addFieldRemoval("\(fault).\(field)") }
-      if document.scalarValue("\(fault).kind") != "delay" { addFieldRemoval("\(fault).by") }
+      for field in ["chance", "from", "until"] { addReset("\(fault).\(field)") }
+      if document.scalarValue("\(fault).kind") != "delay" { addReset("\(fault).by") }
     }
-    for field in ["checksums", "delay"] { addFieldRemoval("\(store).\(field)") }
+    for field in ["checksums", "delay"] { addReset("\(store).\(field)") }
   }
 
   /// Adds one candidate for each item that can be removed from a list.
@@ -219,6 +228,10 @@ struct ScenarioSimplifications {
 }
 
 extension Scenario {
+  /// Whether progress rests on the links and `gst`. A schedule would replace both. In contrast, a
+  /// liveness phase allows any run before it, and a scripted run promises no timing.
+  var promisesProgressByTiming: Bool { liveness == nil && schedule == nil }
+
   /// Whether a number of nodes or lanes, or a size in bytes, exceeds that of `other`.
   func isLarger(than other: Scenario) -> Bool {
     func amounts(_ scenario: Scenario) -> [Int] {

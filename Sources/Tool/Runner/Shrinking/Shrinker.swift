@@ -19,6 +19,10 @@ struct Shrinker {
   /// Called with the size of each new smallest run.
   var onSmaller: (RunSize) -> Void = { _ in }
 
+  /// Whether the failure is a lack of progress: a pending property, or a missed deadline. Any
+  /// protocol fails like that if its messages do not arrive.
+  private let lacksProgress: Bool
+
   var candidates: Int { runner.count }
 
   /// The scenario before it was converted into a schedule.
@@ -42,6 +46,12 @@ struct Shrinker {
     best = run
     first = run
     smallest = run
+    let scenario = run.scenario.scenario
+    let system = runner.systems[named: scenario.system]?.variant(for: scenario)
+    lacksProgress =
+      runner.verdict == .presumablyViolated
+      || scenario.schedule == nil
+        && system?.classifyProperty(scenario, runner.property).isLiveness == true
     self.runner = runner
     self.runner.bound(by: run)
   }
@@ -79,8 +89,10 @@ struct Shrinker {
   /// Switches to another seed if that violates the property with fewer faults.
   private mutating func searchOtherSeeds() {
     var other = runner
-    let run = FewerFaultsSearch(of: timed ?? best.document, below: best.faultCount).findFailingRun(
-      &other)
+    let addsLoss = !lacksProgress || !first.scenario.scenario.promisesProgressByTiming
+    let run = FewerFaultsSearch(
+      of: timed ?? best.document, below: best.faultCount, addsLoss: addsLoss
+    ).findFailingRun(&other)
     runner.count = other.count
     guard let run else { return }
     var shrinker = Shrinker(run, other)
@@ -164,8 +176,7 @@ struct Shrinker {
 
   private var simplifications: [ScenarioSimplifications.Edit] {
     ScenarioSimplifications(
-      best.document, best.scenario.scenario, property: runner.property,
-      isOpen: runner.verdict == .presumablyViolated
+      best.document, best.scenario.scenario, property: runner.property, isOpen: lacksProgress
     ).all
   }
 
@@ -192,7 +203,7 @@ struct Shrinker {
 
   /// Converts the run into a schedule over fault-free links. Returns false if the failure is lost.
   mutating func tryConvertToSchedule() -> Bool {
-    if runner.verdict == .presumablyViolated { return tryScheduleUntilGST() }
+    if lacksProgress { return tryScheduleUntilGST() }
     let all = best.entries.map(\.step).filter { $0.action != .heal }
     // A schedule costs O(steps × pending messages), so try the causal history of a long run first.
     let candidates =
