@@ -27,10 +27,13 @@ parameters:
   attestEvery: 2 s
   proofDeadline: 1500 ms
   tunnelStart: 300 ms
-  # A view change or two, and the wait for a spare worker's attestation.
-  flight: 6 s
-  # Three leases and their audits may each time out: 12 s, and the wait for free workers.
-  deadline: 16 s
+  # The market can be overloaded here, and it serves no queue in order: a low bid waits for all higher ones. So a task may
+  # wait for all the work of the other 26. Each has three attempts, and an attempt holds one slot for 2 s and two more for
+  # 2 s of audit. Workers 3 to 6 have 8 slots, so the wait is at most 26 × 3 × 6 s / 8 = 58.5 s. Seed 1903 waits 10 s.
+  # R4 allows that wait, and 6 s for a view change or two and the next attestation. rta-failover-820 has a tight bound.
+  flight: 65 s
+  # R5 also allows the task's own three leases and audits, 12 s, and 1 s for the next auction.
+  deadline: 78 s
   window: 32
   checkpoint: 8
   resend: 250 ms
@@ -80,7 +83,7 @@ byzantine:
   - {nodes: client 2, behaviours: [equivocateInput]}
 gst: 3 s
 delta: 50 ms
-duration: 23 s
+duration: 85 s
 seeds: 1..20
 # R5 allows a justified refusal. This bound shows that most of the 18 tasks are really served.
 expect: {completed: at least 9}
@@ -156,3 +159,5 @@ draw:
 canary:
   - {set: {variant: published}, seeds: 1..10, breaks: [R2, R3, R7, R11]}
   - {set: {mutant: forgetsExpiredTask}, seeds: 1..10, breaks: R5}
+  # A deadline without the wait for other tasks is too short.
+  - {set: {parameters.deadline: 16 s}, seeds: 1903, breaks: R5}
