@@ -1,7 +1,7 @@
 name: hotstuff-measured
 about: >-
   HotStuff beside its authors' measurements on EC2: one data centre with 10 ms added to the replicas' links, and one with
-  requests and replies of 1 KiB. One set of costs serves all cases. For another size, add `--case delay-4 --set n=64`.
+  requests and replies of 1 KiB. One set of costs serves all cases. For another size, add `--case delay-4 --set n=64 --set paper=off`.
 system: hotstuff
 
 # Given: a stable leader, blocks of 400 requests, the delays and the payloads (Yin et al., PODC 2019, section 8).
