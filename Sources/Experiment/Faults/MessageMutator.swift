@@ -2,6 +2,15 @@ import Cryptography
 public import Determinism
 public import Machine
 
+/// A message whose fields reflection cannot find, such as JSON text. It changes itself.
+package protocol SelfMutatingMessage {
+  /// Returns the canonical bytes after one small change, and the words for the trace; nil if there
+  /// is nothing to change. It may take values from the `earlier` messages.
+  func mutated(using earlier: [any Labelled], _ random: inout RandomStream) -> (
+    bytes: [UInt8], field: String?, how: String
+  )?
+}
+
 /// The state of the attack that makes one small change to some outgoing messages.
 ///
 /// It changes a number by one, removes an item from a list, or uses a value from an earlier
@@ -75,9 +84,13 @@ public struct MessageMutator<S: System>: Canonical {
     let bytes = message.canonicalBytes
     var result: (message: S.Message, change: Change)?
     for _ in 0..<Self.attempts {
-      guard let change = mutate(MessageField(message, count: bytes.count), in: bytes, &random),
-        let changed = try? S.Message(canonicalBytes: change.bytes)
-      else { continue }
+      let change =
+        if let own = message as? any SelfMutatingMessage {
+          own.mutated(using: earlier.remembered, &random)
+        } else {
+          mutate(MessageField(message, count: bytes.count), in: bytes, &random)
+        }
+      guard let change, let changed = try? S.Message(canonicalBytes: change.bytes) else { continue }
       guard let signed = node.signedForInjection(changed, &context) else {
         result = result ?? (changed, change)
         continue

@@ -64,11 +64,13 @@ public struct CaseReport: HasMeasurements, Canonical {
 
   /// Whether the case has a failure that no further step or seed can undo.
   public var hasDefinitelyFailed: Bool {
-    !traps.isEmpty || agreesWithRealSignatures == false || specs.contains(where: \.hasError)
+    hasTrapped || agreesWithRealSignatures == false || specs.contains(where: \.hasError)
       || properties.contains {
         $0.verdict == .violated && !$0.expectation.verdicts.contains(.violated)
       }
   }
+
+  private var hasTrapped: Bool { traps.contains { $0.child?.kind != .silent } }
 
   /// The key under `limits:` that stopped a run early; nil if no run reached a limit.
   public var limit: String? { endings.lazy.compactMap(\.ending.limit).first }
@@ -77,7 +79,9 @@ public struct CaseReport: HasMeasurements, Canonical {
   ///
   /// Metrics are ignored if a limit stopped a run early: the full run might have met them.
   public var hasFailed: Bool {
-    !traps.isEmpty || agreesWithRealSignatures == false || specs.contains(where: \.hasError)
+    // The seeds that a failed child has prevented might have met the other expectations.
+    if traps.contains(where: { $0.child != nil }) { return hasDefinitelyFailed }
+    return hasTrapped || agreesWithRealSignatures == false || specs.contains(where: \.hasError)
       || properties.contains { !$0.isExpected && $0.verdict != .inconclusive }
       || limit == nil && figureChecks.contains { !$0.isMet && !$0.isUndecided }
   }
@@ -85,6 +89,7 @@ public struct CaseReport: HasMeasurements, Canonical {
   /// Whether an expectation could not be evaluated, or a resource limit stopped a case that has no
   /// expectations.
   public var isInconclusive: Bool {
+    if traps.contains(where: { $0.child?.kind == .silent }) { return true }
     if properties.contains(where: { $0.verdict == .inconclusive && !$0.isExpected }) { return true }
     let figures = figureChecks
     guard limit != nil else { return figures.contains(where: \.isUndecided) }

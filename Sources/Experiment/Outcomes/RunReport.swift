@@ -53,6 +53,9 @@ public struct RunReport: Canonical {
   public var isMet: Bool { outcome == .met }
   /// Whether all planned work has a result.
   public var isComplete: Bool { !isInterrupted && !hasFailedFast && missing.isEmpty }
+
+  /// The first run in which the child process of `--node` failed.
+  public var childFailure: RuntimeFailure? { cases.flatMap(\.traps).first { $0.child != nil } }
   /// Whether runs are missing, or an expectation is undecided.
   public var isInconclusive: Bool {
     !isComplete || cases.contains { $0.isInconclusive }

@@ -3,18 +3,52 @@ import Machine
 
 /// A runtime error that ended a run, such as an index out of range or a failed precondition.
 @Canonical
-public struct RuntimeFailure: CustomStringConvertible, Canonical {
+public struct RuntimeFailure: CustomStringConvertible, Error, Canonical {
   public var seed: UInt64
   /// The event that was being handled; nil before the first one.
   public var event: TraceEntry?
   /// The command that replays the run.
   public var replay = ""
+  /// Set if the child process of `--node` failed; nil for a trap in Swift code.
+  public var child: ChildFailure?
 
-  public init(seed: UInt64, event: TraceEntry?) { (self.seed, self.event) = (seed, event) }
+  public init(seed: UInt64, event: TraceEntry?, child: ChildFailure? = nil) {
+    (self.seed, self.event, self.child) = (seed, event, child)
+  }
 
   public var description: String {
+    if let child {
+      let place = event.map { "at step \($0.step) of seed \(seed) (\($0.node): \($0.input))" }
+      return "\(child.summary), \(place ?? "in seed \(seed)")"
+    }
     guard let event else { return "seed \(seed) trapped at an unknown step" }
     return
       "\(event.node) trapped at step \(event.step) of seed \(seed), on the input: \(event.input)"
+  }
+}
+
+/// A failure of the child process that hosts nodes in another language.
+@Canonical
+public struct ChildFailure: Error, Canonical {
+  @Canonical
+  public enum Kind: Canonical {
+    /// It ended, or closed its standard output.
+    case exited
+    /// It did not reply in time. That is a limit, so the result is inconclusive.
+    case silent
+    /// It broke the wire protocol, or described its state incompletely.
+    case invalid
+    /// It gave different replies to the same inputs.
+    case nondeterministic
+  }
+
+  public var kind: Kind
+  /// A clause that begins with "the child".
+  public var summary: String
+  /// The evidence, such as the input, the reply and the end of the child's standard error.
+  public var details: [String]
+
+  public init(_ kind: Kind, _ summary: String, details: [String] = []) {
+    (self.kind, self.summary, self.details) = (kind, summary, details)
   }
 }

@@ -25,6 +25,8 @@ public enum ModelCheckError: Error, Sendable {
   case engine(ExplorationError)
   /// An error in a TLA+ module, its constants or its evaluation.
   case spec([Diagnostic])
+  /// The child process that hosts the nodes has failed.
+  case child(ChildFailure)
 }
 
 /// The result of model checking a scenario.

@@ -1,12 +1,12 @@
-import Determinism
+package import Determinism
 
 /// A map, whose entries are printed by key and not by their position in its storage.
-protocol PrintableMap {
+package protocol PrintableMap {
   var entries: [(key: String, value: Any)] { get }
 }
 
 extension OrderedMap: PrintableMap {
-  var entries: [(key: String, value: Any)] {
+  package var entries: [(key: String, value: Any)] {
     map { (NodeStatePrinter.singleLineText(of: $0.key), $0.value) }
   }
 }

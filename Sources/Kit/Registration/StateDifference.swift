@@ -80,15 +80,16 @@ struct StateDifference {
   ) {
     var removed = OrderedMap<String, Any>()
     for (key, value) in old { removed[key] = value }
+    func place(_ key: String) -> String { path.isEmpty ? key : "\(path)[\(key)]" }
     for (key, value) in new {
       if let before = removed[key] {
-        recordDifferences(before, value, at: "\(path)[\(key)]", depth: depth + 1)
+        recordDifferences(before, value, at: place(key), depth: depth + 1)
       } else {
-        recordChange("\(path)[\(key)]", nil, value)
+        recordChange(place(key), nil, value)
       }
       removed[key] = nil
     }
-    for entry in removed { recordChange("\(path)[\(entry.key)]", entry.value, nil) }
+    for entry in removed { recordChange(place(entry.key), entry.value, nil) }
   }
 
   /// Compares two lists. An added element is named by its new index, a removed one by its old

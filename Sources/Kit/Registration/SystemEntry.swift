@@ -2,6 +2,7 @@ import Determinism
 package import Faults
 public import Machine
 public import Scenarios
+package import Outcomes
 import TLAPlus
 import TemporalLogic
 
@@ -15,17 +16,20 @@ public struct SystemEntry: Sendable {
   public let tlaOperators: [(property: String, tla: String?)]
   /// A one-sentence description of each property.
   public let summaries: [(property: String, text: String)]
-  private let runSeed: @Sendable (Scenario, RunRequest) throws(ScheduleError) -> RunOutcome
+  private var runSeed: @Sendable (Scenario, RunRequest) throws(RunError) -> RunOutcome
 
-  private let search:
+  private var search:
     @Sendable (Scenario, CheckSettings, ModelCheckRequest, [SpecBinding]) throws(ModelCheckError) ->
       CheckOutcome
 
   /// Starts an interactive walk through a scenario's states, with the named properties monitored.
-  public let walk:
+  public private(set) var walk:
     @Sendable (Scenario, CheckSettings, [String]) throws(ModelCheckError) -> any SteppableModel
   /// Returns whether the named property is a formula, and whether it is a liveness property.
   public let classifyProperty: @Sendable (Scenario, String) -> (isFormula: Bool, isLiveness: Bool)
+
+  /// Returns a failure of a child process in any run so far; an exit only if there is no other.
+  package private(set) var childFailure: @Sendable () -> RuntimeFailure? = { nil }
 
   /// Whether the system supports the heuristic reduction `--reduce hints`.
   public let hasHints: Bool
@@ -69,8 +73,10 @@ public struct SystemEntry: Sendable {
       (property.name, property.summary + (property.published.map { " (\($0))" } ?? ""))
     }
     hasHints = blueprint.hints != nil
-    runSeed = { scenario, request throws(ScheduleError) in
-      try blueprint.simulateSeed(scenario, request)
+    runSeed = { scenario, request throws(RunError) in
+      do throws(ScheduleError) { return try blueprint.simulateSeed(scenario, request) } catch {
+        throw .schedule(error)
+      }
     }
     search = { scenario, check, request, specs throws(ModelCheckError) in
       try blueprint.modelCheck(scenario, check, request, specs: specs)
@@ -141,6 +147,19 @@ public struct SystemEntry: Sendable {
     return entry
   }
 
+  /// Returns a copy with this schema, whose runs and searches go through `host`.
+  package func hosted(by host: some NodeHost, schema: SystemSchema) -> SystemEntry {
+    var entry = self
+    entry.schema = schema
+    entry.runSeed = host.run
+    entry.search = { scenario, check, request, _ throws(ModelCheckError) in
+      try host.explore(scenario, check, request)
+    }
+    entry.walk = host.walk
+    entry.childFailure = { host.failure }
+    return entry
+  }
+
   /// Model checks a scenario of this entry's own variant within the given bounds.
   public func explore(_ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest)
     throws(ModelCheckError) -> CheckOutcome
@@ -149,8 +168,7 @@ public struct SystemEntry: Sendable {
   }
 
   /// Runs one seed. The caller must apply the scenario's `draw:` first, as `ScenarioRunner` does.
-  package func run(_ scenario: Scenario, _ request: RunRequest) throws(ScheduleError) -> RunOutcome
-  {
+  package func run(_ scenario: Scenario, _ request: RunRequest) throws(RunError) -> RunOutcome {
     let entry = variant(for: scenario)
     var request = request
     request.specs =
@@ -158,6 +176,24 @@ public struct SystemEntry: Sendable {
       ?? checkedSpecs(for: scenario)
     return try entry.runSeed(scenario, request)
   }
+}
+
+/// An error that prevents a run from ending.
+package enum RunError: Error {
+  case schedule(ScheduleError)
+  /// The child process that hosts the nodes has failed.
+  case child(RuntimeFailure)
+}
+
+/// Runs the engines for nodes that live in a child process. It has the methods of ``SystemEntry``.
+package protocol NodeHost: Sendable {
+  var failure: RuntimeFailure? { get }
+
+  func run(_ scenario: Scenario, _ request: RunRequest) throws(RunError) -> RunOutcome
+  func explore(_ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest)
+    throws(ModelCheckError) -> CheckOutcome
+  func walk(_ scenario: Scenario, _ check: CheckSettings, _ properties: [String])
+    throws(ModelCheckError) -> any SteppableModel
 }
 
 extension SystemEntry: RegistryEntry {

@@ -143,11 +143,40 @@ int nocturne_spawn(const char *path, char *const arguments[], int output, int er
   return -code;
 }
 
+int nocturne_spawn_in_group(char *const arguments[], char *const environment[],
+                            const int streams[3], pid_t group, pid_t *child) {
+  posix_spawn_file_actions_t actions;
+  posix_spawnattr_t attributes;
+  sigset_t none;
+  sigemptyset(&none);
+  int code = posix_spawn_file_actions_init(&actions);
+  if (code != 0) return -code;
+  for (int i = 0; i < 3 && code == 0; i++) {
+    code = posix_spawn_file_actions_adddup2(&actions, streams[i], i);
+  }
+  if (code == 0) code = posix_spawnattr_init(&attributes);
+  if (code == 0) {
+    posix_spawnattr_setsigmask(&attributes, &none);
+    posix_spawnattr_setpgroup(&attributes, group);
+    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETPGROUP);
+    code = posix_spawnp(child, arguments[0], &actions, &attributes, arguments, environment);
+    posix_spawnattr_destroy(&attributes);
+  }
+  posix_spawn_file_actions_destroy(&actions);
+  return -code;
+}
+
+void nocturne_set_nonblocking(int descriptor) { fcntl(descriptor, F_SETFL, O_NONBLOCK); }
+
 int nocturne_pipe(int descriptors[2]) {
-  if (pipe(descriptors) != 0) return -errno;
   // Children started by other threads must not hold the write end open.
+#ifdef __linux__
+  if (pipe2(descriptors, O_CLOEXEC) != 0) return -errno;
+#else
+  if (pipe(descriptors) != 0) return -errno;
   fcntl(descriptors[0], F_SETFD, FD_CLOEXEC);
   fcntl(descriptors[1], F_SETFD, FD_CLOEXEC);
+#endif
   return 0;
 }
 

@@ -46,8 +46,18 @@ public enum ExitCode: Int32, CaseIterable, Sendable {
     }
   }
 
+  init(_ failure: ChildFailure) {
+    switch failure.kind {
+    case .exited: self = .unmet
+    case .silent: self = .inconclusive
+    case .invalid: self = .badInput
+    case .nondeterministic: self = .internalFault
+    }
+  }
+
   /// The status of a report. Runs that are not deterministic are an internal fault.
   init(_ report: RunReport) {
     self = report.mismatches > 0 ? .internalFault : ExitCode(report.outcome)
+    if let child = report.childFailure?.child { self = combined(with: ExitCode(child)) }
   }
 }

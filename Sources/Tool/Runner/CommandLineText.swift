@@ -1,10 +1,26 @@
 package import Diagnostics
 import Host
+import Synchronization
 
 /// A command line as text, so that diagnostics can point into it.
 package struct CommandLineText {
   /// The program's name in printed commands. A user's package overrides it in its launcher script.
   package static let program = Subprocess.environmentVariable("NOCTURNE_PROGRAM") ?? "nocturne"
+
+  /// The options that name this process's child program, such as `--node 'python3 vote.py'`.
+  package static var nodeOptions: [String] { node.withLock(\.words) }
+
+  private static let node = Mutex<(words: [String], isAddedByLauncher: Bool)>(([], false))
+
+  /// - Parameter isAddedByLauncher: Whether `program` is a script that adds the options itself.
+  package static func setNodeOptions(_ words: [String], isAddedByLauncher: Bool) {
+    node.withLock { $0 = (words, isAddedByLauncher) }
+  }
+
+  /// The command that a user types to run this program, and its child, with these arguments.
+  package static func command(_ arguments: [String]) -> [String] {
+    [program] + arguments + node.withLock { $0.isAddedByLauncher ? [] : $0.words }
+  }
 
   /// The words after `nocturne`.
   package let words: [String]

@@ -14,8 +14,10 @@ public enum RunFailure: Error, CustomStringConvertible {
   /// A file could not be read or written.
   case file(FileError)
   /// The second process of a verification failed.
-  case child(String)
-  /// A node trapped.
+  case secondProcess(String)
+  /// The child process of `--node` failed outside a seeded run.
+  case childFailed(ChildFailure)
+  /// A node trapped, or the child process of `--node` failed in a seeded run.
   case trap(RuntimeFailure)
   /// A node or a model trapped during model checking.
   case searchTrap(Diagnostic, replay: String)
@@ -33,8 +35,12 @@ public enum RunFailure: Error, CustomStringConvertible {
       return diagnostics.rendered
     case .searchTrap(_, let replay): return diagnostics.rendered + "replay: \(replay)\n"
     case .file(let error): return "error: \(error)\n"
-    case .child(let output): return "error: the second process failed: \(output) [internal]\n"
+    case .secondProcess(let output): return "error: the second process failed: \(output) [internal]\n"
+    case .childFailed(let failure): return Self.text(failure.summary, failure.details)
     case .trap(let trap):
+      if let child = trap.child {
+        return Self.text("\(trap)", child.details) + (trap.replay.isEmpty ? "" : "replay: \(trap.replay)\n")
+      }
       let hint = trap.event.map {
         "hint: 'replay --until \($0.step - 1) --trace text' shows the events and states before it; "
           + "a debug build prints the reason\n"
@@ -52,8 +58,20 @@ public enum RunFailure: Error, CustomStringConvertible {
     case .step(let scenarioCase, let path, let error):
       [Self.scheduleDiagnostic(scenarioCase, path, error)]
     case .nothingToShrink(let diagnostic), .searchTrap(let diagnostic, _): [diagnostic]
-    case .file, .child, .trap: []
+    case .childFailed(let failure): [Self.childDiagnostic(failure.summary)]
+    case .trap(let trap) where trap.child != nil: [Self.childDiagnostic("\(trap)")]
+    case .file, .secondProcess, .trap: []
     }
+  }
+
+  private static func text(_ message: String, _ details: [String]) -> String {
+    "error: \(message) [\(RunDiagnostic.childFailed.rawValue)]\n" + details.map { "  \($0)\n" }.joined()
+  }
+
+  private static func childDiagnostic(_ message: String) -> Diagnostic {
+    Diagnostic(
+      file: "--node", position: SourcePosition(line: 1, column: 1), code: RunDiagnostic.childFailed,
+      message: message)
   }
 
   /// Converts the error of a single seed.
@@ -65,6 +83,7 @@ public enum RunFailure: Error, CustomStringConvertible {
     switch failure {
     case .draw(let diagnostics): .diagnostics(diagnostics)
     case .step(let error): .step(scenarioCase, path: path, error)
+    case .child(let failure): .trap(failure)
     }
   }
 

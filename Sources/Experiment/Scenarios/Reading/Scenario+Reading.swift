@@ -213,8 +213,10 @@ extension Scenario {
   private static func readProperties(
     _ reader: MappingReader, _ parameters: Parameters, _ cluster: ClusterSize
   ) -> [String] {
-    if let names = reader[TopLevelFields.properties] { return names }
     let system = reader.context.system
+    if let names = reader[TopLevelFields.properties] {
+      return names + system.requiredProperties.filter { !names.contains($0) }
+    }
     let names = system.properties.filter {
       !system.publishedProperties.contains($0)
         && system.isPropertyApplicable($0, parameters, cluster)

@@ -37,6 +37,10 @@ public struct SystemSchema: Sendable {
   public var parameters: [Parameter] = []
   /// The properties that can be checked.
   public var properties: [String] = []
+  /// The properties that are checked even if a scenario's `properties:` leaves them out.
+  public var requiredProperties: [String] = []
+  /// False if the nodes sign for themselves, so that `crypto:` has no effect.
+  public var usesCryptography = true
   /// The properties that state a paper's original claims. They are checked only on request.
   public var publishedProperties: [String] = []
   /// The properties of step checking, such as `Spec:XavierPBFT`. They are checked only on request.

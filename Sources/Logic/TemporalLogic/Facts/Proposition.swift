@@ -105,7 +105,7 @@ public struct FactValues: Equatable, Sendable {
   }
 
   /// Creates a tuple of zeros.
-  init(count: Int) { self.count = count }
+  package init(count: Int) { self.count = count }
 
   @inlinable
   public subscript(column: Int) -> UInt64 {

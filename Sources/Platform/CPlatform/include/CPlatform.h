@@ -38,6 +38,12 @@ int nocturne_executable_path(char *buffer, size_t capacity);
 /// Starts a child with empty input and the given outputs. If `output` is negative, the child
 /// inherits all three standard streams instead.
 int nocturne_spawn(const char *path, char *const arguments[], int output, int error, pid_t *child);
+/// Starts a program from the PATH with these standard streams, in the process group `group`, or in
+/// a new one if that is 0.
+int nocturne_spawn_in_group(char *const arguments[], char *const environment[],
+                            const int streams[3], pid_t group, pid_t *child);
+/// Makes reads and writes return at once if they would have to wait.
+void nocturne_set_nonblocking(int descriptor);
 /// Converts a status of waitpid to the exit code, or 128 plus the fatal signal.
 int nocturne_exit_code(int status);
 /// Creates a close-on-exec pipe: descriptors[0] reads, and descriptors[1] writes.

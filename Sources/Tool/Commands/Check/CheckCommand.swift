@@ -162,7 +162,7 @@ struct CheckCommand {
 
   private func exploreInteractively(_ job: CheckJob) throws(RunFailure) -> ExitCode {
     let command = ShellQuoting.commandLine(
-      ["nocturne", "check"] + job.subject.arguments + ["--explore"])
+      CommandLineText.command(["check"] + job.subject.arguments + ["--explore"]))
     let save = scenarioWriter.map { writer in
       {
         writer.scenarioYAML(walked: $0, violating: $1, of: job.subject.properties, command: command)

@@ -7,8 +7,12 @@ import Scenarios
 
 extension Command {
   /// Performs a command line in this process. `words` follow the program's name.
-  package static func main(_ words: [String], console: any Console, program: Program) -> ExitCode {
-    let code = parseAndRun(words, console, program)
+  ///
+  /// - Parameter isTyped: Whether the words are this process's own. Only those may start a child.
+  package static func main(
+    _ words: [String], console: any Console, program: Program, isTyped: Bool = false
+  ) -> ExitCode {
+    let code = parseAndRun(words, console, program, isTyped: isTyped)
     guard let failure = console.failure else { return code }
     return code.combined(with: printFileError(failure, console))
   }
@@ -25,15 +29,18 @@ extension Command {
 
   /// Runs this process's command line. `program` is lazy, because a supervisor does not need it.
   package static func main(_ program: @autoclosure () -> Program) -> ExitCode {
-    let (words, console) = (Array(CommandLine.arguments.dropFirst()), TerminalConsole())
-    return runInWorkerProcess(words, console) ?? main(words, console: console, program: program())
+    let words = movingLeadingNodeOption(Array(CommandLine.arguments.dropFirst()))
+    let console = TerminalConsole()
+    return runInWorkerProcess(words, console)
+      ?? main(words, console: console, program: program(), isTyped: true)
   }
 
   private static func parseAndRun(
-    _ words: [String], _ console: any Console, _ program: Program
+    _ words: [String], _ console: any Console, _ program: Program, isTyped: Bool
   ) -> ExitCode {
     do throws(ArgumentParser.Failure) {
       let arguments = try ArgumentParser.parse(words, for: program)
+      if arguments.has(.node) { return runWithChild(arguments, console, program, isTyped: isTyped) }
       return arguments.command.subcommand.action(arguments, console, program)
     } catch {
       console.writeError(error.diagnostics.rendered)

@@ -13,6 +13,15 @@ enum IneffectiveOptions {
       line.settings.contains { $0.key == key || $0.key.hasPrefix(key + ".") }
     }
     let common: [Rule] = [
+      (!line.has(.node), [.nodeTimeout], "it belongs to '--node'"),
+      (
+        line.has(.node) && line.stringValue(.crypto) != "ideal", [.crypto],
+        "nodes in a child process sign for themselves"
+      ),
+      (
+        line.has(.node), [.checkpoint, .resume],
+        "the states of nodes in a child process cannot be saved"
+      ),
       (line.has(.json), [.verbose], "the JSON document is always complete"),
       (
         line.has(.variant) && overridesField("variant"), [.set],
@@ -64,14 +73,14 @@ enum IneffectiveOptions {
   )
     -> Rule
   {
-    let names = (takes + [mode]).map(\.name)
+    let names = (takes + [mode, .node, .nodeTimeout]).map(\.name)
     return (line.has(mode), OptionTable.all.filter { !names.contains($0.name) }, why)
   }
 
   private static func checkCommandRules(_ line: ParsedArguments, _ models: Registry<ModelEntry>)
     -> [Rule]
   {
-    let isModel = models.names.contains(line.operands[0])
+    let isModel = models.names.contains(line.operands[0]) && !line.has(.node)
     let search = line.stringValue(.search) ?? "bfs"
     let reductions = line.stringValue(.reduce)?.split(separator: ",") ?? []
     let subject: [Option] = [.variant, .case, .set, .bounds] + (isModel ? [] : [.property])

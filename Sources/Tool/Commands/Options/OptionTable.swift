@@ -10,6 +10,7 @@ public enum OptionTable {
   /// All options, in the order of the help.
   public static let all: [Option] = [
     .seed, .seeds, .runs, .strategy, .jobs, .failFast, .variant, .case, .set, .crypto, .spec,
+    .node, .nodeTimeout,
     .verify, .each,
     .explain,
     .until, .only, .trace, .property, .budget, .out, .ledger, .genesis, .emit, .peers, .rounds,
@@ -59,6 +60,16 @@ extension Option {
   public static let spec = flag(
     "spec", [.hunt, .run, .replay, .shrink, .check],
     "Check that the system's TLA+ modules allow every step of the nodes")
+
+  private static let nodeCommands: [Command] = [
+    .hunt, .run, .replay, .shrink, .check, .report, .merge, .list, .new,
+  ]
+  public static let node = valueOption(
+    "node", "COMMAND", .text, nodeCommands,
+    "Use the nodes of this program, in any language; it is split into words, and no shell runs it")
+  public static let nodeTimeout = valueOption(
+    "node-timeout", "DURATION", .amount(.time), nodeCommands,
+    "With --node: how long the program may take for one reply (default: 10 s)")
 
   // MARK: Run output
 

@@ -42,6 +42,7 @@ struct DigestAndEventPrinter {
         console.writeLine(DeterminismCheck.formatDigestLine(scenarioCase.name, $0))
         return false
       }
+      if let failure = outcome.traps.first(where: { $0.child != nil }) { throw .child(failure) }
       for trap in outcome.traps { console.writeLine("\(scenarioCase.name)\t\(trap.seed)\ttrap") }
     } catch {
       throw .fromSeedFailure(scenarioCase, path: input.path, error)

@@ -1,5 +1,6 @@
 import Diagnostics
 import Host
+import Outcomes
 package import Runner
 
 extension RunFailure {
@@ -29,9 +30,11 @@ extension RunFailure {
     case .file(let error): return (Command.printFileError(error, console), [error.diagnostic])
     case .diagnostics, .step: exit = .badInput
     case .usage: exit = .usage
-    case .trap, .searchTrap, .nothingToShrink: exit = .unmet
+    case .trap(let trap): exit = trap.child.map(ExitCode.init) ?? .unmet
+    case .childFailed(let failure): exit = ExitCode(failure)
+    case .searchTrap, .nothingToShrink: exit = .unmet
     case .storage: exit = .inputOutput
-    case .child, .internalFault: exit = .internalFault
+    case .secondProcess, .internalFault: exit = .internalFault
     }
     console.writeError(description)
     return (exit, diagnostics)

@@ -43,7 +43,7 @@ struct RunPlan: Canonical {
   }
 
   /// The command line that executes this plan.
-  var command: [String] { ["nocturne"] + source.runArguments(outline.seeds) }
+  var command: [String] { ["nocturne"] + source.runArguments(outline.seeds) + CommandLineText.nodeOptions }
 }
 
 /// The content of `record.bin` or a plan file. It includes the plan, so it is self-contained.
@@ -59,7 +59,7 @@ struct ResultRecord: Canonical {
   }
 
   /// The file's magic string. Increase the version when an encoded type changes.
-  private static let magic = Array("nocturne record 5\n".utf8)
+  private static let magic = Array("nocturne record 6\n".utf8)
 
   var content: Content
   var plan: RunPlan

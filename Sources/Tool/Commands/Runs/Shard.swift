@@ -73,8 +73,9 @@ extension ScenarioRun {
       ResultFolder(
         record: ResultRecord(content: .shard(shard), plan: plan).bytes, at: path,
         settings: RunSettings(command: plan.command + ["--shard", text], settings: [])))
-    let failed = zip(input.cases, shard.sums).lazy.map { sweep.makeCaseReport(of: $0, $1) }.first(
-      where: \.hasDefinitelyFailed)
+    let reports = zip(input.cases, shard.sums).map { sweep.makeCaseReport(of: $0, $1) }
+    if let failure = RunReport(input, seeds, reports).childFailure { throw .trap(failure) }
+    let failed = reports.first(where: \.hasDefinitelyFailed)
     if let failed {
       console.writeLine("\(RunSummary.progressLine(for: failed))\nreplay: \(failed.replay)")
     }

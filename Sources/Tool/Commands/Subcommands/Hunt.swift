@@ -59,6 +59,10 @@ private struct HuntCommand {
     var exit: ExitCode =
       report.verdict == .violated ? .unmet : report.verdict == .notFound ? .met : .inconclusive
     var diagnostics = input.warnings
+    if let failure = report.childFailure {
+      let printed = RunFailure.trap(failure).writeDiagnostics(console)
+      (exit, diagnostics) = (exit.combined(with: printed.exit), diagnostics + printed.diagnostics)
+    }
     for index in report.violations.indices {
       do throws(FileError) { try saveAndShrink(&report.violations[index]) } catch {
         // The run must not be lost, so it is printed instead.
@@ -105,7 +109,7 @@ private struct HuntCommand {
       }
       try ChecksummedFile.write(text, to: path)
       violation.saved = path
-      violation.replay = ShellQuoting.commandLine([CommandLineText.program, "run", path])
+      violation.replay = ShellQuoting.commandLine(CommandLineText.command(["run", path]))
       return path
     }
     _ = try FileSystem.makeFolders(folder)

@@ -98,6 +98,7 @@ struct RunCommand {
     exit = exit.combined(with: ExitCode(report))
     // Print first, so that the verdict survives a failed write.
     printOrCollectReport(report)
+    if let failure = report.childFailure { printAndRecordFailure(.trap(failure)) }
     try run.writeResultFolders(report)
     if let ledger = run.ledger, !report.isInterrupted {
       try ledger.write()

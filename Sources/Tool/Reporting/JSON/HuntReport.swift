@@ -1,4 +1,5 @@
 public import Diagnostics
+public import Outcomes
 public import TemporalLogic
 
 /// The result of `hunt`, as JSON and as text. A hunt can miss violations, so it never says `holds`.
@@ -112,6 +113,8 @@ public struct HuntReport: Sendable {
   /// the report is always the same.
   public var cpuUs: UInt64?
   public var isInterrupted = false
+  /// The failure of the child process of `--node` that ended the hunt.
+  public var childFailure: RuntimeFailure?
 
   package init(scenario: String) { self.scenario = scenario }
 
@@ -121,7 +124,7 @@ public struct HuntReport: Sendable {
   public var verdict: Verdict {
     if !violations.isEmpty { return .violated }
     let hasEnded = strategies.contains { $0.runs > $0.reachedLimit + $0.refused }
-    return hasEnded && !isInterrupted ? .notFound : .inconclusive
+    return hasEnded && !isInterrupted && childFailure == nil ? .notFound : .inconclusive
   }
 
   /// Renders the JSON document.
@@ -172,7 +175,7 @@ public struct HuntReport: Sendable {
       switch verdict {
       case .violated: "\(names) violated, in \(work)"
       case .notFound: "no violation found in \(work); this is not a proof"
-      default: (isInterrupted ? "interrupted" : "no run came to its end") + ", after \(work)"
+      default: (isInterrupted ? "interrupted" : childFailure != nil ? "the child failed" : "no run came to its end") + ", after \(work)"
       }
     var lines = ["\(scenario): \(answer)", ""] + violations.flatMap(describe)
     if violations.isEmpty {

@@ -97,6 +97,9 @@ extension JSONWriter {
       json.writeField("node", trap.event?.node)
       json.writeField("input", trap.event?.input)
       json.writeField("replay", trap.replay)
+      guard let child = trap.child else { return }
+      json.writeField("child", child.summary)
+      json.writeArray("details", of: child.details)
     }
     writeField("realSignaturesAgree", item.agreesWithRealSignatures.map { $0 ? "yes" : "no" })
     writeObject("series") { $0.writeFields(of: item.series) }

@@ -60,7 +60,7 @@ public struct RunSummary: Sendable {
       lines += Self.wrappedLines(
         (report.cases.count > 1 ? "Case \(item.name): " : "") + text, hanging: 2)
     }
-    if report.hasFailedFast { lines.append("It ENDED EARLY, because enough seeds had failed.") }
+    if report.hasFailedFast { lines.append("It ENDED EARLY, because \(report.earlyEndReason).") }
     if report.isInterrupted { lines.append("It was STOPPED before all runs were made.") }
   }
 

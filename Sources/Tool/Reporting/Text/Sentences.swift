@@ -310,6 +310,8 @@ extension RunReport {
       }
   }
 
+  var earlyEndReason: String { childFailure == nil ? "enough seeds had failed" : "the child failed" }
+
   /// A description of the signature mode: real or ideal.
   var signaturesText: String {
     guard crypto == "ideal" else { return "real (Ed25519)" }

@@ -60,8 +60,7 @@ package struct CheckJob {
     -> Value
   {
     let replay = ShellQuoting.commandLine(
-      [CommandLineText.program, "check"] + arguments
-        + options.properties.flatMap { ["--property", $0] })
+      CommandLineText.command(["check"] + arguments + options.properties.flatMap { ["--property", $0] }))
     if let result = Traps.runUnlessKnownToTrap(replay, { Result(catching: body) }) {
       return try result.get()
     }
@@ -90,7 +89,7 @@ package struct CheckJob {
 
   private func makeDocument(_ record: ModelCheckResult) -> ModelCheckReport {
     var document = ModelCheckReport(
-      record, command: ShellQuoting.commandLine([CommandLineText.program, "check"] + arguments))
+      record, command: ShellQuoting.commandLine(CommandLineText.command(["check"] + arguments)))
     document.chosenProperties = options.properties
     subject.addNameAndSettings(&document.record)
     return document
@@ -134,6 +133,7 @@ package struct CheckJob {
     return switch error {
     case .unsupported(let obstacle): .diagnostics(diagnostics(for: obstacle))
     case .spec(let diagnostics): .diagnostics(diagnostics)
+    case .child(let failure): .childFailed(failure)
     case .engine(.checkpoint(let error)):
       options.checkpoint?.runFailure(for: error, subject: name)
         ?? .internalFault(engineError("the search cannot be saved"))

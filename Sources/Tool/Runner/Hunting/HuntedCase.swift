@@ -17,6 +17,7 @@ struct HuntedCase: Sendable {
     /// The properties that were pending at the end, while no progress was due.
     var pending: [String] = []
     var violations: [HuntReport.Violation] = []
+    var childFailure: RuntimeFailure?
   }
 
   /// The strategies that can be used.
@@ -112,13 +113,17 @@ struct HuntedCase: Sendable {
     }
     let request = RunRequest(seed: seed, crypto: input.cryptoMode(of: scenario))
     guard
-      let outcome = Traps.runUnlessKnownToTrap(
-        label, { try? input.system(of: scenario).run(scenario, request) })
+      let result = Traps.runUnlessKnownToTrap(
+        label, { Result { () throws(RunError) in try input.system(of: scenario).run(scenario, request) } })
     else {
       run.violations = [trap(yaml(of: document, seed: seed, expecting: nil))]
       return run
     }
-    run.record = outcome?.record
+    if case .failure(.child(let failure)) = result {
+      run.violations = [trap(yaml(of: document, seed: seed, expecting: nil))]
+      (run.violations[0].explanation, run.childFailure) = ("\(failure)", failure)
+    }
+    run.record = try? result.get().record
     // Added faults may last to the end of the run. So a pending property counts as a violation
     // only if the scenario has a liveness phase, or if the hunt has added no fault.
     let isProgressDue = scenario.liveness != nil || run.strategy == .seeds
@@ -209,10 +214,19 @@ struct HuntedCase: Sendable {
 
   /// Runs a batch of random walks, and converts their counterexamples to scenarios.
   private func walk(_ target: ScenarioCheckTarget, seed: UInt64) -> Run {
-    guard let job = try? Self.makeWalks(target, seed: seed, count: 100),
-      let found = try? job.search(onStates: { _ in })
-    else { return Run(strategy: .walks, refusal: "the model checker has failed") }
-    let command = ShellQuoting.commandLine([CommandLineText.program, "check"] + job.arguments)
+    let job: CheckJob
+    let found: (document: ModelCheckReport, counterexamples: [ScriptedCounterexample])
+    do {
+      job = try Self.makeWalks(target, seed: seed, count: 100)
+      found = try job.search(onStates: { _ in })
+    } catch {
+      var run = Run(strategy: .walks, refusal: "the model checker has failed")
+      if case .childFailed(let child) = error {
+        run.childFailure = RuntimeFailure(seed: seed, event: nil, child: child)
+      }
+      return run
+    }
+    let command = ShellQuoting.commandLine(CommandLineText.command(["check"] + job.arguments))
     let exporter = CounterexampleExporter(
       input: target.input, scenarioCase: target.input.cases[0], systems: systems)
     let violations = found.document.record.properties.filter { $0.verdict == .violated }.map {
@@ -232,7 +246,7 @@ extension LoadedScenario {
     throws(RunFailure) -> RunOutcome?
   {
     do { return try run(scenarioCase, request) } catch {
-      guard case .trap = error else { throw error }
+      guard case .trap(let trap) = error, trap.child == nil else { throw error }
       return nil
     }
   }

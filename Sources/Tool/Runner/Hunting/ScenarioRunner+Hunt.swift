@@ -45,7 +45,10 @@ extension ScenarioRunner {
     // After a trap, the program starts again. It must then get as far as before, however slowly.
     let limit = Traps.knownLabels.isEmpty ? options.maxMilliseconds : nil
     let elapsed: @Sendable () -> UInt64 = { (ProcessClock.elapsedMicroseconds - start) / 1_000 }
-    let isOver: @Sendable () -> Bool = { Interrupt.isRequested || elapsed() >= limit ?? .max }
+    let system = input.system(of: input.cases[0].scenario)
+    let isOver: @Sendable () -> Bool = {
+      Interrupt.isRequested || elapsed() >= limit ?? .max || system.childFailure() != nil
+    }
     while !isOver(), hunt.runNextBatch(shouldStop: isOver) {
       if let runs = options.runs {
         progress?(hunt.report.runs, runs / options.shard.count)
@@ -209,6 +212,8 @@ private struct Hunt {
       // makes as many runs again, and at least 256.
       if options.runs == nil, !hasTrapped { last = next + max(next, 256 * options.shard.count) }
     }
-    if report.strategies.reduce(0, { $0 + $1.failed }) >= options.failFast ?? .max { last = next }
+    report.childFailure = run.childFailure
+    let failed = report.strategies.reduce(0) { $0 + $1.failed }
+    if failed >= options.failFast ?? .max || run.childFailure != nil { last = next }
   }
 }

@@ -105,6 +105,7 @@ package struct LoadedScenario: Sendable {
     isIdealByDefault =
       (isHunt || isRun && seeds.count > 1) && chosen == nil
       && !file.cases.contains(where: \.scenario.hasChosenCrypto)
+      && systems[named: file.cases[0].scenario.system]?.schema.usesCryptography != false
     crypto = isIdealByDefault ? .ideal : chosen
     self.systems = systems
   }
@@ -140,12 +141,12 @@ package struct LoadedScenario: Sendable {
   package func replayCommand(
     _ case: ScenarioCase, seed: UInt64?, with more: [Setting] = []
   ) -> String {
-    var words = [CommandLineText.program, "replay", reference]
+    var words = ["replay", reference]
     if let seed { words += ["--seed", "\(seed)"] }
     if !hasSingleCase { words += ["--case", `case`.name] }
     if let crypto { words += ["--crypto", crypto.rawValue] }
     if source.checksSpecs { words.append("--spec") }
     for setting in settings + more { words += ["--set", setting.argument] }
-    return ShellQuoting.commandLine(words)
+    return ShellQuoting.commandLine(CommandLineText.command(words))
   }
 }

@@ -35,7 +35,7 @@ struct CanaryCheck {
       run: SeedRunner(system: system, scenarioCase: canary.scenarioCase, replay: replay),
       crypto: input.cryptoMode(of: canary.scenarioCase.scenario),
       seeds: canary.seeds, jobs: jobs, failFast: 1)
-    _ = try sweep.runSeeds { record in
+    let outcome = try sweep.runSeeds { record in
       guard aggregator.addRun(record),
         let property = violatedProperty(record, canary, aggregator.expectations)
       else {
@@ -43,6 +43,10 @@ struct CanaryCheck {
       }
       caught = (record.seed, property)
       return true
+    }
+    if var failure = outcome.traps.first(where: { $0.child != nil }) {
+      failure.replay = input.replayCommand(scenarioCase, seed: failure.seed, with: settings)
+      throw .child(failure)
     }
     return PlantedBugReport(
       caseName: scenarioCase.name, overrides: Self.describeOverrides(canary), seed: caught?.seed,

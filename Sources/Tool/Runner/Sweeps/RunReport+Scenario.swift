@@ -60,7 +60,7 @@ extension RunReport {
         var curve = ScalingCurve(
           name: position.curve, against: settings.against, law: law, size: position.size, in: item)
         curve.replay = ShellQuoting.commandLine(
-          [CommandLineText.program] + source.runArguments(seeds))
+          CommandLineText.command(source.runArguments(seeds)))
         return curve
       })
   }

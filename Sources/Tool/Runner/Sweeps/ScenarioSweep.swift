@@ -43,6 +43,7 @@ package struct ScenarioSweep {
       if Interrupt.isRequested { break }
       report.addScalingPoints(of: item, input)
       try onCase(index, item)
+      if shardTotals == nil, report.childFailure != nil { return markingIncompleteCases(report) }
     }
     if seeds.count > 1 {
       report.canaries = try CanaryCheck(input: input, jobs: jobs).runAllCanaries()
@@ -117,6 +118,6 @@ package struct ScenarioSweep {
     var source = input.source
     if !input.hasSingleCase { source.caseName = name }
     let flags = verify == nil ? [] : ["--verify"]
-    return ShellQuoting.commandLine([CommandLineText.program] + source.runArguments(seeds) + flags)
+    return ShellQuoting.commandLine(CommandLineText.command(source.runArguments(seeds) + flags))
   }
 }

@@ -1,7 +1,7 @@
 package import NocturneKit
 package import Diagnostics
 import Host
-import Outcomes
+package import Outcomes
 
 /// Runs single seeds of a case, after sampling its random parameters (`draw:`).
 package struct SeedRunner: Sendable {
@@ -42,7 +42,12 @@ package struct SeedRunner: Sendable {
     do { drawn = try scenarioCase.samplingRandomFields(seed: request.seed) } catch {
       throw .draw(error.diagnostics)
     }
-    do { outcome = try system.run(drawn.scenario, request) } catch { throw .step(error) }
+    do { outcome = try system.run(drawn.scenario, request) } catch {
+      switch error {
+      case .schedule(let error): throw .step(error)
+      case .child(let failure): throw .child(failure)
+      }
+    }
     outcome.record.drawn = drawn.drawn.map { ScenarioFieldValue(path: $0.name, value: $0.value) }
     if let phase = drawn.scenario.liveness, phase.isDeadlineComputed {
       outcome.record.computed = [
@@ -59,6 +64,8 @@ package enum SeedFailure: Error {
   case draw([Diagnostic])
   /// A step of the schedule cannot be followed.
   case step(ScheduleError)
+  /// The child process of `--node` has failed.
+  case child(RuntimeFailure)
 }
 
 extension LoadedScenario {
@@ -84,14 +91,18 @@ extension LoadedScenario {
     Traps.detectTrapsInForks { _ in
       _ = try? run.runUnlessKnownToTrap(request: request, labelSuffix: suffix)
     }
+    var trap: RuntimeFailure
     do throws(SeedFailure) {
       if let outcome = try run.runUnlessKnownToTrap(request: request, labelSuffix: suffix) {
         return outcome
       }
+      trap = run.locateTrap(seed: request.seed, crypto: request.crypto)
     } catch {
-      throw .fromSeedFailure(scenarioCase, path: path, error)
+      guard case .child(let failure) = error else {
+        throw .fromSeedFailure(scenarioCase, path: path, error)
+      }
+      trap = failure
     }
-    var trap = run.locateTrap(seed: request.seed, crypto: request.crypto)
     trap.replay = replayCommand(scenarioCase, seed: request.seed)
     throw .trap(trap)
   }

@@ -44,6 +44,10 @@ package struct SeedSweep: Sendable {
       let size = Int(min(count - outcome.ran, UInt64(maxSize)))
       let results = runChunk(from: seeds.first + outcome.ran, size)
       for result in results {
+        // A failed child ends the sweep, because each further failure might take a whole timeout.
+        if case .failure(.child(let failure)) = result {
+          return Outcome(ran: outcome.ran + 1, traps: outcome.traps + [failure])
+        }
         if let record = try result.get() {
           if body(record) { failures += 1 }
         } else {
@@ -66,7 +70,10 @@ package struct SeedSweep: Sendable {
       _ = try? run.runUnlessKnownToTrap(
         request: RunRequest(seed: first + UInt64(index), crypto: crypto))
     }
-    return parallelMap(count: size, jobs: jobs) { index in
+    let hasFailed = Atomic(false)
+    return parallelMap(count: size, jobs: jobs) {
+      Interrupt.isRequested || hasFailed.load(ordering: .relaxed)
+    } _: { index in
       var request = RunRequest(seed: first + UInt64(index), crypto: crypto)
       let done = Atomic<UInt64>(0)
       let thousandth = max(run.scenarioCase.scenario.duration.microseconds / 1_000, 1)
@@ -76,9 +83,11 @@ package struct SeedSweep: Sendable {
       }
       request.progress = reach
       defer { reach(.never) }
-      return Result { () throws(SeedFailure) in
+      let result = Result { () throws(SeedFailure) in
         try run.runUnlessKnownToTrap(request: request)?.record
       }
+      if case .failure = result { hasFailed.store(true, ordering: .relaxed) }
+      return result
     }
   }
 }

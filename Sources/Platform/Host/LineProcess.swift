@@ -1,0 +1,170 @@
+import CPlatform
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
+
+/// A child process that answers each line of input with one line of output. Not thread-safe.
+///
+/// The child and its descendants end with this object, and also if this process is killed.
+public final class LineProcess {
+  /// The reason why no line arrived.
+  public enum Failure: Error {
+    /// The child ended with this code, or 128 plus its signal. Nil if it only closed its output.
+    case ended(code: Int?)
+    case timedOut
+    case lineTooLong
+  }
+
+  /// The length of the longest line.
+  public static let maxLineBytes = 16 << 20
+  private static let maxErrorBytes = 4_096
+
+  /// The end of what the child has written to its standard error.
+  public private(set) var errorTail: [UInt8] = []
+  /// The number of bytes at the end of `errorTail` that came during the last exchange.
+  public private(set) var recentErrorBytes = 0
+
+  /// This side keeps both ends of `input` open, so that a write to a dead child raises no SIGPIPE.
+  private let input: Pipe
+  private let output: Pipe
+  private let errors: Pipe
+  /// The keeper leads the process group. It kills the group when this pipe closes.
+  private let lifeline: Pipe
+  private var keeper: pid_t = 0
+  private var child: pid_t = 0
+  private var exitCode: Int?
+  private var isErrorOpen = true
+  /// The output that `exchange` has not returned yet.
+  private var received: [UInt8] = []
+  private var buffer = [UInt8](repeating: 0, count: 1 << 16)
+
+  /// Starts a program. It is looked up on the PATH, and no shell reads `words`.
+  ///
+  /// - Parameter defaults: Environment variables that the child gets unless they are set.
+  /// - Precondition: `words` is not empty.
+  public init(_ words: [String], defaults: [String: String]) throws(FileError) {
+    (input, output) = (try Pipe(words[0]), try Pipe(words[0]))
+    (errors, lifeline) = (try Pipe(words[0]), try Pipe(words[0]))
+    let script = ["/bin/sh", "-c", "exec >&- 2>&-; read line; kill -s KILL 0"]
+    keeper = try Self.spawn(script, [:], Array(repeating: lifeline.reading, count: 3), group: 0)
+    child = try Self.spawn(
+      words, ProcessInfo.processInfo.environment.merging(defaults) { set, _ in set },
+      [input.reading, output.writing, errors.writing], group: keeper)
+    output.closeWriteEnd()
+    errors.closeWriteEnd()
+    nocturne_set_nonblocking(input.writing)
+  }
+
+  deinit {
+    input.closeWriteEnd()
+    // Let the child end by itself, so that it can write its coverage or profile.
+    if child > 0 { _ = waitForExit(microseconds: 500_000) }
+    terminate()
+    for pipe in [input, output, errors, lifeline] { pipe.closeBothEnds() }
+  }
+
+  /// Kills the child and its descendants.
+  public func terminate() {
+    guard keeper > 0 else { return }
+    kill(-keeper, SIGKILL)
+    if child > 0, exitCode == nil {
+      kill(child, SIGKILL)  // It may have left the group.
+      exitCode = Int(Subprocess.wait(for: child) ?? 0)
+    }
+    _ = Subprocess.wait(for: keeper)
+    keeper = 0
+  }
+
+  /// Writes `line`, which is empty or ends in a newline. Returns the next line without its newline.
+  public func exchange(_ line: [UInt8], timeoutMicroseconds: UInt64) throws(Failure) -> [UInt8] {
+    recentErrorBytes = 0
+    var (written, searched, waited) = (0, 0, UInt64(0))
+    while true {
+      if written < line.count { written += writeSome(line[written...]) }
+      if let end = received[searched...].firstIndex(of: 0x0A) {
+        defer { received.removeFirst(end + 1) }
+        return Array(received[..<end])
+      }
+      searched = received.count
+      guard received.count <= Self.maxLineBytes else { throw .lineTooLong }
+      guard waited < timeoutMicroseconds else { throw .timedOut }
+      let start = ProcessClock.elapsedMicroseconds
+      let ready = waitForPipes(isWriting: written < line.count)
+      // A long gap means that this process was suspended, which is not the child's fault.
+      waited += min(ProcessClock.elapsedMicroseconds - start, 200_000) + 1
+      if ready.errors { readErrors() }
+      if ready.output {
+        let count = readSome(from: output.reading)
+        if count == 0 { throw .ended(code: waitForExit(microseconds: 1_000_000)) }
+        received += buffer[..<count]
+      } else if !ready.errors, let code = waitForExit(microseconds: 0) {
+        // A descendant holds the output open, unless a last line has just arrived.
+        if !waitForPipes(isWriting: false, milliseconds: 0).output { throw .ended(code: code) }
+      }
+    }
+  }
+
+  private func waitForPipes(isWriting: Bool, milliseconds: CInt = 100) -> (
+    output: Bool, errors: Bool
+  ) {
+    var pipes = [
+      pollfd(fd: output.reading, events: Int16(POLLIN), revents: 0),
+      pollfd(fd: isErrorOpen ? errors.reading : -1, events: Int16(POLLIN), revents: 0),
+      pollfd(fd: isWriting ? input.writing : -1, events: Int16(POLLOUT), revents: 0),
+    ]
+    // Safe: poll writes only to the three entries. It skips a descriptor of -1.
+    guard unsafe poll(&pipes, 3, milliseconds) > 0 else { return (false, false) }
+    return (pipes[0].revents != 0, pipes[1].revents != 0)
+  }
+
+  private func writeSome(_ bytes: ArraySlice<UInt8>) -> Int {
+    // Safe: write only reads the slice.
+    max(0, unsafe bytes.withUnsafeBytes { unsafe write(input.writing, $0.baseAddress, $0.count) })
+  }
+
+  /// Reads from a pipe that is ready. Returns 0 at its end.
+  private func readSome(from descriptor: CInt) -> Int {
+    let capacity = buffer.count
+    // Safe: read writes at most `capacity` bytes.
+    return max(0, unsafe read(descriptor, &buffer, capacity))
+  }
+
+  private func readErrors() {
+    let count = readSome(from: errors.reading)
+    isErrorOpen = count > 0
+    errorTail = Array((errorTail + buffer[..<count]).suffix(Self.maxErrorBytes))
+    recentErrorBytes = min(recentErrorBytes + count, errorTail.count)
+  }
+
+  /// Returns the child's exit code; nil if it still runs after this time.
+  private func waitForExit(microseconds: UInt64) -> Int? {
+    let deadline = ProcessClock.elapsedMicroseconds + microseconds
+    repeat {
+      var status: CInt = 0
+      // Safe: waitpid writes only to `status`.
+      if exitCode == nil, unsafe waitpid(child, &status, WNOHANG) == child {
+        exitCode = Int(nocturne_exit_code(status))
+      }
+      if waitForPipes(isWriting: false, milliseconds: 0).errors { readErrors() }
+      if exitCode == nil, microseconds > 0 { usleep(500) }
+    } while exitCode == nil && ProcessClock.elapsedMicroseconds < deadline
+    return exitCode
+  }
+
+  private static func spawn(
+    _ words: [String], _ environment: [String: String], _ streams: [CInt], group: pid_t
+  ) throws(FileError) -> pid_t {
+    // Safe: both lists are null-terminated, and their strings are freed only on return.
+    let arguments = unsafe words.map { unsafe strdup($0) } + [nil]
+    let variables = unsafe environment.map { unsafe strdup("\($0)=\($1)") } + [nil]
+    defer { unsafe (arguments + variables).forEach { unsafe free($0) } }  // Safe: as above.
+    var child: pid_t = 0
+    // Safe: the lists outlive the call, and the child gets its own copy.
+    let code = unsafe nocturne_spawn_in_group(arguments, variables, streams, group, &child)
+    guard code == 0 else { throw FileError("start", words[0], code: code) }
+    return child
+  }
+}

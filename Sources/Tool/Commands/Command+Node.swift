@@ -1,0 +1,46 @@
+import ExternalNodes
+import Host
+import NocturneKit
+import Outcomes
+import Runner
+
+extension Command {
+  /// Lets a launcher script put `--node COMMAND` before any command. Those that run no nodes
+  /// ignore it.
+  static func movingLeadingNodeOption(_ words: [String]) -> [String] {
+    guard words.count >= 2, words[0] == "--\(Option.node.name)" else { return words }
+    var rest = Array(words[2...])
+    if let command = rest.first.flatMap(Command.init), Option.node.commands.contains(command) {
+      rest.insert(contentsOf: words[..<2], at: rest.firstIndex(of: "--") ?? rest.count)
+    }
+    return rest
+  }
+
+  /// Performs a command with the child's system in place of the program's own.
+  static func runWithChild(
+    _ arguments: ParsedArguments, _ console: any Console, _ program: Program, isTyped: Bool
+  ) -> ExitCode {
+    let (text, timeout) = (arguments.stringValue(.node) ?? "", arguments.uint64Value(.nodeTimeout))
+    guard isTyped, let command = NodeCommand(text, timeoutMilliseconds: timeout ?? 10_000) else {
+      return RunFailure.optionError(
+        .node, arguments, OptionDiagnostic.badValue,
+        isTyped ? "the command is empty, or a quote does not end" : "only a command line can start a program",
+        hint: "write, for example, --node 'python3 protocol.py'"
+      ).printError(arguments, console)
+    }
+    CommandLineText.setNodeOptions(
+      ["--node", text] + (timeout.map { ["--node-timeout", "\($0)ms"] } ?? []),
+      isAddedByLauncher: CommandLine.arguments[1] == "--node" && CommandLineText.program != "nocturne")
+    let external: ExternalProgram
+    do {
+      external = try ExternalProgram(command) { RunFailure.childFailed($0).printError(arguments, console).exit() }
+    } catch {
+      return RunFailure.childFailed(error).printError(arguments, console)
+    }
+    defer { external.close() }
+    let exit = arguments.command.subcommand.action(arguments, console, Program(systems: [external.system]))
+    // A run whose result was optional, such as one for a diagram, must not hide a broken child.
+    guard exit == .met, let failure = external.failure, failure.child?.kind != .exited else { return exit }
+    return RunFailure.trap(failure).writeDiagnostics(console).exit
+  }
+}

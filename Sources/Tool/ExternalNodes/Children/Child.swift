@@ -1,0 +1,152 @@
+import Determinism
+import Host
+import Outcomes
+
+/// The command of `--node`, and how long its child may take for a reply.
+package struct NodeCommand: Sendable {
+  let words: [String]
+  let timeoutMilliseconds: UInt64
+
+  /// Splits a command into words, with quotes and backslashes as in a shell. Expands nothing.
+  ///
+  /// - Returns: Nil if there is no word, or if a quote does not end.
+  package init?(_ text: String, timeoutMilliseconds: UInt64) {
+    var (words, word, quote) = ([String](), nil as String?, nil as Character?)
+    var rest = text[...]
+    while var character = rest.popFirst() {
+      if character == quote {
+        quote = nil
+      } else if quote == nil, character == "'" || character == "\"" {
+        (quote, word) = (character, word ?? "")
+      } else if quote == nil, character.isWhitespace {
+        if let finished = word.take() { words.append(finished) }
+      } else {
+        if character == "\\", let next = rest.first,
+          quote == nil || quote == "\"" && #""\$`"#.contains(next)
+        {
+          character = rest.removeFirst()
+        }
+        word = (word ?? "") + String(character)
+      }
+    }
+    (self.words, self.timeoutMilliseconds) = (words + (word.map { [$0] } ?? []), timeoutMilliseconds)
+    if quote != nil || self.words.first?.isEmpty != false { return nil }
+  }
+}
+
+/// A child process that has said its hello. One conversation at a time uses it.
+final class Child {
+  let hello: [UInt8]
+  /// The instances that the next input tells the child to free.
+  var droppedInstances: [Int] = []
+  private let process: LineProcess
+  private let timeoutMilliseconds: UInt64
+
+  private static let maxErrorLines = 12
+
+  init(_ command: NodeCommand) throws(ChildFailure) {
+    timeoutMilliseconds = command.timeoutMilliseconds
+    do {
+      // Without a fixed seed, Python iterates over sets in another order in each process.
+      process = try LineProcess(command.words, defaults: ["PYTHONHASHSEED": "0"])
+    } catch {
+      throw ChildFailure(.invalid, "the child cannot start: '\(error.path)': \(error.reason)")
+    }
+    do { hello = try process.exchange([], timeoutMicroseconds: timeoutMilliseconds * 1_000) } catch {
+      var failure = Self.describe(error, process, timeoutMilliseconds)
+      failure.summary += ", before its hello"
+      if failure.kind == .exited { failure.kind = .invalid }
+      throw failure
+    }
+  }
+
+  /// Sends one JSON object, and returns the child's next line.
+  func exchange(_ input: [UInt8]) throws(ChildFailure) -> [UInt8] {
+    var line = input
+    if let first = droppedInstances.first {
+      line.removeLast()
+      line.add(",\"drop\":[", first)
+      for instance in droppedInstances.dropFirst() { line.add(",", instance) }
+      line.add("]}")
+      droppedInstances = []
+    }
+    line.append(0x0A)
+    do { return try process.exchange(line, timeoutMicroseconds: timeoutMilliseconds * 1_000) } catch {
+      var failure = Self.describe(error, process, timeoutMilliseconds)
+      failure.details.insert("input: " + excerpt(input), at: 0)
+      throw failure
+    }
+  }
+
+  /// The lines that the child wrote to its standard error during the last exchange.
+  var recentErrorLines: [String] { Self.lines(process.errorTail.suffix(process.recentErrorBytes)) }
+
+  /// Ends the child, and adds its last standard error to a failure.
+  func terminate(after failure: ChildFailure) -> ChildFailure { Self.terminate(process, after: failure) }
+
+  private static func terminate(_ process: LineProcess, after failure: ChildFailure) -> ChildFailure {
+    process.terminate()
+    var failure = failure
+    let lines = lines(process.errorTail[...]).suffix(maxErrorLines)
+    if !lines.isEmpty { failure.details += ["its last standard error:"] + lines.map { "  " + $0 } }
+    return failure
+  }
+
+  private static func lines(_ bytes: ArraySlice<UInt8>) -> [String] {
+    bytes.split(separator: 0x0A).map { excerpt(Array($0)) }
+  }
+
+  private static func describe(
+    _ error: LineProcess.Failure, _ process: LineProcess, _ timeoutMilliseconds: UInt64
+  ) -> ChildFailure {
+    let failure =
+      switch error {
+      case .ended(nil): ChildFailure(.exited, "the child closed its standard output")
+      case .ended(let code?) where code > 128:
+        ChildFailure(.exited, "the child was killed by signal \(code - 128)")
+      case .ended(let code?): ChildFailure(.exited, "the child exited with code \(code)")
+      case .timedOut:
+        ChildFailure(
+          .silent, "the child wrote no line for \(Ticks.milliseconds(timeoutMilliseconds))",
+          details: ["hint: it must flush each line; '--node-timeout' gives it more time"])
+      case .lineTooLong:
+        ChildFailure(.invalid, "the child wrote a line of more than \(LineProcess.maxLineBytes >> 20) MiB")
+      }
+    return terminate(process, after: failure)
+  }
+}
+
+/// Returns at most 300 bytes of a line as text, including the byte at `position`.
+func excerpt(_ line: [UInt8], around position: Int = 0) -> String {
+  let start = position < 240 ? 0 : position - 150
+  let part = line.dropFirst(start).prefix(300)
+  return (start > 0 ? "…" : "") + String(decoding: part, as: UTF8.self)
+    + (part.endIndex < line.count ? "…" : "")
+}
+
+extension ChildFailure {
+  /// - Parameter name: The line's name in the diagnostic, such as `reply`.
+  init(_ error: WireError, in line: [UInt8], called name: String) {
+    let position = min(error.range.lowerBound, line.count)
+    let label = "\(name): "
+    let column = (label + excerpt(Array(line[..<position]), around: position)).count
+    self.init(
+      .invalid, "the child wrote an invalid \(name): \(error.message)",
+      details: [label + excerpt(line, around: position), String(repeating: " ", count: column) + "^"]
+        + (error.hint.map { ["hint: " + $0] } ?? []))
+  }
+
+  /// - Parameter names: The names of the two lines, of equal length.
+  init(
+    _ kind: Kind, _ summary: String, input: [UInt8], _ first: [UInt8], _ second: [UInt8],
+    names: (String, String) = ("first reply: ", "second reply:")
+  ) {
+    let position = zip(first, second).prefix(while: ==).count { _ in true }
+    self.init(
+      kind, summary,
+      details: [
+        "input: " + excerpt(input), "\(names.0) " + excerpt(first, around: position),
+        "\(names.1) " + excerpt(second, around: position),
+      ])
+  }
+}

@@ -1,0 +1,160 @@
+import NocturneKit
+import Outcomes
+
+/// The lines between the engines and one child, during one run or search. Not thread-safe.
+///
+/// A node's step cannot throw. So the first failure is kept, and all later inputs get no reply.
+final class Conversation {
+  /// An input line, and the child's next line.
+  typealias Exchange = (input: [UInt8], output: [UInt8])
+
+  /// The last line of a step. Its values point into `line`.
+  struct Reply {
+    let line: [UInt8]
+    let effects: JSON?
+    let state: JSON?
+    let panic: JSON?
+    let result: JSON?
+    let operation: JSON?
+  }
+
+  private static let maxChoices = 100_000
+  /// The tape of a run ends after this many bytes.
+  static let maxTapeBytes = 128 << 20
+
+  /// The exchanges so far, for a second child to repeat.
+  private(set) var tape: [Exchange] = []
+  private(set) var exchangeCount = 0
+  private(set) var failure: ChildFailure?
+  /// What the child wrote to its standard error during the last step.
+  private(set) var log: [String] = []
+
+  /// Nil if `script` gives the replies.
+  private let child: Child?
+  private var script: ArraySlice<Exchange>
+  private var tapeBytesLeft: Int
+  private var sequenceNumber: UInt64 = 0
+  private var lastInput: [UInt8] = []
+  private var liveInstances: Set<Int> = []
+  private var instanceCount = 0
+
+  init(with child: Child, maxTapeBytes: Int) { (self.child, script, tapeBytesLeft) = (child, [], maxTapeBytes) }
+
+  /// A conversation without a child. It repeats the replies of a tape, and fails at its end.
+  init(playing tape: ArraySlice<Exchange>) { (child, script, tapeBytesLeft) = (nil, tape, 0) }
+
+  func makeInstance() -> Int {
+    instanceCount += 1
+    liveInstances.insert(instanceCount)
+    return instanceCount
+  }
+
+  func drop(_ instance: Int) {
+    if liveInstances.remove(instance) != nil { child?.droppedInstances.append(instance) }
+  }
+
+  /// Drops all instances, and returns the child if it can serve another conversation.
+  func finish() -> Child? {
+    for instance in liveInstances.sorted() { drop(instance) }
+    return failure == nil ? child : nil
+  }
+
+  func fail(_ failure: ChildFailure) {
+    if self.failure == nil { self.failure = child?.terminate(after: failure) ?? failure }
+  }
+
+  /// Fails because of a mistake in the last reply.
+  func fail(_ error: WireError, in line: [UInt8]) {
+    var failure = ChildFailure(error, in: line, called: "reply")
+    failure.details.insert("input: " + excerpt(lastInput), at: 0)
+    fail(failure)
+  }
+
+  /// Sends an input, answers the child's choices, and returns its reply; nil after a failure.
+  ///
+  /// - Parameter fields: The input's JSON fields after `seq` and `id`, each with a comma before it.
+  /// - Parameter choose: Returns an answer below the count, or throws to refuse the choice.
+  func call(
+    _ instance: Int?, _ fields: [UInt8], describes: Bool = false,
+    choose: (JSON, Int) throws(WireError) -> Int = { json, _ throws(WireError) in
+      throw json.error("the child cannot choose on this input")
+    }
+  ) -> Reply? {
+    sequenceNumber += 1
+    lastInput = []
+    lastInput.reserveCapacity(fields.count + 48)
+    lastInput.add("{\"seq\":", sequenceNumber)
+    if let instance { lastInput.add(",\"id\":", instance) }
+    lastInput += fields
+    lastInput.add(describes ? ",\"describe\":true}" : "}")
+    log = []
+    var (input, choices) = (lastInput, 0)
+    while let line = exchange(input) {
+      do throws(WireError) {
+        let json = try JSON(parsing: line)
+        let field = try json.fields(
+          "a reply", ["seq", "do", "state", "choose", "panic", "result", "operation"])
+        guard field[0]?.number == sequenceNumber else {
+          throw (field[0] ?? json).error(
+            "the reply must have \"seq\":\(sequenceNumber)", hint: "write one reply for each input")
+        }
+        guard let count = field[3] else {
+          return Reply(
+            line: line, effects: field[1], state: field[2], panic: field[4], result: field[5],
+            operation: field[6])
+        }
+        guard let options = count.number, options > 0 else {
+          throw count.error("a choice needs a positive number of options")
+        }
+        choices += 1
+        guard choices <= Self.maxChoices else {
+          throw json.error("the step makes more than \(Self.maxChoices) choices")
+        }
+        input = []
+        input.add("{\"chosen\":", try choose(count, Int(options)))
+        input.add("}")
+      } catch {
+        fail(error, in: line)
+      }
+    }
+    return nil
+  }
+
+  private func exchange(_ input: [UInt8]) -> [UInt8]? {
+    guard failure == nil else { return nil }
+    exchangeCount += 1
+    guard let child else {
+      if script.isEmpty { failure = ChildFailure(.exited, "the tape has ended") }
+      return script.popFirst()?.output
+    }
+    do {
+      let output = try child.exchange(input)
+      log += child.recentErrorLines
+      tapeBytesLeft -= input.count + output.count + 100
+      if tapeBytesLeft > 0 { tape.append((input, output)) }
+      return output
+    } catch {
+      failure = error
+      return nil
+    }
+  }
+
+  /// Sends the tape's inputs to another child.
+  ///
+  /// - Returns: The first difference, and its index in the tape; nil if there is none.
+  func findDifference(in other: Child) -> (index: Int, failure: ChildFailure)? {
+    for (index, (input, output)) in tape.enumerated() {
+      do {
+        let second = try other.exchange(input)
+        if second == output { continue }
+        let failure = ChildFailure(
+          .nondeterministic, "the child is not deterministic: a new process replied differently",
+          input: input, output, second)
+        return (index, other.terminate(after: failure))
+      } catch {
+        return (index, error)
+      }
+    }
+    return nil
+  }
+}

@@ -1,0 +1,188 @@
+import NocturneKit
+import Outcomes
+
+/// The steps that a search has taken, as a tree. It returns to a state by sending a history again.
+///
+/// A history is named by the index of its last step.
+struct Histories {
+  private struct Step {
+    /// Nil for a start.
+    let parent: Int?
+    let node: NodeID
+    let fields: [UInt8]
+    var choices: [(count: Int, answer: Int)] = []
+    /// The reply's `do` or `panic`.
+    var effects: [UInt8] = []
+    /// The identity of the state after the step.
+    var key = Fingerprint128(high: 0, low: 0)
+  }
+
+  /// The histories that lead to one state, and the steps that were taken from it.
+  private struct State {
+    var histories: [Int] = []
+    var arrivals: UInt64 = 0
+    var steps: [Int] = []
+  }
+
+  private static let maxLiveInstances = 256
+  /// The size of each state's sample of histories.
+  private static let maxMerged = 4
+  /// The number of steps over which a merged history is compared with the search.
+  private static let walkLength = 16
+
+  private let conversation: Conversation
+  private var steps: [Step] = []
+  private var states: [Fingerprint128: State] = [:]
+  /// The instances that stand at the end of a history, oldest first.
+  private var live: [(history: Int, instance: Int)] = []
+  private var random = RandomStream(seed: 0, name: "merges", index: 0)
+  /// Whether any reply has described a state.
+  private(set) var hasDescriptions = false
+
+  init(_ conversation: Conversation) { self.conversation = conversation }
+
+  /// Takes a step from a history, or a start if that is nil. Returns nil after a failure.
+  mutating func step(
+    from parent: Int?, of node: NodeID, _ fields: [UInt8],
+    choose: (JSON, Int) throws(WireError) -> Int
+  ) -> (history: Int, key: Fingerprint128, reply: Conversation.Reply)? {
+    var step = Step(parent: parent, node: node, fields: fields)
+    guard let instance = takeInstance(at: parent) else { return nil }
+    let reply = conversation.call(instance, fields, describes: true) { json, count throws(WireError) in
+      step.choices.append((count, try choose(json, count)))
+      return step.choices[step.choices.count - 1].answer
+    }
+    guard let reply else { return nil }
+    step.effects = reply.effectBytes
+    hasDescriptions = hasDescriptions || reply.state != nil
+    step.key = key(of: reply, after: step)
+    let history = steps.count
+    steps.append(step)
+    if let parent { states[steps[parent].key]?.steps.append(history) }
+    Self.sample(history, in: &states[step.key, default: State()], &random)
+    keep(instance, at: history)
+    return (history, step.key, reply)
+  }
+
+  /// Sends an input that does not change the instance.
+  mutating func ask(at history: Int, _ fields: [UInt8]) -> Conversation.Reply? {
+    guard let instance = takeInstance(at: history) else { return nil }
+    defer { keep(instance, at: history) }
+    return conversation.call(instance, fields)
+  }
+
+  /// Without a description, a state is known by its history.
+  private func key(of reply: Conversation.Reply, after step: Step) -> Fingerprint128 {
+    var writer = CanonicalWriter()
+    writer.encode(step.node)
+    writer.encode(reply.panic != nil)
+    if let state = reply.state {
+      writer.put(raw: Array(state.bytes))
+    } else if reply.panic == nil {
+      for word in step.parent.map({ [steps[$0].key.high, steps[$0].key.low] }) ?? [] { writer.put(word) }
+      writer.encode(step.choices.map(\.answer))
+      writer.put(raw: step.fields)
+    }
+    return Fingerprint.hash128(writer.bytes)
+  }
+
+  private mutating func keep(_ instance: Int, at history: Int) {
+    live.append((history, instance))
+    if live.count > Self.maxLiveInstances { conversation.drop(live.removeFirst().instance) }
+  }
+
+  private func path(to history: Int?) -> [Int] {
+    history.map { Array(sequence(first: $0) { steps[$0].parent }).reversed() } ?? []
+  }
+
+  /// Returns an instance that stands at a history, and is no longer in `live`.
+  private mutating func takeInstance(at history: Int?) -> Int? {
+    if let index = live.lastIndex(where: { $0.history == history }) {
+      return live.remove(at: index).instance
+    }
+    let instance = conversation.makeInstance()
+    for step in path(to: history).map({ steps[$0] }) {
+      guard let (reply, hasSameChoices) = repeatStep(step, at: instance, describes: false) else { return nil }
+      if hasSameChoices, reply.effectBytes == step.effects { continue }
+      conversation.fail(
+        ChildFailure(
+          .nondeterministic, "the child is not deterministic: it replied differently to the same inputs",
+          input: Self.line(step), step.effects, reply.effectBytes))
+      return nil
+    }
+    return instance
+  }
+
+  private func repeatStep(_ step: Step, at instance: Int, describes: Bool) -> (
+    reply: Conversation.Reply, hasSameChoices: Bool
+  )? {
+    var (choices, isSame) = (step.choices[...], true)
+    let reply = conversation.call(instance, step.fields, describes: describes) { _, count in
+      let earlier = choices.popFirst()
+      isSame = isSame && earlier?.count == count
+      return isSame ? earlier?.answer ?? 0 : 0
+    }
+    return reply.map { ($0, isSame && choices.isEmpty) }
+  }
+
+  private static func line(_ step: Step) -> [UInt8] { [0x7B] + step.fields.dropFirst() + [0x7D] }
+
+  /// Tests that merged histories behave alike, and fails the conversation if they do not.
+  ///
+  /// An instance with one history takes steps that the search took from another. It then follows
+  /// the search's steps at random, because an omitted field may matter only later.
+  mutating func testMerges(maxExchanges: Int) {
+    var trials: [(history: Int, step: Int)] = []
+    for (_, state) in states.sorted(by: { $0.key < $1.key }) {
+      for history in state.histories {
+        trials += state.steps.filter { steps[$0].parent != history }.map { (history, $0) }
+      }
+    }
+    random.shuffle(&trials)
+    let end = conversation.exchangeCount + maxExchanges
+    for (history, first) in trials where conversation.exchangeCount < end {
+      guard let instance = takeInstance(at: history) else { return }
+      var (taken, next) = (path(to: history), first as Int?)
+      for _ in 0..<Self.walkLength {
+        guard let index = next.take() else { break }
+        guard matchesSearch(index, at: instance, after: taken) else { return }
+        taken.append(index)
+        let options = states[steps[index].key]?.steps ?? []
+        if !options.isEmpty { next = options[Int(random.randomBelow(UInt64(options.count)))] }
+      }
+      conversation.drop(instance)
+    }
+  }
+
+  /// Takes one of the search's steps at an instance with another history, and compares the results.
+  private func matchesSearch(_ index: Int, at instance: Int, after taken: [Int]) -> Bool {
+    let step = steps[index]
+    guard let (reply, hasSameChoices) = repeatStep(step, at: instance, describes: true) else { return false }
+    let isSameState = key(of: reply, after: step) == step.key
+    if hasSameChoices, isSameState, reply.effectBytes == step.effects { return true }
+    var failure = ChildFailure(
+      .invalid, "the child's state description omits something: two states with one description behave differently",
+      input: Self.line(step), step.effects, reply.effectBytes)
+    if reply.effectBytes == step.effects {
+      failure.details.append(hasSameChoices ? "the next states differ" : "the choices differ")
+    }
+    for (name, history) in [("first", path(to: step.parent)), ("second", taken)] {
+      failure.details += ["the inputs before the \(name) reply:"]
+      failure.details += history.map { "  " + excerpt(Self.line(steps[$0])) }
+    }
+    conversation.fail(failure)
+    return false
+  }
+
+  /// Keeps a uniform sample of the histories that reach a state (reservoir sampling).
+  private static func sample(_ history: Int, in state: inout State, _ random: inout RandomStream) {
+    state.arrivals += 1
+    if state.histories.count < maxMerged { return state.histories.append(history) }
+    let place = Int(random.randomBelow(state.arrivals))
+    if place < maxMerged { state.histories[place] = history }
+  }
+}
+
+extension Conversation.Reply {
+  fileprivate var effectBytes: [UInt8] { Array((panic ?? effects)?.bytes ?? []) }
+}

@@ -1,0 +1,144 @@
+import NocturneKit
+import Outcomes
+import Synchronization
+
+/// The link between the nodes of one run or search and the child that holds their states.
+///
+/// It is `Sendable` because every use of its mutable state is under `lock`.
+final class Session: @unchecked Sendable {
+  /// Where a node's state is in the child.
+  struct Position: Sendable {
+    /// In a run, the node's instance. In a search, its history. Nil before its start.
+    var index: Int?
+    /// Equal keys mean equal states of one node. In a run, it only counts the steps.
+    var key = Fingerprint128(high: 0, low: 0)
+  }
+
+  /// The most options of a choice that a search tries.
+  private static let maxExploredOptions = 1_024
+
+  let hello: Hello
+  let reader: EffectReader
+  /// The fields of `start` that are the same for every node.
+  let configuration: [UInt8]
+  /// Called once, as soon as the child has failed.
+  private let onFailure: @Sendable (ChildFailure) -> Void
+  private let describes: Bool
+  private let lock = Mutex(())
+  private let conversation: Conversation
+  /// Nil in a run, which never returns to a state.
+  private var histories: Histories?
+
+  /// - Parameter describes: Whether a run asks for the nodes' states, to print them.
+  init(
+    _ conversation: Conversation, _ scenario: Scenario, isSearch: Bool, describes: Bool = false,
+    onFailure: @escaping @Sendable (ChildFailure) -> Void = { _ in }
+  ) {
+    (self.conversation, self.describes, self.onFailure) = (conversation, describes, onFailure)
+    hello = Hello.current
+    histories = isSearch ? Histories(conversation) : nil
+    reader = EffectReader(
+      hello: hello, replicaCount: scenario.cluster.replicas, clients: scenario.clientNodes)
+    var fields: [UInt8] = []
+    fields.add(",\"n\":", scenario.cluster.replicas)
+    fields.add(",\"f\":", scenario.cluster.faults)
+    fields.add(",\"quorum\":", scenario.cluster.quorum)
+    let values = hello.parameters.map { parameter in
+      let text =
+        switch scenario.parameters[parameter.name] {
+        case .count(let number): "\(number)"
+        case .duration(let time): "\(min(time.microseconds, JSON.maxInteger))"
+        case .boolean(let flag): "\(flag)"
+        case .word(let word): "\"\(word)\""
+        default: "null"
+        }
+      return "\"\(parameter.name)\":\(text)"
+    }
+    configuration = fields + ",\"parameters\":{\(values.joined(separator: ","))}".utf8
+  }
+
+  /// Takes a step at a position, and moves the position. `body` reads the reply.
+  ///
+  /// - Parameter chooses: If false, the answer to each of the child's choices is 0.
+  func step(
+    _ position: inout Position, _ fields: [UInt8], _ context: inout Context<External>, chooses: Bool = true,
+    body: (Conversation.Reply, inout Context<External>) throws(WireError) -> Void
+  ) {
+    withConversation {
+      let (node, isSearch) = (context.me, histories != nil)
+      func choose(_ json: JSON, _ count: Int) throws(WireError) -> Int {
+        guard chooses else { return 0 }
+        guard !isSearch || count <= Self.maxExploredOptions else {
+          throw json.error(
+            "'check' tries every option of a choice, and this one has more than \(Self.maxExploredOptions)",
+            hint: "add a parameter that makes the choice smaller, and set it under 'check.with'")
+        }
+        return context.choose(count)
+      }
+      let reply: Conversation.Reply?
+      if isSearch {
+        let next = histories?.step(from: position.index, of: node, fields, choose: choose)
+        if let next { position = Position(index: next.history, key: next.key) }
+        reply = next?.reply
+      } else {
+        let instance = position.index ?? conversation.makeInstance()
+        position = Position(index: instance, key: .init(high: 0, low: position.key.low + 1))
+        reply = conversation.call(instance, fields, describes: describes, choose: choose)
+      }
+      guard let reply else { return }
+      for line in conversation.log { context.log(line) }
+      do throws(WireError) { try body(reply, &context) } catch { conversation.fail(error, in: reply.line) }
+    }
+  }
+
+  /// Sends an input that changes no instance, and returns what `read` finds in the reply.
+  ///
+  /// - Parameter position: The instance that gets the input; nil for the child's own model.
+  func ask<Value>(
+    at position: Position?, _ fields: [UInt8], read: (Conversation.Reply) throws(WireError) -> Value
+  ) -> Value? {
+    withConversation {
+      let reply =
+        if let history = position?.index, histories != nil {
+          histories?.ask(at: history, fields)
+        } else {
+          conversation.call(position?.index, fields)
+        }
+      guard let reply else { return nil }
+      do throws(WireError) {
+        if let panic = reply.panic { throw panic.error("the child panicked outside a node's step") }
+        return try read(reply)
+      } catch {
+        conversation.fail(error, in: reply.line)
+        return nil
+      }
+    }
+  }
+
+  /// Tests a sample of the states that a search has merged. Returns false if it has merged none.
+  func testMerges(maxExchanges: Int) -> Bool {
+    withConversation {
+      histories?.testMerges(maxExchanges: maxExchanges)
+      return histories?.hasDescriptions == true
+    }
+  }
+
+  private func withConversation<Value>(_ body: () -> Value) -> Value {
+    var value: Value?
+    lock.withLock { _ in
+      let hadFailed = conversation.failure != nil
+      value = body()
+      if !hadFailed, let failure = conversation.failure { onFailure(failure) }
+    }
+    guard let value else { preconditionFailure("the lock has not called its body") }
+    return value
+  }
+}
+
+extension Conversation.Reply {
+  /// Returns a field that this kind of reply must have.
+  func require(_ field: JSON?, _ name: String) throws(WireError) -> JSON {
+    guard let field else { throw WireError(message: "the reply has no \"\(name)\"", range: line.indices) }
+    return field
+  }
+}

@@ -1,0 +1,199 @@
+package import NocturneKit
+import Host
+package import Outcomes
+import Synchronization
+
+/// The program of `--node`: it starts the children, and lends one to each run or search.
+package final class ExternalProgram: NodeHost, @unchecked Sendable {
+  private struct State: @unchecked Sendable {
+    var idleChildren: [Child] = []
+    var failure: RuntimeFailure?
+    var verification = VerificationPolicy()
+  }
+
+  /// A search repeats only the start of its conversation in a new process.
+  private static let searchTapeBytes = 4 << 20
+  /// The least effort for testing merged states, in exchanges.
+  private static let minMergeExchanges = 20_000
+
+  private let command: NodeCommand
+  private let helloLine: [UInt8]
+  private let schema: SystemSchema
+  private let panicFormula: Property<External.Fact>
+  private let onWalkFailure: @Sendable (ChildFailure) -> Void
+  private let state: Mutex<State>
+
+  /// Starts the first child, and reads its hello. A process can have only one such program.
+  ///
+  /// - Parameter onWalkFailure: Called if the child fails during `check --explore` or `--graph`,
+  ///   which cannot throw. It must end the process.
+  package init(_ command: NodeCommand, onWalkFailure: @escaping @Sendable (ChildFailure) -> Void)
+    throws(ChildFailure)
+  {
+    let child = try Child(command)
+    do { try Hello(child.hello).makeCurrent() } catch {
+      throw child.terminate(after: ChildFailure(error, in: child.hello, called: "hello"))
+    }
+    (self.command, self.onWalkFailure, helloLine) = (command, onWalkFailure, child.hello)
+    (schema, panicFormula) = (SystemSchema(Hello.current), PanicMonitor.formula)
+    state = Mutex(State(idleChildren: [child]))
+  }
+
+  /// The child's system.
+  package var system: SystemEntry {
+    let plain = SystemEntry(schema, session: nil, panicFormula)
+    var schema = plain.schema
+    // A hunt lists the facts that it has not reached, and it should not reach a panic.
+    schema.emittedFacts = Hello.current.facts.map(\.name)
+    return plain.hosted(by: self, schema: schema)
+  }
+
+  package var failure: RuntimeFailure? { state.withLock(\.failure) }
+
+  /// Ends the idle children.
+  package func close() { state.withLock { $0.idleChildren = [] } }
+
+  private func startChild() throws(ChildFailure) -> Child {
+    let child = try Child(command)
+    guard child.hello == helloLine else {
+      throw child.terminate(
+        after: ChildFailure(
+          .nondeterministic, "the child is not deterministic: a new process said another hello",
+          input: Array("none".utf8), helloLine, child.hello))
+    }
+    return child
+  }
+
+  private func startConversation(maxTapeBytes: Int) throws(ChildFailure) -> Conversation {
+    let idle = state.withLock { State(idleChildren: $0.idleChildren.popLast().map { [$0] } ?? []) }
+    if let child = idle.idleChildren.first { return Conversation(with: child, maxTapeBytes: maxTapeBytes) }
+    return Conversation(with: try startChild(), maxTapeBytes: maxTapeBytes)
+  }
+
+  /// Returns the conversation's failure, or else its first difference from a new process, with the
+  /// number of exchanges before it. The child goes back to the pool.
+  private func finish(_ conversation: Conversation, hasViolation: Bool) -> (index: Int, failure: ChildFailure)? {
+    if let failure = conversation.failure { return (conversation.exchangeCount - 1, failure) }
+    let returned = State(idleChildren: conversation.finish().map { [$0] } ?? [])
+    let length = conversation.tape.count
+    let isVerified = state.withLock {
+      $0.idleChildren += returned.idleChildren
+      return $0.verification.selects(length: length, hasViolation: hasViolation)
+    }
+    guard isVerified else { return nil }
+    do { return conversation.findDifference(in: try startChild()) } catch { return (.max, error) }
+  }
+
+  private func remember(_ failure: RuntimeFailure) -> RuntimeFailure {
+    state.withLock {
+      if $0.failure == nil || $0.failure?.child?.kind == .exited { $0.failure = failure }
+    }
+    return failure
+  }
+
+  // MARK: Runs
+
+  package func run(_ scenario: Scenario, _ request: RunRequest) throws(RunError) -> RunOutcome {
+    let conversation: Conversation
+    do { conversation = try startConversation(maxTapeBytes: Conversation.maxTapeBytes) } catch {
+      throw .child(remember(RuntimeFailure(seed: request.seed, event: nil, child: error)))
+    }
+    let describes = request.until != nil || request.keptEvents?.isEmpty == false
+    let session = Session(conversation, scenario, isSearch: false, describes: describes)
+    let result = Result { () throws(RunError) in
+      try SystemEntry(schema, session: session, panicFormula).run(scenario, request)
+    }
+    let hasViolation = (try? result.get())?.record.properties.contains { $0.result.verdict == .violated }
+    guard let (index, failure) = finish(conversation, hasViolation: hasViolation == true) else {
+      return try result.get()
+    }
+    let event = index > conversation.tape.count ? nil : locate(after: conversation.tape[..<index], scenario, request)
+    throw .child(remember(RuntimeFailure(seed: request.seed, event: event, child: failure)))
+  }
+
+  /// Repeats a run with recorded replies, to find the event at which they end.
+  private func locate(after tape: ArraySlice<Conversation.Exchange>, _ scenario: Scenario, _ original: RunRequest)
+    -> TraceEntry?
+  {
+    let last = Mutex<(event: TraceEntry?, isFinal: Bool)>((nil, false))
+    var request = RunRequest(seed: original.seed, crypto: original.crypto, captured: 1..<UInt64.max)
+    (request.schedule, request.property) = (original.schedule, original.property)
+    request.onEvent = { event in last.withLock { if !$0.isFinal { $0.event = event } } }
+    // The clients may retry for ever once the replicas are silent.
+    request.maxEvents = 100_000 + 20 * UInt64(tape.count)
+    let session = Session(Conversation(playing: tape), scenario, isSearch: false) { _ in
+      last.withLock { $0.isFinal = true }
+    }
+    _ = try? SystemEntry(schema, session: session, panicFormula).run(scenario, request)
+    return last.withLock { $0.isFinal ? $0.event : nil }
+  }
+
+  // MARK: Searches
+
+  package func explore(_ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest)
+    throws(ModelCheckError) -> CheckOutcome
+  {
+    func failed(_ failure: ChildFailure) -> ModelCheckError {
+      _ = remember(RuntimeFailure(seed: CheckOutcome.seed, event: nil, child: failure))
+      return .child(failure)
+    }
+    var request = request
+    if !request.properties.contains(PanicMonitor.name) { request.properties.append(PanicMonitor.name) }
+    let conversation: Conversation
+    do { conversation = try startConversation(maxTapeBytes: Self.searchTapeBytes) } catch { throw failed(error) }
+    let session = Session(conversation, scenario, isSearch: true)
+    let result = Result { () throws(ModelCheckError) in
+      try SystemEntry(schema, session: session, panicFormula).explore(scenario, check, request)
+    }
+    let effort = max(conversation.exchangeCount, request.search == .random ? 0 : Self.minMergeExchanges)
+    let hasMerged = session.testMerges(maxExchanges: Interrupt.isRequested ? 0 : effort)
+    if let (_, failure) = finish(conversation, hasViolation: false) { throw failed(failure) }
+    let outcome = try result.get()
+    var record = outcome.record
+    let premise =
+      hasMerged
+      ? "the child's description of its state is complete; a sample of merged states agrees"
+      : "the child does not describe its state, so no states were merged"
+    for (index, property) in record.properties.enumerated() where property.verdict != .violated {
+      record.properties[index].premise = (property.premise.map { $0 + "; " } ?? "") + premise
+    }
+    return CheckOutcome(record: record, scripts: outcome.scripts)
+  }
+
+  package func walk(_ scenario: Scenario, _ check: CheckSettings, _ properties: [String])
+    throws(ModelCheckError) -> any SteppableModel
+  {
+    let conversation: Conversation
+    do { conversation = try startConversation(maxTapeBytes: 0) } catch { throw .child(error) }
+    let session = Session(conversation, scenario, isSearch: true, onFailure: onWalkFailure)
+    return try SystemEntry(schema, session: session, panicFormula).walk(scenario, check, properties)
+  }
+}
+
+/// Chooses the runs that a new process repeats, to detect nondeterminism at a small cost.
+///
+/// These are the runs number 1, 4, 16 and so on, the same numbers among the runs with a violation,
+/// and about a twentieth of all later exchanges.
+struct VerificationPolicy {
+  private var runs = 0
+  private var violations = 0
+  private var exchangesSinceLast = 0
+
+  /// Starting a process costs as much as a thousand exchanges.
+  private static let startCost = 1_000
+
+  mutating func selects(length: Int, hasViolation: Bool) -> Bool {
+    func isPowerOfFour(_ count: Int) -> Bool {
+      count.nonzeroBitCount == 1 && count.trailingZeroBitCount.isMultiple(of: 2)
+    }
+    runs += 1
+    violations += hasViolation ? 1 : 0
+    exchangesSinceLast += length
+    guard
+      isPowerOfFour(runs) || hasViolation && isPowerOfFour(violations)
+        || exchangesSinceLast >= 20 * (length + Self.startCost)
+    else { return false }
+    exchangesSinceLast = 0
+    return true
+  }
+}

@@ -1,0 +1,208 @@
+import NocturneKit
+import Outcomes
+
+/// The system of the child process. Its names come from ``Hello/current``.
+enum External: ClientSystem {
+  struct Message: Labelled {
+    var label: UInt8
+    var view: UInt32 = 0
+    var slot: UInt64 = 0
+    var body: Payload
+
+    static var labels: [String] { Hello.current.messageLabels }
+
+    /// A hash of the parts that a flipped bit must not change. The clients' messages count as
+    /// authenticated, so their bodies are among those parts.
+    private var checksum: UInt64 {
+      let isOwn = label < Hello.current.messages.count
+      return Fingerprint.hash64(isOwn ? [label] : body.bytes + [label], seed: slot ^ UInt64(view) << 32)
+    }
+
+    // Written by hand for the checksum.
+    func encode(into writer: inout CanonicalWriter) {
+      writer.put(label)
+      writer.put(view)
+      writer.put(slot)
+      writer.encode(body)
+      writer.put(checksum)
+    }
+  }
+
+  @Canonical
+  enum Timer: Labelled {
+    case node(label: UInt8, key: UInt64)
+    case client(ClientTimer)
+
+    static var labels: [String] {
+      Hello.current.timers + (Hello.current.clients == nil ? [] : ClientTimer.labels)
+    }
+
+    var label: UInt8 {
+      switch self {
+      case .node(let label, _): label
+      case .client(let timer): UInt8(Hello.current.timers.count) + timer.label
+      }
+    }
+
+    var slot: UInt64 { if case .node(_, let key) = self { key } else { 0 } }
+  }
+
+  /// A record of a store. Its label is the store's index.
+  struct Record: Labelled {
+    let label: UInt8
+    let body: Payload
+
+    static var labels: [String] { Hello.current.stores }
+
+    // The label stands twice, so that a flipped bit cannot move the record to another store.
+    func encode(into writer: inout CanonicalWriter) {
+      writer.put(label)
+      writer.put(~label)
+      writer.encode(body)
+    }
+  }
+
+  @Canonical
+  enum Fact: Labelled, CustomStringConvertible {
+    case declared(label: UInt8, values: [UInt64])
+    case panicked(String)
+    /// A client has sent a request.
+    case invoked(request: UInt64, operation: Payload)
+    case answered(request: UInt64, result: Payload)
+
+    static let ownNames = ["panicked", "invoked", "answered"]
+    static var labels: [String] { Hello.current.facts.map(\.name) + ownNames }
+
+    var label: UInt8 {
+      switch self {
+      case .declared(let label, _): label
+      case .panicked: UInt8(Hello.current.facts.count)
+      case .invoked: UInt8(Hello.current.facts.count + 1)
+      case .answered: UInt8(Hello.current.facts.count + 2)
+      }
+    }
+
+    var description: String {
+      switch self {
+      case .declared(let label, let values):
+        let fields = zip(Hello.current.facts[Int(label)].fields, values).map { "\($0.name): \($1)" }
+        return labelText + (fields.isEmpty ? "" : "(\(fields.joined(separator: ", ")))")
+      case .panicked(let text): return "panicked(\(text))"
+      case .invoked(let request, let value), .answered(let request, let value):
+        return "\(labelText)(request: \(request), \(value))"
+      }
+    }
+  }
+
+  static var stages: [String] { Hello.current.clients == nil ? [] : ["reply"] }
+
+  static func wrap(_ timer: ClientTimer) -> Timer { .client(timer) }
+
+  static func clientTimer(in timer: Timer) -> ClientTimer? {
+    if case .client(let timer) = timer { timer } else { nil }
+  }
+}
+
+extension External.Message: TraceDescribable, SelfMutatingMessage {
+  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    let start = reader.offset
+    (label, view, slot) = (try reader.take(), try reader.take(), try reader.take())
+    body = try reader.decode()
+    guard label < Self.labels.count, try reader.take(UInt64.self) == checksum else {
+      throw .notCanonical("a damaged message", at: start)
+    }
+  }
+
+  /// A client's request. Its body is the list of the client, the request's number and the operation.
+  static func request(_ number: UInt64, from client: NodeID, _ operation: Payload) -> Self {
+    var body: [UInt8] = []
+    body.add("[", client.index)
+    body.add(",", number)
+    body.add(",", operation)
+    return Self(label: UInt8(Hello.current.messages.count), body: Payload(trusting: body + [0x5D]))
+  }
+
+  /// A reply to a client. Its body is the list of the request's number and the result.
+  static func reply(to number: UInt64, _ result: Payload) -> Self {
+    var body: [UInt8] = []
+    body.add("[", number)
+    body.add(",", result)
+    return Self(label: UInt8(Hello.current.messages.count + 1), body: Payload(trusting: body + [0x5D]))
+  }
+
+  var isRequest: Bool { label == Hello.current.messages.count }
+  var isReply: Bool { label == Hello.current.messages.count + 1 }
+
+  var traceDescription: String? {
+    guard isRequest || isReply else { return body.description }
+    let parts = body.json.parts.suffix(2)
+    return parts.map { Payload($0).description }.joined(separator: ": ")
+  }
+
+  func mutated(using earlier: [any Labelled], _ random: inout RandomStream) -> (
+    bytes: [UInt8], field: String?, how: String
+  )? {
+    let bodies = earlier.compactMap { ($0 as? Self)?.body }
+    guard !isRequest, let change = body.mutated(using: bodies, &random) else { return nil }
+    var changed = self
+    changed.body = change.payload
+    return (changed.canonicalBytes, change.field, change.how)
+  }
+}
+
+extension External.Record {
+  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    label = try reader.take()
+    guard try reader.take(UInt8.self) == ~label, label < Self.labels.count else {
+      throw .notCanonical("a damaged record", at: reader.offset)
+    }
+    body = try reader.decode()
+  }
+}
+
+/// Lets formulas name the child's facts, panics, and the clients' requests.
+struct ExternalProjection: FactProjection {
+  static var schema: FactSchema {
+    let (hello, request) = (Hello.current, [Proposition.Field("request", .number)])
+    let ofClients = [
+      Proposition("invoked", request, "A client has sent this request."),
+      Proposition("answered", request, "A client has accepted an answer to this request."),
+    ]
+    return FactSchema(
+      hello.facts + [Proposition("panicked", [], "The code of a correct node has panicked.")]
+        + (hello.clients == nil ? [] : ofClients))
+  }
+
+  mutating func project(
+    _ fact: External.Fact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
+  ) {
+    let numbers: [UInt64] =
+      switch fact {
+      case .declared(_, let values): values
+      case .panicked: []
+      case .invoked(let request, _), .answered(let request, _): [request]
+      }
+    var values = FactValues(count: numbers.count)
+    for (column, number) in numbers.enumerated() { values[column] = number }
+    if change == .unlatch {
+      base.revoke(Int(fact.label), values)
+    } else {
+      base.insert(Int(fact.label), values)
+    }
+  }
+
+  func encodeState(into writer: inout CanonicalWriter) -> Bool { true }
+}
+
+/// Checks `NoPanic` in a run. Unlike a formula, it can quote the panic.
+struct PanicMonitor: Monitor {
+  static let name = "NoPanic"
+  static let summary = "The code of a correct node never throws or panics."
+
+  func observe(_ fact: External.Fact, _ change: FactChange, at moment: RunPosition) -> Violation? {
+    guard case .panicked(let text) = fact else { return nil }
+    return Violation(at: moment, "node \(moment.node) panicked: \(text)")
+  }
+
+  func finalResult(end moment: RunPosition) -> MonitorResult { MonitorResult(.holds) }
+}

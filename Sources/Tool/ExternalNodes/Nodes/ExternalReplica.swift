@@ -1,0 +1,139 @@
+import NocturneKit
+
+/// A replica whose state is in the child process.
+struct ExternalReplica: Forging {
+  private let session: Session
+  private var position = Session.Position()
+  /// After a panic the node ignores all inputs, until it restarts.
+  private var hasPanicked = false
+  /// The child's description of the state, if it was asked for one.
+  private var state: Payload?
+
+  init(_ session: Session) { self.session = session }
+
+  mutating func step(_ input: Input<External>, _ context: inout Context<External>) {
+    step(input, &context, chooses: true)
+  }
+
+  private mutating func step(_ input: Input<External>, _ context: inout Context<External>, chooses: Bool) {
+    if case .start = input { self = Self(session) }
+    guard !hasPanicked, var fields = fields(of: input, at: context.me) else { return }
+    // A Byzantine wrapper may have withheld the start.
+    if case .start = input {} else if position.index == nil { return }
+    addClockAndTicket(to: &fields, context)
+    var (moved, described, panicked) = (position, nil as Payload?, false)
+    session.step(&moved, fields, &context, chooses: chooses) { reply, context throws(WireError) in
+      described = reply.state.map(Payload.init)
+      guard let panic = reply.panic else {
+        return try session.reader.perform(reply.require(reply.effects, "do"), &context)
+      }
+      panicked = true
+      context.observe(.panicked(excerpt(Array(try panic.string("the panic").utf8))))
+    }
+    (position, state, hasPanicked) = (moved, described, panicked)
+  }
+
+  /// Returns the fields of an input's line; nil if a replica does not take this input.
+  private func fields(of input: Input<External>, at me: NodeID) -> [UInt8]? {
+    var (line, hello) = ([UInt8](), session.hello)
+    line.reserveCapacity(160)
+    switch input {
+    case .start(let durable):
+      line.add(",\"in\":\"start\",\"me\":", me.index)
+      line += session.configuration
+      line.add(",\"durable\":[")
+      for (index, record) in durable.enumerated() {
+        line.add(index == 0 ? "{\"store\":" : ",{\"store\":", name: hello.stores[Int(record.label)])
+        line.add(",\"record\":", record.body)
+        line.add("}")
+      }
+      line.add("]")
+    case .received(let message, let sender) where message.label < hello.messages.count:
+      line.add(",\"in\":\"message\",\"from\":", sender.index)
+      line.add(",\"type\":", name: hello.messages[Int(message.label)])
+      line.add(",\"body\":", message.body)
+    case .received(let message, _):
+      let parts = message.body.json.parts.map(Payload.init)
+      guard message.isRequest, parts.count == 3 else { return nil }
+      line.add(",\"in\":\"request\",\"client\":", parts[0])
+      line.add(",\"request\":", parts[1])
+      line.add(",\"operation\":", parts[2])
+    case .timerFired(.node(let label, let key)):
+      line.add(",\"in\":\"timer\",\"name\":", name: hello.timers[Int(label)])
+      line.add(",\"key\":", key)
+    case .timerFired(.client): return nil
+    case .stored(let ticket): line.add(",\"in\":\"stored\",\"of\":", ticket.number)
+    case .storeFailed(let ticket): line.add(",\"in\":\"storeFailed\",\"of\":", ticket.number)
+    }
+    return line
+  }
+
+  private func addClockAndTicket(to line: inout [UInt8], _ context: borrowing Context<External>) {
+    line.add(",\"now\":", min(context.now.microseconds, JSON.maxInteger))
+    line.add(",\"ticket\":", context.nextTicketNumber)
+  }
+
+  // MARK: Forging
+
+  func signableMessages(given observed: [External.Message], _ context: inout Context<External>)
+    -> [External.Message]
+  {
+    var node = self
+    if position.index == nil {
+      // The engines also ask a node that has not started. Its start must have no effect.
+      var scratch = Context<External>(
+        cryptographer: CryptoProvider(mode: .ideal, seed: 0), costs: CostModel(),
+        choices: .scripted(answers: [], alternatives: []))
+      scratch.beginStep(as: context.me, at: .zero, key: nil, nextTicket: 0)
+      node.step(.start(durable: []), &scratch, chooses: false)
+    }
+    guard !node.hasPanicked, node.position.index != nil else { return [] }
+    var line = Array(",\"in\":\"forge\",\"seen\":[".utf8)
+    let seen = observed.filter { !$0.isRequest && !$0.isReply }
+    for (index, message) in seen.enumerated() {
+      line.add(index == 0 ? "{\"type\":" : ",{\"type\":", name: message.labelText)
+      line.add(",\"body\":", message.body)
+      line.add("}")
+    }
+    line.add("]")
+    addClockAndTicket(to: &line, context)
+    return session.ask(at: node.position, line) { reply throws(WireError) in
+      try session.reader.forgeries(reply.require(reply.effects, "do"))
+    } ?? []
+  }
+
+  /// Anybody can send a message that has no ideal signature.
+  func signedForInjection(_ message: External.Message, _ context: inout Context<External>)
+    -> External.Message?
+  {
+    if message.isRequest { return nil }
+    let content = message.body.unsignedBytes
+    if content == message.body.bytes { return message }
+    let signable = signableMessages(given: [], &context).filter { $0.label == message.label }
+    return signable.first { $0 == message } ?? signable.first { $0.body.unsignedBytes == content }
+  }
+
+  // MARK: Canonical
+
+  static func == (left: Self, right: Self) -> Bool {
+    left.position.key == right.position.key && left.hasPanicked == right.hasPanicked
+  }
+
+  // Written by hand, because the state is in the child.
+  func encode(into writer: inout CanonicalWriter) {
+    writer.put(position.key.high)
+    writer.put(position.key.low)
+    writer.encode(hasPanicked)
+  }
+
+  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    throw .notCanonical("the state of a node in a child process", at: reader.offset)
+  }
+}
+
+extension ExternalReplica: PrintableMap {
+  var entries: [(key: String, value: Any)] {
+    guard let json = state?.json else { return hasPanicked ? [("panicked", true)] : [] }
+    return json.isObject ? PrintableObject(json: json).entries : [("state", json.printable)]
+  }
+}

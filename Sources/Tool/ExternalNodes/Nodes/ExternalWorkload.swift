@@ -1,0 +1,98 @@
+import NocturneKit
+
+/// The requests of a generic client, for the model that the child's hello names.
+struct ExternalWorkload: Workload {
+  typealias S = External
+
+  static var requestKinds: [String] { Hello.current.clients?.operations ?? [] }
+
+  private let session: Session
+  private let clientCount: UInt64
+  /// The number of keys; 1 for a register.
+  private let keyCount: Int
+  /// The value that the client last saw for each key. A compare-and-set expects it.
+  private var lastSeen = OrderedMap<Int, Payload>()
+  /// The open requests, by number.
+  private var open = OrderedMap<UInt64, Access>()
+
+  @Canonical
+  struct Access: Canonical {
+    let key: Int
+    let isRead: Bool
+  }
+
+  init(_ session: Session, _ scenario: Scenario) {
+    (self.session, clientCount) = (session, UInt64(scenario.clientNodes.count))
+    keyCount = scenario.parameters.count("keys") ?? 1
+  }
+
+  /// Converts a request's ID to a small number, which is also the value that it writes.
+  private func number(of id: UInt64) -> UInt64 {
+    let client = ClientLoad.clientIndex(ofRequest: id)
+    return (id - (client << 40) - 1) * clientCount + client + 1
+  }
+
+  mutating func makeMessage(for request: ClientRequest, _ context: inout Context<S>) -> S.Message {
+    let (number, name) = (number(of: request.id), Self.requestKinds[request.kind])
+    var line: [UInt8] = []
+    let operation: Payload
+    if session.hello.clients?.model == .own {
+      line.add(",\"in\":\"generate\",\"name\":", name: name)
+      line.add(",\"number\":", number)
+      let generated = session.ask(at: nil, line) { reply throws(WireError) in
+        Payload(try reply.require(reply.operation, "operation"))
+      }
+      operation = generated ?? .null
+    } else {
+      let key = keyCount > 1 ? context.choose(keyCount) : 0
+      open[number] = Access(key: key, isRead: name == "read")
+      line.add("{\"op\":", name: name)
+      if session.hello.clients?.model == .kv { line.add(",\"key\":", name: "k\(key)") }
+      if name == "cas" { line.add(",\"expected\":", lastSeen[key] ?? .null) }
+      if name != "read" { line.add(",\"value\":", number) }
+      operation = Payload(trusting: line + [0x7D])
+    }
+    context.observe(.invoked(request: number, operation: operation))
+    return .request(number, from: context.me, operation)
+  }
+
+  func readReply(_ message: S.Message, from sender: NodeID, _ context: inout Context<S>)
+    -> ClientReply<Payload>?
+  {
+    let parts = message.body.json.parts
+    guard message.isReply, parts.count == 2, let number = parts[0].number, number > 0 else { return nil }
+    let (count, client) = (number - 1).quotientAndRemainder(dividingBy: clientCount)
+    guard count + 1 < 1 << 40 else { return nil }
+    return ClientReply(request: client << 40 | (count + 1), replica: sender, result: Payload(parts[1]))
+  }
+
+  mutating func didAccept(_ result: Payload, for request: UInt64, _ context: inout Context<S>) {
+    let number = number(of: request)
+    context.observe(.answered(request: number, result: result))
+    guard let access = open[number] else { return }
+    open[number] = nil
+    if access.isRead {
+      lastSeen[access.key] = result.json.number == nil ? nil : result
+    } else if result.json.boolean != false {
+      lastSeen[access.key] = Payload(trusting: Array("\(number)".utf8))
+    }
+  }
+
+  static func == (left: Self, right: Self) -> Bool {
+    left.lastSeen == right.lastSeen && left.open == right.open
+  }
+
+  // Written by hand, because the session has no encoding.
+  func encode(into writer: inout CanonicalWriter) {
+    writer.encode(lastSeen)
+    writer.encode(open)
+  }
+
+  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    throw .notCanonical("a client of a child process", at: reader.offset)
+  }
+}
+
+extension ExternalWorkload: CustomReflectable {
+  var customMirror: Mirror { Mirror(self, children: ["lastSeen": lastSeen], displayStyle: .struct) }
+}

@@ -1,0 +1,84 @@
+import NocturneKit
+
+extension SystemSchema {
+  init(_ hello: Hello) {
+    self.init(name: hello.name, about: hello.about)
+    groups = [.init("replica", "replicas", count: .replicas)]
+    (faultModel, parameters, stores) = (hello.faultModel, hello.parameters, hello.stores.map { .init($0) })
+    (implements, usesCryptography, requiredProperties) = ([.quorum], false, [PanicMonitor.name])
+    defaults = [Named("crypto", "ideal")]
+    check = { scenario in
+      var errors: [ValidationError] = []
+      if scenario.crypto != .ideal {
+        errors.append(
+          .init("crypto", "nodes in a child process sign for themselves", hint: "remove 'crypto'"))
+      }
+      // The history would lack their operations, and seem not to be linearizable.
+      if scenario.faultPlan.byzantine.contains(where: scenario.clientNodes.contains) {
+        errors.append(.init("byzantine", "the clients of a child process cannot be Byzantine"))
+      }
+      return errors
+    }
+    guard let clients = hello.clients else { return }
+    addClients(ExternalWorkload.self)
+    if clients.model == .kv {
+      parameters.append(.init("keys", .count(1...1_024), "3", about: "how many keys the clients use"))
+    }
+  }
+}
+
+extension PanicMonitor {
+  /// The property in the form that a search needs.
+  static var formula: Property<External.Fact> {
+    let text = SourceText(name: name, text: "/// \(summary)\nproperty \(name) = G !panicked\n")
+    return PropertyFile<ExternalProjection>(text).property(name)
+  }
+}
+
+extension SystemEntry {
+  /// Makes the entry for one run or search. Without a session, it has only a schema.
+  init(_ schema: SystemSchema, session: Session?, _ panicFormula: Property<External.Fact>) {
+    let hello = Hello.current
+    let properties = [Property<External.Fact>(PanicMonitor.name, PanicMonitor.summary) { PanicMonitor() }]
+    let blueprint = Blueprint<ReplicaOrClient<ExternalReplica, ExternalWorkload>>.unspecialised(
+      properties, formulas: [panicFormula], requestTimer: hello.clients.map { _ in .client(.due) }
+    ) { scenario, cryptographer in
+      guard let session else { preconditionFailure("the entry has no session") }
+      return Cluster(scenario, session)
+    }
+    self.init(schema, blueprint.withProjection(ExternalProjection.self))
+  }
+}
+
+extension Cluster<ReplicaOrClient<ExternalReplica, ExternalWorkload>> {
+  fileprivate init(_ scenario: Scenario, _ session: Session) {
+    let hello = session.hello
+    self.init(
+      (0..<scenario.cluster.replicas).map {
+        Member(group: "replica", index: $0, node: .replica(ExternalReplica(session)), stores: hello.stores)
+      })
+    guard hello.clients != nil else { return }
+    for (index, var configuration) in ClientConfiguration.all(in: scenario).enumerated() {
+      if hello.faultModel == .crash { configuration.matchingReplies = 1 }
+      // Stale reads show only if the clients use different replicas.
+      let first = index % configuration.replicas.count
+      configuration.replicas = Array(configuration.replicas[first...] + configuration.replicas[..<first])
+      let client = Client(configuration, workload: ExternalWorkload(session, scenario))
+      members.append(Member(group: "client", index: index, node: .client(client)))
+    }
+  }
+}
+
+extension Blueprint where N: Forging {
+  /// The child takes far longer than the engine. So a specialised simulator would only slow the build.
+  @inline(never)
+  @_semantics("optimize.sil.specialize.generic.never")
+  fileprivate static func unspecialised(
+    _ properties: [Property<N.S.Fact>], formulas: [Property<N.S.Fact>], requestTimer: N.S.Timer?,
+    cluster: @escaping @Sendable (Scenario, CryptoProvider) -> Cluster<N>
+  ) -> Self {
+    Self(
+      properties: properties, formulas: formulas, requestTimer: requestTimer,
+      behaviours: [.equivocate] + BehaviourDefinition.common, cluster: cluster)
+  }
+}

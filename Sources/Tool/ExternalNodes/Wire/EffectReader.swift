@@ -1,0 +1,115 @@
+import NocturneKit
+
+/// Turns the `do` list of a reply into effects. It refuses everything that the engines cannot do.
+struct EffectReader {
+  let hello: Hello
+  let replicaCount: Int
+  let clients: NodeSet
+
+  /// The name of each effect, its number of further values, and its form for an error's hint.
+  private static let forms: [(name: String, values: ClosedRange<Int>, form: String)] = [
+    ("send", 3...5, "to, type, body, round?, slot?"), ("timer", 2...3, "name, delay, key?"),
+    ("cancel", 1...2, "name, key?"), ("write", 2...2, "store, record"),
+    ("truncate", 2...2, "store, ticket"), ("fact", 1...9, "name, value…"),
+    ("retract", 1...9, "name, value…"), ("reply", 3...3, "client, request, result"),
+    ("work", 1...1, "time"), ("forge", 2...4, "type, body, round?, slot?"),
+  ]
+  private static let names = forms.map(\.name)
+
+  private func split(_ effect: JSON) throws(WireError) -> (name: String, values: [JSON]) {
+    let parts = try effect.list("an effect")
+    let form = Self.forms[try (parts.first ?? effect).word("the effect", among: Self.names)]
+    guard form.values.contains(parts.count - 1) else {
+      throw effect.error(
+        "the effect has the wrong number of values", hint: "write [\"\(form.name)\", \(form.form)]")
+    }
+    return (form.name, Array(parts.dropFirst()))
+  }
+
+  func perform(_ effects: JSON, _ context: inout Context<External>) throws(WireError) {
+    for effect in try effects.list("\"do\"") {
+      let (name, values) = try split(effect)
+      switch name {
+      case "send" where values[0].isList:
+        var receivers = NodeSet()
+        for receiver in values[0].parts { receivers.insert(try replica(receiver)) }
+        context.broadcast(try message(values[1...]), to: receivers)
+      case "send": context.send(try message(values[1...]), to: try replica(values[0]))
+      case "timer":
+        let delay = Ticks(try values[1].integer("the delay"))
+        context.setTimer(try timer(values[0], key: values.dropFirst(2).first), after: delay)
+      case "cancel": context.cancelTimer(try timer(values[0], key: values.dropFirst().first))
+      case "write":
+        let store = try store(values[0])
+        _ = context.write(External.Record(label: store.index, body: Payload(values[1])), to: store)
+      case "truncate":
+        guard let ticket = values[1].number, ticket < context.nextTicketNumber else {
+          throw values[1].error("this is not the ticket of a write")
+        }
+        context.deleteRecords(upTo: WriteTicket(UInt32(ticket)), in: try store(values[0]))
+      case "fact", "retract":
+        let (fact, change) = try fact(effect, values, isRetracted: name == "retract")
+        context.observe(fact, change)
+      case "reply":
+        guard let client = clients.first(where: { UInt64($0.index) == values[0].number }) else {
+          throw values[0].error("there is no such client")
+        }
+        context.send(.reply(to: try values[1].integer("the request"), Payload(values[2])), to: client)
+      case "work": context.work(Ticks(try values[0].integer("the time")))
+      default: throw effect.error("only the reply to 'forge' can have this effect")
+      }
+    }
+  }
+
+  /// Reads the reply to `forge`.
+  func forgeries(_ effects: JSON) throws(WireError) -> [External.Message] {
+    try effects.list("\"do\"").map { effect throws(WireError) in
+      let (name, values) = try split(effect)
+      guard name == "forge" else { throw effect.error("the reply to 'forge' can only forge") }
+      return try message(values[...])
+    }
+  }
+
+  private func replica(_ json: JSON) throws(WireError) -> NodeID {
+    NodeID(Int(try json.integer("the receiver", upTo: UInt64(replicaCount - 1))))
+  }
+
+  private func store(_ json: JSON) throws(WireError) -> StoreID {
+    StoreID(UInt8(try json.word("the store", among: hello.stores)))
+  }
+
+  private func timer(_ name: JSON, key: JSON?) throws(WireError) -> External.Timer {
+    .node(
+      label: UInt8(try name.word("the timer", among: hello.timers)),
+      key: try key?.integer("the key") ?? 0)
+  }
+
+  /// Reads a type, a body, and optionally a round and a slot.
+  private func message(_ values: ArraySlice<JSON>) throws(WireError) -> External.Message {
+    External.Message(
+      label: UInt8(try values[values.startIndex].word("the message type", among: hello.messages)),
+      view: UInt32(try values.dropFirst(2).first?.integer("the round", upTo: 1 << 31) ?? 0),
+      slot: try values.dropFirst(3).first?.integer("the slot") ?? 0,
+      body: Payload(values[values.startIndex + 1]))
+  }
+
+  private func fact(_ effect: JSON, _ values: [JSON], isRetracted: Bool) throws(WireError) -> (
+    External.Fact, FactChange
+  ) {
+    let index = try values[0].word("the fact", among: hello.facts.map(\.name))
+    let declared = hello.facts[index]
+    guard values.count - 1 == declared.fields.count else {
+      throw effect.error("the hello declares \(declared.fields.count) fields for '\(declared.name)'")
+    }
+    guard !isRetracted || declared.lifetime == .revocable else {
+      throw effect.error("'\(declared.name)' is not revocable")
+    }
+    let numbers = try values.dropFirst().map { value throws(WireError) -> UInt64 in
+      if let flag = value.boolean { flag ? 1 : 0 } else { try value.integer("a fact's value") }
+    }
+    return (
+      .declared(label: UInt8(index), values: numbers),
+      isRetracted ? .unlatch : declared.lifetime == .pulsed ? .pulse : .latch
+    )
+  }
+}

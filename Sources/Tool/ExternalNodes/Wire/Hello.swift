@@ -1,0 +1,167 @@
+import NocturneKit
+import Synchronization
+
+/// The child's first line, which declares its system.
+final class Hello: Sendable {
+  /// The generic clients that the child asks for.
+  struct Clients {
+    enum Model: String, CaseIterable { case register, kv, own }
+
+    let model: Model
+    let operations: [String]
+    /// The first state of the child's own model.
+    let initial: Payload
+  }
+
+  static let version: UInt64 = 1
+  /// A label is one byte, and Nocturne adds a few names of its own.
+  private static let maxNames = 250
+  private static let clientMessages = ["REQUEST", "REPLY"]
+  private static let clientParameters = ["retry", "retryLimit", "askAll", "keys"]
+
+  let name: String
+  let about: String
+  let faultModel: FaultModel
+  /// The child's own names. The clients' names follow them in the labels.
+  let messages: [String]
+  let timers: [String]
+  let stores: [String]
+  let facts: [Proposition]
+  let parameters: [SystemSchema.Parameter]
+  let clients: Clients?
+  let messageLabels: [String]
+
+  private static let registered = Mutex<Hello?>(nil)
+
+  /// The hello of this process's system. `Labelled` is static, so there can be only one.
+  static var current: Hello {
+    guard let hello = registered.withLock(\.self) else { preconditionFailure("no child has started") }
+    return hello
+  }
+
+  func makeCurrent() { Self.registered.withLock { $0 = self } }
+
+  init(_ line: [UInt8]) throws(WireError) {
+    let json = try JSON(parsing: line)
+    guard let version = json.members.first(where: { $0.key.isString("nocturne") })?.value else {
+      throw json.error("the first line must be a hello, with the field \"nocturne\"")
+    }
+    guard version.number == Self.version else {
+      throw version.error("this program speaks only version \(Self.version) of the wire protocol")
+    }
+    let field = try json.fields(
+      "the hello",
+      ["nocturne", "name", "about", "faultModel", "messages", "timers", "stores", "facts", "parameters", "clients"])
+    name = try (field[1] ?? json).string("the system's name")
+    guard !name.isEmpty, name.utf8.allSatisfy({ $0.isDigit || $0 == 0x2D || (0x61...0x7A).contains($0) })
+    else { throw (field[1] ?? json).error("a system's name has lower-case letters, digits and dashes") }
+    about = try field[2]?.string("\"about\"") ?? "Nodes in a child process"
+    let model = try field[3]?.word("the fault model", among: ["byzantine", "crash"])
+    faultModel = model == 1 ? .crash : .byzantine
+    clients = try field[9].map(Self.readClients)
+    let hasClients = clients != nil
+    messages = try Self.readNames(field[4], taken: hasClients ? Self.clientMessages : [])
+    timers = try Self.readNames(field[5], taken: hasClients ? ClientTimer.labels : [])
+    stores = try Self.readNames(field[6])
+    messageLabels = messages + (hasClients ? Self.clientMessages : [])
+    facts = try Self.readEach(field[7], taken: External.Fact.ownNames, Self.readFact)
+    parameters = try Self.readEach(
+      field[8], taken: hasClients ? Self.clientParameters : [], Self.readParameter)
+  }
+
+  /// Reads a list of named declarations. `read` returns each with the place of its name.
+  private static func readEach<Item>(
+    _ list: JSON?, taken: [String] = [], _ read: (JSON) throws(WireError) -> (name: JSON, item: Item)
+  ) throws(WireError) -> [Item] {
+    var (names, items) = ([String](), [Item]())
+    for element in try list?.list("this field") ?? [] {
+      let (place, item) = try read(element)
+      let name = try place.identifier()
+      guard !taken.contains(name) else { throw place.error("Nocturne uses the name '\(name)' itself") }
+      guard !names.contains(name) else { throw place.error("the name '\(name)' stands twice") }
+      guard names.count < maxNames else { throw place.error("there are more than \(maxNames) names") }
+      names.append(name)
+      items.append(item)
+    }
+    return items
+  }
+
+  private static func readNames(_ list: JSON?, taken: [String] = []) throws(WireError) -> [String] {
+    try readEach(list, taken: taken) { name throws(WireError) in (name, try name.identifier()) }
+  }
+
+  private static func readFact(_ json: JSON) throws(WireError) -> (JSON, Proposition) {
+    let field = try json.fields("a fact", ["name", "fields", "lifetime"])
+    let (name, names) = (field[0] ?? json, try readNames(field[1]))
+    guard names.count <= FactValues.maxCount else {
+      throw json.error("a fact has at most \(FactValues.maxCount) fields")
+    }
+    let lifetimes: [Proposition.Lifetime] = [.latched, .pulsed, .revocable]
+    let lifetime = try field[2]?.word("the lifetime", among: lifetimes.map(\.rawValue)) ?? 0
+    return (
+      name,
+      Proposition(
+        try name.identifier(), names.map { .init($0, .number) },
+        "A correct node has emitted this fact.", lifetime: lifetimes[lifetime])
+    )
+  }
+
+  private static func readParameter(_ json: JSON) throws(WireError) -> (JSON, SystemSchema.Parameter) {
+    let field = try json.fields("a parameter", ["name", "type", "default", "about"])
+    guard let name = field[0], let type = field[1], let value = field[2] else {
+      throw json.error("a parameter needs \"name\", \"type\" and \"default\"")
+    }
+    let (kind, text): (ParameterKind, String)
+    if type.isList {
+      let words = try readNames(type)
+      (kind, text) = (.word(words), "'\(words[try value.word("the default", among: words)])'")
+    } else {
+      switch try type.word("the type", among: ["boolean", "integer", "duration"]) {
+      case 0:
+        guard value.boolean != nil else { throw value.error("the default must be true or false") }
+        (kind, text) = (.boolean, value.text)
+      case 1: (kind, text) = (.count(0...Int(JSON.maxInteger)), "\(try value.integer("the default"))")
+      default: (kind, text) = (.duration, Ticks(try value.integer("the default")).description)
+      }
+    }
+    let about = try field[3]?.string("\"about\"") ?? ""
+    return (name, .init(try name.identifier(), kind, text, about: about))
+  }
+
+  private static func readClients(_ json: JSON) throws(WireError) -> Clients {
+    let field = try json.fields("\"clients\"", ["model", "operations", "initial"])
+    let models = Clients.Model.allCases
+    let model = models[try (field[0] ?? json).word("the model", among: models.map(\.rawValue))]
+    guard model == .own else {
+      if let extra = field[1] ?? field[2] { throw extra.error("only the model \"own\" has this field") }
+      return Clients(model: model, operations: ["read", "write", "cas"], initial: .null)
+    }
+    let operations = try readNames(field[1])
+    guard !operations.isEmpty else { throw json.error("the model \"own\" needs \"operations\"") }
+    return Clients(model: model, operations: operations, initial: field[2].map(Payload.init) ?? .null)
+  }
+}
+
+extension JSON {
+  /// Reads a name that scenarios and formulas can use.
+  fileprivate func identifier() throws(WireError) -> String {
+    func isLetter(_ byte: UInt8) -> Bool { (0x61...0x7A).contains(byte | 0x20) }
+    let name = try string("a name")
+    guard name.utf8.first.map(isLetter) == true,
+      name.utf8.allSatisfy({ isLetter($0) || $0.isDigit || $0 == 0x5F })
+    else { throw error("a name begins with a letter, and has letters, digits and underscores") }
+    return name
+  }
+
+  /// Returns the index of this string among `words`.
+  func word(_ what: String, among words: [String]) throws(WireError) -> Int {
+    let word = try string(what)
+    guard let index = words.firstIndex(of: word) else {
+      throw error(
+        "\(what) \(text) is unknown",
+        hint: words.isEmpty
+          ? "declare it in the hello" : DidYouMean.hint(for: word, among: words, kind: "names"))
+    }
+    return index
+  }
+}

@@ -1,0 +1,254 @@
+/// A violation of the wire protocol, at some bytes of a line.
+struct WireError: Error {
+  let message: String
+  let range: Range<Int>
+  var hint: String?
+}
+
+/// A valid JSON value (RFC 8259) inside a line. Its parts are parsed only on request, because most
+/// of a reply passes through unread.
+struct JSON: Sendable {
+  /// The value's text, without white space around it. The indices are those of the line.
+  let bytes: ArraySlice<UInt8>
+
+  static let maxDepth = 200
+  /// The largest integer that every language reads exactly.
+  static let maxInteger: UInt64 = (1 << 53) - 1
+
+  init(parsing line: [UInt8]) throws(WireError) {
+    var scanner = Scanner(line[...])
+    self = try scanner.readValue(depth: 0)
+    guard scanner.peek() == nil else { throw scanner.error("there is more text after the value") }
+    guard line.allSatisfy({ $0 < 0x80 }) || String(validating: line, as: UTF8.self) != nil else {
+      throw error("the text is not UTF-8")
+    }
+  }
+
+  /// - Precondition: The bytes are a valid value.
+  init(trusting bytes: ArraySlice<UInt8>) { self.bytes = bytes }
+
+  func error(_ message: String, hint: String? = nil) -> WireError {
+    WireError(message: message, range: bytes.indices, hint: hint)
+  }
+
+  var text: String { String(decoding: bytes, as: UTF8.self) }
+  var isList: Bool { bytes.first == UInt8(ascii: "[") }
+  var isObject: Bool { bytes.first == UInt8(ascii: "{") }
+  var isString: Bool { bytes.first == UInt8(ascii: "\"") }
+  var isNull: Bool { bytes.first == UInt8(ascii: "n") }
+
+  var boolean: Bool? {
+    bytes.first == UInt8(ascii: "t") ? true : bytes.first == UInt8(ascii: "f") ? false : nil
+  }
+
+  /// Nil unless the value is an integer from 0 to ``maxInteger``.
+  var number: UInt64? {
+    guard bytes.count <= 16, bytes.allSatisfy(\.isDigit) else { return nil }
+    let value = bytes.reduce(0) { $0 * 10 + UInt64($1 - 0x30) }
+    return value <= Self.maxInteger ? value : nil
+  }
+
+  /// Whether the value is this string, written without escapes.
+  func isString(_ ascii: StaticString) -> Bool {
+    isString && bytes.count == ascii.utf8CodeUnitCount + 2
+      && ascii.withUTF8Buffer { unsafe bytes.dropFirst().dropLast().elementsEqual($0) }  // Safe: read only.
+  }
+
+  /// - Parameter what: The value's name in the error.
+  func integer(_ what: String, upTo limit: UInt64 = maxInteger) throws(WireError) -> UInt64 {
+    guard let number, number <= limit else {
+      throw error("\(what) must be an integer from 0 to \(limit)")
+    }
+    return number
+  }
+
+  func string(_ what: String) throws(WireError) -> String {
+    guard isString else { throw error("\(what) must be a string") }
+    var rest = bytes.dropFirst().dropLast()
+    guard rest.contains(0x5C) else { return String(decoding: rest, as: UTF8.self) }
+    // An escape is one UTF-16 unit, and may be half of a character.
+    var units: [UInt16] = []
+    while let slash = rest.firstIndex(of: 0x5C) {
+      units += String(decoding: rest[..<slash], as: UTF8.self).utf16
+      let (letter, digits) = (rest[slash + 1], rest[(slash + 2)...].prefix(4))
+      if letter == UInt8(ascii: "u") {
+        units.append(UInt16(String(decoding: digits, as: UTF8.self), radix: 16) ?? 0)
+      } else {
+        units.append(UInt16(zip("bfnrt".utf8, [8, 12, 10, 13, 9]).first { $0.0 == letter }?.1 ?? letter))
+      }
+      rest = rest[(slash + (letter == UInt8(ascii: "u") ? 6 : 2))...]
+    }
+    return String(decoding: units, as: UTF16.self) + String(decoding: rest, as: UTF8.self)
+  }
+
+  func list(_ what: String) throws(WireError) -> [JSON] {
+    guard isList else { throw error("\(what) must be a list") }
+    return parts
+  }
+
+  /// The elements of a list, or the keys and values of an object in turn. Empty for other values.
+  var parts: [JSON] {
+    guard isList || isObject else { return [] }
+    var (scanner, parts) = (Scanner(bytes.dropFirst()), [JSON]())
+    parts.reserveCapacity(6)
+    while let part = try? scanner.readValue(depth: 0) {
+      parts.append(part)
+      guard scanner.skip(",") || scanner.skip(":") else { break }
+    }
+    return parts
+  }
+
+  /// The keys and values of an object, in order. Empty for other values.
+  var members: [(key: JSON, value: JSON)] {
+    let parts = isObject ? parts : []
+    return stride(from: 0, to: parts.count, by: 2).map { (parts[$0], parts[$0 + 1]) }
+  }
+
+  /// Returns the values of an object's fields, in the order of `names`. Refuses any other field.
+  func fields(_ what: String, _ names: [StaticString]) throws(WireError) -> [JSON?] {
+    guard isObject else { throw error("\(what) must be an object") }
+    var values = [JSON?](repeating: nil, count: names.count)
+    for (key, value) in members {
+      guard let index = names.firstIndex(where: key.isString) else {
+        throw key.error(
+          "\(what) has no field \(key.text)",
+          hint: "its fields are " + names.map(\.description).joined(separator: ", "))
+      }
+      guard values[index] == nil else { throw key.error("the field \(key.text) stands twice") }
+      values[index] = value
+    }
+    return values
+  }
+}
+
+extension UInt8 {
+  var isDigit: Bool { (0x30...0x39).contains(self) }
+}
+
+/// Finds the end of a JSON value, and checks its syntax.
+private struct Scanner {
+  private let bytes: ArraySlice<UInt8>
+  private var position: Int
+
+  init(_ bytes: ArraySlice<UInt8>) { (self.bytes, position) = (bytes, bytes.startIndex) }
+
+  func error(_ message: String) -> WireError {
+    WireError(message: message, range: position..<min(position + 1, bytes.endIndex))
+  }
+
+  private var current: UInt8? { position < bytes.endIndex ? bytes[position] : nil }
+
+  /// Skips white space, and returns the next byte.
+  mutating func peek() -> UInt8? {
+    while let byte = current, byte == 0x20 || byte == 0x09 || byte == 0x0D { position += 1 }
+    return current
+  }
+
+  mutating func skip(_ symbol: Unicode.Scalar) -> Bool { peek() != nil && take(symbol) }
+
+  private mutating func take(_ symbol: Unicode.Scalar) -> Bool {
+    guard current == UInt8(ascii: symbol) else { return false }
+    position += 1
+    return true
+  }
+
+  mutating func readValue(depth: Int) throws(WireError) -> JSON {
+    _ = peek()
+    let start = position
+    try skipValue(depth: depth)
+    return JSON(trusting: bytes[start..<position])
+  }
+
+  private mutating func skipValue(depth: Int) throws(WireError) {
+    guard depth <= JSON.maxDepth else { throw error("it is nested more than \(JSON.maxDepth) deep") }
+    switch peek() {
+    case UInt8(ascii: "\""): try skipString()
+    case UInt8(ascii: "["): try skipParts(until: "]", depth: depth + 1)
+    case UInt8(ascii: "{"): try skipParts(until: "}", depth: depth + 1)
+    case UInt8(ascii: "t"): try skipWord("true")
+    case UInt8(ascii: "f"): try skipWord("false")
+    case UInt8(ascii: "n"): try skipWord("null")
+    default:
+      _ = take("-")
+      if !take("0") { try skipDigits() }
+      if take(".") { try skipDigits() }
+      if take("e") || take("E") {
+        _ = take("+") || take("-")
+        try skipDigits()
+      }
+    }
+  }
+
+  private mutating func skipParts(until end: Unicode.Scalar, depth: Int) throws(WireError) {
+    position += 1
+    if skip(end) { return }
+    repeat {
+      if end == "}" {
+        guard peek() == UInt8(ascii: "\"") else { throw error("a key must be a string") }
+        try skipString()
+        guard skip(":") else { throw error("':' is missing") }
+      }
+      try skipValue(depth: depth)
+    } while skip(",")
+    guard skip(end) else { throw error("',' or '\(end)' is missing") }
+  }
+
+  private mutating func skipWord(_ word: String) throws(WireError) {
+    guard bytes[position...].starts(with: word.utf8) else { throw error("this is not JSON") }
+    position += word.utf8.count
+  }
+
+  private mutating func skipDigits() throws(WireError) {
+    guard current?.isDigit == true else { throw error("this is not JSON") }
+    while current?.isDigit == true { position += 1 }
+  }
+
+  private mutating func skipString() throws(WireError) {
+    position += 1
+    while let byte = current, byte >= 0x20 {
+      position += 1
+      if byte == UInt8(ascii: "\"") { return }
+      guard byte == 0x5C else { continue }
+      let digits = bytes[position...].dropFirst().prefix(4)
+      if digits.count == 4, digits.allSatisfy("0123456789abcdefABCDEF".utf8.contains), take("u") {
+        position += 4
+      } else {
+        guard current.map(#""\/bfnrt"#.utf8.contains) == true else { throw error("unknown escape") }
+        position += 1
+      }
+    }
+    throw error("the string does not end")
+  }
+}
+
+extension [UInt8] {
+  /// Appends JSON text, and then a number.
+  mutating func add(_ text: StaticString, _ number: some BinaryInteger) {
+    add(text)
+    let (start, value) = (count, UInt64(number))
+    var rest = value
+    repeat {
+      append(0x30 + UInt8(rest % 10))
+      rest /= 10
+    } while rest > 0
+    self[start...].reverse()
+  }
+
+  /// Appends JSON text, and then a string that needs no escapes.
+  mutating func add(_ text: StaticString, name: String) {
+    add(text)
+    append(0x22)
+    self += name.utf8
+    append(0x22)
+  }
+
+  /// Appends JSON text, and then a value.
+  mutating func add(_ text: StaticString, _ value: Payload) {
+    add(text)
+    self += value.bytes
+  }
+
+  mutating func add(_ text: StaticString) {
+    text.withUTF8Buffer { unsafe append(contentsOf: $0) }  // Safe: the buffer is only copied.
+  }
+}

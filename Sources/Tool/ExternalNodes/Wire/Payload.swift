@@ -1,0 +1,142 @@
+import NocturneKit
+
+/// A JSON value that belongs to the child, such as a message's body. It is compared as text.
+struct Payload: Canonical, Hashable, CustomStringConvertible {
+  let bytes: [UInt8]
+
+  static let null = Payload(trusting: Array("null".utf8))
+  /// The start of an ideal signature, which `mutate` leaves alone.
+  private static let signaturePrefix = Array("\"sig:".utf8)
+
+  init(_ json: JSON) { bytes = Array(json.bytes) }
+
+  /// - Precondition: The bytes are a valid value.
+  init(trusting bytes: [UInt8]) { self.bytes = bytes }
+
+  var json: JSON { JSON(trusting: bytes[...]) }
+
+  /// The text for traces, shortened.
+  var description: String {
+    let text = String(decoding: bytes.prefix(200), as: UTF8.self)
+    return bytes.count > 200 ? text + "…" : text
+  }
+
+  /// A number or other simple value inside the payload, with the key that it stands under.
+  typealias Leaf = (name: String?, value: JSON)
+
+  var leaves: [Leaf] { Self.descendants(of: json).filter { !$0.value.isList && !$0.value.isObject } }
+
+  private static func descendants(of value: JSON, named name: String? = nil) -> [Leaf] {
+    let inner: [Leaf] =
+      value.isList
+      ? value.parts.map { (name, $0) } : value.members.map { (try? $0.string("a key"), $1) }
+    return [(name, value)] + inner.flatMap { descendants(of: $0.value, named: $0.name) }
+  }
+
+  private static func isSignature(_ value: JSON) -> Bool { value.bytes.starts(with: signaturePrefix) }
+
+  /// The text without its ideal signatures.
+  var unsignedBytes: [UInt8] {
+    var text = bytes
+    for leaf in leaves.reversed() where Self.isSignature(leaf.value) {
+      text.removeSubrange(leaf.value.bytes.indices)
+    }
+    return text
+  }
+
+  /// Makes one small change, as `MessageMutator` does for Swift values; nil if the draw finds none.
+  func mutated(using earlier: [Payload], _ random: inout RandomStream) -> (
+    payload: Payload, field: String?, how: String
+  )? {
+    func pick<Element>(_ list: [Element]) -> Element? {
+      list.isEmpty ? nil : list[Int(random.randomBelow(UInt64(list.count)))]
+    }
+    let all = Self.descendants(of: json).filter { !Self.isSignature($0.value) && !$0.value.isObject }
+    guard let (name, value) = pick(all) else { return nil }
+    let isSmall = random.randomBelow(4) > 0
+    var (text, how) = ("", "comes from an earlier message")
+    if isSmall, let number = value.number {
+      let isLess = number > 0 && random.randomBelow(2) == 0
+      (text, how) = isLess ? ("\(number - 1)", "is one less") : ("\(number + 1)", "is one more")
+    } else if isSmall, let flag = value.boolean {
+      (text, how) = ("\(!flag)", "is inverted")
+    } else if value.isList {
+      // A list of mixed values is a tuple, and a shorter one is no message.
+      var items = value.parts
+      guard name != nil, let index = pick(Array(items.indices)),
+        items.allSatisfy({ $0.isOfKind(of: items[0]) })
+      else { return nil }
+      items.remove(at: index)
+      (text, how) = ("[" + items.map(\.text).joined(separator: ",") + "]", "lacks an item")
+    } else {
+      let others = earlier.flatMap(\.leaves).filter {
+        $0.name == name && $0.value.isOfKind(of: value) && $0.value.bytes != value.bytes
+          && !Self.isSignature($0.value)
+      }
+      guard let other = pick(others) else { return nil }
+      text = other.value.text
+    }
+    var changed = bytes
+    changed.replaceSubrange(value.bytes.indices, with: text.utf8)
+    return (Payload(trusting: changed), name, how)
+  }
+
+  /// A hash of the text without the digits of its numbers and the contents of its string values.
+  ///
+  /// It is part of the encoding. So a flipped bit can change a value but not a key or a type, as in
+  /// a Swift message.
+  private var shape: UInt64 {
+    var (shape, afterQuote, isEscaped) = ([UInt8](), nil as Int?, false)
+    shape.reserveCapacity(bytes.count)
+    for (index, byte) in bytes.enumerated() {
+      guard let start = afterQuote else {
+        if byte == 0x22 { afterQuote = index + 1 }
+        shape.append(byte.isDigit ? 0x30 : byte)
+        continue
+      }
+      if byte == 0x22, !isEscaped {
+        let isKey = bytes[(index + 1)...].first { $0 > 0x20 } == UInt8(ascii: ":")
+        if isKey { shape += bytes[start..<index] }
+        afterQuote = nil
+      }
+      isEscaped = byte == 0x5C && !isEscaped
+    }
+    return Fingerprint.hash64(shape)
+  }
+
+  func encode(into writer: inout CanonicalWriter) {
+    writer.put(bytes: bytes)
+    writer.put(shape)
+  }
+
+  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    let start = reader.offset
+    bytes = try reader.readLengthPrefixedBytes()
+    guard try reader.take(UInt64.self) == shape, (try? JSON(parsing: bytes)) != nil else {
+      throw .notCanonical("damaged JSON", at: start)
+    }
+  }
+}
+
+extension JSON {
+  fileprivate func isOfKind(of other: JSON) -> Bool {
+    (isList, isObject, isString, isNull, boolean == nil)
+      == (other.isList, other.isObject, other.isString, other.isNull, other.boolean == nil)
+  }
+
+  /// The value in the form that the printers of node states walk through.
+  var printable: Any {
+    if isObject { return PrintableObject(json: self) }
+    return isList ? parts.map(\.printable) as Any : Payload(self)
+  }
+}
+
+struct PrintableObject: PrintableMap, Equatable {
+  let json: JSON
+
+  var entries: [(key: String, value: Any)] {
+    json.members.map { ((try? $0.string("a key")) ?? "", $1.printable) }
+  }
+
+  static func == (left: Self, right: Self) -> Bool { left.json.bytes == right.json.bytes }
+}
