@@ -24,23 +24,31 @@ extension Command {
     guard isTyped, let command = NodeCommand(text, timeoutMilliseconds: timeout ?? 10_000) else {
       return RunFailure.optionError(
         .node, arguments, OptionDiagnostic.badValue,
-        isTyped ? "the command is empty, or a quote does not end" : "only a command line can start a program",
+        isTyped
+          ? "the command is empty, or a quote does not end"
+          : "only a command line can start a program",
         hint: "write, for example, --node 'python3 protocol.py'"
       ).printError(arguments, console)
     }
     CommandLineText.setNodeOptions(
       ["--node", text] + (timeout.map { ["--node-timeout", "\($0)ms"] } ?? []),
-      isAddedByLauncher: CommandLine.arguments[1] == "--node" && CommandLineText.program != "nocturne")
+      isAddedByLauncher: CommandLine.arguments[1] == "--node"
+        && CommandLineText.program != "nocturne")
     let external: ExternalProgram
     do {
-      external = try ExternalProgram(command) { RunFailure.childFailed($0).printError(arguments, console).exit() }
+      external = try ExternalProgram(command) {
+        RunFailure.childFailed($0).printError(arguments, console).exit()
+      }
     } catch {
       return RunFailure.childFailed(error).printError(arguments, console)
     }
     defer { external.close() }
-    let exit = arguments.command.subcommand.action(arguments, console, Program(systems: [external.system]))
+    let exit = arguments.command.subcommand.action(
+      arguments, console, Program(systems: [external.system]))
     // A run whose result was optional, such as one for a diagram, must not hide a broken child.
-    guard exit == .met, let failure = external.failure, failure.child?.kind != .exited else { return exit }
+    guard exit == .met, let failure = external.failure, failure.child?.kind != .exited else {
+      return exit
+    }
     return RunFailure.trap(failure).writeDiagnostics(console).exit
   }
 }

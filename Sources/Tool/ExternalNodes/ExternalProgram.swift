@@ -66,13 +66,17 @@ package final class ExternalProgram: NodeHost, @unchecked Sendable {
 
   private func startConversation(maxTapeBytes: Int) throws(ChildFailure) -> Conversation {
     let idle = state.withLock { State(idleChildren: $0.idleChildren.popLast().map { [$0] } ?? []) }
-    if let child = idle.idleChildren.first { return Conversation(with: child, maxTapeBytes: maxTapeBytes) }
+    if let child = idle.idleChildren.first {
+      return Conversation(with: child, maxTapeBytes: maxTapeBytes)
+    }
     return Conversation(with: try startChild(), maxTapeBytes: maxTapeBytes)
   }
 
   /// Returns the conversation's failure, or else its first difference from a new process, with the
   /// number of exchanges before it. The child goes back to the pool.
-  private func finish(_ conversation: Conversation, hasViolation: Bool) -> (index: Int, failure: ChildFailure)? {
+  private func finish(_ conversation: Conversation, hasViolation: Bool) -> (
+    index: Int, failure: ChildFailure
+  )? {
     if let failure = conversation.failure { return (conversation.exchangeCount - 1, failure) }
     let returned = State(idleChildren: conversation.finish().map { [$0] } ?? [])
     let length = conversation.tape.count
@@ -103,16 +107,22 @@ package final class ExternalProgram: NodeHost, @unchecked Sendable {
     let result = Result { () throws(RunError) in
       try SystemEntry(schema, session: session, panicFormula).run(scenario, request)
     }
-    let hasViolation = (try? result.get())?.record.properties.contains { $0.result.verdict == .violated }
+    let hasViolation = (try? result.get())?.record.properties.contains {
+      $0.result.verdict == .violated
+    }
     guard let (index, failure) = finish(conversation, hasViolation: hasViolation == true) else {
       return try result.get()
     }
-    let event = index > conversation.tape.count ? nil : locate(after: conversation.tape[..<index], scenario, request)
+    let event =
+      index > conversation.tape.count
+      ? nil : locate(after: conversation.tape[..<index], scenario, request)
     throw .child(remember(RuntimeFailure(seed: request.seed, event: event, child: failure)))
   }
 
   /// Repeats a run with recorded replies, to find the event at which they end.
-  private func locate(after tape: ArraySlice<Conversation.Exchange>, _ scenario: Scenario, _ original: RunRequest)
+  private func locate(
+    after tape: ArraySlice<Conversation.Exchange>, _ scenario: Scenario, _ original: RunRequest
+  )
     -> TraceEntry?
   {
     let last = Mutex<(event: TraceEntry?, isFinal: Bool)>((nil, false))
@@ -138,18 +148,29 @@ package final class ExternalProgram: NodeHost, @unchecked Sendable {
       return .child(failure)
     }
     var request = request
-    if !request.properties.contains(PanicMonitor.name) { request.properties.append(PanicMonitor.name) }
+    if !request.properties.contains(PanicMonitor.name) {
+      request.properties.append(PanicMonitor.name)
+    }
     let conversation: Conversation
-    do { conversation = try startConversation(maxTapeBytes: Self.searchTapeBytes) } catch { throw failed(error) }
+    do { conversation = try startConversation(maxTapeBytes: Self.searchTapeBytes) } catch {
+      throw failed(error)
+    }
     let session = Session(conversation, scenario, isSearch: true)
     let result = Result { () throws(ModelCheckError) in
       try SystemEntry(schema, session: session, panicFormula).explore(scenario, check, request)
     }
-    let effort = max(conversation.exchangeCount, request.search == .random ? 0 : Self.minMergeExchanges)
+    let effort = max(
+      conversation.exchangeCount, request.search == .random ? 0 : Self.minMergeExchanges)
     let hasMerged = session.testMerges(maxExchanges: Interrupt.isRequested ? 0 : effort)
     if let (_, failure) = finish(conversation, hasViolation: false) { throw failed(failure) }
     let outcome = try result.get()
     var record = outcome.record
+    // A search that ends at a violation has not decided `NoPanic`, but nobody has asked for that.
+    if record.limit == nil, record.properties.contains(where: { $0.verdict == .violated }),
+      !check.expectations.contains(where: { $0.subject == PanicMonitor.name })
+    {
+      record.properties.removeAll { $0.name == PanicMonitor.name && $0.verdict == .inconclusive }
+    }
     let premise =
       hasMerged
       ? "the child's description of its state is complete; a sample of merged states agrees"

@@ -4,7 +4,9 @@ extension SystemSchema {
   init(_ hello: Hello) {
     self.init(name: hello.name, about: hello.about)
     groups = [.init("replica", "replicas", count: .replicas)]
-    (faultModel, parameters, stores) = (hello.faultModel, hello.parameters, hello.stores.map { .init($0) })
+    (faultModel, parameters, stores) = (
+      hello.faultModel, hello.parameters, hello.stores.map { .init($0) }
+    )
     (implements, usesCryptography, requiredProperties) = ([.quorum], false, [PanicMonitor.name])
     defaults = [Named("crypto", "ideal")]
     check = { scenario in
@@ -22,7 +24,8 @@ extension SystemSchema {
     guard let clients = hello.clients else { return }
     addClients(ExternalWorkload.self)
     if clients.model == .kv {
-      parameters.append(.init("keys", .count(1...1_024), "3", about: "how many keys the clients use"))
+      parameters.append(
+        .init("keys", .count(1...1_024), "3", about: "how many keys the clients use"))
     }
   }
 }
@@ -39,7 +42,9 @@ extension SystemEntry {
   /// Makes the entry for one run or search. Without a session, it has only a schema.
   init(_ schema: SystemSchema, session: Session?, _ panicFormula: Property<External.Fact>) {
     let hello = Hello.current
-    let properties = [Property<External.Fact>(PanicMonitor.name, PanicMonitor.summary) { PanicMonitor() }]
+    let properties =
+      [Property<External.Fact>(PanicMonitor.name, PanicMonitor.summary) { PanicMonitor() }]
+      + (hello.clients.map { [.linearizable($0, session)] } ?? [])
     let blueprint = Blueprint<ReplicaOrClient<ExternalReplica, ExternalWorkload>>.unspecialised(
       properties, formulas: [panicFormula], requestTimer: hello.clients.map { _ in .client(.due) }
     ) { scenario, cryptographer in
@@ -55,14 +60,17 @@ extension Cluster<ReplicaOrClient<ExternalReplica, ExternalWorkload>> {
     let hello = session.hello
     self.init(
       (0..<scenario.cluster.replicas).map {
-        Member(group: "replica", index: $0, node: .replica(ExternalReplica(session)), stores: hello.stores)
+        Member(
+          group: "replica", index: $0, node: .replica(ExternalReplica(session)),
+          stores: hello.stores)
       })
     guard hello.clients != nil else { return }
     for (index, var configuration) in ClientConfiguration.all(in: scenario).enumerated() {
       if hello.faultModel == .crash { configuration.matchingReplies = 1 }
       // Stale reads show only if the clients use different replicas.
       let first = index % configuration.replicas.count
-      configuration.replicas = Array(configuration.replicas[first...] + configuration.replicas[..<first])
+      configuration.replicas = Array(
+        configuration.replicas[first...] + configuration.replicas[..<first])
       let client = Client(configuration, workload: ExternalWorkload(session, scenario))
       members.append(Member(group: "client", index: index, node: .client(client)))
     }

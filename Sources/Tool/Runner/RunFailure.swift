@@ -35,11 +35,13 @@ public enum RunFailure: Error, CustomStringConvertible {
       return diagnostics.rendered
     case .searchTrap(_, let replay): return diagnostics.rendered + "replay: \(replay)\n"
     case .file(let error): return "error: \(error)\n"
-    case .secondProcess(let output): return "error: the second process failed: \(output) [internal]\n"
+    case .secondProcess(let output):
+      return "error: the second process failed: \(output) [internal]\n"
     case .childFailed(let failure): return Self.text(failure.summary, failure.details)
     case .trap(let trap):
       if let child = trap.child {
-        return Self.text("\(trap)", child.details) + (trap.replay.isEmpty ? "" : "replay: \(trap.replay)\n")
+        return Self.text("\(trap)", child.details)
+          + (trap.replay.isEmpty ? "" : "replay: \(trap.replay)\n")
       }
       let hint = trap.event.map {
         "hint: 'replay --until \($0.step - 1) --trace text' shows the events and states before it; "
@@ -65,7 +67,8 @@ public enum RunFailure: Error, CustomStringConvertible {
   }
 
   private static func text(_ message: String, _ details: [String]) -> String {
-    "error: \(message) [\(RunDiagnostic.childFailed.rawValue)]\n" + details.map { "  \($0)\n" }.joined()
+    "error: \(message) [\(RunDiagnostic.childFailed.rawValue)]\n"
+      + details.map { "  \($0)\n" }.joined()
   }
 
   private static func childDiagnostic(_ message: String) -> Diagnostic {

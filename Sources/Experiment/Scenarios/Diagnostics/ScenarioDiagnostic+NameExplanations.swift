@@ -3,7 +3,7 @@ import Diagnostics
 extension ScenarioDiagnostic {
   static let nameExplanations: KeyValuePairs<Self, Explanation> = [
     .unknownSystem: Explanation(
-      "There is no system of this name", 
+      "There is no system of this name",
       "`nocturne list --systems` shows the systems. One in another language needs `--node COMMAND`.",
       example: "system: noctrune\n\n# mended\nsystem: nocturne"),
     .unknownParameter: Explanation(

@@ -54,6 +54,7 @@ struct CheckResultWriter {
     let bounds = document.record.bounds.map { ($0.name, "\($0.value)") }
     return ResultFolder(
       document, exit: Int(ExitCode(document.record.outcome).rawValue), changes: changes,
-      settings: RunSettings(command: ["nocturne", "check"] + words + CommandLineText.nodeOptions, settings: bounds))
+      settings: RunSettings(
+        command: ["nocturne", "check"] + words + CommandLineText.nodeOptions, settings: bounds))
   }
 }

@@ -69,11 +69,15 @@ struct DeterminismCheck {
     let outcome: Subprocess.Outcome
     do throws(FileError) {
       let executable = try Subprocess.ownExecutable()
-      outcome = try Subprocess(executable: executable, arguments: words + CommandLineText.nodeOptions).run()
+      outcome = try Subprocess(
+        executable: executable, arguments: words + CommandLineText.nodeOptions
+      ).run()
     } catch {
       throw .file(error)
     }
-    guard outcome.exitCode == 0 || Interrupt.isRequested else { throw .secondProcess(outcome.errorText) }
+    guard outcome.exitCode == 0 || Interrupt.isRequested else {
+      throw .secondProcess(outcome.errorText)
+    }
     return outcome.outputText
   }
 

@@ -43,7 +43,9 @@ struct RunPlan: Canonical {
   }
 
   /// The command line that executes this plan.
-  var command: [String] { ["nocturne"] + source.runArguments(outline.seeds) + CommandLineText.nodeOptions }
+  var command: [String] {
+    ["nocturne"] + source.runArguments(outline.seeds) + CommandLineText.nodeOptions
+  }
 }
 
 /// The content of `record.bin` or a plan file. It includes the plan, so it is self-contained.

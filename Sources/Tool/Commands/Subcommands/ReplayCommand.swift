@@ -69,7 +69,8 @@ private struct ReplayCommand {
     aggregator.addRun(outcome.record)
     var item = aggregator.makeReport { seed in
       record.map {
-        ShellQuoting.commandLine(CommandLineText.command(["replay", $0.folder, "--seed", "\(seed)"]))
+        ShellQuoting.commandLine(
+          CommandLineText.command(["replay", $0.folder, "--seed", "\(seed)"]))
       }
         ?? input.replayCommand(scenarioCase, seed: seed)
     }

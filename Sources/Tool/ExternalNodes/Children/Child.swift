@@ -29,7 +29,9 @@ package struct NodeCommand: Sendable {
         word = (word ?? "") + String(character)
       }
     }
-    (self.words, self.timeoutMilliseconds) = (words + (word.map { [$0] } ?? []), timeoutMilliseconds)
+    (self.words, self.timeoutMilliseconds) = (
+      words + (word.map { [$0] } ?? []), timeoutMilliseconds
+    )
     if quote != nil || self.words.first?.isEmpty != false { return nil }
   }
 }
@@ -52,7 +54,8 @@ final class Child {
     } catch {
       throw ChildFailure(.invalid, "the child cannot start: '\(error.path)': \(error.reason)")
     }
-    do { hello = try process.exchange([], timeoutMicroseconds: timeoutMilliseconds * 1_000) } catch {
+    do { hello = try process.exchange([], timeoutMicroseconds: timeoutMilliseconds * 1_000) } catch
+    {
       var failure = Self.describe(error, process, timeoutMilliseconds)
       failure.summary += ", before its hello"
       if failure.kind == .exited { failure.kind = .invalid }
@@ -71,7 +74,8 @@ final class Child {
       droppedInstances = []
     }
     line.append(0x0A)
-    do { return try process.exchange(line, timeoutMicroseconds: timeoutMilliseconds * 1_000) } catch {
+    do { return try process.exchange(line, timeoutMicroseconds: timeoutMilliseconds * 1_000) } catch
+    {
       var failure = Self.describe(error, process, timeoutMilliseconds)
       failure.details.insert("input: " + excerpt(input), at: 0)
       throw failure
@@ -82,9 +86,12 @@ final class Child {
   var recentErrorLines: [String] { Self.lines(process.errorTail.suffix(process.recentErrorBytes)) }
 
   /// Ends the child, and adds its last standard error to a failure.
-  func terminate(after failure: ChildFailure) -> ChildFailure { Self.terminate(process, after: failure) }
+  func terminate(after failure: ChildFailure) -> ChildFailure {
+    Self.terminate(process, after: failure)
+  }
 
-  private static func terminate(_ process: LineProcess, after failure: ChildFailure) -> ChildFailure {
+  private static func terminate(_ process: LineProcess, after failure: ChildFailure) -> ChildFailure
+  {
     process.terminate()
     var failure = failure
     let lines = lines(process.errorTail[...]).suffix(maxErrorLines)
@@ -110,7 +117,8 @@ final class Child {
           .silent, "the child wrote no line for \(Ticks.milliseconds(timeoutMilliseconds))",
           details: ["hint: it must flush each line; '--node-timeout' gives it more time"])
       case .lineTooLong:
-        ChildFailure(.invalid, "the child wrote a line of more than \(LineProcess.maxLineBytes >> 20) MiB")
+        ChildFailure(
+          .invalid, "the child wrote a line of more than \(LineProcess.maxLineBytes >> 20) MiB")
       }
     return terminate(process, after: failure)
   }
@@ -132,7 +140,9 @@ extension ChildFailure {
     let column = (label + excerpt(Array(line[..<position]), around: position)).count
     self.init(
       .invalid, "the child wrote an invalid \(name): \(error.message)",
-      details: [label + excerpt(line, around: position), String(repeating: " ", count: column) + "^"]
+      details: [
+        label + excerpt(line, around: position), String(repeating: " ", count: column) + "^",
+      ]
         + (error.hint.map { ["hint: " + $0] } ?? []))
   }
 

@@ -38,7 +38,9 @@ final class Conversation {
   private var liveInstances: Set<Int> = []
   private var instanceCount = 0
 
-  init(with child: Child, maxTapeBytes: Int) { (self.child, script, tapeBytesLeft) = (child, [], maxTapeBytes) }
+  init(with child: Child, maxTapeBytes: Int) {
+    (self.child, script, tapeBytesLeft) = (child, [], maxTapeBytes)
+  }
 
   /// A conversation without a child. It repeats the replies of a tape, and fails at its end.
   init(playing tape: ArraySlice<Exchange>) { (child, script, tapeBytesLeft) = (nil, tape, 0) }

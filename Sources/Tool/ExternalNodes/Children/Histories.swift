@@ -48,7 +48,8 @@ struct Histories {
   ) -> (history: Int, key: Fingerprint128, reply: Conversation.Reply)? {
     var step = Step(parent: parent, node: node, fields: fields)
     guard let instance = takeInstance(at: parent) else { return nil }
-    let reply = conversation.call(instance, fields, describes: true) { json, count throws(WireError) in
+    let reply = conversation.call(instance, fields, describes: true) {
+      json, count throws(WireError) in
       step.choices.append((count, try choose(json, count)))
       return step.choices[step.choices.count - 1].answer
     }
@@ -79,7 +80,9 @@ struct Histories {
     if let state = reply.state {
       writer.put(raw: Array(state.bytes))
     } else if reply.panic == nil {
-      for word in step.parent.map({ [steps[$0].key.high, steps[$0].key.low] }) ?? [] { writer.put(word) }
+      for word in step.parent.map({ [steps[$0].key.high, steps[$0].key.low] }) ?? [] {
+        writer.put(word)
+      }
       writer.encode(step.choices.map(\.answer))
       writer.put(raw: step.fields)
     }
@@ -102,11 +105,14 @@ struct Histories {
     }
     let instance = conversation.makeInstance()
     for step in path(to: history).map({ steps[$0] }) {
-      guard let (reply, hasSameChoices) = repeatStep(step, at: instance, describes: false) else { return nil }
+      guard let (reply, hasSameChoices) = repeatStep(step, at: instance, describes: false) else {
+        return nil
+      }
       if hasSameChoices, reply.effectBytes == step.effects { continue }
       conversation.fail(
         ChildFailure(
-          .nondeterministic, "the child is not deterministic: it replied differently to the same inputs",
+          .nondeterministic,
+          "the child is not deterministic: it replied differently to the same inputs",
           input: Self.line(step), step.effects, reply.effectBytes))
       return nil
     }
@@ -157,11 +163,14 @@ struct Histories {
   /// Takes one of the search's steps at an instance with another history, and compares the results.
   private func matchesSearch(_ index: Int, at instance: Int, after taken: [Int]) -> Bool {
     let step = steps[index]
-    guard let (reply, hasSameChoices) = repeatStep(step, at: instance, describes: true) else { return false }
+    guard let (reply, hasSameChoices) = repeatStep(step, at: instance, describes: true) else {
+      return false
+    }
     let isSameState = key(of: reply, after: step) == step.key
     if hasSameChoices, isSameState, reply.effectBytes == step.effects { return true }
     var failure = ChildFailure(
-      .invalid, "the child's state description omits something: two states with one description behave differently",
+      .invalid,
+      "the child's state description omits something: two states with one description behave differently",
       input: Self.line(step), step.effects, reply.effectBytes)
     if reply.effectBytes == step.effects {
       failure.details.append(hasSameChoices ? "the next states differ" : "the choices differ")

@@ -61,7 +61,8 @@ final class Session: @unchecked Sendable {
   ///
   /// - Parameter chooses: If false, the answer to each of the child's choices is 0.
   func step(
-    _ position: inout Position, _ fields: [UInt8], _ context: inout Context<External>, chooses: Bool = true,
+    _ position: inout Position, _ fields: [UInt8], _ context: inout Context<External>,
+    chooses: Bool = true,
     body: (Conversation.Reply, inout Context<External>) throws(WireError) -> Void
   ) {
     withConversation {
@@ -87,7 +88,9 @@ final class Session: @unchecked Sendable {
       }
       guard let reply else { return }
       for line in conversation.log { context.log(line) }
-      do throws(WireError) { try body(reply, &context) } catch { conversation.fail(error, in: reply.line) }
+      do throws(WireError) { try body(reply, &context) } catch {
+        conversation.fail(error, in: reply.line)
+      }
     }
   }
 
@@ -138,7 +141,9 @@ final class Session: @unchecked Sendable {
 extension Conversation.Reply {
   /// Returns a field that this kind of reply must have.
   func require(_ field: JSON?, _ name: String) throws(WireError) -> JSON {
-    guard let field else { throw WireError(message: "the reply has no \"\(name)\"", range: line.indices) }
+    guard let field else {
+      throw WireError(message: "the reply has no \"\(name)\"", range: line.indices)
+    }
     return field
   }
 }

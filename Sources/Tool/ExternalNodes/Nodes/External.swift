@@ -15,7 +15,8 @@ enum External: ClientSystem {
     /// authenticated, so their bodies are among those parts.
     private var checksum: UInt64 {
       let isOwn = label < Hello.current.messages.count
-      return Fingerprint.hash64(isOwn ? [label] : body.bytes + [label], seed: slot ^ UInt64(view) << 32)
+      return Fingerprint.hash64(
+        isOwn ? [label] : body.bytes + [label], seed: slot ^ UInt64(view) << 32)
     }
 
     // Written by hand for the checksum.
@@ -68,7 +69,7 @@ enum External: ClientSystem {
     case panicked(String)
     /// A client has sent a request.
     case invoked(request: UInt64, operation: Payload)
-    case answered(request: UInt64, result: Payload)
+    case answered(request: UInt64, operation: Payload, result: Payload)
 
     static let ownNames = ["panicked", "invoked", "answered"]
     static var labels: [String] { Hello.current.facts.map(\.name) + ownNames }
@@ -88,8 +89,8 @@ enum External: ClientSystem {
         let fields = zip(Hello.current.facts[Int(label)].fields, values).map { "\($0.name): \($1)" }
         return labelText + (fields.isEmpty ? "" : "(\(fields.joined(separator: ", ")))")
       case .panicked(let text): return "panicked(\(text))"
-      case .invoked(let request, let value), .answered(let request, let value):
-        return "\(labelText)(request: \(request), \(value))"
+      case .invoked(let request, let value), .answered(let request, _, let value):
+        return "\(labelText)(request: \(request), \(value.fieldsText))"
       }
     }
   }
@@ -127,16 +128,16 @@ extension External.Message: TraceDescribable, SelfMutatingMessage {
     var body: [UInt8] = []
     body.add("[", number)
     body.add(",", result)
-    return Self(label: UInt8(Hello.current.messages.count + 1), body: Payload(trusting: body + [0x5D]))
+    return Self(
+      label: UInt8(Hello.current.messages.count + 1), body: Payload(trusting: body + [0x5D]))
   }
 
   var isRequest: Bool { label == Hello.current.messages.count }
   var isReply: Bool { label == Hello.current.messages.count + 1 }
 
   var traceDescription: String? {
-    guard isRequest || isReply else { return body.description }
-    let parts = body.json.parts.suffix(2)
-    return parts.map { Payload($0).description }.joined(separator: ": ")
+    guard isRequest || isReply else { return body.fieldsText }
+    return body.json.parts.suffix(2).map { Payload($0).fieldsText }.joined(separator: ": ")
   }
 
   func mutated(using earlier: [any Labelled], _ random: inout RandomStream) -> (
@@ -180,7 +181,7 @@ struct ExternalProjection: FactProjection {
       switch fact {
       case .declared(_, let values): values
       case .panicked: []
-      case .invoked(let request, _), .answered(let request, _): [request]
+      case .invoked(let request, _), .answered(let request, _, _): [request]
       }
     var values = FactValues(count: numbers.count)
     for (column, number) in numbers.enumerated() { values[column] = number }

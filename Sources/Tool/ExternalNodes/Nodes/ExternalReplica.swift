@@ -15,7 +15,9 @@ struct ExternalReplica: Forging {
     step(input, &context, chooses: true)
   }
 
-  private mutating func step(_ input: Input<External>, _ context: inout Context<External>, chooses: Bool) {
+  private mutating func step(
+    _ input: Input<External>, _ context: inout Context<External>, chooses: Bool
+  ) {
     if case .start = input { self = Self(session) }
     guard !hasPanicked, var fields = fields(of: input, at: context.me) else { return }
     // A Byzantine wrapper may have withheld the start.

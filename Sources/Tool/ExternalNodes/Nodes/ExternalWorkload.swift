@@ -8,18 +8,12 @@ struct ExternalWorkload: Workload {
 
   private let session: Session
   private let clientCount: UInt64
-  /// The number of keys; 1 for a register.
+  /// The number of keys of the model `kv`.
   private let keyCount: Int
   /// The value that the client last saw for each key. A compare-and-set expects it.
-  private var lastSeen = OrderedMap<Int, Payload>()
-  /// The open requests, by number.
-  private var open = OrderedMap<UInt64, Access>()
-
-  @Canonical
-  struct Access: Canonical {
-    let key: Int
-    let isRead: Bool
-  }
+  private var lastSeen = OrderedMap<String, Payload>()
+  /// The operations of the open requests, by number.
+  private var open = OrderedMap<UInt64, Payload>()
 
   init(_ session: Session, _ scenario: Scenario) {
     (self.session, clientCount) = (session, UInt64(scenario.clientNodes.count))
@@ -44,14 +38,14 @@ struct ExternalWorkload: Workload {
       }
       operation = generated ?? .null
     } else {
-      let key = keyCount > 1 ? context.choose(keyCount) : 0
-      open[number] = Access(key: key, isRead: name == "read")
+      let key = session.hello.clients?.model == .kv ? "k\(context.choose(keyCount))" : ""
       line.add("{\"op\":", name: name)
-      if session.hello.clients?.model == .kv { line.add(",\"key\":", name: "k\(key)") }
+      if !key.isEmpty { line.add(",\"key\":", name: key) }
       if name == "cas" { line.add(",\"expected\":", lastSeen[key] ?? .null) }
       if name != "read" { line.add(",\"value\":", number) }
       operation = Payload(trusting: line + [0x7D])
     }
+    open[number] = operation
     context.observe(.invoked(request: number, operation: operation))
     return .request(number, from: context.me, operation)
   }
@@ -60,18 +54,23 @@ struct ExternalWorkload: Workload {
     -> ClientReply<Payload>?
   {
     let parts = message.body.json.parts
-    guard message.isReply, parts.count == 2, let number = parts[0].number, number > 0 else { return nil }
+    guard message.isReply, parts.count == 2, let number = parts[0].number, number > 0 else {
+      return nil
+    }
     let (count, client) = (number - 1).quotientAndRemainder(dividingBy: clientCount)
     guard count + 1 < 1 << 40 else { return nil }
-    return ClientReply(request: client << 40 | (count + 1), replica: sender, result: Payload(parts[1]))
+    return ClientReply(
+      request: client << 40 | (count + 1), replica: sender, result: Payload(parts[1]))
   }
 
   mutating func didAccept(_ result: Payload, for request: UInt64, _ context: inout Context<S>) {
     let number = number(of: request)
-    context.observe(.answered(request: number, result: result))
-    guard let access = open[number] else { return }
+    guard let operation = open[number] else { return }
     open[number] = nil
-    if access.isRead {
+    context.observe(.answered(request: number, operation: operation, result: result))
+    if session.hello.clients?.model == .own { return }
+    let access = KeyValueModel.Operation(operation)
+    if access.action == .read {
       lastSeen[access.key] = result.json.number == nil ? nil : result
     } else if result.json.boolean != false {
       lastSeen[access.key] = Payload(trusting: Array("\(number)".utf8))

@@ -54,7 +54,8 @@ struct EffectReader {
         guard let client = clients.first(where: { UInt64($0.index) == values[0].number }) else {
           throw values[0].error("there is no such client")
         }
-        context.send(.reply(to: try values[1].integer("the request"), Payload(values[2])), to: client)
+        context.send(
+          .reply(to: try values[1].integer("the request"), Payload(values[2])), to: client)
       case "work": context.work(Ticks(try values[0].integer("the time")))
       default: throw effect.error("only the reply to 'forge' can have this effect")
       }
@@ -99,7 +100,8 @@ struct EffectReader {
     let index = try values[0].word("the fact", among: hello.facts.map(\.name))
     let declared = hello.facts[index]
     guard values.count - 1 == declared.fields.count else {
-      throw effect.error("the hello declares \(declared.fields.count) fields for '\(declared.name)'")
+      throw effect.error(
+        "the hello declares \(declared.fields.count) fields for '\(declared.name)'")
     }
     guard !isRetracted || declared.lifetime == .revocable else {
       throw effect.error("'\(declared.name)' is not revocable")

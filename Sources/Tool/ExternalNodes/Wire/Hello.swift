@@ -35,7 +35,9 @@ final class Hello: Sendable {
 
   /// The hello of this process's system. `Labelled` is static, so there can be only one.
   static var current: Hello {
-    guard let hello = registered.withLock(\.self) else { preconditionFailure("no child has started") }
+    guard let hello = registered.withLock(\.self) else {
+      preconditionFailure("no child has started")
+    }
     return hello
   }
 
@@ -51,10 +53,16 @@ final class Hello: Sendable {
     }
     let field = try json.fields(
       "the hello",
-      ["nocturne", "name", "about", "faultModel", "messages", "timers", "stores", "facts", "parameters", "clients"])
+      [
+        "nocturne", "name", "about", "faultModel", "messages", "timers", "stores", "facts",
+        "parameters", "clients",
+      ])
     name = try (field[1] ?? json).string("the system's name")
-    guard !name.isEmpty, name.utf8.allSatisfy({ $0.isDigit || $0 == 0x2D || (0x61...0x7A).contains($0) })
-    else { throw (field[1] ?? json).error("a system's name has lower-case letters, digits and dashes") }
+    guard !name.isEmpty,
+      name.utf8.allSatisfy({ $0.isDigit || $0 == 0x2D || (0x61...0x7A).contains($0) })
+    else {
+      throw (field[1] ?? json).error("a system's name has lower-case letters, digits and dashes")
+    }
     about = try field[2]?.string("\"about\"") ?? "Nodes in a child process"
     let model = try field[3]?.word("the fault model", among: ["byzantine", "crash"])
     faultModel = model == 1 ? .crash : .byzantine
@@ -71,15 +79,20 @@ final class Hello: Sendable {
 
   /// Reads a list of named declarations. `read` returns each with the place of its name.
   private static func readEach<Item>(
-    _ list: JSON?, taken: [String] = [], _ read: (JSON) throws(WireError) -> (name: JSON, item: Item)
+    _ list: JSON?, taken: [String] = [],
+    _ read: (JSON) throws(WireError) -> (name: JSON, item: Item)
   ) throws(WireError) -> [Item] {
     var (names, items) = ([String](), [Item]())
     for element in try list?.list("this field") ?? [] {
       let (place, item) = try read(element)
       let name = try place.identifier()
-      guard !taken.contains(name) else { throw place.error("Nocturne uses the name '\(name)' itself") }
+      guard !taken.contains(name) else {
+        throw place.error("Nocturne uses the name '\(name)' itself")
+      }
       guard !names.contains(name) else { throw place.error("the name '\(name)' stands twice") }
-      guard names.count < maxNames else { throw place.error("there are more than \(maxNames) names") }
+      guard names.count < maxNames else {
+        throw place.error("there are more than \(maxNames) names")
+      }
       names.append(name)
       items.append(item)
     }
@@ -106,7 +119,9 @@ final class Hello: Sendable {
     )
   }
 
-  private static func readParameter(_ json: JSON) throws(WireError) -> (JSON, SystemSchema.Parameter) {
+  private static func readParameter(_ json: JSON) throws(WireError) -> (
+    JSON, SystemSchema.Parameter
+  ) {
     let field = try json.fields("a parameter", ["name", "type", "default", "about"])
     guard let name = field[0], let type = field[1], let value = field[2] else {
       throw json.error("a parameter needs \"name\", \"type\" and \"default\"")
@@ -120,7 +135,8 @@ final class Hello: Sendable {
       case 0:
         guard value.boolean != nil else { throw value.error("the default must be true or false") }
         (kind, text) = (.boolean, value.text)
-      case 1: (kind, text) = (.count(0...Int(JSON.maxInteger)), "\(try value.integer("the default"))")
+      case 1:
+        (kind, text) = (.count(0...Int(JSON.maxInteger)), "\(try value.integer("the default"))")
       default: (kind, text) = (.duration, Ticks(try value.integer("the default")).description)
       }
     }
@@ -133,12 +149,15 @@ final class Hello: Sendable {
     let models = Clients.Model.allCases
     let model = models[try (field[0] ?? json).word("the model", among: models.map(\.rawValue))]
     guard model == .own else {
-      if let extra = field[1] ?? field[2] { throw extra.error("only the model \"own\" has this field") }
+      if let extra = field[1] ?? field[2] {
+        throw extra.error("only the model \"own\" has this field")
+      }
       return Clients(model: model, operations: ["read", "write", "cas"], initial: .null)
     }
     let operations = try readNames(field[1])
     guard !operations.isEmpty else { throw json.error("the model \"own\" needs \"operations\"") }
-    return Clients(model: model, operations: operations, initial: field[2].map(Payload.init) ?? .null)
+    return Clients(
+      model: model, operations: operations, initial: field[2].map(Payload.init) ?? .null)
   }
 }
 

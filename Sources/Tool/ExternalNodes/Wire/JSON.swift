@@ -74,7 +74,8 @@ struct JSON: Sendable {
       if letter == UInt8(ascii: "u") {
         units.append(UInt16(String(decoding: digits, as: UTF8.self), radix: 16) ?? 0)
       } else {
-        units.append(UInt16(zip("bfnrt".utf8, [8, 12, 10, 13, 9]).first { $0.0 == letter }?.1 ?? letter))
+        units.append(
+          UInt16(zip("bfnrt".utf8, [8, 12, 10, 13, 9]).first { $0.0 == letter }?.1 ?? letter))
       }
       rest = rest[(slash + (letter == UInt8(ascii: "u") ? 6 : 2))...]
     }
@@ -160,7 +161,9 @@ private struct Scanner {
   }
 
   private mutating func skipValue(depth: Int) throws(WireError) {
-    guard depth <= JSON.maxDepth else { throw error("it is nested more than \(JSON.maxDepth) deep") }
+    guard depth <= JSON.maxDepth else {
+      throw error("it is nested more than \(JSON.maxDepth) deep")
+    }
     switch peek() {
     case UInt8(ascii: "\""): try skipString()
     case UInt8(ascii: "["): try skipParts(until: "]", depth: depth + 1)

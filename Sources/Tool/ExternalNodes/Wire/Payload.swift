@@ -16,15 +16,26 @@ struct Payload: Canonical, Hashable, CustomStringConvertible {
   var json: JSON { JSON(trusting: bytes[...]) }
 
   /// The text for traces, shortened.
-  var description: String {
-    let text = String(decoding: bytes.prefix(200), as: UTF8.self)
-    return bytes.count > 200 ? text + "…" : text
+  var description: String { Self.shortened(bytes) }
+
+  /// An object's fields without signatures, as traces show a Swift message: `value 1 round 2`.
+  var fieldsText: String {
+    let fields = json.members.filter { !Self.isSignature($0.value) }
+    if fields.isEmpty { return description }
+    let words = fields.flatMap { [$0.bytes.dropFirst().dropLast(), $1.bytes] }
+    return Self.shortened(Array(words.joined(separator: [0x20])))
+  }
+
+  private static func shortened(_ text: [UInt8]) -> String {
+    String(decoding: text.prefix(200), as: UTF8.self) + (text.count > 200 ? "…" : "")
   }
 
   /// A number or other simple value inside the payload, with the key that it stands under.
   typealias Leaf = (name: String?, value: JSON)
 
-  var leaves: [Leaf] { Self.descendants(of: json).filter { !$0.value.isList && !$0.value.isObject } }
+  var leaves: [Leaf] {
+    Self.descendants(of: json).filter { !$0.value.isList && !$0.value.isObject }
+  }
 
   private static func descendants(of value: JSON, named name: String? = nil) -> [Leaf] {
     let inner: [Leaf] =
@@ -33,7 +44,9 @@ struct Payload: Canonical, Hashable, CustomStringConvertible {
     return [(name, value)] + inner.flatMap { descendants(of: $0.value, named: $0.name) }
   }
 
-  private static func isSignature(_ value: JSON) -> Bool { value.bytes.starts(with: signaturePrefix) }
+  private static func isSignature(_ value: JSON) -> Bool {
+    value.bytes.starts(with: signaturePrefix)
+  }
 
   /// The text without its ideal signatures.
   var unsignedBytes: [UInt8] {
@@ -51,7 +64,9 @@ struct Payload: Canonical, Hashable, CustomStringConvertible {
     func pick<Element>(_ list: [Element]) -> Element? {
       list.isEmpty ? nil : list[Int(random.randomBelow(UInt64(list.count)))]
     }
-    let all = Self.descendants(of: json).filter { !Self.isSignature($0.value) && !$0.value.isObject }
+    let all = Self.descendants(of: json).filter {
+      !Self.isSignature($0.value) && !$0.value.isObject
+    }
     guard let (name, value) = pick(all) else { return nil }
     let isSmall = random.randomBelow(4) > 0
     var (text, how) = ("", "comes from an earlier message")

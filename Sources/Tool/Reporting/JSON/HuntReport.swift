@@ -175,7 +175,10 @@ public struct HuntReport: Sendable {
       switch verdict {
       case .violated: "\(names) violated, in \(work)"
       case .notFound: "no violation found in \(work); this is not a proof"
-      default: (isInterrupted ? "interrupted" : childFailure != nil ? "the child failed" : "no run came to its end") + ", after \(work)"
+      default:
+        (isInterrupted
+          ? "interrupted" : childFailure != nil ? "the child failed" : "no run came to its end")
+          + ", after \(work)"
       }
     var lines = ["\(scenario): \(answer)", ""] + violations.flatMap(describe)
     if violations.isEmpty {

@@ -310,7 +310,9 @@ extension RunReport {
       }
   }
 
-  var earlyEndReason: String { childFailure == nil ? "enough seeds had failed" : "the child failed" }
+  var earlyEndReason: String {
+    childFailure == nil ? "enough seeds had failed" : "the child failed"
+  }
 
   /// A description of the signature mode: real or ideal.
   var signaturesText: String {

@@ -106,7 +106,8 @@ public struct TextReport: Sendable {
       appendLines(Text.wrapped("Note: \(curve.sentence).", hanging: 2))
     }
     if report.hasFailedFast {
-      appendLines("ENDED EARLY, because \(report.earlyEndReason); the report covers those that ran.")
+      appendLines(
+        "ENDED EARLY, because \(report.earlyEndReason); the report covers those that ran.")
     } else if report.isInterrupted {
       appendLines("STOPPED before all runs were made; the report covers the finished ones.")
     }

@@ -60,7 +60,8 @@ package struct CheckJob {
     -> Value
   {
     let replay = ShellQuoting.commandLine(
-      CommandLineText.command(["check"] + arguments + options.properties.flatMap { ["--property", $0] }))
+      CommandLineText.command(
+        ["check"] + arguments + options.properties.flatMap { ["--property", $0] }))
     if let result = Traps.runUnlessKnownToTrap(replay, { Result(catching: body) }) {
       return try result.get()
     }

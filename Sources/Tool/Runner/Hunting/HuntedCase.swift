@@ -114,7 +114,8 @@ struct HuntedCase: Sendable {
     let request = RunRequest(seed: seed, crypto: input.cryptoMode(of: scenario))
     guard
       let result = Traps.runUnlessKnownToTrap(
-        label, { Result { () throws(RunError) in try input.system(of: scenario).run(scenario, request) } })
+        label,
+        { Result { () throws(RunError) in try input.system(of: scenario).run(scenario, request) } })
     else {
       run.violations = [trap(yaml(of: document, seed: seed, expecting: nil))]
       return run
