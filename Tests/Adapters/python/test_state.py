@@ -199,17 +199,22 @@ class StateTests(unittest.TestCase):
 
     def test_descriptions_are_equal_in_every_process(self):
         program = "import test_state as t; print([t.describe(v) for v in VALUES])".replace(
-            "VALUES", "t.different_values() + [set('abcdef'), lambda x: x in {'a', 'b', 'c'}]"
+            "VALUES",
+            "t.different_values() + [set('abcdef'), {(n, None) for n in range(9)}, "
+            "lambda x: x in {'a', 'b', 'c'}]",
         )
         here = __file__.rpartition("/")[0]
         first, second = (run([sys.executable, "-c", program], cwd=here) for _ in range(2))
         self.assertEqual((first.returncode, first.stderr), (0, ""))
         self.assertEqual(first.stdout, second.stdout)
+        fixed = [run([sys.executable, "-c", program], cwd=here, PYTHONHASHSEED=0) for _ in range(2)]
+        self.assertEqual((fixed[0].returncode, fixed[0].stdout), (0, fixed[1].stdout))
 
-    def test_a_fixed_hash_seed_makes_the_order_of_strings_visible(self):
+    def test_a_fixed_hash_seed_makes_the_order_of_sets_visible(self):
         program = (
             "import test_state as t, itertools\n"
-            "sets = [set(order) for order in itertools.permutations('abcdef', 4)]\n"
+            "members = ['a', 'b', 'c', t.Bits.A, t.Block(1), t.Block(2)]\n"
+            "sets = [set(order) for order in itertools.permutations(members, 4)]\n"
             "print(len({t.describe(s) for s in sets}), len({tuple(s) for s in sets}))"
         )
         result = run(

@@ -10,6 +10,7 @@ else is an object with a key that begins with `$`. Dicts keep their order, as a 
 from __future__ import annotations
 
 import json
+import os
 import random
 import re
 import sys
@@ -28,6 +29,9 @@ Path = tuple
 Rule = Callable[[Any, Path], Any]
 
 _encode = json.JSONEncoder(separators=(",", ":"), ensure_ascii=False, check_circular=False).encode
+# Nocturne sets the variable, unless the user has set it.
+_HASH_SEED_IS_FIXED = os.getenv("PYTHONHASHSEED", "").isdigit() and not sys.flags.ignore_environment
+_HASHED_BY_ADDRESS = (types.MethodType, types.BuiltinFunctionType)
 _HEAP_TYPE = 1 << 9
 _NATIVE_METHODS = (types.WrapperDescriptorType, types.MethodDescriptorType)
 _IMMUTABLE = (int, float, complex, str, bytes, tuple, frozenset, range, type(None))
@@ -170,8 +174,8 @@ class Describer:
     def members(self, members: Iterable[Any], path: Path) -> list[Any]:
         """Equal sets can have different orders: {0, 8} and {8, 0}. A loop can see that.
 
-        So the order stays if it is the same in every process. Otherwise the members are sorted;
-        a node that depends on such an order is nondeterministic, which Nocturne reports.
+        So the order stays if it is the same in every process. Otherwise the members are sorted:
+        a node that depends on such an order is nondeterministic anyway.
         """
         values = list(members)
         if all(map(_has_stable_hash, values)):
@@ -299,16 +303,24 @@ def _is_native(kind: type) -> bool:
 
 
 def _has_stable_hash(value: Any) -> bool:
-    kind = type(value)
-    if kind is int or kind is bool:
+    """Whether the hash is the same in every process. When in doubt, yes: that merges less."""
+    method = type(value).__hash__
+    if method is int.__hash__:
         return True
-    if kind is str or kind is bytes:
-        return not sys.flags.hash_randomization
-    if kind is float:
+    if value is None:
+        return sys.version_info >= (3, 12)
+    if method is object.__hash__ or isinstance(value, _HASHED_BY_ADDRESS):
+        return False
+    if method is float.__hash__:
         return value == value
-    if kind.__hash__ is tuple.__hash__ or kind is frozenset:
+    if method is tuple.__hash__ or method is frozenset.__hash__:
         return all(map(_has_stable_hash, value))
-    return False
+    if hasattr(value, "__dataclass_fields__"):
+        import dataclasses  # Slow to import, but the user has done it already.
+
+        fields = [field for field in dataclasses.fields(value) if field.compare]
+        return all(_has_stable_hash(getattr(value, field.name)) for field in fields)
+    return _HASH_SEED_IS_FIXED
 
 
 def _global_names() -> dict[int, tuple[str, object]]:
