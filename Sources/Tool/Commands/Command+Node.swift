@@ -43,10 +43,11 @@ extension Command {
       return RunFailure.childFailed(error).printError(arguments, console)
     }
     defer { external.close() }
-    let exit = arguments.command.subcommand.action(
-      arguments, console, Program(systems: [external.system]))
+    var hosted = Program(systems: [external.system])
+    hosted.endChildren = external.close
+    let exit = arguments.command.subcommand.action(arguments, console, hosted)
     // A run whose result was optional, such as one for a diagram, must not hide a broken child.
-    guard exit == .met, let failure = external.failure, failure.child?.kind != .exited else {
+    guard exit == .met, let failure = external.failure, failure.endsAllWork else {
       return exit
     }
     return RunFailure.trap(failure).writeDiagnostics(console).exit

@@ -4,9 +4,11 @@ package import Outcomes
 import Synchronization
 
 /// The program of `--node`: it starts the children, and lends one to each run or search.
-package final class ExternalProgram: NodeHost, @unchecked Sendable {
-  private struct State: @unchecked Sendable {
+package final class ExternalProgram: NodeHost {
+  private struct State {
     var idleChildren: [Child] = []
+    /// The children that only repeat the conversations of others.
+    var idleVerifiers: [Child] = []
     var failure: RuntimeFailure?
     var verification = VerificationPolicy()
   }
@@ -51,7 +53,7 @@ package final class ExternalProgram: NodeHost, @unchecked Sendable {
   package var failure: RuntimeFailure? { state.withLock(\.failure) }
 
   /// Ends the idle children.
-  package func close() { state.withLock { $0.idleChildren = [] } }
+  package func close() { state.withLock { ($0.idleChildren, $0.idleVerifiers) = ([], []) } }
 
   private func startChild() throws(ChildFailure) -> Child {
     let child = try Child(command)
@@ -65,32 +67,38 @@ package final class ExternalProgram: NodeHost, @unchecked Sendable {
   }
 
   private func startConversation(maxTapeBytes: Int) throws(ChildFailure) -> Conversation {
-    let idle = state.withLock { State(idleChildren: $0.idleChildren.popLast().map { [$0] } ?? []) }
-    if let child = idle.idleChildren.first {
-      return Conversation(with: child, maxTapeBytes: maxTapeBytes)
-    }
-    return Conversation(with: try startChild(), maxTapeBytes: maxTapeBytes)
+    let idle = state.withLock { $0.idleChildren.popLast() }
+    let child = if let idle { idle } else { try startChild() }
+    return Conversation(with: child, maxTapeBytes: maxTapeBytes)
   }
 
-  /// Returns the conversation's failure, or else its first difference from a new process, with the
-  /// number of exchanges before it. The child goes back to the pool.
+  /// Ends a conversation, and perhaps lets a second process repeat it.
+  ///
+  /// - Returns: The failure or the first difference, and the number of exchanges before it.
   private func finish(_ conversation: Conversation, hasViolation: Bool) -> (
     index: Int, failure: ChildFailure
   )? {
     if let failure = conversation.failure { return (conversation.exchangeCount - 1, failure) }
-    let returned = State(idleChildren: conversation.finish().map { [$0] } ?? [])
-    let length = conversation.tape.count
-    let isVerified = state.withLock {
-      $0.idleChildren += returned.idleChildren
-      return $0.verification.selects(length: length, hasViolation: hasViolation)
+    let (child, length) = (conversation.finish(), conversation.tape.count)
+    let (choice, idle) = state.withLock {
+      if let child { $0.idleChildren.append(child) }
+      let choice = $0.verification.verifier(forRunOfLength: length, hasViolation: hasViolation)
+      return (choice, choice == nil ? nil : $0.idleVerifiers.popLast())
     }
-    guard isVerified else { return nil }
-    do { return conversation.findDifference(in: try startChild()) } catch { return (.max, error) }
+    guard let choice else { return nil }
+    do {
+      let verifier = if choice == .reused, let idle { idle } else { try startChild() }
+      if let difference = conversation.findDifference(in: verifier) { return difference }
+      state.withLock { $0.idleVerifiers.append(verifier) }
+      return nil
+    } catch {
+      return (.max, error)
+    }
   }
 
   private func remember(_ failure: RuntimeFailure) -> RuntimeFailure {
     state.withLock {
-      if $0.failure == nil || $0.failure?.child?.kind == .exited { $0.failure = failure }
+      if ![.silent, .nondeterministic].contains($0.failure?.child?.kind) { $0.failure = failure }
     }
     return failure
   }
@@ -163,14 +171,12 @@ package final class ExternalProgram: NodeHost, @unchecked Sendable {
       conversation.exchangeCount, request.search == .random ? 0 : Self.minMergeExchanges)
     let hasMerged = session.testMerges(maxExchanges: Interrupt.isRequested ? 0 : effort)
     if let (_, failure) = finish(conversation, hasViolation: false) { throw failed(failure) }
+    // The report includes the CPU time of the children that have ended.
+    if request.search != .random { close() }
     let outcome = try result.get()
     var record = outcome.record
-    // A search that ends at a violation has not decided `NoPanic`, but nobody has asked for that.
-    if record.limit == nil, record.properties.contains(where: { $0.verdict == .violated }),
-      !check.expectations.contains(where: { $0.subject == PanicMonitor.name })
-    {
-      record.properties.removeAll { $0.name == PanicMonitor.name && $0.verdict == .inconclusive }
-    }
+    record.completePanicVerdict(
+      isExpected: check.expectations.contains { $0.subject == PanicMonitor.name })
     let premise =
       hasMerged
       ? "the child's description of its state is complete; a sample of merged states agrees"
@@ -188,33 +194,5 @@ package final class ExternalProgram: NodeHost, @unchecked Sendable {
     do { conversation = try startConversation(maxTapeBytes: 0) } catch { throw .child(error) }
     let session = Session(conversation, scenario, isSearch: true, onFailure: onWalkFailure)
     return try SystemEntry(schema, session: session, panicFormula).walk(scenario, check, properties)
-  }
-}
-
-/// Chooses the runs that a new process repeats, to detect nondeterminism at a small cost.
-///
-/// These are the runs number 1, 4, 16 and so on, the same numbers among the runs with a violation,
-/// and about a twentieth of all later exchanges.
-struct VerificationPolicy {
-  private var runs = 0
-  private var violations = 0
-  private var exchangesSinceLast = 0
-
-  /// Starting a process costs as much as a thousand exchanges.
-  private static let startCost = 1_000
-
-  mutating func selects(length: Int, hasViolation: Bool) -> Bool {
-    func isPowerOfFour(_ count: Int) -> Bool {
-      count.nonzeroBitCount == 1 && count.trailingZeroBitCount.isMultiple(of: 2)
-    }
-    runs += 1
-    violations += hasViolation ? 1 : 0
-    exchangesSinceLast += length
-    guard
-      isPowerOfFour(runs) || hasViolation && isPowerOfFour(violations)
-        || exchangesSinceLast >= 20 * (length + Self.startCost)
-    else { return false }
-    exchangesSinceLast = 0
-    return true
   }
 }

@@ -30,14 +30,6 @@ extension SystemSchema {
   }
 }
 
-extension PanicMonitor {
-  /// The property in the form that a search needs.
-  static var formula: Property<External.Fact> {
-    let text = SourceText(name: name, text: "/// \(summary)\nproperty \(name) = G !panicked\n")
-    return PropertyFile<ExternalProjection>(text).property(name)
-  }
-}
-
 extension SystemEntry {
   /// Makes the entry for one run or search. Without a session, it has only a schema.
   init(_ schema: SystemSchema, session: Session?, _ panicFormula: Property<External.Fact>) {

@@ -3,6 +3,12 @@ public import NocturneKit
 public import Host
 public import Outcomes
 
+extension RuntimeFailure {
+  /// Whether the child hangs or is not deterministic. Other failures may be due to one run, such as
+  /// a candidate of the shrinker that has too few nodes.
+  package var endsAllWork: Bool { child?.kind == .silent || child?.kind == .nondeterministic }
+}
+
 /// An error that prevents a scenario from running to its end.
 public enum RunFailure: Error, CustomStringConvertible {
   /// The file or an override is wrong.

@@ -1,6 +1,7 @@
 import Diagnostics
 import Host
 import NocturneKit
+import Outcomes
 import Reporting
 import Runner
 
@@ -27,7 +28,7 @@ private func huntScenario(
     let input = try LoadedScenario(arguments.operands[0], arguments, program.systems)
     console.writeError(input.warnings.rendered)
     return try HuntCommand(
-      input: input, arguments: arguments, console: console, systems: program.systems
+      input: input, arguments: arguments, console: console, program: program
     )
     .huntAndReport()
   } catch {
@@ -40,7 +41,7 @@ private struct HuntCommand {
   let input: LoadedScenario
   let arguments: ParsedArguments
   let console: any Console
-  let systems: Registry<SystemEntry>
+  let program: Program
 
   /// The default number of shrink candidates for each property. `shrink` can continue from there.
   private static let budget = 1_500
@@ -52,17 +53,15 @@ private struct HuntCommand {
       options.runs == nil
       ? ProgressBar(on: console, total: total / 1_000, unit: "s", parts: 1_000)
       : ProgressBar(on: console, total: total, unit: "runs")
-    var runner = ScenarioRunner(systems: systems)
+    var runner = ScenarioRunner(systems: program.systems)
     runner.progress = { done, _ in progress.setProgress(done) }
     var report = try runner.hunt(input, options: options)
     progress.finish()
+    program.endChildren()
+    if arguments.has(.node) { report.cpuUs? += ProcessClock.childrenMicroseconds }
     var exit: ExitCode =
       report.verdict == .violated ? .unmet : report.verdict == .notFound ? .met : .inconclusive
     var diagnostics = input.warnings
-    if let failure = report.childFailure {
-      let printed = RunFailure.trap(failure).writeDiagnostics(console)
-      (exit, diagnostics) = (exit.combined(with: printed.exit), diagnostics + printed.diagnostics)
-    }
     for index in report.violations.indices {
       do throws(FileError) { try saveAndShrink(&report.violations[index]) } catch {
         // The run must not be lost, so it is printed instead.
@@ -70,6 +69,11 @@ private struct HuntCommand {
         diagnostics.append(error.diagnostic)
         console.writeError(report.violations[index].scenario ?? "")
       }
+    }
+    let inShrinking = input.system(of: input.cases[0].scenario).childFailure()
+    if let failure = report.childFailure ?? inShrinking.flatMap({ $0.endsAllWork ? $0 : nil }) {
+      let printed = RunFailure.trap(failure).writeDiagnostics(console)
+      (exit, diagnostics) = (exit.combined(with: printed.exit), diagnostics + printed.diagnostics)
     }
     if arguments.has(.json) {
       console.writeLine(report.json(exit: Int(exit.rawValue), diagnostics: diagnostics))
@@ -119,7 +123,7 @@ private struct HuntCommand {
     guard violation.property != HuntReport.trapProperty, budget > 1 else { return }
     let progress = ProgressBar(
       on: console, total: UInt64(budget), unit: "candidates for \(violation.property)")
-    var runner = ScenarioRunner(systems: systems)
+    var runner = ScenarioRunner(systems: program.systems)
     (runner.progress, runner.onWarnings) = ({ done, _ in progress.setProgress(done) }, { _ in })
     let shrunk = try? runner.shrink(
       original, options: ShrinkOptions(property: violation.property, budget: budget))

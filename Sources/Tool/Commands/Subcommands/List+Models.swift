@@ -6,6 +6,7 @@ import Scenarios
 
 extension ListCommand {
   func showModels(_ console: any Console) {
+    if models.isEmpty { return }
     console.writeLine("Models, for 'nocturne check NAME':")
     for model in models {
       console.writeWrapped("\(model.name): \(model.about)", indent: 2)

@@ -1,4 +1,3 @@
-import Determinism
 import Host
 import Outcomes
 
@@ -36,8 +35,10 @@ package struct NodeCommand: Sendable {
   }
 }
 
-/// A child process that has said its hello. One conversation at a time uses it.
-final class Child {
+/// A child process that has said its hello.
+///
+/// It is `Sendable` because only one conversation at a time uses it.
+final class Child: @unchecked Sendable {
   let hello: [UInt8]
   /// The instances that the next input tells the child to free.
   var droppedInstances: [Int] = []
@@ -114,7 +115,7 @@ final class Child {
       case .ended(let code?): ChildFailure(.exited, "the child exited with code \(code)")
       case .timedOut:
         ChildFailure(
-          .silent, "the child wrote no line for \(Ticks.milliseconds(timeoutMilliseconds))",
+          .silent, "the child wrote no line for \(timeoutMilliseconds) ms",
           details: ["hint: it must flush each line; '--node-timeout' gives it more time"])
       case .lineTooLong:
         ChildFailure(

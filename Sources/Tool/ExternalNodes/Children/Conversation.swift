@@ -37,6 +37,8 @@ final class Conversation {
   private var lastInput: [UInt8] = []
   private var liveInstances: Set<Int> = []
   private var instanceCount = 0
+  /// The instances up to this one have started within the tape.
+  private var tapedInstanceCount = 0
 
   init(with child: Child, maxTapeBytes: Int) {
     (self.child, script, tapeBytesLeft) = (child, [], maxTapeBytes)
@@ -133,7 +135,10 @@ final class Conversation {
       let output = try child.exchange(input)
       log += child.recentErrorLines
       tapeBytesLeft -= input.count + output.count + 100
-      if tapeBytesLeft > 0 { tape.append((input, output)) }
+      if tapeBytesLeft > 0 {
+        tape.append((input, output))
+        tapedInstanceCount = instanceCount
+      }
       return output
     } catch {
       failure = error
@@ -150,13 +155,14 @@ final class Conversation {
         let second = try other.exchange(input)
         if second == output { continue }
         let failure = ChildFailure(
-          .nondeterministic, "the child is not deterministic: a new process replied differently",
+          .nondeterministic, "the child is not deterministic: a second process replied differently",
           input: input, output, second)
         return (index, other.terminate(after: failure))
       } catch {
         return (index, error)
       }
     }
+    other.droppedInstances += stride(from: 1, through: tapedInstanceCount, by: 1)
     return nil
   }
 }

@@ -194,16 +194,3 @@ struct ExternalProjection: FactProjection {
 
   func encodeState(into writer: inout CanonicalWriter) -> Bool { true }
 }
-
-/// Checks `NoPanic` in a run. Unlike a formula, it can quote the panic.
-struct PanicMonitor: Monitor {
-  static let name = "NoPanic"
-  static let summary = "The code of a correct node never throws or panics."
-
-  func observe(_ fact: External.Fact, _ change: FactChange, at moment: RunPosition) -> Violation? {
-    guard case .panicked(let text) = fact else { return nil }
-    return Violation(at: moment, "node \(moment.node) panicked: \(text)")
-  }
-
-  func finalResult(end moment: RunPosition) -> MonitorResult { MonitorResult(.holds) }
-}

@@ -63,7 +63,9 @@ extension CaseReport {
 
   /// The case's failures and violations, most important first, each with its replay command.
   var headlines: [(sentence: String, replay: String)] {
-    var sentences = traps.map { ("\($0).", $0.replay) }
+    var sentences = traps.map { trap in
+      ("\(trap).".replacing("the child", with: "The child", maxReplacements: 1), trap.replay)
+    }
     if runs == 0, !traps.isEmpty { return sentences }
     if agreesWithRealSignatures == false {
       sentences.append(

@@ -42,7 +42,7 @@ package struct CheckJob {
     defer { scratch?.close() }
     request.options.spill = scratch.map { SpillOptions($0) { onSpill($0) } }
 
-    let start = ProcessClock.cpuMicroseconds
+    let start = ProcessClock.cpuMicroseconds + ProcessClock.childrenMicroseconds
     let outcome: CheckOutcome
     do { outcome = try subject.search(request) } catch { throw runFailure(for: error) }
     var document = makeDocument(outcome.record)
@@ -50,7 +50,8 @@ package struct CheckJob {
       document.record.limit = "interrupt"
     }
     if !options.ignoresExpectations { subject.addExpectations(to: &document.record) }
-    document.cpuUs = max(ProcessClock.cpuMicroseconds - start, 1)
+    document.cpuUs = max(
+      ProcessClock.cpuMicroseconds + ProcessClock.childrenMicroseconds - start, 1)
     document.peakBytes = ProcessClock.peakBytes
     return (document, outcome.scripts)
   }

@@ -70,7 +70,9 @@ extension ScenarioRunner {
     shrinker.onSmaller = { options.onSmaller?($0.figures) }
     shrinker.onSmaller(first.size)
     shrinker.shrink()
-    if let failure = system.childFailure(), Self.endsShrinking(failure) { throw .trap(failure) }
+    if let failure = system.childFailure(), failure.child?.kind == .nondeterministic {
+      throw .trap(failure)
+    }
     let scenario = ShrunkScenario(
       source: .init(
         reference: input.reference, caseName: input.hasSingleCase ? nil : scenarioCase.name,
@@ -88,11 +90,6 @@ extension ScenarioRunner {
     return ShrinkResult(scenario: scenario.text, summary: summary)
   }
 
-  /// A candidate whose child exits is only rejected, like one that traps.
-  private static func endsShrinking(_ failure: RuntimeFailure) -> Bool {
-    failure.child?.kind != .exited
-  }
-
   /// Runs the original seed up to its violation, and makes the runner of its candidates.
   private func reproduce(
     _ scenarioCase: ScenarioCase, of input: LoadedScenario, seed: UInt64, _ options: ShrinkOptions
@@ -108,7 +105,7 @@ extension ScenarioRunner {
       }
       let system = input.system(of: scenarioCase.scenario)
       runner.isStopped = {
-        options.isStopped() || system.childFailure().map(Self.endsShrinking) == true
+        options.isStopped() || system.childFailure()?.endsAllWork == true
       }
       let run = runner.reproduceFailure(scenarioCase)
       return run.map { ($0, runner) }

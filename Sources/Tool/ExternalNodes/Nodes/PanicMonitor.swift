@@ -1,0 +1,52 @@
+import NocturneKit
+import Outcomes
+
+/// Checks `NoPanic` in a run. Unlike a formula, it can quote the panic.
+struct PanicMonitor: Monitor {
+  static let name = "NoPanic"
+  static let summary = "The code of a correct node never throws or panics."
+
+  func observe(_ fact: External.Fact, _ change: FactChange, at moment: RunPosition) -> Violation? {
+    guard case .panicked(let text) = fact else { return nil }
+    return Violation(at: moment, "node \(moment.node) panicked: \(text)")
+  }
+
+  func finalResult(end moment: RunPosition) -> MonitorResult { MonitorResult(.holds) }
+
+  /// The property in the form that a search needs.
+  static var formula: Property<External.Fact> {
+    let text = SourceText(name: name, text: "/// \(summary)\nproperty \(name) = G !panicked\n")
+    return PropertyFile<ExternalProjection>(text).property(name)
+  }
+}
+
+extension ModelCheckResult {
+  /// Adjusts the verdict of `NoPanic`, which every search checks without being asked.
+  ///
+  /// - Parameter isExpected: Whether the scenario expects a verdict of it.
+  mutating func completePanicVerdict(isExpected: Bool) {
+    guard let index = properties.firstIndex(where: { $0.name == PanicMonitor.name }) else { return }
+    var property = properties[index]
+    // The search has seen no `panicked`, so the formula counts as not exercised.
+    property.isExercised = true
+    switch property.verdict {
+    case .vacuous:
+      property = .init(
+        name: property.name, about: property.about, verdict: .holds, expected: nil, example: nil)
+    case .inconclusive
+    where !isExpected && limit == nil && properties.contains { $0.verdict == .violated }:
+      // The search has ended at the violation that it was looking for.
+      properties.remove(at: index)
+      return
+    case .violated:
+      let prefix = "+panicked("
+      for event in property.example?.cluster?.events ?? [] {
+        guard let fact = event.facts.first(where: { $0.hasPrefix(prefix) }) else { continue }
+        property.example?.cluster?.explanation =
+          "\(event.node) panicked: \(fact.dropFirst(prefix.count).dropLast())"
+      }
+    default: break
+    }
+    properties[index] = property
+  }
+}

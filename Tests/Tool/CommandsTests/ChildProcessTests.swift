@@ -1,0 +1,152 @@
+import Testing
+
+@testable import Host
+
+/// Runs `Tests/Fixtures/child.py`. Seed 10 is the first in which it misbehaves.
+@Suite("Nodes in a child process")
+final class ChildProcessTests {
+  private let folder: TemporaryFolder
+  private let scenario: String
+  private let place = "at step 5 of seed 10 (replica 2: NUMBER 7 from replica 0)"
+
+  init() throws {
+    folder = try TemporaryFolder()
+    scenario = try folder.file(
+      "child.yaml",
+      "name: child\nsystem: child\nn: 3\nseeds: 1..30\nformulas: {Small: 'G !done(number: 8)'}\nproperties: [Small]"
+    )
+  }
+
+  /// The folder's path marks the child's descendants.
+  private func command(_ mode: String) -> String {
+    let tests = Path.parent(of: Path.parent(of: Path.parent(of: #filePath)))
+    return "python3 '\(tests)/Fixtures/child.py' \(mode) \(folder.path)"
+  }
+
+  private func perform(_ verb: String, _ mode: String, _ options: String...) throws
+    -> Subprocess.Outcome
+  {
+    let out = ["run", "hunt", "check"].contains(verb) ? ["--out", folder.path] : []
+    return try runFixtureProgram([verb, scenario, "--node", command(mode)] + out + options)
+  }
+
+  private var hasProcessLeft: Bool {
+    ((try? FileSystem.entryNames(in: "/proc")) ?? []).contains {
+      (try? fileText("/proc/\($0)/cmdline"))?.contains(folder.path) == true
+    }
+  }
+
+  @Test("A good child passes, with the same digest for any number of jobs and from shards")
+  func good() throws {
+    let outcomes = [
+      try perform("run", "good", "--jobs", "1"), try perform("run", "good", "--verify"),
+    ]
+    for shard in ["1/2", "2/2"] { _ = try perform("run", "good", "--shard", shard) }
+    let merged = try runFixtureProgram([
+      "--node", command("good"), "merge", folder.path, "--out", folder.path + "/merged",
+    ])
+    let digests = (outcomes + [merged]).map {
+      $0.outputText.split(separator: "\n").first { $0.hasPrefix("digest:") }
+    }
+    #expect((outcomes + [merged]).map(\.exitCode) == [0, 0, 0])
+    #expect(digests[0] != nil && Set(digests).count == 1)
+    #expect(outcomes[0].outputText.contains(" --node 'python3 "))
+  }
+
+  @Test(
+    "A bad child ends a sweep with its seed, step and standard error. Finished seeds are kept",
+    arguments: [
+      ("orphan", 1, "exited with code 3"), ("flood", 65, "more than 16 MiB"),
+      ("nonsense", 65, #"reply: hello \u001B[2J"#), ("twice", 65, #"must have "seq":5"#),
+      ("random", 70, "second reply: {\"seq\": 5, \"do\": [[\"work\""),
+      ("type", 65, "did you mean 'NUMBER'"),
+    ])
+  func bad(mode: String, exit: Int, text: String) throws {
+    let outcome = try perform("run", mode)
+    #expect(outcome.exitCode == exit)
+    for part in [text, place, "last words", "--seed 10"] {
+      #expect(outcome.errorText.contains(part))
+    }
+    #expect(outcome.outputText.contains("9 ran to the end"))
+    #expect(
+      FileSystem.kind(of: folder.path + "/child/repaired/default/1-30.partial/result.json") == .file
+    )
+    #expect(!hasProcessLeft)
+  }
+
+  @Test("A child that hangs makes the result inconclusive")
+  func hang() throws {
+    let outcome = try perform("replay", "hang", "--seed", "10", "--node-timeout", "5 s")
+    #expect(outcome.exitCode == 2 && outcome.errorText.contains("no line for 5000 ms, " + place))
+    #expect(!hasProcessLeft)
+  }
+
+  @Test(
+    "An effect that the engines cannot perform is refused",
+    arguments: [
+      "receiver", "effect", "arity", "fact", "retract", "store", "ticket", "client", "forge",
+    ])
+  func invalidEffect(mode: String) throws {
+    let outcome = try perform("replay", mode, "--seed", "10", "--json")
+    #expect(outcome.exitCode == 65 && outcome.outputText.contains(#""code":"child-failed""#))
+  }
+
+  @Test(
+    "No command passes with a child that breaks the protocol",
+    arguments: ["hunt", "check", "shrink"])
+  func otherCommands(verb: String) throws {
+    let outcome = try perform(verb, "type")
+    #expect(outcome.exitCode == 65 && outcome.errorText.contains("\"NUMBR\" is unknown"))
+  }
+
+  @Test(
+    "A panic is a violation, although 'properties:' leaves it out",
+    arguments: ["run", "hunt", "check"])
+  func panic(verb: String) throws {
+    let outcome = try perform(verb, "panic")
+    #expect(outcome.exitCode == 1 && outcome.outputText.contains("verdict: NoPanic violated"))
+    #expect(outcome.outputText.contains("replica 2 panicked: division by zero"))
+  }
+
+  @Test("A search tries every choice, and says what it relies on")
+  func search() throws {
+    let (described, secretive) = (try perform("check", "good"), try perform("check", "secretive"))
+    #expect(
+      described.exitCode == 0
+        && described.outputText.contains("description of its state is complete"))
+    // For each of 8 numbers, each of two messages is unsent, in flight or delivered.
+    #expect(described.outputText.contains("72 distinct"))
+    #expect(secretive.exitCode == 0 && secretive.outputText.contains("no states were merged"))
+  }
+
+  @Test("A description that omits a field is detected. Trusting it would hide a violation")
+  func incompleteDescription() throws {
+    let formula = "formulas.Small='G !done(number: 7)'"
+    #expect(try perform("check", "good", "--set", formula).exitCode == 1)
+    let outcome = try perform("check", "forgetful", "--set", formula)
+    #expect(outcome.exitCode == 65 && outcome.errorText.contains("description omits something"))
+  }
+
+  @Test("A stored result does not start its program")
+  func storedCommand() throws {
+    let (script, marker) = (folder.path + "/start.sh", folder.path + "/started")
+    _ = try folder.file("start.sh", "touch \(marker); exec \(command("good"))")
+    _ = try runFixtureProgram(["run", scenario, "--node", "sh \(script)", "--out", folder.path])
+    try FileSystem.remove(marker)
+    let result = folder.path + "/child/repaired/default/1-30"
+    #expect(try runFixtureProgram(["replay", result]).exitCode == 65)
+    _ = try runFixtureProgram(["report", result, "--out", folder.path + "/report.html"])
+    #expect(nocturne(["run", scenario, "--node", "sh \(script)"]).exit == .usage)
+    #expect(FileSystem.kind(of: marker) == nil)
+    #expect(try runFixtureProgram(["replay", result, "--node", "sh \(script)"]).exitCode == 0)
+  }
+
+  @Test(arguments: [
+    ("no-such-program", "cannot start"), ("true", "before its hello"),
+    ("echo {}", "must be a hello"),
+  ])
+  func noHello(command: String, text: String) throws {
+    let outcome = try runFixtureProgram(["run", scenario, "--node", command, "--out", folder.path])
+    #expect(outcome.exitCode == 65 && outcome.errorText.contains(text))
+  }
+}
