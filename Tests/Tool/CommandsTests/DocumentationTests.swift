@@ -62,7 +62,7 @@ struct DocumentationTests {
     var known = 0
     for line in blocks.joined(separator: "\n").split(separator: "\n") {
       for command in Self.commands(of: line) where command.first == "nocturne" {
-        let words = Array(command.dropFirst())
+        let words = Command.movingLeadingNodeOption(Array(command.dropFirst()))
         let arguments = try #require(try? ArgumentParser.parse(words), "\(line)")
         guard [.run, .check, .replay, .shrink].contains(arguments.command),
           let name = arguments.operands.first, !name.hasSuffix(ScenarioLocator.suffix),
