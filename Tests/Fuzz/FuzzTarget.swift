@@ -5,6 +5,7 @@ import Commands
 import Cryptography
 import Determinism
 import Diagnostics
+import Linearizability
 import NocturneLedger
 import PBFT
 import Registration
@@ -51,6 +52,12 @@ struct FuzzTarget: Sendable {
       }
     },
     FuzzTarget(name: "audit", run: auditEditedLedger),
+    FuzzTarget(name: "history") { bytes in
+      for hasKeys in [false, true] {
+        let file = HistoryFile(name: "fuzz.edn", bytes: bytes, hasKeys: hasKeys)
+        _ = file.check(limit: 100_000)?.conflict?.timeline(client: "process", unit: "line")
+      }
+    },
     LogicTargets.formula,
     LogicTargets.automaton,
     LogicTargets.properties,

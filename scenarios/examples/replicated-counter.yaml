@@ -18,7 +18,7 @@ byzantine:
 duration: 10 s
 seeds: 1..20
 
-# The library supplies Agreement, SameState, AtMostOnce, CorrectResult and Progress.
+# The library supplies Agreement, SameState, AtMostOnce, CorrectResult, Progress and Linearizable.
 formulas:
   # No two increments (operation 0) return the same value.
   UniqueValues: "forall v: G (count q: executed(operation: 0, request: q, result: v) <= 1)"
@@ -50,6 +50,7 @@ cases:
       AtMostOnce: holds
       CorrectResult: holds
       Progress: holds
+      Linearizable: holds
       UniqueValues: holds
       ViewChange: holds
       completed: 50
@@ -66,8 +67,8 @@ cases:
   - name: two-byzantine
     set:
       unsafe: true
-      properties: [CorrectResult]
+      properties: [CorrectResult, Linearizable]
       byzantine: [{nodes: replicas 0..1, behaviours: [forgeReply]}]
       check.byzantine.nodes: replicas 0..1
       check.expect: {CorrectResult: violated}
-    expect: {CorrectResult: violated}
+    expect: {CorrectResult: violated, Linearizable: violated}

@@ -139,14 +139,15 @@ struct ConflictReducer<Model: SequentialModel> {
     return trial.run(goal: goal, limit: search.cache.steps + Self.trialLimit) == false
   }
 
-  /// The latest call that can produce a state in which `reader` gets its result.
+  /// The latest call that can produce a state in which `reader` gets its result. A failed
+  /// call counts only if there is no other.
   private func source(of reader: Int) -> Int? {
     func fits(_ state: Int32) -> Bool {
       search.cache.apply(search.calls[reader].operation, to: state).result
         == search.calls[reader].result
     }
     let others = states(before: .max).prefix(10_000).filter { !fits($0) }
-    return search.calls.indices.last { number in
+    func produces(_ number: Int) -> Bool {
       let call = search.calls[number]
       guard number != reader, !call.isReadOnly, hasBudget,
         history.records[number].first < min(end(reader), horizon)
@@ -156,6 +157,8 @@ struct ConflictReducer<Model: SequentialModel> {
         return call.result ?? next.result == next.result && fits(next.state)
       }
     }
+    return search.calls.indices.last { !history.records[$0].hasFailed && produces($0) }
+      ?? search.calls.indices.last { history.records[$0].hasFailed && produces($0) }
   }
 
   private mutating func describe(_ calls: [Int]) -> Conflict {

@@ -6,6 +6,9 @@ final class Numbering<Value: Canonical> {
   private var numbers = LookupTable<Fingerprint128, Int32>()
   private var writer = CanonicalWriter()
 
+  /// The size of the last value that was numbered.
+  var lastBytes: Int { writer.count }
+
   func number(of value: Value) -> Int32 {
     writer.reset()
     writer.encode(value)
@@ -17,6 +20,29 @@ final class Numbering<Value: Canonical> {
   }
 
   subscript(number: Int32) -> Value { values[Int(number)] }
+}
+
+/// The transitions of a model between numbered states. The model computes each one once.
+final class TransitionCache {
+  typealias Transition = (state: Int32, result: Int32)
+
+  /// The work of all searches on this cache, in steps.
+  var steps = 0
+  private var known = LookupTable<UInt64, Transition>()
+  private let compute: (_ operation: Int32, _ state: Int32) -> (Transition, bytes: Int)
+
+  init(_ compute: @escaping (Int32, Int32) -> (Transition, bytes: Int)) { self.compute = compute }
+
+  func apply(_ operation: Int32, to state: Int32) -> Transition {
+    steps += 1
+    let key = UInt64(operation) << 32 | UInt64(state)
+    if let transition = known[key] { return transition }
+    let (transition, bytes) = compute(operation, state)
+    // A new state takes time and memory, so the limit must count it.
+    steps += 50 + bytes / 4
+    known.insert(key, transition)
+    return transition
+  }
 }
 
 /// The calls on one key, and the search for their linearization.
@@ -45,7 +71,7 @@ final class KeyHistory<Model: SequentialModel> {
     search = Search(
       TransitionCache { [operations, results] operation, state in
         let next = model.apply(operations[operation], to: states[state])
-        return (states.number(of: next.state), results.number(of: next.result))
+        return ((states.number(of: next.state), results.number(of: next.result)), states.lastBytes)
       })
   }
 

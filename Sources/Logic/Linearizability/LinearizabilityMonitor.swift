@@ -30,7 +30,7 @@ public struct LinearizabilityMonitor<Fact, Model: SequentialModel>: Monitor {
   private var abandoned: [KeyHistory<Model>] = []
 
   /// Creates a monitor. The search for a key may take `limit.base` steps, and `limit.perOperation`
-  /// more for each operation. Beyond that the verdict is inconclusive.
+  /// more for each operation and for each 50 pairs that overlap. Beyond that it is inconclusive.
   public init(
     model: Model, limit: (base: Int, perOperation: Int) = (50_000_000, 10_000),
     event: @escaping (Fact) -> HistoryEvent<Model.Operation, Model.Result>?
@@ -51,7 +51,7 @@ public struct LinearizabilityMonitor<Fact, Model: SequentialModel>: Monitor {
 
   private mutating func check(_ key: KeyHistory<Model>, at moment: RunPosition) -> Violation? {
     let goal = key.search.returns.count
-    let steps = limit.base + limit.perOperation * key.records.count
+    let steps = limit.base + limit.perOperation * (key.records.count + key.search.overlaps / 50)
     let isLinearizable = key.search.run(goal: goal, limit: steps)
     if isLinearizable == nil { abandoned.append(key) }
     guard isLinearizable == false else { return nil }
@@ -67,6 +67,6 @@ public struct LinearizabilityMonitor<Fact, Model: SequentialModel>: Monitor {
 
   public func finalResult(end moment: RunPosition) -> MonitorResult {
     if abandoned.isEmpty { return MonitorResult(history.hasResults ? .holds : .vacuous) }
-    return MonitorResult(.inconclusive, obligation: "too many operations overlap to try all orders")
+    return MonitorResult(.inconclusive, obligation: "too many operations overlap or have no answer")
   }
 }

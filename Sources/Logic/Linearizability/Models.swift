@@ -48,6 +48,7 @@ public struct RegisterModel: SequentialModel, Sendable {
     case .read: return (state, .value(state))
     case .write(let value): return (value, .ok)
     case .compareAndSet(let old, let new): return state == old ? (new, .ok) : (state, .mismatch)
+    case .append(""): return (state, .ok)
     case .append(let suffix):
       guard case .text(let text) = state else { return (.text(suffix), .ok) }
       return (.text(text + suffix), .ok)
@@ -128,7 +129,11 @@ extension RegisterModel.Value {
     switch self {
     case .empty: writer.put(UInt8(0))
     case .integer(let value): writer.encode(tag: 1, value)
-    case .text(let text): writer.encode(tag: 2, text)
+    case .text(var text):
+      writer.put(UInt8(2))
+      writer.put(UInt32(text.utf8.count))
+      // Appends make many long states, and this copies their bytes only once.
+      text.withUTF8 { unsafe writer.put(raw: UnsafeRawBufferPointer($0)) }
     }
   }
 

@@ -1,31 +1,8 @@
 import Determinism
 
-/// The transitions of a model between numbered states. The model computes each one once.
-final class TransitionCache {
-  typealias Transition = (state: Int32, result: Int32)
-
-  /// The work of all searches on this cache, in steps.
-  var steps = 0
-  private var known = LookupTable<UInt64, Transition>()
-  private let compute: (_ operation: Int32, _ state: Int32) -> Transition
-
-  init(_ compute: @escaping (Int32, Int32) -> Transition) { self.compute = compute }
-
-  func apply(_ operation: Int32, to state: Int32) -> Transition {
-    steps += 1
-    let key = UInt64(operation) << 32 | UInt64(state)
-    if let transition = known[key] { return transition }
-    // A new state takes time and memory, so the limit must count it.
-    steps += 50
-    let transition = compute(operation, state)
-    known.insert(key, transition)
-    return transition
-  }
-}
-
 /// A depth-first search for a linearization of the calls on one key.
 ///
-/// The search keeps its path. After a new event it goes back only to the start of that call.
+/// The search keeps its path. After a new event it goes back only as far as it must.
 ///
 /// To linearize a call without an answer is a *guess*. If dead ends depended on all earlier
 /// guesses, the search would try every subset of them. So at first it may repeat a guess after any
@@ -70,12 +47,16 @@ struct Search {
     var mark = 0
     /// The next move to try; -1 before the first.
     var cursor = -1
+    /// The search's `version` for which `cursor` is valid.
+    var version = 0
   }
 
   let cache: TransitionCache
   private(set) var calls: [Call] = []
   /// The calls that have returned, in that order.
   private(set) var returns: [Int] = []
+  /// The sum over all returns of the calls that are open then and have returned since.
+  private(set) var overlaps = 0
   /// The latest deadline of any path. After a failure, no path gets past this return.
   private(set) var furthest = 0
   /// For each state, the earliest deadline under which a path has entered it.
@@ -86,6 +67,8 @@ struct Search {
   private var unanswered: [Int] = []
   /// For each operation, how often the path guesses it, and whether that number is limited.
   private var usage: [(guesses: Int, isCounted: Bool)] = []
+  /// The number of calls that have ended. Each end changes the moves of earlier frames.
+  private var version = 0
   private var roots: [Int32]
   private var path: [Frame] = []
   /// For each key of a frame that failed, a list in `links` of the guesses with which it failed.
@@ -111,9 +94,15 @@ struct Search {
   mutating func complete(_ call: Int, result: Int32?, isReadOnly: Bool) {
     cancel(call)
     (calls[call].result, calls[call].isReadOnly) = (result, isReadOnly)
+    // Going on from the last state that fits saves most of the backtracking.
+    let fit = frames(sinceStartOf: call).last {
+      cache.apply(calls[call].operation, to: path[$0].state).result == result
+    }
+    while let fit, path.count > fit + 1 { pop() }
     returns.append(call)
     overlapping.append([])
     for index in calls[call].start..<returns.count { overlapping[index].append(Int32(call)) }
+    overlaps += returns.count - calls[call].start
     cache.steps += returns.count - calls[call].start
   }
 
@@ -123,8 +112,21 @@ struct Search {
       cache.steps += unanswered.count - index
       unanswered.remove(at: index)
     }
-    while path.count > 1, path[path.count - 2].deadline >= calls[call].start { pop() }
-    if !path.isEmpty { path[path.count - 1].cursor = -1 }
+    let operation = calls[call].operation
+    if usage[Int(operation)].guesses > 0 {
+      let window = frames(sinceStartOf: call).dropFirst()
+      cache.steps += window.count / 4
+      let guess = window.first {
+        path[$0].stateBefore >= 0 && calls[path[$0].call].operation == operation
+      }
+      while path.count > guess ?? .max { pop() }
+    }
+    version += 1
+  }
+
+  /// The indices of the frames at which the call can be next.
+  private func frames(sinceStartOf call: Int) -> Range<Int> {
+    path.prefixCount { $0.deadline < calls[call].start }..<path.count
   }
 
   // MARK: Searching
@@ -146,6 +148,10 @@ struct Search {
         continue
       }
       if cache.steps >= limit { return nil }
+      if frame.version != version {
+        (path[path.count - 1].cursor, path[path.count - 1].version) = (-1, version)
+        continue
+      }
       if advance(from: frame) { continue }
       recordDeadEnd(frame)
       pop()

@@ -25,6 +25,7 @@ struct Counter: StateMachine {
   }
 
   static func falsify(_ result: UInt64) -> UInt64 { result + 1 }
+  static func isReadOnly(_ operation: Operation) -> Bool { operation == .read }
 }
 
 extension SystemEntry {

@@ -13,7 +13,7 @@ struct History {
       events.enumerated().map { ($1, 0, UInt64($0 + 1)) }, model: KeyValueModel(), limit: limit)
   }
 
-  func monitor(limit: (Int, Int) = (20_000_000, 10_000)) -> MonitorResult {
+  func monitor(limit: (Int, Int) = (50_000_000, 10_000)) -> MonitorResult {
     var monitor = LinearizabilityMonitor<Event, _>(model: KeyValueModel(), limit: limit) { $0 }
     var moment = RunPosition(step: 0, microseconds: 0, node: 0)
     for event in events {

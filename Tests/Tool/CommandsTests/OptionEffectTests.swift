@@ -20,7 +20,7 @@ struct OptionEffectTests {
     "new scenario a --folder @/o", "ltl parse G!p", "ltl check G!p", "ltl translate G!p",
     "ltl eval G!p --cycle -",
     "ltl explain G!p --cycle -", "ltl monitor G!p --finite p", "ltl equivalent G!p q",
-    "ltl batch @/t.csv", "audit @/s", "claims MTR-037",
+    "ltl batch @/t.csv", "audit @/s", "history check @/h.edn", "claims MTR-037",
     "hunt @/v.yaml --case known --runs 40 --out @/o",
     "spec parse @/Count.tla", "spec check @/Count.tla",
   ]
@@ -73,6 +73,7 @@ struct OptionEffectTests {
     let file = try folder.file(
       "v.yaml", StatusTests.vote.replacing("cases: [", with: "cases: [\(known), "))
     _ = try folder.file("t.csv", "formula,prefix,cycle\nG!p,p,p\n")
+    _ = try folder.file("h.edn", HistoryCommandTests.staleRead)
     _ = try folder.file("Count.tla", SpecCommandTests.module)
     _ = try folder.file("Count.cfg", "\\* expect: verdict=holds\nSPECIFICATION Spec")
     if line.contains("@/r") { _ = nocturne(["run", file, "--out", root + "/r"]) }

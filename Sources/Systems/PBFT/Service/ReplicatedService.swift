@@ -40,12 +40,22 @@ enum ServiceTimer: Labelled {
 /// The facts that formulas can name. `operation` is the index of the operation's case.
 @Canonical @Labelled @Facts
 enum ServiceFact: Facts {
-  case submitted(request: UInt64)
+  case submitted(request: UInt64, operation: EncodedOperation)
   case accepted(request: UInt64, result: UInt64)
   case decided(slot: UInt64, batch: Digest)
   case executed(slot: UInt64, request: UInt64, operation: UInt8, result: UInt64)
   case state(slot: UInt64, digest: Digest)
   case view(replica: NodeID, view: UInt32)
+}
+
+/// An operation in a fact. Formulas see the index of its case; `Linearizable` decodes the bytes.
+@Canonical
+struct EncodedOperation: Canonical, FactValue, CustomStringConvertible {
+  let label: UInt8
+  let bytes: [UInt8]
+
+  var factValue: UInt64 { UInt64(label) }
+  var description: String { "\(label)" }
 }
 
 @Canonical
@@ -116,10 +126,12 @@ struct ServiceWorkload<M: StateMachine>: Workload {
   let replicaKeys: [PublicKey]
 
   func makeMessage(for request: ClientRequest, _ context: inout Context<S>) -> S.Message {
-    context.observe(.submitted(request: request.id))
+    let operation = M.operation(for: request)
+    let encoded = EncodedOperation(label: operation.label, bytes: operation.canonicalBytes)
+    context.observe(.submitted(request: request.id, operation: encoded))
     let body = ServiceRequest<M>.Body(
       id: request.id, lane: LaneKey(client: key, lane: request.lane), sequence: request.sequence,
-      operation: M.operation(for: request))
+      operation: operation)
     return .request(ServiceRequest(body: body, signature: context.sign(body, .command)))
   }
 

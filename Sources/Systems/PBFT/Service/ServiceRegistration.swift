@@ -20,7 +20,8 @@ extension SystemEntry {
     ) { _ in .forge(.forgeReply) }
     let stores = schema.stores.map(\.name)
     let blueprint = Blueprint<ServiceNode<M>>(
-      properties: ServiceProperties.properties, requestTimer: .client(.due),
+      properties: ServiceProperties.properties + [ServiceModel.property(initialState)],
+      requestTimer: .client(.due),
       behaviours: BehaviourDefinition.all + BehaviourDefinition.pbft { .consensus($0) } + [
         forgeReply
       ],

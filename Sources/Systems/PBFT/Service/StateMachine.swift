@@ -16,4 +16,37 @@ public protocol StateMachine: Canonical {
   static func operation(for request: ClientRequest) -> Operation
   /// The wrong result that a Byzantine replica sends in place of the correct result.
   static func falsify(_ result: Result) -> Result
+  /// Whether the operation never changes the state; false by default. True makes the check of
+  /// `Linearizable` much faster if many such operations overlap.
+  static func isReadOnly(_ operation: Operation) -> Bool
+}
+
+extension StateMachine {
+  public static func isReadOnly(_ operation: Operation) -> Bool { false }
+}
+
+/// A state machine as the specification of its own replicated service.
+struct ServiceModel<M: StateMachine>: SequentialModel {
+  let initialState: M
+
+  static func property(_ initialState: M) -> Property<ServiceFact> {
+    .linearizable(model: Self(initialState: initialState)) { fact in
+      switch fact {
+      case .submitted(let request, let operation):
+        (try? M.Operation(canonicalBytes: operation.bytes)).map { .invoke(id: request, $0) }
+      case .accepted(let request, let result): .complete(id: request, result)
+      default: nil
+      }
+    }
+  }
+
+  func apply(_ operation: M.Operation, to state: M) -> (state: M, result: UInt64) {
+    var state = state
+    let result = state.apply(operation)
+    return (state, result.factValue)
+  }
+
+  func isReadOnly(_ operation: M.Operation, returning _: UInt64?) -> Bool {
+    M.isReadOnly(operation)
+  }
 }

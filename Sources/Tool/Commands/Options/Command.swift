@@ -1,6 +1,6 @@
 /// The names of the subcommands of `nocturne`.
 public enum Command: String, CaseIterable, Sendable {
-  case run, replay, hunt, check, spec, ltl, audit, report, merge, results, shrink
+  case run, replay, hunt, check, spec, ltl, history, audit, report, merge, results, shrink
   case claims, list, new, explain, bench, completion, help, version
 
   /// The command's help text and implementation.
@@ -16,6 +16,7 @@ public enum Command: String, CaseIterable, Sendable {
     case .hunt: .hunt
     case .list: .list
     case .claims: .claims
+    case .history: .history
     case .audit: .audit
     case .bench: .bench
     case .shrink: .shrink

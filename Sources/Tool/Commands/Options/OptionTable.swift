@@ -16,7 +16,7 @@ public enum OptionTable {
     .until, .only, .trace, .property, .budget, .out, .ledger, .genesis, .emit, .peers, .rounds,
     .bounds, .search, .reduce, .workers, .walks, .steps, .states, .memory, .time, .depth,
     .spill, .checkpoint, .resume, .checkpointEvery, .noExpect, .graph, .save, .explore, .around,
-    .config, .library,
+    .config, .library, .model, .limit,
     .scenarios, .systems, .models, .mutants, .propositions, .parameters,
     .dialect, .prefix, .cycle, .finite, .to, .quick, .automaton, .task,
     .shard, .report, .format, .compare, .threshold,
@@ -268,7 +268,7 @@ extension Option {
     [
       .hunt, .run, .replay, .check, .spec, .shrink, .list, .ltl, .audit, .bench, .report, .merge,
       .results,
-      .claims,
+      .claims, .history,
     ],
     excludes: ["emit", "graph", "explore", "format"],
     "One JSON document on standard output")

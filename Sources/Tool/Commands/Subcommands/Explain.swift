@@ -13,7 +13,7 @@ extension Subcommand {
   static let diagnostics = DiagnosticRegistry([
     OptionDiagnostic.self, UsageDiagnostic.self, RunDiagnostic.self, CheckDiagnostic.self,
     CheckpointDiagnostic.self, SpillDiagnostic.self,
-    StoredResultDiagnostic.self, ClaimDiagnostic.self,
+    StoredResultDiagnostic.self, ClaimDiagnostic.self, HistoryDiagnostic.self,
     ScenarioDiagnostic.self, LogicDiagnostic.self, SpecDiagnostic.self,
   ])
 }

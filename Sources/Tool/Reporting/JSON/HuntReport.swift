@@ -208,9 +208,11 @@ public struct HuntReport: Sendable {
         + (shrunk.isIncomplete ? "; 'shrink' can go on from this file." : ".")
     }
     var lines = ["verdict: \(violation.property) \(violation.verdict.rawValue)"]
-    lines += [violation.explanation, story].flatMap {
-      Text.wrapped(Text.abbreviatingHashes($0), indent: 2)
-    }
+    // Lines after the first are a drawing.
+    let parts = violation.explanation.split(separator: "\n").map(String.init)
+    lines += Text.wrapped(Text.abbreviatingHashes(parts.first ?? ""), indent: 2)
+    lines += parts.dropFirst().map { "    " + Text.printable($0) }
+    lines += Text.wrapped(Text.abbreviatingHashes(story), indent: 2)
     if let replay = violation.replay { lines.append("replay: \(replay)") }
     if let original = violation.original, original != violation.saved {
       lines.append("to test a fix, run the unshrunk file: \(original)")

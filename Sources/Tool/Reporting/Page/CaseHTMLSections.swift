@@ -261,6 +261,10 @@ struct CaseHTMLSections {
         html += "<pre>\(entry.replay)</pre>"
       }
     }
+    for drawing in item.notable.compactMap(\.result.violation?.drawing) where !drawing.isEmpty {
+      html +=
+        "<pre style='white-space:pre;overflow-x:auto'>\(drawing.map { "\($0)\n" as Markup })</pre>"
+    }
     let properties = (item.notable + item.properties.filter { !$0.isNotable }).map {
       summary -> [Markup] in
       [

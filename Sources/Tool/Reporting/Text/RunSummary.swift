@@ -52,6 +52,12 @@ public struct RunSummary: Sendable {
       lines.append("… and \(NumberFormat.withCommas(sentences.count - 3)) more.")
     }
     let failedFirst = report.cases.filter { !$0.isMet } + report.cases
+    let drawings = failedFirst.lazy.flatMap(\.notable).map {
+      ($0.name, $0.result.violation?.drawing)
+    }
+    if let (name, drawing) = drawings.first(where: { $1?.isEmpty == false }), let drawing {
+      lines += ["", Text.printable("The conflict in \(name):")] + drawing.map { "  " + $0 }
+    }
     if let spec = failedFirst.lazy.compactMap(\.specs.firstMismatched).first {
       lines += [""] + spec.mismatchLines(isBrief: true)
     }

@@ -1,8 +1,21 @@
 import Determinism
 public import Outcomes
-import TemporalLogic
+package import TemporalLogic
 
 // The sentences that all report formats share.
+
+extension Violation {
+  /// The explanation without its drawing.
+  package var sentence: String { String(explanation.prefix { $0 != "\n" }) }
+
+  /// The further lines of the explanation, such as a timeline. They must not be wrapped.
+  package var drawing: [String] {
+    explanation.split(separator: "\n").dropFirst().map { Text.printable(String($0)) }
+  }
+
+  /// The headline or else the sentence, and then the lines of the drawing.
+  package var brief: String { ([headline ?? sentence] + drawing).joined(separator: "\n") }
+}
 
 extension PropertySummary {
   /// Whether summaries name the property: it is violated, undecided or not as expected.
@@ -29,7 +42,7 @@ extension PropertySummary {
     } else if expectation.isExplicit {
       text += ", but the scenario expects '\(TextReport.describe(expectation))'"
     }
-    let why = result.violation.map { $0.headline ?? $0.explanation } ?? result.obligation
+    let why = result.violation.map { $0.headline ?? $0.sentence } ?? result.obligation
     return text + (why.map { ": \($0)" } ?? "") + "."
   }
 }

@@ -13,6 +13,7 @@ extension TextReport {
         explainVerdict(property, runs: item.runs).flatMap {
           Text.wrapped($0, indent: 4, hanging: 6)
         })
+      appendLines((property.result.violation?.drawing ?? []).map { Text.spaces(6) + $0 })
       if !property.isExpected || property.verdict == .violated, let replay = property.replay,
         replay != item.replay
       {
@@ -80,7 +81,7 @@ extension TextReport {
     var place = ""
     if let violation = property.result.violation {
       place = "at step \(NumberFormat.withCommas(violation.step)), "
-      place += "\(NumberFormat.milliseconds(violation.microseconds)): \(violation.explanation)"
+      place += "\(NumberFormat.milliseconds(violation.microseconds)): \(violation.sentence)"
     }
     if runs <= 1 { return [place.isEmpty ? "violated" : place] }
     let share =

@@ -138,7 +138,7 @@ struct HuntedCase: Sendable {
       run.violations.append(
         HuntReport.Violation(
           property: property.name, verdict: result.verdict,
-          explanation: result.violation.map { $0.headline ?? $0.explanation } ?? result.obligation
+          explanation: result.violation?.brief ?? result.obligation
             ?? "",
           scenario: yaml(of: document, seed: seed, expecting: (property.name, result.verdict))))
     }

@@ -6,9 +6,11 @@ enum ScenarioHeader {
   /// The maximum line length.
   static let width = 100
 
-  /// Returns the header and a blank line. `command` is not wrapped, so that it can be copied.
-  static func formatComment(_ lines: [String], origin command: String) -> String {
-    let all = (lines + [origin]).flatMap(wrapToCommentWidth) + [command]
+  /// Returns the header and a blank line. `drawing` and `command` are not wrapped.
+  static func formatComment(_ lines: [String], drawing: [String] = [], origin command: String)
+    -> String
+  {
+    let all = lines.flatMap(wrapToCommentWidth) + drawing + wrapToCommentWidth(origin) + [command]
     return all.map { "# \($0)\n" }.joined() + "\n"
   }
 

@@ -85,7 +85,7 @@ extension ScenarioRunner {
       property: property, isScripted: shrinker.best.steps != nil, before: first.size.figures,
       after: shrinker.best.size.figures, candidates: shrinker.candidates, out: nil,
       isIncomplete: !shrinker.isFinished)
-    summary.explanation = shrinker.best.violation.headline ?? shrinker.best.violation.explanation
+    summary.explanation = shrinker.best.violation.brief
     summary.stoppedBeforeScripting = !shrinker.isFinished && !shrinker.hasTriedSchedule
     return ShrinkResult(scenario: scenario.text, summary: summary)
   }

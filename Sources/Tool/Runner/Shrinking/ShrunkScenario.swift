@@ -1,5 +1,6 @@
 import NocturneKit
 import Outcomes
+import Reporting
 
 /// Formats a shrunk run or a model checker's counterexample as an editable scenario file.
 struct ShrunkScenario {
@@ -56,7 +57,7 @@ struct ShrunkScenario {
       "\(ScenarioHeader.mark)\(source.reference)\(place), seed \(seed), \(work)"
         + (run.verdict == .violated ? "it violates \(property):" : "\(property) stays open:")
     ]
-    lines.append(run.violation.explanation + ".")
+    lines.append(run.violation.sentence + ".")
     for (what, old, new) in [
       ("nodes", UInt64(before.nodes), UInt64(after.nodes)), ("faults", before.faults, after.faults),
       ("steps", before.steps, after.steps), ("messages", before.messages, after.messages),
@@ -68,7 +69,8 @@ struct ShrunkScenario {
         "Seed \(run.seed) shows it with fewer faults than seed \(seed): this is that run.")
     }
     if let note = InactiveByzantineNodes(run).note { lines.append(note) }
-    return ScenarioHeader.formatComment(lines, origin: source.replay)
+    return ScenarioHeader.formatComment(
+      lines, drawing: run.violation.drawing, origin: source.replay)
   }
 
   private var checkedComments: String {

@@ -1,0 +1,65 @@
+import Diagnostics
+import Host
+import NocturneKit
+import Reporting
+import Runner
+
+extension Subcommand {
+  static let history = Subcommand(
+    summary: "Check that a history of Jepsen is linearizable",
+    details: """
+      FILE holds Jepsen's operations as EDN maps, as JSON objects, or as lines of its log. The \
+      functions are read, write, cas, get, put and append. An operation that ends with 'fail' had \
+      no effect; one that ends with 'info', or not at all, may have had one. The exit code is 0 if \
+      every file is linearizable, 1 if one is not, and 2 if the search reached its limit or no \
+      operation succeeded.
+      """,
+    operands: Operands("check FILE…", count: 2...Operands.many, kind: .verb(["check"])),
+    action: checkHistories)
+}
+
+extension Option {
+  public static let model = valueOption(
+    "model", "MODEL", .word(["register", "kv"]), [.history],
+    "One register with compare-and-set, or one for each key (default: register)")
+  public static let limit = valueOption(
+    "limit", "N", .integer(1...2_000_000_000), [.history],
+    "Give up on a file after N steps of the search (default: \(HistoryCheck.defaultLimit))")
+}
+
+private func checkHistories(
+  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
+) -> ExitCode {
+  var (report, diagnostics, exit) = (HistoryReport(), [Diagnostic](), ExitCode.met)
+  for path in arguments.operands.dropFirst() {
+    let file: HistoryFile
+    do {
+      file = HistoryFile(
+        name: path, bytes: try FileSystem.content(of: path, limit: 1 << 30),
+        hasKeys: arguments.stringValue(.model) == "kv")
+    } catch {
+      diagnostics.append(error.diagnostic)
+      exit = exit.combined(with: FileSystem.kind(of: path) == nil ? .badInput : .inputOutput)
+      continue
+    }
+    guard let check = file.check(limit: arguments.intValue(.limit) ?? HistoryCheck.defaultLimit)
+    else {
+      diagnostics += [file.error].compactMap(\.self)
+      exit = exit.combined(with: .badInput)
+      continue
+    }
+    report.files.append((path, check))
+    if !arguments.has(.json) { console.write(HistoryReport.text(of: check, path: path)) }
+    if check.verdict != .holds {
+      exit = exit.combined(with: check.verdict == .violated ? .unmet : .inconclusive)
+    }
+  }
+  if exit == .badInput {
+    return Command.failWithDiagnostics(diagnostics, exit, arguments, console)
+  }
+  if arguments.has(.json) {
+    console.writeLine(report.json(exit: Int(exit.rawValue), diagnostics: diagnostics))
+  }
+  console.writeError(diagnostics.rendered)
+  return exit
+}

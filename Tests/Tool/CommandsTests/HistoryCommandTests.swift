@@ -1,0 +1,82 @@
+import Testing
+
+@testable import Commands
+@testable import Host
+
+@Suite("Linearizability on the command line")
+struct HistoryCommandTests {
+  static let staleRead = """
+    {:process 0, :type :invoke, :f :write, :value 1}
+    {:process 0, :type :ok, :f :write, :value 1}
+    {:process 1, :type :invoke, :f :write, :value 2}
+    {:process 1, :type :ok, :f :write, :value 2}
+    {:process 2, :type :invoke, :f :read, :value nil}
+    {:process 2, :type :ok, :f :read, :value 1}
+
+    """
+
+  private static let forged = [
+    "replicated-counter", "--case", "two-byzantine", "--crypto", "ideal",
+  ]
+  private var row: Regex<(Substring, Substring)> {
+    /\n[ #]+\|-+\| +client \d: (increment|read) -> \d+  \(steps .*  <- imposs/
+  }
+
+  private func check(_ texts: String..., options: [String] = []) throws -> Answer {
+    let folder = try TemporaryFolder()
+    let files = try texts.enumerated().map { try folder.file("\($0).edn", $1) }
+    return nocturne(["history", "check"] + files + options)
+  }
+
+  @Test("The guide shows what the program prints")
+  func timeline() throws {
+    let answer = try check(Self.staleRead)
+    let guide = try fileText(Path.join(ReferenceTests.root, "Sources/Guides/Linearizability.md"))
+    let evidence = answer.output.drop { $0 != "\n" }
+    #expect(answer.exit == .unmet && evidence.contains("<- impossible") && guide.contains(evidence))
+  }
+
+  @Test("The exit code is that of the worst file")
+  func exitCodes() throws {
+    let good = Self.staleRead.replacing(":read, :value 1", with: ":read, :value 2")
+    #expect(try check(good).exit == .met)
+    #expect(try check(good, Self.staleRead, good).exit == .unmet)
+    #expect(try check(good, options: ["--limit", "1"]).exit == .inconclusive)
+    #expect(try check("{:process 0, :type :invoke, :f :read}").exit == .inconclusive)
+    #expect(nocturne(["history", "check", "no-such-file.edn"]).exit == .badInput)
+    let bad = try check(Self.staleRead, "{:process 0, :type :invok, :f :read}")
+    #expect(bad.exit == .badInput && bad.errors.contains("1.edn:1:20: error: unknown type"))
+  }
+
+  @Test("JSON lists the operations of the conflict")
+  func json() throws {
+    let output = try check(Self.staleRead, options: ["--json"]).output
+    #expect(output.contains(#""verdict":"violated","operations":3"#))
+    #expect(output.contains(#""operation":"read()","result":"1","fromLine":5,"toLine":6}"#))
+  }
+
+  @Test("Every report of a run draws the timeline", arguments: ["run", "replay", "shrink", "hunt"])
+  func reports(command: String) throws {
+    let folder = try TemporaryFolder()
+    let options =
+      switch command {
+      case "run": ["--seed", "1", "--out", folder.path]
+      case "replay": ["--seed", "1"]
+      case "shrink": ["--seed", "1", "--property", "Linearizable", "--budget", "5"]
+      default: ["--runs", "1", "--budget", "5", "--set", "expect={}", "--out", folder.path]
+      }
+    let answer = nocturne([command] + Self.forged + options)
+    #expect(answer.output.contains(row), "\(answer)")
+    guard command == "run" else { return }
+    _ = nocturne(["report", folder.path, "--out", folder.path + "/page.html"])
+    #expect(try fileText(folder.path + "/page.html").contains("overflow-x:auto'>|--"))
+  }
+
+  @Test("'check' says that it leaves the property out, and refuses to check it")
+  func modelChecking() throws {
+    let folder = try TemporaryFolder()
+    let words = ["check", "replicated-counter", "--case", "two-byzantine", "--out", folder.path]
+    #expect(nocturne(words).output.contains("NOT checked Linearizable"))
+    #expect(nocturne(words + ["--property", "Linearizable"]).errors.contains("has no formula"))
+  }
+}
