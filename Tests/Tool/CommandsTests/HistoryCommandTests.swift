@@ -18,9 +18,6 @@ struct HistoryCommandTests {
   private static let forged = [
     "replicated-counter", "--case", "two-byzantine", "--crypto", "ideal",
   ]
-  private var row: Regex<(Substring, Substring)> {
-    /\n[ #]+\|-+\| +client \d: (increment|read) -> \d+  \(steps .*  <- imposs/
-  }
 
   private func check(_ texts: String..., options: [String] = []) throws -> Answer {
     let folder = try TemporaryFolder()
@@ -66,7 +63,7 @@ struct HistoryCommandTests {
       default: ["--runs", "1", "--budget", "5", "--set", "expect={}", "--out", folder.path]
       }
     let answer = nocturne([command] + Self.forged + options)
-    #expect(answer.output.contains(row), "\(answer)")
+    #expect(answer.output.contains("  |--|  client 0: increment -> 2  (steps "), "\(answer)")
     guard command == "run" else { return }
     _ = nocturne(["report", folder.path, "--out", folder.path + "/page.html"])
     #expect(try fileText(folder.path + "/page.html").contains("overflow-x:auto'>|--"))

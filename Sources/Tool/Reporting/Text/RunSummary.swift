@@ -52,12 +52,7 @@ public struct RunSummary: Sendable {
       lines.append("… and \(NumberFormat.withCommas(sentences.count - 3)) more.")
     }
     let failedFirst = report.cases.filter { !$0.isMet } + report.cases
-    let drawings = failedFirst.lazy.flatMap(\.notable).map {
-      ($0.name, $0.result.violation?.drawing)
-    }
-    if let (name, drawing) = drawings.first(where: { $1?.isEmpty == false }), let drawing {
-      lines += ["", Text.printable("The conflict in \(name):")] + drawing.map { "  " + $0 }
-    }
+    lines += failedFirst.compactMap(drawingLines).first ?? []
     if let spec = failedFirst.lazy.compactMap(\.specs.firstMismatched).first {
       lines += [""] + spec.mismatchLines(isBrief: true)
     }
@@ -68,6 +63,17 @@ public struct RunSummary: Sendable {
     }
     if report.hasFailedFast { lines.append("It ENDED EARLY, because \(report.earlyEndReason).") }
     if report.isInterrupted { lines.append("It was STOPPED before all runs were made.") }
+  }
+
+  /// The first drawing of a violation in the case, with a title.
+  private func drawingLines(_ item: CaseReport) -> [String]? {
+    for property in item.notable {
+      guard let drawing = property.result.violation?.drawing, !drawing.isEmpty else { continue }
+      let place = report.cases.count > 1 ? ", case \(item.name)" : ""
+      return ["", Text.printable("The conflict in \(property.name)\(place):")]
+        + drawing.map { "  " + $0 }
+    }
+    return nil
   }
 
   private mutating func appendMetricLines(_ item: CaseReport) {

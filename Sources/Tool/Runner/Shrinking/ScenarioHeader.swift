@@ -10,7 +10,8 @@ enum ScenarioHeader {
   static func formatComment(_ lines: [String], drawing: [String] = [], origin command: String)
     -> String
   {
-    let all = lines.flatMap(wrapToCommentWidth) + drawing + wrapToCommentWidth(origin) + [command]
+    let conflict = drawing.isEmpty ? [] : ["The conflict:"] + drawing.map { "  " + $0 }
+    let all = lines.flatMap(wrapToCommentWidth) + conflict + wrapToCommentWidth(origin) + [command]
     return all.map { "# \($0)\n" }.joined() + "\n"
   }
 
