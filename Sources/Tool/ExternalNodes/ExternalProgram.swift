@@ -1,5 +1,5 @@
 package import NocturneKit
-import Host
+import ModelChecking
 package import Outcomes
 import Synchronization
 
@@ -169,7 +169,8 @@ package final class ExternalProgram: NodeHost {
     }
     let effort = max(
       conversation.exchangeCount, request.search == .random ? 0 : Self.minMergeExchanges)
-    let hasMerged = session.testMerges(maxExchanges: Interrupt.isRequested ? 0 : effort)
+    let hasMerged = session.testMerges(
+      maxExchanges: effort, shouldStop: request.options.limits.shouldStop)
     if let (_, failure) = finish(conversation, hasViolation: false) { throw failed(failure) }
     // The report includes the CPU time of the children that have ended.
     if request.search != .random { close() }

@@ -47,7 +47,7 @@ struct HelloTests {
     #expect(NodeCommand(text, timeoutMilliseconds: 1)?.words == words)
   }
 
-  @Test("A second process repeats all of the first runs, and about a tenth of the later ones")
+  @Test("A second process repeats all of the first runs, and about a twentieth of the later ones")
   func verification() {
     var policy = VerificationPolicy()
     let choices = (1...10_000).map {
@@ -56,6 +56,6 @@ struct HelloTests {
     #expect(!choices.prefix(200).contains(nil))
     #expect(
       choices.indices.filter { choices[$0] == .new } == [0, 3, 15, 63, 255, 1_023, 4_095, 4_999])
-    #expect((490...510).contains(choices.suffix(5_000).count { $0 != nil }))
+    #expect((240...260).contains(choices.suffix(5_000).count { $0 != nil }))
   }
 }

@@ -29,6 +29,7 @@ struct Histories {
   private static let maxMerged = 4
   /// The number of steps over which a merged history is compared with the search.
   private static let walkLength = 16
+  private static let minTrials = 100
 
   private let conversation: Conversation
   private var steps: [Step] = []
@@ -137,7 +138,9 @@ struct Histories {
   ///
   /// An instance with one history takes steps that the search took from another. It then follows
   /// the search's steps at random, because an omitted field may matter only later.
-  mutating func testMerges(maxExchanges: Int) {
+  ///
+  /// - Parameter shouldStop: Ends the test early, but not before its first few trials.
+  mutating func testMerges(maxExchanges: Int, shouldStop: () -> Bool) {
     var trials: [(history: Int, step: Int)] = []
     for (_, state) in states.sorted(by: { $0.key < $1.key }) {
       for history in state.histories {
@@ -146,7 +149,8 @@ struct Histories {
     }
     random.shuffle(&trials)
     let end = conversation.exchangeCount + maxExchanges
-    for (history, first) in trials where conversation.exchangeCount < end {
+    for (number, (history, first)) in trials.enumerated() {
+      if conversation.exchangeCount >= end || number >= Self.minTrials && shouldStop() { return }
       guard let instance = takeInstance(at: history) else { return }
       var (taken, next) = (path(to: history), first as Int?)
       for _ in 0..<Self.walkLength {

@@ -119,9 +119,9 @@ final class Session: @unchecked Sendable {
   }
 
   /// Tests a sample of the states that a search has merged. Returns false if it has merged none.
-  func testMerges(maxExchanges: Int) -> Bool {
+  func testMerges(maxExchanges: Int, shouldStop: () -> Bool) -> Bool {
     withConversation {
-      histories?.testMerges(maxExchanges: maxExchanges)
+      histories?.testMerges(maxExchanges: maxExchanges, shouldStop: shouldStop)
       return histories?.hasDescriptions == true
     }
   }

@@ -9,7 +9,7 @@ struct VerificationPolicy {
 
   private var runs = 0
   private var violations = 0
-  /// The exchanges that may still be repeated. Every ten exchanges of a run add one.
+  /// The exchanges that may still be repeated. Every twenty exchanges of a run add one.
   private var allowance = 20_000
 
   /// A new process repeats the runs number 1, 4, 16 and so on, and the same numbers among the runs
@@ -20,7 +20,7 @@ struct VerificationPolicy {
     }
     runs += 1
     violations += hasViolation ? 1 : 0
-    allowance += length / 10
+    allowance += length / 20
     if isPowerOfFour(runs) || hasViolation && isPowerOfFour(violations) { return .new }
     guard allowance >= length else { return nil }
     allowance -= length

@@ -13,13 +13,16 @@ public enum TraceFormatter {
     var table = TextTable([
       .right(""), .right(""), .left(""), .left(""), .left(""), .right(""), .left(""),
     ])
+    // Long values get a line of their own, so that one message does not widen the whole column.
+    func isLong(_ entry: TraceEntry) -> Bool { entry.values.utf8.count > 64 }
     table.rows = entries.map { entry in
+      let values = isLong(entry) ? "" : entry.values
       let from = entry.from.map { Text.printable($0) + " → " } ?? ""
       let isEmpty = entry.length == 0 && entry.payload == 0
       return [
         "#\(entry.step)", NumberFormat.milliseconds(entry.microseconds),
         Text.printable(
-          entry.label.isEmpty ? entry.action : "\(entry.action) \(entry.label)\(entry.values)"),
+          entry.label.isEmpty ? entry.action : "\(entry.action) \(entry.label)\(values)"),
         from + Text.printable(entry.node),
         entry.view == 0 && entry.slot == 0 ? "" : "view \(entry.view) slot \(entry.slot)",
         isEmpty ? "" : NumberFormat.pluralised(entry.length, "byte"),
@@ -33,6 +36,7 @@ public enum TraceFormatter {
       })
     for (entry, line) in zip(entries.replacingDigestsWithNames(), table.renderLines(indent: 0)) {
       text += line + "\n"
+      if isLong(entry) { text += indent + Text.printable(String(entry.values.dropFirst())) + "\n" }
       if let forged = entry.forged { text += indent + Text.printable("forged by \(forged)") + "\n" }
       for detail in entry.logLines + entry.facts {
         text += indent + Text.abbreviatingHashes(detail) + "\n"
