@@ -30,6 +30,7 @@ public struct RuntimeFailure: CustomStringConvertible, Error, Canonical {
 /// A failure of the child process that hosts nodes in another language.
 @Canonical
 public struct ChildFailure: Error, Canonical {
+  /// The way in which the child has failed.
   @Canonical
   public enum Kind: Canonical {
     /// It ended, or closed its standard output.

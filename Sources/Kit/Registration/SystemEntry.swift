@@ -28,7 +28,7 @@ public struct SystemEntry: Sendable {
   /// Returns whether the named property is a formula, and whether it is a liveness property.
   public let classifyProperty: @Sendable (Scenario, String) -> (isFormula: Bool, isLiveness: Bool)
 
-  /// Returns a failure of a child process in any run so far; an exit only if there is no other.
+  /// Returns the latest failure of a child process. A hang or nondeterminism is never replaced.
   package private(set) var childFailure: @Sendable () -> RuntimeFailure? = { nil }
 
   /// Whether the system supports the heuristic reduction `--reduce hints`.

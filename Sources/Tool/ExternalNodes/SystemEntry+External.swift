@@ -70,7 +70,7 @@ extension Cluster<ReplicaOrClient<ExternalReplica, ExternalWorkload>> {
 }
 
 extension Blueprint where N: Forging {
-  /// The child takes far longer than the engine. So a specialised simulator would only slow the build.
+  /// The child is far slower than the engine, so a specialised simulator is not worth its build.
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
   fileprivate static func unspecialised(

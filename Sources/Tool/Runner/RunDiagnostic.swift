@@ -16,7 +16,6 @@ public enum RunDiagnostic: String, DiagnosticCode {
   case noMapping = "no-mapping"
   case staleSpecs = "stale-specs"
   case trapped
-  case childFailed = "child-failed"
 
   public var explanation: Explanation {
     switch self {
@@ -25,12 +24,6 @@ public enum RunDiagnostic: String, DiagnosticCode {
         "There is no such scenario",
         "A scenario is named by the path of its file, or by its name under scenarios/.",
         example: "nocturne run scenarios/ledger/noc-happy-160.yaml\nnocturne run noc-happy-160")
-    case .childFailed:
-      Explanation(
-        "The child process of '--node' has failed",
-        "It has exited, taken longer than '--node-timeout', broken the wire protocol, or replied "
-          + "differently to the same inputs. Guides/WireProtocol.md defines its lines.",
-        example: "nocturne run my-protocol --node 'python3 protocol.py' --node-timeout '60 s'")
     case .unknownSystem:
       Explanation(
         "There is no such system", "'nocturne list --systems' shows those of this program.",

@@ -73,13 +73,14 @@ public enum RunFailure: Error, CustomStringConvertible {
   }
 
   private static func text(_ message: String, _ details: [String]) -> String {
-    "error: \(message) [\(RunDiagnostic.childFailed.rawValue)]\n"
+    "error: \(message) [\(UsageDiagnostic.childFailed.rawValue)]\n"
       + details.map { "  \($0)\n" }.joined()
   }
 
   private static func childDiagnostic(_ message: String) -> Diagnostic {
     Diagnostic(
-      file: "--node", position: SourcePosition(line: 1, column: 1), code: RunDiagnostic.childFailed,
+      file: "--node", position: SourcePosition(line: 1, column: 1),
+      code: UsageDiagnostic.childFailed,
       message: message)
   }
 

@@ -12,6 +12,7 @@ public enum UsageDiagnostic: String, DiagnosticCode {
   case occupied = "occupied-path"
   case noLedger = "no-ledger"
   case fileSystem = "file-system"
+  case childFailed = "child-failed"
 
   public var explanation: Explanation {
     switch self {
@@ -24,6 +25,12 @@ public enum UsageDiagnostic: String, DiagnosticCode {
         "There is no such command",
         "The first word after 'nocturne' is a command. 'nocturne help' lists them.",
         example: "nocturne rum noc-happy-160\nnocturne run noc-happy-160")
+    case .childFailed:
+      Explanation(
+        "The child process of '--node' has failed",
+        "It has exited, taken longer than '--node-timeout', broken the wire protocol, or replied "
+          + "differently to the same inputs. Guides/WireProtocol.md defines its lines.",
+        example: "nocturne run my-protocol --node 'python3 protocol.py' --node-timeout '60 s'")
     case .missingOperand:
       Explanation(
         "The command needs another word", "'nocturne help COMMAND' shows which.",

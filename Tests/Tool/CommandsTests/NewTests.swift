@@ -68,7 +68,7 @@ struct NewTests {
     #expect(made.contains(adapter) && !made.contains { $0.contains("_test") })
     for path in made where path != ".nocturne-program" {
       for banned in ["{{NAME", "{{DASHED", "signed-vote", "VoteOnce", ReferenceTests.root] {
-        #expect(try !text(path).contains(banned), "\(path): \(banned)")
+        #expect(try text(path).contains(banned) == false, "\(path): \(banned)")
       }
     }
     #expect(try text(node).contains(#""temporal-logic""#))

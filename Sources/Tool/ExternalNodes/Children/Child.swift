@@ -40,7 +40,7 @@ package struct NodeCommand: Sendable {
 /// It is `Sendable` because only one conversation at a time uses it.
 final class Child: @unchecked Sendable {
   let hello: [UInt8]
-  /// The instances that the next input tells the child to free.
+  /// The instances for the `drop` field of the next input.
   var droppedInstances: [Int] = []
   private let process: LineProcess
   private let timeoutMilliseconds: UInt64

@@ -114,7 +114,7 @@ extension External.Message: TraceDescribable, SelfMutatingMessage {
     }
   }
 
-  /// A client's request. Its body is the list of the client, the request's number and the operation.
+  /// A client's request. Its body lists the client, the request's number and the operation.
   static func request(_ number: UInt64, from client: NodeID, _ operation: Payload) -> Self {
     var body: [UInt8] = []
     body.add("[", client.index)
@@ -123,7 +123,7 @@ extension External.Message: TraceDescribable, SelfMutatingMessage {
     return Self(label: UInt8(Hello.current.messages.count), body: Payload(trusting: body + [0x5D]))
   }
 
-  /// A reply to a client. Its body is the list of the request's number and the result.
+  /// A reply to a client. Its body lists the request's number and the result.
   static func reply(to number: UInt64, _ result: Payload) -> Self {
     var body: [UInt8] = []
     body.add("[", number)

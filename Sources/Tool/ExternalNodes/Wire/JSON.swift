@@ -50,8 +50,9 @@ struct JSON: Sendable {
 
   /// Whether the value is this string, written without escapes.
   func isString(_ ascii: StaticString) -> Bool {
+    // Safe: the buffer is only read.
     isString && bytes.count == ascii.utf8CodeUnitCount + 2
-      && ascii.withUTF8Buffer { unsafe bytes.dropFirst().dropLast().elementsEqual($0) }  // Safe: read only.
+      && ascii.withUTF8Buffer { unsafe bytes.dropFirst().dropLast().elementsEqual($0) }
   }
 
   /// - Parameter what: The value's name in the error.
