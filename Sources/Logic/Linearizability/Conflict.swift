@@ -11,7 +11,7 @@ public struct Conflict: Equatable, Sendable {
     public var start: UInt64
     /// The step or line of the answer.
     public var end: UInt64?
-    /// The ranks of both events in the history. Two events can have the same step.
+    /// The indices of both events in the history. Steps cannot order them, as two can be equal.
     var first: Int
     var last: Int?
   }
@@ -54,12 +54,12 @@ public struct Conflict: Equatable, Sendable {
 
 /// Reduces a history that is not linearizable to a ``Conflict``.
 ///
-/// Deleting a write could make an innocent read look wrong. So a call that leaves the conflict is
+/// Deleting a write could make a correct read look wrong. So a call that leaves the conflict is
 /// only weakened: it may have any result, or no effect. The calls that end before the conflict
 /// starts are replaced by all the states that they can produce.
 struct ConflictReducer<Model: SequentialModel> {
   private static var maxRows: Int { 12 }
-  /// The steps for one trial. Reducing may take ten times as many.
+  /// The step limit of one trial. The whole reduction may take ten times as many.
   private static var trialLimit: Int { 1_000_000 }
 
   private let history: KeyHistory<Model>

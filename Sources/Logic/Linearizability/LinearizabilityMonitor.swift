@@ -6,7 +6,7 @@ extension Property {
   ///
   /// - Parameters:
   ///   - model: Evaluated once for each run.
-  ///   - event: The history event that a fact stands for; nil for other facts.
+  ///   - event: Converts a fact to a history event; nil for other facts.
   public static func linearizable<Model: SequentialModel & SendableMetatype>(
     model: @autoclosure @escaping @Sendable () -> Model,
     event: @escaping @Sendable (Fact) -> HistoryEvent<Model.Operation, Model.Result>?

@@ -4,10 +4,11 @@ import Determinism
 ///
 /// The search keeps its path. After a new event it goes back only as far as it must.
 ///
-/// To linearize a call without an answer is a *guess*. If dead ends depended on all earlier
-/// guesses, the search would try every subset of them. So at first it may repeat a guess after any
-/// answered call. That only adds paths, so a failure is a real failure. If a successful path has
-/// used an operation too often, the search counts that operation from then on, and goes back.
+/// A *guess* linearizes a call that has no answer. Each such call can take effect only once, but
+/// enforcing that makes the search try every subset of the guesses. So the search relaxes the rule:
+/// after any answered call, it may repeat a guess. That only adds paths, so a failure is real.
+/// A successful path may use an operation more often than it was called. The search then enforces
+/// the rule for that operation, which is now *counted*, and backtracks.
 ///
 /// - Source: Wing and Gong, *Testing and verifying concurrent objects*, 1993. The cache of dead
 ///   ends is from Lowe, *Testing for linearizability*, 2017.
@@ -37,9 +38,9 @@ struct Search {
     var hash: (high: UInt64, low: UInt64) = (0, 0)
     /// The call's `frame` before this one.
     var earlierUse = -1
-    /// The guesses that cannot be made now, and those that never can be again: lists in `links`.
+    /// Two lists in `links`: the guesses that cannot be repeated now, and the counted ones.
     var guesses: (blocked: Int32, counted: Int32) = (-1, -1)
-    /// The index of the frame after the last answered call.
+    /// The index at which the guesses since the last answered call begin.
     var firstGuess = 1
     /// An operation that the path has guessed more often than it was called; else -1.
     var overused: Int32 = -1
@@ -55,13 +56,13 @@ struct Search {
   private(set) var calls: [Call] = []
   /// The calls that have returned, in that order.
   private(set) var returns: [Int] = []
-  /// The sum over all returns of the calls that are open then and have returned since.
+  /// The total length of the lists in `overlapping`.
   private(set) var overlaps = 0
   /// The latest deadline of any path. After a failure, no path gets past this return.
   private(set) var furthest = 0
   /// For each state, the earliest deadline under which a path has entered it.
   private(set) var firstEntered: [Int] = [-1]
-  /// For each return, the calls that are open then and have returned since, in that order.
+  /// For each return, the answered calls that were open at it, in the order of their returns.
   private var overlapping: [[Int32]] = []
   /// The calls without an answer that can change the state, in the order of their starts.
   private var unanswered: [Int] = []
@@ -71,9 +72,10 @@ struct Search {
   private var version = 0
   private var roots: [Int32]
   private var path: [Frame] = []
-  /// For each key of a frame that failed, a list in `links` of the guesses with which it failed.
+  /// For each failed frame's hash, a list in `links` of the guesses with which it failed.
   private var deadEnds = LookupTable<Fingerprint128, Int32>()
-  /// The failed frames after guesses, until the frame before those guesses fails too.
+  /// The failed frames that follow guesses. They become dead ends when the frame before the
+  /// guesses fails too.
   private var failedGuesses: [(key: Fingerprint128, blocked: Int32)] = []
   private var links: [(value: Int32, next: Int32)] = []
 
@@ -94,7 +96,7 @@ struct Search {
   mutating func complete(_ call: Int, result: Int32?, isReadOnly: Bool) {
     cancel(call)
     (calls[call].result, calls[call].isReadOnly) = (result, isReadOnly)
-    // Going on from the last state that fits saves most of the backtracking.
+    // Resume at the last state that gives this result. That saves most of the backtracking.
     let fit = frames(sinceStartOf: call).last {
       cache.apply(calls[call].operation, to: path[$0].state).result == result
     }
@@ -238,7 +240,8 @@ struct Search {
     return copy.map { isBlocked(unanswered[$0], frame) } ?? true
   }
 
-  /// Whether the path has used up the call's operation in the first `count` unanswered calls.
+  /// Whether the path already guesses the operation as often as the first `count` unanswered calls
+  /// contain it.
   private func isOverused(_ call: Int, among count: Int) -> Bool {
     let operation = calls[call].operation
     let used = usage[Int(operation)].guesses
@@ -328,7 +331,7 @@ struct Search {
     cache.steps += 10
   }
 
-  /// Whether the frame has failed before with a subset of its guesses. It had more choices then.
+  /// Whether the frame has failed before with a subset of its guesses, and so with more moves left.
   private func isDeadEnd(_ frame: Frame, _ key: Fingerprint128) -> Bool {
     var entry = deadEnds[key] ?? -1
     while entry >= 0 {

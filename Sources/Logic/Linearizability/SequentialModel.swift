@@ -19,8 +19,8 @@ public protocol SequentialModel {
   /// checked alone. By default there is one key.
   func key(of operation: Operation) -> String
 
-  /// Whether the operation leaves every state unchanged in which it returns `result`. If `result`
-  /// is nil: whether it leaves all states unchanged.
+  /// Whether the operation never changes the state when it returns `result`. If `result` is nil:
+  /// whether it never changes the state at all.
   ///
   /// The default, false, is always correct. True makes the search faster.
   func isReadOnly(_ operation: Operation, returning result: Result?) -> Bool

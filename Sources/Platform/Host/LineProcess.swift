@@ -8,7 +8,7 @@ import CPlatform
 
 /// A child process that answers each line of input with one line of output. Not thread-safe.
 ///
-/// The child and its descendants end with this object, and also if this process is killed.
+/// The child's process group is killed when this object is freed, or when this process dies.
 public final class LineProcess {
   /// The reason why no line arrived.
   public enum Failure: Error {
@@ -18,7 +18,7 @@ public final class LineProcess {
     case lineTooLong
   }
 
-  /// The length of the longest line.
+  /// The maximum length of a line of output.
   public static let maxLineBytes = 16 << 20
   private static let maxErrorBytes = 4_096
 
@@ -31,7 +31,7 @@ public final class LineProcess {
   private let input: Pipe
   private let output: Pipe
   private let errors: Pipe
-  /// The keeper leads the process group. It kills the group when this pipe closes.
+  /// A small shell, the keeper, leads the process group. It kills the group when this pipe closes.
   private let lifeline: Pipe
   private var keeper: pid_t = 0
   private var child: pid_t = 0
@@ -101,7 +101,7 @@ public final class LineProcess {
         if count == 0 { throw .ended(code: waitForExit(microseconds: 1_000_000)) }
         received += buffer[..<count]
       } else if !ready.errors, let code = waitForExit(microseconds: 0) {
-        // A descendant holds the output open, unless a last line has just arrived.
+        // The child has exited. A descendant may hold the output open, so do not wait for EOF.
         if !waitForPipes(isWriting: false, milliseconds: 0).output { throw .ended(code: code) }
       }
     }

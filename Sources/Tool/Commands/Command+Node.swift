@@ -5,8 +5,8 @@ import Outcomes
 import Runner
 
 extension Command {
-  /// Lets a launcher script put `--node COMMAND` before any command. Those that run no nodes
-  /// ignore it.
+  /// Moves a leading `--node COMMAND` after the subcommand, or drops it if the subcommand has no
+  /// such option. So a launcher script can always put it first.
   static func movingLeadingNodeOption(_ words: [String]) -> [String] {
     guard words.count >= 2, words[0] == "--\(Option.node.name)" else { return words }
     var rest = Array(words[2...])

@@ -13,9 +13,9 @@ package final class ExternalProgram: NodeHost {
     var verification = VerificationPolicy()
   }
 
-  /// A search repeats only the start of its conversation in a new process.
+  /// A second process repeats only this many bytes of a search's conversation.
   private static let searchTapeBytes = 4 << 20
-  /// The least effort for testing merged states, in exchanges.
+  /// The minimum budget for testing merged states, in exchanges.
   private static let minMergeExchanges = 20_000
 
   private let command: NodeCommand
@@ -45,7 +45,7 @@ package final class ExternalProgram: NodeHost {
   package var system: SystemEntry {
     let plain = SystemEntry(schema, session: nil, panicFormula)
     var schema = plain.schema
-    // A hunt lists the facts that it has not reached, and it should not reach a panic.
+    // Omit `panicked`, so that `hunt` does not list it among the facts that it has missed.
     schema.emittedFacts = Hello.current.facts.map(\.name)
     return plain.hosted(by: self, schema: schema)
   }
@@ -172,7 +172,7 @@ package final class ExternalProgram: NodeHost {
     let hasMerged = session.testMerges(
       maxExchanges: effort, shouldStop: request.options.limits.shouldStop)
     if let (_, failure) = finish(conversation, hasViolation: false) { throw failed(failure) }
-    // The report includes the CPU time of the children that have ended.
+    // A child's CPU time is known only after it has ended, and the report needs it.
     if request.search != .random { close() }
     let outcome = try result.get()
     var record = outcome.record

@@ -59,7 +59,7 @@ extension Cluster<ReplicaOrClient<ExternalReplica, ExternalWorkload>> {
     guard hello.clients != nil else { return }
     for (index, var configuration) in ClientConfiguration.all(in: scenario).enumerated() {
       if hello.faultModel == .crash { configuration.matchingReplies = 1 }
-      // Stale reads show only if the clients use different replicas.
+      // Each client starts with another replica. Otherwise no client would see a stale read.
       let first = index % configuration.replicas.count
       configuration.replicas = Array(
         configuration.replicas[first...] + configuration.replicas[..<first])

@@ -1,4 +1,4 @@
-"""What a handler can do. Each effect becomes text at once, so later changes cannot reach it."""
+"""What a handler can do. Effects are serialised at once, so later mutations do not alter them."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ def _signature(signer: int, tag: str, value: Any) -> str:
 
 
 class Context:
-    """A node's only way to the world. Times are in microseconds.
+    """A node's only interface to its environment. Times are in microseconds.
 
     Bodies, records and results are JSON values; a tuple arrives as a list. A node has one context
     for its whole life, and may keep it in an attribute.
@@ -184,7 +184,7 @@ class Context:
         return self._ask(int(count))
 
     def sign(self, value: Any, tag: str) -> str:
-        """Signs a JSON value as this replica. The tag keeps kinds of statements apart."""
+        """Signs a JSON value as this replica. The tag is for domain separation."""
         return _signature(self._start["me"], tag, value)
 
     def verify(self, signature: object, value: Any, tag: str, *, by: int) -> bool:

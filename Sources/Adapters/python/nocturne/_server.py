@@ -43,7 +43,7 @@ def serve(
     except (BrokenPipeError, KeyboardInterrupt):
         pass  # Nocturne has ended, and says why.
     except CannotDescribe as error:
-        # Not a panic: the protocol may be right, and a scenario could expect a panic.
+        # Exit, and report no panic: this is no bug in the protocol, so it must give no verdict.
         sys.exit(f"error: {error}")
 
 

@@ -24,7 +24,7 @@ from typing import Any
 
 from ._context import Context
 
-# The way from the node to a value: () or (parent, format, key). It becomes text only when needed.
+# The path from the node to a value: () or (parent, format, key). It becomes text only when needed.
 Path = tuple
 Rule = Callable[[Any, Path], Any]
 
@@ -35,7 +35,7 @@ _HASHED_BY_ADDRESS = (types.MethodType, types.BuiltinFunctionType)
 _HEAP_TYPE = 1 << 9
 _NATIVE_METHODS = (types.WrapperDescriptorType, types.MethodDescriptorType)
 _IMMUTABLE = (int, float, complex, str, bytes, tuple, frozenset, range, type(None))
-# Built-in types whose `repr` shows all that they hold. By name, to spare the imports.
+# Built-in types whose `repr` shows all that they hold. By name, to avoid importing them.
 _SHOWN_BY_REPR = {
     "builtins.complex",
     "builtins.ellipsis",
@@ -303,7 +303,7 @@ def _is_native(kind: type) -> bool:
 
 
 def _has_stable_hash(value: Any) -> bool:
-    """Whether the hash is the same in every process. When in doubt, yes: that merges less."""
+    """Whether the hash is the same in every process. If unsure, True: it merges less."""
     method = type(value).__hash__
     if method is int.__hash__:
         return True

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 Handler = TypeVar("Handler", bound=Callable[..., None])
 
-# The flags of code that a call does not run: generators and coroutines.
+# The code flags of generators and coroutines. Calling such a function does not run its body.
 _SUSPENDS = 0x20 | 0x80 | 0x200
 
 

@@ -3,7 +3,7 @@ public import Diagnostics
 
 /// A history that Jepsen has recorded, of one register or of a key-value store.
 ///
-/// As in Jepsen, `fail` means that the operation had no effect, and `info` that nobody knows.
+/// As in Jepsen, `fail` means that the operation had no effect, and `info` that this is unknown.
 public struct HistoryFile {
   /// The events, each with its process and line.
   public private(set) var events:

@@ -5,8 +5,8 @@ enum TemplateLanguage: String, CaseIterable {
   case swift, python, go
 }
 
-// These folders hold a copy of the adapter. So they need only the program, and no package manager,
-// and no committed file names a path of this machine.
+// Each new folder gets a copy of the adapter. So it needs no package manager, and its committed
+// files contain no path of this machine.
 extension Template {
   /// The signed vote in Python.
   ///

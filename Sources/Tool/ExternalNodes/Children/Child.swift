@@ -35,7 +35,7 @@ package struct NodeCommand: Sendable {
   }
 }
 
-/// A child process that has said its hello.
+/// A child process that has sent its hello.
 ///
 /// It is `Sendable` because only one conversation at a time uses it.
 final class Child: @unchecked Sendable {
@@ -147,7 +147,7 @@ extension ChildFailure {
         + (error.hint.map { ["hint: " + $0] } ?? []))
   }
 
-  /// - Parameter names: The names of the two lines, of equal length.
+  /// - Parameter names: The labels of `first` and `second`. Equal lengths align the two lines.
   init(
     _ kind: Kind, _ summary: String, input: [UInt8], _ first: [UInt8], _ second: [UInt8],
     names: (String, String) = ("first reply: ", "second reply:")

@@ -19,10 +19,10 @@ final class Conversation {
   }
 
   private static let maxChoices = 100_000
-  /// The tape of a run ends after this many bytes.
+  /// A run records its exchanges until they take this many bytes.
   static let maxTapeBytes = 128 << 20
 
-  /// The exchanges so far, for a second child to repeat.
+  /// The recorded exchanges, for a second child to repeat. It may lack the later ones.
   private(set) var tape: [Exchange] = []
   private(set) var exchangeCount = 0
   private(set) var failure: ChildFailure?
@@ -37,7 +37,7 @@ final class Conversation {
   private var lastInput: [UInt8] = []
   private var liveInstances: Set<Int> = []
   private var instanceCount = 0
-  /// The instances up to this one have started within the tape.
+  /// The highest instance number on the tape.
   private var tapedInstanceCount = 0
 
   init(with child: Child, maxTapeBytes: Int) {
@@ -77,7 +77,7 @@ final class Conversation {
   /// Sends an input, answers the child's choices, and returns its reply; nil after a failure.
   ///
   /// - Parameter fields: The input's JSON fields after `seq` and `id`, each with a comma before it.
-  /// - Parameter choose: Returns an answer below the count, or throws to refuse the choice.
+  /// - Parameter choose: Gets the number of options. Returns the index of one, or throws to refuse.
   func call(
     _ instance: Int?, _ fields: [UInt8], describes: Bool = false,
     choose: (JSON, Int) throws(WireError) -> Int = { json, _ throws(WireError) in

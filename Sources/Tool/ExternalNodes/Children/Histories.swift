@@ -34,7 +34,7 @@ struct Histories {
   private let conversation: Conversation
   private var steps: [Step] = []
   private var states: [Fingerprint128: State] = [:]
-  /// The instances that stand at the end of a history, oldest first.
+  /// The instances that the child still holds, each with its history; oldest first.
   private var live: [(history: Int, instance: Int)] = []
   private var random = RandomStream(seed: 0, name: "merges", index: 0)
   /// Whether any reply has described a state.
@@ -73,7 +73,7 @@ struct Histories {
     return conversation.call(instance, fields)
   }
 
-  /// Without a description, a state is known by its history.
+  /// Hashes the state's description, or its history if the child gave no description.
   private func key(of reply: Conversation.Reply, after step: Step) -> Fingerprint128 {
     var writer = CanonicalWriter()
     writer.encode(step.node)
@@ -99,7 +99,7 @@ struct Histories {
     history.map { Array(sequence(first: $0) { steps[$0].parent }).reversed() } ?? []
   }
 
-  /// Returns an instance that stands at a history, and is no longer in `live`.
+  /// Returns an instance with this history. Removes one from `live`, or else replays the history.
   private mutating func takeInstance(at history: Int?) -> Int? {
     if let index = live.lastIndex(where: { $0.history == history }) {
       return live.remove(at: index).instance
@@ -136,10 +136,11 @@ struct Histories {
 
   /// Tests that merged histories behave alike, and fails the conversation if they do not.
   ///
-  /// An instance with one history takes steps that the search took from another. It then follows
-  /// the search's steps at random, because an omitted field may matter only later.
+  /// Suppose that histories A and B are merged. A trial replays A, and takes a step that the search
+  /// took after B. It then follows the search's steps at random, because an omitted field may
+  /// matter only later.
   ///
-  /// - Parameter shouldStop: Ends the test early, but not before its first few trials.
+  /// - Parameter shouldStop: Ends the test early, but only after `minTrials` trials.
   mutating func testMerges(maxExchanges: Int, shouldStop: () -> Bool) {
     var trials: [(history: Int, step: Int)] = []
     for (_, state) in states.sorted(by: { $0.key < $1.key }) {

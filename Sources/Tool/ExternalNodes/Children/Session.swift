@@ -6,11 +6,11 @@ import Synchronization
 ///
 /// It is `Sendable` because every use of its mutable state is under `lock`.
 final class Session: @unchecked Sendable {
-  /// Where a node's state is in the child.
+  /// A reference to a node's state in the child.
   struct Position: Sendable {
     /// In a run, the node's instance. In a search, its history. Nil before its start.
     var index: Int?
-    /// Equal keys mean equal states of one node. In a run, it only counts the steps.
+    /// In a search, equal keys mean equal states of one node. In a run, the number of steps.
     var key = Fingerprint128(high: 0, low: 0)
   }
 
@@ -57,7 +57,7 @@ final class Session: @unchecked Sendable {
     configuration = fields + ",\"parameters\":{\(values.joined(separator: ","))}".utf8
   }
 
-  /// Takes a step at a position, and moves the position. `body` reads the reply.
+  /// Sends one input to a node, and updates its `position`. `body` reads the reply.
   ///
   /// - Parameter chooses: If false, the answer to each of the child's choices is 0.
   func step(
@@ -118,7 +118,7 @@ final class Session: @unchecked Sendable {
     }
   }
 
-  /// Tests a sample of the states that a search has merged. Returns false if it has merged none.
+  /// Tests a sample of the merged states. Returns whether the child has described any state.
   func testMerges(maxExchanges: Int, shouldStop: () -> Bool) -> Bool {
     withConversation {
       histories?.testMerges(maxExchanges: maxExchanges, shouldStop: shouldStop)

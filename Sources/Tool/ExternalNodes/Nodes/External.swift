@@ -11,8 +11,8 @@ enum External: ClientSystem {
 
     static var labels: [String] { Hello.current.messageLabels }
 
-    /// A hash of the parts that a flipped bit must not change. The clients' messages count as
-    /// authenticated, so their bodies are among those parts.
+    /// Detects a flipped bit in the label, the view or the slot. For a request or a reply it also
+    /// covers the body, because those messages count as authenticated.
     private var checksum: UInt64 {
       let isOwn = label < Hello.current.messages.count
       return Fingerprint.hash64(
@@ -55,7 +55,7 @@ enum External: ClientSystem {
 
     static var labels: [String] { Hello.current.stores }
 
-    // The label stands twice, so that a flipped bit cannot move the record to another store.
+    // The label is encoded twice, so that a flipped bit cannot move the record to another store.
     func encode(into writer: inout CanonicalWriter) {
       writer.put(label)
       writer.put(~label)

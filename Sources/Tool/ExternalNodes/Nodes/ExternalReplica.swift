@@ -104,7 +104,7 @@ struct ExternalReplica: Forging {
     } ?? []
   }
 
-  /// Anybody can send a message that has no ideal signature.
+  /// Returns an unsigned message as it is. For a signed one, looks for a forgery with its content.
   func signedForInjection(_ message: External.Message, _ context: inout Context<External>)
     -> External.Message?
   {

@@ -20,7 +20,7 @@ struct ExternalWorkload: Workload {
     keyCount = scenario.parameters.count("keys") ?? 1
   }
 
-  /// Converts a request's ID to a small number, which is also the value that it writes.
+  /// Converts a request's ID to a small unique number. A write uses that number as its value.
   private func number(of id: UInt64) -> UInt64 {
     let client = ClientLoad.clientIndex(ofRequest: id)
     return (id - (client << 40) - 1) * clientCount + client + 1

@@ -27,7 +27,7 @@ extension ModelCheckResult {
   mutating func completePanicVerdict(isExpected: Bool) {
     guard let index = properties.firstIndex(where: { $0.name == PanicMonitor.name }) else { return }
     var property = properties[index]
-    // The search has seen no `panicked`, so the formula counts as not exercised.
+    // Without a panic the search calls the formula vacuous, but here that means that it holds.
     property.isExercised = true
     switch property.verdict {
     case .vacuous:

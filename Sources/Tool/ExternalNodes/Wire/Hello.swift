@@ -77,7 +77,7 @@ final class Hello: Sendable {
       field[8], taken: hasClients ? Self.clientParameters : [], Self.readParameter)
   }
 
-  /// Reads a list of named declarations. `read` returns each with the place of its name.
+  /// Reads a list of named declarations. `read` returns a declaration and its name.
   private static func readEach<Item>(
     _ list: JSON?, taken: [String] = [],
     _ read: (JSON) throws(WireError) -> (name: JSON, item: Item)

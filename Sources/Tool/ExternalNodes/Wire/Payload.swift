@@ -30,7 +30,7 @@ struct Payload: Canonical, Hashable, CustomStringConvertible {
     String(decoding: text.prefix(200), as: UTF8.self) + (text.count > 200 ? "…" : "")
   }
 
-  /// A number or other simple value inside the payload, with the key that it stands under.
+  /// A number or other simple value inside the payload, with the nearest key above it.
   typealias Leaf = (name: String?, value: JSON)
 
   var leaves: [Leaf] {
@@ -57,7 +57,7 @@ struct Payload: Canonical, Hashable, CustomStringConvertible {
     return text
   }
 
-  /// Makes one small change, as `MessageMutator` does for Swift values; nil if the draw finds none.
+  /// Makes one small change, as `MessageMutator` does for Swift values; nil if this attempt fails.
   func mutated(using earlier: [Payload], _ random: inout RandomStream) -> (
     payload: Payload, field: String?, how: String
   )? {
@@ -76,7 +76,7 @@ struct Payload: Canonical, Hashable, CustomStringConvertible {
     } else if isSmall, let flag = value.boolean {
       (text, how) = ("\(!flag)", "is inverted")
     } else if value.isList {
-      // A list of mixed values is a tuple, and a shorter one is no message.
+      // A list of mixed types is a tuple. Removing an item would only make it malformed.
       var items = value.parts
       guard name != nil, let index = pick(Array(items.indices)),
         items.allSatisfy({ $0.isOfKind(of: items[0]) })
@@ -96,7 +96,7 @@ struct Payload: Canonical, Hashable, CustomStringConvertible {
     return (Payload(trusting: changed), name, how)
   }
 
-  /// A hash of the text without the digits of its numbers and the contents of its string values.
+  /// A hash of the structure and the keys. It ignores the values of digits and of strings.
   ///
   /// It is part of the encoding. So a flipped bit can change a value but not a key or a type, as in
   /// a Swift message.

@@ -219,7 +219,7 @@ struct FaultGenerator {
     return thousandth * (isLong ? 1 + random.randomBelow(666) : logUniform(upTo: 1_000))
   }
 
-  /// Without Byzantine nodes, most bugs need a leader that comes back after a failover. So pauses
+  /// Without Byzantine nodes, most bugs need an old leader that returns after a failover. So pauses
   /// and long outages are drawn more often.
   private var hasOnlyOutages: Bool { schema.faultModel == .crash }
 }

@@ -24,7 +24,7 @@ struct HuntedCase: Sendable {
   private(set) var strategies: [HuntStrategy] = []
   /// The other strategies that were asked for, each with the reason.
   private(set) var skipped: [Named<String>] = []
-  /// The run for the profile, if a node trapped in it. No other run can then be made.
+  /// The profiling run, if a node trapped in it. The hunt then makes no other run.
   private(set) var trappedRun: Run?
   let scenarioCase: ScenarioCase
   let schema: SystemSchema

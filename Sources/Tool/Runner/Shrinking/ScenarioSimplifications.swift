@@ -8,7 +8,7 @@ struct ScenarioSimplifications {
   private let document: ScenarioDocument
   private let scenario: Scenario
   private let isOpen: Bool
-  /// Whether the scenario's own timing, resources and ends of faults are all that promise progress.
+  /// Whether to keep the timing, the resources and the ends of faults, because progress needs them.
   private let keepsAssumptions: Bool
   private(set) var all: [Edit] = []
 
@@ -51,7 +51,7 @@ struct ScenarioSimplifications {
     }
   }
 
-  /// Adds a candidate without a field whose default can be harsher: slower, smaller or endless.
+  /// Like `addFieldRemoval`, for a field whose default might prevent progress.
   private mutating func addReset(_ path: String) {
     if !keepsAssumptions { addFieldRemoval(path) }
   }
@@ -228,8 +228,9 @@ struct ScenarioSimplifications {
 }
 
 extension Scenario {
-  /// Whether progress rests on the links and `gst`. A schedule would replace both. In contrast, a
-  /// liveness phase allows any run before it, and a scripted run promises no timing.
+  /// Whether progress depends on the links and `gst`, so that the shrinker must keep them.
+  ///
+  /// A liveness phase allows any timing before it begins, and a schedule promises no timing.
   var promisesProgressByTiming: Bool { liveness == nil && schedule == nil }
 
   /// Whether a number of nodes or lanes, or a size in bytes, exceeds that of `other`.
