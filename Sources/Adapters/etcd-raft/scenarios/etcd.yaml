@@ -12,7 +12,7 @@ parameters: {keys: 1}
 clients:
   count: 6
   mix: {read: 4, write: 1, cas: 1}
-  load: {model: closed, think: {uniform: [0 ms, 100 ms]}}
+  load: {model: closed, think: 50 ms}
 
 formulas:
   ElectionSafety: "forall t: G (count r: leader(term: t, replica: r) <= 1)"
