@@ -8,9 +8,10 @@ links:
   default: {delay: {uniform: [5 ms, 40 ms]}, fifo: true}
 stores:
   wal: {delay: {uniform: [1 ms, 30 ms]}}
-parameters: {keys: 1}
+# Clients ask all replicas, so that a deposed leader still gets requests.
+parameters: {keys: 1, askAll: true, retryLimit: 400 ms}
 clients:
-  count: 6
+  count: 4
   mix: {read: 4, write: 1, cas: 1}
   load: {model: closed, think: 50 ms}
 
