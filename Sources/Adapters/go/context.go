@@ -151,6 +151,8 @@ func appendJSON(b []byte, value any) []byte {
 	switch value := value.(type) {
 	case int:
 		return strconv.AppendInt(b, int64(value), 10)
+	case uint8:
+		return strconv.AppendUint(b, uint64(value), 10)
 	case uint64:
 		return strconv.AppendUint(b, value, 10)
 	case string:

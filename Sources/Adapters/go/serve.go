@@ -17,23 +17,10 @@ func Main(system System) {
 	runtime.GOMAXPROCS(1) // Nocturne and this process take turns, so more threads only cost time.
 	wire := *os.Stdout
 	*os.Stdout = *os.Stderr // This also redirects a logger that already holds the pointer.
-	if err := serve(system, os.Stdin, &wire, os.Stderr); err != nil {
+	if err := serve(system, newPipe(os.Stdin), newPipe(&wire), os.Stderr); err != nil {
 		fmt.Fprintln(os.Stderr, "nocturne adapter:", err)
 		os.Exit(1)
 	}
-}
-
-// line has the fields of all inputs. The guide "The wire protocol" defines them.
-type line struct {
-	Seq, ID, Now, Ticket, Key, Of, Request, Number uint64
-	Me, N, F, Quorum, From, Client                 int
-	In, Type, Name                                 string
-	Body, Operation, State                         JSON
-	Describe                                       bool
-	Drop                                           []uint64
-	Parameters                                     map[string]JSON
-	Durable                                        []Record
-	Seen                                           []Received
 }
 
 type instance struct {
@@ -70,7 +57,7 @@ func serve(system System, in io.Reader, out, log io.Writer) (err error) {
 	}{1, system}))
 	var reply []byte
 	for s.in.Scan() {
-		input := decode[line](s.in.Bytes())
+		input := parseLine(s.in.Bytes())
 		s.seq = input.Seq
 		for _, id := range input.Drop {
 			delete(s.instances, id)

@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"reflect"
 	"strings"
 	"testing"
 	"time"
@@ -217,5 +218,18 @@ func BenchmarkStep(b *testing.B) {
 	b.ResetTimer()
 	if err := serve(system, inputs, io.Discard, io.Discard); err != nil {
 		b.Fatal(err)
+	}
+}
+
+func TestParseLineAgreesWithEncodingJSON(t *testing.T) {
+	for _, text := range []string{
+		start,
+		`{"seq":3,"id":1,"in":"message","from":2,"type":"A","body":{"a":["},\"",{"\\":1}]},"now":4,"ticket":5}`,
+		`{"in":"timer","name":"t","key":6,"of":7,"body":"a:b"}`,
+		`{"name":"\u0074"}`, `{"seq": 1, "body": 2}`, `{"seq":1,"drop":[1,2]}`, `{"body":null}`, `{}`,
+	} {
+		if got, want := parseLine([]byte(text)), decode[line]([]byte(text)); !reflect.DeepEqual(got, want) {
+			t.Errorf("%s:\n got %+v\nwant %+v", text, got, want)
+		}
 	}
 }

@@ -7,7 +7,7 @@ duration: 6 s
 links:
   default: {delay: {uniform: [5 ms, 40 ms]}, fifo: true}
 stores:
-  wal: {delay: {uniform: [1 ms, 30 ms]}}
+  wal: {delay: {uniform: [1 ms, 5 ms]}}
 # Clients ask all replicas, so that a deposed leader still gets requests.
 parameters: {keys: 1, askAll: true, retryLimit: 400 ms}
 clients:

@@ -1,0 +1,102 @@
+package nocturne
+
+import (
+	"bytes"
+	"strconv"
+)
+
+// line has the fields of all inputs. The guide "The wire protocol" defines them.
+type line struct {
+	Seq, ID, Now, Ticket, Key, Of, Request, Number uint64
+	Me, N, F, Quorum, From, Client                 int
+	In, Type, Name                                 string
+	Body, Operation, State                         JSON
+	Describe                                       bool
+	Drop                                           []uint64
+	Parameters                                     map[string]JSON
+	Durable                                        []Record
+	Seen                                           []Received
+}
+
+// parseLine reads the frequent inputs by hand, because encoding/json takes longer than most steps.
+// It leaves all others to encoding/json.
+func parseLine(text []byte) (in line) {
+	rest := bytes.TrimPrefix(text, []byte("{"))
+	for len(rest) < len(text) {
+		name, after, _ := bytes.Cut(rest, []byte(":"))
+		end := valueEnd(after)
+		if end < 1 || !in.set(name, after[:end]) {
+			break
+		}
+		if rest = after[end+1:]; after[end] == '}' && len(rest) == 0 {
+			return in
+		}
+	}
+	return decode[line](text)
+}
+
+// valueEnd returns the position of the comma or brace that follows a JSON value, or -1.
+func valueEnd(text []byte) int {
+	depth, inString := 0, false
+	for i := 0; i < len(text); i++ {
+		switch c := text[i]; {
+		case c == '\\':
+			i++
+		case c == '"':
+			inString = !inString
+		case inString:
+		case depth == 0 && (c == ',' || c == '}'):
+			return i
+		case c == '{', c == '[':
+			depth++
+		case c == '}', c == ']':
+			depth--
+		}
+	}
+	return -1
+}
+
+// set reports whether it knows the field, and has read its value.
+func (in *line) set(name, value []byte) (ok bool) {
+	switch string(name) {
+	case `"seq"`:
+		return setNumber(&in.Seq, value)
+	case `"id"`:
+		return setNumber(&in.ID, value)
+	case `"now"`:
+		return setNumber(&in.Now, value)
+	case `"ticket"`:
+		return setNumber(&in.Ticket, value)
+	case `"key"`:
+		return setNumber(&in.Key, value)
+	case `"of"`:
+		return setNumber(&in.Of, value)
+	case `"from"`:
+		return setNumber(&in.From, value)
+	case `"in"`:
+		return setName(&in.In, value)
+	case `"type"`:
+		return setName(&in.Type, value)
+	case `"name"`:
+		return setName(&in.Name, value)
+	case `"body"`:
+		in.Body = append(JSON(nil), value...) // The node may keep it.
+		return true
+	}
+	return false
+}
+
+func setNumber[T int | uint64](field *T, value []byte) bool {
+	number, err := strconv.ParseUint(string(value), 10, 53)
+	*field = T(number)
+	return err == nil
+}
+
+func setName(field *string, value []byte) bool {
+	last := len(value) - 1
+	if last < 1 || value[0] != '"' || value[last] != '"' || bytes.IndexByte(value, '\\') >= 0 {
+		return false
+	}
+	*field = string(value[1:last])
+	return true
+}

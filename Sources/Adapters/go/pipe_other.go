@@ -1,0 +1,10 @@
+//go:build !linux
+
+package nocturne
+
+import (
+	"io"
+	"os"
+)
+
+func newPipe(file *os.File) io.ReadWriter { return file }
