@@ -8,6 +8,7 @@ import "nocturne"
 
 // options are the scenario's parameters. The defaults use the library correctly.
 type options struct {
+	electionTicks                                      int
 	preVote, checkQuorum                               bool
 	leaseReads, reuseReadContext, sendBeforePersisting bool
 	untimed                                            bool
@@ -16,7 +17,8 @@ type options struct {
 func readOptions(ctx *nocturne.Context) options {
 	is := func(name string) bool { return ctx.Parameter(name).(bool) }
 	return options{
-		preVote: is("preVote"), checkQuorum: is("checkQuorum"), leaseReads: is("leaseReads"),
+		electionTicks: ctx.Parameter("electionTicks").(int),
+		preVote:       is("preVote"), checkQuorum: is("checkQuorum"), leaseReads: is("leaseReads"),
 		reuseReadContext: is("reuseReadContext"), sendBeforePersisting: is("sendBeforePersisting"),
 		untimed: ctx.Parameter("candidates").(int) > 0,
 	}
@@ -34,12 +36,13 @@ var system = nocturne.System{
 	Timers: []string{tick.Name, election.Name},
 	Stores: []string{"wal"},
 	Facts: []nocturne.Fact{
-		{Name: "leader", Fields: []string{"replica", "term"}},
+		{Name: "elected", Fields: []string{"replica", "term"}},
 		// "prefix" is a hash of the log up to this entry, and "entry" a hash of the entry alone.
 		{Name: "logged", Fields: []string{"index", "term", "prefix"}},
 		{Name: "applied", Fields: []string{"index", "entry"}},
 	},
 	Parameters: []nocturne.Parameter{
+		{Name: "electionTicks", Default: 10, About: "an election starts after 1 to 2 times this many ticks of 100 ms"},
 		{Name: "preVote", Default: true, About: "the library's option PreVote"},
 		{Name: "checkQuorum", Default: true, About: "the library's option CheckQuorum"},
 		{Name: "leaseReads", Default: false, About: "a hazard: the leader answers reads without asking a quorum"},

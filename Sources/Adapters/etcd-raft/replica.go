@@ -12,11 +12,8 @@ import (
 	"nocturne"
 )
 
-// etcd's defaults: a heartbeat every 100 ms, and an election after 1 to 2 s without one.
-const (
-	tickInterval  = 100 * time.Millisecond
-	electionTicks = 10
-)
+// A leader sends a heartbeat at each tick.
+const tickInterval = 100 * time.Millisecond
 
 var (
 	tick     = nocturne.Timer{Name: "tick"}
@@ -44,7 +41,7 @@ func newReplica(ctx *nocturne.Context) nocturne.Node {
 // The library reports an error when it drops a message or a proposal. That is safe to ignore,
 // because the sender tries again.
 func (r *replica) Step(ctx *nocturne.Context, input nocturne.Input) {
-	useRandomnessOf(ctx, r.untimed)
+	source = timeouts{ctx, r.options}
 	switch input := input.(type) {
 	case nocturne.Start:
 		r.start(ctx, input.Durable)
@@ -54,7 +51,7 @@ func (r *replica) Step(ctx *nocturne.Context, input nocturne.Input) {
 			ctx.SetTimer(tick, tickInterval)
 		} else {
 			_ = r.raft.Campaign()
-			ctx.SetTimer(election, electionTicks*tickInterval)
+			ctx.SetTimer(election, time.Second)
 		}
 	case nocturne.Received:
 		if m := decodeMessage(ctx, input); m.Type == pb.MsgReadIndex {
@@ -73,7 +70,7 @@ func (r *replica) Step(ctx *nocturne.Context, input nocturne.Input) {
 	}
 	if status := r.raft.BasicStatus(); status.RaftState == raft.StateLeader && status.Term != r.ledTerm {
 		r.ledTerm = status.Term
-		ctx.Emit("leader", ctx.Me, status.Term)
+		ctx.Emit("elected", ctx.Me, status.Term)
 	}
 	for r.writing == nil && r.raft.HasReady() {
 		ready := r.raft.Ready()
@@ -105,7 +102,7 @@ func (r *replica) start(ctx *nocturne.Context, durable []nocturne.Record) {
 	}
 
 	config := raft.Config{
-		ID: raftID(ctx.Me), ElectionTick: electionTicks, HeartbeatTick: 1, Storage: r.storage,
+		ID: raftID(ctx.Me), ElectionTick: r.electionTicks, HeartbeatTick: 1, Storage: r.storage,
 		MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256, PreVote: r.preVote, CheckQuorum: r.checkQuorum,
 		Logger: &raft.DefaultLogger{Logger: log.New(os.Stderr, "", 0)},
 	}
@@ -119,7 +116,7 @@ func (r *replica) start(ctx *nocturne.Context, durable []nocturne.Record) {
 	if !r.untimed {
 		ctx.SetTimer(tick, tickInterval/100*time.Duration(1+ctx.Choose(100)))
 	} else if ctx.Me < ctx.Parameter("candidates").(int) {
-		ctx.SetTimer(election, electionTicks*tickInterval)
+		ctx.SetTimer(election, time.Second)
 	}
 }
 

@@ -99,8 +99,8 @@ type lockedRand struct {
 
 // timeouts is a source of random numbers for the library's only draw, Intn(electionTicks).
 type timeouts struct {
-	ctx     *nocturne.Context
-	untimed bool
+	ctx *nocturne.Context
+	options
 }
 
 func (*timeouts) Seed(int64) {}
@@ -110,12 +110,10 @@ func (t *timeouts) Int63() int64 {
 	if t.untimed {
 		return 0 // Nothing ticks, so a choice would only add states.
 	}
-	return int64(t.ctx.Choose(electionTicks)) << 32
+	return int64(t.ctx.Choose(t.electionTicks)) << 32
 }
 
+// source is set at the start of each step.
 var source timeouts
 
 func init() { (*lockedRand)(globalRand).rand = rand.New(&source) }
-
-// useRandomnessOf makes the library draw through this step's context.
-func useRandomnessOf(ctx *nocturne.Context, untimed bool) { source = timeouts{ctx, untimed} }

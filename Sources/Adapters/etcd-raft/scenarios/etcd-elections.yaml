@@ -6,10 +6,22 @@ n: 3
 parameters: {candidates: 2, preVote: false, checkQuorum: false}
 
 formulas:
-  ElectionSafety: "forall t: G (count r: leader(term: t, replica: r) <= 1)"
+  ElectionSafety: "forall t: G (count r: elected(term: t, replica: r) <= 1)"
   LogMatching: "forall i, t: G (count p: logged(index: i, term: t, prefix: p) <= 1)"
   StateMachineSafety: "forall i: G (count e: applied(index: i, entry: e) <= 1)"
 
 check:
   commands: 0
   timers: {election: 1}
+
+cases:
+  - name: two-elections
+    set: {check.expect: {ElectionSafety: holds, LogMatching: holds, StateMachineSafety: holds}}
+  - name: send-before-persisting
+    # A replica votes, crashes before the vote is durable, and votes again in the same term.
+    set:
+      parameters.sendBeforePersisting: true
+      check.budgets: {crash: 1, restart: 1}
+      check.crashing: replicas
+      check.expect: {ElectionSafety: violated}
+      properties: [ElectionSafety]

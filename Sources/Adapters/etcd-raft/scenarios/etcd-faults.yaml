@@ -1,20 +1,20 @@
 name: etcd-faults
 about: >-
-  etcd's Raft under partitions, crashes and pauses. Each seed draws the faults, the cluster's options and the disks' speed.
-  The faults end at 12 s, and every request must then complete.
+  etcd's Raft under partitions, crashes and pauses. Each seed draws the faults, the cluster's options and the speed of the disks.
+  Every request must complete in the end.
 system: etcd-raft
 n: 3
-duration: 20 s
+duration: 30 s
 seeds: 1..1000
 links:
   default: {delay: {uniform: [5 ms, 40 ms]}}
 stores:
   wal: {delay: {uniform: [1 ms, 30 ms]}}
-parameters: {keys: 2}
+parameters: {keys: 2, retryLimit: 800 ms}
 clients:
   count: 5
   mix: {read: 2, write: 1, cas: 1}
-  load: {model: closed, think: 200 ms, commands: 25}
+  load: {model: closed, think: 200 ms, commands: 20}
 
 partitions:
   - {from: 2 s, until: 5 s, sides: [[replica 0], [replicas 1..2]]}
@@ -25,8 +25,8 @@ pauses:
   - {node: replica 0, at: 8 s, until: 11 s}
 # These two hit a leader.
 triggers:
-  - {fact: leader, nth: 1, fault: pause, delay: 1 s, for: 2 s}
-  - {fact: leader, nth: 2, fault: crash, delay: 1 s, for: 1 s}
+  - {fact: elected, nth: 1, fault: crash, delay: 1 s, for: 1 s}
+  - {fact: elected, nth: 2, fault: pause, delay: 1 s, for: 2 s}
 
 draw:
   parameters.preVote: {oneOf: ["true", "false"]}
@@ -44,10 +44,12 @@ draw:
   pauses.0.node: {some: replicas, count: 1}
   pauses.0.at: {between: [7 s, 10 s]}
   triggers.0.delay: {between: [0 ms, 2 s]}
-  triggers.0.for: {between: [1 s, 3 s]}
+  triggers.1.for: {between: [1 s, 3 s]}
   triggers.1.delay: {between: [0 ms, 2 s]}
 
 formulas:
-  ElectionSafety: "forall t: G (count r: leader(term: t, replica: r) <= 1)"
+  ElectionSafety: "forall t: G (count r: elected(term: t, replica: r) <= 1)"
   LogMatching: "forall i, t: G (count p: logged(index: i, term: t, prefix: p) <= 1)"
   StateMachineSafety: "forall i: G (count e: applied(index: i, entry: e) <= 1)"
+  LeaderChanges: "F (count t: elected(term: t) >= 2)"
+expect: {LeaderChanges: holds, censored: 0}
