@@ -67,3 +67,14 @@ swift_test() {
 release_tests() {
   swift_build -c release --build-tests && swift_test -c release --skip-build "$@"
 }
+
+# with_etcd ARGUMENTS…: Nocturne with etcd's Raft as its nodes.
+with_etcd() { (cd Sources/Adapters/etcd-raft && ./nocturne "$@"); }
+
+# hunt_etcd BUG PROPERTY RUNS: a hunt with this parameter must find a violation of the property, and shrink it.
+hunt_etcd() {
+  local output code=0
+  output=$(with_etcd hunt etcd --set "parameters.$1=true" --runs "$3" --fail-fast 1) || code=$?
+  echo "$output"
+  [ "$code" -eq 1 ] && grep -q "^verdict: $2 violated" <<<"$output" && grep -q Shrunk <<<"$output"
+}
