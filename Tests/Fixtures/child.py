@@ -10,10 +10,12 @@ import sys
 import time
 
 MODE = sys.argv[1]
+SEEN = []
 INVALID = {
     "type": ["send", 0, "NUMBR", 1], "receiver": ["send", 3, "NUMBER", 1], "effect": ["shout"], "arity": ["timer", "late"],
     "fact": ["fact", "done", -1], "retract": ["retract", "done", 1], "store": ["write", "disk", 1],
     "ticket": ["truncate", "log", 0], "client": ["reply", 0, 1, None], "forge": ["forge", "NUMBER", 1],
+    "repeated": ["send", [0, 0], "NUMBER", 1],
 }
 
 
@@ -42,6 +44,9 @@ def misbehave(seq):
         say({"seq": seq - 1, "do": []})
     if MODE == "panic":
         return {"panic": "division by zero"}
+    if MODE == "global":
+        SEEN.append(1)
+        return {"do": [["work", min(len(SEEN), 2)]]}
     if MODE == "random":
         return {"do": [["work", os.getpid()]]}
     return {"do": [INVALID[MODE]]} if MODE in INVALID else None
@@ -67,6 +72,11 @@ for line in sys.stdin:
         reply["do"] = [["fact", "done", step["body"]]] if node["copies"] == 2 else []
     elif step["in"] == "message":
         reply = (node["me"], step["body"]) == (2, 7) and misbehave(step["seq"]) or {"do": [["send", 0, "NUMBER", step["body"]]]}
+    if MODE == "coin" and step["in"] == "message":
+        say({"seq": step["seq"], "choose": 2})
+        reply["do"] += [["fact", "done", 8]] * json.loads(input())["chosen"]
+    if MODE == "late" and reply["do"] == [["send", [1, 2], "NUMBER", 7]]:
+        os._exit(200)
     if step.get("describe") and MODE != "secretive":
         reply["state"] = "the same" if MODE == "forgetful" else node
     say({"seq": step["seq"], **reply})

@@ -51,6 +51,19 @@ extension Context {
     if case .scripted(_, let alternatives) = choices { alternatives } else { [] }
   }
 
+  /// The answer that the script has for the next choice; nil if it has none.
+  package var nextScriptedAnswer: Int? {
+    guard case .scripted(let answers, let made) = choices else { return nil }
+    return answers.dropFirst(made.count).first
+  }
+
+  /// Forgets the scripted answers, after a failure that makes the step's result meaningless.
+  package mutating func discardScriptedAnswers() {
+    if case .scripted(_, let made) = choices {
+      choices = .scripted(answers: [], alternatives: made)
+    }
+  }
+
   /// The sequence number of the node's next write to a store.
   @inlinable
   public var nextTicketNumber: UInt32 { nextTicket }

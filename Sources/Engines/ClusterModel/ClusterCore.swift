@@ -235,7 +235,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
 
   /// Returns the next combination of answers in lexicographic order; nil after the last.
   private static func nextChoiceCombination(_ answers: [Int], _ alternatives: [Int]) -> [Int]? {
-    var all = answers + Array(repeating: 0, count: max(0, alternatives.count - answers.count))
+    var all = alternatives.indices.map { $0 < answers.count ? answers[$0] : 0 }
     while let last = all.popLast() {
       if last + 1 < alternatives[all.count] { return all + [last + 1] }
     }

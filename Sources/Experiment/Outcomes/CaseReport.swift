@@ -70,7 +70,7 @@ public struct CaseReport: HasMeasurements, Canonical {
       }
   }
 
-  private var hasTrapped: Bool { traps.contains { $0.child?.kind != .silent } }
+  private var hasTrapped: Bool { traps.contains { $0.child?.kind != .timedOut } }
 
   /// The key under `limits:` that stopped a run early; nil if no run reached a limit.
   public var limit: String? { endings.lazy.compactMap(\.ending.limit).first }
@@ -89,7 +89,7 @@ public struct CaseReport: HasMeasurements, Canonical {
   /// Whether an expectation could not be evaluated, or a resource limit stopped a case that has no
   /// expectations.
   public var isInconclusive: Bool {
-    if traps.contains(where: { $0.child?.kind == .silent }) { return true }
+    if traps.contains(where: { $0.child?.kind == .timedOut }) { return true }
     if properties.contains(where: { $0.verdict == .inconclusive && !$0.isExpected }) { return true }
     let figures = figureChecks
     guard limit != nil else { return figures.contains(where: \.isUndecided) }

@@ -36,7 +36,7 @@ public struct ChildFailure: Error, Canonical {
     /// It ended, or closed its standard output.
     case exited
     /// It did not reply in time. That is a limit, so the result is inconclusive.
-    case silent
+    case timedOut
     /// It broke the wire protocol, or described its state incompletely.
     case invalid
     /// It gave different replies to the same inputs.

@@ -215,7 +215,7 @@ extension Blueprint {
     if let (forger, _) = made.first(where: { $0.1?.messages.first?.isEmpty ?? true }) {
       throw unsupportedError(
         "the messages that \(scenario.name(of: forger)) could forge are unknown, or too many: "
-          + "'signableMessages(given:_:)' returned none")
+          + "'signableMessages(given:_:)', or a child's 'forge', returned none")
     }
     let types = check.byzantine.messageBounds.types.compactMap { name in
       N.S.Message.labels.firstIndex(of: name).map { UInt8($0) }

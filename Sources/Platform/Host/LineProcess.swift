@@ -12,7 +12,7 @@ import CPlatform
 public final class LineProcess {
   /// The reason why no line arrived.
   public enum Failure: Error {
-    /// The child ended with this code, or 128 plus its signal. Nil if it only closed its output.
+    /// The child ended with this code, or by the signal with the negated number. Nil if it only closed its output.
     case ended(code: Int?)
     case timedOut
     case lineTooLong
@@ -146,7 +146,7 @@ public final class LineProcess {
       var status: CInt = 0
       // Safe: waitpid writes only to `status`.
       if exitCode == nil, unsafe waitpid(child, &status, WNOHANG) == child {
-        exitCode = Int(nocturne_exit_code(status))
+        exitCode = status & 0x7F == 0 ? Int(status >> 8 & 0xFF) : -Int(status & 0x7F)
       }
       if waitForPipes(isWriting: false, milliseconds: 0).errors { readErrors() }
       if exitCode == nil, microseconds > 0 { usleep(500) }

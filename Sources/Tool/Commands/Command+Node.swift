@@ -18,13 +18,14 @@ extension Command {
 
   /// Performs a command with the child's system in place of the program's own.
   static func runWithChild(
-    _ arguments: ParsedArguments, _ console: any Console, _ program: Program, isTyped: Bool
+    _ arguments: ParsedArguments, _ console: any Console, _ program: Program, isOwnCommandLine: Bool
   ) -> ExitCode {
     let (text, timeout) = (arguments.stringValue(.node) ?? "", arguments.uint64Value(.nodeTimeout))
-    guard isTyped, let command = NodeCommand(text, timeoutMilliseconds: timeout ?? 10_000) else {
+    guard isOwnCommandLine, let command = NodeCommand(text, timeoutMilliseconds: timeout ?? 10_000)
+    else {
       return RunFailure.optionError(
         .node, arguments, OptionDiagnostic.badValue,
-        isTyped
+        isOwnCommandLine
           ? "the command is empty, or a quote does not end"
           : "only a command line can start a program",
         hint: "write, for example, --node 'python3 protocol.py'"
@@ -36,7 +37,7 @@ extension Command {
         && CommandLineText.program != "nocturne")
     let external: ExternalProgram
     do {
-      external = try ExternalProgram(command) {
+      external = try ExternalProgram(command, verifiesEveryRun: arguments.has(.verify)) {
         RunFailure.childFailed($0).printError(arguments, console).exit()
       }
     } catch {
@@ -47,7 +48,9 @@ extension Command {
     hosted.endChildren = external.close
     let exit = arguments.command.subcommand.action(arguments, console, hosted)
     // A run whose result was optional, such as one for a diagram, must not hide a broken child.
-    guard exit == .met, let failure = external.failure, failure.endsAllWork else {
+    guard exit == .met, let failure = external.failure,
+      failure.isHangOrNondeterminism || arguments.command != .shrink
+    else {
       return exit
     }
     return RunFailure.trap(failure).writeDiagnostics(console).exit

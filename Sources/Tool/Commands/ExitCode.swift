@@ -49,7 +49,7 @@ public enum ExitCode: Int32, CaseIterable, Sendable {
   init(_ failure: ChildFailure) {
     switch failure.kind {
     case .exited: self = .unmet
-    case .silent: self = .inconclusive
+    case .timedOut: self = .inconclusive
     case .invalid: self = .badInput
     case .nondeterministic: self = .internalFault
     }

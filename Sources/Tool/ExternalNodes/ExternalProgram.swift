@@ -1,4 +1,5 @@
 package import NocturneKit
+import Host
 import ModelChecking
 package import Outcomes
 import Synchronization
@@ -10,7 +11,7 @@ package final class ExternalProgram: NodeHost {
     /// The children that only repeat the conversations of others.
     var idleVerifiers: [Child] = []
     var failure: RuntimeFailure?
-    var verification = VerificationPolicy()
+    var verification: VerificationPolicy
   }
 
   /// A second process repeats only this many bytes of a search's conversation.
@@ -18,6 +19,7 @@ package final class ExternalProgram: NodeHost {
   /// The minimum budget for testing merged states, in exchanges.
   private static let minMergeExchanges = 20_000
 
+  private let process = getpid()
   private let command: NodeCommand
   private let helloLine: [UInt8]
   private let schema: SystemSchema
@@ -29,7 +31,10 @@ package final class ExternalProgram: NodeHost {
   ///
   /// - Parameter onWalkFailure: Called if the child fails during `check --explore` or `--graph`,
   ///   which cannot throw. It must end the process.
-  package init(_ command: NodeCommand, onWalkFailure: @escaping @Sendable (ChildFailure) -> Void)
+  package init(
+    _ command: NodeCommand, verifiesEveryRun: Bool,
+    onWalkFailure: @escaping @Sendable (ChildFailure) -> Void
+  )
     throws(ChildFailure)
   {
     let child = try Child(command)
@@ -38,13 +43,17 @@ package final class ExternalProgram: NodeHost {
     }
     (self.command, self.onWalkFailure, helloLine) = (command, onWalkFailure, child.hello)
     (schema, panicFormula) = (SystemSchema(Hello.current), PanicMonitor.formula)
-    state = Mutex(State(idleChildren: [child]))
+    state = Mutex(
+      State(
+        idleChildren: [child], verification: VerificationPolicy(verifiesEveryRun: verifiesEveryRun))
+    )
   }
 
   /// The child's system.
   package var system: SystemEntry {
     let plain = SystemEntry(schema, session: nil, panicFormula)
     var schema = plain.schema
+    schema.hello = helloLine
     // Omit `panicked`, so that `hunt` does not list it among the facts that it has missed.
     schema.emittedFacts = Hello.current.facts.map(\.name)
     return plain.hosted(by: self, schema: schema)
@@ -67,7 +76,8 @@ package final class ExternalProgram: NodeHost {
   }
 
   private func startConversation(maxTapeBytes: Int) throws(ChildFailure) -> Conversation {
-    let idle = state.withLock { $0.idleChildren.popLast() }
+    // A fork that probes for traps must not use the pipes of its parent's children.
+    let idle = getpid() == process ? state.withLock { $0.idleChildren.popLast() } : nil
     let child = if let idle { idle } else { try startChild() }
     return Conversation(with: child, maxTapeBytes: maxTapeBytes)
   }
@@ -79,6 +89,7 @@ package final class ExternalProgram: NodeHost {
     index: Int, failure: ChildFailure
   )? {
     if let failure = conversation.failure { return (conversation.exchangeCount - 1, failure) }
+    if getpid() != process { return nil }
     let (child, length) = (conversation.finish(), conversation.tape.count)
     let (choice, idle) = state.withLock {
       if let child { $0.idleChildren.append(child) }
@@ -88,7 +99,10 @@ package final class ExternalProgram: NodeHost {
     guard let choice else { return nil }
     do {
       let verifier = if choice == .reused, let idle { idle } else { try startChild() }
-      if let difference = conversation.findDifference(in: verifier) { return difference }
+      // Both processes may change a global variable alike. Only a second pass then differs.
+      for _ in 0..<VerificationPolicy.passes {
+        if let difference = conversation.findDifference(in: verifier) { return difference }
+      }
       state.withLock { $0.idleVerifiers.append(verifier) }
       return nil
     } catch {
@@ -98,7 +112,7 @@ package final class ExternalProgram: NodeHost {
 
   private func remember(_ failure: RuntimeFailure) -> RuntimeFailure {
     state.withLock {
-      if ![.silent, .nondeterministic].contains($0.failure?.child?.kind) { $0.failure = failure }
+      if ![.timedOut, .nondeterministic].contains($0.failure?.child?.kind) { $0.failure = failure }
     }
     return failure
   }
@@ -118,27 +132,30 @@ package final class ExternalProgram: NodeHost {
     let hasViolation = (try? result.get())?.record.properties.contains {
       $0.result.verdict == .violated
     }
-    guard let (index, failure) = finish(conversation, hasViolation: hasViolation == true) else {
-      return try result.get()
+    if let (index, failure) = finish(conversation, hasViolation: hasViolation == true) {
+      let event = event(ofExchange: index, in: conversation, scenario, request)
+      throw .child(remember(RuntimeFailure(seed: request.seed, event: event, child: failure)))
     }
-    let event =
-      index > conversation.tape.count
-      ? nil : locate(after: conversation.tape[..<index], scenario, request)
-    throw .child(remember(RuntimeFailure(seed: request.seed, event: event, child: failure)))
+    var outcome = try result.get()
+    if let (text, index) = session.firstPanic {
+      outcome.record.addUnseenPanic(text) {
+        event(ofExchange: index, in: conversation, scenario, request)
+      }
+    }
+    return outcome
   }
 
-  /// Repeats a run with recorded replies, to find the event at which they end.
-  private func locate(
-    after tape: ArraySlice<Conversation.Exchange>, _ scenario: Scenario, _ original: RunRequest
-  )
-    -> TraceEntry?
-  {
+  /// Repeats a run with the recorded replies, to find the event of an exchange.
+  private func event(
+    ofExchange index: Int, in conversation: Conversation, _ scenario: Scenario,
+    _ original: RunRequest
+  ) -> TraceEntry? {
+    guard index <= conversation.tape.count else { return nil }
+    let tape = conversation.tape[..<index]
     let last = Mutex<(event: TraceEntry?, isFinal: Bool)>((nil, false))
     var request = RunRequest(seed: original.seed, crypto: original.crypto, captured: 1..<UInt64.max)
     (request.schedule, request.property) = (original.schedule, original.property)
     request.onEvent = { event in last.withLock { if !$0.isFinal { $0.event = event } } }
-    // The clients may retry for ever once the replicas are silent.
-    request.maxEvents = 100_000 + 20 * UInt64(tape.count)
     let session = Session(Conversation(playing: tape), scenario, isSearch: false) { _ in
       last.withLock { $0.isFinal = true }
     }
@@ -164,12 +181,15 @@ package final class ExternalProgram: NodeHost {
       throw failed(error)
     }
     let session = Session(conversation, scenario, isSearch: true)
+    request.options.limits.shouldStop = { [shouldStop = request.options.limits.shouldStop] in
+      session.hasFailed || shouldStop()
+    }
     let result = Result { () throws(ModelCheckError) in
       try SystemEntry(schema, session: session, panicFormula).explore(scenario, check, request)
     }
     let effort = max(
       conversation.exchangeCount, request.search == .random ? 0 : Self.minMergeExchanges)
-    let hasMerged = session.testMerges(
+    let premise = session.testMerges(
       maxExchanges: effort, shouldStop: request.options.limits.shouldStop)
     if let (_, failure) = finish(conversation, hasViolation: false) { throw failed(failure) }
     // A child's CPU time is known only after it has ended, and the report needs it.
@@ -177,11 +197,8 @@ package final class ExternalProgram: NodeHost {
     let outcome = try result.get()
     var record = outcome.record
     record.completePanicVerdict(
-      isExpected: check.expectations.contains { $0.subject == PanicMonitor.name })
-    let premise =
-      hasMerged
-      ? "the child's description of its state is complete; a sample of merged states agrees"
-      : "the child does not describe its state, so no states were merged"
+      isExpected: check.expectations.contains { $0.subject == PanicMonitor.name },
+      firstPanic: session.firstPanic?.text)
     for (index, property) in record.properties.enumerated() where property.verdict != .violated {
       record.properties[index].premise = (property.premise.map { $0 + "; " } ?? "") + premise
     }

@@ -19,6 +19,14 @@ extension SystemSchema {
       if scenario.faultPlan.byzantine.contains(where: scenario.clientNodes.contains) {
         errors.append(.init("byzantine", "the clients of a child process cannot be Byzantine"))
       }
+      if scenario.liveness != nil, !scenario.formulas.contains(where: \.demandsProgress) {
+        errors.append(
+          .init(
+            "liveness", "no formula demands progress in the liveness phase",
+            hint:
+              "add one under 'formulas:', such as 'forall r: G (invoked(request: r) -> F answered(request: r))'"
+          ))
+      }
       return errors
     }
     guard let clients = hello.clients else { return }
@@ -30,6 +38,15 @@ extension SystemSchema {
   }
 }
 
+extension PropertyFormula {
+  fileprivate var demandsProgress: Bool {
+    guard case .formula(let formula) = makeProperty(ExternalProjection.self).implementation else {
+      return false
+    }
+    return formula.isLiveness
+  }
+}
+
 extension SystemEntry {
   /// Makes the entry for one run or search. Without a session, it has only a schema.
   init(_ schema: SystemSchema, session: Session?, _ panicFormula: Property<External.Fact>) {
@@ -37,7 +54,7 @@ extension SystemEntry {
     let properties =
       [Property<External.Fact>(PanicMonitor.name, PanicMonitor.summary) { PanicMonitor() }]
       + (hello.clients.map { [.linearizable($0, session)] } ?? [])
-    let blueprint = Blueprint<ReplicaOrClient<ExternalReplica, ExternalWorkload>>.unspecialised(
+    let blueprint = Blueprint<ExternalNode>.unspecialised(
       properties, formulas: [panicFormula], requestTimer: hello.clients.map { _ in .client(.due) }
     ) { scenario, cryptographer in
       guard let session else { preconditionFailure("the entry has no session") }
@@ -47,7 +64,7 @@ extension SystemEntry {
   }
 }
 
-extension Cluster<ReplicaOrClient<ExternalReplica, ExternalWorkload>> {
+extension Cluster<ExternalNode> {
   fileprivate init(_ scenario: Scenario, _ session: Session) {
     let hello = session.hello
     self.init(

@@ -12,14 +12,15 @@ package struct CommandLineText {
 
   private static let node = Mutex<(words: [String], isAddedByLauncher: Bool)>(([], false))
 
-  /// - Parameter isAddedByLauncher: Whether `program` is a script that adds the options itself.
+  /// - Parameter isAddedByLauncher: Whether `program` is a script that adds `--node` itself.
   package static func setNodeOptions(_ words: [String], isAddedByLauncher: Bool) {
     node.withLock { $0 = (words, isAddedByLauncher) }
   }
 
   /// The command that a user types to run this program, and its child, with these arguments.
   package static func command(_ arguments: [String]) -> [String] {
-    [program] + arguments + node.withLock { $0.isAddedByLauncher ? [] : $0.words }
+    [program] + arguments
+      + node.withLock { Array($0.words.dropFirst($0.isAddedByLauncher ? 2 : 0)) }
   }
 
   /// The words after `nocturne`.

@@ -6,7 +6,9 @@ public import Outcomes
 extension RuntimeFailure {
   /// Whether the child hangs or is not deterministic. Other failures may be due to one run, such as
   /// a candidate of the shrinker that has too few nodes.
-  package var endsAllWork: Bool { child?.kind == .silent || child?.kind == .nondeterministic }
+  package var isHangOrNondeterminism: Bool {
+    child?.kind == .timedOut || child?.kind == .nondeterministic
+  }
 }
 
 /// An error that prevents a scenario from running to its end.

@@ -86,6 +86,7 @@ final class ChildProcessTests {
     "An effect that the engines cannot perform is refused",
     arguments: [
       "receiver", "effect", "arity", "fact", "retract", "store", "ticket", "client", "forge",
+      "repeated",
     ])
   func invalidEffect(mode: String) throws {
     let outcome = try perform("replay", mode, "--seed", "10", "--json")
@@ -107,6 +108,42 @@ final class ChildProcessTests {
     let outcome = try perform(verb, "panic")
     #expect(outcome.exitCode == 1 && outcome.outputText.contains("verdict: NoPanic violated"))
     #expect(outcome.outputText.contains("replica 2 panicked: division by zero"))
+  }
+
+  @Test("The panic of a Byzantine node is reported too", arguments: [("run", 1), ("check", 2)])
+  func byzantinePanic(verb: String, exit: Int) throws {
+    let outcome = try perform(
+      verb, "panic", "--set", "n=4", "--set",
+      "byzantine=[{nodes: replica 2, behaviours: [amnesia]}]")
+    #expect(outcome.exitCode == exit && outcome.outputText.contains("division by zero"))
+  }
+
+  @Test("A child that exits after a choice ends a search with its own exit code")
+  func exitInSearch() throws {
+    let outcome = try perform("check", "late")
+    #expect(outcome.exitCode == 1 && outcome.errorText.contains("exited with code 200"))
+  }
+
+  @Test(
+    "A global variable is detected, although it changes alike in two processes",
+    arguments: ["run", "check"])
+  func global(verb: String) throws {
+    #expect(try perform(verb, "global").exitCode == 70)
+  }
+
+  @Test("A reduced search replays a choice that changes only a fact")
+  func reduction() throws {
+    let outcome = try perform("check", "coin", "--reduce", "por")
+    #expect(outcome.exitCode == 1 && outcome.outputText.contains("verdict: Small violated"))
+  }
+
+  @Test(
+    "A liveness phase needs a formula that demands progress",
+    arguments: [("G !done(number: 8)", 65), ("F done(number: 8)", 1)])
+  func liveness(formula: String, exit: Int) throws {
+    let outcome = try perform(
+      "run", "good", "--set", "liveness={after: 1 s}", "--set", "formulas.Small='\(formula)'")
+    #expect(outcome.exitCode == exit, "\(outcome.errorText)")
   }
 
   @Test("A search tries every choice, and says what it relies on")

@@ -45,6 +45,16 @@ struct HistoryCommandTests {
     #expect(bad.exit == .badInput && bad.errors.contains("1.edn:1:20: error: unknown type"))
   }
 
+  @Test(
+    "A damaged answer is refused, because to skip it could hide a violation",
+    arguments: [
+      "INFO jepsen.util - 0 ok :cas [1 2]", "INFO jepsen.util - c0 :ok :cas [1 2]",
+      "{:process 0, :type :ok, :f :cas, :value [1 2]}", "0 :ok :cas false", "0 :ok :cas [1 3]",
+    ])
+  func damagedAnswer(line: String) throws {
+    #expect(try check("INFO jepsen.util - 0 :invoke :cas [1 2]\n" + line).exit == .badInput)
+  }
+
   @Test("JSON lists the operations of the conflict")
   func json() throws {
     let output = try check(Self.staleRead, options: ["--json"]).output

@@ -50,7 +50,7 @@ struct ShrinkRoundTests {
     let original = try load(Self.faulty)
     let document = try #require(original.document)
     let edits = ScenarioSimplifications(
-      document, original.scenario, property: "Agreement", isOpen: false)
+      document, original.scenario, property: "Agreement", lacksProgress: false)
     let texts = edits.all.map { edit in
       var edited = document
       edit(&edited)

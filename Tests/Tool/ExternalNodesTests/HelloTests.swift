@@ -47,15 +47,20 @@ struct HelloTests {
     #expect(NodeCommand(text, timeoutMilliseconds: 1)?.words == words)
   }
 
-  @Test("A second process repeats all of the first runs, and about a twentieth of the later ones")
+  @Test("A second process repeats all of the first runs, and about a fortieth of the later ones")
   func verification() {
     var policy = VerificationPolicy()
     let choices = (1...10_000).map {
       policy.verifier(forRunOfLength: 100, hasViolation: $0 == 5_000)
     }
-    #expect(!choices.prefix(200).contains(nil))
+    var thorough = VerificationPolicy(verifiesEveryRun: true)
+    #expect(
+      (1...1_000).allSatisfy { _ in
+        thorough.verifier(forRunOfLength: 100, hasViolation: false) != nil
+      })
+    #expect(!choices.prefix(100).contains(nil))
     #expect(
       choices.indices.filter { choices[$0] == .new } == [0, 3, 15, 63, 255, 1_023, 4_095, 4_999])
-    #expect((240...260).contains(choices.suffix(5_000).count { $0 != nil }))
+    #expect((90...110).contains(choices.suffix(5_000).count { $0 != nil }))
   }
 }

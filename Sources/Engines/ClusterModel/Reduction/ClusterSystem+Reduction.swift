@@ -51,7 +51,7 @@ extension ClusterSystem {
       let signature = compound.core.fingerprint(of: move, without: compound.core.omissions)
       guard
         let ordinal = applyMatchingMove(
-          signature, without: compound.core.omissions, at: nodeIndex, &row)
+          signature, choice: move.choice, without: compound.core.omissions, at: nodeIndex, &row)
       else { return nil }
       ordinals.append(ordinal)
     }
@@ -71,19 +71,20 @@ extension ClusterSystem {
   ///
   /// - Returns: The move's index among the state's successors; nil if no move matches.
   private mutating func applyMatchingMove(
-    _ signature: MoveFingerprint, without omissions: OmittedState, at nodeIndex: Int,
+    _ signature: MoveFingerprint, choice: UInt32, without omissions: OmittedState,
+    at nodeIndex: Int,
     _ row: inout [UInt32]
   ) -> Int? {
-    var found: (ordinal: Int, move: Move)?
+    var found: (ordinal: Int, move: Move, rank: Int)?
     for (ordinal, (move, mover)) in enabledMoves(from: row.span).enumerated()
     where mover == nodeIndex {
       let other = core.fingerprint(of: move, without: omissions)
       guard other.event == signature.event else { continue }
-      // Prefer the move in which the node makes the same nondeterministic choice.
-      if found == nil || other.effect == signature.effect { found = (ordinal, move) }
-      if other.effect == signature.effect { break }
+      // Prefer the same next state. Two choices with the same state may still emit different facts.
+      let rank = other.effect != signature.effect ? 0 : move.choice != choice ? 1 : 2
+      if rank > found?.rank ?? -1 { found = (ordinal, move, rank) }
     }
-    guard let (ordinal, move) = found else { return nil }
+    guard let (ordinal, move, _) = found else { return nil }
     var draft = row.mutableSpan
     applyMove(move, at: nodeIndex, &draft)
     return ordinal

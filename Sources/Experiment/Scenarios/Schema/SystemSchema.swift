@@ -41,6 +41,8 @@ public struct SystemSchema: Sendable {
   public var requiredProperties: [String] = []
   /// False if the nodes sign for themselves, so that `crypto:` has no effect.
   public var usesCryptography = true
+  /// The hello of the child process that declares this system. The scenario's digest covers it.
+  public var hello: [UInt8] = []
   /// The properties that state a paper's original claims. They are checked only on request.
   public var publishedProperties: [String] = []
   /// The properties of step checking, such as `Spec:XavierPBFT`. They are checked only on request.

@@ -19,7 +19,9 @@ public struct HistoryFile {
   /// The last offset whose line was needed, and that line.
   private var place: (offset: Int, line: UInt64) = (0, 1)
   /// The running operation of each process.
-  private var running = LookupTable<UInt64, (id: UInt64, function: String, key: String)>()
+  private var running = LookupTable<
+    UInt64, (id: UInt64, function: String, operation: KeyValueModel.Operation)
+  >()
 
   /// Reads EDN, JSON or a log. `hasKeys` is false for a single register.
   public init(name: String, bytes: [UInt8], hasKeys: Bool) {
@@ -76,6 +78,7 @@ public struct HistoryFile {
   /// Reads the lines `PROCESS :TYPE :FUNCTION VALUE`, alone or after the name of Jepsen's logger.
   private mutating func readLog() throws(HistoryError) {
     for var line in reader.bytes.split(separator: UInt8(ascii: "\n")) {
+      let start = line.startIndex
       let logger = line.indices.first { index in
         line[index] == UInt8(ascii: "j")
           && ["jepsen.util", "jepsen.print"].contains { line[index...].starts(with: $0.utf8) }
@@ -85,7 +88,19 @@ public struct HistoryFile {
       let rest = line.drop { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }
       guard rest.count < line.count, rest.first ?? 0 <= 32,
         rest.first(where: { $0 > 32 }) == UInt8(ascii: ":")
-      else { continue }
+      else {
+        // To skip a damaged operation could hide a violation.
+        let text = String(decoding: line, as: UTF8.self)
+        let isOperation =
+          logger == nil
+          ? ["{:process", "{:type", "{:index"].contains(where: text.hasPrefix)
+            && start == line.startIndex
+          : text.split(whereSeparator: \.isWhitespace).dropFirst().contains { $0.hasPrefix(":") }
+        guard isOperation, !text.contains("nemesis") else { continue }
+        throw HistoryError(
+          range: line.indices, message: "this operation cannot be read",
+          hint: "in a log, write 'PROCESS :TYPE :FUNCTION VALUE'")
+      }
       (reader.offset, reader.end) = (line.startIndex, line.endIndex)
       try add(reader.read(), reader.read(), reader.read(), key: nil, reader.read())
     }
@@ -120,15 +135,23 @@ public struct HistoryFile {
       guard earlier == nil else { throw disorder("still runs an operation") }
       let (key, argument) = try split(key, value)
       let id = UInt64(events.count)
-      running.insert(UInt64(client), (id, name, key))
-      return append(.invoke(id: id, .init(key: key, try operation(name, argument))))
+      let invoked = KeyValueModel.Operation(key: key, try operation(name, argument))
+      running.insert(UInt64(client), (id, name, invoked))
+      return append(.invoke(id: id, invoked))
     }
     guard let earlier, earlier.function == name else { throw disorder("has not invoked '\(name)'") }
     if kind == "fail" { append(.fail(id: earlier.id)) }
     guard kind == "ok" else { return }
-    guard name == "read" || name == "get" else { return append(.complete(id: earlier.id, .ok)) }
+    guard name == "read" || name == "get" else {
+      if case .null = value.content { return append(.complete(id: earlier.id, .ok)) }
+      let (key, argument) = try split(key, value)
+      guard earlier.operation == .init(key: key, try operation(name, argument)) else {
+        throw disorder("has invoked '\(name)' with other values")
+      }
+      return append(.complete(id: earlier.id, .ok))
+    }
     let (readKey, result) = try split(key, value)
-    guard readKey == earlier.key else { throw disorder("has asked for another key") }
+    guard readKey == earlier.operation.key else { throw disorder("has asked for another key") }
     append(.complete(id: earlier.id, .value(try content(result, of: name))))
   }
 

@@ -8,11 +8,11 @@ import Scenarios
 extension Command {
   /// Performs a command line in this process. `words` follow the program's name.
   ///
-  /// - Parameter isTyped: Whether the words are this process's own. Only those may start a child.
+  /// - Parameter isOwnCommandLine: Whether the words are this process's own. Only those may start a child.
   package static func main(
-    _ words: [String], console: any Console, program: Program, isTyped: Bool = false
+    _ words: [String], console: any Console, program: Program, isOwnCommandLine: Bool = false
   ) -> ExitCode {
-    let code = parseAndRun(words, console, program, isTyped: isTyped)
+    let code = parseAndRun(words, console, program, isOwnCommandLine: isOwnCommandLine)
     guard let failure = console.failure else { return code }
     return code.combined(with: printFileError(failure, console))
   }
@@ -32,15 +32,17 @@ extension Command {
     let words = movingLeadingNodeOption(Array(CommandLine.arguments.dropFirst()))
     let console = TerminalConsole()
     return runInWorkerProcess(words, console)
-      ?? main(words, console: console, program: program(), isTyped: true)
+      ?? main(words, console: console, program: program(), isOwnCommandLine: true)
   }
 
   private static func parseAndRun(
-    _ words: [String], _ console: any Console, _ program: Program, isTyped: Bool
+    _ words: [String], _ console: any Console, _ program: Program, isOwnCommandLine: Bool
   ) -> ExitCode {
     do throws(ArgumentParser.Failure) {
       let arguments = try ArgumentParser.parse(words, for: program)
-      if arguments.has(.node) { return runWithChild(arguments, console, program, isTyped: isTyped) }
+      if arguments.has(.node) {
+        return runWithChild(arguments, console, program, isOwnCommandLine: isOwnCommandLine)
+      }
       return arguments.command.subcommand.action(arguments, console, program)
     } catch {
       console.writeError(error.diagnostics.rendered)

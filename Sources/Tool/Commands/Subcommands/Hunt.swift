@@ -71,7 +71,9 @@ private struct HuntCommand {
       }
     }
     let inShrinking = input.system(of: input.cases[0].scenario).childFailure()
-    if let failure = report.childFailure ?? inShrinking.flatMap({ $0.endsAllWork ? $0 : nil }) {
+    if let failure = report.childFailure
+      ?? inShrinking.flatMap({ $0.isHangOrNondeterminism ? $0 : nil })
+    {
       let printed = RunFailure.trap(failure).writeDiagnostics(console)
       (exit, diagnostics) = (exit.combined(with: printed.exit), diagnostics + printed.diagnostics)
     }

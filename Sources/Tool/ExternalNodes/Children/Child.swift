@@ -110,12 +110,12 @@ final class Child: @unchecked Sendable {
     let failure =
       switch error {
       case .ended(nil): ChildFailure(.exited, "the child closed its standard output")
-      case .ended(let code?) where code > 128:
-        ChildFailure(.exited, "the child was killed by signal \(code - 128)")
+      case .ended(let code?) where code < 0:
+        ChildFailure(.exited, "the child was killed by signal \(-code)")
       case .ended(let code?): ChildFailure(.exited, "the child exited with code \(code)")
       case .timedOut:
         ChildFailure(
-          .silent, "the child wrote no line for \(timeoutMilliseconds) ms",
+          .timedOut, "the child wrote no line for \(timeoutMilliseconds) ms",
           details: ["hint: it must flush each line; '--node-timeout' gives it more time"])
       case .lineTooLong:
         ChildFailure(

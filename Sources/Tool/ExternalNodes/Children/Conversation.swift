@@ -60,7 +60,7 @@ final class Conversation {
   /// Drops all instances, and returns the child if it can serve another conversation.
   func finish() -> Child? {
     for instance in liveInstances.sorted() { drop(instance) }
-    return failure == nil ? child : nil
+    return child
   }
 
   func fail(_ failure: ChildFailure) {
@@ -92,8 +92,10 @@ final class Conversation {
     lastInput += fields
     lastInput.add(describes ? ",\"describe\":true}" : "}")
     log = []
+    // The tape must not end inside a step, or the second child would still wait for a choice.
+    let isTaped = tapeBytesLeft > 0
     var (input, choices) = (lastInput, 0)
-    while let line = exchange(input) {
+    while let line = exchange(input, isTaped: isTaped) {
       do throws(WireError) {
         let json = try JSON(parsing: line)
         let field = try json.fields(
@@ -124,7 +126,7 @@ final class Conversation {
     return nil
   }
 
-  private func exchange(_ input: [UInt8]) -> [UInt8]? {
+  private func exchange(_ input: [UInt8], isTaped: Bool) -> [UInt8]? {
     guard failure == nil else { return nil }
     exchangeCount += 1
     guard let child else {
@@ -135,7 +137,7 @@ final class Conversation {
       let output = try child.exchange(input)
       log += child.recentErrorLines
       tapeBytesLeft -= input.count + output.count + 100
-      if tapeBytesLeft > 0 {
+      if isTaped {
         tape.append((input, output))
         tapedInstanceCount = instanceCount
       }
@@ -155,7 +157,8 @@ final class Conversation {
         let second = try other.exchange(input)
         if second == output { continue }
         let failure = ChildFailure(
-          .nondeterministic, "the child is not deterministic: a second process replied differently",
+          .nondeterministic,
+          "the child is not deterministic: it replied differently when a second process repeated the run",
           input: input, output, second)
         return (index, other.terminate(after: failure))
       } catch {

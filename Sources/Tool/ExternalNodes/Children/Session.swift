@@ -7,10 +7,11 @@ import Synchronization
 /// It is `Sendable` because every use of its mutable state is under `lock`.
 final class Session: @unchecked Sendable {
   /// A reference to a node's state in the child.
-  struct Position: Sendable {
+  struct StateHandle: Sendable {
     /// In a run, the node's instance. In a search, its history. Nil before its start.
     var index: Int?
-    /// In a search, equal keys mean equal states of one node. In a run, the number of steps.
+    /// In a search, equal keys mean equal states of one node. In a run, a hash of its effects, so
+    /// that the digest covers the facts.
     var key = Fingerprint128(high: 0, low: 0)
   }
 
@@ -27,7 +28,14 @@ final class Session: @unchecked Sendable {
   private let lock = Mutex(())
   private let conversation: Conversation
   /// Nil in a run, which never returns to a state.
-  private var histories: Histories?
+  private var tree: InputTree?
+  private var panic: (text: String, exchangesBefore: Int)?
+  private let failed = Atomic(false)
+
+  var hasFailed: Bool { failed.load(ordering: .relaxed) }
+
+  /// The first panic of any node. The engines do not check the facts of Byzantine nodes.
+  var firstPanic: (text: String, exchangesBefore: Int)? { withConversation { panic } }
 
   /// - Parameter describes: Whether a run asks for the nodes' states, to print them.
   init(
@@ -36,7 +44,7 @@ final class Session: @unchecked Sendable {
   ) {
     (self.conversation, self.describes, self.onFailure) = (conversation, describes, onFailure)
     hello = Hello.current
-    histories = isSearch ? Histories(conversation) : nil
+    tree = isSearch ? InputTree(conversation) : nil
     reader = EffectReader(
       hello: hello, replicaCount: scenario.cluster.replicas, clients: scenario.clientNodes)
     var fields: [UInt8] = []
@@ -57,16 +65,16 @@ final class Session: @unchecked Sendable {
     configuration = fields + ",\"parameters\":{\(values.joined(separator: ","))}".utf8
   }
 
-  /// Sends one input to a node, and updates its `position`. `body` reads the reply.
+  /// Sends one input to a node, and updates its `handle`. `body` reads the reply.
   ///
   /// - Parameter chooses: If false, the answer to each of the child's choices is 0.
   func step(
-    _ position: inout Position, _ fields: [UInt8], _ context: inout Context<External>,
+    _ handle: inout StateHandle, _ fields: [UInt8], _ context: inout Context<External>,
     chooses: Bool = true,
     body: (Conversation.Reply, inout Context<External>) throws(WireError) -> Void
   ) {
     withConversation {
-      let (node, isSearch) = (context.me, histories != nil)
+      let (node, isSearch) = (context.me, tree != nil)
       func choose(_ json: JSON, _ count: Int) throws(WireError) -> Int {
         guard chooses else { return 0 }
         guard !isSearch || count <= Self.maxExploredOptions else {
@@ -74,19 +82,25 @@ final class Session: @unchecked Sendable {
             "'check' tries every option of a choice, and this one has more than \(Self.maxExploredOptions)",
             hint: "add a parameter that makes the choice smaller, and set it under 'check.with'")
         }
+        guard context.nextScriptedAnswer ?? 0 < count else {
+          throw json.error("the same step has had more options before, so it is not deterministic")
+        }
         return context.choose(count)
       }
       let reply: Conversation.Reply?
       if isSearch {
-        let next = histories?.step(from: position.index, of: node, fields, choose: choose)
-        if let next { position = Position(index: next.history, key: next.key) }
+        let next = tree?.step(from: handle.index, of: node, fields, choose: choose)
+        if let next { handle = StateHandle(index: next.history, key: next.key) }
         reply = next?.reply
       } else {
-        let instance = position.index ?? conversation.makeInstance()
-        position = Position(index: instance, key: .init(high: 0, low: position.key.low + 1))
+        let instance = handle.index ?? conversation.makeInstance()
         reply = conversation.call(instance, fields, describes: describes, choose: choose)
+        let hash = Fingerprint.hash64(reply?.effectBytes ?? [], seed: handle.key.low)
+        handle = StateHandle(index: instance, key: .init(high: 0, low: hash))
       }
+      defer { if conversation.failure != nil { context.discardScriptedAnswers() } }
       guard let reply else { return }
+      if panic == nil, let text = reply.panicText { panic = (text, conversation.exchangeCount - 1) }
       for line in conversation.log { context.log(line) }
       do throws(WireError) { try body(reply, &context) } catch {
         conversation.fail(error, in: reply.line)
@@ -96,16 +110,17 @@ final class Session: @unchecked Sendable {
 
   /// Sends an input that changes no instance, and returns what `read` finds in the reply.
   ///
-  /// - Parameter position: The instance that gets the input; nil for the child's own model.
+  /// - Parameter handle: The instance that gets the input; nil for the child's own model.
   func ask<Value>(
-    at position: Position?, _ fields: [UInt8], read: (Conversation.Reply) throws(WireError) -> Value
+    at handle: StateHandle?, _ fields: [UInt8],
+    read: (Conversation.Reply) throws(WireError) -> Value
   ) -> Value? {
     withConversation {
       let reply =
-        if let history = position?.index, histories != nil {
-          histories?.ask(at: history, fields)
+        if let history = handle?.index, tree != nil {
+          tree?.ask(at: history, fields)
         } else {
-          conversation.call(position?.index, fields)
+          conversation.call(handle?.index, fields)
         }
       guard let reply else { return nil }
       do throws(WireError) {
@@ -118,11 +133,15 @@ final class Session: @unchecked Sendable {
     }
   }
 
-  /// Tests a sample of the merged states. Returns whether the child has described any state.
-  func testMerges(maxExchanges: Int, shouldStop: () -> Bool) -> Bool {
+  /// Tests a sample of the merged states, and returns the premise of the search's verdicts.
+  func testMerges(maxExchanges: Int, shouldStop: () -> Bool) -> String {
     withConversation {
-      histories?.testMerges(maxExchanges: maxExchanges, shouldStop: shouldStop)
-      return histories?.hasDescriptions == true
+      guard tree?.hasDescriptions == true else {
+        return "the child does not describe its state, so no states were merged"
+      }
+      let trials = tree?.testMerges(maxExchanges: maxExchanges, shouldStop: shouldStop)
+      return "the child's description of its state is complete"
+        + (trials == 0 ? "" : "; a sample of merged states agrees")
     }
   }
 
@@ -131,7 +150,10 @@ final class Session: @unchecked Sendable {
     lock.withLock { _ in
       let hadFailed = conversation.failure != nil
       value = body()
-      if !hadFailed, let failure = conversation.failure { onFailure(failure) }
+      if !hadFailed, let failure = conversation.failure {
+        failed.store(true, ordering: .relaxed)
+        onFailure(failure)
+      }
     }
     guard let value else { preconditionFailure("the lock has not called its body") }
     return value
@@ -139,6 +161,12 @@ final class Session: @unchecked Sendable {
 }
 
 extension Conversation.Reply {
+  var effectBytes: [UInt8] { Array((panic ?? effects)?.bytes ?? []) }
+
+  var panicText: String? {
+    panic.map { excerpt(Array(((try? $0.string("the panic")) ?? $0.text).utf8)) }
+  }
+
   /// Returns a field that this kind of reply must have.
   func require(_ field: JSON?, _ name: String) throws(WireError) -> JSON {
     guard let field else {

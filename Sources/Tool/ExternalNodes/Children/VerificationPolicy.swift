@@ -7,10 +7,16 @@ struct VerificationPolicy {
     case reused
   }
 
+  /// How often the second process repeats a run.
+  static let passes = 2
+
+  private let verifiesEveryRun: Bool
   private var runs = 0
   private var violations = 0
-  /// The number of exchanges that may still be repeated. Each run adds a twentieth of its length.
-  private var allowance = 20_000
+  /// The number of exchanges that may still be repeated. Each run adds a fortieth of its length.
+  private var allowance = 10_000
+
+  init(verifiesEveryRun: Bool = false) { self.verifiesEveryRun = verifiesEveryRun }
 
   /// Returns nil if the run is not repeated. A new process repeats the 1st, 4th, 16th, … run, and
   /// the 1st, 4th, 16th, … run with a violation.
@@ -20,9 +26,9 @@ struct VerificationPolicy {
     }
     runs += 1
     violations += hasViolation ? 1 : 0
-    allowance += length / 20
+    allowance += length / 40
     if isPowerOfFour(runs) || hasViolation && isPowerOfFour(violations) { return .new }
-    guard allowance >= length else { return nil }
+    guard verifiesEveryRun || allowance >= length else { return nil }
     allowance -= length
     return .reused
   }

@@ -1,9 +1,9 @@
 import NocturneKit
 
 /// A replica whose state is in the child process.
-struct ExternalReplica: Forging {
+struct ExternalReplica: Node {
   private let session: Session
-  private var position = Session.Position()
+  private var handle = Session.StateHandle()
   /// After a panic the node ignores all inputs, until it restarts.
   private var hasPanicked = false
   /// The child's description of the state, if it was asked for one.
@@ -21,18 +21,18 @@ struct ExternalReplica: Forging {
     if case .start = input { self = Self(session) }
     guard !hasPanicked, var fields = fields(of: input, at: context.me) else { return }
     // A Byzantine wrapper may have withheld the start.
-    if case .start = input {} else if position.index == nil { return }
+    if case .start = input {} else if handle.index == nil { return }
     addClockAndTicket(to: &fields, context)
-    var (moved, described, panicked) = (position, nil as Payload?, false)
+    var (moved, described, panicked) = (handle, nil as Payload?, false)
     session.step(&moved, fields, &context, chooses: chooses) { reply, context throws(WireError) in
       described = reply.state.map(Payload.init)
-      guard let panic = reply.panic else {
+      guard let text = reply.panicText else {
         return try session.reader.perform(reply.require(reply.effects, "do"), &context)
       }
       panicked = true
-      context.observe(.panicked(excerpt(Array(try panic.string("the panic").utf8))))
+      context.observe(.panicked(text))
     }
-    (position, state, hasPanicked) = (moved, described, panicked)
+    (handle, state, hasPanicked) = (moved, described, panicked)
   }
 
   /// Returns the fields of an input's line; nil if a replica does not take this input.
@@ -81,7 +81,7 @@ struct ExternalReplica: Forging {
     -> [External.Message]
   {
     var node = self
-    if position.index == nil {
+    if handle.index == nil {
       // The engines also ask a node that has not started. Its start must have no effect.
       var scratch = Context<External>(
         cryptographer: CryptoProvider(mode: .ideal, seed: 0), costs: CostModel(),
@@ -89,7 +89,7 @@ struct ExternalReplica: Forging {
       scratch.beginStep(as: context.me, at: .zero, key: nil, nextTicket: 0)
       node.step(.start(durable: []), &scratch, chooses: false)
     }
-    guard !node.hasPanicked, node.position.index != nil else { return [] }
+    guard !node.hasPanicked, node.handle.index != nil else { return [] }
     var line = Array(",\"in\":\"forge\",\"seen\":[".utf8)
     let seen = observed.filter { !$0.isRequest && !$0.isReply }
     for (index, message) in seen.enumerated() {
@@ -99,7 +99,8 @@ struct ExternalReplica: Forging {
     }
     line.add("]")
     addClockAndTicket(to: &line, context)
-    return session.ask(at: node.position, line) { reply throws(WireError) in
+    defer { if session.hasFailed { context.discardScriptedAnswers() } }
+    return session.ask(at: node.handle, line) { reply throws(WireError) in
       try session.reader.forgeries(reply.require(reply.effects, "do"))
     } ?? []
   }
@@ -118,13 +119,13 @@ struct ExternalReplica: Forging {
   // MARK: Canonical
 
   static func == (left: Self, right: Self) -> Bool {
-    left.position.key == right.position.key && left.hasPanicked == right.hasPanicked
+    left.handle.key == right.handle.key && left.hasPanicked == right.hasPanicked
   }
 
   // Written by hand, because the state is in the child.
   func encode(into writer: inout CanonicalWriter) {
-    writer.put(position.key.high)
-    writer.put(position.key.low)
+    writer.put(handle.key.high)
+    writer.put(handle.key.low)
     writer.encode(hasPanicked)
   }
 

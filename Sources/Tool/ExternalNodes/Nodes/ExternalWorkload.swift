@@ -6,7 +6,7 @@ struct ExternalWorkload: Workload {
 
   static var requestKinds: [String] { Hello.current.clients?.operations ?? [] }
 
-  private let session: Session
+  let session: Session
   private let clientCount: UInt64
   /// The number of keys of the model `kv`.
   private let keyCount: Int

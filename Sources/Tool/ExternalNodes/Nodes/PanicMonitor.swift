@@ -4,7 +4,7 @@ import Outcomes
 /// Checks `NoPanic` in a run. Unlike a formula, it can quote the panic.
 struct PanicMonitor: Monitor {
   static let name = "NoPanic"
-  static let summary = "The code of a correct node never throws or panics."
+  static let summary = "The code of a node never throws or panics."
 
   func observe(_ fact: External.Fact, _ change: FactChange, at moment: RunPosition) -> Violation? {
     guard case .panicked(let text) = fact else { return nil }
@@ -20,19 +20,40 @@ struct PanicMonitor: Monitor {
   }
 }
 
+extension RunRecord {
+  /// Makes `NoPanic` violated if its monitor has missed a panic, such as that of a Byzantine node.
+  mutating func addUnseenPanic(_ text: String, at findEvent: () -> TraceEntry?) {
+    guard let index = properties.firstIndex(where: { $0.name == PanicMonitor.name }),
+      properties[index].result.verdict != .violated
+    else { return }
+    let event = findEvent()
+    let moment = RunPosition(
+      step: min(event?.step ?? events, events), microseconds: event?.microseconds ?? virtualUs,
+      node: 0)
+    properties[index].result = MonitorResult(
+      .violated, violation: Violation(at: moment, "\(event?.node ?? "a node") panicked: \(text)"))
+  }
+}
+
 extension ModelCheckResult {
   /// Adjusts the verdict of `NoPanic`, which every search checks without being asked.
   ///
   /// - Parameter isExpected: Whether the scenario expects a verdict of it.
-  mutating func completePanicVerdict(isExpected: Bool) {
+  /// - Parameter firstPanic: The text of the first panic that the search has caused, at any node.
+  mutating func completePanicVerdict(isExpected: Bool, firstPanic: String?) {
     guard let index = properties.firstIndex(where: { $0.name == PanicMonitor.name }) else { return }
     var property = properties[index]
     // Without a panic the search calls the formula vacuous, but here that means that it holds.
     property.isExercised = true
     switch property.verdict {
-    case .vacuous:
+    case .vacuous, .holds:
       property = .init(
-        name: property.name, about: property.about, verdict: .holds, expected: nil, example: nil)
+        name: property.name, about: property.about,
+        verdict: firstPanic == nil ? .holds : .inconclusive,
+        expected: nil, example: nil)
+      property.premise = firstPanic.map {
+        "a Byzantine node has panicked (\($0)), so its attack is incomplete"
+      }
     case .inconclusive
     where !isExpected && limit == nil && properties.contains { $0.verdict == .violated }:
       // The search has ended at the violation that it was looking for.

@@ -32,7 +32,13 @@ struct EffectReader {
       switch name {
       case "send" where values[0].isList:
         var receivers = NodeSet()
-        for receiver in values[0].parts { receivers.insert(try replica(receiver)) }
+        for part in values[0].parts {
+          let receiver = try replica(part)
+          guard !receivers.contains(receiver) else {
+            throw part.error("this receiver stands twice")
+          }
+          receivers.insert(receiver)
+        }
         context.broadcast(try message(values[1...]), to: receivers)
       case "send": context.send(try message(values[1...]), to: try replica(values[0]))
       case "timer":

@@ -122,7 +122,7 @@ public struct HuntReport: Sendable {
 
   /// `violated` or `notFound`; `inconclusive` after Ctrl-C, or if no run came to its end.
   public var verdict: Verdict {
-    if !violations.isEmpty { return .violated }
+    if violations.contains(where: { $0.verdict != .inconclusive }) { return .violated }
     let hasEnded = strategies.contains { $0.runs > $0.reachedLimit + $0.refused }
     return hasEnded && !isInterrupted && childFailure == nil ? .notFound : .inconclusive
   }
@@ -170,7 +170,8 @@ public struct HuntReport: Sendable {
   public var text: String {
     let time = cpuUs.map { " (\(NumberFormat.milliTo1Decimal($0 / 1_000)) CPU s)" }
     let work = NumberFormat.pluralised(runs, "run") + (time ?? "")
-    let names = violations.map(\.property).joined(separator: ", ")
+    let names = violations.filter { $0.verdict != .inconclusive }.map(\.property).joined(
+      separator: ", ")
     let answer =
       switch verdict {
       case .violated: "\(names) violated, in \(work)"

@@ -150,7 +150,7 @@ struct FaultGenerator {
         ? profile.events.first { $0.yaml == sent } ?? (sent, 0)
         : pick(seen.isEmpty || chance(20) ? profile.events : seen)
       let fault =
-        mayCrash && chance(hasOnlyOutages ? 33 : 70) ? "crash" : pick(["pause", "isolate"])
+        mayCrash && chance(isCrashModel ? 33 : 70) ? "crash" : pick(["pause", "isolate"])
       var fields = "\(event.yaml), fault: \(fault), "
       if chance(40) {
         // A correct protocol hardly notices a short outage, so one can follow every occurrence.
@@ -215,11 +215,11 @@ struct FaultGenerator {
   /// A duration in microseconds, from a thousandth of the profile's length to about all of it.
   private mutating func drawDuration() -> UInt64 {
     let thousandth = max((profile.times.last ?? 0) / 1_000, 10)
-    let isLong = hasOnlyOutages && chance(50)
+    let isLong = isCrashModel && chance(50)
     return thousandth * (isLong ? 1 + random.randomBelow(666) : logUniform(upTo: 1_000))
   }
 
   /// Without Byzantine nodes, most bugs need an old leader that returns after a failover. So pauses
   /// and long outages are drawn more often.
-  private var hasOnlyOutages: Bool { schema.faultModel == .crash }
+  private var isCrashModel: Bool { schema.faultModel == .crash }
 }

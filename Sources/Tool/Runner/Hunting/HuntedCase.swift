@@ -121,8 +121,14 @@ struct HuntedCase: Sendable {
       return run
     }
     if case .failure(.child(let failure)) = result {
-      run.violations = [trap(yaml(of: document, seed: seed, expecting: nil))]
-      (run.violations[0].explanation, run.childFailure) = ("\(failure)", failure)
+      run.childFailure = failure
+      run.violations = [
+        HuntReport.Violation(
+          property: HuntReport.trapProperty,
+          verdict: failure.child?.kind == .timedOut ? .inconclusive : .violated,
+          explanation: "\(failure)",
+          scenario: yaml(of: document, seed: seed, expecting: nil))
+      ]
     }
     run.record = try? result.get().record
     // Added faults may last to the end of the run. So a pending property counts as a violation

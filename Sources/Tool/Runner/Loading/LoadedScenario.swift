@@ -98,14 +98,15 @@ package struct LoadedScenario: Sendable {
     warnings =
       file.diagnostics + notes
       + (source.checksSpecs ? SourceTree.diagnoseStaleSpecs(severity: .warning) : [])
-    digest = Hashing.blake2b(Array(file.canonicalText.utf8))
+    let schema = systems[named: file.cases[0].scenario.system]?.schema
+    digest = Hashing.blake2b(Array(file.canonicalText.utf8) + (schema?.hello ?? []))
     cases = file.cases
     caseNames = file.caseNames
     let chosen = source.crypto.flatMap(CryptoMode.init)
     isIdealByDefault =
       (isHunt || isRun && seeds.count > 1) && chosen == nil
       && !file.cases.contains(where: \.scenario.hasChosenCrypto)
-      && systems[named: file.cases[0].scenario.system]?.schema.usesCryptography != false
+      && schema?.usesCryptography != false
     crypto = isIdealByDefault ? .ideal : chosen
     self.systems = systems
   }

@@ -105,7 +105,7 @@ extension ScenarioRunner {
       }
       let system = input.system(of: scenarioCase.scenario)
       runner.isStopped = {
-        options.isStopped() || system.childFailure()?.endsAllWork == true
+        options.isStopped() || system.childFailure()?.isHangOrNondeterminism == true
       }
       let run = runner.reproduceFailure(scenarioCase)
       return run.map { ($0, runner) }

@@ -7,21 +7,21 @@ struct ScenarioSimplifications {
 
   private let document: ScenarioDocument
   private let scenario: Scenario
-  private let isOpen: Bool
+  private let lacksProgress: Bool
   /// Whether to keep the timing, the resources and the ends of faults, because progress needs them.
   private let keepsAssumptions: Bool
   private(set) var all: [Edit] = []
 
-  /// - Parameter isOpen: Whether the failure is a lack of progress. Then GST and timeouts are kept,
+  /// - Parameter lacksProgress: Whether the failure is a lack of progress. Then GST and timeouts are kept,
   ///   because removing them would cause that failure trivially.
-  init(_ document: ScenarioDocument, _ scenario: Scenario, property: String, isOpen: Bool) {
-    self.isOpen = isOpen
-    keepsAssumptions = isOpen && scenario.promisesProgressByTiming
+  init(_ document: ScenarioDocument, _ scenario: Scenario, property: String, lacksProgress: Bool) {
+    self.lacksProgress = lacksProgress
+    keepsAssumptions = lacksProgress && scenario.promisesProgressByTiming
     self.document = document
     self.scenario = scenario
     // Simulated signatures make all later candidates faster.
     if !scenario.hasChosenCrypto { addCandidate { $0.setField("crypto", "ideal") } }
-    if !isOpen { addFieldRemoval("liveness") }
+    if !lacksProgress { addFieldRemoval("liveness") }
     addRemovalOfCounts()
     addSizeEdits()
     addFaultEdits()
@@ -52,7 +52,7 @@ struct ScenarioSimplifications {
   }
 
   /// Like `addFieldRemoval`, for a field whose default might prevent progress.
-  private mutating func addReset(_ path: String) {
+  private mutating func addRemovalUnlessAssumed(_ path: String) {
     if !keepsAssumptions { addFieldRemoval(path) }
   }
 
@@ -73,7 +73,7 @@ struct ScenarioSimplifications {
   private mutating func addSizeEdits() {
     let cluster = scenario.cluster
     // A smaller cluster tolerates fewer faults, so it could stall without the bug.
-    for count in 1..<max(1, cluster.replicas) where !isOpen || scenario.liveness != nil {
+    for count in 1..<max(1, cluster.replicas) where !lacksProgress || scenario.liveness != nil {
       addCandidate { $0.setField("n", "\(count)") }
       guard document.hasField("f") || document.hasField("quorum") else { continue }
       addCandidate { document in
@@ -106,9 +106,9 @@ struct ScenarioSimplifications {
         addFieldRemoval("\(faults).\(item)")
       }
     }
-    for rule in document.mappingKeys("bandwidth") { addReset("bandwidth.\(rule)") }
+    for rule in document.mappingKeys("bandwidth") { addRemovalUnlessAssumed("bandwidth.\(rule)") }
     for clock in document.mappingKeys("clocks") { addFieldRemoval("clocks.\(clock)") }
-    for name in document.mappingKeys("classes") { addReset("classes.\(name)") }
+    for name in document.mappingKeys("classes") { addRemovalUnlessAssumed("classes.\(name)") }
   }
 
   /// Adds candidates without a half or a quarter of a long list. A hunt writes dozens of rules.
@@ -128,7 +128,7 @@ struct ScenarioSimplifications {
         addCandidate { $0.removeFaults([rule]) }
         addFieldRemoval("\(rule).leader")
       }
-      for field in ["kind", "messages", "slot"] { addReset("\(rule).\(field)") }
+      for field in ["kind", "messages", "slot"] { addRemovalUnlessAssumed("\(rule).\(field)") }
     }
   }
 
@@ -142,7 +142,7 @@ struct ScenarioSimplifications {
           addCandidate { $0.setField("\(path).nth", low == high ? "\(low)" : "\(low)..\(high)") }
         }
       }
-      for field in ["nth", "delay", "for", "nodes"] { addReset("\(path).\(field)") }
+      for field in ["nth", "delay", "for", "nodes"] { addRemovalUnlessAssumed("\(path).\(field)") }
     }
   }
 
@@ -154,16 +154,16 @@ struct ScenarioSimplifications {
       let path = "\(behaviours).\(behaviour)"
       if count > 1 { addFieldRemoval(path) }
       for option in document.mappingKeys(path) where option != "kind" {
-        addReset("\(path).\(option)")
+        addRemovalUnlessAssumed("\(path).\(option)")
       }
     }
-    for window in ["from", "until"] { addReset("\(coalition).\(window)") }
+    for window in ["from", "until"] { addRemovalUnlessAssumed("\(coalition).\(window)") }
   }
 
   private mutating func addLinkEdits() {
-    addReset("topology")
+    addRemovalUnlessAssumed("topology")
     for rule in document.mappingKeys("links") {
-      addReset("links.\(rule)")
+      addRemovalUnlessAssumed("links.\(rule)")
       for field in document.mappingKeys("links.\(rule)") where field != "from" && field != "to" {
         let isFault = ["loss", "duplicate", "reorder", "corrupt"].contains(field)
         if isFault || !keepsAssumptions { addFieldRemoval("links.\(rule).\(field)") }
@@ -173,13 +173,13 @@ struct ScenarioSimplifications {
 
   private mutating func addParameterEdits() {
     // A liveness deadline is valid only for the timeouts that it was derived from.
-    let keepsTimes = isOpen || document.hasField("liveness")
-    for field in ["costs", "cores", "clients.payload"] { addReset(field) }
-    if !isOpen { addFieldRemoval("gst") }
+    let keepsTimes = lacksProgress || document.hasField("liveness")
+    for field in ["costs", "cores", "clients.payload"] { addRemovalUnlessAssumed(field) }
+    if !lacksProgress { addFieldRemoval("gst") }
     if !keepsTimes { addFieldRemoval("delta") }
     for parameter in document.mappingKeys("parameters")
     where !keepsTimes || scenario.parameters.duration(parameter) == nil {
-      addReset("parameters.\(parameter)")
+      addRemovalUnlessAssumed("parameters.\(parameter)")
     }
   }
 
@@ -196,21 +196,21 @@ struct ScenarioSimplifications {
       for item in 0..<document.itemCount(list) { addItemRemovals(of: "\(list).\(item).node") }
     }
     for partition in 0..<document.itemCount("partitions") {
-      addReset("partitions.\(partition).from")
+      addRemovalUnlessAssumed("partitions.\(partition).from")
     }
     for clock in document.mappingKeys("clocks") { addItemRemovals(of: "clocks.\(clock).nodes") }
     for store in document.mappingKeys("stores") { addCosmeticEdits(ofStore: "stores.\(store)") }
-    for field in Self.defaultableFields { addReset(field) }
+    for field in Self.defaultableFields { addRemovalUnlessAssumed(field) }
   }
 
   private mutating func addCosmeticEdits(ofStore store: String) {
     for item in 0..<document.itemCount("\(store).faults") {
       let fault = "\(store).faults.\(item)"
       addItemRemovals(of: "\(fault).nodes")
-      for field in ["chance", "from", "until"] { addReset("\(fault).\(field)") }
-      if document.scalarValue("\(fault).kind") != "delay" { addReset("\(fault).by") }
+      for field in ["chance", "from", "until"] { addRemovalUnlessAssumed("\(fault).\(field)") }
+      if document.scalarValue("\(fault).kind") != "delay" { addRemovalUnlessAssumed("\(fault).by") }
     }
-    for field in ["checksums", "delay"] { addReset("\(store).\(field)") }
+    for field in ["checksums", "delay"] { addRemovalUnlessAssumed("\(store).\(field)") }
   }
 
   /// Adds one candidate for each item that can be removed from a list.

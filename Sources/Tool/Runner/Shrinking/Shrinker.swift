@@ -176,7 +176,7 @@ struct Shrinker {
 
   private var simplifications: [ScenarioSimplifications.Edit] {
     ScenarioSimplifications(
-      best.document, best.scenario.scenario, property: runner.property, isOpen: lacksProgress
+      best.document, best.scenario.scenario, property: runner.property, lacksProgress: lacksProgress
     ).all
   }
 

@@ -4,7 +4,7 @@ import Outcomes
 /// The steps that a search has taken, as a tree. It returns to a state by sending a history again.
 ///
 /// A history is named by the index of its last step.
-struct Histories {
+struct InputTree {
   private struct Step {
     /// Nil for a start.
     let parent: Int?
@@ -141,7 +141,8 @@ struct Histories {
   /// matter only later.
   ///
   /// - Parameter shouldStop: Ends the test early, but only after `minTrials` trials.
-  mutating func testMerges(maxExchanges: Int, shouldStop: () -> Bool) {
+  /// - Returns: The number of trials that agreed.
+  mutating func testMerges(maxExchanges: Int, shouldStop: () -> Bool) -> Int {
     var trials: [(history: Int, step: Int)] = []
     for (_, state) in states.sorted(by: { $0.key < $1.key }) {
       for history in state.histories {
@@ -151,18 +152,21 @@ struct Histories {
     random.shuffle(&trials)
     let end = conversation.exchangeCount + maxExchanges
     for (number, (history, first)) in trials.enumerated() {
-      if conversation.exchangeCount >= end || number >= Self.minTrials && shouldStop() { return }
-      guard let instance = takeInstance(at: history) else { return }
+      if conversation.exchangeCount >= end || number >= Self.minTrials && shouldStop() {
+        return number
+      }
+      guard let instance = takeInstance(at: history) else { return number }
       var (taken, next) = (path(to: history), first as Int?)
       for _ in 0..<Self.walkLength {
         guard let index = next.take() else { break }
-        guard matchesSearch(index, at: instance, after: taken) else { return }
+        guard matchesSearch(index, at: instance, after: taken) else { return number }
         taken.append(index)
         let options = states[steps[index].key]?.steps ?? []
         if !options.isEmpty { next = options[Int(random.randomBelow(UInt64(options.count)))] }
       }
       conversation.drop(instance)
     }
+    return trials.count
   }
 
   /// Takes one of the search's steps at an instance with another history, and compares the results.
@@ -195,8 +199,4 @@ struct Histories {
     let place = Int(random.randomBelow(state.arrivals))
     if place < maxMerged { state.histories[place] = history }
   }
-}
-
-extension Conversation.Reply {
-  fileprivate var effectBytes: [UInt8] { Array((panic ?? effects)?.bytes ?? []) }
 }

@@ -1,0 +1,36 @@
+import NocturneKit
+
+/// A replica in the child process, or one of Nocturne's own clients.
+@Canonical
+enum ExternalNode: Forging {
+  case replica(ExternalReplica)
+  case client(Client<ExternalWorkload>)
+
+  mutating func step(_ input: Input<External>, _ context: inout Context<External>) {
+    switch consume self {
+    case .replica(var replica):
+      replica.step(input, &context)
+      self = .replica(replica)
+    case .client(var client):
+      // After a failure of the child, a client would retry for ever.
+      if !client.workload.session.hasFailed { client.step(input, &context) }
+      self = .client(client)
+    }
+  }
+
+  private var replica: ExternalReplica? {
+    if case .replica(let replica) = self { replica } else { nil }
+  }
+
+  func signableMessages(given observed: [External.Message], _ context: inout Context<External>)
+    -> [External.Message]
+  {
+    replica?.signableMessages(given: observed, &context) ?? []
+  }
+
+  func signedForInjection(_ message: External.Message, _ context: inout Context<External>)
+    -> External.Message?
+  {
+    replica?.signedForInjection(message, &context)
+  }
+}
