@@ -53,3 +53,8 @@ formulas:
   StateMachineSafety: "forall i: G (count e: applied(index: i, entry: e) <= 1)"
   LeaderChanges: "F (count t: elected(term: t) >= 2)"
 expect: {LeaderChanges: holds, censored: 0}
+
+# These faults are enough to show two of the known bugs.
+canary:
+  - {set: {parameters.leaseReads: true, parameters.checkQuorum: true}, seeds: 16, breaks: Linearizable}
+  - {set: {parameters.sendBeforePersisting: true}, seeds: 1, breaks: NoPanic}
