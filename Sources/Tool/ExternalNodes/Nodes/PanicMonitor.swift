@@ -28,7 +28,8 @@ extension RunRecord {
     else { return }
     let event = findEvent()
     let moment = RunPosition(
-      step: min(event?.step ?? events, events), microseconds: event?.microseconds ?? virtualUs,
+      step: min(event?.step ?? self.events, self.events),
+      microseconds: event?.microseconds ?? self.virtualUs,
       node: 0)
     properties[index].result = MonitorResult(
       .violated, violation: Violation(at: moment, "\(event?.node ?? "a node") panicked: \(text)"))
