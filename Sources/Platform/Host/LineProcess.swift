@@ -12,7 +12,7 @@ import CPlatform
 public final class LineProcess {
   /// The reason why no line arrived.
   public enum Failure: Error {
-    /// The child ended with this code, or by the signal with the negated number. Nil if it only closed its output.
+    /// The child's exit code, or its negated signal. Nil if it only closed its output.
     case ended(code: Int?)
     case timedOut
     case lineTooLong

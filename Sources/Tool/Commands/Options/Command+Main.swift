@@ -8,7 +8,7 @@ import Scenarios
 extension Command {
   /// Performs a command line in this process. `words` follow the program's name.
   ///
-  /// - Parameter isOwnCommandLine: Whether the words are this process's own. Only those may start a child.
+  /// - Parameter isOwnCommandLine: Only this process's own command line may start a child.
   package static func main(
     _ words: [String], console: any Console, program: Program, isOwnCommandLine: Bool = false
   ) -> ExitCode {

@@ -12,8 +12,8 @@ struct ScenarioSimplifications {
   private let keepsAssumptions: Bool
   private(set) var all: [Edit] = []
 
-  /// - Parameter lacksProgress: Whether the failure is a lack of progress. Then GST and timeouts are kept,
-  ///   because removing them would cause that failure trivially.
+  /// - Parameter lacksProgress: Whether the failure is a lack of progress. Then GST and timeouts
+  ///   are kept, because removing them would cause that failure trivially.
   init(_ document: ScenarioDocument, _ scenario: Scenario, property: String, lacksProgress: Bool) {
     self.lacksProgress = lacksProgress
     keepsAssumptions = lacksProgress && scenario.promisesProgressByTiming
