@@ -23,6 +23,11 @@ package struct CommandLineText {
       + node.withLock { Array($0.words.dropFirst($0.isAddedByLauncher ? 2 : 0)) }
   }
 
+  /// The command that a result records. It names a launcher only if that starts a child.
+  package static func recordedCommand(_ arguments: [String]) -> [String] {
+    nodeOptions.isEmpty ? ["nocturne"] + arguments : command(arguments)
+  }
+
   /// The words after `nocturne`.
   package let words: [String]
   private let source: SourceText

@@ -261,6 +261,7 @@ class DeclarationTests(unittest.TestCase):
         mistakes = {
             "all nodes would share Bad.votes": lambda: system(votes=[]),
             "would never run": lambda: system(on_start=waits),
+            "did you mean on_start": lambda: system(on_strat=lambda self, ctx: None),
             "both handle": lambda: system(a=timer("t")(lambda: 0), b=timer("t")(lambda: 0)),
             "needs the method on_request": lambda: system("kv"),
             "clients is": lambda: system("queue"),

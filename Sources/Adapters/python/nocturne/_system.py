@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import difflib
 import re
 from abc import ABC, abstractmethod
 from collections import deque
@@ -162,6 +163,7 @@ class System:
         if len(self.facts) < len(facts):
             raise ValueError("two facts have the same name")
         hooks = [name for name in vars(Node) if name.startswith("on_")]
+        _refuse_misspelt(node, hooks, {*self.messages.values(), *self.timers.values()})
         for method in (*hooks, *self.messages.values(), *self.timers.values()):
             code = getattr(getattr(node, method), "__code__", None)
             if code and code.co_flags & _SUSPENDS:
@@ -203,6 +205,18 @@ def _handlers(node: type[Node], kind: str) -> dict[str, str]:
                     raise ValueError(f"{own[name]} and {method} both handle the {kind} {name}")
         handlers.update(own)
     return handlers
+
+
+def _refuse_misspelt(node: type[Node], hooks: list[str], handlers: set[str]) -> None:
+    """A misspelt hook would never run, and the properties could hold for that reason."""
+    missing = [hook for hook in hooks if getattr(node, hook) is getattr(Node, hook)]
+    for name in sorted(set(dir(node)) - set(dir(Node)) - handlers):
+        near = difflib.get_close_matches(name, missing, cutoff=0.85) if name[:2] == "on" else []
+        if near and callable(getattr(node, name)):
+            raise TypeError(
+                f"Nocturne never calls {node.__name__}.{name}: did you mean {near[0]}? "
+                f"If not, name it _{name}"
+            )
 
 
 def _refuse_shared_state(node: type[Node]) -> None:

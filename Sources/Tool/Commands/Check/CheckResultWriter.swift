@@ -55,6 +55,6 @@ struct CheckResultWriter {
     return ResultFolder(
       document, exit: Int(ExitCode(document.record.outcome).rawValue), changes: changes,
       settings: RunSettings(
-        command: ["nocturne", "check"] + words + CommandLineText.nodeOptions, settings: bounds))
+        command: CommandLineText.recordedCommand(["check"] + words), settings: bounds))
   }
 }

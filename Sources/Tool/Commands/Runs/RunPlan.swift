@@ -44,7 +44,7 @@ struct RunPlan: Canonical {
 
   /// The command line that executes this plan.
   var command: [String] {
-    ["nocturne"] + source.runArguments(outline.seeds) + CommandLineText.nodeOptions
+    CommandLineText.recordedCommand(source.runArguments(outline.seeds))
   }
 }
 

@@ -258,7 +258,7 @@ struct ScenarioRun {
     var source = input.source
     let crypto = input.cryptoMode(of: scenarioCase.scenario).rawValue
     (source.caseName, source.crypto) = (input.hasSingleCase ? nil : scenarioCase.name, crypto)
-    let words = ["nocturne"] + source.runArguments(seeds) + CommandLineText.nodeOptions
+    let words = CommandLineText.recordedCommand(source.runArguments(seeds))
     var settings = scenarioCase.settings
     if seeds.count == 1 {
       do throws(RandomSamplingError) {

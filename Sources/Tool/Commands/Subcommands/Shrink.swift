@@ -105,13 +105,14 @@ struct ShrinkCommand {
       let diagnostics = unwritten.map { [$0.diagnostic] } ?? []
       console.writeLine(
         document.json(exit: Int(exit.rawValue), text: result.scenario, diagnostics: diagnostics))
-    } else if path == nil {
+    } else if let path {
+      console.write(document.text)
+      console.writeLine("run: " + ShellQuoting.commandLine(CommandLineText.command(["run", path])))
+    } else {
       console.write(result.scenario)
       if document.isIncomplete {
         console.writeErrorLine("stopped before the run was minimal")
       }
-    } else {
-      console.write(document.text)
     }
     return exit
   }

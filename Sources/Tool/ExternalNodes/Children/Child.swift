@@ -53,13 +53,20 @@ final class Child: @unchecked Sendable {
       // Without a fixed seed, Python iterates over sets in another order in each process.
       process = try LineProcess(command.words, defaults: ["PYTHONHASHSEED": "0"])
     } catch {
-      throw ChildFailure(.invalid, "the child cannot start: '\(error.path)': \(error.reason)")
+      throw ChildFailure(
+        .invalid, "the child cannot start: '\(error.path)': \(error.reason)",
+        details: [
+          "hint: name a program on the PATH or by its path, as in 'python3 node.py' or './node'"
+        ])
     }
     do { hello = try process.exchange([], timeoutMicroseconds: timeoutMilliseconds * 1_000) } catch
     {
       var failure = Self.describe(error, process, timeoutMilliseconds)
       failure.summary += ", before its hello"
       if failure.kind == .exited { failure.kind = .invalid }
+      if case .ended(0) = error {
+        failure.details.append("hint: the program must call its adapter's 'serve' or 'Main'")
+      }
       throw failure
     }
   }

@@ -44,7 +44,12 @@ final class Hello: Sendable {
   func makeCurrent() { Self.registered.withLock { $0 = self } }
 
   init(_ line: [UInt8]) throws(WireError) {
-    let json = try JSON(parsing: line)
+    let json: JSON
+    do { json = try JSON(parsing: line) } catch {
+      throw WireError(
+        message: error.message, range: error.range,
+        hint: "print nothing to standard output before the hello")
+    }
     guard let version = json.members.first(where: { $0.key.isString("nocturne") })?.value else {
       throw json.error("the first line must be a hello, with the field \"nocturne\"")
     }

@@ -104,7 +104,6 @@ public struct ShrinkReport: Sendable {
           : "no schedule shows the violation, so the run is still a timed scenario")
     }
     if isIncomplete { lines.append("stopped before the run was minimal") }
-    if let out { lines.append("run: nocturne run \(ShellQuoting.quoted(out))") }
     return lines.map { $0 + "\n" }.joined()
   }
 }

@@ -59,6 +59,10 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     if options.properties.isEmpty {
       unchecked = scenario.properties.filter { !chosen.contains($0) }
     }
+    if unchecked.contains("Linearizable") {
+      warnings += .noEffect(
+        [input.reference], "'Linearizable' is skipped: only 'run' and 'hunt' check it")
+    }
     if !options.ignoresExpectations { try validateExpectations(options) }
   }
 

@@ -9,6 +9,12 @@ package enum ScenarioLocator {
   /// The folders to search. A user's program lacks the shipped systems, so it skips their
   /// scenarios.
   private static let folders: [String] = {
+    if !CommandLineText.nodeOptions.isEmpty {
+      // A launcher script stands beside the scenarios of its child.
+      let beside = Path.join(Path.parent(of: CommandLineText.program), "scenarios")
+      return beside == "scenarios" || beside == "./scenarios"
+        ? ["scenarios"] : ["scenarios", beside]
+    }
     guard let program = try? Subprocess.ownExecutable(), Path.name(of: program) == "nocturne",
       let tree = SourceTree.findRoot(near: program)
     else { return ["scenarios"] }

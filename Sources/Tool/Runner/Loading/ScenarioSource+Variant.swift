@@ -2,6 +2,17 @@ import Diagnostics
 import NocturneKit
 
 extension ScenarioSource {
+  private static func addingNodeHint(_ diagnostic: Diagnostic) -> Diagnostic {
+    var diagnostic = diagnostic
+    if diagnostic.code == ScenarioDiagnostic.unknownSystem.rawValue,
+      CommandLineText.nodeOptions.isEmpty
+    {
+      diagnostic.hint? +=
+        ". A system of your own needs its './nocturne' script, or '--node COMMAND'"
+    }
+    return diagnostic
+  }
+
   /// Loads the cases to run. An override of the variant selects the cases written for it, if
   /// there are any: the others use parameters and properties that this variant lacks.
   func loadCases(
@@ -9,7 +20,9 @@ extension ScenarioSource {
   ) throws(RunFailure) -> (file: ScenarioFile, notes: [Diagnostic]) {
     guard let variant = settings.last(where: { $0.key == "variant" })?.value else {
       let file = load(settings, [])
-      if file.diagnostics.hasErrors { throw .diagnostics(file.diagnostics) }
+      if file.diagnostics.hasErrors {
+        throw .diagnostics(file.diagnostics.map(Self.addingNodeHint))
+      }
       return (file, [])
     }
     func makeNote(_ message: String, hint: String? = nil) -> Diagnostic {
