@@ -99,10 +99,7 @@ package final class ExternalProgram: NodeHost {
     guard let choice else { return nil }
     do {
       let verifier = if choice == .reused, let idle { idle } else { try startChild() }
-      // Both processes may change a global variable alike. Only a second pass then differs.
-      for _ in 0..<VerificationPolicy.passes {
-        if let difference = conversation.findDifference(in: verifier) { return difference }
-      }
+      if let difference = conversation.findDifference(in: verifier) { return difference }
       state.withLock { $0.idleVerifiers.append(verifier) }
       return nil
     } catch {
@@ -189,8 +186,15 @@ package final class ExternalProgram: NodeHost {
     }
     let effort = max(
       conversation.exchangeCount, request.search == .random ? 0 : Self.minMergeExchanges)
+    let hasSearchFailed = session.hasFailed
     let premise = session.testMerges(
       maxExchanges: effort, shouldStop: request.options.limits.shouldStop)
+    // Merged states of a nondeterministic child differ too, but its description is not the cause.
+    if session.hasFailed, !hasSearchFailed, let verifier = try? startChild(),
+      let difference = conversation.findDifference(in: verifier)
+    {
+      throw failed(difference.failure)
+    }
     if let (_, failure) = finish(conversation, hasViolation: false) { throw failed(failure) }
     // A child's CPU time is known only after it has ended, and the report needs it.
     if request.search != .random { close() }

@@ -152,6 +152,11 @@ final class Conversation {
   ///
   /// - Returns: The first difference, and its index in the tape; nil if there is none.
   func findDifference(in other: Child) -> (index: Int, failure: ChildFailure)? {
+    // Both processes may change a global variable alike. Only a second pass then differs.
+    repeatTape(in: other) ?? repeatTape(in: other)
+  }
+
+  private func repeatTape(in other: Child) -> (index: Int, failure: ChildFailure)? {
     for (index, (input, output)) in tape.enumerated() {
       do {
         let second = try other.exchange(input)

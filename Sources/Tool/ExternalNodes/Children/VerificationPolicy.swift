@@ -7,9 +7,6 @@ struct VerificationPolicy {
     case reused
   }
 
-  /// How often the second process repeats a run.
-  static let passes = 2
-
   private let verifiesEveryRun: Bool
   private var runs = 0
   private var violations = 0
