@@ -41,8 +41,9 @@ public final class LineProcess {
   private var received: [UInt8] = []
   private var buffer = [UInt8](repeating: 0, count: 1 << 16)
 
-  /// Starts a program. It is looked up on the PATH, and no shell reads `words`.
+  /// Starts a program, without a shell.
   ///
+  /// - Parameter words: The program, which is looked up on the PATH, and its arguments.
   /// - Parameter defaults: Environment variables that the child gets unless they are set.
   /// - Precondition: `words` is not empty.
   public init(_ words: [String], defaults: [String: String]) throws(FileError) {
