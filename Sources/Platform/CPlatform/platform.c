@@ -166,6 +166,30 @@ int nocturne_spawn_in_group(char *const arguments[], char *const environment[],
   return -code;
 }
 
+#ifdef __linux__
+static _Thread_local cpu_set_t own_processors;
+static _Thread_local bool is_bound;
+
+void nocturne_share_processor(pid_t child) {
+  int current = sched_getcpu();
+  if (is_bound || current < 0 || current >= CPU_SETSIZE) return;
+  if (sched_getaffinity(0, sizeof own_processors, &own_processors) != 0) return;
+  cpu_set_t one;
+  CPU_ZERO(&one);
+  CPU_SET(current, &one);
+  is_bound = sched_setaffinity(0, sizeof one, &one) == 0;
+  if (is_bound) sched_setaffinity(child, sizeof one, &one);
+}
+
+void nocturne_release_processor(void) {
+  if (is_bound) sched_setaffinity(0, sizeof own_processors, &own_processors);
+  is_bound = false;
+}
+#else
+void nocturne_share_processor(pid_t child) { (void)child; }
+void nocturne_release_processor(void) {}
+#endif
+
 void nocturne_set_nonblocking(int descriptor) { fcntl(descriptor, F_SETFL, O_NONBLOCK); }
 
 int nocturne_pipe(int descriptors[2]) {

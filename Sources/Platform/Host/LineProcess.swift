@@ -37,6 +37,8 @@ public final class LineProcess {
   private var child: pid_t = 0
   private var exitCode: Int?
   private var isErrorOpen = true
+  private var isSharingProcessor = false
+  private var exchangeCount = 0
   /// The output that `exchange` has not returned yet.
   private var received: [UInt8] = []
   private var buffer = [UInt8](repeating: 0, count: 1 << 16)
@@ -79,9 +81,31 @@ public final class LineProcess {
     keeper = 0
   }
 
+  /// Runs `body` with this thread and the child on one processor. `body` must start no thread.
+  ///
+  /// The two take turns, and to wake an idle processor costs several times as much as an exchange.
+  public func sharingProcessor<Value>(_ body: () -> Value) -> Value {
+    isSharingProcessor = true
+    bindToProcessor()
+    defer {
+      isSharingProcessor = false
+      nocturne_release_processor()
+    }
+    return body()
+  }
+
+  private func bindToProcessor() {
+    // The number of a child that has ended may belong to another process.
+    if isSharingProcessor, exitCode == nil { nocturne_share_processor(child) }
+  }
+
   /// Writes `line`, which is empty or ends in a newline. Returns the next line without its newline.
   public func exchange(_ line: [UInt8], timeoutMicroseconds: UInt64) throws(Failure) -> [UInt8] {
-    recentErrorBytes = 0
+    (recentErrorBytes, exchangeCount) = (0, exchangeCount + 1)
+    // Now and then, the system may move this thread to a processor with less work.
+    let mayMove = isSharingProcessor && exchangeCount.isMultiple(of: 512)
+    if mayMove { nocturne_release_processor() }
+    defer { if mayMove { bindToProcessor() } }
     var (written, searched, waited) = (0, 0, UInt64(0))
     while true {
       if written < line.count { written += writeSome(line[written...]) }

@@ -123,8 +123,10 @@ package final class ExternalProgram: NodeHost {
     }
     let describes = request.until != nil || request.keptEvents?.isEmpty == false
     let session = Session(conversation, scenario, isSearch: false, describes: describes)
-    let result = Result { () throws(RunError) in
-      try SystemEntry(schema, session: session, panicFormula).run(scenario, request)
+    let result = conversation.sharingProcessor {
+      Result { () throws(RunError) in
+        try SystemEntry(schema, session: session, panicFormula).run(scenario, request)
+      }
     }
     let hasViolation = (try? result.get())?.record.properties.contains {
       $0.result.verdict == .violated

@@ -42,6 +42,10 @@ int nocturne_spawn(const char *path, char *const arguments[], int output, int er
 /// a new one if that is 0.
 int nocturne_spawn_in_group(char *const arguments[], char *const environment[],
                             const int streams[3], pid_t group, pid_t *child);
+/// Binds this thread and a child's main thread to the current processor. Only Linux does that.
+void nocturne_share_processor(pid_t child);
+/// Lets this thread use all its processors again.
+void nocturne_release_processor(void);
 /// Makes reads and writes return at once if they would have to wait.
 void nocturne_set_nonblocking(int descriptor);
 /// Converts a status of waitpid to the exit code, or 128 plus the fatal signal.

@@ -42,7 +42,7 @@ final class Child: @unchecked Sendable {
   let hello: [UInt8]
   /// The instances for the `drop` field of the next input.
   var droppedInstances: [Int] = []
-  private let process: LineProcess
+  let process: LineProcess
   private let timeoutMilliseconds: UInt64
 
   private static let maxErrorLines = 12

@@ -1,3 +1,4 @@
+import Host
 import NocturneKit
 import Outcomes
 
@@ -46,6 +47,11 @@ final class Conversation {
 
   /// A conversation without a child. It repeats the replies of a tape, and fails at its end.
   init(playing tape: ArraySlice<Exchange>) { (child, script, tapeBytesLeft) = (nil, tape, 0) }
+
+  /// See `LineProcess.sharingProcessor`.
+  func sharingProcessor<Value>(_ body: () -> Value) -> Value {
+    if let child { child.process.sharingProcessor(body) } else { body() }
+  }
 
   func makeInstance() -> Int {
     instanceCount += 1
@@ -153,7 +159,7 @@ final class Conversation {
   /// - Returns: The first difference, and its index in the tape; nil if there is none.
   func findDifference(in other: Child) -> (index: Int, failure: ChildFailure)? {
     // Both processes may change a global variable alike. Only a second pass then differs.
-    repeatTape(in: other) ?? repeatTape(in: other)
+    other.process.sharingProcessor { repeatTape(in: other) ?? repeatTape(in: other) }
   }
 
   private func repeatTape(in other: Child) -> (index: Int, failure: ChildFailure)? {

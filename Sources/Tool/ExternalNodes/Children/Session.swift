@@ -149,7 +149,8 @@ final class Session: @unchecked Sendable {
     var value: Value?
     lock.withLock { _ in
       let hadFailed = conversation.failure != nil
-      value = body()
+      // Any thread of a search may be here. In a run, the thread shares its processor throughout.
+      value = .some(tree == nil ? body() : conversation.sharingProcessor(body))
       if !hadFailed, let failure = conversation.failure {
         failed.store(true, ordering: .relaxed)
         onFailure(failure)
