@@ -54,8 +54,10 @@ extension SystemEntry {
     let properties =
       [Property<External.Fact>(PanicMonitor.name, PanicMonitor.summary) { PanicMonitor() }]
       + (hello.clients.map { [.linearizable($0, session)] } ?? [])
-    let blueprint = Blueprint<ExternalNode>.unspecialised(
-      properties, formulas: [panicFormula], requestTimer: hello.clients.map { _ in .client(.due) }
+    let blueprint = Blueprint<ExternalNode>(
+      properties: properties, formulas: [panicFormula],
+      requestTimer: hello.clients.map { _ in .client(.due) },
+      behaviours: [.equivocate] + BehaviourDefinition.common
     ) { scenario, cryptographer in
       guard let session else { preconditionFailure("the entry has no session") }
       return Cluster(scenario, session)
@@ -83,19 +85,5 @@ extension Cluster<ExternalNode> {
       let client = Client(configuration, workload: ExternalWorkload(session, scenario))
       members.append(Member(group: "client", index: index, node: .client(client)))
     }
-  }
-}
-
-extension Blueprint where N: Forging {
-  /// The child is far slower than the engine, so a specialised simulator is not worth its build.
-  @inline(never)
-  @_semantics("optimize.sil.specialize.generic.never")
-  fileprivate static func unspecialised(
-    _ properties: [Property<N.S.Fact>], formulas: [Property<N.S.Fact>], requestTimer: N.S.Timer?,
-    cluster: @escaping @Sendable (Scenario, CryptoProvider) -> Cluster<N>
-  ) -> Self {
-    Self(
-      properties: properties, formulas: formulas, requestTimer: requestTimer,
-      behaviours: [.equivocate] + BehaviourDefinition.common, cluster: cluster)
   }
 }
