@@ -124,7 +124,12 @@ public struct CheckSummary: Sendable {
         ? "" : "NOT checked in some or all cases: " + unchecked.joined(separator: ", "), hanging: 2)
     notes += Text.wrapped(largestBounds, hanging: 2)
     let decided = cases.flatMap(\.record.properties).filter { $0.verdict != .vacuous }
-    if decided.contains(where: { $0.premise != nil }) { notes += ["Premises apply; see --verbose"] }
+    let premises = Set(decided.filter { $0.verdict != .violated }.map(\.premise))
+    if premises.count == 1, let premise = premises.first ?? nil {
+      notes += Text.wrapped("Premise: " + premise, hanging: 2)
+    } else if decided.contains(where: { $0.premise != nil }) {
+      notes += ["Premises apply; see --verbose"]
+    }
     notes += SpecResult.totals(of: cases.map(\.record.specs)).coverageLines
     let rowCount = max(height - notes.count - 4, cases.count { $0.record.outcome != .met })
     var table = TextTable([
