@@ -47,7 +47,7 @@ final class TransitionCache {
 
 /// The calls on one key, and the search for their linearization.
 final class KeyHistory<Model: SequentialModel> {
-  /// What a timeline shows of a call, besides its operation and result.
+  /// The details of a call for a timeline, besides its operation and result.
   struct Record {
     var client: Int
     /// The indices in `events` of the call's start and end.

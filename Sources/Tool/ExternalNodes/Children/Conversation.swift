@@ -27,7 +27,7 @@ final class Conversation {
   private(set) var tape: [Exchange] = []
   private(set) var exchangeCount = 0
   private(set) var failure: ChildFailure?
-  /// What the child wrote to its standard error during the last step.
+  /// The child's standard error during the last step, as lines.
   private(set) var log: [String] = []
 
   /// Nil if `script` gives the replies.
