@@ -28,7 +28,7 @@ Made by `.ci/long hunt`. Each figure is the CPU seconds until the first violatio
 The command for one start is `nocturne hunt SCENARIO --set mutant=NAME --seed START --fail-fast 1`; plain seeds add `--strategy seeds`.
 `> 10` means that two starts found nothing within their limit of 10 s. The scenarios of HotStuff and Tendermint have no faults of their
 own, and no `liveness:` section, so their stalls cannot be found. The ledger's mutants that act only after a fork count as not found: they need more than f faults, which a hunt never adds.
-The ledger's resends and view changes hide `forgetEarlyPrepares` and `forgetEarlyCommits`; `check` finds them. In `rta-all-faults`, every worker serves
+The ledger's resends and view changes hide `forgetEarlyPrepares` and `forgetEarlyCommits`. In `rta-all-faults`, every worker serves
 every realm, every limit is above the market's ceiling, and a lease ends before R4's bound. That hides `ignoresRealm`, `ignoresLimit` and `keepsSilentWorkersLeases`.
 
 | system | scenario | mutants | found by `hunt` | by plain seeds |

@@ -15,7 +15,6 @@ HEAD = """# Mutants
 
 Made by `.ci/long mutants`: each mutant of the ledger under `all-faults`, seeds 1 to {most} of each case
 in turn, until the first that fails. The mutants that act only after a fork are left out.
-`check` finds `forgetEarlyPrepares` and `forgetEarlyCommits`, in the case `silent-backup` of `noc-pipeline-large`.
 
 With `--spec`, the table names the module and the action that the wrong step came nearest to. *Step* is that
 step's number in the run, and *fork* the step at which the same run violates Agreement, if it does.

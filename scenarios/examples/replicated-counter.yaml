@@ -33,9 +33,10 @@ check:
     unsafe: true
     byzantine: []
     clients: {mix: {increment: 1}, load: {model: closed, commands: 1}}
+  clock: frozen
   views: 1
   timers: 0
-  byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, COMMIT, REPLY]}}
+  byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, COMMIT, REPLY], slots: 1}}
 
 cases:
   - name: byzantine-primary
@@ -70,5 +71,5 @@ cases:
       properties: [CorrectResult, Linearizable]
       byzantine: [{nodes: replicas 0..1, behaviours: [forgeReply]}]
       check.byzantine.nodes: replicas 0..1
-      check.expect: {CorrectResult: violated}
+      check.expect: {CorrectResult: violated, Linearizable: violated}
     expect: {CorrectResult: violated, Linearizable: violated}

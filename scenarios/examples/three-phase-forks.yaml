@@ -32,8 +32,7 @@ cases:
       byzantine: [{nodes: replica 0, behaviours: [{kind: twins, side: [replica 2]}]}]
       # Each side: the proposal, the other one's PREPARE, and the COMMIT that it answers with.
       check.expect: {Agreement: {verdict: violated, steps: 6}}
-  # One of five is Byzantine, and quorums of three share one: 2,140,721 states with '--reduce por', 48,751,065 with
-  # '--reduce symmetry', and more than 200 million without.
+  # One of five is Byzantine, and quorums of three share one: 407,077 states with '--reduce por'.
   - name: one-of-five
     set:
       n: 5
@@ -55,8 +54,8 @@ cases:
       check.reduce: por
       # A twin runs honest code, so it must first receive votes that a forging node would not need.
       check.expect: {Agreement: {verdict: violated, steps: 16}}
-  # One of four is Byzantine, and quorums of three share an honest one: 31,602,631 states, half a minute, and no fork;
-  # 122,869 states with '--reduce por', and 5,277,836 with '--reduce symmetry'.
+  # One of four is Byzantine, and quorums of three share an honest one: 417,623 states, and no fork;
+  # 13,807 states with '--reduce por', and 70,228 with '--reduce symmetry'.
   - name: three-votes-of-four
     set:
       n: 4

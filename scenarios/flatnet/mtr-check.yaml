@@ -17,6 +17,7 @@ let:
   pair: {intents: 1, targets: node 1, effect: irrevocable}
 
 check:
+  clock: frozen
   timers: {issue: 1, cut: 1}
 
 cases:
@@ -53,6 +54,8 @@ cases:
       n: 2
       parameters.intents: 2
       check.timers: {issue: 2, cut: 2}
+      # The refused intent is pulled again and again, and refused each time.
+      check.heals: true
       check.with: {variant: {replayGuard: published}, properties: [M3]}
       check.expect: {M3: violated}
 
@@ -63,6 +66,7 @@ cases:
       parameters.audit: 100 ms
       check.timers: {issue: 1, cut: 1, audit: 1}
       check.crashing: node 1
+      check.heals: true
       check.budgets: {crash: 1, restart: 1}
       check.expect: {M2: holds, M5: holds, M7: holds, M10: holds}
   - name: reconstruction
@@ -78,20 +82,21 @@ cases:
     set:
       unsafe: true
       check.timers: {cut: 1}
-      check.byzantine: {nodes: node 2, closure: {types: [PUSH, PROOF, CUTS]}}
+      check.byzantine: {nodes: node 2, closure: {types: [PUSH, PROOF, CUTS], perTypeViewSlot: 1, slots: 1, relay: false}}
       # No correct node issues an intent here, so any intent in the name of one would violate M9.
       check.expect: {M1: holds, M2: holds, M6: holds, M8: holds, M9: vacuous, NoFalseConviction: holds}
   - name: signatures
     set:
       unsafe: true
-      check.byzantine: {nodes: node 2, closure: {types: [PUSH]}}
+      check.byzantine: {nodes: node 2, closure: {types: [PUSH], slots: 2}}
       check.with: {variant: {signatures: published}, properties: [M9]}
       check.expect: {M9: violated, Spec:MtorOrder: violated}
   - name: equivocation
     set:
       unsafe: true
       check.timers: {cut: 1}
-      check.byzantine: {nodes: node 2, closure: {types: [PUSH]}}
+      check.heals: true
+      check.byzantine: {nodes: node 2, closure: {types: [PUSH], perTypeViewSlot: 1, slots: 1, relay: false}}
       check.with: {variant: {equivocation: published}, properties: [M8]}
       check.expect: {M8: violated}
 
@@ -102,12 +107,12 @@ cases:
       check.with: {f: 1, quorum: 3, topology: tree, unsafe: true, properties: [M1, M6, M12]}
       check.timers: 0
       check.views: 1
-      check.byzantine: {nodes: node 0, closure: {types: [PREPREPARE, COMMIT]}}
+      check.byzantine: {nodes: node 0, closure: {types: [PREPREPARE, COMMIT], perTypeViewSlot: 1, slots: 1, relay: false}}
       check.expect: {M1: holds, M6: holds, M12: holds}
   - name: quorumOffByOne
     set:
       check.with: {f: 1, quorum: 3, topology: tree, unsafe: true, mutant: quorumOffByOne, properties: [M1]}
       check.timers: 0
       check.views: 1
-      check.byzantine: {nodes: node 0, closure: {types: [PREPREPARE, COMMIT]}}
+      check.byzantine: {nodes: node 0, closure: {types: [PREPREPARE, COMMIT], perTypeViewSlot: 1, slots: 1, relay: false}}
       check.expect: {M1: violated, Spec:MtorOrder: violated}

@@ -11,6 +11,7 @@ links:
 duration: 1 s
 
 check:
+  clock: frozen
   timers: {issue: 1, cut: 1}
 
 cases:

@@ -16,8 +16,8 @@ seeds: 1..20
 expect: {Agreement: holds, Validity: holds, AtMostOnce: holds}
 
 # A commit takes four views, so `check` keeps only one correct replica, and the quorum is 2. Its Byzantine leader may
-# propose two values on every certificate that it can complete. The search reaches commits, but it is too small for the
-# known bugs: use `hunt` for those.
+# propose either of two values on every certificate that it can complete, once in each view; a second proposal takes minutes.
+# The search reaches commits, but it is too small for the known bugs: use `hunt` for those.
 check:
   with:
     n: 2
@@ -28,5 +28,5 @@ check:
     properties: [Agreement]
     expect: {}
   timers: 0
-  byzantine: {nodes: replica 0, closure: {types: [PROPOSE], perTypeViewSlot: 16}}
+  byzantine: {nodes: replica 0, closure: {types: [PROPOSE], perTypeViewSlot: 1, relay: false}}
   expect: {Agreement: holds}

@@ -33,7 +33,12 @@ cases:
       variant: crdt
       unsafe: true
       byzantine: $equivocation
-      check: {with: {byzantine: [], n: 3}, byzantine: {nodes: replica 0}, expect: {S1: violated}}
+      check:
+        with: {byzantine: [], n: 3, properties: [S1], expect: {}}
+        timers: 0
+        # The replica's own code can count its stamp up without end.
+        byzantine: {nodes: replica 0, closure: {steps: 2}}
+        expect: {S1: violated}
     expect: {S1: violated}
 
   - name: central-lossy
@@ -48,7 +53,12 @@ cases:
       n: 1
       unsafe: true
       byzantine: $equivocation
-      check: {with: {byzantine: []}, commands: 2, byzantine: {nodes: replica 0}, expect: {S1: violated}}
+      check:
+        with: {byzantine: [], properties: [S1], expect: {}}
+        commands: 2
+        timers: 0
+        byzantine: {nodes: replica 0}
+        expect: {S1: violated}
     expect: {S1: violated}
 
   - name: published-lossy

@@ -26,7 +26,13 @@ cases:
     set:
       variant: published
       mutant: neverFinalises
-      check: {with: {n: 1}, timers: {finalise: 1}, expect: {L1: violated}}
+      # The client retries for ever. The load must end, or the limit on commands would cut every run.
+      check:
+        with: {n: 1, clients.load: {model: closed, commands: 1}}
+        clock: frozen
+        timers: {finalise: 1}
+        heals: true
+        expect: {L1: violated, L1_pub_latched: violated}
     expect: {L1: presumably-violated, L1_pub_latched: presumably-violated, completed: 0}
 
   # Both clients ask one gateway for the same sequence number, three times. One of them gets a receipt each time.

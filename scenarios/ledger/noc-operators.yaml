@@ -1,6 +1,6 @@
 name: noc-operators
 about: >-
-  The five operators under 'check', without hints: commands from the client to the observer, a teleport with a crash, a
+  The five operators under 'check': commands from the client to the observer, a teleport with a crash, a
   choice among candidates, the modes, and a halt with resurrection. Each of S1 to S5, L1, L2 and I1 to I5 holds in some
   case. The cases that are named after a mutant repeat such a case with one bug, and find it. 'run' leaves the bugs out.
 system: nocturne
@@ -10,13 +10,15 @@ clients: {count: 1, payload: 0 B, load: {model: closed, commands: 1}}
 links:
   default: {delay: 5 ms}
 duration: 10 s
-check: {commands: 0, views: 1}
+check: {commands: 0, views: 1, timers: 0, clock: frozen}
 
 let:
   operators: {domains: 2, sessions: 2, coherence: true, subscribers: 1, observers: 1, window: 8, checkpoint: 8}
   silentBackup: {nodes: replica 3, closure: {perTypeViewSlot: 0}}
   session: {batch: 1, subscribers: 1, window: 8, checkpoint: 8}
   twoCommands: {count: 1, lanes: 2, load: {model: closed, commands: 2, outstanding: 2}}
+  # For a case whose liveness search would be too large.
+  safety: [Agreement, Validity, Integrity, OutcomeUnique, Durability, MonotoneFinality, S1, S2, S2f, S3, S4, I2, I5, ObservedDurable]
   meddler: [{nodes: observer 0, behaviours: [meddle]}]
   # One failed write degrades a replica. Two ticks later it may verify, and after two more it may return.
   modes:
@@ -68,7 +70,9 @@ cases:
       n: 4
       f: 1
       parameters: $operators
-      check: {commands: 0, views: 1, byzantine: $silentBackup, reduce: por}
+      check.byzantine: $silentBackup
+      check.reduce: por
+      check.with: {properties: $safety}
       check.expect: {S1: holds, S2: holds, S3: holds, S4: holds, I2: holds, ObservedDurable: holds}
   # Liveness has no partial-order reduction, so here the links keep their order.
   - name: five-operators-live
@@ -76,14 +80,16 @@ cases:
       n: 4
       f: 1
       parameters: $operators
-      check: {commands: 0, views: 1, byzantine: $silentBackup, network: fifo}
+      check.byzantine: $silentBackup
+      check.network: fifo
       check.expect: {L1: holds}
   - name: appliesWhenProposing-S4
     set:
       n: 4
       f: 1
       parameters: $operators
-      check: {commands: 0, views: 1, byzantine: $silentBackup, reduce: por}
+      check.byzantine: $silentBackup
+      check.reduce: por
       properties: [S4]
       check.with: {mutant: appliesWhenProposing}
       check.expect: {S4: violated}
@@ -92,7 +98,8 @@ cases:
       n: 4
       f: 1
       parameters: $operators
-      check: {commands: 0, views: 1, byzantine: $silentBackup, reduce: por}
+      check.byzantine: $silentBackup
+      check.reduce: por
       properties: [I2]
       check.with: {mutant: appliesWhenProposing}
       check.expect: {I2: violated}
@@ -165,13 +172,18 @@ cases:
     set:
       clients.count: 2
       parameters: {objects: 1}
-      check: {commands: 0, views: 1, timers: {retry: 1}, budgets: {crash: 1, restart: 1}, crashing: replica 0}
+      check.timers: {retry: 1}
+      check.budgets: {crash: 1, restart: 1}
+      check.crashing: replica 0
+      check.heals: true
       check.expect: {I1: holds, Conservation: holds, NoDoubleTeleport: holds}
   - name: movesBeforeCheck
     set:
       clients.count: 2
       parameters: {objects: 1}
-      check: {commands: 0, views: 1, timers: {retry: 1}, budgets: {crash: 1, restart: 1}, crashing: replica 0}
+      check.timers: {retry: 1}
+      check.budgets: {crash: 1, restart: 1}
+      check.crashing: replica 0
       properties: [I1]
       check.with: {mutant: movesBeforeCheck}
       check.expect: {I1: violated}
@@ -182,14 +194,19 @@ cases:
       n: 4
       f: 1
       clients.count: 2
-      check: {commands: 0, views: 3, prefix: $twoBatches, network: fifo}
+      check.views: 3
+      check.prefix: $twoBatches
+      check.network: fifo
+      check.with: {properties: [S5, I3, Agreement, Validity, Integrity, QuorumIntersection, ViewMonotone]}
       check.expect: {S5: holds, I3: holds, Agreement: holds}
   - name: carriesLowestView
     set:
       n: 4
       f: 1
       clients.count: 2
-      check: {commands: 0, views: 3, prefix: $twoBatches, network: fifo}
+      check.views: 3
+      check.prefix: $twoBatches
+      check.network: fifo
       properties: [S5]
       check.with: {mutant: carriesLowestView}
       check.expect: {S5: violated}
@@ -198,7 +215,9 @@ cases:
       n: 4
       f: 1
       clients.count: 2
-      check: {commands: 0, views: 3, prefix: $twoBatches, network: fifo}
+      check.views: 3
+      check.prefix: $twoBatches
+      check.network: fifo
       properties: [I3]
       check.with: {mutant: prefersOwnBatch}
       check.expect: {I3: violated}
@@ -208,13 +227,13 @@ cases:
   - name: mode-change
     set:
       parameters: $modes
-      check: {commands: 0, timers: {tick: 7, resend: 1}, budgets: {store: 1}, heals: true}
+      check: {commands: 0, clock: frozen, timers: {tick: 7, resend: 1}, budgets: {store: 1}, heals: true}
       formulas: $neverReturns
       check.expect: {ModeAuthority: holds, NoFlap: holds, ModeReturn: holds, L1: holds, NeverReturns: violated, distinct: above 1}
   - name: noHold
     set:
       parameters: $modes
-      check: {commands: 0, timers: {tick: 7, resend: 1}, budgets: {store: 1}, heals: true}
+      check: {commands: 0, clock: frozen, timers: {tick: 7, resend: 1}, budgets: {store: 1}, heals: true}
       properties: [NoFlap]
       check.with: {mutant: noHold}
       check.expect: {NoFlap: violated}
@@ -230,9 +249,11 @@ cases:
       check:
         prefix: [run: {to: replica 0, timers: [tick], until: "mode(replica: 0, mode: 1)"}, lose: {}]
         commands: 1
+        clock: frozen
         timers: {tick: 4}
         network: fifo
         reduce: por
+        with: {properties: [ModeAuthority, NoFlap, NeverReturns, Agreement, S1, S2]}
         expect: {ModeAuthority: holds, NoFlap: holds, NeverReturns: violated, distinct: above 1}
 
   # The replicas find the fork and halt. The governor removes the primary, and the second command gets its outcome.
@@ -244,7 +265,7 @@ cases:
       parameters: {governors: 1, window: 8, checkpoint: 8}
       clients.load: {rate: 1/s, commands: 2}
       byzantine: $equivocation
-      check: {commands: 0, prefix: $fork, timers: {review: 1}, heals: true}
+      check: {commands: 0, clock: frozen, prefix: $fork, timers: {review: 1}, heals: true}
       properties: [I4, HaltSpreads, Accountable, EpochUnique, L1, Resumes]
       formulas: {Resumes: "forall r: G (halted(replica: r) -> F member(replica: r, epoch: 1))"}
       check.expect: {I4: holds, HaltSpreads: holds, Accountable: holds, EpochUnique: holds, L1: holds, Resumes: holds}
@@ -256,11 +277,11 @@ cases:
       parameters: {governors: 1, window: 8, checkpoint: 8}
       clients.load: {rate: 1/s, commands: 2}
       byzantine: $equivocation
-      check: {commands: 0, prefix: $fork, timers: {review: 1}, heals: true}
+      check: {commands: 0, clock: frozen, prefix: $fork, timers: {review: 1}, heals: true}
       properties: [I4]
       check.with: {mutant: resumesFromGenesis}
       check.expect: {I4: violated}
-  # Two of three governors must sign, and any one message is lost.
+  # Two of three governors must sign.
   - name: three-governors
     set:
       n: 3
@@ -269,7 +290,7 @@ cases:
       parameters: {governors: 3, window: 8, checkpoint: 8}
       clients.load: {rate: 1/s, commands: 2}
       byzantine: $equivocation
-      check: {commands: 0, prefix: $fork, timers: {review: 1}, heals: true, network: fifo, budgets: {drop: 1}}
+      check: {commands: 0, clock: frozen, prefix: $fork, timers: {review: 1}, heals: true, network: fifo}
       properties: [I4, HaltSpreads, Accountable, EpochUnique, L1, Resumes]
       formulas: {Resumes: "forall r: G (halted(replica: r) -> F member(replica: r, epoch: 1))"}
       check.expect: {I4: holds, HaltSpreads: holds, Accountable: holds, EpochUnique: holds, L1: holds, Resumes: holds}

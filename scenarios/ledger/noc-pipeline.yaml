@@ -13,6 +13,8 @@ parameters: {window: 8, checkpoint: 8}
 check:
   commands: 0
   views: 1
+  timers: 0
+  clock: frozen
 
 cases:
   # One command in one view, with a silent backup.
@@ -34,8 +36,9 @@ cases:
       f: 0
       quorum: 2
       unsafe: true
-      properties: [Agreement, L1]
-      check.byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, COMMIT]}}
+      properties: [Agreement]
+      expect: {Agreement: holds}
+      check.byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, COMMIT], slots: 1, perTypeViewSlot: 1, relay: false}}
       check.expect: {Agreement: violated}
   # A single replica that forgets its votes after every slot crashes at any moment. Its client asks again once, which may be too
   # early.
@@ -48,6 +51,7 @@ cases:
       check.timers: {retry: 1}
       check.budgets: {crash: 1, restart: 1}
       check.crashing: replica 0
+      check.heals: true
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, Durability: holds}
   # The same with one command and no checkpoint. The client retries after the crash, so the command may be proposed
   # again before it has an outcome.
@@ -58,6 +62,7 @@ cases:
       check.timers: {retry: 1}
       check.budgets: {crash: 1, restart: 1}
       check.crashing: replica 0
+      check.heals: true
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, Durability: holds, Integrity: holds}
   # A client crashes at any moment, and goes on with what its log has kept.
   - name: crashed-client

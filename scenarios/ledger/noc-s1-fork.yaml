@@ -21,7 +21,7 @@ cases:
   - name: published-no-fault
     set:
       variant: published
-      check: {with: {n: 2}, commands: 2, timers: {finalise: 2}, expect: {S1: holds, S2: holds, L1: holds}}
+      check: {with: {n: 2}, clock: frozen, commands: 2, timers: {finalise: 2}, expect: {S1: holds, S2: holds, L1: holds}}
     expect:
       {S2: holds, S4: holds, S5: holds, NoPanic: holds, L1: holds, L2: holds, Durability: holds, completed: 6}
 

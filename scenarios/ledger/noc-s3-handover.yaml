@@ -53,7 +53,7 @@ cases:
       n: 1
       f: 0
       clients.load: {model: closed, commands: 2}
-      check: {commands: 0, views: 1, timers: {poll: 2}, budgets: {drop: 1}, heals: true}
+      check: {clock: frozen, commands: 0, views: 1, timers: {poll: 2}, budgets: {drop: 1}, heals: true}
       check.expect: {S3: holds, Delivery: holds}
     expect: {S3: holds, Delivery: holds}
 

@@ -54,6 +54,8 @@ cases:
       clients.load: {model: closed, commands: 1}
       parameters.objects: 1
       check: {commands: 0, views: 1, timers: {retry: 1}, budgets: {crash: 1, restart: 1}, crashing: replica 0}
+      check.clock: frozen
+      check.heals: true
       check.expect: {I1: holds, Conservation: holds, NoDoubleTeleport: holds}
     expect: {I1: holds, Conservation: holds, NoDoubleTeleport: holds, completed: 1, rejected: 1}
 

@@ -11,14 +11,20 @@ duration: 2 s
 check:
   # The workers are attested first.
   prefix: [{run: {}}]
+  clock: frozen
   commands: 1
+  timers: 0
+
+let:
+  withoutDeadline: {crashes: [], properties: [R1, R2, R3, R5, R6, R7, R10, R11], expect: {}}
 
 cases:
   # The first lease may expire at any moment, and the task moves to the second worker.
   - name: leases
     set:
       check.timers: {deadline: 4}
-      check.expect: {R1: holds, R2: holds, R3: holds, R6: holds, R7: holds, R10: holds, R11: holds}
+      check.heals: true
+      check.expect: {R1: holds, R2: holds, R3: holds, R5: holds, R6: holds, R7: holds, R10: holds, R11: holds}
   - name: leases-published
     set:
       variant: {leases: published}
@@ -73,12 +79,13 @@ cases:
       check.expect: {R1: violated, Spec:RtaTask: violated}
     expect: {R1: violated, Spec:RtaTask: violated}
 
-  # The first worker crashes during its task. 'check' has no clock, so only 'run' sees the cold start of 3 s.
+  # The first worker crashes during its task. 'check' cannot measure a deadline, so only 'run' sees the cold start of 3 s.
   - name: tunnels
     set:
       parameters: {workers: 2, relays: 0, service: 100 ms, heartbeat: 500 ms}
       crashes: [{node: worker 0, at: 150 ms}]
-      check.with.crashes: []
+      check.with: $withoutDeadline
+      check.heals: true
       duration: 6 s
       formulas.Resumed: "forall q: G (expired(task: q) -> F[<=failover] started(task: q))"
     expect: {Resumed: holds}
@@ -87,7 +94,8 @@ cases:
       variant: {tunnels: published}
       parameters: {workers: 2, relays: 0, service: 100 ms, heartbeat: 500 ms}
       crashes: [{node: worker 0, at: 150 ms}]
-      check.with.crashes: []
+      check.with: $withoutDeadline
+      check.heals: true
       duration: 6 s
       formulas.Resumed: "forall q: G (expired(task: q) -> F[<=failover] started(task: q))"
     expect: {Resumed: violated}
@@ -99,4 +107,5 @@ cases:
       parameters.audit: 100 %
       byzantine: [{nodes: worker 0, behaviours: [forgeResults]}]
       check.timers: {deadline: 1}
+      check.heals: true
       check.expect: {R1: holds, FairSlashing: holds}

@@ -14,12 +14,17 @@ type Context struct {
 	// Me is this replica's number, from 0 to N - 1.
 	Me           int
 	N, F, Quorum int
-	// Now is the node's clock. It is 0 under "check".
-	Now time.Duration
 
+	now        time.Duration
 	parameters map[string]JSON
 	ticket     uint64
 	server     *server
+}
+
+// Now returns the node's clock. If a node reads it, "check" needs the field "check.clock".
+func (c *Context) Now() time.Duration {
+	c.server.readClock = true
+	return c.now
 }
 
 // Parameter returns a declared parameter, as a bool, int, time.Duration or string.

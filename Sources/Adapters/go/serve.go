@@ -35,6 +35,7 @@ type server struct {
 	instances map[uint64]*instance
 	seq       uint64
 	effects   []byte
+	readClock bool
 }
 
 // A failure is a panic that ends the process, because the fault is not that of a node's step.
@@ -104,9 +105,12 @@ func (s *server) answer(b []byte, in *line) (reply []byte) {
 		text := appendJSON(append(b, `,"state":`...), state)
 		return appendJSON(append(text, `,"result":`...), result)
 	}
-	s.effects = s.effects[:0]
+	s.effects, s.readClock = s.effects[:0], false
 	node := s.step(in)
 	text := append(append(append(b, `,"do":[`...), s.effects...), ']')
+	if in.Describe || in.In == "forge" {
+		text = strconv.AppendBool(append(text, `,"readClock":`...), s.readClock)
+	}
 	if in.Describe {
 		text = describe(append(text, `,"state":`...), node, s.system.Omit)
 	}
@@ -124,13 +128,13 @@ func (s *server) step(in *line) Node {
 		fail("there is no instance %d", in.ID)
 	}
 	ctx := &it.context
-	ctx.Now, ctx.ticket = time.Duration(in.Now)*time.Microsecond, in.Ticket
+	ctx.now, ctx.ticket = time.Duration(in.Now)*time.Microsecond, in.Ticket
 	switch in.In {
 	case "start":
 		it.node = s.system.New(ctx)
 		it.node.Step(ctx, Start{in.Durable})
 	case "message":
-		it.node.Step(ctx, Received{in.From, in.Type, in.Body})
+		it.node.Step(ctx, Received{From: in.From, Type: in.Type, Body: in.Body})
 	case "timer":
 		it.node.Step(ctx, Timer{in.Name, in.Key})
 	case "stored":

@@ -79,7 +79,7 @@ func TestEffects(t *testing.T) {
 		ctx.Emit("f", ctx.F, ctx.Quorum, true)
 		ctx.Retract("f")
 		ctx.Reply(4, 5, false)
-		ctx.Work(ctx.Now)
+		ctx.Work(ctx.Now())
 	})
 	expectReplies(t, system, []string{start}, `{"seq":1,"do":[["send",2,"A",{"a":2,"b":1},3,4],`+
 		`["send",[0,2],"B","\"\n",0,0],["timer","t",2000,9],["cancel","t",0],["write","s",null],`+
@@ -113,7 +113,7 @@ type counter struct{ steps int }
 func (c *counter) Step(*Context, Input) { c.steps++ }
 
 func (c *counter) Forge(_ *Context, seen []Received) []Message {
-	return []Message{{Type: seen[0].Type, Body: seen[0].Body, Round: 2}}
+	return []Message{{Type: seen[0].Type, Body: seen[0].Body, Round: seen[0].Round, Slot: seen[0].Slot}}
 }
 
 var counters = System{New: func(*Context) Node { return &counter{} }}
@@ -121,14 +121,30 @@ var counters = System{New: func(*Context) Node { return &counter{} }}
 func TestInstancesAreSeparate(t *testing.T) {
 	expectReplies(t, counters, []string{
 		start, `{"seq":2,"id":2,"in":"start","me":1,"describe":true}`, `{"seq":3,"id":1,"in":"timer","describe":true}`,
-	}, `{"seq":1,"do":[]}`, `{"seq":2,"do":[],"state":{"steps":1}}`, `{"seq":3,"do":[],"state":{"steps":2}}`)
+	}, `{"seq":1,"do":[]}`, `{"seq":2,"do":[],"readClock":false,"state":{"steps":1}}`,
+		`{"seq":3,"do":[],"readClock":false,"state":{"steps":2}}`)
 	expectError(t, counters, "no instance 1", start, `{"id":1,"in":"timer","drop":[1]}`)
 }
 
 func TestForge(t *testing.T) {
-	inputs := []string{start, `{"seq":2,"id":1,"in":"forge","seen":[{"type":"A","body":[1]}]}`}
-	expectReplies(t, counters, inputs, `{"seq":1,"do":[]}`, `{"seq":2,"do":[["forge","A",[1],2,0]]}`)
-	expectReplies(t, systemOf(func(*Context, Input) {}), inputs, `{"seq":1,"do":[]}`, `{"seq":2,"do":[]}`)
+	inputs := []string{start, `{"seq":2,"id":1,"in":"forge","seen":[{"type":"A","body":[1],"round":2,"slot":3}]}`}
+	expectReplies(t, counters, inputs, `{"seq":1,"do":[]}`, `{"seq":2,"do":[["forge","A",[1],2,3]],"readClock":false}`)
+	expectReplies(t, systemOf(func(*Context, Input) {}), inputs, `{"seq":1,"do":[]}`, `{"seq":2,"do":[],"readClock":false}`)
+}
+
+type clockReader struct{}
+
+func (clockReader) Step(ctx *Context, input Input) {
+	if _, isTimer := input.(Timer); isTimer {
+		ctx.Now()
+	}
+}
+
+func TestRepliesReportReadingsOfTheClock(t *testing.T) {
+	expectReplies(t, System{New: func(*Context) Node { return clockReader{} }}, []string{
+		start, `{"seq":2,"id":1,"in":"timer","describe":true}`, `{"seq":3,"id":1,"in":"stored","describe":true}`,
+	}, `{"seq":1,"do":[]}`, `{"seq":2,"do":[],"readClock":true,"state":{}}`,
+		`{"seq":3,"do":[],"readClock":false,"state":{}}`)
 }
 
 func TestChoiceKeepsTheInput(t *testing.T) {

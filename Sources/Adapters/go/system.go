@@ -20,7 +20,8 @@ type Node interface {
 // A Forger is a Node that can be Byzantine under "equivocate", "mutate" and "check.byzantine".
 type Forger interface {
 	// Forge lists the messages that the node could send. It may reuse parts of those that it has
-	// seen, whose From is not set. It must not change the node, and must not choose.
+	// seen, whose From is not set. More of them must never give fewer forgeries. It must not
+	// change the node, and must not choose.
 	Forge(ctx *Context, seen []Received) []Message
 }
 
@@ -119,6 +120,8 @@ type Received struct {
 	From int
 	Type string
 	Body JSON
+	// Round and Slot are set only for Forge, so that it can send the message again.
+	Round, Slot uint64 `json:",omitempty"`
 }
 
 // A Timer has a declared name. Its key distinguishes timers with the same name.

@@ -12,9 +12,7 @@ struct CanonicalMacro: ExtensionMacro {
   ) throws -> [ExtensionDeclSyntax] {
     let bodies =
       if declaration.is(StructDeclSyntax.self) {
-        generateMethodBodies(
-          of: try StoredProperties(of: declaration.memberBlock.members),
-          simplifies: node.arguments?.trimmedDescription == "simplifying: true")
+        generateMethodBodies(of: try StoredProperties(of: declaration.memberBlock.members))
       } else if declaration.is(EnumDeclSyntax.self) {
         generateMethodBodies(of: EnumCases(of: declaration.memberBlock.members))
       } else {
@@ -36,16 +34,11 @@ struct CanonicalMacro: ExtensionMacro {
     ]
   }
 
-  private static func generateMethodBodies(of fields: StoredProperties, simplifies: Bool) -> (
+  private static func generateMethodBodies(of fields: StoredProperties) -> (
     encode: String, decode: String
   ) {
     let written = fields.all.filter { !$0.isFixed }
-    let owner = simplifies ? "value" : "self"
-    var encode = simplifies ? ["let value = simplified(writer.omissions)"] : []
-    for field in written {
-      let condition = field.omission.map { ", unless: \($0)" } ?? ""
-      encode.append("writer.encode(\(owner).\(field.name)\(condition))")
-    }
+    let encode = written.map { "writer.encode(self.\($0.name))" }
     let decode = written.map { "\($0.name) = try reader.decode()" }
     return (encode.joined(separator: "\n"), decode.joined(separator: "\n"))
   }

@@ -14,7 +14,6 @@ struct Plugin: PluginProvider {
     case "FactsMacro": FactsMacro.self
     case "FlattenedMacro": FlattenedMacro.self
     case "LabelledMacro": LabelledMacro.self
-    case "OmissibleMacro": OmissibleMacro.self
     default: throw MacroError("there is no macro \(typeName)")
     }
   }
@@ -30,14 +29,6 @@ struct MacroError: Error, CustomStringConvertible {
   let description: String
 
   init(_ description: String) { self.description = description }
-}
-
-/// Implements `@Omissible`, a marker for `@Canonical` that generates no code.
-struct OmissibleMacro: PeerMacro {
-  static func expansion(
-    of node: AttributeSyntax, providingPeersOf declaration: some DeclSyntaxProtocol,
-    in context: some MacroExpansionContext
-  ) -> [DeclSyntax] { [] }
 }
 
 extension DeclGroupSyntax {

@@ -4,8 +4,6 @@ import SwiftSyntax
 struct StoredProperties {
   struct Field {
     var name: String
-    /// The argument of the property's `@Omissible` attribute, if any.
-    var omission: String?
     /// Whether the property is a `let` with an initial value. Such a property is not encoded.
     var isFixed: Bool
   }
@@ -21,13 +19,10 @@ struct StoredProperties {
       let modifiers = variable.modifiers.map(\.name.text)
       if modifiers.contains("static") { continue }
       if modifiers.contains("lazy") { throw MacroError("@Canonical cannot encode a lazy property") }
-      let omission = variable.attributes.lazy.compactMap { $0.as(AttributeSyntax.self) }
-        .first { $0.attributeName.trimmedDescription == "Omissible" }
       for binding in variable.bindings where Self.isStored(binding) {
         all.append(
           Field(
             name: binding.pattern.trimmedDescription,
-            omission: omission?.arguments?.trimmedDescription,
             isFixed: variable.bindingSpecifier.tokenKind == .keyword(.let)
               && binding.initializer != nil))
       }

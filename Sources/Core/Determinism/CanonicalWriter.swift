@@ -15,8 +15,6 @@ public struct CanonicalWriter: ~Copyable {
   var written = 0
   @usableFromInline
   var capacity: Int
-  /// The kinds of fields to skip. Empty except when the model checker fingerprints a state.
-  public var omissions: OmittedState = []
 
   @inlinable
   public init(capacity: Int = 256) {
@@ -68,12 +66,6 @@ public struct CanonicalWriter: ~Copyable {
   @inlinable
   @inline(__always)
   public mutating func encode(_ bytes: [UInt8]) { put(bytes: bytes) }
-
-  /// Encodes a value, unless `omission` overlaps with ``omissions``.
-  @inlinable
-  public mutating func encode(_ value: some Canonical, unless omission: OmittedState) {
-    if omissions.isDisjoint(with: omission) { value.encode(into: &self) }
-  }
 
   /// Appends a `u32` count and the bytes.
   @inlinable

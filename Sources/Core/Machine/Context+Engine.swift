@@ -46,9 +46,27 @@ extension Context {
     grants.append(SharedSigningKey(holder: holder, owner: owner, key: key))
   }
 
+  /// Marks the context as one of the model checker, which may return to an earlier state of a node.
+  package mutating func beginExploring() { exploration = ExploredStep() }
+
+  /// Whether the model checker takes the step, or its adversary.
+  package var isExploring: Bool { exploration != nil }
+
+  /// Whether the node has read ``now`` since ``beginExploring()``.
+  package var hasReadClock: Bool { exploration?.hasReadClock ?? false }
+
+  /// The value of ``now``, for code that only passes it on. This does not count as a reading.
+  package var unreadClock: Ticks { clock }
+
   /// The number of options in each call of ``choose(_:)`` so far. Empty if choices are random.
   public var alternatives: [Int] {
     if case .scripted(_, let alternatives) = choices { alternatives } else { [] }
+  }
+
+  /// Replaces the source of the choices, and returns the previous one.
+  package mutating func replaceChoices(with source: ChoiceSource) -> ChoiceSource {
+    defer { choices = source }
+    return choices
   }
 
   /// The answer that the script has for the next choice; nil if it has none.
@@ -84,6 +102,14 @@ extension Context {
   public mutating func markEffectBufferEmpty() { effectCount = 0 }
 }
 
+/// The record of a step under the model checker. It is a class, because reading the clock does not
+/// mutate the context.
+@usableFromInline
+final class ExploredStep {
+  @usableFromInline
+  var hasReadClock = false
+}
+
 /// A key that a Byzantine node holds besides its own.
 @usableFromInline
 struct SharedSigningKey: Sendable {
@@ -108,8 +134,10 @@ public enum ChoiceSource: Sendable {
     .drawn((0..<nodes).map { RandomStream(seed: seed, name: "node", index: UInt64($0)) })
   }
 
+  /// - Parameter isExploring: Whether the answers come from an earlier run of the same step, and so
+  ///   must be in range. Otherwise a wrong answer counts as 0, and the simulator reports it.
   @inlinable
-  mutating func nextChoice(for node: NodeID, among count: Int) -> Int {
+  mutating func nextChoice(for node: NodeID, among count: Int, isExploring: Bool) -> Int {
     switch self {
     case .drawn(var streams):
       self = .scripted(answers: [], alternatives: [])  // Avoids a copy-on-write.
@@ -122,8 +150,9 @@ public enum ChoiceSource: Sendable {
       self = .scripted(answers: answers, alternatives: alternatives)
       guard position < answers.count else { return 0 }
       let answer = answers[position]
-      precondition((0..<count).contains(answer), "answer \(answer) among \(count)")
-      return answer
+      if (0..<count).contains(answer) { return answer }
+      precondition(!isExploring, "answer \(answer) among \(count)")
+      return 0
     }
   }
 }

@@ -12,12 +12,15 @@ public struct Context<S: System>: ~Copyable {
   @inlinable
   public var me: NodeID { node }
 
-  /// The node's own clock, in microseconds since the start of the run; zero in untimed exploration.
+  /// The node's own clock, in microseconds since the start of the run; zero if a search freezes it.
   ///
   /// Clock faults can make it skew, drift and jump. Timers follow its drift, but ignore jumps.
   /// Links, stores and charged work use true time.
   @inlinable
-  public var now: Ticks { clock }
+  public var now: Ticks {
+    exploration?.hasReadClock = true
+    return clock
+  }
 
   /// The virtual CPU time that the step has used so far, on all cores together.
   @inlinable
@@ -47,6 +50,9 @@ public struct Context<S: System>: ~Copyable {
   var buffer: UnsafeMutablePointer<Effect<S>>
   @usableFromInline
   var capacity: Int
+  /// Nil in a simulation.
+  @usableFromInline
+  var exploration: ExploredStep?
   /// Whether ``measure(_:)`` has an effect; the simulator turns it on.
   public var collectsMetrics = false
   /// The lines from ``log(_:)``; nil unless the engine traces this step.
@@ -154,7 +160,7 @@ public struct Context<S: System>: ~Copyable {
   @inlinable
   public mutating func choose(_ count: Int) -> Int {
     precondition(count > 0, "a choice among \(count)")
-    return choices.nextChoice(for: me, among: count)
+    return choices.nextChoice(for: me, among: count, isExploring: exploration != nil)
   }
 
   /// Returns an index into `weights`, with a probability proportional to its weight. The model

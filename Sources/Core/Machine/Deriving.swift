@@ -1,21 +1,11 @@
-public import Determinism
-
 /// Derives a type's canonical encoding and decoding.
 ///
 /// A struct is encoded as its stored properties in order, except constants such as `let x = 1`. An
 /// enum is encoded as its case index (`u8`), then the associated values. If decoding must validate
 /// values, write both methods by hand.
-///
-/// - Parameter simplifying: Encodes the struct's `simplified(writer.omissions)` in its place.
 @attached(extension, names: named(encode(into:)), named(init(decoding:)))
-public macro Canonical(simplifying: Bool = false) =
+public macro Canonical() =
   #externalMacro(module: "DerivingMacros", type: "CanonicalMacro")
-
-/// Marks a property that ``Canonical(simplifying:)`` omits when the model checker does not need it
-/// to distinguish states.
-@attached(peer)
-public macro Omissible(_ condition: OmittedState) =
-  #externalMacro(module: "DerivingMacros", type: "OmissibleMacro")
 
 /// Derives the names of an enum's cases, for traces, reports and schedules.
 ///

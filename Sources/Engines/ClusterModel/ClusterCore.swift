@@ -13,29 +13,26 @@ import TemporalLogic
 final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   // Sendable is unchecked because this lock guards all mutable state.
   private let lock = Lock()
+  let setting: ClusterSetting<N>
   /// The cluster's nodes, followed by the second copies of Twins nodes.
   let nodes: [Cluster<N>.Member]
+  let runner: NodeRunner<N>
   let routes: TwinsRouting
-  let cryptographer: CryptoProvider
-  let bounds: ClusterBounds
   let actionTable: ActionTable
-  let requests: [N.S.Timer?]
-  /// The correct nodes. Properties observe only their facts.
-  let correct: NodeSet
-  let grants: [(key: SigningKey, owner: NodeID, holder: NodeID)]
-  let diffNodes: (@Sendable (N, N) -> [StateChange])?
-  let evaluatePropositions: @Sendable (Int, N) -> UInt64
-  let describeNode: @Sendable (N) -> String
-
-  private(set) var forgeries: [Forgery] = []
-  let maxForgeriesPerSlot: Int
-  /// The IDs of the messages that enable more forgeries once the adversary overhears them.
-  private(set) var overheard: [UInt32] = []
-  let adversary: NodeSet
+  // Stored separately, because reading them through `setting` would copy the whole setting.
+  let bounds: ClusterBounds
+  let views: ViewStructure<N>?
   let byzantineNodes: NodeSet
+  let isFair: Bool
+  let evaluatePropositions: @Sendable (Int, N) -> UInt64
+  let shouldStop: @Sendable () -> Bool
 
   var inputs = Interner<PendingInput<N.S>>()
+  var inputEncodings: [[UInt8]] = []
+  var inputSummaries: [InputSummary] = []
   var snapshots = Interner<NodeSnapshot<N>>()
+  var snapshotLetters: [UInt64] = []
+  var snapshotSummaries: [SnapshotSummary] = []
   /// The interned inboxes. Each lists the IDs of a node's pending messages and timers.
   var inboxes = Interner<[UInt32]>()
   /// The local states, by ID. A global state holds one such ID per node.
@@ -43,301 +40,127 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   private(set) var localKeys: [Fingerprint128] = []
   private(set) var localLetters: [UInt64] = []
   private var localIDs = LookupTable<UInt64, UInt32>()
+  var environments = EnvironmentTables()
+
   var monitors: MonitorStates<N.S.Fact>
   var stepMonitor: StepMonitorStates<N>?
   /// The monitors for the `until` formulas of a prefix. They are not part of a state.
   var goals: MonitorStates<N.S.Fact>
-  var snapshotLetters: [UInt64] = []
-  var snapshotSummaries: [SnapshotSummary] = []
-  var moves: [Move] = []
-  var sentMessages: [SentMessage] = []
-  var moveCache = LookupTable<UInt64, IndexRange>()
-  var compoundMoveCache = LookupTable<UInt64, IndexRange>()
-  var compoundParts: [UInt32] = []
-  /// The keys of the moves that the search is restricted to; nil for no restriction.
-  var allowedMoves: LookupTable<Fingerprint128, Bool>?
+
   /// The results of all node steps computed so far.
   var results: [StepResult] = []
-  var resultCache = LookupTable<UInt64, IndexRange>()
-  var inputEncodings: [[UInt8]] = []
-  var inputSummaries: [InputSummary] = []
-  let setting: ClusterSetting<N>
-  /// The reduction hints in use; nil if states are compared exactly.
-  let hints: ReductionHints<N>?
-  let omissions: OmittedState
-  let takesEagerMoves: Bool
-  // Stored separately, because reading it through `setting` would copy the whole setting.
-  let views: ViewStructure<N>?
-  var skipped = SkippedSteps()
-  var valueNamer = MessageFieldFormatter()
-  /// Whether fairness forces each message to be delivered, and delivery consumes the message.
-  let mustConsumeMessages: Bool
+  /// The results by snapshot and input. Table 0 has the steps that do not depend on the time, and
+  /// table `tick + 1` has the others.
+  var resultCache = [LookupTable<UInt64, IndexRange>()]
+  var sentMessages: [SentMessage] = []
+  var moves: [Move]
+  var moveCache = LookupTable<UInt64, MoveRange>()
+  var compoundMoveCache = LookupTable<UInt64, MoveRange>()
+  var compoundParts: [UInt32] = []
   var symmetry: SymmetryTables
-  /// The relevance of messages, keyed by snapshot ID and input ID.
-  var relevanceCache = LookupTable<UInt64, MessageRelevance>()
-  /// The forged messages that have an effect, keyed by the receiver's snapshot ID.
-  var forgeryCache = LookupTable<UInt64, [ForgedDelivery]>()
+  var record = SearchRecord()
+  /// The number of events whose results are missing, because the time has run out.
+  var interruptions = 0
+  var valueNamer = MessageFieldFormatter()
 
-  init(_ setting: ClusterSetting<N>, _ actionTable: ActionTable, _ level: ReductionLevel = .exact) {
-    self.setting = setting
-    // Hints do not apply to FIFO links, where a skipped message would block later messages.
-    hints = level == .exact || setting.bounds.network == .fifo ? nil : setting.hints
-    omissions =
-      hints == nil
-      ? [] : setting.bounds.ignorableFields(resendTimers: setting.views?.resendTimers ?? [])
-    takesEagerMoves = level == .condensed
-    let groups = level == .exact ? setting.interchangeable : []
-    symmetry = SymmetryTables(Permutations(of: groups, among: setting.nodes.count))
-    (nodes, cryptographer) = (setting.nodes, setting.cryptographer)
+  init(_ setting: ClusterSetting<N>, _ actionTable: ActionTable) {
+    (self.setting, self.actionTable, nodes) = (setting, actionTable, setting.nodes)
+    runner = NodeRunner(setting.cluster, setting.cryptographer, coalitions: setting.coalitions)
     routes = TwinsRouting(originalCount: setting.cluster.members.count, twins: setting.twins)
-    bounds = setting.bounds
-    byzantineNodes = setting.byzantineIndices
-    self.actionTable = actionTable
-    correct = NodeSet(setting.nodes.indices).subtracting(setting.byzantineIndices)
-    requests = setting.nodes.indices.map { nodeIndex in
-      setting.requests.first { $0.node.index == nodeIndex }?.timer
-    }
-    evaluatePropositions = setting.evaluatePropositions
-    views = setting.views
-    mustConsumeMessages = setting.isFair && setting.bounds.network != .set
-    describeNode = setting.describeNode
-    diffNodes = setting.differences
-    monitors = MonitorStates(
-      setting.properties, correct: correct, factsArePermanent: setting.bounds.crashes == 0)
+    (bounds, views, byzantineNodes) = (setting.bounds, setting.views, setting.byzantineIndices)
+    (evaluatePropositions, shouldStop) = (setting.evaluatePropositions, setting.shouldStop)
+    isFair = setting.isFair
+    symmetry = SymmetryTables(Permutations(of: setting.interchangeable, among: nodes.count))
+    let correct = NodeSet(nodes.indices).subtracting(byzantineNodes)
+    monitors = MonitorStates(setting.properties, correct: correct, keepsLetters: setting.isFair)
+    goals = MonitorStates(setting.prefixGoals, correct: correct, keepsLetters: false)
     precondition(
-      setting.stepMonitor == nil
-        || level == .exact && setting.properties.isEmpty && setting.interchangeable.isEmpty,
+      setting.stepMonitor == nil || setting.properties.isEmpty && setting.interchangeable.isEmpty,
       "a step monitor needs an unreduced search of its own")
     stepMonitor = setting.stepMonitor.map(StepMonitorStates.init)
-    goals = MonitorStates(setting.prefixGoals, correct: correct, factsArePermanent: false)
-    (adversary, maxForgeriesPerSlot) = (setting.adversary, setting.maxForgeriesPerSlot)
-    let originals = setting.cluster.members
-    grants = setting.coalitions.flatMap { nodes in
-      nodes.flatMap { owner in
-        nodes.compactMap { holder in
-          guard owner != holder, let key = originals[Int(owner.index)].key else { return nil }
-          return (key, owner, holder)
-        }
-      }
+    moves = GlobalMove.allCases.map {
+      Move(
+        action: actionTable.actionIndex($0.kind, at: 0), local: 0, node: 0, kind: $0.kind,
+        isFair: true)
     }
-    overheard = setting.overheard.map { intern(.message($0.message, from: $0.sender.index)) }
-    for sender in setting.adversary {
-      addForgeries(
-        setting.signableMessages(sender), setting.badlySignedMessages(sender), by: sender)
+    if !bounds.adversary.nodes.isEmpty, !bounds.adversary.isActive {
+      record.reached.insert(ReachedLimit(.perTypeViewSlot))
     }
     recordInitialSymmetricPairs()
-  }
-
-  /// A message that the adversary can send at any time, once it has overheard any prerequisite.
-  struct Forgery {
-    let input: UInt32
-    let cost: Budgets.Cost
-    let sender: NodeID
-    /// An ID shared by forged messages with the same sender, type, view and slot.
-    let group: Int
-    /// Whether this message has more variants than `maxForgeriesPerSlot` lets a node receive.
-    var isCounted = false
-  }
-
-  private func addForgeries(
-    _ messages: [[N.S.Message]], _ badlySigned: [[N.S.Message]], by sender: NodeID
-  ) {
-    let first = forgeries.count
-    var groups: [(label: UInt8, view: UInt32, slot: UInt64, key: UInt64)] = []
-    func appendForgery(_ message: N.S.Message, _ cost: Budgets.Cost, group: Int) {
-      if !setting.adversaryMaySend(message) { return }
-      let input = intern(.message(message, from: sender.index))
-      if exceedsViewBound(input) || forgeries[first...].contains(where: { $0.input == input }) {
-        return
-      }
-      forgeries.append(Forgery(input: input, cost: cost, sender: sender, group: group))
-    }
-    for (messages, cost) in zip(messages, Budgets.Cost.overheard) {
-      for message in messages {
-        let kind = (message.label, message.view, message.slot, message.conflictKey)
-        let group = groups.firstIndex { $0 == kind } ?? groups.count
-        if group == groups.count { groups.append(kind) }
-        appendForgery(message, cost, group: first + group)
-      }
-    }
-    for index in first..<forgeries.count {
-      let alternatives = forgeries[first...].count { $0.group == forgeries[index].group }
-      forgeries[index].isCounted = alternatives > maxForgeriesPerSlot
-    }
-    for (messages, cost) in zip(badlySigned, Budgets.Cost.overheard) {
-      // Badly signed messages are exempt from the per-slot limit.
-      for message in messages { appendForgery(message, cost, group: .max) }
-    }
-  }
-
-  /// The options for the condensed search; nil if this cluster does not support that search.
-  var condensedOptions: CondensedSearchOptions? {
-    // A Byzantine node that runs protocol code may depend on the order of its inputs.
-    if hints == nil || byzantineNodes != adversary || nodes.count > 64 { return nil }
-    return CondensedSearchOptions(
-      isSetNetwork: bounds.network == .set, hasAdversary: !adversary.isEmpty,
-      mayDrop: bounds.network != .set && bounds.drops > 0)
+    _ = internEnvironment(Environment())
   }
 
   func withLock<Result>(_ body: () -> Result) -> Result { lock.withLock(body) }
 
-  // MARK: Node steps
-
-  /// A node's state and effects after a step, before interning.
-  struct RawStepResult {
-    var snapshot: NodeSnapshot<N>
-    var effects: [Effect<N.S>]
-    var log: [String]
-
-    var writes: Bool {
-      effects.contains {
-        switch $0 {
-        case .write, .deleteRecords: true
-        default: false
-        }
-      }
-    }
+  /// Whether the time has run out. The core then computes no further moves.
+  func mustStop() -> Bool {
+    if !record.isStopped, shouldStop() { record.isStopped = true }
+    return record.isStopped
   }
 
-  /// Runs a node's step once for each combination of answers to its nondeterministic choices.
-  func runStep(of input: Input<N.S>, at snapshot: NodeSnapshot<N>, isLogged: Bool = false)
-    -> [RawStepResult]
-  {
-    var (outcomes, answers): ([RawStepResult], [Int]?) = ([], [])
-    while let given = answers {
-      var context = Context<N.S>(
-        cryptographer: cryptographer, costs: CostModel(),
-        choices: .scripted(answers: given, alternatives: []))
-      for grant in grants { context.grantKey(grant.key, of: grant.owner, to: grant.holder) }
-      let nodeIndex = Int(snapshot.nodeIndex)
-      context.beginStep(
-        as: routes.nodeID(nodeIndex), at: .zero, key: nodes[nodeIndex].key,
-        nextTicket: snapshot.nextTicket)
-      if isLogged { context.logLines = [] }
-      var after = snapshot
-      // A crashed node restarts from its initial state.
-      var node = snapshot.node ?? nodes[nodeIndex].node
-      if let schemes = setting.signatureReuse, adversary.contains(NodeID(nodeIndex)),
-        case .received(let message, _) = input
-      {
-        schemes.intercept(&node, message, &context)
-      } else {
-        node.step(input, &context)
-      }
-      after.node = node
-      after.nextTicket = context.nextTicketNumber
-      outcomes.append(
-        RawStepResult(snapshot: after, effects: context.effects, log: context.logLines ?? []))
-      answers = Self.nextChoiceCombination(given, context.alternatives)
-    }
-    return outcomes
-  }
+  var lastTick: UInt32 { UInt32(bounds.clock?.lastTick ?? 0) }
 
-  /// Returns the next combination of answers in lexicographic order; nil after the last.
-  private static func nextChoiceCombination(_ answers: [Int], _ alternatives: [Int]) -> [Int]? {
-    var all = alternatives.indices.map { $0 < answers.count ? answers[$0] : 0 }
-    while let last = all.popLast() {
-      if last + 1 < alternatives[all.count] { return all + [last + 1] }
-    }
-    return nil
+  func isByzantine(_ nodeIndex: Int) -> Bool { byzantineNodes.contains(NodeID(nodeIndex)) }
+
+  func isAdversary(_ nodeIndex: UInt16) -> Bool {
+    bounds.adversary.nodes.contains(NodeID(Int(nodeIndex)))
   }
 
   // MARK: Interning
 
   func intern(_ pending: PendingInput<N.S>) -> UInt32 {
-    let bytes = encoding(of: pending, without: omissions)
+    var identity: UInt32?
+    if case .timer(let timer, let due) = pending, due > 0 {
+      identity = intern(.timer(timer, due: 0))
+    }
+    let bytes = pending.canonicalBytes
     let id = inputs.intern(bytes: bytes) { pending }
-    if Int(id) == inputEncodings.count {
-      inputEncodings.append(bytes)
-      switch pending {
-      case .message(_, let sender):
-        inputSummaries.append(InputSummary(isMessage: true, sender: sender, timerLabel: 0))
-      case .timer(let timer):
-        inputSummaries.append(InputSummary(isMessage: false, sender: .max, timerLabel: timer.label))
-      }
+    guard Int(id) == inputEncodings.count else { return id }
+    inputEncodings.append(bytes)
+    switch pending {
+    case .message(let sender, let message):
+      inputSummaries.append(
+        InputSummary(
+          isMessage: true, sender: sender, label: message.label, view: message.view, identity: id,
+          due: 0))
+    case .timer(let timer, let due):
+      inputSummaries.append(
+        InputSummary(
+          isMessage: false, sender: .max, label: timer.label, view: timer.view,
+          identity: identity ?? id, due: due))
     }
     return id
   }
 
-  /// Encodes an input for state comparison. A Byzantine message keeps every field, except the
-  /// signers of a certificate.
-  func encoding(of pending: PendingInput<N.S>, without omissions: OmittedState) -> [UInt8] {
-    guard case .message(let message, let sender) = pending else {
-      return pending.canonicalEncoding(without: omissions)
-    }
-    if isByzantine(Int(sender)) {
-      guard let kind = setting.signatureReuse?.certificateKind(message) else {
-        return pending.canonicalEncoding()
-      }
-      return [.max, kind]
-        + pending.canonicalEncoding(without: omissions.intersection(.certificateSignatures))
-    }
-    return
-      (!omissions.isEmpty && isSenderIndependent(pending) ? .message(message, from: .max) : pending)
-      .canonicalEncoding(without: omissions)
-  }
-
-  /// Whether the input is a correct node's message whose meaning does not depend on the sender.
-  func isSenderIndependent(_ pending: PendingInput<N.S>) -> Bool {
-    guard case .message(let message, let sender) = pending, !isByzantine(Int(sender)) else {
-      return false
-    }
-    return setting.hints?.isSenderIndependent(message) ?? false
-  }
-
-  func isByzantine(_ nodeIndex: Int) -> Bool { byzantineNodes.contains(NodeID(nodeIndex)) }
-
-  func isAdversary(_ nodeIndex: UInt16) -> Bool { adversary.contains(NodeID(Int(nodeIndex))) }
-
-  /// Encodes a snapshot for state comparison. With hints, durable records count only if the node
-  /// may still recover from them.
-  private func encoding(of snapshot: NodeSnapshot<N>) -> [UInt8] {
-    var omissions = omissibleFields(omissions, for: snapshot)
-    if mayCrash(snapshot) {
-      // Recovery state affects liveness: it decides which lagging peers the node helps.
-      if mustConsumeMessages { omissions.remove(.recoveryState) }
-      // Keep the timer budgets, because the node may restart in an earlier view.
-      return snapshot.canonicalEncoding(without: omissions, keepsTimers: true)
-    }
-    let isRead = hints == nil || snapshot.node == nil || isByzantine(Int(snapshot.nodeIndex))
-    return (isRead ? snapshot : snapshot.withoutDurableRecords).canonicalEncoding(
-      without: omissions)
-  }
-
-  /// Returns the kinds of fields in `omissions` that comparison may ignore in this node state.
-  func omissibleFields(_ omissions: OmittedState, for snapshot: NodeSnapshot<N>) -> OmittedState {
-    if adversary.contains(NodeID(Int(snapshot.nodeIndex))) {
-      return omissions.intersection(.certificateSignatures)
-    }
-    if isByzantine(Int(snapshot.nodeIndex)) { return [] }
-    return viewsLeft(for: snapshot) == 0 ? omissions : omissions.subtracting(.timeoutState)
-  }
-
-  func mayCrash(_ snapshot: NodeSnapshot<N>) -> Bool {
-    if bounds.crashes == 0 || bounds.crashes == 1 && snapshot.hasRestarted { return false }
-    return bounds.crashing?.contains(routes.nodeID(Int(snapshot.nodeIndex))) ?? true
-  }
-
   private func summary(of snapshot: NodeSnapshot<N>) -> SnapshotSummary {
-    SnapshotSummary(
-      nodeIndex: Int(snapshot.nodeIndex), isUp: snapshot.node != nil, mayCrash: mayCrash(snapshot),
-      timerBudgets: snapshot.timerBudgets, viewsLeft: viewsLeft(for: snapshot),
-      receivedForgeries: snapshot.receivedForgeries,
+    let id = routes.nodeID(Int(snapshot.nodeIndex))
+    let view = snapshot.node.flatMap { views?.view($0) }
+    return SnapshotSummary(
+      nodeIndex: Int(snapshot.nodeIndex), isUp: snapshot.node != nil,
+      mayCrash: bounds.crashes > 0 && bounds.crashing?.contains(id) ?? true,
+      timerBudgets: snapshot.timerBudgets,
+      isInLastView: view.map { $0 >= (bounds.views ?? .max) - 1 } ?? false,
+      hasRequest: snapshot.requestsLeft != 0, receivedForgeries: snapshot.receivedForgeries,
       pendingWrites: snapshot.stores.map { $0.pending.first?.ticket })
   }
 
-  func fingerprint(of snapshot: NodeSnapshot<N>) -> Fingerprint128 {
-    Fingerprint.hash128(encoding(of: snapshot))
-  }
-
   func intern(_ snapshot: NodeSnapshot<N>) -> UInt32 {
-    let id = snapshots.intern(bytes: encoding(of: snapshot)) { resettingOmittedFields(snapshot) }
+    let id = snapshots.intern(bytes: snapshot.canonicalBytes) { snapshot }
     if Int(id) == snapshotLetters.count {
       snapshotSummaries.append(summary(of: snapshot))
       snapshotLetters.append(
         snapshot.node.map { evaluatePropositions(Int(snapshot.nodeIndex), $0) } ?? 0)
     }
     return id
+  }
+
+  /// Interns a node's local state before its first start.
+  func internUnstartedState(at nodeIndex: Int) -> UInt32 {
+    let trigger = setting.requests.first { $0.node.index == nodeIndex }
+    let snapshot = NodeSnapshot<N>(
+      nodeIndex: UInt16(nodeIndex), stores: nodes[nodeIndex].stores.map { _ in .init() },
+      timerBudgets: bounds.timerBudgets, requestsLeft: trigger == nil ? 0 : trigger?.count)
+    return internLocalState(snapshot: intern(snapshot), inbox: internInbox([], at: nodeIndex))
   }
 
   func internLocalState(snapshot: UInt32, inbox: UInt32) -> UInt32 {
@@ -353,20 +176,22 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     return id
   }
 
-  func inbox(of local: UInt32) -> [UInt32] { inboxContents(locals[Int(local)].inbox) }
+  /// Returns the input IDs of a local state, in canonical order.
+  func inbox(of local: UInt32) -> [UInt32] { inboxes[locals[Int(local)].inbox] }
 
   func internInbox(_ inbox: [UInt32], at nodeIndex: Int) -> UInt32 {
-    var writer = CanonicalWriter(capacity: 16 * inbox.count + 8)
-    writer.put(UInt16(nodeIndex))
-    for input in inbox {
+    inboxes.intern(bytes: encoding(of: inbox, tag: UInt32(nodeIndex))) { inbox }
+  }
+
+  /// Encodes a list of inputs by their fingerprints, after a tag.
+  func encoding(of list: [UInt32], tag: UInt32) -> [UInt8] {
+    var writer = CanonicalWriter(capacity: 16 * list.count + 8)
+    writer.put(tag)
+    for input in list {
       let key = inputs.fingerprintOfValue(input)
       writer.put(key.high)
       writer.put(key.low)
     }
-    return inboxes.intern(bytes: writer.bytes) { inbox }
+    return writer.bytes
   }
-
-  /// Returns an inbox's input IDs, in canonical order.
-  func inboxContents(_ id: UInt32) -> [UInt32] { inboxes[id] }
-
 }

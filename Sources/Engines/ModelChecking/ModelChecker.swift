@@ -47,7 +47,8 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
       if options.checkpoints != nil || saved != nil {
         throw .checkpoint(.unsupportedForCompoundSearch)
       }
-      return try exploreWithReduction(compound, properties, options)
+      var search = CompoundSearch(compound, of: system, properties, options)
+      return try search.run()
     }
     switch options.stateComparison {
     case .fingerprint64:
@@ -79,38 +80,6 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
     }
   }
 
-  /// Explores depth first, which needs less memory but may report longer paths. It always uses one
-  /// worker and 128-bit fingerprints.
-  ///
-  /// With a depth limit, every state within the limit is still found.
-  public func exploreDepthFirst(
-    _ properties: [StateProperty] = [], _ options: SearchOptions = SearchOptions()
-  ) throws(ExplorationError) -> Exploration {
-    try validate(properties, options)
-    var search = DepthFirstSearch(system, properties, options)
-    return try search.run()
-  }
-
-  /// Explores by iterative deepening, so that a counterexample is a shortest path.
-  ///
-  /// - Returns: The result and statistics of the last iteration only.
-  public func exploreDeepening(
-    _ properties: [StateProperty] = [], _ options: SearchOptions = SearchOptions()
-  ) throws(ExplorationError) -> Exploration {
-    try validate(properties, options)
-    var depth = 1
-    while true {
-      var bounded = options
-      bounded.limits.depth = min(depth, options.limits.depth)
-      var search = DepthFirstSearch(system, properties, bounded)
-      let result = try search.run()
-      if result.limit != .depth || depth >= options.limits.depth { return result }
-      // The violation ended the search, so do not report the depth limit.
-      if result.foundViolation(options) { return result.withPartialCoverage(by: nil) }
-      depth += 1
-    }
-  }
-
   /// Checks the properties on seeded random walks.
   public func walk(
     _ walks: RandomWalks, _ properties: [StateProperty] = [],
@@ -132,18 +101,5 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
       throw .unsound(
         "a constraint may exclude the only interleaving that partial-order reduction keeps")
     }
-  }
-}
-
-extension Exploration {
-  /// Whether the search found a counterexample, a witness or a system failure.
-  var hasPath: Bool {
-    failure != nil || properties.contains { $0.path != nil }
-  }
-
-  /// Whether the search found a violated property, a forbidden deadlock or a system failure.
-  func foundViolation(_ options: SearchOptions) -> Bool {
-    failure != nil || options.checksDeadlock && deadlock != nil
-      || properties.contains { $0.verdict == .violated }
   }
 }

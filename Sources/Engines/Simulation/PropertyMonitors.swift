@@ -96,8 +96,10 @@ struct PropertyMonitors<Fact: Sendable> {
   }
 
   /// Returns the final verdicts. If a limit ended the run, unviolated properties are inconclusive.
-  mutating func verdicts(end: RunPosition, reachedLimit: Bool) -> [PropertyRunResult] {
+  mutating func verdicts(end: RunPosition, _ ending: RunRecord.EndReason) -> [PropertyRunResult] {
     formulas?.advance(to: end)
+    // Such a run stays in its last state for ever, but a pulse lasts only one step.
+    if ending == .quiet || ending == .schedule { formulas?.endLastStep() }
     evaluateFormulas()
     return properties.indices.map { index in
       let result: MonitorResult
@@ -110,7 +112,7 @@ struct PropertyMonitors<Fact: Sendable> {
           violation.explanation += ". \(property.name) states: \(property.summary.dropLast())"
         }
         result = MonitorResult(.violated, violation: violation)
-      } else if reachedLimit {
+      } else if ending.reachedLimit {
         result = MonitorResult(.inconclusive)
       } else {
         result = self.finalVerdict(index, end)

@@ -22,10 +22,11 @@ public struct SimulationPlan<S: System>: Sendable {
   public var faults = FaultPlan()
   /// The names of the Byzantine nodes' behaviours, by number.
   public var behaviours: [String] = []
-  /// Re-signs a message with only a Byzantine node's key. Returns nil if the node cannot forge it.
+  /// Returns the message that a Byzantine node sends for `wanted`, perhaps with new signatures; nil
+  /// if the node cannot forge it. `overheard` has what other nodes have sent to Byzantine nodes.
   public typealias MessageInjector =
     @Sendable (
-      _ sender: NodeID, _ message: S.Message, _ context: inout Context<S>
+      _ wanted: Envelope<S>, _ overheard: [Envelope<S>], _ context: inout Context<S>
     ) -> S.Message?
   /// Signs the Byzantine messages that a schedule injects; nil if injection is unsupported.
   public var messageInjector: MessageInjector?

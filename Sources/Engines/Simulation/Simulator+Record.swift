@@ -45,8 +45,7 @@ extension Simulator {
     record.ending = ending
     record.factCounts = N.S.Fact.labels.indices.map { tally.emitted[$0] }
     record.properties = monitors.verdicts(
-      end: RunPosition(step: recorder.events, microseconds: end, node: 0),
-      reachedLimit: ending.reachedLimit)
+      end: RunPosition(step: recorder.events, microseconds: end, node: 0), ending)
     for index in record.properties.indices {
       record.properties[index].result.violation?.substituteNodeNames(members.map(\.0))
     }
@@ -106,9 +105,10 @@ extension Simulator {
       }
       if open.isEmpty { return }
       plan.duration = end + Ticks(end.microseconds >> shift)
-      if run().reachedLimit { return }
+      let ending = run()
+      if ending.reachedLimit { return }
       let later = monitors.verdicts(
-        end: RunPosition(step: recorder.events, microseconds: now, node: 0), reachedLimit: false)
+        end: RunPosition(step: recorder.events, microseconds: now, node: 0), ending)
       for index in open {
         let result = later[index].result
         guard result.verdict == .holds || result.pendingSince ?? 0 > end.microseconds else {

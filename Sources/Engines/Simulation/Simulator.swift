@@ -1,6 +1,6 @@
 public import Cryptography
 public import Determinism
-import Faults
+public import Faults
 public import Machine
 public import Outcomes
 public import TemporalLogic
@@ -32,6 +32,9 @@ public struct Simulator<N: Node>: ~Copyable {
   var bandwidth: BandwidthQueues
   /// Whether a schedule currently controls the order of events.
   var isScripted = false
+  /// The messages that other nodes have sent to Byzantine nodes; nil unless a schedule injects.
+  @usableFromInline
+  var overheard: [Envelope<N.S>]?
   @usableFromInline
   var slab = MessageSlab<N.S.Message>()
   @usableFromInline
@@ -131,9 +134,8 @@ public struct Simulator<N: Node>: ~Copyable {
     livenessPhaseStart = plan.schedule?.startsLivenessPhase == true ? nil : plan.livenessPhase?.at
     Self.validatePlan(plan, nodeCount: members.count)
     hostCount = count
-    alwaysUsesSlowPath =
-      !plan.faults.twins.isEmpty || plan.synchrony != nil || plan.livenessPhase != nil
-      || !plan.bandwidth.isEmpty || !plan.faults.rounds.isEmpty || !plan.faults.triggers.isEmpty
+    if plan.schedule?.injectsMessages == true { overheard = [] }
+    alwaysUsesSlowPath = plan.needsSlowPath
     triggers = plan.faults.triggers.map { _ in TriggerState() }
     roundsWithoutDrops = Array(plan.faults.rounds.indices)
     clocks = members.indices.map { NodeClock(NodeID($0), plan.faults.clocks) }
@@ -281,5 +283,12 @@ public struct Simulator<N: Node>: ~Copyable {
     for node in plan.livenessPhase?.nodes ?? NodeSet() {
       precondition(Int(node.index) < nodeCount, "node \(node) of \(nodeCount) nodes stabilises")
     }
+  }
+}
+
+extension SimulationPlan {
+  fileprivate var needsSlowPath: Bool {
+    !faults.twins.isEmpty || synchrony != nil || livenessPhase != nil || !bandwidth.isEmpty
+      || !faults.rounds.isEmpty || !faults.triggers.isEmpty || schedule?.injectsMessages == true
   }
 }

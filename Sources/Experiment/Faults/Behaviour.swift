@@ -26,7 +26,7 @@ public struct Behaviour<N: Forging>: Canonical {
     /// Sends conflicting versions of a message: each receiver gets a random version, or all of
     /// them. The versions are all messages that the node can sign with the same type, view and
     /// slot.
-    case equivocate
+    case equivocate(OverheardMessages<N.S>)
     /// Makes one small change to some messages, and signs them again.
     case mutate(MessageMutator<N.S>)
   }
@@ -45,6 +45,9 @@ public struct Behaviour<N: Forging>: Canonical {
     self.from = from
     self.until = until
   }
+
+  /// Whether the behaviour is active for only a part of the run.
+  var isTimed: Bool { from > .zero || until != .never }
 
   func isActive(at now: Ticks) -> Bool { from <= now && now < until }
 
@@ -71,8 +74,11 @@ public struct Behaviour<N: Forging>: Canonical {
       if case .received(let message, _) = input { replay.storeForReplay(message) }
       attack = .replay(replay)
     case .mutate(var mutator):
-      if case .received(let message, _) = input { mutator.remember(message) }
+      mutator.record(input, at: context.me)
       attack = .mutate(mutator)
+    case .equivocate(var overheard):
+      overheard.record(input, at: context.me)
+      attack = .equivocate(overheard)
     case .forge(var forgery):
       let isAdmitted = forgery.filterInput(input, at: node, &context)
       attack = .forge(forgery)
@@ -80,7 +86,7 @@ public struct Behaviour<N: Forging>: Canonical {
         output.recordDroppedMessage(from: [sender])
       }
       return isAdmitted
-    case .silent, .delay, .badSignature, .equivocate: break  // These change only the output.
+    case .silent, .delay, .badSignature: break  // These change only the output.
     }
     return true
   }
@@ -136,18 +142,19 @@ public struct Behaviour<N: Forging>: Canonical {
     case .mutate(var mutator):
       mutator.mutateMessages(&output, at: node, &context)
       attack = .mutate(mutator)
-    case .equivocate: equivocate(&output, at: node, &context)
+    case .equivocate(let overheard): equivocate(&output, at: node, given: overheard, &context)
     case .amnesia: break  // Amnesia changes only the `start` input.
     }
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
   private func equivocate(
-    _ output: inout InterceptedEffects<N.S>, at node: N, _ context: inout Context<N.S>
+    _ output: inout InterceptedEffects<N.S>, at node: N, given overheard: OverheardMessages<N.S>,
+    _ context: inout Context<N.S>
   ) {
     output.rewriteMessages { outgoing, output in
       let honest = outgoing.message
-      let versions = node.signableMessages(given: [], &context).filter {
+      let versions = node.signableMessages(given: overheard.messages, &context).filter {
         ($0.label, $0.view, $0.slot) == (honest.label, honest.view, honest.slot)
           && $0.conflictKey == honest.conflictKey
       }

@@ -25,19 +25,27 @@ public struct ByzantineWrapper<N: Forging>: Node {
   @inlinable
   @inline(__always)
   public mutating func step(_ input: Input<N.S>, _ context: inout Context<N.S>) {
-    if behaviours.isEmpty || !hasActiveBehaviour(at: context.now) {
+    if behaviours.isEmpty || !hasActiveBehaviour(context) {
       return node.step(input, &context)
     }
     stepWithBehaviours(input, &context)
   }
 
   @usableFromInline
-  func hasActiveBehaviour(at now: Ticks) -> Bool { behaviours.contains { $0.isActive(at: now) } }
+  func hasActiveBehaviour(_ context: borrowing Context<N.S>) -> Bool {
+    let now = time(context)
+    return behaviours.contains { $0.isActive(at: now) }
+  }
+
+  /// Reads the clock only if a behaviour depends on it, because a reading can limit a proof.
+  private func time(_ context: borrowing Context<N.S>) -> Ticks {
+    behaviours.contains(where: \.isTimed) ? context.now : context.unreadClock
+  }
 
   /// Runs the honest node's step, with the active behaviours applied to its input and effects.
   @usableFromInline
   mutating func stepWithBehaviours(_ input: Input<N.S>, _ context: inout Context<N.S>) {
-    let now = context.now
+    let now = time(context)
     let active = behaviours.indices.filter { behaviours[$0].isActive(at: now) }
     var filteredInput = input
     var before = InterceptedEffects<N.S>([])

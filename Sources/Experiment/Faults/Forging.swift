@@ -17,66 +17,45 @@ public protocol Forging: Node {
   /// are none.
   func impersonations(of message: S.Message, as other: NodeID) -> [S.Message]
 
-  /// Returns every message that the node could construct and sign within a model check's bounds.
+  /// Returns every message that the node could construct and sign in its current state.
   ///
-  /// The adversary may send any of them. Return none if they are unknown or too many.
-  ///
-  /// `observed` holds the messages that other nodes send when they start. The node may reuse them.
+  /// `observed` holds messages that Byzantine nodes have received, which a forgery may reuse. More
+  /// of them must never give fewer forgeries. `run` samples the result, and `check` tries all of
+  /// it.
   func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S.Message]
 
-  /// Returns forged messages that carry invalid signatures in place of other nodes' signatures.
+  /// Returns everything that the node, if Byzantine, can send under `check`. It has not started.
   ///
-  /// A node that verifies signatures ignores them, so the adversary may send them without limit.
-  func badlySignedMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S.Message]
-
-  /// Predicts the messages that this started node will send later, in order, regardless of replies.
-  ///
-  /// List only messages that a Byzantine node can reuse. Return none if they are unknown.
-  func predictedMessages(_ context: inout Context<S>) -> [S.Message]
-
-  /// Whether the node, if Byzantine, builds forgeries from messages that other nodes have signed.
-  var reusesObservedSignatures: Bool { get }
-
-  /// Whether the node can build a forgery from this message.
-  func canForge(from message: S.Message) -> Bool
-
-  /// Stores an intercepted message, and sends every forgery that the stored messages allow.
-  ///
-  /// Each forgery may be delivered at any time, repeatedly, or never. `observed` holds the initial
-  /// and the predicted messages of the other nodes.
-  mutating func intercept(
-    _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>)
-
-  /// The kind of quorum certificate that a message is; nil if it is not one.
-  ///
-  /// Two certificates of one kind that differ only in their signatures are interchangeable.
-  static func certificateKind(of message: S.Message) -> UInt8?
+  /// By default the result is nil. The checker then runs the node's honest code on the received
+  /// messages in every order, and calls ``signableMessages(given:_:)`` in each state. Implement
+  /// this if that is too slow. The list must include the messages that the honest code could send,
+  /// and more knowledge must never give fewer messages.
+  func forgeries(from knowledge: AdversaryKnowledge<S>, _ context: inout Context<S>)
+    -> Forgeries<S>?
 
   /// Re-signs a message that a schedule injects or `mutate` has changed, with this node's key.
   ///
-  /// - Returns: Nil if the message needs other nodes' signatures, or if that is unknown.
-  func signedForInjection(_ message: S.Message, _ context: inout Context<S>) -> S.Message?
+  /// - Returns: Nil if the message needs other signatures than those in the `observed` messages, or
+  ///   if that is unknown.
+  func signedForInjection(
+    _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
+  ) -> S.Message?
 
   /// Whether a message carries a request of one of these nodes, whoever forwards it.
   func carriesRequest(_ message: S.Message, of nodes: NodeSet) -> Bool
 }
 
 extension Forging {
+  public func forgeries(from knowledge: AdversaryKnowledge<S>, _ context: inout Context<S>)
+    -> Forgeries<S>?
+  { nil }
   public static func withBrokenSignature(_ message: S.Message) -> S.Message? { nil }
   public func impersonations(of message: S.Message, as other: NodeID) -> [S.Message] { [] }
-  public func badlySignedMessages(
-    given observed: [S.Message], _ context: inout Context<S>
-  ) -> [S.Message] { [] }
-  public func predictedMessages(_ context: inout Context<S>) -> [S.Message] { [] }
-  public var reusesObservedSignatures: Bool { false }
-  public func canForge(from message: S.Message) -> Bool { false }
-  public mutating func intercept(
-    _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
-  ) {}
-  public static func certificateKind(of message: S.Message) -> UInt8? { nil }
   /// By default, the node can sign only the messages that `signableMessages` returns.
-  public func signedForInjection(_ message: S.Message, _ context: inout Context<S>) -> S.Message? {
-    let signable = signableMessages(given: [], &context).filter { $0.label == message.label }
+  public func signedForInjection(
+    _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
+  ) -> S.Message? {
+    let signable = signableMessages(given: observed, &context).filter { $0.label == message.label }
     if signable.contains(message) { return message }
     let content = message.bytesWithoutSignatures
     return signable.first { $0.bytesWithoutSignatures == content }

@@ -31,6 +31,7 @@ public struct MessageMutator<S: System>: Canonical {
   /// same when the shrinker removes earlier steps.
   private var salt: UInt64?
   private var earlier = ReplayBuffer<S>(last: 32)
+  private var overheard = OverheardMessages<S>()
 
   /// - Parameters:
   ///   - chance: The share of the messages that are changed.
@@ -40,7 +41,10 @@ public struct MessageMutator<S: System>: Canonical {
     (self.chance, self.label, self.receivers) = (chance.partsPerBillion, label, receivers)
   }
 
-  mutating func remember(_ message: S.Message) { earlier.storeForReplay(message) }
+  mutating func record(_ input: Input<S>, at me: NodeID) {
+    if case .received(let message, _) = input { earlier.storeForReplay(message) }
+    overheard.record(input, at: me)
+  }
 
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func mutateMessages<N: Forging>(
@@ -50,7 +54,7 @@ public struct MessageMutator<S: System>: Canonical {
     self.salt = salt
     output.rewriteMessages { outgoing, output in
       let message = outgoing.message
-      defer { remember(message) }
+      defer { earlier.storeForReplay(message) }
       guard message.label == label ?? message.label else { return [outgoing] }
       let key = [UInt64(message.label), UInt64(message.view), message.slot, message.conflictKey]
       var random = RandomStream(
@@ -81,7 +85,7 @@ public struct MessageMutator<S: System>: Canonical {
   private func signedMutation<N: Forging>(
     of message: S.Message, at node: N, _ random: inout RandomStream, _ context: inout Context<S>
   ) -> S.Message? where N.S == S {
-    let bytes = message.canonicalBytes
+    let (bytes, observed) = (message.canonicalBytes, overheard.messages)
     var result: (message: S.Message, change: Change)?
     for _ in 0..<Self.attempts {
       let change =
@@ -91,7 +95,7 @@ public struct MessageMutator<S: System>: Canonical {
           mutate(MessageField(message, count: bytes.count), in: bytes, &random)
         }
       guard let change, let changed = try? S.Message(canonicalBytes: change.bytes) else { continue }
-      guard let signed = node.signedForInjection(changed, &context) else {
+      guard let signed = node.signedForInjection(changed, given: observed, &context) else {
         result = result ?? (changed, change)
         continue
       }

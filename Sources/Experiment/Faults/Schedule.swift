@@ -9,6 +9,9 @@ public import Machine
 public struct Schedule: Equatable, Sendable {
   /// The event that a step triggers.
   public enum Action: Equatable, Sendable {
+    /// The first start of a node. All nodes start before the other steps, in index order, so this
+    /// step only gives the node's choices. It must precede all steps of other kinds.
+    case start(NodeID)
     /// Delivers the `nth` message of a type in flight, counted from 1 in the order of sending.
     case deliver(label: UInt8, from: NodeID, to: NodeID, nth: Int)
     /// Fires the node's `nth` timer of a kind, in the order of their deadlines.
@@ -31,7 +34,8 @@ public struct Schedule: Equatable, Sendable {
     public var action: Action
     /// The time of the step. Nil means the input's due time, or now if that has passed.
     ///
-    /// A time before the input is due is allowed, since networks and clocks are inexact.
+    /// A time before the input is due is allowed, since networks and clocks are inexact. The CPU
+    /// work of the previous step ends at this time at the latest.
     public var at: Ticks?
     /// Whether the message is duplicated, so that a copy stays in flight.
     public var keepsCopy = false
@@ -40,6 +44,14 @@ public struct Schedule: Equatable, Sendable {
     /// Identifies the message or timer by content, because its position in the queue can change
     /// when earlier steps are skipped.
     public var inputKey: PendingInputKey?
+    /// The answers to the node's calls of `choose` in this step. Further calls get 0. If the list
+    /// is empty, the seed decides.
+    public var choices: [Int] = []
+    /// For `stored`: whether the write fails.
+    public var fails = false
+    /// For `crash`: the pending writes that become durable, although the node gets no
+    /// acknowledgement. They count from 1 in the order of writing, over all the node's stores.
+    public var survivingWrites: [Int] = []
 
     public init(
       _ action: Action, at time: Ticks? = nil, keepsCopy: Bool = false, flippedBit: Int? = nil
@@ -48,6 +60,8 @@ public struct Schedule: Equatable, Sendable {
       self.action = action
       self.at = time
     }
+
+    package var isFirstStart: Bool { if case .start = action { true } else { false } }
   }
 
   /// Distinguishes pending inputs that have the same type, sender and receiver.
@@ -107,6 +121,11 @@ public struct ScheduleError: Error, Equatable, Sendable {
     case cannotForge
     /// The step's time is before `now`, the time of the previous step.
     case timeInPast(now: Ticks)
+    /// An answer is out of range, or the node does not ask for it. `options` has the number of
+    /// options in each choice that the node made.
+    case wrongChoices(options: [Int])
+    /// A surviving write is not among the node's `count` pending writes.
+    case writeNotPending(count: Int)
   }
 
   /// The index of the step, from 0.
@@ -140,6 +159,8 @@ extension ScheduleError.Reason: CustomStringConvertible {
     case .unknownNode: "names a node that does not exist"
     case .noLivenessPhase: "starts a liveness phase that is missing or has already started"
     case .cannotForge: "makes a node send a message that it cannot forge"
+    case .wrongChoices: "has answers that do not fit the node's choices"
+    case .writeNotPending: "lets a write survive that is not pending"
     case .timeInPast(let now): "is earlier than \(now), when the step before it happened"
     }
   }
@@ -150,7 +171,8 @@ extension Schedule.Action {
   public var node: NodeID? {
     switch self {
     case .deliver(_, _, let node, _), .timer(_, let node, _), .stored(let node, _, _),
-      .client(let node), .crash(let node), .restart(let node), .inject(_, _, let node, _):
+      .start(let node), .client(let node), .crash(let node), .restart(let node),
+      .inject(_, _, let node, _):
       node
     case .heal: nil
     }
@@ -163,7 +185,7 @@ extension Schedule.Action {
       .deliver(label: label, from: from, to: to, nth: nth)
     case .timer(let label, let node, _): .timer(label: label, node: node, nth: nth)
     case .stored(let node, let store, _): .stored(node: node, store: store, nth: nth)
-    case .client, .crash, .restart, .inject, .heal: self
+    case .start, .client, .crash, .restart, .inject, .heal: self
     }
   }
 }

@@ -19,26 +19,22 @@ public struct ModelCheckResult: Sendable {
   /// The settings that differ from the defaults, such as `mutant=skipWAL`.
   public var settings: [String] = []
   public var engine = CheckedModelKind.compiled
-  /// The search strategy: `bfs`, `dfs`, `iddfs` or `random`.
+  /// The search strategy: `bfs` or `random`.
   public var search: String
   public var workers: Int
   /// The network model: `set`, `bag` or `fifo`; nil if the model has no messages.
   public var network: String?
   public var bounds: [(name: String, value: Int)] = []
-  /// The state-space reductions in use: `por`, `hints` or `symmetry`.
+  /// The names of the Byzantine nodes.
+  public var byzantine: [String] = []
+  /// The limits that have withheld a step.
+  public private(set) var withheld: [Limit] = []
+  /// The state-space reductions in use: `por` or `symmetry`.
   public var reductions: [String] = []
   /// Whether the counterexamples are known to be the shortest possible.
   public var hasShortestTraces: Bool {
-    ["bfs", "iddfs"].contains(search) && (reductions.isEmpty || limit == nil) && !usesHints
+    search == "bfs" && (reductions.isEmpty || limit == nil)
   }
-  /// Whether partial-order reduction trusted the system's unverified hints. Such a search can find
-  /// bugs, but proves nothing.
-  public var usesHints: Bool { reductions.contains("hints") }
-  /// Whether an incomplete search that finds no violation counts as a pass by default. True if the
-  /// scenario expects the verdict `not-found` for any property.
-  public var acceptsNotFound = false
-  /// If the search explored only variations of a recorded run, the length of that run; else nil.
-  public var around: Int?
   /// The scripted run after which the search started: its number of steps, and its items as text.
   /// The verdicts cover only the runs that begin with it. Nil if there is no prefix.
   public var prefix: (steps: Int, items: [String])?
@@ -52,7 +48,7 @@ public struct ModelCheckResult: Sendable {
   /// An upper bound on the probability that a fingerprint collision hid a state, such as `1.2e-9`.
   public var collisionProbability: String
   public var properties: [CheckedProperty] = []
-  /// The scenario's properties that were skipped because they need fairness or timers.
+  /// The properties that no search can check. Their verdict is inconclusive.
   public var unchecked: [String] = []
   /// The coverage of each module against which the steps were checked.
   public var specs: [SpecResult] = []
@@ -66,6 +62,30 @@ public struct ModelCheckResult: Sendable {
     (self.model, self.variant, self.search, self.workers) = (model, variant, search, workers)
     (self.isComplete, self.limit, self.counts) = (isComplete, limit, counts)
     self.collisionProbability = collisionProbability
+  }
+
+  /// A limit that has withheld a step from the search.
+  public struct Limit: Hashable, Sendable {
+    /// The scenario's field, such as `check.timers`.
+    public let field: String
+    /// The steps that were withheld, as a clause.
+    public let withheld: String
+    /// The line to add, if the scenario does not state the limit; nil if it does.
+    public let hint: String?
+
+    public init(field: String, withheld: String, hint: String?) {
+      (self.field, self.withheld, self.hint) = (field, withheld, hint)
+    }
+  }
+
+  /// Records limits. One that the scenario does not state turns every proof into `inconclusive`.
+  public mutating func addLimits(_ limits: [Limit]) {
+    // Two searches may describe one limit with different subjects.
+    for limit in limits where !withheld.contains(limit) { withheld.append(limit) }
+    guard withheld.contains(where: { $0.hint != nil }) else { return }
+    for index in properties.indices where properties[index].example == nil {
+      properties[index].verdict = .inconclusive
+    }
   }
 
   /// The statistics of a search. States are counted as in TLC.
@@ -109,9 +129,7 @@ public struct ModelCheckResult: Sendable {
     public var about: String
     /// The equivalent TLA+ operator, such as `Teleport!Fresh`.
     public var tla: String?
-    public let verdict: Verdict
-    /// Whether any event that the property mentions occurred in the search.
-    public var isExercised = true
+    public var verdict: Verdict
     /// An assumption that the verdict depends on, as a sentence without a full stop.
     public var premise: String?
     /// The expected verdict; nil if there is no expectation.
@@ -128,15 +146,10 @@ public struct ModelCheckResult: Sendable {
     }
 
     /// Whether the verdict is as expected; nil if there is no expectation.
-    public var isMet: Bool? {
-      // "No violation found" is met by a proof, but not by a search that never exercised the
-      // property.
-      guard expected == .notFound else { return expected.map { $0 == verdict } }
-      return verdict == .holds || verdict == .notFound && isExercised
-    }
+    public var isMet: Bool? { expected.map { $0 == verdict } }
 
     /// Whether the property was neither proved nor refuted.
-    public var isUndecided: Bool { verdict == .inconclusive || verdict == .notFound }
+    public var isUndecided: Bool { verdict == .inconclusive }
 
     /// Whether the verdict contradicts the expectation. Without an expectation, this is true for a
     /// violation, and for a refinement mapping that only stutters.
@@ -207,9 +220,7 @@ public struct ModelCheckResult: Sendable {
 extension ModelCheckResult {
   /// Whether the search left a property or a count undecided, and the scenario does not allow that.
   public var isInconclusive: Bool {
-    properties.contains {
-      $0.isUndecided && !($0.isMet ?? (acceptsNotFound && $0.verdict == .notFound))
-    }
+    properties.contains { $0.isUndecided && $0.isMet != true }
       || figures.contains { $0.value == nil } || isSkipped
   }
 

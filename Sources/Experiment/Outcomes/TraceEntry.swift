@@ -39,6 +39,8 @@ public struct TraceEntry: Canonical {
   public var namedDigest: NamedDigest?
   /// The lines that the step wrote with `context.log`.
   public var log: [String] = []
+  /// A choice that the model checker has made in this step, such as `choosing 3`.
+  public var note = ""
   /// Whether a partition was active.
   public var isPartitioned = false
   /// Whether a bit of the message flipped in transit. Recorded only together with ``causes``.
@@ -68,7 +70,9 @@ public struct TraceEntry: Canonical {
   }
 
   /// The node's input as text, such as `PREPARE view 0 slot 1 from replica 2`.
-  public var input: String {
+  public var input: String { note.isEmpty ? plainInput : "\(plainInput), \(note)" }
+
+  private var plainInput: String {
     let viewAndSlot = view == 0 && slot == 0 ? "" : " view \(view) slot \(slot)"
     return switch action {
     case "deliver": "\(label)\(viewAndSlot)\(values) from \(from ?? "")"
@@ -78,6 +82,9 @@ public struct TraceEntry: Canonical {
     case "failed": "write to \(label) fails"
     case "client": "a request is due"
     case "cut": "partition"
+    case "tick": "time passes"
+    case "wait": "nothing happens"
+    case "round": "after GST, the timers become due"
     default: action
     }
   }

@@ -34,35 +34,15 @@ extension ReplicaOrClient: Forging {
     replica?.signableMessages(given: observed, &context) ?? []
   }
 
-  public func badlySignedMessages(
-    given observed: [S.Message], _ context: inout Context<S>
-  ) -> [S.Message] {
-    replica?.badlySignedMessages(given: observed, &context) ?? []
+  public func forgeries(from knowledge: AdversaryKnowledge<S>, _ context: inout Context<S>)
+    -> Forgeries<S>?
+  {
+    replica?.forgeries(from: knowledge, &context)
   }
 
-  public func predictedMessages(_ context: inout Context<S>) -> [S.Message] {
-    replica?.predictedMessages(&context) ?? []
-  }
-
-  public var reusesObservedSignatures: Bool { replica?.reusesObservedSignatures ?? false }
-
-  public func canForge(from message: S.Message) -> Bool {
-    replica?.canForge(from: message) ?? false
-  }
-
-  public mutating func intercept(
+  public func signedForInjection(
     _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
-  ) {
-    guard var replica else { return }
-    replica.intercept(message, given: observed, &context)
-    self = .replica(replica)
-  }
-
-  public static func certificateKind(of message: S.Message) -> UInt8? {
-    Replica.certificateKind(of: message)
-  }
-
-  public func signedForInjection(_ message: S.Message, _ context: inout Context<S>) -> S.Message? {
-    replica?.signedForInjection(message, &context)
+  ) -> S.Message? {
+    replica?.signedForInjection(message, given: observed, &context)
   }
 }

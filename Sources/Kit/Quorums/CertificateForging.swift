@@ -4,68 +4,119 @@ public import Machine
 
 /// A replica whose Byzantine version, under `check`, reuses the signatures that it overhears.
 ///
-/// It collects the votes that are sent to it, and adds its own. With each certificate that it
-/// completes or receives, it may send anyone the messages that you list. It also tries them with
-/// invalid certificates. Several Byzantine replicas do not pool their signatures.
+/// The Byzantine replicas pool the votes and certificates that are sent to them, and add their own
+/// votes. With each certificate that this yields, a replica may send anyone the messages that you
+/// list. It also tries them with invalid certificates.
 public protocol CertificateForging: Forging {
   /// The body of a vote.
   associatedtype VoteBody: Signable
 
   var validators: ValidatorSet { get }
-  /// The replica's collector. The adversary keeps the overheard votes in it.
-  var votes: VoteCollector<VoteBody> { get set }
 
   /// The vote in a message, if any.
   static func vote(in message: S.Message) -> Signed<VoteBody>?
-  /// The certificate in a message, if any.
-  static func certificate(in message: S.Message) -> QuorumCertificate<VoteBody>?
+  /// The certificates in a message.
+  static func certificates(in message: S.Message) -> [QuorumCertificate<VoteBody>]
+
+  /// The messages that need no certificate, and the omissions of both lists.
+  ///
+  /// Include a vote for each overheard proposal.
+  func forgeriesWithoutCertificates(
+    from knowledge: AdversaryKnowledge<S>, _ context: inout Context<S>
+  ) -> Forgeries<S>
 
   /// The messages that this replica can sign once it holds a certificate.
-  func messages(using certificate: QuorumCertificate<VoteBody>, _ context: inout Context<S>)
-    -> [S.Message]
+  func messages(
+    using certificate: QuorumCertificate<VoteBody>, from knowledge: AdversaryKnowledge<S>,
+    _ context: inout Context<S>
+  ) -> [S.Message]
 }
 
 extension CertificateForging {
-  public var reusesObservedSignatures: Bool { true }
-
-  public func canForge(from message: S.Message) -> Bool {
-    Self.vote(in: message) != nil || Self.certificate(in: message) != nil
-  }
-
-  public mutating func intercept(
-    _ message: S.Message, given _: [S.Message], _ context: inout Context<S>
-  ) {
-    var certificates = Self.certificate(in: message).map { [$0] } ?? []
-    if let vote = Self.vote(in: message),
-      votes[vote.body]?.signatures.count ?? 0 < validators.quorum
-    {
-      let own = (context.me, context.signed(vote.body))
-      // The message does not name its signer. The collector accepts it only from the right one.
-      for (voter, vote) in [own] + validators.all.map({ ($0, vote) }) {
-        if let complete = votes.add(vote, from: voter, among: validators, &context) {
-          certificates.append(complete)
-        }
-      }
-    }
-    for certificate in certificates {
-      for forgery in messages(using: certificate, &context) {
-        context.broadcast(forgery, to: validators.all.subtracting([context.me]))
-      }
-    }
-  }
-
-  /// Messages whose certificate has only this replica's signature: once, or in every name.
-  public func badlySignedMessages(given observed: [S.Message], _ context: inout Context<S>)
-    -> [S.Message]
+  public func forgeries(from knowledge: AdversaryKnowledge<S>, _ context: inout Context<S>)
+    -> Forgeries<S>?
   {
-    signableMessages(given: observed, &context).compactMap(Self.vote).flatMap { vote in
-      [[context.me], validators.all].flatMap { signers in
+    var forgeries = forgeriesWithoutCertificates(from: knowledge, &context)
+    let ownVotes = forgeries.messages.compactMap(Self.vote)
+    let colluders = knowledge.colluders.intersection(validators.all)
+    var votes = overheardVotes(in: knowledge.messages, &context)
+    var (bodies, next) = (votes.tallies.map(\.body), 0)
+    var listed = 0
+    // A quorum of colluders certifies its own votes, and each certificate may allow more votes.
+    while true {
+      if colluders.count >= validators.quorum {
+        for vote in forgeries.messages[listed...].compactMap(Self.vote)
+        where !bodies.contains(vote.body) {
+          bodies.append(vote.body)
+        }
+        listed = forgeries.messages.count
+      }
+      guard next < bodies.count else { break }
+      let body = bodies[next]
+      next += 1
+      for colluder in colluders {
+        let vote = Signed(body: body, signature: context.sign(body, VoteBody.tag, as: colluder))
+        _ = votes.add(vote, from: colluder, among: validators, &context)
+      }
+      for quorum in votes[body]?.signatures.elements.subsets(ofSize: validators.quorum) ?? [] {
+        var certificate = QuorumCertificate(body)
+        for vote in quorum { certificate.signatures[vote.key] = vote.value }
+        forgeries.messages += messages(using: certificate, from: knowledge, &context)
+      }
+    }
+    // An invalid certificate has only this replica's signature: once, or in every name.
+    for vote in ownVotes.distinct() {
+      for signers in [[context.me], validators.all] {
         var certificate = QuorumCertificate(vote.body)
         for signer in signers { certificate.signatures[signer] = vote.signature }
-        return messages(using: certificate, &context).filter {
-          Self.certificate(in: $0) == certificate
+        forgeries.badlySigned += messages(using: certificate, from: knowledge, &context).filter {
+          Self.certificates(in: $0).contains(certificate)
         }
       }
     }
+    forgeries.messages = forgeries.messages.distinct()
+    return forgeries
+  }
+
+  private func overheardVotes(in messages: [S.Message], _ context: inout Context<S>)
+    -> VoteCollector<VoteBody>
+  {
+    var votes = VoteCollector<VoteBody>()
+    for vote in messages.compactMap(Self.vote) {
+      // The message does not name its signer. The collector accepts it only from the right one.
+      for voter in validators.all { _ = votes.add(vote, from: voter, among: validators, &context) }
+    }
+    for certificate in messages.flatMap(Self.certificates) {
+      for entry in certificate.signatures {
+        let vote = Signed(body: certificate.body, signature: entry.value)
+        _ = votes.add(vote, from: entry.key, among: validators, &context)
+      }
+    }
+    return votes
+  }
+}
+
+extension Array {
+  /// All subsets with `size` elements. Each keeps the order of the array.
+  public func subsets(ofSize size: Int) -> [[Element]] {
+    guard size > 0 else { return [[]] }
+    return indices.dropLast(size - 1).flatMap { first in
+      Array(self[(first + 1)...]).subsets(ofSize: size - 1).map { [self[first]] + $0 }
+    }
+  }
+
+  /// All sequences of at most two different elements, beginning with the empty one.
+  public var sequencesOfUpToTwo: [[Element]] {
+    [[]] + map { [$0] } + subsets(ofSize: 2).flatMap { [$0, $0.reversed()] }
+  }
+}
+
+extension Array where Element: Canonical {
+  /// Each element once, sorted by its encoding. The result does not depend on the array's order.
+  public func distinct() -> [Element] {
+    let sorted = map { (bytes: $0.canonicalBytes, value: $0) }
+      .sorted { $0.bytes.lexicographicallyPrecedes($1.bytes) }
+    return sorted.indices.filter { $0 == 0 || sorted[$0].bytes != sorted[$0 - 1].bytes }
+      .map { sorted[$0].value }
   }
 }

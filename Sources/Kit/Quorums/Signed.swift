@@ -15,7 +15,7 @@ public struct Signed<Content: Hashable & Canonical>: Hashable, Canonical {
   public typealias Body = Content
 
   public var body: Content
-  @Omissible(.certificateSignatures) public var signature: Signature
+  public var signature: Signature
 
   @inlinable
   public init(body: Content, signature: Signature) {

@@ -11,7 +11,6 @@ struct AnyModel: CompiledModel {
   let propositions: [String]
   let pulses: UInt64
   let fairness: [ActionFairness]
-  let independence: Independence?
   let hasSymmetry: Bool
   let hasConstraint: Bool
   let properties: [ModelProperty]
@@ -21,7 +20,7 @@ struct AnyModel: CompiledModel {
   init(_ model: some CompiledModel) {
     self.model = model
     (width, actions, propositions) = (model.width, model.actions, model.propositions)
-    (pulses, fairness, independence) = (model.pulses, model.fairness, model.independence)
+    (pulses, fairness) = (model.pulses, model.fairness)
     (hasSymmetry, hasConstraint) = (model.hasSymmetry, model.hasConstraint)
     (properties, mayTerminate, networkName) = (
       model.properties, model.mayTerminate, model.networkName
@@ -29,8 +28,6 @@ struct AnyModel: CompiledModel {
   }
 
   var compound: Self? { model.compound.map { Self($0) } }
-  var condensed: Self? { model.condensed.map { Self($0) } }
-  var usesHints: Bool { model.usesHints }
   var hasFailed: Bool { model.hasFailed }
 
   mutating func appendInitialStates(to buffer: inout SuccessorBuffer) {
@@ -42,10 +39,6 @@ struct AnyModel: CompiledModel {
   }
 
   mutating func truePropositions(in row: Span<UInt32>) -> UInt64 { model.truePropositions(in: row) }
-
-  mutating func truePropositions(whenQuiescent row: Span<UInt32>) -> UInt64 {
-    model.truePropositions(whenQuiescent: row)
-  }
 
   mutating func fingerprint(of row: Span<UInt32>) -> UInt64 { model.fingerprint(of: row) }
 
@@ -87,11 +80,6 @@ struct AnyModel: CompiledModel {
     model.restoreCheckpointData(bytes)
   }
   var memoryBytes: Int { model.memoryBytes }
-  mutating func mergeCoverage(of other: Self) { Self.mergeCoverage(of: other, in: &model) }
-
-  private static func mergeCoverage<Model: CompiledModel>(of other: Self, in model: inout Model) {
-    if let other = other.model as? Model { model.mergeCoverage(of: other) }
-  }
 
   mutating func describe(_ row: Span<UInt32>) -> String { model.describe(row) }
 

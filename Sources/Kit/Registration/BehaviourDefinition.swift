@@ -30,7 +30,8 @@ extension BehaviourDefinition {
 
   /// Equivocation. The system must list the messages that its nodes can sign.
   public static var equivocate: BehaviourDefinition {
-    BehaviourDefinition(.init("equivocate", about: "sends conflicting messages")) { _ in .equivocate
+    BehaviourDefinition(.init("equivocate", about: "sends conflicting messages")) { _ in
+      .equivocate(OverheardMessages())
     }
   }
 

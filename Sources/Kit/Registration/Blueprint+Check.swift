@@ -1,18 +1,18 @@
-public import ClusterModel
-public import Cryptography
+import ClusterModel
+import Cryptography
 import Determinism
 public import Diagnostics
 public import Faults
-public import Machine
+import Machine
 public import ModelChecking
 public import Outcomes
-public import Scenarios
+import Scenarios
 import Simulation
-public import TemporalLogic
+import TemporalLogic
 
 /// A scenario field that the model checker does not support.
 public struct UnsupportedField: Error, Hashable, Sendable {
-  /// The field's path, such as `check.time`.
+  /// The field's path, such as `check.clock`.
   public let field: String
   public let reason: String
 
@@ -43,14 +43,20 @@ public struct CheckOutcome: Sendable {
     (self.record, self.scripts) = (record, scripts)
   }
 
-  /// Adds the results of a second search, which checked other properties of the same scenario.
+  /// Adds the results of a second search of the same scenario. If both have checked a property, a
+  /// violation counts first, and a proof last.
   func merged(with other: Self, inOrder names: [String]) -> Self {
     var joined = record
     joined.isComplete = record.isComplete && other.record.isComplete
     joined.limit = record.limit ?? other.record.limit
     joined.specs += other.record.specs
-    let known = record.properties + other.record.properties
-    joined.properties = names.compactMap { name in known.first { $0.name == name } }
+    let known = other.record.properties + record.properties
+    joined.properties = names.compactMap { name in
+      let results = known.filter { $0.name == name }
+      return results.first { $0.verdict == .violated } ?? results.first(where: \.isUndecided)
+        ?? results.first
+    }
+    joined.addLimits(other.record.withheld)
     return Self(record: joined, scripts: scripts + other.scripts)
   }
 }
@@ -62,218 +68,144 @@ public struct ScriptedCounterexample: Sendable {
   /// True for a liveness counterexample: the run ends with an obligation unmet. False if the last
   /// step violates the property.
   public let isLiveness: Bool
+  /// The index of the first step of the loop that repeats for ever; nil if the run ends.
+  public var loopStart: Int?
 }
 
 extension ClusterSystem {
-  /// Runs the searches. It is not generic, so it is compiled once for all systems.
+  /// Runs one search. It is not generic, so it is compiled once for all systems.
   @inline(never)
   mutating func runModelCheck(
-    _ request: ModelCheckRequest, _ name: String, _ bounds: [(name: String, value: Int)]
-  ) throws(ExplorationError) -> (record: ModelCheckResult, scripts: [ScriptedCounterexample]) {
-    var run = ModelCheckRunner(.makeTypeErased(self), request)
-    var record = try run.checkProperties(name, network: nil, bounds)
+    _ request: ModelCheckRequest, temporal: [TemporalProperty], _ scenario: Scenario,
+    _ check: CheckSettings
+  ) throws(ExplorationError) -> CheckOutcome {
+    var run = ModelCheckRunner(.makeTypeErased(self), request, temporal: temporal)
+    var result = try run.checkProperties(
+      scenario.name, network: nil, scenario.reportedBounds(check))
     if var spec = specResult {
-      spec.states = UInt64(record.counts.distinct)
-      spec.firstMismatch = record.properties.first?.example?.cluster?.mismatch
-      record.specs = [spec]
+      spec.states = UInt64(result.counts.distinct)
+      spec.firstMismatch = result.properties.first?.example?.cluster?.mismatch
+      result.specs = [spec]
     }
-    var scripts: [ScriptedCounterexample] = []
-    for (name, path, isLiveness) in run.paths {
-      guard let steps = schedule(for: path) else { continue }
-      scripts.append(ScriptedCounterexample(property: name, steps: steps, isLiveness: isLiveness))
+    result.byzantine = scenario.faultPlan.byzantine.union(check.byzantine.nodes).map(scenario.name)
+    result.prefix = prefixLength.map { ($0, check.prefix.map(\.name)) }
+    result.addLimits(check.describeLimits(in: record))
+    let scripts = run.paths.map { name, path, stem in
+      let (steps, loopStart) = schedule(for: path, stem: stem == path.steps.count ? nil : stem)
+      return ScriptedCounterexample(
+        property: name, steps: steps, isLiveness: stem != nil, loopStart: loopStart)
     }
-    return (record, scripts)
+    return CheckOutcome(record: result, scripts: scripts)
   }
 }
 
 extension Blueprint {
-  /// The monitors of a search: its properties, the formulas that end items of its prefix, and the
-  /// module that its steps are checked against.
-  @usableFromInline
-  typealias Monitored = (
-    checked: [Property<N.S.Fact>], goals: [Property<N.S.Fact>],
-    spec: (binding: SpecBinding, cluster: MappedCluster<N>)?
-  )
-
-  /// The Byzantine nodes of a search. Each may send any message that it can forge, at any time.
-  @usableFromInline
-  struct Adversary: Sendable {
-    let forgers: [(forger: NodeID, forgeries: ForgeableMessages<N.S>?)]
-    /// The maximum number of different forgeries that a node receives per message type, view and
-    /// slot.
-    let perSlot: Int
-    /// The labels of the message types that may be forged; nil for all types.
-    var types: [UInt8]?
-  }
-
-  /// Builds the transition system of a cluster.
-  ///
-  /// - Parameter hints: The hints for `--reduce hints`; nil for a sound search.
-  /// - Parameter unwrap: Returns the protocol's node without its wrapper.
-  @usableFromInline
-  static func makeTransitionSystem<Wrapped: Node>(
-    of cluster: Cluster<Wrapped>, _ cryptographer: CryptoProvider, _ scenario: Scenario,
-    _ check: CheckSettings, _ properties: Monitored, due: Wrapped.S.Timer?,
-    views: ViewStructure<Wrapped>?, hints: ReductionHints<Wrapped>?, adversary: Adversary? = nil,
-    signatureReuse: ClusterSetting<Wrapped>.SignatureReuse? = nil,
-    unwrap: @escaping @Sendable (Wrapped) -> N
-  ) -> ClusterSystem where Wrapped.S == N.S {
-    var setting = ClusterSetting(cluster, cryptographer, check.bounds) {
-      NodeStatePrinter.singleLineText(of: unwrap($0))
-    }
-    setting.differences = { StateDifference.changedFields(unwrap($0), unwrap($1)) }
-    let plan = scenario.faultPlan
-    setting.byzantineNodes = plan.byzantine
-    setting.twins = plan.twins
-    if let adversary {
-      setting.adversary = NodeSet(adversary.forgers.map(\.forger))
-      setting.maxForgeriesPerSlot = adversary.perSlot
-      setting.forgedTypes = adversary.types
-      setting.overheard = adversary.forgers.first?.forgeries?.overheard ?? []
-      setting.signableMessages = { forger in
-        adversary.forgers.first { $0.forger == forger }?.forgeries?.messages ?? []
-      }
-      setting.badlySignedMessages = { forger in
-        adversary.forgers.first { $0.forger == forger }?.forgeries?.badlySigned ?? []
-      }
-    }
-    setting.signatureReuse = signatureReuse
-    setting.coalitions = plan.coalitions
-    setting.isFair = properties.checked.contains { $0.isLiveness }
-    setting.stabilises = check.stabilises
-    setting.interchangeable = check.symmetry
-    (setting.views, setting.hints) = (views, hints)
-    (setting.properties, setting.prefixGoals) = (properties.checked, properties.goals)
-    setting.stepMonitor = properties.spec.flatMap { try? MappingMonitor($0, $1, unwrap: unwrap) }
-    setting.crashedInPrefix = check.prefix.map(\.value).crashedNodes
-    let openGroups = scenario.clientGroups.filter { $0.load.model == .open }
-    if let due, !openGroups.isEmpty {
-      setting.requests = openGroups.flatMap(\.nodes).map { .init($0, due) }
-    } else {
-      setting.bounds.requests = 0
-    }
-    return ClusterSystem(setting)
-  }
-
-  /// Builds the transition system of a scenario, with monitors for the named properties.
-  func makeTransitionSystem(
-    _ scenario: Scenario, _ check: CheckSettings, _ names: [String], isAround: Bool = false,
-    usesHints: Bool = false, spec: SpecBinding? = nil
-  ) throws(ModelCheckError) -> ClusterSystem {
-    if let unsupported = scenario.firstUnsupportedField(in: check) {
-      throw .unsupported(unsupported)
-    }
-    let properties = try lookUpCheckableProperties(scenario, names)
-    if check.network == .set, check.budgets.drop > 0, properties.contains(where: \.isLiveness) {
-      throw .unsupported(
-        UnsupportedField(
-          "check.budgets.drop",
-          "on a fair run the network 'set' loses nothing; check liveness with 'bag'"))
-    }
-    let cryptographer = CryptoProvider(mode: .ideal, seed: CheckOutcome.seed)
-    let adversary = try makeAdversary(scenario, check, cryptographer)
-    let cluster = cluster(scenario, cryptographer)
-    let hints = usesHints ? hints?(cluster) : nil
-    let scripted = isAround ? try scriptedAdversary(scenario, cluster, cryptographer) : nil
-    let mapped = MappedCluster(scenario, cluster, adversary: check.byzantine.nodes)
-    if let spec {
-      do { _ = try spec.factory(for: N.self).model(mapped) } catch {
-        throw .unsupported(UnsupportedField("system", "\(spec.name): \(error.reason)"))
-      }
-    }
-    let monitored: Monitored = (properties, try prefixGoals(check), spec.map { ($0, mapped) })
-    var system: ClusterSystem
-    if scripted == nil, let modelWithBehaviours, !scenario.faultPlan.coalitions.isEmpty {
-      system = modelWithBehaviours(cryptographer, scenario, check, monitored, hints)
-    } else {
-      system = Self.makeTransitionSystem(
-        of: cluster, cryptographer, scenario, check, monitored,
-        due: requestTimer, views: views?(cluster), hints: hints, adversary: scripted ?? adversary,
-        signatureReuse: adversary.flatMap { scripted == nil ? signatureReuse?(cluster, $0) : nil }
-      ) { $0 }
-    }
-    try applyPrefix(scenario, check, to: &system)
-    return system
-  }
-
-  private func makeAdversary(
-    _ scenario: Scenario, _ check: CheckSettings, _ cryptographer: CryptoProvider
-  ) throws(ModelCheckError) -> Adversary? {
-    let nodes = check.byzantine.nodes
-    if nodes.isEmpty { return nil }
-    func unsupportedError(_ text: String) -> ModelCheckError {
-      .unsupported(UnsupportedField("check.byzantine", text))
-    }
-    guard scenario.faultPlan.byzantine.isEmpty else {
-      throw unsupportedError(
-        "it has nodes under 'byzantine:' too; only one of the two can be explored")
-    }
-    // A limit of 0 makes the nodes silent, so their forgeries need not be known.
-    let perSlot = check.byzantine.messageBounds.perTypeViewSlot
-    if perSlot == 0 { return Adversary(forgers: nodes.map { ($0, nil) }, perSlot: 0) }
-    let made = nodes.map { forger in (forger, forgeries?(scenario, cryptographer, forger)) }
-    if let (forger, _) = made.first(where: { $0.1?.messages.first?.isEmpty ?? true }) {
-      throw unsupportedError(
-        "the messages that \(scenario.name(of: forger)) could forge are unknown, or too many: "
-          + "'signableMessages(given:_:)', or a child's 'forge', returned none")
-    }
-    let types = check.byzantine.messageBounds.types.compactMap { name in
-      N.S.Message.labels.firstIndex(of: name).map { UInt8($0) }
-    }
-    return Adversary(forgers: made, perSlot: perSlot, types: types.isEmpty ? nil : types)
-  }
-
   /// Model checks a scenario.
   ///
-  /// Liveness weakens partial-order reduction, so it gets a separate search. The counts are those
-  /// of the safety search.
+  /// The first search looks for finite runs that violate a property, and gives the counts. The
+  /// second checks the formulas that also say something about infinite runs.
+  @_semantics("optimize.sil.specialize.generic.never")
   func modelCheck(
     _ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest
   ) throws(ModelCheckError) -> CheckOutcome {
-    let livenessNames = request.properties.filter { classifyProperty(scenario, $0).isLiveness }
-    if !request.options.usesPartialOrderReduction || request.search != .bfs || livenessNames.isEmpty
-      || livenessNames.count == request.properties.count
-    {
-      return try runSingleSearch(scenario, check, request)
+    var (checked, unchecked) = ([Property<N.S.Fact>](), [ModelCheckResult.CheckedProperty]())
+    for name in request.properties {
+      let property = searchedProperty(name, in: scenario)
+      if let reason = obstacle(toChecking: property, check) {
+        unchecked.append(
+          .init(name: name, about: "", verdict: .inconclusive, expected: nil, example: nil))
+        unchecked[unchecked.count - 1].premise = "it was not checked, because it " + reason
+      } else if let property {
+        checked.append(property)
+      }
     }
-    var (safety, liveness) = (request, request)
-    (safety.properties, liveness.properties) = (
-      request.properties.filter { !livenessNames.contains($0) }, livenessNames
-    )
-    let first = try runSingleSearch(scenario, check, safety)
-    return first.merged(
-      with: try runSingleSearch(scenario, check, liveness), inOrder: request.properties)
+    // A state has 64 proposition bits.
+    guard checked.count < 64 else {
+      throw .unsupported(
+        UnsupportedField(
+          "properties", "there are \(checked.count), and at most 63 are checked at a time"))
+    }
+    if checked.isEmpty, let first = unchecked.first {
+      let reason = obstacle(toChecking: searchedProperty(first.name, in: scenario), check) ?? ""
+      throw .unsupported(UnsupportedField("properties", "'\(first.name)' \(reason)"))
+    }
+    let outcome = try runSearches(scenario, check, request, checked)
+    var record = outcome.record
+    let all = record.properties + unchecked
+    record.properties = request.properties.compactMap { name in all.first { $0.name == name } }
+    record.unchecked = unchecked.map(\.name)
+    for index in record.properties.indices
+    where checked.contains(where: {
+      $0.name == record.properties[index].name && $0.formula?.hasTimeBound == true
+    }) {
+      let earlier = record.properties[index].premise.map { $0 + "; " } ?? ""
+      record.properties[index].premise = earlier + "its deadline after GST is read as 'eventually'"
+    }
+    return CheckOutcome(record: record, scripts: outcome.scripts)
   }
 
-  /// Searches for violations of the request's properties, or for a step that `spec` does not allow.
-  func runSingleSearch(
+  private func runSearches(
     _ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest,
+    _ checked: [Property<N.S.Fact>]
+  ) throws(ModelCheckError) -> CheckOutcome {
+    var temporal = request.search == .random ? [] : checked.filter { $0.formula?.isSafety == false }
+    let finite = checked.filter { property in
+      property.formula?.hasSafetyPart == true || !temporal.contains { $0.name == property.name }
+    }
+    var later = request
+    (later.options.usesPartialOrderReduction, later.options.usesSymmetry) = (false, false)
+    if finite.isEmpty, !temporal.isEmpty {
+      return try runSingleSearch(scenario, check, later, .init(checked: temporal, isFair: true))
+    }
+    let first = try runSingleSearch(scenario, check, request, .init(checked: finite))
+    temporal.removeAll { property in
+      first.record.properties.contains { $0.name == property.name && $0.verdict == .violated }
+    }
+    if temporal.isEmpty { return first }
+    if request.skipsLivenessAfterViolation,
+      first.record.properties.contains(where: { $0.verdict == .violated })
+    {
+      var record = first.record
+      (record.isComplete, record.specs) = (false, [])
+      record.properties = temporal.map {
+        .init(name: $0.name, about: "", verdict: .inconclusive, expected: nil, example: nil)
+      }
+      return first.merged(
+        with: CheckOutcome(record: record, scripts: []), inOrder: request.properties)
+    }
+    (later.options.checkpoints, later.options.spill) = (nil, nil)
+    return first.merged(
+      with: try runSingleSearch(scenario, check, later, .init(checked: temporal, isFair: true)),
+      inOrder: request.properties)
+  }
+
+  /// Searches for violations of the plan's properties, or for a step that `spec` does not allow.
+  func runSingleSearch(
+    _ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest, _ plan: SearchPlan,
     spec: SpecBinding? = nil
   ) throws(ModelCheckError) -> CheckOutcome {
-    if !check.prefix.isEmpty, request.usesHints || request.options.usesSymmetry {
+    if !check.prefix.isEmpty, request.options.usesSymmetry {
       throw .unsupported(
         UnsupportedField("check.prefix", "after a prefix, the only reduction is '--reduce por'"))
     }
-    let isSymmetric = request.options.usesSymmetry && !request.isAroundSchedule
+    var (request, plan) = (request, plan)
+    request.properties = spec.map { [$0.property] } ?? plan.checked.map(\.name)
+    // A checkpoint must not hold a state whose successors are missing.
+    if request.options.checkpoints == nil { plan.shouldStop = request.options.limits.shouldStop }
+    let temporal = (plan.isFair ? plan.checked : []).compactMap { property in
+      property.formula.map(\.instanceFormula).map { TemporalProperty(property.name, $0, in: $1) }
+    }
     var system = try makeTransitionSystem(
-      scenario, isSymmetric ? check : check.withoutSymmetry, request.properties,
-      isAround: request.isAroundSchedule, usesHints: request.usesHints, spec: spec)
-    var request = request
-    if let spec { request.properties = [spec.property] }
-    if request.isAroundSchedule { system = try restrictToSchedule(scenario, system) }
-    let adversary = try makeAdversary(scenario, check, .init(mode: .ideal, seed: CheckOutcome.seed))
-    let isWeakened = adversary?.forgers.contains { $0.forgeries?.omitsPredictions == true } == true
+      scenario, request.options.usesSymmetry ? check : check.withoutSymmetry, plan, spec: spec)
     do throws(ExplorationError) {
-      var (record, scripts) = try system.runModelCheck(
-        request, scenario.name, scenario.reportedBounds(check))
-      for (index, property) in record.properties.enumerated()
-      where isWeakened && property.verdict != .violated {
-        record.properties[index].premise =
-          (property.premise.map { $0 + "; " } ?? "") + "forgeries use only the first requests"
+      let outcome = Result { () throws(ExplorationError) in
+        try system.runModelCheck(request, temporal: temporal, scenario, check)
       }
-      if request.isAroundSchedule { record.around = scenario.schedule?.steps.count }
-      record.prefix = system.prefixLength.map { ($0, check.prefix.map(\.name)) }
-      return CheckOutcome(record: record, scripts: scripts)
+      guard request.options.usesPartialOrderReduction, system.record.needsSingleSteps else {
+        return try outcome.get()
+      }
+      request.options.usesPartialOrderReduction = false
+      return try system.runModelCheck(request, temporal: temporal, scenario, check)
     } catch {
       if case .unsound(let why) = error, system.asymmetry != nil {
         throw .unsupported(UnsupportedField("check.symmetry", why))
@@ -282,61 +214,25 @@ extension Blueprint {
     }
   }
 
-  /// Returns whether the named property is a temporal formula, and whether it is a liveness
-  /// property.
-  func classifyProperty(_ scenario: Scenario, _ name: String) -> (isFormula: Bool, isLiveness: Bool)
+  /// Returns the form of a property that a search can monitor; nil if it has none.
+  func searchedProperty(_ name: String, in scenario: Scenario) -> Property<N.S.Fact>? {
+    (formulas + compileFormulas(scenario.formulas)).first {
+      $0.name == name && ($0.formula != nil || $0.makeSearchMonitor != nil)
+    }
+  }
+
+  /// Says why a property cannot be checked, as the rest of a sentence that begins with its name.
+  private func obstacle(toChecking property: Property<N.S.Fact>?, _ check: CheckSettings) -> String?
   {
-    let property = (formulas + compileFormulas(scenario.formulas)).first { $0.name == name }
-    return (property?.isFormula ?? false, property?.isLiveness ?? false)
-  }
-
-  /// Looks up the named properties, and refuses any that cannot be model checked.
-  private func lookUpCheckableProperties(
-    _ scenario: Scenario, _ names: [String]
-  ) throws(ModelCheckError) -> [Property<N.S.Fact>] {
-    let all = formulas + compileFormulas(scenario.formulas)
-    var chosen: [Property<N.S.Fact>] = []
-    for name in names {
-      guard let property = all.first(where: { $0.name == name }), property.isFormula else {
-        throw .unsupported(
-          UnsupportedField("properties", "'\(name)' has no formula, so it is not explored"))
-      }
-      if case .formula(let formula) = property.implementation, formula.usesNextOrPrevious,
-        formula.isLiveness
-      {
-        throw .unsupported(
-          UnsupportedField(
-            "formulas.\(name)",
-            "'\(name)' waits for a next step, but a search's runs end; write it with G or U"))
-      }
-      // `within` stands for "eventually, once the network is stable". Other bounds are figures.
-      if case .formula(let formula) = property.implementation,
-        formula.hasTimeBound(otherThan: "within")
-      {
-        throw .unsupported(
-          UnsupportedField(
-            "properties",
-            "'\(name)' has a time bound, but a search has no clock; use 'run', or a formula without the bound"
-          ))
-      }
-      chosen.append(property)
+    guard let property else { return "has no formula, so it is not explored" }
+    // `within` stands for "eventually, once the network is stable". Other bounds are figures.
+    if property.formula?.hasTimeBound(otherThan: "within") == true {
+      return
+        "has a time bound, but a search lets a message take any time; use 'run', or a formula without the bound"
     }
-    // A state has 64 proposition bits, and each property takes two.
-    if chosen.count > 32 {
-      throw .unsupported(
-        UnsupportedField(
-          "properties", "there are \(chosen.count), and at most 32 are checked at a time"))
+    if property.formula?.isSafety == false, check.network == .set, check.budgets.drop > 0 {
+      return "needs fairness, and on a fair run the network 'set' loses nothing; use 'bag'"
     }
-    return chosen
-  }
-}
-
-extension Property {
-  var isFormula: Bool {
-    if case .formula = implementation { true } else { false }
-  }
-
-  var isLiveness: Bool {
-    if case .formula(let formula) = implementation { formula.isLiveness } else { false }
+    return nil
   }
 }

@@ -1,9 +1,11 @@
 import ClusterModel
 import Cryptography
+import Determinism
 import Diagnostics
 import Faults
 import Machine
 import Scenarios
+import Simulation
 import TemporalLogic
 
 extension Blueprint {
@@ -15,14 +17,14 @@ extension Blueprint {
       guard let text = item.value.goal, let facts else { continue }
       let formula = PropertyFormula.read(
         name: "until", SourceText(name: "until", text: text), facts)
-      // A monitor state has 64 bits, and each formula takes two.
+      // A monitor state has one bit for each formula.
       guard let goal = compileFormulas([formula.formula].compactMap(\.self)).first,
-        !goal.isLiveness, goals.count < 32
+        goal.formula?.isSafety == true, goals.count < 64
       else {
         throw .unsupported(
           UnsupportedField(
             "check.prefix.\(index)",
-            "'until' must not refer to later steps, and a prefix can use it at most 32 times"))
+            "'until' must not refer to later steps, and a prefix can use it at most 64 times"))
       }
       goals.append(goal)
     }
@@ -47,5 +49,42 @@ extension Blueprint {
         UnsupportedField(
           "check.prefix.\(error.item)", "item \(error.item + 1) of the prefix: \(error.reason)"))
     }
+  }
+
+  /// Signs the step's injected message again, if it has one, with the search's signer. Returns nil
+  /// if the sender cannot sign the message.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private func signingInjection(_ step: Schedule.Step, _ scenario: Scenario) -> Schedule.Step? {
+    guard case .inject(let label, let forger, let receiver, let bytes) = step.action else {
+      return step
+    }
+    let cryptographer = CryptoProvider(mode: .ideal, seed: CheckOutcome.seed)
+    var step = step
+    guard
+      let message = signInjectedMessage(
+        bytes, by: forger, cluster(scenario, cryptographer), cryptographer)
+    else { return nil }
+    step.action = .inject(label: label, from: forger, to: receiver, message: message.canonicalBytes)
+    return step
+  }
+
+  private func signInjectedMessage(
+    _ bytes: [UInt8], by forger: NodeID, _ cluster: Cluster<N>, _ cryptographer: CryptoProvider
+  ) -> N.S.Message? {
+    guard let inject = injector?(cluster), let message = try? N.S.Message(canonicalBytes: bytes)
+    else { return nil }
+    var context = cluster.makeInitialContext(of: forger, cryptographer)
+    return inject(Envelope(message, from: forger), [], &context)
+  }
+}
+
+extension Cluster {
+  /// Makes a context for a node at time 0, outside any engine.
+  func makeInitialContext(of node: NodeID, _ cryptographer: CryptoProvider) -> Context<N.S> {
+    var context = Context<N.S>(
+      cryptographer: cryptographer, costs: CostModel(),
+      choices: .scripted(answers: [], alternatives: []))
+    context.beginStep(as: node, at: .zero, key: members[Int(node.index)].key, nextTicket: 0)
+    return context
   }
 }

@@ -21,21 +21,14 @@ public struct Blueprint<N: Node>: Sendable {
   /// Builds the transition system of a scenario whose nodes have Byzantine behaviours.
   let modelWithBehaviours:
     (
-      @Sendable (CryptoProvider, Scenario, CheckSettings, Monitored, ReductionHints<N>?)
-        ->
-        ClusterSystem
+      @Sendable (CryptoProvider, Scenario, CheckSettings, SearchPlan) -> ClusterSystem
     )?
-  /// Lists the messages that a node could forge.
-  let forgeries: (@Sendable (Scenario, CryptoProvider, NodeID) -> ForgeableMessages<N.S>)?
-  /// Describes the Byzantine nodes that reuse observed signatures; nil if there are none.
-  let signatureReuse:
-    (@Sendable (Cluster<N>, Blueprint.Adversary) -> ClusterSetting<N>.SignatureReuse?)?
+  /// Adds the adversary of `check.byzantine` to a search; nil if nodes cannot be Byzantine.
+  let addAdversary: (@Sendable (inout ClusterSetting<N>) -> Void)?
   /// Signs the messages that a schedule injects.
   let injector: (@Sendable (Cluster<N>) -> SimulationPlan<N.S>.MessageInjector)?
   /// Describes the protocol's view numbers, so that `check.views` can bound them.
   let views: (@Sendable (Cluster<N>) -> ViewStructure<N>)?
-  /// Builds the unverified claims about the nodes that let `--reduce hints` skip states.
-  let hints: (@Sendable (Cluster<N>) -> ReductionHints<N>)?
   /// The properties in the form that the model checker uses.
   let formulas: [Property<N.S.Fact>]
   /// The facts that a scenario's own formulas may use.
@@ -53,17 +46,15 @@ public struct Blueprint<N: Node>: Sendable {
   ///   - requestTimer: The input that signals a client's next request under an open load.
   ///   - behaviours: The behaviours that scenarios may give to Byzantine nodes.
   ///   - views: The protocol's views; nil to read them from its messages and timers.
-  ///   - hints: Claims about the nodes that let `--reduce hints` skip states; nil for none.
   ///   - cluster: Builds the nodes.
   @inlinable
   public init(
     properties: [Property<N.S.Fact>], formulas: [Property<N.S.Fact>]? = nil,
     requestTimer: N.S.Timer? = nil, behaviours: [BehaviourDefinition<N>],
     views: (@Sendable (Cluster<N>) -> ViewStructure<N>)? = nil,
-    hints: (@Sendable (Cluster<N>) -> ReductionHints<N>)? = nil,
     cluster: @escaping @Sendable (Scenario, CryptoProvider) -> Cluster<N>
   ) where N: Forging {
-    self.init(properties, formulas, requestTimer, behaviours, views, hints, cluster) {
+    self.init(properties, formulas, requestTimer, behaviours, views, cluster) {
       setup, request throws(ScheduleError) in try setup.simulate(request)
     }
   }
@@ -75,7 +66,6 @@ public struct Blueprint<N: Node>: Sendable {
     _ properties: [Property<N.S.Fact>], _ formulas: [Property<N.S.Fact>]?,
     _ requestTimer: N.S.Timer?, _ behaviours: [BehaviourDefinition<N>],
     _ views: (@Sendable (Cluster<N>) -> ViewStructure<N>)?,
-    _ hints: (@Sendable (Cluster<N>) -> ReductionHints<N>)?,
     _ cluster: @escaping @Sendable (Scenario, CryptoProvider) -> Cluster<N>,
     simulate: @escaping SimulateFunction<ByzantineWrapper<N>>
   ) where N: Forging {
@@ -94,7 +84,8 @@ public struct Blueprint<N: Node>: Sendable {
         properties, due: requestTimer
       ) { $0.node }
       setup.monitorSteps(of: honest, against: request.specs) { $0.node }
-      setup.injector = Self.makeMessageInjector(for: honest)
+      let signer = InjectionSigner(honest, scenario, cryptographer)
+      setup.injector = { signer.message(for: $0, given: $1, &$2) }
       if scenario.faultPlan.coalitions.isEmpty {
         setup.digestState = { $0.node.encode(into: &$1) }
       } else {
@@ -102,30 +93,19 @@ public struct Blueprint<N: Node>: Sendable {
       }
       return try simulate(setup, request)
     }
-    injector = { Self.makeMessageInjector(for: $0) }
-    modelWithBehaviours = { cryptographer, scenario, check, properties, hints in
+    injector = { cluster in
+      let signer = InjectionSigner(cluster)
+      return { signer.message(for: $0, given: $1, &$2) }
+    }
+    modelWithBehaviours = { cryptographer, scenario, check, properties in
       let honest = cluster(scenario, cryptographer)
       return Self.makeTransitionSystem(
         wrapped: honest.withByzantineBehaviours(of: scenario, behaviours), cryptographer, scenario,
-        check, properties, due: requestTimer, views: views?(honest), hints: hints)
+        check, properties, due: requestTimer, views: views?(honest))
     }
-    forgeries = { scenario, cryptographer, forger in
-      ForgeableMessages(by: forger, in: cluster(scenario, cryptographer), cryptographer)
-    }
-    signatureReuse = { cluster, adversary in
-      let forgers = adversary.forgers.filter {
-        cluster.members[Int($0.forger.index)].node.reusesObservedSignatures
-      }
-      guard adversary.perSlot > 0, let observed = forgers.first?.forgeries?.observed else {
-        return nil
-      }
-      return .init(
-        NodeSet(forgers.map(\.forger)), canForge: { $0.canForge(from: $1) },
-        intercept: { $0.intercept($1, given: observed, &$2) },
-        certificateKind: N.certificateKind(of:))
-    }
+    addAdversary = { $0.addAdversary(Adversary($0.cluster, $0.cryptographer, $0.bounds)) }
     self.formulas = formulas ?? properties
-    (self.views, self.hints) = (views, hints)
+    self.views = views
   }
 
   /// Not specialised, to save build time. The checker caches each step, so speed matters little.
@@ -134,24 +114,13 @@ public struct Blueprint<N: Node>: Sendable {
   private static func makeTransitionSystem(
     wrapped: Cluster<ByzantineWrapper<N>>, _ cryptographer: CryptoProvider, _ scenario: Scenario,
     _ check: CheckSettings,
-    _ properties: Monitored, due: N.S.Timer?, views: ViewStructure<N>?,
-    hints: ReductionHints<N>?
+    _ properties: SearchPlan, due: N.S.Timer?, views: ViewStructure<N>?
   ) -> ClusterSystem where N: Forging {
-    makeTransitionSystem(
-      of: wrapped, cryptographer, scenario, check, properties, due: due,
-      views: views?.adaptedToWrapper { $0.node },
-      hints: hints?.adaptedToWrapper { (member: ByzantineWrapper<N>) in
-        (member.node, member.behaviours.isEmpty)
-      }
-    ) { $0.node }
-  }
-
-  private static func makeMessageInjector(for cluster: Cluster<N>)
-    -> SimulationPlan<N.S>.MessageInjector
-  where N: Forging {
-    { forger, message, context in
-      cluster.members[Int(forger.index)].node.signedForInjection(message, &context)
-    }
+    let views = views?.adaptedToWrapper { (wrapper: ByzantineWrapper<N>) in wrapper.node }
+    return ClusterSystem(
+      makeSetting(of: wrapped, cryptographer, scenario, check, properties, due: due, views: views) {
+        $0.node
+      })
   }
 
   /// Describes a cluster without Byzantine behaviours.
@@ -184,11 +153,10 @@ public struct Blueprint<N: Node>: Sendable {
       return try simulate(setup, request)
     }
     modelWithBehaviours = nil
-    forgeries = nil
-    signatureReuse = nil
+    addAdversary = nil
     injector = nil
     formulas = properties
-    (views, hints) = (nil, nil)
+    views = nil
   }
 
   /// Returns a copy that maps facts to propositions, so that scenarios can use them in formulas.

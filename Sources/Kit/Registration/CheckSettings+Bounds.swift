@@ -7,7 +7,9 @@ extension CheckSettings {
   /// The bounds of the `check:` section, in the engine's form.
   var bounds: ClusterBounds {
     var bounds = ClusterBounds(network: network)
+    (bounds.clock, bounds.adversary) = (clock, byzantine)
     switch timers {
+    case .unlimited: break
     case .all(let count): bounds.timers = count
     case .kinds(let counts):
       bounds.timerKinds = counts.map { TimerBound($0.label, UInt8(clamping: $0.count)) }
@@ -25,8 +27,9 @@ extension CheckSettings {
 
   /// The bounds with the names that reports print. The first is `commands`.
   var namedBounds: [(name: String, value: Int)] {
-    let timerBounds =
+    let timerBounds: [(String, Int)] =
       switch timers {
+      case .unlimited: []
       case .all(let count): [("timers", count)]
       case .kinds(let counts): counts.map { ("timers.\($0.name)", $0.count) }
       }
@@ -41,22 +44,29 @@ extension Scenario {
   /// The bounds of a search. `commands` includes closed loads, and is absent if one is unlimited.
   func reportedBounds(_ check: CheckSettings) -> [(name: String, value: Int)] {
     var bounds = check.namedBounds
+    let size = [(name: "n", value: cluster.replicas)]
     if loadModelName == "closed" { bounds[0].value = 0 }
     for group in activeClientGroups where group.load.model == .closed {
-      guard let count = group.load.commands else { return Array(bounds.dropFirst()) }
+      guard let count = group.load.commands else { return size + bounds.dropFirst() }
       bounds[0].value += count * group.count
     }
-    return bounds
+    return size + bounds
   }
 
   /// Returns the first field that the model checker does not support, if any.
   func firstUnsupportedField(in check: CheckSettings) -> UnsupportedField? {
-    if case .ticks = check.time {
-      return UnsupportedField("check.time", "exploration has no clock: only 'untimed' is explored")
-    }
-    if let late = byzantine.firstIndex(where: { $0.from > .zero }) {
+    if check.clock != nil, check.stabilises {
       return UnsupportedField(
-        "byzantine.\(late).from", "exploration has no clock, so this behaviour would never begin")
+        "check.heals", "after GST timers fire in rounds, which needs a frozen clock")
+    }
+    if check.clock == nil, let late = byzantine.firstIndex(where: { $0.from > .zero }) {
+      return UnsupportedField(
+        "byzantine.\(late).from", "the clock is frozen, so this behaviour would never begin")
+    }
+    if !check.byzantine.nodes.isEmpty, !faultPlan.byzantine.isEmpty {
+      return UnsupportedField(
+        "check.byzantine",
+        "it has nodes under 'byzantine:' too; only one of the two can be explored")
     }
     if faultPlan.twins.contains(where: { $0.side == nil }) {
       return UnsupportedField("byzantine", "exploration needs a 'side' for 'twins'")
@@ -73,12 +83,6 @@ extension Scenario {
       return UnsupportedField(
         "check.commands",
         "only an open load takes 'commands' from here; the clients send \(offered)")
-    }
-    // Scenario files are already validated. This catches bounds that `--around` has derived.
-    for (name, value) in check.namedBounds where name != "views" && value > ClusterBounds.maxBudget
-    {
-      return UnsupportedField(
-        "schedule", "its run needs \(name)=\(value), and \(ClusterBounds.maxBudget) is the maximum")
     }
     return nil
   }

@@ -9,20 +9,27 @@ struct ModelCheckRunner {
   private let searches: ModelSearchFunctions
   private var model: any CompiledModel { searches.model }
   private let request: ModelCheckRequest
-  /// The finite counterexamples: safety violations first, then liveness violations.
-  private(set) var paths: [(property: String, path: StatePath, isLiveness: Bool)] = []
+  /// The formulas that replace the model's properties of the same names.
+  private let replacements: [TemporalProperty]
+  /// The counterexamples, safety violations first. `stem` counts the steps before a lasso's loop.
+  private(set) var paths: [(property: String, path: StatePath, stem: Int?)] = []
 
-  init(_ searches: ModelSearchFunctions, _ request: ModelCheckRequest) {
-    (self.searches, self.request) = (searches, request)
+  init(
+    _ searches: ModelSearchFunctions, _ request: ModelCheckRequest,
+    temporal: [TemporalProperty] = []
+  ) {
+    (self.searches, self.request, replacements) = (searches, request, temporal)
   }
 
   /// Checks the requested properties. The arguments are copied to the record.
   mutating func checkProperties(
     _ name: String, network: String?, _ bounds: [(name: String, value: Int)]
   ) throws(ExplorationError) -> ModelCheckResult {
-    let chosen = model.properties.filter { request.properties.contains($0.name) }
+    let chosen = model.properties.filter {
+      request.properties.contains($0.name) && !replacements.map(\.name).contains($0.name)
+    }
     let invariants = chosen.compactMap { $0.asStateProperty(model.propositions) }
-    let formulas = chosen.compactMap(\.asTemporalProperty)
+    let formulas = chosen.compactMap(\.asTemporalProperty) + replacements
     // Temporal formulas build their own graph, so they need no reachability search.
     let needsStates =
       isRandomSearch || formulas.isEmpty || !invariants.isEmpty
@@ -41,70 +48,29 @@ struct ModelCheckRunner {
     guard let counts = states?.counts ?? runs?.counts else {
       preconditionFailure("a check without a search")
     }
-    let limit = states?.limit ?? runs?.limit
+    let isStopped = (model as? ClusterSystem)?.record.isStopped == true
+    let limit = isStopped ? .time : states?.limit ?? runs?.limit
     var record = ModelCheckResult(
       model: name, variant: request.variant, search: request.search.rawValue,
       workers: states == nil || request.search != .bfs ? 1 : request.options.workers.count,
-      isComplete: (states?.isComplete ?? true) && limit == nil && !isRandomSearch
-        && !request.isAroundSchedule
-        && !model.usesHints,
+      isComplete: (states?.isComplete ?? true) && limit == nil && !isRandomSearch,
       limit: limit?.rawValue, counts: ModelCheckResult.StateSpaceCounts(counts),
       collisionProbability: states?.collisionProbability ?? runs?.collisionProbability ?? "0")
     record.network = model.networkName ?? network
     if model is ClusterSystem { record.engine = .cluster }
     record.bounds = bounds
-    if model.usesHints {
-      record.reductions = ["hints"]
-    } else if states == nil ? runs?.isReduced == true : request.options.usesPartialOrderReduction {
-      record.reductions = ["por"]
-    }
+    if states != nil, request.options.usesPartialOrderReduction { record.reductions = ["por"] }
     if states != nil, request.options.usesSymmetry { record.reductions.append("symmetry") }
     record.properties = propertyResults(states, runs)
     for property in record.properties where property.verdict == .violated {
-      if let path = states?[property.name]?.path { paths.append((property.name, path, false)) }
+      if let path = states?[property.name]?.path { paths.append((property.name, path, nil)) }
     }
     for property in record.properties where property.verdict == .violated {
-      if let path = runs?[property.name]?.run?.finitePath {
-        paths.append((property.name, path, true))
+      if let run = runs?[property.name]?.run {
+        paths.append((property.name, run.path, run.stem.count))
       }
     }
     return record
-  }
-
-  /// Weakens a liveness verdict if the search skipped steps because of the cluster's bounds.
-  ///
-  /// - Returns: The assumptions behind the verdict, in words.
-  private func weakenVerdictForBounds(
-    of cluster: ClusterSystem, in evidence: inout Evidence, _ result: TemporalResult
-  ) -> [String] {
-    if let run = result.run, !violatesSafety(run, result.name) {
-      if let premise = cluster.livenessPremise, !premise.holds {
-        evidence.run = .stoppedByBound
-        return ["\(premise.text): a further view might make progress"]
-      }
-      if cluster.skippedSteps.laterViews {
-        evidence.run = .stoppedByBound
-        return ["'check.views' stopped some steps: a further view might make progress"]
-      }
-    }
-    var premises: [String] = []
-    if let premise = cluster.livenessPremise, premise.holds { premises.append(premise.text) }
-    if cluster.stabilises {
-      premises.append(
-        "'heals' assumes one schedule after GST: messages in the order of sending, timers in turn, 24 rounds"
-      )
-    }
-    if cluster.skippedSteps.choicesAfterGST {
-      evidence.coverage = min(evidence.coverage, .heuristic)
-      premises.append("after GST, only the first answer to each choice was explored")
-    }
-    return premises
-  }
-
-  /// Whether a lasso violates the safety part of a property, which no larger bound could repair.
-  private func violatesSafety(_ run: FairLasso, _ name: String) -> Bool {
-    let bit = model.propositions.firstIndex(of: "\(name)_violated")
-    return bit.map { bit in run.cycle.contains { $0.letter >> UInt64(bit) & 1 == 1 } } ?? false
   }
 
   var isRandomSearch: Bool { request.search == .random }
@@ -139,31 +105,30 @@ struct ModelCheckRunner {
         )
       } else if let result = runs?[property.name] {
         evidence = result.evidence
-        if let cluster { premises = weakenVerdictForBounds(of: cluster, in: &evidence, result) }
-        if evidence.run != .stoppedByBound {
-          example = result.run.map { makeTrace($0, for: property.name) }
+        example = result.run.map { makeTrace($0, for: property.name) }
+        if evidence.run == .stoppedByBound {
+          premises.append("a limit has cut a run before the formula was settled")
         }
       }
+      if cluster?.record.isStopped == true { evidence.coverage = .partial }
       if cluster?.isExercised(property.name) == false { evidence.isExercised = false }
-      if cluster?.skippedSteps.discardedFacts == true, evidence.run == nil {
+      if cluster?.record.hasDiscardedFacts == true, evidence.run == nil {
         evidence.coverage = .partial
         premises.append("a monitor needed facts that it had discarded")
       }
-      if request.isAroundSchedule { evidence.coverage = .partial }
       var result = ModelCheckResult.CheckedProperty(
         name: property.name, about: property.about, tla: property.tla, verdict: evidence.verdict,
         expected: nil, example: example)
-      result.isExercised = evidence.isExercised
       result.premise = premises.isEmpty ? nil : premises.joined(separator: "; ")
       return result
     }
   }
 
   private func makeTrace(
-    from initial: [UInt32], _ steps: [(action: Int?, row: [UInt32])], for property: String
+    _ path: StatePath, _ steps: [(action: Int?, row: [UInt32])], for property: String
   ) -> ModelCheckResult.ExampleTrace {
     var model = model
-    var row = initial
+    var row = path.initial
     let described = steps.map { step in
       let changes = model.changedVariables(from: row.span, to: step.row.span).map {
         ModelCheckResult.ExampleTrace.Variable($0.name, $0.value)
@@ -175,12 +140,12 @@ struct ModelCheckRunner {
       return ModelCheckResult.ExampleTrace.Step(action: action, changes: changes)
     }
     var cluster = model as? ClusterSystem
-    let prefix = cluster?.prefix(before: initial)
-    let start = prefix?.start ?? initial
+    let prefix = cluster?.prefix(before: path.start)
+    let start = prefix?.start ?? path.initial
     let variables = model.describeVariables(of: start.span)
     var example = ModelCheckResult.ExampleTrace(
       initial: variables.map { .init($0.name, $0.value) }, steps: described)
-    example.cluster = cluster?.trace(from: initial, steps, explaining: property)
+    example.cluster = cluster?.trace(of: path, explaining: property)
     let scripted = (example.cluster?.events ?? []).filter { $0.step > 0 }.prefix(
       prefix?.length ?? 0)
     example.steps.insert(
@@ -190,12 +155,12 @@ struct ModelCheckRunner {
   }
 
   private func makeTrace(_ path: StatePath, for property: String) -> ModelCheckResult.ExampleTrace {
-    makeTrace(from: path.initial, path.steps.map { ($0.action, $0.row) }, for: property)
+    makeTrace(path, path.steps.map { ($0.action, $0.row) }, for: property)
   }
 
   private func makeTrace(_ run: FairLasso, for property: String) -> ModelCheckResult.ExampleTrace {
     let steps = (run.stem + run.cycle).map { ($0.action, $0.row) }
-    var example = makeTrace(from: run.initial, steps, for: property)
+    var example = makeTrace(run.path, steps, for: property)
     example.addLoop(of: run)
     return example
   }

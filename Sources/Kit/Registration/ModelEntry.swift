@@ -41,7 +41,7 @@ public struct ModelEntry: RegistryEntry {
     let sample = make(variants[0].name, bounds.map(\.defaultValue))
     properties = sample.properties + (sample.mayTerminate ? [] : [.noDeadlock])
     reductions =
-      (sample.independence == nil && sample.compound == nil ? [] : ["por"])
+      (sample.compound == nil ? [] : ["por"])
       + (sample.hasSymmetry ? ["symmetry"] : [])
     self.engine = sample is ClusterSystem ? .cluster : .compiled
     let values = { @Sendable (given: [Int?]) in zip(given, bounds).map { $0 ?? $1.defaultValue } }
@@ -140,8 +140,8 @@ public struct ModelVariant: Hashable, Sendable {
 public struct ModelCheckRequest: Sendable {
   /// The search order.
   public enum Search: String, CaseIterable, Sendable {
-    /// Breadth first, depth first, iterative deepening, and random walks.
-    case bfs, dfs, iddfs, random
+    /// Breadth first, and random walks.
+    case bfs, random
   }
 
   public var variant: String
@@ -154,11 +154,8 @@ public struct ModelCheckRequest: Sendable {
   public var walks: RandomWalks
   /// Whether the search resumes from the checkpoint store in the options.
   public var resumes = false
-  /// Whether the search only reorders and skips the steps of the scenario's schedule.
-  public var isAroundSchedule = false
-  /// Whether the search skips states based on the system's unverified hints. It then proves
-  /// nothing.
-  public var usesHints = false
+  /// Whether a safety violation in a scenario answers the request, so that no long search follows.
+  public var skipsLivenessAfterViolation = false
   /// Limits, reductions and workers.
   public var options = SearchOptions()
 

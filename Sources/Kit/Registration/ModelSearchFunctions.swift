@@ -11,7 +11,7 @@ struct ModelSearchFunctions {
   @usableFromInline let model: any CompiledModel
   @usableFromInline let explore:
     ([StateProperty], ModelCheckRequest) throws(ExplorationError) -> Exploration
-  @usableFromInline let checkTemporal:
+  @usableFromInline var checkTemporal:
     ([TemporalProperty], SearchOptions) throws(ExplorationError) -> TemporalExploration
 
   @inlinable
@@ -27,8 +27,6 @@ struct ModelSearchFunctions {
           return try checker.resume(from: store, properties, options)
         }
         return try checker.explore(properties, options)
-      case .dfs: return try checker.exploreDepthFirst(properties, options)
-      case .iddfs: return try checker.exploreDeepening(properties, options)
       case .random: return try checker.walk(request.walks, properties, options)
       }
     }
@@ -40,6 +38,11 @@ struct ModelSearchFunctions {
   /// Searches that are compiled only twice: once for all clusters, and once for all other models.
   @inline(never)
   static func makeTypeErased(_ model: any CompiledModel) -> Self {
-    if let cluster = model as? ClusterSystem { Self(cluster) } else { Self(AnyModel(model)) }
+    guard let cluster = model as? ClusterSystem else { return Self(AnyModel(model)) }
+    var searches = Self(cluster)
+    searches.checkTemporal = { properties, options throws(ExplorationError) in
+      try cluster.checkLiveness(properties, options.limits)
+    }
+    return searches
   }
 }

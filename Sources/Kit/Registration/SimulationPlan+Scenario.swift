@@ -41,7 +41,7 @@ extension SimulationPlan {
     timeLimit = scenario.limits.virtualTime
     eventLimit = scenario.limits.events
     memoryLimit = scenario.limits.memory
-    schedule = scenario.schedule
+    schedule = Self.schedule(of: scenario, stores: stores)
     faultWindows = scenario.faultWindows
     configureClientLoad(scenario, due: due)
   }
@@ -93,6 +93,19 @@ extension SimulationPlan {
         return fault
       }
     }
+  }
+
+  /// Renumbers the stores of the schedule in the same way.
+  private static func schedule(of scenario: Scenario, stores: [String]) -> Schedule? {
+    guard var schedule = scenario.schedule else { return nil }
+    for index in schedule.steps.indices {
+      guard case .stored(let node, let store, let nth) = schedule.steps[index].action else {
+        continue
+      }
+      let position = stores.firstIndex(of: scenario.stores[Int(store.index)].name) ?? stores.count
+      schedule.steps[index].action = .stored(node: node, store: StoreID(UInt8(position)), nth: nth)
+    }
+    return schedule
   }
 
   private static func openLoopLoadPlans(

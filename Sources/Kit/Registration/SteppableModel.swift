@@ -17,8 +17,7 @@ public protocol SteppableModel: AnyObject {
   /// The variables that differ between two states, with their values in `next`.
   func changedVariables(fromState row: [UInt32], to next: [UInt32]) -> [ModelVariable]
 
-  /// Converts a path to a schedule. Returns nil if the model is not a cluster of nodes, or if the
-  /// path includes a failed store write.
+  /// Converts a path to a schedule. Returns nil if the model is not a cluster of nodes.
   ///
   /// - Parameter start: The index of the initial state.
   /// - Parameter ordinals: For each state of the path, the index of the step taken.
@@ -74,7 +73,7 @@ final class ModelStepper: SteppableModel {
     guard var cluster,
       let path = try? StatePath(replaying: ordinals, from: start, on: &cluster)
     else { return nil }
-    return cluster.schedule(for: path)
+    return cluster.schedule(for: path).steps
   }
 
   func variableValues(inState row: [UInt32]) -> [ModelVariable] {

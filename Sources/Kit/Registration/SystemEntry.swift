@@ -25,14 +25,12 @@ public struct SystemEntry: Sendable {
   /// Starts an interactive walk through a scenario's states, with the named properties monitored.
   public private(set) var walk:
     @Sendable (Scenario, CheckSettings, [String]) throws(ModelCheckError) -> any SteppableModel
-  /// Returns whether the named property is a formula, and whether it is a liveness property.
-  public let classifyProperty: @Sendable (Scenario, String) -> (isFormula: Bool, isLiveness: Bool)
+  /// Returns whether the named property can have an open obligation at the end of a run.
+  public let isLiveness: @Sendable (Scenario, String) -> Bool
 
   /// Returns the latest failure of a child process. A hang or nondeterminism is never replaced.
   package private(set) var childFailure: @Sendable () -> RuntimeFailure? = { nil }
 
-  /// Whether the system supports the heuristic reduction `--reduce hints`.
-  public let hasHints: Bool
   /// Makes the files of `run --ledger`; nil if the system keeps no ledger.
   public private(set) var exportLedger: LedgerExport.Function?
   /// The modules against which `--spec` checks every step.
@@ -72,7 +70,6 @@ public struct SystemEntry: Sendable {
     summaries = blueprint.properties.map { property in
       (property.name, property.summary + (property.published.map { " (\($0))" } ?? ""))
     }
-    hasHints = blueprint.hints != nil
     runSeed = { scenario, request throws(RunError) in
       do throws(ScheduleError) { return try blueprint.simulateSeed(scenario, request) } catch {
         throw .schedule(error)
@@ -85,9 +82,12 @@ public struct SystemEntry: Sendable {
       try blueprint.refusal(of: binding, scenario, adversary: adversary)
     }
     walk = { scenario, check, properties throws(ModelCheckError) in
-      ModelStepper(try blueprint.makeTransitionSystem(scenario, check.withoutSymmetry, properties))
+      let checked = properties.compactMap { blueprint.searchedProperty($0, in: scenario) }
+      return ModelStepper(
+        try blueprint.makeTransitionSystem(scenario, check.withoutSymmetry, .init(checked: checked))
+      )
     }
-    classifyProperty = { scenario, name in blueprint.classifyProperty(scenario, name) }
+    isLiveness = { blueprint.searchedProperty($1, in: $0)?.formula?.isLiveness ?? false }
   }
 
   /// Returns the system with a further variant, which a scenario selects by `variant: name`.

@@ -11,10 +11,12 @@ extension Property {
     model: @autoclosure @escaping @Sendable () -> Model,
     event: @escaping @Sendable (Fact) -> HistoryEvent<Model.Operation, Model.Result>?
   ) -> Self {
-    Property(
+    var property = Property(
       "Linearizable",
       "Each operation appears to take effect at one instant between its request and its answer."
     ) { LinearizabilityMonitor(model: model(), event: event) }
+    property.makeSearchMonitor = { LinearizabilitySearchMonitor(model: model(), event: event) }
+    return property
   }
 }
 

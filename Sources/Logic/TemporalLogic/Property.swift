@@ -15,6 +15,13 @@ public struct Property<Fact: Sendable>: Sendable {
   /// is checked only on request.
   public var published: String?
   public let implementation: Implementation
+  /// Makes the form of a hand-written monitor that a model check needs; nil if there is none.
+  public var makeSearchMonitor: (@Sendable () -> any SearchMonitor<Fact>)?
+
+  /// The formula; nil for a hand-written monitor.
+  public var formula: FormulaProperty<Fact>? {
+    if case .formula(let formula) = implementation { formula } else { nil }
+  }
 
   /// The way a property is checked.
   public enum Implementation: Sendable {
@@ -72,8 +79,27 @@ public struct FormulaProperty<Fact: Sendable>: Sendable {
     return span != schema.parameters.firstIndex(of: parameter).map(TimeBoundDuration.parameter)
   }
 
-  public var usesNextOrPrevious: Bool {
-    text.store.mayBeStutterSensitive(text.formula)
+  /// Whether the formula has a time bound.
+  public var hasTimeBound: Bool { text.bound != nil }
+
+  /// Whether the monitor finds every violation after finitely many steps.
+  public var isSafety: Bool { text.store.isSafety(text.formula) }
+
+  /// Whether the monitor can find any violation after finitely many steps.
+  public var hasSafetyPart: Bool {
+    guard let table = text.table else { return false }
+    return (0..<table.stateCount).contains { table.verdict(UInt16($0)) == .false }
+  }
+
+  /// The formula of one instance, without time bounds. Its atoms are the bits of
+  /// ``FormulaSetMonitoring/letter(of:for:)``.
+  ///
+  /// A binding without a fixed range counts only on the runs in which it occurs.
+  public var instanceFormula: (formula: FormulaID, store: FormulaStore) {
+    var store = text.store
+    if text.hasFixedBindings { return (text.formula, store) }
+    let occurs = store.make(.eventually, store.makeAtom("\u{1}occurs"))
+    return (store.make(.implies, occurs, text.formula), store)
   }
 
   /// Creates one monitor for several properties of a system; nil if `properties` is empty.
@@ -143,6 +169,18 @@ extension Monitor {
   public mutating func networkDidStabilise(
     core: NodeSet, within bound: UInt64, at moment: RunPosition
   ) {}
+}
+
+/// A hand-written monitor for model checks. It is a value, and part of each state.
+public protocol SearchMonitor<Fact> {
+  associatedtype Fact
+
+  /// Whether the fact can ever affect the property.
+  func isRelevant(_ fact: Fact) -> Bool
+  mutating func observe(_ fact: Fact, _ change: FactChange)
+  var status: PropertyStatus { get }
+  /// Encodes the state. Equal encodings must give equal verdicts for every continuation.
+  func encodeState(into writer: inout CanonicalWriter)
 }
 
 /// The step, time and node of an event in a run.

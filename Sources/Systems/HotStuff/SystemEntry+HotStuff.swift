@@ -50,12 +50,5 @@ private func validationErrors(_ scenario: Scenario) -> [SystemSchema.ValidationE
   require(
     !scenario.faultPlan.byzantine.contains(where: scenario.clientNodes.contains), "byzantine",
     "Validity is not defined for Byzantine clients", hint: "name only replicas")
-  if let check = scenario.check, check.overrides.isEmpty, !check.byzantine.nodes.isEmpty {
-    require(
-      parameters.count("lastView") ?? 0 <= Replica.maxCheckedView
-        && parameters.count("values") ?? 0 <= 2, "check.byzantine",
-      "the adversary of 'check' knows only \(Replica.maxCheckedView) views and 2 values",
-      hint: "lower 'parameters.lastView' and 'parameters.values'")
-  }
   return errors
 }

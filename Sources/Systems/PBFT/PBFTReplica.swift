@@ -6,7 +6,7 @@ public import NocturneKit
 /// folder, with its types and its message handlers.
 ///
 /// - Source: Castro and Liskov, *Practical Byzantine Fault Tolerance* (OSDI 1999), §4.
-@Canonical(simplifying: true)
+@Canonical
 public struct PBFTReplica<Application: ReplicatedApplication>: Canonical {
   public typealias S = Application.S
 
@@ -22,7 +22,7 @@ public struct PBFTReplica<Application: ReplicatedApplication>: Canonical {
 
   // View change.
   var views: ViewState
-  @Omissible(.timeoutState) var backoff = TimeoutBackoff()
+  var backoff = TimeoutBackoff()
 
   // Execution and checkpoints.
   public internal(set) var log: ExecutionLog<S>
@@ -31,7 +31,7 @@ public struct PBFTReplica<Application: ReplicatedApplication>: Canonical {
 
   // State transfer.
   var peerProgress: PeerProgress
-  @Omissible(.retransmissionState) var resendTimer = ResendTimer()
+  var resendTimer = ResendTimer()
   var offers = ServedOffers()
 
   // Storage.

@@ -18,10 +18,14 @@ package final class ExternalProgram: NodeHost {
   private static let searchTapeBytes = 4 << 20
   /// The minimum budget for testing merged states, in exchanges.
   private static let minMergeExchanges = 20_000
+  /// The time for the tests after a search's time is over, in microseconds.
+  private static let gracePeriod: UInt64 = 800_000
 
   private let process = getpid()
   private let command: NodeCommand
   private let helloLine: [UInt8]
+  /// The time that the first child took to start.
+  private let startMicroseconds: UInt64
   private let schema: SystemSchema
   private let panicFormula: Property<External.Fact>
   private let onWalkFailure: @Sendable (ChildFailure) -> Void
@@ -37,7 +41,9 @@ package final class ExternalProgram: NodeHost {
   )
     throws(ChildFailure)
   {
+    let start = ProcessClock.elapsedMicroseconds
     let child = try Child(command)
+    startMicroseconds = ProcessClock.elapsedMicroseconds - start
     do { try Hello(child.hello).makeCurrent() } catch {
       throw child.terminate(after: ChildFailure(error, in: child.hello, called: "hello"))
     }
@@ -84,10 +90,11 @@ package final class ExternalProgram: NodeHost {
 
   /// Ends a conversation, and perhaps lets a second process repeat it.
   ///
+  /// - Parameter lacksTime: Whether work of so many microseconds would end too late.
   /// - Returns: The failure or the first difference, and the number of exchanges before it.
-  private func finish(_ conversation: Conversation, hasViolation: Bool) -> (
-    index: Int, failure: ChildFailure
-  )? {
+  private func finish(
+    _ conversation: Conversation, hasViolation: Bool, lacksTime: (UInt64) -> Bool = { _ in false }
+  ) -> (index: Int, failure: ChildFailure)? {
     if let failure = conversation.failure { return (conversation.exchangeCount - 1, failure) }
     if getpid() != process { return nil }
     let (child, length) = (conversation.finish(), conversation.tape.count)
@@ -96,12 +103,12 @@ package final class ExternalProgram: NodeHost {
       let choice = $0.verification.verifier(forRunOfLength: length, hasViolation: hasViolation)
       return (choice, choice == nil ? nil : $0.idleVerifiers.popLast())
     }
-    guard let choice else { return nil }
+    guard let choice, !lacksTime(startMicroseconds) else { return nil }
     do {
       let verifier = if choice == .reused, let idle { idle } else { try startChild() }
-      if let difference = conversation.findDifference(in: verifier) { return difference }
-      state.withLock { $0.idleVerifiers.append(verifier) }
-      return nil
+      let difference = conversation.findDifference(in: verifier) { lacksTime(0) }
+      if difference == nil, !lacksTime(0) { state.withLock { $0.idleVerifiers.append(verifier) } }
+      return difference
     } catch {
       return (.max, error)
     }
@@ -180,24 +187,32 @@ package final class ExternalProgram: NodeHost {
       throw failed(error)
     }
     let session = Session(conversation, scenario, isSearch: true)
-    request.options.limits.shouldStop = { [shouldStop = request.options.limits.shouldStop] in
-      session.hasFailed || shouldStop()
-    }
+    let shouldStop = request.options.limits.shouldStop
+    request.options.limits.shouldStop = { session.hasFailed || shouldStop() }
     let result = Result { () throws(ModelCheckError) in
       try SystemEntry(schema, session: session, panicFormula).explore(scenario, check, request)
     }
     let effort = max(
       conversation.exchangeCount, request.search == .random ? 0 : Self.minMergeExchanges)
     let hasSearchFailed = session.hasFailed
-    let premise = session.testMerges(
-      maxExchanges: effort, shouldStop: request.options.limits.shouldStop)
+    var deadline: UInt64?
+    func lacksTime(for microseconds: UInt64) -> Bool {
+      let now = ProcessClock.elapsedMicroseconds
+      if deadline == nil, shouldStop() { deadline = now + Self.gracePeriod }
+      return now + microseconds >= deadline ?? .max
+    }
+    // Half of the grace period is left for the second process.
+    let premise = session.testMerges(maxExchanges: effort) { lacksTime(for: Self.gracePeriod / 2) }
     // Merged states of a nondeterministic child differ too, but its description is not the cause.
-    if session.hasFailed, !hasSearchFailed, let verifier = try? startChild(),
-      let difference = conversation.findDifference(in: verifier)
+    if session.hasFailed, !hasSearchFailed, !lacksTime(for: startMicroseconds),
+      let verifier = try? startChild(),
+      let difference = conversation.findDifference(in: verifier, shouldStop: { lacksTime(for: 0) })
     {
       throw failed(difference.failure)
     }
-    if let (_, failure) = finish(conversation, hasViolation: false) { throw failed(failure) }
+    if let (_, failure) = finish(conversation, hasViolation: false, lacksTime: lacksTime) {
+      throw failed(failure)
+    }
     // A child's CPU time is known only after it has ended, and the report needs it.
     if request.search != .random { close() }
     let outcome = try result.get()

@@ -55,7 +55,7 @@ extension SystemEntry {
       [Property<External.Fact>(PanicMonitor.name, PanicMonitor.summary) { PanicMonitor() }]
       + (hello.clients.map { [.linearizable($0, session)] } ?? [])
     let blueprint = Blueprint<ExternalNode>(
-      properties: properties, formulas: [panicFormula],
+      properties: properties, formulas: [panicFormula] + properties.dropFirst(),
       requestTimer: hello.clients.map { _ in .client(.due) },
       behaviours: [.equivocate] + BehaviourDefinition.common
     ) { scenario, cryptographer in

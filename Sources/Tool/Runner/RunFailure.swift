@@ -120,7 +120,12 @@ public enum RunFailure: Error, CustomStringConvertible {
     case .timeInPast: "steps come in the order of time; leave out 'at' for the earliest instant"
     case .noLivenessPhase: "one 'heal' in a schedule, and only where the scenario has 'liveness'"
     case .cannotForge:
-      "the sender must be under 'byzantine', and the system must know that it can sign this message alone"
+      "the sender must be under 'byzantine', and able to make the message from those sent to Byzantine nodes"
+    case .wrongChoices(let options):
+      options.isEmpty
+        ? "the node makes no choice in this step"
+        : "the highest answers that the node's choices allow: \(options.map { $0 - 1 })"
+    case .writeNotPending(let count): "the node's pending writes count from 1, and it has \(count)"
     case .inputNotPending, .unknownNode:
       pending.isEmpty
         ? "nothing is pending then" : "pending then: " + pending.joined(separator: "; ")

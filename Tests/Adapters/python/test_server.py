@@ -82,7 +82,17 @@ class StepTests(unittest.TestCase):
         log = [["message", 2, {"a": 1}], ["timer", 4, 9], ["request", 3, 7, "x"]]
         log += [["stored", 5], ["failed", 6]]
         self.assertEqual(replies[0], {"seq": 1, "do": []})
-        self.assertEqual(replies[-1], {"seq": 6, "do": [], "state": {"log": log}})
+        last = {"seq": 6, "do": [], "readClock": False, "state": {"log": log}}
+        self.assertEqual(replies[-1], last)
+
+    def test_a_described_step_reports_a_reading_of_the_clock(self):
+        tick = {"in": "timer", "name": "tick", "key": 0}
+        replies, _, _ = converse(
+            Recorder, START, tick, {**tick, "describe": True}, ping(describe=True)
+        )
+        self.assertEqual([reply.get("readClock") for reply in replies], [None, None, True, False])
+        node = forging(lambda self, ctx, seen: [Message("PING", ctx.now)])
+        self.assertTrue(converse(node, START, {"in": "forge", "seen": []})[0][1]["readClock"])
 
     def test_effects_keep_their_order(self):
         def act(ctx):
@@ -199,9 +209,9 @@ class StepTests(unittest.TestCase):
         self.assertIn('raise ValueError(object(), {"a", "b"})', errors)
 
     def test_forging(self):
-        forge = {"in": "forge", "seen": [{"type": "PING", "body": 4}]}
-        node = forging(lambda self, ctx, seen: [Message("PING", seen[0].body + 1, round=2)])
-        self.assertEqual(converse(node, START, forge)[0][1]["do"], [["forge", "PING", 5, 2, 0]])
+        forge = {"in": "forge", "seen": [{"type": "PING", "body": 4, "round": 2, "slot": 3}]}
+        node = forging(lambda self, ctx, seen: [seen[0]._replace(body=seen[0].body + 1)])
+        self.assertEqual(converse(node, START, forge)[0][1]["do"], [["forge", "PING", 5, 2, 3]])
         for misuse in (
             lambda _, ctx, seen: ctx.choose(2),
             lambda _, ctx, seen: ctx.send(0, "PING"),

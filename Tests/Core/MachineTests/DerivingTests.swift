@@ -8,7 +8,7 @@ struct DerivingTests {
   struct Ballot: Canonical {
     let version: UInt8 = 9
     let slot: UInt16
-    @Omissible(OmittedState(rawValue: 1)) var signature: [UInt8] = []
+    var signature: [UInt8] = []
     var next: UInt64? { didSet { changes += 1 } }
     var changes: UInt8 = 0
     var isFirst: Bool { slot == 0 }
@@ -34,14 +34,6 @@ struct DerivingTests {
     #expect(ballot.canonicalBytes == bytes)
     #expect(try Ballot(canonicalBytes: bytes) == ballot)
     #expect(throws: CanonicalError.self) { try Ballot(canonicalBytes: bytes.dropLast()) }
-  }
-
-  @Test("An omissible property is omitted on request")
-  func omissions() {
-    var writer = CanonicalWriter()
-    writer.omissions = OmittedState(rawValue: 1)
-    writer.encode(Ballot(slot: 1, signature: [7, 8]))
-    #expect(writer.bytes == [0, 1, 0, 0])
   }
 
   @Test("An enum is encoded as case index and values; an unknown index is rejected")

@@ -10,14 +10,12 @@ import Testing
 @Suite("Two-phase commit as a cluster of nodes")
 struct AtomicCommitTests {
   static func model(
-    managers: Int, _ network: NetworkSemantics, preparedNeeded: Int? = nil, facts: Bool = false,
-    isFair: Bool = false
+    managers: Int, _ network: NetworkSemantics, preparedNeeded: Int? = nil, facts: Bool = false
   ) -> ClusterSystem {
     var setting = ClusterSetting(
       AtomicCommit.makeCluster(managers: managers, preparedNeeded: preparedNeeded),
       CryptoProvider(mode: .ideal, seed: 0), ClusterBounds(network: network)
     ) { "\($0)" }
-    setting.isFair = isFair
     if facts { setting.properties = AtomicCommit.properties }
     return ClusterSystem(setting)
   }

@@ -56,8 +56,6 @@ struct ChoiceAfterCrashTests {
     ) { "\($0)" }
     setting.propositions = [.init("shown") { _, node in node.side == side }]
     setting.modelProperties = [ModelProperty("Shown", .sometimes, "shown", about: "the side")]
-    setting.hints = ReductionHints(
-      relevance: { _, _, _, _ in .actionable }, commutativity: { _, _, _ in .never })
     var model = ClusterSystem(setting)
     let both = try CompoundClusterTests.Comparison(model)
     both.expectAgreement()

@@ -42,14 +42,26 @@ struct ClusterPropertyTests {
     #expect(correct.counts.distinct == 288)
   }
 
-  @Test("Two-phase commit terminates only under fairness")
-  func settled() throws {
-    for isFair in [true, false] {
-      let model = AtomicCommitTests.model(managers: 2, .bag, facts: true, isFair: isFair)
-      let outcome = try ModelChecker(model).checkTemporal(
-        model.temporalProperties, stuttering: .everywhere)
-      #expect(outcome["Settled"]?.verdict == (isFair ? .holds : .violated))
-    }
+  /// Checks the only property of a system, which must have been built with `isFair`.
+  static func liveness<Fact>(of property: Property<Fact>, in system: ClusterSystem) throws
+    -> Verdict?
+  {
+    let (formula, store) = try #require(property.formula).instanceFormula
+    return try system.checkLiveness(
+      [TemporalProperty(property.name, formula, in: store)], SearchOptions().limits
+    )[property.name]?.verdict
+  }
+
+  @Test("Two-phase commit terminates unless a message is lost", arguments: 0...1)
+  func settled(drops: Int) throws {
+    let settled = try #require(AtomicCommit.properties.first { $0.name == "Settled" })
+    var setting = ClusterSetting(
+      AtomicCommit.makeCluster(managers: 2), CryptoProvider(mode: .ideal, seed: 0),
+      ClusterBounds(network: .bag)
+    ) { "\($0)" }
+    (setting.properties, setting.isFair, setting.bounds.drops) = ([settled], true, drops)
+    let verdict = try Self.liveness(of: settled, in: ClusterSystem(setting))
+    #expect(verdict == (drops == 0 ? .holds : .violated))
   }
 
   @Test("A Twins leader forks a slot if quorums share no correct node; the path is shortest")
@@ -61,19 +73,5 @@ struct ClusterPropertyTests {
     // With a quorum of 3, a correct replica would have to vote for both values.
     let safe = try Self.forked(replicas: 3, quorum: 3, side: [NodeID(2)])
     #expect(safe["Agreement"]?.verdict == .holds && safe.isComplete)
-  }
-
-  @Test("A cluster with faults passes the audit")
-  func passesAudit() throws {
-    var bounds = ClusterBounds(network: .bag)
-    (bounds.drops, bounds.duplicates, bounds.crashes, bounds.restarts) = (1, 1, 1, 1)
-    var setting = ClusterSetting(
-      AtomicCommit.makeCluster(managers: 2), CryptoProvider(mode: .ideal, seed: 0), bounds
-    ) { "\($0)" }
-    setting.properties = AtomicCommit.properties
-    setting.isFair = true
-    let audit = SystemAudit(ClusterSystem(setting), limit: 3_000)
-    #expect(audit.violations == [])
-    #expect(audit.states > 1_000)
   }
 }

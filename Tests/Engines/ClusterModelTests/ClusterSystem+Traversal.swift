@@ -25,10 +25,9 @@ extension ClusterSystem {
   /// Returns the fingerprint and flags of a state's property monitors.
   private mutating func monitorState(_ row: [UInt32]) -> [UInt64] {
     refreshCache()
-    let (key, letter) = (
-      cache.monitorKeys[Int(row[monitorWord])], cache.monitorLetters[Int(row[monitorWord])]
-    )
-    return [key.high, key.low, letter]
+    let id = Int(row[monitorWord])
+    let key = cache.monitorKeys[id]
+    return [key.high, key.low, cache.monitorSummaries[id].violations]
   }
 
   /// Returns the monitor states of all terminal states.

@@ -14,7 +14,6 @@ struct CompoundClusterTests {
   struct Comparison {
     let single: Exploration
     let compound: Exploration
-    let usesHints: Bool
 
     init(_ model: ClusterSystem) throws {
       func explore(reduces: Bool) throws -> Exploration {
@@ -23,15 +22,13 @@ struct CompoundClusterTests {
         options.usesPartialOrderReduction = reduces
         return try ModelChecker(model).explore(model.stateProperties, options)
       }
-      usesHints = model.usesHints
       (single, compound) = (try explore(reduces: false), try explore(reduces: true))
     }
 
     /// Expects the same verdicts and path lengths from both searches.
     func expectAgreement() {
-      #expect(single.isComplete && compound.coverage == (usesHints ? .heuristic : .complete))
-      let expected = single.properties.map { usesHints && $0.path == nil ? .notFound : $0.verdict }
-      #expect(compound.properties.map(\.verdict) == expected)
+      #expect(single.isComplete && compound.isComplete)
+      #expect(compound.properties.map(\.verdict) == single.properties.map(\.verdict))
       #expect(
         compound.properties.map { $0.path?.steps.count }
           == single.properties.map { $0.path?.steps.count })

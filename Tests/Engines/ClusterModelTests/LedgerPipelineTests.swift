@@ -10,7 +10,7 @@ import Testing
 @testable import ClusterModel
 @testable import NocturneLedger
 
-/// Builds small models of the ledger, with its reduction hints.
+/// Builds small models of the ledger.
 enum LedgerPipeline {
   struct Case: Sendable, CustomStringConvertible {
     var replicas = 2
@@ -22,6 +22,7 @@ enum LedgerPipeline {
     var mutant: String?
     var network = NetworkSemantics.bag
     var sendsToAllReplicas = false
+    var stabilises = false
 
     func on(_ network: NetworkSemantics) -> Self {
       var other = self
@@ -79,20 +80,16 @@ enum LedgerPipeline {
     if let crashing = explored.crashing {
       (bounds.crashes, bounds.restarts, bounds.crashing) = (1, 1, [crashing])
     }
+    if let silent = explored.silent {
+      (bounds.adversary.nodes, bounds.adversary.perTypeViewSlot) = ([silent], 0)
+    }
     var setting = ClusterSetting(cluster, cryptographer, bounds) { "\($0)" }
     setting.properties = Ledger.properties.filter { properties.contains($0.name) }
     setting.propositions = propositions
     setting.isFair = properties.contains("L1")
-    if let silent = explored.silent { setting.adversary = [silent] }
-    setting.hints = .ledger(cluster)
+    setting.stabilises = explored.stabilises
     setting.views = ViewStructure(
-      view: { $0.consensus?.view },
-      livenessPremise: {
-        LivenessPremise(
-          "the last view has a correct primary", correctNodes: [NodeID(Int($0) % explored.replicas)]
-        )
-      },
-      resendTimers: [LedgerTimer.resend, .summary].map(\.label))
+      view: { $0.consensus?.view }, resendTimers: [LedgerTimer.resend, .summary].map(\.label))
     return ClusterSystem(setting)
   }
 
@@ -123,7 +120,7 @@ enum LedgerPipeline {
 @Suite("The ledger's pipeline")
 struct LedgerPipelineTests {
   @Test(
-    "The ledger's hints change neither verdicts nor path lengths",
+    "Reduction changes neither verdicts nor path lengths",
     arguments: [
       LedgerPipeline.commands(2), LedgerPipeline.retried(), LedgerPipeline.crashed(0),
       LedgerPipeline.crashed(1), LedgerPipeline.retried().on(.set),
@@ -134,11 +131,11 @@ struct LedgerPipelineTests {
       LedgerPipeline.system(explored, LedgerPipeline.safety))
     both.expectAgreement()
     #expect(both.single.properties.allSatisfy { $0.verdict == .holds })
-    #expect(both.compound.counts.distinct * 10 < both.single.counts.distinct)
+    #expect(both.compound.counts.distinct < both.single.counts.distinct)
   }
 
   @Test(
-    "The hints preserve the counterexamples of mutants",
+    "Reduction preserves the counterexamples of mutants",
     arguments: [
       (LedgerPipeline.retried(mutant: "showBeforeDurable"), "S2"),
       (LedgerPipeline.retried(mutant: "finalAtOneAnchor"), "S2f"),
@@ -162,24 +159,14 @@ struct LedgerPipelineTests {
     arguments: [
       LedgerPipeline.Case(
         replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: NodeID(0)),
-      LedgerPipeline.Case(
-        replicas: 4, timers: [(.request, 1)], silent: NodeID(3), sendsToAllReplicas: true),
+      LedgerPipeline.Case(replicas: 4, silent: NodeID(3), sendsToAllReplicas: true),
     ])
   func ends(explored: LedgerPipeline.Case) throws {
-    let system = try LedgerPipeline.system(explored, ["S1", "S2f", "Agreement", "Integrity"])
-    try Self.expectEnds(of: system, in: [system.compound, system.condensed])
-  }
-
-  static func expectEnds(
-    of system: ClusterSystem, in forms: [ClusterSystem?]
-  ) throws {
-    for form in forms {
-      var reduced = try #require(form)
-      let ends = reduced.terminalMonitorStates()
-      var plain = system
-      for seed in UInt64(1)...60 {
-        #expect(ends.contains(plain.monitorStateAfterRandomRun(seed)), "seed \(seed)")
-      }
+    var system = try LedgerPipeline.system(explored, ["S1", "S2f", "Agreement", "Integrity"])
+    var reduced = try #require(system.compound)
+    let ends = reduced.terminalMonitorStates()
+    for seed in UInt64(1)...60 {
+      #expect(ends.contains(system.monitorStateAfterRandomRun(seed)), "seed \(seed)")
     }
   }
 
@@ -197,44 +184,36 @@ struct LedgerPipelineTests {
     var system = try LedgerPipeline.system(explored, ["S2f"], LedgerPipeline.progress)
     let letters = system.letters()
     #expect(letters.count >= minCount)
-    for form in [system.compound, system.condensed] {
-      var reduced = try #require(form)
-      #expect(reduced.letters() == letters)
-    }
+    var reduced = try #require(system.compound)
+    #expect(reduced.letters() == letters)
   }
 
   @Test(
-    "The compound and condensed forms violate the same properties",
+    "The compound form violates the expected properties",
     arguments: [
       (nil, ""), ("finalAtOneAnchor", "S2f Durability"), ("showBeforeDurable", "S2 S2f Durability"),
     ])
   func sameViolations(mutant: String?, violated: String) throws {
-    try Self.sameViolations(mutant, silent: NodeID(0), violated: violated)
-  }
-
-  static func sameViolations(_ mutant: String?, silent: NodeID, violated: String) throws {
     let explored = LedgerPipeline.Case(
-      replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: silent, mutant: mutant)
+      replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: NodeID(0), mutant: mutant)
     let system = try LedgerPipeline.system(explored, LedgerPipeline.safety)
-    for form in [system.compound, system.condensed] {
-      var reduced = try #require(form)
-      let ever = reduced.letters().reduce(0, |)
-      let found = reduced.propositions.enumerated().filter { bit, name in
-        ever >> UInt64(bit) & 1 == 1 && name.hasSuffix("_violated")
-      }
-      #expect(found.map { $0.element.dropLast(9) }.joined(separator: " ") == violated)
+    var reduced = try #require(system.compound)
+    let ever = reduced.letters().reduce(0, |)
+    let found = reduced.propositions.enumerated().filter { bit, name in
+      ever >> UInt64(bit) & 1 == 1 && name.hasSuffix("_violated")
     }
+    #expect(found.map { $0.element.dropLast(9) }.joined(separator: " ") == violated)
   }
 
   @Test("A timer bound limits consecutive firings, so each command can be retried")
   func timersInARow() throws {
-    let explored = LedgerPipeline.Case(commands: 2, timers: [(.retry(lane: 0), 1)])
+    let explored = LedgerPipeline.Case(replicas: 1, commands: 2, timers: [(.retry(lane: 0), 1)])
     var system = try #require(LedgerPipeline.system(explored, ["S2f"]).compound)
     #expect(system.histories() == [0b00, 0b01, 0b10, 0b11])
   }
 
   @Test(
-    "A counterexample of the condensed form replays in single steps, even with crashes")
+    "A counterexample of the compound form replays in single steps, even with crashes")
   func repeated() throws {
     var explored = LedgerPipeline.Case(
       replicas: 2, timers: [(.request, 1)], crashing: NodeID(1), mutant: "showBeforeDurable",
@@ -247,52 +226,25 @@ struct LedgerPipelineTests {
     #expect(found?.verdict == .violated)
     #expect(try #require(found?.path).steps.count > 0)
   }
-
-  @Test("A silent primary is replaced, and every command eventually becomes final")
-  func progress() throws {
-    var explored = LedgerPipeline.Case(
-      replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: NodeID(0))
-    func verdict() throws -> Verdict? {
-      let system = try LedgerPipeline.system(explored, ["L1"])
-      var options = SearchOptions()
-      options.usesPartialOrderReduction = true
-      let outcome = try ModelChecker(system).checkTemporal(
-        system.properties.compactMap(\.asTemporalProperty), stuttering: .everywhere, options)
-      #expect(outcome.isReduced)
-      return outcome["L1"]?.verdict
-    }
-    #expect(try verdict() == .notFound)
-    explored.mutant = "neverViewChange"
-    #expect(try verdict() == .violated)
-    explored.mutant = nil
-    explored.timers = []
-    #expect(try verdict() == .violated, "no timeout fires")
-  }
 }
 
 @Suite("The ledger's pipeline with four replicas, state by state")
 struct LedgerPipelineTestsSlow {
-  @Test(
-    "The compound and condensed forms violate the same properties",
-    arguments: [
-      (nil, ""), ("finalAtOneAnchor", "S2f Durability"), ("showBeforeDurable", "S2 S2f Durability"),
-    ])
-  func sameViolations(mutant: String?, violated: String) throws {
-    try LedgerPipelineTests.sameViolations(mutant, silent: NodeID(1), violated: violated)
-  }
-
-  @Test("A replica can learn a decision after its view has ended")
-  func decidedLate() throws {
-    let explored = LedgerPipeline.Case(
-      replicas: 4, clients: 2, timers: [(.request, 1)], silent: NodeID(3),
-      mutant: "noPreparedCarry", sendsToAllReplicas: true)
-    var system = try #require(LedgerPipeline.system(explored, ["Agreement"], []).condensed)
-    let violated =
-      UInt64(1)
-      << UInt64(
-        try #require(
-          system.propositions.firstIndex { $0.hasSuffix("_violated") }))
-    #expect(system.letters().contains { $0 & violated != 0 })
+  @Test("A silent primary is replaced, and every command eventually becomes final")
+  func progress() throws {
+    var explored = LedgerPipeline.Case(
+      replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: NodeID(0))
+    explored.stabilises = true
+    let property = try #require(Ledger.properties.first { $0.name == "L1" })
+    func verdict() throws -> Verdict? {
+      try ClusterPropertyTests.liveness(of: property, in: LedgerPipeline.system(explored, ["L1"]))
+    }
+    #expect(try verdict() == .holds)
+    explored.mutant = "neverViewChange"
+    #expect(try verdict() == .violated)
+    explored.mutant = nil
+    (explored.timers, explored.stabilises) = ([], false)
+    #expect(try verdict() == .inconclusive, "the budget withholds every timeout")
   }
 
   @Test("Reduction preserves the reachable combinations of replica progress")

@@ -22,19 +22,24 @@ private enum SecretMessage: UInt8, Labelled, Canonical {
   var label: UInt8 { rawValue }
 }
 
-private struct SecretNode: Node {
+/// When a Byzantine node can sign the secret.
+private enum Skill: UInt8, Canonical {
+  case never, always, onceHeard, untilHeard
+}
+
+private struct SecretNode: Forging {
   typealias S = SecretSharing
-  let hasSecret: Bool
+  let skill: Skill
   var hasSent = false
   /// Whether the node has received the secret from the Byzantine node.
   var isDeceived = false
 
-  init(hasSecret: Bool) { self.hasSecret = hasSecret }
+  init(_ skill: Skill) { self.skill = skill }
 
   mutating func step(_ input: Input<SecretSharing>, _ context: inout Context<SecretSharing>) {
     switch input {
-    case .start where !hasSecret: context.send(.question, to: NodeID(0))
-    case .received(.question, NodeID(1)) where hasSecret:
+    case .start where context.me == NodeID(1): context.send(.question, to: NodeID(0))
+    case .received(.question, NodeID(1)):
       hasSent = true
       context.broadcast(.secret, to: [NodeID(1), NodeID(2)])
     case .received(.secret, NodeID(2)): isDeceived = true
@@ -42,31 +47,56 @@ private struct SecretNode: Node {
     }
   }
 
+  func signableMessages(given observed: [SecretMessage], _ context: inout Context<SecretSharing>)
+    -> [SecretMessage]
+  {
+    [.always, observed.contains(.secret) ? .onceHeard : .untilHeard].contains(skill)
+      ? [.secret] : []
+  }
+
   func encode(into writer: inout CanonicalWriter) {
-    for flag in [hasSecret, hasSent, isDeceived] { writer.encode(flag) }
+    writer.encode(skill)
+    for flag in [hasSent, isDeceived] { writer.encode(flag) }
   }
 
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    hasSecret = try reader.decode()
+    skill = try reader.decode()
     hasSent = try reader.decode()
     isDeceived = try reader.decode()
   }
 }
 
+/// Sends the secret if it receives a question later than it started.
+private struct LateNode: Forging {
+  typealias S = SecretSharing
+  var started = Ticks.zero
+
+  mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
+    if case .start = input { started = context.now }
+    if context.now > started { context.send(.secret, to: NodeID(0)) }
+  }
+
+  func signableMessages(given observed: [SecretMessage], _ context: inout Context<S>)
+    -> [SecretMessage]
+  { [] }
+
+  func encode(into writer: inout CanonicalWriter) { writer.encode(started) }
+  init() {}
+  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    started = try reader.decode()
+  }
+}
+
 @Suite("Forgeries built from overheard messages")
 struct OverhearingTests {
-  private static func model(
-    _ constructions: [[SecretMessage]], schemes: ClusterSetting<SecretNode>.SignatureReuse? = nil
-  ) -> ClusterSystem {
+  private static func model(_ skill: Skill, relays: Bool = false) -> ClusterSystem {
+    var bounds = ClusterBounds(network: .bag)
+    (bounds.adversary.nodes, bounds.adversary.relays) = ([NodeID(2)], relays)
     var setting = ClusterSetting(
-      Cluster(
-        (0..<3).map { .init(group: "node", index: $0, node: SecretNode(hasSecret: $0 == 0)) }),
-      CryptoProvider(mode: .ideal, seed: 0), ClusterBounds(network: .bag)
+      Cluster((0..<3).map { .init(group: "node", index: $0, node: SecretNode(skill)) }),
+      CryptoProvider(mode: .ideal, seed: 0), bounds
     ) { "\($0)" }
-    setting.adversary = [NodeID(2)]
-    setting.overheard = [(.secret, NodeID(0))]
-    setting.signableMessages = { _ in constructions }
-    setting.signatureReuse = schemes
+    setting.addAdversary(Adversary(setting.cluster, setting.cryptographer, bounds))
     setting.propositions = [
       .init("sent") { _, node in node.hasSent }, .init("deceived") { _, node in node.isDeceived },
     ]
@@ -77,38 +107,55 @@ struct OverhearingTests {
     return ClusterSystem(setting)
   }
 
-  @Test(
-    "The adversary can reuse a message only after receiving it"
-  )
-  func schemes() throws {
-    let schemes = ClusterSetting<SecretNode>.SignatureReuse(
-      [NodeID(2)], canForge: { _, message in message == .secret },
-      intercept: { _, message, context in context.send(message, to: NodeID(1)) },
-      certificateKind: { _ in nil })
-    var model = Self.model([[.question]], schemes: schemes)
+  @Test("A message is relayed or reused once it is sent, and not before", arguments: [false, true])
+  func order(relays: Bool) throws {
+    var model = Self.model(relays ? .never : .onceHeard, relays: relays)
     let both = try CompoundClusterTests.Comparison(model)
     both.expectAgreement()
     #expect(both.single["Late"]?.verdict == .holds)
-    // Three deliveries: the question, the secret to the adversary, and the forwarded secret.
     let path = try #require(both.single["Deceived"]?.path)
-    #expect(path.steps.count == 3)
-    #expect(model.schedule(for: path)?.map { Schedule([$0]).injectsMessages } == [false, true])
-  }
-
-  @Test("A forgery is enabled once its prerequisite is sent, and not before")
-  func order() throws {
-    let model = Self.model([[.question], [.secret]])
-    let late = try CompoundClusterTests.Comparison(model)
-    late.expectAgreement()
-    #expect(late.single["Late"]?.verdict == .holds)
-    let path = try #require(late.single["Deceived"]?.path)
     try #require(path.steps.count == 2)
-    // The trace shows that the message was overheard.
+    #expect(
+      model.schedule(for: path).steps.map { Schedule([$0]).injectsMessages } == [false, true])
     let (first, second) = (path.initial, path.steps[0].row)
     let changes = model.changedVariables(from: first.span, to: second.span)
-    #expect(changes.contains { $0.name == "overheard" && $0.value == "1" })
-    let early = try CompoundClusterTests.Comparison(Self.model([[.question, .secret]]))
-    early.expectAgreement()
-    #expect(early.single["Late"]?.path?.steps.count == 1)
+    #expect(changes.contains { $0.name == "overheard" && $0.value == "SECRET of node 0" })
+  }
+
+  @Test("A forgery that needs no knowledge can come first")
+  func early() throws {
+    let both = try CompoundClusterTests.Comparison(Self.model(.always))
+    both.expectAgreement()
+    #expect(both.single["Late"]?.path?.steps.count == 1)
+  }
+
+  @Test("Time passes between the steps of a Byzantine node's honest code", arguments: 0...1)
+  func timePasses(milliseconds: UInt64) {
+    var bounds = ClusterBounds(network: .bag)
+    bounds.adversary.nodes = [NodeID(1)]
+    bounds.clock = SteppedClock(step: .milliseconds(1), until: .milliseconds(2))
+    let adversary = Adversary(
+      Cluster((0..<2).map { .init(group: "node", index: $0, node: LateNode()) }),
+      CryptoProvider(mode: .ideal, seed: 0), bounds)
+    let canSend = adversary.canSend(
+      Envelope(.secret, from: NodeID(1)), given: [Envelope(.question, from: NodeID(0))],
+      at: .milliseconds(milliseconds))
+    #expect(canSend == (milliseconds > 0))
+  }
+
+  @Test("A withheld relay is reported")
+  func withheld() throws {
+    let model = Self.model(.never)
+    #expect(try CompoundClusterTests.Comparison(model).single["Deceived"]?.verdict == .violated)
+    #expect(model.record.limits == [ReachedLimit(.relay)])
+  }
+
+  @Test("A forgery that more knowledge takes away is reported")
+  func forgetful() throws {
+    for skill in [Skill.onceHeard, .untilHeard] {
+      let model = Self.model(skill)
+      _ = try SymmetryTests.count(model)
+      #expect(model.record.limits.contains { $0.kind == .forge } == (skill == .untilHeard))
+    }
   }
 }

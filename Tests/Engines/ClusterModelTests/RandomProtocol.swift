@@ -6,6 +6,8 @@ import Faults
 import Machine
 import TemporalLogic
 
+@testable import ModelChecking
+
 /// Small protocols whose nodes follow a random transition table.
 enum RandomProtocol: System {
   typealias Message = RandomMessage
@@ -25,7 +27,11 @@ enum RandomProtocol: System {
   ).all
 
   /// Generates a cluster and its bounds.
-  static func setting(seed: UInt64) -> ClusterSetting<RandomNode> {
+  ///
+  /// - Parameter hasAdversary: Whether the last node is Byzantine.
+  static func setting(seed: UInt64, hasAdversary: Bool = false, hasClock: Bool = false)
+    -> ClusterSetting<RandomNode>
+  {
     var random = RandomStream(seed: seed, name: "protocol", index: 0)
     let nodes = 2 + Int(random.randomBelow(2))
     let networks = NetworkSemantics.allCases
@@ -38,15 +44,29 @@ enum RandomProtocol: System {
     case 2 where bounds.network != .set: bounds.duplicates = 1
     default: break
     }
+    if hasAdversary {
+      bounds.adversary.nodes = [NodeID(nodes - 1)]
+      (bounds.adversary.relays, bounds.adversary.honestSteps) = (random.randomBelow(3) > 0, 100)
+    }
+    if hasClock { bounds.clock = SteppedClock(step: .milliseconds(1), until: .milliseconds(2)) }
     let cluster = Cluster<RandomNode>(
       (0..<nodes).map { index in
         .init(
           group: "node", index: index,
-          node: RandomNode(table: seed, nodes: UInt8(nodes)), stores: ["log"])
+          node: RandomNode(table: seed, nodes: UInt8(nodes), isTimed: hasClock), stores: ["log"])
       })
     var setting = ClusterSetting(cluster, CryptoProvider(mode: .ideal, seed: 0), bounds) { "\($0)" }
     setting.properties = properties
+    if hasAdversary { setting.addAdversary(Adversary(cluster, setting.cryptographer, bounds)) }
     return setting
+  }
+
+  /// Returns nil if the system has more states than `limit`.
+  static func stateCount(of system: ClusterSystem, below limit: Int) throws -> Int? {
+    var options = SearchOptions()
+    (options.checksDeadlock, options.limits.states, options.round) = (false, limit, 256)
+    let result = try ModelChecker(system).explore([], options)
+    return result.isComplete ? result.counts.distinct : nil
   }
 }
 
@@ -105,26 +125,31 @@ struct RandomProjection: FactProjection {
 ///
 /// A third of the reactions ignore the input, and a third only record it, like a vote. So some
 /// inputs commute, and others do not.
-struct RandomNode: Node {
+struct RandomNode: Forging {
   typealias S = RandomProtocol
 
   let table: UInt64
   let nodes: UInt8
+  /// Whether some reactions depend on the time, and set the timer again.
+  let isTimed: Bool
   var state: UInt8 = 0
   /// The number of sends and writes left. It makes every protocol terminate.
   var outputsLeft: UInt8 = 3
 
-  init(table: UInt64, nodes: UInt8) { (self.table, self.nodes) = (table, nodes) }
+  init(table: UInt64, nodes: UInt8, isTimed: Bool) {
+    (self.table, self.nodes, self.isTimed) = (table, nodes, isTimed)
+  }
 
   func encode(into writer: inout CanonicalWriter) {
     writer.put(table)
     writer.put(nodes)
+    writer.encode(isTimed)
     writer.put(state)
     writer.put(outputsLeft)
   }
 
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    (table, nodes) = (try reader.take(), try reader.take())
+    (table, nodes, isTimed) = (try reader.take(), try reader.take(), try reader.decode())
     (state, outputsLeft) = (try reader.take(), try reader.take())
   }
 
@@ -141,6 +166,12 @@ struct RandomNode: Node {
     }
   }
 
+  func signableMessages(given observed: [RandomMessage], _ context: inout Context<S>)
+    -> [RandomMessage]
+  {
+    observed.map { RandomMessage($0.label ^ 1) }.filter { $0.label == state & 3 }
+  }
+
   private mutating func act(_ input: UInt8, _ context: inout Context<S>) {
     var entry = RandomStream(
       seed: table, name: "entry",
@@ -152,6 +183,7 @@ struct RandomNode: Node {
     case 4: state = UInt8(entry.randomBelow(16))
     default: state = UInt8(entry.randomBelow(16)) | UInt8(context.choose(2))
     }
+    if isTimed, entry.randomBelow(3) == 0, context.now > .zero { state ^= 2 }
     if state == before, input < 8 { return }
     // The output depends on the new state, not on the last input.
     var outcome = RandomStream(
@@ -173,6 +205,9 @@ struct RandomNode: Node {
     if outputsLeft > 0, outcome.randomBelow(6) == 0 {
       outputsLeft -= 1
       _ = context.write(RandomMessage(UInt8(outcome.randomBelow(4))), to: StoreID(0))
+    }
+    if isTimed, outcome.randomBelow(4) == 0 {
+      context.setTimer(RandomTimer(), after: Ticks(500 + 1_000 * outcome.randomBelow(2)))
     }
   }
 }

@@ -12,27 +12,34 @@ struct RandomProtocolTests {
     /// The number of protocols that had fewer states with the reduction.
     var smaller = 0
     var different: [String] = []
+    var (hasAdversary, hasClock, maxStates) = (false, false, 60_000)
 
     /// Protocols that exceed the state limit are skipped.
-    private static var options: SearchOptions {
+    private var options: SearchOptions {
       var options = SearchOptions()
       (options.checksDeadlock, options.stopsAtViolation) = (false, false)
-      options.limits.states = 60_000
+      options.limits.states = maxStates
       return options
     }
 
     mutating func compare(_ seed: UInt64) throws {
-      let model = ClusterSystem(RandomProtocol.setting(seed: seed))
-      var options = Self.options
-      let whole = try ModelChecker(model).explore(model.stateProperties, options)
-      if whole.limit != nil { return }
-      options.usesPartialOrderReduction = true
-      let reduced = try ModelChecker(model).explore(model.stateProperties, options)
-      if reduced.counts.distinct < whole.counts.distinct { smaller += 1 }
-      func found(_ exploration: Exploration) -> [String] {
-        exploration.properties.map { "\($0.name) \($0.verdict) \($0.path?.steps.count ?? 0)" }
+      // Each search has its own system, which records the limits that it reaches.
+      func explore(reduces: Bool) throws -> (result: Exploration, found: [String]) {
+        let model = ClusterSystem(
+          RandomProtocol.setting(seed: seed, hasAdversary: hasAdversary, hasClock: hasClock))
+        var options = options
+        options.usesPartialOrderReduction = reduces
+        let result = try ModelChecker(model).explore(model.stateProperties, options)
+        let found = result.properties.map {
+          "\($0.name) \($0.verdict) \($0.path?.steps.count ?? 0)"
+        }
+        return (result, found + model.record.limits.map { "\($0)" })
       }
-      note(seed, found(whole), found(reduced))
+      let whole = try explore(reduces: false)
+      if whole.result.limit != nil { return }
+      let reduced = try explore(reduces: true)
+      if reduced.result.counts.distinct < whole.result.counts.distinct { smaller += 1 }
+      note(seed, whole.found, reduced.found)
     }
 
     private mutating func note(_ seed: UInt64, _ whole: [String], _ reduced: [String]) {
@@ -51,27 +58,15 @@ struct RandomProtocolTests {
     #expect(tally.violated > 10 && tally.compared - tally.violated > 10 && tally.smaller > 50)
   }
 
-  @Test("A wrong hint does not hide a shallow violation")
-  func wrong() throws {
-    var violated = 0
-    for seed in UInt64(1)...100 {
-      var setting = RandomProtocol.setting(seed: seed)
-      setting.hints = ReductionHints(
-        relevance: { _, _, _, _ in .obsolete }, commutativity: { _, _, _ in .never })
-      let model = ClusterSystem(setting)
-      var options = SearchOptions()
-      (options.checksDeadlock, options.stopsAtViolation) = (false, false)
-      options.limits.states = 1_000
-      let whole = try ModelChecker(model).explore(model.stateProperties, options)
-      if whole.limit != nil { continue }
-      options.usesPartialOrderReduction = true
-      let reduced = try ModelChecker(model).explore(model.stateProperties, options)
-      let found = reduced.properties.contains { $0.verdict == .violated }
-      #expect(found == whole.properties.contains { $0.verdict == .violated }, "seed \(seed)")
-      #expect(!reduced.properties.contains { $0.verdict == .holds && $0.path == nil })
-      if found { violated += 1 }
-    }
-    #expect(violated > 0)
+  @Test(
+    "They are also equal with an adversary or a clock",
+    arguments: [(true, false), (false, true), (true, true)])
+  func environment(hasAdversary: Bool, hasClock: Bool) throws {
+    var tally = Tally()
+    (tally.hasAdversary, tally.hasClock, tally.maxStates) = (hasAdversary, hasClock, 5_000)
+    for seed in UInt64(1)...60 { try tally.compare(seed) }
+    #expect(tally.different == [])
+    #expect(tally.violated > 3 && tally.compared - tally.violated > 3 && tally.smaller > 15)
   }
 }
 

@@ -5,163 +5,298 @@ import Faults
 import Machine
 
 /// A naive reference model of a cluster: states are plain values, and no step is cached.
+///
+/// It has no requests, views, budgets by kind of timer or deletion of records, and at most one
+/// Byzantine node.
 struct ReferenceCluster<N: Node> {
   typealias S = N.S
-
-  struct State: Hashable {
-    /// The canonical bytes of each node; nil while the node is down.
-    var nodes: [[UInt8]?]
-    /// The messages in flight. FIFO links keep the order of sending.
-    var network: [Message]
-    var timers: [Set<[UInt8]>]
-    /// The remaining budgets of drops, duplicates, crashes and restarts.
-    var left: [Int]
-  }
+  typealias Bytes = [UInt8]
 
   struct Message: Hashable {
     var from: Int
     var to: Int
-    var bytes: [UInt8]
+    var bytes: Bytes
+  }
+
+  struct Write: Hashable {
+    var ticket: UInt32
+    var store: StoreID
+    var record: Bytes
+  }
+
+  struct Member: Hashable {
+    /// Nil while the node is down.
+    var node: Bytes?
+    /// The timers that are set, each with the first tick at which it may fire.
+    var timers: [Bytes: Int] = [:]
+    var firings = 0
+    var nextTicket: UInt32 = 0
+    var pending: [Write] = []
+    var durable: Set<Write> = []
+  }
+
+  struct State: Hashable {
+    var members: [Member]
+    /// The messages in flight, by link. FIFO links keep the order of sending.
+    var network: [Message] = []
+    /// The messages that were sent to the Byzantine node.
+    var overheard: Set<Message> = []
+    var tick = 0
+    var drops = 0, duplicates = 0, crashes = 0, restarts = 0, storeFaults = 0
   }
 
   let cluster: Cluster<N>
-  let bounds: ClusterBounds
+  var bounds: ClusterBounds
+  var isFair = false
+  /// Lists what the Byzantine node can send, given the overheard messages and the tick.
+  var forge: (Set<Message>, Int) throws -> Set<Bytes> = { _, _ in [] }
   let cryptographer = CryptoProvider(mode: .ideal, seed: 0)
+
+  private var correct: [Int] {
+    cluster.members.indices.filter { !bounds.adversary.nodes.contains(NodeID($0)) }
+  }
+
+  private var lastTick: Int { Int(bounds.clock?.lastTick ?? 0) }
+
+  private var blank: State { State(members: cluster.members.map { _ in Member() }) }
 
   /// Returns the number of reachable states.
   func count() throws -> Int {
-    let blank = State(
-      nodes: cluster.members.map { _ in nil }, network: [],
-      timers: cluster.members.map { _ in [] },
-      left: [bounds.drops, bounds.duplicates, bounds.crashes, bounds.restarts])
     var states = [blank]
-    for index in cluster.members.indices {
+    for index in correct {
       states = try states.flatMap { try steps(of: .start(durable: []), at: index, $0) }
     }
-    var (seen, waiting) = (Set(states), states)
+    return try Self.reachable(from: states) { state in
+      try arrivals(state) + forgedArrivals(state) + laterTime(state)
+        + correct.flatMap { try timeouts(at: $0, state) + writes(at: $0, state) }
+        + correct.flatMap { try crashesAndRestarts(at: $0, state) }
+    }.count
+  }
+
+  private static func reachable(from first: [State], by successors: (State) throws -> [State])
+    rethrows -> Set<State>
+  {
+    var (seen, waiting) = (Set(first), first)
     while let state = waiting.popLast() {
       for next in try successors(state) where seen.insert(next).inserted { waiting.append(next) }
     }
-    return seen.count
+    return seen
   }
 
-  private func successors(_ state: State) throws -> [State] {
+  private func changed(_ state: State, _ change: (inout State) -> Void) -> State {
+    var state = state
+    change(&state)
+    return state
+  }
+
+  // MARK: Events
+
+  private func arrivals(_ state: State) throws -> [State] {
     var found: [State] = []
     for (position, message) in state.network.enumerated() {
-      var rest = state
-      rest.network.remove(at: position)
-      if bounds.network == .fifo,
-        state.network[..<position].contains(where: {
-          $0.from == message.from && $0.to == message.to
-        })
-      {
+      let isBehind = state.network[..<position].contains {
+        ($0.from, $0.to) == (message.from, message.to)
+      }
+      if isBehind, bounds.network == .fifo { continue }
+      let rest = changed(state) { $0.network.remove(at: position) }
+      guard state.members[message.to].node != nil else {
+        if isFair || bounds.network == .fifo { found.append(rest) }
         continue
       }
-      if state.nodes[message.to] != nil {
-        var reader = CanonicalReader(message.bytes)
-        let input = Input<S>.received(try reader.decode(), from: NodeID(message.from))
-        found += try steps(of: input, at: message.to, bounds.network == .set ? state : rest)
-        if state.left[1] > 0 {
-          var kept = state
-          kept.left[1] -= 1
-          found += try steps(of: input, at: message.to, kept)
-        }
+      found += try deliver(message, bounds.network == .set ? state : rest)
+      if state.duplicates < bounds.duplicates {
+        found += try deliver(message, changed(state) { $0.duplicates += 1 })
       }
-      if state.left[0] > 0 {
-        rest.left[0] -= 1
-        found.append(rest)
-      }
-    }
-    for index in cluster.members.indices {
-      guard state.nodes[index] != nil else {
-        guard state.left[3] > 0 else { continue }
-        var restarted = state
-        restarted.left[3] -= 1
-        found += try steps(of: .start(durable: []), at: index, restarted)
-        continue
-      }
-      for timer in state.timers[index] {
-        var rest = state
-        rest.timers[index].remove(timer)
-        var reader = CanonicalReader(timer)
-        found += try steps(of: .timerFired(try reader.decode()), at: index, rest)
-      }
-      if state.left[2] > 0 {
-        var down = state
-        down.left[2] -= 1
-        down.nodes[index] = nil
-        down.timers[index] = []
-        found.append(down)
-      }
+      if state.drops < bounds.drops { found.append(changed(rest) { $0.drops += 1 }) }
     }
     return found
+  }
+
+  private func forgedArrivals(_ state: State) throws -> [State] {
+    guard bounds.adversary.isActive, let sender = bounds.adversary.nodes.first(where: { _ in true })
+    else { return [] }
+    return try forge(state.overheard, state.tick).flatMap { bytes in
+      try correct.filter { state.members[$0].node != nil }.flatMap {
+        try deliver(Message(from: Int(sender.index), to: $0, bytes: bytes), state)
+      }
+    }
+  }
+
+  private func laterTime(_ state: State) -> [State] {
+    state.tick < lastTick ? [changed(state) { $0.tick += 1 }] : []
+  }
+
+  private func timeouts(at index: Int, _ state: State) throws -> [State] {
+    guard state.members[index].firings < bounds.timers ?? .max else { return [] }
+    return try state.members[index].timers.filter { $0.value <= state.tick }.flatMap { timer, _ in
+      var rest = state
+      rest.members[index].timers[timer] = nil
+      if bounds.timers != nil { rest.members[index].firings += 1 }
+      return try steps(of: .timerFired(decode(timer)), at: index, rest)
+    }
+  }
+
+  /// The oldest write of a store is acknowledged, or fails.
+  private func writes(at index: Int, _ state: State) throws -> [State] {
+    let pending = state.members[index].pending
+    var found: [State] = []
+    for write in pending where pending.first(where: { $0.store == write.store }) == write {
+      let rest = changed(state) { $0.members[index].pending.removeAll { $0 == write } }
+      found += try steps(
+        of: .stored(WriteTicket(write.ticket)), at: index,
+        changed(rest) { $0.members[index].durable.insert(write) })
+      guard state.storeFaults < bounds.storeFaults else { continue }
+      found += try steps(
+        of: .storeFailed(WriteTicket(write.ticket)), at: index,
+        changed(rest) { $0.storeFaults += 1 })
+    }
+    return found
+  }
+
+  private func crashesAndRestarts(at index: Int, _ state: State) throws -> [State] {
+    let member = state.members[index]
+    guard member.node != nil else {
+      guard state.restarts < bounds.restarts else { return [] }
+      var next = state
+      (next.restarts, next.members[index].firings) = (state.restarts + 1, 0)
+      let records: [S.Record] = try member.durable.sorted { $0.ticket < $1.ticket }.map {
+        try decode($0.record)
+      }
+      return try steps(of: .start(durable: records), at: index, next)
+    }
+    guard state.crashes < bounds.crashes else { return [] }
+    // Any subset survives. A lost write that a survivor in its store has overtaken is a fault.
+    return (0..<1 << member.pending.count).compactMap { subset in
+      let kept = member.pending.indices.filter { subset >> $0 & 1 == 1 }.map { member.pending[$0] }
+      var next = state
+      next.crashes += 1
+      next.storeFaults += member.pending.count { write in
+        !kept.contains(write)
+          && kept.contains { $0.store == write.store && $0.ticket > write.ticket }
+      }
+      next.members[index] = Member(
+        firings: member.firings, nextTicket: member.nextTicket, durable: member.durable.union(kept))
+      return next.storeFaults <= bounds.storeFaults ? next : nil
+    }
+  }
+
+  // MARK: Steps
+
+  private func deliver(_ message: Message, _ state: State) throws -> [State] {
+    try steps(
+      of: .received(decode(message.bytes), from: NodeID(message.from)), at: message.to, state)
+  }
+
+  private func makeContext(at index: Int, _ state: State, answers: [Int] = []) -> Context<S> {
+    var context = Context<S>(
+      cryptographer: cryptographer, costs: CostModel(),
+      choices: .scripted(answers: answers, alternatives: []))
+    context.beginStep(
+      as: NodeID(index), at: (bounds.clock?.step ?? .zero) * UInt64(state.tick),
+      key: cluster.members[index].key, nextTicket: state.members[index].nextTicket)
+    return context
   }
 
   private func steps(of input: Input<S>, at index: Int, _ state: State) throws -> [State] {
     var (found, answers): ([State], [[Int]]) = ([], [[]])
     while let given = answers.popLast() {
-      var context = Context<S>(
-        cryptographer: cryptographer, costs: CostModel(),
-        choices: .scripted(answers: given, alternatives: []))
-      context.beginStep(
-        as: NodeID(index), at: .zero, key: cluster.members[index].key, nextTicket: 0)
-      var node = cluster.members[index].node
-      if let bytes = state.nodes[index] {
-        var reader = CanonicalReader(bytes)
-        node = try reader.decode()
-      }
+      var context = makeContext(at: index, state, answers: given)
+      var node: N = try state.members[index].node.map(decode) ?? cluster.members[index].node
       node.step(input, &context)
       if context.alternatives.count > given.count {
         answers += (0..<context.alternatives[given.count]).map { given + [$0] }
         continue
       }
-      found.append(after(context.effects, node, at: index, state))
+      var next = state
+      next.members[index].node = node.canonicalBytes
+      next.members[index].nextTicket = context.nextTicketNumber
+      for effect in context.effects { apply(effect, at: index, &next) }
+      found.append(next)
     }
     return found
   }
 
-  private func after(
-    _ effects: [Effect<S>], _ node: N, at index: Int, _ state: State
-  ) -> State {
-    var next = state
-    next.nodes[index] = bytes(node)
-    for effect in effects {
-      switch effect {
-      case .send(let message, let to): send(message, from: index, to: to, &next)
-      case .broadcast(let message, let all):
-        for to in all { send(message, from: index, to: to, &next) }
-      case .setTimer(let timer, _): next.timers[index].insert(bytes(timer))
-      case .cancelTimer(let timer): next.timers[index].remove(bytes(timer))
-      case .observe, .measure, .byzantine, .write, .deleteRecords: break
+  private func apply(_ effect: Effect<S>, at index: Int, _ state: inout State) {
+    switch effect {
+    case .send(let message, let to): send(message, from: index, to: to, &state)
+    case .broadcast(let message, let all):
+      for to in all { send(message, from: index, to: to, &state) }
+    case .setTimer(let timer, let delay):
+      // All times after the end of the clock are alike.
+      let due = bounds.clock.map { clock in
+        (state.tick...lastTick).first { clock.step * UInt64($0 - state.tick) >= delay }
+          ?? lastTick + 1
       }
+      state.members[index].timers[timer.canonicalBytes] = due ?? 0
+    case .cancelTimer(let timer): state.members[index].timers[timer.canonicalBytes] = nil
+    case .write(let record, let store, let ticket):
+      state.members[index].pending.append(
+        Write(ticket: ticket.number, store: store, record: record.canonicalBytes))
+    case .observe, .measure: break
+    case .byzantine, .deleteRecords: preconditionFailure("the reference model lacks \(effect)")
     }
-    return next
   }
 
   private func send(_ message: S.Message, from index: Int, to: NodeID, _ state: inout State) {
-    let message = Message(from: index, to: Int(to.index), bytes: bytes(message))
-    if bounds.network == .set, state.network.contains(message) { return }
-    state.network.append(message)
-    switch bounds.network {
-    case .set, .bag:
-      state.network.sort {
-        ($0.to, $0.from) < ($1.to, $1.from)
-          || ($0.to, $0.from) == ($1.to, $1.from) && $0.bytes.lexicographicallyPrecedes($1.bytes)
-      }
-    case .fifo:
-      // Only the order on a link matters.
-      let links = Set(state.network.map { [$0.from, $0.to] }).sorted {
-        $0.lexicographicallyPrecedes($1)
-      }
-      state.network = links.flatMap { link in
-        state.network.filter { [$0.from, $0.to] == link }
-      }
+    let message = Message(from: index, to: Int(to.index), bytes: message.canonicalBytes)
+    if bounds.adversary.nodes.contains(to) {
+      if bounds.adversary.isActive { state.overheard.insert(message) }
+      return
     }
+    if bounds.network == .set, state.network.contains(message) { return }
+    let position = state.network.firstIndex { other in
+      if (other.from, other.to) != (message.from, message.to) {
+        return (other.from, other.to) > (message.from, message.to)
+      }
+      return bounds.network != .fifo && message.bytes.lexicographicallyPrecedes(other.bytes)
+    }
+    state.network.insert(message, at: position ?? state.network.count)
   }
 
-  private func bytes(_ value: some Canonical) -> [UInt8] {
-    var writer = CanonicalWriter(capacity: 64)
-    writer.encode(value)
-    return writer.bytes
+  private func decode<Value: Canonical>(_ bytes: Bytes) throws -> Value {
+    var reader = CanonicalReader(bytes)
+    return try reader.decode()
+  }
+}
+
+extension ReferenceCluster where N: Forging {
+  /// Lets the Byzantine node relay, and send what its honest code can send or sign by now.
+  func withAdversary(at index: Int) -> Self {
+    // The node runs alone. All that it sends stays on the links, and its timers fire at any time.
+    var alone = self
+    alone.bounds = ClusterBounds(network: .bag, timers: bounds.timers)
+    alone.bounds.clock = bounds.clock
+    var known: [Set<Message>: [Int: Set<Bytes>]] = [:]
+    var result = self
+    result.forge = { [alone] overheard, tick in
+      let made = try known[overheard]?[tick] ?? alone.honestMessages(at: index, overheard, tick)
+      known[overheard, default: [:]][tick] = made
+      return bounds.adversary.relays ? made.union(overheard.map(\.bytes)) : made
+    }
+    return result
+  }
+
+  private func honestMessages(at index: Int, _ overheard: Set<Message>, _ now: Int) throws
+    -> Set<Bytes>
+  {
+    let first = try (0...now).flatMap { tick in
+      try steps(of: .start(durable: []), at: index, changed(blank) { $0.tick = tick })
+    }
+    let states = try Self.reachable(from: first) { state in
+      var due = state
+      due.members[index].timers = state.members[index].timers.mapValues { _ in 0 }
+      return try overheard.flatMap { try deliver($0, due) } + arrivals(due)
+        + timeouts(at: index, due) + writes(at: index, due)
+        + laterTime(due).filter { $0.tick <= now }
+    }
+    let observed: [S.Message] = try Set(overheard.map(\.bytes)).map(decode)
+    var made = Set<Bytes>()
+    for state in states {
+      var context = makeContext(at: index, state)
+      let node: N = try decode(state.members[index].node ?? [])
+      made.formUnion(node.signableMessages(given: observed, &context).map(\.canonicalBytes))
+      made.formUnion(state.network.map(\.bytes))
+    }
+    return made
   }
 }

@@ -1,10 +1,31 @@
 import Classics
 import ClusterModel
 import Cryptography
+import Determinism
 import Faults
 import Machine
 import ModelChecking
 import Testing
+
+/// Writes to two stores at its first start, and remembers the records that a restart finds.
+private struct Writer: Node {
+  typealias S = RandomProtocol
+  var found: [UInt8] = []
+
+  mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
+    guard case .start(let durable) = input else { return }
+    found = durable.map(\.label)
+    for (label, store) in [1, 0, 1, 1].enumerated() where durable.isEmpty {
+      _ = context.write(RandomMessage(UInt8(label)), to: StoreID(UInt8(store)))
+    }
+  }
+
+  func encode(into writer: inout CanonicalWriter) { writer.encode(found) }
+  init() {}
+  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    found = try reader.decode()
+  }
+}
 
 @Suite("Clusters against the reference model")
 struct ReferenceClusterTests {
@@ -32,6 +53,43 @@ struct ReferenceClusterTests {
     let slow = try ReferenceCluster(cluster: cluster, bounds: bounds).count()
     #expect(try Self.distinct(cluster, bounds) == slow)
     #expect(slow > 50)
+  }
+
+  @Test("A crash keeps the first writes of each store, and faults pay for holes", arguments: 0...2)
+  func stores(faults: Int) throws {
+    var bounds = ClusterBounds(network: .bag)
+    (bounds.crashes, bounds.restarts, bounds.storeFaults) = (2, 2, faults)
+    let cluster = Cluster([.init(group: "node", index: 0, node: Writer(), stores: ["a", "b"])])
+    let slow = try ReferenceCluster(cluster: cluster, bounds: bounds).count()
+    #expect(try Self.distinct(cluster, bounds) == slow)
+    var setting = ClusterSetting(cluster, CryptoProvider(mode: .ideal, seed: 0), bounds) { "\($0)" }
+    setting.propositions = [
+      .init("unordered") { _, node in node.found != node.found.sorted() },
+      .init("all") { _, node in node.found == [0, 1, 2, 3] },
+      .init("oneHole") { _, node in node.found == [0, 3] },
+      .init("twoHoles") { _, node in node.found == [3] },
+    ]
+    var system = ClusterSystem(setting)
+    #expect(system.letters().reduce(0, |) == [0b0010, 0b0110, 0b1110][faults])
+  }
+
+  @Test("Random protocols have the same state count", arguments: [false, true], [false, true])
+  func random(hasAdversary: Bool, hasClock: Bool) throws {
+    var compared = 0
+    for seed in UInt64(1)...(hasClock ? 90 : 40) {
+      var setting = RandomProtocol.setting(
+        seed: seed, hasAdversary: hasAdversary, hasClock: hasClock)
+      (setting.properties, setting.isFair) = ([], seed % 2 == 0)
+      setting.bounds.storeFaults = Int(seed % 3) / 2
+      guard let fast = try RandomProtocol.stateCount(of: ClusterSystem(setting), below: 1_500)
+      else { continue }
+      let reference = ReferenceCluster(
+        cluster: setting.cluster, bounds: setting.bounds, isFair: setting.isFair
+      ).withAdversary(at: setting.cluster.members.count - 1)
+      #expect(try reference.count() == fast, "seed \(seed)")
+      compared += 1
+    }
+    #expect(compared >= 15)
   }
 }
 

@@ -154,12 +154,4 @@ struct SymmetryTests {
     #expect(orders([NodeSet(0..<6)]) == 720)
     #expect(orders([NodeSet(0..<9)]) == 720)
   }
-
-  @Test("A symmetric cluster passes the audit")
-  func passesAudit() {
-    let (_, symmetric) = Self.both(
-      AtomicCommit.makeCluster(managers: 3), ClusterBounds(network: .bag), [NodeSet(0..<3)]
-    ) { $0.properties = AtomicCommit.properties }
-    #expect(SystemAudit(symmetric, limit: 3_000).violations == [])
-  }
 }

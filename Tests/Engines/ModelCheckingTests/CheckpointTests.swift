@@ -76,13 +76,13 @@ struct CheckpointTests {
     }
   }
 
-  @Test("Resuming also preserves the result under reductions")
+  @Test("Resuming also preserves the result under symmetry reduction")
   func reduced() throws {
     for seed in UInt64(1)...30 {
       let program = RandomProgram(seed: seed, processes: 4, isSymmetric: seed % 2 == 0)
-      var options = ReductionTests.options(orders: true, symmetry: true)
+      var options = ReductionTests.options(symmetry: true)
       (options.round, options.batch) = (4, 2)
-      let properties = DepthFirstAndWalkTests.properties
+      let properties = RandomWalkTests.properties
       let plain = try ModelChecker(program).explore(properties, options)
       let (resumed, _) = try Self.explore(program, properties, options, pause: 7)
       #expect(Self.summary(resumed) == Self.summary(plain), "seed \(seed)")

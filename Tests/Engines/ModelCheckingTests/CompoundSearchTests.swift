@@ -17,13 +17,6 @@ struct WeightedGraph: TransitionSystem {
   let letters: [UInt64]
   let edges: [[Edge]]
   var isCompound = false
-  /// The behaviour of the condensed form.
-  enum Condensed { case absent, failing, forgetful, right }
-  var condensedForm = Condensed.absent
-  /// Whether the compound form wrongly omits steps.
-  var misses = false
-  private var isCondensed = false
-  let fairness = [ActionFairness(.weak("WF walk"), actions: [1])]
 
   init(seed: UInt64, states: Int = 30) {
     var stream = RandomStream(seed: seed, name: "lengths", index: 0)
@@ -45,23 +38,10 @@ struct WeightedGraph: TransitionSystem {
     return graph
   }
 
-  var condensed: Self? {
-    if condensedForm == .absent { return nil }
-    var graph = self
-    (graph.isCompound, graph.isCondensed) = (true, true)
-    return graph
-  }
-
   func appendInitialStates(to buffer: inout SuccessorBuffer) { buffer.emit(0, [0, 0, 0]) }
 
   /// A row holds a vertex, the edge being traversed, and the steps left on that edge.
   func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    if isCondensed {
-      if condensedForm == .failing { return buffer.reportFailure() }
-      if condensedForm == .forgetful, row[0] % 3 == 1 { return }
-    } else if isCompound && misses && row[0] % 3 == 1 {
-      return
-    }
     if row[2] > 0 { return emit(Int(row[0]), Int(row[1]), left: row[2] - 1, row, &buffer) }
     for (number, edge) in edges[Int(row[0])].enumerated() {
       if isCompound {
@@ -86,11 +66,6 @@ struct WeightedGraph: TransitionSystem {
   ) -> [Int]? {
     let length = edges[Int(before[0])][ordinal].length
     return [ordinal] + Array(repeating: 0, count: Int(length) - 1)
-  }
-
-  /// Every step takes the fair action, even a compound step that returns to its source.
-  func fairActions(takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>) -> UInt64 {
-    1
   }
 
   func truePropositions(in row: Span<UInt32>) -> UInt64 { letters[Int(row[0])] }
@@ -149,67 +124,6 @@ struct CompoundSearchTests {
     options.limits = SearchLimits(depth: 1)
     let shallow = try ModelChecker(graph).explore([], options)
     #expect(shallow.limit == .depth && shallow.counts.distinct == 1)
-  }
-
-  @Test("The search falls back if the condensed form fails")
-  func failure() throws {
-    for seed in UInt64(1)...50 {
-      var graph = WeightedGraph(seed: seed)
-      let options = Self.options(reduces: true)
-      let baseline = try ModelChecker(graph).explore(Self.properties, options)
-      let property = try TemporalProperty("F a")
-      let outcome = try ModelChecker(graph).checkTemporal(
-        [property], stuttering: .everywhere, options)
-      graph.condensedForm = .failing
-      let again = try ModelChecker(graph).explore(Self.properties, options)
-      #expect(again.properties.map(\.verdict) == baseline.properties.map(\.verdict))
-      #expect(again.counts.distinct == baseline.counts.distinct)
-      let secondOutcome = try ModelChecker(graph).checkTemporal(
-        [property], stuttering: .everywhere, options)
-      #expect(secondOutcome["F a"]?.verdict == outcome["F a"]?.verdict)
-    }
-  }
-
-  @Test("A counterexample is kept if the search for a shorter path misses it")
-  func missed() throws {
-    var longer = 0
-    for seed in UInt64(1)...200 {
-      var graph = WeightedGraph(seed: seed)
-      let single = try ModelChecker(graph).explore(
-        [Self.properties[0]], Self.options(reduces: false))
-      (graph.condensedForm, graph.misses) = (.right, true)
-      let reduced = try ModelChecker(graph).explore(
-        [Self.properties[0]], Self.options(reduces: true))
-      #expect(reduced["no a"]?.verdict == single["no a"]?.verdict, "seed \(seed)")
-      if reduced["no a"]?.verdict == .violated, !reduced.isComplete { longer += 1 }
-    }
-    #expect(longer > 5)
-  }
-
-  @Test("A lasso is reported only if it replays in single steps")
-  func lassos() throws {
-    let properties = try ["F a", "G F b", "G (a -> F b)", "F G !a"].map { try TemporalProperty($0) }
-    var (longest, distrusted) = (0, 0)
-    for seed in UInt64(1)...100 {
-      var graph = WeightedGraph(seed: seed)
-      for property in properties {
-        let single = try ModelChecker(graph).checkTemporal([property], stuttering: .everywhere)
-        for form in [WeightedGraph.Condensed.right, .forgetful] {
-          graph.condensedForm = form
-          let outcome = try ModelChecker(graph).checkTemporal(
-            [property], stuttering: .everywhere, Self.options(reduces: true))
-          let result = try #require(outcome.properties.first)
-          // A form that omits steps may miss a counterexample, but must never invent one.
-          if form == .right || result.verdict == .violated {
-            let expected = single.properties[0].verdict
-            #expect(result.verdict == expected, "\(property.name), seed \(seed)")
-          }
-          if form == .forgetful && !outcome.isReduced { distrusted += 1 }
-          longest = max(longest, result.run?.cycle.count ?? 0)
-        }
-      }
-    }
-    #expect(longest > 10 && distrusted > 10)
   }
 
   @Test("Checkpoints and deadlock checking are rejected")

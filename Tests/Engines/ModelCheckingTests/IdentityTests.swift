@@ -63,11 +63,8 @@ struct IdentityTests {
         let key = mix64(UInt64(number) + 1)
         let pair = Fingerprint128(high: 7, low: key)
         let isNew = round == 0
-        #expect(narrow.contains(key, row.span) == !isNew)
         #expect(narrow.insert(key, row.span) == isNew)
-        #expect(wide.contains(pair, row.span) == !isNew)
         #expect(wide.insert(pair, row.span) == isNew)
-        #expect(rows.contains(key & ~0xFFF, row.span) == !isNew)
         #expect(rows.insert(key & ~0xFFF, row.span) == isNew)
       }
     }

@@ -43,17 +43,6 @@ struct LivenessTests {
     #expect(try Self.check("F G !p", on: two).verdict == .violated)
   }
 
-  @Test("The propositions for quiescence apply only in quiescent states")
-  func atRest() throws {
-    func verdict(_ markedAtRest: [Int]) throws -> Verdict {
-      let graph = ExplicitGraph(successors: [[1], [2], []], marked: [], markedAtRest: markedAtRest)
-      return try Self.check("G F p", on: graph, .everywhere).verdict
-    }
-    #expect(try verdict([]) == .violated)
-    #expect(try verdict([0, 1]) == .violated)
-    #expect(try verdict([2]) == .holds)
-  }
-
   @Test("Peterson's algorithm is mutually exclusive, and starvation-free under fairness")
   func peterson() throws {
     #expect(try Self.check("G !(critical0 & critical1)", on: Peterson()).verdict == .holds)

@@ -29,7 +29,7 @@ struct ParallelSearchTests {
 
   @Test("The result is independent of the number of workers and the round size")
   func sameOnRandomSystems() throws {
-    let properties = DepthFirstAndWalkTests.properties
+    let properties = RandomWalkTests.properties
     for seed in UInt64(1)...60 {
       let system = RandomSystem(
         seed: seed, states: 200, branching: 6, hasConstraint: seed % 2 == 0)

@@ -8,16 +8,14 @@ import Testing
 
 /// Differential tests: each search runs on random systems, and is compared with a naive reference.
 enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
-  /// Breadth-first search in every configuration, depth-first search and iterative deepening.
+  /// Breadth-first search in every configuration.
   case searches
-  /// Every combination of symmetry and partial-order reduction, against the unreduced search.
+  /// Symmetry reduction, against the unreduced search.
   case reductions
   /// Breadth-first search on disk, against the same search in memory.
   case spills
   /// Temporal formulas under weak and strong fairness, against `ReferenceLiveness`.
   case formulas
-  /// Temporal formulas with partial-order reduction, against the unreduced check.
-  case reducedFormulas = "reduced formulas"
 
   var testDescription: String { rawValue }
 
@@ -49,7 +47,6 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
       case .reductions: try Self.reductions(seed, &tally)
       case .spills: try Self.spills(seed, &tally)
       case .formulas: try Self.formulas(seed, &tally)
-      case .reducedFormulas: try Self.reducedFormulas(seed, &tally)
       }
       tally.systems += 1
       seed += 1
@@ -96,9 +93,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
           tally.violated += fast.properties.count { $0.verdict == .violated }
         }
       }
-      if !stops { try depthFirst(system, properties, slow, "seed \(seed)", &tally) }
     }
-    try deepening(system, properties[0], "seed \(seed)", &tally)
   }
 
   /// Compares the counts and paths of a breadth-first search with the reference.
@@ -132,43 +127,6 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
     tally.compare(found.properties.map(\.verdict), right, "\(name), verdicts")
   }
 
-  /// Checks that depth-first search gives the reference's verdicts and counts.
-  private static func depthFirst<System: TransitionSystem>(
-    _ system: System, _ properties: [StateProperty], _ slow: ReferenceSearch<System>,
-    _ name: String,
-    _ tally: inout Tally
-  ) throws {
-    var options = SearchOptions()
-    options.stopsAtViolation = false
-    let deep = try ModelChecker(system).exploreDepthFirst(properties, options)
-    let counts = deep.counts
-    tally.searches += 1
-    tally.compare(
-      [counts.distinct, counts.generated, counts.initial, counts.deadlocks],
-      [slow.counts.distinct, slow.counts.generated, slow.counts.initial, slow.counts.deadlocks],
-      "\(name), depth first, counts")
-    compareVerdicts(deep, properties, slow.deciding, "\(name), depth first", &tally)
-    tally.compare(counts.actions.map(\.taken), slow.taken, "\(name), depth first, steps")
-    tally.compare(deep.isComplete, true, "\(name), depth first, complete")
-    tally.compare(deep.deadlock != nil, slow.deadlock != nil, "\(name), depth first, deadlock")
-  }
-
-  /// Checks that iterative deepening finds a shortest counterexample.
-  private static func deepening(
-    _ system: RandomSystem, _ property: StateProperty, _ name: String, _ tally: inout Tally
-  ) throws {
-    var options = SearchOptions()
-    options.checksDeadlock = false
-    let slow = ReferenceSearch(system, [property], stopsAtViolation: false)
-    let deep = try ModelChecker(system).exploreDeepening([property], options)
-    tally.searches += 1
-    compareVerdicts(deep, [property], slow.deciding, "\(name), deepening", &tally)
-    // A witness does not end the deepening, so its path need not be shortest.
-    if property.quantifier == .sometimes { return }
-    tally.compare(
-      deep.properties[0].path?.rows.count, slow.deciding[0]?.count, "\(name), deepening, length")
-  }
-
   // MARK: Reductions
 
   private static func reductions(_ seed: UInt64, _ tally: inout Tally) throws {
@@ -177,39 +135,34 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
     let program = RandomProgram(
       seed: seed, processes: 2 + Int(random.randomBelow(2)), locals: 2 + Int(random.randomBelow(3)),
       isSymmetric: isSymmetric, rarity: 2 + Int(random.randomBelow(7)))
-    // Properties that read fewer propositions allow more reduction.
     let properties =
       random.randomBelow(4) == 0
       ? properties(&random, propositions: 5) : ReductionTests.properties(&random)
     let slow = ReferenceSearch(program, properties, stopsAtViolation: false)
     let orbits = ReferenceSearch(Quotient(program), properties, stopsAtViolation: false)
-    for (orders, symmetry) in [(false, false), (true, false), (false, true), (true, true)] {
+    for symmetry in [false, true] {
       if symmetry && !isSymmetric { continue }
       let reference = symmetry ? (orbits.counts, orbits.deciding) : (slow.counts, slow.deciding)
       for workers in 1...2 {
-        var options = ReductionTests.options(orders: orders, symmetry: symmetry)
+        var options = ReductionTests.options(symmetry: symmetry)
         options.stateComparison =
           [.fingerprint64, .fingerprint128, .exact][Int(random.randomBelow(3))]
         options.workers = TestPool(count: workers)
         if workers > 1 { (options.round, options.batch) = (8, 3) }
         let less = try ModelChecker(program).explore(properties, options)
-        let name = "seed \(seed), orders \(orders), symmetry \(symmetry), \(workers) workers"
+        let name = "seed \(seed), symmetry \(symmetry), \(workers) workers"
         tally.searches += 1
         tally.violated += less.properties.count { $0.verdict == .violated }
         compareVerdicts(less, properties, slow.deciding, name, &tally)
         if less.deadlock != nil { tally.stuck += 1 }
         tally.compare(less.deadlock != nil, slow.deadlock != nil, "\(name), deadlock")
-        if orders {
-          if less.counts.distinct * 8 < reference.0.distinct * 7 { tally.smaller += 1 }
-          tally.compare(less.counts.distinct <= reference.0.distinct, true, "\(name), fewer")
-        } else {
-          tally.compare(
-            [less.counts.distinct, less.counts.generated, less.counts.depth],
-            [reference.0.distinct, reference.0.generated, reference.0.depth], "\(name), counts")
-          tally.compare(
-            less.properties.map { $0.path?.rows.count }, slow.deciding.map { $0?.count },
-            "\(name), lengths")
-        }
+        if less.counts.distinct * 8 < slow.counts.distinct * 7 { tally.smaller += 1 }
+        tally.compare(
+          [less.counts.distinct, less.counts.generated, less.counts.depth],
+          [reference.0.distinct, reference.0.generated, reference.0.depth], "\(name), counts")
+        tally.compare(
+          less.properties.map { $0.path?.rows.count }, slow.deciding.map { $0?.count },
+          "\(name), lengths")
       }
     }
   }
@@ -233,29 +186,6 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
       compareVerdict(fast, isViolated: slow.hasRun(), "seed \(seed), \(states) states", &tally)
       return
     }
-  }
-
-  private static func reducedFormulas(_ seed: UInt64, _ tally: inout Tally) throws {
-    var random = RandomStream(seed: seed, name: "sweep", index: 3)
-    var formulas = RandomFormula()
-    let property = formulas.property(&random, next: random.randomBelow(8) == 0)
-    let automaton = try automaton(against: property)
-    let program = RandomProgram(
-      seed: seed, processes: 2 + Int(random.randomBelow(2)), locals: 2 + Int(random.randomBelow(2)),
-      rarity: 2 + Int(random.randomBelow(7)))
-    let stuttering: StutteringPolicy = random.randomBelow(2) == 0 ? .inDeadlocks : .everywhere
-    let full = try ModelChecker(program).checkTemporal([property], stuttering: stuttering)
-    let isViolated = full.properties[0].verdict == .violated
-    if let slow = ReferenceLiveness(program, automaton, stuttering) {
-      compareVerdict(full, isViolated: slow.hasRun(), "seed \(seed), all orders", &tally)
-    }
-    let less = try ModelChecker(program).checkTemporal(
-      [property], stuttering: stuttering, ReductionTests.options(orders: true))
-    compareVerdict(less, isViolated: isViolated, "seed \(seed), some orders", &tally)
-    // The formulas have no step propositions, so only the next operator prevents reduction.
-    tally.compare(less.isReduced, !property.usesNext, "seed \(seed), reduced")
-    if !less.isReduced { tally.compare(less.counts, full.counts, "seed \(seed), counts") }
-    if less.counts.distinct < full.counts.distinct { tally.smaller += 1 }
   }
 
   private static func automaton(against property: TemporalProperty) throws -> Automaton {
@@ -288,7 +218,6 @@ struct SystemSweepTests {
       case .reductions: [tally.violated, tally.stuck, tally.smaller]
       case .spills: [tally.violated]
       case .formulas: [tally.violated, tally.held, tally.fair]
-      case .reducedFormulas: [tally.violated, tally.held, tally.smaller]
       }
     for count in seen { #expect(count > 20, "\(tally)") }
   }

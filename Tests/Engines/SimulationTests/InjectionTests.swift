@@ -16,8 +16,9 @@ struct InjectionTests {
       plan.faults.coalitions = [NodeSet(0)]
       plan.schedule = Schedule(steps)
       // Message 7 cannot be forged, and re-signing turns 9 into 11.
-      plan.messageInjector = { attacker, message, _ in
-        message.number == 7 ? nil : message.number == 9 ? ToyMessage(11) : message
+      plan.messageInjector = { wanted, _, _ in
+        let message = wanted.message
+        return message.number == 7 ? nil : message.number == 9 ? ToyMessage(11) : message
       }
       change(&plan)
     }
@@ -64,6 +65,17 @@ struct InjectionTests {
       plan.faults.coalitions = [NodeSet(0), NodeSet(2)]
     }
     #expect(outcome.log(1) == ["0: start", "0: 6 from 2"])
+  }
+
+  @Test("The injector gets the messages that were sent to Byzantine nodes, delivered or not")
+  func overheard() throws {
+    let (outcome, _) = try Self.run([Self.say(4), Self.say(6, to: 2)]) { plan in
+      plan.messageInjector = { wanted, overheard, _ in
+        let expected = wanted.message.number == 4 ? [] : [Envelope<Toy>(.init(5), from: NodeID(1))]
+        return overheard == expected ? wanted.message : nil
+      }
+    }
+    #expect(outcome.log(2) == ["0: start", "0: 6 from 0"])
   }
 
   @Test("A crashed node does not receive the message")

@@ -1,3 +1,4 @@
+import Cryptography
 import Determinism
 import Machine
 import Testing
@@ -35,7 +36,7 @@ struct BehaviourTests {
     #expect(replay.remembered.count == 2)
     let acts: [Behaviour<Mute>.Attack] = [
       .silent(to: nodes), .delay(to: nodes, by: Ticks(7)), .replay(replay),
-      .badSignature(as: nodes), .amnesia, .censor(nodes),
+      .badSignature(as: nodes), .amnesia, .censor(nodes), .equivocate(OverheardMessages()),
     ]
     let behaviours = acts.enumerated().map {
       Behaviour($0.element, number: BehaviourSet($0.offset), from: Ticks(1), until: Ticks(9))
@@ -61,6 +62,19 @@ struct BehaviourTests {
       .amnesia, number: BehaviourSet(0), from: Ticks(5), until: Ticks(8))
     #expect([4, 5, 7, 8].map { behaviour.isActive(at: Ticks($0)) } == [false, true, true, false])
     #expect(Behaviour<Mute>(.amnesia, number: BehaviourSet(0)).isActive(at: .zero))
+  }
+
+  @Test("Only a time window makes the wrapper read the clock", arguments: [Ticks.never, Ticks(9)])
+  func clock(until: Ticks) {
+    var node = ByzantineWrapper(
+      Mute(), behaviours: [Behaviour(.amnesia, number: BehaviourSet(0), until: until)])
+    var context = Context<Nothing>(
+      cryptographer: CryptoProvider(mode: .ideal, seed: 0), costs: CostModel(),
+      choices: .scripted(answers: [], alternatives: []))
+    context.beginExploring()
+    node.step(.start(durable: []), &context)
+    let hasRead = context.hasReadClock
+    #expect(hasRead == (until != .never))
   }
 
   @Test("Twins and coalitions are Byzantine, and a coalition shares its keys")

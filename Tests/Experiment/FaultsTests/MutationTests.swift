@@ -35,9 +35,9 @@ private struct Voter: Forging {
     []
   }
 
-  func signedForInjection(_ message: Voting.Message, _ context: inout Context<Voting>) -> Voting
-    .Message?
-  {
+  func signedForInjection(
+    _ message: Voting.Message, given observed: [Voting.Message], _ context: inout Context<Voting>
+  ) -> Voting.Message? {
     guard case .vote(let ballot, _) = message else { return nil }
     return .vote(ballot, context.sign(ballot, Tag("vote")))
   }
@@ -82,6 +82,22 @@ struct MutationTests {
     let forged = forgedBallots(MessageMutator(chance: .always))
     #expect(Set(forged.map(\.ballot.canonicalBytes)) == Set(expected.map(\.canonicalBytes)))
     #expect(Set(forged.map(\.to)).count == 7)
+  }
+
+  @Test("A node overhears the latest different messages of others, and sorts them")
+  func overheard() {
+    func message(_ round: UInt32) -> Voting.Message { .other(round: round, count: 0, .zero) }
+    func heard(_ rounds: [UInt32]) -> OverheardMessages<Voting> {
+      var overheard = OverheardMessages<Voting>()
+      overheard.record(.received(message(1_000), from: NodeID(0)), at: NodeID(0))
+      for round in rounds {
+        overheard.record(.received(message(round), from: NodeID(1)), at: NodeID(0))
+      }
+      return overheard
+    }
+    #expect(heard([2, 1, 2]).messages == [message(1), message(2)])
+    #expect(heard([2, 1]) == heard([1, 2]))
+    #expect(heard((0..<100).reversed()).messages == (0..<32).map(message))
   }
 
   @Test("The options choose the share, the type and the receivers")

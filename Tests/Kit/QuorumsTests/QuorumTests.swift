@@ -24,7 +24,6 @@ enum Poll: System {
 @Canonical
 struct Voter: CertificateForging {
   let validators: ValidatorSet
-  var votes = VoteCollector<Choice>()
 
   func step(_: Input<Poll>, _: inout Context<Poll>) {}
 
@@ -32,13 +31,20 @@ struct Voter: CertificateForging {
     if case .vote(let vote) = message { vote } else { nil }
   }
 
-  static func certificate(in message: Poll.Message) -> QuorumCertificate<Choice>? {
-    if case .decide(let certificate) = message { certificate } else { nil }
+  static func certificates(in message: Poll.Message) -> [QuorumCertificate<Choice>] {
+    if case .decide(let certificate) = message { [certificate] } else { [] }
   }
 
-  func messages(using certificate: QuorumCertificate<Choice>, _: inout Context<Poll>)
-    -> [Poll.Message]
-  { [.decide(certificate)] }
+  func forgeriesWithoutCertificates(
+    from _: AdversaryKnowledge<Poll>, _ context: inout Context<Poll>
+  )
+    -> Forgeries<Poll>
+  { Forgeries(signableMessages(given: [], &context)) }
+
+  func messages(
+    using certificate: QuorumCertificate<Choice>, from _: AdversaryKnowledge<Poll>,
+    _: inout Context<Poll>
+  ) -> [Poll.Message] { [.decide(certificate)] }
 
   func signableMessages(given _: [Poll.Message], _ context: inout Context<Poll>) -> [Poll.Message] {
     [.vote(context.signed(Choice(value: 1)))]
@@ -120,28 +126,40 @@ struct QuorumTests {
     #expect(votes.tallies.map(\.body.value) == [0, 1])
   }
 
-  @Test func theAdversaryCompletesACertificateWithItsOwnVote() {
-    var adversary = Voter(validators: validators)
-    func overhear(_ message: Poll.Message) -> [Effect<Poll>] {
-      step {
-        adversary.intercept(message, given: [], &$0)
-        return $0.effects
-      }
+  /// The forgeries of replica 0.
+  func forgeries(_ overheard: [Poll.Message], colluders: NodeSet = [NodeID(0)]) -> Forgeries<Poll> {
+    step { context in
+      for node in colluders { context.grantKey(keys[Int(node.index)], of: node, to: NodeID(0)) }
+      return Voter(validators: validators).forgeries(
+        from: AdversaryKnowledge(overheard, colluders: colluders), &context) ?? Forgeries()
     }
-    let others = NodeSet(1..<4)
-    #expect(overhear(.vote(vote(1, by: 3))).isEmpty)
-    #expect(overhear(.vote(vote(0, by: 1))).isEmpty)
+  }
+
+  func signers(_ forgeries: Forgeries<Poll>) -> [[UInt16]] {
+    let certificates = forgeries.messages.flatMap(Voter.certificates)
+    #expect(certificates.allSatisfy(isValid))
+    return certificates.map { $0.signatures.keys.map(\.index) }
+  }
+
+  @Test func theAdversaryCompletesACertificateWithItsOwnVote() {
+    let votes: [Poll.Message] = [.vote(vote(1, by: 3)), .vote(vote(0, by: 1))]
+    #expect(signers(forgeries(votes)) == [])
+    #expect(signers(forgeries(votes + [.vote(vote(1, by: 2))])) == [[0, 2, 3]])
+  }
+
+  @Test func theAdversaryTakesACertificateApart() {
     #expect(
-      overhear(.vote(vote(1, by: 2))) == [
-        .broadcast(.decide(certificate(by: [0, 2, 3])), to: others)
-      ])
-    let received = Poll.Message.decide(certificate(by: [1, 2, 3]))
-    #expect(overhear(received) == [.broadcast(received, to: others)])
+      signers(forgeries([.decide(certificate(by: [1, 2, 3]))]))
+        == [[0, 1, 2], [0, 1, 3], [0, 2, 3], [1, 2, 3]])
+  }
+
+  @Test func colludersPoolTheirSignatures() {
+    #expect(signers(forgeries([.vote(vote(1, by: 3))], colluders: NodeSet(0..<2))) == [[0, 1, 3]])
+    #expect(signers(forgeries([], colluders: NodeSet(0..<3))) == [[0, 1, 2]])
   }
 
   @Test func theAdversaryTriesInvalidCertificates() {
-    let forged = step { Voter(validators: validators).badlySignedMessages(given: [], &$0) }
-      .compactMap(Voter.certificate)
+    let forged = forgeries([]).badlySigned.flatMap(Voter.certificates)
     #expect(forged.map(\.signatures.count) == [1, 4])
     #expect(!forged.contains(where: isValid))
   }

@@ -73,6 +73,41 @@ struct FormulaAnalysisTests {
     #expect(PropertyClass.allCases.filter { seen.contains($0) }.count >= 5, "\(seen)")
   }
 
+  @Test("The syntactic tests err only towards false", arguments: [false, true])
+  func polarity(past: Bool) throws {
+    var (safe, witnessed, neither) = (0, 0, 0)
+    for seed in UInt64(1)...400 {
+      var random = RandomFormulas(seed: seed)
+      let formula = random.formula(size: 7, past: past)
+      let (store, text) = (random.store, random.store.formatFormula(formula))
+      let found = try #require(FormulaAnalysis(formula, in: store)?.propertyClass, "\(text)")
+      if store.isSafety(formula) {
+        safe += 1
+        #expect(found == .safety && store.hasFiniteWitnesses(formula), "\(text)")
+      } else if store.hasFiniteWitnesses(formula) {
+        witnessed += 1
+        #expect(found != .persistence && found != .reactivity, "\(text)")
+      } else {
+        neither += 1
+      }
+    }
+    #expect(min(safe, witnessed, neither) > 20)
+  }
+
+  @Test(
+    "The syntactic tests see through negations",
+    arguments: [
+      ("!F p", true, true), ("F p -> G q", true, true), ("!(p U q)", true, true),
+      ("G (p -> F q)", false, true), ("!F G p", false, true), ("G p <-> q", false, true),
+      ("F G p", false, false), ("G F p -> F q", false, false), ("p U (q W r)", false, false),
+    ])
+  func polarity(text: String, isSafety: Bool, hasFiniteWitnesses: Bool) throws {
+    var store = FormulaStore()
+    let formula = try Vectors.formula(text, into: &store)
+    #expect(store.isSafety(formula) == isSafety)
+    #expect(store.hasFiniteWitnesses(formula) == hasFiniteWitnesses)
+  }
+
   @Test(
     "Decides stutter invariance",
     arguments: [

@@ -42,6 +42,18 @@ struct PropertyParserTests {
     #expect(book.diagnostics == [] && book.all.map(\.name) == ["A"])
   }
 
+  @Test(
+    "A formula that only awaits the fact that creates its instance is refused",
+    arguments: [
+      ("forall x: F q(x)", true), ("forall x: F u(x)", true), ("forall x: F (q(x) | u(x))", true),
+      ("forall x in 0..3: F q(x)", false), ("forall x: G (u(x) -> F q(x))", false),
+    ])
+  func cannotFail(formula: String, isRefused: Bool) {
+    let file = PropertyFile<ToyProjection>(SourceText(name: "toy", text: "property A = " + formula))
+    #expect(file.diagnostics.count == (isRefused ? 1 : 0), "\(file.diagnostics)")
+    #expect("\(file.diagnostics)".contains("so it cannot fail") == isRefused)
+  }
+
   @Test("A definition adds its offset to a constant argument")
   func constantOffset() throws {
     let text = "define d(a) = q(a + 1)\nproperty A = G d(3)\nproperty B = G q(4)"

@@ -66,22 +66,13 @@ struct ModelListTests {
   }
 
   @Test(
-    "All exhaustive searches agree, and random walks never contradict them",
+    "Random walks never contradict the exhaustive search",
     arguments: ["peterson", "alternating-bit"])
   func searches(name: String) throws {
     let entry = try #require(Models.all.first { $0.name == name })
     for variant in entry.variants {
       var request = Self.request(entry, variant, entry.bounds.map(\.range.lowerBound))
       let broad = try entry.run(request)
-      for search in [ModelCheckRequest.Search.dfs, .iddfs] {
-        request.search = search
-        let other = try entry.run(request)
-        for (mine, theirs) in zip(broad.properties, other.properties) {
-          // Iterative deepening stops at a violation, so other properties stay inconclusive.
-          let isOpen = search == .iddfs && theirs.verdict == .inconclusive
-          #expect(mine.verdict == theirs.verdict || isOpen, "\(variant.name) \(mine.name)")
-        }
-      }
       request.search = .random
       let walked = try entry.run(request)
       #expect(!walked.isComplete)

@@ -44,7 +44,6 @@ struct ModelTests {
 
   @Test("Symmetry reduction applies to the resource managers")
   func symmetry() throws {
-    #expect(SystemAudit(TwoPhaseCommit(managers: 4, isSymmetric: true)).violations == [])
     let few = try ModelChecker(TwoPhaseCommit(managers: 5, isSymmetric: true)).explore()
     #expect(few.counts.distinct == 314)
   }
@@ -64,19 +63,6 @@ struct ModelTests {
     #expect(try Self.failedProperties(stuck) == ["EverybodyEats", "NoDeadlock", "SomebodyEats"])
   }
 
-  @Test("Partial-order reduction saves states and preserves verdicts", arguments: 2...4)
-  func independence(managers: Int) throws {
-    let model = TwoPhaseCommitBag(managers: managers)
-    #expect(SystemAudit(model).violations == [])
-    var options = SearchOptions()
-    options.checksDeadlock = false
-    let whole = try ModelChecker(model).explore(model.stateProperties, options)
-    options.usesPartialOrderReduction = true
-    let part = try ModelChecker(model).explore(model.stateProperties, options)
-    #expect(part.counts.distinct < whole.counts.distinct)
-    #expect(part.properties.map(\.verdict) == whole.properties.map(\.verdict))
-  }
-
   @Test("Peterson's algorithm gives mutual exclusion, and needs fairness for progress")
   func peterson() throws {
     #expect(try Self.failedProperties(Peterson()) == [])
@@ -86,7 +72,6 @@ struct ModelTests {
 
   @Test("The alternating bit detects duplicates", arguments: 1...3)
   func alternatingBit(capacity: Int) throws {
-    #expect(SystemAudit(AlternatingBit(capacity: capacity)).violations == [])
     #expect(try Self.failedProperties(AlternatingBit(capacity: capacity)) == [])
     let weak = AlternatingBit(capacity: capacity, channels: .weak)
     #expect(try Self.failedProperties(weak) == ["Progress"])
@@ -98,7 +83,6 @@ struct ModelTests {
   func tokenRing() throws {
     for machines in 4...5 {
       let model = TokenRing(machines: machines)
-      #expect(SystemAudit(model).violations == [])
       #expect(try Self.failedProperties(model) == [])
       let few = TokenRing(machines: machines, values: machines - 2)
       #expect(try Self.failedProperties(few) == ["Stabilises"])

@@ -64,7 +64,7 @@ struct ThreePhaseReplicaTests {
       choices: .scripted(answers: [], alternatives: []))
     func injected(_ message: ThreePhaseMessage, by sender: Int) throws -> ThreePhaseMessage {
       context.beginStep(as: NodeID(sender), at: .zero, key: members[sender].key, nextTicket: 0)
-      return try #require(members[sender].node.signedForInjection(message, &context))
+      return try #require(members[sender].node.signedForInjection(message, given: [], &context))
     }
     let message = ThreePhaseMessage(
       phase: .commit, slot: 0, digest: Self.digest, payload: Self.payload)

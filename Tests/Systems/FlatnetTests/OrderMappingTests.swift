@@ -56,7 +56,7 @@ struct OrderMappingTests {
   func modelCheck(variant: String, verdict: Verdict) throws {
     let scenario = try FlatnetTests.scenario(
       "n: 2\nf: 0\nvariant: \(variant)\nparameters: {intents: 1, targets: node 1}\n"
-        + "check: {timers: {issue: 1, cut: 1}}")
+        + "check: {timers: {issue: 1, cut: 1}, clock: frozen}")
     let request = ModelCheckRequest(
       variant: "repaired", bounds: [], properties: ["Spec:MtorOrder"],
       walks: RandomWalks(seed: .standard, walks: 1, steps: 1))

@@ -136,7 +136,6 @@ struct ToyNode: PBFTNode {
   }
 
   static func command(in message: Toy.Message) -> Toy.Command? { nil }
-  static func commandsBySlot(given observed: [Toy.Message]) -> [[Toy.Command]]? { nil }
 }
 
 extension SystemEntry {

@@ -155,12 +155,4 @@ struct CounterTests {
     let record = try run(Self.faultyNetwork + "liveness: {after: 500 ms}")
     #expect(names(in: record) { $0 != .holds } == [])
   }
-
-  @Test(
-    "An adversary that could not know the requests is refused",
-    arguments: ["{}", "{count: 2, mix: {read: 1}, load: {model: closed, commands: 1, think: 1 s}}"])
-  func unknownRequests(clients: String) {
-    let file = load("clients: \(clients)\ncheck: {byzantine: {nodes: 0}}")
-    #expect(file.diagnostics.map(\.code) == ["system-check"])
-  }
 }

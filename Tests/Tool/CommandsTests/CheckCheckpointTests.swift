@@ -34,8 +34,9 @@ struct CheckCheckpointTests {
       (["three-phase-forks", "--case", "two-of-four"], ["200", "3000"], ["--states", "5000"]),
       (
         [
-          "noc-pipeline-large", "--case", "crashed-backup-1", "--reduce", "none", "--property",
-          "S1",
+          "noc-pipeline-large", "--case", "view-change", "--reduce", "none", "--property", "S1",
+          "--set", "check.byzantine={}", "--set", "parameters.askAll=true", "--set",
+          "check.network=set", "--bounds", "crash=1,restart=1", "--set", "check.crashing=replica 2",
         ], ["200", "3000"],
         ["--states", "5000"]
       ),
@@ -65,7 +66,7 @@ struct CheckCheckpointTests {
       }
       let words = Self.commit + ["Consistent"]
       expect(words + ["--resume", folder], .badInput, "no-checkpoint")
-      expect(words + ["--checkpoint", folder, "--search", "dfs"], .usage, "not-checkpointed")
+      expect(words + ["--checkpoint", folder, "--search", "random"], .usage, "not-checkpointed")
       expect(
         ["philosophers", "--property", "SomebodyEats", "--checkpoint", folder], .usage,
         "not-checkpointed")

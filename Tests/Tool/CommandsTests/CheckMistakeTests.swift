@@ -34,7 +34,7 @@ struct CheckMistakeTests {
       ("check: {with: {n: 3}}", "small.yaml:8:19: error: ", "too-few-replicas"),
       ("check: {budgets: {crash: 32}}", "small.yaml:8:26: error: ", "out-of-range"),
       ("check: {timers: 32}", "small.yaml:8:17: error: ", "out-of-range"),
-      ("check: {time: {ticks: 3}}", "small.yaml:8:15: error: ", "not-explored"),
+      ("check: {time: {ticks: 3}}", "small.yaml:8:9: error: ", "unknown-field"),
       ("check: {expect: {distinct: -1}}", "small.yaml:8:28: error: ", "out-of-range"),
       (
         "check: {expect: {Agreement: {verdict: violated, steps: -3}}}", "small.yaml:8:56: error: ",
@@ -89,7 +89,7 @@ struct CheckMistakeTests {
     let open = try alone("check: {expect: {distinct: 3}}", "--states", "1")
     #expect(open.exit == .inconclusive && open.output.contains("not known"))
     let fork = ["three-phase-forks", "--case", "one-of-three"]
-    #expect(Self.check(fork + ["--search", "dfs"]).exit == .met)
+    #expect(Self.check(fork + ["--search", "random"]).exit == .met)
     let steps = Self.check(
       fork + ["--set", "check.expect={Agreement: {verdict: violated, steps: 7}}"])
     #expect(steps.exit == .unmet && steps.output.contains("Agreement.steps"))
@@ -101,7 +101,7 @@ struct CheckMistakeTests {
       ["philosophers", "--set", "n=4"], ["philosophers", "--case", "x"],
       ["philosophers", "--walks", "5"], ["philosophers", "--steps", "5"],
       ["philosophers", "--seed", "5"], ["philosophers", "--checkpoint-every", "1 min"],
-      ["philosophers", "--explore", "--search", "dfs"],
+      ["philosophers", "--explore", "--search", "random"],
       ["three-phase-forks", "--case", "two-of-four", "--explore", "--reduce", "por"],
     ])
   func idle(words: [String]) {

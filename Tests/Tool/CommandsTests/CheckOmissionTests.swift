@@ -25,7 +25,7 @@ struct CheckOmissionTests {
 
   @Test("Counts are compared under the scenario's own reduction")
   func counts() throws {
-    let text = "check: {reduce: por, expect: {distinct: 1, NoTwo: violated}}"
+    let text = "properties: [NoTwo]\ncheck: {reduce: por, expect: {distinct: 1, NoTwo: violated}}"
     #expect(try check(text).exit == .unmet)
     let other = try check(text, "--reduce", "none")
     #expect(other.exit == .met && other.errors.contains("'check.expect.distinct' is skipped"))
@@ -33,8 +33,6 @@ struct CheckOmissionTests {
 
   @Test("An expectation that no search can decide is refused")
   func expectations() throws {
-    let timed = try check("check: {expect: {SummaryRate: violated}}", base: "system: nocturne\n")
-    #expect(timed.exit == .badInput && timed.errors.contains("needs a timer"), "\(timed)")
     #expect(try check("", "--set", "expect={Agreement: violated}").exit == .badInput)
     let unlisted = "properties: [Agreement]\ncheck: {expect: {NoTwo: violated}}"
     #expect(try check(unlisted).exit == .badInput)
@@ -55,20 +53,22 @@ struct CheckOmissionTests {
 
   @Test("A case without the chosen property is skipped")
   func missingProperty() throws {
-    let cases = "cases: [{name: a, set: {properties: [NoTwo]}}, {name: b}]"
+    let cases = """
+      check: {timers: 0, clock: frozen}
+      cases: [{name: a, set: {properties: [NoTwo]}}, {name: b}]
+      """
     let answer = try check(cases, "--property", "Agreement")
     #expect(answer.exit == .met && answer.errors.contains("case 'a' is skipped"))
     #expect(try check(cases, "--property", "Absent").exit == .badInput)
   }
 
-  @Test("A weakened adversary is stated as a premise", arguments: [1, 2])
-  func weakenedAdversary(clients: Int) {
+  @Test("A weakened adversary is stated")
+  func weakenedAdversary() {
     let answer = nocturne([
-      "check", "noc-pipeline-large", "--case", "forging-backup-2", "--reduce", "none", "--states",
-      "5",
-      "--property", "Agreement", "--set", "clients.count=\(clients)",
+      "check", "noc-pipeline-large", "--case", "byzantine-primary", "--reduce", "none", "--states",
+      "500", "--property", "Agreement",
     ])
-    #expect(answer.output.contains("only the first requests") == (clients == 2), "\(answer)")
+    #expect(answer.output.contains("nothing was forged for a later slot"), "\(answer)")
   }
 
   @Test("The last line names the page with the counterexample")

@@ -70,7 +70,7 @@ struct CheckPrefixTests {
 
   @Test("A proof names its prefix, and a lost message does not arrive")
   func proof() throws {
-    let text = Self.twins + "check: {prefix: [lose: {to: 2}, crash: 2]}"
+    let text = Self.twins + "check: {timers: 0, clock: frozen, prefix: [lose: {to: 2}, crash: 2]}"
     let output = try check(text, "--property", "Agreement").check.output
     #expect(output.contains("verdict: Agreement holds"), "\(output)")
     #expect(output.contains("1 proved after the prefix") && output.contains("begins with the"))
@@ -80,16 +80,16 @@ struct CheckPrefixTests {
 
   @Test(
     "The budgets apply after the prefix, and its obligations stay open",
-    arguments: [(0, "violated"), (1, "holds")])
+    arguments: [(0, "inconclusive"), (1, "holds")])
   func liveness(retries: Int, verdict: String) throws {
-    let (answer, run) = try check(
+    let (answer, _) = try check(
       Self.alone + """
         check:
+          clock: frozen
           prefix: [lose: {}, timer: {node: client 0, name: retry}, lose: {}, crash: 0, restart: 0]
           timers: {retry: \(retries)}
-        """, "--property", "L1", retries == 0 ? "--save" : "--verbose")
+        """, "--property", "L1", "--verbose")
     #expect(answer.output.contains("verdict: L1 \(verdict)"), "\(answer)")
-    #expect(run == nil || run?.exit == .met, "\(run as Any)")
   }
 
   @Test("'until' stops at the step that makes it true")
@@ -123,9 +123,12 @@ struct CheckPrefixTests {
     #expect(answer.errors.contains(reason), "\(answer.errors)")
   }
 
-  @Test("Hints are refused")
-  func hints() throws {
-    let answer = try check(Self.alone + "check: {prefix: [run: {}]}", "--reduce", "hints").check
+  @Test("Symmetry reduction is refused")
+  func symmetry() throws {
+    let answer = nocturne([
+      "check", "three-phase-forks", "--case", "three-votes-of-four", "--reduce", "symmetry",
+      "--set", "check.prefix=[run: {}]",
+    ])
     #expect(answer.exit == .badInput && answer.errors.contains("the only reduction"))
   }
 }

@@ -12,7 +12,7 @@ enum CheckRepetition {
       "two-phase-commit", "--bounds", "managers=6", "--reduce", "symmetry", "--property",
       "AllCommit",
     ],
-    ["two-phase-commit-bag", "--bounds", "managers=4", "--reduce", "por"],
+    ["atomic-commit", "--bounds", "managers=3", "--reduce", "por"],
     ["atomic-commit", "--bounds", "managers=4", "--variant", "bag"],
     ["philosophers", "--bounds", "seats=10", "--property", "NoDeadlock"],
     ["paxos", "--bounds", "ballots=2", "--variant", "one-promise"],

@@ -19,10 +19,11 @@ struct CheckReportTests {
     quorum: 2
     unsafe: true
     parameters: {slots: 1, payload: 8 B, payloads: 2}
+    check: {timers: 0, clock: frozen}
     cases:
       - {name: safe}
       - name: fork
-        set: {check.byzantine: {nodes: replica 0}, check.expect: {Agreement: violated}}
+        set: {properties: [Agreement], check.byzantine: {nodes: replica 0}, check.expect: {Agreement: violated}}
       - {name: tiny, set: {n: 1, quorum: 1}}
     """
 
@@ -71,9 +72,10 @@ struct CheckReportTests {
     #expect(limited.output.contains(/safe +UNDECIDED/) && limited.output.contains(/tiny +yes/))
     let undecided = "- {name: short, set: {check.limits.states: 10}}"
     #expect(try check("--no-expect", extraCase: undecided).exit == .unmet)
-    let refused = try check(extraCase: "- {name: timed, set: {check.time: {ticks: 3}}}")
+    let mixed = "{check.byzantine: {nodes: 1}, byzantine: [{nodes: 0, behaviours: [silent]}]}"
+    let refused = try check(extraCase: "- {name: both, set: \(mixed)}")
     #expect(
-      refused.exit == .badInput && refused.output.contains(/timed +UNDECIDED +0 +not searched/))
+      refused.exit == .badInput && refused.output.contains(/both +UNDECIDED +0 +not searched/))
   }
 
   @Test("No unfinished case is omitted for lack of room")

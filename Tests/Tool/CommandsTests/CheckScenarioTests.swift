@@ -6,19 +6,20 @@ import Testing
 
 @Suite("Checks of scenarios")
 struct CheckScenarioTests {
-  /// A scenario with one slot, three replicas and quorums of two, followed by `more`.
+  /// One slot, three replicas, quorums of two and no timeouts, followed by `more`.
   private static func scenario(_ more: String) -> String {
-    """
-    name: small
-    system: three-phase
-    n: 3
-    f: 0
-    quorum: 2
-    unsafe: true
-    parameters: {slots: 1, payload: 8 B, payloads: 2}
-    \(more)
+    let fields = more.contains("check: {") ? more : more + "\ncheck: {}"
+    return """
+      name: small
+      system: three-phase
+      n: 3
+      f: 0
+      quorum: 2
+      unsafe: true
+      parameters: {slots: 1, payload: 8 B, payloads: 2}
+      \(fields.replacing("check: {", with: "check: {timers: 0, ").replacing(", }", with: "}"))
 
-    """
+      """
   }
 
   private static func check(
@@ -33,67 +34,51 @@ struct CheckScenarioTests {
   private static let twins =
     "byzantine: [{nodes: replica 0, behaviours: [{kind: twins, side: [replica 2]}]}]"
 
-  @Test(
-    "The ledger passes a search with hints, and its mutants' counterexamples replay"
-  )
+  /// The arguments of a search in which the first of three replicas is a silent primary.
+  static let viewChange =
+    ["check", "noc-pipeline-large", "--case", "view-change"]
+    + ["n=3", "f=0", "quorum=2", "unsafe=true"].flatMap { ["--set", $0] }
+
+  @Test("The ledger passes a search, and its mutants' counterexamples replay")
   func pipeline() throws {
-    let words = ["check", "noc-pipeline-large", "--case", "silent-primary", "--reduce", "hints"]
-    let one = words + ["--set", "clients.count=1"]
-    let held = nocturne(one)
+    let one = Self.viewChange
+    let names = ["S1", "S2", "S2f", "Agreement", "L1"]
+    let held = nocturne(one + names.flatMap { ["--property", $0] })
     #expect(held.exit == .met, "\(held.errors)")
-    for name in ["S1", "S2", "S2f", "Agreement", "L1"] {
-      #expect(held.output.contains("verdict: \(name) not-found"), "\(name)")
+    for name in names {
+      #expect(held.output.contains("verdict: \(name) holds"), "\(name)")
     }
-    #expect(held.output.contains("this is no proof"))
     let folder = try TemporaryFolder()
     let saved = folder.path + "/saved.yaml"
     let found = nocturne(
       one + ["--set", "mutant=finalAtOneAnchor", "--property", "S2f", "--save", saved])
     #expect(
-      found.exit == .unmet && found.output.contains("others may be shorter"), "\(found.errors)")
+      found.exit == .unmet && found.output.contains("none is shorter"), "\(found.errors)")
     let repeated = nocturne(["run", saved, "--quiet", "--out", folder.path + "/results"])
     #expect(repeated.exit == .met && repeated.output.contains("S2f violated"), "\(repeated.errors)")
     // The primary's forgeries contain requests that clients have signed.
-    let forked = nocturne([
-      "check", "noc-pipeline-large", "--case", "forging-primary", "--reduce", "hints", "--set",
-      "mutant=quorumOffByOne", "--set", "clients.count=1", "--property", "Agreement", "--save",
-      saved,
-    ])
-    #expect(forked.exit == .unmet && forked.output.contains("a run of 8 steps"))
+    let forked = nocturne(["check", "noc-pipeline", "--case", "small-quorum", "--save", saved])
+    #expect(forked.exit == .met && forked.output.contains("Agreement violated"))
     let fork = nocturne(["run", saved, "--quiet", "--out", folder.path + "/results"])
     #expect(fork.exit == .met && fork.output.contains("Agreement violated"), "\(fork.errors)")
     let unsigned = nocturne(["run", saved, "--seed", "1"])
     #expect(unsigned.exit == .badInput && unsigned.errors.contains("cannot forge"))
-    // With a tight limit, the counterexample may not be the shortest.
-    let longer = nocturne([
-      "check", "noc-pipeline-large", "--case", "forging-primary", "--reduce", "hints", "--set",
-      "mutant=quorumOffByOne", "--set", "clients.count=1", "--property", "Agreement", "--states",
-      "400",
-    ])
-    #expect(longer.exit == .unmet && longer.output.contains("steps; others may be shorter"))
-    // A Byzantine backup may vote for a correct proposal and sign its outcome.
-    let voted = nocturne([
-      "check", "noc-pipeline-large", "--case", "forging-backup", "--reduce", "hints", "--set",
-      "mutant=showBeforeDurable", "--property", "S2", "--save", saved,
-    ])
-    #expect(voted.output.contains("a run of 13 steps"), "\(voted.errors)")
-    let shown = nocturne(["run", saved, "--quiet", "--out", folder.path + "/results"])
-    #expect(shown.exit == .met && shown.output.contains("S2 violated"), "\(shown.errors)")
     let mistaken = nocturne(one + ["--set", "check.timers={retyr: 1}"])
     #expect(mistaken.exit == .badInput && mistaken.errors.contains("did you mean 'retry'"))
   }
 
-  @Test("A Byzantine behaviour is explored with hints, and its counterexample replays")
+  @Test("A Byzantine behaviour is explored, and its counterexample replays")
   func forgedReceipt() throws {
     let folder = try TemporaryFolder()
     let saved = folder.path + "/saved.yaml"
-    let attacker = "byzantine=[{nodes: replica 3, behaviours: [forgeReceipt]}]"
-    let found = nocturne([
-      "check", "noc-pipeline-large", "--case", "silent-backup", "--reduce", "hints", "--set",
-      "check.byzantine={}", "--set", attacker, "--bounds", "views=1,timers=0", "--property", "S2",
-      "--set", "mutant=believeOneWord", "--save", saved,
-    ])
-    #expect(found.output.contains("a run of 17 steps"), "\(found.errors)")
+    let attacker = "byzantine=[{nodes: replica 1, behaviours: [forgeReceipt]}]"
+    let found = nocturne(
+      [
+        "check", "noc-pipeline-large", "--case", "byzantine-primary", "--reduce", "none", "--set",
+        "check.byzantine={}", "--set", attacker, "--property", "S2", "--set",
+        "mutant=believeOneWord", "--save", saved,
+      ] + FabricationTests.pair)
+    #expect(found.output.contains("a run of 10 steps"), "\(found.errors)")
     let run = nocturne(["run", saved, "--quiet", "--out", folder.path + "/results"])
     #expect(run.exit == .met && run.output.contains("S2 violated"), "\(run.errors)")
   }
@@ -102,11 +87,8 @@ struct CheckScenarioTests {
   func ended() throws {
     let folder = try TemporaryFolder()
     let saved = folder.path + "/saved.yaml"
-    let found = nocturne([
-      "check", "noc-pipeline-large", "--case", "silent-primary", "--reduce", "hints", "--set",
-      "mutant=neverViewChange", "--property", "L1", "--save", saved,
-    ])
-    #expect(found.exit == .unmet && found.output.contains("nothing happens"), "\(found.errors)")
+    let found = nocturne(["check", "noc-operators", "--case", "neverRetry", "--save", saved])
+    #expect(found.exit == .met && found.output.contains("nothing happens"), "\(found.errors)")
     let run = nocturne(["run", saved, "--quiet", "--out", folder.path + "/results"])
     #expect(run.exit == .met && run.output.contains("L1 presumably-violated"), "\(run.errors)")
   }
@@ -134,8 +116,8 @@ struct CheckScenarioTests {
     #expect(run.output.contains("verdict: Agreement violated"))
     let text = String(decoding: try FileSystem.content(of: saved), as: UTF8.self)
     #expect(text.contains("none has fewer steps"))
-    // `check` overwrites only its own file. A depth-first run is not called the shortest.
-    #expect(nocturne(words + ["--search", "dfs"]).exit != .usage)
+    // `check` overwrites only its own file. A random walk is not called the shortest.
+    #expect(nocturne(words + ["--search", "random"]).exit != .usage)
     let other = String(decoding: try FileSystem.content(of: saved), as: UTF8.self)
     #expect(other.contains("others may have fewer steps"))
     #expect(nocturne(["check", path, "--save", path]).exit == .usage)
@@ -242,6 +224,7 @@ struct CheckScenarioTests {
       n: 1
       f: 0
       clients: {count: 1, load: {rate: 1/s, commands: 1}}
+      check: {timers: 0, clock: frozen}
 
       """
     let folder = try TemporaryFolder()
@@ -266,7 +249,6 @@ struct CheckScenarioTests {
   @Test(
     "An unsupported scenario gets a diagnostic",
     arguments: [
-      ("check: {time: {ticks: 3}}", "not-explored"),
       ("check: {symmetry: [replica 4]}", "unknown-node"),
       ("check: {budgets: {drop: 32}}", "out-of-range"),
       ("check: {byzantine: {nodes: replica 1}}\n\(twins)", "not-explored"),
@@ -280,33 +262,25 @@ struct CheckScenarioTests {
   @Test("Liveness is inconclusive if the last view's primary is faulty")
   func lastPrimary() throws {
     func answer(_ more: String...) -> Answer {
-      nocturne(
-        [
-          "check", "noc-pipeline-large", "--case", "silent-primary", "--reduce", "hints",
-          "--no-expect",
-        ]
-          + ["--set", "clients.count=1", "--property", "L1"] + more)
+      nocturne(Self.viewChange + ["--no-expect", "--property", "L1"] + more)
     }
     let second = answer()
-    #expect(
-      second.output.contains("L1 not-found")
-        && second.output.contains("a correct primary, replica 1"))
+    #expect(second.output.contains("L1 holds"))
     let first = answer("--set", "check.views=1")
     #expect(first.exit == .inconclusive && first.output.contains("L1 inconclusive"))
-    #expect(first.output.contains("replica 0 is not correct"))
+    #expect(first.output.contains("a limit has cut a run"))
     // A safety violation stands, because no further view could repair it.
     let broken = nocturne([
-      "check", "noc-pipeline-large", "--case", "silent-primary", "--reduce", "hints", "--no-expect",
+      "check", "noc-pipeline", "--case", "one-view", "--no-expect", "--property", "Silence",
       "--set",
-      "clients.count=1", "--set", "check.views=1", "--property", "Silence", "--set",
       "formulas.Silence='G !(exists c: submitted(command: c)) & F healed'",
     ])
     #expect(broken.exit == .unmet && broken.output.contains("Silence violated"), "\(broken)")
     // A primary that may stay down is faulty too.
     let crashed = answer(
       "--set", "check.byzantine={}", "--set", "check.budgets.crash=1", "--set", "check.views=1",
-      "--set", "check.crashing=replica 0")
-    #expect(crashed.exit == .inconclusive && crashed.output.contains("replica 0 is not correct"))
+      "--set", "check.crashing=replica 0", "--set", "n=2")
+    #expect(crashed.exit == .inconclusive && crashed.output.contains("L1 inconclusive"))
   }
 
   @Test("Symmetry reduction explores fewer states, and refuses nodes that differ")
@@ -338,7 +312,7 @@ struct CheckScenarioTests {
       (["--bounds", "timer=1"], "bad-bound"), (["--bounds", "timers=x"], "bad-bound"),
       (["--property", "Agrement"], "no-such-property"),
       (["--reduce", "symmetry"], "no-such-reduction"),
-      (["--reduce", "por", "--search", "dfs"], "no-such-reduction"),
+      (["--reduce", "por", "--search", "random"], "no-such-reduction"),
     ] {
       let folder = try TemporaryFolder()
       let path = folder.path + "/small.yaml"

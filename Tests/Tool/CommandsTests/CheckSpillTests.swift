@@ -68,8 +68,8 @@ struct CheckSpillTests {
         let found = Self.check(words + ["--spill", folder])
         #expect(found.exit == exit && found.errors.contains("[\(code)]"), "\(found)")
       }
-      expect(Self.commit + ["--search", "dfs"], .usage, "not-spilled")
-      expect(["two-phase-commit-bag", "--reduce", "por"], .usage, "not-spilled")
+      expect(Self.commit + ["--search", "random"], .usage, "not-spilled")
+      expect(["atomic-commit", "--reduce", "por"], .usage, "not-spilled")
       expect(["philosophers", "--property", "SomebodyEats"], .usage, "not-spilled")
       for option in ["--checkpoint", "--resume"] {
         #expect(Self.check(Self.commit + [option, folder, "--spill", folder]).exit == .usage)

@@ -100,7 +100,7 @@ struct CheckTests {
   }
 
   @Test(
-    "Every search names the limit that came first", arguments: ["bfs", "dfs", "iddfs", "random"],
+    "Every search names the limit that came first", arguments: ["bfs", "random"],
     ["states", "depth", "memory"])
   func partial(search: String, limit: String) {
     // Random walks store no states.

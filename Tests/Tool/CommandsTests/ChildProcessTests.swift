@@ -14,7 +14,7 @@ final class ChildProcessTests {
     folder = try TemporaryFolder()
     scenario = try folder.file(
       "child.yaml",
-      "name: child\nsystem: child\nn: 3\nseeds: 1..30\nformulas: {Small: 'G !done(number: 8)'}\nproperties: [Small]"
+      "name: child\nsystem: child\nn: 3\nseeds: 1..30\nformulas: {Small: 'G !done(number: 8)'}\nproperties: [Small]\ncheck: {clock: frozen}"
     )
   }
 

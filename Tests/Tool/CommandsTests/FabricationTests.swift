@@ -13,6 +13,24 @@ struct FabricationTests {
     return (exit, console.output + console.errors)
   }
 
+  /// The arguments of a search of one view, in which `replica` forges messages.
+  static func forging(_ replica: Int, _ closure: String, reduction: String = "none") -> [String] {
+    [
+      "check", "noc-pipeline-large", "--case", "byzantine-primary", "--reduce", reduction, "--set",
+      "check.byzantine={nodes: replica \(replica), closure: {slots: 1, \(closure)}}",
+    ]
+  }
+
+  /// Shrinks the cluster to two replicas, which must both vote.
+  static let pair = ["n=2", "f=1", "quorum=2", "unsafe=true"].flatMap { ["--set", $0] }
+  static let checkpoints = ["--set", "parameters={window: 2, checkpoint: 1}"]
+  static let attackers = [
+    "primary": forging(0, "perTypeViewSlot: 3"),
+    "backup": forging(3, "perTypeViewSlot: 2") + checkpoints,
+    "state": forging(3, "types: [STATE]", reduction: "por") + checkpoints,
+    "voter": forging(1, "types: [PREPARE, COMMIT, OUTCOME]") + pair,
+  ]
+
   @Test(
     "A mutant accepts a forgery, and the shortest counterexample replays",
     arguments: [
@@ -20,31 +38,39 @@ struct FabricationTests {
       ("countWordsTwice", "primary", "S2", 2),
       ("skipWordSignature", "primary", "S2", 2),
       ("skipProofSignatures", "primary", "S2f", 1),
-      ("slotsUncertified", "backup", "Agreement", 2),
-      ("staleCheckpointAccepted", "backup", "S4", 12),
-      ("skipOutcomePath", "backup", "S2f", 18),
-      ("summaryPerRequest", "backup", "SummaryRate", 1),
+      ("slotsUncertified", "backup", "Agreement", 4),
+      ("staleCheckpointAccepted", "state", "S4", 16),
+      ("skipOutcomePath", "voter", "S2f", 7),
+      ("showBeforeDurable", "voter", "S2", 6),
+      ("summaryPerRequest", "backup", "SummaryRate", 3),
     ])
   func acceptsForgery(mutant: String, attacker: String, breaks: String, steps: Int) throws {
-    try Self.expectForgeryAccepted(mutant, attacker, breaks, steps)
-  }
-
-  /// Expects `check` to find a violation of `steps` steps, and `run` to reproduce it.
-  static func expectForgeryAccepted(
-    _ mutant: String, _ attacker: String, _ breaks: String, _ steps: Int?
-  ) throws {
     let folder = try TemporaryFolder()
     let saved = folder.path + "/saved.yaml"
+    let words = try #require(Self.attackers[attacker])
     let found = Self.nocturne(
-      [
-        "check", "noc-pipeline-large", "--case", "forging-\(attacker)", "--reduce", "hints",
-        "--set",
-        "mutant=\(mutant)", "--property", breaks, "--save", saved,
-      ])
-    let length = "a run of " + (steps.map { "\($0) step" } ?? "")
+      words + ["--set", "mutant=\(mutant)", "--property", breaks, "--save", saved])
+    let length = "a run of \(steps) step"
     #expect(found.exit == .unmet && found.output.contains(length), "\(found.output)")
     let run = Self.nocturne(["run", saved, "--quiet", "--out", folder.path + "/results"])
     #expect(run.exit == .met && run.output.contains("\(breaks) violated"), "\(run.output)")
+  }
+
+  @Test("Correct nodes reject forgeries")
+  func rejected() throws {
+    let words = try #require(Self.attackers["voter"])
+    let held = Self.nocturne(words + ["--property", "S2", "--property", "S2f"])
+    #expect(held.exit == .met && held.output.contains("2 proved"), "\(held.output)")
+  }
+
+  @Test("Two Byzantine nodes have two votes")
+  func twoByzantineNodes() {
+    let found = Self.nocturne([
+      "check", "noc-pipeline-large", "--case", "byzantine-primary", "--reduce", "none", "--set",
+      "check.byzantine={nodes: [replica 0, replica 3], closure: {types: [OUTCOME]}}",
+      "--set", "unsafe=true", "--property", "S2",
+    ])
+    #expect(found.output.contains("a run of 2 steps"), "\(found.output)")
   }
 
   @Test("Durability is checked against the records that survive a crash")
@@ -57,12 +83,15 @@ struct FabricationTests {
 
   @Test("A client retries despite a Byzantine refusal; the mutant gives up")
   func refusals() {
-    let words = [
-      "check", "noc-pipeline-large", "--case", "refusals", "--reduce", "hints", "--no-expect",
-    ]
-    #expect(Self.nocturne(words + ["--property", "L1"]).output.contains("verdict: L1 not-found"))
+    let words =
+      ["check", "noc-pipeline-large", "--case", "view-change", "--no-expect"]
+      + [
+        "n=2", "f=0", "quorum=1", "unsafe=true", "check.timers=unlimited", "check.network=set",
+        "check.byzantine.closure={types: [NACK], slots: 1, relay: false}",
+      ].flatMap { ["--set", $0] }
+    #expect(Self.nocturne(words + ["--property", "L1"]).output.contains("verdict: L1 holds"))
     let obeyed = Self.nocturne(words + ["--property", "L1", "--set", "mutant=obeyRefusals"])
-    #expect(obeyed.output.contains("a run of 2 steps"), "\(obeyed.output)")
+    #expect(obeyed.output.contains("verdict: L1 violated"), "\(obeyed.output)")
   }
 
   @Test("Liveness has a separate search, which does not change the safety counts")
@@ -70,34 +99,21 @@ struct FabricationTests {
     func states(_ output: String) -> Substring? {
       output.split(separator: "\n").first { $0.hasPrefix("states") }
     }
-    let words = [
-      "check", "noc-pipeline-large", "--case", "refusals", "--reduce", "hints", "--property",
-    ]
+    let words = CheckScenarioTests.viewChange + ["--property"]
     let alone = Self.nocturne(words + ["Agreement"]).output
     let mutant = ["--set", "mutant=neverViewChange", "--verbose"]
     let both = Self.nocturne(words + ["L1", "--property", "Agreement"]).output
     let broken = Self.nocturne(words + ["L1", "--property", "Agreement"] + mutant).output
     #expect(states(both) != nil && states(both) == states(alone), "\(both)")
-    #expect(both.contains("verdict: L1 not-found") && both.contains("verdict: Agreement not-found"))
-    #expect(broken.contains("verdict: L1 violated"), "\(broken)")
-    #expect(broken.contains("none of its events happened in this search"), "\(broken)")
+    #expect(both.contains("verdict: L1 holds") && both.contains("verdict: Agreement holds"))
+    // The client's next retry is withheld, so the run without progress is no counterexample.
+    #expect(broken.contains("verdict: L1 inconclusive"), "\(broken)")
+    #expect(broken.contains("verdict: Agreement vacuous"), "\(broken)")
   }
 }
 
 @Suite("Forged messages, slow")
 struct FabricationTestsSlow {
-  @Test("Correct nodes reject forgeries, and lagging nodes catch up after GST")
-  func isNot() {
-    let words = [
-      "check", "noc-pipeline-large", "--case", "forging-backup", "--reduce", "hints",
-    ]
-    let held = FabricationTests.nocturne(words)
-    #expect(held.exit == .met && !held.output.contains("violated"), "\(held.output)")
-    let stuck = FabricationTests.nocturne(
-      words + ["--property", "L1", "--set", "check.heals=false"])
-    #expect(stuck.output.contains("verdict: L1 violated"), "\(stuck.output)")
-  }
-
   @Test("A Byzantine replica may withhold the message needed for finality")
   func withheld() throws {
     let folder = try TemporaryFolder()
@@ -117,61 +133,14 @@ struct FabricationTestsSlow {
       check:
         commands: 0
         views: 1
-        byzantine: {nodes: replica 1, closure: {}}
+        timers: 0
+        clock: frozen
+        byzantine: {nodes: replica 1, closure: {slots: 1, types: [PREPARE, COMMIT, ANCHOR]}}
       """, to: file)
     let found = FabricationTests.nocturne([
-      "check", file, "--reduce", "hints", "--property", "Final", "--property", "Executed",
+      "check", file, "--property", "Final", "--property", "Executed",
     ])
     #expect(found.output.contains("verdict: Final violated"), "\(found.output)")
     #expect(found.output.contains("verdict: Executed violated"), "\(found.output)")
-  }
-}
-
-@Suite("Byzantine reuse of observed signatures")
-struct SchemeTestsSlow {
-  @Test(
-    "A Byzantine NEWVIEW does not harm replicas that verify it",
-    arguments: ["forging-successor"])
-  func holds(name: String) {
-    let console = CapturedConsole()
-    let words = ["check", "noc-pipeline-large", "--case", name, "--reduce", "hints"]
-    #expect(Command.main(words, console: console) == .met, "\(console.output)")
-  }
-
-  @Test(
-    "A mutant accepts a forged NEWVIEW, and the counterexample replays",
-    arguments: ["newViewBelowQuorum", "viewChangeUnsigned"])
-  func acceptsForgery(mutant: String) throws {
-    try FabricationTests.expectForgeryAccepted(mutant, "successor", "Agreement", nil)
-  }
-
-  @Test("Two Byzantine nodes have two votes")
-  func twoByzantineNodes() {
-    let found = FabricationTests.nocturne([
-      "check", "noc-pipeline-large", "--case", "forging-backup", "--reduce", "hints", "--set",
-      "check.byzantine={nodes: [replica 0, replica 3], closure: {perTypeViewSlot: 2}}",
-      "--set", "unsafe=true", "--property", "Agreement",
-    ])
-    #expect(found.output.contains("a run of 12 steps"), "\(found.output)")
-  }
-
-  @Test(
-    "A lagging replica catches up after GST, unless it never fetches",
-    arguments: [
-      ["forging-backup-1"],
-      [
-        "forging-all-versions", "--set",
-        "check.byzantine={nodes: replica 3, closure: {types: [COMMIT]}}",
-      ],
-    ])
-  func comesAfter(words: [String]) {
-    func found(_ more: String...) -> String {
-      let check = [
-        "check", "noc-pipeline-large", "--reduce", "hints", "--property", "L1", "--case",
-      ]
-      return FabricationTests.nocturne(check + words + more).output
-    }
-    #expect(found().contains("verdict: L1 not-found"))
-    #expect(found("--set", "mutant=neverFetches").contains("verdict: L1 violated"))
   }
 }

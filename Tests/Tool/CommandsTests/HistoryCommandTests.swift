@@ -79,11 +79,10 @@ struct HistoryCommandTests {
     #expect(try fileText(folder.path + "/page.html").contains("overflow-x:auto'>|--"))
   }
 
-  @Test("'check' says that it leaves the property out, and refuses to check it")
+  @Test("'check' explores the property")
   func modelChecking() throws {
     let folder = try TemporaryFolder()
     let words = ["check", "replicated-counter", "--case", "two-byzantine", "--out", folder.path]
-    #expect(nocturne(words).output.contains("NOT checked Linearizable"))
-    #expect(nocturne(words + ["--property", "Linearizable"]).errors.contains("has no formula"))
+    #expect(nocturne(words).output.contains("verdict: Linearizable violated"))
   }
 }

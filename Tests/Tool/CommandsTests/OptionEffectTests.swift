@@ -12,7 +12,7 @@ struct OptionEffectTests {
     "replay @/v.yaml --case bad --json",
     "replay @/r/v/repaired/good/1-4", "merge @/s --out @/o", "report @/r --out @/o/report",
     "report @/r --compare @/r", "results list --out @/r", "shrink @/v.yaml --case bad --budget 3",
-    "check two-phase-commit --out @/o", "check two-phase-commit --search dfs --out @/o",
+    "check two-phase-commit --out @/o",
     "check two-phase-commit --search random --walks 5 --out @/o",
     "check two-phase-commit --graph @/o/g.dot",
     "check two-phase-commit --explore", "list --mutants", "list --mutants --json",

@@ -7,53 +7,38 @@ import Testing
 @Suite("'holds' is a proof within the bounds")
 struct ProofTests {
   private func check(_ name: String, _ more: String...) -> Answer {
-    let isLarge = ["crashed-backup", "usurper"].contains(name)
-    return nocturne(
-      ["check", isLarge ? "noc-pipeline-large" : "noc-pipeline", "--case", name] + more)
+    nocturne(["check", "noc-pipeline", "--case", name] + more)
   }
 
-  @Test("A bug that the ledger's hints hide is found", arguments: ["none", "por", "hints"])
-  func hiddenByHints(reduction: String) {
-    let answer = check(
-      "crashed-backup", "--property", "ViewMonotone", "--set", "mutant=changeBeforeLog", "--set",
-      "check.network=set",
-      "--set", "check.timers.retry=1", "--set", "check.crashing=replica 0", "--reduce", reduction,
-      "--states", "20k")
+  @Test("A bug in the order of a write and a message is found", arguments: ["none", "por"])
+  func changeBeforeLog(reduction: String) {
+    let answer = nocturne([
+      "check", "noc-pipeline-large", "--case", "view-change", "--property", "ViewMonotone", "--set",
+      "mutant=changeBeforeLog", "--set", "check.network=set", "--set", "check.byzantine={}",
+      "--bounds", "crash=1,restart=1", "--set", "check.crashing=replica 0", "--reduce", reduction,
+      "--states", "20k",
+    ])
     #expect(answer.exit == .unmet && answer.output.contains("a run of 9 steps"), "\(answer)")
   }
 
-  @Test("A search with hints proves nothing, and passes only if the scenario expects that")
-  func notFound() {
+  @Test("A search that ends early is no proof")
+  func endsEarly() {
     let proved = check("one-view")
     #expect(proved.exit == .met && proved.output.contains("3,710 distinct"))
-    let searched = check("one-view", "--reduce", "hints", "--json")
-    #expect(searched.exit == .inconclusive && searched.output.contains(#""complete":false"#))
-    #expect(!searched.output.contains(#""verdict":"holds""#))
-    let expectation = "check.expect={Agreement: not-found}"
-    #expect(check("one-view", "--set", expectation).exit == .met)
-    #expect(check("one-view", "--reduce", "hints", "--set", expectation).exit == .met)
-    #expect(
-      check("one-view", "--reduce", "hints", "--set", expectation, "--states", "2").exit
-        == .inconclusive)
-    // No view changes, so the search never exercises this property.
-    #expect(
-      check("one-view", "--reduce", "hints", "--set", "check.expect={ViewMonotone: not-found}").exit
-        == .inconclusive)
-    #expect(
-      nocturne(["check", "signed-vote", "--case", "correct", "--reduce", "hints"]).exit == .usage)
+    #expect(check("one-view", "--states", "2").exit == .inconclusive)
   }
 
   @Test("A lost message is made up for only after GST")
   func lostMessage() {
     #expect(check("lost-message").exit == .met)
-    #expect(check("lost-message", "--set", "check.heals=false").exit == .unmet)
+    #expect(check("lost-message", "--set", "check.heals=false").exit == .inconclusive)
+    let lossless = check("lost-message", "--set", "check.network=set", "--property", "L1")
+    #expect(lossless.exit == .badInput && lossless.errors.contains("loses nothing"))
   }
 
   @Test(
     "A setting that the search would ignore is refused",
     arguments: [
-      ("usurper", "byzantine=[{nodes: replica 3, behaviours: [usurp], from: 1 s}]"),
-      ("lost-message", "check.network=set"),
       ("one-view", "check.commands=3"),
       ("one-view", "check.crashing=replica 1"), ("one-view", "links.default.loss=50 %"),
       ("one-view", "crashes=[{node: replica 1, at: 1 ms}]"),
@@ -66,11 +51,21 @@ struct ProofTests {
       "\(answer)")
   }
 
-  @Test("A formula that would wait for a step after the last one is refused")
+  @Test("A behaviour's start time is refused")
+  func timedBehaviour() {
+    let answer = check(
+      "one-view", "--set", "check.byzantine={}", "--set",
+      "byzantine=[{nodes: replica 3, behaviours: [usurp], from: 1 s}]")
+    #expect(
+      answer.exit == .badInput && answer.errors.contains(/no-effect|cannot be explored/),
+      "\(answer)")
+  }
+
+  @Test("After the last step, a run repeats its facts")
   func next() {
     let answer = check(
       "alone", "--set", "formulas.Stays='G (ordered() -> X ordered())'", "--property", "Stays")
-    #expect(answer.errors.contains("waits for a next step"), "\(answer)")
+    #expect(answer.output.contains("verdict: Stays holds"), "\(answer)")
   }
 
   @Test("A formula with a time bound is refused, because a search cannot decide it")
@@ -81,13 +76,13 @@ struct ProofTests {
     #expect(answer.exit == .badInput && answer.errors.contains("has a time bound"), "\(answer)")
   }
 
-  @Test("A client that thinks still sends all its commands, and unchecked properties are named")
+  @Test("A client that thinks still sends all its commands")
   func thinking() {
     let answer = check(
       "alone", "--set", "clients.load.think=1 ms", "--set",
       "formulas.Once='G (count k: ordered(slot: k) <= 1)'")
     #expect(
-      answer.output.contains("Once violated") && answer.output.contains(/NOT checked .*L1/),
+      answer.output.contains("Once violated"),
       "\(answer)")
   }
 
@@ -101,16 +96,16 @@ struct ProofTests {
   }
 
   @Test(
-    "Views and GST work for a system without hints",
+    "Views and GST work for a system without a view structure",
     arguments: [
       ("timers: 9, views: 2", "Early", "holds"), ("timers: 9, views: 3", "Early", "violated"),
       ("timers: 9, views: 2", "Arrives", "inconclusive"),
       ("timers: 9, views: 3", "Arrives", "holds"),
-      ("timers: 0", "Arrives", "violated"), ("timers: 0, heals: true", "Arrives", "holds"),
+      ("timers: 0", "Arrives", "inconclusive"), ("timers: 0, heals: true", "Arrives", "holds"),
       // The last view sets no timer, so none may fire.
       ("timers: 1, heals: true", "Beyond", "violated"),
     ])
-  func withoutHints(bounds: String, property: String, verdict: String) throws {
+  func views(bounds: String, property: String, verdict: String) throws {
     let folder = try TemporaryFolder()
     let file = folder.path + "/views.yaml"
     try AtomicFile.write(

@@ -65,13 +65,14 @@ class Context:
     for its whole life, and may keep it in an attribute.
     """
 
-    __slots__ = ("_system", "_ask", "_start", "_input", "_effects", "_writes")
+    __slots__ = ("_system", "_ask", "_start", "_input", "_effects", "_writes", "_read_clock")
 
     def __init__(self, system: System, ask: Callable[[int], int], start: dict[str, Any]) -> None:
         self._system, self._ask, self._start = system, ask, start
         self._input = start
         self._effects: list[str] | None = None
         self._writes = 0
+        self._read_clock = False
 
     @property
     def me(self) -> int:
@@ -106,7 +107,8 @@ class Context:
 
     @property
     def now(self) -> int:
-        """This node's clock. It is 0 under `check`."""
+        """This node's clock. If a node reads it, `check` needs the field `check.clock`."""
+        self._read_clock = True
         return self._input["now"]
 
     def send(

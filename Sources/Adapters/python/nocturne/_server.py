@@ -96,7 +96,7 @@ class Server:
             ctx = Context(self.system, self.choose, given)
         else:
             node, ctx = self.instances[instance]
-        ctx._input, ctx._writes = given, 0
+        ctx._input, ctx._writes, ctx._read_clock = given, 0, False
         ctx._effects = None if kind == "forge" else effects
         try:
             if kind == "start":
@@ -104,7 +104,10 @@ class Server:
                 self.instances[instance] = node, ctx
                 node.on_start(ctx)
             elif kind == "forge":
-                seen = [Message(each["type"], each["body"]) for each in given["seen"]]
+                seen = [
+                    Message(each["type"], each["body"], each["round"], each["slot"])
+                    for each in given["seen"]
+                ]
                 effects.extend(ctx._forgery(forged) for forged in node.forge(ctx, seen))
             else:
                 self.dispatch(node, ctx, kind, given)
@@ -113,6 +116,8 @@ class Server:
         finally:
             ctx._effects = None
         fields = f'"do":[{",".join(effects)}]'
+        if kind == "forge" or given.get("describe"):
+            fields += ',"readClock":true' if ctx._read_clock else ',"readClock":false'
         if kind == "forge":
             if instance in self.states and self.states[instance] != self.describe(node):
                 sys.exit(f"error: {type(node).__name__}.forge must not change the node")

@@ -50,7 +50,8 @@ class Node:
     def forge(self, ctx: Context, seen: Sequence[Message]) -> Iterable[Message]:
         """Lists what this node could send if it were Byzantine. It must not change the node.
 
-        `seen` has messages of other nodes, whose signatures a forgery may reuse.
+        `seen` has messages that Byzantine nodes have received. A forgery may reuse their
+        signatures. More of them must never give fewer forgeries.
         """
         return ()
 

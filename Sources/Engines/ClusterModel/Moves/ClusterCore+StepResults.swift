@@ -2,185 +2,156 @@ import Determinism
 import Faults
 import Machine
 
-// Computes and caches the results of node steps. A result does not depend on the node's inbox.
+/// An event that changes a node, such as a delivery, a timer firing or a crash.
+struct Event {
+  let kind: ActionTable.Kind
+  var cost = Budgets.free
+  var sender: UInt16 = 0
+  /// The ID of the message or timer; `.max` for other events.
+  var input: UInt32 = .max
+  var store: UInt8 = 0
+}
+
+extension Event {
+  init(of move: Move) {
+    self.init(kind: move.kind, cost: move.cost, input: move.input, store: move.store)
+  }
+}
+
+/// The interned result of an event: the node's next snapshot, and the facts and messages it emits.
+struct StepResult {
+  var snapshot: UInt32
+  var factBatch: UInt32 = 0
+  var firstSend: UInt32 = 0
+  var sendCount: UInt32 = 0
+  var overheard: UInt32 = 0
+  /// The changes to the node's own inbox: timers, and messages to itself.
+  var edits: [InboxEdit] = []
+  /// The answers to the node's choices. For a crash, the pending writes that survive, from 1.
+  var choices: [Int] = []
+  /// For a crash, the number of writes that have failed before one that survives.
+  var failedWrites = 0
+  var readsClock = false
+
+  var hasNoOutput: Bool { sendCount == 0 && factBatch == 0 && overheard == 0 && edits.isEmpty }
+}
+
+// Computes and caches the results of events. A result does not depend on the node's inbox.
 extension ClusterCore {
-  /// An event that makes a node take a step, such as a delivery or a timer firing.
-  struct Event {
-    let kind: ActionTable.Kind
-    var cost = Budgets.Cost.free
-    var sender: UInt16 = 0
-    /// The ID of the message or timer; `.max` for other events.
-    var input: UInt32 = .max
-    var store: UInt8 = 0
+  /// Returns an event's results, one for each outcome of the nondeterministic choices.
+  func stepResults(of event: Event, at id: UInt32, tick: UInt32) -> IndexRange {
+    verifySymmetry(.step(event, at: id, tick: tick))
+    return computeStepResults(of: event, at: id, tick: tick)
   }
 
-  /// The delivery of a forged message, with its relevance to the receiver.
-  struct ForgedDelivery {
-    let event: Event
-    let relevance: InputRelevance
-    /// An ID shared by messages with the same sender, type, view and slot; `.max` if badly signed.
-    let group: Int
-  }
-
-  /// The interned result of a node's step: its next snapshot, and the facts and messages it emits.
-  struct StepResult {
-    var snapshot: UInt32
-    var factBatch: UInt32 = 0
-    var firstSend: UInt32
-    var sendCount: UInt32 = 0
-    var overheard: UInt32 = 0
-    var commutativity = Commutativity.never
-    /// The index of the node's combination of nondeterministic choices.
-    var choice: UInt32 = 0
-    /// The changes to the node's own inbox: timers, and messages to itself.
-    var edits: [InboxEdit] = []
-  }
-
-  /// Returns the forged messages that the per-slot limit still allows a node to receive.
-  private func allowedForgeries(at snapshot: UInt32) -> [(Event, group: Int)] {
-    let receivedForgeries = snapshotSummaries[Int(snapshot)].receivedForgeries
-    return forgeries.indices.compactMap { id in
-      let forgery = forgeries[id]
-      let ofGroup = receivedForgeries.count { forgeries[Int($0)].group == forgery.group }
-      if countsAgainstForgeryLimit(id, given: receivedForgeries), ofGroup >= maxForgeriesPerSlot {
-        return nil
-      }
-      let event = Event(
-        kind: .deliver, cost: forgery.cost, sender: forgery.sender.index, input: forgery.input)
-      return (event, forgery.group)
+  /// Computes or looks up an event's results, without the symmetry check.
+  func computeStepResults(of event: Event, at id: UInt32, tick: UInt32) -> IndexRange {
+    // A restart differs from the first start, which has no cost.
+    let eventKey =
+      event.input != .max
+      ? inputSummaries[Int(event.input)].identity
+      : ~(UInt32(event.kind.rawValue) << 9 | (event.cost == .free ? 0 : 256) | UInt32(event.store))
+    let (key, timed) = (UInt64(id) << 32 | UInt64(eventKey), Int(tick) + 1)
+    if let known = resultCache[0][key] { return known }
+    if timed < resultCache.count, let known = resultCache[timed][key] { return known }
+    let found = event.kind == .crash ? crashResults(at: id) : runStep(event, at: id, tick: tick)
+    if record.isStopped {
+      interruptions += 1
+      return IndexRange(first: 0, count: 0)
     }
+    let range = IndexRange(first: UInt32(results.count), count: UInt32(found.count))
+    results += found
+    let readsClock = found.contains(where: \.readsClock)
+    if readsClock, bounds.clock == nil { record.reached.insert(ReachedLimit(.clock)) }
+    while readsClock, resultCache.count <= timed { resultCache.append(LookupTable()) }
+    resultCache[readsClock ? timed : 0].insert(key, range)
+    return range
   }
 
-  /// Returns the forged messages that would have an effect on a node.
-  func effectiveForgeries(at snapshot: UInt32) -> [ForgedDelivery] {
-    if forgeries.isEmpty || !snapshotSummaries[Int(snapshot)].isUp
-      || isByzantine(snapshotSummaries[Int(snapshot)].nodeIndex)
-    {
-      return []
-    }
-    if let known = forgeryCache[UInt64(snapshot)] { return known }
-    let effective = allowedForgeries(at: snapshot).compactMap { event, group -> ForgedDelivery? in
-      let use = convertToInputRelevance(of: computeMessageRelevance(of: event.input, at: snapshot))
-      if use == .obsolete || use == .ignored { return nil }
-      return hasEffect(event, at: snapshot)
-        ? ForgedDelivery(event: event, relevance: use, group: group) : nil
-    }
-    forgeryCache.insert(UInt64(snapshot), effective)
-    return effective
-  }
-
-  /// Whether an event can change a node's state or make it emit anything.
-  func hasEffect(_ event: Event, at snapshot: UInt32) -> Bool {
-    results[stepResults(of: event, at: snapshot).range].contains {
-      $0.snapshot != snapshot || $0.sendCount > 0 || $0.factBatch != 0 || $0.overheard != 0
-        || !$0.edits.isEmpty
-    }
-  }
-
-  /// Returns how many votes for a proposal (`subject`) the adversary can send to a node.
-  func forgeableVoteCount(for subject: UInt64, at snapshot: UInt32) -> Int {
-    effectiveForgeries(at: snapshot).count { $0.relevance.subject == subject }
-  }
-
-  /// Whether delivering a forged message would count against `maxForgeriesPerSlot`.
-  private func countsAgainstForgeryLimit(_ id: Int, given receivedForgeries: [UInt16]) -> Bool {
-    forgeries[id].isCounted && !receivedForgeries.contains(UInt16(id))
-  }
-
-  /// Returns the restart, client request and storage events that are possible at a node.
-  func enabledLocalEvents(at snapshot: UInt32) -> [Event] {
-    let summary = snapshotSummaries[Int(snapshot)]
-    if !summary.isUp { return bounds.restarts > 0 ? [Event(kind: .start, cost: .restart)] : [] }
-    var events: [Event] = []
-    if bounds.requests > 0, requests[summary.nodeIndex] != nil {
-      events.append(Event(kind: .request, cost: .request))
-    }
-    for (store, pending) in summary.pendingWrites.enumerated() where pending != nil {
-      events.append(Event(kind: .stored, store: UInt8(store)))
-      if bounds.storeFaults > 0 {
-        events.append(Event(kind: .storeFailed, cost: .storeFault, store: UInt8(store)))
-      }
-    }
-    return events
-  }
-
-  /// Returns the snapshot after a crash, which loses volatile state and writes in flight.
-  func snapshotAfterCrash(_ id: UInt32) -> UInt32 {
-    verifySymmetry(.crash(id))
-    return computeCrashedSnapshot(id)
-  }
-
-  /// Computes the snapshot after a crash, without the symmetry check.
-  func computeCrashedSnapshot(_ id: UInt32) -> UInt32 {
-    var snapshot = snapshots[id]
-    snapshot.node = nil
-    for store in snapshot.stores.indices { snapshot.stores[store].pending = [] }
-    return self.intern(snapshot)
-  }
-
-  /// Creates the move for an event and its result. The caller must set the move's `local`.
-  func makeMove(_ event: Event, _ result: StepResult, at snapshot: UInt32) -> Move {
-    let nodeIndex = snapshotSummaries[Int(snapshot)].nodeIndex
-    return Move(
-      action: actionTable.actionIndex(event.kind, at: nodeIndex, from: Int(event.sender)),
-      cost: event.cost, local: 0, factBatch: result.factBatch, overheard: result.overheard,
-      firstSend: result.firstSend,
-      sendCount: result.sendCount, input: event.input, kind: event.kind, store: event.store,
-      isSilent: event.cost == .free && isInvisibleStep(result, at: snapshot), choice: result.choice)
-  }
-
-  /// Whether a result is invisible to other nodes and to properties.
-  func isInvisibleStep(_ result: StepResult, at snapshot: UInt32) -> Bool {
-    result.sendCount == 0 && result.factBatch == 0 && result.overheard == 0
-      && snapshotLetters[Int(result.snapshot)] == snapshotLetters[Int(snapshot)]
-  }
-
-  /// Returns a step's results, one for each outcome of the node's nondeterministic choices.
-  func stepResults(of event: Event, at id: UInt32) -> IndexRange {
-    verifySymmetry(.step(event, at: id))
-    return computeStepResults(of: event, at: id)
-  }
-
-  /// Computes or looks up a step's results, without the symmetry check.
-  func computeStepResults(of event: Event, at id: UInt32) -> IndexRange {
-    // Cache deliveries, timer firings and completed writes.
-    let isCacheable = event.input != .max || event.kind == .stored
-    let eventKey = event.kind == .stored ? .max - UInt32(event.store) : event.input
-    let key = UInt64(id) << 32 | UInt64(eventKey)
-    if isCacheable, let known = resultCache[key] { return known }
+  private func runStep(_ event: Event, at id: UInt32, tick: UInt32) -> [StepResult] {
     let input = nodeInput(of: event, at: id)
     var snapshot = snapshots[id]
-    updateSnapshotBeforeStep(&snapshot, id, for: event)
-    let (order, first) = (commutativity(input, at: id), results.count)
-    let mayCrash = snapshotSummaries[Int(id)].mayCrash
-    var recovered: [N.S.Fact] = []
-    if case .start(let durable) = input, event.cost == .restart {
-      recovered = N.S.facts(recoveredBy: routes.nodeID(Int(snapshot.nodeIndex)), durable)
-    }
-    for outcome in runStep(of: input, at: snapshot) {
-      var result = applyEffects(of: outcome, from: id, recovered: recovered)
-      // A write does not commute with a crash.
-      if !(mayCrash && outcome.writes) { result.commutativity = order }
-      result.choice = UInt32(results.count - first)
+    updateSnapshotBeforeStep(&snapshot, for: event)
+    let node = routes.nodeID(Int(snapshot.nodeIndex))
+    let outcomes = runner.outcomes(
+      of: input, on: snapshot.node ?? runner.initialState(of: node), as: node,
+      at: bounds.time(ofTick: tick), nextTicket: snapshot.nextTicket, mustStop: mustStop)
+    return outcomes.map { outcome in
+      (snapshot.node, snapshot.nextTicket) = (outcome.node, outcome.nextTicket)
+      let effects = recoveredFacts(event, input, of: node) + outcome.effects
+      var result = applyEffects(effects, to: snapshot, from: id)
+      (result.choices, result.readsClock) = (outcome.choices, outcome.readsClock)
       // A step that does nothing must still look idle. `appendMoves` interns it if it is a move.
-      if stepMonitor != nil, result.snapshot != id || !outcome.effects.isEmpty {
-        let effects = recovered.map { Effect<N.S>.observe($0, .latch) } + outcome.effects
+      if stepMonitor != nil, result.snapshot != id || !effects.isEmpty {
         result.factBatch = internStep(event, at: id, result, effects: effects)
       }
-      results.append(result)
+      return result
     }
-    let range = IndexRange(first: UInt32(first), count: UInt32(results.count - first))
-    if isCacheable { resultCache.insert(key, range) }
-    return range
+  }
+
+  /// Repeats the step of a move, for the effects that a move does not record.
+  @_semantics("optimize.sil.specialize.generic.never")
+  func repeatStep(of move: Move, from local: UInt32, tick: UInt32) -> NodeRunner<N>.Outcome {
+    let (id, node) = (locals[Int(local)].snapshot, routes.nodeID(Int(move.node)))
+    let input = nodeInput(of: Event(of: move), at: id)
+    var outcome = runner.run(
+      input, on: snapshots[id].node ?? runner.initialState(of: node), as: node,
+      at: bounds.time(ofTick: tick), nextTicket: snapshots[id].nextTicket,
+      answers: results[Int(move.result)].choices, isLogged: true
+    ).outcome
+    outcome.effects = recoveredFacts(Event(of: move), input, of: node) + outcome.effects
+    return outcome
+  }
+
+  /// The facts about the records that a restarted node finds. They precede the step's own.
+  private func recoveredFacts(_ event: Event, _ input: Input<N.S>, of node: NodeID) -> [Effect<N.S>]
+  {
+    guard case .start(let durable) = input, event.cost == .restart else { return [] }
+    return N.S.facts(recoveredBy: node, durable).map { .observe($0, .latch) }
+  }
+
+  /// A crash loses the volatile state. Each store completes its writes in order, so any first few
+  /// may be durable although the node has seen no acknowledgement.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private func crashResults(at id: UInt32) -> [StepResult] {
+    var crashed = snapshots[id]
+    crashed.node = nil
+    let tickets = crashed.stores.flatMap(\.pending).map(\.ticket).sorted()
+    var open = [(snapshot: crashed, result: StepResult(snapshot: 0))]
+    for store in crashed.stores.indices {
+      var next = 0
+      // Each entry grows by one surviving write, after any number of failed ones.
+      while next < open.count, !mustStop() {
+        var (snapshot, result) = open[next]
+        while let write = snapshot.stores[store].pending.first,
+          result.failedWrites <= bounds.storeFaults
+        {
+          var kept = (snapshot: snapshot, result: result)
+          kept.snapshot.stores[store].completeOldestWrite(isDurable: true)
+          kept.result.choices.append(tickets.count { $0 <= write.ticket })
+          open.append(kept)
+          snapshot.stores[store].completeOldestWrite(isDurable: false)
+          result.failedWrites += 1
+        }
+        open[next].snapshot.stores[store].pending = []
+        open[next].snapshot.stores[store].deletedUpTo = nil
+        next += 1
+      }
+    }
+    return open.map { snapshot, result in
+      StepResult(
+        snapshot: intern(snapshot), choices: result.choices.sorted(),
+        failedWrites: result.failedWrites)
+    }
   }
 
   func nodeInput(of event: Event, at id: UInt32) -> Input<N.S> {
     switch event.kind {
     case .deliver, .duplicate, .timer:
       switch inputs[event.input] {
-      case .message(let message, let sender):
+      case .message(let sender, let message):
         return .received(message, from: routes.nodeID(Int(sender)))
-      case .timer(let timer): return .timerFired(timer)
+      case .timer(let timer, _): return .timerFired(timer)
       }
     case .stored, .storeFailed:
       guard let ticket = snapshotSummaries[Int(id)].pendingWrites[Int(event.store)] else {
@@ -188,166 +159,103 @@ extension ClusterCore {
       }
       return event.kind == .stored ? .stored(ticket) : .storeFailed(ticket)
     case .request:
-      guard let request = requests[snapshotSummaries[Int(id)].nodeIndex] else {
-        preconditionFailure("the node is not a client")
-      }
-      return .timerFired(request)
-    case .start: return .start(durable: snapshots[id].stores.flatMap { $0.durable.map(\.record) })
-    case .drop, .crash: preconditionFailure("a drop or crash is not a node input")
+      guard let timer = setting.requestTimer else { preconditionFailure("there is no client") }
+      return .timerFired(timer)
+    case .start: return .start(durable: snapshots[id].durableRecords)
+    case .drop, .lose, .crash, .tick, .wait, .round:
+      preconditionFailure("\(event.kind) is not a node's input")
     }
   }
 
-  /// Updates a snapshot's stores, timer budgets and forgery record before the node's step runs.
-  private func updateSnapshotBeforeStep(
-    _ snapshot: inout NodeSnapshot<N>, _ id: UInt32, for event: Event
-  ) {
-    let store = Int(event.store)
+  /// Updates a snapshot's stores and budgets before the node's step runs.
+  private func updateSnapshotBeforeStep(_ snapshot: inout NodeSnapshot<N>, for event: Event) {
     switch event.kind {
     case .deliver:
-      if !isAdversary(event.sender) { return }
-      let forgery = forgeries.firstIndex { $0.input == event.input }
-      if let forgery, countsAgainstForgeryLimit(forgery, given: snapshot.receivedForgeries) {
-        snapshot.receivedForgeries = (snapshot.receivedForgeries + [UInt16(forgery)]).sorted()
+      if let key = inputSummaries[Int(event.input)].forgeryKey,
+        !snapshot.receivedForgeries.contains(key)
+      {
+        snapshot.receivedForgeries = (snapshot.receivedForgeries + [key]).sorted()
       }
     case .timer:
-      let count = bounds.timerBudgetIndex(of: inputSummaries[Int(event.input)].timerLabel).index
-      // A prefix may fire a timer that has no budget.
-      if let count, snapshot.timerBudgets[count] > 0 { snapshot.timerBudgets[count] -= 1 }
-    case .stored: completeOldestWrite(&snapshot.stores[store], of: id)
-    case .storeFailed: snapshot.stores[store].pending.removeFirst()
-    case .start:
-      // A restart resets the timer budgets.
-      snapshot.timerBudgets = bounds.timerBudgets
-      if event.cost == .restart { snapshot.hasRestarted = hints != nil }
-    case .duplicate, .drop, .request, .crash: break
+      bounds.chargeTimer(inputSummaries[Int(event.input)].label, to: &snapshot.timerBudgets)
+    case .stored, .storeFailed:
+      snapshot.stores[Int(event.store)].completeOldestWrite(isDurable: event.kind == .stored)
+    case .start: snapshot.timerBudgets = bounds.timerBudgets
+    case .request: snapshot.requestsLeft = snapshot.requestsLeft.map { $0 - 1 }
+    default: break
     }
-  }
-
-  private func completeOldestWrite(_ store: inout NodeSnapshot<N>.Store, of snapshot: UInt32) {
-    let write = store.pending.removeFirst()
-    // Only a node that crashes will read the record.
-    if hints != nil, !snapshotSummaries[Int(snapshot)].mayCrash { return }
-    if let deletedUpTo = store.deletedUpTo, write.ticket <= deletedUpTo { return }
-    // Hints assume that recovery ignores the order of records across slots and views, so sort them.
-    func sortKey(_ record: N.S.Record) -> (UInt64, UInt32, UInt8) {
-      (record.slot, record.view, record.label)
-    }
-    let position =
-      hints == nil
-      ? nil : store.durable.firstIndex { sortKey($0.record) > sortKey(write.record) }
-    store.durable.insert(write, at: position ?? store.durable.count)
-  }
-
-  /// Returns whether an input commutes with other steps, according to the hints.
-  ///
-  /// A `set` network can deliver a message again after a crash. There, even a node that may crash
-  /// can receive a message early, if its only reaction is to send.
-  func commutativity(_ input: Input<N.S>, at id: UInt32) -> Commutativity {
-    let summary = snapshotSummaries[Int(id)]
-    // Early delivery to the adversary is harmless: its forgeries can still arrive at any time.
-    if takesEagerMoves, adversary.contains(NodeID(summary.nodeIndex)) { return .always }
-    guard takesEagerMoves, let hints, let node = snapshots[id].node, !isByzantine(summary.nodeIndex)
-    else {
-      return .never
-    }
-    var assumptions = SearchAssumptions()
-    (assumptions.viewsLeft, assumptions.byzantineCount) = (
-      summary.viewsLeft, forgeries.isEmpty ? 0 : adversary.count
-    )
-    if summary.mayCrash {
-      if mustConsumeMessages { return .never }
-      if case .received = input, bounds.network != .set { return .never }
-      assumptions.mayCrash = true
-    }
-    return hints.commutativity(node, input, assumptions)
   }
 
   /// Applies the effects of a step, and interns the result.
-  ///
-  /// - Parameter recovered: Facts recovered from the stores, emitted before the step's own.
   private func applyEffects(
-    of outcome: RawStepResult, from before: UInt32, recovered: [N.S.Fact]
-  ) -> StepResult {
-    var snapshot = outcome.snapshot
+    _ effects: [Effect<N.S>], to after: NodeSnapshot<N>, from before: UInt32
+  )
+    -> StepResult
+  {
+    var snapshot = after
     let nodeIndex = Int(snapshot.nodeIndex)
-    var facts: [(N.S.Fact, FactChange)] = recovered.map { ($0, .latch) }
-    var result = StepResult(snapshot: 0, firstSend: UInt32(sentMessages.count))
-    for effect in outcome.effects {
+    var (facts, overheard) = ([(N.S.Fact, FactChange)](), [UInt32]())
+    var result = StepResult(snapshot: before, firstSend: UInt32(sentMessages.count))
+    for effect in effects {
       switch effect {
-      case .send(let message, let receiver):
-        addSentMessages(message, [receiver], from: nodeIndex, &result)
-      case .broadcast(let message, let receivers):
-        addSentMessages(message, receivers, from: nodeIndex, &result)
-      case .byzantine(let effects):
-        for case .message(let message, let receivers, _, _) in effects {
-          addSentMessages(message, receivers, from: nodeIndex, &result)
+      case .send, .broadcast, .byzantine:
+        for (message, receivers) in effect.sentMessages {
+          let input = intern(.message(from: UInt16(nodeIndex), message))
+          send(input, to: receivers, from: nodeIndex, &result, &overheard)
         }
-      case .setTimer(let timer, _): result.edits.append(.insert(intern(.timer(timer))))
-      case .cancelTimer(let timer):
-        result.edits.append(.remove(intern(.timer(timer))))
-        if bounds.timerKinds != nil, let count = bounds.timerBudgetIndex(of: timer.label).index {
-          snapshot.timerBudgets[count] = bounds.timerBudgets[count]
-        }
+      case .setTimer(let timer, let delay) where delay != .never:
+        result.edits.append(.setTimer(intern(.timer(timer, due: 0)), delay: ticks(in: delay)))
+      case .setTimer(let timer, _), .cancelTimer(let timer):
+        result.edits.append(.cancelTimer(intern(.timer(timer, due: 0))))
+        bounds.renewBudget(of: timer.label, in: &snapshot.timerBudgets)
       case .write(let record, let store, let ticket):
-        snapshot.stores[Int(store.index)].pending.append(.init(record, ticket))
+        snapshot.stores[Int(store.index)].pending.append(.init(record: record, ticket: ticket))
       case .deleteRecords(let ticket, let store):
-        snapshot.stores[Int(store.index)].durable.removeAll { $0.ticket <= ticket }
-        let before = snapshot.stores[Int(store.index)].deletedUpTo
-        snapshot.stores[Int(store.index)].deletedUpTo = max(ticket, before ?? ticket)
-      case .observe(let fact, let latch): facts.append((fact, latch))
+        snapshot.stores[Int(store.index)].deleteRecords(upTo: ticket)
+      case .observe(let fact, let change): facts.append((fact, change))
       case .measure: break
       }
     }
     result.sendCount = UInt32(sentMessages.count) - result.firstSend
-    if correct.contains(NodeID(nodeIndex)) {
-      result.factBatch = monitors.intern(facts, at: nodeIndex)
+    result.overheard = environments.overheard.intern(bytes: overheard.canonicalBytes) { overheard }
+    if !isByzantine(nodeIndex) { result.factBatch = monitors.intern(facts, at: nodeIndex) }
+    if result.hasNoOutput {
+      // A forged message without effect does not count against `perTypeViewSlot`.
+      snapshot.receivedForgeries = snapshotSummaries[Int(before)].receivedForgeries
+      if isUnchanged(snapshot, since: before) { return result }
+      snapshot.receivedForgeries = after.receivedForgeries
     }
-    let isInvisible = result.sendCount == 0 && result.factBatch == 0 && result.edits.isEmpty
-    // A forged message without effect does not count against the per-slot limit.
-    if isInvisible { snapshot.receivedForgeries = snapshotSummaries[Int(before)].receivedForgeries }
-    if isInvisible,
-      isBitwiseEqual(snapshot, to: snapshots[before])
-        || fingerprint(of: snapshot) == snapshots.fingerprintOfValue(before)
-    {
-      result.snapshot = before
-    } else {
-      snapshot.receivedForgeries = outcome.snapshot.receivedForgeries
-      result.snapshot = intern(snapshot)
-    }
+    result.snapshot = intern(snapshot)
     return result
   }
 
-  /// A fast, conservative equality test. Most forged messages change nothing, and encoding a
-  /// snapshot takes longer than the step itself.
-  private func isBitwiseEqual(_ snapshot: NodeSnapshot<N>, to before: NodeSnapshot<N>) -> Bool {
+  /// A timer's delay in ticks, rounded up so that it never fires early.
+  private func ticks(in delay: Ticks) -> UInt32 {
+    guard let step = bounds.clock?.step.microseconds else { return 0 }
+    let (whole, rest) = delay.microseconds.quotientAndRemainder(dividingBy: step)
+    return UInt32(min(whole, UInt64(lastTick) + 1)) + (rest == 0 ? 0 : 1)
+  }
+
+  private func isUnchanged(_ snapshot: NodeSnapshot<N>, since before: UInt32) -> Bool {
+    // Most forged messages change nothing, and encoding a snapshot takes longer than the step.
     // Safe: both values outlive the closures, which only read their bytes.
-    unsafe withUnsafeBytes(of: snapshot) { bytes in
-      unsafe withUnsafeBytes(of: before) { unsafe $0.elementsEqual(bytes) }
+    let isBitwiseEqual = unsafe withUnsafeBytes(of: snapshot) { bytes in
+      unsafe withUnsafeBytes(of: snapshots[before]) { unsafe $0.elementsEqual(bytes) }
     }
+    return isBitwiseEqual
+      || Fingerprint.hash128(snapshot.canonicalBytes) == snapshots.fingerprintOfValue(before)
   }
 
-  private func canReuseSignatures(of message: N.S.Message, at nodeIndex: Int) -> Bool {
-    guard let schemes = setting.signatureReuse, schemes.nodes.contains(NodeID(nodeIndex)) else {
-      return false
-    }
-    return schemes.canForge(nodes[nodeIndex].node, message)
-  }
-
-  private func addSentMessages(
-    _ message: N.S.Message, _ receivers: NodeSet, from nodeIndex: Int, _ result: inout StepResult
+  private func send(
+    _ input: UInt32, to receivers: NodeSet, from nodeIndex: Int, _ result: inout StepResult,
+    _ overheard: inout [UInt32]
   ) {
-    if adversary.contains(NodeID(nodeIndex)), !setting.adversaryMaySend(message) { return }
-    let input = intern(.message(message, from: UInt16(nodeIndex)))
-    if exceedsViewBound(input) { return }
-    if let id = overheard.firstIndex(of: input) {
-      result.overheard |= Budgets.Cost.overheard[id + 1].mask
-    }
     for receiver in receivers {
-      guard let target = routes.receiverIndex(from: nodeIndex, to: receiver),
-        !adversary.contains(receiver) || canReuseSignatures(of: message, at: target)
-      else { continue }
-      if target == nodeIndex {
-        result.edits.append(.insert(input))
+      guard let target = routes.receiverIndex(from: nodeIndex, to: receiver) else { continue }
+      if isAdversary(receiver.index) {
+        if bounds.adversary.isActive, !overheard.contains(input) { overheard.append(input) }
+      } else if target == nodeIndex {
+        result.edits.append(.send(input))
       } else {
         sentMessages.append(SentMessage(receiver: UInt32(target), input: input))
       }

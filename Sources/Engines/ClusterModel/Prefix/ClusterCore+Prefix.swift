@@ -24,31 +24,35 @@ extension ClusterCore {
   @_semantics("optimize.sil.specialize.generic.never")
   func forceMoves(_ pending: PrefixInput, at local: UInt32, goalState: UInt32) -> [ForcedMove] {
     withLock {
-      var list = makeMoveList(of: local)
-      let position = list.inbox.firstIndex(of: pending.input)
-      let sender = pending.input == .max ? .max : senderOfInput(pending.input)
+      var list = makeMoveList(of: local, atTick: 0)
+      let position = list.inbox.firstIndex(of: findInput(pending.input, in: list.inbox) ?? .max)
       guard isPossible(pending, in: list, at: position) else { return [] }
+      let sender = pending.input == .max ? .max : senderOfInput(pending.input)
       let event = Event(
-        kind: pending.kind, cost: pending.kind == .start ? .restart : .duplicate,
+        kind: pending.kind, cost: pending.kind == .start ? .restart : .free,
         sender: sender == .max ? 0 : sender, input: pending.input, store: pending.store)
       switch pending.kind {
-      case .crash: appendCrashMove(&list)
-      case .drop: appendDropMove(at: position ?? 0, &list)
+      case .crash: appendCrashMoves(&list, storeFaults: 0)
+      case .drop: appendLoss(.drop, at: position ?? 0, &list)
       default:
-        // The event has a cost only so that a move without effect is not pruned.
-        let stays = pending.kind == .duplicate || sender != .max && isAdversary(sender)
-        appendMoves(event, &list, removing: stays ? nil : position)
+        appendMoves(event, &list, removing: pending.kind == .duplicate ? nil : position)
         return list.moves.map { describe($0, from: local, goalState) }
       }
-      return list.moves.map { ForcedMove(move: $0, goalState: goalState) }
+      // As in a simulation, a scripted crash loses all pending writes.
+      return list.moves.prefix(1).map { ForcedMove(move: $0, goalState: goalState) }
     }
+  }
+
+  private func findInput(_ identity: UInt32, in inbox: [UInt32]) -> UInt32? {
+    inbox.first { inputSummaries[Int($0)].identity == identity }
   }
 
   private func isPossible(_ pending: PrefixInput, in list: MoveList, at position: Int?) -> Bool {
     if pending.kind == .drop { return position != nil }
-    if adversary.contains(NodeID(list.nodeIndex)) { return pending.kind == .deliver }
-    guard list.isUp == (pending.kind != .start) else { return false }
-    if pending.kind == .request { return requests[list.nodeIndex] != nil }
+    guard list.isUp == (pending.kind != .start), !isAdversary(UInt16(list.nodeIndex)) else {
+      return false
+    }
+    if pending.kind == .request { return snapshotSummaries[Int(list.snapshot)].hasRequest }
     if pending.input == .max { return true }
     let sender = senderOfInput(pending.input)
     guard let position else { return sender != .max && isAdversary(sender) }
@@ -56,38 +60,31 @@ extension ClusterCore {
       || !list.inbox[..<position].contains { senderOfInput($0) == sender }
   }
 
-  func describeStart(_ move: Move, at nodeIndex: Int, goalState: UInt32) -> ForcedMove {
-    withLock { describe(move, from: internUnstartedState(at: nodeIndex), goalState) }
+  func describeStart(_ move: Move, goalState: UInt32) -> ForcedMove {
+    withLock { describe(move, from: internUnstartedState(at: Int(move.node)), goalState) }
   }
 
   /// Repeats a move's step, because a move records neither its writes nor all of its facts.
   @_semantics("optimize.sil.specialize.generic.never")
   private func describe(_ move: Move, from local: UInt32, _ goalState: UInt32) -> ForcedMove {
-    let id = locals[Int(local)].snapshot
-    let nodeIndex = snapshotSummaries[Int(id)].nodeIndex
+    let nodeIndex = Int(move.node)
     var forced = ForcedMove(move: move, goalState: goalState)
-    // An adversary node's messages arrive only by `say`.
-    if adversary.contains(NodeID(nodeIndex)) { return forced }
+    if isAdversary(move.node) { return forced }
     forced.created = sentMessages[move.sends].map {
       PrefixInput(kind: .deliver, nodeIndex: Int($0.receiver), input: $0.input)
     }
-    let event = Event(kind: move.kind, cost: move.cost, input: move.input, store: move.store)
-    let input = nodeInput(of: event, at: id)
-    var facts: [(N.S.Fact, FactChange)] = []
-    if case .start(let durable) = input, move.cost == .restart {
-      facts = N.S.facts(recoveredBy: routes.nodeID(nodeIndex), durable).map { ($0, .latch) }
-    }
-    for case .insert(let input) in copyStepResults(of: event, at: id)[Int(move.choice)].edits {
+    for input in results[Int(move.result)].edits.map(\.input) {
       forced.created.append(
         PrefixInput(kind: isMessage(input) ? .deliver : .timer, nodeIndex: nodeIndex, input: input))
     }
-    for effect in runStep(of: input, at: snapshots[id])[Int(move.choice)].effects {
+    var facts: [(N.S.Fact, FactChange)] = []
+    for effect in repeatStep(of: move, from: local, tick: 0).effects {
       if case .observe(let fact, let change) = effect { facts.append((fact, change)) }
       if case .write(_, let store, _) = effect {
         forced.created.append(PrefixInput(kind: .stored, nodeIndex: nodeIndex, store: store.index))
       }
     }
-    if correct.contains(NodeID(nodeIndex)) {
+    if !isByzantine(nodeIndex) {
       forced.goalState = goals.stateAfterFactBatch(
         goals.intern(facts, at: nodeIndex), in: goalState)
     }
@@ -95,11 +92,20 @@ extension ClusterCore {
   }
 
   func isGoalReached(_ goal: Int, in goalState: UInt32) -> Bool {
-    withLock { goals.letters[Int(goalState)] >> UInt64(2 * goal) & 1 == 1 }
+    withLock { goals.summaries[Int(goalState)].violations >> UInt64(goal) & 1 == 1 }
   }
 
-  func isInInbox(_ input: UInt32, of local: UInt32) -> Bool {
-    withLock { inbox(of: local).contains(input) }
+  func findTimer(_ timer: UInt32, in local: UInt32) -> UInt32? {
+    withLock { findInput(timer, in: inbox(of: local)) }
+  }
+
+  func findForgery(_ bytes: [UInt8], by sender: NodeID, in environment: UInt32) -> UInt32? {
+    withLock {
+      environments.conditions(of: environment).forgeries.first {
+        guard case .message(sender.index, let message) = inputs[$0] else { return false }
+        return message.canonicalBytes == bytes
+      }
+    }
   }
 
   @_semantics("optimize.sil.specialize.generic.never")

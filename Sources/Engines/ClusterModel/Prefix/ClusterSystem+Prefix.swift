@@ -13,38 +13,38 @@ public struct PrefixError: Error, Sendable {
 
 /// One execution of a prefix. There are several only if nodes make nondeterministic choices.
 struct PrefixRun: Sendable {
-  /// The index of the cluster's initial state, and that state.
-  let start: (index: Int, row: [UInt32])
-  var row: [UInt32]
+  /// The state in which the prefix begins.
+  let start: [UInt32]
+  var run: PartialRun
   /// The messages, timers and writes that wait, oldest first.
   var pending: [PrefixInput] = []
   var goalState: UInt32 = 0
-  var links = InFlightMessages()
-  var moves: [TracedMove] = []
-  var schedule: [Schedule.Step] = []
+
+  var row: [UInt32] { run.row }
+  var moves: [TracedMove] { run.moves }
 }
 
 extension ClusterSystem {
   private static let (maxPrefixSteps, maxPrefixRuns) = (5_000, 256)
 
   /// The number of steps in the longest execution of the prefix; nil without a prefix.
-  public var prefixLength: Int? { prefixRuns.map(\.moves.count).max() }
+  public var prefixLength: Int? {
+    prefixStarts.isEmpty ? nil : initialRuns.map { $0.moves.count - nodeCount }.max()
+  }
 
   /// Makes the states after `prefix` the initial states.
   ///
   /// The monitors observe the prefix. It spends no budget, and ignores the bounds on timers.
   ///
   /// - Precondition: ``ClusterSetting/prefixGoals`` has the `until` formulas of `prefix`. The
-  ///   setting has no hints and no interchangeable nodes.
+  ///   setting has no interchangeable nodes.
   /// - Throws: An error that names the first item that cannot happen.
   public mutating func start(after prefix: [PrefixStep]) throws(PrefixError) {
-    (self.prefix, prefixRuns) = (prefix, [])
     if prefix.isEmpty { return }
-    var runs = startStates().enumerated().map { index, row in
-      var run = PrefixRun(start: (index, row), row: row)
-      for (nodeIndex, move) in startMoves(of: index).enumerated() {
-        let forced = core.describeStart(move, at: nodeIndex, goalState: run.goalState)
-        record(forced, at: nodeIndex, &run)
+    var runs = initialRuns.map { started in
+      var run = PrefixRun(start: started.row, run: started)
+      for traced in started.moves {
+        record(core.describeStart(traced.move, goalState: run.goalState), &run)
       }
       return run
     }
@@ -58,15 +58,17 @@ extension ClusterSystem {
         case .lose(let selection):
           next += lose(selection, in: run)
           reason = "no such message is in flight; " + describePending(run)
-        case .run: next += try runInOrder(index, from: run, reason: &reason)
+        case .run: next += try runInOrder(index, of: prefix, from: run, reason: &reason)
         }
       }
+      if core.hasTimeRunOut() { return }
       if next.isEmpty { throw PrefixError(item: index, reason: reason) }
       try checkSize(next.count, item: index)
       runs = next
     }
-    prefixRuns = runs.map { run in
-      var run = run
+    prefixStarts = runs.map(\.start)
+    initialRuns = runs.map { finished in
+      var run = finished.run
       for nodeIndex in 0..<nodeCount {
         run.row[nodeIndex] = core.renewingBudgets(of: run.row[nodeIndex])
       }
@@ -106,14 +108,9 @@ extension ClusterSystem {
     case .restart: input = PrefixInput(kind: .start, nodeIndex: Int(node.index))
     case .inject(_, let forger, _, let bytes):
       // A prefix may forge only a message that the search could forge too.
-      let isForged = { [core] (move: Move) in
-        core.deliversForgery(move) && core.encodedMessage(of: move.input) == (bytes, forger)
-      }
-      var row = run.row
-      row[Int(node.index)] = core.renewingBudgets(of: row[Int(node.index)])
-      input = enabledMoves(from: row.span).first { $0.nodeIndex == node.index && isForged($0.move) }
-        .map { PrefixInput(kind: .deliver, nodeIndex: $0.nodeIndex, input: $0.move.input) }
-    case .heal: break
+      input = core.findForgery(bytes, by: forger, in: UInt32(environment(of: run.row.span)))
+        .map { PrefixInput(kind: .deliver, nodeIndex: Int(node.index), input: $0) }
+    case .heal, .start: break
     }
     return input.map { take($0, in: run) } ?? []
   }
@@ -129,13 +126,15 @@ extension ClusterSystem {
   }
 
   /// Performs the `run` item at `index`. If a run fails, `reason` says why.
-  private mutating func runInOrder(_ index: Int, from first: PrefixRun, reason: inout String)
+  private mutating func runInOrder(
+    _ index: Int, of prefix: [PrefixStep], from first: PrefixRun, reason: inout String
+  )
     throws(PrefixError) -> [PrefixRun]
   {
     guard case .run(let selection, let timers, let until) = prefix[index] else { return [] }
     let goal = prefix[..<index].count { $0.goal != nil }
     var (open, done) = ([first], [PrefixRun]())
-    while let run = open.popLast() {
+    while let run = open.popLast(), !core.hasTimeRunOut() {
       let isReached = until != nil && core.isGoalReached(goal, in: run.goalState)
       let next = isReached ? [] : takeOldest(selection, timers: timers, in: run)
       open += next.reversed()
@@ -175,62 +174,54 @@ extension ClusterSystem {
     if selection.receivers?.contains(routes.nodeID(input.nodeIndex)) == false { return false }
     return input.kind != .deliver
       || selection.labels.contains(core.inputHeader(of: input.input).label)
-        && selection.senders?.contains(core.encodedMessage(of: input.input).sender) != false
+        && selection.senders?.contains(routes.nodeID(Int(core.inputHeader(of: input.input).sender)))
+          != false
   }
 
   // MARK: Steps
 
   /// Returns one run for each choice that the node has for an input; none if it cannot happen.
   private mutating func take(_ input: PrefixInput, in run: PrefixRun) -> [PrefixRun] {
-    let (nodeIndex, local) = (input.nodeIndex, run.row[input.nodeIndex])
-    return core.forceMoves(input, at: local, goalState: run.goalState).flatMap { forced in
+    let nodeIndex = input.nodeIndex
+    return core.forceMoves(input, at: run.row[nodeIndex], goalState: run.goalState).map { forced in
       refreshCache()
-      var (next, free, consumed) = (run, forced.move, input)
-      free.cost = .free
-      var draft = next.row.mutableSpan
-      applyMove(free, at: nodeIndex, &draft)
-      if input.kind == .drop { consumed.kind = .deliver }
+      var (next, consumed) = (run, input)
+      extend(&next.run, by: forced.move)
+      next.run.row[budgetWord] = run.row[budgetWord]
+      if input.kind == .drop {
+        // A lost message is no step of the prefix: a schedule never delivers it.
+        next.run.moves.removeLast()
+        consumed.kind = .deliver
+      }
       if let position = next.pending.firstIndex(of: consumed) { next.pending.remove(at: position) }
       if input.kind == .crash {
         next.pending.removeAll { $0.nodeIndex == nodeIndex && $0.kind == .stored }
       }
-      // A lost message needs no step: a schedule never delivers it.
-      if input.kind != .drop {
-        next.moves.append(
-          TracedMove(step: UInt64(next.moves.count + 1), before: local, move: forced.move))
-      }
-      if let step = makeScheduleStep(forced.move, at: nodeIndex, &next.links) {
-        next.schedule.append(step)
-      }
-      record(forced, at: nodeIndex, &next)
-      // An adversary node overhears at once, since a schedule has no step for that.
-      let overheard = next.pending.first { core.isAdversary(UInt16($0.nodeIndex)) }
-      return overheard.map { take($0, in: next) } ?? [next]
+      record(forced, &next)
+      return next
     }
   }
 
   /// Queues the inputs that a move has created, and forgets the timers that it has ended.
-  private func record(_ forced: ForcedMove, at nodeIndex: Int, _ run: inout PrefixRun) {
+  private func record(_ forced: ForcedMove, _ run: inout PrefixRun) {
     run.goalState = forced.goalState
-    recordSentMessages(forced.move, from: nodeIndex, &run.links)
     for input in forced.created {
       if input.kind == .timer { run.pending.removeAll { $0 == input } }
       run.pending.append(input)
     }
-    let local = run.row[nodeIndex]
+    let (node, row) = (Int(forced.move.node), run.row)
     run.pending.removeAll {
-      $0.kind == .timer && $0.nodeIndex == nodeIndex && !core.isInInbox($0.input, of: local)
+      $0.kind == .timer && $0.nodeIndex == node && core.findTimer($0.input, in: row[node]) == nil
     }
   }
 
   private func describePending(_ run: PrefixRun) -> String {
     let texts = run.pending.prefix(12).map { input in
       let node = actionTable.nodeNames[input.nodeIndex]
-      let move = Move(action: 0, local: 0, input: input.input, kind: input.kind)
-      guard let text = core.describeInput(of: move) else { return "a write at \(node)" }
-      let name = text.prefix { $0 != " " }
+      if input.input == .max { return "a write at \(node)" }
+      let name = core.describe(input: input.input).prefix { $0 != " " }
       if input.kind == .timer { return "timer \(name) of \(node)" }
-      let sender = Int(core.encodedMessage(of: input.input).sender.index)
+      let sender = Int(core.inputHeader(of: input.input).sender)
       return "\(name) from \(actionTable.nodeNames[sender]) to \(node)"
     }
     return texts.isEmpty

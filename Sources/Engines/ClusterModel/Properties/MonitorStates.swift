@@ -2,10 +2,15 @@ import Determinism
 import Machine
 import TemporalLogic
 
-/// The layout of the monitors' flags. Each property has two bits: violated, then pending.
-enum MonitorFlags {
-  /// The mask of the bits that mark a pending liveness obligation.
-  static let open: UInt64 = 0xAAAA_AAAA_AAAA_AAAA
+/// The attributes of a monitor state that a search reads.
+struct MonitorSummary: Sendable {
+  /// The violated properties, as a bit set.
+  var violations: UInt64 = 0
+  /// Whether a liveness obligation is open.
+  var isPending = false
+  /// Whether a pulse of the last step still holds, so that even a step without facts changes the
+  /// monitor state.
+  var hasPulse = false
 }
 
 /// Interns the states of the property monitors. Runs that share a monitor state get the same
@@ -15,65 +20,45 @@ struct MonitorStates<Fact: Canonical & Sendable> {
   struct FactBatch {
     let facts: [(fact: Fact, latch: FactChange)]
     let node: UInt16
-    var order = OrderSensitivity.insensitive
-  }
-
-  /// The dependence of the properties on when a fact is emitted.
-  enum OrderSensitivity: Comparable {
-    /// No property depends on the order.
-    case insensitive
-    /// Emitting the fact earlier preserves every violation.
-    case stricterWhenEarlier
-    /// Any change of order may change a verdict.
-    case sensitive
   }
 
   private struct State {
-    /// Nil if there are no fact properties.
-    var monitor: (any FormulaSetMonitoring<Fact>)?
-    var letter: UInt64
+    /// Nil if there are no formulas.
+    var formulas: (any FormulaSetMonitoring<Fact>)?
+    var others: [any SearchMonitor<Fact>] = []
     /// The ID of the fact batch that first led to this state from `parent`.
     var lastBatch: UInt32 = 0
     var parent: UInt32 = 0
     var depth: UInt64 = 0
   }
 
-  let properties: [FormulaProperty<Fact>]
-  /// The order-sensitive properties, each with a monitor that identifies the facts it observes.
-  private let orderSensitive:
-    [(property: FormulaProperty<Fact>, monitor: any FormulaSetMonitoring<Fact>)]
-  /// Whether emitted facts are never retracted.
-  private let factsArePermanent: Bool
+  /// The index of each formula among all properties, followed by that of each other monitor.
+  private let positions: [Int]
+  /// Whether each state has the exact facts of the last step, as temporal formulas need them.
+  private let keepsLetters: Bool
   /// For each property, whether any of its events has occurred. Used to detect vacuity.
   var exercised: [Bool]
   /// Whether some property depended on facts that its monitor had discarded.
-  var hasDiscarded = false
+  private(set) var hasDiscarded = false
+  private(set) var hasLastingPulse = false
   private var batches = Interner<FactBatch>()
   private var states = Interner<State>()
-  private(set) var letters: [UInt64] = []
+  private(set) var summaries: [MonitorSummary] = []
 
-  init(_ properties: [Property<Fact>], correct: NodeSet, factsArePermanent: Bool) {
-    self.factsArePermanent = factsArePermanent
-    self.properties = properties.map { property in
-      guard case .formula(let formula) = property.implementation else {
-        preconditionFailure("\(property.name) has no formula")
-      }
-      return formula
-    }
+  /// - Precondition: There are at most 64 properties, and a search can check each.
+  init(_ properties: [Property<Fact>], correct: NodeSet, keepsLetters: Bool) {
+    self.keepsLetters = keepsLetters
     exercised = properties.map { _ in false }
-    orderSensitive = self.properties.filter { !$0.ignoresOrder }.compactMap { property in
-      FormulaProperty.makeMonitor([property]).map { (property, $0) }
-    }
+    positions =
+      properties.indices.filter { properties[$0].formula != nil }
+      + properties.indices.filter { properties[$0].formula == nil }
+    var first = State(formulas: FormulaProperty.makeMonitor(properties.compactMap(\.formula)))
+    first.others = properties.filter { $0.formula == nil }.compactMap { $0.makeSearchMonitor?() }
+    first.formulas?.prepareForSearch(keepsAllFacts: keepsLetters)
+    first.formulas?.runDidStart(correct: correct)
     // ID 0 is reserved for the empty batch and for the initial state.
     _ = batches.intern(bytes: []) { FactBatch(facts: [], node: 0) }
-    var monitor = FormulaProperty.makeMonitor(self.properties)
-    monitor?.disableFingerprintStorage()
-    monitor?.runDidStart(correct: correct)
-    _ = intern(State(monitor: monitor, letter: 0))
-  }
-
-  mutating func markPropertiesExercised(_ properties: [Bool]) {
-    for index in exercised.indices where properties[index] { exercised[index] = true }
+    _ = intern(first)
   }
 
   var keys: [Fingerprint128] { states.keys }
@@ -81,8 +66,11 @@ struct MonitorStates<Fact: Canonical & Sendable> {
 
   /// Interns the facts of a step. Returns 0 if no property observes any of them.
   mutating func intern(_ facts: [(fact: Fact, latch: FactChange)], at nodeIndex: Int) -> UInt32 {
-    guard let monitor = states[0].monitor else { return 0 }
-    let facts = facts.filter { monitor.isRelevant($0.fact) }
+    if facts.isEmpty { return 0 }
+    let first = states[0]
+    let facts = facts.filter { fact, _ in
+      first.formulas?.isRelevant(fact) == true || first.others.contains { $0.isRelevant(fact) }
+    }
     if facts.isEmpty { return 0 }
     var writer = CanonicalWriter(capacity: 128)
     writer.put(UInt16(nodeIndex))
@@ -90,73 +78,64 @@ struct MonitorStates<Fact: Canonical & Sendable> {
       writer.encode(fact)
       writer.put(latch.rawValue)
     }
-    let order = facts.map { self.orderSensitivity(of: $0.fact) }.max() ?? .insensitive
-    return batches.intern(bytes: writer.bytes) {
-      FactBatch(facts: facts, node: UInt16(nodeIndex), order: order)
-    }
+    return batches.intern(bytes: writer.bytes) { FactBatch(facts: facts, node: UInt16(nodeIndex)) }
   }
 
-  private func orderSensitivity(of fact: Fact) -> OrderSensitivity {
-    orderSensitive.map { property, monitor -> OrderSensitivity in
-      guard monitor.isRelevant(fact) else { return .insensitive }
-      guard factsArePermanent, let pulse = monitor.transientPropositionIndex(of: fact) else {
-        return .sensitive
-      }
-      let isHardest =
-        !monitor.usesProposition(pulse) || property.preservesViolations(whenEmittedEarlier: pulse)
-      return isHardest ? .stricterWhenEarlier : .sensitive
-    }.max() ?? .insensitive
-  }
-
-  func hasPendingObligation(_ state: UInt32) -> Bool {
-    letters[Int(state)] & MonitorFlags.open != 0
-  }
-
-  func orderSensitivity(of id: UInt32) -> OrderSensitivity { batches[id].order }
-
-  /// Returns the monitor state after observing a batch of facts.
+  /// Returns the monitor state after a step with a batch of facts.
   mutating func stateAfterFactBatch(_ id: UInt32, in state: UInt32) -> UInt32 {
-    let before = states[state]
-    guard id != 0, var monitor = before.monitor else { return state }
-    let (factBatch, length) = (batches[id], before.depth + 1)
-    // Add an empty step after each batch, so that momentary facts (pulses) become false again.
-    var moment = RunPosition(step: 2 * length, microseconds: 0, node: factBatch.node)
-    for (fact, change) in factBatch.facts {
-      monitor.observe(fact, change, at: moment)
+    guard id != 0 || summaries[Int(state)].hasPulse else { return state }
+    var next = states[state]
+    (next.lastBatch, next.parent, next.depth) = (id, state, next.depth + 1)
+    let moment = RunPosition(step: next.depth, microseconds: 0, node: batches[id].node)
+    next.formulas?.advance(to: moment)
+    for (fact, change) in batches[id].facts {
+      next.formulas?.observe(fact, change, at: moment)
+      for index in next.others.indices { next.others[index].observe(fact, change) }
     }
-    monitor.evaluateStep()
-    moment.step += 1
-    monitor.advance(to: moment)
-    monitor.evaluateStep()
-    return self.intern(
-      State(monitor: monitor, letter: 0, lastBatch: id, parent: state, depth: length))
+    next.formulas?.evaluateStep()
+    // For most formulas it does not matter when a pulse ends, and ending it now saves states.
+    if !keepsLetters, next.formulas?.endPulsesIfIrrelevant() == false { hasLastingPulse = true }
+    return intern(next)
   }
 
   private mutating func intern(_ state: State) -> UInt32 {
-    var state = state
+    var summary = MonitorSummary(hasPulse: state.formulas?.hasPulses ?? false)
+    let formulaCount = positions.count - state.others.count
+    let statuses = (0..<formulaCount).compactMap { state.formulas?.status($0) }
+    for (position, status) in zip(positions, statuses + state.others.map(\.status)) {
+      if status.isViolated { summary.violations |= 1 << UInt64(position) }
+      if status.isPending { summary.isPending = true }
+      if status.dependsOnCollectedFacts { hasDiscarded = true }
+      if status.isExercised { exercised[position] = true }
+    }
     var writer = CanonicalWriter(capacity: 256)
-    if let monitor = state.monitor {
-      for index in properties.indices {
-        let standing = monitor.status(index)
-        if standing.isViolated { state.letter |= 1 << UInt64(2 * index) }
-        if standing.isPending { state.letter |= 2 << UInt64(2 * index) }
-        if standing.dependsOnCollectedFacts { hasDiscarded = true }
-        if standing.isExercised { exercised[index] = true }
-      }
-      if !monitor.encodeState(into: &writer) {
-        writer = CanonicalWriter(capacity: 256)
-        var known = state
-        while known.depth > 0 {
-          let key = batches.fingerprintOfValue(known.lastBatch)
-          writer.put(key.high)
-          writer.put(key.low)
-          known = states[known.parent]
-        }
+    if state.formulas?.encodeState(into: &writer) == false {
+      writer = CanonicalWriter(capacity: 256)
+      var known = state
+      while known.depth > 0 {
+        let key = batches.fingerprintOfValue(known.lastBatch)
+        writer.put(key.high)
+        writer.put(key.low)
+        known = states[known.parent]
       }
     }
+    for monitor in state.others { monitor.encodeState(into: &writer) }
     let id = states.intern(bytes: writer.bytes) { state }
-    if Int(id) == letters.count { letters.append(state.letter) }
+    if Int(id) == summaries.count { summaries.append(summary) }
     return id
+  }
+
+  /// Returns the instances of a formula: for each binding that occurs, its letter in each state.
+  func instances(of property: Int) -> [[UInt64]] {
+    guard let formula = positions.firstIndex(of: property) else { return [] }
+    let monitors = states.values.compactMap(\.formulas)
+    // The order of the states is deterministic, because a search for liveness has one worker.
+    var bindings: [FactValues] = []
+    for binding in monitors.flatMap({ $0.bindings(of: formula) }) where !bindings.contains(binding)
+    {
+      bindings.append(binding)
+    }
+    return bindings.map { binding in monitors.map { $0.letter(of: formula, for: binding) } }
   }
 
   /// Encodes all fact batches, and the transition that first reached each monitor state.

@@ -7,8 +7,8 @@ public import Outcomes
 struct StepMonitorStates<N: Node> {
   /// The coverage. Each pair of a monitor state and an event counts once.
   private(set) var result: SpecResult
-  /// For each state, 1 after a mismatch and otherwise 0.
-  private(set) var letters: [UInt64] = []
+  /// For each state, whether there was a mismatch.
+  private(set) var summaries: [MonitorSummary] = []
   private var states = Interner<any StepMonitor<N>>()
   private var events = Interner<NodeEvent<N>?>()
   private var transitions = LookupTable<UInt64, UInt32>()
@@ -35,7 +35,7 @@ struct StepMonitorStates<N: Node> {
   mutating func state(after event: UInt32, in state: UInt32) -> UInt32 {
     let key = UInt64(state) << 32 | UInt64(event)
     if let known = transitions[key] { return known }
-    guard letters[Int(state)] == 0, let event = events[event] else { return state }
+    guard summaries[Int(state)].violations == 0, let event = events[event] else { return state }
     var monitor = states[state]
     monitor.observe(event, &result)
     let after = intern(monitor)
@@ -45,12 +45,12 @@ struct StepMonitorStates<N: Node> {
 
   /// Replays a run, and returns its first mismatch. The interned state cannot give it, because all
   /// runs with a mismatch share one state.
-  func firstMismatch(in moves: [TracedMove]) -> SpecMismatch? {
+  func firstMismatch(in moves: [TracedMove], starts: Int) -> SpecMismatch? {
     var (monitor, uncounted) = (states[0], result)
-    for traced in moves {
+    for (index, traced) in moves.enumerated() {
       if let event = events[traced.move.factBatch] { monitor.observe(event, &uncounted) }
       guard var mismatch = monitor.mismatch else { continue }
-      mismatch.step = traced.step
+      mismatch.step = UInt64(max(index + 1 - starts, 0))
       return mismatch
     }
     return nil
@@ -62,7 +62,7 @@ struct StepMonitorStates<N: Node> {
     writer.encode(isViolated)
     if !isViolated { monitor.encode(into: &writer) }
     let id = states.intern(bytes: writer.bytes) { monitor }
-    if Int(id) == letters.count { letters.append(isViolated ? 1 : 0) }
+    if Int(id) == summaries.count { summaries.append(.init(violations: isViolated ? 1 : 0)) }
     return id
   }
 }
@@ -79,8 +79,14 @@ extension ClusterCore {
       node: routes.nodeID(index), isByzantine: isByzantine(index), state: state,
       input: nodeInput(of: event, at: id), effects: effects)
     // The number of effects separates a first start from a restart that recovers facts.
-    let words = [id, UInt32(event.kind.rawValue), event.input, UInt32(event.store), result.choice]
-    return stepMonitor?.intern(words + [UInt32(effects.count)]) { .step(step) } ?? 0
+    let words = [
+      id, UInt32(event.kind.rawValue), event.input, UInt32(event.store), result.snapshot,
+    ]
+    return stepMonitor?.intern(
+      words + [UInt32(effects.count)] + result.choices.map(UInt32.init(truncatingIfNeeded:)) + [
+        result.firstSend
+      ]
+    ) { .step(step) } ?? 0
   }
 
   /// Interns a crash for the step monitor. Returns 0 if there is no step monitor.

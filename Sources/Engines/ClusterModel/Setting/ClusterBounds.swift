@@ -2,19 +2,22 @@ public import Determinism
 public import Faults
 
 /// Budgets for faults, timers and requests. A search explores every run within these budgets.
-///
-/// A message to a crashed node waits until the node restarts. Losing it counts as a drop.
 public struct ClusterBounds: Hashable, Sendable {
   /// The delivery semantics: `set`, `bag` or `fifo`.
   public var network: NetworkSemantics
+  /// The passing of time; nil for a frozen clock, which reads 0 and lets a timer fire at any
+  /// moment.
+  public var clock: SteppedClock?
   /// The maximum number of timer firings at each node; nil for no limit.
   public var timers: Int?
   /// Limits by kind of timer, which replace ``timers``. Unlisted kinds never fire.
   public var timerKinds: [TimerBound]?
+  /// The labels of the timers that fire without a limit, such as the pause of a client.
+  public var freeTimers: [UInt8] = []
   /// The number of views; nil for no limit. A node's timers do not fire in the last view.
   public var views: UInt32?
   /// The maximum number of lost messages. A `set` network needs no drops, because it may leave any
-  /// message undelivered.
+  /// message undelivered. A message to a crashed node is lost without charge.
   public var drops = 0
   /// The maximum number of duplicated messages. A `set` network duplicates without limit.
   public var duplicates = 0
@@ -28,9 +31,7 @@ public struct ClusterBounds: Hashable, Sendable {
   public var storeFaults = 0
   /// The maximum number of requests, over all clients.
   public var requests = 0
-
-  /// The largest allowed value of a fault or request budget.
-  public static let maxBudget = Budgets.maxBudget
+  public var adversary = AdversaryBounds()
 
   /// Creates bounds that allow no faults and no requests.
   public init(network: NetworkSemantics, timers: Int? = nil) {
@@ -50,6 +51,8 @@ public struct TimerBound: Hashable, Sendable {
 }
 
 extension ClusterBounds {
+  func time(ofTick tick: UInt32) -> Ticks { (clock?.step ?? .zero) * UInt64(tick) }
+
   /// A node's initial timer budgets: one per kind, or one shared by all kinds. Empty if timers are
   /// unlimited.
   var timerBudgets: [UInt8] { timerKinds?.map(\.count) ?? timers.map { [UInt8($0)] } ?? [] }
@@ -57,7 +60,8 @@ extension ClusterBounds {
   /// Finds the budget that a timer is charged to.
   ///
   /// - Returns: The budget's index, or nil if there is none; and whether the timer may ever fire.
-  func timerBudgetIndex(of label: UInt8) -> (index: Int?, mayFire: Bool) {
+  private func timerBudgetIndex(of label: UInt8) -> (index: Int?, mayFire: Bool) {
+    if freeTimers.contains(label) { return (nil, true) }
     guard let timerKinds else { return (timers == nil ? nil : 0, true) }
     let index = timerKinds.firstIndex { $0.label == label }
     return (index, index != nil)
@@ -69,73 +73,57 @@ extension ClusterBounds {
     return mayFire && (index.map { left[$0] > 0 } ?? true)
   }
 
-  /// Returns the fields that state comparison may ignore for correct nodes that never crash.
-  func ignorableFields(resendTimers: [UInt8]) -> OmittedState {
-    let mayResend = resendTimers.contains { canTimerFire($0, with: timerBudgets) }
-    let always: OmittedState = [.certificateSignatures, .recoveryState, .timeoutState]
-    return mayResend ? always : always.union(.retransmissionState)
+  /// Counts a firing. In a prefix and after GST, a timer may fire although its budget is spent.
+  func chargeTimer(_ label: UInt8, to left: inout [UInt8]) {
+    if let index = timerBudgetIndex(of: label).index, left[index] > 0 { left[index] -= 1 }
+  }
+
+  /// Applies the cancelling of a timer to the budgets.
+  func renewBudget(of label: UInt8, in left: inout [UInt8]) {
+    guard let timerKinds, let index = timerBudgetIndex(of: label).index else { return }
+    left[index] = timerKinds[index].count
   }
 }
 
-/// Packs the remaining budgets into one 32-bit word, five bits each. The top two bits record which
-/// messages the adversary has overheard.
-struct Budgets {
-  /// The budget that a move is charged to.
-  enum Cost: UInt8, CaseIterable, Sendable {
-    case free, drop, duplicate, crash, restart, storeFault, request
-    /// Spends no budget, but needs the first or second message of `ClusterSetting.overheard`.
-    case firstOverheard, secondOverheard
+/// Counts of faults and requests, packed into one word with five bits each.
+struct Budgets: Hashable, Sendable {
+  var word: UInt32
 
-    /// The cost of a forged message, indexed by the number of overheard messages that it needs.
-    static let overheard: [Self] = [.free, .firstOverheard, .secondOverheard]
+  static let free = Self(word: 0)
+  static let drop = Self(word: 1)
+  static let duplicate = Self(word: 1 << 5)
+  static let crash = Self(word: 1 << 10)
+  static let restart = Self(word: 1 << 15)
+  static let storeFault = Self(word: 1 << 20)
+  static let request = Self(word: 1 << 25)
 
-    /// The amount that one use subtracts from the packed budgets.
-    var decrement: UInt32 {
-      switch self {
-      case .free, .firstOverheard, .secondOverheard: 0
-      case .drop: 1
-      case .duplicate: 1 << 5
-      case .crash: 1 << 10
-      case .restart: 1 << 15
-      case .storeFault: 1 << 20
-      case .request: 1 << 25
-      }
-    }
-
-    /// This budget's bits in the packed budgets. A move is disabled if they are all 0.
-    var mask: UInt32 {
-      switch self {
-      case .firstOverheard: 1 << 30
-      case .secondOverheard: 1 << 31
-      default: decrement * 31
-      }
-    }
+  /// Whether each count is at least that of `cost`.
+  @inline(__always)
+  func covers(_ cost: Self) -> Bool {
+    // If a count is too small, the subtraction borrows from the lowest bit of the next count.
+    (word ^ cost.word ^ (word &- cost.word)) & 0x4210_8420 == 0
   }
 
-  static let maxBudget = 31
+  /// - Precondition: No count exceeds 31.
+  func adding(_ count: Int, of unit: Self) -> Self {
+    precondition((0...31).contains(count), "a budget of \(count)")
+    return Self(word: word + unit.word * UInt32(count))
+  }
+}
 
-  static func packIntoWord(_ bounds: ClusterBounds) -> UInt32 {
-    let counts: [(Cost, Int)] = [
-      (.drop, bounds.drops), (.duplicate, bounds.duplicates), (.crash, bounds.crashes),
-      (.restart, bounds.restarts), (.storeFault, bounds.storeFaults),
-      (.request, bounds.requests),
-    ]
-    return counts.reduce(0) { word, part in
-      precondition((0...maxBudget).contains(part.1), "a budget of \(part.1)")
-      return word + part.0.decrement * UInt32(part.1)
-    }
+extension Budgets: CustomStringConvertible {
+  init(_ bounds: ClusterBounds) {
+    self = Self.free.adding(bounds.drops, of: .drop).adding(bounds.duplicates, of: .duplicate)
+      .adding(bounds.crashes, of: .crash).adding(bounds.restarts, of: .restart)
+      .adding(bounds.storeFaults, of: .storeFault).adding(bounds.requests, of: .request)
   }
 
-  static func overheardMessageCount(_ word: UInt32) -> Int { (word >> 30).nonzeroBitCount }
-
-  /// Describes the remaining budgets, with the names used in scenario files.
-  static func describeRemaining(_ word: UInt32) -> String {
-    let names: [(Cost, String)] = [
-      (.drop, "drop"), (.duplicate, "duplicate"), (.crash, "crash"), (.restart, "restart"),
-      (.storeFault, "store"), (.request, "request"),
-    ]
-    let parts = names.compactMap { cost, name in
-      word & cost.mask == 0 ? nil : "\(name) \((word & cost.mask) / cost.decrement)"
+  /// The counts above 0, with the names used in scenario files.
+  var description: String {
+    let names = ["drop", "duplicate", "crash", "restart", "store", "request"]
+    let parts = names.enumerated().compactMap { index, name in
+      let count = word >> UInt32(5 * index) & 31
+      return count == 0 ? nil : "\(name) \(count)"
     }
     return parts.isEmpty ? "none" : parts.joined(separator: ", ")
   }

@@ -6,16 +6,18 @@ extension ClusterCore {
     withLock {
       var writer = CanonicalWriter(capacity: 1 << 16)
       writer.encode(monitors.exercised)
+      writer.encode(record)
       monitors.encode(into: &writer)
       writer.put(UInt32(inputs.count))
-      for input in inputs.values { writer.put(bytes: input.canonicalEncoding()) }
+      for input in inputs.values { writer.encode(input) }
       writer.put(UInt32(snapshots.count))
-      for snapshot in snapshots.values { writer.put(bytes: snapshot.canonicalEncoding()) }
+      for snapshot in snapshots.values { writer.encode(snapshot) }
       writer.put(UInt32(locals.count))
       for local in locals {
         writer.put(local.snapshot)
-        writer.encode(inboxContents(local.inbox))
+        writer.encode(inboxes[local.inbox])
       }
+      writer.encode(environments.states.values)
       for swap in symmetry.swaps {
         for map in [swap.inputs, swap.snapshots, swap.factBatches, swap.monitorStates] {
           writer.encode(map.pairs)
@@ -30,7 +32,8 @@ extension ClusterCore {
   var memoryBytes: Int {
     withLock {
       let others =
-        results.count + sentMessages.count + relevanceCache.count + inboxes.count
+        results.count + sentMessages.count + inboxes.count + resultCache.reduce(0) { $0 + $1.count }
+        + environments.relevantConditions.count + compoundMoveCache.count
         + symmetry.images.count * symmetry.permutations.all.count / 4
       return snapshots.canonicalBytes * 3 / 2 + locals.count * 256
         + moves.count * 2 * MemoryLayout<Move>.stride + others * 64
@@ -48,19 +51,18 @@ extension ClusterCore {
   /// - Returns: Whether every local state received the ID that it had when saved.
   private func readTables(from reader: inout CanonicalReader) throws(CanonicalError) -> Bool {
     let exercised: [Bool] = try reader.decode()
+    record = try reader.decode()
     guard exercised.count == monitors.exercised.count, try monitors.decode(&reader) else {
       return false
     }
-    monitors.markPropertiesExercised(exercised)
+    monitors.exercised = exercised
     // Inputs and snapshots may get new IDs, because saved states do not refer to them directly.
     var (inputs, snapshots): ([UInt32], [UInt32]) = ([], [])
     for _ in 0..<(try reader.readElementCount()) {
-      var input = CanonicalReader(try reader.readLengthPrefixedBytes())
-      inputs.append(intern(try PendingInput<N.S>(decoding: &input)))
+      inputs.append(intern(try PendingInput<N.S>(decoding: &reader)))
     }
     for _ in 0..<(try reader.readElementCount()) {
-      var bytes = CanonicalReader(try reader.readLengthPrefixedBytes())
-      let snapshot = try NodeSnapshot<N>(decoding: &bytes)
+      let snapshot = try NodeSnapshot<N>(decoding: &reader)
       guard Int(snapshot.nodeIndex) < nodes.count,
         snapshot.timerBudgets.count == bounds.timerBudgets.count
       else {
@@ -78,6 +80,7 @@ extension ClusterCore {
         inbox.map { inputs[Int($0)] }, at: snapshotSummaries[Int(snapshots[snapshot])].nodeIndex)
       if internLocalState(snapshot: snapshots[snapshot], inbox: waiting) != local { return false }
     }
+    let saved: [Environment] = try reader.decode()
     let (batches, states) = (0..<UInt32(monitors.batchCount), 0..<UInt32(monitors.keys.count))
     for swap in symmetry.swaps.indices {
       for (ids, map) in [
@@ -92,6 +95,12 @@ extension ClusterCore {
           else { return false }
         }
       }
+    }
+    // These come last, because their symmetry check needs the swapped inputs.
+    for (id, var environment) in saved.enumerated() {
+      guard environment.knowledge.allSatisfy({ Int($0) < inputs.count }) else { return false }
+      environment.knowledge = environment.knowledge.map { inputs[Int($0)] }
+      if internEnvironment(environment) != id { return false }
     }
     return true
   }

@@ -2,38 +2,32 @@ import Determinism
 import Machine
 
 /// A node's state and stores, without its inbox.
-struct NodeSnapshot<N: Node>: Sendable {
+@Canonical
+struct NodeSnapshot<N: Node>: Canonical {
   @Canonical
   struct Write: Canonical {
     let record: N.S.Record
-    @Omissible(.recoveryState) let ticket: WriteTicket
-
-    init(_ record: N.S.Record, _ ticket: WriteTicket) {
-      (self.record, self.ticket) = (record, ticket)
-    }
+    let ticket: WriteTicket
   }
 
   /// A store's durable records and writes in flight.
+  @Canonical
   struct Store: Canonical {
     var durable: [Write] = []
     var pending: [Write] = []
-    /// The ticket (write number) up to which the node has deleted its records.
+    /// The ticket up to which the node has deleted its records; nil if no write is in flight.
     var deletedUpTo: WriteTicket?
 
-    init() {}
-
-    func encode(into writer: inout CanonicalWriter) {
-      writer.encode(durable)
-      writer.encode(pending)
-      // `deletedUpTo` affects only writes in flight, so omit it if there are none.
-      writer.put(pending.isEmpty ? 0 : (deletedUpTo?.number ?? 0) + (deletedUpTo == nil ? 0 : 1))
+    /// Ends the oldest write in flight.
+    mutating func completeOldestWrite(isDurable: Bool) {
+      let write = pending.removeFirst()
+      if isDurable, deletedUpTo.map({ $0 < write.ticket }) ?? true { durable.append(write) }
+      if pending.isEmpty { deletedUpTo = nil }
     }
 
-    init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-      durable = try reader.decode()
-      pending = try reader.decode()
-      let number = try reader.take(UInt32.self)
-      deletedUpTo = number == 0 ? nil : WriteTicket(number - 1)
+    mutating func deleteRecords(upTo ticket: WriteTicket) {
+      durable.removeAll { $0.ticket <= ticket }
+      if !pending.isEmpty { deletedUpTo = max(ticket, deletedUpTo ?? ticket) }
     }
   }
 
@@ -42,52 +36,28 @@ struct NodeSnapshot<N: Node>: Sendable {
   var node: N?
   var stores: [Store]
   var nextTicket: UInt32 = 0
-  /// The sorted indices of received forged messages that count against `maxForgeriesPerSlot`.
-  var receivedForgeries: [UInt16] = []
-  /// Whether the node has restarted. With a budget of one crash, it then cannot crash again.
-  var hasRestarted = false
+  /// The received forgeries that count against `perTypeViewSlot`, sorted.
+  var receivedForgeries: [ForgeryKey] = []
   /// The remaining number of firings in each timer budget.
   var timerBudgets: [UInt8]
+  /// The number of requests that a client's load still has; nil if it has no end.
+  var requestsLeft: UInt64?
 
-  init(nodeIndex: Int, stores: Int, timerBudgets: [UInt8]) {
-    self.nodeIndex = UInt16(nodeIndex)
-    self.stores = Array(repeating: Store(), count: stores)
-    self.timerBudgets = timerBudgets
+  /// The durable records of all stores, in the order of writing.
+  var durableRecords: [N.S.Record] {
+    stores.flatMap(\.durable).sorted { $0.ticket < $1.ticket }.map(\.record)
   }
+}
 
-  /// Returns the canonical encoding, which includes the node's index.
-  ///
-  /// - Parameter keepsTimers: Whether to encode the timer budgets regardless of `omissions`.
-  func canonicalEncoding(without omissions: OmittedState = [], keepsTimers: Bool = false) -> [UInt8]
-  {
-    var writer = CanonicalWriter(capacity: 256)
-    writer.omissions = omissions
-    writer.put(nodeIndex)
-    writer.encode(node != nil)
-    if let node { writer.encode(node) }
-    writer.encode(stores)
-    writer.encode(nextTicket, unless: .recoveryState)
-    writer.encode(hasRestarted)
-    let omitsTimers = omissions.isSuperset(of: [.timeoutState, .recoveryState])
-    writer.put(bytes: omitsTimers && !keepsTimers ? [] : timerBudgets)
-    writer.encode(receivedForgeries)
-    return writer.bytes
-  }
+/// Identifies a forged message by fingerprints, which do not depend on the order of discovery.
+@Canonical
+struct ForgeryKey: Comparable, Canonical {
+  /// Shared by the messages with the same sender, type, view and slot.
+  let group: UInt64
+  let message: UInt64
 
-  var withoutDurableRecords: Self {
-    var snapshot = self
-    for store in snapshot.stores.indices { snapshot.stores[store].durable = [] }
-    return snapshot
-  }
-
-  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    nodeIndex = try reader.take()
-    node = try reader.decode(Bool.self) ? try reader.decode(N.self) : nil
-    stores = try reader.decode()
-    nextTicket = try reader.take()
-    hasRestarted = try reader.decode()
-    timerBudgets = try reader.readLengthPrefixedBytes()
-    receivedForgeries = try reader.decode()
+  static func < (left: Self, right: Self) -> Bool {
+    (left.group, left.message) < (right.group, right.message)
   }
 }
 
@@ -101,17 +71,15 @@ struct LocalState {
 struct SnapshotSummary {
   let nodeIndex: Int
   let isUp: Bool
-  /// Whether the node may crash, now or later.
   let mayCrash: Bool
   let timerBudgets: [UInt8]
-  /// The number of views that the node may still enter.
-  let viewsLeft: UInt32
-  let receivedForgeries: [UInt16]
+  /// Whether the node is in the last view that the bounds allow, where no timer fires.
+  let isInLastView: Bool
+  /// Whether the node is a client whose load has a further request.
+  let hasRequest: Bool
+  let receivedForgeries: [ForgeryKey]
   /// The oldest write in flight to each store.
   let pendingWrites: [WriteTicket?]
-
-  /// Whether the node is in the last view, where no timer fires.
-  var isInLastView: Bool { viewsLeft == 0 }
 }
 
 /// The frequently read attributes of an input, cached to avoid copying the message.
@@ -119,38 +87,23 @@ struct InputSummary {
   let isMessage: Bool
   /// The sender's index; `.max` for a timer.
   let sender: UInt16
-  /// The timer's label; 0 for a message.
-  let timerLabel: UInt8
+  let label: UInt8
+  let view: UInt32
+  /// The ID of the same input without a due time.
+  let identity: UInt32
+  let due: UInt32
+  /// Set for a forgery that counts against `perTypeViewSlot`.
+  var forgeryKey: ForgeryKey?
 }
 
-/// An inbox entry: a message in flight, or a timer that is set.
-enum PendingInput<S: System>: Sendable {
-  case message(S.Message, from: UInt16)
-  case timer(S.Timer)
+/// An inbox entry: a message in flight, or a timer that is set. The encoding sorts messages by
+/// sender, and timers last.
+@Canonical
+enum PendingInput<S: System>: Canonical {
+  case message(from: UInt16, S.Message)
+  /// `due` is the first tick at which the timer may fire, or ``releasedAfterGST``.
+  case timer(S.Timer, due: UInt32)
 
-  /// Returns the canonical encoding. It sorts messages by sender, and timers last.
-  func canonicalEncoding(without omissions: OmittedState = []) -> [UInt8] {
-    var writer = CanonicalWriter(capacity: 128)
-    writer.omissions = omissions
-    switch self {
-    case .message(let message, let sender):
-      writer.put(UInt8(0))
-      writer.put(sender)
-      writer.encode(message)
-    case .timer(let timer):
-      writer.put(UInt8(1))
-      writer.encode(timer)
-    }
-    return writer.bytes
-  }
-
-  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    switch try reader.take(UInt8.self) {
-    case 0:
-      let sender = try reader.take(UInt16.self)
-      self = .message(try reader.decode(), from: sender)
-    case 1: self = .timer(try reader.decode())
-    case let tag: throw .unknownTag(UInt64(tag), at: reader.offset - 1)
-    }
-  }
+  /// The due time of a timer that may fire regardless of its budget.
+  static var releasedAfterGST: UInt32 { .max }
 }

@@ -1,4 +1,5 @@
 import Determinism
+import Faults
 import Machine
 
 // Verifies the declared symmetry. Each transition is repeated with two nodes swapped, and must give
@@ -7,24 +8,21 @@ import Machine
 extension ClusterCore {
   /// A transition that must commute with every swap of interchangeable nodes.
   enum Transition {
-    case step(Event, at: UInt32)
-    case crash(UInt32)
+    case step(Event, at: UInt32, tick: UInt32)
     case observe(UInt32, to: UInt32)
 
     var key: Fingerprint128 {
       var writer = CanonicalWriter(capacity: 16)
       switch self {
-      case .step(let event, let snapshot):
+      case .step(let event, let snapshot, let tick):
         // The receiver cannot distinguish a duplicate from a normal delivery.
         let kind: ActionTable.Kind = event.kind == .duplicate ? .deliver : event.kind
-        writer.put(UInt8(kind.rawValue))
+        writer.put(kind.rawValue)
         writer.put(event.store)
         writer.encode(event.cost == .restart)
         writer.put(event.input)
         writer.put(snapshot)
-      case .crash(let snapshot):
-        writer.put(UInt8.max)
-        writer.put(snapshot)
+        writer.put(tick)
       case .observe(let factBatch, let state):
         writer.put(UInt8.max - 1)
         writer.put(factBatch)
@@ -56,15 +54,16 @@ extension ClusterCore {
   private func swappedTransition(of transition: Transition, by swapIndex: Int) -> Transition? {
     let swap = symmetry.swaps[swapIndex]
     switch transition {
-    case .step(var event, let snapshot):
+    case .step(var event, let snapshot, let tick):
       if event.input != .max {
-        guard let pending = swap.inputs[event.input] else { return nil }
+        guard let pending = swap.inputs[inputSummaries[Int(event.input)].identity] else {
+          return nil
+        }
         event = Event(
           kind: event.kind, cost: event.cost, sender: senderOfInput(pending), input: pending,
           store: event.store)
       }
-      return swap.snapshots[snapshot].map { .step(event, at: $0) }
-    case .crash(let snapshot): return swap.snapshots[snapshot].map { .crash($0) }
+      return swap.snapshots[snapshot].map { .step(event, at: $0, tick: tick) }
     case .observe(let factBatch, let state):
       guard let factBatch = swap.factBatches[factBatch] else { return nil }
       return swap.monitorStates[state].map { .observe(factBatch, to: $0) }
@@ -78,16 +77,14 @@ extension ClusterCore {
     -> Bool
   {
     switch (transition, image) {
-    case (.step(let event, let snapshot), .step(let otherEvent, let otherSnapshot)):
-      let ours = computeStepResults(of: event, at: snapshot)
-      let theirs = computeStepResults(of: otherEvent, at: otherSnapshot)
+    case (.step(let event, let snapshot, let tick), .step(let otherEvent, let otherSnapshot, _)):
+      let ours = computeStepResults(of: event, at: snapshot, tick: tick)
+      let theirs = computeStepResults(of: otherEvent, at: otherSnapshot, tick: tick)
+      if record.isStopped { return true }
       return ours.count == theirs.count
         && zip(ours.range, theirs.range).allSatisfy {
           recordSymmetricPair(results[$0], results[$1], by: swapIndex)
         }
-    case (.crash(let snapshot), .crash(let other)):
-      return recordSymmetricPair(
-        snapshot: computeCrashedSnapshot(snapshot), computeCrashedSnapshot(other), by: swapIndex)
     case (.observe(let factBatch, let state), .observe(let otherBatch, let other)):
       return recordSymmetricPair(
         facts: monitors.stateAfterFactBatch(factBatch, in: state),
@@ -101,15 +98,21 @@ extension ClusterCore {
   private func recordSymmetricPair(_ original: StepResult, _ other: StepResult, by swapIndex: Int)
     -> Bool
   {
-    guard original.overheard == other.overheard, original.edits.count == other.edits.count,
-      original.sendCount == other.sendCount, (original.factBatch == 0) == (other.factBatch == 0)
+    let overheard = [original, other].map { environments.overheard[$0.overheard] }
+    guard overheard[0].count == overheard[1].count, original.edits.count == other.edits.count,
+      original.sendCount == other.sendCount, (original.factBatch == 0) == (other.factBatch == 0),
+      zip(overheard[0], overheard[1]).allSatisfy({
+        recordSymmetricPair(input: $0, $1, by: swapIndex)
+      })
     else { return false }
     let edits = zip(original.edits, other.edits).allSatisfy { original, other in
-      switch (original, other) {
-      case (.insert(let original), .insert(let other)), (.remove(let original), .remove(let other)):
-        recordSymmetricPair(input: original, other, by: swapIndex)
-      default: false
-      }
+      let isAlike =
+        switch (original, other) {
+        case (.send, .send), (.cancelTimer, .cancelTimer): true
+        case (.setTimer(_, let delay), .setTimer(_, let otherDelay)): delay == otherDelay
+        default: false
+        }
+      return isAlike && recordSymmetricPair(input: original.input, other.input, by: swapIndex)
     }
     // Sort by receiver, since the order of sends to different nodes is irrelevant.
     func sortedMessages(_ result: StepResult, _ nodeIndex: (Int) -> Int) -> [SentMessage] {
@@ -131,7 +134,7 @@ extension ClusterCore {
 
   func recordSymmetricPair(input: UInt32, _ other: UInt32, by swapIndex: Int) -> Bool {
     let (original, image) = (inputSummaries[Int(input)], inputSummaries[Int(other)])
-    guard original.isMessage == image.isMessage, original.timerLabel == image.timerLabel,
+    guard original.isMessage == image.isMessage, original.label == image.label,
       !original.isMessage
         || symmetry.swaps[swapIndex].swappedIndex(Int(original.sender)) == Int(image.sender)
     else { return false }
@@ -143,10 +146,10 @@ extension ClusterCore {
     guard symmetry.swaps[swapIndex].swappedIndex(original.nodeIndex) == image.nodeIndex,
       original.isUp == image.isUp,
       original.mayCrash == image.mayCrash, original.timerBudgets == image.timerBudgets,
-      original.receivedForgeries == image.receivedForgeries,
-      original.viewsLeft == image.viewsLeft,
+      original.receivedForgeries.map(\.group) == image.receivedForgeries.map(\.group),
+      original.isInLastView == image.isInLastView,
       original.pendingWrites.map({ $0 == nil }) == image.pendingWrites.map({ $0 == nil }),
-      (requests[original.nodeIndex] == nil) == (requests[image.nodeIndex] == nil),
+      original.hasRequest == image.hasRequest,
       snapshotLetters[Int(snapshot)] == snapshotLetters[Int(other)]
     else { return false }
     return symmetry.swaps[swapIndex].snapshots.insertPair(snapshot, other)
@@ -155,11 +158,11 @@ extension ClusterCore {
   private func recordSymmetricPair(facts original: UInt32, _ other: UInt32, by swapIndex: Int)
     -> Bool
   {
-    monitors.letters[Int(original)] == monitors.letters[Int(other)]
+    monitors.summaries[Int(original)].violations == monitors.summaries[Int(other)].violations
       && symmetry.swaps[swapIndex].monitorStates.insertPair(original, other)
   }
 
-  /// Records how each node swap maps the unstarted nodes and the adversary's messages.
+  /// Records how each node swap maps the unstarted nodes.
   func recordInitialSymmetricPairs() {
     if symmetry.swaps.isEmpty { return }
     let localIDs = nodes.indices.map { internUnstartedState(at: $0) }
@@ -168,9 +171,6 @@ extension ClusterCore {
       var agrees =
         symmetry.swaps[swapIndex].factBatches.insertPair(0, 0)
         && symmetry.swaps[swapIndex].monitorStates.insertPair(0, 0)
-      for input in inputs.values.indices {
-        agrees = agrees && recordSymmetricPair(input: UInt32(input), UInt32(input), by: swapIndex)
-      }
       for nodeIndex in nodes.indices {
         let other = symmetry.swaps[swapIndex].swappedIndex(nodeIndex)
         agrees =
@@ -179,6 +179,44 @@ extension ClusterCore {
       }
       if !agrees { return recordAsymmetry(symmetry.swaps[swapIndex]) }
     }
+  }
+
+  /// Verifies that the adversary can forge the swapped messages from the swapped knowledge.
+  ///
+  /// A relayed message swaps like the original. Any other forgery must not depend on the swap.
+  @_semantics("optimize.sil.specialize.generic.never")
+  func verifySymmetry(ofEnvironment id: UInt32) {
+    for index in symmetry.swaps.indices where symmetry.asymmetry == nil {
+      guard let image = swappedEnvironment(id, by: index) else {
+        return recordAsymmetry(symmetry.swaps[index])
+      }
+      for input in environments.states[id].knowledge {
+        guard case .message(_, let message) = inputs[input],
+          case .message(_, let swapped)? = symmetry.swaps[index].inputs[input].map({ inputs[$0] })
+        else { continue }
+        for sender in bounds.adversary.nodes {
+          let pair = [message, swapped].map { intern(.message(from: sender.index, $0)) }
+          _ = symmetry.swaps[index].inputs.insertPair(pair[0], pair[1])
+        }
+      }
+      let images = environments.conditions(of: id).forgeries.compactMap { input in
+        _ = symmetry.swaps[index].inputs.insertPair(input, input)
+        return symmetry.swaps[index].inputs[input]
+      }
+      if !record.isStopped,
+        images.sorted(by: precedes) != environments.conditions(of: image).forgeries
+      {
+        recordAsymmetry(symmetry.swaps[index])
+      }
+    }
+  }
+
+  private func swappedEnvironment(_ id: UInt32, by swapIndex: Int) -> UInt32? {
+    var environment = environments.states[id]
+    let images = environment.knowledge.compactMap { symmetry.swaps[swapIndex].inputs[$0] }
+    guard images.count == environment.knowledge.count else { return nil }
+    environment.knowledge = images
+    return internEnvironment(environment)
   }
 
   private func recordAsymmetry(_ swap: NodeSwap) {
@@ -191,35 +229,39 @@ extension ClusterCore {
 
   var asymmetry: (String, String)? { withLock { symmetry.asymmetry } }
 
-  func permutedStates(of local: UInt32) -> [UInt32] {
+  func permutedStates(of id: UInt32, _ part: StatePart) -> [UInt32] {
     withLock {
-      if let known = symmetry.images[UInt64(local)] { return known }
-      let images = permutedStates(of: local) { local, swapIndex in
-        let (swap, known) = (symmetry.swaps[swapIndex], locals[Int(local)])
-        guard let snapshot = swap.snapshots[known.snapshot] else { return nil }
-        var waiting: [UInt32] = []
-        for input in inboxContents(known.inbox) {
-          guard let image = swap.inputs[input] else { return nil }
-          insert(image, into: &waiting)
-        }
-        let nodeIndex = snapshotSummaries[Int(snapshot)].nodeIndex
-        return self.internLocalState(
-          snapshot: snapshot, inbox: self.internInbox(waiting, at: nodeIndex))
+      switch part {
+      case .monitor: return permutedStates(of: id) { symmetry.swaps[$1].monitorStates[$0] }
+      case .environment: return permutedStates(of: id, by: swappedEnvironment)
+      case .local:
+        if let known = symmetry.images[UInt64(id)] { return known }
+        let images = permutedStates(of: id, by: swappedLocalState)
+        symmetry.images.insert(UInt64(id), images)
+        return images
       }
-      symmetry.images.insert(UInt64(local), images)
-      return images
     }
   }
 
-  /// Returns the monitor state's ID under each node permutation.
-  func permutedStates(ofMonitorState state: UInt32) -> [UInt32] {
-    withLock { permutedStates(of: state) { symmetry.swaps[$1].monitorStates[$0] } }
+  private func swappedLocalState(_ local: UInt32, by swapIndex: Int) -> UInt32? {
+    guard let snapshot = symmetry.swaps[swapIndex].snapshots[locals[Int(local)].snapshot] else {
+      return nil
+    }
+    var waiting: [UInt32] = []
+    for input in inbox(of: local) {
+      let summary = inputSummaries[Int(input)]
+      guard let image = symmetry.swaps[swapIndex].inputs[summary.identity] else { return nil }
+      insert(summary.due == 0 ? image : timerInput(image, due: summary.due), into: &waiting)
+    }
+    let nodeIndex = snapshotSummaries[Int(snapshot)].nodeIndex
+    return internLocalState(snapshot: snapshot, inbox: internInbox(waiting, at: nodeIndex))
   }
 
   /// - Returns: An empty array if the symmetry check failed.
   private func permutedStates(
     of id: UInt32, by swap: (UInt32, Int) -> UInt32?
   ) -> [UInt32] {
+    if symmetry.asymmetry != nil { return [] }
     var images = [id]
     for permutation in symmetry.permutations.all.dropFirst() {
       guard let image = swap(images[permutation.parent], permutation.swap) else {

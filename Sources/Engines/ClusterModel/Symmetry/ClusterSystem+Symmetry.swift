@@ -1,5 +1,10 @@
 import Determinism
 
+/// The kinds of ID in a state.
+enum StatePart {
+  case local, monitor, environment
+}
+
 /// One worker's cache that maps a state's ID to its ID under each node permutation (its images).
 struct PermutationCache: Sendable {
   /// The start of each state's entries in `ids` and `keys`; -1 if they are not cached.
@@ -32,6 +37,7 @@ struct SymmetryCanonicaliser: Sendable {
   let permutations: Permutations
   var locals = PermutationCache()
   var monitorStates = PermutationCache()
+  var environments = PermutationCache()
   var foundAsymmetry = false
   /// The current state's fingerprint sum under each permutation.
   private(set) var sums: [UInt64]
@@ -43,9 +49,12 @@ struct SymmetryCanonicaliser: Sendable {
     offsets = Array(repeating: 0, count: permutations.all[0].indices.count)
   }
 
-  /// Starts each sum with the fingerprint of the permuted monitor state.
-  mutating func resetFingerprintSums(at first: Int) {
-    for permutation in sums.indices { sums[permutation] = monitorStates.keys[first &+ permutation] }
+  /// Starts each sum with the fingerprints of the permuted monitor state and environment.
+  mutating func resetFingerprintSums(monitor: Int, environment: Int) {
+    for permutation in sums.indices {
+      sums[permutation] =
+        monitorStates.keys[monitor &+ permutation] &+ environments.keys[environment &+ permutation]
+    }
   }
 
   /// Adds the fingerprint of a node's permuted local state to each sum.
@@ -78,14 +87,16 @@ extension ClusterSystem {
 
   /// Permutes interchangeable nodes to minimise the state's fingerprint sum.
   public mutating func canonicalise(_ row: inout MutableSpan<UInt32>) {
-    let facts = row[monitorWord]
+    let (facts, shared) = (row[monitorWord], hasEnvironment ? row[environmentWord] : 0)
     guard
-      let first = canonicaliser.monitorStates[facts] ?? cachePermutedStates(ofMonitorState: facts)
+      let first = canonicaliser.monitorStates[facts] ?? cachePermutedStates(of: facts, .monitor),
+      let environment = canonicaliser.environments[shared]
+        ?? cachePermutedStates(of: shared, .environment)
     else { return }
-    canonicaliser.resetFingerprintSums(at: first)
+    canonicaliser.resetFingerprintSums(monitor: first, environment: environment)
     for nodeIndex in 0..<nodeCount {
       let local = row[nodeIndex]
-      guard let first = canonicaliser.locals[local] ?? cachePermutedStates(of: local) else {
+      guard let first = canonicaliser.locals[local] ?? cachePermutedStates(of: local, .local) else {
         return
       }
       canonicaliser.addNodeToFingerprintSums(nodeIndex, first)
@@ -97,28 +108,28 @@ extension ClusterSystem {
       row[image.nodeIndex] = image.local
     }
     row[monitorWord] = canonicaliser.monitorStates.ids[first + minimal]
+    if hasEnvironment {
+      row[environmentWord] = canonicaliser.environments.ids[environment + minimal]
+    }
     row[sumWord] = UInt32(truncatingIfNeeded: canonicaliser.sums[minimal])
     row[sumWord + 1] = UInt32(truncatingIfNeeded: canonicaliser.sums[minimal] >> 32)
   }
 
+  /// Returns the offset of an ID's images in its cache; nil if the symmetry check failed.
   @inline(never)
-  private mutating func cachePermutedStates(of local: UInt32) -> Int? {
-    let images = core.permutedStates(of: local)
-    return recordAsymmetryIfEmpty(images)
-      ? canonicaliser.locals.storePermutedStates(images, of: local, cache.localKeys) : nil
-  }
-
-  @inline(never)
-  private mutating func cachePermutedStates(ofMonitorState state: UInt32) -> Int? {
-    let images = core.permutedStates(ofMonitorState: state)
-    return recordAsymmetryIfEmpty(images)
-      ? canonicaliser.monitorStates.storePermutedStates(images, of: state, cache.monitorKeys) : nil
-  }
-
-  /// Refreshes the worker's cache. Records an asymmetry and returns false if `images` is empty.
-  private mutating func recordAsymmetryIfEmpty(_ images: [UInt32]) -> Bool {
+  private mutating func cachePermutedStates(of id: UInt32, _ part: StatePart) -> Int? {
+    let images = core.permutedStates(of: id, part)
     refreshCache()
-    canonicaliser.foundAsymmetry = canonicaliser.foundAsymmetry || images.isEmpty
-    return !images.isEmpty
+    if images.isEmpty {
+      canonicaliser.foundAsymmetry = true
+      return nil
+    }
+    return switch part {
+    case .local: canonicaliser.locals.storePermutedStates(images, of: id, cache.localKeys)
+    case .monitor:
+      canonicaliser.monitorStates.storePermutedStates(images, of: id, cache.monitorKeys)
+    case .environment:
+      canonicaliser.environments.storePermutedStates(images, of: id, cache.environmentKeys)
+    }
   }
 }

@@ -1,22 +1,32 @@
+import Determinism
+import Faults
 public import ModelChecking
 import Outcomes
 
 extension ClusterSystem {
-  /// Describes each node's state and inbox, the remaining budgets, and the number of messages that
+  /// Describes each node's state and inbox, the remaining budgets, the time, and the messages that
   /// the adversary has overheard.
   public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
-    let all = (0..<nodeCount).flatMap { nodeIndex in
+    var all = (0..<nodeCount).flatMap { nodeIndex in
       let text = core.describeNodeAndInbox(local: row[nodeIndex])
       return [
         ModelVariable(actionTable.nodeNames[nodeIndex], text.snapshot),
         ModelVariable("for \(actionTable.nodeNames[nodeIndex])", text.inbox),
       ]
     }
-    // Test the initial budgets, so that every state lists the same variables.
-    let word = row[budgetWord]
+    // Test the bounds and not the state, so that every state lists the same variables.
+    if Budgets(bounds) != .free {
+      all.append(ModelVariable("budget left", Budgets(word: row[budgetWord]).description))
+    }
+    if bounds.clock != nil {
+      var system = self
+      system.refreshCacheIfStale(row)
+      all.append(ModelVariable("time", "\(bounds.time(ofTick: system.tick(of: row)))"))
+    }
+    if bounds.adversary.isActive {
+      all.append(ModelVariable("overheard", core.describeKnowledge(in: row[environmentWord])))
+    }
     return all
-      + (initialBudgets == 0 ? [] : [ModelVariable("budget left", Budgets.describeRemaining(word))])
-      + (overhears ? [ModelVariable("overheard", String(Budgets.overheardMessageCount(word)))] : [])
   }
 
   /// Describes a step's changes: new inbox entries, changed node fields, and changed budgets.
@@ -44,23 +54,11 @@ extension ClusterSystem {
   public mutating func describeStep(
     action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> String {
-    let move = findMove(ofAction: action, from: row, to: next)
-    guard let text = move.flatMap({ core.describeInput(of: $0.move) }) else {
-      return actions[action]
+    let (before, after) = (row.indices.map { row[$0] }, next.indices.map { next[$0] })
+    for move in enabledMoves(from: row).ids.map({ cache.moves[$0] })
+    where move.action == action && move.input != .max && successor(of: before, by: move) == after {
+      return "\(actions[action]): \(core.describe(input: move.input))"
     }
-    return "\(actions[action]): \(text)"
-  }
-
-  /// The first move of an action that leads from one state to another.
-  mutating func findMove(
-    ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
-  ) -> (move: Move, nodeIndex: Int)? {
-    for (move, nodeIndex) in enabledMoves(from: row) where move.action == action {
-      var after = row.indices.map { row[$0] }
-      var draft = after.mutableSpan
-      applyMove(move, at: nodeIndex, &draft)
-      if next.indices.allSatisfy({ after[$0] == next[$0] }) { return (move, nodeIndex) }
-    }
-    return nil
+    return actions[action]
   }
 }

@@ -37,11 +37,20 @@ public struct FairLasso: Hashable, Sendable {
   public let cycle: [Step]
   /// One reason for each fairness condition.
   public let fairness: [FairnessReason]
-  /// The run as a finite path if its cycle only stutters; otherwise nil.
-  public let finitePath: StatePath?
+  /// The stem and one round of the cycle, without stuttering steps.
+  public let path: StatePath
 }
 
 extension FairLasso {
+  /// Makes a lasso from a path whose steps after the first `stem` form a cycle. If there are none,
+  /// the run stutters. The steps have no letters.
+  package init(_ path: StatePath, stem: Int) {
+    let steps = path.steps.map { Step(action: $0.action, letter: 0, row: $0.row) }
+    (initial, self.stem, fairness, self.path) = (path.initial, Array(steps[..<stem]), [], path)
+    cycle =
+      stem < steps.count ? Array(steps[stem...]) : [Step(action: nil, letter: 0, row: path.last)]
+  }
+
   /// Replays a lasso of the state graph on the system.
   ///
   /// - Throws: ``ExplorationError/notRepeatable`` if the replay differs.
@@ -61,18 +70,14 @@ extension FairLasso {
         next += 1
       }
       let letter = step.step.letter
-      if letter != system.truePropositions(in: row.span) | pulses,
-        letter != system.truePropositions(whenQuiescent: row.span) | pulses
-      {
-        throw .notRepeatable
-      }
+      if letter != system.truePropositions(in: row.span) | pulses { throw .notRepeatable }
       steps.append(Step(action: action, letter: letter, row: row))
     }
     fairness = graph.fairness.indices.map { Self.explainFairness($0, walk.cycle, &graph) }
     initial = path.initial
     stem = Array(steps.prefix(walk.stem.count - 1))
     cycle = Array(steps.dropFirst(walk.stem.count - 1))
-    finitePath = cycle.allSatisfy { $0.action == nil } ? path : nil
+    self.path = path
     // Under a TLA+ `VIEW`, different rows can be one state of the graph.
     let start = stem.last?.row ?? initial
     if system.fingerprint128(of: row.span) != system.fingerprint128(of: start.span) {

@@ -10,12 +10,10 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
   private var buffer: SuccessorBuffer
   private(set) var counts: ExplorationCounts
   private(set) var limit: SearchLimits.Reason?
-  private let reduction: StubbornSets?
 
-  /// - Parameter reduction: The partial-order reduction; nil to keep every step.
-  init(_ system: System, _ limits: SearchLimits, reduction: StubbornSets?) {
-    (self.system, self.limits, self.reduction) = (system, limits, reduction)
-    graph = StateGraph(of: system, isReduced: reduction != nil)
+  init(_ system: System, _ limits: SearchLimits) {
+    (self.system, self.limits) = (system, limits)
+    graph = StateGraph(of: system)
     rows = StateVectorList(width: system.width)
     buffer = SuccessorBuffer(width: system.width)
     counts = ExplorationCounts(actions: system.actions)
@@ -28,7 +26,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
     counts.generated = buffer.count
     for index in 0..<buffer.count {
       let target = internSuccessor(at: index)
-      graph.addStep(to: target, pulses: 0, taken: 0, ordinal: index)
+      graph.addStep(to: target, pulses: 0, taken: 0)
     }
     graph.finishOutgoingSteps(of: 0, enabled: 0)
     counts.initial = graph.count
@@ -44,7 +42,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
           break
         }
       }
-      try expandState(state, newFrom: end)
+      try expandState(state)
       state += 1
       let isDue = state & 0xFF == 0 || state == end || graph.count > limits.states
       if isDue, recordLimitIfExceeded() { break }
@@ -56,15 +54,12 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
   }
 
   /// Adds a state's outgoing steps.
-  ///
-  /// - Parameter newFrom: The first state ID of the next depth.
-  private mutating func expandState(_ state: Int, newFrom: Int) throws(ExplorationError) {
+  private mutating func expandState(_ state: Int) throws(ExplorationError) {
     buffer.clear()
     rows.withState(state - 1) { system.appendSuccessors(of: $0, to: &buffer) }
     if buffer.hasFailed { throw .failed }
     counts.generated += buffer.count
     if buffer.count == 0 { counts.deadlocks += 1 }
-    let kept = stubbornSetActions(newFrom)
     var enabled: UInt64 = 0
     for index in 0..<buffer.count {
       counts.actions[buffer.actionIndex(index)].taken += 1
@@ -77,37 +72,16 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
         }
         enabled |= taken
       }
-      if let kept, !kept.contains(buffer.actionIndex(index)) { continue }
       let target = internSuccessor(at: index)
       graph.addStep(
-        to: target, pulses: buffer.stepPropositions(index) & system.pulses, taken: taken,
-        ordinal: index)
+        to: target, pulses: buffer.stepPropositions(index) & system.pulses, taken: taken)
     }
     if !graph.fairness.isEmpty {
       enabled |= rows.withState(state - 1) { system.fairActions(enabledIn: $0, taken: enabled) }
-      if enabled == 0 {
-        graph.setTruePropositions(
-          of: state, to: rows.withState(state - 1) { system.truePropositions(whenQuiescent: $0) })
-      }
     }
     if system.hasFailed { throw .failed }
     graph.finishOutgoingSteps(of: state, enabled: enabled)
     rows.freeBlocks(before: state)
-  }
-
-  /// Returns the actions that partial-order reduction keeps; nil to keep all steps in the buffer.
-  private mutating func stubbornSetActions(_ newFrom: Int) -> [Int]? {
-    guard let reduction, buffer.count > 1 else { return nil }
-    let stepActions = (0..<buffer.count).map { buffer.actionIndex($0) }
-    return reduction.candidateSets(among: stepActions).first { actions in
-      // The cycle condition: a step back to an earlier state could postpone other actions forever.
-      stepActions.indices.allSatisfy { index in
-        if !actions.contains(stepActions[index]) { return true }
-        let key = buffer.withState(index) { system.fingerprint128(of: $0) }
-        guard let known = ids[key] else { return true }
-        return known >= newFrom
-      }
-    }
   }
 
   /// Returns the ID of a successor in the buffer, and adds the state to the graph if it is new.

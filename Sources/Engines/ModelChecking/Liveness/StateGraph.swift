@@ -18,16 +18,12 @@ struct StateGraph: FairGraph, Sendable {
   /// The propositions true of each step; empty if the system has no step propositions.
   private(set) var pulses: [UInt64] = []
   private(set) var taken: [UInt64] = []
-  /// Each step's index among its state's successors; empty without partial-order reduction.
-  private(set) var ordinals: [UInt32] = []
   private let hasPulses: Bool
-  private let isReduced: Bool
 
-  init<System: TransitionSystem>(of system: System, isReduced: Bool) {
+  init<System: TransitionSystem>(of system: System) {
     propositions = system.propositions
     fairness = system.fairness.map(\.condition)
     hasPulses = system.pulses != 0
-    self.isReduced = isReduced
   }
 
   /// The number of states, without the artificial root.
@@ -35,7 +31,7 @@ struct StateGraph: FairGraph, Sendable {
 
   var bytes: Int {
     letters.count * 16 + starts.count * 8
-      + targets.count * 4 + (pulses.count + taken.count) * 8 + ordinals.count * 4
+      + targets.count * 4 + (pulses.count + taken.count) * 8
   }
 
   mutating func addState(letter: UInt64) {
@@ -43,14 +39,11 @@ struct StateGraph: FairGraph, Sendable {
     enabled.append(0)
   }
 
-  mutating func setTruePropositions(of state: Int, to letter: UInt64) { letters[state] = letter }
-
   /// Adds an outgoing step to the state being expanded.
-  mutating func addStep(to target: Int, pulses: UInt64, taken: UInt64, ordinal: Int) {
+  mutating func addStep(to target: Int, pulses: UInt64, taken: UInt64) {
     targets.append(UInt32(target))
     if hasPulses { self.pulses.append(pulses) }
     if !fairness.isEmpty { self.taken.append(taken) }
-    if isReduced { ordinals.append(UInt32(ordinal)) }
   }
 
   /// Completes a state's list of steps. States must be completed in ID order.
@@ -94,7 +87,7 @@ struct StateGraph: FairGraph, Sendable {
       guard let index = range.first(where: { stepAtIndex($0) == taken.step }) else {
         throw .notRepeatable
       }
-      ordinals.append(isReduced ? Int(self.ordinals[index]) : index - range.lowerBound)
+      ordinals.append(index - range.lowerBound)
     }
     guard let start = ordinals.first else { throw .notRepeatable }
     return (start, Array(ordinals.dropFirst()))

@@ -6,10 +6,13 @@ public struct TemporalExploration: Sendable {
   public let counts: ExplorationCounts
   /// The limit that left a formula undecided, if any.
   public let limit: SearchLimits.Reason?
-  /// Whether partial-order reduction was used.
-  public let isReduced: Bool
   /// One result per formula, in the order given.
-  public internal(set) var properties: [TemporalResult]
+  public let properties: [TemporalResult]
+
+  package init(counts: ExplorationCounts, limit: SearchLimits.Reason?, properties: [TemporalResult])
+  {
+    (self.counts, self.limit, self.properties) = (counts, limit, properties)
+  }
 
   /// An upper bound on the probability that a fingerprint collision hid a state, such as `1.2e-9`.
   public var collisionProbability: String {
@@ -22,7 +25,7 @@ public struct TemporalExploration: Sendable {
 /// The result of checking one temporal formula.
 public struct TemporalResult: Sendable {
   public let name: String
-  public internal(set) var evidence: Evidence
+  public package(set) var evidence: Evidence
   /// The verdict that follows from the evidence; `vacuous` if the system has no run.
   public var verdict: Verdict { evidence.verdict }
   /// The counterexample, if the formula is violated.
@@ -30,7 +33,9 @@ public struct TemporalResult: Sendable {
   /// The statistics of the search for a counterexample.
   public let search: SearchStatistics?
 
-  init(_ name: String, run: FairLasso? = nil, coverage: Coverage, search: SearchStatistics? = nil) {
+  package init(
+    _ name: String, run: FairLasso? = nil, coverage: Coverage, search: SearchStatistics? = nil
+  ) {
     (self.name, self.run, self.search) = (name, run, search)
     evidence = Evidence(run: run == nil ? nil : .counterexample, coverage: coverage)
   }

@@ -4,8 +4,6 @@ public import TemporalLogic
 public enum Coverage: Comparable, Hashable, Sendable {
   /// The search stopped early, or looked at a sample.
   case partial
-  /// The search ended, but skipped runs that might matter.
-  case heuristic
   /// The search covered every run, or an equivalent run.
   case complete
 }
@@ -18,7 +16,7 @@ public struct Evidence: Hashable, Sendable {
     case counterexample
     /// The run reaches the state that a reachability property asks for.
     case witness
-    /// The run never reaches a liveness goal, but a search bound may have prevented progress.
+    /// The run leaves a temporal formula open, but only because a limit has cut it.
     case stoppedByBound
   }
 
@@ -37,7 +35,6 @@ public struct Evidence: Hashable, Sendable {
     case (.counterexample, _): .violated
     case (.witness, _): .holds
     case (.stoppedByBound, _), (nil, .partial): .inconclusive
-    case (nil, .heuristic): .notFound
     case (nil, .complete): needsWitness ? .violated : isExercised ? .holds : .vacuous
     }
   }

@@ -14,19 +14,4 @@ public struct TemporalProperty: Sendable {
   public init(_ name: String, _ formula: FormulaID, in store: FormulaStore) {
     (self.name, self.formula, self.store) = (name, formula, store)
   }
-
-  /// Whether the formula has an operator, such as next, that can detect stuttering.
-  var usesNext: Bool {
-    store.mayBeStutterSensitive(formula)
-  }
-
-  /// Returns the formula's propositions as a bit set, given all names in bit order.
-  func propositionMask(_ propositions: [String]) -> UInt64 {
-    store.subformulas(of: formula).reduce(0) { bits, part in
-      guard let atom = store.atomIndex(part),
-        let position = propositions.firstIndex(of: store.atoms[atom])
-      else { return bits }
-      return bits | 1 << UInt64(position)
-    }
-  }
 }

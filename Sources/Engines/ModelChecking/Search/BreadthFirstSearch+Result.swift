@@ -42,7 +42,7 @@ extension BreadthFirstSearch {
   var isBeyondLimits: Bool {
     counts.distinct = links.count
     options.limits.onProgress(counts.distinct)
-    if counts.distinct > options.limits.states || counts.generated > options.limits.transitions {
+    if counts.distinct > options.limits.states {
       limit = .states
     } else if spilled == nil,
       counts.bytes + workers[0].system.memoryBytes > options.limits.bytes

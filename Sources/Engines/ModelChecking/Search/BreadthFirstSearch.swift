@@ -17,8 +17,6 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
   let options: SearchOptions
   var visited: Visited
   let workers: [SearchWorker<System, Visited>]
-  /// Nil without partial-order reduction.
-  private let stubbornSets: StubbornSets?
   var frontier: StateVectorList
   var next: StateVectorList
   /// Each state's parent and successor index (a `PackedParentPointer`), by state ID.
@@ -45,9 +43,6 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     (frontier, next) = (StateVectorList(width: width), StateVectorList(width: width))
     counts = ExplorationCounts(actions: system.actions)
     found = Array(repeating: nil, count: properties.count)
-    let reads = properties.reduce(0 as UInt64) { $0 | $1.condition.reads }
-    let independence = options.usesPartialOrderReduction ? system.independence : nil
-    stubbornSets = independence.map { StubbornSets($0, reads: reads) }
     let evaluator = PropertyEvaluator(properties, pulses: system.pulses)
     let count = max(1, min(options.workers.count, VisitedSetSegments.count))
     workers = (0..<count).map {
@@ -129,12 +124,6 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
 
   /// - Parameter stateID: The ID of the frontier's first state.
   private func expandFrontier(from stateID: UInt64) throws(CheckpointError) {
-    if let stubbornSets {
-      let reduction = PartialOrderContext(
-        sets: stubbornSets, visited: visited, fresh: Visited(width: system.width))
-      for worker in workers { worker.reduction = reduction }
-      workers[0].markStatesVisited(next, into: reduction.fresh)
-    }
     var first = 0
     while first < frontier.count {
       let end = min(first + statesBetweenLimitChecks(from: stateID + UInt64(first)), frontier.count)

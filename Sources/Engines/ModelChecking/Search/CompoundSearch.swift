@@ -185,14 +185,12 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
   }
 
   private mutating func result() throws(ExplorationError) -> Exploration {
-    var original = original
-    original.mergeCoverage(of: system)
     counts.distinct = links.count
     counts.tableBytes = distances.bytes
     counts.linkBytes = links.bytes
     let coverage: Coverage =
       limit != nil || stoppedEarly || failure != nil
-      ? .partial : original.usesHints ? .heuristic : .complete
+      ? .partial : .complete
     var results: [PropertyResult] = []
     for (property, link) in zip(properties, found) {
       results.append(PropertyResult(property, path: try replayPath(link), coverage: coverage))

@@ -4,11 +4,11 @@ public import TemporalLogic
 public struct Exploration: Sendable {
   public let counts: ExplorationCounts
   /// The limit that ended the search; nil if it completed or stopped at a violation.
-  public internal(set) var limit: SearchLimits.Reason?
+  public let limit: SearchLimits.Reason?
   /// The share of all runs that the search covered.
-  public internal(set) var coverage: Coverage
+  public let coverage: Coverage
   /// One result per property, in the order given.
-  public internal(set) var properties: [PropertyResult]
+  public let properties: [PropertyResult]
   /// A path to a deadlock, if there is one.
   public let deadlock: StatePath?
   /// A path to a state in which the system reported an error, if there is one.
@@ -23,14 +23,6 @@ public struct Exploration: Sendable {
   }
 
   public var isComplete: Bool { coverage == .complete }
-
-  /// A copy with partial coverage, for a search that stopped early.
-  func withPartialCoverage(by limit: SearchLimits.Reason?) -> Self {
-    var result = self
-    (result.limit, result.coverage) = (limit, .partial)
-    for index in properties.indices { result.properties[index].evidence.coverage = .partial }
-    return result
-  }
 
   public subscript(name: String) -> PropertyResult? { properties.first { $0.name == name } }
 }

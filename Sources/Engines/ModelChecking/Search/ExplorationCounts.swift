@@ -21,7 +21,7 @@ public struct ExplorationCounts: Hashable, Sendable {
   /// The peak size of the data spilled to disk.
   public var spilledBytes = 0
 
-  init(actions: [String]) { self.actions = actions.map { ActionCount(name: $0) } }
+  package init(actions: [String]) { self.actions = actions.map { ActionCount(name: $0) } }
 
   /// The peak memory use of the search's own data.
   public var bytes: Int { tableBytes + linkBytes + frontierBytes }

@@ -7,8 +7,6 @@ public struct RandomWalks: Sendable {
   public var seed: Seed
   public var walks: Int
   public var steps: Int
-  /// The budget of successors generated over all walks. The walk that exceeds it is the last.
-  var maxSuccessors = Int.max
 
   public init(seed: Seed, walks: Int, steps: Int) {
     (self.seed, self.walks, self.steps) = (seed, walks, steps)
@@ -18,32 +16,13 @@ public struct RandomWalks: Sendable {
   func run<System: TransitionSystem>(
     on system: System, _ properties: [StateProperty], _ options: SearchOptions
   ) throws(ExplorationError) -> Exploration {
-    try runAllWalks(system, properties, options).result()
-  }
-
-  /// Returns the walks that ended in a state without successors.
-  func terminatedWalks<System: TransitionSystem>(
-    on system: System, _ options: SearchOptions
-  ) throws(ExplorationError) -> [StatePath] {
-    var options = options
-    (options.checksDeadlock, options.stopsAtViolation) = (false, false)
-    return try runAllWalks(system, [], options).terminatedWalks()
-  }
-
-  private func runAllWalks<System: TransitionSystem>(
-    _ system: System, _ properties: [StateProperty], _ options: SearchOptions
-  ) -> RandomWalkSearch<System> {
     var search = RandomWalkSearch(system, properties, options)
     for walk in 0..<walks {
       var random = RandomStream(seed: seed.value, name: "walk", index: UInt64(walk))
       search.runOneWalk(steps, &random)
-      if search.isFinished || search.successorCount > maxSuccessors
-        || search.recordLimitIfExceeded()
-      {
-        break
-      }
+      if search.isFinished || search.recordLimitIfExceeded() { break }
     }
-    return search
+    return try search.result()
   }
 }
 
@@ -57,11 +36,9 @@ private struct RandomWalkSearch<System: TransitionSystem>: ~Copyable {
   private var counts: ExplorationCounts
   /// For each decided property, its path: the initial state's index, then successor indices.
   private var found: [[Int]?]
-  private var terminated: [[Int]] = []
+  private var deadlock: [Int]?
   private var failure: [Int]?
   private var limit: SearchLimits.Reason?
-  /// The number of successors generated, whether taken or not.
-  private(set) var successorCount = 0
 
   init(_ system: System, _ properties: [StateProperty], _ options: SearchOptions) {
     (self.system, self.properties, self.options) = (system, properties, options)
@@ -84,10 +61,9 @@ private struct RandomWalkSearch<System: TransitionSystem>: ~Copyable {
       if buffer.hasFailed, failure == nil { failure = choices }
       if buffer.count == 0 {
         counts.deadlocks += 1
-        terminated.append(choices)
+        if deadlock == nil { deadlock = choices }
         return
       }
-      successorCount += buffer.count
       let choice = Int(random.randomBelow(UInt64(buffer.count)))
       let before = row
       choices.append(choice)
@@ -126,7 +102,7 @@ private struct RandomWalkSearch<System: TransitionSystem>: ~Copyable {
   var isFinished: Bool {
     if checker.undecided == 0, !properties.isEmpty { return true }
     guard options.stopsAtViolation else { return false }
-    if failure != nil || options.checksDeadlock && !terminated.isEmpty { return true }
+    if failure != nil || options.checksDeadlock && deadlock != nil { return true }
     return properties.indices.contains {
       properties[$0].quantifier == .always && found[$0] != nil
     }
@@ -138,12 +114,6 @@ private struct RandomWalkSearch<System: TransitionSystem>: ~Copyable {
     return try StatePath(replaying: Array(choices.dropFirst()), from: start, on: &system)
   }
 
-  func terminatedWalks() throws(ExplorationError) -> [StatePath] {
-    var paths: [StatePath] = []
-    for end in terminated { if let path = try replayPath(end) { paths.append(path) } }
-    return paths
-  }
-
   func result() throws(ExplorationError) -> Exploration {
     var results: [PropertyResult] = []
     for (property, choices) in zip(properties, found) {
@@ -151,7 +121,7 @@ private struct RandomWalkSearch<System: TransitionSystem>: ~Copyable {
     }
     return Exploration(
       counts: counts, limit: limit, coverage: .partial, properties: results,
-      deadlock: try replayPath(terminated.first), failure: try replayPath(failure),
+      deadlock: try replayPath(deadlock), failure: try replayPath(failure),
       fingerprintBits: nil)
   }
 }

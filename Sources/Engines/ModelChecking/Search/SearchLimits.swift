@@ -11,8 +11,6 @@ public struct SearchLimits: Sendable {
 
   /// The maximum number of distinct states. A search may overshoot by a few thousand.
   public var states: Int
-  /// The maximum number of generated transitions. Only breadth-first search applies it.
-  var transitions = Int.max
   /// The memory limit for the search's data and the system's own tables.
   public var bytes: Int
   /// The maximum depth, counted as in TLC: an initial state has depth 1.
@@ -31,7 +29,7 @@ public struct SearchLimits: Sendable {
   }
 
   /// Returns the first of the state, memory and time limits that a search has exceeded.
-  func firstExceededLimit(states count: Int, bytes used: Int) -> Reason? {
+  package func firstExceededLimit(states count: Int, bytes used: Int) -> Reason? {
     count > states ? .states : used > bytes ? .memory : shouldStop() ? .time : nil
   }
 }

@@ -8,7 +8,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   var system: System
   var buffer: SuccessorBuffer
   /// One lookup list per worker. An extra last list holds the successors that violate the state
-  /// constraint or await partial-order reduction.
+  /// constraint.
   let lists: UnsafeMutablePointer<VisitedLookupBatch<Visited.Key>>
   let recent = RecentFingerprintCache<Visited.Key>()
   let (workerCount, workerIndex): (Int, Int)
@@ -25,8 +25,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   var deadlocks = 0
   var taken: [Int]
   var distinct: [Int]
-  var reduction: PartialOrderContext<Visited>?
-  /// The number of successors in the latest expansion, after reduction.
+  /// The number of successors in the latest expansion.
   var generated = 0
 
   /// A state that violates an invariant or witnesses a reachability property.
@@ -123,8 +122,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     if isSymmetric && buffer.count > capacity { growCanonicalStateBuffer(buffer.count) }
     if evaluator.undecided & evaluator.stepProperties != 0 { checkStepProperties(from: first) }
     generated &+= buffer.count - first
-    // Partial-order reduction needs every successor, even one seen recently.
-    let skipsKnown = Visited.keyWords > 0 && reduction == nil
+    let skipsKnown = Visited.keyWords > 0
     for index in first..<buffer.count {
       let key = successorFingerprint(index)
       let isOutside = isConstrained && !satisfiesConstraint(index, parent)
@@ -132,13 +130,9 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
       // Skip self-loops and recent states. Use arithmetic, since a branch would be unpredictable.
       let times = (buffer.successorEquals(index, parent) ? 0 : 1) & (isKnown ? 0 : 1)
       // Safe: `lists` has `workerCount + 1` entries.
-      unsafe lists[
-        isOutside || reduction != nil ? workerCount : Self.owningWorker(of: key, workerCount)
-      ]
-      .append(
-        key, step: Int32(truncatingIfNeeded: index), times: times)
+      unsafe lists[isOutside ? workerCount : Self.owningWorker(of: key, workerCount)]
+        .append(key, step: Int32(truncatingIfNeeded: index), times: times)
     }
-    if let reduction { applyPartialOrderReduction(from: first, reduction) }
   }
 
   /// Returns the worker that owns the key's segment of the visited table.
@@ -243,7 +237,6 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   ) {
     let (key, step) = lookups[index]
     if !other.withCanonicalState(Int(step), { visited.insert(key, $0) }) { return }
-    if let reduction { _ = other.withCanonicalState(Int(step)) { reduction.fresh.insert(key, $0) } }
     lookups.flagAsNewState(Int(step))
   }
 

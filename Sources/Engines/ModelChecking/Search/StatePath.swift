@@ -64,26 +64,16 @@ extension StatePath {
     _ path: StatePath, in compound: inout System, on system: inout System
   ) throws(ExplorationError) {
     try self.init(replaying: [], from: path.start, on: &system)
-    try appendExpandedSteps(path.steps[...], after: path.initial, in: &compound, on: &system)
-    if system.truePropositions(in: last.span) != compound.truePropositions(in: path.last.span) {
-      throw .notRepeatable
-    }
-  }
-
-  /// Appends the single steps that make up steps of the reduced system.
-  ///
-  /// - Parameter first: The reduced system's state before `steps`.
-  mutating func appendExpandedSteps<System: TransitionSystem>(
-    _ steps: ArraySlice<Step>, after first: [UInt32], in compound: inout System,
-    on system: inout System
-  ) throws(ExplorationError) {
-    var before = first
-    for step in steps {
+    var before = path.initial
+    for step in path.steps {
       let single = system.splitIntoSingleSteps(
         ofStep: step.ordinal, from: before.span, in: &compound, at: last.span)
       guard let single else { throw .notRepeatable }
       for ordinal in single { try appendStep(ordinal, on: &system) }
       before = step.row
+    }
+    if system.truePropositions(in: last.span) != compound.truePropositions(in: path.last.span) {
+      throw .notRepeatable
     }
   }
 }

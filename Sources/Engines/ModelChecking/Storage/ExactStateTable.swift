@@ -86,12 +86,6 @@ final class ExactStateTable: VisitedStates, @unchecked Sendable {
     return true
   }
 
-  func contains(_ key: UInt64, _ row: Span<UInt32>) -> Bool {
-    // Safe: the segment index and the slot index are both in range.
-    let segment = unsafe segments[VisitedSetSegments.segmentIndex(key)]
-    return unsafe segment.slots[segment.findSlot(of: key, row)] != 0
-  }
-
   var count: Int {
     // Safe: `init` initialised all segments.
     (0..<VisitedSetSegments.count).reduce(0) { unsafe $0 + segments[$1].rows.count }

@@ -142,13 +142,6 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
     return true
   }
 
-  @usableFromInline
-  func contains(_ key: Key, _ row: Span<UInt32>) -> Bool {
-    // Safe: a segment index is always below `VisitedSetSegments.count`.
-    let segment = unsafe segments[VisitedSetSegments.segmentIndex(key.word)]
-    return Self.contains(key, segment, from: segment.firstCacheLineToProbe(of: key))
-  }
-
   @inlinable
   @inline(__always)
   static func contains(_ key: Key, _ segment: Segment, from line: Int) -> Bool {

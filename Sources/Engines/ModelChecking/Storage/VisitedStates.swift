@@ -18,7 +18,6 @@ protocol VisitedStates: AnyObject, Sendable {
   func isFoundBySecondProbe(_ key: Key) -> UInt64
   /// Inserts a state, and returns whether it is new.
   func insert(_ key: Key, _ row: Span<UInt32>) -> Bool
-  func contains(_ key: Key, _ row: Span<UInt32>) -> Bool
 
   /// The number of 64-bit words in a key; 0 if the set stores full states.
   static var keyWords: Int { get }

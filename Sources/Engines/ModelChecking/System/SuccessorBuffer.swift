@@ -106,7 +106,9 @@ public struct SuccessorBuffer: ~Copyable {
     hasFailed = false
   }
 
-  mutating func truncate(to count: Int) {
+  /// Discards the steps after the first `count`.
+  public mutating func truncate(to count: Int) {
+    if lengths.count > count { lengths.removeLast(lengths.count - count) }
     precondition(count <= emittedCount, "\(count) of \(emittedCount) steps")
     emittedCount = count
   }

@@ -19,17 +19,10 @@ public protocol TransitionSystem: Sendable {
   var pulses: UInt64 { get }
   /// The fairness conditions on infinite runs. Empty by default.
   var fairness: [ActionFairness] { get }
-  /// The dependencies between actions, for partial-order reduction. Nil by default.
-  var independence: Independence? { get }
   /// A reduced system whose steps each join one or more steps of this system. Nil by default.
   ///
   /// It must reach every combination of propositions at the same distance, counted in single steps.
   var compound: Self? { get }
-  /// A stronger reduction than ``compound``, which may lose shortest paths. Nil by default.
-  var condensed: Self? { get }
-  /// Whether ``compound`` and ``condensed`` rely on unverified hints. A search of them then proves
-  /// nothing. False by default.
-  var usesHints: Bool { get }
   /// Whether the system implements ``canonicalise(_:)`` for symmetry reduction. False by default.
   var hasSymmetry: Bool { get }
   /// Whether the system has a state constraint, like TLC's `CONSTRAINT`. False by default.
@@ -45,10 +38,6 @@ public protocol TransitionSystem: Sendable {
 
   /// Returns the propositions true in a state, as a bit set. It must not include ``pulses``.
   mutating func truePropositions(in row: Span<UInt32>) -> UInt64
-
-  /// Returns the propositions of a quiescent state, where no fair action is enabled and a run may
-  /// end. Defaults to `truePropositions(in:)`.
-  mutating func truePropositions(whenQuiescent row: Span<UInt32>) -> UInt64
 
   /// Returns a well-mixed 64-bit hash of a canonical state. By default, hashes the words.
   mutating func fingerprint(of row: Span<UInt32>) -> UInt64
@@ -71,7 +60,7 @@ public protocol TransitionSystem: Sendable {
   ///   - parent: The previous state; empty for an initial state.
   mutating func satisfiesConstraint(_ row: Span<UInt32>, from parent: Span<UInt32>) -> Bool
 
-  /// Expands a step of ``compound`` or ``condensed`` into single steps of this system.
+  /// Expands a step of ``compound`` into single steps of this system.
   ///
   /// - Parameters:
   ///   - ordinal: The step's successor index in the reduced system.
@@ -110,10 +99,6 @@ public protocol TransitionSystem: Sendable {
   /// number of workers.
   var memoryBytes: Int { get }
 
-  /// Merges the flags, such as vacuity flags, that a reduced form of the system collected during a
-  /// search. Does nothing by default.
-  mutating func mergeCoverage(of other: Self)
-
   /// Describes a state for error messages. By default, lists the words in decimal.
   mutating func describe(_ row: Span<UInt32>) -> String
 }
@@ -121,17 +106,10 @@ public protocol TransitionSystem: Sendable {
 extension TransitionSystem {
   public var pulses: UInt64 { 0 }
   public var fairness: [ActionFairness] { [] }
-  public var independence: Independence? { nil }
   public var compound: Self? { nil }
-  public var condensed: Self? { nil }
-  public var usesHints: Bool { false }
   public var hasSymmetry: Bool { false }
   public var hasConstraint: Bool { false }
   public var hasFailed: Bool { false }
-
-  public mutating func truePropositions(whenQuiescent row: Span<UInt32>) -> UInt64 {
-    truePropositions(in: row)
-  }
 
   @inlinable
   @inline(__always)
@@ -149,13 +127,6 @@ extension TransitionSystem {
 
   @inlinable
   public mutating func canonicalise(_ row: inout MutableSpan<UInt32>) {}
-
-  mutating func canonicalised(_ row: [UInt32]) -> [UInt32] {
-    var row = row
-    var draft = row.mutableSpan
-    canonicalise(&draft)
-    return row
-  }
 
   public mutating func splitIntoSingleSteps(
     ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>
@@ -185,8 +156,6 @@ extension TransitionSystem {
   public mutating func restoreCheckpointData(_ bytes: [UInt8]) -> Bool { bytes.isEmpty }
 
   @inlinable public var memoryBytes: Int { 0 }
-
-  public mutating func mergeCoverage(of other: Self) {}
 
   public mutating func describe(_ row: Span<UInt32>) -> String {
     row.indices.map { String(row[$0]) }.joined(separator: " ")

@@ -17,6 +17,7 @@ extension Simulator {
       // Safe: the message is in the slab.
       fireTriggers(after: .message(unsafe slab.base[Int(number)].label), at: host)
     }
+    if isScripted, overheard != nil { recordOverheardMessage(number, from: host, to: receiver) }
     guard let target = receivingHost(from: host, to: receiver) else {
       return recordDrop(.twin, number, to: Int(receiver.index))
     }

@@ -3,23 +3,21 @@ import Faults
 import Machine
 
 extension Simulator {
-  /// Delivers a Byzantine node's message from a schedule immediately.
+  /// Prepares the immediate delivery of a Byzantine node's message from a schedule.
   ///
-  /// The message is re-signed with the sender's key, so a schedule cannot forge other signatures.
-  ///
-  /// - Returns: The reason for failure; nil on success.
+  /// - Returns: Nil if the sender cannot make the message.
+  /// - Precondition: Both nodes exist.
   @_semantics("optimize.sil.specialize.generic.never")
-  mutating func injectMessage(
+  mutating func prepareInjection(
     _ action: Schedule.Action, _ label: UInt8, by sender: NodeID, to receiver: NodeID,
     _ bytes: [UInt8]
-  ) -> ScheduleError.Reason? {
+  ) -> EventQueue.Entry? {
     let members = cluster.members.count
-    guard Int(sender.index) < members, Int(receiver.index) < members else { return .unknownNode }
     guard plan.faults.byzantine.contains(sender),
       let message = signInjectedMessage(bytes, by: sender),
       message.label == label,
       let behaviour = plan.behaviours.lastIndex(of: Schedule.injectionFaultName)
-    else { return .cannotForge }
+    else { return nil }
     let number = storeMessage(message)
     let behaviours = BehaviourSet(behaviour)
     tally.countAttemptedFault(behaviours)
@@ -32,11 +30,18 @@ extension Simulator {
     }
     lastSequenceNumber += 1
     journal?.recordInjectedMessage(action, by: lastSequenceNumber)
-    let entry = EventQueue.Entry(
+    return EventQueue.Entry(
       time: now, order: EventClass.delivery.tieBreakKey(lastSequenceNumber), slot: number,
       to: copy.map { UInt16(members + $0) } ?? receiver.index, from: sender.index)
-    processEventNotInlined(entry, at: now)
-    return nil
+  }
+
+  /// Remembers a message to a Byzantine node, because an injected message may reuse it.
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func recordOverheardMessage(_ number: UInt32, from host: Int, to receiver: NodeID) {
+    // Safe: the host index is in bounds, and the message is in the slab.
+    let sender = unsafe hosts[host].identity
+    guard sender != receiver, plan.faults.byzantine.contains(receiver) else { return }
+    overheard?.append(Envelope(unsafe slab.base[Int(number)].message, from: sender))
   }
 
   /// Decodes and re-signs an injected message; nil if it is malformed or the node cannot forge it.
@@ -51,7 +56,7 @@ extension Simulator {
     context.beginStep(
       as: sender, at: hasClocks ? localTime(of: host) : Ticks(now), key: cluster.members[host].key,
       nextTicket: unsafe hosts[host].nextTicket)
-    let signed = injector(sender, message, &context)
+    let signed = injector(Envelope(message, from: sender), overheard ?? [], &context)
     context.markEffectBufferEmpty()
     return signed
   }

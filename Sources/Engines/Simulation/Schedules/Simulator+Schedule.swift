@@ -13,8 +13,9 @@ extension Simulator {
   /// - Throws: `ScheduleError` at the first impossible step, unless the schedule skips such steps.
   public mutating func run(_ schedule: Schedule) throws(ScheduleError) -> RunRecord.EndReason {
     isScripted = true
-    processFaultsAndCompletions(until: 0)
-    for (position, step) in schedule.steps.enumerated() {
+    let started = try startNodes(schedule)
+    for (position, step) in schedule.steps.enumerated() where !started.contains(position) {
+      processFaultsAndCompletions(until: now, notAfter: step.at)
       guard checkRunIsWithinLimits() else { return exceededLimit ?? .eventLimit }
       if let reason = performScheduleStep(step, isLenient: schedule.isLenient) {
         // The input may be missing only because a limit was reached.
@@ -22,15 +23,45 @@ extension Simulator {
         if schedule.isLenient { continue }
         throw ScheduleError(step: position, reason: reason, pending: describePendingEvents())
       }
-      processFaultsAndCompletions(until: now)
     }
+    processFaultsAndCompletions(until: now)
     isScripted = false
     return schedule.continuesAfterLastStep ? run() : .schedule
+  }
+
+  /// Starts all nodes, with the choices of the schedule's leading `start` steps.
+  ///
+  /// - Returns: The indices of the steps that were used.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private mutating func startNodes(_ schedule: Schedule) throws(ScheduleError) -> [Int] {
+    let starts = schedule.steps.prefix(while: \.isFirstStart)
+    let entries = pendingEvents {
+      EventClass(order: $0.order) == .fault && self.faultAction(of: $0) == .start
+    }
+    var used: [Int] = []
+    for entry in entries where checkRunIsWithinLimits() {
+      queue.removeAll { $0.order == entry.order }
+      guard
+        let position = starts.firstIndex(where: { $0.action == .start(NodeID(Int(entry.slot))) })
+      else {
+        processEventNotInlined(entry, at: now)
+        continue
+      }
+      used.append(position)
+      let reason = perform(starts[position]) {
+        $0.processEventNotInlined(entry, at: $0.now)
+      }
+      if let reason, !schedule.isLenient {
+        throw ScheduleError(step: position, reason: reason, pending: describePendingEvents())
+      }
+    }
+    return used
   }
 
   /// Performs one step of a schedule.
   ///
   /// - Returns: The reason for failure; nil on success.
+  @_semantics("optimize.sil.specialize.generic.never")
   private mutating func performScheduleStep(
     _ step: Schedule.Step, isLenient: Bool
   ) -> ScheduleError.Reason? {
@@ -40,35 +71,47 @@ extension Simulator {
       step.at = nil
     }
     switch step.action {
-    case .crash(let node), .restart(let node):
+    case .start(let node): return node.index < hostCount ? .inputNotPending : .unknownNode
+    case .crash(let node):
       guard node.index < hostCount else { return .unknownNode }
-      now = step.at?.microseconds ?? now
-      processFaultsAndCompletions(until: now)
-      let before = recorder.events
-      if case .crash = step.action {
-        tally[.crash].requested += 1
-        crashNode(Int(node.index))
-      } else {
-        tally[.restart].requested += 1
-        restartNode(Int(node.index))
+      advance(to: step.at)
+      let tickets = stores[Int(node.index)].flatMap(\.pendingTickets).sorted()
+      let possible = step.survivingWrites.filter { $0 >= 1 && $0 <= tickets.count }
+      guard isLenient || possible == step.survivingWrites else {
+        return .writeNotPending(count: tickets.count)
       }
-      recordPerformedStep(step, after: before)
+      step.survivingWrites = possible
+      for store in stores[Int(node.index)].indices {
+        stores[Int(node.index)][store].makeDurable(possible.map { tickets[$0 - 1] }, at: now)
+      }
+      tally[.crash].requested += 1
+      return perform(step) {
+        $0.crashNode(Int(node.index))
+      }
+    case .restart(let node):
+      guard node.index < hostCount else { return .unknownNode }
+      advance(to: step.at)
+      tally[.restart].requested += 1
+      return perform(step) {
+        $0.restartNode(Int(node.index))
+      }
     case .heal:
       guard plan.livenessPhase != nil, !isInLivenessPhase else { return .noLivenessPhase }
-      now = step.at?.microseconds ?? now
-      processFaultsAndCompletions(until: now)
-      let before = recorder.events
-      dropMessagesInFlight()
-      beginLivenessPhase()
-      recordPerformedStep(step, after: before)
-    case .inject(let label, let sender, let receiver, let bytes):
-      now = step.at?.microseconds ?? now
-      processFaultsAndCompletions(until: now)
-      let before = recorder.events
-      if let reason = injectMessage(step.action, label, by: sender, to: receiver, bytes) {
-        return reason
+      advance(to: step.at)
+      return perform(step) {
+        $0.dropMessagesInFlight()
+        $0.beginLivenessPhase()
       }
-      recordPerformedStep(step, after: before)
+    case .inject(let label, let sender, let receiver, let bytes):
+      advance(to: step.at)
+      let members = cluster.members.count
+      guard sender.index < members, receiver.index < members else { return .unknownNode }
+      guard let entry = prepareInjection(step.action, label, by: sender, to: receiver, bytes) else {
+        return .cannotForge
+      }
+      return perform(step) {
+        $0.processEventNotInlined(entry, at: $0.now)
+      }
     case .deliver, .timer, .stored, .client:
       guard let candidate = findPendingInput(step, isLenient) else { return .inputNotPending }
       let isNever = candidate.entry.time == Ticks.never.microseconds
@@ -78,7 +121,11 @@ extension Simulator {
       guard let found = findPendingInput(step, isLenient) else { return .inputNotPending }
       return deliverScheduledInput(step, found, at: time)
     }
-    return nil
+  }
+
+  private mutating func advance(to time: Ticks?) {
+    now = time?.microseconds ?? now
+    processFaultsAndCompletions(until: now)
   }
 
   /// Delivers the input that a step selected, with the step's duplication or corruption.
@@ -109,177 +156,57 @@ extension Simulator {
     } else {
       queue.removeAll { $0.order == entry.order }
     }
+    if step.fails, case .stored(_, let store, _) = step.action {
+      stores[Int(entry.to)][Int(store.index)].failOldestWrite(&tally)
+    }
     var done = step
     done.action = found.action
     done.inputKey = found.mark
-    let before = recorder.events
     entry.time = min(entry.time, time)
-    processEventNotInlined(entry, at: max(now, time))
-    recordPerformedStep(done, after: before)
-    return nil
+    return perform(done) { $0.processEventNotInlined(entry, at: max($0.now, time)) }
   }
 
+  /// Runs `event` with the step's choices, and records the step as it really happened.
+  ///
+  /// - Returns: Nil, unless the answers do not fit the node's choices.
   @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func recordPerformedStep(_ step: Schedule.Step, after before: UInt64) {
-    performedSteps.append(
-      RunJournal.Entry(event: recorder.events > before ? before + 1 : 0, step: step))
-  }
-
-  /// A pending input, with the schedule action and the key that identify it.
-  private struct MatchedInput {
-    var entry: EventQueue.Entry
-    var action: Schedule.Action
-    var mark: Schedule.PendingInputKey
+  private mutating func perform(_ step: Schedule.Step, _ event: (inout Self) -> Void)
+    -> ScheduleError.Reason?
+  {
+    let before = recorder.events
+    var (done, options) = (step, [Int]())
+    if step.choices.isEmpty {
+      event(&self)
+    } else {
+      let random = context.replaceChoices(with: .scripted(answers: step.choices, alternatives: []))
+      event(&self)
+      options = context.alternatives
+      _ = context.replaceChoices(with: random)
+      done.choices = zip(step.choices, options).map { (0..<$1).contains($0) ? $0 : 0 }
+    }
+    let entry = RunJournal.Entry(event: recorder.events > before ? before + 1 : 0, step: done)
+    performedSteps.append(entry)
+    journal?.addScriptedDetails(of: entry)
+    return done.choices == step.choices ? nil : .wrongChoices(options: options)
   }
 
   /// Processes planned faults up to `time`, and continues until no step is in progress.
-  private mutating func processFaultsAndCompletions(until time: UInt64) {
+  ///
+  /// - Parameter limit: The time at which work ends at the latest.
+  private mutating func processFaultsAndCompletions(
+    until time: UInt64, notAfter limit: Ticks? = nil
+  ) {
+    let limit = max(now, limit?.microseconds ?? .max)
     while checkRunIsWithinLimits() {
       let entries = pendingEvents { entry in
         let kind = EventClass(order: entry.order)
-        return entry.time < Ticks.never.microseconds && (kind == .fault || kind == .completion)
+        return entry.time < Ticks.never.microseconds
+          && (kind == .completion || kind == .fault && entry.time <= limit)
       }
       let isWorking = entries.contains { EventClass(order: $0.order) == .completion }
       guard let first = entries.first, isWorking || first.time <= time else { return }
       queue.removeAll { $0.order == first.order }
-      processEventNotInlined(first, at: max(now, first.time))
+      processEventNotInlined(first, at: max(now, min(first.time, limit)))
     }
-  }
-
-  private func findPendingInput(_ step: Schedule.Step, _ isLenient: Bool) -> MatchedInput? {
-    var matching = pendingEvents { self.matchesAction($0, step.action) }
-    let nth: Int
-    switch step.action {
-    case .deliver(_, _, _, let number):
-      matching.sort { $0.order < $1.order }
-      nth = number
-    case .timer(_, _, let number), .stored(_, _, let number): nth = number
-    case .client, .crash, .restart, .inject, .heal: nth = 1
-    }
-    var position: Int? = nth - 1
-    if isLenient, let mark = step.inputKey {
-      position = indexOfBestMatchingInput(of: mark, nth, among: matching)
-    }
-    guard let position, matching.indices.contains(position) else { return nil }
-    return MatchedInput(
-      entry: matching[position], action: step.action.selectingPendingInput(nth: position + 1),
-      mark: inputKey(of: matching[position]))
-  }
-
-  /// Returns the index of the best match with the same view and slot; nil if there is none.
-  ///
-  /// Prefers the same host, then the same payload, then the position closest to `nth`.
-  @_semantics("optimize.sil.specialize.generic.never")
-  private func indexOfBestMatchingInput(
-    of mark: Schedule.PendingInputKey, _ nth: Int, among entries: [EventQueue.Entry]
-  ) -> Int? {
-    var best: (likeness: Int, distance: Int, position: Int)?
-    for (position, entry) in entries.enumerated() {
-      let other = self.inputKey(of: entry)
-      guard other.view == mark.view, other.slot == mark.slot else { continue }
-      let likeness = (other.payload == mark.payload ? 1 : 0) + (other.host == mark.host ? 2 : 0)
-      let distance = abs(position + 1 - nth)
-      if let best, (likeness, -distance) <= (best.likeness, -best.distance) { continue }
-      best = (likeness, distance, position)
-    }
-    return best?.position
-  }
-
-  func inputKey(of entry: EventQueue.Entry) -> Schedule.PendingInputKey {
-    switch EventClass(order: entry.order) {
-    case .delivery:
-      // Safe: a queued delivery keeps its message in the slab.
-      let slot = unsafe slab.base + Int(entry.slot)
-      return unsafe Schedule.PendingInputKey(
-        view: slot.pointee.view, slot: slot.pointee.slot, payload: slot.pointee.fingerprint,
-        host: entry.to)
-    case .timer:
-      let timer = timers.slots[Int(entry.slot)].timer
-      var scratch = CanonicalWriter()
-      timer.encode(into: &scratch)
-      return Schedule.PendingInputKey(
-        view: timer.view, slot: timer.slot, payload: scratch.fingerprint, host: entry.to)
-    case .client:
-      let timer = loads[Int(entry.slot)].plan.timer
-      return Schedule.PendingInputKey(
-        view: timer.view, slot: timer.slot, payload: 0, host: entry.to)
-    case .stored, .completion, .fault:
-      return Schedule.PendingInputKey(view: 0, slot: 0, payload: 0, host: entry.to)
-    }
-  }
-
-  /// Whether an input is addressed to `node`, or to either copy of a Twins node.
-  private func isAddressedTo(_ node: NodeID, _ entry: EventQueue.Entry) -> Bool {
-    // Safe: the host index is in bounds.
-    unsafe entry.to == node.index || hosts[Int(entry.to)].identity == node
-  }
-
-  private func matchesAction(_ entry: EventQueue.Entry, _ action: Schedule.Action) -> Bool {
-    let kind = EventClass(order: entry.order)
-    switch action {
-    case .deliver(let label, let from, let to, _):
-      // Safe: a queued delivery keeps its message in the slab.
-      return unsafe kind == .delivery && entry.from == from.index && isAddressedTo(to, entry)
-        && slab.base[Int(entry.slot)].label == label
-    case .timer(let label, let node, _):
-      return kind == .timer && isAddressedTo(node, entry)
-        && timers.slots[Int(entry.slot)].timer.label == label
-    case .stored(let node, let store, _):
-      return kind == .stored && isAddressedTo(node, entry) && entry.from == UInt16(store.index)
-        && isFromCurrentIncarnation(entry)
-    case .client(let node): return kind == .client && entry.to == node.index
-    case .crash, .restart, .inject, .heal: return false
-    }
-  }
-
-  /// Whether the node has not crashed since it began a write.
-  private func isFromCurrentIncarnation(_ write: EventQueue.Entry) -> Bool {
-    // Safe: the host index is in bounds.
-    unsafe hosts[Int(write.to)].incarnation == write.slot
-  }
-
-  /// Returns the pending events in time order, without cancelled and replaced timers.
-  @_semantics("optimize.sil.specialize.generic.never")
-  private func pendingEvents(
-    where isWanted: (EventQueue.Entry) -> Bool = { _ in true }
-  ) -> [EventQueue.Entry] {
-    var entries: [EventQueue.Entry] = []
-    queue.forEach { entry in
-      if isWanted(entry),
-        EventClass(order: entry.order) != .timer
-          || timers.isStillPending(entry.slot, order: entry.order)
-      {
-        entries.append(entry)
-      }
-    }
-    return entries.sorted { ($0.time, $0.order) < ($1.time, $1.order) }
-  }
-
-  @_semantics("optimize.sil.specialize.generic.never")
-  private func describePendingEvents() -> [String] {
-    pendingEvents().prefix(ScheduleError.maxPending).map { entry in
-      let kind = EventClass(order: entry.order)
-      // A fault entry has no receiving node.
-      let node = kind == .fault ? "" : name(ofHost: Int(entry.to))
-      switch kind {
-      case .delivery:
-        // Safe: a queued delivery keeps its message in the slab.
-        let label = unsafe N.S.Message.labels[Int(slab.base[Int(entry.slot)].label)]
-        return "deliver \(label) from \(name(ofHost: Int(entry.from))) to \(node)"
-      case .timer: return "timer \(timers.slots[Int(entry.slot)].timer.labelText) of \(node)"
-      case .stored:
-        return "stored at \(node), store \(storeName(entry.from, ofHost: Int(entry.to)))"
-      case .client: return "client \(node)"
-      case .completion: return "work of \(node)"
-      case .fault: return "planned \(faultAction(of: entry).traceName)"
-      }
-    }
-  }
-
-  @_semantics("optimize.sil.specialize.generic.never")
-  func storeName(_ store: UInt16, ofHost host: Int) -> String {
-    // Safe: the host index is in bounds.
-    let identity = unsafe Int(hosts[host].identity.index)
-    return cluster.members[identity].stores[Int(store)]
   }
 }

@@ -16,7 +16,7 @@ struct StoreFaultSource {
   }
 }
 
-// Disk fault injection. Stores without planned faults never run this code.
+// Disk faults, from the plan or from a schedule.
 extension StoreDevice {
   /// Adds the planned faults of this store, each with its own random stream.
   ///
@@ -84,6 +84,29 @@ extension StoreDevice {
     bytes += UInt64(write.length)
     pending.append(write)
     return lastAcknowledged
+  }
+
+  /// The tickets of the pending writes, oldest first.
+  var pendingTickets: [WriteTicket] { pending[head...].map(\.ticket) }
+
+  /// Makes the oldest pending write fail, for a schedule.
+  mutating func failOldestWrite(_ tally: inout RunCounters) {
+    guard pending[head].durableAt != Write.failing else { return }
+    pending[head].durableAt = Write.failing
+    tally.countInjectedFault(.storeUnavailable, isEffective: false)
+  }
+
+  /// Makes pending writes durable without an acknowledgement. A crash must follow.
+  mutating func makeDurable(_ tickets: [WriteTicket], at now: UInt64) {
+    for index in pending[head...].indices where tickets.contains(pending[index].ticket) {
+      var write = pending[index]
+      // Otherwise a torn write would store the record again.
+      pending[index].durableAt = Write.failing
+      guard deletedUpTo.map({ $0 < write.ticket }) ?? true else { continue }
+      write.durableAt = now
+      bytes += UInt64(write.length)
+      durable.append(write)
+    }
   }
 
   /// Removes all faults. Pending writes keep their outcome.

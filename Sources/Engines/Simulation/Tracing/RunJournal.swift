@@ -69,6 +69,16 @@ public struct RunJournal: Sendable {
     steps.append(Entry(event: history.count, step: step))
   }
 
+  /// Copies what only a schedule can decide from a performed step to the step that replays it.
+  mutating func addScriptedDetails(of performed: Entry) {
+    guard performed.event > 0, performed.event == history.count else { return }
+    if performed.step.isFirstStart { return steps.append(performed) }
+    guard let last = steps.indices.last, steps[last].event == performed.event else { return }
+    steps[last].step.choices = performed.step.choices
+    steps[last].step.fails = performed.step.fails
+    steps[last].step.survivingWrites = performed.step.survivingWrites
+  }
+
   /// Returns the event that created a queue entry; 0 if there is none.
   func causingEvent(of sequence: UInt64) -> UInt64 {
     let low = spans.indices.partitionPoint { spans[$0].after < sequence }

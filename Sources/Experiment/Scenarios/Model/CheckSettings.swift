@@ -3,20 +3,10 @@ public import Faults
 
 /// The `check:` section of a scenario: the bounds and expected results of model checking.
 public struct CheckSettings: Equatable, Sendable {
-  /// The model of time.
-  public enum TimeModel: Hashable, Sendable {
-    /// There is no clock: a pending timer may fire at any point.
-    case untimed
-    /// Discrete time, bounded by a number of ticks.
-    case ticks(Int)
-  }
-
   /// A way to explore fewer states.
   public enum Reduction: String, CaseIterable, Sendable {
     /// Partial-order reduction.
     case por
-    /// Partial-order reduction that trusts the system's unverified hints. It can miss violations.
-    case hints
     case symmetry
   }
 
@@ -26,14 +16,7 @@ public struct CheckSettings: Equatable, Sendable {
     case all(Int)
     /// A bound per timer name. Timers that are not listed never fire.
     case kinds([TimerLimit])
-
-    /// Whether the named timer may fire at least once.
-    public func mayFire(_ name: String) -> Bool {
-      switch self {
-      case .all(let count): count > 0
-      case .kinds(let kinds): kinds.contains { $0.name == name && $0.count > 0 }
-      }
-    }
+    case unlimited
   }
 
   /// The number of times that a timer may fire in a row. The count is reset when the timer is
@@ -54,20 +37,6 @@ public struct CheckSettings: Equatable, Sendable {
     public internal(set) var store: Int
   }
 
-  /// Byzantine nodes that may send any message they can construct.
-  public struct Adversary: Hashable, Sendable {
-    public internal(set) var nodes: NodeSet
-    public internal(set) var messageBounds: MessageBounds
-  }
-
-  /// Bounds on the messages that Byzantine nodes may send.
-  public struct MessageBounds: Hashable, Sendable {
-    /// The maximum number of distinct messages with the same type, view and slot, per receiver.
-    public internal(set) var perTypeViewSlot: Int
-    /// The allowed message types. Empty means all types.
-    public internal(set) var types: [String]
-  }
-
   /// The resource limits of a model check.
   public struct Limits: Hashable, Sendable {
     /// The maximum number of distinct states.
@@ -84,7 +53,8 @@ public struct CheckSettings: Equatable, Sendable {
   /// The scripted run after which the search starts. Each item is named by its text.
   public internal(set) var prefix: [Named<PrefixStep>]
   public internal(set) var network: NetworkSemantics
-  public internal(set) var time: TimeModel
+  /// Nil for a frozen clock.
+  public internal(set) var clock: SteppedClock?
   /// The total number of commands from all clients.
   public internal(set) var commands: Int
   /// How often each node's timers may fire.
@@ -94,7 +64,7 @@ public struct CheckSettings: Equatable, Sendable {
   public internal(set) var budgets: FaultBudgets
   /// The nodes that may crash. Empty means all nodes.
   public internal(set) var crashing: NodeSet
-  public internal(set) var byzantine: Adversary
+  public internal(set) var byzantine: AdversaryBounds
   /// Whether liveness is checked after GST: messages arrive, Byzantine nodes are silent, and timers
   /// fire.
   public internal(set) var stabilises: Bool
@@ -104,40 +74,13 @@ public struct CheckSettings: Equatable, Sendable {
   public internal(set) var reduction: Reduction?
   public internal(set) var limits: Limits
   public internal(set) var expectations: [ScenarioExpectation]
+  /// The paths of the fields that the scenario writes, such as `timers` and `budgets.crash`. Only a
+  /// limit that is written may narrow a proof.
+  public internal(set) var statedFields: [String]
 
   public var withoutSymmetry: Self {
     var check = self
     check.symmetry = []
-    return check
-  }
-
-  /// Returns a copy whose bounds are large enough for every step of `script`, without a prefix.
-  public func withBoundsCovering(_ script: Schedule) -> Self {
-    var (check, timersOf) = (self, OrderedMap<NodeID, Int>())
-    var counts = FaultBudgets(drop: 0, duplicate: 0, crash: 0, restart: 0, store: 0)
-    var requests = 0
-    check.prefix = []
-    for step in script.steps {
-      if step.keepsCopy { counts.duplicate += 1 }
-      switch step.action {
-      case .client: requests += 1
-      case .timer(_, let node, _): timersOf[node, default: 0] += 1
-      case .crash: counts.crash += 1
-      case .restart: counts.restart += 1
-      case .deliver, .stored, .heal, .inject: break
-      }
-    }
-    check.commands = max(commands, requests)
-    if let most = timersOf.values.max() {
-      switch timers {
-      case .all(let count): check.timers = .all(max(count, most))
-      // Replace the per-timer bounds, because the script may fire any timer.
-      case .kinds: check.timers = .all(most)
-      }
-    }
-    check.budgets.duplicate = max(budgets.duplicate, counts.duplicate)
-    check.budgets.crash = max(budgets.crash, counts.crash)
-    check.budgets.restart = max(budgets.restart, counts.restart)
     return check
   }
 }

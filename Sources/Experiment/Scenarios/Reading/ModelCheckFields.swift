@@ -12,14 +12,18 @@ enum ModelCheckFields {
     "network", FieldType<NetworkSemantics>.enumKeyword("network"), "bag",
     "`set`: a message can be delivered repeatedly; `bag`: once, in any order; `fifo`: "
       + "once, in order.")
-  private static let time = Field(
-    "time", timeKind, "untimed", "`untimed`: a timer may fire at any time; or `{ticks: 12}`.")
+  private static let clock = Field(
+    "clock", SearchClockFields.kind, "frozen",
+    """
+    `frozen`: clocks read 0, and a timer may fire at any moment. `{step: 100 ms, until: 1 s}`: time \
+    passes in steps, and no timer fires early.
+    """)
   private static let commands = Field(
     "commands", FieldType<Int>.integerInRange(0...CheckSettings.maxBound), "1",
     "The total number of commands from all clients.")
   private static let timers = Field(
     "timers", timersKind, "0",
-    "How often each node's timers may fire. `{retry: 1}` allows only the named timers, that many times in a row."
+    "How often each node's timers may fire. `{retry: 1}` allows only the named timers, that many times in a row. With a `clock` in steps, the default is `unlimited`."
   )
   private static let views = Field.optional(
     "views", FieldType<Int>.integerInRange(1...1_000), description: "unlimited",
@@ -53,18 +57,31 @@ enum ModelCheckFields {
   static let kind = FieldType<CheckSettings>.mappingWithFields(
     "an exploration",
     [
-      with, prefix, network, time, commands, timers, views, budgets, crashing, byzantine, heals,
+      with, prefix, network, clock, commands, timers, views, budgets, crashing, byzantine, heals,
       symmetry,
       reduce, limits, expect,
     ]
   ) {
-    CheckSettings(
-      overrides: $0[with], prefix: $0[prefix], network: $0[network], time: $0[time],
-      commands: $0[commands],
-      timers: $0[timers], views: $0[views], budgets: $0[budgets], crashing: $0[crashing],
-      byzantine: $0[byzantine], stabilises: $0[heals], symmetry: $0[symmetry],
-      reduction: $0[reduce], limits: $0[limits], expectations: $0[expect]
-    )
+    let (firings, isTimed) = ($0[timers], $0[clock] != nil && !$0.hasField(timers))
+    return CheckSettings(
+      overrides: $0[with], prefix: $0[prefix], network: $0[network], clock: $0[clock],
+      commands: $0[commands], timers: isTimed ? .unlimited : firings, views: $0[views],
+      budgets: $0[budgets], crashing: $0[crashing], byzantine: $0[byzantine], stabilises: $0[heals],
+      symmetry: $0[symmetry], reduction: $0[reduce], limits: $0[limits], expectations: $0[expect],
+      statedFields: limitPaths(in: $0.node, $0.context))
+  }
+
+  /// The fields that the file gives, with those of the budgets and the closure.
+  private static func limitPaths(in node: YAMLNode, _ context: ParseContext) -> [String] {
+    func resolved(_ node: YAMLNode?) -> YAMLNode? {
+      guard let text = node?.text, text.hasPrefix("$") else { return node }
+      return context.resolveVariable(String(text.dropFirst()))?.value
+    }
+    func paths(in node: YAMLNode?, under prefix: String) -> [String] {
+      (resolved(node)?.entries ?? []).map { prefix + $0.key }
+    }
+    return paths(in: node, under: "") + paths(in: node["budgets"], under: "budgets.")
+      + paths(in: resolved(node["byzantine"])?["closure"], under: "byzantine.closure.")
   }
 
   private static let withMap = FieldType<[Named<String>]>.dictionary(
@@ -77,8 +94,9 @@ enum ModelCheckFields {
   }
 
   private static let timersKind = FieldType<CheckSettings.TimerBounds>(
-    shape: .either([timerCount.shape, timerMap.shape]),
+    shape: .either([timerCount.shape, timerMap.shape, .words(["unlimited"])]),
     read: { node, context in
+      if node.flowText == "unlimited" { return .unlimited }
       guard case .mapping = node.content else {
         return timerCount.read(node, context).map { .all($0) }
       }
@@ -92,29 +110,44 @@ enum ModelCheckFields {
     },
     write: { timers in
       switch timers {
+      case .unlimited: "unlimited"
       case .all(let count): "\(count)"
       case .kinds(let counts):
         "{\(counts.map { "\($0.name): \($0.count)" }.joined(separator: ", "))}"
       }
     })
+}
 
-  private static let ticks = Field(
-    "ticks", FieldType<Int>.integerInRange(1...1_000_000), absent: .required(placeholder: 1),
-    "The maximum number of ticks.")
-  private static let ticked = FieldType<CheckSettings.TimeModel>.mappingWithFields(
-    "a clock", [ticks]
-  ) {
-    .ticks($0[ticks])
+/// Declares and parses `check: clock:`.
+enum SearchClockFields {
+  private static let step = Field(
+    "step", FieldType<Ticks>.duration, absent: .required(placeholder: Ticks(1)),
+    "The time between two readings. A timer's delay is rounded up to a multiple of it.")
+  private static let until = Field(
+    "until", FieldType<Ticks>.duration, absent: .required(placeholder: Ticks(1)), "The end of time."
+  )
+
+  private static let stepped = FieldType<SteppedClock>.mappingWithFields("a clock", [step, until]) {
+    let (size, end) = ($0[step], $0[until])
+    if size > .zero, (1...SteppedClock.maxTicks).contains(end.microseconds / size.microseconds) {
+      return SteppedClock(step: size, until: end)
+    }
+    if $0.hasField(step), $0.hasField(until) {
+      $0.context.report(
+        .outOfRange, $0.node.location, "a clock must have 1 to \(SteppedClock.maxTicks) steps",
+        hint: "write, for example, '{step: 100 ms, until: 1 s}'")
+    }
+    return SteppedClock(step: Ticks(1), until: Ticks(1))
   }
 
-  private static let timeKind = FieldType<CheckSettings.TimeModel>(
-    shape: .either([.words(["untimed"]), ticked.shape]),
+  static let kind = FieldType<SteppedClock?>(
+    shape: .either([.words(["frozen"]), stepped.shape]),
     read: { node, context in
-      if case .mapping = node.content { return ticked.read(node, context) }
-      let word = FieldType<String>.readKeyword(node, context, words: ["untimed"], noun: "clock")
-      return word.map { _ in .untimed }
+      if case .mapping = node.content { return stepped.read(node, context).map(Optional.some) }
+      let word = FieldType<String>.readKeyword(node, context, words: ["frozen"], noun: "clock")
+      return word.map { _ in nil }
     },
-    write: { if case .untimed = $0 { "untimed" } else { nil } })
+    write: { $0 == nil ? "frozen" : nil })
 }
 
 /// Declares and parses the fields of `check: budgets:`.
@@ -143,26 +176,42 @@ enum AdversaryFields {
   private static let nodes = Field("nodes", FieldType<NodeSet>.nodes, "[]", "The Byzantine nodes.")
   private static let closure = Field(
     "closure", closureKind, "{}", "Bounds on the messages that Byzantine nodes may send.")
-  private static let perTypeViewSlot = Field(
-    "perTypeViewSlot", FieldType<Int>.integerInRange(0...1_000), "1",
-    "The maximum number of distinct messages with the same type, view and slot.")
-
+  private static let perTypeViewSlot = Field.optional(
+    "perTypeViewSlot", FieldType<Int>.integerInRange(0...1_000), description: "unlimited",
+    "The most messages with the same type, view and slot that one receiver gets. With 0, the nodes are silent."
+  )
   private static let types = Field(
     "types",
     FieldType.list(
       of: FieldType<String>.nameDeclaredBySystem("message", .unknownMessage) { $0.system.messages }),
     "[]", "The allowed message types; all types if empty.")
+  private static let slots = Field.optional(
+    "slots", FieldType<Int>.integerInRange(0...1_000), description: "unlimited",
+    "The last slot that a message may name.")
+  private static let steps = Field(
+    "steps", FieldType<Int>.integerInRange(0...1_000), "\(AdversaryBounds().honestSteps)",
+    "The most steps that a Byzantine node's own code takes, to learn what it can send.")
+  private static let relay = Field(
+    "relay", FieldType<Bool>.boolean, "true", "Whether they pass on the messages that they receive."
+  )
 
-  private static let closureKind = FieldType<CheckSettings.MessageBounds>.mappingWithFields(
-    "a closure", [perTypeViewSlot, types]
-  ) {
-    CheckSettings.MessageBounds(perTypeViewSlot: $0[perTypeViewSlot], types: $0[types])
+  private static let closureKind = FieldType<AdversaryBounds>.mappingWithFields(
+    "a closure", [perTypeViewSlot, types, slots, steps, relay]
+  ) { reader in
+    var bounds = AdversaryBounds()
+    bounds.perTypeViewSlot = reader[perTypeViewSlot]
+    let labels = reader[types].compactMap(reader.context.system.messages.firstIndex)
+    bounds.types = labels.isEmpty ? nil : labels.map { UInt8($0) }
+    bounds.lastSlot = reader[slots].map { UInt64($0) }
+    (bounds.honestSteps, bounds.relays) = (reader[steps], reader[relay])
+    return bounds
   }
 
-  static let kind = FieldType<CheckSettings.Adversary>.mappingWithFields(
-    "an adversary", [nodes, closure]
-  ) {
-    CheckSettings.Adversary(nodes: $0[nodes], messageBounds: $0[closure])
+  static let kind = FieldType<AdversaryBounds>.mappingWithFields("an adversary", [nodes, closure]) {
+    let byzantine = $0[nodes]
+    var bounds = $0[closure]
+    bounds.nodes = byzantine
+    return bounds
   }
 }
 

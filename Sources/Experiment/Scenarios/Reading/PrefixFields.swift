@@ -57,6 +57,14 @@ enum PrefixFields {
 
   private static func singleStep(_ node: YAMLNode, _ context: ParseContext) -> PrefixStep? {
     guard let item = ScheduleFields.item.read(node, context) else { return nil }
+    if let step = item.step,
+      step.isFirstStart || !step.choices.isEmpty || step.fails || !step.survivingWrites.isEmpty
+    {
+      context.report(
+        .noEffect, node.location, "a prefix cannot use 'start', 'choices', 'fails' or 'surviving'",
+        hint: "remove it: a prefix tries all choices, and has no store faults")
+      return nil
+    }
     if let step = item.step, step.at == nil, step.flippedBit == nil, step.action != .heal {
       return .single(step)
     }

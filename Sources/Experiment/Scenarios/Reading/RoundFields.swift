@@ -102,6 +102,18 @@ enum RoundFields {
     },
     write: { _ in nil })
 
+  /// Accepts one node, or `twin K`. A second copy gets the ID that it has in the engine.
+  static let nodeOrTwin = FieldType<NodeID>(
+    shape: FieldType<NodeID>.node.shape,
+    read: { node, context in
+      guard node.text?.hasPrefix("twin ") == true, !context.twins.isEmpty else {
+        return FieldType<NodeID>.node.read(node, context)
+      }
+      let original = side.read(node, context)?.compactMap(context.original(ofTwin:)).first
+      return original.flatMap(context.twins.firstIndex).map { NodeID(context.nodeCount + $0) }
+    },
+    write: { _ in nil })
+
   private static func withTwinNames<Value>(_ context: ParseContext, _ body: () -> Value) -> Value {
     let (groups, first) = (context.groups, context.nodeCount)
     defer { context.groups = groups }

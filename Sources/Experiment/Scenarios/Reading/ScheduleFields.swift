@@ -4,6 +4,9 @@ import Machine
 
 /// Declares and parses the fields of `schedule:`.
 enum ScheduleFields {
+  private static let start = Field.optional(
+    "start", RoundFields.nodeOrTwin, description: "no start",
+    "Gives `choices` to a node's first start. It stands before all other steps.")
   private static let deliver = Field.optional(
     "deliver", DeliveryFields.kind, description: "no delivery",
     "Delivers a message that is in flight.")
@@ -15,9 +18,9 @@ enum ScheduleFields {
   private static let client = Field.optional(
     "client", clientNode, description: "no client", "Lets a client send its next command.")
   private static let crash = Field.optional(
-    "crash", FieldType<NodeID>.node, description: "no crash", "Crashes a node.")
+    "crash", RoundFields.nodeOrTwin, description: "no crash", "Crashes a node.")
   private static let restart = Field.optional(
-    "restart", FieldType<NodeID>.node, description: "no restart", "Restarts a node.")
+    "restart", RoundFields.nodeOrTwin, description: "no restart", "Restarts a node.")
   private static let heal = Field.optional(
     "heal", FieldType<HealStepKeyword>.enumKeyword("healing"), description: "no healing",
     "Stabilises the core of `liveness:`, once; messages in flight are lost.")
@@ -26,6 +29,14 @@ enum ScheduleFields {
     "A Byzantine node sends a forged message, which arrives at once.")
   private static let at = Field.optional(
     "at", FieldType<Ticks>.duration, description: "at once", "The time of the step.")
+  private static let choices = Field.optional(
+    "choices", FieldType.list(of: FieldType<Int>.integerInRange(0...1 << 53), maxCount: 100_000),
+    description: "the seed decides",
+    "The answers to the node's choices in this step, each from 0. Further choices get 0.")
+  private static let surviving = Field.optional(
+    "surviving", FieldType.list(of: FieldType<Int>.integerInRange(1...1_000_000)),
+    description: "none",
+    "With `crash`: the pending writes that are durable but never acknowledged; 1 is the oldest.")
   private static let then = Field.optional(
     "then", FieldType<ActionAfterLastStep>.enumKeyword("ending"), description: "stop",
     "As the last item: whether the run stops or continues in time order.")
@@ -47,33 +58,44 @@ enum ScheduleFields {
   }
 
   static let item = FieldType<StepOrEnding>.mappingWithFields(
-    "a step", [deliver, timer, stored, client, crash, restart, say, heal, at, then]
+    "a step",
+    [
+      start, deliver, timer, stored, client, crash, restart, say, heal, at, choices, surviving,
+      then,
+    ]
   ) { reader in
-    let delivery = reader[deliver]
     let actions: [Schedule.Action?] = [
-      delivery?.action, reader[timer], reader[stored], reader[client].map { .client(node: $0) },
+      reader[start].map { .start($0) }, reader[timer], reader[client].map { .client(node: $0) },
       reader[crash].map { .crash($0) }, reader[restart].map { .restart($0) },
       reader[say], reader[heal].map { _ in .heal },
     ]
-    let ending = reader[then]
-    let time = reader[at]
-    let names = ["deliver", "timer", "stored", "client", "crash", "restart", "say", "heal", "then"]
+    let steps = [reader[deliver], reader[stored]] + actions.map { $0.map { Schedule.Step($0) } }
+    let (ending, time) = (reader[then], reader[at])
+    let (answers, writes) = (reader[choices] ?? [], reader[surviving] ?? [])
+    let names = [
+      "start", "deliver", "timer", "stored", "client", "crash", "restart", "say", "heal", "then",
+    ]
     let given = names.filter { reader.node[$0] != nil }.count
     if given != 1 {
       reader.context.report(
         .conflictingFields, reader.node.location, "a step does one thing, not \(given)",
         hint: "one of: \(names.joined(separator: ", "))")
     }
-    let step = actions.compactMap { $0 }.first.map { action in
-      Schedule.Step(
-        action, at: time, keepsCopy: delivery?.keepsCopy ?? false, flippedBit: delivery?.flippedBit)
+    if reader.hasField(start) { reader.rejectIfSet([at], "on 'start': all nodes start at 0") }
+    if !reader.hasField(crash) { reader.rejectIfSet([surviving], "without 'crash'") }
+    if reader.hasField(crash) || reader.hasField(heal) || reader.hasField(then) {
+      reader.rejectIfSet([choices], "here, because the item is not a step of a node")
     }
+    var step = steps.compactMap { $0 }.first
+    step?.at = time
+    step?.choices = answers
+    step?.survivingWrites = writes
     return StepOrEnding(step: step, ending: ending)
   }
 
   private static let items = FieldType<[StepOrEnding]>.list(of: item, maxCount: 100_000)
 
-  /// Parses the steps. Only the last item may be `then:`.
+  /// Parses the steps. Only the first items may be `start:`, and only the last may be `then:`.
   static let schedule = FieldType<Schedule>(
     shape: items.shape,
     read: { node, context in
@@ -83,6 +105,11 @@ enum ScheduleFields {
           context.report(
             .conflictingFields, child.location, "'then' is not the last item",
             hint: "move it to the end")
+        }
+        for child in nodes.drop(while: { $0["start"] != nil }) where child["start"] != nil {
+          context.report(
+            .conflictingFields, child.location, "'start' follows another kind of step",
+            hint: "move it to the beginning; after a crash, write 'restart'")
         }
       }
       return Schedule(
@@ -166,13 +193,16 @@ enum StoreAcknowledgementFields {
   private static let nth = Field(
     "nth", FieldType<Int>.integerInRange(1...1_000_000), "1",
     "For twins: picks the copy that holds the nth pending write. Its oldest write completes.")
+  private static let fails = Field(
+    "fails", FieldType<Bool>.boolean, "false", "Whether the write fails.")
 
-  static let kind = FieldType<Schedule.Action>.mappingWithFields(
-    "an acknowledgement", [node, store, nth]
+  static let kind = FieldType<Schedule.Step>.mappingWithFields(
+    "an acknowledgement", [node, store, nth, fails]
   ) {
-    .stored(
-      node: $0[node],
-      store: StoreID($0.context.system.stores.map(\.name).indexOrZero(of: $0[store])), nth: $0[nth])
+    let index = $0.context.system.stores.map(\.name).indexOrZero(of: $0[store])
+    var step = Schedule.Step(.stored(node: $0[node], store: StoreID(index), nth: $0[nth]))
+    step.fails = $0[fails]
+    return step
   }
 }
 

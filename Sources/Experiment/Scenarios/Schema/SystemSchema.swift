@@ -51,9 +51,6 @@ public struct SystemSchema: Sendable {
   public var isPropertyApplicable: @Sendable (String, Parameters, ClusterSize) -> Bool = {
     _, _, _ in true
   }
-  /// The properties that depend on a timer. If the timer cannot fire, model checking skips them by
-  /// default.
-  public var timerDependentProperties: [(property: String, timer: String)] = []
   /// The facts that a scenario's formulas can refer to; nil if the system declares none.
   public var facts: FactSchema?
   /// The Byzantine behaviours, including unavailable ones.

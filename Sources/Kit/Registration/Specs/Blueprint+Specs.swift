@@ -68,10 +68,11 @@ extension Blueprint {
     var own = request
     own.properties.removeAll(where: specs.map(\.property).contains)
     var outcomes = own.properties.isEmpty ? [] : [try modelCheck(scenario, check, own)]
-    own.usesHints = false
     (own.options.usesPartialOrderReduction, own.options.usesSymmetry) = (false, false)
     own.properties = []
-    for spec in specs { outcomes.append(try runSingleSearch(scenario, check, own, spec: spec)) }
+    for spec in specs {
+      outcomes.append(try runSingleSearch(scenario, check, own, .init(), spec: spec))
+    }
     let all = outcomes.dropFirst().reduce(outcomes[0]) {
       $0.merged(with: $1, inOrder: request.properties)
     }

@@ -50,6 +50,8 @@ public struct FactBase: Sendable {
   private var pulses: [(projectionID: Int, tuple: FactValues)] = []
   /// The lowest log slot whose facts have not been garbage-collected.
   private(set) var horizon: UInt64 = 0
+  /// Whether garbage collection is off, as it is in a search for liveness.
+  var keepsAllFacts = false
   private var isSkipped: [Bool]
   /// The most recently revoked tuples, kept to explain violations.
   private(set) var revocations: [(projectionID: Int, tuple: FactValues, step: UInt64)] = []
@@ -189,7 +191,7 @@ public struct FactBase: Sendable {
   ///
   /// - Precondition: There is one value for each field.
   public mutating func garbageCollectFact(_ proposition: Int, _ values: FactValues) {
-    removeFact(proposition, values, .released)
+    if !keepsAllFacts { removeFact(proposition, values, .released) }
   }
 
   private mutating func removeFact(
@@ -242,7 +244,7 @@ public struct FactBase: Sendable {
   /// Garbage-collects the facts up to and including `slot`. Call this once no correct node will
   /// emit facts about those slots.
   public mutating func collectGarbage(upTo slot: UInt64) {
-    guard slot >= horizon, slot < .max else { return }
+    guard slot >= horizon, slot < .max, !keepsAllFacts else { return }
     horizon = slot + 1
     for projectionID in projections.indices
     where schema.propositions[projections[projectionID].proposition].slotField != nil {

@@ -70,7 +70,6 @@ struct FactTable: Sendable {
     for column in 0..<width { tuple[column] = values[Int(row) * width + column] }
     return tuple
   }
-  func referenceCount(of row: Int32) -> UInt32 { counts[Int(row)] }
   func originOfRow(_ row: Int32) -> FactOrigin { origins[Int(row)] }
 
   /// The newest row that matches `key` in the index, or -1.

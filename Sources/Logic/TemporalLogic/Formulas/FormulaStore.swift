@@ -141,7 +141,7 @@ public struct FormulaStore: Sendable {
   }
 
   /// Returns the names of the propositions in a formula, in the order of ``atoms``.
-  func atomNames(in formula: FormulaID) -> [String] {
+  public func atomNames(in formula: FormulaID) -> [String] {
     subformulas(of: formula).compactMap(atomIndex).map { atoms[$0] }
   }
 

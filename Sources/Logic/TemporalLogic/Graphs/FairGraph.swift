@@ -18,6 +18,20 @@ public protocol FairGraph {
   /// Returns the propositions true while the state stutters, as a bit set; nil if it cannot
   /// stutter.
   mutating func propositionsWhileStuttering(in state: Int) -> UInt64?
+
+  /// Whether a fair run must also take every input that would otherwise stay pending for ever. This
+  /// is weak fairness for any number of inputs. False by default.
+  var hasPendingInputs: Bool { get }
+
+  /// The inputs that are pending in a state, and that its step does not take. A state that can
+  /// stutter must have none.
+  mutating func inputsLeftWaiting(by step: GraphStep, from state: Int) -> [UInt64]
+}
+
+extension FairGraph {
+  public var hasPendingInputs: Bool { false }
+
+  public mutating func inputsLeftWaiting(by step: GraphStep, from state: Int) -> [UInt64] { [] }
 }
 
 /// A transition of a ``FairGraph``.
@@ -27,9 +41,11 @@ public struct GraphStep: Hashable, Sendable {
   public var letter: UInt64
   /// The fair actions that this step takes, as a bit set over ``FairGraph/fairness``.
   public var taken: UInt64
+  /// A number of the graph's choice, to distinguish steps that are otherwise equal.
+  public var ordinal: Int
 
-  public init(to target: Int, letter: UInt64 = 0, taken: UInt64 = 0) {
-    (self.target, self.letter, self.taken) = (target, letter, taken)
+  public init(to target: Int, letter: UInt64 = 0, taken: UInt64 = 0, ordinal: Int = 0) {
+    (self.target, self.letter, self.taken, self.ordinal) = (target, letter, taken, ordinal)
   }
 }
 

@@ -7,15 +7,17 @@ public struct GraphChecker: Sendable {
   private let store: FormulaStore
   public let stuttering: StutteringPolicy
   private let maxStates: Int
+  private let shouldStop: @Sendable () -> Bool
   /// The automaton of the negated formula.
   private let automaton: Automaton
 
-  /// Translates the negated formula. `maxStates` limits the product states of each check.
+  /// Translates the negated formula. `maxStates` limits the product states of each check, and
+  /// `shouldStop` is polled during it.
   ///
   /// - Throws: ``GraphError/formulaTooLarge``.
   public init(
     _ formula: FormulaID, in store: FormulaStore, stuttering: StutteringPolicy,
-    maxStates: Int = .max
+    maxStates: Int = .max, shouldStop: @escaping @Sendable () -> Bool = { false }
   ) throws(GraphError) {
     var opposites = store
     let negated = opposites.make(.not, formula)
@@ -24,7 +26,7 @@ public struct GraphChecker: Sendable {
     }
     self.automaton = automaton
     (self.formula, self.store) = (formula, store)
-    (self.stuttering, self.maxStates) = (stuttering, maxStates)
+    (self.stuttering, self.maxStates, self.shouldStop) = (stuttering, maxStates, shouldStop)
   }
 
   /// Searches the graph for a fair run that violates the formula. The result is deterministic.
@@ -45,7 +47,7 @@ public struct GraphChecker: Sendable {
     if graph.initialStates.isEmpty { return GraphCheckResult(.vacuous, SearchStatistics()) }
     var search = ProductSearch(
       automaton, propositions: propositions, fairness: fairness, stuttering: stuttering,
-      maxStates: maxStates)
+      maxStates: maxStates, shouldStop: shouldStop)
     switch try search.findFairAcceptingSCC(on: &graph) {
     case .empty: return GraphCheckResult(.holds, search.counts)
     case .limit: return GraphCheckResult(.inconclusive, search.counts)

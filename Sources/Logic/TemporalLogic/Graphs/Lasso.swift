@@ -47,6 +47,10 @@ public struct Lasso: Hashable, Sendable {
   private static func checkFairness<Graph: FairGraph>(
     of cycle: [LassoPath.Step], on graph: inout Graph
   ) throws(LassoError) {
+    let waiting = cycle.map { graph.inputsLeftWaiting(by: $0.step, from: $0.source) }
+    if waiting[0].contains(where: { input in waiting.allSatisfy { $0.contains(input) } }) {
+      throw .unfair(.weak("a pending input"))
+    }
     let enabled = cycle.map { graph.enabledActions(in: $0.source) }
     for (number, constraint) in graph.fairness.enumerated() {
       let bit: UInt64 = 1 << UInt64(number)

@@ -66,7 +66,8 @@ extension ProductSearch {
       return LassoPath(
         stem: [], cycle: try buildFairCycle(from: cycleStart, floor, &parents, on: &graph))
     }
-    let pathEdges = try shortestPath(from: starts, above: .min, &parents, on: &graph) { _, target in
+    let pathEdges = try shortestPath(from: starts, above: .min, &parents, on: &graph) {
+      _, target, _ in
       positions[Int(target)] > floor
     }
     return LassoPath(
@@ -81,17 +82,22 @@ extension ProductSearch {
   ) throws(GraphError) -> [LassoPath.Step] {
     var (cycle, productState): ([LassoPath.Step], Int32) = ([], cycleStart)
     var (marks, fair, enabled): (UInt64, UInt64, UInt64) = (0, 0, 0)
+    // The pending inputs that every step so far has left waiting.
+    var starved: [UInt64]?
     while true {
       let missing = (marks: allMarks & ~marks, fair: (weak | strong & enabled) & ~fair)
-      let isDue = missing != (0, 0)
+      let isDue = missing != (0, 0) || starved?.isEmpty == false
       if !isDue, productState == cycleStart, !cycle.isEmpty { return cycle }
       let pathEdges = try shortestPath(from: [productState], above: floor, &parents, on: &graph) {
-        edge, target in
-        isDue
-          ? edge.marks & missing.marks != 0 || edge.fair & missing.fair != 0 : target == cycleStart
+        edge, target, waiting in
+        guard isDue else { return target == cycleStart }
+        return edge.marks & missing.marks != 0 || edge.fair & missing.fair != 0
+          || starved?.allSatisfy(waiting.contains) == false
       }
       for pathEdge in pathEdges {
         cycle.append(pathEdge.step)
+        let waiting = graph.inputsLeftWaiting(by: pathEdge.step.step, from: pathEdge.step.source)
+        starved = starved?.filter(waiting.contains) ?? waiting
         marks |= pathEdge.marks
         fair |= pathEdge.fair
         enabled |= pathEdge.enabled
@@ -100,13 +106,14 @@ extension ProductSearch {
     }
   }
 
-  /// Finds a shortest nonempty path whose last edge satisfies `isWanted`.
+  /// Finds a shortest nonempty path whose last edge satisfies `isWanted`. Within an SCC, that also
+  /// gets the inputs that the edge leaves waiting.
   ///
   /// - Parameter floor: The path enters only states whose entry in `positions` is greater.
   /// - Precondition: Such a path exists.
   private mutating func shortestPath<Graph: FairGraph>(
     from starts: [Int32], above floor: Int32, _ parents: inout ParentPointers,
-    on graph: inout Graph, to isWanted: (Edge, Int32) -> Bool
+    on graph: inout Graph, to isWanted: (Edge, Int32, [UInt64]) -> Bool
   ) throws(GraphError) -> [PathEdge] {
     parents.beginSearch(at: starts)
     var (queue, head) = (starts, 0)
@@ -122,7 +129,10 @@ extension ProductSearch {
           continue
         }
         let ordinal = Int32(index - first)
-        if isWanted(edge, target) {
+        let state = productStates[Int(source)].state
+        let waiting =
+          floor < 0 ? [] : graph.inputsLeftWaiting(by: steps[Int(edge.step)], from: state)
+        if isWanted(edge, target, waiting) {
           return try reconstructPath(source, ordinal, parents, on: &graph)
         }
         if parents.setParentIfUnvisited(target, from: source, by: ordinal) { queue.append(target) }

@@ -11,6 +11,9 @@ import Determinism
 /// A complete SCC that lacks only strong bits is searched again, without the states that enable
 /// those actions. No fair run in the SCC visits such states infinitely often.
 ///
+/// Pending inputs are too many for bits. They are checked once an accepting SCC is complete: it is
+/// fair unless all its edges leave the same input waiting.
+///
 /// - Source: Couvreur, *On-the-fly verification of linear temporal logic* (FM 1999); Couvreur,
 ///   Duret-Lutz and Poitrenaud, *On-the-fly emptiness checks for generalized Büchi automata* (SPIN
 ///   2005); for strong fairness Emerson and Lei, *Modalities for model checking* (SCP 8, 1987), and
@@ -63,6 +66,7 @@ struct ProductSearch: Sendable {
 
   let stuttering: StutteringPolicy
   let maxStates: Int
+  let shouldStop: @Sendable () -> Bool
   let labels: CompiledEdgeTable
   let stateCount: UInt64
   let initial: Int32
@@ -93,7 +97,7 @@ struct ProductSearch: Sendable {
 
   init(
     _ automaton: Automaton, propositions: [String], fairness: [Fairness],
-    stuttering: StutteringPolicy, maxStates: Int
+    stuttering: StutteringPolicy, maxStates: Int, shouldStop: @escaping @Sendable () -> Bool
   ) {
     labels = CompiledEdgeTable(automaton, propositions: propositions)
     (stateCount, initial) = (UInt64(automaton.stateCount), Int32(automaton.initial))
@@ -104,7 +108,7 @@ struct ProductSearch: Sendable {
       }
     }
     (weak, strong) = (fairnessMask(.weak), fairnessMask(.strong))
-    self.stuttering = stuttering
+    (self.stuttering, self.shouldStop) = (stuttering, shouldStop)
     self.maxStates = min(maxStates, Int(Int32.max) - 1)
   }
 
@@ -115,11 +119,13 @@ struct ProductSearch: Sendable {
     UInt64(productState.state) * stateCount + UInt64(productState.automaton)
   }
 
-  /// Finds or assigns the ID of a product state; nil at the state limit.
+  /// Finds or assigns the ID of a product state; nil at the limit of states or time.
   mutating func findOrAddState(_ productState: ProductState) -> Int32? {
     let key = hashKey(productState)
     if let known = stateIDs[key] { return known }
-    if productStates.count >= maxStates { return nil }
+    if productStates.count >= maxStates || productStates.count & 0xFFF == 0xFFF && shouldStop() {
+      return nil
+    }
     let number = Int32(productStates.count)
     stateIDs.insert(key, number)
     productStates.append(productState)
@@ -194,6 +200,9 @@ struct ProductSearch: Sendable {
       }
       guard let frame = frames.last else { return .empty }
       if frame.next == edges.count {
+        if graph.hasPendingInputs, let found = try fairComponent(endingAt: frame, on: &graph) {
+          return .found(found)
+        }
         popState(frame, on: &graph)
         continue
       }
@@ -204,7 +213,9 @@ struct ProductSearch: Sendable {
       let position = Int(positions[Int(target)])
       if position == 0 {
         try pushState(target, entry: (edge.marks, edge.fair), on: &graph)
-      } else if position > 0, let found = mergeSCCsOnCycle(edge, at: position - 1) {
+      } else if position > 0, let found = mergeSCCsOnCycle(edge, at: position - 1),
+        !graph.hasPendingInputs
+      {
         return .found(found)
       }
     }
@@ -254,6 +265,30 @@ struct ProductSearch: Sendable {
     strong & component.enabled & ~component.fair
   }
 
+  /// Returns the SCC that a frame completes, if it is accepting and starves no pending input.
+  private mutating func fairComponent<Graph: FairGraph>(
+    endingAt frame: StackFrame, on graph: inout Graph
+  ) throws(GraphError) -> PartialSCC? {
+    guard let component = components.last, component.isCyclic,
+      component.first == Int(positions[Int(frame.productState)]) - 1,
+      isAcceptingAndWeaklyFair(component), unmetStrongFairness(component) == 0
+    else { return nil }
+    var starved: [UInt64]?
+    for member in live[component.first...] {
+      let (source, first) = (productStates[Int(member)], edges.count)
+      defer { edges.removeLast(edges.count - first) }
+      _ = try appendOutgoingEdges(source, on: &graph)
+      for edge in edges[first...] {
+        guard let target = stateIDs[hashKey(edge.target)], positions[Int(target)] > component.first
+        else { continue }
+        let waiting = graph.inputsLeftWaiting(by: steps[Int(edge.step)], from: source.state)
+        starved = starved?.filter(waiting.contains) ?? waiting
+        if starved == [] { return component }
+      }
+    }
+    return nil
+  }
+
   /// Pops a state from the search stack. If it is the root of an SCC, completes that SCC.
   private mutating func popState<Graph: FairGraph>(_ frame: StackFrame, on graph: inout Graph) {
     frames.removeLast()
@@ -263,12 +298,9 @@ struct ProductSearch: Sendable {
     else { return }
     components.removeLast()
     let unmet = unmetStrongFairness(component)
-    let needsDecomposition = component.isCyclic && isAcceptingAndWeaklyFair(component)
+    let needsDecomposition = component.isCyclic && isAcceptingAndWeaklyFair(component) && unmet != 0
     if decompositions.isEmpty { counts.components += 1 }
-    if needsDecomposition {
-      precondition(unmet != 0, "the search missed an accepting component")
-      counts.decompositions += 1
-    }
+    if needsDecomposition { counts.decompositions += 1 }
     let start = starts.count
     while live.count > component.first, let member = live.popLast() {
       positions[Int(member)] = -1

@@ -8,19 +8,55 @@ public struct PropertyStatus: Hashable, Sendable {
   public var isExercised = false
   /// Whether the verdict depends on garbage-collected facts.
   public var dependsOnCollectedFacts = false
+
+  public init(
+    isViolated: Bool, isPending: Bool = false, isExercised: Bool,
+    dependsOnCollectedFacts: Bool = false
+  ) {
+    (self.isViolated, self.isPending, self.isExercised) = (isViolated, isPending, isExercised)
+    self.dependsOnCollectedFacts = dependsOnCollectedFacts
+  }
 }
 
 // Support for the model checker, which keeps a copy of the monitor in each state.
 extension FormulaSetMonitor {
-  public mutating func disableFingerprintStorage() { base.disableFingerprintStorage() }
+  public mutating func prepareForSearch(keepsAllFacts: Bool) {
+    base.keepsAllFacts = keepsAllFacts
+    for index in base.projections.indices { base.projections[index].storesOnlyFingerprints = false }
+  }
 
   public func isRelevant(_ fact: Projection.Fact) -> Bool { projection.isRelevant(fact, base) }
 
-  public func transientPropositionIndex(of fact: Projection.Fact) -> Int? {
-    Projection.transientPropositionIndex(of: fact)
+  public var hasPulses: Bool { base.hasSingleStepFacts }
+
+  public mutating func endPulsesIfIrrelevant() -> Bool {
+    guard hasPulses else { return true }
+    var (later, next) = (self, moment)
+    next.step += 1
+    later.advance(to: next)
+    later.evaluateStep()
+    let states = [self, later].map { set in
+      var writer = CanonicalWriter()
+      for monitor in set.monitors { monitor.encodeState(into: &writer) }
+      return writer.bytes
+    }
+    if states[0] == states[1] { self = later }
+    return !hasPulses
   }
 
-  public func usesProposition(_ proposition: Int) -> Bool { base.isUsedByFormula(proposition) }
+  public func bindings(of property: Int) -> [FactValues] {
+    let monitor = monitors[property]
+    return monitor.currentBindings(base).map(monitor.valuesOfForallVariables)
+  }
+
+  public func letter(of property: Int, for binding: FactValues) -> UInt64 {
+    let monitor = monitors[property]
+    let occurs = !monitor.plan.property.hasFixedBindings && bindings(of: property).contains(binding)
+    let values = monitor.plan.atoms.map {
+      base.holds($0, monitor.makeBindings(binding), monitor.sequences)
+    }
+    return (values + [occurs]).reversed().reduce(0) { $0 << 1 | ($1 ? 1 : 0) }
+  }
 
   public func status(_ property: Int) -> PropertyStatus { monitors[property].status(base) }
 
@@ -37,12 +73,6 @@ extension FormulaSetMonitor {
 }
 
 extension FactBase {
-  mutating func disableFingerprintStorage() {
-    for projectionID in projections.indices {
-      projections[projectionID].storesOnlyFingerprints = false
-    }
-  }
-
   func encodeState(into writer: inout CanonicalWriter) {
     for parameter in parameters {
       writer.encode(parameter != nil)
@@ -50,10 +80,7 @@ extension FactBase {
     }
     for proposition in lateFacts.map(\.proposition).sorted() { writer.put(UInt32(proposition)) }
     writer.put(UInt32(lateFacts.count))
-    for projection in projections {
-      let isCounted = schema.propositions[projection.proposition].lifetime == .revocable
-      projection.table.encodeState(isCounted: isCounted, into: &writer)
-    }
+    for projection in projections { projection.table.encodeState(into: &writer) }
   }
 }
 
@@ -72,16 +99,13 @@ extension FactValues {
 }
 
 extension FactTable {
-  /// - Parameter isCounted: Whether to include each row's reference count.
-  func encodeState(isCounted: Bool, into writer: inout CanonicalWriter) {
-    var rows: [(values: FactValues, row: Int32)] = []
-    forEachRow { rows.append((valuesOfRow($0), $0)) }
-    rows.sort { $0.values < $1.values }
+  /// Reference counts are left out. A fact is revoked at once however often it was emitted, and the
+  /// counts of a narrower table follow from the rows of the widest.
+  func encodeState(into writer: inout CanonicalWriter) {
+    var rows: [FactValues] = []
+    forEachRow { rows.append(valuesOfRow($0)) }
     writer.put(UInt32(rows.count))
-    for (values, row) in rows {
-      values.encode(into: &writer)
-      if isCounted { writer.put(referenceCount(of: row)) }
-    }
+    for values in rows.sorted(by: <) { values.encode(into: &writer) }
   }
 }
 

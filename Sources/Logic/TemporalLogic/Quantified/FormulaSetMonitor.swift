@@ -11,7 +11,7 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
   /// The monitors of `F[<= t after p]` formulas, each with the table that stores p.
   private let clockStarters: [(projectionID: Int, monitor: Int)]
   private let timedMonitors: [Int]
-  private var moment = RunPosition(step: 0, microseconds: 0, node: 0)
+  private(set) var moment = RunPosition(step: 0, microseconds: 0, node: 0)
   private var horizon: UInt64 = 0
   private var reported: [Bool]
 
@@ -78,6 +78,12 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
     base.beginStep(next)
   }
 
+  public mutating func endLastStep() {
+    evaluateStep()
+    base.expireSingleStepFacts()
+    evaluateStep()
+  }
+
   public mutating func evaluateStep() {
     if base.isDirty { return reevaluateChangedFacts() }
     for monitor in timedMonitors { monitors[monitor].checkDeadline(base, at: moment) }
@@ -142,6 +148,8 @@ public protocol FormulaSetMonitoring<Fact>: Sendable {
   mutating func networkDidStabilise(core: NodeSet, within bound: UInt64, at moment: RunPosition)
   /// Moves to `moment`. In a new step, the single-step facts of the previous step become false.
   mutating func advance(to moment: RunPosition)
+  /// Makes the single-step facts of the current step false, because no step follows.
+  mutating func endLastStep()
   /// Evaluates the formulas on the new facts, and checks deadlines. Call after each step with
   /// facts.
   mutating func evaluateStep()
@@ -152,13 +160,21 @@ public protocol FormulaSetMonitoring<Fact>: Sendable {
   var memory: MonitorMemoryUsage { get }
 
   /// Stores full tuples instead of fingerprints, as state encoding requires. Call before any fact.
-  mutating func disableFingerprintStorage()
+  ///
+  /// - Parameter keepsAllFacts: Whether to turn off garbage collection.
+  mutating func prepareForSearch(keepsAllFacts: Bool)
   /// Whether the fact can affect any property, in any state.
   func isRelevant(_ fact: Fact) -> Bool
-  /// Returns the index of the proposition that the fact makes true for one step only; nil if the
-  /// fact has any other effect.
-  func transientPropositionIndex(of fact: Fact) -> Int?
-  func usesProposition(_ proposition: Int) -> Bool
+  /// Whether a fact holds that the next step will end.
+  var hasPulses: Bool { get }
+  /// Ends the pulses, unless a step without facts would change any formula's state.
+  ///
+  /// - Returns: Whether no pulse is left.
+  mutating func endPulsesIfIrrelevant() -> Bool
+  /// The values of a property's `forall` variables: all in their ranges, or those of current facts.
+  func bindings(of property: Int) -> [FactValues]
+  /// The current values of the atoms of ``FormulaProperty/instanceFormula``, for one binding.
+  func letter(of property: Int, for binding: FactValues) -> UInt64
   /// The property's current status, ignoring time bounds.
   func status(_ property: Int) -> PropertyStatus
   /// Encodes the state that determines future verdicts, ignoring time.

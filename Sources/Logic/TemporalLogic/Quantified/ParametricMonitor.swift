@@ -34,6 +34,22 @@ struct ParametricMonitor: Sendable {
   /// Creates all instances before the first fact, if the bindings are known in advance.
   mutating func instantiateForAllBindings(_ base: FactBase, at moment: RunPosition) {
     guard plan.property.hasFixedBindings else { return }
+    for bindings in currentBindings(base) { advanceInstance(for: bindings, base, moment) }
+  }
+
+  /// All bindings within the variables' ranges. Without ranges, those that current facts name.
+  func currentBindings(_ base: FactBase) -> [VariableBindings] {
+    guard plan.property.hasFixedBindings else {
+      var all: [VariableBindings] = []
+      for pattern in plan.generators {
+        let table = base.projections[pattern.projectionID].table
+        table.forEachRow { row in
+          var found = VariableBindings()
+          if unify(pattern, with: table.valuesOfRow(row), &found) { all.append(found) }
+        }
+      }
+      return all
+    }
     var all = [VariableBindings()]
     for (variable, domain) in plan.property.domains.enumerated() {
       all = all.flatMap { bindings in
@@ -44,7 +60,7 @@ struct ParametricMonitor: Sendable {
         }
       }
     }
-    for bindings in all { advanceInstance(for: bindings, base, moment) }
+    return all
   }
 
   /// Whether each variable is within its `in a..b` range.
@@ -132,19 +148,8 @@ struct ParametricMonitor: Sendable {
   /// Re-evaluates all bindings after a parameter changed.
   mutating func reevaluateAllBindings(_ base: FactBase, _ moment: RunPosition) {
     advanceInstances(matching: VariableBindings(), base, moment)
-    for pattern in plan.generators
-    where !plan.property.hasFixedBindings
-      && !base.projections[pattern.projectionID].storesOnlyFingerprints
-    {
-      base.projections[pattern.projectionID].table.forEachRow { row in
-        var found = VariableBindings()
-        if unify(
-          pattern, with: base.projections[pattern.projectionID].table.valuesOfRow(row), &found)
-        {
-          advanceInstance(for: found, base, moment)
-        }
-      }
-    }
+    if plan.property.hasFixedBindings { return }
+    for bindings in currentBindings(base) { advanceInstance(for: bindings, base, moment) }
   }
 
   /// Removes the instance of a binding that no later fact will mention.
@@ -153,7 +158,7 @@ struct ParametricMonitor: Sendable {
     if offset >= 0 { instances.remove(offset) }
   }
 
-  private func makeBindings(_ values: FactValues) -> VariableBindings {
+  func makeBindings(_ values: FactValues) -> VariableBindings {
     var bindings = VariableBindings()
     for offset in 0..<plan.property.quantifiedCount {
       bindings.bindVariable(offset, values[offset])
@@ -161,7 +166,7 @@ struct ParametricMonitor: Sendable {
     return bindings
   }
 
-  private func valuesOfForallVariables(_ bindings: VariableBindings) -> FactValues {
+  func valuesOfForallVariables(_ bindings: VariableBindings) -> FactValues {
     var values = FactValues(count: plan.property.quantifiedCount)
     for offset in 0..<plan.property.quantifiedCount { values[offset] = bindings[offset] }
     return values

@@ -29,10 +29,6 @@ public protocol FactProjection<Fact>: Sendable {
   /// Whether the fact can ever affect a proposition that a formula uses. True by default.
   func isRelevant(_ fact: Fact, _ base: FactBase) -> Bool
 
-  /// Returns the index of the proposition that the fact makes true for one step only; nil (the
-  /// default) if the fact may have any other effect.
-  static func transientPropositionIndex(of fact: Fact) -> Int?
-
   /// Encodes the projection's state for the model checker.
   ///
   /// - Returns: Whether the encoding is complete. The default encodes nothing and returns false.
@@ -43,8 +39,6 @@ extension FactProjection {
   public var memory: MonitorMemoryUsage { MonitorMemoryUsage(window: 0) }
 
   public func isRelevant(_ fact: Fact, _ base: FactBase) -> Bool { true }
-
-  public static func transientPropositionIndex(of fact: Fact) -> Int? { nil }
 
   public func encodeState(into writer: inout CanonicalWriter) -> Bool { false }
 

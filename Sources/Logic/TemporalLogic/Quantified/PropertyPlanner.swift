@@ -83,6 +83,11 @@ struct PropertyPlanner {
           .unboundFormula, "the formula constrains values that were never emitted",
           "begin with G, and let a proposition that names all variables be the premise")
       }
+      if holdsOnceEmitted(table, numbers, quiet) {
+        return makeErrorResult(
+          .unboundFormula, "the formula holds for every value that is emitted, so it cannot fail",
+          "give the values that must occur, as in 'forall r in 0..3'")
+      }
       idleState = quiet
     }
     if usesParameter, !text.hasFixedBindings {
@@ -248,6 +253,22 @@ struct PropertyPlanner {
       table.successor(table.initial, $0) == idleState && table.successor(idleState, $0) == idleState
     }
     return stays && !table.verdict(idleState).isFinal ? idleState : nil
+  }
+
+  /// Whether the formula only awaits the fact that creates its instance, like `forall r: F p(r)`.
+  private func holdsOnceEmitted(_ table: MonitorTable, _ numbers: [Int], _ idleState: UInt16)
+    -> Bool
+  {
+    let isOnlyPatterns = numbers.allSatisfy {
+      if case .pattern = text.atoms[$0] { true } else { false }
+    }
+    let emitted = numbers.indices.reduce(UInt64(0)) {
+      $0 | (atomValueBeforeAnyFact(numbers[$1], $1) == false ? 1 << UInt64($1) : 0)
+    }
+    return isOnlyPatterns && text.bound == nil
+      && (0..<UInt64(1) << UInt64(numbers.count)).allSatisfy {
+        $0 & emitted == 0 || table.verdict(table.successor(idleState, $0)) == .true
+      }
   }
 
   /// Returns whether a change of this proposition alone can move the monitor out of `idleState`.

@@ -90,24 +90,6 @@ public struct TwoPhaseCommitBag: CompiledModel {
     fairness.isEmpty ? 0 : TwoPhaseCommitHelpers.fairnessBit(of: action, managers: managers)
   }
 
-  /// Actions of different processes commute, and so do the receipts of different PREPARED messages.
-  public var independence: Independence? {
-    let receipts = (0..<managers).map { 2 + $0 }
-    let managerActions = (0..<managers).map { manager in
-      (1...4).map { 2 + $0 * managers + manager }
-    }
-    return Independence(
-      dependent: [[0, 1] + receipts, [0, 1] + receipts] + receipts.map { [0, 1, $0] }
-        + (0..<4).flatMap { _ in managerActions },
-      enablers: [receipts, []] + (0..<managers).map { [2 + managers + $0] }
-        + Array(repeating: [], count: 2 * managers) + Array(repeating: [0], count: managers)
-        + Array(repeating: [1], count: managers),
-      // The coordinator's actions and `prepare` change no proposition.
-      changes: Array(repeating: 0, count: 2 + 2 * managers)
-        + Array(repeating: 0b1101, count: managers)
-        + Array(repeating: 0b1111, count: 2 * managers))
-  }
-
   public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     let lists = [
       ("prepared", row[1] & 0xFFFF), ("prepared waits of", row[1] >> 16),

@@ -48,15 +48,15 @@ extension ModelEntry {
       ModelVariant("fifo", about: "each message is received once, in FIFO order"),
       ModelVariant(
         "hasty", about: "the coordinator commits one vote early", violates: ["Consistent"]),
-      ModelVariant("unfair", about: "like bag, without fairness", violates: ["Settled"]),
+      ModelVariant("lossy", about: "like bag, and a message may be lost", violates: ["Settled"]),
     ]
   ) { variant, bounds in
-    let network = variant == "unfair" ? .bag : NetworkSemantics(rawValue: variant) ?? .set
+    let network = variant == "lossy" ? .bag : NetworkSemantics(rawValue: variant) ?? .set
     var limits = ClusterBounds(network: network)
-    limits.drops = bounds[1]
+    limits.drops = variant == "lossy" ? max(bounds[1], 1) : bounds[1]
     return AtomicCommit.makeTransitionSystem(
       managers: bounds[0], limits, preparedNeeded: variant == "hasty" ? bounds[0] - 1 : nil,
-      isFair: variant != "unfair")
+      isFair: true)
   }
 
   static let paxos = ModelEntry(

@@ -240,9 +240,6 @@ extension MarketNode: PBFTNode {
     if case .command(let command) = message { command } else { nil }
   }
 
-  /// The commands depend on the run, so `check` explores behaviours only.
-  static func commandsBySlot(given observed: [MarketMessage]) -> [[SignedCommand]]? { nil }
-
   static func withBrokenSignature(_ message: MarketMessage) -> MarketMessage? {
     switch message {
     case .command(let command): .command(SignedCommand(body: command.body, signature: .zero))

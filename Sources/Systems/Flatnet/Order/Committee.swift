@@ -7,7 +7,7 @@ struct Proposer: Canonical {
   /// The last item that the member has proposed in this view.
   var proposedThrough: UInt64 = 0
   /// The last item that the request timer covers.
-  @Omissible(.timeoutState) var timedThrough: UInt64 = 0
+  var timedThrough: UInt64 = 0
   /// The highest timestamp that the cut may have; nil except while the `cut` timer fires.
   var timeLimit: Ticks?
   var isCutTimerSet = false

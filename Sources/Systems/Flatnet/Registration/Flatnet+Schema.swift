@@ -58,7 +58,8 @@ extension Flatnet {
   }
 
   private static func validate(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
-    var errors = validateBehaviours(scenario) + validateCommittee(scenario)
+    var errors =
+      validateBehaviours(scenario) + validateCommittee(scenario) + validateAdversary(scenario)
     let given = scenario.parameters
     func refuse(_ name: String, _ problem: String, hint: String) {
       errors.append(.init("parameters.\(name)", "'\(name)' \(problem)", hint: hint))
@@ -85,6 +86,20 @@ extension Flatnet {
           hint: "give a faster node lower 'costs'"))
     }
     return errors
+  }
+
+  /// Refuses a `check` that would claim a proof against gossip that its adversary never sends.
+  private static func validateAdversary(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
+    guard let check = scenario.check, check.overrides.isEmpty, check.byzantine.isActive
+    else { return [] }
+    let forged = ["PUSH", "PROOF", "CUTS"] + PBFTMessage<Flatnet>.labels
+    let types = check.byzantine.types?.map { Flatnet.Message.labels[Int($0)] }
+    if types?.allSatisfy(forged.contains) == true { return [] }
+    return [
+      .init(
+        "check.byzantine.closure.types", "the adversary of 'check' forges only some of the gossip",
+        hint: "list 'types' among " + forged.joined(separator: ", "))
+    ]
   }
 
   private static func validateCommittee(_ scenario: Scenario) -> [SystemSchema.ValidationError] {

@@ -21,9 +21,6 @@ extension FlatnetNode: PBFTNode {
     if case .gossip(.push(let intent, _)) = message { .intent(intent) } else { nil }
   }
 
-  /// Empty, because no node sends an intent at its start. The adversary proposes only its own.
-  static func commandsBySlot(given observed: [S.Message]) -> [[CutItem]]? { [] }
-
   static func withBrokenSignature(_ message: S.Message) -> S.Message? {
     switch message {
     case .gossip(.push(var intent, let hops)):
@@ -34,39 +31,60 @@ extension FlatnetNode: PBFTNode {
     }
   }
 
-  /// The node's first intent with the times 0, 1 and 2 µs. A correct first intent has 1 µs.
-  private func firstIntents(_ context: inout Context<S>) -> [Intent] {
-    (UInt64(0)...2).map { time in
-      var tip = ChainTip()
+  /// Three rival first intents, one intent for each later slot, and the proof against the rivals.
+  /// A member adds PBFT's messages, and may propose the valid ones of these intents.
+  ///
+  /// The invalid messages are an intent in the next node's name, a false proof and an uncertified
+  /// cut. A scenario's validation refuses the other types of gossip.
+  func forgeries(from knowledge: AdversaryKnowledge<S>, _ context: inout Context<S>)
+    -> Forgeries<S>?
+  {
+    // A correct first intent has the time 1 µs, and the time 0 is invalid.
+    var tip = ChainTip()
+    var intents = [0, 2, 1].map { (time: UInt64) in
+      tip = ChainTip()
       return peer.settings.makeIntent(after: &tip, at: Ticks(time), &context)
     }
-  }
-
-  /// Three rival intents. A member adds PBFT's messages for a first cut with the two valid ones.
-  func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S.Message] {
-    let intents = firstIntents(&context)
-    let votes = adversary?.signableMessages([intents.dropFirst().map(CutItem.intent)], &context)
-    return intents.map { .gossip(.push($0, hops: 1)) } + (votes ?? []).map(S.wrap(message:))
-  }
-
-  /// An intent in the next node's name, a false proof, an uncertified cut, and PBFT's forgeries.
-  func badlySignedMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S.Message]
-  {
-    let intents = firstIntents(&context)
-    let fakes = intents.dropFirst().map { own in
+    let rivals = [intents[2], intents[1]]
+    while tip.sequence < knowledge.lastSlot ?? 2 {
+      intents.append(peer.settings.makeIntent(after: &tip, at: tip.time + Ticks(1), &context))
+    }
+    var items = intents.dropFirst().map(CutItem.intent)
+    for message in knowledge.messages {
+      if case .gossip(.proof(let proof)) = message { items.append(.proof(proof)) }
+      if case .gossip(.cuts(let cuts)) = message { items += cuts.flatMap(\.batch.commands) }
+    }
+    var forgeries = replicaForgeries(from: knowledge, adding: items, &context) ?? Forgeries()
+    forgeries.omitsLaterSlots = true
+    // Only reports read the number of hops.
+    forgeries.messages += intents.map { .gossip(.push($0, hops: 1)) }
+    for item in items + knowledge.messages.compactMap(Self.command(in:)) {
+      switch item {
+      case .intent(let intent): forgeries.messages.append(.gossip(.push(intent, hops: 1)))
+      case .proof(let proof): forgeries.messages.append(.gossip(.proof(proof)))
+      }
+    }
+    forgeries.messages.append(.gossip(.proof(EquivocationProof(intents: rivals))))
+    forgeries.messages = forgeries.messages.distinct()
+    let fakes = rivals.map { own in
       var body = own.body
       body.origin = NodeID((Int(context.me.index) + 1) % peer.settings.registry.count)
       return Intent(signing: body, &context)
     }
-    let gossip: [GossipMessage] = [
-      .push(fakes[1], hops: 1), .proof(EquivocationProof(intents: fakes)),
-      .cuts(forgedCuts(among: [], &context)),
+    forgeries.badlySigned += [
+      .gossip(.push(fakes[1], hops: 1)), .gossip(.proof(EquivocationProof(intents: fakes))),
+      .gossip(.cuts(forgedCuts(among: [], &context))),
     ]
-    let votes = adversary?.badlySignedMessages([intents.dropFirst().map(CutItem.intent)], &context)
-    return gossip.map(S.Message.gossip) + (votes ?? []).map(S.wrap(message:))
+    return forgeries
   }
 
-  func signedForInjection(_ message: S.Message, _ context: inout Context<S>) -> S.Message? {
+  func addHostMessages(to list: inout ForgeryEnumeration<Peer>, _ context: inout Context<S>) {
+    list.forgeries.messages += list.decidedSlots.map { .gossip(.cuts([$0])) }
+  }
+
+  func signedForInjection(
+    _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
+  ) -> S.Message? {
     switch message {
     case .gossip(.push(let intent, let hops)):
       return .gossip(.push(Intent(signing: intent.body, &context), hops: hops))

@@ -91,19 +91,6 @@ public struct Client: Canonical {
     resumeLoad(inFlight: lanes.reduce(0) { $0 + $1.open.count }, &context)
   }
 
-  /// Predicts the second and third request, for the model checker's adversary. Empty unless the
-  /// client sends one request at a time.
-  func predictNextRequests(_ context: inout Context<Ledger>) -> [LedgerMessage] {
-    guard case .closed(outstanding: 1, _, let commands) = workload.arrivals else { return [] }
-    var (client, requests) = (self, [LedgerMessage]())
-    while client.load.sent < min(commands, 3) {
-      for lane in client.lanes.indices { client.lanes[lane].open = [] }
-      client.generateRequest(&context)
-      requests += client.lanes.flatMap(\.open).map { .client(.request($0.signed)) }
-    }
-    return requests
-  }
-
   func setRetryTimer(lane: Int, attempt: UInt8, _ context: inout Context<Ledger>) {
     if setup.mutant(.neverRetry) { return }
     var backoff = RetryPolicy(

@@ -10,9 +10,9 @@ struct Magneto: Canonical {
   private let setup: LedgerSetup
   private let replica: UInt16
   /// The requests that were rejected since the last summary.
-  @Omissible(.retransmissionState) private var rejected = MerkleAccumulator()
+  private var rejected = MerkleAccumulator()
   /// The number of the interval that the next summary covers.
-  @Omissible(.retransmissionState) private var interval: UInt64 = 0
+  private var interval: UInt64 = 0
 
   init(setup: LedgerSetup, replica: UInt16) { (self.setup, self.replica) = (setup, replica) }
 

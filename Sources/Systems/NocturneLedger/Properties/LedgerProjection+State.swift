@@ -37,15 +37,6 @@ extension LedgerProjection {
     }
   }
 
-  /// The proposition that the fact makes true for one step, if any.
-  public static func transientPropositionIndex(of fact: LedgerFact) -> Int? {
-    switch fact {
-    case .shown: PropositionID.shown.rawValue
-    case .shownFinal: PropositionID.shownFinal.rawValue
-    default: nil
-    }
-  }
-
   public func encodeState(into writer: inout CanonicalWriter) -> Bool {
     horizon.encode(into: &writer)
     submissions.encode(into: &writer)

@@ -4,14 +4,15 @@ extension LedgerFeature {
   /// The types that the adversary of `check` can send (`LedgerNode+Forging.swift`).
   private static let forgedTypes = [
     "REQUEST", "PREPREPARE", "PREPARE", "COMMIT", "ANCHOR", "CHECKPOINT", "SLOTS", "NACK",
-    "OUTCOME", "DELIVER", "VIEWCHANGE", "NEWVIEW", "STATE", "BATCH",
+    "OUTCOME", "DELIVER", "VIEWCHANGE", "NEWVIEW", "STATE", "BATCH", "FETCH", "FETCHBATCH", "HAVE",
+    "WANT",
   ]
 
   /// Refuses a `check` that would claim a proof against messages that its adversary never sends.
   static func validateAdversary(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
-    guard let check = scenario.check, check.overrides.isEmpty, !check.byzantine.nodes.isEmpty,
-      case let bounds = check.byzantine.messageBounds, bounds.perTypeViewSlot > 0
+    guard let check = scenario.check, check.overrides.isEmpty, check.byzantine.isActive
     else { return [] }
+    let types = check.byzantine.types?.map { LedgerMessage.labels[Int($0)] } ?? []
     let (path, given) = ("check.byzantine.closure.types", scenario.parameters)
     let hint =
       "use a behaviour under 'byzantine:', or list 'types' among "
@@ -19,11 +20,11 @@ extension LedgerFeature {
     let hasOtherMessages =
       [coherence, observers, reads].contains { $0.isEnabled(given) }
       || given.count("subscribers") != 0
-    if bounds.types.isEmpty, hasOtherMessages {
+    if types.isEmpty, hasOtherMessages {
       let message = "the adversary of 'check' does not forge the messages of the optional parts"
       return [.init(path, message, hint: hint)]
     }
-    return bounds.types.filter { !forgedTypes.contains($0) }.map {
+    return types.filter { !forgedTypes.contains($0) }.map {
       .init(path, "the adversary of 'check' never forges \($0)", hint: hint)
     }
   }

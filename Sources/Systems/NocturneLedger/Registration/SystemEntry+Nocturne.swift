@@ -8,8 +8,7 @@ extension SystemEntry {
       properties: Ledger.properties, requestTimer: .due,
       behaviours: BehaviourDefinition.all + BehaviourDefinition.ledger
         + LedgerFeature.all.flatMap(\.behaviours),
-      views: { .pbft($0, resendTimers: [.summary, .poll, .query(read: 0), .project]) },
-      hints: { .ledger($0) }
+      views: { .pbft($0, resendTimers: [.summary, .poll, .query(read: 0), .project]) }
     ) { scenario, cryptographer in
       do throws(LedgerConfigurationError) {
         return try LedgerConfiguration.cluster(
@@ -50,7 +49,6 @@ extension SystemEntry {
       return LedgerFeature.all.first { $0.properties.contains(name) }?.isEnabled(parameters) ?? true
     }
     schema.mutants = PlantedBug.allCases.map { .init($0.name, breaks: $0.breaks) }
-    schema.timerDependentProperties = [("SummaryRate", "summary"), ("NoFlap", "tick")]
     schema.modes = ReplicaMode.allCases.map(\.description)
     schema.counters = [
       "lag alarms", "quarantines", "discarded logs", "resurrections", "slots cut",

@@ -11,8 +11,8 @@ public struct LogEntry<S: PBFTSystem>: Canonical {
   let isFetched: Bool
   var isDurable = false
   /// The ID of the record's storage write; nil if it was written before the last restart.
-  @Omissible(.recoveryState) var ticket: WriteTicket?
-  @Omissible(.certificateSignatures) var ownAnchorSignature: Signature?
+  var ticket: WriteTicket?
+  var ownAnchorSignature: Signature?
   /// A quorum's signatures for this very slot. They also make all earlier slots final.
   public internal(set) var proof: FinalityProof?
 }
@@ -63,7 +63,7 @@ extension SlotRecord {
 
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(batch)
-    writer.encode(certificate, unless: .certificateSignatures)
+    writer.encode(certificate)
     writer.encode(outcomes)
   }
 

@@ -41,8 +41,8 @@ public struct PreparedCertificate: Hashable, Canonical {
 extension PreparedCertificate {
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(body)
-    writer.encode(signature, unless: .certificateSignatures)
-    writer.encode(endorsements, unless: .certificateSignatures)
+    writer.encode(signature)
+    writer.encode(endorsements)
   }
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
@@ -60,8 +60,8 @@ public struct CommitCertificate: Hashable, Canonical {
 
 extension CommitCertificate {
   public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(view, unless: .certificateSignatures)
-    writer.encode(endorsements, unless: .certificateSignatures)
+    writer.encode(view)
+    writer.encode(endorsements)
   }
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
@@ -95,7 +95,7 @@ extension CheckpointProof {
     writer.put(slot)
     writer.encode(execution)
     writer.encode(state)
-    writer.encode(endorsements, unless: .certificateSignatures)
+    writer.encode(endorsements)
   }
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
@@ -126,7 +126,7 @@ public struct FinalityProof: Hashable, Canonical {
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(chain)
     writer.encode(kind)
-    writer.encode(endorsements, unless: .certificateSignatures)
+    writer.encode(endorsements)
   }
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {

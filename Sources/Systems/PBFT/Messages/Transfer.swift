@@ -45,15 +45,8 @@ public struct SlotTransfer<S: PBFTSystem>: Canonical {
 extension SlotTransfer {
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(records)
-    if writer.omissions.isSuperset(of: [.certificateSignatures, .recoveryState]) {
-      // Only the certified slots matter, not the signers.
-      writer.put(anchors.first?.body.slot ?? 0)
-      writer.encode(anchors.count > 1)
-      writer.put(stable?.slot ?? 0)
-    } else {
-      writer.encode(anchors)
-      writer.encode(stable)
-    }
+    writer.encode(anchors)
+    writer.encode(stable)
     writer.encode(headers)
   }
 

@@ -66,12 +66,7 @@ extension NewViewBody {
   public func encode(into writer: inout CanonicalWriter) {
     writer.put(epoch)
     writer.put(newView)
-    if writer.omissions.contains(.certificateSignatures) {
-      // Verified VIEWCHANGEs matter only through the proposals and the low water mark.
-      writer.put(viewChanges.highestCheckpoint?.slot ?? 0)
-    } else {
-      writer.encode(viewChanges)
-    }
+    writer.encode(viewChanges)
     writer.encode(proposals)
   }
 

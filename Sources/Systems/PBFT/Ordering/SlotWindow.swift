@@ -65,7 +65,7 @@ struct SlotState<S: PBFTSystem>: Canonical {
   var oldBatches: [HashedBatch<S>] = []
   var decision: DecidedBatch<S>?
   /// The slot's first write-ahead log record since the last restart.
-  @Omissible(.recoveryState) var firstWrite: WriteTicket?
+  var firstWrite: WriteTicket?
   /// Whether the slot was restored from the write-ahead log, at an unknown position in that log.
   var isRestored = false
 
@@ -124,5 +124,5 @@ struct HashedBatch<S: PBFTSystem>: Canonical {
 struct DecidedBatch<S: PBFTSystem>: Canonical {
   let value: HashedBatch<S>
   let commandHashes: [Digest]
-  @Omissible(.certificateSignatures) let certificate: CommitCertificate
+  let certificate: CommitCertificate
 }

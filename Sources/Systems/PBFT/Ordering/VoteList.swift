@@ -6,7 +6,7 @@ struct Vote: Canonical {
   let replica: UInt16
   let view: UInt32
   let digest: Digest
-  @Omissible(.certificateSignatures) let signature: Signature
+  let signature: Signature
 }
 
 extension Vote {

@@ -24,7 +24,7 @@ public struct RequestPool<Command: LaneCommand>: Canonical {
 
   private var queue = RequestQueue<Command>()
   /// At most one request for each lane, oldest first.
-  @Omissible(.timeoutState) private var awaited: [AwaitedRequest] = []
+  private var awaited: [AwaitedRequest] = []
 
   public init() {}
 

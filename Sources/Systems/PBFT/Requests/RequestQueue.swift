@@ -7,7 +7,7 @@ struct RequestID: Canonical {
 }
 
 /// A FIFO queue of unexecuted requests. If not all fit in a batch, the clients' lanes take turns.
-@Canonical(simplifying: true)
+@Canonical
 struct RequestQueue<Command: LaneCommand>: Canonical {
   typealias Request = QueuedRequest<Command>
 
@@ -112,15 +112,5 @@ struct RequestQueue<Command: LaneCommand>: Canonical {
       }
       head = 0
     }
-  }
-
-  /// Returns the queue without traces of executed requests, so that equivalent states merge.
-  func simplified(_ omissions: OmittedState) -> Self {
-    guard omissions.contains(.certificateSignatures) else { return self }
-    var queue = self
-    (queue.order, queue.head, queue.lanes) = ([], 0, OrderedMap())
-    (queue.arrivals, queue.waitingCount, queue.count) = (0, 0, 0)
-    for request in inArrivalOrder { queue.append(request) }
-    return queue
   }
 }

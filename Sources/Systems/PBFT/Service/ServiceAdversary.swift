@@ -49,28 +49,29 @@ extension ServiceNode: PBFTNode {
     if case .request(let request) = message { request } else { nil }
   }
 
-  /// Allows one slot per request, and any request in any slot, also repeatedly.
-  static func commandsBySlot(given observed: [S.Message]) -> [[S.Command]]? {
-    let requests = distinctCommands(in: observed)
-    return requests.count <= 2 ? requests.map { _ in requests } : nil
-  }
-
-  /// Returns all that a Byzantine replica can sign: PBFT's messages, and two replies per request.
-  /// One reply has the result of the service's initial state, the other a falsified result.
-  func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S.Message] {
-    guard let adversary, let requests = Self.commandsBySlot(given: observed) else { return [] }
-    var messages = adversary.signableMessages(requests, &context).map(S.wrap(message:))
-    for request in Self.distinctCommands(in: observed) {
-      var machine = adversary.replica.application.state.machine
-      let result = machine.apply(request.body.operation)
-      messages += [result, M.falsify(result)].map {
-        .signed(ClientReply(request: request.body.id, replica: context.me, result: $0), &context)
-      }
+  /// Adds each request, and replies with a true and a falsified result of each execution.
+  func addHostMessages(
+    to list: inout ForgeryEnumeration<ServiceApplication<M>>, _ context: inout Context<S>
+  ) {
+    var results = list.executions.flatMap(\.application.state.replies.values).map {
+      ClientReply(request: $0.request, replica: context.me, result: $0.result)
     }
-    return messages
+    for request in list.commands {
+      list.forgeries.messages.append(.request(request))
+      var machine = list.adversary.replica.application.state.machine
+      let result = machine.apply(request.body.operation)
+      results.append(ClientReply(request: request.body.id, replica: context.me, result: result))
+    }
+    for var reply in results.distinct() {
+      list.forgeries.messages.append(.signed(reply, &context))
+      reply.result = M.falsify(reply.result)
+      list.forgeries.messages.append(.signed(reply, &context))
+    }
   }
 
-  func signedForInjection(_ message: S.Message, _ context: inout Context<S>) -> S.Message? {
+  func signedForInjection(
+    _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
+  ) -> S.Message? {
     switch message {
     case .request: nil
     case .reply(let reply, _): reply.replica == context.me ? .signed(reply, &context) : nil

@@ -10,7 +10,6 @@ extension SystemEntry {
       .init("batch", .count(1...4_096), "64", about: "the maximum number of requests in a batch")
     ]
     schema.mutants = ServiceProperties.mutants.map { .init($0.name, breaks: $1) }
-    schema.check = ServiceProperties.validateAdversary
     schema.addPBFT()
     schema.addClients(ServiceWorkload<M>.self)
     schema.addSignatureCosts([("cmd", "a REQUEST"), ("reply", "a REPLY")])
@@ -26,22 +25,28 @@ extension SystemEntry {
         forgeReply
       ],
       views: { .pbft($0) },
-      cluster: { scenario, cryptographer in
-        Cluster(scenario, cryptographer, replicaStores: stores) { keys in
-          let configuration = PBFTConfiguration(scenario, keys: keys.replicas)
-          let application = ServiceApplication(
-            keys: keys, batchLimit: scenario.parameters.count("batch") ?? 1,
-            state: ServiceState(machine: initialState))
-          return keys.replicas.indices.map {
-            .replica(PBFTReplica(configuration, id: UInt16($0), application: application))
-          }
-        } client: { configuration, keys in
-          let workload = ServiceWorkload<M>(
-            key: keys.clients[Int(configuration.index)], replicaKeys: keys.replicas)
-          return .client(Client(configuration, workload: workload))
-        }
-      })
+      cluster: { ServiceNode.makeCluster($0, $1, stores: stores, initialState: initialState) })
     self.init(schema, blueprint.withProjection(DirectProjection<ServiceFact>.self))
+  }
+}
+
+extension ServiceNode {
+  static func makeCluster(
+    _ scenario: Scenario, _ cryptographer: CryptoProvider, stores: [String], initialState: M
+  ) -> Cluster<Self> {
+    Cluster(scenario, cryptographer, replicaStores: stores) { keys in
+      let configuration = PBFTConfiguration(scenario, keys: keys.replicas)
+      let application = ServiceApplication(
+        keys: keys, batchLimit: scenario.parameters.count("batch") ?? 1,
+        state: ServiceState(machine: initialState))
+      return keys.replicas.indices.map {
+        .replica(PBFTReplica(configuration, id: UInt16($0), application: application))
+      }
+    } client: { configuration, keys in
+      let workload = ServiceWorkload<M>(
+        key: keys.clients[Int(configuration.index)], replicaKeys: keys.replicas)
+      return .client(Client(configuration, workload: workload))
+    }
   }
 }
 
@@ -73,24 +78,4 @@ enum ServiceProperties {
     /// Every request eventually completes.
     property Progress = forall q: G (submitted(request: q) -> F accepted(request: q))
     """
-
-  /// The adversary of `check` knows only the requests that clients are certain to send at the
-  /// start. With any other load it would miss attacks, so such a load is refused.
-  @Sendable
-  static func validateAdversary(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
-    guard let check = scenario.check, check.overrides.isEmpty, !check.byzantine.nodes.isEmpty,
-      check.byzantine.messageBounds.perTypeViewSlot > 0
-    else { return [] }
-    let isKnown = scenario.activeClientGroups.allSatisfy { group in
-      group.load.model == .closed && group.mix.count { $0 > 0 } == 1
-        && group.load.commands ?? .max <= min(group.load.outstanding, group.lanes)
-        && group.load.thinkTime.sampler.quantile(at: 0) == 0
-    }
-    if isKnown { return [] }
-    return [
-      .init(
-        "check.byzantine", "the adversary of 'check' must know all requests from the start",
-        hint: "give the clients 'load: {model: closed, commands: 1}' and a 'mix' of one kind")
-    ]
-  }
 }

@@ -6,13 +6,13 @@ import NocturneKit
 @Canonical
 struct PeerProgress: Canonical {
   /// The highest slot for which each peer has signed an ANCHOR or CHECKPOINT.
-  @Omissible(.recoveryState) var heights: [UInt64]
+  var heights: [UInt64]
   /// The peers that have not reported their progress since this replica started.
-  @Omissible(.retransmissionState) var silent = NodeSet()
+  var silent = NodeSet()
   /// The slot that the replica was trying to reach when it last sent a FETCH.
-  @Omissible(.retransmissionState) var fetchTarget: UInt64 = 0
+  var fetchTarget: UInt64 = 0
   /// The last slot for which the resend timer was shortened.
-  @Omissible(.retransmissionState) var overdueSlot: UInt64 = 0
+  var overdueSlot: UInt64 = 0
   private var roundRobin = 0
 
   init(replicaCount: Int) { heights = Array(repeating: 0, count: replicaCount) }

@@ -11,7 +11,7 @@ struct PendingWrite: Canonical {
     var store: StoreID { self == .slot || self == .snapshot ? .ledger : .wal }
   }
 
-  @Omissible(.recoveryState) let ticket: WriteTicket
+  let ticket: WriteTicket
   let kind: Kind
   let slot: UInt64
   let view: UInt32
@@ -23,7 +23,7 @@ struct PendingWrite: Canonical {
 struct PendingWrites: Canonical {
   private(set) var all: [PendingWrite] = []
   /// The durable record from which recovery would restore the view. Truncation must keep it.
-  @Omissible(.recoveryState) var viewRecord: WriteTicket?
+  var viewRecord: WriteTicket?
   /// The slot of the last durable checkpoint record. Recovery starts the window there.
   var loggedCheckpoint: UInt64 = 0
 

@@ -22,31 +22,13 @@ public protocol PBFTNode: Forging where S == Application.S {
   var consensus: PBFTReplica<Application>? { get set }
   /// The command that a message submits, if any.
   static func command(in message: S.Message) -> S.Command?
-  /// The commands that a Byzantine primary may propose in each slot, from slot 1, under `check`.
+  /// Adds the host's own messages to those that a Byzantine replica may send under `check`.
   ///
-  /// - Returns: Nil if there are too many to enumerate their batches.
-  static func commandsBySlot(given observed: [S.Message]) -> [[S.Command]]?
-}
-
-extension PBFTNode where S.Command: LaneCommand {
-  /// Assigns the k-th command of each lane to slot k.
-  public static func commandsBySlot(given observed: [S.Message]) -> [[S.Command]]? {
-    let commands = distinctCommands(in: observed)
-    guard commands.count <= 16, commands.count(where: { $0.sequence == 1 }) <= 2 else { return nil }
-    let last = commands.map { $0.sequence }.max() ?? 0
-    return (0..<last).map { index in commands.filter { $0.sequence == index + 1 } }
-  }
+  /// By default it adds none, and reports that as an omission.
+  func addHostMessages(to list: inout ForgeryEnumeration<Application>, _ context: inout Context<S>)
 }
 
 extension PBFTNode {
-  static func distinctCommands(in observed: [S.Message]) -> [S.Command] {
-    var commands: [S.Command] = []
-    for command in observed.compactMap(command(in:)) where !commands.contains(command) {
-      commands.append(command)
-    }
-    return commands
-  }
-
   /// The hosted replica as a Byzantine node without colluders.
   public var adversary: ByzantineReplica<Application>? {
     consensus.map { ByzantineReplica($0, colluders: [NodeID(Int($0.id))]) }
@@ -61,40 +43,46 @@ extension PBFTNode {
     return adversary.impersonate(other, in: message).map(S.wrap(message:))
   }
 
+  /// The replica's votes for each observed proposal.
   public func signableMessages(given observed: [S.Message], _ context: inout Context<S>)
     -> [S.Message]
   {
-    guard let adversary, let commands = Self.commandsBySlot(given: observed) else { return [] }
-    return adversary.signableMessages(commands, &context).map(S.wrap(message:))
+    guard let adversary else { return [] }
+    let proposals = observed.compactMap { S.unwrap(message: $0)?.supportedProposal }
+    return proposals.distinct().flatMap { body in
+      [.prepare, .commit].map { S.wrap(message: adversary.signVote($0, for: body, &context)) }
+    }
   }
 
-  public func badlySignedMessages(given observed: [S.Message], _ context: inout Context<S>)
-    -> [S.Message]
+  public func forgeries(from knowledge: AdversaryKnowledge<S>, _ context: inout Context<S>)
+    -> Forgeries<S>?
   {
-    guard let adversary, let commands = Self.commandsBySlot(given: observed) else { return [] }
-    return adversary.badlySignedMessages(commands, &context).map(S.wrap(message:))
+    replicaForgeries(from: knowledge, adding: [], &context)
   }
 
-  public var reusesObservedSignatures: Bool { consensus != nil }
-
-  public func canForge(from message: S.Message) -> Bool {
-    guard let adversary, let message = S.unwrap(message: message) else { return false }
-    return adversary.canReuseSignature(message)
+  /// The forgeries of the hosted replica, which may also propose `commands`; nil for other roles.
+  public func replicaForgeries(
+    from knowledge: AdversaryKnowledge<S>, adding commands: [S.Command], _ context: inout Context<S>
+  ) -> Forgeries<S>? {
+    guard let consensus else { return nil }
+    let commands = commands + knowledge.messages.compactMap(Self.command(in:))
+    var list = ForgeryEnumeration(consensus, knowledge, commands: commands, &context)
+    addHostMessages(to: &list, &context)
+    var forgeries = list.forgeries
+    forgeries.messages = forgeries.messages.distinct()
+    forgeries.badlySigned = forgeries.badlySigned.distinct()
+    return forgeries
   }
 
-  public mutating func intercept(
-    _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
+  public func addHostMessages(
+    to list: inout ForgeryEnumeration<Application>, _ context: inout Context<S>
   ) {
-    guard var adversary, let message = S.unwrap(message: message) else { return }
-    _ = adversary.collectVoteAndForge(message, Self.commandsBySlot(given: observed) ?? [], &context)
-    consensus = adversary.replica
+    list.forgeries.omission = "the adversary forges only the messages of PBFT"
   }
 
-  public static func certificateKind(of message: S.Message) -> UInt8? {
-    S.unwrap(message: message)?.certificateKind
-  }
-
-  public func signedForInjection(_ message: S.Message, _ context: inout Context<S>) -> S.Message? {
+  public func signedForInjection(
+    _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
+  ) -> S.Message? {
     guard let adversary, let message = S.unwrap(message: message) else { return nil }
     return adversary.signAgain(message, &context).map(S.wrap(message:))
   }
@@ -110,13 +98,8 @@ extension PBFTNode {
 extension ViewStructure where N: PBFTNode {
   /// Describes PBFT's views to the model checker. `resendTimers` must not cause a view change.
   public static func pbft(_ cluster: Cluster<N>, resendTimers: [N.S.Timer] = []) -> ViewStructure {
-    let replicaCount = cluster.members.count { $0.node.consensus != nil }
-    return ViewStructure(
+    ViewStructure(
       view: { $0.consensus?.view },
-      livenessPremise: {
-        LivenessPremise(
-          "the last view has a correct primary", correctNodes: [NodeID(Int($0) % replicaCount)])
-      },
       resendTimers: ([N.S.wrap(timer: .resend)] + resendTimers).map { $0.label })
   }
 }

@@ -17,13 +17,13 @@ struct ViewState: Canonical {
   private(set) var isViewChangeSent = false
   /// The latest valid VIEWCHANGE of each replica, ascending by replica.
   private(set) var viewChanges: [ViewChange] = []
-  @Omissible(.timeoutState) var isViewChangeTimerSet = false
+  var isViewChangeTimerSet = false
   /// The time at which the request timer started; nil if it is not running.
-  @Omissible(.timeoutState) var requestTimerStart: Ticks?
+  var requestTimerStart: Ticks?
   /// The peers that may be sent `lastNewView` again. The resend timer refills this rate limit.
   var resendAllowance = NodeSet()
   /// The highest view in which each replica has voted.
-  @Omissible(.recoveryState) var peerViews: [UInt32]
+  var peerViews: [UInt32]
 
   init(replicaCount: Int) { peerViews = Array(repeating: 0, count: replicaCount) }
 

@@ -14,8 +14,7 @@ extension Subcommand {
       'check: expect:' or --property names them. A model's search continues after a violation. Each \
       variant declares what it violates, and the exit code is 0 if exactly that is violated. With \
       --no-expect any violation gives 1. So does a model's deadlock (NoDeadlock), even if its runs \
-      may end. The exit code is 2 if a limit or Ctrl-C came first. It is also 2 if \
-      '--reduce hints' finds nothing, unless the scenario expects 'not-found'. --checkpoint saves a \
+      may end. The exit code is 2 if a limit or Ctrl-C came first. --checkpoint saves a \
       breadth-first search periodically, at its end, and on a limit, Ctrl-C or SIGTERM. --resume \
       continues it and gives the same report; limits and workers may differ. The graph for \
       temporal formulas is not saved, nor is a scenario's search with '--reduce por'. If a \
@@ -66,7 +65,7 @@ extension CheckOptions {
       walks: arguments.intValue(.walks) ?? walks.walks,
       steps: arguments.intValue(.steps) ?? walks.steps)
     workers = arguments.intValue(.workers) ?? workers
-    (isAroundSchedule, ignoresExpectations) = (arguments.has(.around), arguments.has(.noExpect))
+    ignoresExpectations = arguments.has(.noExpect)
     (maxStates, maxDepth) = (arguments.intValue(.states), arguments.intValue(.depth))
     (maxBytes, maxMilliseconds) = (arguments.uint64Value(.memory), arguments.uint64Value(.time))
     checksSpecs = arguments.has(.spec)

@@ -66,9 +66,7 @@ struct CheckCommand {
         continue
       }
       // The verdict is printed even if a file cannot be written.
-      do { try save(counterexamples.first, of: &documents[index]) } catch {
-        failures.append(.file(error))
-      }
+      do { try save(counterexamples.first, of: &documents[index]) } catch { failures.append(error) }
       let writer = writers[index]
       do { pages[index] = try writer.writeFinalResult(documents[index]) } catch {
         failures += [.file(error)]
@@ -141,35 +139,24 @@ struct CheckCommand {
   }
 
   private func save(_ counterexample: ScriptedCounterexample?, of document: inout ModelCheckReport)
-    throws(FileError)
+    throws(RunFailure)
   {
     guard let path = arguments.stringValue(.save), let scenarioWriter else { return }
     guard let counterexample else {
-      return console.writeErrorLine("nothing was saved: no property is violated by a finite run")
+      return console.writeErrorLine("nothing was saved: no property is violated")
     }
     let command = document.replayCommand(for: counterexample.property)
-    guard
-      let text = scenarioWriter.scenarioYAML(
-        counterexample, command: command, isShortest: document.record.hasShortestTraces)
-    else {
-      return console.writeErrorLine(
-        "nothing was saved: no simulation of \(CounterexampleExporter.maxSeeds) seeds repeats the path"
-      )
-    }
-    try ChecksummedFile.write(text, to: path)
+    let text = try scenarioWriter.scenarioYAML(
+      counterexample, command: command, isShortest: document.record.hasShortestTraces)
+    do { try ChecksummedFile.write(text, to: path) } catch { throw .file(error) }
     document.saved = (counterexample.property, path)
   }
 
   private func exploreInteractively(_ job: CheckJob) throws(RunFailure) -> ExitCode {
     let command = ShellQuoting.commandLine(
       CommandLineText.command(["check"] + job.subject.arguments + ["--explore"]))
-    let save = scenarioWriter.map { writer in
-      {
-        writer.scenarioYAML(walked: $0, violating: $1, of: job.subject.properties, command: command)
-      }
-    }
     let walk = try job.startWalk()
-    var explorer = InteractiveExplorer(walk, save: save, console)
+    var explorer = InteractiveExplorer(walk, exporter: scenarioWriter, command: command, console)
     let exit = explorer.run()
     guard walk.errors.isEmpty else { throw .diagnostics(walk.errors) }
     return exit

@@ -7,7 +7,9 @@ import Runner
 struct InteractiveExplorer {
   private let walk: any SteppableModel
   /// Converts a path to the text of a scenario; nil when exploring a compiled model.
-  private let save: ((_ steps: [Schedule.Step], _ violated: [String]) -> String?)?
+  private let exporter: CounterexampleExporter?
+  /// The command line, for the header of a saved scenario.
+  private let command: String
   private let console: any Console
   /// The visited states, each with the menu number that chose it.
   private var path: [(row: [UInt32], number: Int)] = []
@@ -26,10 +28,10 @@ struct InteractiveExplorer {
     """
 
   init(
-    _ walk: any SteppableModel,
-    save: ((_ steps: [Schedule.Step], _ violated: [String]) -> String?)?, _ console: any Console
+    _ walk: any SteppableModel, exporter: CounterexampleExporter?, command: String,
+    _ console: any Console
   ) {
-    (self.walk, self.save, self.console) = (walk, save, console)
+    (self.walk, self.exporter, self.command, self.console) = (walk, exporter, command, console)
   }
 
   /// Reads commands until `q` or the end of the input.
@@ -149,8 +151,12 @@ struct InteractiveExplorer {
       return nil
     }
     if isScenario {
-      guard let scenario = scenarioText() else { return nil }
-      (text, written) = (scenario, "\(file), for 'nocturne run' and 'nocturne replay'")
+      do {
+        guard let scenario = try scenarioText() else { return nil }
+        (text, written) = (scenario, "\(file), for 'nocturne run' and 'nocturne replay'")
+      } catch {
+        return error.writeDiagnostics(console).exit
+      }
     }
     do throws(FileError) {
       try isScenario ? ChecksummedFile.write(text, to: file) : AtomicFile.write(text, to: file)
@@ -161,31 +167,22 @@ struct InteractiveExplorer {
     return nil
   }
 
-  /// Converts the path to a scenario. On failure, prints the reason and returns nil.
-  private func scenarioText() -> String? {
-    guard let save else {
-      console.writeLine(
-        "a model's run cannot be saved as a scenario: use another file name to save the step numbers"
-      )
-      return nil
-    }
+  /// Converts the path to a scenario. If there is none, prints the reason and returns nil.
+  private func scenarioText() throws(RunFailure) -> String? {
     guard let first = path.first, let last = path.last else {
       console.writeLine("choose an initial state first")
       return nil
     }
     let ordinals = path.dropFirst().map { $0.number - 1 }
-    guard let steps = walk.scheduleForPath(from: first.number - 1, ordinals) else {
-      console.writeLine("a schedule cannot make a write fail: use 'b' to go back before that step")
+    guard let exporter, let steps = walk.scheduleForPath(from: first.number - 1, ordinals) else {
+      console.writeLine(
+        "a model's run cannot be saved as a scenario: use another file name to save the step numbers"
+      )
       return nil
     }
     let ending = "_violated"
     let violated = walk.truePropositions(inState: last.row).filter { $0.hasSuffix(ending) }
       .map { String($0.dropLast(ending.count)) }
-    guard let text = save(steps, violated) else {
-      console.writeLine(
-        "no simulation of \(CounterexampleExporter.maxSeeds) seeds repeats the path")
-      return nil
-    }
-    return text
+    return try exporter.scenarioYAML(walked: steps, violating: violated, command: command)
   }
 }

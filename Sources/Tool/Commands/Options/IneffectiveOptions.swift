@@ -92,10 +92,6 @@ enum IneffectiveOptions {
       (search != "bfs", [.workers], "only '--search bfs' uses several threads"),
       (reductions.count > 1 && reductions.contains("none"), [.reduce], "'none' must stand alone"),
       (
-        line.has(.around) && reductions.contains("symmetry"), [.reduce],
-        "'--around' cannot use symmetry"
-      ),
-      (
         !line.has(.checkpoint) && !line.has(.resume), [.checkpointEvery],
         "it belongs to '--checkpoint' or '--resume'"
       ),

@@ -15,7 +15,7 @@ public enum OptionTable {
     .explain,
     .until, .only, .trace, .property, .budget, .out, .ledger, .genesis, .emit, .peers, .rounds,
     .bounds, .search, .reduce, .workers, .walks, .steps, .states, .memory, .time, .depth,
-    .spill, .checkpoint, .resume, .checkpointEvery, .noExpect, .graph, .save, .explore, .around,
+    .spill, .checkpoint, .resume, .checkpointEvery, .noExpect, .graph, .save, .explore,
     .config, .library, .model, .limit,
     .scenarios, .systems, .models, .mutants, .propositions, .parameters,
     .dialect, .prefix, .cycle, .finite, .to, .quick, .automaton, .task,
@@ -147,9 +147,8 @@ extension Option {
     "search", "HOW", .word(ModelCheckRequest.Search.allCases.map(\.rawValue)), [.check],
     "The search order (default: bfs, which gives shortest counterexamples)")
   public static let reduce = valueOption(
-    "reduce", "WHAT", .words(["none", "por", "hints", "symmetry"]), [.check],
-    "Explore fewer states; 'hints' finds bugs fastest, but proves nothing (default: check.reduce, or none)"
-  )
+    "reduce", "WHAT", .words(["none", "por", "symmetry"]), [.check],
+    "Explore fewer states (default: check.reduce, or none)")
   public static let workers = valueOption(
     "workers", "N", .integer(1...256), [.check, .spec],
     "Search breadth first with N threads; the result does not depend on N (default: the processors)"
@@ -200,11 +199,6 @@ extension Option {
   public static let explore = flag(
     "explore", [.check], excludes: ["graph", "save", "spill", "checkpoint", "resume", "json"],
     "Walk through the states by hand, and check nothing")
-
-  public static let around = flag(
-    "around", [.check],
-    "Look for a shorter run by reordering and skipping the steps of the scenario's schedule"
-  )
 
   // MARK: TLA+
 

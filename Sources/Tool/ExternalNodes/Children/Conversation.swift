@@ -17,6 +17,8 @@ final class Conversation {
     let panic: JSON?
     let result: JSON?
     let operation: JSON?
+    /// Whether the node may have read its clock. It is true unless the reply denies it.
+    let readsClock: Bool
   }
 
   private static let maxChoices = 100_000
@@ -105,15 +107,18 @@ final class Conversation {
       do throws(WireError) {
         let json = try JSON(parsing: line)
         let field = try json.fields(
-          "a reply", ["seq", "do", "state", "choose", "panic", "result", "operation"])
+          "a reply", ["seq", "do", "state", "choose", "panic", "result", "operation", "readClock"])
         guard field[0]?.number == sequenceNumber else {
           throw (field[0] ?? json).error(
             "the reply must have \"seq\":\(sequenceNumber)", hint: "write one reply for each input")
         }
         guard let count = field[3] else {
+          if let flag = field[7], flag.boolean == nil {
+            throw flag.error("\"readClock\" must be true or false")
+          }
           return Reply(
             line: line, effects: field[1], state: field[2], panic: field[4], result: field[5],
-            operation: field[6])
+            operation: field[6], readsClock: field[7]?.boolean ?? true)
         }
         guard let options = count.number, options > 0 else {
           throw count.error("a choice needs a positive number of options")
@@ -156,14 +161,25 @@ final class Conversation {
 
   /// Sends the tape's inputs to another child.
   ///
+  /// - Parameter shouldStop: Ends the comparison early. That terminates the other child.
   /// - Returns: The first difference, and its index in the tape; nil if there is none.
-  func findDifference(in other: Child) -> (index: Int, failure: ChildFailure)? {
+  func findDifference(in other: Child, shouldStop: () -> Bool) -> (
+    index: Int, failure: ChildFailure
+  )? {
     // Both processes may change a global variable alike. Only a second pass then differs.
-    other.process.sharingProcessor { repeatTape(in: other) ?? repeatTape(in: other) }
+    other.process.sharingProcessor {
+      repeatTape(in: other, shouldStop) ?? repeatTape(in: other, shouldStop)
+    }
   }
 
-  private func repeatTape(in other: Child) -> (index: Int, failure: ChildFailure)? {
+  private func repeatTape(in other: Child, _ shouldStop: () -> Bool) -> (
+    index: Int, failure: ChildFailure
+  )? {
     for (index, (input, output)) in tape.enumerated() {
+      if shouldStop() {
+        other.process.terminate()
+        return nil
+      }
       do {
         let second = try other.exchange(input)
         if second == output { continue }

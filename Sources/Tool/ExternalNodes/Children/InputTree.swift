@@ -29,7 +29,6 @@ struct InputTree {
   private static let maxMerged = 4
   /// The number of steps over which a merged history is compared with the search.
   private static let walkLength = 16
-  private static let minTrials = 100
 
   private let conversation: Conversation
   private var steps: [Step] = []
@@ -140,7 +139,7 @@ struct InputTree {
   /// took after B. It then follows the search's steps at random, because an omitted field may
   /// matter only later.
   ///
-  /// - Parameter shouldStop: Ends the test early, but only after `minTrials` trials.
+  /// - Parameter shouldStop: Ends the test early.
   /// - Returns: The number of trials that agreed.
   mutating func testMerges(maxExchanges: Int, shouldStop: () -> Bool) -> Int {
     var trials: [(history: Int, step: Int)] = []
@@ -152,14 +151,13 @@ struct InputTree {
     random.shuffle(&trials)
     let end = conversation.exchangeCount + maxExchanges
     for (number, (history, first)) in trials.enumerated() {
-      if conversation.exchangeCount >= end || number >= Self.minTrials && shouldStop() {
-        return number
-      }
-      guard let instance = takeInstance(at: history) else { return number }
+      guard conversation.exchangeCount < end, !shouldStop(),
+        let instance = takeInstance(at: history)
+      else { return number }
       var (taken, next) = (path(to: history), first as Int?)
       for _ in 0..<Self.walkLength {
         guard let index = next.take() else { break }
-        guard matchesSearch(index, at: instance, after: taken) else { return number }
+        guard !shouldStop(), matchesSearch(index, at: instance, after: taken) else { return number }
         taken.append(index)
         let options = states[steps[index].key]?.steps ?? []
         if !options.isEmpty { next = options[Int(random.randomBelow(UInt64(options.count)))] }

@@ -8,10 +8,12 @@ import Synchronization
 final class Session: @unchecked Sendable {
   /// A reference to a node's state in the child.
   struct StateHandle: Sendable {
-    /// In a run, the node's instance. In a search, its history. Nil before its start.
+    /// The node's instance, or its history if it is explored. Nil before its start.
     var index: Int?
-    /// In a search, equal keys mean equal states of one node. In a run, a hash of its effects, so
-    /// that the digest covers the facts.
+    /// Whether the node was started by a search or by an adversary, which return to earlier states.
+    var isExplored = false
+    /// If the node is explored, equal keys mean equal states. Otherwise it is a hash of the node's
+    /// effects, so that the digest covers the facts.
     var key = Fingerprint128(high: 0, low: 0)
   }
 
@@ -27,8 +29,9 @@ final class Session: @unchecked Sendable {
   private let describes: Bool
   private let lock = Mutex(())
   private let conversation: Conversation
-  /// Nil in a run, which never returns to a state.
-  private var tree: InputTree?
+  private let isSearch: Bool
+  /// The steps of the explored nodes.
+  private var tree: InputTree
   private var panic: (text: String, exchangesBefore: Int)?
   private let failed = Atomic(false)
 
@@ -44,7 +47,7 @@ final class Session: @unchecked Sendable {
   ) {
     (self.conversation, self.describes, self.onFailure) = (conversation, describes, onFailure)
     hello = Hello.current
-    tree = isSearch ? InputTree(conversation) : nil
+    (self.isSearch, tree) = (isSearch, InputTree(conversation))
     reader = EffectReader(
       hello: hello, replicaCount: scenario.cluster.replicas, clients: scenario.clientNodes)
     var fields: [UInt8] = []
@@ -74,23 +77,24 @@ final class Session: @unchecked Sendable {
     body: (Conversation.Reply, inout Context<External>) throws(WireError) -> Void
   ) {
     withConversation {
-      let (node, isSearch) = (context.me, tree != nil)
+      let node = context.me
+      let isExplored = handle.index == nil ? isSearch || context.isExploring : handle.isExplored
       func choose(_ json: JSON, _ count: Int) throws(WireError) -> Int {
         guard chooses else { return 0 }
-        guard !isSearch || count <= Self.maxExploredOptions else {
+        guard !isExplored || count <= Self.maxExploredOptions else {
           throw json.error(
             "'check' tries every option of a choice, and this one has more than \(Self.maxExploredOptions)",
             hint: "add a parameter that makes the choice smaller, and set it under 'check.with'")
         }
-        guard context.nextScriptedAnswer ?? 0 < count else {
+        guard !isExplored || context.nextScriptedAnswer ?? 0 < count else {
           throw json.error("the same step has had more options before, so it is not deterministic")
         }
         return context.choose(count)
       }
       let reply: Conversation.Reply?
-      if isSearch {
-        let next = tree?.step(from: handle.index, of: node, fields, choose: choose)
-        if let next { handle = StateHandle(index: next.history, key: next.key) }
+      if isExplored {
+        let next = tree.step(from: handle.index, of: node, fields, choose: choose)
+        if let next { handle = StateHandle(index: next.history, isExplored: true, key: next.key) }
         reply = next?.reply
       } else {
         let instance = handle.index ?? conversation.makeInstance()
@@ -100,7 +104,10 @@ final class Session: @unchecked Sendable {
       }
       defer { if conversation.failure != nil { context.discardScriptedAnswers() } }
       guard let reply else { return }
-      if panic == nil, let text = reply.panicText { panic = (text, conversation.exchangeCount - 1) }
+      // A run does not answer for the steps that its adversary only tries.
+      if panic == nil, isExplored == isSearch, let text = reply.panicText {
+        panic = (text, conversation.exchangeCount - 1)
+      }
       for line in conversation.log { context.log(line) }
       do throws(WireError) { try body(reply, &context) } catch {
         conversation.fail(error, in: reply.line)
@@ -117,8 +124,8 @@ final class Session: @unchecked Sendable {
   ) -> Value? {
     withConversation {
       let reply =
-        if let history = handle?.index, tree != nil {
-          tree?.ask(at: history, fields)
+        if let history = handle?.index, handle?.isExplored == true {
+          tree.ask(at: history, fields)
         } else {
           conversation.call(handle?.index, fields)
         }
@@ -136,10 +143,10 @@ final class Session: @unchecked Sendable {
   /// Tests a sample of the merged states, and returns the premise of the search's verdicts.
   func testMerges(maxExchanges: Int, shouldStop: () -> Bool) -> String {
     withConversation {
-      guard tree?.hasDescriptions == true else {
+      guard tree.hasDescriptions else {
         return "the child does not describe its state, so no states were merged"
       }
-      let trials = tree?.testMerges(maxExchanges: maxExchanges, shouldStop: shouldStop)
+      let trials = tree.testMerges(maxExchanges: maxExchanges, shouldStop: shouldStop)
       return "the child's description of its state is complete"
         + (trials == 0 ? "" : "; a sample of merged states agrees")
     }
@@ -150,7 +157,7 @@ final class Session: @unchecked Sendable {
     lock.withLock { _ in
       let hadFailed = conversation.failure != nil
       // Any thread of a search may be here. In a run, the thread shares its processor throughout.
-      value = .some(tree == nil ? body() : conversation.sharingProcessor(body))
+      value = .some(isSearch ? conversation.sharingProcessor(body) : body())
       if !hadFailed, let failure = conversation.failure {
         failed.store(true, ordering: .relaxed)
         onFailure(failure)

@@ -28,9 +28,12 @@ enum ExternalNode: Forging {
     replica?.signableMessages(given: observed, &context) ?? []
   }
 
-  func signedForInjection(_ message: External.Message, _ context: inout Context<External>)
+  func signedForInjection(
+    _ message: External.Message, given observed: [External.Message],
+    _ context: inout Context<External>
+  )
     -> External.Message?
   {
-    replica?.signedForInjection(message, &context)
+    replica?.signedForInjection(message, given: observed, &context)
   }
 }

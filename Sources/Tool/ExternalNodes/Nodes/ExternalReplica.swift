@@ -25,6 +25,7 @@ struct ExternalReplica: Node {
     addClockAndTicket(to: &fields, context)
     var (moved, described, panicked) = (handle, nil as Payload?, false)
     session.step(&moved, fields, &context, chooses: chooses) { reply, context throws(WireError) in
+      if reply.readsClock { _ = context.now }
       described = reply.state.map(Payload.init)
       guard let text = reply.panicText else {
         return try session.reader.perform(reply.require(reply.effects, "do"), &context)
@@ -70,8 +71,9 @@ struct ExternalReplica: Node {
     return line
   }
 
+  /// This does not count as a reading of the clock. The reply says whether the node has read it.
   private func addClockAndTicket(to line: inout [UInt8], _ context: borrowing Context<External>) {
-    line.add(",\"now\":", min(context.now.microseconds, JSON.maxInteger))
+    line.add(",\"now\":", min(context.unreadClock.microseconds, JSON.maxInteger))
     line.add(",\"ticket\":", context.nextTicketNumber)
   }
 
@@ -87,6 +89,7 @@ struct ExternalReplica: Node {
         cryptographer: CryptoProvider(mode: .ideal, seed: 0), costs: CostModel(),
         choices: .scripted(answers: [], alternatives: []))
       scratch.beginStep(as: context.me, at: .zero, key: nil, nextTicket: 0)
+      if context.isExploring { scratch.beginExploring() }
       node.step(.start(durable: []), &scratch, chooses: false)
     }
     guard !node.hasPanicked, node.handle.index != nil else { return [] }
@@ -95,24 +98,30 @@ struct ExternalReplica: Node {
     for (index, message) in seen.enumerated() {
       line.add(index == 0 ? "{\"type\":" : ",{\"type\":", name: message.labelText)
       line.add(",\"body\":", message.body)
+      line.add(",\"round\":", message.view)
+      line.add(",\"slot\":", message.slot)
       line.add("}")
     }
     line.add("]")
     addClockAndTicket(to: &line, context)
     defer { if session.hasFailed { context.discardScriptedAnswers() } }
     return session.ask(at: node.handle, line) { reply throws(WireError) in
-      try session.reader.forgeries(reply.require(reply.effects, "do"))
+      if reply.readsClock { _ = context.now }
+      return try session.reader.forgeries(reply.require(reply.effects, "do"))
     } ?? []
   }
 
   /// Returns an unsigned message as it is. For a signed one, looks for a forgery with its content.
-  func signedForInjection(_ message: External.Message, _ context: inout Context<External>)
+  func signedForInjection(
+    _ message: External.Message, given observed: [External.Message],
+    _ context: inout Context<External>
+  )
     -> External.Message?
   {
     if message.isRequest { return nil }
     let content = message.body.unsignedBytes
     if content == message.body.bytes { return message }
-    let signable = signableMessages(given: [], &context).filter { $0.label == message.label }
+    let signable = signableMessages(given: observed, &context).filter { $0.label == message.label }
     return signable.first { $0 == message } ?? signable.first { $0.body.unsignedBytes == content }
   }
 

@@ -45,13 +45,9 @@ extension ModelCheckResult {
     guard let index = properties.firstIndex(where: { $0.name == PanicMonitor.name }) else { return }
     var property = properties[index]
     // Without a panic the search calls the formula vacuous, but here that means that it holds.
-    property.isExercised = true
     switch property.verdict {
     case .vacuous, .holds:
-      property = .init(
-        name: property.name, about: property.about,
-        verdict: firstPanic == nil ? .holds : .inconclusive,
-        expected: nil, example: nil)
+      property.verdict = firstPanic == nil ? .holds : .inconclusive
       property.premise = firstPanic.map {
         "a Byzantine node has panicked (\($0)), so its attack is incomplete"
       }

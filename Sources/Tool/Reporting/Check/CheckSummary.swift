@@ -53,10 +53,10 @@ public struct CheckSummary: Sendable {
     let results =
       cases.count == 1 ? cases[0].notableResults : worstFirst.compactMap(headlineAndReplayCommand)
     if results.isEmpty {
-      let sentences = cases.map(\.noViolationSentence)
-      return [
-        sentences.allSatisfy { $0 == sentences[0] } ? sentences[0] : "No violation was found."
-      ]
+      let sentences = cases.map(\.noViolationSentences)
+      let common =
+        sentences.allSatisfy { $0 == sentences[0] } ? sentences[0] : ["No violation was found."]
+      return common.flatMap { Text.wrapped($0, hanging: 2) }
         + (cases[0].record.outcome == .met ? [] : ["replay: " + cases[0].wholeCommand])
     }
     var lines = results.prefix(Self.maxSentences).flatMap {
@@ -71,7 +71,8 @@ public struct CheckSummary: Sendable {
   private func headlineAndReplayCommand(ofCase index: Int) -> (sentence: String, replay: String)? {
     let (document, name) = (cases[index], cases[index].record.caseName ?? "")
     if document.record.outcome == .inconclusive {
-      return ("Case \(name) is \(document.conclusion).", document.wholeCommand)
+      let sentences = ["Case \(name) is \(document.conclusion)."] + document.hints.prefix(1)
+      return (sentences.joined(separator: " "), document.wholeCommand)
     }
     return document.notableResults.first.map { ("In case \(name), \($0.sentence)", $0.replay) }
   }
@@ -123,6 +124,15 @@ public struct CheckSummary: Sendable {
       unchecked.isEmpty
         ? "" : "NOT checked in some or all cases: " + unchecked.joined(separator: ", "), hanging: 2)
     notes += Text.wrapped(largestBounds, hanging: 2)
+    let byzantine = Set(cases.flatMap(\.record.byzantine)).sorted().joined(separator: ", ")
+    let fields = Set(cases.flatMap(\.record.withheld).map(\.field)).sorted().map {
+      $0.split(separator: ".").last ?? ""
+    }
+    let scope = [
+      byzantine.isEmpty ? nil : "Byzantine: " + byzantine,
+      fields.isEmpty ? nil : "Limits that withheld steps: " + fields.joined(separator: ", "),
+    ]
+    notes += Text.wrapped(scope.compactMap(\.self).joined(separator: ". "), hanging: 2)
     let decided = cases.flatMap(\.record.properties).filter { $0.verdict != .vacuous }
     let premises = Set(decided.filter { $0.verdict != .violated }.map(\.premise))
     if premises.count == 1, let premise = premises.first ?? nil {
@@ -159,7 +169,7 @@ public struct CheckSummary: Sendable {
 
   private static func caseTableRow(of document: ModelCheckReport) -> [String] {
     let record = document.record
-    let coverage = record.isComplete ? "complete" : record.usesHints ? "hints" : "partial"
+    let coverage = record.isComplete ? "complete" : "partial"
     return [
       record.caseName ?? "",
       record.outcome == .met ? "yes" : record.outcome == .unmet ? "NO" : "UNDECIDED",

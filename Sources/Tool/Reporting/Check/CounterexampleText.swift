@@ -22,7 +22,7 @@ struct CounterexampleText {
     }
     if !record.hasShortestTraces { return length + "; others may be shorter" }
     if record.prefix != nil { return length + "; none with this prefix is shorter" }
-    return length + (record.around == nil ? "; none is shorter" : "; none around it is shorter")
+    return length + "; none is shorter"
   }
 
   /// Every step with its details, and the reasons why a loop is fair.
@@ -51,7 +51,8 @@ struct CounterexampleText {
     }
     if let trace = run.cluster {
       let list = TraceEventPrinter(
-        trace.events, violating: trace.violatingSteps, hasTimes: false, indent: indent)
+        trace.events, violating: trace.violatingSteps,
+        hasTimes: trace.events.contains { $0.microseconds > 0 }, indent: indent)
       lines[0] = []
       for event in list.events {
         // Without an explanation, only the state changes show what went wrong.
@@ -75,6 +76,9 @@ struct CounterexampleText {
 
   private var fairnessLines: [String] {
     if run.stem == nil { return [] }
+    if run.cluster != nil {
+      return wordWrappedLines("fair: the loop leaves no input waiting for ever")
+    }
     if run.fairness.isEmpty { return wordWrappedLines("fair: no fairness is required") }
     var (lines, neverEnabled) = ([String](), [String]())
     for constraint in run.fairness {

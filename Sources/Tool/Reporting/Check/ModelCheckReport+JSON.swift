@@ -64,8 +64,14 @@ extension JSONWriter {
     writeObject("bounds") { json in
       for bound in record.bounds { json.writeField(bound.name, bound.value) }
     }
+    writeArray("byzantine", of: record.byzantine)
+    writeObjects("withheld", record.withheld) { json, limit in
+      json.writeField("field", limit.field)
+      json.writeField("steps", limit.withheld)
+      json.writeField("stated", limit.hint == nil)
+      json.writeField("hint", limit.hint)
+    }
     writeArray("reductions", of: record.reductions)
-    if let around = record.around { writeField("around", around) }
     if let (steps, items) = record.prefix {
       writeObject("prefix") { json in
         json.writeField("steps", steps)

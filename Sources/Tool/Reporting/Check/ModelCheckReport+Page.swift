@@ -16,7 +16,8 @@ extension ModelCheckReport {
     let diagrams = violations.compactMap(counterexampleDiagram).map {
       "<div class='scroll'>\($0.markup)</div>" as Markup
     }
-    let sentence = Text.abbreviatingHashes(notableResults.first?.sentence ?? noViolationSentence)
+    let sentence = Text.abbreviatingHashes(
+      notableResults.first?.sentence ?? noViolationSentences.joined(separator: " "))
     let style = record.outcome == .met ? "met" : "unmet"
     return HTMLReport.renderPage(
       record.model, answer: "<p class='lead \(style)'>\(headline). \(sentence)</p>",

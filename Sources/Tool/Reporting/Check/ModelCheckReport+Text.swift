@@ -5,7 +5,7 @@ extension ModelCheckReport {
   /// The full report, for `--verbose` and `report.txt`. It has no timings, so it is repeatable.
   public var text: String {
     let others = record.properties.filter { !$0.isRefuted && $0.verdict != .violated }
-    let sentences = notableResults.isEmpty ? [noViolationSentence] : notableResults.map(\.sentence)
+    let sentences = notableResults.isEmpty ? noViolationSentences : notableResults.map(\.sentence)
     var sections = [
       [headline], sentences.flatMap { Text.wrapped(Text.abbreviatingHashes($0), hanging: 2) },
     ]
@@ -39,8 +39,7 @@ extension ModelCheckReport {
       ]
     }
     // Partial-order reduction merges a node's steps, and counts only the last of them.
-    let mergesSteps =
-      record.engine == .cluster && (record.usesHints || record.reductions.contains("por"))
+    let mergesSteps = record.engine == .cluster && record.reductions.contains("por")
     let unused = record.counts.actions.filter { $0.taken == 0 }.map(\.name).joined(separator: ", ")
     let note = mergesSteps || unused.isEmpty ? "" : "never taken: " + unused
     return ["Actions"] + table.renderLines() + Text.wrapped(note, indent: 2, hanging: 4)
@@ -97,8 +96,6 @@ extension ModelCheckReport {
       return ["    seen after " + NumberFormat.pluralised(witness.steps.count, "step")]
     case (.violated, nil): return ["    not reachable"]
     case (.vacuous, nil): return ["    none of its events happens within these bounds"]
-    case (.notFound, nil) where !property.isExercised:
-      return ["    none of its events happened in this search"]
     default: return []
     }
   }

@@ -38,8 +38,12 @@ public struct ModelCheckReport: Sendable {
     if record.limit == "interrupt" { return "the search was interrupted" }
     if let limit = record.limit { return "the limit of \(limit) came first" }
     if !violations.isEmpty, !record.isComplete { return "the search ended at a violation" }
+    if let limit = unstatedLimits.first { return "'\(limit.field)' has narrowed the search" }
+    if let name = record.unchecked.first { return "\(name) was not checked" }
     return record.isComplete ? "the bounds leave a property open" : "this search proves nothing"
   }
+
+  private var unstatedLimits: [ModelCheckResult.Limit] { record.withheld.filter { $0.hint != nil } }
 
   /// The properties with an unexpected verdict, followed by those violated as expected.
   var notableProperties: [ModelCheckResult.CheckedProperty] {
@@ -63,8 +67,16 @@ public struct ModelCheckReport: Sendable {
     return figures + notableProperties.map { ($0.verdictSentence, replayCommand(for: $0.name)) }
   }
 
-  /// The report's opening sentence if nothing is violated and no expectation is unmet.
-  var noViolationSentence: String {
+  /// The report's opening sentences if nothing is violated and no expectation is unmet.
+  var noViolationSentences: [String] { [noViolationSentence] + hints }
+
+  /// One sentence for each limit that the scenario must state before anything is proved.
+  var hints: [String] {
+    guard record.outcome == .inconclusive else { return [] }
+    return unstatedLimits.map { "Not covered: \($0.withheld). To decide, \($0.hint ?? "")." }
+  }
+
+  private var noViolationSentence: String {
     if record.properties.allSatisfy({ $0.verdict == .vacuous }) {
       return "No property was exercised."
     }
@@ -90,7 +102,7 @@ public struct ModelCheckReport: Sendable {
   /// The number of properties by verdict, such as `1 violated, 11 proved, 5 not exercised`.
   var verdictCounts: String {
     let labels: [(Verdict, String)] = [
-      (.violated, "violated"), (.inconclusive, "undecided"), (.notFound, "not found"),
+      (.violated, "violated"), (.inconclusive, "undecided"),
       (.holds, record.prefix == nil ? "proved" : "proved after the prefix"),
       (.vacuous, "not exercised"),
     ]
@@ -109,13 +121,19 @@ public struct ModelCheckReport: Sendable {
       + (record.network.map { ["network=\($0)"] } ?? [])
     var rows = [("properties", verdictCounts)]
     if !record.unchecked.isEmpty {
-      rows.append(("NOT checked", record.unchecked.joined(separator: ", ") + "; see --property"))
+      rows.append(("NOT checked", record.unchecked.joined(separator: ", ")))
     }
     if let (steps, items) = record.prefix {
       let length = NumberFormat.pluralised(steps, "scripted step")
       rows.append(("prefix", "the search starts after \(length): " + items.joined(separator: ", ")))
     }
     if !bounds.isEmpty { rows.append(("bounds", bounds.joined(separator: ", "))) }
+    if !record.byzantine.isEmpty {
+      rows.append(("Byzantine", record.byzantine.joined(separator: ", ")))
+    }
+    for (index, limit) in record.withheld.enumerated() {
+      rows.append((index == 0 ? "withheld" : "", "\(limit.field): \(limit.withheld)"))
+    }
     rows.append(("search", searchText))
     // Random walks store no states.
     if record.search == "random" {
@@ -139,13 +157,8 @@ public struct ModelCheckReport: Sendable {
       text += ", reduced by " + record.reductions.joined(separator: ", ")
     }
     text += record.isComplete ? ", complete" : ", partial"
-    if let around = record.around {
-      text += ": around a run of " + NumberFormat.pluralised(around, "step")
-    }
     if let limit = record.limit {
       text += limit == "interrupt" ? ": interrupted" : ": it ended at its limit of \(limit)"
-    } else if record.usesHints {
-      text += ": hints can hide a violation, so this is no proof"
     }
     return text
   }

@@ -4,7 +4,6 @@ public import Diagnostics
 public enum CheckDiagnostic: String, DiagnosticCode {
   case unknownSubject = "no-such-model"
   case unsupportedField = "not-explored"
-  case noSchedule = "no-schedule"
   case cannotSave = "not-saved"
   case unknownVariant = "no-such-variant"
   case badBound = "bad-bound"
@@ -21,13 +20,8 @@ public enum CheckDiagnostic: String, DiagnosticCode {
     case .unsupportedField:
       Explanation(
         "Something in the scenario is not explored",
-        "Exploration has no clock. Its adversary is limited to faults within budgets and to Byzantine nodes.",
-        example: "check:\n  time: {ticks: 12}")
-    case .noSchedule:
-      Explanation(
-        "There is no schedule to look around",
-        "'--around' reorders and skips the steps of a 'schedule:'. 'check --save' writes a scenario that has one.",
-        example: "nocturne check philosophers --around")
+        "A search covers faults within budgets, Byzantine nodes, and formulas without time bounds.",
+        example: "formulas:\n  Soon: \"F[<= 1 s] decided\"")
     case .cannotSave:
       Explanation(
         "A model's run cannot be saved as a scenario",
@@ -47,9 +41,9 @@ public enum CheckDiagnostic: String, DiagnosticCode {
       Explanation(
         "The model does not allow the reduction",
         """
-        'por' needs to know which actions are independent, and 'symmetry' which parts are \
-        interchangeable. A model that declares neither is explored in full.
-        """, example: "nocturne check two-phase-commit-bag --reduce por")
+        'por' needs a model that is made of nodes, and 'symmetry' one that declares which parts \
+        are interchangeable. Any other model is explored in full.
+        """, example: "nocturne check atomic-commit --reduce por")
     case .engineFailure:
       Explanation(
         "The model cannot be explored",

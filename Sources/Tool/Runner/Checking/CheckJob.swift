@@ -21,7 +21,7 @@ package struct CheckJob {
   }
 
   private var name: String { subject.arguments[0] }
-  private var usesPartialOrderReduction: Bool { subject.reductions.contains { $0 != .symmetry } }
+  private var usesPartialOrderReduction: Bool { subject.reductions.contains(.por) }
 
   /// The arguments after `nocturne check` that repeat the search.
   package var arguments: [String] { subject.arguments + options.searchArguments }
@@ -100,11 +100,9 @@ package struct CheckJob {
   private func makeRequest() -> ModelCheckRequest {
     var request = ModelCheckRequest(
       variant: "", bounds: [], properties: subject.properties, walks: options.walks)
-    (request.search, request.isAroundSchedule) = (options.search, options.isAroundSchedule)
-    request.usesHints = subject.reductions.contains(.hints)
+    request.search = options.search
     request.options.usesPartialOrderReduction = usesPartialOrderReduction
-    request.options.usesSymmetry =
-      subject.reductions.contains(.symmetry) && !request.isAroundSchedule
+    request.options.usesSymmetry = subject.reductions.contains(.symmetry)
     request.options.workers = ThreadPool(count: options.workers)
     let start = ProcessClock.elapsedMicroseconds
     request.options.limits = SearchLimits(depth: options.maxDepth ?? .max) { [options] in

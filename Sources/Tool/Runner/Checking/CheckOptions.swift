@@ -15,8 +15,6 @@ public struct CheckOptions: Sendable {
   /// Applies only to a random search.
   public var walks = RandomWalks(seed: .standard, walks: 1_000, steps: 100)
   public var workers = processorCount
-  /// Whether the search only reorders and skips the steps of the scenario's schedule.
-  public var isAroundSchedule = false
   /// If true, every violation is a failure, even an expected one.
   public var ignoresExpectations = false
   /// Whether every step is checked against the system's TLA+ modules.
@@ -62,5 +60,5 @@ extension [CheckSettings.Reduction] {
   var argument: String { isEmpty ? "none" : map(\.rawValue).joined(separator: ",") }
 
   /// Only the most effective reduction, because a cluster's search cannot combine them.
-  var strongest: Self { contains(.hints) ? [.hints] : contains(.por) ? [.por] : self }
+  var strongest: Self { contains(.por) ? [.por] : self }
 }

@@ -15,9 +15,9 @@ public enum CheckpointDiagnostic: String, DiagnosticCode {
       Explanation(
         "This kind of search cannot be saved",
         """
-        Only breadth-first searches are saved, not random walks or depth-first searches. The graph \
-        for temporal formulas is rebuilt after the search of states.
-        """, example: "nocturne check philosophers --search dfs --checkpoint saved")
+        Only breadth-first searches are saved, not random walks. The graph for temporal formulas \
+        is rebuilt after the search of states.
+        """, example: "nocturne check philosophers --search random --checkpoint saved")
     case .noCheckpoint:
       Explanation(
         "There is no checkpoint in the folder",

@@ -25,11 +25,8 @@ extension LoadedScenario {
     }
     do throws(RunFailure) {
       let input = try load(overrides)
-      let checked = try input.requireSingleCase("check").scenario
-      // A search has no clock, and a client's think time would use up the timer budget.
-      let zeroed = checked.clientGroups.filter { $0.load.thinkTime.sampler != .instant }
-        .map { Setting(key: "\($0.path).load.think", value: "0 ms") }
-      return checked.schedule != nil || zeroed.isEmpty ? input : try load(overrides + zeroed)
+      _ = try input.requireSingleCase("check")
+      return input
     } catch {
       guard case .diagnostics(var diagnostics) = error else { throw error }
       // These overrides come from `--bounds` or `check.with`, so point the errors there.

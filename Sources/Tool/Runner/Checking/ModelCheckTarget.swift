@@ -20,11 +20,6 @@ struct ModelCheckTarget: CheckTarget {
     bounds = try model.chooseBounds(options)
     properties = try model.chooseProperties(of: variant, options)
     reductions = try model.chooseReductions(of: variant, options)
-    if options.isAroundSchedule {
-      throw .checkCommandError(
-        [model.name, "--around"], CheckDiagnostic.noSchedule,
-        "a model has no schedule to look around", hint: "check a scenario with 'schedule:'")
-    }
     let refused =
       options.search != .bfs
       ? "search" : options.checkpoint?.optionName ?? options.spillFolder.map { _ in "spill" }

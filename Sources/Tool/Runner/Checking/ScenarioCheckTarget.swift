@@ -12,8 +12,6 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
   package var warnings: [Diagnostic]
   private let check: CheckSettings
   private let settings: [String]
-  /// The scenario's properties that are not checked by default.
-  private var unchecked: [String] = []
   /// The expected counts that do not apply, because an option changed the search.
   private var skippedFigures: [String] = []
   /// The properties of the modules whose mappings cover the scenario.
@@ -28,7 +26,7 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
   /// - Parameter overrides: The caller's own overrides, which `input` already includes.
   init(_ input: LoadedScenario, overrides: [Setting], _ options: CheckOptions) throws(RunFailure) {
     let scenarioCase = input.cases[0]
-    guard var check = scenarioCase.scenario.check else {
+    guard let check = scenarioCase.scenario.check else {
       preconditionFailure("loadForCheck adds a 'check:' section")
     }
     var arguments = [input.reference] + (input.hasSingleCase ? [] : ["--case", scenarioCase.name])
@@ -36,16 +34,6 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     arguments += overrides.flatMap { ["--set", $0.argument] }
     if let variant = options.variant { arguments += ["--variant", variant] }
     if options.checksSpecs { arguments.append("--spec") }
-    if options.isAroundSchedule {
-      arguments.append("--around")
-      guard let schedule = scenarioCase.scenario.schedule else {
-        throw .checkCommandError(
-          arguments, CheckDiagnostic.noSchedule,
-          "'\(input.reference)' has no schedule to look around",
-          hint: "write a 'schedule:', or get one from 'check --save' or 'shrink'")
-      }
-      check = check.withBoundsCovering(schedule)
-    }
     let ignored = scenarioCase.diagnoseFieldsIgnored(by: check, overrides: overrides)
     if ignored.hasErrors { throw .diagnostics(ignored) }
     (self.input, self.check, self.arguments) = (input, check, arguments)
@@ -54,15 +42,7 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     reductions = options.reductions?.strongest ?? check.reduction.map { [$0] } ?? []
     try validateReductions()
     try chooseSpecs(options)
-    let chosen = try chooseProperties(options)
-    properties = chosen
-    if options.properties.isEmpty {
-      unchecked = scenario.properties.filter { !chosen.contains($0) }
-    }
-    if unchecked.contains("Linearizable") {
-      warnings += .noEffect(
-        [input.reference], "'Linearizable' is skipped: only 'run' and 'hunt' check it")
-    }
+    properties = try chooseProperties(options)
     if !options.ignoresExpectations { try validateExpectations(options) }
   }
 
@@ -108,7 +88,7 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     for expectation in check.expectations {
       let name = expectation.subject
       if case .figure = expectation.content {
-        let lacksDepth = name == "depth" && options.search != .bfs && options.search != .iddfs
+        let lacksDepth = name == "depth" && options.search != .bfs
         // The counts of a search that checks steps include the mapping's history.
         let onlyChecksSteps = !properties.isEmpty && properties.allSatisfy(specProperties.contains)
         guard lacksDepth || onlyChecksSteps || reductions.first != check.reduction else { continue }
@@ -120,25 +100,12 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
         let text = "'check.expect' names '\(name)', which is not under 'properties'"
         throw .diagnostics(
           .checkArgumentError(arguments, RunDiagnostic.unknownProperty, text, hint: "add it there"))
-      } else if unchecked.contains(name) {
-        if options.isAroundSchedule, system.classifyProperty(scenario, name).isLiveness {
-          continue
-        }
-        let text = "'\(name)' has no formula, or needs a timer that may not fire"
-        let hint = "remove it from 'check.expect', or allow its timer in 'check.timers'"
-        throw .diagnostics(
-          .checkArgumentError(arguments, CheckDiagnostic.unsupportedField, text, hint: hint))
       }
     }
   }
 
   private func validateReductions() throws(RunFailure) {
     let words = [input.reference, "--reduce", reductions.argument]
-    if reductions == [.hints], !system.hasHints {
-      throw .checkCommandError(
-        words, CheckDiagnostic.unsupportedReduction,
-        "the system '\(scenario.system)' has no hints", hint: "'--reduce por' needs none")
-    }
     if reductions == [.symmetry], check.symmetry.isEmpty {
       throw .checkCommandError(
         words, CheckDiagnostic.unsupportedReduction,
@@ -147,8 +114,7 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     }
   }
 
-  /// Returns the properties to check. By default, these are all safety properties, and the liveness
-  /// properties under `check.expect`.
+  /// Returns the properties to check. By default, these are all of the scenario.
   private func chooseProperties(_ options: CheckOptions) throws(RunFailure) -> [String] {
     for name in options.properties {
       let words = arguments + ["--property", name]
@@ -159,12 +125,6 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
             "'\(input.reference)' checks no property '\(name)'",
             hint: skippedSpecs.first { $0.property == name && $0.isRefused }?.refusals[0]
               ?? system.hint(forUnknownProperty: name, among: knownProperties)))
-      }
-      if options.isAroundSchedule, system.classifyProperty(scenario, name).isLiveness {
-        throw .checkCommandError(
-          words, CheckDiagnostic.engineFailure,
-          "'\(name)' is a liveness property, which '--around' cannot check",
-          hint: "leave out '--around' to search all runs")
       }
     }
     if !options.properties.isEmpty {
@@ -177,15 +137,8 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
           "'--spec' would check no step, because '--property' names no module",
           hint: "add '--property \(specProperties[0])', or leave out '--spec'"))
     }
-    let expected = options.isAroundSchedule ? [] : check.expectations.map(\.subject)
     // The modules come first, so that reports show the wrong step and not the later damage.
-    return specProperties
-      + scenario.properties.filter { name in
-        let (isFormula, isLiveness) = system.classifyProperty(scenario, name)
-        let timed = system.schema.timerDependentProperties.first { $0.property == name }
-        return isFormula && (!isLiveness || expected.contains(name))
-          && timed.map { check.timers.mayFire($0.timer) } ?? true
-      }
+    return specProperties + knownProperties.filter { !specProperties.contains($0) }
   }
 
   package func configure(_ request: inout ModelCheckRequest) {
@@ -196,6 +149,13 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     // An expected state count needs the whole state space.
     request.options.stopsAtViolation = !check.expectations.contains {
       if case .figure = $0.content { true } else { false }
+    }
+    request.skipsLivenessAfterViolation = check.expectations.allSatisfy {
+      if case .verdict(let verdicts, _) = $0.content {
+        !verdicts.contains(.violated)
+      } else {
+        false
+      }
     }
   }
 
@@ -210,20 +170,16 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
   package func addNameAndSettings(_ record: inout ModelCheckResult) {
     (record.model, record.variant) = (scenario.name, scenario.variant.base.rawValue)
     record.caseName = input.hasSingleCase ? nil : input.cases[0].name
-    (record.settings, record.unchecked) = (settings, unchecked)
+    record.settings = settings
+    record.addLimits(scenario.unexploredFaults(in: check, reached: record.withheld))
     record.specs += skippedSpecs
   }
 
   /// Adds `check.expect` to the record. Trace lengths are compared only if they are the shortest.
   package func addExpectations(to record: inout ModelCheckResult) {
-    for index in record.properties.indices
-    where record.properties[index].verdict == .vacuous && check.timers == .all(0) {
-      record.properties[index].premise = "no timer was allowed to fire; see '--bounds timers=1'"
-    }
     for expectation in check.expectations {
       switch expectation.content {
       case .verdict(let verdicts, let steps):
-        if verdicts.contains(.notFound) { record.acceptsNotFound = true }
         guard
           let index = record.properties.firstIndex(where: { $0.name == expectation.subject })
         else { continue }

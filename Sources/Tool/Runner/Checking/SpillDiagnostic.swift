@@ -14,9 +14,8 @@ public enum SpillDiagnostic: String, DiagnosticCode {
         "This kind of search cannot spill to disk",
         """
         '--spill' works for breadth-first searches, also with '--reduce symmetry'. Random walks, \
-        depth-first searches, '--reduce por' and the graph for temporal formulas must fit in \
-        memory.
-        """, example: "nocturne check philosophers --search dfs --spill /tmp/spill")
+        '--reduce por' and the graph for temporal formulas must fit in memory.
+        """, example: "nocturne check philosophers --search random --spill /tmp/spill")
     case .folderInUse:
       Explanation(
         "Another process uses the folder of '--spill'",

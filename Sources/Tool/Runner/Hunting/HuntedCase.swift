@@ -241,7 +241,9 @@ struct HuntedCase: Sendable {
       let script = found.counterexamples.first { $0.property == property.name }
       return HuntReport.Violation(
         property: property.name, verdict: .violated, explanation: "shown by: \(command)",
-        scenario: script.flatMap { exporter.scenarioYAML($0, command: command, isShortest: false) })
+        scenario: script.flatMap {
+          try? exporter.scenarioYAML($0, command: command, isShortest: false)
+        })
     }
     return Run(strategy: .walks, violations: violations)
   }

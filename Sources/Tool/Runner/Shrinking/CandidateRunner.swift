@@ -18,8 +18,6 @@ struct CandidateRunner {
   let budget: Int
   /// Called once per candidate, to report progress.
   let advance: () -> Void
-  /// Whether a liveness property that is pending at the end counts as failed, even without GST.
-  var acceptsOpenEnd = false
   /// The number of candidates so far.
   var count = 0
   /// The number of events after which a candidate is stopped and rejected.
@@ -47,7 +45,8 @@ struct CandidateRunner {
     guard var document = drawn?.document else { return nil }
     // These fields do not affect the run, and may refer to fields that shrinking removes.
     document.removeExpectations()
-    for field in ["check", "canary", "draw"] { document.removeField(field) }
+    for field in ["canary", "draw"] { document.removeField(field) }
+    document.removeCheck(keepsAdversary: scenario.scenario.schedule?.injectsMessages == true)
     if let crypto { document.setField("crypto", crypto.rawValue) }
     return reproduceFailure(document, nil)
   }
@@ -82,7 +81,7 @@ struct CandidateRunner {
     let needsHealing =
       verdict == .presumablyViolated || scenario.scenario.liveness.map { $0.after == nil } ?? false
     // A schedule that stops before GST cannot show a liveness failure.
-    if needsHealing, steps != nil, !heals, !acceptsOpenEnd { return nil }
+    if needsHealing, steps != nil, !heals { return nil }
     count += 1
     advance()
     var request = makeRequest(scenario, steps, seed: seed)

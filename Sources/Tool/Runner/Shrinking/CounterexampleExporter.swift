@@ -1,8 +1,11 @@
 package import NocturneKit
-import Host
+import Diagnostics
 import Outcomes
+import Simulation
 
 /// Converts a path of the model checker into a scenario that the simulator replays.
+///
+/// Both engines follow the same rules, so a path that does not replay is an internal fault.
 package struct CounterexampleExporter {
   let input: LoadedScenario
   let scenarioCase: ScenarioCase
@@ -12,148 +15,282 @@ package struct CounterexampleExporter {
     (self.input, self.scenarioCase, self.systems) = (input, scenarioCase, systems)
   }
 
-  /// The number of seeds to try, until the nodes' random choices match the path.
-  package static let maxSeeds: UInt64 = 1_000
+  /// A simulated run that has performed all steps of a path.
+  private struct Replay {
+    /// The scenario, without its schedule.
+    let document: ScenarioDocument
+    let scenario: Scenario
+    let outcome: RunOutcome
 
-  /// Returns the scenario file for a counterexample; nil if no seed reproduces it.
+    var verdicts: [Verdict] { outcome.record.properties.map(\.result.verdict) }
+
+    func result(of property: String) -> MonitorResult? {
+      outcome.record.properties.first { $0.name == property }?.result
+    }
+  }
+
+  private var origin: String {
+    ScenarioHeader.mark + input.reference
+      + (input.hasSingleCase ? "" : ", case \(scenarioCase.name),")
+  }
+
+  /// Returns the scenario file for a counterexample.
   ///
   /// `command` is the search that found it. `isShortest` is true if no shorter path exists.
   package func scenarioYAML(_ script: ScriptedCounterexample, command: String, isShortest: Bool)
-    -> String?
+    throws(RunFailure) -> String
   {
-    findReproducingScenario(for: script.steps) { seed, crypto, document in
-      var runner = CandidateRunner(
-        systems: systems, seed: seed, crypto: crypto, property: script.property,
-        verdict: script.isLiveness ? .presumablyViolated : .violated, budget: .max
-      ) {}
-      runner.acceptsOpenEnd = script.isLiveness
-      var found: FailingRun?
-      for form in Self.replayVariants(of: script.steps) where found == nil {
-        found = runner.reproduceFailure(document, form)
+    let property = script.property
+    // A run that is pending only in a part of the loop must end there, in a second round.
+    let loop = script.steps[(script.loopStart ?? script.steps.count)...]
+    let steps = Self.removingUnusedCopies(script.steps + loop)
+    var replay = try firstReplay(Array(steps[..<script.steps.count]), checking: property)
+    func showsFailure(_ replay: Replay) -> Bool {
+      let verdict = replay.result(of: property)?.verdict
+      return verdict == .violated || script.isLiveness && verdict == .presumablyViolated
+    }
+    let first = replay.outcome.performedSteps.map(\.step)
+    for count in (0..<loop.count).dropFirst() where !showsFailure(replay) {
+      let more = steps.suffix(loop.count).prefix(count)
+      let longer = try? self.replay(first + more, replay.document, replay.scenario)
+      if let longer, showsFailure(longer) { replay = longer }
+    }
+    replay = withoutTimesIfPossible(replay)
+    guard let result = replay.result(of: property), script.isLiveness || showsFailure(replay) else {
+      throw failure("the simulated run does not violate \(property)")
+    }
+    let isShortest =
+      isShortest && !script.isLiveness && scenarioCase.scenario.check?.prefix.isEmpty != false
+    let header = [
+      "\(origin) that "
+        + (result.verdict == .violated ? "violates \(property):" : "leaves \(property) open:"),
+      showsFailure(replay)
+        ? (result.violation?.explanation ?? result.obligation ?? "it is pending at the end") + "."
+        : "only the infinite run violates it. For this finite part, 'run' says \(result.verdict.rawValue).",
+      "It was found by a search of runs"
+        + (isShortest ? ", in which none has fewer steps." : "; others may have fewer steps."),
+    ]
+    let events = replay.outcome.performedSteps.map(\.event)
+    var remarks = [(result.violation?.step, "Here \(property) is violated:")]
+    if !loop.isEmpty {
+      remarks.append((events[first.count - loop.count], "The steps from here on repeat for ever:"))
+      remarks.append((events.dropFirst(first.count).first, "The second round begins:"))
+    }
+    return try fileText(
+      of: replay, header: ScenarioHeader.formatComment(header, origin: command), remarks: remarks,
+      ending: script.isLiveness && loop.isEmpty ? "Nothing more has to happen:" : nil,
+      expecting: property)
+  }
+
+  /// Returns the scenario file for a path from `--explore`, which violates these properties.
+  package func scenarioYAML(walked steps: [Schedule.Step], violating: [String], command: String)
+    throws(RunFailure) -> String
+  {
+    let replay = withoutTimesIfPossible(
+      try firstReplay(Self.removingUnusedCopies(steps), checking: nil))
+    for name in violating where replay.result(of: name).map({ $0.verdict != .violated }) == true {
+      throw failure("the simulated run does not violate \(name)")
+    }
+    let header = ["\(origin) that somebody walked through, step by step."]
+    return try fileText(of: replay, header: ScenarioHeader.formatComment(header, origin: command))
+  }
+
+  /// Keeps a copy of a message only if a later step delivers that message.
+  private static func removingUnusedCopies(_ steps: [Schedule.Step]) -> [Schedule.Step] {
+    steps.enumerated().map { index, step in
+      step.with { changed in
+        changed.keepsCopy =
+          step.keepsCopy
+          && steps[(index + 1)...].contains {
+            $0.action == step.action && $0.inputKey == step.inputKey
+          }
       }
-      guard let run = found else { return nil }
-      let scenario = ShrunkScenario(
-        source: .init(
-          reference: input.reference, caseName: input.hasSingleCase ? nil : scenarioCase.name,
-          replay: command, isChecked: true,
-          isShortest: isShortest && !script.isLiveness
-            && scenarioCase.scenario.check?.prefix.isEmpty != false),
-        property: script.property, seed: seed, before: run.size, run: run,
-        system: input.system(of: scenarioCase.scenario),
-        isPartial: false, events: runner.captureTrace(of: run))
-      return scenario.text
     }
   }
 
-  /// Returns the scenario file for a path from `--explore`; nil if no seed reproduces it.
+  // MARK: Replaying
+
+  /// Replays a path in a scenario without faults.
   ///
-  /// Of the `checked` properties, the run must violate exactly those in `violated`.
-  package func scenarioYAML(
-    walked steps: [Schedule.Step], violating violated: [String], of checked: [String],
-    command: String
-  ) -> String? {
-    findReproducingScenario(for: steps) { seed, crypto, document in
-      guard let scenario = CandidateRunner.parseScenario(document, systems)?.scenario else {
-        return nil
+  /// - Parameter property: The only property to check; nil for all.
+  private func firstReplay(_ steps: [Schedule.Step], checking property: String?) throws(RunFailure)
+    -> Replay
+  {
+    guard var document = scenarioCase.document else { throw failure("its scenario has no text") }
+    document.prepareForReplay(of: steps, in: scenarioCase.scenario, schema: system.schema)
+    let caseName = input.hasSingleCase ? nil : scenarioCase.name
+    document.prepareForSaving(
+      name: [scenarioCase.scenario.name, caseName, property ?? "walked"], seed: CheckOutcome.seed)
+    var narrowed = document
+    if let property { narrowed.setField("properties", "[\(property)]") }
+    // A system may configure its nodes for the list of properties, and for the scenario's crashes.
+    // So those may have to stay. And a client that never restarts can simply take no step.
+    let documents = [narrowed, document].flatMap { whole in
+      var bare = whole
+      bare.removeField("crashes")
+      return [bare, whole]
+    }
+    let needed = steps.filter { step in
+      guard case .crash(let node) = step.action else { return true }
+      return !scenarioCase.scenario.clientNodes.contains(node)
+        || steps.contains { $0.action == .restart(node) }
+    }
+    do { return try replay(steps, documents[0], parse(documents[0], steps)) } catch {
+      for path in needed.count == steps.count ? [steps] : [needed, steps] {
+        for document in documents {
+          if let replay = try? replay(path, document, parse(document, path)) { return replay }
+        }
       }
-      for steps in Self.replayVariants(of: steps) {
-        var request = RunRequest(
-          seed: seed, crypto: crypto ?? scenario.crypto, captured: 1..<UInt64(steps.count + 1_000))
-        request.schedule = Schedule(steps)
-        guard let outcome = try? input.system(of: scenarioCase.scenario).run(scenario, request)
-        else { continue }
-        let shown = outcome.record.properties.filter { $0.result.verdict == .violated }
-        // With other random choices, the same steps can give other verdicts.
-        guard Set(shown.map(\.name)).intersection(checked) == Set(violated) else { continue }
-        return formatExploredPath(document, scenario, outcome, seed: seed, command: command)
-      }
-      return nil
+      throw error
     }
   }
 
-  private func formatExploredPath(
-    _ document: ScenarioDocument, _ scenario: Scenario, _ outcome: RunOutcome, seed: UInt64,
-    command: String
-  ) -> String {
-    let caseName = input.hasSingleCase ? nil : scenarioCase.name
-    var document = document
-    document.prepareForSaving(name: [scenario.name, caseName, "walked"], seed: seed)
-    let comments = ScenarioHeader.formatComment(
-      [
-        ScenarioHeader.mark + input.reference + (caseName.map { ", case \($0)," } ?? "")
-          + " that somebody walked through, step by step; the choices of nodes are those of seed \(seed)."
-      ], origin: command)
-    let schedule = ScheduleFormatter(
-      scenario: scenario, system: input.system(of: scenarioCase.scenario), stores: outcome.stores,
-      events: outcome.captured)
-    // List only the verdicts that the default expectation rejects.
-    let shown = outcome.record.properties.filter {
-      !VerdictExpectation.implicit.isMet(by: $0.result)
+  private var system: SystemEntry {
+    // `--spec` is left out, because `run` on the saved file will not have it.
+    let entry =
+      systems[named: scenarioCase.scenario.system] ?? input.system(of: scenarioCase.scenario)
+    return entry.variant(for: scenarioCase.scenario)
+  }
+
+  /// Parses a document with only the `crash` steps. A system reads no others of a schedule.
+  private func parse(_ document: ScenarioDocument, _ steps: [Schedule.Step]) throws(RunFailure)
+    -> Scenario
+  {
+    var items: [String] = []
+    for case .crash(let node) in steps.map(\.action)
+    where node.index < scenarioCase.scenario.nodeCount {
+      items.append("{crash: \(scenarioCase.scenario.name(of: node))}")
     }
-    let expected = shown.map { "\($0.name): \($0.result.verdict.rawValue)" }
-    return comments + document.yaml + "\n" + schedule.formatSchedule(outcome.performedSteps)
+    return try parse(document.yaml + "schedule: [\(items.joined(separator: ", "))]\n")
+  }
+
+  private func parse(_ text: String) throws(RunFailure) -> Scenario {
+    let file = ScenarioFile.load(SourceText(name: "saved", text: text), systems: systems.schemas)
+    if file.cases.count == 1 { return file.cases[0].scenario }
+    let error = file.diagnostics.first { $0.severity == .error }
+    throw failure("its scenario is invalid: \(error?.message ?? "it has several cases")")
+  }
+
+  /// Runs steps that name their inputs by content. The result names them by position, as files do.
+  private func replay(_ steps: [Schedule.Step], _ document: ScenarioDocument, _ scenario: Scenario)
+    throws(RunFailure) -> Replay
+  {
+    var schedule = Schedule(steps)
+    schedule.isLenient = true
+    let outcome = try simulate(scenario, schedule)
+    let performed = outcome.performedSteps.map(\.step)
+    for (index, step) in steps.enumerated() {
+      guard var done = performed.dropFirst(index).first else {
+        throw failure("the simulator cannot take step \(index + 1)")
+      }
+      if step.inputKey == nil { done.inputKey = nil }
+      if done.action.selectingPendingInput(nth: 1) == step.action.selectingPendingInput(nth: 1) {
+        done.action = step.action
+      }
+      if done != step { throw failure("the simulator cannot take step \(index + 1)") }
+    }
+    return Replay(document: document, scenario: scenario, outcome: outcome)
+  }
+
+  private func withoutTimesIfPossible(_ timed: Replay) -> Replay {
+    let steps = timed.outcome.performedSteps.map { $0.step.with { $0.at = nil } }
+    guard let untimed = try? replay(steps, timed.document, timed.scenario),
+      untimed.verdicts == timed.verdicts
+    else { return timed }
+    return untimed
+  }
+
+  /// - Parameter schedule: Nil for the scenario's own schedule.
+  private func simulate(_ scenario: Scenario, _ schedule: Schedule?) throws(RunFailure)
+    -> RunOutcome
+  {
+    var request = RunRequest(seed: CheckOutcome.seed, crypto: .ideal, captured: 1..<UInt64.max)
+    request.schedule = schedule
+    do { return try system.run(scenario, request) } catch {
+      switch error {
+      case .schedule(let error): throw failure("step \(error.step + 1) \(error.reason)")
+      case .child(let failure): throw .trap(failure)
+      }
+    }
+  }
+
+  // MARK: Writing
+
+  /// Formats a replay, and tests that the text gives the same run.
+  ///
+  /// - Parameter remarks: The comments above the steps, by event number.
+  /// - Parameter ending: The comment after the last step.
+  private func fileText(
+    of replay: Replay, header: String, remarks: [(event: UInt64?, text: String)] = [],
+    ending: String? = nil, expecting property: String? = nil
+  ) throws(RunFailure) -> String {
+    let outcome = replay.outcome
+    let schedule = ScheduleFormatter(
+      scenario: replay.scenario, system: system, stores: outcome.stores, events: outcome.captured
+    ).formatSchedule(
+      outcome.performedSteps.filter { !$0.step.isFirstStart || !$0.step.choices.isEmpty }
+    ) { event in
+      remarks.filter { $0.event == event }.map(\.text)
+    }
+    let expected = outcome.record.properties
+      .filter { $0.name == property || !VerdictExpectation.implicit.isMet(by: $0.result) }
+      .map { "\($0.name): \($0.result.verdict.rawValue)" }
+    let text =
+      header + replay.document.yaml + "\n" + schedule + (ending.map { "  # \($0)\n" } ?? "")
       + "  - then: stop\n"
       + (expected.isEmpty ? "" : "\nexpect: {\(expected.joined(separator: ", "))}\n")
+    guard try simulate(parse(text), nil).record.traceDigest == outcome.record.traceDigest else {
+      throw failure("its file gives another run")
+    }
+    return text
   }
 
-  /// The schedules to try, simplest first: without and with duplicated messages. Both are then
-  /// repeated with every step at time 0, because the model checker's clock stays at 0.
-  private static func replayVariants(of steps: [Schedule.Step]) -> [[Schedule.Step]] {
-    let timed = [steps.map { $0.with { $0.keepsCopy = false } }, steps]
-    return timed + timed.map { steps in steps.map { $0.with { $0.at = .zero } } }
+  private func failure(_ reason: String) -> RunFailure {
+    .internalFault(
+      .checkArgumentError(
+        [input.reference], CheckDiagnostic.engineFailure, "the path was not saved: \(reason)",
+        hint: "this is a bug in Nocturne, unless the nodes are not deterministic; please report it"
+      ))
   }
+}
 
-  /// Calls `make` for one seed after another, and returns its first result.
-  private func findReproducingScenario(
-    for steps: [Schedule.Step],
-    _ make: (_ seed: UInt64, _ crypto: CryptoMode?, ScenarioDocument) -> String?
-  ) -> String? {
-    var trials = ([scenarioCase.scenario.seeds.first] + (1...Self.maxSeeds)).map {
-      (seed: $0, crypto: input.crypto)
+extension ScenarioDocument {
+  /// Removes all that could stop a path of the model checker, or make it differ, except `crashes:`.
+  ///
+  /// Delays stay, because nodes may be configured by them, and a step's time overrides them.
+  fileprivate mutating func prepareForReplay(
+    of steps: [Schedule.Step], in scenario: Scenario, schema: SystemSchema
+  ) {
+    for field in [
+      "canary", "draw", "mode", "partitions", "pauses", "triggers", "clocks", "costs", "cores",
+      "classes", "limits", "warmup",
+    ] + mappingKeys("stores").map({ "stores.\($0).faults" }) {
+      removeField(field)
     }
-    // Injected messages may contain signatures made with the model checker's keys.
-    if Schedule(steps).injectsMessages || steps.contains(where: { $0.inputKey != nil }) {
-      trials.insert((CheckOutcome.seed, .ideal), at: 1)
+    removeLinkFaults()
+    removeRoundPartitions()
+    let end = steps.compactMap(\.at).max() ?? .zero
+    if let phase = scenario.liveness, phase.after ?? .zero <= end {
+      removeField("liveness")
+      // `delta` needs one of `liveness` and `gst`.
+      if hasField("delta"), !hasField("gst") { setField("gst", "never") }
     }
-    for (seed, crypto) in trials where !Interrupt.isRequested {
-      // The scenario's random parameters depend on the seed.
-      guard
-        let document = try? scenarioCase.samplingRandomFields(seed: seed, listsSettings: true)
-          .document
-      else {
-        continue
-      }
-      var scripted = scenarioForSchedule(document)
-      if let crypto { scripted.setField("crypto", crypto.rawValue) }
-      if let text = make(seed, crypto, scripted) { return text }
-    }
-    return nil
-  }
-
-  /// Removes the fields that a schedule replaces. Byzantine nodes become silent, so that they send
-  /// only the messages that the schedule injects.
-  private func scenarioForSchedule(_ document: ScenarioDocument) -> ScenarioDocument {
-    var document = document
-    document.removeExpectations()
-    for field in ["check", "canary", "draw", "schedule"] { document.removeField(field) }
-    // Remove bandwidth limits: the model checker has no send queues, so a crash loses no sent
-    // message.
-    for field in ["bandwidth", "regions.bandwidth", "classes"]
-      + document.mappingKeys("links").map({ "links.\($0).bandwidth" })
-    {
-      document.removeField(field)
-    }
-    let coalition = scenarioCase.scenario.check?.byzantine.nodes ?? NodeSet()
-    if !coalition.isEmpty {
-      let names = coalition.map(scenarioCase.scenario.name).joined(separator: ", ")
-      document.setField("byzantine", "[{nodes: [\(names)], behaviours: [silent]}]")
-      if coalition.count > scenarioCase.scenario.cluster.faults,
-        !scenarioCase.scenario.cluster.isUnsafe
-      {
-        document.setField("unsafe", "true")
+    for group in scenario.clientGroups where group.load.model == .open {
+      removeField("\(group.path).load.rest")
+      let most = group.nodes.map { node in steps.count { $0.action == .client(node: node) } }.max()
+      if let most, most > group.load.commands ?? .max {
+        setField("\(group.path).load.commands", "\(most)")
       }
     }
-    return document
+    // Injected messages have the signatures of the search.
+    if schema.usesCryptography { setField("crypto", CryptoMode.ideal.rawValue) }
+    removeCheck(keepsAdversary: Schedule(steps).injectsMessages)
+    if let nodes = scenario.check?.byzantine.nodes, !nodes.isEmpty {
+      // They send only the injected messages. Every system has `twins`, and no step names a copy.
+      let behaviour = schema.behaviours.contains { $0.name == "silent" } ? "silent" : "twins"
+      let names = nodes.map(scenario.name).joined(separator: ", ")
+      setField("byzantine", "[{nodes: [\(names)], behaviours: [\(behaviour)]}]")
+    }
   }
 }
 

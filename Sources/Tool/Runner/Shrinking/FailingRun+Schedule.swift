@@ -27,20 +27,14 @@ extension FailingRun {
   /// - Parameter keepsPartitions: Whether to keep partitions and pauses.
   func scenarioWithoutLinkFaults(keepsPartitions: Bool) -> ScenarioDocument {
     var document = self.document
-    for field in ["crashes", "triggers", "gst", "mode", "bandwidth"]
-      + document.mappingKeys("classes").map({ "classes.\($0).bandwidth" })
+    for field in ["crashes", "triggers", "gst", "mode"]
       + (keepsPartitions ? [] : ["partitions", "pauses"])
     {
       document.removeField(field)
     }
     if !keepsPartitions { document.removeRoundPartitions() }
     addPlaceholderSchedule(of: &document, isHealed: true)
-    for rule in document.mappingKeys("links") {
-      for field in document.mappingKeys("links.\(rule)")
-      where !["from", "to", "delay", "relay"].contains(field) {
-        document.removeField("links.\(rule).\(field)")
-      }
-    }
+    document.removeLinkFaults()
     return document
   }
 

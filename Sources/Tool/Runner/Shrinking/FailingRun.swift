@@ -45,16 +45,17 @@ struct FailingRun {
         case .crash, .restart, .inject: true
         default: false
         }
-      return count + (isFault ? 1 : 0) + (step.keepsCopy ? 1 : 0) + (step.flippedBit == nil ? 0 : 1)
+      return count + [isFault, step.keepsCopy, step.flippedBit != nil, step.fails].count { $0 }
     }
     return document.faults.count + byStep
   }
 
   var size: RunSize {
-    RunSize(
+    let counted = continuesAfterGST ? outcome.journal?.steps ?? [] : entries
+    return RunSize(
       nodes: scenario.scenario.nodeCount,
       faults: outcome.record.faults.reduce(0) { $0 + $1.injected },
-      steps: UInt64(continuesAfterGST ? outcome.journal?.steps.count ?? 0 : entries.count),
+      steps: UInt64(counted.count { !$0.step.isFirstStart }),
       messages: outcome.record.messages.delivered)
   }
 }

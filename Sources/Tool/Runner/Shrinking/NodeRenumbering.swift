@@ -22,21 +22,26 @@ struct NodeRenumbering {
     case .stored(let node, let store, let nth):
       guard let node = self.remapNode(node) else { return nil }
       step.action = .stored(node: node, store: store, nth: nth)
+    case .start(let node):
+      guard let node = remapHost(node) else { return nil }
+      step.action = .start(node)
     case .client(let node):
       guard let node = self.remapNode(node) else { return nil }
       step.action = .client(node: node)
     case .crash(let node):
-      guard let node = self.remapNode(node) else { return nil }
+      guard let node = remapHost(node) else { return nil }
       step.action = .crash(node)
     case .restart(let node):
-      guard let node = self.remapNode(node) else { return nil }
+      guard let node = remapHost(node) else { return nil }
       step.action = .restart(node)
     case .inject(let label, let sender, let receiver, let message):
       guard let sender = remapNode(sender), let receiver = remapNode(receiver) else { return nil }
       step.action = .inject(label: label, from: sender, to: receiver, message: message)
     case .heal: break
     }
-    if let mark = step.inputKey { step.inputKey?.host = remapProcessIndex(mark.host) }
+    if let host = step.inputKey?.host {
+      step.inputKey?.host = remapHost(NodeID(Int(host)))?.index ?? host
+    }
     return step
   }
 
@@ -49,11 +54,10 @@ struct NodeRenumbering {
     return nil
   }
 
-  /// Maps a simulator process index. The duplicates of a Twins attack are numbered after all nodes.
-  private func remapProcessIndex(_ index: UInt16) -> UInt16 {
-    let (before, after) = (Self.totalNodeCount(old), Self.totalNodeCount(new))
-    guard Int(index) < before else { return UInt16(clamping: Int(index) - before + after) }
-    return remapNode(NodeID(Int(index)))?.index ?? index
+  /// Also maps the second copies of Twins nodes, which are numbered after all nodes.
+  private func remapHost(_ host: NodeID) -> NodeID? {
+    let copy = Int(host.index) - Self.totalNodeCount(old)
+    return copy < 0 ? remapNode(host) : NodeID(Self.totalNodeCount(new) + copy)
   }
 
   private static func totalNodeCount(_ groups: [NodeGroup]) -> Int {

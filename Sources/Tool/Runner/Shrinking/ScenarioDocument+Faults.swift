@@ -28,6 +28,33 @@ extension ScenarioDocument {
 
   mutating func removeRoundPartitions() { removeFaults(roundPartitions) }
 
+  /// Removes everything but the delays from the network, including the limits on bandwidth.
+  mutating func removeLinkFaults() {
+    for field in ["bandwidth", "regions.bandwidth"]
+      + mappingKeys("classes").map({ "classes.\($0).bandwidth" })
+    {
+      removeField(field)
+    }
+    for rule in mappingKeys("links") {
+      for field in mappingKeys("links.\(rule)")
+      where !["from", "to", "delay", "relay"].contains(field) {
+        removeField("links.\(rule).\(field)")
+      }
+    }
+  }
+
+  /// Removes `check:`.
+  ///
+  /// - Parameter keepsAdversary: Whether to keep the fields that decide what `say` steps may send.
+  mutating func removeCheck(keepsAdversary: Bool) {
+    guard keepsAdversary, hasField("check.byzantine") else { return removeField("check") }
+    for field in mappingKeys("check")
+    where !["clock", "views", "timers", "byzantine"].contains(field) {
+      removeField("check.\(field)")
+    }
+    setField("check.with", "{byzantine: []}")
+  }
+
   func itemPaths(_ list: String) -> [String] { (0..<itemCount(list)).map { "\(list).\($0)" } }
 
   func hasField(_ path: String) -> Bool {

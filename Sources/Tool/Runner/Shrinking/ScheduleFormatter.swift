@@ -28,7 +28,7 @@ struct ScheduleFormatter {
     let numbered = Dictionary(events.map { ($0.step, $0) }) { first, _ in first }
     for entry in entries {
       let event = numbered[entry.event]
-      let next = event.map(Self.stepGroupHeading) ?? ""
+      let next = entry.step.isFirstStart ? "" : event.map(Self.stepGroupHeading) ?? ""
       if !next.isEmpty, next != heading {
         text += "  # \(next)\n"
         heading = next
@@ -66,7 +66,9 @@ struct ScheduleFormatter {
       if text.count + comment.count <= ScenarioHeader.width { text += comment }
     }
     text += "\n"
-    if let time = step.at { text += "    at: \(Self.formatDuration(time))\n" }
+    if !step.choices.isEmpty { text += "    choices: \(step.choices)\n" }
+    if !step.survivingWrites.isEmpty { text += "    surviving: \(step.survivingWrites)\n" }
+    if let time = step.at, !step.isFirstStart { text += "    at: \(Self.formatDuration(time))\n" }
     return text
   }
 
@@ -93,9 +95,10 @@ struct ScheduleFormatter {
       let rest = nth > 1 ? ", nth: \(nth)" : ""
       return "timer: {node: \(nodeName(node)), name: \(schema.timers[Int(label)])\(rest)}"
     case .stored(let node, let store, let nth):
-      let rest = nth > 1 ? ", nth: \(nth)" : ""
+      let rest = (nth > 1 ? ", nth: \(nth)" : "") + (step.fails ? ", fails: true" : "")
       return
         "stored: {node: \(nodeName(node)), store: \(stores[Int(store.index)])\(rest)}"
+    case .start(let node): return "start: \(nodeName(node))"
     case .client(let node): return "client: {node: \(nodeName(node))}"
     case .crash(let node): return "crash: \(nodeName(node))"
     case .restart(let node): return "restart: \(nodeName(node))"
@@ -108,7 +111,10 @@ struct ScheduleFormatter {
     }
   }
 
-  private func nodeName(_ node: NodeID) -> String { scenario.name(of: node) }
+  private func nodeName(_ node: NodeID) -> String {
+    let copy = Int(node.index) - scenario.nodeCount
+    return copy < 0 ? scenario.name(of: node) : "twin \(scenario.faultPlan.twins[copy].node.index)"
+  }
 
   /// Formats a duration in the syntax of scenario files.
   static func formatDuration(_ time: Ticks) -> String {

@@ -51,7 +51,7 @@ struct Shrinker {
     lacksProgress =
       runner.verdict == .presumablyViolated
       || scenario.schedule == nil
-        && system?.classifyProperty(scenario, runner.property).isLiveness == true
+        && system?.isLiveness(scenario, runner.property) == true
     self.runner = runner
     self.runner.bound(by: run)
   }
@@ -244,10 +244,14 @@ struct Shrinker {
     }
   }
 
-  /// Tries to remove duplication and corruption from each delivery.
+  /// Tries to remove duplication, corruption and store faults from each step.
   private mutating func simplifySteps() {
     for position in (best.steps ?? []).indices {
       guard var steps = best.steps, steps.indices.contains(position) else { return }
+      if steps[position].fails || !steps[position].survivingWrites.isEmpty {
+        (steps[position].fails, steps[position].survivingWrites) = (false, [])
+        _ = tryCandidate(steps)
+      }
       guard steps[position].keepsCopy || steps[position].flippedBit != nil else { continue }
       steps[position].keepsCopy = false
       if tryCandidate(steps) { continue }

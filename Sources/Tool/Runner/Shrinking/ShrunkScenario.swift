@@ -2,7 +2,7 @@ import NocturneKit
 import Outcomes
 import Reporting
 
-/// Formats a shrunk run or a model checker's counterexample as an editable scenario file.
+/// Formats a shrunk run as an editable scenario file.
 struct ShrunkScenario {
   /// The origin of the run, for the header comment.
   struct RunOrigin {
@@ -12,10 +12,6 @@ struct ShrunkScenario {
     var caseName: String?
     /// The command that produces the original run.
     var replay: String
-    /// Whether the model checker found the run.
-    var isChecked = false
-    /// Whether the search guarantees a shortest counterexample.
-    var isShortest = false
   }
 
   let source: RunOrigin
@@ -46,7 +42,6 @@ struct ShrunkScenario {
   }
 
   private var comments: String {
-    if source.isChecked { return checkedComments }
     let after = run.size
     let place = source.caseName.map { ", case \($0)" } ?? ""
     let work =
@@ -73,19 +68,6 @@ struct ShrunkScenario {
       lines, drawing: run.violation.drawing, origin: source.replay)
   }
 
-  private var checkedComments: String {
-    let place = source.caseName.map { ", case \($0)" } ?? ""
-    let lines = [
-      "\(ScenarioHeader.mark)\(source.reference)\(place) that "
-        + (run.verdict == .violated ? "violates \(property):" : "leaves \(property) open:"),
-      run.violation.explanation + ".",
-      "It was found by a search of runs"
-        + (source.isShortest ? ", in which none has fewer steps" : "; others may have fewer steps")
-        + "; the choices of nodes are those of seed \(run.seed).",
-    ]
-    return ScenarioHeader.formatComment(lines, origin: source.replay)
-  }
-
   private var schedule: String {
     let steps = ScheduleFormatter(
       scenario: run.scenario.scenario, system: system, stores: run.outcome.stores, events: events)
@@ -94,13 +76,10 @@ struct ShrunkScenario {
     ) {
       event in
       (run.violation.against.contains(event) ? ["This step conflicts with a later one:"] : [])
-        + (run.violation.step == event && !run.continuesAfterGST && run.verdict == .violated
+        + (run.violation.step == event && !run.continuesAfterGST
           ? ["Here \(property) is violated:"] : [])
     }
-    if !run.continuesAfterGST {
-      let end = run.verdict == .violated ? "" : "  # Nothing more has to happen:\n"
-      return text + end + "  - then: stop\n"
-    }
+    if !run.continuesAfterGST { return text + "  - then: stop\n" }
     let time = ScheduleFormatter.formatDuration(Ticks(run.violation.microseconds))
     let end = run.verdict == .violated ? "is violated at \(time)" : "stays open to its end"
     return text + "  # From here on the run goes on by itself; \(property) \(end):\n  - then: run\n"

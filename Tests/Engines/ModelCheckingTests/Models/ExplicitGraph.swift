@@ -6,8 +6,6 @@ struct ExplicitGraph: TransitionSystem {
   var successors: [[Int]]
   /// The states in which `p` holds.
   var marked: [Int]
-  /// The states in which `p` also holds if they are quiescent; nil for a system without fairness.
-  var markedAtRest: [Int]?
 
   var width: Int { 1 }
   var actions: [String] { ["step"] }
@@ -20,12 +18,4 @@ struct ExplicitGraph: TransitionSystem {
   }
 
   func truePropositions(in row: Span<UInt32>) -> UInt64 { marked.contains(Int(row[0])) ? 1 : 0 }
-
-  func truePropositions(whenQuiescent row: Span<UInt32>) -> UInt64 {
-    markedAtRest?.contains(Int(row[0])) ?? false ? 1 : truePropositions(in: row)
-  }
-
-  var fairness: [ActionFairness] {
-    markedAtRest == nil ? [] : [ActionFairness(Fairness("WF step", .weak), actions: [0])]
-  }
 }

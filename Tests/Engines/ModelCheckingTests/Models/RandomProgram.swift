@@ -12,17 +12,12 @@ struct RandomProgram: TransitionSystem {
     /// A variable, and the value that the move assigns.
     var written: (variable: Int, value: UInt32)?
     var pulses: UInt64 = 0
-
-    func reads(_ variable: Int) -> Bool { guarded?.variable == variable }
-    func writes(_ variable: Int) -> Bool { written?.variable == variable }
   }
 
   let processes: Int
   let locals: Int
   let moves: [Move]
   let hasSymmetry: Bool
-  /// Whether to declare different processes independent even if they share variables.
-  var omitsDependencies = false
   var pulses: UInt64 { 0b10000 }
 
   /// A word for each process, and one for each variable.
@@ -38,7 +33,7 @@ struct RandomProgram: TransitionSystem {
     var random = RandomStream(seed: seed, name: "program", index: 0)
     func below(_ bound: Int) -> Int { Int(random.randomBelow(UInt64(bound))) }
     var moves: [Move] = []
-    // Half of the programs have few cycles, which allows more reduction.
+    // Half of the programs have few cycles.
     let isForward = below(2) == 0
     for process in 0..<(isSymmetric ? 1 : processes) {
       for _ in 0..<(locals + below(3)) {
@@ -64,39 +59,6 @@ struct RandomProgram: TransitionSystem {
     }
     (self.processes, self.locals, self.moves) = (processes, locals, moves)
     hasSymmetry = isSymmetric
-  }
-
-  /// Creates a program with the given moves.
-  init(processes: Int, moves: [Move]) {
-    (self.processes, locals, self.moves, hasSymmetry) = (processes, 3, moves, false)
-  }
-
-  var independence: Independence? {
-    func depend(_ left: Move, _ right: Move) -> Bool {
-      left.process == right.process
-        || !omitsDependencies
-          && (0..<2).contains {
-            left.writes($0) && (right.reads($0) || right.writes($0))
-              || right.writes($0) && left.reads($0)
-          }
-    }
-    return Independence(
-      dependent: moves.map { move in moves.indices.filter { depend(move, moves[$0]) } },
-      enablers: moves.map { move in
-        moves.indices.filter { index in
-          moves[index].process == move.process
-            || !omitsDependencies && (0..<2).contains { moves[index].writes($0) && move.reads($0) }
-        }
-      },
-      changes: moves.map { move in
-        // A self-loop changes no process's location.
-        let locations: UInt64 =
-          move.from == move.to
-          ? 0
-          : (move.from == 0 || move.to == 0 ? 1 : 0)
-            | (move.from == 1 || move.to == 1 ? 2 : 0)
-        return locations | (move.writes(0) ? 4 : 0) | (move.writes(1) ? 8 : 0) | move.pulses
-      })
   }
 
   func appendInitialStates(to buffer: inout SuccessorBuffer) {

@@ -2,7 +2,7 @@ name: broken
 system: ledger
 check:
   network: mesh
-  time: timed
+  clock: timed
   budgets: {drops: 1}
   byzantine: {nodes: [9]}
   symmetry: [replica]

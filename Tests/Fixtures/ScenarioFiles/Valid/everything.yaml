@@ -108,7 +108,7 @@ schedule:
 check:
   with: {n: 4, f: 1}
   network: set
-  time: {ticks: 12}
+  clock: {step: 10 ms, until: 120 ms}
   commands: 2
   timers: 2
   budgets: {drop: 1, duplicate: 1, crash: 1, restart: 1, store: 1}

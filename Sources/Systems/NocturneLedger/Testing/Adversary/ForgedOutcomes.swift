@@ -85,48 +85,33 @@ extension ByzantineReplica<Pipeline> {
   // MARK: Under `check`
 
   /// The outcomes of every possible execution, and a false receipt and a NACK for each request.
-  func signableReplies(_ commands: CommandsBySlot, _ context: inout Context<Ledger>)
-    -> [LedgerClientMessage]
+  ///
+  /// The invalid replies are false outcomes with missing signatures or a wrong Merkle path.
+  func possibleReplies(_ list: ForgeryEnumeration<Pipeline>, _ context: inout Context<Ledger>)
+    -> (valid: [LedgerClientMessage], invalid: [LedgerClientMessage])
   {
-    var replies = possibleOutcomeReports(commands, &context).map(LedgerClientMessage.outcome)
-    for request in commands.joined() {
-      replies.append(.outcome(forgeReceipt(for: request.command, &context)))
-      replies.append(signNack(request.digest(&context), .busy, &context))
+    var valid = list.executions.flatMap { $0.reports(of: $0.log.lastExecuted, &context) }
+    for final in list.finalExecutions {
+      valid += (1...final.log.lastFinal).flatMap { final.reports(of: $0, &context) }
     }
-    return replies
-  }
-
-  /// False outcomes with missing signatures or a wrong Merkle path.
-  func badlySignedReplies(_ commands: CommandsBySlot, _ context: inout Context<Ledger>)
-    -> [LedgerClientMessage]
-  {
-    var reports: [OutcomeReport] = []
-    for request in commands.joined() {
+    var invalid = valid.flatMap { forgeReportsReusingSignatures(of: $0, &context) }
+    var nacks: [LedgerClientMessage] = []
+    for request in list.commands {
+      // A client treats all reasons alike.
+      nacks.append(signNack(request.digest(&context), .busy, &context))
       var report = forgeReceipt(for: request.command, &context)
+      valid.append(report)
       for unsigned in paddedWithInvalidSignatures([]) where unsigned.replica != replica.id {
         report.backing = .anchor(unsigned)
-        reports.append(report)
+        invalid.append(report)
       }
-      reports.append(report.withFinalityProof(anchors: paddedWithInvalidSignatures([])))
+      invalid.append(report.withFinalityProof(anchors: paddedWithInvalidSignatures([])))
     }
-    reports += possibleOutcomeReports(commands, &context).map(\.withFalseOutcome)
-    return reports.map { .outcome($0) }
-  }
-
-  /// Sends the true outcomes of a final slot, and false outcomes under the same proof.
-  func sendTrueAndForgedOutcomes(_ final: FinalisedExecution, _ context: inout Context<Ledger>) {
-    for var genuine in final.replica.reportsOfLastSlot(&context) {
-      genuine.backing = .proof(final.proof)
-      for report in [genuine] + forgeReportsReusingSignatures(of: genuine, &context) {
-        replica.application.phoenix.send(report, toReceiversOf: genuine.outcome, &context)
-      }
+    let hasSubscribers = !replica.application.setup.subscriptions.isEmpty
+    func messages(_ reports: [OutcomeReport]) -> [LedgerClientMessage] {
+      reports.map { .outcome($0) } + (hasSubscribers ? reports.map { .deliver($0) } : [])
     }
-  }
-
-  private func possibleOutcomeReports(_ commands: CommandsBySlot, _ context: inout Context<Ledger>)
-    -> [OutcomeReport]
-  {
-    possibleExecutions(commands, &context).flatMap { $0.reportsOfLastSlot(&context) }
+    return (nacks + messages(valid), messages(invalid))
   }
 
   private func forgeReceipt(for command: Command, _ context: inout Context<Ledger>)
@@ -188,9 +173,9 @@ extension ByzantineReplica<Pipeline> {
 }
 
 extension Xavier {
-  fileprivate func reportsOfLastSlot(_ context: inout Context<Ledger>) -> [OutcomeReport] {
+  fileprivate func reports(of slot: UInt64, _ context: inout Context<Ledger>) -> [OutcomeReport] {
     var log = log
-    let (slot, phoenix) = (log.lastExecuted, application.phoenix)
+    let phoenix = application.phoenix
     return (0..<UInt32(log[slot]?.record.outcomes.count ?? 0))
       .compactMap { phoenix.outcome(slot: slot, index: $0) }
       .compactMap { phoenix.makeReport($0, &log, &context) }

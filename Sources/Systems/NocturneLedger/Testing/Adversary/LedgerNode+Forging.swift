@@ -42,57 +42,31 @@ extension LedgerNode: PBFTNode {
     return [.client(.outcome(report))]
   }
 
-  public func signableMessages(given observed: [LedgerMessage], _ context: inout Context<Ledger>)
-    -> [LedgerMessage]
-  {
-    guard let adversary, let commands = Self.commandsBySlot(given: observed) else { return [] }
-    return adversary.signableMessages(commands, &context).map(LedgerMessage.consensus)
-      + adversary.signableReplies(commands, &context).map(LedgerMessage.client)
-  }
-
-  public func badlySignedMessages(given observed: [LedgerMessage], _ context: inout Context<Ledger>)
-    -> [LedgerMessage]
-  {
-    guard let adversary, let commands = Self.commandsBySlot(given: observed) else { return [] }
-    var messages = adversary.badlySignedMessages(commands, &context).map(LedgerMessage.consensus)
-    if var unsigned = commands.first?.first {
+  /// Adds requests, NACKs and outcomes. A scenario's validation refuses the other types.
+  public func addHostMessages(
+    to list: inout ForgeryEnumeration<Pipeline>, _ context: inout Context<Ledger>
+  ) {
+    // A correct replica may pass an unsigned request back inside a batch.
+    for request in list.commands where request.signature != .zero {
+      list.forgeries.messages.append(.client(.request(request)))
+      if request.isLarge {
+        list.forgeries.messages.append(
+          ServedOffers().retransmissionMessage(request, request.digest(&context)))
+      }
+      var unsigned = request
       unsigned.command.clientTime &+= 1
       unsigned.signature = .zero
-      messages.append(.client(.request(unsigned)))
-      messages += adversary.signProposals(of: unsigned, &context).map(LedgerMessage.consensus)
+      list.forgeries.badlySigned.append(.client(.request(unsigned)))
+      list.addProposals(ofInvalid: unsigned, &context)
     }
-    return messages + adversary.badlySignedReplies(commands, &context).map(LedgerMessage.client)
+    let replies = list.adversary.possibleReplies(list, &context)
+    list.forgeries.messages += replies.valid.map(LedgerMessage.client)
+    list.forgeries.badlySigned += replies.invalid.map(LedgerMessage.client)
   }
 
-  public func predictedMessages(_ context: inout Context<Ledger>) -> [LedgerMessage] {
-    if case .client(let client) = self { client.predictNextRequests(&context) } else { [] }
-  }
-
-  public mutating func intercept(
+  public func signedForInjection(
     _ message: LedgerMessage, given observed: [LedgerMessage], _ context: inout Context<Ledger>
-  ) {
-    guard var adversary, case .consensus(let message) = message else { return }
-    let commands = Self.commandsBySlot(given: observed) ?? []
-    if let final = adversary.collectVoteAndForge(message, commands, &context) {
-      adversary.sendTrueAndForgedOutcomes(final, &context)
-    }
-    consensus = adversary.replica
-  }
-
-  public static func certificateKind(of message: LedgerMessage) -> UInt8? {
-    switch message {
-    case .consensus(let message): message.certificateKind
-    case .client(.outcome(let report)), .client(.deliver(let report)):
-      if case .proof(let proof) = report.backing, proof.endorsements.isSignedBySeveral {
-        0
-      } else {
-        nil
-      }
-    case .client(.request), .client(.refusal), .operators, .reads: nil
-    }
-  }
-
-  public func signedForInjection(_ message: LedgerMessage, _ context: inout Context<Ledger>)
+  )
     -> LedgerMessage?
   {
     switch message {

@@ -4,7 +4,7 @@ public import NocturneKit
 public struct ByzantineReplica<Application: AttackableApplication> {
   public typealias S = Application.S
 
-  public internal(set) var replica: PBFTReplica<Application>
+  public let replica: PBFTReplica<Application>
   /// The nodes whose keys this replica holds, including itself.
   let colluders: NodeSet
 

@@ -1,0 +1,81 @@
+import Determinism
+public import ModelChecking
+import TemporalLogic
+
+extension ClusterSystem {
+  /// Checks temporal formulas on all fair runs, by the product with an automaton.
+  ///
+  /// A run is fair if it takes every input of a correct node that would otherwise stay pending for
+  /// ever. A run is *cut* if a limit withholds such an input for ever. A cut run is never a
+  /// counterexample, but it makes the verdict inconclusive if it leaves the formula open.
+  ///
+  /// A formula is over ``propositions``, or it is that of the property over facts with the same
+  /// name. A quantified one is checked for each binding that occurs.
+  /// - Precondition: ``ClusterSetting/isFair`` is set.
+  public func checkLiveness(_ properties: [TemporalProperty], _ limits: SearchLimits)
+    throws(ExplorationError) -> TemporalExploration
+  {
+    precondition(isFair, "the system has no idle moves")
+    var graph = RunGraph(of: self, limits)
+    var (results, limit) = ([TemporalResult](), graph.limit)
+    for property in properties {
+      var result = try check(property, on: &graph, limits)
+      if limit == nil, result.evidence.coverage == .partial {
+        limit = limits.shouldStop() ? .time : .states
+      }
+      if graph.limit != nil { result.evidence.coverage = .partial }
+      results.append(result)
+    }
+    return TemporalExploration(counts: graph.counts, limit: limit, properties: results)
+  }
+
+  private func check(_ property: TemporalProperty, on graph: inout RunGraph, _ limits: SearchLimits)
+    throws(ExplorationError) -> TemporalResult
+  {
+    // The time may run out before the nodes have started.
+    if graph.counts.initial == 0 { return TemporalResult(property.name, coverage: .partial) }
+    var store = property.store
+    let (formula, labels) = (property.formula, graph.labels.values)
+    var instances = [labels.map(\.predicates)]
+    graph.propositions = propositions
+    if let index = factProperties.firstIndex(of: property.name) {
+      graph.propositions = store.atomNames(in: formula)
+      instances = core.instances(of: index).reduce(into: []) { distinct, letters in
+        let instance = labels.map { letters[Int($0.monitor)] }
+        if !distinct.contains(instance) { distinct.append(instance) }
+      }
+    }
+    let cut = store.makeAtom("\u{1}cut")
+    graph.propositions.append("\u{1}cut")
+    let isCut = store.make(.always, store.make(.eventually, cut))
+    // Where a run is cut, `G (p -> F q)` is settled if no q is awaited. `F G p` is never settled.
+    let settled =
+      store.hasFiniteWitnesses(formula)
+      ? formula : store.make(.and, formula, store.make(.not, isCut))
+    let excused = store.make(.or, formula, isCut)
+    var result = TemporalResult(property.name, coverage: .complete)
+    let checkers = try [settled, excused].map { formula throws(ExplorationError) in
+      do throws(GraphError) {
+        return try GraphChecker(
+          formula, in: store, stuttering: .everywhere, maxStates: limits.states,
+          shouldStop: limits.shouldStop)
+      } catch { throw .graph(error) }
+    }
+    for letters in instances {
+      graph.letters = letters
+      var outcome: GraphCheckResult
+      do {
+        outcome = try checkers[0].check(&graph)
+        if outcome.verdict == .violated {
+          result.evidence.run = .stoppedByBound
+          outcome = try checkers[1].check(&graph)
+        }
+      } catch { throw .graph(error) }
+      if outcome.verdict == .inconclusive { result.evidence.coverage = .partial }
+      guard let lasso = outcome.lasso else { continue }
+      let (path, stem) = try graph.path(of: lasso.walk)
+      return TemporalResult(property.name, run: FairLasso(path, stem: stem), coverage: .complete)
+    }
+    return result
+  }
+}

@@ -1,0 +1,106 @@
+import Cryptography
+import Determinism
+import Machine
+
+/// Runs single steps of nodes, outside any simulation.
+struct NodeRunner<N: Node> {
+  /// The result of a step for one combination of the node's choices.
+  struct Outcome {
+    var node: N
+    var nextTicket: UInt32
+    var effects: [Effect<N.S>]
+    var log: [String]
+    /// The answers to the node's calls of `choose`.
+    var choices: [Int]
+    var readsClock: Bool
+  }
+
+  private let members: [Cluster<N>.Member]
+  private let cryptographer: CryptoProvider
+  private let coalitions: [NodeSet]
+
+  /// - Parameter coalitions: Sets of Byzantine nodes that share their keys.
+  init(_ cluster: Cluster<N>, _ cryptographer: CryptoProvider, coalitions: [NodeSet]) {
+    (members, self.cryptographer, self.coalitions) = (cluster.members, cryptographer, coalitions)
+  }
+
+  func initialState(of id: NodeID) -> N { members[Int(id.index)].node }
+
+  /// Makes the context of one step. Its choices follow `answers`, and are 0 after their end.
+  func makeContext(as id: NodeID, at time: Ticks, nextTicket: UInt32 = 0, answers: [Int] = [])
+    -> Context<N.S>
+  {
+    var context = Context<N.S>(
+      cryptographer: cryptographer, costs: CostModel(),
+      choices: .scripted(answers: answers, alternatives: []))
+    for owner in coalitions.filter({ $0.contains(id) }).joined() where owner != id {
+      if let key = members[Int(owner.index)].key { context.grantKey(key, of: owner, to: id) }
+    }
+    context.beginStep(as: id, at: time, key: members[Int(id.index)].key, nextTicket: nextTicket)
+    context.beginExploring()
+    return context
+  }
+
+  /// Runs a step with the given answers to its choices.
+  ///
+  /// - Returns: The outcome, and the number of options of each choice.
+  func run(
+    _ input: Input<N.S>, on node: N, as id: NodeID, at time: Ticks, nextTicket: UInt32,
+    answers: [Int], isLogged: Bool = false
+  ) -> (outcome: Outcome, options: [Int]) {
+    var context = makeContext(as: id, at: time, nextTicket: nextTicket, answers: answers)
+    if isLogged { context.logLines = [] }
+    var node = node
+    node.step(input, &context)
+    let options = context.alternatives
+    let outcome = Outcome(
+      node: node, nextTicket: context.nextTicketNumber, effects: context.effects,
+      log: context.logLines ?? [],
+      choices: options.indices.map { $0 < answers.count ? answers[$0] : 0 },
+      readsClock: context.hasReadClock)
+    return (outcome, options)
+  }
+
+  /// Runs a step once for each combination of choices. The list is incomplete after a stop.
+  func outcomes(
+    of input: Input<N.S>, on node: N, as id: NodeID, at time: Ticks, nextTicket: UInt32,
+    mustStop: () -> Bool
+  ) -> [Outcome] {
+    var (outcomes, next): ([Outcome], [Int]?) = ([], [])
+    while let answers = next, !mustStop() {
+      let (outcome, options) = run(
+        input, on: node, as: id, at: time, nextTicket: nextTicket, answers: answers)
+      outcomes.append(outcome)
+      next = Self.combination(after: outcome.choices, options)
+    }
+    return outcomes
+  }
+
+  /// Returns the next answers in lexicographic order; nil after the last.
+  private static func combination(after answers: [Int], _ options: [Int]) -> [Int]? {
+    var answers = answers
+    while let last = answers.popLast() {
+      if last + 1 < options[answers.count] { return answers + [last + 1] }
+    }
+    return nil
+  }
+}
+
+extension Effect {
+  /// The messages that the effect sends, each with its receivers.
+  var sentMessages: [(message: S.Message, receivers: NodeSet)] {
+    switch self {
+    case .send(let message, let receiver): [(message, [receiver])]
+    case .broadcast(let message, let receivers): [(message, receivers)]
+    case .byzantine(let effects):
+      effects.compactMap {
+        if case .message(let message, let receivers, _, _) = $0 {
+          (message, receivers)
+        } else {
+          nil
+        }
+      }
+    default: []
+    }
+  }
+}

@@ -1,0 +1,70 @@
+public import Determinism
+public import Machine
+
+/// A limit that has withheld a step from a search.
+@Canonical
+public struct ReachedLimit: Hashable, Canonical {
+  /// The kinds of limit, named after their fields in a scenario.
+  @Canonical
+  public enum Kind: Hashable, Canonical {
+    /// A timer did not fire. The subject is its name.
+    case timers
+    /// A timer, message or forgery of a later view was withheld.
+    case views
+    /// A client did not send its next request.
+    case commands
+    /// A node read the frozen clock, or the clock reached its end.
+    case clock
+    /// The run after GST followed one schedule.
+    case heals
+    /// A node did not receive a further forgery. The subject is its type.
+    case perTypeViewSlot
+    /// The adversary did not send a type of message, which is the subject.
+    case types
+    /// The adversary did not use a later slot.
+    case slots
+    /// The adversary did not run its honest code any further.
+    case steps
+    /// The adversary did not pass on a message that it had received.
+    case relay
+    /// The system's list of forgeries was incomplete. The subject says why.
+    case forge
+  }
+
+  public let kind: Kind
+  public let subject: String
+
+  public init(_ kind: Kind, _ subject: String = "") { (self.kind, self.subject) = (kind, subject) }
+}
+
+/// A set of limits. Its order does not depend on the order of insertion.
+@Canonical
+struct ReachedLimits: Canonical {
+  var all: [ReachedLimit] = []
+
+  mutating func insert(_ limit: ReachedLimit) {
+    if all.contains(limit) { return }
+    all.append(limit)
+    all.sort { $0.canonicalBytes.lexicographicallyPrecedes($1.canonicalBytes) }
+  }
+
+  mutating func formUnion(_ other: Self) { for limit in other.all { insert(limit) } }
+}
+
+/// Everything that a search learns besides its states and verdicts.
+@Canonical
+public struct SearchRecord: Canonical {
+  var reached = ReachedLimits()
+  /// Whether the system has listed any forgery.
+  public internal(set) var hasForgeries = false
+  /// Whether a property depended on facts that its monitor had discarded.
+  public internal(set) var hasDiscardedFacts = false
+  /// Whether a property depended on the step at which a pulse ends. Partial-order reduction does
+  /// not preserve that.
+  public internal(set) var needsSingleSteps = false
+  /// Whether the time ran out while steps were computed, so that some are missing.
+  public internal(set) var isStopped = false
+
+  /// The limits that have withheld a step.
+  public var limits: [ReachedLimit] { reached.all }
+}

@@ -1,0 +1,150 @@
+import Determinism
+import Faults
+import Machine
+
+// Finds the pending input that a step of a schedule names.
+extension Simulator {
+  /// A pending input, with the schedule action and the key that identify it.
+  struct MatchedInput {
+    var entry: EventQueue.Entry
+    var action: Schedule.Action
+    var mark: Schedule.PendingInputKey
+  }
+
+  func findPendingInput(_ step: Schedule.Step, _ isLenient: Bool) -> MatchedInput? {
+    var matching = pendingEvents { self.matchesAction($0, step.action) }
+    let nth: Int
+    switch step.action {
+    case .deliver(_, _, _, let number):
+      matching.sort { $0.order < $1.order }
+      nth = number
+    case .timer(_, _, let number), .stored(_, _, let number): nth = number
+    case .start, .client, .crash, .restart, .inject, .heal: nth = 1
+    }
+    var position: Int? = nth - 1
+    if isLenient, let mark = step.inputKey {
+      position = indexOfBestMatchingInput(of: mark, nth, among: matching)
+    }
+    guard let position, matching.indices.contains(position) else { return nil }
+    return MatchedInput(
+      entry: matching[position], action: step.action.selectingPendingInput(nth: position + 1),
+      mark: inputKey(of: matching[position]))
+  }
+
+  /// Returns the index of the best match with the same view and slot; nil if there is none.
+  ///
+  /// Prefers the same host, then the same payload, then the position closest to `nth`.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private func indexOfBestMatchingInput(
+    of mark: Schedule.PendingInputKey, _ nth: Int, among entries: [EventQueue.Entry]
+  ) -> Int? {
+    var best: (likeness: Int, distance: Int, position: Int)?
+    for (position, entry) in entries.enumerated() {
+      let other = self.inputKey(of: entry)
+      guard other.view == mark.view, other.slot == mark.slot else { continue }
+      let likeness = (other.payload == mark.payload ? 1 : 0) + (other.host == mark.host ? 2 : 0)
+      let distance = abs(position + 1 - nth)
+      if let best, (likeness, -distance) <= (best.likeness, -best.distance) { continue }
+      best = (likeness, distance, position)
+    }
+    return best?.position
+  }
+
+  func inputKey(of entry: EventQueue.Entry) -> Schedule.PendingInputKey {
+    switch EventClass(order: entry.order) {
+    case .delivery:
+      // Safe: a queued delivery keeps its message in the slab.
+      let slot = unsafe slab.base + Int(entry.slot)
+      return unsafe Schedule.PendingInputKey(
+        view: slot.pointee.view, slot: slot.pointee.slot, payload: slot.pointee.fingerprint,
+        host: entry.to)
+    case .timer:
+      let timer = timers.slots[Int(entry.slot)].timer
+      var scratch = CanonicalWriter()
+      timer.encode(into: &scratch)
+      return Schedule.PendingInputKey(
+        view: timer.view, slot: timer.slot, payload: scratch.fingerprint, host: entry.to)
+    case .client:
+      let timer = loads[Int(entry.slot)].plan.timer
+      return Schedule.PendingInputKey(
+        view: timer.view, slot: timer.slot, payload: 0, host: entry.to)
+    case .stored, .completion, .fault:
+      return Schedule.PendingInputKey(view: 0, slot: 0, payload: 0, host: entry.to)
+    }
+  }
+
+  /// Whether an input is addressed to `node`, or to either copy of a Twins node.
+  private func isAddressedTo(_ node: NodeID, _ entry: EventQueue.Entry) -> Bool {
+    // Safe: the host index is in bounds.
+    unsafe entry.to == node.index || hosts[Int(entry.to)].identity == node
+  }
+
+  private func matchesAction(_ entry: EventQueue.Entry, _ action: Schedule.Action) -> Bool {
+    let kind = EventClass(order: entry.order)
+    switch action {
+    case .deliver(let label, let from, let to, _):
+      // Safe: a queued delivery keeps its message in the slab.
+      return unsafe kind == .delivery && entry.from == from.index && isAddressedTo(to, entry)
+        && slab.base[Int(entry.slot)].label == label
+    case .timer(let label, let node, _):
+      return kind == .timer && isAddressedTo(node, entry)
+        && timers.slots[Int(entry.slot)].timer.label == label
+    case .stored(let node, let store, _):
+      return kind == .stored && isAddressedTo(node, entry) && entry.from == UInt16(store.index)
+        && isFromCurrentIncarnation(entry)
+    case .client(let node): return kind == .client && entry.to == node.index
+    case .start, .crash, .restart, .inject, .heal: return false
+    }
+  }
+
+  /// Whether the node has not crashed since it began a write.
+  private func isFromCurrentIncarnation(_ write: EventQueue.Entry) -> Bool {
+    // Safe: the host index is in bounds.
+    unsafe hosts[Int(write.to)].incarnation == write.slot
+  }
+
+  /// Returns the pending events in time order, without cancelled and replaced timers.
+  @_semantics("optimize.sil.specialize.generic.never")
+  func pendingEvents(
+    where isWanted: (EventQueue.Entry) -> Bool = { _ in true }
+  ) -> [EventQueue.Entry] {
+    var entries: [EventQueue.Entry] = []
+    queue.forEach { entry in
+      if isWanted(entry),
+        EventClass(order: entry.order) != .timer
+          || timers.isStillPending(entry.slot, order: entry.order)
+      {
+        entries.append(entry)
+      }
+    }
+    return entries.sorted { ($0.time, $0.order) < ($1.time, $1.order) }
+  }
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  func describePendingEvents() -> [String] {
+    pendingEvents().prefix(ScheduleError.maxPending).map { entry in
+      let kind = EventClass(order: entry.order)
+      // A fault entry has no receiving node.
+      let node = kind == .fault ? "" : name(ofHost: Int(entry.to))
+      switch kind {
+      case .delivery:
+        // Safe: a queued delivery keeps its message in the slab.
+        let label = unsafe N.S.Message.labels[Int(slab.base[Int(entry.slot)].label)]
+        return "deliver \(label) from \(name(ofHost: Int(entry.from))) to \(node)"
+      case .timer: return "timer \(timers.slots[Int(entry.slot)].timer.labelText) of \(node)"
+      case .stored:
+        return "stored at \(node), store \(storeName(entry.from, ofHost: Int(entry.to)))"
+      case .client: return "client \(node)"
+      case .completion: return "work of \(node)"
+      case .fault: return "planned \(faultAction(of: entry).traceName)"
+      }
+    }
+  }
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  func storeName(_ store: UInt16, ofHost host: Int) -> String {
+    // Safe: the host index is in bounds.
+    let identity = unsafe Int(hosts[host].identity.index)
+    return cluster.members[identity].stores[Int(store)]
+  }
+}

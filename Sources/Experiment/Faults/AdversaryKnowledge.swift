@@ -1,0 +1,52 @@
+public import Determinism
+public import Machine
+
+/// A message with its sender on the link.
+@Canonical
+public struct Envelope<S: System>: Canonical {
+  public let sender: NodeID
+  public let message: S.Message
+
+  public init(_ message: S.Message, from sender: NodeID) {
+    (self.message, self.sender) = (message, sender)
+  }
+}
+
+/// The material from which the Byzantine nodes of a model check forge messages.
+public struct AdversaryKnowledge<S: System>: Sendable {
+  /// The messages that any Byzantine node has received, each once, in a fixed order.
+  public var messages: [S.Message]
+  /// The Byzantine nodes. Each may sign as any of them.
+  public var colluders: NodeSet
+  /// The scenario's `check.views`: only smaller view numbers are explored. Nil if it is not set.
+  public var views: UInt32?
+  /// The last slot that the scenario lets the adversary use; nil if it is not set.
+  public var lastSlot: UInt64?
+
+  public init(
+    _ messages: [S.Message], colluders: NodeSet, views: UInt32? = nil, lastSlot: UInt64? = nil
+  ) {
+    (self.messages, self.colluders) = (messages, colluders)
+    (self.views, self.lastSlot) = (views, lastSlot)
+  }
+}
+
+/// The messages that one Byzantine node can send, and the reasons why the list is incomplete.
+///
+/// A proof shows each omission. It is inconclusive unless the scenario has asked for the omission.
+public struct Forgeries<S: System>: Sendable {
+  public var messages: [S.Message]
+  /// Messages with invalid signatures. A correct node ignores them, so `perTypeViewSlot` does not
+  /// count them.
+  public var badlySigned: [S.Message]
+  /// Whether the node could also forge messages for later views.
+  public var omitsLaterViews = false
+  /// Whether the node could also forge messages for later slots.
+  public var omitsLaterSlots = false
+  /// Any other omission, as a clause such as "there are more than 3 commands to combine".
+  public var omission: String?
+
+  public init(_ messages: [S.Message] = [], badlySigned: [S.Message] = []) {
+    (self.messages, self.badlySigned) = (messages, badlySigned)
+  }
+}

@@ -1,0 +1,34 @@
+public import Determinism
+public import Machine
+
+/// The latest different messages that a Byzantine node has received from other nodes.
+@Canonical
+public struct OverheardMessages<S: System>: Canonical {
+  /// A queue. Until it is full it stays sorted, so that the order of arrival adds no states to a
+  /// model check.
+  private var recent: [S.Message] = []
+
+  private static var limit: Int { 32 }
+
+  public init() {}
+
+  /// The messages, in the order of their canonical bytes.
+  var messages: [S.Message] { Self.sortedWithoutRepeats(recent) }
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func record(_ input: Input<S>, at me: NodeID) {
+    guard case .received(let message, let sender) = input, sender != me, !recent.contains(message)
+    else { return }
+    recent.append(message)
+    if recent.count > Self.limit { recent.removeFirst() } else { recent = messages }
+  }
+
+  /// Returns each message once, in the order of the canonical bytes.
+  @_semantics("optimize.sil.specialize.generic.never")
+  package static func sortedWithoutRepeats(_ messages: [S.Message]) -> [S.Message] {
+    let sorted = messages.map { (bytes: $0.canonicalBytes, message: $0) }
+      .sorted { $0.bytes.lexicographicallyPrecedes($1.bytes) }
+    return sorted.indices.filter { $0 == 0 || sorted[$0 - 1].bytes != sorted[$0].bytes }
+      .map { sorted[$0].message }
+  }
+}

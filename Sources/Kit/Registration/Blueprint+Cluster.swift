@@ -1,0 +1,90 @@
+import ClusterModel
+import Cryptography
+import Determinism
+import Faults
+import Machine
+import ModelChecking
+import Scenarios
+import TemporalLogic
+
+extension Blueprint {
+  /// The task of one search.
+  struct SearchPlan {
+    var checked: [Property<N.S.Fact>] = []
+    /// Whether the search is for liveness.
+    var isFair = false
+    var shouldStop: @Sendable () -> Bool = { false }
+    /// The formulas that end items of the prefix.
+    var goals: [Property<N.S.Fact>] = []
+    /// The module that the steps are checked against.
+    var spec: (binding: SpecBinding, cluster: MappedCluster<N>)?
+  }
+
+  /// Builds the transition system of a scenario.
+  func makeTransitionSystem(
+    _ scenario: Scenario, _ check: CheckSettings, _ plan: SearchPlan, spec: SpecBinding? = nil
+  ) throws(ModelCheckError) -> ClusterSystem {
+    if let unsupported = scenario.firstUnsupportedField(in: check) {
+      throw .unsupported(unsupported)
+    }
+    if check.byzantine.isActive, addAdversary == nil {
+      throw .unsupported(
+        UnsupportedField("check.byzantine", "the system's nodes are not 'Forging'"))
+    }
+    let cryptographer = CryptoProvider(mode: .ideal, seed: CheckOutcome.seed)
+    let cluster = cluster(scenario, cryptographer)
+    let mapped = MappedCluster(scenario, cluster, adversary: check.byzantine.nodes)
+    if let spec {
+      do { _ = try spec.factory(for: N.self).model(mapped) } catch {
+        throw .unsupported(UnsupportedField("system", "\(spec.name): \(error.reason)"))
+      }
+    }
+    var plan = plan
+    (plan.goals, plan.spec) = (try prefixGoals(check), spec.map { ($0, mapped) })
+    var system: ClusterSystem
+    if let modelWithBehaviours, !scenario.faultPlan.coalitions.isEmpty {
+      system = modelWithBehaviours(cryptographer, scenario, check, plan)
+    } else {
+      var setting = Self.makeSetting(
+        of: cluster, cryptographer, scenario, check, plan, due: requestTimer, views: views?(cluster)
+      ) { $0 }
+      if check.byzantine.isActive { addAdversary?(&setting) }
+      system = ClusterSystem(setting)
+    }
+    try applyPrefix(scenario, check, to: &system)
+    return system
+  }
+
+  /// - Parameter unwrap: Returns the protocol's node without its wrapper.
+  static func makeSetting<Wrapped: Node>(
+    of cluster: Cluster<Wrapped>, _ cryptographer: CryptoProvider, _ scenario: Scenario,
+    _ check: CheckSettings, _ plan: SearchPlan, due: Wrapped.S.Timer?,
+    views: ViewStructure<Wrapped>?, unwrap: @escaping @Sendable (Wrapped) -> N
+  ) -> ClusterSetting<Wrapped> where Wrapped.S == N.S {
+    var setting = ClusterSetting(cluster, cryptographer, check.bounds) {
+      NodeStatePrinter.singleLineText(of: unwrap($0))
+    }
+    setting.differences = { StateDifference.changedFields(unwrap($0), unwrap($1)) }
+    let faults = scenario.faultPlan
+    (setting.byzantineNodes, setting.twins) = (faults.byzantine, faults.twins)
+    (setting.coalitions, setting.views) = (faults.coalitions, views)
+    (setting.isFair, setting.stabilises) = (plan.isFair, check.stabilises)
+    (setting.interchangeable, setting.shouldStop) = (check.symmetry, plan.shouldStop)
+    (setting.properties, setting.prefixGoals) = (plan.checked, plan.goals)
+    setting.hasPrefix = !check.prefix.isEmpty
+    setting.stepMonitor = plan.spec.flatMap { try? MappingMonitor($0, $1, unwrap: unwrap) }
+    let groups = scenario.activeClientGroups
+    // A client's pause decides which operations overlap. Its load already limits how often it ends.
+    if groups.contains(where: { $0.load.model == .closed }) {
+      setting.bounds.freeTimers = N.S.Timer.labels.firstIndex(of: "think").map { [UInt8($0)] } ?? []
+    }
+    setting.requestTimer = due
+    for group in groups where group.load.model == .open && due != nil {
+      setting.requests += group.nodes.map {
+        .init($0, count: group.load.commands.map { UInt64($0) })
+      }
+    }
+    if setting.requests.isEmpty { setting.bounds.requests = 0 }
+    return setting
+  }
+}
