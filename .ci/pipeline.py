@@ -9,6 +9,9 @@ import json, re, subprocess, sys, tempfile
 nocturne, seconds = sys.argv[1], int(sys.argv[2])
 # For each scenario and case with a proof: a property, and the mutants that violate it there.
 PROOFS = {
+    ("noc-pipeline-large", "forging-primary"): {"Agreement": "quorumOffByOne skipVoteSignature acceptsTwoDigests"},
+    ("noc-pipeline-large", "forging-backup"): {"S2": "showBeforeDurable", "S4": "appliesWhenProposing"},
+    ("noc-pipeline-large", "two-commands"): {"S1": "frozenSequence", "S2": "showBeforeDurable", "L2": "rawBatchTime"},
     ("noc-pipeline-large", "byzantine-primary"): {"Agreement": "quorumOffByOne"},
     ("noc-pipeline-large", "view-change"): {"S2": "showBeforeDurable"},
     ("noc-pipeline", "one-view"): {"S2": "showBeforeDurable"},
@@ -21,6 +24,7 @@ PROOFS = {
     ("noc-operators", "two-commands"): {"S1": "frozenSequence", "S2": "showBeforeDurable", "S3": "skipDeliveryOrder", "L2": "rawBatchTime"},
     ("noc-operators", "lost-message"): {"L1": "neverRetry"},
     ("noc-operators", "meddler"): {"I5": "servesObservers"},
+    ("noc-operators", "teleport"): {"I1": "movesBeforeCheck"},
     ("noc-operators", "teleport-crash"): {"I1": "movesBeforeCheck"},
     ("noc-operators", "two-candidates"): {"S5": "carriesLowestView", "I3": "prefersOwnBatch"},
     ("noc-operators", "mode-change"): {"NoFlap": "noHold"},
@@ -28,6 +32,8 @@ PROOFS = {
     ("noc-operators", "halt-and-resume"): {"I4": "resumesFromGenesis"},
     ("noc-operators", "three-governors"): {"I4": "resumesFromGenesis"},
 }
+# These options find a deep fork sooner. They only leave out the runs in which two nodes take a step.
+NARROWED = {"acceptsTwoDigests": ["--set", "check.prefix=[crash: replica 3, crash: observer 0]", "--reduce", "none"]}
 
 
 def check(scenario, case, *words):
@@ -42,9 +48,9 @@ def refute(scenario, case, name, mutant):
     """Returns the mutant with the length of its shortest counterexample."""
     with tempfile.TemporaryDirectory() as folder:
         saved = f"{folder}/run.yaml"
-        found = check(scenario, case, "--set", f"mutant={mutant}", "--property", name, "--no-expect", "--save", saved)
+        found = check(scenario, case, "--set", f"mutant={mutant}", "--property", name, "--no-expect", "--save", saved, *NARROWED.get(mutant, []))
         if found["exit"] == 1 and subprocess.run([nocturne, "run", saved, "--out", folder], capture_output=True).returncode == 0:
-            return f"`{mutant}` ({name}, {found['properties'][0]['steps']} steps)"
+            return f"`{mutant}` ({name}, {found['properties'][0]['steps']} steps{', among the runs in which replica 3 and the observer take no step' * (mutant in NARROWED)})"
     return f"`{mutant}` ({'undecided' if seconds and found['limit'] else 'FAILED'})"
 
 
@@ -78,6 +84,6 @@ A mutant is the ledger with one deliberate bug. `--set mutant=NAME` finds it wit
 repeated that run. So the proof is not vacuous. For the other mutants, see [mutants](mutants.md).
 {"".join(sections)}"""
 print(text, end="", file=sys.stderr if seconds else open("results/pipeline.md", "w"), flush=True)
-mutants = len(re.findall(r" steps\)", text))
+mutants = len(re.findall(r" steps[,)]", text))
 print(f"{len(sections)} proofs, {mutants} mutants refuted; {text.count('undecided')} undecided, {text.count('FAILED')} failed")
 sys.exit("FAILED" in text)

@@ -31,7 +31,7 @@ adversaries = [
     (f"{stable} n=3", "replica 2", "SLOTS, OUTCOME"),
 ]
 settings += [
-    (setting, f"check.byzantine={{nodes: {node}, closure: {{types: [{types}]}}}}") for setting, node, types in adversaries
+    (setting, f"check.byzantine={{nodes: {node}, closure: {{types: [{types}], slots: 1, values: 2}}}}") for setting, node, types in adversaries
 ]
 listing = json.loads(subprocess.run([nocturne, "list", "--json"], capture_output=True, text=True).stdout)
 mutants = [None] + [each["name"] for each in listing["mutants"] if each["system"] == "nocturne"]

@@ -36,7 +36,7 @@ check:
   clock: frozen
   views: 1
   timers: 0
-  byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, COMMIT, REPLY], slots: 1}}
+  byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, COMMIT, REPLY], slots: 1, values: 2}}
 
 cases:
   - name: byzantine-primary

@@ -82,13 +82,13 @@ cases:
     set:
       unsafe: true
       check.timers: {cut: 1}
-      check.byzantine: {nodes: node 2, closure: {types: [PUSH, PROOF, CUTS], perTypeViewSlot: 1, slots: 1, relay: false}}
+      check.byzantine: {nodes: node 2, closure: {types: [PUSH, PROOF, CUTS], perTypeViewSlot: 1, slots: 1, values: 2, relay: false}}
       # No correct node issues an intent here, so any intent in the name of one would violate M9.
       check.expect: {M1: holds, M2: holds, M6: holds, M8: holds, M9: vacuous, NoFalseConviction: holds}
   - name: signatures
     set:
       unsafe: true
-      check.byzantine: {nodes: node 2, closure: {types: [PUSH], slots: 2}}
+      check.byzantine: {nodes: node 2, closure: {types: [PUSH], slots: 2, values: 2}}
       check.with: {variant: {signatures: published}, properties: [M9]}
       check.expect: {M9: violated, Spec:MtorOrder: violated}
   - name: equivocation
@@ -96,7 +96,7 @@ cases:
       unsafe: true
       check.timers: {cut: 1}
       check.heals: true
-      check.byzantine: {nodes: node 2, closure: {types: [PUSH], perTypeViewSlot: 1, slots: 1, relay: false}}
+      check.byzantine: {nodes: node 2, closure: {types: [PUSH], perTypeViewSlot: 1, slots: 1, values: 2, relay: false}}
       check.with: {variant: {equivocation: published}, properties: [M8]}
       check.expect: {M8: violated}
 
@@ -107,12 +107,12 @@ cases:
       check.with: {f: 1, quorum: 3, topology: tree, unsafe: true, properties: [M1, M6, M12]}
       check.timers: 0
       check.views: 1
-      check.byzantine: {nodes: node 0, closure: {types: [PREPREPARE, COMMIT], perTypeViewSlot: 1, slots: 1, relay: false}}
+      check.byzantine: {nodes: node 0, closure: {types: [PREPREPARE, COMMIT], perTypeViewSlot: 1, slots: 1, values: 2, relay: false}}
       check.expect: {M1: holds, M6: holds, M12: holds}
   - name: quorumOffByOne
     set:
       check.with: {f: 1, quorum: 3, topology: tree, unsafe: true, mutant: quorumOffByOne, properties: [M1]}
       check.timers: 0
       check.views: 1
-      check.byzantine: {nodes: node 0, closure: {types: [PREPREPARE, COMMIT], perTypeViewSlot: 1, slots: 1, relay: false}}
+      check.byzantine: {nodes: node 0, closure: {types: [PREPREPARE, COMMIT], perTypeViewSlot: 1, slots: 1, values: 2, relay: false}}
       check.expect: {M1: violated, Spec:MtorOrder: violated}

@@ -19,7 +19,7 @@ let:
   twoCommands: {count: 1, lanes: 2, load: {model: closed, commands: 2, outstanding: 2}}
   # For a case whose liveness search would be too large.
   safety: [Agreement, Validity, Integrity, OutcomeUnique, Durability, MonotoneFinality, S1, S2, S2f, S3, S4, I2, I5, ObservedDurable]
-  meddler: [{nodes: observer 0, behaviours: [meddle]}]
+  meddler: [{nodes: observer 0, behaviours: [meddle]}, {nodes: replica 3, behaviours: [silent]}]
   # One failed write degrades a replica. Two ticks later it may verify, and after two more it may return.
   modes:
     {modes: true, degradeAt: 3, recoverAt: 0, healthWindow: 1, hold: 2, recoverAfter: 1, normalAfter: 1, window: 8, checkpoint: 8}
@@ -48,12 +48,12 @@ let:
     - crash: client 0
     - crash: client 1
 
-  # Three replicas with quorums of two cannot tolerate this primary.
-  equivocation: [{nodes: replica 0, behaviours: [{kind: equivocatePrePrepare, side: replica 2}, doubleCommit]}]
+  # Four replicas cannot tolerate this primary and its accomplice.
+  equivocation: [{nodes: [replica 0, replica 3], behaviours: [{kind: equivocatePrePrepare, side: replica 2}, doublePrepare, doubleCommit]}]
   fork:
     # Slot 1 is uncontested: replica 2 misses the other proposal, and fetches the slot.
     - client: client 0
-    - run: {to: [replicas 0..1, client 0]}
+    - run: {to: [replicas 0..1, replica 3, client 0]}
     - lose: {to: replica 2, except: [ANCHOR]}
     - run: {timers: [resend], until: "exec(replica: 2, slot: 1)"}
     - run: {}
@@ -61,7 +61,8 @@ let:
     - client: client 0
     - run: {except: [ANCHOR]}
     - crash: replica 0
-    - lose: {from: replica 0}
+    - crash: replica 3
+    - lose: {from: [replica 0, replica 3]}
 
 cases:
   # One command from the client through all five operators, to a subscriber and an observer. One backup is silent.
@@ -104,7 +105,7 @@ cases:
       check.with: {mutant: appliesWhenProposing}
       check.expect: {I2: violated}
 
-  # Two commands of one session at once, in a slot each.
+  # Two commands of one session at once, in a slot each. 'noc-pipeline-large' has four replicas, without liveness.
   - name: two-commands
     set:
       parameters: $session
@@ -139,7 +140,7 @@ cases:
       check.with: {mutant: rawBatchTime}
       check.expect: {L2: violated}
 
-  # Any one message is lost. The nodes resend after GST.
+  # Any one message is lost. The nodes resend after GST. 'noc-pipeline' has the same case with four replicas.
   - name: lost-message
     set:
       check.budgets: {drop: 1}
@@ -153,21 +154,41 @@ cases:
       check.with: {mutant: neverRetry}
       check.expect: {L1: violated}
 
-  # A Byzantine observer answers each status with a request.
+  # A Byzantine observer answers each status with a request. One backup is silent.
   - name: meddler
     set:
+      n: 4
+      f: 1
       parameters: {observers: 1}
       byzantine: $meddler
-      check.expect: {I5: holds, L1: holds}
+      check.network: fifo
+      check.reduce: por
+      check.with: {properties: [I5, Agreement, S1, S2]}
+      check.expect: {I5: holds}
   - name: servesObservers
     set:
+      n: 4
+      f: 1
       parameters: {observers: 1}
       byzantine: $meddler
+      check.network: fifo
       properties: [I5]
       check.with: {mutant: servesObservers}
       check.expect: {I5: violated}
 
-  # Two clients teleport the same object, and the replica crashes at any moment.
+  # Two clients teleport the same object. One backup is silent.
+  - name: teleport
+    set:
+      n: 4
+      f: 1
+      clients.count: 2
+      parameters: {objects: 1}
+      check.byzantine: $silentBackup
+      check.network: fifo
+      check.reduce: por
+      check.with: {properties: [I1, Conservation, NoDoubleTeleport, Agreement, S1, S2]}
+      check.expect: {I1: holds, Conservation: holds, NoDoubleTeleport: holds}
+  # The same with one replica, which crashes at any moment.
   - name: teleport-crash
     set:
       clients.count: 2
@@ -256,11 +277,11 @@ cases:
         with: {properties: [ModeAuthority, NoFlap, NeverReturns, Agreement, S1, S2]}
         expect: {ModeAuthority: holds, NoFlap: holds, NeverReturns: violated, distinct: above 1}
 
-  # The replicas find the fork and halt. The governor removes the primary, and the second command gets its outcome.
+  # The replicas find the fork and halt. The governor removes the culprits, and the second command gets its outcome.
   - name: halt-and-resume
     set:
-      n: 3
-      quorum: 2
+      n: 4
+      f: 1
       unsafe: true
       parameters: {governors: 1, window: 8, checkpoint: 8}
       clients.load: {rate: 1/s, commands: 2}
@@ -271,8 +292,8 @@ cases:
       check.expect: {I4: holds, HaltSpreads: holds, Accountable: holds, EpochUnique: holds, L1: holds, Resumes: holds}
   - name: resumesFromGenesis
     set:
-      n: 3
-      quorum: 2
+      n: 4
+      f: 1
       unsafe: true
       parameters: {governors: 1, window: 8, checkpoint: 8}
       clients.load: {rate: 1/s, commands: 2}
@@ -281,16 +302,16 @@ cases:
       properties: [I4]
       check.with: {mutant: resumesFromGenesis}
       check.expect: {I4: violated}
-  # Two of three governors must sign.
+  # Two of three governors must sign, and any one message is lost.
   - name: three-governors
     set:
-      n: 3
-      quorum: 2
+      n: 4
+      f: 1
       unsafe: true
       parameters: {governors: 3, window: 8, checkpoint: 8}
       clients.load: {rate: 1/s, commands: 2}
       byzantine: $equivocation
-      check: {commands: 0, clock: frozen, prefix: $fork, timers: {review: 1}, heals: true, network: fifo}
+      check: {commands: 0, clock: frozen, prefix: $fork, timers: {review: 1}, heals: true, network: fifo, budgets: {drop: 1}}
       properties: [I4, HaltSpreads, Accountable, EpochUnique, L1, Resumes]
       formulas: {Resumes: "forall r: G (halted(replica: r) -> F member(replica: r, epoch: 1))"}
       check.expect: {I4: holds, HaltSpreads: holds, Accountable: holds, EpochUnique: holds, L1: holds, Resumes: holds}

@@ -1,7 +1,6 @@
 name: noc-pipeline-large
 about: >-
-  The long searches of the pipeline. Each is a proof within its bounds, and takes up to a minute. Backups time out
-  once, and never in the last view.
+  The long searches of the pipeline, with four replicas. Each is a proof within its bounds, and takes about a minute or less.
 system: nocturne
 n: 4
 f: 1
@@ -17,8 +16,12 @@ check:
   clock: frozen
   reduce: por
 
+let:
+  operators: {domains: 2, sessions: 2, coherence: true, subscribers: 1, observers: 1, window: 8, checkpoint: 8}
+  safety: [Agreement, Validity, Integrity, OutcomeUnique, Durability, MonotoneFinality, S1, S2, S2f, S3, S4, I2, ObservedDurable]
+
 cases:
-  # The primary is silent, and the second view completes the command.
+  # The primary is silent, and the second view completes the command. Backups time out once, and never in the last view.
   - name: view-change
     set:
       check.byzantine: {nodes: replica 0, closure: {perTypeViewSlot: 0}}
@@ -28,12 +31,35 @@ cases:
   - name: byzantine-primary
     set:
       properties: [Agreement, Validity, Integrity, OutcomeUnique, Durability, SummaryRate, S1, S2, S2f, S3, S4]
-      expect: {Agreement: holds}
       check.views: 1
       check.timers: 0
-      check.byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, COMMIT], slots: 1, perTypeViewSlot: 1, relay: false}}
+      check.byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, COMMIT], slots: 1, values: 2, perTypeViewSlot: 1, relay: false}}
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds}
+  # One command through all five operators. The primary sends each backup rival proposals and any COMMITs, also in the names of others.
+  - name: forging-primary
+    set:
+      parameters: $operators
+      check: {commands: 0, views: 1, timers: 0, clock: frozen, network: fifo, reduce: por}
+      check.with: {properties: $safety}
+      check.byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, COMMIT], slots: 1, values: 2, relay: false}}
+      check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, S3: holds, S4: holds, I2: holds, ObservedDurable: holds}
+  # The same with a backup, which votes for the batch at any moment, or never, and differently towards each replica.
+  - name: forging-backup
+    set:
+      parameters: $operators
+      check: {commands: 0, views: 1, timers: 0, clock: frozen, network: fifo, reduce: por}
+      check.with: {properties: $safety}
+      check.byzantine: {nodes: replica 3, closure: {types: [PREPARE, COMMIT], slots: 1, values: 1, relay: false}}
+      check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, S3: holds, S4: holds, I2: holds, ObservedDurable: holds}
+  # Two commands of one session at once, in a slot each. One backup is silent.
+  - name: two-commands
+    set:
+      parameters: {batch: 1, subscribers: 1, window: 8, checkpoint: 8}
+      clients: {count: 1, lanes: 2, load: {model: closed, commands: 2, outstanding: 2}}
+      check: {commands: 0, views: 1, timers: 0, clock: frozen, network: fifo, reduce: por}
+      check.with: {properties: [Agreement, Integrity, S1, S2, S2f, S3, L2]}
+      check.byzantine: {nodes: replica 3, closure: {perTypeViewSlot: 0}}
+      check.expect: {S1: holds, S2: holds, S3: holds, L2: holds}
 
 expect:
   Agreement: holds
-  L1: holds

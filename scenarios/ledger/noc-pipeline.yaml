@@ -38,7 +38,7 @@ cases:
       unsafe: true
       properties: [Agreement]
       expect: {Agreement: holds}
-      check.byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, COMMIT], slots: 1, perTypeViewSlot: 1, relay: false}}
+      check.byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, COMMIT], slots: 1, values: 2, perTypeViewSlot: 1, relay: false}}
       check.expect: {Agreement: violated}
   # A single replica that forgets its votes after every slot crashes at any moment. Its client asks again once, which may be too
   # early.

@@ -36,8 +36,6 @@ cases:
       # The client retries for ever. The load must end, or the limit on commands would cut every run.
       check:
         with: {n: 2, f: 0, clients: {count: 1, load: {model: closed, commands: 1}}, crashes: [], properties: [L1]}
-        # In a bag, the retries would pile up at the dead gateway, and no state would repeat.
-        network: set
         clock: frozen
         heals: true
         timers: {finalise: 1, retry: 1}

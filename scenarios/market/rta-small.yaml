@@ -8,6 +8,8 @@ clients: {mix: {chat: 1}, load: {commands: 1, start: 100 ms}}
 links:
   default: {delay: 1 ms}
 duration: 2 s
+# 'check' cannot measure a deadline. Ends is R5 without one.
+formulas: {Ends: "forall q: G (submitted(task: q) -> F ended(task: q))"}
 check:
   # The workers are attested first.
   prefix: [{run: {}}]
@@ -16,7 +18,8 @@ check:
   timers: 0
 
 let:
-  withoutDeadline: {crashes: [], properties: [R1, R2, R3, R5, R6, R7, R10, R11], expect: {}}
+  untimed: {properties: [R1, R2, R3, Ends, R6, R7, R10, R11]}
+  withoutDeadline: {crashes: [], properties: [R1, R2, R3, Ends, R6, R7, R10, R11], expect: {}}
 
 cases:
   # The first lease may expire at any moment, and the task moves to the second worker.
@@ -24,7 +27,8 @@ cases:
     set:
       check.timers: {deadline: 4}
       check.heals: true
-      check.expect: {R1: holds, R2: holds, R3: holds, R5: holds, R6: holds, R7: holds, R10: holds, R11: holds}
+      check.with: $untimed
+      check.expect: {R1: holds, R2: holds, R3: holds, Ends: holds, R6: holds, R7: holds, R10: holds, R11: holds}
   - name: leases-published
     set:
       variant: {leases: published}
@@ -38,6 +42,7 @@ cases:
       parameters.workers: 1
       parameters.relays: 2
       byzantine: [{nodes: relay 0, behaviours: [interceptHandshake, impersonateWorkers]}]
+      check.with: $untimed
       check.expect: {R7: holds, R11: holds}
   - name: handshake-published
     set:
@@ -66,7 +71,8 @@ cases:
       parameters.highestLimit: 150k
       clients: {lanes: 2, mix: {chat: 1}, load: {pattern: burst, burst: 2, commands: 2, start: 100 ms}}
       check.commands: 2
-      check.expect: {R1: holds, R5: holds}
+      check.with: $untimed
+      check.expect: {R1: holds, Ends: holds}
   - name: escrow-published
     set:
       variant: {escrow: published}
@@ -108,4 +114,5 @@ cases:
       byzantine: [{nodes: worker 0, behaviours: [forgeResults]}]
       check.timers: {deadline: 1}
       check.heals: true
+      check.with: {properties: [R1, R2, R3, Ends, R6, R7, R10, R11, FairSlashing]}
       check.expect: {R1: holds, FairSlashing: holds}

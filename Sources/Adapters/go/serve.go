@@ -94,6 +94,9 @@ func (s *server) answer(b []byte, in *line) (reply []byte) {
 			fmt.Fprintf(s.log, "panic: %v\n%s", cause, debug.Stack())
 			delete(s.instances, in.ID)
 			reply = appendString(append(b, `,"panic":`...), fmt.Sprint(cause))
+			if in.Describe && !s.readClock {
+				reply = append(reply, `,"readClock":false`...)
+			}
 		}
 	}()
 	switch in.In {

@@ -52,6 +52,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   /// The results by snapshot and input. Table 0 has the steps that do not depend on the time, and
   /// table `tick + 1` has the others.
   var resultCache = [LookupTable<UInt64, IndexRange>()]
+  var scratch = ScratchNode<N>(nil, snapshot: nil)
   var sentMessages: [SentMessage] = []
   var moves: [Move]
   var moveCache = LookupTable<UInt64, MoveRange>()
@@ -61,6 +62,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   var record = SearchRecord()
   /// The number of events whose results are missing, because the time has run out.
   var interruptions = 0
+  private var pollsAfterStop: Int
   var valueNamer = MessageFieldFormatter()
 
   init(_ setting: ClusterSetting<N>, _ actionTable: ActionTable) {
@@ -69,7 +71,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     routes = TwinsRouting(originalCount: setting.cluster.members.count, twins: setting.twins)
     (bounds, views, byzantineNodes) = (setting.bounds, setting.views, setting.byzantineIndices)
     (evaluatePropositions, shouldStop) = (setting.evaluatePropositions, setting.shouldStop)
-    isFair = setting.isFair
+    (isFair, pollsAfterStop) = (setting.isFair, setting.pollsAfterStop)
     symmetry = SymmetryTables(Permutations(of: setting.interchangeable, among: nodes.count))
     let correct = NodeSet(nodes.indices).subtracting(byzantineNodes)
     monitors = MonitorStates(setting.properties, correct: correct, keepsLetters: setting.isFair)
@@ -94,7 +96,10 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
 
   /// Whether the time has run out. The core then computes no further moves.
   func mustStop() -> Bool {
-    if !record.isStopped, shouldStop() { record.isStopped = true }
+    if !record.isStopped, shouldStop() {
+      record.isStopped = pollsAfterStop == 0
+      pollsAfterStop -= 1
+    }
     return record.isStopped
   }
 
@@ -138,7 +143,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     return SnapshotSummary(
       nodeIndex: Int(snapshot.nodeIndex), isUp: snapshot.node != nil,
       mayCrash: bounds.crashes > 0 && bounds.crashing?.contains(id) ?? true,
-      timerBudgets: snapshot.timerBudgets,
+      mayStart: snapshot.mayStart, timerBudgets: snapshot.timerBudgets,
       isInLastView: view.map { $0 >= (bounds.views ?? .max) - 1 } ?? false,
       hasRequest: snapshot.requestsLeft != 0, receivedForgeries: snapshot.receivedForgeries,
       pendingWrites: snapshot.stores.map { $0.pending.first?.ticket })

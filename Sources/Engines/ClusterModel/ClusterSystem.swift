@@ -128,26 +128,26 @@ public struct ClusterSystem: CompiledModel {
   /// Fingerprints the interned values, so that the result does not depend on their IDs.
   @inline(__always)
   public mutating func fingerprint(of row: Span<UInt32>) -> UInt64 {
-    let sum = UInt64(row[sumWord + 1]) << 32 | UInt64(row[sumWord])
+    var sum = UInt64(row[sumWord + 1]) << 32 | UInt64(row[sumWord])
+    if stabilises { sum &+= ~progressAfterGST(in: row).stableHash }
     return (sum &+ UInt64(row[budgetWord]).stableHash).stableHash
   }
 
   public mutating func fingerprint128(of row: Span<UInt32>) -> Fingerprint128 {
     refreshCacheIfStale(row)
     var high = UInt64(row[budgetWord]) &* 0xD134_2543_DE82_EF95
-    var low = fingerprint(of: row)
+    let low = fingerprint(of: row)
     high &+= cache.monitorKeys[Int(row[monitorWord])].high
     high &+= cache.environmentKeys[environment(of: row)].high
     for nodeIndex in 0..<nodeCount { high &+= cache.localKeys[Int(row[nodeIndex])].high }
-    if stabilises {
-      let progress = (UInt64(row[width - 2]) << 32 | UInt64(row[width - 1])).stableHash
-      (high, low) = (high &+ progress, (low ^ progress).stableHash)
-    }
+    if stabilises { high &+= progressAfterGST(in: row).stableHash }
     return Fingerprint128(high: (high ^ 0x9E37_79B9_7F4A_7C15).stableHash, low: low)
   }
 
   /// Encodes the interning tables, the vacuity flags and the limits that were reached.
-  public mutating func encodeCheckpointData() -> [UInt8] { core.encodeTables() }
+  public mutating func encodeCheckpointData() -> [UInt8]? {
+    record.isStopped ? nil : core.encodeTables()
+  }
 
   public mutating func restoreCheckpointData(_ bytes: [UInt8]) -> Bool {
     defer { refreshCache() }

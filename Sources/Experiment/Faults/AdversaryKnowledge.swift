@@ -22,6 +22,8 @@ public struct AdversaryKnowledge<S: System>: Sendable {
   public var views: UInt32?
   /// The last slot that the scenario lets the adversary use; nil if it is not set.
   public var lastSlot: UInt64?
+  /// How many values to try for a field that could have any, such as a time. At least 1.
+  public var values = AdversaryBounds().values
 
   public init(
     _ messages: [S.Message], colluders: NodeSet, views: UInt32? = nil, lastSlot: UInt64? = nil
@@ -43,8 +45,15 @@ public struct Forgeries<S: System>: Sendable {
   public var omitsLaterViews = false
   /// Whether the node could also forge messages for later slots.
   public var omitsLaterSlots = false
+  /// Whether a field could have more than ``AdversaryKnowledge/values`` values.
+  public var omitsOtherValues = false
   /// Any other omission, as a clause such as "there are more than 3 commands to combine".
   public var omission: String?
+  /// The number of different things that the node can use, such as signatures; nil if unknown.
+  ///
+  /// A search forgets a message that changes neither this number nor the lists, which saves states.
+  /// So the number must grow with each message that could ever allow a further forgery.
+  public var knownPartCount: Int?
 
   public init(_ messages: [S.Message] = [], badlySigned: [S.Message] = []) {
     (self.messages, self.badlySigned) = (messages, badlySigned)

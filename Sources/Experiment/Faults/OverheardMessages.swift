@@ -13,7 +13,7 @@ public struct OverheardMessages<S: System>: Canonical {
   public init() {}
 
   /// The messages, in the order of their canonical bytes.
-  var messages: [S.Message] { Self.sortedWithoutRepeats(recent) }
+  var messages: [S.Message] { recent.distinct() }
 
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func record(_ input: Input<S>, at me: NodeID) {
@@ -22,13 +22,15 @@ public struct OverheardMessages<S: System>: Canonical {
     recent.append(message)
     if recent.count > Self.limit { recent.removeFirst() } else { recent = messages }
   }
+}
 
-  /// Returns each message once, in the order of the canonical bytes.
+extension Array where Element: Canonical {
+  /// Each element once, sorted by its encoding. The result does not depend on the array's order.
   @_semantics("optimize.sil.specialize.generic.never")
-  package static func sortedWithoutRepeats(_ messages: [S.Message]) -> [S.Message] {
-    let sorted = messages.map { (bytes: $0.canonicalBytes, message: $0) }
+  public func distinct() -> [Element] {
+    let sorted = map { (bytes: $0.canonicalBytes, value: $0) }
       .sorted { $0.bytes.lexicographicallyPrecedes($1.bytes) }
-    return sorted.indices.filter { $0 == 0 || sorted[$0 - 1].bytes != sorted[$0].bytes }
-      .map { sorted[$0].message }
+    return sorted.indices.filter { $0 == 0 || sorted[$0].bytes != sorted[$0 - 1].bytes }
+      .map { sorted[$0].value }
   }
 }

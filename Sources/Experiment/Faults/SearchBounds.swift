@@ -30,6 +30,8 @@ public struct AdversaryBounds: Hashable, Sendable {
   public var types: [UInt8]?
   /// The last slot for which they send messages; nil for no limit.
   public var lastSlot: UInt64?
+  /// How many values they try for a field that could have any, such as a time.
+  public var values = 2
   /// The most steps that their honest code takes after its start.
   public var honestSteps = 24
   /// Whether they pass on the messages that they receive.

@@ -6,7 +6,8 @@ public import Machine
 ///
 /// The Byzantine replicas pool the votes and certificates that are sent to them, and add their own
 /// votes. With each certificate that this yields, a replica may send anyone the messages that you
-/// list. It also tries them with invalid certificates.
+/// list. It also tries them with invalid certificates: one vote short of a quorum, or with only its
+/// own signature, once or in every name.
 public protocol CertificateForging: Forging {
   /// The body of a vote.
   associatedtype VoteBody: Signable
@@ -41,7 +42,7 @@ extension CertificateForging {
     let colluders = knowledge.colluders.intersection(validators.all)
     var votes = overheardVotes(in: knowledge.messages, &context)
     var (bodies, next) = (votes.tallies.map(\.body), 0)
-    var listed = 0
+    var (listed, invalid) = (0, [QuorumCertificate<VoteBody>]())
     // A quorum of colluders certifies its own votes, and each certificate may allow more votes.
     while true {
       if colluders.count >= validators.quorum {
@@ -58,20 +59,28 @@ extension CertificateForging {
         let vote = Signed(body: body, signature: context.sign(body, VoteBody.tag, as: colluder))
         _ = votes.add(vote, from: colluder, among: validators, &context)
       }
-      for quorum in votes[body]?.signatures.elements.subsets(ofSize: validators.quorum) ?? [] {
+      for signers in [validators.quorum, validators.quorum - 1].flatMap(
+        (votes[body]?.signatures.elements ?? []).subsets(ofSize:))
+      {
         var certificate = QuorumCertificate(body)
-        for vote in quorum { certificate.signatures[vote.key] = vote.value }
-        forgeries.messages += messages(using: certificate, from: knowledge, &context)
+        for vote in signers { certificate.signatures[vote.key] = vote.value }
+        if signers.count == validators.quorum {
+          forgeries.messages += messages(using: certificate, from: knowledge, &context)
+        } else {
+          invalid.append(certificate)
+        }
       }
     }
-    // An invalid certificate has only this replica's signature: once, or in every name.
     for vote in ownVotes.distinct() {
       for signers in [[context.me], validators.all] {
         var certificate = QuorumCertificate(vote.body)
         for signer in signers { certificate.signatures[signer] = vote.signature }
-        forgeries.badlySigned += messages(using: certificate, from: knowledge, &context).filter {
-          Self.certificates(in: $0).contains(certificate)
-        }
+        invalid.append(certificate)
+      }
+    }
+    for certificate in invalid.distinct() {
+      forgeries.badlySigned += messages(using: certificate, from: knowledge, &context).filter {
+        Self.certificates(in: $0).contains(certificate)
       }
     }
     forgeries.messages = forgeries.messages.distinct()
@@ -108,15 +117,5 @@ extension Array {
   /// All sequences of at most two different elements, beginning with the empty one.
   public var sequencesOfUpToTwo: [[Element]] {
     [[]] + map { [$0] } + subsets(ofSize: 2).flatMap { [$0, $0.reversed()] }
-  }
-}
-
-extension Array where Element: Canonical {
-  /// Each element once, sorted by its encoding. The result does not depend on the array's order.
-  public func distinct() -> [Element] {
-    let sorted = map { (bytes: $0.canonicalBytes, value: $0) }
-      .sorted { $0.bytes.lexicographicallyPrecedes($1.bytes) }
-    return sorted.indices.filter { $0 == 0 || sorted[$0].bytes != sorted[$0 - 1].bytes }
-      .map { sorted[$0].value }
   }
 }

@@ -75,7 +75,7 @@ struct AnyModel: CompiledModel {
     model.fairActions(enabledIn: row, taken: taken)
   }
 
-  mutating func encodeCheckpointData() -> [UInt8] { model.encodeCheckpointData() }
+  mutating func encodeCheckpointData() -> [UInt8]? { model.encodeCheckpointData() }
   mutating func restoreCheckpointData(_ bytes: [UInt8]) -> Bool {
     model.restoreCheckpointData(bytes)
   }

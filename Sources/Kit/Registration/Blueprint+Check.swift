@@ -15,8 +15,12 @@ public struct UnsupportedField: Error, Hashable, Sendable {
   /// The field's path, such as `check.clock`.
   public let field: String
   public let reason: String
+  /// What to do about it.
+  public let hint: String
 
-  init(_ field: String, _ reason: String) { (self.field, self.reason) = (field, reason) }
+  init(_ field: String, _ reason: String, hint: String? = nil) {
+    (self.field, self.reason, self.hint) = (field, reason, hint ?? "see the field '\(field)'")
+  }
 }
 
 /// An error that prevents the model checking of a scenario.
@@ -90,10 +94,26 @@ extension ClusterSystem {
     result.byzantine = scenario.faultPlan.byzantine.union(check.byzantine.nodes).map(scenario.name)
     result.prefix = prefixLength.map { ($0, check.prefix.map(\.name)) }
     result.addLimits(check.describeLimits(in: record))
+    if check.budgets.crash > 0, !check.crashing.isEmpty {
+      let names = check.crashing.map(scenario.name).joined(separator: ", ")
+      result.addLimits([
+        .init(field: "check.crashing", withheld: "only \(names) can crash", hint: nil)
+      ])
+    }
     let scripts = run.paths.map { name, path, stem in
       let (steps, loopStart) = schedule(for: path, stem: stem == path.steps.count ? nil : stem)
       return ScriptedCounterexample(
         property: name, steps: steps, isLiveness: stem != nil, loopStart: loopStart)
+    }
+    // Real time would have passed before a timer fires, and a node may have read it.
+    for index in result.properties.indices
+    where result.withheld.contains(where: { $0.field == "check.clock" && $0.hint != nil })
+      && scripts.contains(where: {
+        $0.property == result.properties[index].name && $0.steps.contains(where: \.firesTimer)
+      })
+    {
+      result.properties[index].premise =
+        "a timer may fire while the clock reads 0; 'check.clock' lets time pass"
     }
     return CheckOutcome(record: result, scripts: scripts)
   }
@@ -103,7 +123,8 @@ extension Blueprint {
   /// Model checks a scenario.
   ///
   /// The first search looks for finite runs that violate a property, and gives the counts. The
-  /// second checks the formulas that also say something about infinite runs.
+  /// second checks the formulas that also say something about infinite runs. If it goes beyond
+  /// GST, a third checks the other properties there.
   @_semantics("optimize.sil.specialize.generic.never")
   func modelCheck(
     _ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest
@@ -111,7 +132,7 @@ extension Blueprint {
     var (checked, unchecked) = ([Property<N.S.Fact>](), [ModelCheckResult.CheckedProperty]())
     for name in request.properties {
       let property = searchedProperty(name, in: scenario)
-      if let reason = obstacle(toChecking: property, check) {
+      if let reason = obstacle(toChecking: property) {
         unchecked.append(
           .init(name: name, about: "", verdict: .inconclusive, expected: nil, example: nil))
         unchecked[unchecked.count - 1].premise = "it was not checked, because it " + reason
@@ -126,7 +147,7 @@ extension Blueprint {
           "properties", "there are \(checked.count), and at most 63 are checked at a time"))
     }
     if checked.isEmpty, let first = unchecked.first {
-      let reason = obstacle(toChecking: searchedProperty(first.name, in: scenario), check) ?? ""
+      let reason = obstacle(toChecking: searchedProperty(first.name, in: scenario)) ?? ""
       throw .unsupported(UnsupportedField("properties", "'\(first.name)' \(reason)"))
     }
     let outcome = try runSearches(scenario, check, request, checked)
@@ -134,12 +155,20 @@ extension Blueprint {
     let all = record.properties + unchecked
     record.properties = request.properties.compactMap { name in all.first { $0.name == name } }
     record.unchecked = unchecked.map(\.name)
-    for index in record.properties.indices
-    where checked.contains(where: {
-      $0.name == record.properties[index].name && $0.formula?.hasTimeBound == true
-    }) {
-      let earlier = record.properties[index].premise.map { $0 + "; " } ?? ""
-      record.properties[index].premise = earlier + "its deadline after GST is read as 'eventually'"
+    for (index, result) in record.properties.enumerated() {
+      guard let formula = checked.first(where: { $0.name == result.name })?.formula else {
+        continue
+      }
+      // A violation is real in both cases, but a proof would claim too much.
+      var caveats: [String] = []
+      if formula.hasTimeBound { caveats.append("its deadline after GST is read as 'eventually'") }
+      if !formula.isSafety, check.network == .set, result.verdict == .holds {
+        caveats.append("a fair 'set' network repeats each message for ever; a proof needs 'bag'")
+      }
+      if caveats.isEmpty { continue }
+      record.properties[index].premise = ((result.premise.map { [$0] } ?? []) + caveats).joined(
+        separator: "; ")
+      if result.verdict == .holds { record.properties[index].verdict = .inconclusive }
     }
     return CheckOutcome(record: record, scripts: outcome.scripts)
   }
@@ -158,25 +187,39 @@ extension Blueprint {
       return try runSingleSearch(scenario, check, later, .init(checked: temporal, isFair: true))
     }
     let first = try runSingleSearch(scenario, check, request, .init(checked: finite))
-    temporal.removeAll { property in
-      first.record.properties.contains { $0.name == property.name && $0.verdict == .violated }
+    func verdict(_ property: Property<N.S.Fact>) -> Verdict? {
+      first.record.properties.first { $0.name == property.name }?.verdict
     }
-    if temporal.isEmpty { return first }
-    if request.skipsLivenessAfterViolation,
-      first.record.properties.contains(where: { $0.verdict == .violated })
+    temporal.removeAll { verdict($0) == .violated }
+    // The steps after GST must be safe too. There are some only if a timer was withheld.
+    let hasGST =
+      check.stabilises
+      && first.record.withheld.contains { ["check.timers", "check.views"].contains($0.field) }
+    let safety = finite.filter { property in
+      hasGST && [.holds, .vacuous].contains(verdict(property))
+        && !temporal.contains { $0.name == property.name }
+    }
+    if request.skipsLivenessAfterViolation, finite.contains(where: { verdict($0) == .violated }),
+      !(temporal + safety).isEmpty
     {
       var record = first.record
       (record.isComplete, record.specs) = (false, [])
-      record.properties = temporal.map {
+      record.properties = (temporal + safety).map {
         .init(name: $0.name, about: "", verdict: .inconclusive, expected: nil, example: nil)
       }
       return first.merged(
         with: CheckOutcome(record: record, scripts: []), inOrder: request.properties)
     }
     (later.options.checkpoints, later.options.spill) = (nil, nil)
-    return first.merged(
-      with: try runSingleSearch(scenario, check, later, .init(checked: temporal, isFair: true)),
-      inOrder: request.properties)
+    var outcome = first
+    for plan in [
+      SearchPlan(checked: temporal, isFair: true),
+      SearchPlan(checked: safety, awaited: temporal, isFair: true),
+    ] where !plan.checked.isEmpty {
+      outcome = outcome.merged(
+        with: try runSingleSearch(scenario, check, later, plan), inOrder: request.properties)
+    }
+    return outcome
   }
 
   /// Searches for violations of the plan's properties, or for a step that `spec` does not allow.
@@ -190,9 +233,10 @@ extension Blueprint {
     }
     var (request, plan) = (request, plan)
     request.properties = spec.map { [$0.property] } ?? plan.checked.map(\.name)
-    // A checkpoint must not hold a state whose successors are missing.
-    if request.options.checkpoints == nil { plan.shouldStop = request.options.limits.shouldStop }
-    let temporal = (plan.isFair ? plan.checked : []).compactMap { property in
+    plan.shouldStop = request.options.limits.shouldStop
+    plan.savesCheckpoints = request.options.checkpoints != nil
+    let temporal = (plan.isFair && plan.awaited == nil ? plan.checked : []).compactMap {
+      property in
       property.formula.map(\.instanceFormula).map { TemporalProperty(property.name, $0, in: $1) }
     }
     var system = try makeTransitionSystem(
@@ -208,7 +252,12 @@ extension Blueprint {
       return try system.runModelCheck(request, temporal: temporal, scenario, check)
     } catch {
       if case .unsound(let why) = error, system.asymmetry != nil {
-        throw .unsupported(UnsupportedField("check.symmetry", why))
+        throw .unsupported(
+          UnsupportedField(
+            "check.symmetry", why,
+            hint:
+              "after their IDs are swapped, their steps must be the same; or leave out the reduction"
+          ))
       }
       throw .engine(error)
     }
@@ -222,16 +271,12 @@ extension Blueprint {
   }
 
   /// Says why a property cannot be checked, as the rest of a sentence that begins with its name.
-  private func obstacle(toChecking property: Property<N.S.Fact>?, _ check: CheckSettings) -> String?
-  {
+  private func obstacle(toChecking property: Property<N.S.Fact>?) -> String? {
     guard let property else { return "has no formula, so it is not explored" }
     // `within` stands for "eventually, once the network is stable". Other bounds are figures.
     if property.formula?.hasTimeBound(otherThan: "within") == true {
       return
         "has a time bound, but a search lets a message take any time; use 'run', or a formula without the bound"
-    }
-    if property.formula?.isSafety == false, check.network == .set, check.budgets.drop > 0 {
-      return "needs fairness, and on a fair run the network 'set' loses nothing; use 'bag'"
     }
     return nil
   }

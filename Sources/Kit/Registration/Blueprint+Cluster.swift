@@ -11,9 +11,12 @@ extension Blueprint {
   /// The task of one search.
   struct SearchPlan {
     var checked: [Property<N.S.Fact>] = []
-    /// Whether the search is for liveness.
+    /// In a search for safety after GST, the liveness properties whose obligations lead runs on.
+    var awaited: [Property<N.S.Fact>]?
+    /// Whether the search has fairness and GST, as liveness needs them.
     var isFair = false
     var shouldStop: @Sendable () -> Bool = { false }
+    var savesCheckpoints = false
     /// The formulas that end items of the prefix.
     var goals: [Property<N.S.Fact>] = []
     /// The module that the steps are checked against.
@@ -70,8 +73,15 @@ extension Blueprint {
     (setting.coalitions, setting.views) = (faults.coalitions, views)
     (setting.isFair, setting.stabilises) = (plan.isFair, check.stabilises)
     (setting.interchangeable, setting.shouldStop) = (check.symmetry, plan.shouldStop)
-    (setting.properties, setting.prefixGoals) = (plan.checked, plan.goals)
+    (setting.properties, setting.prefixGoals) = (plan.checked + (plan.awaited ?? []), plan.goals)
+    // Some tenths of a second.
+    setting.pollsAfterStop = plan.savesCheckpoints ? 20_000 : 0
     setting.hasPrefix = !check.prefix.isEmpty
+    let costs = scenario.costs + scenario.classes.flatMap(\.value.costs)
+    setting.sendingTakesTime =
+      !scenario.bandwidth.isEmpty || costs.contains { $0.value != .zero }
+      || scenario.links.contains { $0.bytesPerSecond ?? 0 > 0 }
+    setting.bounds.mayStayDown = scenario.nodesStoppedForGood
     setting.stepMonitor = plan.spec.flatMap { try? MappingMonitor($0, $1, unwrap: unwrap) }
     let groups = scenario.activeClientGroups
     // A client's pause decides which operations overlap. Its load already limits how often it ends.

@@ -41,6 +41,14 @@ extension CheckSettings {
 }
 
 extension Scenario {
+  /// The nodes that a run may crash or pause for ever.
+  var nodesStoppedForGood: NodeSet {
+    let crashed = faultPlan.crashes.filter { $0.restart == .never }.map(\.node)
+    let paused = faultPlan.pauses.filter { $0.until == .never }.map(\.node)
+    return triggers.filter { $0.fault != .isolate && $0.duration == .never }
+      .reduce(NodeSet(crashed + paused)) { $0.union($1.nodes) }
+  }
+
   /// The bounds of a search. `commands` includes closed loads, and is absent if one is unlimited.
   func reportedBounds(_ check: CheckSettings) -> [(name: String, value: Int)] {
     var bounds = check.namedBounds
@@ -59,6 +67,11 @@ extension Scenario {
       return UnsupportedField(
         "check.heals", "after GST timers fire in rounds, which needs a frozen clock")
     }
+    if check.clock != nil, check.prefix.contains(where: \.value.firesTimer) {
+      return UnsupportedField(
+        "check.prefix", "no time passes in a prefix, so its timers would fire early",
+        hint: "write 'clock: frozen', or leave the timers to the search")
+    }
     if check.clock == nil, let late = byzantine.firstIndex(where: { $0.from > .zero }) {
       return UnsupportedField(
         "byzantine.\(late).from", "the clock is frozen, so this behaviour would never begin")
@@ -66,7 +79,17 @@ extension Scenario {
     if !check.byzantine.nodes.isEmpty, !faultPlan.byzantine.isEmpty {
       return UnsupportedField(
         "check.byzantine",
-        "it has nodes under 'byzantine:' too; only one of the two can be explored")
+        "it has nodes under 'byzantine:' too; only one of the two can be explored",
+        hint: "add 'with: {byzantine: []}' under 'check:'; 'run' still uses the behaviours")
+    }
+    if check.byzantine.isActive,
+      activeClientGroups.contains(where: {
+        $0.load.model == .open && $0.nodes.contains(where: check.byzantine.nodes.contains)
+      })
+    {
+      return UnsupportedField(
+        "check.byzantine", "a Byzantine client would never send the requests of an open load",
+        hint: "give it a closed load")
     }
     if faultPlan.twins.contains(where: { $0.side == nil }) {
       return UnsupportedField("byzantine", "exploration needs a 'side' for 'twins'")
@@ -86,4 +109,18 @@ extension Scenario {
     }
     return nil
   }
+}
+
+extension PrefixStep {
+  fileprivate var firesTimer: Bool {
+    switch self {
+    case .run(_, let timers, _): !timers.isEmpty
+    case .single(let step): step.firesTimer
+    case .lose: false
+    }
+  }
+}
+
+extension Schedule.Step {
+  var firesTimer: Bool { if case .timer = action { true } else { false } }
 }

@@ -15,8 +15,9 @@ extension CheckSettings {
       if !$0.contains($1) { $0.append($1) }
     }
     return kinds.map { kind in
-      let subjects = reached.filter { $0.kind == kind }.map(\.subject).sorted()
-      let (path, withheld, line) = describe(kind, subjects)
+      let subjects = reached.filter { $0.kind == kind }.map(\.subject).filter { !$0.isEmpty }
+        .sorted()
+      let (path, withheld, line) = describe(kind, subjects, record)
       let hint =
         kind == .forge
         ? "complete the system's forgeries: 'forgeries(from:_:)', 'signableMessages', or a child's 'forge'"
@@ -27,23 +28,43 @@ extension CheckSettings {
     }
   }
 
+  /// A clock of at most 20 steps, in which the longest timer can fire twice.
+  private static func suggestedClock(for record: SearchRecord) -> String {
+    guard record.longestDelay > .zero else { return "{step: 100 ms, until: 1 s}" }
+    let longest = min(record.longestDelay.microseconds, 1 << 50)
+    let step = max(min(record.shortestDelay.microseconds, longest), (longest + 9) / 10)
+    let texts = [step, 2 * step * ((longest + step - 1) / step)].map {
+      $0.isMultiple(of: 1_000) ? "\($0 / 1_000) ms" : "\($0) us"
+    }
+    return "{step: \(texts[0]), until: \(texts[1])}"
+  }
+
   /// Returns a limit's field under `check:`, what it has withheld, and a line that states it.
-  private func describe(_ kind: ReachedLimit.Kind, _ subjects: [String])
+  private func describe(_ kind: ReachedLimit.Kind, _ subjects: [String], _ record: SearchRecord)
     -> (path: String, withheld: String, line: String)
   {
     let (closure, names) = ("byzantine.closure.\(kind)", subjects.joined(separator: ", "))
+    let noun = subjects.count == 1 ? "timer" : "timers"
     switch kind {
     case .timers:
-      let noun = subjects.count == 1 ? "timer" : "timers"
       return ("timers", "the \(noun) \(names) could have fired more often", "timers: 2")
     case .views: return ("views", "steps towards a later view were withheld", "views: 2")
     case .commands:
       return ("commands", "a client could have sent more requests", "commands: \(commands)")
     case .clock:
-      let text =
-        clock.map { "time ended at \($0.until)" } ?? "nodes read the clock, which stays at 0"
-      return ("clock", text, "clock: {step: 100 ms, until: 1 s}' or 'clock: frozen")
-    case .heals: return ("heals", "after GST, a run follows one schedule", "")
+      guard let clock else {
+        let line = "clock: \(Self.suggestedClock(for: record))' or 'clock: frozen"
+        return ("clock", "nodes read the clock, which stays at 0", line)
+      }
+      let waiting = subjects.isEmpty ? "" : ", before the \(noun) \(names) could fire"
+      return ("clock", "time ended at \(clock.until)" + waiting, "")
+    case .roundedDelay: return ("clock", "the delay of the \(noun) \(names) was rounded up", "")
+    case .unsent:
+      return (
+        "budgets.drop", "a crash loses nothing that a node still computes or sends", "drop: 1"
+      )
+    case .restart: return ("budgets.restart", "a crashed node restarts while the budget lasts", "")
+    case .heals: return ("heals", "after GST, a run follows one schedule for 6 to 24 rounds", "")
     case .perTypeViewSlot:
       guard let most = byzantine.perTypeViewSlot, most > 0 else {
         return (closure, "the Byzantine nodes are silent", "")
@@ -51,9 +72,18 @@ extension CheckSettings {
       return (closure, "a node gets at most \(most) of \(names) per view and slot", "")
     case .types: return (closure, "no \(names) was forged", "")
     case .slots: return (closure, "nothing was forged for a later slot", "slots: 2")
+    case .values:
+      let count = byzantine.values
+      return (
+        closure, "a forged field such as a time had at most \(count) of its values",
+        "values: \(count)"
+      )
     case .steps:
       let steps = byzantine.honestSteps
-      return (closure, "a Byzantine node's own code took only \(steps) steps", "steps: \(steps)")
+      return (
+        closure, "a Byzantine node's own code was stopped after \(steps) steps (fewer are faster)",
+        "steps: \(steps)"
+      )
     case .relay: return (closure, "overheard messages were not relayed", "")
     case .forge: return ("byzantine", subjects.joined(separator: "; "), "")
     }

@@ -36,8 +36,7 @@ final class InjectionSigner<N: Forging>: @unchecked Sendable {
     if adversary?.canSend(wanted, given: overheard, at: context.now) == true {
       return wanted.message
     }
-    let observed = OverheardMessages<N.S>.sortedWithoutRepeats(
-      overheard.filter { $0.sender != wanted.sender }.map(\.message))
+    let observed = overheard.filter { $0.sender != wanted.sender }.map(\.message).distinct()
     return cluster.members[Int(wanted.sender.index)].node.signedForInjection(
       wanted.message, given: observed, &context)
   }

@@ -14,7 +14,7 @@ public final class LineProcess {
   public enum Failure: Error {
     /// The child's exit code, or its negated signal. Nil if it only closed its output.
     case ended(code: Int?)
-    case timedOut
+    case timedOut(afterMicroseconds: UInt64)
     case lineTooLong
   }
 
@@ -100,7 +100,11 @@ public final class LineProcess {
   }
 
   /// Writes `line`, which is empty or ends in a newline. Returns the next line without its newline.
-  public func exchange(_ line: [UInt8], timeoutMicroseconds: UInt64) throws(Failure) -> [UInt8] {
+  ///
+  /// - Parameter shouldStop: Shortens the timeout to half a second, once it is true.
+  public func exchange(
+    _ line: [UInt8], timeoutMicroseconds: UInt64, shouldStop: () -> Bool = { false }
+  ) throws(Failure) -> [UInt8] {
     (recentErrorBytes, exchangeCount) = (0, exchangeCount + 1)
     // Now and then, the system may move this thread to a processor with less work.
     let mayMove = isSharingProcessor && exchangeCount.isMultiple(of: 512)
@@ -115,7 +119,9 @@ public final class LineProcess {
       }
       searched = received.count
       guard received.count <= Self.maxLineBytes else { throw .lineTooLong }
-      guard waited < timeoutMicroseconds else { throw .timedOut }
+      if waited >= timeoutMicroseconds || waited >= 500_000 && shouldStop() {
+        throw .timedOut(afterMicroseconds: min(waited, timeoutMicroseconds))
+      }
       let start = ProcessClock.elapsedMicroseconds
       let ready = waitForPipes(isWriting: written < line.count)
       // A long gap means that this process was suspended, which is not the child's fault.

@@ -189,9 +189,40 @@ package final class ExternalProgram: NodeHost {
     let session = Session(conversation, scenario, isSearch: true)
     let shouldStop = request.options.limits.shouldStop
     request.options.limits.shouldStop = { session.hasFailed || shouldStop() }
+    if request.options.checkpoints == nil { conversation.shouldStop = shouldStop }
     let result = Result { () throws(ModelCheckError) in
       try SystemEntry(schema, session: session, panicFormula).explore(scenario, check, request)
     }
+    conversation.shouldStop = { false }
+    var premise = "the child's description of its state is complete"
+    // If the time ran out during a slow step, the search has left that step out.
+    let found = try? result.get()
+    if conversation.failure?.kind != .timedOut || !shouldStop() || found?.record.limit == nil
+      || found?.scripts.isEmpty != true
+    {
+      do { premise = try verifySearch(session, conversation, request, shouldStop) } catch {
+        throw failed(error)
+      }
+    }
+    // A child's CPU time is known only after it has ended, and the report needs it.
+    if request.search != .random { close() }
+    let outcome = try result.get()
+    var record = outcome.record
+    record.completePanicVerdict(
+      isExpected: check.expectations.contains { $0.subject == PanicMonitor.name },
+      firstPanic: session.firstPanic?.text)
+    for (index, property) in record.properties.enumerated()
+    where property.verdict != .violated && !record.unchecked.contains(property.name) {
+      record.properties[index].premise = (property.premise.map { $0 + "; " } ?? "") + premise
+    }
+    return CheckOutcome(record: record, scripts: outcome.scripts)
+  }
+
+  /// Tests the child's descriptions and its determinism, and returns the premise of the verdicts.
+  private func verifySearch(
+    _ session: Session, _ conversation: Conversation, _ request: ModelCheckRequest,
+    _ shouldStop: () -> Bool
+  ) throws(ChildFailure) -> String {
     let effort = max(
       conversation.exchangeCount, request.search == .random ? 0 : Self.minMergeExchanges)
     let hasSearchFailed = session.hasFailed
@@ -208,22 +239,12 @@ package final class ExternalProgram: NodeHost {
       let verifier = try? startChild(),
       let difference = conversation.findDifference(in: verifier, shouldStop: { lacksTime(for: 0) })
     {
-      throw failed(difference.failure)
+      throw difference.failure
     }
     if let (_, failure) = finish(conversation, hasViolation: false, lacksTime: lacksTime) {
-      throw failed(failure)
+      throw failure
     }
-    // A child's CPU time is known only after it has ended, and the report needs it.
-    if request.search != .random { close() }
-    let outcome = try result.get()
-    var record = outcome.record
-    record.completePanicVerdict(
-      isExpected: check.expectations.contains { $0.subject == PanicMonitor.name },
-      firstPanic: session.firstPanic?.text)
-    for (index, property) in record.properties.enumerated() where property.verdict != .violated {
-      record.properties[index].premise = (property.premise.map { $0 + "; " } ?? "") + premise
-    }
-    return CheckOutcome(record: record, scripts: outcome.scripts)
+    return premise
   }
 
   package func walk(_ scenario: Scenario, _ check: CheckSettings, _ properties: [String])

@@ -27,7 +27,7 @@ DICE = """
 """
 
 
-class SavingTests(test_end_to_end.ProgramTest):
+class SmallSystemTest(test_end_to_end.ProgramTest):
     def nocturne(self, code, *words):
         return self.expect(code, PROGRAM, "--node", shlex.join([sys.executable, "n.py"]), *words)
 
@@ -44,6 +44,8 @@ class SavingTests(test_end_to_end.ProgramTest):
         self.assertIn(f"P {verdict}", self.nocturne(0, "run", "found.yaml"))
         return (self.folder / "found.yaml").read_text()
 
+
+class SavingTests(SmallSystemTest):
     def shrunk(self):
         self.nocturne(0, "shrink", "found.yaml", "--out", "small.yaml")
         self.assertIn("P violated", self.nocturne(0, "run", "small.yaml"))

@@ -241,7 +241,8 @@ struct LedgerPipelineTestsSlow {
     }
     #expect(try verdict() == .holds)
     explored.mutant = "neverViewChange"
-    #expect(try verdict() == .violated)
+    // The resend timers keep counting, so no round after GST repeats an earlier one.
+    #expect(try verdict() == .inconclusive)
     explored.mutant = nil
     (explored.timers, explored.stabilises) = ([], false)
     #expect(try verdict() == .inconclusive, "the budget withholds every timeout")

@@ -176,6 +176,7 @@ struct ReferenceCluster<N: Node> {
       }
       next.members[index] = Member(
         firings: member.firings, nextTicket: member.nextTicket, durable: member.durable.union(kept))
+      if bounds.restarts == 0 { next.network.removeAll { $0.to == index } }
       return next.storeFaults <= bounds.storeFaults ? next : nil
     }
   }
@@ -243,6 +244,8 @@ struct ReferenceCluster<N: Node> {
       if bounds.adversary.isActive { state.overheard.insert(message) }
       return
     }
+    // The receiver has crashed for good.
+    if state.crashes > 0, bounds.restarts == 0, state.members[message.to].node == nil { return }
     if bounds.network == .set, state.network.contains(message) { return }
     let position = state.network.firstIndex { other in
       if (other.from, other.to) != (message.from, message.to) {
@@ -265,7 +268,9 @@ extension ReferenceCluster where N: Forging {
     // The node runs alone. All that it sends stays on the links, and its timers fire at any time.
     var alone = self
     alone.bounds = ClusterBounds(network: .bag, timers: bounds.timers)
-    alone.bounds.clock = bounds.clock
+    (alone.bounds.clock, alone.bounds.storeFaults) = (bounds.clock, bounds.storeFaults)
+    alone.bounds.restarts = min(bounds.crashes, bounds.restarts)
+    alone.bounds.crashes = alone.bounds.restarts
     var known: [Set<Message>: [Int: Set<Bytes>]] = [:]
     var result = self
     result.forge = { [alone] overheard, tick in
@@ -285,13 +290,14 @@ extension ReferenceCluster where N: Forging {
     let states = try Self.reachable(from: first) { state in
       var due = state
       due.members[index].timers = state.members[index].timers.mapValues { _ in 0 }
+      if state.members[index].node == nil { return try crashesAndRestarts(at: index, due) }
       return try overheard.flatMap { try deliver($0, due) } + arrivals(due)
-        + timeouts(at: index, due) + writes(at: index, due)
+        + timeouts(at: index, due) + writes(at: index, due) + crashesAndRestarts(at: index, due)
         + laterTime(due).filter { $0.tick <= now }
     }
     let observed: [S.Message] = try Set(overheard.map(\.bytes)).map(decode)
     var made = Set<Bytes>()
-    for state in states {
+    for state in states where state.members[index].node != nil {
       var context = makeContext(at: index, state)
       let node: N = try decode(state.members[index].node ?? [])
       made.formUnion(node.signableMessages(given: observed, &context).map(\.canonicalBytes))

@@ -136,7 +136,7 @@ struct SymmetryTests {
     let all = Self.orbits(first)
     var (_, second) = Self.both(cluster, bounds, [NodeSet(0..<3)])
     var saved = first
-    let isWhole = second.restoreCheckpointData(saved.encodeCheckpointData())
+    let isWhole = second.restoreCheckpointData(saved.encodeCheckpointData() ?? [])
     #expect(isWhole)
     #expect(Self.orbits(second) == all && second.asymmetry == nil)
   }

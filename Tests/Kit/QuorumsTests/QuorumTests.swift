@@ -147,6 +147,11 @@ struct QuorumTests {
     #expect(signers(forgeries(votes + [.vote(vote(1, by: 2))])) == [[0, 2, 3]])
   }
 
+  @Test func theAdversaryTriesACertificateThatLacksOneVote() {
+    let invalid = forgeries([.vote(vote(1, by: 3))]).badlySigned
+    #expect(invalid.contains(.decide(certificate(by: [0, 3]))))
+  }
+
   @Test func theAdversaryTakesACertificateApart() {
     #expect(
       signers(forgeries([.decide(certificate(by: [1, 2, 3]))]))

@@ -98,7 +98,8 @@ struct FormulaAnalysisTests {
     "The syntactic tests see through negations",
     arguments: [
       ("!F p", true, true), ("F p -> G q", true, true), ("!(p U q)", true, true),
-      ("G (p -> F q)", false, true), ("!F G p", false, true), ("G p <-> q", false, true),
+      ("G (p -> F q)", false, true), ("!F G p", false, false), ("G (F p | F q)", false, false),
+      ("G p <-> q", false, true),
       ("F G p", false, false), ("G F p -> F q", false, false), ("p U (q W r)", false, false),
     ])
   func polarity(text: String, isSafety: Bool, hasFiniteWitnesses: Bool) throws {

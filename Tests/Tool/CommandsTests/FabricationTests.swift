@@ -17,7 +17,7 @@ struct FabricationTests {
   static func forging(_ replica: Int, _ closure: String, reduction: String = "none") -> [String] {
     [
       "check", "noc-pipeline-large", "--case", "byzantine-primary", "--reduce", reduction, "--set",
-      "check.byzantine={nodes: replica \(replica), closure: {slots: 1, \(closure)}}",
+      "check.byzantine={nodes: replica \(replica), closure: {slots: 1, values: 2, \(closure)}}",
     ]
   }
 
@@ -87,9 +87,10 @@ struct FabricationTests {
       ["check", "noc-pipeline-large", "--case", "view-change", "--no-expect"]
       + [
         "n=2", "f=0", "quorum=1", "unsafe=true", "check.timers=unlimited", "check.network=set",
-        "check.byzantine.closure={types: [NACK], slots: 1, relay: false}",
+        "check.byzantine.closure={types: [NACK], slots: 1, values: 2, relay: false}",
       ].flatMap { ["--set", $0] }
-    #expect(Self.nocturne(words + ["--property", "L1"]).output.contains("verdict: L1 holds"))
+    // No fair run violates L1. On a `set` network that is no proof.
+    #expect(Self.nocturne(words + ["--property", "L1"]).output.contains("a proof needs 'bag'"))
     let obeyed = Self.nocturne(words + ["--property", "L1", "--set", "mutant=obeyRefusals"])
     #expect(obeyed.output.contains("verdict: L1 violated"), "\(obeyed.output)")
   }
@@ -135,12 +136,15 @@ struct FabricationTestsSlow {
         views: 1
         timers: 0
         clock: frozen
-        byzantine: {nodes: replica 1, closure: {slots: 1, types: [PREPARE, COMMIT, ANCHOR]}}
+        byzantine: {nodes: replica 1, closure: {slots: 1, values: 2, types: [PREPARE, COMMIT, ANCHOR]}}
       """, to: file)
-    let found = FabricationTests.nocturne([
-      "check", file, "--property", "Final", "--property", "Executed",
-    ])
-    #expect(found.output.contains("verdict: Final violated"), "\(found.output)")
-    #expect(found.output.contains("verdict: Executed violated"), "\(found.output)")
+    func verdict(_ words: String...) -> Substring? {
+      FabricationTests.nocturne(["check", file] + words).output.split(separator: "\n")
+        .first { $0.hasPrefix("verdict:") }
+    }
+    #expect(verdict("--property", "Executed") == "verdict: Executed violated")
+    #expect(verdict("--property", "Final", "--set", "check.byzantine={}") == "verdict: Final holds")
+    // The replica would resend for ever, so the run without finality is cut.
+    #expect(verdict("--property", "Final") == "verdict: Final inconclusive")
   }
 }

@@ -28,12 +28,16 @@ struct ProofTests {
     #expect(check("one-view", "--states", "2").exit == .inconclusive)
   }
 
+  @Test("A client that may restart needs its log")
+  func clientLog() {
+    let refused = check("crashed-client", "--set", "parameters.clientLog=false")
+    #expect(refused.exit == .badInput && refused.errors.contains("needs its log"))
+  }
+
   @Test("A lost message is made up for only after GST")
   func lostMessage() {
     #expect(check("lost-message").exit == .met)
     #expect(check("lost-message", "--set", "check.heals=false").exit == .inconclusive)
-    let lossless = check("lost-message", "--set", "check.network=set", "--property", "L1")
-    #expect(lossless.exit == .badInput && lossless.errors.contains("loses nothing"))
   }
 
   @Test(
@@ -154,7 +158,7 @@ struct Pacemaker: Forging {
 struct ProofTestsSlow {
   @Test(
     "The case is proved, and its bounds are wide enough to show a mutant",
-    arguments: [("byzantine-primary", "quorumOffByOne"), ("view-change", "neverViewChange")])
+    arguments: [("forging-primary", "quorumOffByOne"), ("view-change", "showBeforeDurable")])
   func proved(name: String, mutant: String) {
     let words = ["check", "noc-pipeline-large", "--case", name, "--reduce", "por"]
     #expect(nocturne(words).exit == .met)

@@ -112,7 +112,8 @@ class Server:
             else:
                 self.dispatch(node, ctx, kind, given)
         except Exception as error:
-            return f'"panic":{to_json(_report(error))}'
+            unread = ',"readClock":false' if given.get("describe") and not ctx._read_clock else ""
+            return f'"panic":{to_json(_report(error))}{unread}'
         finally:
             ctx._effects = None
         fields = f'"do":[{",".join(effects)}]'

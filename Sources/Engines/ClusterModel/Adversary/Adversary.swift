@@ -50,9 +50,15 @@ public final class Adversary<N: Forging> {
       if !readsClock { break }
       if bounds.clock == nil { list.limits.insert(ReachedLimit(.clock)) }
     }
-    if !bounds.adversary.relays, !overheard.isEmpty { list.limits.insert(ReachedLimit(.relay)) }
-    for sender in bounds.adversary.nodes where bounds.adversary.relays {
-      for envelope in overheard { list.add(envelope.message, from: sender) }
+    // The nodes can pass on each other's messages too.
+    let nodes = bounds.adversary.nodes
+    let relayed =
+      overheard.map { (envelope: $0, isCounted: true) } + (nodes.count > 1 ? list.forgeries : [])
+    if !bounds.adversary.relays, !relayed.isEmpty { list.limits.insert(ReachedLimit(.relay)) }
+    for sender in nodes where bounds.adversary.relays {
+      for (envelope, isCounted) in relayed {
+        list.add(envelope.message, from: sender, isCounted: isCounted)
+      }
     }
     return list
   }
@@ -73,8 +79,9 @@ public final class Adversary<N: Forging> {
         let seen = others.reduce(into: [N.S.Message]()) {
           if !$0.contains($1.message) { $0.append($1.message) }
         }
-        let knowledge = AdversaryKnowledge<N.S>(
+        var knowledge = AdversaryKnowledge<N.S>(
           seen, colluders: nodes, views: bounds.views, lastSlot: bounds.adversary.lastSlot)
+        knowledge.values = bounds.adversary.values
         var context = runner.makeContext(as: node, at: bounds.time(ofTick: tick))
         if let own = runner.initialState(of: node).forgeries(from: knowledge, &context) {
           list.add(own, from: node)
@@ -111,6 +118,8 @@ struct ForgeryList<S: System> {
   var limits = ReachedLimits()
   /// Whether the system has listed any message, even one beyond the bounds.
   private(set) var hasForgedAnything = false
+  /// The sum of ``Forgeries/knownPartCount`` over the nodes; nil if any is unknown.
+  private(set) var knownPartCount: Int? = 0
   private var known = EnvelopeSet<S>()
   private let bounds: ClusterBounds
 
@@ -122,7 +131,9 @@ struct ForgeryList<S: System> {
     for message in own.badlySigned { add(message, from: sender, isCounted: false) }
     if own.omitsLaterViews { limits.insert(ReachedLimit(.views)) }
     if own.omitsLaterSlots { limits.insert(ReachedLimit(.slots)) }
+    if own.omitsOtherValues { limits.insert(ReachedLimit(.values)) }
     if let text = own.omission { limits.insert(ReachedLimit(.forge, text)) }
+    knownPartCount = knownPartCount.flatMap { sum in own.knownPartCount.map { sum + $0 } }
   }
 
   /// Adds a message, or records the limit that withholds it.

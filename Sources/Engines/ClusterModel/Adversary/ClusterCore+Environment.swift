@@ -23,6 +23,8 @@ struct EnvironmentTables {
   var states = Interner<Environment>()
   /// The ID of each environment's conditions.
   var conditionIDs: [UInt32] = []
+  /// Each environment's ``ForgeryList/knownPartCount``.
+  var knownPartCounts: [Int?] = []
   /// ID 0 is time 0 without forgeries.
   var conditions = Interner<Conditions>()
   /// The messages that one step sends to the adversary. ID 0 is the empty list.
@@ -47,6 +49,12 @@ extension ClusterCore {
         environment.knowledge.append(input)
       }
       let next = internEnvironment(environment)
+      if let count = environments.knownPartCounts[Int(id)],
+        count == environments.knownPartCounts[Int(next)],
+        environments.conditionIDs[Int(id)] == environments.conditionIDs[Int(next)]
+      {
+        return id
+      }
       // The adversary learns at once. That is its best strategy only if learning loses nothing.
       var later = environments.conditions(of: next).forgeries[...]
       for input in environments.conditions(of: id).forgeries where !record.isStopped {
@@ -80,8 +88,9 @@ extension ClusterCore {
     guard Int(id) == environments.conditionIDs.count else { return id }
     if id == 0 { _ = internConditions([], atTick: 0) }
     if bounds.clock != nil, environment.tick == lastTick { record.reached.insert(.init(.clock)) }
-    environments.conditionIDs.append(
-      internConditions(listForgeries(in: environment), atTick: environment.tick))
+    let (forgeries, knownPartCount) = listForgeries(in: environment)
+    environments.conditionIDs.append(internConditions(forgeries, atTick: environment.tick))
+    environments.knownPartCounts.append(knownPartCount)
     verifySymmetry(ofEnvironment: id)
     return id
   }
@@ -93,8 +102,8 @@ extension ClusterCore {
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
-  private func listForgeries(in environment: Environment) -> [UInt32] {
-    guard bounds.adversary.isActive, let forge = setting.forge else { return [] }
+  private func listForgeries(in environment: Environment) -> ([UInt32], knownPartCount: Int?) {
+    guard bounds.adversary.isActive, let forge = setting.forge else { return ([], nil) }
     let known = environment.knowledge.compactMap { input -> Envelope<N.S>? in
       guard case .message(let sender, let message) = inputs[input] else { return nil }
       return Envelope(message, from: routes.nodeID(Int(sender)))
@@ -116,7 +125,7 @@ extension ClusterCore {
       }
       return input
     }
-    return ids.sorted(by: precedes)
+    return (ids.sorted(by: precedes), list.knownPartCount)
   }
 
   /// Returns the deliveries of forged messages to a node.
@@ -147,7 +156,8 @@ extension ClusterCore {
       environments.conditions[id].tick, snapshotSummaries[Int(snapshot)].receivedForgeries
     )
     var (kept, hasIdle) = ([UInt32](), false)
-    for input in environments.conditions[id].forgeries {
+    let before = interruptions
+    for input in environments.conditions[id].forgeries where interruptions == before {
       let event = Event(kind: .deliver, sender: senderOfInput(input), input: input)
       let hasEffect = stepResults(of: event, at: snapshot, tick: tick).range.contains {
         results[$0].snapshot != snapshot || !results[$0].hasNoOutput

@@ -1,7 +1,8 @@
 // A run may stop with a liveness obligation open, because a node must ask again for a message.
-// Exploring every timing of that request takes too many states. So such a state can be GST: the run
-// goes on without faults, forgeries and timer budgets, on one schedule. In each round the timers
-// that are set fire, and then all messages arrive.
+// Exploring every timing of that request takes too many states. So a state of rest can be GST: the
+// run goes on without faults, forgeries and timer budgets, on one schedule. In each round the
+// timers that are set fire, and then all messages arrive. The rounds last until a timeout has had
+// its turn, and then while an obligation is open.
 //
 // Source: the global stabilisation time of Dwork, Lynch and Stockmeyer, *Consensus in the Presence
 // of Partial Synchrony* (JACM 1988), §2.
@@ -18,6 +19,11 @@ extension ClusterSystem {
   /// The index of the state word with a hash of the state in which the round began.
   private var roundStartWord: Int { width - 1 }
 
+  /// Both words, for a state's fingerprint.
+  func progressAfterGST(in row: Span<UInt32>) -> UInt64 {
+    UInt64(row[progressWord]) << 32 | UInt64(row[roundStartWord])
+  }
+
   /// Adds the move that begins a round if one is due, and after GST keeps only the scheduled moves.
   ///
   /// - Returns: Whether the state is after GST.
@@ -28,9 +34,7 @@ extension ClusterSystem {
     let fair = enabled.ids.filter { cache.moves[$0].isFair }
     let monitor = cache.monitorSummaries[Int(row[monitorWord])]
     if rounds == 0 {
-      if fair.isEmpty, awaitsGST, monitor.isPending {
-        enabled.ids.append(GlobalMove.round.rawValue)
-      }
+      if fair.isEmpty, awaitsGST { enabled.ids.append(GlobalMove.round.rawValue) }
       return false
     }
     let timers = fair.filter { cache.moves[$0].kind == .timer }
@@ -47,7 +51,7 @@ extension ClusterSystem {
     } else if let loss = enabled.ids.first(where: { cache.moves[$0].kind == .lose }) {
       // The receiver stays down. If its messages piled up, no round would ever repeat.
       enabled.ids = [loss]
-    } else if hasTimers, monitor.isPending, rounds < Self.maxRounds {
+    } else if hasTimers, rounds < (monitor.isPending ? Self.maxRounds : Self.roundsPerTimeout) {
       enabled.ids = [GlobalMove.round.rawValue]
     } else {
       enabled.ids = monitor.hasPulse ? [GlobalMove.wait.rawValue] : []

@@ -48,7 +48,8 @@ extension ClusterSystem {
     let cut = store.makeAtom("\u{1}cut")
     graph.propositions.append("\u{1}cut")
     let isCut = store.make(.always, store.make(.eventually, cut))
-    // Where a run is cut, `G (p -> F q)` is settled if no q is awaited. `F G p` is never settled.
+    // Where a run is cut, `G (p -> F q)` is settled if no q is awaited. `F G p` and `G F p`
+    // are never settled.
     let settled =
       store.hasFiniteWitnesses(formula)
       ? formula : store.make(.and, formula, store.make(.not, isCut))

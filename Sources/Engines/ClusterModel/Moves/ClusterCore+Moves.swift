@@ -33,11 +33,16 @@ extension ClusterCore {
         if summary.mayCrash { appendCrashMoves(&list, storeFaults: bounds.storeFaults) }
       } else if bounds.restarts > 0 {
         appendMoves(Event(kind: .start, cost: .restart), &list)
+        if isFair, !mayStayDown(list.nodeIndex) { record.reached.insert(ReachedLimit(.restart)) }
       }
     }
     let range = storeMoves(list)
     if !record.isStopped { moveCache.insert(key, range) }
     return range
+  }
+
+  private func mayStayDown(_ nodeIndex: Int) -> Bool {
+    bounds.mayStayDown.contains(routes.nodeID(nodeIndex))
   }
 
   /// Returns the moves that start a node: one for each outcome of its nondeterministic choices.
@@ -142,7 +147,8 @@ extension ClusterCore {
       let timer = inputSummaries[Int(input)]
       if timer.due != PendingInput<N.S>.releasedAfterGST {
         if timer.due > list.tick {
-          if list.tick == lastTick { withhold(by: ReachedLimit(.clock), &list) }
+          let name = N.S.Timer.labels[Int(timer.label)]
+          if list.tick == lastTick { withhold(by: ReachedLimit(.clock, name), &list) }
           continue
         } else if exceedsViewBound(input, at: list.snapshot) {
           withhold(by: ReachedLimit(.views), untilGST: isResendTimer(input), &list)
@@ -175,7 +181,8 @@ extension ClusterCore {
   /// Appends one crash for each set of pending writes that can be durable by then. In the first,
   /// none is.
   func appendCrashMoves(_ list: inout MoveList, storeFaults: Int) {
-    let inbox = internInbox(list.inbox.filter(isMessage), at: list.nodeIndex)
+    let mayStart = snapshotSummaries[Int(list.snapshot)].mayStart
+    let inbox = internInbox(mayStart ? list.inbox.filter(isMessage) : [], at: list.nodeIndex)
     let event = Event(kind: .crash, cost: .crash)
     for index in stepResults(of: event, at: list.snapshot, tick: 0).range
     where results[index].failedWrites <= storeFaults {
@@ -195,7 +202,9 @@ extension ClusterCore {
   func appendMoves(_ event: Event, _ list: inout MoveList, removing position: Int? = nil) {
     var rest = list.inbox
     if let position, event.kind != .deliver || bounds.network != .set { rest.remove(at: position) }
-    let isFault = event.kind == .duplicate || event.kind == .storeFailed
+    let isFault =
+      event.kind == .duplicate || event.kind == .storeFailed
+      || event.cost == .restart && mayStayDown(list.nodeIndex)
     let isFromByzantineNode = event.kind == .deliver && isByzantine(Int(event.sender))
     for index in stepResults(of: event, at: list.snapshot, tick: list.tick).range {
       let result = results[index]

@@ -54,14 +54,17 @@ extension ClusterCore {
     let (key, timed) = (UInt64(id) << 32 | UInt64(eventKey), Int(tick) + 1)
     if let known = resultCache[0][key] { return known }
     if timed < resultCache.count, let known = resultCache[timed][key] { return known }
-    let found = event.kind == .crash ? crashResults(at: id) : runStep(event, at: id, tick: tick)
-    if record.isStopped {
+    var found: [StepResult] = []
+    if !record.isStopped {
+      found = event.kind == .crash ? crashResults(at: id) : runStep(event, at: id, tick: tick)
+    }
+    if mustStop() {
       interruptions += 1
       return IndexRange(first: 0, count: 0)
     }
     let range = IndexRange(first: UInt32(results.count), count: UInt32(found.count))
     results += found
-    let readsClock = found.contains(where: \.readsClock)
+    let readsClock = found.contains { $0.readsClock }
     if readsClock, bounds.clock == nil { record.reached.insert(ReachedLimit(.clock)) }
     while readsClock, resultCache.count <= timed { resultCache.append(LookupTable()) }
     resultCache[readsClock ? timed : 0].insert(key, range)
@@ -70,6 +73,11 @@ extension ClusterCore {
 
   private func runStep(_ event: Event, at id: UInt32, tick: UInt32) -> [StepResult] {
     let input = nodeInput(of: event, at: id)
+    if event.kind == .deliver, isAdversary(event.sender),
+      let result = resultIfIgnored(input, at: id, tick: tick)
+    {
+      return [result]
+    }
     var snapshot = snapshots[id]
     updateSnapshotBeforeStep(&snapshot, for: event)
     let node = routes.nodeID(Int(snapshot.nodeIndex))
@@ -81,12 +89,32 @@ extension ClusterCore {
       let effects = recoveredFacts(event, input, of: node) + outcome.effects
       var result = applyEffects(effects, to: snapshot, from: id)
       (result.choices, result.readsClock) = (outcome.choices, outcome.readsClock)
+      // In a run, a crash can cut such a step short. For safety on a bag, that equals a delay.
+      if outcome.takesTime || setting.sendingTakesTime, isFair || bounds.network == .fifo,
+        snapshotSummaries[Int(id)].mayCrash, !result.hasNoOutput
+      {
+        record.reached.insert(ReachedLimit(.unsent))
+      }
       // A step that does nothing must still look idle. `appendMoves` interns it if it is a move.
       if stepMonitor != nil, result.snapshot != id || !effects.isEmpty {
         result.factBatch = internStep(event, at: id, result, effects: effects)
       }
       return result
     }
+  }
+
+  /// Returns the result of a step that certainly does nothing. That is true of most forged
+  /// messages, so they share one copy of the node: to copy it takes longer than such a step.
+  private func resultIfIgnored(_ input: Input<N.S>, at id: UInt32, tick: UInt32) -> StepResult? {
+    if scratch.snapshot != id { scratch = ScratchNode(snapshots[id].node, snapshot: id) }
+    let node = routes.nodeID(snapshotSummaries[Int(id)].nodeIndex)
+    var context = runner.makeContext(as: node, at: bounds.time(ofTick: tick))
+    scratch.node?.step(input, &context)
+    if !scratch.isUnchanged { scratch.snapshot = nil }
+    guard scratch.snapshot == id, context.effects.isEmpty, context.alternatives.isEmpty else {
+      return nil
+    }
+    return StepResult(snapshot: id, readsClock: context.hasReadClock)
   }
 
   /// Repeats the step of a move, for the effects that a move does not record.
@@ -133,8 +161,7 @@ extension ClusterCore {
           snapshot.stores[store].completeOldestWrite(isDurable: false)
           result.failedWrites += 1
         }
-        open[next].snapshot.stores[store].pending = []
-        open[next].snapshot.stores[store].deletedUpTo = nil
+        open[next].snapshot.stores[store].losePendingWrites()
         next += 1
       }
     }
@@ -180,7 +207,9 @@ extension ClusterCore {
       bounds.chargeTimer(inputSummaries[Int(event.input)].label, to: &snapshot.timerBudgets)
     case .stored, .storeFailed:
       snapshot.stores[Int(event.store)].completeOldestWrite(isDurable: event.kind == .stored)
-    case .start: snapshot.timerBudgets = bounds.timerBudgets
+    case .start:
+      snapshot.timerBudgets = bounds.timerBudgets
+      snapshot.mayStart = bounds.restarts > 0 || setting.hasPrefix
     case .request: snapshot.requestsLeft = snapshot.requestsLeft.map { $0 - 1 }
     default: break
     }
@@ -205,6 +234,10 @@ extension ClusterCore {
         }
       case .setTimer(let timer, let delay) where delay != .never:
         result.edits.append(.setTimer(intern(.timer(timer, due: 0)), delay: ticks(in: delay)))
+        record.addTimerDelay(delay)
+        if let step = bounds.clock?.step, !delay.microseconds.isMultiple(of: step.microseconds) {
+          record.reached.insert(ReachedLimit(.roundedDelay, timer.labelText))
+        }
       case .setTimer(let timer, _), .cancelTimer(let timer):
         result.edits.append(.cancelTimer(intern(.timer(timer, due: 0))))
         bounds.renewBudget(of: timer.label, in: &snapshot.timerBudgets)
@@ -219,10 +252,13 @@ extension ClusterCore {
     result.sendCount = UInt32(sentMessages.count) - result.firstSend
     result.overheard = environments.overheard.intern(bytes: overheard.canonicalBytes) { overheard }
     if !isByzantine(nodeIndex) { result.factBatch = monitors.intern(facts, at: nodeIndex) }
-    if result.hasNoOutput {
+    if result.hasNoOutput,
+      snapshot.receivedForgeries != snapshotSummaries[Int(before)].receivedForgeries
+    {
       // A forged message without effect does not count against `perTypeViewSlot`.
       snapshot.receivedForgeries = snapshotSummaries[Int(before)].receivedForgeries
-      if isUnchanged(snapshot, since: before) { return result }
+      let key = Fingerprint.hash128(snapshot.canonicalBytes)
+      if key == snapshots.fingerprintOfValue(before) { return result }
       snapshot.receivedForgeries = after.receivedForgeries
     }
     result.snapshot = intern(snapshot)
@@ -234,16 +270,6 @@ extension ClusterCore {
     guard let step = bounds.clock?.step.microseconds else { return 0 }
     let (whole, rest) = delay.microseconds.quotientAndRemainder(dividingBy: step)
     return UInt32(min(whole, UInt64(lastTick) + 1)) + (rest == 0 ? 0 : 1)
-  }
-
-  private func isUnchanged(_ snapshot: NodeSnapshot<N>, since before: UInt32) -> Bool {
-    // Most forged messages change nothing, and encoding a snapshot takes longer than the step.
-    // Safe: both values outlive the closures, which only read their bytes.
-    let isBitwiseEqual = unsafe withUnsafeBytes(of: snapshot) { bytes in
-      unsafe withUnsafeBytes(of: snapshots[before]) { unsafe $0.elementsEqual(bytes) }
-    }
-    return isBitwiseEqual
-      || Fingerprint.hash128(snapshot.canonicalBytes) == snapshots.fingerprintOfValue(before)
   }
 
   private func send(

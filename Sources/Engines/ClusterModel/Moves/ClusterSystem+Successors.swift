@@ -44,7 +44,7 @@ extension ClusterSystem {
   public mutating func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     if canonicaliser.foundAsymmetry { return buffer.reportFailure() }
     if row[monitorWord] >= cache.monitorSummaries.count { refreshCache() }
-    if emitsIdleMoves || cache.monitorSummaries[Int(row[monitorWord])].hasPulse {
+    if emitsIdleMoves || stabilises || cache.monitorSummaries[Int(row[monitorWord])].hasPulse {
       return appendAllSuccessors(of: row, to: &buffer)
     }
     // The common case. It must agree with `enabledMoves(from:)`.

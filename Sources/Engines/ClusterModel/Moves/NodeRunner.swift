@@ -13,18 +13,25 @@ struct NodeRunner<N: Node> {
     /// The answers to the node's calls of `choose`.
     var choices: [Int]
     var readsClock: Bool
+    /// Whether the step has called `work`.
+    var takesTime: Bool
   }
 
   private let members: [Cluster<N>.Member]
+  /// Apart from the members, because to read a member would copy its node.
+  private let keys: [SigningKey?]
   private let cryptographer: CryptoProvider
   private let coalitions: [NodeSet]
 
   /// - Parameter coalitions: Sets of Byzantine nodes that share their keys.
   init(_ cluster: Cluster<N>, _ cryptographer: CryptoProvider, coalitions: [NodeSet]) {
     (members, self.cryptographer, self.coalitions) = (cluster.members, cryptographer, coalitions)
+    keys = cluster.members.map(\.key)
   }
 
   func initialState(of id: NodeID) -> N { members[Int(id.index)].node }
+
+  func stores(of id: NodeID) -> [String] { members[Int(id.index)].stores }
 
   /// Makes the context of one step. Its choices follow `answers`, and are 0 after their end.
   func makeContext(as id: NodeID, at time: Ticks, nextTicket: UInt32 = 0, answers: [Int] = [])
@@ -34,9 +41,9 @@ struct NodeRunner<N: Node> {
       cryptographer: cryptographer, costs: CostModel(),
       choices: .scripted(answers: answers, alternatives: []))
     for owner in coalitions.filter({ $0.contains(id) }).joined() where owner != id {
-      if let key = members[Int(owner.index)].key { context.grantKey(key, of: owner, to: id) }
+      if let key = keys[Int(owner.index)] { context.grantKey(key, of: owner, to: id) }
     }
-    context.beginStep(as: id, at: time, key: members[Int(id.index)].key, nextTicket: nextTicket)
+    context.beginStep(as: id, at: time, key: keys[Int(id.index)], nextTicket: nextTicket)
     context.beginExploring()
     return context
   }
@@ -57,7 +64,7 @@ struct NodeRunner<N: Node> {
       node: node, nextTicket: context.nextTicketNumber, effects: context.effects,
       log: context.logLines ?? [],
       choices: options.indices.map { $0 < answers.count ? answers[$0] : 0 },
-      readsClock: context.hasReadClock)
+      readsClock: context.hasReadClock, takesTime: context.cost != .zero)
     return (outcome, options)
   }
 

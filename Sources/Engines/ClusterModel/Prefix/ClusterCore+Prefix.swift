@@ -113,7 +113,10 @@ extension ClusterCore {
     withLock {
       var snapshot = snapshots[locals[Int(local)].snapshot]
       (snapshot.timerBudgets, snapshot.receivedForgeries) = (bounds.timerBudgets, [])
-      return internLocalState(snapshot: intern(snapshot), inbox: locals[Int(local)].inbox)
+      snapshot.mayStart = bounds.restarts > 0
+      let inbox = snapshot.node != nil || snapshot.mayStart ? inbox(of: local) : []
+      return internLocalState(
+        snapshot: intern(snapshot), inbox: internInbox(inbox, at: Int(snapshot.nodeIndex)))
     }
   }
 }

@@ -62,6 +62,7 @@ struct MonitorStates<Fact: Canonical & Sendable> {
   }
 
   var keys: [Fingerprint128] { states.keys }
+  var canonicalBytes: Int { states.canonicalBytes }
   var batchCount: Int { batches.count }
 
   /// Interns the facts of a step. Returns 0 if no property observes any of them.

@@ -49,11 +49,6 @@ extension ClusterCore {
     let (paths, expanded) = invisibleMovePaths(from: local, within: .max, conditions)
     if record.isStopped { return [] }
     var groups: [[CandidateMove]] = []
-    // Paths beyond the search limit become moves of their own, so that no behaviour is lost.
-    let ended = paths[expanded...].map {
-      CandidateMove(path: $0.parent, move: $0.move, length: $0.length)
-    }
-    if !ended.isEmpty { groups.append(ended) }
     for (index, path) in paths[..<expanded].enumerated() {
       for moveID in activeMoves(of: path.local, conditions)
       where !moves[moveID].isSilent {
@@ -64,6 +59,11 @@ extension ClusterCore {
         if let group { groups[group].append(candidate) } else { groups.append([candidate]) }
       }
     }
+    // Paths beyond the search limit become moves of their own, so that no behaviour is lost.
+    let ended = paths[expanded...].map {
+      CandidateMove(path: $0.parent, move: $0.move, length: $0.length)
+    }
+    if !ended.isEmpty { groups.append(ended) }
     return groups.flatMap { removingRedundantMoves($0, conditions) }.map {
       makeCompoundMove($0, paths)
     }

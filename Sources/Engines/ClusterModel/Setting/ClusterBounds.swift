@@ -27,6 +27,8 @@ public struct ClusterBounds: Hashable, Sendable {
   public var crashing: NodeSet?
   /// The maximum number of restarts, over all nodes.
   public var restarts = 0
+  /// The nodes that may stay down. Any other restarts in the end, while the budget lasts.
+  public var mayStayDown = NodeSet()
   /// The maximum number of failed writes.
   public var storeFaults = 0
   /// The maximum number of requests, over all clients.

@@ -58,13 +58,17 @@ public struct ClusterSetting<N: Node> {
   public var prefixGoals: [Property<N.S.Fact>] = []
   /// Whether there is a prefix, which may crash nodes.
   public var hasPrefix = false
+  /// Whether a simulation has bandwidths or CPU costs, so that a crash can lose a step's output.
+  public var sendingTakesTime = false
   /// Whether the system is for ``ClusterSystem/checkLiveness(_:_:)``. It then has more states.
   public var isFair = false
-  /// Whether a run that stops with a liveness obligation open continues after GST.
+  /// Whether a run that a timer budget stops continues after GST. It needs ``isFair``.
   public var stabilises = false
   /// Polled while steps are computed. Once it is true, states have no further successors; see
   /// ``SearchRecord/isStopped``.
   public var shouldStop: @Sendable () -> Bool = { false }
+  /// How many more polls follow a stop. They let a search reach a point that it can save.
+  public var pollsAfterStop = 0
   /// Groups of interchangeable nodes, for symmetry reduction. The search verifies the symmetry; see
   /// ``ClusterSystem/asymmetry``.
   public var interchangeable: [NodeSet] = []
@@ -128,7 +132,8 @@ public struct ClusterSetting<N: Node> {
       case .drop: isRealLink && lossy && bounds.drops > 0
       case .duplicate: isRealLink && lossy && bounds.duplicates > 0
       case .lose:
-        isRealLink && (isFair || bounds.network == .fifo) && (bounds.crashes > 0 || hasPrefix)
+        isRealLink && (isFair || bounds.network == .fifo) && bounds.restarts > 0
+          && (bounds.crashes > 0 || hasPrefix)
       case .timer:
         bounds.timerKinds?.contains { $0.count > 0 } ?? (bounds.timers != 0)
           || !bounds.freeTimers.isEmpty || isFair && stabilises

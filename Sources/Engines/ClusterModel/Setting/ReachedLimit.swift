@@ -13,8 +13,15 @@ public struct ReachedLimit: Hashable, Canonical {
     case views
     /// A client did not send its next request.
     case commands
-    /// A node read the frozen clock, or the clock reached its end.
+    /// A node read the frozen clock, or the clock reached its end. The subject is empty, or the
+    /// name of a timer that was not due by then.
     case clock
+    /// The delay of a timer was rounded up to the clock's steps. The subject is its name.
+    case roundedDelay
+    /// A crash did not lose the output that its node was still producing or sending.
+    case unsent
+    /// A crashed node did not stay down, because fairness demanded its restart.
+    case restart
     /// The run after GST followed one schedule.
     case heals
     /// A node did not receive a further forgery. The subject is its type.
@@ -23,6 +30,8 @@ public struct ReachedLimit: Hashable, Canonical {
     case types
     /// The adversary did not use a later slot.
     case slots
+    /// The adversary did not try a further value for a field.
+    case values
     /// The adversary did not run its honest code any further.
     case steps
     /// The adversary did not pass on a message that it had received.
@@ -42,6 +51,8 @@ public struct ReachedLimit: Hashable, Canonical {
 struct ReachedLimits: Canonical {
   var all: [ReachedLimit] = []
 
+  // If it is inlined, the compiler no longer specialises its callers in other modules.
+  @inline(never)
   mutating func insert(_ limit: ReachedLimit) {
     if all.contains(limit) { return }
     all.append(limit)
@@ -64,6 +75,14 @@ public struct SearchRecord: Canonical {
   public internal(set) var needsSingleSteps = false
   /// Whether the time ran out while steps were computed, so that some are missing.
   public internal(set) var isStopped = false
+  /// The shortest and the longest positive delay of a timer; 0 if none was set.
+  public private(set) var shortestDelay = Ticks.zero
+  public private(set) var longestDelay = Ticks.zero
+
+  mutating func addTimerDelay(_ delay: Ticks) {
+    if delay > .zero, shortestDelay == .zero || delay < shortestDelay { shortestDelay = delay }
+    longestDelay = max(longestDelay, delay)
+  }
 
   /// The limits that have withheld a step.
   public var limits: [ReachedLimit] { reached.all }

@@ -35,7 +35,9 @@ extension ClusterCore {
         results.count + sentMessages.count + inboxes.count + resultCache.reduce(0) { $0 + $1.count }
         + environments.relevantConditions.count + compoundMoveCache.count
         + symmetry.images.count * symmetry.permutations.all.count / 4
-      return snapshots.canonicalBytes * 3 / 2 + locals.count * 256
+      let encoded = snapshots.canonicalBytes + inputs.canonicalBytes + monitors.canonicalBytes
+      return encoded * 3 / 2 + environments.states.canonicalBytes / 4
+        + environments.conditions.canonicalBytes + locals.count * 256
         + moves.count * 2 * MemoryLayout<Move>.stride + others * 64
         + (stepMonitor?.memoryBytes ?? 0)
     }

@@ -54,6 +54,8 @@ extension ClusterCore {
 
   func addInputToInbox(_ input: UInt32, to local: UInt32) -> UInt32 {
     withLock {
+      let receiver = snapshotSummaries[Int(locals[Int(local)].snapshot)]
+      guard receiver.isUp || receiver.mayStart else { return local }
       var inbox = inbox(of: local)
       insert(input, into: &inbox)
       return replaceInbox(of: local, with: inbox)

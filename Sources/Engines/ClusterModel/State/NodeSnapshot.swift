@@ -25,6 +25,8 @@ struct NodeSnapshot<N: Node>: Canonical {
       if pending.isEmpty { deletedUpTo = nil }
     }
 
+    mutating func losePendingWrites() { (pending, deletedUpTo) = ([], nil) }
+
     mutating func deleteRecords(upTo ticket: WriteTicket) {
       durable.removeAll { $0.ticket <= ticket }
       if !pending.isEmpty { deletedUpTo = max(ticket, deletedUpTo ?? ticket) }
@@ -42,10 +44,37 @@ struct NodeSnapshot<N: Node>: Canonical {
   var timerBudgets: [UInt8]
   /// The number of requests that a client's load still has; nil if it has no end.
   var requestsLeft: UInt64?
+  /// Whether the node can start if it is down. If not, the messages to it are lost at once.
+  var mayStart = true
 
   /// The durable records of all stores, in the order of writing.
   var durableRecords: [N.S.Record] {
     stores.flatMap(\.durable).sorted { $0.ticket < $1.ticket }.map(\.record)
+  }
+}
+
+/// A copy of a snapshot's node that notices any change.
+struct ScratchNode<N: Node> {
+  var node: N?
+  /// The ID of the original; nil if the copy is of no use.
+  var snapshot: UInt32?
+  private var bytes: [UInt64] = []
+
+  init(_ node: N?, snapshot: UInt32?) {
+    (self.node, self.snapshot) = (node, snapshot)
+    bytes = currentBytes()
+  }
+
+  /// The original shares all arrays. So a change to one gives it a new address in the copy.
+  var isUnchanged: Bool { mutating get { currentBytes() == bytes } }
+
+  private mutating func currentBytes() -> [UInt64] {
+    var words = [UInt64](repeating: 0, count: (MemoryLayout<N?>.size + 7) / 8)
+    // Safe: the node is only read, and `words` is at least as large.
+    unsafe withUnsafeMutableBytes(of: &node) { source in
+      unsafe words.withUnsafeMutableBytes { unsafe $0.copyMemory(from: .init(source)) }
+    }
+    return words
   }
 }
 
@@ -72,6 +101,7 @@ struct SnapshotSummary {
   let nodeIndex: Int
   let isUp: Bool
   let mayCrash: Bool
+  let mayStart: Bool
   let timerBudgets: [UInt8]
   /// Whether the node is in the last view that the bounds allow, where no timer fires.
   let isInLastView: Bool

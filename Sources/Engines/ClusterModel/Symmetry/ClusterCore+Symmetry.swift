@@ -135,6 +135,7 @@ extension ClusterCore {
   func recordSymmetricPair(input: UInt32, _ other: UInt32, by swapIndex: Int) -> Bool {
     let (original, image) = (inputSummaries[Int(input)], inputSummaries[Int(other)])
     guard original.isMessage == image.isMessage, original.label == image.label,
+      bounds.views == nil || original.view == image.view,
       !original.isMessage
         || symmetry.swaps[swapIndex].swappedIndex(Int(original.sender)) == Int(image.sender)
     else { return false }

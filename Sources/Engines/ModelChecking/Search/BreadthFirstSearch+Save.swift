@@ -30,10 +30,12 @@ extension BreadthFirstSearch {
   ///   - isLast: Whether the search ends here, which forces a checkpoint.
   func saveCheckpointIfDue(from first: Int, isLast: Bool = false) throws(CheckpointError) {
     guard let checkpoints = options.checkpoints else { return }
-    guard isLast || checkpoints.isDue(links.count - savedStates) else { return }
+    guard isLast || checkpoints.isDue(links.count - savedStates),
+      let data = workers[0].system.encodeCheckpointData()
+    else { return }
     savedStates = links.count
     do throws(BlockStoreError) {
-      try saveCheckpoint(from: first, to: checkpoints.store)
+      try saveCheckpoint(from: first, data, to: checkpoints.store)
     } catch {
       throw .writeFailed(error)
     }
@@ -41,11 +43,12 @@ extension BreadthFirstSearch {
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
-  private func saveCheckpoint(from first: Int, to store: any BlockStore) throws(BlockStoreError) {
+  private func saveCheckpoint(from first: Int, _ systemData: [UInt8], to store: any BlockStore)
+    throws(BlockStoreError)
+  {
     checkpointCount += 1
     var head = CheckpointBlockList()
-    try head.writeAndListBlock(
-      workers[0].system.encodeCheckpointData(), named: "memory-\(checkpointCount % 2)", store)
+    try head.writeAndListBlock(systemData, named: "memory-\(checkpointCount % 2)", store)
     for segment in 0..<VisitedSetSegments.count {
       try head.writeAndListBlock(
         encodeVisitedSegment(segment), named: "visited-\(checkpointCount % 2)-\(segment)", store)

@@ -88,7 +88,9 @@ public protocol TransitionSystem: Sendable {
 
   /// Encodes the data outside the states that a checkpoint needs, such as interning tables. Empty
   /// by default.
-  mutating func encodeCheckpointData() -> [UInt8]
+  ///
+  /// - Returns: Nil if a stop has left out some successors. The last checkpoint then stays.
+  mutating func encodeCheckpointData() -> [UInt8]?
 
   /// Restores the data saved with a checkpoint, so that the IDs in saved states keep their meaning.
   ///
@@ -151,7 +153,7 @@ extension TransitionSystem {
   @inlinable
   public mutating func fairActions(enabledIn row: Span<UInt32>, taken: UInt64) -> UInt64 { taken }
 
-  public mutating func encodeCheckpointData() -> [UInt8] { [] }
+  public mutating func encodeCheckpointData() -> [UInt8]? { [] }
 
   public mutating func restoreCheckpointData(_ bytes: [UInt8]) -> Bool { bytes.isEmpty }
 

@@ -97,6 +97,10 @@ enum ModelCheckFields {
     shape: .either([timerCount.shape, timerMap.shape, .words(["unlimited"])]),
     read: { node, context in
       if node.flowText == "unlimited" { return .unlimited }
+      if node.flowText.first?.isLetter == true {
+        _ = FieldType<String>.readKeyword(node, context, words: ["unlimited"], noun: "timer bound")
+        return nil
+      }
       guard case .mapping = node.content else {
         return timerCount.read(node, context).map { .all($0) }
       }
@@ -129,12 +133,15 @@ enum SearchClockFields {
 
   private static let stepped = FieldType<SteppedClock>.mappingWithFields("a clock", [step, until]) {
     let (size, end) = ($0[step], $0[until])
-    if size > .zero, (1...SteppedClock.maxTicks).contains(end.microseconds / size.microseconds) {
+    if size > .zero, (1...SteppedClock.maxTicks).contains(end.microseconds / size.microseconds),
+      end.microseconds.isMultiple(of: size.microseconds)
+    {
       return SteppedClock(step: size, until: end)
     }
     if $0.hasField(step), $0.hasField(until) {
       $0.context.report(
-        .outOfRange, $0.node.location, "a clock must have 1 to \(SteppedClock.maxTicks) steps",
+        .outOfRange, $0.node.location,
+        "a clock must have 1 to \(SteppedClock.maxTicks) whole steps",
         hint: "write, for example, '{step: 100 ms, until: 1 s}'")
     }
     return SteppedClock(step: Ticks(1), until: Ticks(1))
@@ -144,8 +151,11 @@ enum SearchClockFields {
     shape: .either([.words(["frozen"]), stepped.shape]),
     read: { node, context in
       if case .mapping = node.content { return stepped.read(node, context).map(Optional.some) }
-      let word = FieldType<String>.readKeyword(node, context, words: ["frozen"], noun: "clock")
-      return word.map { _ in nil }
+      if node.flowText == "frozen" { return .some(nil) }
+      context.report(
+        .wrongShape, node.location, "expected a clock, found \(node.noun)",
+        hint: "write 'frozen', or steps such as '{step: 100 ms, until: 1 s}'")
+      return nil
     },
     write: { $0 == nil ? "frozen" : nil })
 }
@@ -188,6 +198,9 @@ enum AdversaryFields {
   private static let slots = Field.optional(
     "slots", FieldType<Int>.integerInRange(0...1_000), description: "unlimited",
     "The last slot that a message may name.")
+  private static let values = Field(
+    "values", FieldType<Int>.integerInRange(1...16), "\(AdversaryBounds().values)",
+    "How many values a forged field takes if it could have any, such as the time of a batch.")
   private static let steps = Field(
     "steps", FieldType<Int>.integerInRange(0...1_000), "\(AdversaryBounds().honestSteps)",
     "The most steps that a Byzantine node's own code takes, to learn what it can send.")
@@ -196,14 +209,15 @@ enum AdversaryFields {
   )
 
   private static let closureKind = FieldType<AdversaryBounds>.mappingWithFields(
-    "a closure", [perTypeViewSlot, types, slots, steps, relay]
+    "a closure", [perTypeViewSlot, types, slots, values, steps, relay]
   ) { reader in
     var bounds = AdversaryBounds()
     bounds.perTypeViewSlot = reader[perTypeViewSlot]
     let labels = reader[types].compactMap(reader.context.system.messages.firstIndex)
     bounds.types = labels.isEmpty ? nil : labels.map { UInt8($0) }
     bounds.lastSlot = reader[slots].map { UInt64($0) }
-    (bounds.honestSteps, bounds.relays) = (reader[steps], reader[relay])
+    (bounds.values, bounds.honestSteps) = (reader[values], reader[steps])
+    bounds.relays = reader[relay]
     return bounds
   }
 
@@ -211,6 +225,11 @@ enum AdversaryFields {
     let byzantine = $0[nodes]
     var bounds = $0[closure]
     bounds.nodes = byzantine
+    if $0.hasField(closure), !$0.hasField(nodes) {
+      $0.context.report(
+        .missingField, $0.node.location, "the adversary has no nodes",
+        hint: "add 'nodes: replica 0'")
+    }
     return bounds
   }
 }

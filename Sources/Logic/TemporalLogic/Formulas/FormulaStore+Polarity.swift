@@ -6,17 +6,19 @@ extension FormulaStore {
   public func isSafety(_ formula: FormulaID) -> Bool { !shape(of: formula).hasEventuality }
 
   /// Whether a finite part of a run can fulfil each eventuality of the formula, as in
-  /// `G (p -> F q)` and unlike `F G p`. Decided by its syntax.
+  /// `G (p -> F q)` and unlike `F G p` and `G F p`. Decided by its syntax.
   public func hasFiniteWitnesses(_ formula: FormulaID) -> Bool {
-    !shape(of: formula).hasAlwaysInside
+    !shape(of: formula).isEndless
   }
 
   /// The future operators of a formula in negation normal form.
   private struct Shape {
     var hasEventuality = false
     var hasAlways = false
-    /// Whether a `G`, `W` or `R` stands inside an eventuality.
-    var hasAlwaysInside = false
+    /// Whether the formula demands an eventuality without any condition.
+    var isEventuality = false
+    /// Whether a `G`, `W` or `R` stands inside an eventuality, or a `G` always renews one.
+    var isEndless = false
   }
 
   private func shape(of root: FormulaID) -> Shape {
@@ -26,22 +28,29 @@ extension FormulaStore {
       let op = topOperator(part)
       shapes[Int(part.index)] = [false, true].map { isNegated in
         var shape = Shape()
+        let isDisjunction = isNegated ? op == .and : op == .or || op == .implies
+        shape.isEventuality = isDisjunction
         for (position, operand) in operands(part).enumerated() {
           let flips = op == .not || op == .implies && position == 0
           let both = shapes[Int(operand.index)]
           for inner in op == .iff || op == .xor ? both : [both[flips != isNegated ? 1 : 0]] {
             shape.hasEventuality = shape.hasEventuality || inner.hasEventuality
             shape.hasAlways = shape.hasAlways || inner.hasAlways
-            shape.hasAlwaysInside = shape.hasAlwaysInside || inner.hasAlwaysInside
+            shape.isEndless = shape.isEndless || inner.isEndless
+            shape.isEventuality =
+              isDisjunction
+              ? shape.isEventuality && inner.isEventuality
+              : shape.isEventuality || inner.isEventuality
           }
         }
         let isStrong = [.eventually, .until, .strongRelease].contains(op)
         guard isStrong || [.always, .weakUntil, .release].contains(op) else { return shape }
         if isStrong == isNegated {
           shape.hasAlways = true
+          shape.isEndless = shape.isEndless || shape.isEventuality && operands(part).count == 1
         } else {
-          shape.hasEventuality = true
-          shape.hasAlwaysInside = shape.hasAlwaysInside || shape.hasAlways
+          (shape.hasEventuality, shape.isEventuality) = (true, true)
+          shape.isEndless = shape.isEndless || shape.hasAlways
         }
         return shape
       }

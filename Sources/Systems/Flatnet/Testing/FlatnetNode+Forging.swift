@@ -31,7 +31,7 @@ extension FlatnetNode: PBFTNode {
     }
   }
 
-  /// Three rival first intents, one intent for each later slot, and the proof against the rivals.
+  /// Rival first intents, one intent for each later slot, and the proof against the rivals.
   /// A member adds PBFT's messages, and may propose the valid ones of these intents.
   ///
   /// The invalid messages are an intent in the next node's name, a false proof and an uncertified
@@ -41,11 +41,11 @@ extension FlatnetNode: PBFTNode {
   {
     // A correct first intent has the time 1 µs, and the time 0 is invalid.
     var tip = ChainTip()
-    var intents = [0, 2, 1].map { (time: UInt64) in
+    var intents = ([0] + (1...UInt64(max(2, knowledge.values))).reversed()).map { time in
       tip = ChainTip()
       return peer.settings.makeIntent(after: &tip, at: Ticks(time), &context)
     }
-    let rivals = [intents[2], intents[1]]
+    let rivals = Array(intents.reversed().prefix(2))
     while tip.sequence < knowledge.lastSlot ?? 2 {
       intents.append(peer.settings.makeIntent(after: &tip, at: tip.time + Ticks(1), &context))
     }
@@ -55,7 +55,7 @@ extension FlatnetNode: PBFTNode {
       if case .gossip(.cuts(let cuts)) = message { items += cuts.flatMap(\.batch.commands) }
     }
     var forgeries = replicaForgeries(from: knowledge, adding: items, &context) ?? Forgeries()
-    forgeries.omitsLaterSlots = true
+    (forgeries.omitsLaterSlots, forgeries.omitsOtherValues) = (true, true)
     // Only reports read the number of hops.
     forgeries.messages += intents.map { .gossip(.push($0, hops: 1)) }
     for item in items + knowledge.messages.compactMap(Self.command(in:)) {

@@ -29,6 +29,20 @@ extension LedgerFeature {
     }
   }
 
+  /// Refuses a `check` that restarts a client without a log. In a run, such a client has one.
+  static func validateClientRestarts(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
+    guard let check = scenario.check, check.overrides.isEmpty, check.budgets.crash > 0,
+      check.budgets.restart > 0, scenario.parameters.boolean("clientLog") != true,
+      scenario.clientNodes.contains(where: { check.crashing.isEmpty || check.crashing.contains($0) }
+      )
+    else { return [] }
+    return [
+      .init(
+        "check.budgets.restart", "a client may restart, and then it needs its log",
+        hint: "add 'crashing: replicas' under 'check:', or 'clientLog: true' under 'parameters:'")
+    ]
+  }
+
   /// Refuses the counters, stores and costs of parts that are off.
   static func validateUnusedSettings(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
     func counter(_ name: String) -> (String, Bool) {

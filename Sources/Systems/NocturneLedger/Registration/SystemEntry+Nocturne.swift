@@ -107,7 +107,8 @@ extension SystemEntry {
       }
     }
     return Arrivals.thinkTimeErrors(scenario) + configuration.validateReads(scenario.parameters)
-      + LedgerFeature.validateAdversary(scenario) + LedgerFeature.validateUnusedSettings(scenario)
+      + LedgerFeature.validateAdversary(scenario) + LedgerFeature.validateClientRestarts(scenario)
+      + LedgerFeature.validateUnusedSettings(scenario)
   }
 
   /// Attaches a configuration error to the scenario field that caused it.

@@ -10,8 +10,7 @@ extension Subcommand {
       MODEL is a name from 'nocturne list --models'. A scenario's cases are all checked, unless \
       --case names one; limits apply to each case. Its 'check:' section bounds \
       the search; --bounds overrides it, as in 'timers=1,crash=1'. Safety is checked in every \
-      state, and liveness on every fair run. A scenario's liveness properties are checked only if \
-      'check: expect:' or --property names them. A model's search continues after a violation. Each \
+      state, and liveness on every fair run. A model's search continues after a violation. Each \
       variant declares what it violates, and the exit code is 0 if exactly that is violated. With \
       --no-expect any violation gives 1. So does a model's deadlock (NoDeadlock), even if its runs \
       may end. The exit code is 2 if a limit or Ctrl-C came first. --checkpoint saves a \

@@ -61,7 +61,7 @@ final class Child: @unchecked Sendable {
     }
     do { hello = try process.exchange([], timeoutMicroseconds: timeoutMilliseconds * 1_000) } catch
     {
-      var failure = Self.describe(error, process, timeoutMilliseconds)
+      var failure = Self.describe(error, process)
       failure.summary += ", before its hello"
       if failure.kind == .exited { failure.kind = .invalid }
       if case .ended(0) = error {
@@ -72,7 +72,7 @@ final class Child: @unchecked Sendable {
   }
 
   /// Sends one JSON object, and returns the child's next line.
-  func exchange(_ input: [UInt8]) throws(ChildFailure) -> [UInt8] {
+  func exchange(_ input: [UInt8], shouldStop: () -> Bool) throws(ChildFailure) -> [UInt8] {
     var line = input
     if let first = droppedInstances.first {
       line.removeLast()
@@ -82,9 +82,11 @@ final class Child: @unchecked Sendable {
       droppedInstances = []
     }
     line.append(0x0A)
-    do { return try process.exchange(line, timeoutMicroseconds: timeoutMilliseconds * 1_000) } catch
-    {
-      var failure = Self.describe(error, process, timeoutMilliseconds)
+    do {
+      return try process.exchange(
+        line, timeoutMicroseconds: timeoutMilliseconds * 1_000, shouldStop: shouldStop)
+    } catch {
+      var failure = Self.describe(error, process)
       failure.details.insert("input: " + excerpt(input), at: 0)
       throw failure
     }
@@ -111,18 +113,17 @@ final class Child: @unchecked Sendable {
     bytes.split(separator: 0x0A).map { excerpt(Array($0)) }
   }
 
-  private static func describe(
-    _ error: LineProcess.Failure, _ process: LineProcess, _ timeoutMilliseconds: UInt64
-  ) -> ChildFailure {
+  private static func describe(_ error: LineProcess.Failure, _ process: LineProcess) -> ChildFailure
+  {
     let failure =
       switch error {
       case .ended(nil): ChildFailure(.exited, "the child closed its standard output")
       case .ended(let code?) where code < 0:
         ChildFailure(.exited, "the child was killed by signal \(-code)")
       case .ended(let code?): ChildFailure(.exited, "the child exited with code \(code)")
-      case .timedOut:
+      case .timedOut(let microseconds):
         ChildFailure(
-          .timedOut, "the child wrote no line for \(timeoutMilliseconds) ms",
+          .timedOut, "the child wrote no line for \(microseconds / 1_000) ms",
           details: ["hint: it must flush each line; '--node-timeout' gives it more time"])
       case .lineTooLong:
         ChildFailure(

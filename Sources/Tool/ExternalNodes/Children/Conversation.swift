@@ -32,6 +32,9 @@ final class Conversation {
   /// The child's standard error during the last step, as lines.
   private(set) var log: [String] = []
 
+  /// Once this is true, a slow step counts as timed out.
+  var shouldStop: () -> Bool = { false }
+
   /// Nil if `script` gives the replies.
   private let child: Child?
   private var script: ArraySlice<Exchange>
@@ -145,7 +148,7 @@ final class Conversation {
       return script.popFirst()?.output
     }
     do {
-      let output = try child.exchange(input)
+      let output = try child.exchange(input, shouldStop: shouldStop)
       log += child.recentErrorLines
       tapeBytesLeft -= input.count + output.count + 100
       if isTaped {
@@ -181,7 +184,7 @@ final class Conversation {
         return nil
       }
       do {
-        let second = try other.exchange(input)
+        let second = try other.exchange(input, shouldStop: shouldStop)
         if second == output { continue }
         let failure = ChildFailure(
           .nondeterministic,
@@ -189,7 +192,7 @@ final class Conversation {
           input: input, output, second)
         return (index, other.terminate(after: failure))
       } catch {
-        return (index, error)
+        return error.kind == .timedOut && shouldStop() ? nil : (index, error)
       }
     }
     other.droppedInstances += stride(from: 1, through: tapedInstanceCount, by: 1)

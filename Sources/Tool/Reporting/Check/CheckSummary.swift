@@ -129,7 +129,7 @@ public struct CheckSummary: Sendable {
       $0.split(separator: ".").last ?? ""
     }
     let scope = [
-      byzantine.isEmpty ? nil : "Byzantine: " + byzantine,
+      byzantine.isEmpty ? nil : "Byzantine in some case: " + byzantine,
       fields.isEmpty ? nil : "Limits that withheld steps: " + fields.joined(separator: ", "),
     ]
     notes += Text.wrapped(scope.compactMap(\.self).joined(separator: ". "), hanging: 2)

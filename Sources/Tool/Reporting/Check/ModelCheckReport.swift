@@ -70,20 +70,44 @@ public struct ModelCheckReport: Sendable {
   /// The report's opening sentences if nothing is violated and no expectation is unmet.
   var noViolationSentences: [String] { [noViolationSentence] + hints }
 
-  /// One sentence for each limit that the scenario must state before anything is proved.
+  /// One sentence for each thing that must change before the properties are decided.
   var hints: [String] {
     guard record.outcome == .inconclusive else { return [] }
-    return unstatedLimits.map { "Not covered: \($0.withheld). To decide, \($0.hint ?? "")." }
+    var hints = unstatedLimits.map { "Not covered: \($0.withheld). To decide, \($0.hint ?? "")." }
+    let open = record.properties.filter(\.isUndecided)
+    for property in open where record.unchecked.contains(property.name) {
+      hints.append("\(property.name): \(property.premise ?? "").")
+    }
+    let fields = record.withheld.map(\.field)
+    if record.engine == .cluster, record.search == "bfs",
+      ![nil, "interrupt"].contains(record.limit)
+    {
+      let reduce = record.reductions.isEmpty ? ", try '--reduce por'" : ""
+      hints.insert("The search is too large. Lower the bounds\(reduce), or raise the limit.", at: 0)
+    } else if hints.isEmpty, record.isComplete, fields.contains("check.timers"),
+      !fields.contains("check.heals"),
+      let first = open.first(where: { $0.premise?.hasPrefix("a limit has cut") == true })
+    {
+      hints.append(
+        "\(first.name) is still open when the timers' budget is spent. 'heals: true' under 'check:' lets them fire on."
+      )
+    }
+    return hints
   }
 
   private var noViolationSentence: String {
     if record.properties.allSatisfy({ $0.verdict == .vacuous }) {
       return "No property was exercised."
     }
-    return record.properties.contains(where: \.isUndecided)
-      ? "No violation was found, but this is no proof."
-      : "No checked property is violated in any run within the bounds"
-        + (record.prefix == nil ? "." : " that begins with the scripted prefix.")
+    if record.properties.contains(where: \.isUndecided) {
+      return "No violation was found, but this is no proof."
+    }
+    // A system with many properties always leaves some out. The table counts them.
+    let unused = record.properties.filter { $0.verdict == .vacuous }.map(\.name)
+    return "No checked property is violated in any run within the bounds"
+      + (record.prefix == nil ? "." : " that begins with the scripted prefix.")
+      + ((1...3).contains(unused.count)
+        ? " No run exercises \(unused.joined(separator: ", "))." : "")
   }
 
   /// The command that repeats the search for the same properties.

@@ -156,7 +156,7 @@ package struct CheckJob {
   private func diagnostics(for obstacle: UnsupportedField) -> [Diagnostic] {
     var diagnostics = [Diagnostic].checkArgumentError(
       [name], CheckDiagnostic.unsupportedField, "'\(name)' cannot be explored: \(obstacle.reason)",
-      hint: "see the field '\(obstacle.field)'")
+      hint: obstacle.hint)
     let path = obstacle.field.split(separator: ".").map(String.init)
     if let source = (subject as? ScenarioCheckTarget)?.input.cases[0].location(of: path) {
       diagnostics[0].setSourceRange(to: source.range, in: source.text)

@@ -9,10 +9,29 @@ extension Scenario {
     let budgets = check.budgets
     // A `set` network loses and duplicates messages for free.
     let (drops, duplicates) = check.network == .set ? (1, 1) : (budgets.drop, budgets.duplicate)
+    let scheduled = schedule?.steps.map(\.action) ?? []
     let faults: [(field: String, isUsed: Bool, budget: String, count: Int)] = [
       ("crashes", !crashes.isEmpty, "crash", budgets.crash),
       ("crashes", faultPlan.crashes.contains { $0.restart != .never }, "restart", budgets.restart),
       ("triggers", triggers.contains { $0.fault == .crash }, "crash", budgets.crash),
+      (
+        "triggers", triggers.contains { $0.fault == .crash && $0.duration != .never }, "restart",
+        budgets.restart
+      ),
+      (
+        "triggers", triggers.contains { $0.fault == .pause && $0.duration == .never }, "crash",
+        budgets.crash
+      ),
+      ("triggers", triggers.contains { $0.fault == .isolate }, "drop", drops),
+      ("pauses", faultPlan.pauses.contains { $0.until == .never }, "crash", budgets.crash),
+      (
+        "schedule", scheduled.contains { if case .crash = $0 { true } else { false } }, "crash",
+        budgets.crash
+      ),
+      (
+        "schedule", scheduled.contains { if case .restart = $0 { true } else { false } }, "restart",
+        budgets.restart
+      ),
       ("partitions", !partitions.isEmpty, "drop", drops),
       ("rounds", !faultPlan.rounds.isEmpty, "drop", drops),
       ("links", links.contains { $0.loss ?? .never != .never }, "drop", drops),
@@ -40,9 +59,14 @@ extension Scenario {
       ),
       (
         "clocks", !faultPlan.clocks.isEmpty && reached.contains { $0.field == "check.clock" },
-        "wrong clocks", "[]"
+        "wrong clocks", "{}"
       ),
       ("links", links.contains { $0.corrupt ?? .never != .never }, "corrupted messages", "{}"),
+      // A search tries every delay.
+      (
+        "draw", draw.contains { !$0.name.hasSuffix(".delay") && !$0.name.hasSuffix(".jitter") },
+        "drawn values", "{}"
+      ),
     ]
     return unbudgeted
       + unsupported.filter(\.isUsed).map {
@@ -64,16 +88,23 @@ extension ScenarioCase {
       overrides.contains { ($0.key + ".").hasPrefix(field + ".") }
     }
     // The report names the faults of the file that have no budget.
-    var unbudgeted = scenario.faultsWithoutBudget(in: check).filter { isOverridden($0.field) }
-    if !check.crashing.isEmpty, budgets.crash == 0 {
-      unbudgeted.append(("check.crashing", "crash"))
-    }
-    if budgets.restart > 0, !mayBeDown { unbudgeted.append(("check.budgets.restart", "crash")) }
+    let unbudgeted = scenario.faultsWithoutBudget(in: check).filter { isOverridden($0.field) }
     var ignored = unbudgeted.map {
       (field: $0.field, hint: "its faults come from budgets, such as '--bounds \($0.budget)=1'")
     }
-    if !scenario.draw.isEmpty {
+    let needsCrash = "no node crashes without a budget, such as '--bounds crash=1'"
+    if !check.crashing.isEmpty, budgets.crash == 0 {
+      ignored.append(("check.crashing", needsCrash))
+    }
+    if budgets.restart > 0, !mayBeDown { ignored.append(("check.budgets.restart", needsCrash)) }
+    if !scenario.draw.isEmpty, isOverridden("draw") {
       ignored.append(("draw", "it has no seed; choose values with '--set'"))
+    }
+    let expectsViolation = scenario.expectations.contains {
+      if case .verdict(let verdicts, _) = $0.content { verdicts == [.violated] } else { false }
+    }
+    if expectsViolation, check.expectations.isEmpty, !isOverridden("expect") {
+      ignored.append(("expect", "it is for 'run'; 'check' reads 'expect:' under 'check:'"))
     }
     for field in Self.simulationFields
     where isOverridden(field) && !ignored.contains(where: { $0.field == field }) {

@@ -49,7 +49,7 @@ extension ScenarioDocument {
   mutating func removeCheck(keepsAdversary: Bool) {
     guard keepsAdversary, hasField("check.byzantine") else { return removeField("check") }
     for field in mappingKeys("check")
-    where !["clock", "views", "timers", "byzantine"].contains(field) {
+    where !["clock", "views", "timers", "budgets", "crashing", "byzantine"].contains(field) {
       removeField("check.\(field)")
     }
     setField("check.with", "{byzantine: []}")

@@ -55,6 +55,7 @@ struct AdversaryRun<N: Forging> {
         var random = SplitMix64(state: seed)
         let (received, sent) = run(tapping: node, &random)
         try verifyMonotonicity(of: node, received, &random)
+        try verifyForgetting(of: node, received, &random)
         types.formUnion(try verifyHonestMessages(sent, of: node, received))
       }
     }
@@ -76,6 +77,28 @@ struct AdversaryRun<N: Forging> {
       #expect(
         Self.bytes(smaller.badlySigned).subtracting(Self.bytes(larger.badlySigned)).count == 0)
       larger = smaller
+    }
+  }
+
+  /// The messages that a search forgets by `knownPartCount` must not matter later.
+  private func verifyForgetting(of node: NodeID, _ received: [Message], _ random: inout SplitMix64)
+    throws
+  {
+    var (kept, known) = ([Message](), try forgeries(of: node, given: []))
+    guard known.knownPartCount != nil else { return }
+    let some = received.map { (random.next(), $0) }.sorted { $0.0 < $1.0 }.prefix(16).map(\.1)
+    func list(_ forgeries: Forgeries<N.S>) -> Set<[UInt8]> {
+      Self.bytes(forgeries.messages + forgeries.badlySigned)
+    }
+    for message in some {
+      let next = try forgeries(of: node, given: kept + [message])
+      if next.knownPartCount == known.knownPartCount, list(next) == list(known) { continue }
+      (kept, known) = (kept + [message], next)
+    }
+    let later = received.filter { !some.contains($0) }
+    for more in [[], later] {
+      let all = try forgeries(of: node, given: some + more)
+      #expect(list(try forgeries(of: node, given: kept + more)) == list(all))
     }
   }
 

@@ -125,7 +125,11 @@ struct EngineComparison {
       "clock: {step: \(tick) us, until: \(UInt64(length.ticks) * tick) us}",
     ]
     if events.contains(where: { $0.action == "crash" }) {
-      lines.append("crashing: [\(nodes.joined(separator: ", "))]")
+      // A restart squares the states of the Byzantine node's own code, so only some runs allow it.
+      let crashing = nodes.filter {
+        !hasByzantineNode || $0 != Self.byzantineNode || events.count % 4 == 0
+      }
+      lines.append("crashing: [\(crashing.joined(separator: ", "))]")
     }
     if hasByzantineNode { lines.append("byzantine: {nodes: \(Self.byzantineNode)}") }
     return "check:\n" + lines.map { "  \($0)\n" }.joined()

@@ -4,8 +4,8 @@ public import NocturneKit
 ///
 /// It proposes any known commands in any slot and view within the bounds, and votes for every known
 /// batch. Its certificates combine overheard votes with those of the colluders, for each minimal
-/// set of signers. It leaves out messages that only repeat the effect of listed ones: a SLOTS has
-/// one part, and each offer has the serial number 0.
+/// set of signers. A batch has one of a few times, and each offer has the serial number 0. A SLOTS
+/// has one part, because several parts only repeat the effect of several messages.
 public struct ForgeryEnumeration<Application: AttackableApplication> {
   public typealias S = Application.S
 
@@ -50,13 +50,21 @@ public struct ForgeryEnumeration<Application: AttackableApplication> {
     self.commands = (commands + overheard.batches.flatMap(\.commands)).distinct()
     // A replica keeps the votes of any view, and of a whole window of slots.
     (forgeries.omitsLaterViews, forgeries.omitsLaterSlots) = (true, true)
-    makeBatches(&context)
+    forgeries.omitsOtherValues = true
+    makeBatches(times: knowledge.values, &context)
     addProposalsAndVotes(&context)
     execute(&context)
     addAnchors(&context)
     addCheckpoints(&context)
     addViewChanges(&context)
     addRequestsForData()
+    let others = knowledge.messages.count { S.unwrap(message: $0) == nil }
+    let unused = overheard.batches.distinct().count { batch in
+      !batches.contains { $0.batch == batch }
+    }
+    forgeries.knownPartCount =
+      others + unused + batches.count + batchIDs.count
+      + overheard.partCount(besides: knowledge.colluders)
   }
 
   /// Adds proposals of an invalid command for slot 1, in the views that this replica leads.
@@ -86,8 +94,8 @@ public struct ForgeryEnumeration<Application: AttackableApplication> {
 
   // MARK: Ordering
 
-  /// Each subset of the commands in each slot. One command also gets a batch with a later time.
-  private mutating func makeBatches(_ context: inout Context<S>) {
+  /// Each subset of the commands in each slot. A single command gets several times.
+  private mutating func makeBatches(times: Int, _ context: inout Context<S>) {
     if commands.count > Self.maxBatchSize {
       forgeries.omission = "there are more than \(Self.maxBatchSize) commands to combine"
     }
@@ -100,7 +108,7 @@ public struct ForgeryEnumeration<Application: AttackableApplication> {
     var all = overheard.batches.filter { slots.contains($0.slot) && $0.epoch == replica.epoch }
     for slot in slots {
       for commands in contents {
-        for delay in UInt64(0)...(commands.count == 1 ? 1 : 0) {
+        for delay in 0..<UInt64(commands.count == 1 ? times : 1) {
           let time = context.now.microseconds + delay
           all.append(Batch(slot: slot, time: time, epoch: replica.epoch, commands: commands))
         }

@@ -16,6 +16,13 @@ struct OverheardMessages<S: PBFTSystem> {
 
   init(_ configuration: PBFTConfiguration) { self.configuration = configuration }
 
+  /// The number of different offers, VIEWCHANGEs and signatures that the colluders cannot make.
+  func partCount(besides colluders: NodeSet) -> Int {
+    offers.distinct().count + viewChanges.distinct().count
+      + [proposals, prepares, commits].reduce(0) { $0 + $1.count(besides: colluders) }
+      + anchors.count(besides: colluders) + checkpoints.count(besides: colluders)
+  }
+
   mutating func add(_ message: PBFTMessage<S>, _ context: inout Context<S>) {
     switch message {
     case .prePrepare(let proposal):
@@ -97,6 +104,10 @@ struct SignaturePool<Key: Canonical> {
       if index == keys.count { (keys, signatures) = (keys + [key], signatures + [[]]) }
       signatures[index] = signatures[index].adding(vote.signature, of: vote.replica)
     }
+  }
+
+  func count(besides signers: NodeSet) -> Int {
+    signatures.joined().count { !signers.contains(NodeID(Int($0.replica))) }
   }
 
   /// Each set of `size` signatures of `signers` that the pool and the colluders' keys yield.
