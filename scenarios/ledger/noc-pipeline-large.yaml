@@ -39,6 +39,7 @@ cases:
   - name: forging-primary
     set:
       parameters: $operators
+      clients.payload: 0 B
       check: {commands: 0, views: 1, timers: 0, clock: frozen, network: fifo, reduce: por}
       check.with: {properties: $safety}
       check.byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, COMMIT], slots: 1, values: 2, relay: false}}
@@ -47,6 +48,7 @@ cases:
   - name: forging-backup
     set:
       parameters: $operators
+      clients.payload: 0 B
       check: {commands: 0, views: 1, timers: 0, clock: frozen, network: fifo, reduce: por}
       check.with: {properties: $safety}
       check.byzantine: {nodes: replica 3, closure: {types: [PREPARE, COMMIT], slots: 1, values: 1, relay: false}}
