@@ -155,8 +155,7 @@ public struct Behaviour<N: Forging>: Canonical {
     output.rewriteMessages { outgoing, output in
       let honest = outgoing.message
       let versions = node.signableMessages(given: overheard.messages, &context).filter {
-        ($0.label, $0.view, $0.slot) == (honest.label, honest.view, honest.slot)
-          && $0.conflictKey == honest.conflictKey
+        $0.isVersion(of: honest)
       }
       guard versions.count > 1 else {
         output.recordIneffectiveAttack()

@@ -113,6 +113,17 @@ class ProofTests(test_saving.SmallSystemTest):
             self.saved(node, fields.format(budgets), "G !good")
             (self.folder / "found.yaml").unlink()
 
+    def test_a_byzantine_node_equivocates_towards_itself(self):
+        node = """
+    def on_start(self, ctx):
+        if ctx.me == 0: ctx.send(0, "VOTE", 0)
+    @message("VOTE")
+    def on_vote(self, ctx, sender, value):
+        if ctx.me == 0 and value == 1: ctx.send(1, "GO")
+    def forge(self, ctx, seen): return [Message("VOTE", 0), Message("VOTE", 1)]
+"""
+        self.saved(node + GO, "n: 4\ncheck: {byzantine: {nodes: replica 0}}", "G !good")
+
     def test_nodes_with_other_rounds_are_not_interchangeable(self):
         node = """
     def on_start(self, ctx):

@@ -71,9 +71,11 @@ public final class Adversary<N: Forging> {
     let nodes = bounds.adversary.nodes
     var (pool, readsClock) = (EnvelopeSet<N.S>(), false)
     for envelope in overheard { pool.insert(envelope) }
+    // A node that equivocates also sends itself other versions of its own messages.
+    var ownVersions = EnvelopeSet<N.S>()
     // The nodes pass their messages to each other, until none learns anything.
     for _ in 0..<Self.maxExchanges {
-      let (known, before) = (pool.sorted, pool.count)
+      let (known, before) = (pool.sorted, pool.count + ownVersions.count)
       for node in nodes {
         let others = known.filter { $0.sender != node }
         let seen = others.reduce(into: [N.S.Message]()) {
@@ -88,7 +90,8 @@ public final class Adversary<N: Forging> {
           readsClock = readsClock || context.hasReadClock
           continue
         }
-        let runs = honestCode.explore(node, receiving: others, until: tick, mustStop: mustStop)
+        let inputs = others + ownVersions.sorted.filter { $0.sender == node }
+        let runs = honestCode.explore(node, receiving: inputs, until: tick, mustStop: mustStop)
         var signable: [N.S.Message] = []
         for state in runs.states where !mustStop() {
           signable += state.signableMessages(given: seen, &context)
@@ -97,13 +100,17 @@ public final class Adversary<N: Forging> {
         for message in runs.sent { list.add(message, from: node) }
         list.limits.formUnion(runs.limits)
         readsClock = readsClock || runs.readsClock || context.hasReadClock
+        for message in signable
+        where runs.sentToItself.contains(where: { $0 != message && $0.isVersion(of: message) }) {
+          ownVersions.insert(Envelope(message, from: node))
+        }
         guard nodes.count > 1 else { continue }
         for message in runs.sent + signable { pool.insert(Envelope(message, from: node)) }
       }
-      if pool.count == before { return readsClock }
+      if pool.count + ownVersions.count == before { return readsClock }
     }
     list.limits.insert(
-      ReachedLimit(.forge, "the Byzantine nodes keep building on each other's messages"))
+      ReachedLimit(.forge, "the Byzantine nodes keep building on their own messages"))
     return readsClock
   }
 

@@ -99,7 +99,8 @@ enum RandomProtocol: System {
         mode = rule.mode
         for action in rule.actions { perform(action, after: input, &context) }
       }
-      steps += 1
+      // Further steps after a restart would square the states of its code.
+      steps += isForgetful && name == "restart" ? 3 : 1
       if isForgetful { history = 0 }
       context.observe(
         .stepped(node: UInt8(node), history: history, residue: UInt8(history % 8)), .pulse)
