@@ -100,8 +100,7 @@ public final class LineProcess {
   }
 
   /// Writes `line`, which is empty or ends in a newline. Returns the next line without its newline.
-  ///
-  /// - Parameter shouldStop: Shortens the timeout to half a second, once it is true.
+  /// Once `shouldStop` is true, the timeout is half a second.
   public func exchange(
     _ line: [UInt8], timeoutMicroseconds: UInt64, shouldStop: () -> Bool = { false }
   ) throws(Failure) -> [UInt8] {
