@@ -15,7 +15,7 @@ public struct UnsupportedField: Error, Hashable, Sendable {
   /// The field's path, such as `check.clock`.
   public let field: String
   public let reason: String
-  /// What to do about it.
+  /// The remedy, for the diagnostic.
   public let hint: String
 
   init(_ field: String, _ reason: String, hint: String? = nil) {
