@@ -59,10 +59,3 @@ public struct Forgeries<S: System>: Sendable {
     (self.messages, self.badlySigned) = (messages, badlySigned)
   }
 }
-
-extension Labelled {
-  /// Whether a node that equivocates may send this message in place of the other.
-  public func isVersion(of other: Self) -> Bool {
-    (label, view, slot, conflictKey) == (other.label, other.view, other.slot, other.conflictKey)
-  }
-}

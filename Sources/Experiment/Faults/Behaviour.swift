@@ -23,9 +23,9 @@ public struct Behaviour<N: Forging>: Canonical {
     case censor(NodeSet)
     /// Runs a protocol-specific attack.
     case forge(N.Forgery)
-    /// Sends conflicting versions of a message: each receiver gets a random version, or all of
-    /// them. The versions are all messages that the node can sign with the same type, view and
-    /// slot.
+    /// Sends conflicting versions of a message: each other receiver gets a random version, or all
+    /// of them. The versions are all messages that the node can sign with the same type, view and
+    /// slot. The node does not deceive itself.
     case equivocate(OverheardMessages<N.S>)
     /// Makes one small change to some messages, and signs them again.
     case mutate(MessageMutator<N.S>)
@@ -155,13 +155,15 @@ public struct Behaviour<N: Forging>: Canonical {
     output.rewriteMessages { outgoing, output in
       let honest = outgoing.message
       let versions = node.signableMessages(given: overheard.messages, &context).filter {
-        $0.isVersion(of: honest)
+        ($0.label, $0.view, $0.slot) == (honest.label, honest.view, honest.slot)
+          && $0.conflictKey == honest.conflictKey
       }
       guard versions.count > 1 else {
         output.recordIneffectiveAttack()
         return [outgoing]
       }
-      return outgoing.receivers.flatMap { receiver in
+      return outgoing.receivers.flatMap { receiver -> [OutgoingMessage<N.S>] in
+        if receiver == context.me { return [outgoing.withReceivers([receiver])] }
         let pick = context.choose(versions.count + 1)
         return (pick < versions.count ? [versions[pick]] : versions).map {
           $0 == honest

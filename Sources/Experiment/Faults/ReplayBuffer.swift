@@ -22,10 +22,11 @@ public struct ReplayBuffer<S: System>: Canonical {
   ) {
     let outgoingMessages = output.outgoingMessages
     guard let first = outgoingMessages.first else { return }
-    if remembered.isEmpty {
+    let receivers = first.receivers.subtracting([context.me])
+    if remembered.isEmpty || receivers.isEmpty {
       output.recordIneffectiveAttack()
     } else {
-      output.send(remembered[context.choose(remembered.count)], to: first.receivers)
+      output.send(remembered[context.choose(remembered.count)], to: receivers)
     }
     for outgoing in outgoingMessages { storeForReplay(outgoing.message) }
   }

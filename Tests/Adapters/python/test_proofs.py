@@ -113,7 +113,7 @@ class ProofTests(test_saving.SmallSystemTest):
             self.saved(node, fields.format(budgets), "G !good")
             (self.folder / "found.yaml").unlink()
 
-    def test_a_byzantine_node_equivocates_towards_itself(self):
+    def test_a_byzantine_node_does_not_deceive_itself(self):
         node = """
     def on_start(self, ctx):
         if ctx.me == 0: ctx.send(0, "VOTE", 0)
@@ -122,7 +122,9 @@ class ProofTests(test_saving.SmallSystemTest):
         if ctx.me == 0 and value == 1: ctx.send(1, "GO")
     def forge(self, ctx, seen): return [Message("VOTE", 0), Message("VOTE", 1)]
 """
-        self.saved(node + GO, "n: 4\ncheck: {byzantine: {nodes: replica 0}}", "G !good")
+        self.check(0, node + GO, "n: 4\ncheck: {byzantine: {nodes: replica 0}}", "G !good")
+        self.write(node + GO, "n: 4\nbyzantine: [{nodes: replica 0, behaviours: [equivocate]}]", "G !good")
+        self.assertNotIn("violated", self.nocturne(0, "run", "n.yaml", "--seeds", "1..20"))
 
     def test_nodes_with_other_rounds_are_not_interchangeable(self):
         node = """

@@ -18,6 +18,8 @@ public final class Adversary<N: Forging> {
   private let runner: NodeRunner<N>
   private let bounds: ClusterBounds
   private var honestCode: HonestCode<N>
+  /// The messages that earlier calls of `canSend` have found.
+  private var sendable = EnvelopeSet<N.S>()
 
   /// The Byzantine nodes are those of ``ClusterBounds/adversary``.
   public init(_ cluster: Cluster<N>, _ cryptographer: CryptoProvider, _ bounds: ClusterBounds) {
@@ -26,14 +28,18 @@ public final class Adversary<N: Forging> {
   }
 
   /// Whether a Byzantine node can send a message at `time`, after they have received `overheard`.
+  ///
+  /// Call it in the order of one run: a message that could be sent earlier can still be sent.
   public func canSend(_ sent: Envelope<N.S>, given overheard: [Envelope<N.S>], at time: Ticks)
     -> Bool
   {
+    if sendable.contains(sent) { return true }
     let tick = bounds.clock.map { min(time.microseconds / $0.step.microseconds, $0.lastTick) } ?? 0
     var known = EnvelopeSet<N.S>()
     for envelope in overheard { known.insert(envelope) }
     let list = forge(from: known.sorted, atTick: UInt32(tick)) { false }
-    return list.forgeries.contains { $0.envelope == sent }
+    for forgery in list.forgeries { sendable.insert(forgery.envelope) }
+    return sendable.contains(sent)
   }
 
   /// Lists the messages within the bounds. The list is incomplete after a stop.
@@ -71,11 +77,9 @@ public final class Adversary<N: Forging> {
     let nodes = bounds.adversary.nodes
     var (pool, readsClock) = (EnvelopeSet<N.S>(), false)
     for envelope in overheard { pool.insert(envelope) }
-    // A node that equivocates also sends itself other versions of its own messages.
-    var ownVersions = EnvelopeSet<N.S>()
     // The nodes pass their messages to each other, until none learns anything.
     for _ in 0..<Self.maxExchanges {
-      let (known, before) = (pool.sorted, pool.count + ownVersions.count)
+      let (known, before) = (pool.sorted, pool.count)
       for node in nodes {
         let others = known.filter { $0.sender != node }
         let seen = others.reduce(into: [N.S.Message]()) {
@@ -90,8 +94,7 @@ public final class Adversary<N: Forging> {
           readsClock = readsClock || context.hasReadClock
           continue
         }
-        let inputs = others + ownVersions.sorted.filter { $0.sender == node }
-        let runs = honestCode.explore(node, receiving: inputs, until: tick, mustStop: mustStop)
+        let runs = honestCode.explore(node, receiving: others, until: tick, mustStop: mustStop)
         var signable: [N.S.Message] = []
         for state in runs.states where !mustStop() {
           signable += state.signableMessages(given: seen, &context)
@@ -100,17 +103,13 @@ public final class Adversary<N: Forging> {
         for message in runs.sent { list.add(message, from: node) }
         list.limits.formUnion(runs.limits)
         readsClock = readsClock || runs.readsClock || context.hasReadClock
-        for message in signable
-        where runs.sentToItself.contains(where: { $0 != message && $0.isVersion(of: message) }) {
-          ownVersions.insert(Envelope(message, from: node))
-        }
         guard nodes.count > 1 else { continue }
         for message in runs.sent + signable { pool.insert(Envelope(message, from: node)) }
       }
-      if pool.count + ownVersions.count == before { return readsClock }
+      if pool.count == before { return readsClock }
     }
     list.limits.insert(
-      ReachedLimit(.forge, "the Byzantine nodes keep building on their own messages"))
+      ReachedLimit(.forge, "the Byzantine nodes keep building on each other's messages"))
     return readsClock
   }
 
@@ -167,6 +166,10 @@ struct EnvelopeSet<S: System> {
   /// The members in the order of their canonical bytes.
   var sorted: [Envelope<S>] {
     members.values.sorted { $0.bytes.lexicographicallyPrecedes($1.bytes) }.map(\.envelope)
+  }
+
+  func contains(_ envelope: Envelope<S>) -> Bool {
+    members.contains(bytes: envelope.canonicalBytes)
   }
 
   /// Returns whether the message is new.

@@ -48,8 +48,6 @@ struct HonestCode<N: Node> {
     var states: [N] = []
     /// The messages that it sends on the way.
     var sent: [N.S.Message] = []
-    /// Those that it sends to itself.
-    var sentToItself: [N.S.Message] = []
     var limits = ReachedLimits()
     var readsClock = false
   }
@@ -93,7 +91,7 @@ struct HonestCode<N: Node> {
     }
     var runs = Runs()
     var (isReached, isSent) = (LookupTable<UInt64, Bool>(), LookupTable<UInt64, Bool>())
-    var (isListed, isOwn) = (LookupTable<UInt64, Bool>(), LookupTable<UInt64, Bool>())
+    var isListed = LookupTable<UInt64, Bool>()
     let mayCrash = bounds.crashing?.contains(id) ?? true
     let unstarted = NodeSnapshot<N>(
       nodeIndex: id.index, stores: runner.stores(of: id).map { _ in .init() }, timerBudgets: [])
@@ -108,9 +106,6 @@ struct HonestCode<N: Node> {
       for state in frontier where !mustStop() {
         let own = summaries[Int(state)]
         runs.limits.formUnion(own.limits)
-        for case .received(let id) in own.events where isOwn.insert(UInt64(id), true) == nil {
-          runs.sentToItself.append(received[id].message)
-        }
         for event in depth == 0 ? [.start] : deliveries + own.events {
           var step = HonestTransition()
           for tick in own.tick...now {

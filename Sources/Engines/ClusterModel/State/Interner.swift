@@ -27,4 +27,5 @@ struct Interner<Value> {
     return id
   }
 
+  func contains(bytes: [UInt8]) -> Bool { ids[Fingerprint.hash128(bytes)] != nil }
 }
