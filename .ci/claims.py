@@ -9,9 +9,14 @@ import json
 import sys
 
 GROUPS = ["refuted, and repaired", "refuted as published", "refuted, tested on the repaired design only",
-          "holds as published", "holds, tested on the repaired design only", "undecided"]
+          "holds as published", "holds, tested on the repaired design only"]
 UNTESTED = {"testable": "testable, but no experiment yet", "editorial": "editorial",
             "not-testable": "not testable"}
+
+
+def nearest(verdict):
+    """The words for a verdict of a nearest test, which cannot prove or refute its claim."""
+    return verdict.replace("holds", "supported").replace("refuted", "questioned")
 
 
 def table(titles, rows):
@@ -25,21 +30,24 @@ def summary(rows, counts):
 
 `nocturne claims --run` ran {counts['experiments']} experiments for the {counts['rows']} claims of three papers. {counts['agree']} claims got the predicted
 verdicts, and {counts['differ']} did not. `.ci/long claims` writes this page, and [the guide](../Sources/Guides/Claims.md) explains it.""")
-    lines = []
-    for name in GROUPS:
-        group = [row for row in rows if row["summary"] == name]
-        nearest = sum(row["kind"] == "nearest" for row in group)
-        examples = "; ".join(f"{row['headline']} ({row['id']})" for row in group if row["headline"])
-        if group:
-            lines.append([f"**{name}**", len(group), nearest, examples])
-    table(["verdict", "claims", "of which by a nearest test", "the most important claims"], lines)
+    for title, names in [("verdict on the claim", GROUPS + ["undecided"]),
+                         ("verdict of a nearest test", map(nearest, GROUPS))]:
+        lines = []
+        for name in names:
+            group = [row for row in rows if row["summary"] == name]
+            examples = "; ".join(f"{row['headline']} ({row['id']})" for row in group if row["headline"])
+            if group:
+                lines.append([f"**{name}**", len(group), examples])
+        table([title, "claims", "the most important claims"], lines)
     untested = [f"{sum(row['kind'] == kind and not row['tests'] for row in rows)} {text}"
                 for kind, text in UNTESTED.items()]
     print(f"""
 Without a verdict: {"; ".join(untested)}.
 
 *Holds* means for the seeds, or within the bounds, of the experiments. A *nearest test* decides only a related statement, which
-the claim's row gives. Where a paper gives no inputs for a figure, we chose them: *holds* then shows only that the figure is possible.
+the claim's row gives. If that holds, the claim is *supported*. If not, the claim is *questioned*, and may still be true.
+Where a paper gives no inputs for a figure, we chose them: *supported* then shows only that the figure is possible.
+*As published* means [our reading](../Sources/Guides/AsPublished.md) of a paper's text and code.
 A paper often repeats a claim, and each place counts. `nocturne claims ID --run` repeats one row.""")
 
 
@@ -48,6 +56,8 @@ def verdict(row, design):
     obtained, predicted = row["obtained"][design], row["predicted"][design]
     if not predicted:
         return ""
+    if row["kind"] == "nearest":
+        obtained, predicted = nearest(obtained), nearest(predicted)
     seen = {}
     for test in row["tests"]:
         if test["design"] == design:

@@ -53,8 +53,11 @@ struct FuzzTarget: Sendable {
     },
     FuzzTarget(name: "audit", run: auditEditedLedger),
     FuzzTarget(name: "history") { bytes in
+      let initial = RegisterModel.Value(edn: String(decoding: bytes.suffix(8), as: UTF8.self))
       for hasKeys in [false, true] {
-        let file = HistoryFile(name: "fuzz.edn", bytes: bytes, hasKeys: hasKeys)
+        let file = HistoryFile(
+          name: "fuzz.edn", bytes: bytes, hasKeys: hasKeys, initial: initial ?? .empty)
+        _ = file.error?.description
         _ = file.check(limit: 100_000)?.conflict?.timeline(client: "process", unit: "line")
       }
     },
@@ -62,6 +65,7 @@ struct FuzzTarget: Sendable {
     LogicTargets.automaton,
     LogicTargets.properties,
     .specification,
+    .wire,
   ]
 
   /// The target named on the command line. It is global, because a C callback cannot capture it.

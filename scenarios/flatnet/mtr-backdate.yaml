@@ -8,6 +8,8 @@ n: 4
 f: 1
 let:
   attack: backdate
+  stream: {origins: node 0, targets: node 1, intents: 20, every: 100 ms, summary: 10 s}
+  detour: {default: {delay: 250 ms}, direct: {from: node 0, delay: 10 ms}}
 parameters: {intents: 3, every: 200 ms, audit: 300 ms, targets: nodes 0..1}
 links:
   default: {delay: {uniform: [5 ms, 20 ms]}}
@@ -60,3 +62,23 @@ cases:
     expect:
       {M1: holds, M2: holds, M3: holds, M4: holds, M5: holds, M6: holds, M7: holds, M9: holds, M10: holds, M12: holds,
       M8: holds, NoFalseConviction: holds, counters.convictions: 3}
+
+  # Node 0 sends intents until the end. The copies that its peers forward arrive after newer intents, like replays.
+  - name: published-old-copies
+    set:
+      variant: published
+      byzantine: []
+      parameters: $stream
+      links: $detour
+      duration: 1 s
+      properties: [M5]
+    expect: {M5: holds, Spec:MtorOrder: violated}
+  - name: published-old-copies-without-guard
+    set:
+      variant: {default: published, replayGuard: repaired}
+      byzantine: []
+      parameters: $stream
+      links: $detour
+      duration: 1 s
+      properties: [M5]
+    expect: {M5: violated, Spec:MtorOrder: violated}

@@ -1,7 +1,8 @@
 name: mtr-complexity
 about: >-
   The paper gives O(log n) for routing and for storage (FLATNET 3.2, 4.1, 6.1). One intent floods four kinds of graph.
-  Every node must get a message and keep a copy, so both grow with n at least. Only the depth can be logarithmic.
+  Every node must get a message and keep a copy, so both grow with n at least. Only the depth can be logarithmic,
+  and the paper argues from the depth.
 system: flatnet
 n: 8
 f: 0
@@ -19,7 +20,7 @@ sweep:
 scaling:
   against: n
   figures:
-    counters.pushes/intents: {exponent: 1.0 +- 0.05, paper: log n}
+    counters.pushes/intents: {exponent: 1.0 +- 0.05}
     gauges.depth.max: {exponent: 0.28 +- 0.01, paper: log n}
     counters.stored/intents: {exponent: 1.0 +- 0.01, paper: log n}
 

@@ -49,7 +49,7 @@ cases:
         pi-zero: {nodes: nodes, bandwidth: {in: 20 Mbit/s, out: 20 Mbit/s}}
     paper:
       throughput: {mark: contradicted, why: "20 Mbit/s carry 3,125 intents of 0.8 KB a second"}
-    expect: {throughput: at most 3125/s}
+    expect: {throughput: at most 3125/s, M7: vacuous}
   # Faster workers and browsers keep up. The two Pi Zeros verify 333 intents a second, so little becomes stable at them: 14 / 16 remain.
   - name: mixed
     set:

@@ -52,6 +52,8 @@ cases:
       variant: central
       n: 1
       unsafe: true
+      # The only server is Byzantine. S1 compares the answers that the clients get.
+      requireCoverage: false
       byzantine: $equivocation
       check:
         with: {byzantine: [], properties: [S1], expect: {}}

@@ -139,7 +139,7 @@ cases:
       clients: $twoClients
       byzantine: [$fork, {nodes: replicas 0..1, behaviours: [{kind: silent, to: governors}]}]
       properties: $beyond
-    expect: {HaltEnds: presumably-violated}
+    expect: {HaltEnds: presumably-violated, NoFalseHalt: vacuous, I4: vacuous, EpochUnique: vacuous, CutReceipts: vacuous}
 
   - name: servesObservers
     set: {mutant: servesObservers, parameters: {observers: 1}, byzantine: [{nodes: observer 0, behaviours: [meddle]}]}

@@ -291,7 +291,7 @@ cases:
       mutant: skipBatchDigest
       n: 4
       f: 1
-      byzantine: [{nodes: replica 0, behaviours: [wrongDigest, doubleCommit, doublePrepare]}]
+      byzantine: [{nodes: replica 0, behaviours: [wrongDigest]}]
     expect:
       S1: violated
       S4: [holds, violated]

@@ -228,8 +228,7 @@ cases:
       check.views: 3
       check.prefix: $twoBatches
       check.network: fifo
-      properties: [S5]
-      check.with: {mutant: carriesLowestView}
+      check.with: {mutant: carriesLowestView, properties: [S5]}
       check.expect: {S5: violated}
   - name: prefersOwnBatch
     set:
@@ -239,8 +238,7 @@ cases:
       check.views: 3
       check.prefix: $twoBatches
       check.network: fifo
-      properties: [I3]
-      check.with: {mutant: prefersOwnBatch}
+      check.with: {mutant: prefersOwnBatch, properties: [I3]}
       check.expect: {I3: violated}
 
   # Any one write fails, at any moment of a command. The replica degrades, verifies its log, and returns.
@@ -255,8 +253,7 @@ cases:
     set:
       parameters: $modes
       check: {commands: 0, clock: frozen, timers: {tick: 7, resend: 1}, budgets: {store: 1}, heals: true}
-      properties: [NoFlap]
-      check.with: {mutant: noHold}
+      check.with: {mutant: noHold, properties: [NoFlap]}
       check.expect: {NoFlap: violated}
 
   # Replica 0 hears no votes, and degrades. It needs the votes of replica 1 to return, while a command is under way.

@@ -25,12 +25,12 @@ cases:
   - name: view-change
     set:
       check.byzantine: {nodes: replica 0, closure: {perTypeViewSlot: 0}}
-      properties: [Agreement, Validity, Integrity, ViewMonotone, S1, S2, S2f, L1]
+      check.with: {properties: [Agreement, Validity, Integrity, ViewMonotone, S1, S2, S2f, L1]}
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, L1: holds}
   # The primary sends each backup any proposal and any COMMIT. With the mutant quorumOffByOne it forks the ledger.
   - name: byzantine-primary
     set:
-      properties: [Agreement, Validity, Integrity, OutcomeUnique, Durability, SummaryRate, S1, S2, S2f, S3, S4]
+      check.with: {properties: [Agreement, Validity, Integrity, OutcomeUnique, Durability, SummaryRate, S1, S2, S2f, S3, S4]}
       check.views: 1
       check.timers: 0
       check.byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, COMMIT], slots: 1, values: 2, perTypeViewSlot: 1, relay: false}}

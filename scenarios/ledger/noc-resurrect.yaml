@@ -21,6 +21,11 @@ stores:
 parameters: {governors: 3, threshold: 2, review: 3 s, modes: true, tick: 500 ms}
 let:
   fork: {nodes: replicas 0..1, from: 5 s, behaviours: [equivocatePrePrepare, doublePrepare, doubleCommit]}
+  afterHalt:
+    StaysHalted: "forall r: G (halted(replica: r) -> G !(writing(replica: r) | entered(replica: r, mode: 2)))"
+    BackToGenesis: "forall r: G (halted(replica: r) -> F[<=1ms] resumed(replica: r, events: 0))"
+  waits:
+    StaysHalted: "forall r: G (mode(replica: r, mode: 3) -> G !served(replica: r))"
 byzantine: [$fork]
 duration: 40 s
 seeds: 1..10
@@ -86,6 +91,49 @@ cases:
       formulas: {NoSecondHalt: "G (resumed(replica: 0) -> G !halted(replica: 0))"}
       properties: [NoSecondHalt]
     expect: {NoSecondHalt: violated}
+
+  # After a violation, section 5.2 waits for a person, and I4 returns to genesis at once. A gateway can obey only one.
+  # The first run outlasts the 10 s after which the breaker would choose SYNC_FV.
+  - name: published-waits
+    set:
+      variant: published
+      clients: {count: 2, load: {rate: 2/s, commands: 10}}
+      duration: 15 s
+      formulas: $afterHalt
+      expect: {}
+      parameters: {modes: true}
+      byzantine: [{nodes: replica 3, behaviours: [falseHalt, {kind: silent, to: clients}], from: 2 s}]
+      properties: [StaysHalted, BackToGenesis]
+    expect: {StaysHalted: holds, BackToGenesis: violated}
+  - name: published-returns
+    set:
+      variant: published
+      clients: {count: 2, load: {rate: 2/s, commands: 10}}
+      duration: 15 s
+      formulas: $afterHalt
+      expect: {}
+      parameters: {resurrect: 1 ms}
+      byzantine: [{nodes: replica 3, behaviours: [falseHalt, {kind: silent, to: clients}], from: 2 s}]
+      properties: [StaysHalted, BackToGenesis]
+    expect: {StaysHalted: violated, BackToGenesis: holds}
+
+  # The repaired replicas wait for the governors' signatures. One is too few, and two are enough.
+  - name: one-governor-left
+    set:
+      crashes: [{node: governors 1..2, at: 1 s}]
+      duration: 15 s
+      formulas: $waits
+      properties: [StaysHalted]
+      expect: {}
+    expect: {StaysHalted: holds}
+  - name: two-governors-left
+    set:
+      crashes: [{node: governor 2, at: 1 s}]
+      duration: 15 s
+      formulas: $waits
+      properties: [StaysHalted]
+      expect: {}
+    expect: {StaysHalted: violated}
 
 expect:
   Agreement: violated

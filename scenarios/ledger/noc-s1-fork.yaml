@@ -16,6 +16,15 @@ stores:
   ledger: {delay: 20 ms}
 duration: 10 s
 
+let:
+  replays:
+    EachLogUnique: >-
+      forall s, q, h: G (bound(session: s, sequence: q, event: h) -> !(exists r, k: (stored(replica: r, outcome: h)
+        & stored(replica: r, outcome: k) & bound(session: s, sequence: q, event: k) & k != h)))
+    AllLogsUnique: >-
+      forall s, q, h: G (bound(session: s, sequence: q, event: h) -> !(exists k: (stored(outcome: h)
+        & stored(outcome: k) & bound(session: s, sequence: q, event: k) & k != h)))
+
 cases:
   # Each client has a session of its own.
   - name: published-no-fault
@@ -51,6 +60,17 @@ cases:
       parameters: {sharedSession: true, modes: true}
       properties: [S1]
     expect: {S1: violated}
+
+  # The paper verifies S1 by a replay that asserts uniqueness. Each gateway has only its own side of the fork, so the
+  # assertion passes on each log. It fails on all logs together.
+  - name: published-replay
+    set:
+      variant: published
+      parameters.sharedSession: true
+      formulas: $replays
+      properties: [S1, EachLogUnique, AllLogsUnique]
+    expect: {S1: violated, EachLogUnique: holds, AllLogsUnique: violated}
+
   # The repaired ledger's clients always share one session.
   - name: repaired-two-writers
     expect: {Agreement: holds, completed: 6}
@@ -68,6 +88,19 @@ cases:
   - name: repaired-invented-outcome
     set: {byzantine: [{nodes: replica 3, behaviours: [forgeReceipt]}]}
     expect: {S2: holds, completed: 6, faults.forgeReceipt.effective: above 0}
+
+  # Two Byzantine replicas fork the session. The ledger of one correct replica still passes the audit.
+  - name: repaired-beyond-the-bound
+    set:
+      unsafe: true
+      byzantine: [{nodes: replicas 0..1, behaviours: [equivocatePrePrepare, doublePrepare, doubleCommit]}]
+      properties: [S1]
+    expect: {S1: violated}
+
+  # A planted bug uses a number twice in one log. A replay of that log does notice.
+  - name: frozenSequence
+    set: {mutant: frozenSequence, formulas: $replays, properties: [S1, EachLogUnique]}
+    expect: {S1: violated, EachLogUnique: violated, Spec:EventLedger: violated}
 
 expect:
   S1: holds

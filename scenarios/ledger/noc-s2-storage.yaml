@@ -21,6 +21,11 @@ stores:
 crashes: [{node: replicas, at: 560 ms, restart: 1 s}]
 duration: 20 s
 
+let:
+  # The client sees the event after five hops, three writes to the log and one to the ledger: 25 + 3 + 60 = 88 ms.
+  # No fact has that time. So the formula has it in microseconds, and its cases expect it as visible.max.
+  stamps: {StampedBeforeShown: "forall t: G (bound(time: t) -> t <= 88000)"}
+
 cases:
   - {name: no-faulty-store}
 
@@ -82,6 +87,28 @@ cases:
       L2c: [holds, vacuous]
       visible.min: at least 1 s
       completed: 1
+
+  # The paper verifies S2 by comparing the record's timestamp with the time at which a client sees it. If the replicas'
+  # clocks are 200 ms ahead of the client's, that comparison fails although S2 holds.
+  - name: exact-clocks
+    set:
+      links.default.delay: 5 ms
+      clients: {count: 1, load: {rate: 1/s, commands: 1}}
+      crashes: []
+      formulas: $stamps
+      properties: [S2, StampedBeforeShown]
+      expect: {}
+    expect: {S2: holds, StampedBeforeShown: holds, visible.max: 88 ms}
+  - name: skewed-clocks
+    set:
+      links.default.delay: 5 ms
+      clients: {count: 1, load: {rate: 1/s, commands: 1}}
+      crashes: []
+      clocks: {ahead: {nodes: replicas, skew: 200 ms}}
+      formulas: $stamps
+      properties: [S2, StampedBeforeShown]
+      expect: {}
+    expect: {S2: holds, StampedBeforeShown: violated, visible.max: 88 ms}
 
   - name: published-no-faulty-store
     set: {variant: published, stores.wal: off, duration: 5 s, expect: {}}

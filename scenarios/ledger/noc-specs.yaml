@@ -63,3 +63,5 @@ cases:
       clients.load.commands: 5
       duration: 4 s
       properties: [Spec:Hysteresis]
+    # Every step is one of XavierPBFT, but its invariant Agreement fails beyond f.
+    expect: {Spec:XavierPBFT: violated}

@@ -2,8 +2,8 @@ name: noc-storage-size
 about: >-
   The bytes that a replica's ledger store holds, against the paper's 500 B an event and 5 MB for 10,000. An event takes
   162 B and its payload. A slot takes 235 B, mostly for three signatures. So 500 B holds for values of 319 B in full
-  batches. The paper's 4:1 compression does not follow: 96 B of each event are a signature and a hash, and random
-  values do not shrink either. The guide Audit.md has the measured ratios.
+  batches. No case compresses. These binary records do not reach the paper's 4:1, but its events are JSON. The guide
+  Audit.md has the measured ratios.
 system: nocturne
 n: 4
 f: 1
@@ -33,3 +33,7 @@ cases:
   - name: unbatched
     set: {commands: 200, outstanding: 1}
     expect: {stores.ledger.bytes: 83200 B}
+  # The paper's value without batching: 200 * (162 + 15 + 319 + 235), or 731 B an event.
+  - name: paper-unbatched
+    set: {value: 319 B, commands: 200, outstanding: 1}
+    expect: {stores.ledger.bytes: 146200 B}

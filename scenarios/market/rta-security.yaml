@@ -42,7 +42,8 @@ cases:
   # Five identities without a GPU of their own. The run has one challenge, and the deadline is 500 ms.
   - name: proxy-published
     set: {variant: {attestation: published}, byzantine: [{nodes: workers 0..4, behaviours: [{kind: proxyProofs, by: 300 ms}]}]}
-    expect: {counters.attestations: 50}
+    # The published design asks for no proof, so there is none to pass on.
+    expect: {counters.attestations: 50, faults.proxyProofs.injected: 0}
   - name: proxy
     set: {costs.work.proof: 300 ms, byzantine: [{nodes: workers 0..4, behaviours: [{kind: proxyProofs, by: 300 ms}]}]}
     expect: {R6: holds, counters.attestations: 45}

@@ -6,6 +6,7 @@ claims:
     section: abstract, 9
     claim: Intents, the operations of clients, are routed without state.
     flaws: [FM-09]
+    nearest: The paper does not define stateless. We demand that some node on the route keeps no copy.
     note: Section 3.1 gives every node the whole log. All 256 nodes store the one intent.
     repaired:
       predicted: refuted
@@ -56,7 +57,8 @@ claims:
     section: theorem 2.2
     claim: The state of any time is the initial state plus the sum of the effects until then.
     flaws: [FM-06, FM-12]
-    note: A sum ignores order, but effects do not commute. The repair folds the log in its order.
+    nearest: We read the sum as one whose order does not matter. The proof in the paper adds the effects in order, which is a fold.
+    note: Effects do not commute. The repair folds the log in its order.
     published:
       predicted: refuted
       run mtr-algebra min: StateIsSum
@@ -68,7 +70,8 @@ claims:
     section: definition 2.4
     claim: Timestamps, and then hashes, put all intents in one order.
     flaws: [FM-03]
-    note: The definition is sound, but the paper's code never uses the hash. The order of arrival breaks ties.
+    nearest: The definition is sound. We test whether the paper's code follows it.
+    note: The code never uses the hash. The order of arrival breaks ties.
     published:
       predicted: refuted
       spec MCMtorAlgebra_published_M11: M11
@@ -82,6 +85,7 @@ claims:
     claim: Despite partitions, all nodes reach the same order in finite time.
     flaws: [FM-02, FM-05]
     headline: FLATNET converges after a partition
+    nearest: The theorem is about the order of definition 2.4. We test the paper's code, which ignores hashes, and our reading of its replay guard.
     published:
       predicted: refuted
       spec MCMtorMerge_published_M3: M3
@@ -95,6 +99,7 @@ claims:
     claim: The order of intents is Byzantine fault-tolerant.
     flaws: [FM-02, FM-10, FM-14]
     headline: FLATNET's order is Byzantine-tolerant
+    nearest: The paper does not say what is tolerated. We demand that an intent keeps its position, and that an origin cannot equivocate.
     note: There is no vote. One node that back-dates an intent changes everybody's history.
     published:
       predicted: refuted
@@ -119,8 +124,9 @@ claims:
       spec MCMtorGossip_repaired_Delivery: [SetConvergence, Delivery]
   MTR-013:
     section: algorithm 3.1
-    claim: Propagation applies each intent once at each node.
+    claim: A node logs each intent that it receives, forwards it, and applies it.
     flaws: [FM-08]
+    nearest: We demand that a node applies each intent once. We let the check of the timestamp in step 1 accept a copy.
     note: On a triangle, a node gets an intent from both neighbours.
     published:
       predicted: refuted
@@ -143,12 +149,12 @@ claims:
       run mtr-dup-triangle repaired: counters.stored 3
   MTR-015:
     section: "1.2, 3.2"
-    claim: Propagating an intent costs O(log n).
+    claim: In a balanced network, propagating an intent is O(log n), because a broadcast tree has a logarithmic depth.
     flaws: [FM-09]
-    nearest: The number of messages. Every node must get one, even in a tree. The paper argues from the tree's depth, which is logarithmic.
+    note: The paper speaks of the depth. The number of messages grows at least with n, and on a ring the depth does too.
     repaired:
-      predicted: refuted
-      run mtr-complexity: growth of counters.pushes/intents in tree
+      predicted: holds
+      run mtr-complexity: growth of gauges.depth.max in tree
   MTR-016:
     section: "3.3"
     claim: A map between addresses and tunnels delivers intents across networks.
@@ -187,7 +193,8 @@ claims:
     section: "4.2"
     claim: A majority vote on the order tolerates (n - 1)/3 malicious nodes.
     flaws: [FM-10]
-    note: The algorithm and the code have no vote. A majority would also be too small a quorum.
+    nearest: The paper gives no protocol for the vote. We test its algorithm and its code, which have none.
+    note: A majority would also be too small a quorum.
     published:
       predicted: refuted
       run mtr-backdate published-backdate: M2
@@ -200,6 +207,7 @@ claims:
     section: "4.2"
     claim: Each side of a partition keeps its own consensus, and a merge makes them consistent.
     flaws: [FM-11]
+    nearest: The paper gives no merge protocol. We let the nodes exchange their intents, and demand that positions and fired effects stay valid.
     note: Both sides fire effects that cannot be undone, and the merge reorders their logs. In the repair, only a side with a quorum decides.
     published:
       predicted: refuted
@@ -213,7 +221,8 @@ claims:
     section: "4.3"
     claim: Signatures prevent tampering with intents.
     flaws: [FM-04]
-    note: The paper's verify function always returns true.
+    nearest: We test the paper's code. Its verify function always returns true, and a comment says that a real one would check.
+    note: A real check would still pass an intent without a signature.
     published:
       predicted: refuted
       spec MCMtorGossip_published_NoForge: NoForge
@@ -224,16 +233,15 @@ claims:
       run mtr-all-faults n6: M9
   MTR-024:
     section: "4.3"
-    claim: Monotonic timestamps protect against replays.
+    claim: Monotonic timestamps prevent that an intent is processed twice.
     flaws: [FM-05]
-    nearest: The guard must not refuse genuine intents. It refuses one that arrives late, for good.
+    nearest: The paper's code has no such guard. Ours refuses what is older than the newest intent. We test copies that arrive after a newer intent.
+    note: A copy of the newest intent passes our guard, but would not pass a strict one. Both refuse a genuine intent that is late; see MTR-029.
     published:
-      predicted: refuted
-      spec MCMtorOrder_guarded_M4: M4
-      check mtr-check replayGuard: M3
+      predicted: holds
+      run mtr-backdate published-old-copies: M5
     repaired:
       predicted: holds
-      check mtr-check two-intents: [M3, M4]
       check mtr-dup-triangle repaired: M5
   MTR-025:
     section: "4.3"
@@ -244,7 +252,7 @@ claims:
     section: "4.3"
     claim: The logs are immutable.
     flaws: [FM-02]
-    note: The code inserts a late intent in the middle of the log.
+    nearest: We demand that an entry keeps its position. The code changes no entry, but inserts a late intent in the middle.
     published:
       predicted: refuted
       spec MCMtorOrder_published_M2: M2
@@ -292,10 +300,11 @@ claims:
     section: "6.1"
     claim: Routing and storage are O(log n), and consistency is O(1).
     flaws: [FM-09]
-    headline: routing and storage are O(log n)
+    headline: storage is O(log n)
+    nearest: The storage only, as the copies of one intent against the number of nodes. The paper does not say what n counts. For routing, see MTR-015.
     repaired:
       predicted: refuted
-      run mtr-complexity: [growth of counters.pushes/intents in random, growth of counters.stored/intents in random]
+      run mtr-complexity: growth of counters.stored/intents in random
   MTR-032:
     section: "6.2"
     claim: A device costs nothing a month, and integration takes 90 % less time.
@@ -336,10 +345,10 @@ claims:
       spec MCMtorReconstruct_repaired: M10
       check mtr-check restart: M10
   MTR-037:
-    section: A.1
-    claim: An intent with the timestamp 0 gets the current time.
+    section: A.1, theorem 2.3
+    claim: All nodes reach the same order, and the code gives an intent with the timestamp 0 the current time.
     flaws: [FM-07]
-    nearest: Nodes must still agree. Each receiver uses its own clock, so they order the intent differently.
+    nearest: The paper has no code for receiving. We let each receiver replace the timestamp 0 by its own clock, and demand that nodes still agree.
     published:
       predicted: refuted
       run mtr-mutants zeroTime: M6
@@ -348,15 +357,9 @@ claims:
       run mtr-backdate zero-time: M6
   MTR-038:
     section: A.2
-    claim: A tunnel takes 3 s to start.
+    claim: The code waits 3 s for a tunnel to start.
     flaws: [FM-13, FR-06]
-    nearest: It must fit the recovery time of RTA-007. It does only if a spare tunnel is already open.
-    published:
-      predicted: refuted
-      run rta-failover-820 cold: recovery.mean
-    repaired:
-      predicted: holds
-      run rta-failover-820 warm: recovery.mean
+    untestable: It is a constant in a listing. The scenario rta-failover-820 takes it as an input; see RTA-007.
   MTR-039:
     section: last page
     claim: The paper has 4,847 words.

@@ -45,11 +45,8 @@ claims:
     section: "4.2"
     claim: Recovery from a fault takes 820 ms.
     flaws: [FR-05, FR-06]
-    nearest: The paper gives no timeouts, so we chose some that add up to 820 ms. The 3 s that a tunnel takes to start come on top, unless a spare one is open.
-    published:
-      predicted: refuted
-      run rta-failover-820 cold: recovery.mean
-      spec MCRtaFailover_published_AsFastAsWarm: AsFastAsWarm
+    nearest: The paper gives no timeouts, so we chose some that add up to 820 ms. A spare tunnel is open.
+    note: Without a spare one, FLATNET's 3 s for a new tunnel come on top; see the case cold. The paper does not say which it has.
     repaired:
       predicted: holds
       run rta-failover-820 warm: recovery.mean
@@ -89,11 +86,8 @@ claims:
     section: "1.1"
     claim: Tasks are routed so that they survive faults.
     flaws: [FR-05]
-    nearest: A task must end, and be paid once. The paper has no leases, so a slow worker and its replacement are both paid.
-    published:
-      predicted: refuted
-      spec MCRtaTask_published_R2: R2
-      run rta-failover-820 slow-published: R2
+    nearest: The paper gives no mechanism. With our leases, a task must end, and be paid once.
+    note: Without leases, a slow worker and its replacement are both paid; see the case slow-published.
     repaired:
       predicted: holds
       spec MCRtaTask_repaired: [R2, R3]
@@ -103,6 +97,7 @@ claims:
     section: "1.2"
     claim: The tunnels need no trust.
     flaws: [FR-03, FR-04]
+    nearest: The paper names libssh, but gives no handshake. We test one that authenticates nobody. Checked host keys would be our repair.
     note: As published, a relay reads each session and answers in a worker's name. In the repair it can still drop messages.
     published:
       predicted: refuted
@@ -128,10 +123,7 @@ claims:
     claim: "The system has four layers: tunnels, attestation, token exchange and routing."
     flaws: [FR-07]
     nearest: "The paper has only a caption. We test that the layers work together: tokens are conserved, and tasks go to attested workers."
-    published:
-      predicted: refuted
-      spec MCRtaTask_published_R1: R1
-      check rta-small escrow-published: R1
+    note: Without our escrow, tokens are not conserved; see rta-small, case escrow-published.
     repaired:
       predicted: holds
       spec MCRtaTask_repaired: [R1, R6]
@@ -146,6 +138,7 @@ claims:
     claim: Kyber-1024 stops 99.9999 % of the attacks by a man in the middle.
     flaws: [FR-04]
     headline: Kyber stops a man in the middle
+    nearest: The paper gives no handshake. We test a key exchange alone, which is all that its table names.
     note: A key exchange does not authenticate. The relay reads every session until the handshake is signed. The published run has only that relay. The repaired run has a second, correct one, without which no task completes.
     published:
       predicted: refuted
@@ -159,6 +152,7 @@ claims:
     section: "5.2"
     claim: Hardware fingerprints stop 100 % of the spoofing of nodes.
     flaws: [FR-03]
+    nearest: The paper gives no protocol. We test a fixed fingerprint that a relay can see.
     note: A relay sees a fingerprint, and can repeat it. The repair signs results; it catches a worker that cheats only with some probability.
     published:
       predicted: refuted

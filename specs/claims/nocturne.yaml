@@ -19,10 +19,9 @@ claims:
     section: abstract, 1.3
     claim: State is a deterministic function of signed, anchored events.
     flaws: [FN-08]
-    note: The paper's teleport changes the state without an event.
+    note: A crash between a teleport's write and its log entry leaves a change without a record.
     published:
       predicted: refuted
-      run noc-teleport-toctou published-alone: S4
       spec MCTeleport_published_Logged: Logged
     repaired:
       predicted: holds
@@ -34,7 +33,7 @@ claims:
     claim: The operators give Byzantine-tolerant consensus.
     flaws: [FN-05, FN-23]
     headline: Xavier is Byzantine consensus
-    note: The paper's Xavier asks no quorum, so replicas with different candidates decide differently.
+    note: Xavier's listing asks no quorum, so replicas with different candidates decide differently. Sections 10.1 and 15.2 name a quorum, but give none.
     published:
       predicted: refuted
       spec MCXavierArgmax_published_AgreementArgmax: AgreementArgmax
@@ -53,7 +52,7 @@ claims:
       run noc-s1-fork published-with-breaker: S1
   NOC-005:
     section: abstract, 3.1
-    claim: The design survives Byzantine nodes, partitions and reordering.
+    claim: The invariants hold under the threat model, which has Byzantine nodes, partitions and reordering.
     flaws: [FN-01, FN-05]
     published:
       predicted: refuted
@@ -71,7 +70,7 @@ claims:
     editorial: The list that follows has four.
   NOC-008:
     section: "1.2"
-    claim: Rejected and lost events leave a trace.
+    claim: Traditional systems leave no trace of rejected or lost events, and the design answers that.
     flaws: [FN-17]
     nearest: Rejected commands only. No design can record a request that no correct replica has received.
     published:
@@ -130,7 +129,7 @@ claims:
       predicted: refuted
       spec MCWritePath_published_Verifiable: Verifiable
       spec MCXavierArgmax_published_AgreementArgmax: AgreementArgmax
-      run noc-teleport-toctou published-alone: S4
+      spec MCTeleport_published_Logged: Logged
     repaired:
       predicted: holds
       run all-faults n4: [S2f, Agreement, ModeAuthority, S4]
@@ -158,7 +157,7 @@ claims:
     section: "3.1"
     claim: Up to f < n/3 nodes may be compromised.
     flaws: [FN-05, FN-14]
-    note: As published, one Byzantine gateway of four stops every write.
+    nearest: It is an assumption. We demand that writes go on with one Byzantine gateway. It stops them with a HALT message, which is our reading of section 5.2.
     published:
       predicted: refuted
       run noc-baselines published-byzantine: completed above 0
@@ -211,9 +210,10 @@ claims:
     section: "3.2"
     claim: Every state that a client sees can be derived from the log.
     flaws: [FN-08]
+    nearest: Every change of the state must have a record, whether or not a client sees it. A crash during a teleport leaves one without.
     published:
       predicted: refuted
-      run noc-teleport-toctou published-alone: S4
+      spec MCTeleport_published_Logged: Logged
     repaired:
       predicted: holds
       run noc-projection byzantine-proof: [TrueAnswer, NoSilentDrop]
@@ -236,9 +236,9 @@ claims:
     like: NOC-009
   NOC-025:
     section: "3.2"
-    claim: A final event never changes.
+    claim: A state that a client has seen cannot be altered once it is final.
     flaws: [FN-15]
-    headline: final events stay final
+    headline: a final state stays final
     note: The paper's own recovery returns to genesis, and so erases final events. The repair keeps every slot that no fork contests.
     published:
       predicted: refuted
@@ -253,7 +253,8 @@ claims:
     section: "3.2"
     claim: The system tolerates f < n/3 malicious nodes.
     flaws: [FN-14]
-    headline: one attacker cannot stop the service
+    headline: the system tolerates one attacker
+    nearest: We demand that the service goes on. The paper may mean only safety, because section 5.2 prefers integrity to availability.
     note: As published, one client halts all four correct gateways with one pair of requests. The halt is permanent, so the percentage is only the time before our attack.
     published:
       predicted: refuted
@@ -267,7 +268,7 @@ claims:
     section: "4.1"
     claim: The event log only grows.
     flaws: [FN-05, FN-15]
-    note: As published, Xavier replaces a gateway's events by the winner's, and Phoenix by genesis.
+    nearest: Xavier and Phoenix replace a state, and the paper does not say what happens to the log. We let them replace it too.
     published:
       predicted: refuted
       run noc-s5-argmax published-three-tied: Durability
@@ -341,18 +342,22 @@ claims:
     section: "5.1.1, S1"
     claim: A replay that checks uniqueness verifies S1.
     flaws: [FN-01]
-    missing: No scenario audits each side of a fork alone. We expect each side to pass, because a fork shows only between two ledgers.
+    nearest: The paper does not say which logs the replay reads. We replay one replica's log after a fork, and the replay must fail.
+    note: A replay of all logs together finds the fork. A replay of one finds the planted bug frozenSequence.
+    published:
+      predicted: refuted
+      run noc-s1-fork published-replay: not EachLogUnique
+    repaired:
+      predicted: refuted
+      audit noc-s1-fork repaired-beyond-the-bound: not PASS
   NOC-037:
     section: "5.1.1, S1"
     claim: Nightcrawler enforces S1.
     flaws: [FN-01]
-    note: A local check cannot. In the repair too, S1 fails as soon as consensus fails, although Nightcrawler is unchanged.
+    note: A local check cannot. In the repair too, S1 needs consensus; see noc-s5-argmax, case carriesLowestView.
     published:
       predicted: refuted
       run noc-s1-fork published-two-writers: S1
-    repaired:
-      predicted: refuted
-      run noc-s5-argmax carriesLowestView: S1
   NOC-038:
     section: "5.1.1, S2"
     claim: Every visible event is committed.
@@ -371,12 +376,17 @@ claims:
     section: "5.1.1, S2"
     claim: Comparing the times of storage and visibility verifies S2.
     flaws: [FN-13]
-    missing: No scenario compares the timestamps of two skewed clocks. We expect false alarms, and missed violations.
+    nearest: The paper does not say whose clocks are compared. We take the replicas' and the client's, 200 ms apart. The comparison must pass, because S2 holds.
+    note: With exact clocks it passes. No experiment shows a violation that it misses.
+    repaired:
+      predicted: refuted
+      run noc-s2-storage skewed-clocks: StampedBeforeShown
   NOC-040:
     section: "5.1.1, S3"
     claim: The hash chain is unbroken between history and live events.
     flaws: [FN-16]
     headline: gapless handover (S3)
+    nearest: The paper gives no procedure. We read the history and then subscribe, and demand that no event is missed.
     note: An event that is committed between the read and the subscription is missed. The gap halts the system.
     published:
       predicted: refuted
@@ -391,7 +401,7 @@ claims:
     section: "5.1.1, S3"
     claim: Checking the one link between history and live events enforces S3.
     flaws: [FN-16]
-    note: A source can forge the history before that link.
+    nearest: A subscriber that checks only that link must not accept a forged history. The paper also checks the whole chain, but in a cold replay.
     published:
       predicted: refuted
       spec MCHandover_published_S3: S3
@@ -417,11 +427,10 @@ claims:
     section: "5.1.1, S4"
     claim: Periodic checks with isolation enforce S4.
     flaws: [FN-06, FN-07]
-    note: A poll sees a violation only after it has happened. The paper's code then isolates nobody, and all gateways halt.
+    note: A poll sees a violation only after it has happened.
     published:
       predicted: refuted
       spec MCMagnetoCoherence_published_S4pub: S4_pub
-      run noc-s4-lag-vs-liar published-true-report: NoFalseHalt
     repaired:
       predicted: holds
       spec MCMagnetoCoherence_repaired: [I2, Isolates]
@@ -490,8 +499,6 @@ claims:
     published:
       predicted: refuted
       run noc-l2-skew published-two-sessions: L2_pub
-      run noc-l2-skew published-wall-clocks: L2
-      spec MCEventLedger_published_L2: L2
     repaired:
       predicted: holds
       run noc-l2-skew repaired-skew-and-reordering: L2
@@ -500,6 +507,7 @@ claims:
     section: "5.1.2, L2"
     claim: A monotonic generator with logical clocks enforces L2.
     flaws: [FN-03]
+    nearest: The paper does not say who sets a timestamp. We let the client do it.
     note: Logical clocks hide skew, but not a Byzantine client that signs an old time.
     published:
       predicted: refuted
@@ -515,17 +523,16 @@ claims:
     untestable: It is about a method. One swapped pair among 10,000 events violates L2, and leaves the correlation above 0.9999.
   NOC-052:
     section: "5.2"
-    claim: A Hard Halt is the answer to a violation of a safety invariant.
+    claim: A violation of a safety invariant causes a Hard Halt.
     flaws: [FN-14]
-    note: As published, an attempt or a bare accusation causes a halt too. The repair halts on a proved fork, and only then.
+    nearest: One invariant, S1, on a network that delivers messages.
+    note: The paper does not promise the converse. For halts without a violation, see NOC-183.
     published:
-      predicted: refuted
-      spec MCHardHalt_published_NoFalseHalt: NoFalseHalt
-      run noc-halt-dos published-false-halt: NoFalseHalt
+      predicted: holds
+      run noc-s1-fork published-two-writers: [not S1, not NoFalseHalt]
     repaired:
       predicted: holds
-      spec MCHardHalt_repaired: NoFalseHalt
-      run noc-resurrect fork: [HaltSpreads, Accountable]
+      run noc-resurrect fork: [not Agreement, HaltSpreads]
   NOC-053:
     section: "5.2"
     claim: The system halts immediately.
@@ -539,11 +546,19 @@ claims:
     section: "5.2"
     claim: After a halt, nothing is processed until a person recovers the system.
     flaws: [FN-10]
-    missing: No scenario lets the published breaker run during a halt. Both use the mode DEGRADED, and the paper does not say which wins.
+    nearest: The paper calls both the halt and the breaker's mode DEGRADED, and does not say which wins. We let the halt win. Then no gateway may accept a write.
+    note: An automatic return to genesis, as I4 demands, violates it; see NOC-073. In the repair, the persons are the governors.
+    published:
+      predicted: holds
+      run noc-resurrect published-waits: StaysHalted
+    repaired:
+      predicted: holds
+      run noc-resurrect one-governor-left: StaysHalted
   NOC-055:
     section: "5.2"
     claim: The design gives up availability to keep integrity.
     flaws: [FN-01, FN-14]
+    nearest: Integrity, as S1, must survive what costs the availability.
     note: The published design loses both. It halts only after two gateways have committed different events.
     published:
       predicted: refuted
@@ -568,9 +583,7 @@ claims:
     section: "6.1, I1"
     claim: A teleport changes only its source and its target.
     flaws: [FN-08]
-    published:
-      predicted: refuted
-      spec MCTeleport_published_Frame: Frame
+    note: The listing writes only the target, and no experiment checks that. MCTeleport_published_Frame fails only through a replayed proof, a step that we added; see NOC-060.
     repaired:
       predicted: holds
       spec MCTeleport_repaired: Frame
@@ -591,6 +604,7 @@ claims:
     section: "6.1"
     claim: Timestamps and sequence numbers stop the replay of a teleport.
     flaws: [FN-08]
+    nearest: The listing has no sequence number, and checks no timestamp. We model only the listing, and let a client retry or replay a proof.
     published:
       predicted: refuted
       spec MCTeleport_published_NoDoubleTeleport: NoDoubleTeleport
@@ -602,7 +616,7 @@ claims:
     section: "6.1"
     claim: Signatures make a teleport authentic.
     flaws: [FN-08]
-    nearest: A signed proof must not be usable for a transfer that nobody asked for. The paper's proof does not name its target.
+    nearest: A signed proof must not be usable for a transfer that nobody asked for. The paper's proof does not name its target. The step that accepts a proof is ours.
     published:
       predicted: refuted
       spec MCTeleport_published_Frame: Frame
@@ -641,12 +655,12 @@ claims:
       run noc-s4-lag-vs-liar repaired-false-state: I2
   NOC-064:
     section: "6.2"
-    claim: The pairwise check reports the nodes that have diverged.
+    claim: The pairwise check reports two nodes whose states are at least ε apart.
     flaws: [FN-06, FN-07]
-    note: It reports a correct gateway that lags. A forged report or a NaN passes.
+    note: By that measure a correct gateway that lags has diverged too; see NOC-042. Our gateways exchange reports, and a forged one passes.
     published:
-      predicted: refuted
-      run noc-s4-lag-vs-liar published-correct-but-slow: NoFalseQuarantine
+      predicted: holds
+      run noc-s4-lag-vs-liar published-true-report: Noticed
     repaired:
       predicted: holds
       spec MCMagnetoCoherence_repaired: [NoFalseQuarantine, Isolates]
@@ -655,7 +669,15 @@ claims:
     section: "6.2"
     claim: The check compares every pair of nodes under one read lock.
     flaws: [FN-07]
-    missing: No scenario measures its cost. From the code, it grows with the square of the domain's size.
+    nearest: The pairs only. Each pair of four gateways drifts in turn, and must be reported. Our gateways exchange reports, so the lock and its cost are not measured.
+    published:
+      predicted: holds
+      run noc-magneto-pairs pair-0-1: Reported
+      run noc-magneto-pairs pair-0-2: Reported
+      run noc-magneto-pairs pair-0-3: Reported
+      run noc-magneto-pairs pair-1-2: Reported
+      run noc-magneto-pairs pair-1-3: Reported
+      run noc-magneto-pairs pair-2-3: Reported
   NOC-066:
     section: "6.2"
     claim: Periodic monitoring detects drift.
@@ -669,10 +691,9 @@ claims:
     section: "6.2"
     claim: A Byzantine node is isolated when it deviates too much.
     flaws: [FN-06, FN-07]
-    note: The paper's rule hits a correct replica that lags, and its code halts all gateways instead of isolating one.
+    nearest: The listing only returns an error. We let that cause the halt of section 5.2, and demand that the correct gateways go on.
     published:
       predicted: refuted
-      spec MCMagnetoCoherence_published_NoFalseQuarantine: NoFalseQuarantine
       run noc-s4-lag-vs-liar published-true-report: NoFalseHalt
     repaired:
       predicted: holds
@@ -690,9 +711,9 @@ claims:
       run noc-partition-heal two-against-two: [S1, L1]
   NOC-069:
     section: "6.3"
-    claim: The function find_consensus always returns a state or an error.
+    claim: Xavier is a function from every set of states to a state.
     flaws: [FN-05]
-    note: It panics if there is no candidate, or if every utility is NaN.
+    note: Its listing panics if there is no candidate, or if every utility is NaN.
     published:
       predicted: refuted
       spec MCXavierArgmax_published_NoPanic: NoPanic
@@ -735,15 +756,11 @@ claims:
     section: "6.4, I4"
     claim: After a critical violation, the system returns to a trusted genesis state.
     flaws: [FN-15, FN-25]
-    nearest: The return must keep the final events, as section 3.2 demands. The rule as printed contradicts that section.
+    nearest: The paper does not define a critical violation. We take a halt, and demand the genesis state within 1 ms.
+    note: The return erases final events (NOC-025), and waits for no person (NOC-054). So the repair does not do it.
     published:
-      predicted: refuted
-      spec MCResurrection_published_I4: I4
-      run noc-resurrect published-final-events-lost: I4
-    repaired:
       predicted: holds
-      spec MCResurrection_repaired: I4
-      run noc-resurrect fork: [I4, KeepsHistory]
+      run noc-resurrect published-returns: BackToGenesis
   NOC-074:
     section: "6.4"
     claim: Recovery accepts only a genesis state whose hash is in the trusted set.
@@ -757,10 +774,11 @@ claims:
     section: "6.4"
     claim: There is always a valid point of recovery.
     flaws: [FN-15]
-    nearest: Recovery must restore the service. As published, the cause remains and halts the system again.
+    nearest: After one halt, the replicas must reach a point of recovery.
+    note: As published, the cause remains and halts the system again; see the case published-halts-again. The paper does not promise otherwise.
     published:
-      predicted: refuted
-      run noc-resurrect published-halts-again: NoSecondHalt
+      predicted: holds
+      run noc-resurrect published-returns: BackToGenesis
     repaired:
       predicted: holds
       spec MCResurrection_repaired_Resumes: Resumes
@@ -770,6 +788,7 @@ claims:
     section: "6.4"
     claim: A list of trusted states prevents malicious recovery.
     flaws: [FN-15]
+    nearest: We count the loss of final events as malicious, and let a halt start the recovery. The paper promises only that the state is on the list.
     note: Genesis is on the list. So one Byzantine gateway that causes a halt rolls the ledger back.
     published:
       predicted: refuted
@@ -819,9 +838,9 @@ claims:
       spec MCShadowcat_auditInLedger_ReadOnly: not ReadOnly
   NOC-081:
     section: "7.1"
-    claim: The system moves between the modes SYNC_WS, DEGRADED and SYNC_FV.
+    claim: The system has the modes SYNC_WS, DEGRADED and SYNC_FV.
     flaws: [FN-10, FN-25]
-    note: The paper's code has no transition into SYNC_WS, the normal mode.
+    nearest: We demand a way back to SYNC_WS. We model only the breaker's listing, which has none.
     published:
       predicted: refuted
       spec MCHysteresisPub_published: not NoReturnWS
@@ -855,7 +874,8 @@ claims:
     section: "7.2"
     claim: The breaker trips on repeated failures.
     flaws: [FN-09]
-    headline: the breaker trips in a burst
+    headline: the breaker trips on repeated failures
+    nearest: We demand that it trips while the failures last. The paper does not say when it should.
     note: It measures the time since the last failure. So it trips only after the failures have stopped.
     published:
       predicted: refuted
@@ -867,9 +887,9 @@ claims:
       run noc-hysteresis-burst repaired: TripsInTime
   NOC-085:
     section: "7.2"
-    claim: The breaker starts a recovery after failures have ended.
+    claim: The breaker chooses SYNC_FV, the mode of recovery, after a time without failures.
     flaws: [FN-10]
-    note: It starts one on a healthy node that has never had a failure.
+    nearest: We demand that a node without any failure stays in SYNC_WS. The listing moves it to SYNC_FV.
     published:
       predicted: refuted
       spec MCHysteresisPub_published_NeverFVfromHealthy: NeverFVfromHealthy
@@ -882,7 +902,7 @@ claims:
     section: "7.2"
     claim: A node recovers from DEGRADED.
     flaws: [FN-10]
-    note: Recovery needs a failure count of 0, and nothing resets the count.
+    nearest: We model only the listing. There, recovery needs a failure count of 0, and nothing resets the count. Other code or a person could.
     published:
       predicted: refuted
       spec MCHysteresisPub_published: not DegAbsorbing
@@ -894,13 +914,11 @@ claims:
     section: "7.2"
     claim: The breaker watches latency, bad signatures, breaks in the chain, and storage.
     flaws: [FN-14]
-    nearest: What it watches must not let a client stop the service. As published, one bad signature a minute does.
+    nearest: Bad signatures only. Six of them must make a gateway enter DEGRADED.
+    note: So one client can stop the service. The repair does not count a client's bad signatures.
     published:
-      predicted: refuted
-      run noc-halt-dos published-bad-signatures: modes.changes 0
-    repaired:
       predicted: holds
-      run noc-halt-dos repaired-bad-signatures: modes.changes 0
+      run noc-halt-dos published-bad-signatures: modes.DEGRADED_SOFT.first below 390 s
   NOC-088:
     section: "7.1"
     claim: In SYNC_FV, a node recovers deterministically from its store.
@@ -929,7 +947,7 @@ claims:
       run noc-read-56 hit: [ReadsComplete, RYFW]
   NOC-091:
     section: "8.1, 8.3"
-    claim: Queries do not affect commands.
+    claim: Queries do not affect the throughput of commands.
     nearest: Latency, where one core serves both. A write then waits for the queries before it. No scenario has separate read replicas.
     repaired:
       predicted: refuted
@@ -946,8 +964,9 @@ claims:
     editorial: The paper gives no such hash for the first event.
   NOC-094:
     section: "8.3"
-    claim: The projector applies each event to the read model once.
+    claim: The projector applies each event to the read model, and commits the view.
     flaws: [FN-21]
+    nearest: We demand that each event is applied once. The listing does not show the stream's position, so we store it after the view.
     note: A crash between writing the view and writing the position applies an event twice.
     published:
       predicted: refuted
@@ -959,9 +978,9 @@ claims:
       run noc-projection crashes: NoSilentDrop
   NOC-095:
     section: "8.3"
-    claim: The projector has no silent failures.
+    claim: The projector builds its views from three types of event.
     flaws: [FN-21]
-    note: It skips an event of an unknown type without a trace.
+    nearest: We demand a trace of each event that it skips. The paper does not ask that of the projector.
     published:
       predicted: refuted
       spec MCProjection_published_NoSilentDrop: NoSilentDrop
@@ -974,7 +993,7 @@ claims:
     section: "8.3"
     claim: The read model is eventually consistent.
     flaws: [FN-21]
-    note: One error of the store ends the paper's loop for good.
+    note: One error of the store ends the paper's loop, and the paper does not start it again.
     published:
       predicted: refuted
       spec MCProjection_published_CatchUp: CatchUp
@@ -991,6 +1010,7 @@ claims:
     claim: Every discarded event has a receipt.
     flaws: [FN-17]
     headline: a receipt for every rejection
+    nearest: The paper gives no procedure. We let one authority reject first and store the receipt afterwards.
     note: A crash of the one authority loses the receipt. The repair promises it for authenticated commands.
     published:
       predicted: refuted
@@ -1003,13 +1023,7 @@ claims:
     section: "9.1"
     claim: A receipt has one of three reasons.
     flaws: [FN-17]
-    nearest: The reasons must cover every refusal. None fits the requests that a halted gateway blocks, so they get no receipt.
-    published:
-      predicted: refuted
-      run noc-receipts published-halted: rejected above 0
-    repaired:
-      predicted: holds
-      run noc-receipts all-correct: ReceiptComplete
+    untestable: It is a format. In our reading no reason fits a request that a halted gateway blocks; see noc-receipts, case published-halted.
   NOC-100:
     section: "9.2"
     claim: An authority cannot deny that it has rejected an event.
@@ -1045,24 +1059,22 @@ claims:
     section: "9.1"
     claim: A duplicate gets the receipt DUPLICATE_SEQ.
     flaws: [FN-18]
-    nearest: No event may be both final and discarded. A retry of a final event gets such a receipt, with no Byzantine node.
+    nearest: Of two requests for one sequence number, one must get a receipt. We do not check its reason.
+    note: If a retry counts as a duplicate too, an event is both final and discarded; see the case published-retransmission.
     published:
-      predicted: refuted
-      spec MCReceipts_published_OutcomeUnique: OutcomeUnique
-      run noc-receipts published-retransmission: OutcomeUnique
-    repaired:
       predicted: holds
-      spec MCReceipts_repaired: OutcomeUnique
-      run noc-receipts copies-after-pruning: OutcomeUnique
+      run noc-receipts published-conflicts: [ReceiptComplete, rejected 3]
   NOC-105:
     section: "10.1"
     claim: Xavier's quorums give the design PBFT's tolerance of f < n/3.
     flaws: [FN-05]
+    nearest: The paper names a quorum here, but gives none. We test Xavier's listing, as in NOC-003.
     like: NOC-003
   NOC-106:
     section: "10.2"
     claim: Sequence numbers and timestamps stop replay attacks.
     flaws: [FN-08]
+    nearest: Teleports only, as in NOC-059. The published ledger does refuse a replayed event.
     published:
       predicted: refuted
       spec MCTeleport_published_NoDoubleTeleport: NoDoubleTeleport
@@ -1144,8 +1156,9 @@ claims:
     section: "11.1"
     claim: Latency stays within 100 to 200 ms.
     flaws: [FN-22]
-    headline: writes stay below 200 ms with consensus
-    note: Consensus adds three delays between replicas. With the paper's round trip of 50 ms there too, the target is missed. It is met up to 13.3 ms one way.
+    headline: writes stay below 200 ms
+    nearest: The paper gives no delay between replicas. We take its round trip of 50 ms to clients, and the three phases of PBFT.
+    note: The target is met up to 13.3 ms one way.
     repaired:
       predicted: refuted
       run noc-write-pbft-sweep n=4,replicaDelay=25ms: visible.p50 at most 200 ms
@@ -1168,7 +1181,11 @@ claims:
   NOC-119:
     section: "11.3"
     claim: An event takes 500 B, so 10,000 take 5 MB, or 1.25 MB after 4:1 compression.
-    missing: No scenario compresses. Sources/Guides/Audit.md measures only 1.2:1 to 1.7:1. The 500 B are an input, which noc-storage-size reaches with values of 319 B.
+    nearest: The size before compression only, with values of 319 B that we chose, in full batches. Without batches, an event takes 731 B.
+    note: Nothing here decides 4:1 for the paper's JSON. Our binary records reach 1.2:1 to 1.7:1; see Sources/Guides/Audit.md.
+    repaired:
+      predicted: holds
+      run noc-storage-size paper: [stores.ledger.bytes at least 4950000 B, stores.ledger.bytes at most 5050000 B]
   NOC-120:
     section: "11.3"
     claim: Views take 3 to 5 times the log's size, which makes 5 to 10 MB for a session.
@@ -1190,7 +1207,7 @@ claims:
     editorial: No step submits, commits, broadcasts, crashes or attacks. There is no initial state and no fairness, and four of the properties are undefined.
   NOC-124:
     section: "12.2"
-    claim: The system is free of deadlock, so it always makes progress.
+    claim: TLC is to verify that the system is free of deadlock, and always makes progress.
     flaws: [FN-14, FN-26]
     nearest: Progress, with one Byzantine node. The paper's Hard Halt is a deadlock by design.
     published:
@@ -1202,7 +1219,7 @@ claims:
       run noc-baselines repaired-byzantine: L1
   NOC-125:
     section: "12.2"
-    claim: TLC verifies the invariants with f < n/3 Byzantine nodes.
+    claim: TLC is to verify the invariants with f < n/3 Byzantine nodes.
     flaws: [FN-23, FN-26]
     nearest: The paper's module does not load, so we check ours, with four replicas.
     published:
@@ -1214,7 +1231,7 @@ claims:
       spec MCXavierPBFT_repaired_2views: [Agreement, Validity]
   NOC-126:
     section: "12.2"
-    claim: TLC verifies the liveness properties.
+    claim: TLC is to verify the liveness properties.
     flaws: [FN-02, FN-23]
     nearest: The paper's module does not load, so we check ours. Liveness needs fairness and view changes, and the paper has neither.
     published:
@@ -1237,17 +1254,15 @@ claims:
     section: "13"
     claim: Unlike them, Nocturne has a BFT quorum, complete receipts and recovery from genesis.
     flaws: [FN-05, FN-15, FN-17]
-    nearest: One property for each of the three, as in NOC-003, NOC-098 and NOC-073.
+    nearest: The first two, as in NOC-003 and NOC-098. For the third, see NOC-073.
     published:
       predicted: refuted
       spec MCXavierArgmax_published_AgreementArgmax: AgreementArgmax
       spec MCReceipts_published_ReceiptComplete: ReceiptComplete
-      spec MCResurrection_published_I4: I4
     repaired:
       predicted: holds
       spec MCXavierPBFT_repaired_2views: Agreement
       spec MCReceipts_repaired: ReceiptComplete
-      spec MCResurrection_repaired: I4
   NOC-129:
     section: "14.1"
     claim: The design suits emergency response, which needs Byzantine tolerance, an audit trail and recovery.
@@ -1270,6 +1285,7 @@ claims:
     claim: Xavier's consensus matches orders fairly.
     flaws: [FN-27]
     headline: orders are matched fairly
+    nearest: The paper does not define fair. We demand that an order wins over one that is sent 100 ms later.
     note: A Byzantine replica holds one order back, and a later one wins. PBFT gives agreement, but no fair order.
     published:
       predicted: refuted
@@ -1279,7 +1295,7 @@ claims:
       run noc-front-running repaired-held-back: FirstComeFirstServed
   NOC-132:
     section: "14.3"
-    claim: Magneto prevents divergence, and the system recovers from partitions.
+    claim: Magneto prevents the divergence of data, in a use that must recover from partitions.
     flaws: [FN-01, FN-07]
     note: In the repair, it is Xavier's quorums that prevent divergence.
     published:
@@ -1337,9 +1353,9 @@ claims:
     untestable: It is a plan. NOC-116 covers scaling, and NOC-075 recovery.
   NOC-140:
     section: "15.4"
-    claim: The system handles 10,000 events a second.
+    claim: The load tests of phase 4 have a target of 10,000 events a second.
     flaws: [FN-22]
-    headline: "10,000 events a second"
+    headline: a target of 10,000 events a second
     nearest: Both sides run our nodes with the paper's costs. The published side is one stream that handles one event at a time, as the paper describes, and it must keep up with only 20 a second. The paper hopes for horizontal scaling, which it does not design. The repaired side has two cores, batches of 64 and many slots in flight.
     published:
       predicted: refuted
@@ -1413,7 +1429,7 @@ claims:
     published:
       predicted: refuted
       spec MCReceipts_published_ReceiptComplete: ReceiptComplete
-      run noc-teleport-toctou published-alone: S4
+      spec MCTeleport_published_Logged: Logged
     repaired:
       predicted: holds
       spec MCReceipts_repaired: ReceiptComplete
@@ -1466,8 +1482,7 @@ claims:
     section: appendix B
     claim: Nightcrawler checks S1 before consensus.
     flaws: [FN-01]
-    nearest: That check must be enough for S1. Two gateways pass it for different events.
-    like: NOC-035
+    untestable: It is a step in a diagram. NOC-035 shows that the check is not enough for S1.
   NOC-160:
     section: appendix B
     claim: Phoenix generates a proof of finality.
@@ -1479,15 +1494,9 @@ claims:
       run noc-s2-storage one-faulty-store: S2f
   NOC-161:
     section: appendix C
-    claim: Before deployment, S1 to S5, L1 and L2 are specified in TLA+.
+    claim: A checklist asks that S1 to S5, L1 and L2 are specified in TLA+ before deployment.
     flaws: [FN-26]
-    note: The paper's own module omits S3 and S5, and does not load.
-    repaired:
-      predicted: holds
-      spec MCEventLedger_repaired: [S1, S3, S4, L2]
-      spec MCPhoenixStore_repaired_byzantine: S2
-      spec MCXavierArgmax_repaired: S5
-      spec MCEventLedger_repaired_L1: L1
+    untestable: It is a task, and the paper does not say that it is done. Its own module omits S3 and S5. Our modules in specs/ledger specify the repaired forms.
   NOC-162:
     section: appendix C
     claim: Before deployment, the tests cover every way to violate an invariant.
@@ -1541,21 +1550,25 @@ claims:
     section: appendix C
     claim: In operation, the Hard Halt works.
     flaws: [FN-14]
+    nearest: It is an item of a checklist. We test one invariant, as in NOC-052.
     like: NOC-052
   NOC-170:
     section: appendix C
     claim: In operation, every rejection gets a receipt.
     flaws: [FN-17]
+    nearest: It is an item of a checklist. We test whether the design would pass it, as in NOC-098.
     like: NOC-098
   NOC-171:
     section: appendix C
     claim: In operation, the hash chain is checked at each handover.
     flaws: [FN-16]
+    nearest: It is an item of a checklist. We test whether the check is enough, as in NOC-041.
     like: NOC-041
   NOC-172:
     section: appendix C
     claim: In operation, the signature of every event is verified.
     flaws: [FN-19]
+    nearest: It is an item of a checklist. We test whether the design would pass it.
     note: The planted bug shows that the property notices a missing check.
     repaired:
       predicted: holds
@@ -1565,6 +1578,7 @@ claims:
     section: appendix C
     claim: In operation, coherence is monitored in all domains.
     flaws: [FN-07]
+    nearest: It is an item of a checklist. We test whether the design would pass it.
     repaired:
       predicted: holds
       run noc-s4-lag-vs-liar repaired-false-state: [I2, not NoQuarantine]
@@ -1572,6 +1586,7 @@ claims:
     section: appendix C
     claim: In operation, consensus is verified to be deterministic.
     flaws: [FN-05]
+    nearest: It is an item of a checklist. We test whether the design would pass it.
     like: NOC-045
   NOC-175:
     section: appendix C
@@ -1587,6 +1602,7 @@ claims:
   NOC-177:
     section: appendix C
     claim: After deployment, a replay gives identical results.
+    nearest: It is an item of a checklist. We test whether the design would pass it.
     like: NOC-009
   NOC-178:
     section: appendix C
@@ -1605,6 +1621,7 @@ claims:
     section: appendix C
     claim: After deployment, the system passes tests with Byzantine faults.
     flaws: [FN-14]
+    nearest: It is an item of a checklist. We demand that writes go on with one Byzantine node, as in NOC-017.
     like: NOC-017
   NOC-180:
     section: appendix C
@@ -1664,19 +1681,12 @@ claims:
     section: "20.2"
     claim: Phase locking corresponds to convergence.
     flaws: [FN-10]
-    nearest: "Applied to the modes: once failures stop, every run must settle in the normal mode."
-    published:
-      predicted: refuted
-      spec MCHysteresisPub_published_ModeReturn: ModeReturn
-    repaired:
-      predicted: holds
-      spec MCHysteresisPub_repaired: ModeReturn
+    untestable: It is an analogy in a table, and says nothing about a run.
   NOC-189:
     section: "20.2"
     claim: Hysteresis corresponds to stability under disturbances.
     flaws: [FN-10]
-    nearest: "Applied to the modes: a replica must return to the normal mode after failures."
-    like: NOC-081
+    untestable: It is an analogy in a table. NOC-083 tests the breaker.
   NOC-190:
     section: "20.3.2"
     claim: The zeros of the zeta function attract its iteration.

@@ -91,5 +91,8 @@ func TestHiddenStateIsRefused(t *testing.T) {
 		}
 	}
 	// It must not pass for a bug of the protocol.
-	expectError(t, systemOf(func(*Context, Input) { count++ }), "a closure", `{"in":"start","describe":true}`)
+	replies, err := talk(systemOf(func(*Context, Input) { count++ }), `{"in":"start","describe":true}`)
+	if got := fmt.Sprint(replies); err != nil || !strings.Contains(got, `"undescribed":"cannot describe`) {
+		t.Errorf("error %v, replies %s", err, got)
+	}
 }

@@ -2,12 +2,15 @@ package nocturne
 
 import (
 	"bufio"
+	"crypto/sha256"
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"runtime"
 	"runtime/debug"
 	"strconv"
+	"strings"
 	"time"
 )
 
@@ -15,6 +18,10 @@ import (
 // prints to os.Stdout goes to standard error, and so into Nocturne's traces.
 func Main(system System) {
 	runtime.GOMAXPROCS(1) // Nocturne and this process take turns, so more threads only cost time.
+	if os.Getenv("NOCTURNE_IDENTIFY") != "" {
+		fmt.Println(codeDigest())
+		return
+	}
 	wire := *os.Stdout
 	*os.Stdout = *os.Stderr // This also redirects a logger that already holds the pointer.
 	if err := serve(system, newPipe(os.Stdin), newPipe(&wire), os.Stderr); err != nil {
@@ -93,7 +100,7 @@ func (s *server) answer(b []byte, in *line) (reply []byte) {
 		} else if reply == nil { // In Go 1.19, the cause of a panic can be nil.
 			fmt.Fprintf(s.log, "panic: %v\n%s", cause, debug.Stack())
 			delete(s.instances, in.ID)
-			reply = appendString(append(b, `,"panic":`...), fmt.Sprint(cause))
+			reply = appendString(append(b, `,"panic":`...), fmt.Sprint(cause)+panicPlace())
 			if in.Describe && !s.readClock {
 				reply = append(reply, `,"readClock":false`...)
 			}
@@ -115,9 +122,41 @@ func (s *server) answer(b []byte, in *line) (reply []byte) {
 		text = strconv.AppendBool(append(text, `,"readClock":`...), s.readClock)
 	}
 	if in.Describe {
-		text = describe(append(text, `,"state":`...), node, s.system.Omit)
+		text = s.appendState(text, node)
 	}
 	return text
+}
+
+// appendState appends the node's description, or the reason why it has none. Only "check" needs it.
+func (s *server) appendState(b []byte, node Node) (reply []byte) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			reply = appendString(append(b, `,"undescribed":`...), fmt.Sprint(cause))
+		}
+	}()
+	return describe(append(b, `,"state":`...), node, s.system.Omit)
+}
+
+// panicPlace returns the file and the line that have begun the current panic, as " (node.go:4)".
+// It skips the runtime and the loggers, which panic on behalf of their callers.
+func panicPlace() string {
+	callers := make([]uintptr, 32)
+	frames := runtime.CallersFrames(callers[:runtime.Callers(3, callers)])
+	for {
+		frame, more := frames.Next()
+		if !strings.HasPrefix(frame.Function, "runtime.") && !strings.Contains(frame.Function, ".Panic") {
+			return fmt.Sprintf(" (%s:%d)", filepath.Base(frame.File), frame.Line)
+		} else if !more {
+			return ""
+		}
+	}
+}
+
+// codeDigest returns a hash of this program.
+func codeDigest() string {
+	path, _ := os.Executable()
+	program, _ := os.ReadFile(path)
+	return fmt.Sprintf("%x", sha256.Sum256(program))
 }
 
 func (s *server) step(in *line) Node {

@@ -61,7 +61,7 @@ func TestParameters(t *testing.T) {
 		`{"about":"","default":3,"name":"i","type":"integer"},` +
 		`{"about":"","default":1000,"name":"d","type":"duration"},` +
 		`{"about":"","default":"x","name":"w","type":["x","y"]}]}` + "\n" +
-		`{"seq":1,"panic":"false 4 2ms y"}` + "\n"
+		`{"seq":1,"panic":"false 4 2ms y (serve_test.go:50)"}` + "\n"
 	if err := serve(system, strings.NewReader(input), &out, io.Discard); err != nil || out.String() != want {
 		t.Errorf("error %v, output %s", err, &out)
 	}
@@ -167,7 +167,7 @@ func TestPanicDropsTheEffectsAndGoesOn(t *testing.T) {
 		ctx.Work(time.Duration(ctx.All()[ctx.Me+2]))
 	})
 	expectReplies(t, system, []string{start, `{"seq":2,"id":2,"in":"start","n":3}`},
-		`{"seq":1,"panic":"runtime error: index out of range [3] with length 3"}`,
+		`{"seq":1,"panic":"runtime error: index out of range [3] with length 3 (serve_test.go:167)"}`,
 		`{"seq":2,"do":[["fact","f"],["work",0]]}`)
 }
 

@@ -28,6 +28,16 @@ public struct Sampler: Hashable, Sendable {
   @inlinable
   public var parametricDistribution: ParametricDistribution? { samples.isEmpty ? formula : nil }
 
+  /// The lowest and the highest sample; nil if the distribution has no upper bound.
+  public var bounds: ClosedRange<UInt64>? {
+    if let first = samples.first, let last = samples.last { return first...last }
+    return switch formula.kind {
+    case .constant: formula.location...formula.location
+    case .uniform: formula.location...formula.location + formula.scale - 1
+    case .exponential, .normal, .lognormal, .pareto: nil
+    }
+  }
+
   /// The maximum of all samples and parameters: 2^53 − 1 µs, about 285 years.
   @inlinable
   public static var maxDuration: UInt64 { 1 << 53 - 1 }

@@ -13,6 +13,15 @@ public enum ByzantineEffect<S: System> {
   case tampered(by: BehaviourSet)
   /// A Byzantine behaviour was triggered, but changed no message and no state.
   case noEffect(by: BehaviourSet)
+
+  /// The behaviours that have changed something.
+  public var injected: BehaviourSet {
+    switch self {
+    case .message(_, _, _, let behaviours), .withheld(_, let behaviours), .tampered(let behaviours):
+      behaviours
+    case .noEffect: []
+    }
+  }
 }
 
 extension ByzantineEffect: Equatable {}

@@ -27,6 +27,8 @@ public protocol System: Sendable {
   ///
   /// `durable` holds the records of all the node's stores, in the order of writing.
   static func facts(recoveredBy member: NodeID, _ durable: [Record]) -> [Fact]
+  /// Whether a run cannot go on after this fact, as when the nodes' process has died.
+  static func endsRun(_ fact: Fact) -> Bool
 }
 
 extension System {
@@ -35,6 +37,8 @@ extension System {
   public static var decisionStage: String? { nil }
   public static func milestone(of fact: Fact) -> RequestMilestone? { nil }
   public static func facts(recoveredBy member: NodeID, _ durable: [Record]) -> [Fact] { [] }
+  @inlinable
+  public static func endsRun(_ fact: Fact) -> Bool { false }
 }
 
 /// A value whose cases have names for traces, reports and schedules.

@@ -23,6 +23,7 @@ struct PropertyMonitors<Fact: Sendable> {
   /// Whether facts were emitted since the formulas were last evaluated.
   @usableFromInline
   var needsEvaluation = false
+  private var hasCorrectNode = true
 
   @usableFromInline
   init(_ properties: [Property<Fact>]) {
@@ -46,6 +47,7 @@ struct PropertyMonitors<Fact: Sendable> {
   mutating func beginRun(correct: NodeSet) {
     for index in monitors.indices { monitors[index].runDidStart(correct: correct) }
     formulas?.runDidStart(correct: correct)
+    hasCorrectNode = !correct.isEmpty
     collectViolations()
   }
 
@@ -115,7 +117,7 @@ struct PropertyMonitors<Fact: Sendable> {
       } else if ending.reachedLimit {
         result = MonitorResult(.inconclusive)
       } else {
-        result = self.finalVerdict(index, end)
+        result = hasCorrectNode ? self.finalVerdict(index, end) : MonitorResult(.vacuous)
       }
       return PropertyRunResult(
         name: properties[index].name, tla: properties[index].tla, result: result)

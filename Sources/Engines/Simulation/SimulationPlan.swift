@@ -42,6 +42,8 @@ public struct SimulationPlan<S: System>: Sendable {
   public var timeLimit = Ticks.never
   /// The maximum number of events. Reaching it ends the run as inconclusive.
   public var eventLimit: UInt64 = 1_000_000_000
+  /// The maximum number of events while virtual time stands still. It counts as the event limit.
+  public var instantLimit = UInt64.max
   /// The memory limit in bytes, checked every 4,096 events. Exceeding it ends the run as
   /// inconclusive.
   ///
@@ -79,6 +81,8 @@ public struct SimulationPlan<S: System>: Sendable {
   public var onEvent: (@Sendable (TraceEntry) -> Void)?
   /// A scripted order of events, which replaces ordering by time.
   public var schedule: Schedule?
+  /// If set, a step of the schedule is not enabled while it would break a link's promise.
+  public var linkGuarantees: LinkGuarantee.Lookup?
 
   /// Creates a plan without delays, costs or faults.
   public init(seed: UInt64) {

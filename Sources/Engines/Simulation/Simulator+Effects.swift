@@ -213,15 +213,18 @@ extension Simulator {
   }
 
   /// Passes a fact to the monitors and the latency statistics. Ignores Byzantine nodes.
+  ///
+  /// Without `due`, the caller measures the latency itself.
   @inlinable
   mutating func passFactToMonitors(
-    _ fact: N.S.Fact, _ latch: FactChange, _ host: Int, due: UInt64, step: UInt64
+    _ fact: N.S.Fact, _ latch: FactChange, _ host: Int, due: UInt64?, step: UInt64
   ) {
+    if N.S.endsRun(fact) { (exceededLimit, eventBudget) = (.nodeFailure, 0) }
     if !triggers.isEmpty, latch != .unlatch { fireTriggers(after: .fact(fact.label), at: host) }
     // Safe: the host index is in bounds.
     guard unsafe hosts[host].isCorrect else { return }
     tally.emitted[Int(fact.label)] += 1
-    if let milestone = N.S.milestone(of: fact) {
+    if let due, let milestone = N.S.milestone(of: fact) {
       recordRequestMilestone(milestone, slot: fact.slot, host, due: due)
     }
     if plan.captured.contains(step) { addToTrace(fact: fact, latch, step: step) }

@@ -20,6 +20,7 @@ extension Simulator {
   ///
   /// The digest includes the final node states, to detect differences that no message revealed.
   public mutating func finish(_ ending: RunRecord.EndReason) -> RunRecord {
+    let ending = exceededLimit == .nodeFailure ? .nodeFailure : ending
     addFinalStatesToDigest()
     tally[.clock].effective = UInt64(clocks.count { $0?.hadEffect ?? false })
     recordStateChanges()
@@ -44,12 +45,13 @@ extension Simulator {
     recorder.finish(into: &record)
     record.ending = ending
     record.factCounts = N.S.Fact.labels.indices.map { tally.emitted[$0] }
-    record.properties = monitors.verdicts(
-      end: RunPosition(step: recorder.events, microseconds: end, node: 0), ending)
-    for index in record.properties.indices {
-      record.properties[index].result.violation?.substituteNodeNames(members.map(\.0))
+    (record.properties, record.specs) = (verdicts(at: end, ending), specResults)
+    if ending == .eventLimit { record.measured.standstill = describeStandstill() }
+    let faults = plan.faults
+    let declared = faults.coalitions.reduce(NodeSet(faults.twins.map(\.node))) { $0.union($1) }
+    record.measured.ignoredNodes = faults.nodesWithByzantineStores.subtracting(declared).map {
+      members[Int($0.index)].0
     }
-    finishStepMonitors(&record)
     let faultNames = FaultKind.allCases.map(\.name) + plan.behaviours
     record.measured.faults = zip(faultNames, tally.faults + tally.byBehaviour).compactMap {
       name, count in
@@ -78,6 +80,29 @@ extension Simulator {
     return record
   }
 
+  /// The verdicts of all properties and modules, if the run ends now.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private mutating func verdicts(at time: UInt64, _ ending: RunRecord.EndReason)
+    -> [PropertyRunResult]
+  {
+    let end = RunPosition(step: recorder.events, microseconds: time, node: 0)
+    var results = monitors.verdicts(end: end, ending)
+    for index in results.indices where results[index].result.violation != nil {
+      let names = (0..<hostCount).map { name(ofHost: $0) }
+      results[index].result.violation?.substituteNodeNames(names)
+    }
+    return results + specVerdicts(ending)
+  }
+
+  /// Names a loop in zero time; nil unless the run has ended in one.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private func describeStandstill() -> String? {
+    let count = recorder.events - instant.firstEvent
+    guard now == instant.time, count >= 1_000 else { return nil }
+    return "virtual time stood still at \(Ticks(now)) for \(count) events"
+      + (describePendingEvents().first.map { "; the next one is '\($0)'" } ?? "")
+  }
+
   /// Runs to the end, following the plan's schedule if there is one, and returns the results.
   ///
   /// - Throws: `ScheduleError` if a step of the schedule cannot be performed.
@@ -86,19 +111,31 @@ extension Simulator {
       return finish(try run(schedule))
     }
     var record = finish(run())
-    if record.ending == .duration, plan.isLoadEndless { extendRunForLiveness(of: &record) }
+    if record.ending == .duration, plan.isLoadEndless { extendRun(of: &record) }
     return record
   }
 
   /// Extends the run, unmeasured, to at most twice its duration, because endless load always leaves
-  /// requests unfinished. If all obligations from before the original end are then met, a liveness
-  /// property is reported as pending instead of violated.
-  private mutating func extendRunForLiveness(of record: inout RunRecord) {
-    let end = Ticks(now)
-    recorder.isOn = false
-    plan.progress = nil
-    if plan.onEvent == nil { plan.captured = 0..<0 }
+  /// requests unfinished. A violation in the extension counts like any other.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private mutating func extendRun(of record: inout RunRecord) {
+    let (end, events) = (Ticks(now), recorder.events)
+    (recorder.isOn, plan.progress) = (false, nil)
     extendRunForLatencies(of: &record, end: end)
+    extendRunForLiveness(of: &record, end: end)
+    guard recorder.events > events else { return }
+    for (index, later) in verdicts(at: now, .duration).enumerated()
+    where later.result.verdict == .violated && record.properties[index].result.verdict != .violated
+    {
+      record.properties[index] = later
+    }
+    record.specs = specResults
+    if exceededLimit == .nodeFailure { record.ending = .nodeFailure }
+  }
+
+  /// If all obligations from before `end` are met later, a liveness property is reported as pending
+  /// instead of violated.
+  private mutating func extendRunForLiveness(of record: inout RunRecord, end: Ticks) {
     for shift in (0...6).reversed() {
       let open = record.properties.indices.filter {
         record.properties[$0].result.pendingSince != nil
@@ -107,8 +144,7 @@ extension Simulator {
       plan.duration = end + Ticks(end.microseconds >> shift)
       let ending = run()
       if ending.reachedLimit { return }
-      let later = monitors.verdicts(
-        end: RunPosition(step: recorder.events, microseconds: now, node: 0), ending)
+      let later = verdicts(at: now, ending)
       for index in open {
         let result = later[index].result
         guard result.verdict == .holds || result.pendingSince ?? 0 > end.microseconds else {

@@ -34,6 +34,8 @@ extension Simulator {
       stopAtMemoryLimit()
       return false
     }
+    if now != instant.time { instant = (now, recorder.events) }
+    guard recorder.events - instant.firstEvent < plan.instantLimit else { return false }
     plan.progress?(Ticks(now))
     streamTraceEntries()
     eventBudget = min(plan.eventLimit, recorder.events + Self.checkInterval)
@@ -236,11 +238,19 @@ extension Simulator {
   @inline(__always)
   mutating func runNodeStep(_ host: Int, _ input: Input<N.S>, due: UInt64) {
     callNodeStep(host, input)
-    if context.cost == .zero {
+    if areEffectsImmediate(at: host) {
       performEffects(of: host, due: due, step: recorder.events)
     } else {
       deferEffects(of: host, due: due)
     }
+  }
+
+  /// Whether the latest step takes no time, and overtakes no other step of its node.
+  @inlinable
+  @inline(__always)
+  func areEffectsImmediate(at host: Int) -> Bool {
+    // Safe: the host index is in bounds.
+    unsafe context.cost == .zero && hosts[host].busyCores == 0
   }
 
   /// Calls the node's `step`, and leaves the effects in the context.
@@ -263,7 +273,7 @@ extension Simulator {
   @inline(never)
   mutating func runNodeStepNotInlined(_ host: Int, _ input: Input<N.S>, due: UInt64) {
     if isStepWatched { callWatchedStep(host, input) } else { callNodeStep(host, input) }
-    if context.cost == .zero {
+    if areEffectsImmediate(at: host) {
       performEffectsNotInlined(of: host, due: due, step: recorder.events)
     } else {
       deferEffects(of: host, due: due)

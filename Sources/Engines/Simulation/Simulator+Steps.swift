@@ -47,20 +47,18 @@ extension Simulator {
     }
   }
 
-  /// Adds the coverage and the verdict of each step monitor to the record, and ends the monitoring.
+  /// Returns the verdict of each step monitor.
   @_semantics("optimize.sil.specialize.generic.never")
-  mutating func finishStepMonitors(_ record: inout RunRecord) {
-    record.specs = specResults
-    for (index, spec) in specResults.enumerated() {
+  func specVerdicts(_ ending: RunRecord.EndReason) -> [PropertyRunResult] {
+    specResults.enumerated().map { index, spec in
       var result = MonitorResult(
-        record.ending.reachedLimit ? .inconclusive : spec.matched > 0 ? .holds : .vacuous)
+        ending.reachedLimit ? .inconclusive : spec.matched > 0 ? .holds : .vacuous)
       if let mismatch = spec.firstMismatch {
         let time = mismatchTimes.first { $0.monitor == index }?.microseconds ?? 0
         let moment = RunPosition(step: mismatch.step, microseconds: time, node: 0)
         result = MonitorResult(.violated, violation: Violation(at: moment, mismatch.explanation))
       }
-      record.properties.append(PropertyRunResult(name: spec.property, tla: nil, result: result))
+      return PropertyRunResult(name: spec.property, tla: nil, result: result)
     }
-    stepMonitors = []
   }
 }

@@ -71,6 +71,8 @@ public struct Simulator<N: Node>: ~Copyable {
   var clocks: [NodeClock?]
   @usableFromInline
   let hasClocks: Bool
+  /// See `FaultPlan.clockEpoch`.
+  let clockEpoch: Ticks
   /// Whether messages are encoded as they are sent, for the digest or for their lengths.
   @usableFromInline
   let encodesMessages: Bool
@@ -91,6 +93,10 @@ public struct Simulator<N: Node>: ~Copyable {
   /// The limit that ended the run; nil for the event limit.
   @usableFromInline
   var exceededLimit: RunRecord.EndReason?
+  /// The time of the latest check of the limits, and the event count when a check first saw it.
+  var instant: (time: UInt64, firstEvent: UInt64) = (0, 0)
+  /// The `order` of each pending message that a schedule has delivered and kept.
+  var keptCopies: [UInt64] = []
   /// The total encoded size of the node states, when last measured.
   var stateBytes: UInt64 = 0
   var nextStateMeasurement: UInt64 = 0
@@ -139,7 +145,7 @@ public struct Simulator<N: Node>: ~Copyable {
     triggers = plan.faults.triggers.map { _ in TriggerState() }
     roundsWithoutDrops = Array(plan.faults.rounds.indices)
     clocks = members.indices.map { NodeClock(NodeID($0), plan.faults.clocks) }
-    hasClocks = clocks.contains { $0 != nil }
+    (hasClocks, clockEpoch) = (clocks.contains { $0 != nil }, plan.faults.clockEpoch)
     effectiveTwins = plan.faults.twins.map { _ in false }
     encodesMessages =
       plan.computesDigest || !plan.bandwidth.isEmpty

@@ -32,7 +32,17 @@ public struct FaultPlan: Equatable, Sendable {
     coalitions.reduce([node]) { $1.contains(node) ? $0.union($1) : $0 }
   }
 
-  /// The nodes with a store that may lose or alter acknowledged writes.
+  /// The time that an exact clock shows when the run begins. It is 0, unless a slow clock would
+  /// otherwise have to show a negative time.
+  public var clockEpoch: Ticks {
+    let slowestRate = Int128(max(1, 1_000_000_000 + min(0, clocks.map(\.drift).min() ?? 0)))
+    let deficits = clocks.map {
+      -Int128($0.skew) - Int128($0.from.microseconds) * slowestRate / 1_000_000_000
+    }
+    return Ticks(UInt64(clamping: deficits.max() ?? 0))
+  }
+
+  /// The nodes that are Byzantine because a store may lose or alter acknowledged writes.
   public var nodesWithByzantineStores: NodeSet {
     stores.reduce(NodeSet()) { $1.isByzantine ? $0.union($1.nodes) : $0 }
   }

@@ -75,3 +75,25 @@ extension Sampler {
     return sampler
   }
 }
+
+/// The promises of a link that loses no message.
+public struct LinkGuarantee: Sendable {
+  /// Whether no message overtakes an earlier one.
+  public var isOrdered: Bool
+  /// The longest delay; `Ticks.never` if there is no bound.
+  public var maxDelay: Ticks
+
+  /// Returns the promises for a message that is sent at this time; nil if it may get lost.
+  public typealias Lookup =
+    @Sendable (_ from: NodeID, _ to: NodeID, _ sent: Ticks) -> LinkGuarantee?
+
+  /// Returns nil if the link can lose or damage a message.
+  public init?(_ link: LinkProfile) {
+    guard link.loss == .never, link.corrupt == .never else { return nil }
+    let leg = [link.delay, link.jitter ?? .instant]
+    let parts = (leg + (link.relay.map { leg + [$0] } ?? [])).map(\.bounds)
+    let reordering = link.reorder == .never ? .zero : link.reorderBy
+    isOrdered = link.isOrdered || reordering == .zero && parts.allSatisfy { $0?.count == 1 }
+    maxDelay = parts.reduce(reordering) { $0 + Ticks($1?.upperBound ?? .max) }
+  }
+}

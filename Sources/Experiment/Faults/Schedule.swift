@@ -87,6 +87,8 @@ public struct Schedule: Equatable, Sendable {
   public var continuesAfterLastStep: Bool
   /// Whether a step that cannot be performed is skipped. Otherwise it is an error.
   public var isLenient = false
+  /// Whether the timers that no step names still fire on time.
+  public var firesOverdueTimers = false
 
   /// Whether the schedule has a `heal` step, which then sets GST.
   public var startsLivenessPhase: Bool { steps.contains { $0.action == .heal } }

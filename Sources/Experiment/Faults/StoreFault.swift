@@ -29,9 +29,8 @@ public struct StoreFault: Hashable, Sendable {
 
     /// Whether the store may lose or alter an acknowledged write.
     ///
-    /// A node with such a store counts as Byzantine, and its facts are not checked. Slow, failed
-    /// and torn writes do not count.
-    public var isByzantine: Bool {
+    /// Slow, failed and torn writes do not.
+    public var losesData: Bool {
       switch self {
       case .delay, .unavailable, .torn: false
       case .ackBeforeDurable, .truncateTail, .rollback, .bitRot: true
@@ -70,6 +69,8 @@ public struct StoreFault: Hashable, Sendable {
   public var chance: Probability
   /// The extra delay of a write, or the length of history that a crash loses; see ``Kind``.
   public var by: Ticks
+  /// Whether the system tolerates Byzantine nodes. If not, the nodes' facts are checked anyway.
+  public var isInByzantineSystem = true
 
   /// Creates a store fault. By default it is permanent and has probability 1.
   public init(
@@ -87,6 +88,9 @@ public struct StoreFault: Hashable, Sendable {
 
   public func isActive(at time: Ticks) -> Bool { from <= time && time < until }
 
-  /// Whether the affected nodes count as Byzantine.
-  public var isByzantine: Bool { kind.isByzantine && chance != .never && from < until }
+  /// Whether an acknowledged write can get lost or altered.
+  public var losesData: Bool { kind.losesData && chance != .never && from < until }
+
+  /// Whether the affected nodes count as Byzantine, so that their facts are not checked.
+  public var isByzantine: Bool { losesData && isInByzantineSystem }
 }

@@ -21,9 +21,8 @@ public struct CaseAggregator: Sendable {
   public var messageTypes: [String] = []
   /// The order in which the report lists kinds of faults; others follow by name.
   public var faultKinds: [String] = []
-  /// The modules that have an expected verdict in the scenario, but were not selected for checking.
-  public var skippedSpecs: [SpecResult] = []
-
+  /// See ``CaseReport/leadsWithMismatch``.
+  public var leadsWithMismatch = false
   public var totals = CaseTotals()
 
   public init(
@@ -46,16 +45,23 @@ public struct CaseAggregator: Sendable {
     let unmet = record.properties.filter {
       !expectations.expectedVerdict($0.name).isMet(by: $0.result)
     }
-    let isExcused = unmet.allSatisfy { property in
-      let verdicts = expectations.expectedVerdict(property.name).verdicts
-      // An expected violation need not occur in every seed.
-      if verdicts.contains(.violated), VerdictExpectation.implicit.isMet(by: property.result) {
-        return true
-      }
-      return property.result.verdict == .vacuous
-        && (verdicts.contains(.holds) || verdicts.contains(.presumablyHolds))
+    let missed = expectations.figures.compactMap { name, _, limit -> MissedCount? in
+      guard let count = record.measured.total(of: name), !count.meets(limit) else { return nil }
+      return MissedCount(name: name, seed: record.seed, value: count.value)
     }
-    totals.addRun(record, meetsExpectations: unmet.isEmpty)
+    let isExcused =
+      missed.isEmpty
+      && unmet.allSatisfy { property in
+        let verdicts = expectations.expectedVerdict(property.name).verdicts
+        // An expected violation need not occur in every seed.
+        if verdicts.contains(.violated), VerdictExpectation.implicit.isMet(by: property.result) {
+          return true
+        }
+        return property.result.verdict == .vacuous
+          && (verdicts.contains(.holds) || verdicts.contains(.presumablyHolds))
+      }
+    totals.addRun(record, meetsExpectations: unmet.isEmpty && missed.isEmpty)
+    totals.add(missed)
     if !unmet.isEmpty, isExcused { totals.excusedSeeds.append(record.seed) }
     return !isExcused
   }
@@ -76,14 +82,19 @@ public struct CaseAggregator: Sendable {
     }
     var report = CaseReport(name: name, parameters: parameters)
     report.loadModel = loadModel
-    report.point = point
+    (report.point, report.leadsWithMismatch) = (point, leadsWithMismatch)
     report.runs = UInt64(seeds.count)
     copyMeasurementsToReport(&report)
     report.properties = propertySummaries(first: seeds.first?.seed, replay)
-    report.specs = (totals.specs + skippedSpecs).sorted { $0.name < $1.name }
-    report.figures = expectations.figures.map {
-      MetricCheckResult(name: $0.name, unit: $0.unit, limit: $0.limit, in: report)
+    report.specs = totals.specs.sorted { $0.name < $1.name }
+    report.figures = expectations.figures.map { name, unit, limit in
+      var figure = MetricCheckResult(name: name, unit: unit, limit: limit, in: report)
+      if seeds.count > 1, let missed = totals.missedCounts.first(where: { $0.name == name }) {
+        (figure.value, figure.seed, figure.isMet) = (missed.value, missed.seed, false)
+      }
+      return figure
     }
+    report.gaps = expectations.gaps(in: totals.measured, runs: report.runs)
     report.paper = expectations.paper.map { .init(figure: $0, check: $0.check(in: report)) }
     if seeds.count == 1 { report.drawn = seeds[0].drawn }
     if let first = seeds.first, seeds.allSatisfy({ $0.computed == first.computed }) {
@@ -139,7 +150,10 @@ public struct CaseAggregator: Sendable {
       var summary = PropertySummary(
         name: tally.name, tla: tally.tla, expectation: expectations.expectedVerdict(tally.name),
         result: tally.result)
-      summary.violations = tally.violations
+      (summary.violations, summary.failures) = (tally.violations, tally.failures)
+      for (index, failure) in tally.failures.enumerated() {
+        summary.failures[index].replay = replay(failure.firstSeed)
+      }
       summary.firstSeed = tally.result.verdict == .holds ? nil : tally.seed
       summary.replay = (summary.firstSeed ?? first).map(replay)
       return summary
@@ -155,7 +169,8 @@ public struct CaseAggregator: Sendable {
       }
   }
 
-  /// The lowest seed with an unexpected verdict, or else with a violated or undecided property.
+  /// The lowest seed with an unexpected verdict or count, or else with a violated or undecided
+  /// property.
   private func seedToReplay(_ report: CaseReport) -> UInt64? {
     let unexpected = report.properties.filter { !$0.isExpected }
     let broken = report.properties.filter {
@@ -164,7 +179,8 @@ public struct CaseAggregator: Sendable {
       case .holds, .presumablyHolds, .vacuous: false
       }
     }
-    return unexpected.compactMap(\.firstSeed).min() ?? broken.compactMap(\.firstSeed).min()
+    return unexpected.compactMap(\.firstSeed).min() ?? report.figures.compactMap(\.seed).min()
+      ?? broken.compactMap(\.firstSeed).min()
   }
 
   /// The trace digest of a single seed, or the SHA-256 of the trace digests of several.

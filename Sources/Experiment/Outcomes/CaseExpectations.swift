@@ -6,11 +6,25 @@ public struct CaseExpectations: Sendable {
   public var figures: [(name: String, unit: String, limit: MetricBound)] = []
   /// The figures that a paper states.
   public var paper: [PaperFigure] = []
+  /// The properties that some seed must exercise, unless they have an expectation.
+  public var exercised: [String] = []
+  /// Whether some seed must inject each listed fault, unless a figure of its kind is expected.
+  public var requiresFaults = false
+  /// The reasons why no seed can check what the scenario asks for.
+  public var gaps: [Requirement] = []
 
   public init() {}
 
   public func expectedVerdict(_ name: String) -> VerdictExpectation {
     properties.first { $0.name == name }?.expectation
-      ?? (name.hasPrefix(SpecResult.propertyPrefix) ? .implicitForSpec : .implicit)
+      ?? .byDefault(for: name, isNamed: exercised.contains(name))
+  }
+
+  /// Returns everything that the runs have left unchecked, apart from properties and figures.
+  public func gaps(in measured: Measurements, runs: UInt64) -> [Requirement] {
+    let required = measured.listedFaults.filter { fault in
+      requiresFaults && !figures.contains { $0.name.hasPrefix("faults.\(fault.kind).") }
+    }
+    return gaps + required.compactMap { $0.gap(after: runs) }
   }
 }

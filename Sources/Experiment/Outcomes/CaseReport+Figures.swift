@@ -3,12 +3,10 @@ import Determinism
 extension CaseReport {
   /// Returns the metric with the given name, or nil if it has no value.
   ///
-  /// - `<stage>.min`, `.mean`, `.p50`, `.p90`, `.p95`, `.p99`, `.p999`, `.p9999`, `.max`, `.count`:
-  ///   latencies over all seeds, in microseconds. A percentile with fewer than ten samples above it
-  ///   has no value, unless all samples are equal.
-  /// - The counts of ``RequestCounts``, `events`, `virtualTime` (or `virtual`), `messages.*`,
-  ///   `messages.<TYPE>.*`, `faults.<kind>.*`, `crypto.*`: the mean per run, so that an expectation
-  ///   works for any number of seeds.
+  /// - `<stage>.min`, `.mean`, `.p50`, `.p90`, `.p95`, `.p99`, `.p999`, `.p9999`, `.max`: latencies
+  ///   over all seeds, in microseconds. A percentile with fewer than ten samples above it has no
+  ///   value, unless all samples are equal.
+  /// - The counts of ``Measurements/total(of:)``, also with the suffix `.mean`: the mean per run.
   /// - `throughput` (or `perSecond`): completed requests per 1,000 s of the measurement window.
   /// - `queue.longest`, `memory.peak`, `memory.quarter1` to `4`, `memory.history`,
   ///   `stores.<name>.bytes`: the maximum over all runs.
@@ -20,6 +18,9 @@ extension CaseReport {
       return counterRatio(name.dropFirst("counters.".count).split(separator: "/"))
     }
     if let worst = worstValueOverSeeds(name, against: limit) { return worst }
+    if let total = measured.total(of: name) ?? measured.total(ofMean: name) {
+      return runs == 0 ? nil : MetricValue(total.unit, total.numerator, over: runs)
+    }
     let parts = name.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
     if let stage = (measured.latencies + measured.details).first(where: { $0.stage == parts[0] }),
       parts.count == 2
@@ -27,9 +28,6 @@ extension CaseReport {
       return stage.metricValue(parts[1])
     }
     switch (parts[0], parts.count) {
-    case ("messages", 2), ("messages", 3): return messageMetric(parts[1...])
-    case ("faults", 3): return faultMetric(kind: parts[1], parts[2])
-    case ("crypto", 2): return cryptoMetric(parts[1])
     case ("memory", 2): return memoryMetric(parts[1])
     case ("stores", 3) where parts[2] == "bytes":
       return measured.memory.stores[parts[1]].map { MetricValue(.bytes, $0) }
@@ -73,57 +71,12 @@ extension CaseReport {
 
   private func topLevelMetric(_ name: String) -> MetricValue? {
     switch name {
-    case "offered": meanPerRun(measured.load.offered)
-    case "admitted": meanPerRun(measured.load.admitted)
-    case "completed": meanPerRun(measured.load.completed)
-    case "rejected": meanPerRun(measured.load.rejected)
-    case "censored": meanPerRun(measured.load.unfinished)
-    case "missed": meanPerRun(measured.load.missed)
-    case "events": meanPerRun(measured.events)
-    case "virtual", "virtualTime": meanPerRun(measured.virtualUs, .microseconds)
     case "perSecond", "throughput":
       measured.throughput.time == .zero
         ? nil : MetricValue(.perSecondMilli, measured.perSecondMilli)
     case "queue.longest": MetricValue(.count, measured.longestQueue)
     case "runs": MetricValue(.count, runs)
     case "digest.distinct": MetricValue(.count, distinctDigests)
-    default: nil
-    }
-  }
-
-  private func messageMetric(_ parts: ArraySlice<String>) -> MetricValue? {
-    guard let last = parts.last else { return nil }
-    if parts.count == 1 {
-      switch last {
-      case "sent": return meanPerRun(measured.messages.sent)
-      case "delivered": return meanPerRun(measured.messages.delivered)
-      case "dropped": return meanPerRun(measured.messages.dropped)
-      case "duplicated": return meanPerRun(measured.messages.duplicated)
-      case "bytes": return meanPerRun(measured.messages.bytes, .bytes)
-      default: return nil
-      }
-    }
-    // A message type that was never sent has no entry, and counts as 0.
-    let type =
-      measured.messages.byType.first { $0.label == parts.first }
-      ?? MessageStatistics.MessageTypeCounts(label: last)
-    switch last {
-    case "sent": return meanPerRun(type.sent)
-    case "delivered": return meanPerRun(type.delivered)
-    case "bytes": return meanPerRun(type.bytes, .bytes)
-    default: return nil
-    }
-  }
-
-  private func faultMetric(kind: String, _ part: String) -> MetricValue? {
-    // A fault kind that was never requested has no entry, and counts as 0.
-    let fault =
-      measured.faults.first { $0.kind == kind }
-      ?? FaultStatistics(kind: kind, requested: 0, injected: 0, effective: 0)
-    return switch part {
-    case "requested": meanPerRun(fault.requested)
-    case "injected": meanPerRun(fault.injected)
-    case "effective": meanPerRun(fault.effective)
     default: nil
     }
   }
@@ -139,17 +92,53 @@ extension CaseReport {
     default: nil
     }
   }
+}
 
-  private func cryptoMetric(_ part: String) -> MetricValue? {
-    switch part {
-    case "signs": meanPerRun(measured.crypto.signs)
-    case "verifies": meanPerRun(measured.crypto.verifies)
-    case "distinct": meanPerRun(measured.crypto.distinct)
-    default: nil
-    }
+extension Measurements {
+  /// Returns a count, summed over the runs; nil if the name is not that of a count.
+  ///
+  /// The counts are those of ``RequestCounts``, `events`, `virtualTime`, `<stage>.count`,
+  /// `messages.*`, `messages.<TYPE>.*`, `faults.<kind>.*` and `crypto.*`.
+  public func total(of name: String) -> MetricValue? {
+    let parts = name.split(separator: ".", omittingEmptySubsequences: false)
+    let (subject, last) = (parts.count == 3 ? parts[1] : "", parts[parts.count - 1])
+    // A type of message or fault that never occurred has no entry, and counts as 0.
+    let type = messages.byType.first { $0.label == subject }
+    let fault = faults.first { $0.kind == subject }
+    let total: UInt64? =
+      switch (parts.count, parts[0], last) {
+      case (1, "offered", _): load.offered
+      case (1, "admitted", _): load.admitted
+      case (1, "completed", _): load.completed
+      case (1, "rejected", _): load.rejected
+      case (1, "censored", _): load.unfinished
+      case (1, "missed", _): load.missed
+      case (1, "events", _): events
+      case (1, "virtual", _), (1, "virtualTime", _): virtualUs
+      case (2, "messages", "sent"): messages.sent
+      case (2, "messages", "delivered"): messages.delivered
+      case (2, "messages", "dropped"): messages.dropped
+      case (2, "messages", "duplicated"): messages.duplicated
+      case (2, "messages", "bytes"): messages.bytes
+      case (2, "crypto", "signs"): crypto.signs
+      case (2, "crypto", "verifies"): crypto.verifies
+      case (2, "crypto", "distinct"): crypto.distinct
+      case (2, let stage, "count"):
+        (latencies + details).first { $0.stage == stage }?.histogram.count
+      case (3, "messages", "sent"): type?.sent ?? 0
+      case (3, "messages", "delivered"): type?.delivered ?? 0
+      case (3, "messages", "bytes"): type?.bytes ?? 0
+      case (3, "faults", "requested"): fault?.requested ?? 0
+      case (3, "faults", "injected"): fault?.injected ?? 0
+      case (3, "faults", "effective"): fault?.effective ?? 0
+      default: nil
+      }
+    let isTime = parts.count == 1 && last.hasPrefix("virtual")
+    return total.map { MetricValue(last == "bytes" ? .bytes : isTime ? .microseconds : .count, $0) }
   }
 
-  private func meanPerRun(_ total: UInt64, _ unit: MetricUnit = .count) -> MetricValue? {
-    runs == 0 ? nil : MetricValue(unit, UInt128(total), over: runs)
+  /// Returns the total for a name such as `completed.mean`; nil for other names.
+  public func total(ofMean name: String) -> MetricValue? {
+    name.hasSuffix(".mean") ? total(of: String(name.dropLast(".mean".count))) : nil
   }
 }

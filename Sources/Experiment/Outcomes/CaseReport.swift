@@ -4,7 +4,7 @@ import TemporalLogic
 
 /// The outcome of one case over all seeds.
 @Canonical
-public struct CaseReport: HasMeasurements, Canonical {
+public struct CaseReport: HasMeasurements, HasRequirements, Canonical {
   /// The case's name, such as `n=4,byzantine=2`; empty when the scenario has one case.
   public var name: String
   /// The parameters of the case, as written in the scenario file.
@@ -50,6 +50,10 @@ public struct CaseReport: HasMeasurements, Canonical {
   public var traps: [RuntimeFailure] = []
   /// Whether the first seed has the same verdicts with real signatures; nil if not tested.
   public var agreesWithRealSignatures: Bool?
+  /// The faults and other requests that no seed has checked, apart from properties and figures.
+  public var gaps: [Requirement] = []
+  /// Whether reports open on an expected mismatch with a module, and not on the damage it does.
+  public var leadsWithMismatch = false
   /// Whether passing seeds cannot be trusted: runs are missing, a planted bug was not detected, or
   /// the determinism check failed.
   public var isUnconfirmed = false
@@ -58,9 +62,6 @@ public struct CaseReport: HasMeasurements, Canonical {
     self.name = name
     values = parameters.map { ScenarioFieldValue(path: $0.name, value: $0.value) }
   }
-
-  /// Whether every expectation was met.
-  public var isMet: Bool { !hasFailed && !isInconclusive && !isUnconfirmed }
 
   /// Whether the case has a failure that no further step or seed can undo.
   public var hasDefinitelyFailed: Bool {
@@ -75,25 +76,38 @@ public struct CaseReport: HasMeasurements, Canonical {
   /// The key under `limits:` that stopped a run early; nil if no run reached a limit.
   public var limit: String? { endings.lazy.compactMap(\.ending.limit).first }
 
-  /// Whether a result contradicts an expectation.
-  ///
-  /// Metrics are ignored if a limit stopped a run early: the full run might have met them.
-  public var hasFailed: Bool {
-    // The seeds that a failed child has prevented might have met the other expectations.
-    if traps.contains(where: { $0.child != nil }) { return hasDefinitelyFailed }
-    return hasTrapped || agreesWithRealSignatures == false || specs.contains(where: \.hasError)
-      || properties.contains { !$0.isExpected && $0.verdict != .inconclusive }
-      || limit == nil && figureChecks.contains { !$0.isMet && !$0.isUndecided }
+  /// The reason why properties are inconclusive.
+  public var cause: String {
+    if measured.standstill != nil { return "virtual time stood still" }
+    if endings.contains(where: { $0.ending == .nodeFailure }) {
+      return "a node's failure ended the run"
+    }
+    let isRefused = limit == nil && specs.contains { $0.isRefused && $0.runs == 0 }
+    return isRefused ? "a mapping refuses the scenario" : "a limit came first"
   }
 
-  /// Whether an expectation could not be evaluated, or a resource limit stopped a case that has no
-  /// expectations.
-  public var isInconclusive: Bool {
-    if traps.contains(where: { $0.child?.kind == .timedOut }) { return true }
-    if properties.contains(where: { $0.verdict == .inconclusive && !$0.isExpected }) { return true }
-    let figures = figureChecks
-    guard limit != nil else { return figures.contains(where: \.isUndecided) }
-    return figures.contains { !$0.isMet } || properties.isEmpty && figures.isEmpty
+  public var requirements: [Requirement] {
+    var all = properties.map {
+      Requirement($0.name, $0.result, expected: $0.expectation, reason: cause)
+    }
+    all += figureChecks.map { figure in
+      // A run that a limit has stopped might have met the figure later.
+      guard figure.isUndecided || !figure.isMet && limit != nil else {
+        return Requirement(figure.name, isMet: figure.isMet)
+      }
+      let own = figure.hasFewSamples ? "there are too few samples" : "requests are unfinished"
+      return Requirement(figure.name, uncheckedBecause: limit == nil ? own : cause)
+    }
+    if all.isEmpty, limit != nil { all = [Requirement("the run", uncheckedBecause: cause)] }
+    if traps.contains(where: { $0.child != nil }) {
+      // The seeds that a failed child has prevented might have met the expectations.
+      all = [Requirement("the other seeds", uncheckedBecause: "the child failed")]
+    }
+    if hasDefinitelyFailed { all.append(Requirement("the case", isMet: false)) }
+    if isUnconfirmed {
+      all.append(Requirement("the case", uncheckedBecause: "not all its runs were made"))
+    }
+    return all + gaps
   }
 
   /// The number of runs that ended for the same reason.

@@ -15,10 +15,15 @@ public struct CaseTotals: Canonical {
   /// The seeds that miss an expectation only because a property was not exercised, or an expected
   /// violation did not occur.
   var excusedSeeds: [UInt64] = []
+  /// For each expected count, the lowest seed that misses it.
+  var missedCounts: [MissedCount] = []
   /// Client latencies, grouped by `seed % 10` for confidence intervals.
   var seedGroupLatencies = [Histogram](repeating: Histogram(digits: .five), count: 10)
 
   public init() {}
+
+  /// The number of runs that did not end in a runtime error.
+  public var runs: Int { seeds.count }
 
   /// All seeds that were run, ascending, including those that ended in a runtime error.
   public var coveredSeeds: [UInt64] { (seeds.map(\.seed) + traps.map(\.seed)).sorted() }
@@ -35,6 +40,10 @@ public struct CaseTotals: Canonical {
     }
   }
 
+  mutating func add(_ missed: [MissedCount]) {
+    missedCounts.merge(missed, by: \.name) { if $1.seed < $0.seed { $0 = $1 } }
+  }
+
   /// Adds other seeds of the same case; the order does not matter.
   public mutating func merge(_ other: Self) {
     traps += other.traps
@@ -44,8 +53,17 @@ public struct CaseTotals: Canonical {
     tallies.merge(other.tallies, by: \.name) { $0.merge($1) }
     seeds += other.seeds
     excusedSeeds += other.excusedSeeds
+    add(other.missedCounts)
     for (index, group) in zip(seedGroupLatencies.indices, other.seedGroupLatencies) {
       seedGroupLatencies[index].merge(group)
     }
   }
+}
+
+/// A count that misses its expectation in one seed.
+@Canonical
+struct MissedCount: Canonical {
+  let name: String
+  let seed: UInt64
+  let value: UInt64
 }

@@ -45,7 +45,6 @@ extension LatencyRecord {
   static let figureNames = ["count", "min", "mean"] + percentiles.map(\.name) + ["max"]
 
   func metricValue(_ name: String) -> MetricValue? {
-    if name == "count" { return MetricValue(.count, histogram.count) }
     guard let minimum = histogram.min else { return nil }
     switch name {
     case "min": return makeLatencyMetric(all.min, atMost: minimum)

@@ -15,6 +15,12 @@ public struct Measurements: Canonical {
   public var load = RequestCounts()
   /// The fault counts by kind. Kinds that were never requested have no entry.
   public var faults: [FaultStatistics] = []
+  /// The faults that the scenario lists, except for those that come at random.
+  public var listedFaults: [ListedFault] = []
+  /// The nodes whose facts were not checked, only because they have a faulty store.
+  public var ignoredNodes: [String] = []
+  /// A description of the loop in zero time that has ended a run.
+  public var standstill: String?
   public var messages = MessageStatistics()
   public var crypto = SignatureCounts()
   /// The longest queue of waiting inputs that any node had.
@@ -85,6 +91,10 @@ public struct Measurements: Canonical {
       $0.injected &+= $1.injected
       $0.effective &+= $1.effective
     }
+    ListedFault.merge(other.listedFaults, into: &listedFaults)
+    ignoredNodes = (ignoredNodes + other.ignoredNodes.filter { !ignoredNodes.contains($0) })
+      .sorted()
+    standstill = [standstill, other.standstill].compactMap(\.self).min()
     messages.sent &+= other.messages.sent
     messages.delivered &+= other.messages.delivered
     messages.drops = zip(messages.drops, other.messages.drops).map(&+)

@@ -20,6 +20,8 @@ public struct MetricCheckResult: Canonical {
   /// Whether the metric is a percentile with too few samples. It is then only known to be between
   /// the minimum and the maximum.
   public var hasFewSamples = false
+  /// For a count that some seed misses: the lowest such seed. ``value`` is then that seed's.
+  public var seed: UInt64?
 
   public init(name: String, unit: String, value: UInt64?, limit: MetricBound, isMet: Bool) {
     self.name = name

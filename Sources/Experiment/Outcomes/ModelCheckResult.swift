@@ -49,7 +49,9 @@ public struct ModelCheckResult: Sendable {
   public var collisionProbability: String
   public var properties: [CheckedProperty] = []
   /// The properties that no search can check. Their verdict is inconclusive.
-  public var unchecked: [String] = []
+  public var unexplored: [String] = []
+  /// The expectations that the search has skipped, and other doubts that belong to no property.
+  public var gaps: [Requirement] = []
   /// The coverage of each module against which the steps were checked.
   public var specs: [SpecResult] = []
   /// The expectations on state counts and counterexample lengths, with the actual values.
@@ -134,6 +136,8 @@ public struct ModelCheckResult: Sendable {
     public var premise: String?
     /// The expected verdict; nil if there is no expectation.
     public var expected: Verdict?
+    /// Whether the scenario or the command line asks for the property by name.
+    public var isNamed = false
     /// A counterexample, or the witness of a reachability property.
     public var example: ExampleTrace?
 
@@ -151,11 +155,13 @@ public struct ModelCheckResult: Sendable {
     /// Whether the property was neither proved nor refuted.
     public var isUndecided: Bool { verdict == .inconclusive }
 
-    /// Whether the verdict contradicts the expectation. Without an expectation, this is true for a
-    /// violation, and for a refinement mapping that only stutters.
-    public var isRefuted: Bool {
-      let onlyStutters = verdict == .vacuous && name.hasPrefix(SpecResult.propertyPrefix)
-      return !isUndecided && !(isMet ?? (verdict != .violated && !onlyStutters))
+    /// Whether the verdict contradicts the expectation, or is an unexpected violation.
+    public var isRefuted: Bool { requirement(reason: "").result == .unmet }
+
+    func requirement(reason: String) -> Requirement {
+      let expectation =
+        expected.map { VerdictExpectation([$0]) } ?? .byDefault(for: name, isNamed: isNamed)
+      return Requirement(name, MonitorResult(verdict), expected: expectation, reason: reason)
     }
   }
 
@@ -217,21 +223,32 @@ public struct ModelCheckResult: Sendable {
   }
 }
 
-extension ModelCheckResult {
-  /// Whether the search left a property or a count undecided, and the scenario does not allow that.
-  public var isInconclusive: Bool {
-    properties.contains { $0.isUndecided && $0.isMet != true }
-      || figures.contains { $0.value == nil } || isSkipped
+extension ModelCheckResult: HasRequirements {
+  public var requirements: [Requirement] {
+    var all = properties.map {
+      $0.requirement(reason: unexplored.contains($0.name) ? "\($0.name) was not checked" : cause)
+    }
+    all += figures.map {
+      $0.value == nil
+        ? Requirement($0.name, uncheckedBecause: cause) : Requirement($0.name, isMet: $0.isMet)
+    }
+    all += specs.filter(\.hasError).map { Requirement($0.property, isMet: false) }
+    return all + (isSkipped ? [Requirement("the search", uncheckedBecause: cause)] : []) + gaps
   }
 
-  /// Whether a verdict or a metric contradicts its expectation, or a module has an error.
-  public var isRefuted: Bool {
-    properties.contains(where: \.isRefuted) || specs.contains(where: \.hasError)
-      || figures.contains { $0.value != nil && !$0.isMet }
+  /// The reason why the search has left properties undecided.
+  private var cause: String {
+    if isSkipped { return "the search did not finish" }
+    if limit == "interrupt" { return "the search was interrupted" }
+    if let limit { return "the limit of \(limit) came first" }
+    if !isComplete, properties.contains(where: { $0.verdict == .violated }) {
+      return "the search ended at a violation"
+    }
+    if let limit = withheld.first(where: { $0.hint != nil }) {
+      return "'\(limit.field)' has narrowed the search"
+    }
+    return isComplete ? "the bounds leave a property open" : "this search proves nothing"
   }
-
-  /// The overall result, which decides the exit code.
-  public var outcome: OverallResult { isRefuted ? .unmet : isInconclusive ? .inconclusive : .met }
 
   /// Compares a count with its expectation, and records the result. Pass nil for an unknown count.
   public mutating func recordMetricCheck(_ name: String, _ limit: MetricBound, of value: Int?) {

@@ -17,6 +17,8 @@ public struct PropertySummary: Canonical {
   public var firstSeed: UInt64?
   /// The detailed result of the first seed with the worst verdict.
   public var result: MonitorResult
+  /// The violations by signature, in the order of their first seeds. Empty if they have none.
+  public var failures: [DistinctFailure] = []
   /// The causal history of the violation, if it was computed.
   public var past: CausalPast?
   /// The command that replays ``firstSeed``, or else the first seed of the case.
@@ -34,4 +36,16 @@ public struct PropertySummary: Canonical {
 
   /// Whether the verdict is what the scenario expects.
   public var isExpected: Bool { expectation.isMet(by: result) }
+}
+
+/// The violations of a property that have the same `Violation.signature`.
+@Canonical
+public struct DistinctFailure: Canonical {
+  /// The violation in ``firstSeed``.
+  public var violation: Violation
+  public var firstSeed: UInt64
+  /// The number of seeds.
+  public var count: UInt64 = 1
+  /// The command that replays ``firstSeed``.
+  public var replay = ""
 }

@@ -44,6 +44,8 @@ public struct RunRecord: HasMeasurements {
 
     /// The run reached `limits.memory`.
     case memoryLimit = "memory-limit"
+    /// The process that hosts the nodes aborted, or did not finish a step.
+    case nodeFailure = "node-failure"
 
     /// The key under `limits:` that stopped the run; nil if it ended normally.
     public var limit: String? {
@@ -51,12 +53,12 @@ public struct RunRecord: HasMeasurements {
       case .eventLimit: "events"
       case .memoryLimit: "memory"
       case .timeLimit: "virtualTime"
-      case .quiet, .duration, .schedule: nil
+      case .quiet, .duration, .schedule, .nodeFailure: nil
       }
     }
 
-    /// Whether a limit stopped the run. Pending properties are then inconclusive.
-    public var reachedLimit: Bool { limit != nil }
+    /// Whether the run was cut short. Pending properties are then inconclusive.
+    public var reachedLimit: Bool { limit != nil || self == .nodeFailure }
   }
 }
 

@@ -3,7 +3,7 @@ import Machine
 
 /// The result of a scenario over all cases and seeds, as shown in `report.txt` and `result.json`.
 @Canonical
-public struct RunReport: Canonical {
+public struct RunReport: HasRequirements, Canonical {
   public var scenario: String
   /// The scenario's description; empty if it has none.
   public var about = ""
@@ -35,6 +35,8 @@ public struct RunReport: Canonical {
   public var isInterrupted = false
   /// The planned cases that have no result.
   public var missing: [String] = []
+  /// The doubts that belong to no case, such as a child process that ended with an error.
+  public var gaps: [Requirement] = []
 
   public init(
     scenario: String, reference: String, scenarioDigest: String, variant: String, crypto: String,
@@ -49,35 +51,28 @@ public struct RunReport: Canonical {
     self.cases = cases
   }
 
-  /// Whether all planned work was done and came out as expected.
-  public var isMet: Bool { outcome == .met }
   /// Whether all planned work has a result.
   public var isComplete: Bool { !isInterrupted && !hasFailedFast && missing.isEmpty }
 
   /// The first run in which the child process of `--node` failed.
   public var childFailure: RuntimeFailure? { cases.flatMap(\.traps).first { $0.child != nil } }
-  /// Whether runs are missing, or an expectation is undecided.
-  public var isInconclusive: Bool {
-    !isComplete || cases.contains { $0.isInconclusive }
-      || scaling.contains { $0.status == .undecided }
-  }
-
-  /// The overall result. The exit code and every report format are derived from it.
-  public var outcome: OverallResult {
-    if mismatches > 0 || cases.contains(where: \.hasFailed) || !canaries.allSatisfy(\.isCaught) {
-      return .unmet
+  public var requirements: [Requirement] {
+    var all = missing.map {
+      Requirement("case \($0)", uncheckedBecause: "the result of case \($0) is missing")
     }
-    if scaling.contains(where: { $0.status == .unmet }) { return .unmet }
-    return isInconclusive || !cases.allSatisfy(\.isMet) ? .inconclusive : .met
+    if isInterrupted || hasFailedFast {
+      all.append(Requirement("the seeds", uncheckedBecause: "the run did not finish"))
+    }
+    for item in cases {
+      for var requirement in item.requirements {
+        if cases.count > 1, !requirement.reason.isEmpty {
+          requirement.reason += " in case \(item.name)"
+        }
+        all.append(requirement)
+      }
+    }
+    all += scaling.map(\.requirement) + gaps
+    all += canaries.map { Requirement("canary \($0.overrides)", isMet: $0.isCaught) }
+    return all + [Requirement("determinism", isMet: mismatches == 0)]
   }
-}
-
-/// The overall result of `run` or `check`, relative to the expectations.
-public enum OverallResult: Sendable {
-  /// Every expectation was met.
-  case met
-  /// A result contradicts an expectation.
-  case unmet
-  /// No result contradicts an expectation, but at least one expectation is undecided.
-  case inconclusive
 }

@@ -39,6 +39,8 @@ public struct ChildFailure: Error, Canonical {
     case timedOut
     /// It broke the wire protocol, or described its state incompletely.
     case invalid
+    /// It cannot describe a node's state, which a search needs.
+    case undescribed
     /// It gave different replies to the same inputs.
     case nondeterministic
   }
@@ -48,6 +50,9 @@ public struct ChildFailure: Error, Canonical {
   public var summary: String
   /// The evidence, such as the input, the reply and the end of the child's standard error.
   public var details: [String]
+
+  /// Whether the child has exited or hung. In a node's step, that is a bug of the node.
+  public var isAbort: Bool { kind == .exited || kind == .timedOut }
 
   public init(_ kind: Kind, _ summary: String, details: [String] = []) {
     (self.kind, self.summary, self.details) = (kind, summary, details)

@@ -76,12 +76,18 @@ public struct ScalingCurve: Canonical {
     guard let exponent else { return .unmet }
     return exponent >= law.lowest ?? .min && exponent <= law.highest ?? .max ? .met : .unmet
   }
+
+  var requirement: Requirement {
+    let subject = "scaling.\(law.figure)"
+    return switch status {
+    case .met, .unmet: Requirement(subject, isMet: status == .met)
+    case .undecided: Requirement(subject, uncheckedBecause: "a case ended too early")
+    case .notChecked: Requirement(subject, uncheckedBecause: "'scaling' has too few points")
+    }
+  }
 }
 
 extension RunReport {
-  /// Whether every curve of `scaling:` has enough points for a verdict.
-  public var isScalingChecked: Bool { !scaling.contains { $0.status == .notChecked } }
-
   /// Adds points to the curves in ``scaling``.
   ///
   /// - Parameters:

@@ -39,6 +39,8 @@ public struct SpecResult: Canonical {
   /// The number of steps of the module that were checked. Stutters do not count.
   public var steps: UInt64 = 0
   public var actions: [Action] = []
+  /// The invariants that were evaluated after each step.
+  public var invariants: [String] = []
   /// The mismatch of the lowest seed.
   public var firstMismatch: SpecMismatch?
   /// The parts that the mapping does not cover.
@@ -63,11 +65,8 @@ public struct SpecResult: Canonical {
   /// The start of the name of every property that step checking decides.
   public static let propertyPrefix = "Spec:"
 
-  /// The reason for a module that has an expected verdict, but was not selected.
-  public static let notRequested = "it needs --spec"
-
-  /// Whether the module was selected, but its mapping refused some runs.
-  public var isRefused: Bool { refusals.contains { $0 != Self.notRequested } }
+  /// Whether the mapping refused some runs.
+  public var isRefused: Bool { !refusals.isEmpty }
   /// Whether the first mismatch is an error in the module. That meets no expectation.
   public var hasError: Bool {
     firstMismatch.map { $0.nearest == nil && !$0.place.isEmpty } ?? false
@@ -84,6 +83,7 @@ public struct SpecResult: Canonical {
     nodeSteps &+= other.nodeSteps
     steps &+= other.steps
     if let more = other.states { states = (states ?? 0) &+ more }
+    if invariants.isEmpty { invariants = other.invariants }
     actions.merge(other.actions, by: \.name) { $0.matched &+= $1.matched }
     firstMismatch = [firstMismatch, other.firstMismatch].compactMap(\.self).min {
       $0.seed ?? 0 < $1.seed ?? 0

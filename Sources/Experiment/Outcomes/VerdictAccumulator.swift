@@ -12,6 +12,7 @@ struct VerdictAccumulator: Canonical {
   /// The lowest seed with the worst verdict.
   private(set) var seed: UInt64
   private(set) var violations: UInt64
+  private(set) var failures: [DistinctFailure] = []
 
   init(_ record: PropertyRunResult, seed: UInt64) {
     name = record.name
@@ -19,10 +20,19 @@ struct VerdictAccumulator: Canonical {
     result = record.result
     self.seed = seed
     violations = record.result.verdict == .violated ? 1 : 0
+    if let violation = result.violation, violation.signature != nil {
+      failures = [DistinctFailure(violation: violation, firstSeed: seed)]
+    }
   }
 
   mutating func merge(_ other: VerdictAccumulator) {
     violations &+= other.violations
+    failures.merge(other.failures, by: \.violation.signature) { mine, theirs in
+      let count = mine.count &+ theirs.count
+      if theirs.firstSeed < mine.firstSeed { mine = theirs }
+      mine.count = count
+    }
+    failures.sort { $0.firstSeed < $1.firstSeed }
     let (mine, theirs) = (result.verdict.severity, other.result.verdict.severity)
     guard theirs > mine || theirs == mine && other.seed < seed else { return }
     result = other.result

@@ -28,10 +28,15 @@ public struct VerdictExpectation: Canonical {
     isExplicit = false
   }
 
-  /// The default for a property that the scenario does not list: it holds, or is vacuous.
+  /// The default for a property that the system brings along: it holds, or is vacuous.
   public static let implicit = VerdictExpectation(byDefault: [.holds, .presumablyHolds, .vacuous])
-  /// The default for a module's steps. A mapping that only stutters has checked nothing.
-  static let implicitForSpec = VerdictExpectation(byDefault: [.holds])
+  /// The default for a property that was asked for by name. Vacuity leaves it unchecked.
+  public static let exercised = VerdictExpectation(byDefault: [.holds, .presumablyHolds])
+
+  /// The default for a property. A module whose mapping only stutters has checked nothing.
+  public static func byDefault(for property: String, isNamed: Bool) -> Self {
+    isNamed || property.hasPrefix(SpecResult.propertyPrefix) ? .exercised : .implicit
+  }
 
   public func isMet(by result: MonitorResult) -> Bool {
     guard verdicts.contains(result.verdict) else { return false }

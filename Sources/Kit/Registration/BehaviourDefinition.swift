@@ -117,8 +117,9 @@ extension Cluster {
   /// Wraps each node, and gives the scenario's Byzantine nodes their behaviours.
   ///
   /// - Parameter behaviours: The system's behaviours. Traces identify each by its index here.
+  /// - Parameter epoch: The time that an exact clock shows when the run begins.
   func withByzantineBehaviours(
-    of scenario: Scenario, _ behaviours: [BehaviourDefinition<N>]
+    of scenario: Scenario, _ behaviours: [BehaviourDefinition<N>], epoch: Ticks = .zero
   ) -> Cluster<ByzantineWrapper<N>> where N: Forging {
     let faults = scenario.faultPlan
     let everyone = NodeSet(0..<members.count)
@@ -132,7 +133,8 @@ extension Cluster {
           attacks.append(
             Behaviour(
               behaviours[number].act(chosen.options).defaultingReceivers(to: everyone),
-              number: BehaviourSet(number), from: group.from, until: group.until))
+              number: BehaviourSet(number), from: group.from == .zero ? .zero : group.from + epoch,
+              until: group.until + epoch))
         }
       }
       if attacks.isEmpty { return ByzantineWrapper(honest) }

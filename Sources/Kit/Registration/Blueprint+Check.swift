@@ -81,7 +81,7 @@ extension ClusterSystem {
   @inline(never)
   mutating func runModelCheck(
     _ request: ModelCheckRequest, temporal: [TemporalProperty], _ scenario: Scenario,
-    _ check: CheckSettings
+    _ check: CheckSettings, behaviours: [String]
   ) throws(ExplorationError) -> CheckOutcome {
     var run = ModelCheckRunner(.makeTypeErased(self), request, temporal: temporal)
     var result = try run.checkProperties(
@@ -92,6 +92,18 @@ extension ClusterSystem {
       result.specs = [spec]
     }
     result.byzantine = scenario.faultPlan.byzantine.union(check.byzantine.nodes).map(scenario.name)
+    for index in result.properties.indices
+    where result.byzantine.count == scenario.nodeCount && result.properties[index].verdict == .holds
+    {
+      result.properties[index].verdict = .vacuous
+    }
+    if result.isComplete, scenario.requiresCoverage,
+      result.properties.allSatisfy({ $0.example == nil })
+    {
+      let injected = record.injected.numbers.map { behaviours[$0] }
+      let listed = scenario.listedBehaviours { name, _ in injected.contains(name) }
+      result.gaps += listed.compactMap { $0.gap(after: 1) }
+    }
     result.prefix = prefixLength.map { ($0, check.prefix.map(\.name)) }
     result.addLimits(check.describeLimits(in: record))
     if check.budgets.crash > 0, !check.crashing.isEmpty {
@@ -154,7 +166,7 @@ extension Blueprint {
     var record = outcome.record
     let all = record.properties + unchecked
     record.properties = request.properties.compactMap { name in all.first { $0.name == name } }
-    record.unchecked = unchecked.map(\.name)
+    record.unexplored = unchecked.map(\.name)
     for (index, result) in record.properties.enumerated() {
       guard let formula = checked.first(where: { $0.name == result.name })?.formula else {
         continue
@@ -241,15 +253,17 @@ extension Blueprint {
     }
     var system = try makeTransitionSystem(
       scenario, request.options.usesSymmetry ? check : check.withoutSymmetry, plan, spec: spec)
+    let names = behaviours.map(\.name)
     do throws(ExplorationError) {
       let outcome = Result { () throws(ExplorationError) in
-        try system.runModelCheck(request, temporal: temporal, scenario, check)
+        try system.runModelCheck(request, temporal: temporal, scenario, check, behaviours: names)
       }
       guard request.options.usesPartialOrderReduction, system.record.needsSingleSteps else {
         return try outcome.get()
       }
       request.options.usesPartialOrderReduction = false
-      return try system.runModelCheck(request, temporal: temporal, scenario, check)
+      return try system.runModelCheck(
+        request, temporal: temporal, scenario, check, behaviours: names)
     } catch {
       if case .unsound(let why) = error, system.asymmetry != nil {
         throw .unsupported(

@@ -34,6 +34,8 @@ extension Blueprint {
       throw .unsupported(
         UnsupportedField("check.byzantine", "the system's nodes are not 'Forging'"))
     }
+    var scenario = scenario
+    scenario.isExplored = true
     let cryptographer = CryptoProvider(mode: .ideal, seed: CheckOutcome.seed)
     let cluster = cluster(scenario, cryptographer)
     let mapped = MappedCluster(scenario, cluster, adversary: check.byzantine.nodes)

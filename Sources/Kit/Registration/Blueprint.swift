@@ -79,10 +79,11 @@ public struct Blueprint<N: Node>: Sendable {
     runSeed = { scenario, request, properties throws(ScheduleError) in
       let cryptographer = request.makeCryptoProvider(for: scenario)
       let honest = cluster(scenario, cryptographer)
-      var setup = SimulationSetup(
-        scenario, honest.withByzantineBehaviours(of: scenario, behaviours), cryptographer,
-        properties, due: requestTimer
-      ) { $0.node }
+      let wrapped = honest.withByzantineBehaviours(
+        of: scenario, behaviours, epoch: scenario.faultPlan.clockEpoch)
+      var setup = SimulationSetup(scenario, wrapped, cryptographer, properties, due: requestTimer) {
+        $0.node
+      }
       setup.monitorSteps(of: honest, against: request.specs) { $0.node }
       let signer = InjectionSigner(honest, scenario, cryptographer)
       setup.injector = { signer.message(for: $0, given: $1, &$2) }

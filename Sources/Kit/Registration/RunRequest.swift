@@ -22,8 +22,12 @@ public struct RunRequest: Sendable {
   public var isJournalled = false
   /// If set, only this property is checked, and its violation ends the run.
   public var property: String?
+  /// Whether a slow step of a child counts as a hang at once, if such a step has hung before.
+  public var cutsKnownHangsShort = false
   /// Replaces the scenario's schedule.
   public var schedule: Schedule?
+  /// If set, a step of the schedule is not enabled while it would break a link's promise.
+  public var linkGuarantees: LinkGuarantee.Lookup?
   /// If set, its result becomes ``RunOutcome/ledger``.
   public var exportLedger: LedgerExport.Function?
   /// The modules against which the steps are checked.
@@ -67,6 +71,8 @@ public struct RunOutcome: Sendable {
   public var performedSteps: [RunJournal.Entry] = []
   /// The names of the stores, indexed by `StoreID`.
   public var stores: [String] = []
+  /// The signature of the first panic, abort or hang of a child process, at any node.
+  public var panic: String?
   /// The result of ``RunRequest/exportLedger``.
   public var ledger: LedgerExport?
 

@@ -40,6 +40,7 @@ extension SimulationPlan {
     duration = scenario.duration
     timeLimit = scenario.limits.virtualTime
     eventLimit = scenario.limits.events
+    instantLimit = scenario.limits.eventsInOneInstant(nodes: scenario.nodeCount)
     memoryLimit = scenario.limits.memory
     schedule = Self.schedule(of: scenario, stores: stores)
     faultWindows = scenario.faultWindows

@@ -52,6 +52,7 @@ struct SimulationSetup<N: Node> {
     plan.onEvent = request.onEvent
     plan.stopsAtViolation = request.property != nil
     if let schedule = request.schedule { plan.schedule = schedule }
+    plan.linkGuarantees = request.linkGuarantees
     plan.eventLimit = min(plan.eventLimit, request.maxEvents, request.until ?? .max)
     var simulator = Simulator(
       cluster, cryptographer: cryptographer, plan: plan,
@@ -65,6 +66,9 @@ struct SimulationSetup<N: Node> {
     simulator.monitorSteps(with: stepMonitors)
     var record = try simulator.runToCompletion()
     record.specs += refusedSpecs
+    record.measured.listedFaults = scenario.listedFaults(
+      in: record.measured, rules: simulator.injectedRules
+    ) { simulator.hasInjected($0, at: $1) }
     var states: [(node: String, text: String)] = []
     if request.until != nil {
       for (index, member) in cluster.members.enumerated() {

@@ -28,8 +28,8 @@ public struct SystemEntry: Sendable {
   /// Returns whether the named property can have an open obligation at the end of a run.
   public let isLiveness: @Sendable (Scenario, String) -> Bool
 
-  /// Returns the latest failure of a child process. A hang or nondeterminism is never replaced.
-  package private(set) var childFailure: @Sendable () -> RuntimeFailure? = { nil }
+  /// The host of the nodes, if they live in a child process.
+  package private(set) var host: (any NodeHost)?
 
   /// Makes the files of `run --ledger`; nil if the system keeps no ledger.
   public private(set) var exportLedger: LedgerExport.Function?
@@ -156,7 +156,7 @@ public struct SystemEntry: Sendable {
       try host.explore(scenario, check, request)
     }
     entry.walk = host.walk
-    entry.childFailure = { host.failure }
+    entry.host = host
     return entry
   }
 
@@ -187,8 +187,13 @@ package enum RunError: Error {
 
 /// Runs the engines for nodes that live in a child process. It has the methods of ``SystemEntry``.
 package protocol NodeHost: Sendable {
+  /// The latest failure of a child. A hang or nondeterminism is never replaced.
   var failure: RuntimeFailure? { get }
 
+  /// Ends the idle children. Says so if any child has ever ended with an error.
+  func endChildren() -> [Requirement]
+  /// Returns bytes that change whenever the child's code does.
+  func identifyCode() throws(ChildFailure) -> [UInt8]
   func run(_ scenario: Scenario, _ request: RunRequest) throws(RunError) -> RunOutcome
   func explore(_ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest)
     throws(ModelCheckError) -> CheckOutcome

@@ -13,6 +13,10 @@ public struct HistoryCheck: Sendable {
   public private(set) var operations = 0
   /// The work of the search. It is the same on every machine.
   public private(set) var steps = 0
+  /// The lines of a file that belong to the nemesis, or to a log's other messages.
+  public internal(set) var skippedLines = 0
+  /// The value with which the registers of a file start, unless that is nil.
+  public internal(set) var initial: String?
 
   /// Checks the events, each with its client and its line or step.
   ///

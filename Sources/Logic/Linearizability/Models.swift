@@ -7,6 +7,8 @@ public struct RegisterModel: SequentialModel, Sendable {
     case empty
     case integer(Int64)
     case text(String)
+    /// Any other value. Equal values must have the same spelling.
+    case other(String)
 
     public init(integerLiteral value: Int64) { self = .integer(value) }
 
@@ -15,6 +17,18 @@ public struct RegisterModel: SequentialModel, Sendable {
       case .empty: "nil"
       case .integer(let value): "\(value)"
       case .text(let text): text.debugDescription
+      case .other(let spelling): spelling
+      }
+    }
+
+    /// Compares texts by their bytes. `String` would equate different forms of an accent.
+    public static func == (left: Self, right: Self) -> Bool {
+      switch (left, right) {
+      case (.empty, .empty): true
+      case (.integer(let left), .integer(let right)): left == right
+      case (.text(let left), .text(let right)), (.other(let left), .other(let right)):
+        left.utf8.elementsEqual(right.utf8)
+      default: false
       }
     }
   }
@@ -129,6 +143,7 @@ extension RegisterModel.Value {
     switch self {
     case .empty: writer.put(UInt8(0))
     case .integer(let value): writer.encode(tag: 1, value)
+    case .other(let spelling): writer.encode(tag: 3, spelling)
     case .text(var text):
       writer.put(UInt8(2))
       writer.put(UInt32(text.utf8.count))
@@ -142,6 +157,7 @@ extension RegisterModel.Value {
     case 0: self = .empty
     case 1: self = .integer(try reader.decode())
     case 2: self = .text(try reader.decode())
+    case 3: self = .other(try reader.decode())
     case let tag: throw .unknownTag(UInt64(tag), at: reader.offset - 1)
     }
   }

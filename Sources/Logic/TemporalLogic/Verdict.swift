@@ -49,6 +49,9 @@ public struct Violation: Equatable, Sendable {
 
   /// A summary if two nodes conflict: `replicas 1 and 3 decided different batches for slot 1`.
   public var headline: String?
+  /// The kind and the place of a panic, an abort or a hang, such as `KeyError (node.py:4)`. It
+  /// distinguishes different bugs. Nil for other violations, which their property identifies.
+  public var signature: String?
 
   /// Replaces each `node i` in the explanation and the headline by `names[i]`.
   public mutating func substituteNodeNames(_ names: [String]) {
@@ -105,13 +108,13 @@ extension Violation: Canonical {
     writer.encode(explanation)
     writer.encode(against)
     writer.encode(headline)
+    writer.encode(signature)
   }
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     (step, microseconds) = (try reader.take(), try reader.take())
-    (explanation, against, headline) = (
-      try reader.decode(), try reader.decode(), try reader.decode()
-    )
+    (explanation, against) = (try reader.decode(), try reader.decode())
+    (headline, signature) = (try reader.decode(), try reader.decode())
   }
 }
 

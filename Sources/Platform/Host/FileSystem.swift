@@ -33,6 +33,9 @@ public enum FileSystem {
     }
   }
 
+  /// The path of standard input.
+  package static let standardInput = "/dev/stdin"
+
   /// Reads a whole file. Throws if it is larger than `limit` bytes.
   public static func content(
     of path: String, limit: Int = 1 << 30

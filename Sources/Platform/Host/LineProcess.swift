@@ -69,6 +69,9 @@ public final class LineProcess {
     for pipe in [input, output, errors, lifeline] { pipe.closeBothEnds() }
   }
 
+  /// Closes the child's input, which asks it to end.
+  public func closeInput() { input.closeWriteEnd() }
+
   /// Kills the child and its descendants.
   public func terminate() {
     guard keeper > 0 else { return }
@@ -170,7 +173,7 @@ public final class LineProcess {
   }
 
   /// Returns the child's exit code; nil if it still runs after this time.
-  private func waitForExit(microseconds: UInt64) -> Int? {
+  public func waitForExit(microseconds: UInt64) -> Int? {
     let deadline = ProcessClock.elapsedMicroseconds + microseconds
     repeat {
       var status: CInt = 0

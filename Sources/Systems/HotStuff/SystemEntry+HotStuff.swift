@@ -48,7 +48,7 @@ private func validationErrors(_ scenario: Scenario) -> [SystemSchema.ValidationE
     parameters.duration("timeoutLimit") ?? .zero >= timeout, "parameters.timeoutLimit",
     "'timeoutLimit' is below 'timeout'", hint: "raise 'timeoutLimit'")
   require(
-    !scenario.faultPlan.byzantine.contains(where: scenario.clientNodes.contains), "byzantine",
+    !scenario.byzantineNodes.contains(where: scenario.clientNodes.contains), "byzantine",
     "Validity is not defined for Byzantine clients", hint: "name only replicas")
   return errors
 }

@@ -4,7 +4,7 @@ extension SpecBinding {
   /// Maps the replicas' states to the variables of `VoteOnce.tla`, for `--spec`.
   static func voteOnce(_ module: SourceText = SpecLibrary.module("VoteOnce")!) -> SpecBinding {
     // A replica can vote and decide in one step. The module takes two, so `voted` changes first.
-    SpecBinding(module, sequence: [["voted"]]) { cluster in
+    SpecBinding(module, invariants: ["Agreement"], sequence: [["voted"]]) { cluster in
       [
         "Correct": .nodes(cluster.correct), "Byzantine": .nodes(cluster.byzantine),
         "Quorum": .int(cluster.scenario.cluster.quorum),

@@ -30,9 +30,13 @@ package func runAudit(_ arguments: ParsedArguments, _ console: any Console, _ pr
 }
 
 extension AuditReport {
+  /// The files do not name their seed, and no search covers all seeds. So every ledger gets this.
+  private static let keys =
+    "not secret if 'run --ledger' made them; anyone with the run's seed can sign another history"
+
   fileprivate func lines(isGenesisTrusted: Bool) -> [String] {
     let origin = isGenesisTrusted ? "" : " (the ledger's own; compare it with one that you trust)"
-    let genesis = chain.map { ["genesis: \($0)\(origin)"] } ?? []
+    let genesis = chain.map { ["genesis: \($0)\(origin)", "keys: \(Self.keys)"] } ?? []
     if let failure {
       return [
         "FAIL \(failure.check.name) slot \(failure.slot) index \(failure.index)", failure.reason,
@@ -62,6 +66,7 @@ extension AuditReport {
       json.writeField("epoch", counts.epoch)
       json.writeField("genesisDigest", chain?.hex)
       json.writeField("reason", failure?.reason)
+      json.writeField("keys", Self.keys)
     }
     return json.text
   }

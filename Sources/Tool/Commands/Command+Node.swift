@@ -43,16 +43,17 @@ extension Command {
     } catch {
       return RunFailure.childFailed(error).printError(arguments, console)
     }
-    defer { external.close() }
-    var hosted = Program(systems: [external.system])
-    hosted.endChildren = external.close
-    let exit = arguments.command.subcommand.action(arguments, console, hosted)
+    let exit = arguments.command.subcommand.action(
+      arguments, console, Program(systems: [external.system]))
+    let gaps = external.endChildren()
+    guard exit == .met else { return exit }
     // A run whose result was optional, such as one for a diagram, must not hide a broken child.
-    guard exit == .met, let failure = external.failure,
+    if let failure = external.failure,
       failure.isHangOrNondeterminism || arguments.command != .shrink
-    else {
-      return exit
+    {
+      return RunFailure.trap(failure).writeDiagnostics(console).exit
     }
-    return RunFailure.trap(failure).writeDiagnostics(console).exit
+    for gap in gaps { console.writeErrorLine("warning: \(gap.reason)") }
+    return gaps.isEmpty ? .met : .inconclusive
   }
 }

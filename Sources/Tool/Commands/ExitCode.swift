@@ -50,7 +50,7 @@ public enum ExitCode: Int32, CaseIterable, Sendable {
     switch failure.kind {
     case .exited: self = .unmet
     case .timedOut: self = .inconclusive
-    case .invalid: self = .badInput
+    case .invalid, .undescribed: self = .badInput
     case .nondeterministic: self = .internalFault
     }
   }

@@ -9,8 +9,6 @@ package struct Program: Sendable {
   let bench: Subcommand.Action?
   /// The action of `audit`; nil if the program has no such command.
   let audit: Subcommand.Action?
-  /// Ends the idle children of `--node`. Their CPU time is known only then.
-  var endChildren: @Sendable () -> Void = {}
 
   package init(
     systems: Registry<SystemEntry>, models: Registry<ModelEntry> = [],

@@ -12,6 +12,10 @@ package final class ExternalProgram: NodeHost {
     var idleVerifiers: [Child] = []
     var failure: RuntimeFailure?
     var verification: VerificationPolicy
+    /// The kinds of input on which a node has hung.
+    var hangs: Set<String> = []
+    /// The first error with which a child has ended after its last input.
+    var failureAtExit: String?
   }
 
   /// A second process repeats only this many bytes of a search's conversation.
@@ -67,8 +71,27 @@ package final class ExternalProgram: NodeHost {
 
   package var failure: RuntimeFailure? { state.withLock(\.failure) }
 
-  /// Ends the idle children.
-  package func close() { state.withLock { ($0.idleChildren, $0.idleVerifiers) = ([], []) } }
+  package func endChildren() -> [Requirement] {
+    let children = state.withLock { state in
+      defer { (state.idleChildren, state.idleVerifiers) = ([], []) }
+      return state.idleChildren + state.idleVerifiers
+    }
+    for child in children { child.process.closeInput() }
+    let failure = children.compactMap { $0.failureAtExit() }.first
+    let reason = state.withLock {
+      $0.failureAtExit = $0.failureAtExit ?? failure
+      return $0.failureAtExit
+    }
+    return reason.map { [Requirement("the child", uncheckedBecause: $0)] } ?? []
+  }
+
+  /// Hashes the files that the command names, and the hello of a child that is asked for its code.
+  package func identifyCode() throws(ChildFailure) -> [UInt8] {
+    let files = command.words.filter { FileSystem.kind(of: $0) == .file }
+      .compactMap { try? FileSystem.content(of: $0, limit: 1 << 30) }
+    let hello = try Child(command, environment: ["NOCTURNE_IDENTIFY": "1"]).hello
+    return (files + [hello]).flatMap { Hashing.blake2b($0).bytes }
+  }
 
   private func startChild() throws(ChildFailure) -> Child {
     let child = try Child(command)
@@ -130,6 +153,10 @@ package final class ExternalProgram: NodeHost {
     }
     let describes = request.until != nil || request.keptEvents?.isEmpty == false
     let session = Session(conversation, scenario, isSearch: false, describes: describes)
+    // One full timeout has shown the hang. Without this, each further run would wait as long.
+    let hangs = request.cutsKnownHangsShort ? state.withLock(\.hangs) : []
+    conversation.shouldStop = { [unowned conversation] in hangs.contains(conversation.lastInputKind)
+    }
     let result = conversation.sharingProcessor {
       Result { () throws(RunError) in
         try SystemEntry(schema, session: session, panicFormula).run(scenario, request)
@@ -138,15 +165,29 @@ package final class ExternalProgram: NodeHost {
     let hasViolation = (try? result.get())?.record.properties.contains {
       $0.result.verdict == .violated
     }
-    if let (index, failure) = finish(conversation, hasViolation: hasViolation == true) {
+    if session.hasAborted {
+      let kind = conversation.lastInputKind
+      if conversation.failure?.kind == .timedOut { state.withLock { _ = $0.hangs.insert(kind) } }
+    } else if let (index, failure) = finish(conversation, hasViolation: hasViolation == true) {
       let event = event(ofExchange: index, in: conversation, scenario, request)
       throw .child(remember(RuntimeFailure(seed: request.seed, event: event, child: failure)))
     }
+    guard let (text, index) = session.firstPanic else { return try result.get() }
+    // The panic is the reason why a later step of the schedule cannot happen, so stop before that.
+    if case .failure(.schedule(let error)) = result,
+      let steps = (request.schedule ?? scenario.schedule)?.steps, error.step < steps.count
+    {
+      var shorter = request
+      shorter.schedule = Schedule(Array(steps[..<error.step]))
+      return try run(scenario, shorter)
+    }
     var outcome = try result.get()
-    if let (text, index) = session.firstPanic {
-      outcome.record.addUnseenPanic(text) {
-        event(ofExchange: index, in: conversation, scenario, request)
-      }
+    outcome.panic = PanicMonitor.signature(of: text)
+    outcome.record.addUnseenPanic(text) {
+      event(ofExchange: index, in: conversation, scenario, request)
+    }
+    if let abort = conversation.failure, index == conversation.exchangeCount - 1 {
+      outcome.record.addEvidence(of: abort)
     }
     return outcome
   }
@@ -175,7 +216,10 @@ package final class ExternalProgram: NodeHost {
     throws(ModelCheckError) -> CheckOutcome
   {
     func failed(_ failure: ChildFailure) -> ModelCheckError {
-      _ = remember(RuntimeFailure(seed: CheckOutcome.seed, event: nil, child: failure))
+      // A hunt goes on after the others.
+      if [.invalid, .nondeterministic].contains(failure.kind) {
+        _ = remember(RuntimeFailure(seed: CheckOutcome.seed, event: nil, child: failure))
+      }
       return .child(failure)
     }
     var request = request
@@ -205,14 +249,15 @@ package final class ExternalProgram: NodeHost {
       }
     }
     // A child's CPU time is known only after it has ended, and the report needs it.
-    if request.search != .random { close() }
+    let gaps = endChildren()
     let outcome = try result.get()
     var record = outcome.record
+    record.gaps += gaps
     record.completePanicVerdict(
       isExpected: check.expectations.contains { $0.subject == PanicMonitor.name },
       firstPanic: session.firstPanic?.text)
     for (index, property) in record.properties.enumerated()
-    where property.verdict != .violated && !record.unchecked.contains(property.name) {
+    where property.verdict != .violated && !record.unexplored.contains(property.name) {
       record.properties[index].premise = (property.premise.map { $0 + "; " } ?? "") + premise
     }
     return CheckOutcome(record: record, scripts: outcome.scripts)

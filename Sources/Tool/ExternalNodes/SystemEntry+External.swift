@@ -16,7 +16,7 @@ extension SystemSchema {
           .init("crypto", "nodes in a child process sign for themselves", hint: "remove 'crypto'"))
       }
       // The history would lack their operations, and seem not to be linearizable.
-      if scenario.faultPlan.byzantine.contains(where: scenario.clientNodes.contains) {
+      if scenario.byzantineNodes.contains(where: scenario.clientNodes.contains) {
         errors.append(.init("byzantine", "the clients of a child process cannot be Byzantine"))
       }
       if scenario.liveness != nil, !scenario.formulas.contains(where: \.demandsProgress) {

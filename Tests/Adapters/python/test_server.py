@@ -300,11 +300,11 @@ class ProcessTests(unittest.TestCase):
         self.assertEqual(result.stdout.splitlines()[1:], ['{"seq":1,"do":[]}', '{"seq":2,"do":[]}'])
         self.assertEqual((result.returncode, result.stderr), (0, "early\nabc\nabc\n"))
 
-    def test_hidden_state_ends_the_child_only_if_it_is_asked_for(self):
+    def test_hidden_state_is_reported_only_if_it_is_asked_for(self):
         result = self.serve("self.a = iter([])", START, {**START, "describe": True})
-        self.assertEqual(result.stdout.splitlines()[1:], ['{"seq":1,"do":[]}'])
-        self.assertEqual(result.returncode, 1)
-        self.assertIn("cannot describe self.a for 'check'", result.stderr)
+        _, plain, described = result.stdout.splitlines()
+        self.assertEqual((plain, result.returncode), ('{"seq":1,"do":[]}', 0))
+        self.assertIn('"undescribed":"cannot describe self.a', described)
 
     def test_a_node_may_keep_its_context(self):
         result = self.serve("self.ctx = ctx", {**START, "describe": True})

@@ -15,7 +15,7 @@ struct ClockTests {
     simulate([node, .beacon(at: [90], to: 0)]) { $0.faults.clocks = faults }
   }
 
-  @Test("Skew shifts a clock without changing its rate, and never below zero")
+  @Test("Skew shifts a clock without changing its rate. The slowest clock starts at zero")
   func skew() {
     let node = ToyNode([.start: [.set(1, after: 20)]])
     let ahead = Self.clock([ClockFault(Self.me, skew: 1_000)], node)
@@ -23,7 +23,7 @@ struct ClockTests {
     #expect(ahead.lines.contains("20 0: timer tick 1"))
     #expect(ahead.fault(.clock) == FaultCount(1, 1, 1))
     let behind = Self.clock([ClockFault(Self.me, skew: -30)], node)
-    #expect(behind.log(0) == ["0: start", "0: timer 1", "70: 90 from 1"])
+    #expect(behind.log(0) == ["0: start", "20: timer 1", "100: 90 from 1"])
   }
 
   @Test("Timers count a drifting clock's own time")
@@ -63,7 +63,7 @@ struct ClockTests {
     let node = ToyNode([.start: [.set(1, after: 40), .set(2, after: 60), .set(3, after: 200)]])
     let outcome = Self.clock(
       [
-        ClockFault(Self.me, skew: -1_000, from: Ticks(50)),
+        ClockFault(Self.me, skew: -40, from: Ticks(50)),
         ClockFault(Self.me, skew: 7, from: Ticks(50)), ClockFault(Self.me, skew: 5),
         ClockFault([NodeID(1)], skew: 999, from: Ticks(99)),
       ], node)

@@ -18,7 +18,7 @@ struct RoundAndTriggerTests {
       ]
     }
     #expect(outcome.nodes[1].received == [768] && outcome.nodes[0].received == [])
-    #expect(outcome.fault(.partition) == FaultCount(2, 2, 1))
+    #expect(outcome.fault(.partition) == FaultCount(2, 1, 1))
   }
 
   @Test("A partition can be limited to a direction, to types of message and to slots")

@@ -227,7 +227,7 @@ struct StoreFaultTests {
           StoreFault(kind, of: StoreID(2), at: [NodeID(0)]),
         ]
       }
-      #expect(log.entries.map(\.node) == (kind.isByzantine ? [0, 2] : [0, 1, 2]), "\(kind)")
+      #expect(log.entries.map(\.node) == (kind.losesData ? [0, 2] : [0, 1, 2]), "\(kind)")
     }
   }
 }

@@ -183,7 +183,6 @@ struct CaseFoldTests {
     let report = Self.report(fold)
     #expect(report.properties.map(\.verdict) == [.inconclusive])
     #expect(!report.isMet)
-    #expect(report.isInconclusive)
-    #expect(!report.hasFailed)
+    #expect(report.outcome == .inconclusive)
   }
 }

@@ -124,7 +124,7 @@ struct FigureTests {
       MetricCheckResult(name: "visible." + name, unit: "us", limit: limit, in: report)
     ]
     #expect(
-      [report.isMet, report.hasFailed, report.isInconclusive]
+      [report.isMet, report.outcome == .unmet, report.outcome == .inconclusive]
         == [OverallResult.met, .unmet, .inconclusive].map { $0 == conclusion })
   }
 

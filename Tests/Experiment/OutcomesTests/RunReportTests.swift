@@ -20,8 +20,8 @@ struct RunReportTests {
     let outcome = Self.report([(verdict, .implicit)]).outcome
     switch verdict {
     case .holds, .presumablyHolds, .vacuous: #expect(outcome == .met)
-    case .violated, .presumablyViolated, .notFound: #expect(outcome == .unmet)
-    case .inconclusive: #expect(outcome == .inconclusive)
+    case .violated, .presumablyViolated: #expect(outcome == .unmet)
+    case .inconclusive, .notFound: #expect(outcome == .inconclusive)
     }
   }
 
@@ -43,7 +43,7 @@ struct RunReportTests {
       (.inconclusive, .implicit), (.violated, .implicit), (.holds, .implicit),
     ])
     #expect(report.outcome == .unmet)
-    #expect(report.isInconclusive)
+    #expect(report.unchecked.count == 1)
   }
 
   @Test("An interrupted seed sweep is inconclusive")
@@ -76,7 +76,7 @@ struct RunReportTests {
       MetricCheckResult(
         name: "completed", unit: "count", limit: .equal(3, tolerance: 0), in: report.cases[0])
     ]
-    #expect(report.outcome == (ending.reachedLimit ? .inconclusive : .unmet))
+    #expect(report.outcome == (ending.limit != nil ? .inconclusive : .unmet))
     #expect(!report.isMet)
     #expect(report.cases[0].limit == ending.limit)
     report.cases[0].properties[0].result = MonitorResult(.violated)

@@ -67,16 +67,29 @@ import Testing
   }
 
   @Test(arguments: [
-    ("", "1:1 history-syntax"), ("some text", "1:1 history-syntax"),
     ("{:process 0", "1:1 history-syntax"), ("{:process}", "1:10 history-syntax"),
     ("[] x", "1:4 history-syntax"), ("[1]", "1:2 history-syntax"),
     ("{:a \"\\q\"}", "1:6 history-syntax"), ("0 :invoke :read", "1:16 history-syntax"),
-    (String(repeating: "[", count: 10_000), "1:102 history-syntax"),
+    (String(repeating: "[", count: 10_000), "1:103 history-syntax"),
     ("{:process 0, :f :read}", "1:1 history-entry"),
     ("{:process \"a\", :type :ok, :f :read}", "1:11 history-entry"),
     ("0 :invoke :add 1", "1:11 history-entry"), ("0 :invoke :cas 1", "1:16 history-entry"),
     ("0 :invoke :read [1 nil]", "1:17 history-entry"),
-    ("0 :invoke :write 99999999999999999999", "1:18 history-entry"),
+    ("0 :invoke :write 7x", "1:18 history-syntax"),
+    ("0 :invoke :write 1e99999999999", "1:18 history-syntax"),
+    ("0 :invoke :write 1 2", "1:20 history-syntax"),
+    ("0 :invoke :write #{1 1N}", "1:22 history-syntax"),
+    ("0 :invoke :write {:a 1 :a 2}", "1:24 history-syntax"),
+    ("0 :invoke :read nil\n\0\0", "2:1 history-syntax"),
+    (String(repeating: "#_", count: 10_000), "1:203 history-syntax"),
+    (String(repeating: "#a ", count: 10_000), "1:303 history-syntax"),
+    ("{:process 0 :type :ok :f :read :value 1 :value 2}", "1:41 history-syntax"),
+    (#"{"process":0,"type":"ok","type":"fail","f":"read"}"#, "1:26 history-syntax"),
+    ("{:process 0 :type :invoke :f :write :valu 1}", "1:30 history-entry"),
+    ("{:process 0 :type :invoke :f :read :time :late}", "1:42 history-clock"),
+    ("0 :invoke :write 1\n0 :fail :write 2", "2:3 history-order"),
+    ("0 :invoke :write :a\n0 :fail :write :b", "2:3 history-order"),
+    ("0 :invoke :cas [1 2]\n0 :info :cas [1 3]", "2:3 history-order"),
     ("0 :ok :read 1", "1:3 history-order"),
     ("0 :invoke :read nil\n0 :invoke :read nil", "2:3 history-order"),
     ("0 :invoke :read nil\n0 :ok :write 1", "2:3 history-order"),
@@ -85,6 +98,123 @@ import Testing
     let file = read(text)
     #expect(file.error.map { "\($0.line):\($0.column) \($0.code)" } == expected)
     #expect(file.check() == nil)
+  }
+
+  @Test(arguments: [
+    "1 ok :read 7", "1 ok read 7", "1 OK READ 7", "1 :okk :read 7", "1 ;ok :read 7", "1 :ok :red 7",
+    "x :ok :read 7", "-1 :ok :read 7", ":ok :read 7", "1:ok:read 7", "1 ko :raed 7", "1 :ok :read",
+    "1 :o", "1", "INFO jepsen.util - ", "INFO jepsen.ut", "INFO jepsen.util - x :ko :raed 7",
+    "INFO jepsen.util - ; :ok :read 7", "INFO jepsen.core {:process 1, :type :ok, :f :read}",
+    "12:00:01 1 :ok :read 7", "1 ok :read :nemesis", ":nemesis :info :start nil1 :ok :read 7",
+    "1 :ok :read 7 INFO jepsen.util - 2 :invoke :read nil", "1 :info :read nil 2 :invoke :read nil",
+    "  {:f :read, :process 1, :type :ok, :value 7}", #"{"process":1,"ty"#,
+  ])
+  func aDamagedLineOfALogIsAnError(line: String) {
+    #expect(read("INFO jepsen.util - 1 :invoke :read nil\n" + line).error?.line == 2)
+  }
+
+  @Test func skippedLinesAreCounted() {
+    let log = """
+      # A comment, which is not counted: 0 :ok :read 7
+      3 nodes are up
+      INFO  jepsen.util - Relative time begins now
+      INFO  jepsen.db - could not read the version
+
+      INFO  jepsen.util - :nemesis :info :start "Cut off {:n1 #{:n2}}"
+      ; INFO  jepsen.util - 0 :ok :read 7
+      0 :invoke :write 1
+      0 :info :write 1 indeterminate: Read timed out (
+      INFO  jepsen.core {:valid? false,
+       :op {:process 0, :type :ok, :f :read, :value 7}}
+      """
+    #expect(read(log).check()?.skippedLines == 6)
+    #expect(read(Self.formats[0]).check()?.skippedLines == 1)
+  }
+
+  @Test(arguments: [
+    "", "[]", "some text", "{:process :nemesis :type :info :f :start}", "0 :invoke :read nil",
+    "\u{FEFF}0 :invoke :write 1\n0 :fail :write 1", "0 :invoke :write :a\n0 :info :write :timeout",
+  ])
+  func aHistoryWithoutResultsIsVacuous(text: String) {
+    #expect(read(text).check()?.verdict == .vacuous)
+  }
+
+  @Test(arguments: [
+    ("index", "2 3 0 1", 3), ("index", "0 1 1 2", 3), ("index", "0 5 7 9", nil),
+    ("time", "30 40 10 20", 3), ("time", "2 1 3 4", 2), ("time", "1 3 2 4", 3),
+    ("time", "1 1 1 1", nil), ("time", "-20 -3 0.5 1e1", nil),
+    ("time", "1.5 1.75 1.7 2", 3), ("index", "-1 -1 null -1", nil),
+    ("time", #""10:00:09" "10:00:10.5" "10:00:10.25" "10:00:11""#, 3),
+  ])
+  func indicesAndTimesAgreeWithTheOrder(field: String, values: String, line: Int?) {
+    let entries = values.split(separator: " ").enumerated().map { index, value in
+      let type = index % 2 == 0 ? "invoke" : "ok"
+      return #"{"\#(field)":\#(value),"process":\#(index / 2),"type":"\#(type)","#
+        + #""f":"get","value":""}"#
+    }
+    #expect(read(entries.joined(separator: "\n")).error?.line == line)
+  }
+
+  @Test func timesMayDisagreeIfTheSameOperationsOverlap() {
+    let text = [(0, "invoke", 2), (1, "invoke", 1), (0, "ok", 4), (1, "ok", 3)].map {
+      "{:process \($0) :type :\($1) :f :read :value nil :time \($2)}"
+    }
+    #expect(read(text.joined()).check()?.verdict == .holds)
+    let log = """
+      INFO [2020-01-01 10:00:05,500] jepsen.util 0 :invoke :read nil
+      INFO [2020-01-01 10:00:0S,499] jepsen.util 0 :ok :read nil
+      """
+    #expect(read(log.replacing("S", with: "5")).error == nil)
+    #expect(read(log.replacing("S", with: "4")).error?.code == "history-clock")
+  }
+
+  /// The spellings in one row are equal, and differ from all others.
+  private static let values = [
+    ["1", "+1", "1N"], [#""1""#, #""\u0031""#], [":1"], ["1.0", "1.00", "10e-1", "0.1E+1"],
+    ["1M", "1.0M"], ["0.01", "1e-2"], ["100.0", "1e2"], ["-100.0"], ["0.0", "-0.0"], ["0", "0N"],
+    ["1e400"], ["1/2"], ["99999999999999999990", "99999999999999999990N"],
+    ["99999999999999999991"], [":red"], ["red"], [#""red""#], ["true"], ["false"], ["nil", "null"],
+    [#"\a"#, #"\u0061"#], [#"\space"#, #"\u0020"#], ["[1 2]", "(1, 2)", "[1 #_3 2]"], ["[2 1]"],
+    ["#{1 2}", "#{2 1}"], ["{1 2}"], ["[]"], ["{}"], [#"["1 2"]"#], [#"#uuid "1""#],
+    [#"{"a" 1, "b" [nil]}"#, #"{"b":[null],"a" : 1}"#], [#"{"a" :b}"#], [#"{"a" b}"#],
+    [#""\u00e9""#], [#""e\u0301""#],
+  ]
+
+  @Test func valuesAndKeysAreEqualAsInEDN() {
+    let all = Self.values.enumerated().flatMap { row, values in values.map { (row, $0) } }
+    for (row, one) in all {
+      for (otherRow, other) in all {
+        let write = "0 :invoke :write [K V]\n0 :ok :write nil\n"
+        let ofValue = write.replacing("K V", with: "0 \(one)") + "0 :invoke :cas [0 [\(other) 1]]"
+        let ofKey = write.replacing("K V", with: "\(one) 1") + "0 :invoke :cas [\(other) [1 1]]"
+        for text in [ofValue, ofKey] {
+          let verdict = read(text + "\n0 :ok :cas nil", hasKeys: true).check()?.verdict
+          #expect(verdict == (row == otherRow ? .holds : .violated), "\(text)")
+        }
+      }
+    }
+  }
+
+  @Test(arguments: [
+    ("0", "read", "0", true), ("0", "read", "nil", false), ("a", "read", "a", true),
+    ("a", "read", #""a""#, true), ("true", "read", #""true""#, false),
+    (#""""#, "get", #""""#, true), (#""""#, "read", "nil", false),
+    (#"[{"a":1}]"#, "get", #"[{"a" 1}]"#, true),
+  ])
+  func everyKeyStartsWithTheInitialValue(initial: String, f: String, result: String, holds: Bool)
+    throws
+  {
+    let file = HistoryFile(
+      name: "h", bytes: Array("0 :invoke :\(f) [7 nil]\n0 :ok :\(f) [7 \(result)]".utf8),
+      hasKeys: true, initial: try #require(RegisterModel.Value(edn: initial)))
+    #expect(file.check()?.verdict == (holds ? .holds : .violated))
+  }
+
+  @Test(arguments: [":ok :write :key 2", ":fail :write :key 2", ":info :write :value [2 1]"])
+  func anAnswerHasTheKeyOfItsInvocation(answer: String) {
+    let fields = answer.replacing(":write", with: ":f :write")
+    let text = "{:process 0 :type :invoke :f :write :key 1 :value 1} {:process 0 :type \(fields)}"
+    #expect(read(text, hasKeys: true).error?.code == "history-order")
   }
 
   @Test func damagedFilesNeverTrap() {

@@ -49,7 +49,7 @@ struct FlatnetTests {
       #expect(named.map(failed.contains) ?? !failed.isEmpty, "\(one.name)")
       broken.formUnion(failed)
     }
-    #expect(broken == Set(schema.properties))
+    #expect(broken.filter { !$0.hasPrefix("Spec:") } == Set(schema.properties))
   }
 
   @Test("Without its flaw or mutant, each case breaks nothing")

@@ -67,6 +67,22 @@ struct AuditCommandTests {
   }
 
   @Test(
+    "A rewritten history passes, so each form warns of the keys", arguments: ["1", "987654321"])
+  func publicKeys(seed: String) throws {
+    let folder = try TemporaryFolder()
+    let (real, forged) = (folder.path + "/real", folder.path + "/forged")
+    #expect(try folder.run(Self.small, "--seed", seed, "--ledger", real).exit == .met)
+    let longer = Self.small.replacing("commands: 10", with: "commands: 13")
+    #expect(try folder.run(longer, "--seed", seed, "--ledger", forged).exit == .met)
+    for trust in [[], ["--genesis", real + "/genesis"]] {
+      for (form, text) in [([], "\nkeys: not secret"), (["--json"], #""keys":"not secret"#)] {
+        let answer = nocturne(["audit", forged] + trust + form)
+        #expect(answer.exit == .met && answer.output.contains(text), "\(answer.output)")
+      }
+    }
+  }
+
+  @Test(
     "A ledger that cannot be written is refused, and nothing is left",
     arguments: [
       ("--seeds 1..2", ExitCode.usage, "needs one seed"),

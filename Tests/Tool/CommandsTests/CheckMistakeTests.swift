@@ -89,7 +89,7 @@ struct CheckMistakeTests {
     let open = try alone("check: {expect: {distinct: 3}}", "--states", "1")
     #expect(open.exit == .inconclusive && open.output.contains("not known"))
     let fork = ["three-phase-forks", "--case", "one-of-three"]
-    #expect(Self.check(fork + ["--search", "random"]).exit == .met)
+    #expect(Self.check(fork + ["--search", "random"]).exit == .inconclusive)
     let steps = Self.check(
       fork + ["--set", "check.expect={Agreement: {verdict: violated, steps: 7}}"])
     #expect(steps.exit == .unmet && steps.output.contains("Agreement.steps"))

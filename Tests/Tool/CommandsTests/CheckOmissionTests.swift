@@ -28,7 +28,7 @@ struct CheckOmissionTests {
     let text = "properties: [NoTwo]\ncheck: {reduce: por, expect: {distinct: 1, NoTwo: violated}}"
     #expect(try check(text).exit == .unmet)
     let other = try check(text, "--reduce", "none")
-    #expect(other.exit == .met && other.errors.contains("'check.expect.distinct' is skipped"))
+    #expect(other.exit == .inconclusive && other.output.contains("distinct"), "\(other)")
   }
 
   @Test("An expectation that no search can decide is refused")

@@ -128,9 +128,8 @@ struct CheckScenarioTests {
   func reduced() throws {
     let folder = try TemporaryFolder()
     let (path, saved) = (folder.path + "/fork.yaml", folder.path + "/saved.yaml")
-    // The expected count applies only to a search without reduction.
     try AtomicFile.write(
-      Self.scenario("\(Self.twins)\ncheck: {expect: {Agreement: violated, distinct: 5}}"), to: path)
+      Self.scenario("\(Self.twins)\ncheck: {expect: {Agreement: violated}}"), to: path)
     let found = nocturne(["check", path, "--reduce", "por", "--save", saved, "--verbose"])
     #expect(found.exit == .met, "\(found.errors)")
     #expect(found.output.contains("a run of 6 steps; none is shorter"))

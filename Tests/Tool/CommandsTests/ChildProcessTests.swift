@@ -57,7 +57,7 @@ final class ChildProcessTests {
   @Test(
     "A bad child ends a sweep with its seed, step and standard error. Finished seeds are kept",
     arguments: [
-      ("orphan", 1, "exited with code 3"), ("flood", 65, "more than 16 MiB"),
+      ("flood", 65, "more than 16 MiB"),
       ("nonsense", 65, #"reply: hello \u001B[2J"#), ("twice", 65, #"must have "seq":5"#),
       ("random", 70, "second reply: {\"seq\": 5, \"do\": [[\"work\""),
       ("type", 65, "did you mean 'NUMBER'"),
@@ -75,10 +75,20 @@ final class ChildProcessTests {
     #expect(!hasProcessLeft)
   }
 
-  @Test("A child that hangs makes the result inconclusive")
+  @Test("A child that exits in a step is a panic, and the sweep goes on")
+  func exit() throws {
+    let outcome = try perform("run", "orphan")
+    #expect(outcome.exitCode == 1)
+    for part in ["in 3 of 30 seeds", "exited with code 3", "last words", "--seed 10"] {
+      #expect(outcome.outputText.contains(part))
+    }
+    #expect(!hasProcessLeft)
+  }
+
+  @Test("A child that hangs in a step is a panic")
   func hang() throws {
     let outcome = try perform("replay", "hang", "--seed", "10", "--node-timeout", "5 s")
-    #expect(outcome.exitCode == 2 && outcome.errorText.contains("no line for 5000 ms, " + place))
+    #expect(outcome.exitCode == 1 && outcome.outputText.contains("did not answer in time"))
     #expect(!hasProcessLeft)
   }
 

@@ -85,6 +85,24 @@ struct ClaimTests {
     #expect(answer.output.contains(#""summary":"\#(summary)""#))
   }
 
+  @Test(
+    "A nearest test has its own words, and is counted apart",
+    arguments: [
+      ("S1", "questioned, and repaired", "questioned, as predicted"),
+      ("not S1", "supported as published", "supported, but PREDICTED questioned"),
+    ])
+  func nearest(published: String, summary: String, status: String) throws {
+    let list = toyClaims(
+      "nearest: Less., published: {predicted: refuted, \(Self.fork): \(published)}, "
+        + "repaired: {predicted: holds, \(Self.fork): not S1}")
+    let json = try answer(list, "--run", "--json").output
+    #expect(json.contains(#""summary":"\#(summary)""#))
+    #expect(json.contains(#""summaries":{"\#(summary)":1}"#))
+    let text = try answer(list, "TOY-1", "--run").output
+    #expect(text.contains("published: \(status)") && !text.contains("refuted"))
+    #expect(try answer(list).output.contains("questioned"))
+  }
+
   @Test("A scenario that misses its own expectations confirms nothing")
   func unmetScenario() throws {
     let folder = try TemporaryFolder()

@@ -55,6 +55,25 @@ struct HistoryCommandTests {
     #expect(try check("INFO jepsen.util - 0 :invoke :cas [1 2]\n" + line).exit == .badInput)
   }
 
+  @Test("'--initial' takes one value, and the answer shows it")
+  func initialValue() throws {
+    let history = "0 :invoke :read nil\n0 :ok :read 0\nINFO the end\n"
+    #expect(try check(history).exit == .unmet)
+    let answer = try check(history, options: ["--initial", "0"])
+    #expect(answer.exit == .met)
+    #expect(answer.output.contains("(1 operation, initially 0, 1 skipped line)"))
+    #expect(try check(history, options: ["--initial", "0 1"]).exit == .usage)
+  }
+
+  @Test("Keywords are values, an empty file is no pass, and entries must be in order")
+  func wholeHistories() throws {
+    #expect(try check(Self.staleRead.replacing(":value 1", with: ":value :red")).exit == .unmet)
+    #expect(try check("").exit == .inconclusive)
+    let unsorted = Self.staleRead.replacing(":process 0,", with: ":time 9, :process 0,")
+      .replacing(":process 2,", with: ":time 1, :process 2,")
+    #expect(try check(unsorted).errors.contains("0.edn:5:8: error: this time contradicts"))
+  }
+
   @Test("JSON lists the operations of the conflict")
   func json() throws {
     let output = try check(Self.staleRead, options: ["--json"]).output

@@ -78,7 +78,9 @@ struct HuntTests {
     #expect(names.count == 2)
     for name in names {
       let again = nocturne(["run", Path.join(found, name), "--quiet", "--out", folder.path])
-      #expect(again.exit == .met && again.output.contains("verdict: Agreement violated"))
+      // The run as it was found tests a fix, so it fails. The shrunk one expects its violation.
+      #expect(again.exit == (name.contains("original") ? .unmet : .met))
+      #expect(again.output.contains("verdict: Agreement violated"))
     }
   }
 

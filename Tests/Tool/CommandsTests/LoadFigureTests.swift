@@ -45,7 +45,7 @@ struct LoadFigureTests {
   func bound(stall: (from: String, exit: ExitCode), stage: String) throws {
     let run = try Run(
       "clients: {lanes: 20, load: {rate: 10/s}}", "duration: 1010 ms",
-      "expect: {\(stage).max: at most 100 ms}",
+      "expect: {\(stage).max: at most 100 ms}", "requireCoverage: false",
       "partitions: [{from: \(stall.from), sides: [[replicas 0..1], [replicas 2..3]]}]")
     #expect(run.answer.exit == stall.exit)
   }
@@ -130,7 +130,7 @@ struct LoadFigureTests {
     ("\(open)bandwidth: {a: {out: 4 kB/s}, default: {out: 1 GB/s}}", "outbound bandwidth of"),
     ("\(stall)sweep: {cores: [1, 2]}", " gap"),
     ("\(stall)expect: {final.p99: below 2 s}", "all expectations are met"),
-    ("\(stall)expect: {final.p99: below 500 ms}", "UNDECIDED, because of too few samples"),
+    ("\(stall)expect: {final.p99: below 500 ms}", "UNDECIDED, because there are too few samples"),
     ("\(stall)expect: {final.p99: below 1 ms}", "NOT as expected"),
   ]
 

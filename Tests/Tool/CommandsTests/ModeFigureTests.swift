@@ -59,6 +59,7 @@ struct ModeFigureTests {
       duration: 10 s
       unsafe: true
       byzantine: [{nodes: [3], behaviours: [silent]}]
+      requireCoverage: false
       crashes: [{node: 2, at: 3500 ms, restart: 8 s}]
       expect:
         modes.changes: 10
@@ -82,6 +83,7 @@ struct ModeFigureTests {
       """
       duration: 10500 ms
       byzantine: [{nodes: [3], behaviours: [silent]}]
+      requireCoverage: false
       let: {share: 10 %}
       expect:
         gauges.heat.last: 30

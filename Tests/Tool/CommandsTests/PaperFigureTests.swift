@@ -201,7 +201,7 @@ struct ScalingTests {
       ["n=4", "n=8", "n=16"].map { scenario.run("--case", $0) }
       + [other.run("--set", "n=7"), other.run("--set", "sweep.n=[4, 7]", "--quiet")]
     for answer in answers {
-      #expect(answer.output.contains("scaling is not checked"))
+      #expect(answer.exit == .inconclusive)
       #expect(!answer.output.contains("all expectations are met"))
     }
     #expect(try scenario.page().exit == .unmet)

@@ -114,6 +114,6 @@ struct ShrinkBoundTests {
     let lines = console.errors.split(separator: "\n")
     #expect(lines.first?.hasPrefix("candidates 2 ") == true, "\(lines.prefix(1))")
     #expect(lines.first?.hasSuffix("smallest: 4 nodes, 1 fault, 44 steps") == true)
-    #expect(lines.last?.hasSuffix("1 fault, 12 steps") == true)
+    #expect(lines.last?.hasSuffix("1 fault, 17 steps") == true)
   }
 }

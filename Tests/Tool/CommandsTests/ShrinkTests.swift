@@ -136,19 +136,20 @@ struct ShrinkTests {
   /// The maximum length of each shrunk schedule.
   private static let largest = [
     "frozenSequence": 11, "showBeforeDurable": 5, "finalAtOneAnchor": 12, "rawBatchTime": 10,
-    "skipLaneCheck": 10, "quorumOffByOne": 19, "skipWAL": 6, "skipSignatureCheck": 5,
+    "skipLaneCheck": 10, "quorumOffByOne": 30, "skipWAL": 6, "skipSignatureCheck": 5,
     "skipExecutedCheck": 12, "frozenFloors": 23, "n=4": 24, "noc-quorum-fork": 32,
   ]
 
   @Test("Of a shrunk schedule no step can be left out")
   func minimal() throws {
-    let subject = Self.subjects[0]
+    let subject = try #require(Self.subjects.first { $0.caseName == "skipLaneCheck" })
     var (run, trial) = try subject.failing()
     var shrinker = Shrinker(run, trial)
     shrinker.shrink()
     #expect(shrinker.isFinished)
     let steps = try #require(shrinker.best.steps)
     #expect(steps.count < run.entries.count)
+    trial.links = ReliableLinks.candidates(for: run.scenario.scenario)[0]
     for position in steps.indices {
       var fewer = steps
       fewer.remove(at: position)

@@ -52,12 +52,12 @@ struct SpecOptionTests {
     }
   }
 
-  @Test("Without the option, an expectation about a module is reported as not checked")
+  @Test("An expectation about a module is checked without the option")
   func skipped() throws {
     let folder = try TemporaryFolder()
     for command in [["run", "--seeds", "1..10"], ["check", "--reduce", "por"]] {
       let answer = nocturne(command + ["signed-vote", "--case", "broken", "--out", folder.path])
-      #expect(answer.output.contains("VoteOnce is NOT checked: it needs --spec"))
+      #expect(answer.exit == .met && answer.output.contains("verdict: Spec:VoteOnce violated"))
     }
   }
 
@@ -70,7 +70,7 @@ struct SpecOptionTests {
     ])
   func property(line: String, hint: String) {
     let words = line.split(separator: " ").map(String.init)
-    let answer = nocturne(words + ["signed-vote", "--case", "broken"])
+    let answer = nocturne(words + ["signed-vote", "--case", "correct"])
     #expect(answer.exit == .badInput && answer.errors.contains(hint), "\(answer.errors)")
   }
 

@@ -137,7 +137,7 @@ final class StatusTests {
     let output = try run(sound + field).output
     expectEverywhere(.unmet)
     let line = try #require(output.firstMatch(of: /replay: nocturne (.*)/)).1
-    #expect(call("\(line) --out @/again").exit == .unmet)
+    #expect(call(line.hasPrefix("run") ? "\(line) --out @/again" : "\(line)").exit == .unmet)
     #expect(call("replay \(good)").exit == .unmet)
     #expect(call("replay \(good) --seed 1").exit == .met)
     #expect(try fileText(good + "/report.txt").contains("NOT all expectations are met"))

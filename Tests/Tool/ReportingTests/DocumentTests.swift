@@ -34,7 +34,7 @@ struct DocumentTests {
     #expect(
       json.keys == Self.envelope + [
         "scenario", "scenarioDigest", "variant", "crypto", "seeds", "met", "cases", "complete",
-        "findings",
+        "notChecked", "findings",
       ])
     #expect(json["seeds"].keys == ["from", "to", "count", "verified", "mismatches"])
     let item = json["cases"][5]

@@ -127,7 +127,8 @@ struct StepCheckingTests {
 
   @Test("A mapping that only stutters is vacuous, and does not pass")
   func vacuous() throws {
-    let binding = SpecBinding(try #require(SpecLibrary.module("VoteOnce"))) { cluster in
+    let binding = SpecBinding(try #require(SpecLibrary.module("VoteOnce")), invariants: []) {
+      cluster in
       ["Correct": .nodes(cluster.correct), "Byzantine": .set([]), "Quorum": 3]
     } variables: { (replicas: NodeStates<Replica>) in
       ["voted": replicas.each { _ in .set([]) }, "decided": replicas.each { _ in false }]

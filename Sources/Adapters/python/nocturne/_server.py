@@ -34,6 +34,8 @@ def serve(
     """
     system = System(node, facts, stores, clients)
     hello = to_json(system.hello(name, about, fault_model, parameters))
+    if os.getenv("NOCTURNE_IDENTIFY"):
+        hello += " " + _code_digest()
     if os.isatty(0):
         sys.exit(f"Nocturne starts this program: nocturne --node 'python3 {sys.argv[0]}' list")
     read, write = _take_standard_streams()
@@ -42,9 +44,26 @@ def serve(
         Server(system, read, write).run()
     except (BrokenPipeError, KeyboardInterrupt):
         pass  # Nocturne has ended, and says why.
-    except CannotDescribe as error:
-        # Exit, and report no panic: this is no bug in the protocol, so it must give no verdict.
-        sys.exit(f"error: {error}")
+
+
+def _code_digest() -> str:
+    """A hash of all loaded modules, except those that come with Python or its installation."""
+    import glob
+    from hashlib import blake2b
+
+    digest, standard = blake2b(), {*getattr(sys, "stdlib_module_names", ()), "sitecustomize"}
+    paths = [
+        getattr(module, "__file__", None) or ""
+        for name, module in sorted(sys.modules.items())
+        if name.partition(".")[0] not in standard
+    ]
+    # A handler may import a module later.
+    folder = glob.escape(os.path.dirname(os.path.abspath(sys.argv[0])))
+    paths += sorted(glob.glob(f"{folder}/*.py") + glob.glob(f"{folder}/*/*.py"))
+    for path in filter(os.path.isfile, paths):
+        with open(path, "rb") as file:
+            digest.update(blake2b(file.read()).digest())
+    return digest.hexdigest()
 
 
 def _take_standard_streams() -> tuple[Callable[[], bytes], Callable[[str], None]]:
@@ -111,7 +130,9 @@ class Server:
                 effects.extend(ctx._forgery(forged) for forged in node.forge(ctx, seen))
             else:
                 self.dispatch(node, ctx, kind, given)
-        except Exception as error:
+        except (Exception, SystemExit) as error:
+            if isinstance(error, SystemExit) and _is_ours(error):
+                raise
             unread = ',"readClock":false' if given.get("describe") and not ctx._read_clock else ""
             return f'"panic":{to_json(_report(error))}{unread}'
         finally:
@@ -125,7 +146,13 @@ class Server:
         elif self.states:
             self.states.pop(instance, None)
         if given.get("describe"):
-            self.states[instance] = state = self.describe(node)
+            try:
+                self.states[instance] = state = self.describe(node)
+            except Exception as error:
+                # This is no bug in the protocol, so it is no panic. Only `check` needs the state.
+                known = isinstance(error, CannotDescribe)
+                reason = str(error) if known else f"cannot describe the node: {_report(error)}"
+                return f'{fields},"undescribed":{to_json(reason)}'
             return f'{fields},"state":{state}'
         return fields
 
@@ -163,7 +190,15 @@ class Server:
         return json.loads(line)["chosen"]
 
 
-def _report(error: Exception) -> str:
+def _is_ours(error: BaseException) -> bool:
+    """Whether this file has raised the error."""
+    place = error.__traceback__
+    while place.tb_next:
+        place = place.tb_next
+    return place.tb_frame.f_code.co_filename == __file__
+
+
+def _report(error: BaseException) -> str:
     """Prints the user's part of the traceback. Returns a text that is equal in every process."""
     import traceback  # Slow to import, and most children never need it.
 
@@ -181,6 +216,8 @@ def _report(error: Exception) -> str:
     # Addresses, and the order within a set, differ between processes.
     text = re.sub(r" at 0x[0-9a-fA-F]+", "", summary.splitlines()[0])
     text = re.sub(r"\{.*", "{...}", text)
-    if frames:
-        text += f" ({os.path.basename(frames[-1].filename)}:{frames[-1].lineno})"
+    # One helper can raise for many bugs, so its caller belongs to the place.
+    places = [f"{os.path.basename(frame.filename)}:{frame.lineno}" for frame in frames[:-3:-1]]
+    if places:
+        text += f" ({' from '.join(places)})"
     return text

@@ -228,6 +228,9 @@ extension ClusterCore {
     for effect in effects {
       switch effect {
       case .send, .broadcast, .byzantine:
+        if case .byzantine(let parts) = effect {
+          for part in parts { record.injected.formUnion(part.injected) }
+        }
         for (message, receivers) in effect.sentMessages {
           let input = intern(.message(from: UInt16(nodeIndex), message))
           send(input, to: receivers, from: nodeIndex, &result, &overheard)

@@ -68,6 +68,8 @@ public struct SearchRecord: Canonical {
   var reached = ReachedLimits()
   /// Whether the system has listed any forgery.
   public internal(set) var hasForgeries = false
+  /// The scenario's Byzantine behaviours that have changed something.
+  public internal(set) var injected: BehaviourSet = []
   /// Whether a property depended on facts that its monitor had discarded.
   public internal(set) var hasDiscardedFacts = false
   /// Whether a property depended on the step at which a pulse ends. Partial-order reduction does

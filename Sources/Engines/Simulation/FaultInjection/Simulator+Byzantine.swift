@@ -1,4 +1,4 @@
-import Determinism
+public import Determinism
 import Faults
 public import Machine
 
@@ -23,6 +23,8 @@ extension Simulator {
       unsafe !hosts[host].isCorrect,
       "\(name(ofHost: host)) misbehaves, but is not Byzantine in the plan")
     for effect in byzantineEffects {
+      // Safe: as above.
+      unsafe hosts[host].injected.formUnion(effect.injected)
       switch effect {
       case .message(let message, let receivers, let delay, let behaviours):
         let number = storeMessage(message)
@@ -45,6 +47,13 @@ extension Simulator {
       case .noEffect(let behaviours): tally.countAttemptedFault(behaviours, isInjected: false)
       }
     }
+  }
+
+  /// Whether a Byzantine behaviour has changed something at a node.
+  @_semantics("optimize.sil.specialize.generic.never")
+  public func hasInjected(_ behaviour: String, at node: NodeID) -> Bool {
+    // Safe: the first hosts are the nodes.
+    unsafe hosts[Int(node.index)].injected.numbers.contains { plan.behaviours[$0] == behaviour }
   }
 
   /// Counts the network's duplicate of a forged message as another injected fault.

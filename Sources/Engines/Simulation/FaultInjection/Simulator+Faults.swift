@@ -9,19 +9,23 @@ extension Simulator {
   /// Schedules the start of every node, the first requests and the planned faults.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func scheduleInitialEvents() {
-    for host in 0..<hostCount { scheduleFault(.start, host, at: .zero) }
     let faults = plan.faults
+    // A partition from time 0 must also hit the messages that nodes send at their start.
+    let initial = faults.partitions.indices.filter { faults.partitions[$0].from == .zero }
+    for position in initial { schedulePartition(position) }
+    for host in 0..<hostCount { scheduleFault(.start, host, at: .zero) }
     tally[.twin].requested = UInt64(faults.twins.count)
     tally[.twin].injected = UInt64(faults.twins.count)
     tally[.clock].requested = UInt64(clocks.count { $0 != nil })
     tally[.clock].injected = tally[.clock].requested
     for position in faults.crashes.indices { scheduleCrash(position) }
     for position in faults.pauses.indices { schedulePause(position) }
-    for position in faults.partitions.indices { schedulePartition(position) }
+    for position in faults.partitions.indices where !initial.contains(position) {
+      schedulePartition(position)
+    }
     // A trigger that never fires must show in the report.
     for trigger in faults.triggers { tally[trigger.fault.kind].requested += 1 }
     tally[.partition].requested += UInt64(faults.rounds.count)
-    tally[.partition].injected += UInt64(faults.rounds.count)
     if let time = livenessPhaseStart { scheduleFault(.beginLivenessPhase, 0, at: time) }
     for load in plan.loads {
       // Each load of a client gets its own random stream, numbered in the bits above the node ID.
@@ -113,7 +117,8 @@ extension Simulator {
   @inline(never)
   mutating func localTime(of host: Int) -> Ticks {
     // Safe: the host index is in bounds.
-    Ticks(clocks[unsafe Int(hosts[host].identity.index)]?.readLocalTime(at: now) ?? now)
+    let node = unsafe Int(hosts[host].identity.index)
+    return clocks[node]?.readLocalTime(at: now, epoch: clockEpoch) ?? clockEpoch + Ticks(now)
   }
 
   /// Returns the true time at which a timer fires, allowing for the node's clock drift.
@@ -143,6 +148,9 @@ extension Simulator {
     // Safe: the host index is in bounds.
     unsafe hosts[host].blockedBy = hosts[host].pauses > 0 ? .paused : []
     unsafe hosts[host].incarnation += 1
+    if unsafe hosts[host].incarnation > 1 {
+      unsafe hosts[host].sequenceAtStart = lastSequenceNumber
+    }
     passToStepMonitors(.crash(unsafe hosts[host].identity))
     meter.countMissedRequests(host: host, now: now)
     meter.nodes[host].modes.interrupt(by: .unreported, at: now)

@@ -54,7 +54,15 @@ extension Simulator {
     fireTriggers(after: .write(storeName(UInt16(store.index), ofHost: host)), at: host)
   }
 
-  /// Whether a partition of its round drops a message. Counts the partition as effective then.
+  /// Whether each trigger has fired, and whether each partition of a round has dropped a message.
+  public var injectedRules: (triggers: [Bool], rounds: [Bool]) {
+    (
+      zip(triggers, plan.faults.triggers).map { $0.count >= $1.occurrences.lowerBound },
+      plan.faults.rounds.indices.map { !roundsWithoutDrops.contains($0) }
+    )
+  }
+
+  /// Whether a partition of its round drops a message. Counts the partition as injected then.
   mutating func isBlockedInItsRound(_ number: UInt32, from host: Int, to target: Int) -> Bool {
     // Safe: the message is in the slab.
     let message = unsafe slab.base + Int(number)
@@ -66,6 +74,7 @@ extension Simulator {
     }
     if let index, let position = roundsWithoutDrops.firstIndex(of: index) {
       roundsWithoutDrops.remove(at: position)
+      tally[.partition].injected += 1
       tally[.partition].effective += 1
     }
     return index != nil

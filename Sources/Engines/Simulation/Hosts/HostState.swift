@@ -40,6 +40,8 @@ struct HostState {
   var incarnation: UInt32 = 0
   @usableFromInline
   var nextTicket: UInt32 = 0
+  /// The last sequence number before the latest start. Older messages may have been lost.
+  var sequenceAtStart: UInt64 = 0
   /// The number of overlapping planned crashes that keep the node down.
   var crashes: UInt32 = 0
   /// The number of overlapping pauses that are active.
@@ -59,6 +61,8 @@ struct HostState {
   /// False for a Byzantine node, whose facts are not checked.
   @usableFromInline
   var isCorrect = true
+  /// The Byzantine behaviours that have changed something here.
+  var injected: BehaviourSet = []
   /// The ID of the node on this host. Both copies of a Twins node have the same ID.
   @usableFromInline
   var identity: NodeID
@@ -124,4 +128,6 @@ struct DeferredEffects<S: System> {
   var totalPausedTime: UInt64
   /// The number of cores that become free.
   var cores: UInt16 = 1
+  var host = 0
+  var hasUncheckedFacts = true
 }

@@ -43,19 +43,12 @@ struct NodeClock {
     }
   }
 
-  /// Returns the local time at true time `now`, clamped at zero.
-  @usableFromInline
-  mutating func readLocalTime(at now: UInt64) -> UInt64 {
+  /// Returns the local time at true time `now`, if an exact clock starts at `epoch`.
+  mutating func readLocalTime(at now: UInt64, epoch: Ticks) -> Ticks {
     let skew = rateInterval(at: now).skew
-    let elapsed = elapsedLocalTime(at: now)
-    let (sum, overflow) = elapsed.addingReportingOverflow(skew.magnitude)
-    let shown =
-      if skew < 0 {
-        elapsed > skew.magnitude ? elapsed - skew.magnitude : 0
-      } else {
-        overflow ? UInt64.max : sum
-      }
-    if shown != now { hadEffect = true }
+    let elapsed = epoch + Ticks(elapsedLocalTime(at: now))
+    let shown = skew < 0 ? elapsed - Ticks(skew.magnitude) : elapsed + Ticks(skew.magnitude)
+    if shown != epoch + Ticks(now) { hadEffect = true }
     return shown
   }
 

@@ -20,6 +20,7 @@ extension Simulator {
     let (parallelEnd, end) = (carried + parallel, carried + total)
     unsafe state.pointee.carriedNanoseconds = UInt16(end.nanoseconds % 1_000)
     if end.microseconds == 0 {
+      checkFacts(of: host, before: recorder.events)
       return performEffectsNotInlined(of: host, due: due, step: recorder.events)
     }
     var effects = ContiguousArray<Effect<N.S>>()
@@ -38,7 +39,7 @@ extension Simulator {
     let work = DeferredEffects(
       effects: effects, incarnation: unsafe hosts[host].incarnation, due: due,
       step: recorder.events, totalPausedTime: unsafe hosts[host].totalPausedTime,
-      cores: UInt16(cores))
+      cores: UInt16(cores), host: host)
     let number: UInt32
     if let free = freeDeferredIndices.popLast() {
       number = free
@@ -76,10 +77,39 @@ extension Simulator {
     if isLost { return }
     unsafe hosts[host].busyCores -= work.cores
     unsafe hosts[host].blockedBy.remove(.busy)
+    if !work.effects.isEmpty { checkFacts(of: host, before: work.step) }
     journal?.setCauseOfNextEvents(work.step, lastSequenceNumber: lastSequenceNumber)
     for effect in work.effects { context.perform(effect) }
     performEffectsNotInlined(of: host, due: work.due, step: work.step)
     drainInputQueue(host)
+  }
+
+  /// Passes the facts of a node's earlier steps to the monitors, although they still occupy cores.
+  ///
+  /// A later step has seen their state, so its effects must not come before their facts. Latencies
+  /// are still measured when the earlier steps end.
+  private mutating func checkFacts(of host: Int, before step: UInt64) {
+    // Safe: the host index is in bounds.
+    let (isBusy, incarnation) = unsafe (hosts[host].busyCores > 0, hosts[host].incarnation)
+    guard isBusy else { return }
+    let earlier = deferredSteps.indices.filter {
+      (deferredSteps[$0].host, deferredSteps[$0].incarnation) == (host, incarnation)
+        && deferredSteps[$0].step < step && deferredSteps[$0].hasUncheckedFacts
+    }
+    for index in earlier.sorted(by: { deferredSteps[$0].step < deferredSteps[$1].step }) {
+      var rest = ContiguousArray<Effect<N.S>>()
+      for effect in deferredSteps[index].effects {
+        if case .observe(let fact, let change) = effect {
+          passFactToMonitors(fact, change, host, due: nil, step: deferredSteps[index].step)
+          guard let milestone = N.S.milestone(of: fact) else { continue }
+          rest.append(.measure(.milestone(milestone, slot: fact.slot)))
+        } else {
+          rest.append(effect)
+        }
+      }
+      (deferredSteps[index].effects, deferredSteps[index].hasUncheckedFacts) = (rest, false)
+      if monitors.needsEvaluation { evaluateFormulas() }
+    }
   }
 
   /// Delays a step's completion by the time for which its node was paused.

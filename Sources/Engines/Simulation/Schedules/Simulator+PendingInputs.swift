@@ -31,6 +31,39 @@ extension Simulator {
       mark: inputKey(of: matching[position]))
   }
 
+  /// Whether an input at `time` would come before a message or a timer that is promised to come
+  /// first. Without an input: whether any message in flight is promised to arrive.
+  @_semantics("optimize.sil.specialize.generic.never")
+  func skipsPromisedInput(before input: EventQueue.Entry?, at time: UInt64) -> Bool {
+    guard let guarantees = plan.linkGuarantees else { return false }
+    return pendingEvents { $0.order != input?.order }.contains { other in
+      let kind = EventClass(order: other.order)
+      guard kind == .timer || kind == .delivery else { return false }
+      // Safe: the host index is in bounds.
+      let node = unsafe hosts[Int(other.to)].identity
+      if kind == .timer {
+        // A node's link to itself has a deadline exactly if the node is punctual.
+        let isPunctual = guarantees(node, node, Ticks(other.time))?.maxDelay ?? .never != .never
+        return input != nil && isPunctual && other.time < time
+      }
+      guard let link = guarantee(for: other) else { return false }
+      guard let input else { return other.from != node.index }
+      let isOvertaken =
+        EventClass(order: input.order) == .delivery && input.from == other.from
+        && input.to == other.to && input.order > other.order
+      return link.isOrdered && isOvertaken || Ticks(other.time) + link.maxDelay < Ticks(time)
+    }
+  }
+
+  private func guarantee(for message: EventQueue.Entry) -> LinkGuarantee? {
+    // Safe: the host index is in bounds.
+    let receiver = unsafe hosts[Int(message.to)]
+    guard Self.sequenceNumber(of: message.order) > receiver.sequenceAtStart,
+      !receiver.blockedBy.contains(.down), !keptCopies.contains(message.order)
+    else { return nil }
+    return plan.linkGuarantees?(NodeID(Int(message.from)), receiver.identity, Ticks(message.time))
+  }
+
   /// Returns the index of the best match with the same view and slot; nil if there is none.
   ///
   /// Prefers the same host, then the same payload, then the position closest to `nth`.

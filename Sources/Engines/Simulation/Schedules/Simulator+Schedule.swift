@@ -36,12 +36,13 @@ extension Simulator {
   private mutating func startNodes(_ schedule: Schedule) throws(ScheduleError) -> [Int] {
     let starts = schedule.steps.prefix(while: \.isFirstStart)
     let entries = pendingEvents {
-      EventClass(order: $0.order) == .fault && self.faultAction(of: $0) == .start
+      EventClass(order: $0.order) == .fault && $0.time == 0
+        && [.start, .beginPartition].contains(self.faultAction(of: $0))
     }
     var used: [Int] = []
     for entry in entries where checkRunIsWithinLimits() {
       queue.removeAll { $0.order == entry.order }
-      guard
+      guard faultAction(of: entry) == .start,
         let position = starts.firstIndex(where: { $0.action == .start(NodeID(Int(entry.slot))) })
       else {
         processEventNotInlined(entry, at: now)
@@ -97,6 +98,7 @@ extension Simulator {
       }
     case .heal:
       guard plan.livenessPhase != nil, !isInLivenessPhase else { return .noLivenessPhase }
+      if skipsPromisedInput(before: nil, at: now) { return .inputNotPending }
       advance(to: step.at)
       return perform(step) {
         $0.dropMessagesInFlight()
@@ -113,18 +115,45 @@ extension Simulator {
         $0.processEventNotInlined(entry, at: $0.now)
       }
     case .deliver, .timer, .stored, .client:
-      guard let candidate = findPendingInput(step, isLenient) else { return .inputNotPending }
-      let isNever = candidate.entry.time == Ticks.never.microseconds
-      let time = step.at?.microseconds ?? (isNever ? now : max(now, candidate.entry.time))
-      processFaultsAndCompletions(until: time)
-      // Look up the input again: a fault may have removed it meanwhile.
-      guard let found = findPendingInput(step, isLenient) else { return .inputNotPending }
-      return deliverScheduledInput(step, found, at: time)
+      return performInput(step, isLenient: isLenient)
+    }
+  }
+
+  /// Performs a step that names a pending input.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private mutating func performInput(_ step: Schedule.Step, isLenient: Bool)
+    -> ScheduleError.Reason?
+  {
+    guard let candidate = findPendingInput(step, isLenient) else { return .inputNotPending }
+    let isNever = candidate.entry.time == Ticks.never.microseconds
+    let time = step.at?.microseconds ?? (isNever ? now : max(now, candidate.entry.time))
+    if skipsPromisedInput(before: candidate.entry, at: time) { return .inputNotPending }
+    fireOverdueTimers(before: time, except: candidate.entry)
+    processFaultsAndCompletions(until: time)
+    // Look up the input again: a fault may have removed it meanwhile.
+    guard let found = findPendingInput(step, isLenient) else { return .inputNotPending }
+    return deliverScheduledInput(step, found, at: time)
+  }
+
+  /// Fires the timers that are due before `time`, if the schedule asks for that.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private mutating func fireOverdueTimers(
+    before time: UInt64, except wanted: EventQueue.Entry? = nil
+  ) {
+    while plan.schedule?.firesOverdueTimers == true, checkRunIsWithinLimits() {
+      let timers = pendingEvents {
+        EventClass(order: $0.order) == .timer && $0.order != wanted?.order && $0.time < time
+      }
+      guard let entry = timers.first else { return }
+      queue.removeAll { $0.order == entry.order }
+      processEventNotInlined(entry, at: max(now, entry.time))
+      processFaultsAndCompletions(until: now)
     }
   }
 
   private mutating func advance(to time: Ticks?) {
-    now = time?.microseconds ?? now
+    fireOverdueTimers(before: time?.microseconds ?? now)
+    now = max(now, time?.microseconds ?? now)
     processFaultsAndCompletions(until: now)
   }
 
@@ -147,6 +176,7 @@ extension Simulator {
       if step.keepsCopy {
         tally.countInjectedFault(.duplicate)
         tally.duplicated += 1
+        keptCopies.append(entry.order)
         countDuplicatedForgery(of: number)
       } else {
         queue.removeAll { $0.order == entry.order }

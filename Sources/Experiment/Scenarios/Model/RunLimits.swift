@@ -7,4 +7,10 @@ public struct RunLimits: Hashable, Sendable {
   /// The memory limit in bytes.
   public internal(set) var memory: UInt64
   public internal(set) var virtualTime: Ticks
+
+  /// The most events while virtual time stands still. A scenario that changes ``events`` has no
+  /// such limit.
+  public func eventsInOneInstant(nodes: Int) -> UInt64 {
+    events == 20_000_000 ? 250_000 + 8 * UInt64(nodes * nodes) : .max
+  }
 }

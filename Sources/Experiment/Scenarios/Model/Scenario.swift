@@ -9,6 +9,8 @@ public import TemporalLogic
 /// Node IDs are assigned group by group. ``name(of:)`` converts an ID to a name.
 public struct Scenario: Sendable {
   public internal(set) var name: String
+  /// Whether the model checker runs it. Planned crashes and pauses then do not happen.
+  public var isExplored = false
   /// A short description of the scenario.
   public internal(set) var about: String
   /// The name of the system under test.
@@ -63,6 +65,8 @@ public struct Scenario: Sendable {
   /// Additional properties that the file defines as temporal formulas.
   public internal(set) var formulas: [PropertyFormula]
   public internal(set) var properties: [String]
+  /// Whether the file lists ``properties`` explicitly.
+  var hasChosenProperties: Bool
   /// The name of the deliberate bug to enable, if any.
   public internal(set) var mutant: String?
   /// The settings for checking progress after GST; nil if the file has no `liveness:` section.
@@ -77,6 +81,9 @@ public struct Scenario: Sendable {
   public internal(set) var check: CheckSettings?
   /// The expected verdicts and metrics.
   public internal(set) var expectations: [ScenarioExpectation]
+  /// Whether some seed must inject each listed fault, and exercise each named property. A scripted
+  /// run never has to.
+  public internal(set) var requiresCoverage: Bool
   /// The figures that a paper states, with their marks.
   public internal(set) var paper: [PaperFigure]
   /// The expected growth of figures over a sweep.

@@ -51,7 +51,8 @@ enum ExpectationParser {
       return content.map { ScenarioExpectation(subject: entry.key, content: $0) }
     }
     let figures = figures()
-    if let figure = figures.first(where: { $0.name == entry.key }) {
+    let isMean = Measurements().total(ofMean: entry.key) != nil
+    if let figure = figures.first(where: { $0.name + (isMean ? ".mean" : "") == entry.key }) {
       let range = context.withSettingsCollapsed(to: value.flowText) {
         parseBound(value, figure.unit, context)
       }

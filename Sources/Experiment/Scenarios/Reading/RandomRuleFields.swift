@@ -1,4 +1,5 @@
 import Determinism
+import Diagnostics
 
 /// Declares and parses the fields of `draw:`.
 enum RandomRuleFields {
@@ -50,6 +51,12 @@ enum RandomRuleFields {
         .conflictingFields, reader.node.location,
         "a draw has one of 'oneOf', 'between', 'some', 'split' and 'each'",
         hint: "write 'oneOf: [0 %, 1 %]' or 'between: [0 %, 5 %]'")
+    }
+    for field in [oneOf, between]
+    where !given.contains(true) && reader.hasField(field) && !context.diagnostics.hasErrors {
+      context.report(
+        .missingValue, reader.location(of: field), "'\(field.name)' has no value to draw",
+        hint: "write '\(field.name): [0 %, 1 %]'")
     }
     if !reader.hasField(some) { reader.rejectAndHideFields([count], "without 'some'") }
     if rounds.isEmpty {

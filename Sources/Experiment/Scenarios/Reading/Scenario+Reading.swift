@@ -14,8 +14,7 @@ extension Scenario {
         tree, name: "a scenario", fields: TopLevelFields.applicableFields(context.system),
         context: context)
     else { return nil }
-    name = reader[TopLevelFields.name]
-    about = reader[TopLevelFields.about]
+    (name, about) = (reader[TopLevelFields.name], reader[TopLevelFields.about])
     system = reader[TopLevelFields.system]
     if context.system.isUnknown, let node = tree["system"], node.text != nil {
       context.reportUnknownName(
@@ -40,8 +39,7 @@ extension Scenario {
     classes = reader[TopLevelFields.classes]
     bandwidth += classes.compactMap(\.value.bandwidth)
     partitions = reader[TopLevelFields.partitions]
-    crashes = reader[TopLevelFields.crashes]
-    pauses = reader[TopLevelFields.pauses]
+    (crashes, pauses) = (reader[TopLevelFields.crashes], reader[TopLevelFields.pauses])
     byzantine = reader[TopLevelFields.byzantine]
     context.twins = byzantine.twins.map(\.node)
     rounds = reader[TopLevelFields.rounds]
@@ -55,6 +53,7 @@ extension Scenario {
     mode = reader[TopLevelFields.mode]
     formulas = reader[TopLevelFields.formulas]
     properties = Self.readProperties(reader, parameters, cluster)
+    hasChosenProperties = reader.hasField(TopLevelFields.properties)
     mutant = reader[TopLevelFields.mutant].flatMap { $0 == "none" ? nil : $0 }
     liveness = reader[TopLevelFields.liveness]
     draw = reader[TopLevelFields.draw]
@@ -63,6 +62,7 @@ extension Scenario {
     check = reader[TopLevelFields.check]
     _ = (reader[TopLevelFields.cases], reader[TopLevelFields.sweep])
     expectations = reader[TopLevelFields.expect]
+    requiresCoverage = reader[TopLevelFields.requireCoverage] ? schedule == nil : false
     (paper, scaling) = (reader[TopLevelFields.paper], reader[TopLevelFields.scaling])
     fillLivenessDefaults(reader)
     ScenarioValidator(reader: reader, scenario: self).validateAll()

@@ -1,3 +1,4 @@
+import Cryptography
 import Determinism
 import Diagnostics
 import Faults
@@ -23,6 +24,11 @@ extension ScenarioValidator {
     guard context.listsSettings else { return }
     checkOverriddenLinks()
     checkOverriddenBandwidth()
+    let costs = scenario.costs + scenario.classes.flatMap(\.value.costs)
+    if scenario.cores > 1, costs.allSatisfy({ $0.value == .zero }) {
+      reportIneffectiveField(
+        ["cores"], "'cores' has no effect: no work takes time", hint: "set 'costs'")
+    }
     warnIfStartsAfterRun(["crashes"], scenario.crashes.map(\.from))
     warnIfStartsAfterRun(["pauses"], scenario.pauses.map(\.from))
     warnIfStartsAfterRun(["partitions"], scenario.partitions.map(\.from))

@@ -109,7 +109,9 @@ struct ScenarioValidator {
           hint: "set 'unsafe: true' to allow this")
       }
     }
-    let stores = scenario.faultPlan.nodesWithByzantineStores
+    let stores = scenario.faultPlan.stores.filter(\.losesData).reduce(NodeSet()) {
+      $0.union($1.nodes)
+    }
     let byzantineCount = scenario.byzantineNodes.union(stores).intersection(replicas.nodes).count
     guard byzantineCount > limit else { return }
     let isOfStores = scenario.byzantineNodes.isEmpty

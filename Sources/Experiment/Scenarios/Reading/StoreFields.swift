@@ -51,8 +51,10 @@ enum StoreFaultFields {
     "kind", FieldType<StoreFault.Kind>.enumKeyword("store fault"),
     absent: .required(placeholder: .delay),
     "The failure mode. 'ackBeforeDurable', 'truncateTail', 'rollback' and 'bitRot' make "
-      + "the nodes Byzantine.")
-  private static let nodes = Field("nodes", FieldType<NodeSet>.nodes, "all", "The affected nodes.")
+      + "the nodes Byzantine, unless the system tolerates only crashes.")
+  private static let nodes = Field(
+    "nodes", FieldType<NodeSet>.nodes, "all",
+    "The affected nodes. Those without this store are ignored.")
   private static let from = Field("from", FieldType<Ticks>.duration, "0 ms", "The start time.")
   private static let until = Field(
     "until", FieldType<Ticks>.durationOrNever, "never", "The end time.")
@@ -72,9 +74,11 @@ enum StoreFaultFields {
     if [.unavailable, .torn, .bitRot].contains(kind) {
       reader.rejectIfSet([by], "with 'kind: \(kind.rawValue)'")
     }
-    return StoreFault(
+    var storeFault = StoreFault(
       kind, of: StoreID(0), at: reader[nodes], from: start, until: end,
       chance: reader[chance], by: reader[by])
+    storeFault.isInByzantineSystem = reader.context.system.faultModel == .byzantine
+    return storeFault
   }
 }
 

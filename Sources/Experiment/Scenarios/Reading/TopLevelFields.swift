@@ -145,6 +145,9 @@ enum TopLevelFields {
   static let expect = Field(
     "expect", ExpectationParser.forSimulation, "{}",
     "The expected verdict of a property, or value of a figure.")
+  static let requireCoverage = Field(
+    "requireCoverage", FieldType<Bool>.boolean, "true",
+    "Whether some seed must inject each listed fault, and exercise each named property.")
   static let paper = Field(
     "paper", PaperFields.figures, "{}", "Figures that a paper states. The run verifies each mark.")
   static let scaling = Field.optional(
@@ -194,6 +197,6 @@ enum TopLevelFields {
     topology, links, bandwidth, regions, stores, clocks, costs, cores, classes, partitions, crashes,
     pauses, byzantine, rounds, triggers,
     gst, delta, duration, warmup, limits, seeds, crypto, mode, formulas, properties, mutant,
-    liveness, draw, canary, schedule, check, cases, sweep, expect, paper, scaling,
+    liveness, draw, canary, schedule, check, cases, sweep, expect, requireCoverage, paper, scaling,
   ]
 }

@@ -76,9 +76,11 @@ extension Blueprint {
     let all = outcomes.dropFirst().reduce(outcomes[0]) {
       $0.merged(with: $1, inOrder: request.properties)
     }
-    // Only the first counterexample is saved, so the mismatches go first.
-    let mismatches = all.scripts.filter { specs.map(\.property).contains($0.property) }
+    // Only the first counterexample is saved, so the modules keep their place in the request.
+    let leading = request.properties.prefix(while: specs.map(\.property).contains)
     return CheckOutcome(
-      record: all.record, scripts: mismatches + all.scripts.dropLast(mismatches.count))
+      record: all.record,
+      scripts: all.scripts.filter { leading.contains($0.property) }
+        + all.scripts.filter { !leading.contains($0.property) })
   }
 }

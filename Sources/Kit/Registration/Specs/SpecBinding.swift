@@ -51,17 +51,20 @@ public struct SpecBinding: Sendable {
   ///
   /// - Parameters:
   ///   - module: The module's file. It must define `Init` and `Next`.
+  ///   - invariants: The module's invariants. They must hold after every step.
   ///   - sequence: Groups of variables, if one step of a node can be several steps of the module.
   ///     Each group changes in a step of its own, in this order. All other variables change last.
   ///   - constants: Returns a value for every constant.
   ///   - variables: Returns a value for every variable.
   public init<N: Node>(
-    _ module: SourceText, sequence: [[String]] = [],
+    _ module: SourceText, invariants: [String], sequence: [[String]] = [],
     constants: @escaping @Sendable (MappedCluster<N>) throws(SpecRefusal) -> SpecValues,
     variables: @escaping @Sendable (NodeStates<N>) -> SpecValues
   ) {
     let factory = MappingFactory<N> { cluster throws(SpecRefusal) in
-      SpecModel(constants: try constants(cluster))
+      var model = SpecModel(constants: try constants(cluster))
+      model.configuration += invariants.map { " INVARIANT " + $0 }.joined()
+      return model
     } start: { cluster, spec in
       let nodes = NodeStates(correct: cluster.correct, states: cluster.members.map(\.node))
       spec.begin(variables(nodes))

@@ -18,6 +18,8 @@ struct SpecInstances {
       result.actions.append(.init(name))
       return result.actions.count - 1
     }
+    result.invariants = lease.checker.specification.properties.filter { !$0.invariants.isEmpty }
+      .map(\.name)
   }
 
   /// Takes the steps in order, up to the first mismatch, and counts them in `result`.
@@ -52,9 +54,10 @@ struct SpecInstances {
     case (.begin(let variables), nil):
       let state = try checker.makeState(variables.pairs)
       states[instance] = state
-      return try checker.checkInitial(state).map {
-        SpecMismatch($0, "\(result.name) does not allow the initial state")
+      guard let mismatch = try checker.checkInitial(state) else {
+        return try checkInvariants(state, of: result.name)
       }
+      return SpecMismatch(mismatch, "\(result.name) does not allow the initial state")
     case (.step(let action, let witnesses, let updates), let state?):
       var next = state
       for update in updates { try checker.apply(update, to: &next) }
@@ -69,8 +72,17 @@ struct SpecInstances {
       case .mismatch(let mismatch):
         return SpecMismatch(mismatch, "\(result.name) does not allow the step")
       }
+      return try checkInvariants(next, of: result.name)
     }
     return nil
+  }
+
+  private func checkInvariants(_ state: SpecState, of module: String) throws(SpecError)
+    -> SpecMismatch?
+  {
+    try lease.checker.checkInvariants(state).map {
+      SpecMismatch($0, "an invariant of \(module) becomes false")
+    }
   }
 
   /// Encodes the states as text, because their words depend on the order of interning.

@@ -48,8 +48,8 @@ public struct MappedCluster<N: Node>: Sendable {
 public struct SpecModel: Sendable {
   /// Values for the module's constants. They replace those of the configuration.
   public var constants: SpecValues
-  /// The text of a `.cfg` file. It names the initial predicate and the next-state relation, and can
-  /// replace definitions. Its invariants and properties are not evaluated.
+  /// The text of a `.cfg` file. It names the initial predicate, the next-state relation and the
+  /// invariants, and can replace definitions. Temporal properties are not evaluated.
   public var configuration: String
   /// The parts that are not covered in this scenario, such as `state transfer`. Reports list it.
   public var omissions: [String]

@@ -13,23 +13,22 @@ extension SystemEntry {
 
   /// Returns the modules against which a scenario's steps are checked.
   ///
-  /// These are the modules that the scenario lists under `properties:`. With `--spec`, they are all
-  /// modules of the scenario's variant.
-  package func checkedSpecs(for scenario: Scenario) -> [SpecBinding] {
-    let all = variant(for: scenario).specs
-    return all.filter { checksSpecs || scenario.properties.contains($0.property) }
+  /// These are the modules that the scenario names under `properties:` or in `expectations`, which
+  /// default to its `expect:`. With `--spec`, they are all modules of the scenario's variant.
+  package func checkedSpecs(for scenario: Scenario, expectations: [ScenarioExpectation]? = nil)
+    -> [SpecBinding]
+  {
+    let named = scenario.properties + (expectations ?? scenario.expectations).map(\.subject)
+    return variant(for: scenario).specs.filter { checksSpecs || named.contains($0.property) }
   }
 
-  /// Compiles the modules of ``checkedSpecs(for:)``.
+  /// Compiles modules for a scenario after its random draws, and the adversary of a model check.
   ///
-  /// - Parameters:
-  ///   - scenario: The scenario, after any random draws.
-  ///   - adversary: The Byzantine nodes that only a model check has.
   /// - Returns: Each module's name, and the reason if its mapping refuses the scenario.
-  package func prepareSpecs(for scenario: Scenario, adversary: NodeSet = NodeSet())
+  package func prepare(_ specs: [SpecBinding], for scenario: Scenario, adversary: NodeSet)
     throws(SpecError) -> [(name: String, refusal: String?)]
   {
-    try checkedSpecs(for: scenario).map { binding throws(SpecError) in
+    try specs.map { binding throws(SpecError) in
       (binding.name, try variant(for: scenario).specRefusal(binding, scenario, adversary))
     }
   }

@@ -1,55 +1,33 @@
-/// A value of EDN (edn-format.org) or JSON, with its place in the file.
-struct Datum {
-  enum Content {
-    case null
-    case integer(Int64)
-    case string(String)
-    /// A keyword without its colon, a symbol, or a number that is not a 64-bit integer.
-    case word(String)
-    /// A vector, list or set.
-    case list([Datum])
-    /// Keys and values in turn.
-    case map([Datum])
-  }
-
-  var content: Content
-  var range: Range<Int>
-
-  /// The text of a keyword. JSON has strings in their place.
-  var name: String? {
-    switch content {
-    case .word(let name), .string(let name): name
-    default: nil
-    }
-  }
-
-  var pair: (Datum, Datum)? {
-    guard case .list(let items) = content, items.count == 2 else { return nil }
-    return (items[0], items[1])
-  }
-}
-
-/// Reads EDN, and JSON as a dialect of it. Tags such as `#inst` are ignored.
+/// Reads EDN, and JSON as a dialect of it.
 struct EDNReader {
   private static let maxDepth = 100
 
   let bytes: [UInt8]
-  var offset = 0
+  /// The offset after a byte order mark.
+  let start: Int
+  var offset: Int
   /// The offset at which the input ends.
   var end: Int
-  /// Whether a colon after a string is a separator. A map's first key decides that.
+  /// Whether every colon after a string is a separator. An entry's first key decides that.
   private var isJSON = false
 
-  init(_ bytes: [UInt8]) { (self.bytes, end) = (bytes, bytes.count) }
+  init(_ bytes: [UInt8]) {
+    start = bytes.starts(with: "\u{FEFF}".utf8) ? 3 : 0
+    (self.bytes, offset, end) = (bytes, start, bytes.count)
+  }
 
   /// Skips spaces, commas and comments, and returns the next character.
-  mutating func peek() -> Unicode.Scalar? {
+  mutating func peek(depth: Int = 0) throws(HistoryError) -> Unicode.Scalar? {
+    guard depth <= Self.maxDepth else { throw syntax(offset, "the values are nested too deeply") }
     while offset < end {
       let character = Unicode.Scalar(bytes[offset])
       if character == ";" {
         offset = bytes[offset..<end].firstIndex(of: UInt8(ascii: "\n")) ?? end
       } else if character <= " " || character == "," {
         offset += 1
+      } else if character == "#", bytes[offset..<end].starts(with: "#_".utf8) {
+        offset += 2
+        _ = try read(depth: depth + 1)
       } else {
         return character
       }
@@ -57,26 +35,29 @@ struct EDNReader {
     return nil
   }
 
+  /// Reads one value. Depth 0 is for the entries of a history.
   mutating func read(depth: Int = 0) throws(HistoryError) -> Datum {
-    guard let first = peek() else { throw syntax(end, "a value is missing") }
+    guard let first = try peek(depth: depth) else { throw syntax(end, "a value is missing") }
     let start = offset
-    guard depth < Self.maxDepth else { throw syntax(start, "the values are nested too deeply") }
     let content: Datum.Content
     switch first {
-    case "{": content = .map(try readItems(until: "}", isMap: true, depth: depth))
+    case "{":
+      let items = try readItems(until: "}", isMap: true, depth: depth)
+      content = .map(stride(from: 0, to: items.count, by: 2).map { (items[$0], items[$0 + 1]) })
     case "[": content = .list(try readItems(until: "]", depth: depth))
     case "(": content = .list(try readItems(until: ")", depth: depth))
     case "}", "]", ")": throw syntax(start, "this '\(first)' closes nothing")
     case "\"": content = .string(try readString())
     case "#" where bytes[start..<end].starts(with: "#{".utf8):
       offset += 1
-      content = .list(try readItems(until: "}", depth: depth))
-    case "#" where bytes[start..<end].starts(with: "#_".utf8):
-      throw syntax(start, "'#_' is not supported")
+      content = .set(try readItems(until: "}", depth: depth))
     case "#" where !bytes[start..<end].starts(with: "##".utf8):
-      _ = readWord()
-      return try read(depth: depth + 1)
-    default: content = readWord()
+      content = .tagged(try readWord(), try read(depth: depth + 1))
+    case "\\": content = .word(Self.character(try readWord()))
+    default:
+      let word = try readWord()
+      content =
+        word == "nil" || word == "null" ? .null : Int64(word).map { .integer($0) } ?? .word(word)
     }
     return Datum(content: content, range: start..<offset)
   }
@@ -88,20 +69,26 @@ struct EDNReader {
     var items: [Datum] = []
     items.reserveCapacity(isMap ? 12 : 2)
     offset += 1
-    if isMap, depth == 0 { isJSON = peek() == "\"" }
-    while let next = peek() {
+    if isMap, depth == 0 { isJSON = try peek(depth: 1) == "\"" }
+    while let next = try peek(depth: depth + 1) {
       if next == closing {
         offset += 1
         if isMap, items.count % 2 == 1 { throw syntax(offset - 1, "the last key has no value") }
         return items
       }
       items.append(try read(depth: depth + 1))
-      if isJSON, isMap, items.count % 2 == 1, peek() == ":" { offset += 1 }
+      guard isMap, items.count % 2 == 1, case .string = items[items.count - 1].content else {
+        continue
+      }
+      // In EDN, `"key" :word` has a keyword. Any other colon is JSON's.
+      let keyEnd = offset
+      guard try peek(depth: depth + 1) == ":" else { continue }
+      if isJSON || offset == keyEnd || bytes[offset..<end].starts(with: ": ".utf8) { offset += 1 }
     }
     throw syntax(start, "this bracket is not closed")
   }
 
-  private mutating func readWord() -> Datum.Content {
+  private mutating func readWord() throws(HistoryError) -> String {
     let start = offset
     // A character literal such as `\(` may be a delimiter.
     offset = min(offset + (bytes[start] == UInt8(ascii: "\\") ? 2 : 1), end)
@@ -111,11 +98,16 @@ struct EDNReader {
       default: offset += 1
       }
     }
-    let isKeyword = bytes[start] == UInt8(ascii: ":")
-    let word = String(decoding: bytes[(isKeyword ? start + 1 : start)..<offset], as: UTF8.self)
-    if isKeyword { return .word(word) }
-    if word == "nil" || word == "null" { return .null }
-    return Int64(word).map { .integer($0) } ?? .word(word)
+    if let word = String(validating: bytes[start..<offset], as: UTF8.self) { return word }
+    throw syntax(start, "this word is not UTF-8")
+  }
+
+  /// One spelling for `\a` and `\u0061`, and for `\space` and `\u0020`.
+  private static func character(_ word: String) -> String {
+    let code = word.hasPrefix("\\u") ? UInt16(word.dropFirst(2), radix: 16) : nil
+    guard let scalar = code.flatMap(Unicode.Scalar.init) else { return word }
+    let names = [(" ", "space"), ("\t", "tab"), ("\n", "newline"), ("\r", "return")]
+    return "\\" + (names.first { text, _ in text == String(scalar) }?.1 ?? String(scalar))
   }
 
   private mutating func readString() throws(HistoryError) -> String {

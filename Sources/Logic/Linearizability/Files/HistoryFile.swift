@@ -14,36 +14,76 @@ public struct HistoryFile {
   /// The first error in the file.
   public private(set) var error: Diagnostic?
 
+  /// The fields of one entry, in any format.
+  struct Entry {
+    var process: Datum
+    var type: Datum
+    var function: Datum
+    var key: Datum?
+    var value: Datum?
+    var index: Datum?
+    var time: Datum?
+  }
+
+  private struct Invocation {
+    var id: UInt64
+    var function: String
+    var operation: KeyValueModel.Operation
+    /// Whether the argument is a keyword or string, like the reason for a failure.
+    var hasName: Bool
+    var time: Stamp?
+  }
+
+  /// An index or a time, with its line.
+  private typealias Stamp = (number: Numeral, line: UInt64)
+
+  static let types = ["invoke", "ok", "fail", "info"]
+  static let functions = ["read", "write", "cas", "get", "put", "append"]
+
+  var reader: EDNReader
+  var skippedLines = 0
   private let hasKeys: Bool
-  private var reader: EDNReader
+  private var initial: RegisterModel.Value
+  private var isInitialInFile = false
   /// The last offset whose line was needed, and that line.
   private var place: (offset: Int, line: UInt64) = (0, 1)
   /// The running operation of each process.
-  private var running = LookupTable<
-    UInt64, (id: UInt64, function: String, operation: KeyValueModel.Operation)
-  >()
+  private var running = LookupTable<UInt64, Invocation>()
+  /// The greatest index so far, and the greatest times of an `invoke` and of an `ok`.
+  private var latest: (index: Stamp?, invoke: Stamp?, ok: Stamp?)
 
   /// Reads EDN, JSON or a log. `hasKeys` is false for a single register.
-  public init(name: String, bytes: [UInt8], hasKeys: Bool) {
-    (self.hasKeys, reader) = (hasKeys, EDNReader(bytes))
+  public init(name: String, bytes: [UInt8], hasKeys: Bool, initial: RegisterModel.Value = .empty) {
+    (self.hasKeys, self.initial, reader) = (hasKeys, initial, EDNReader(bytes))
     do throws(HistoryError) {
-      switch reader.peek() {
+      // A crash can leave zeros in the place of whole lines.
+      if let zero = bytes.firstIndex(of: 0) { throw reader.syntax(zero, "this byte is zero") }
+      switch try reader.peek() {
+      case "#" where bytes[reader.offset...].starts(with: "# ".utf8): try readLog()
       case "{", "#": try readMaps(until: nil)
       case "[": try readMaps(until: "]")
       case "(": try readMaps(until: ")")
       default: try readLog()
       }
-      if events.isEmpty { throw reader.syntax(0, "the file has no operation of a client") }
     } catch {
       self.error = Diagnostic(
         in: SourceText(name: name, bytes: bytes), at: error.range, code: error.code,
         message: error.message, hint: error.hint)
     }
+    // A shell removes quotes, so a bare word is a string unless the file has that symbol.
+    if case .other(let word) = initial, word.first?.isLetter == true, !isInitialInFile,
+      Bool(word) == nil
+    {
+      self.initial = .text(word)
+    }
   }
 
   /// Checks the history; nil if the file has an error.
   public func check(limit: Int = HistoryCheck.defaultLimit) -> HistoryCheck? {
-    error == nil ? HistoryCheck(events, model: KeyValueModel(), limit: limit) : nil
+    guard error == nil else { return nil }
+    var check = HistoryCheck(events, model: KeyValueModel(initialState: initial), limit: limit)
+    (check.skippedLines, check.initial) = (skippedLines, initial == .empty ? nil : "\(initial)")
+    return check
   }
 
   // MARK: Formats
@@ -51,75 +91,50 @@ public struct HistoryFile {
   private mutating func readMaps(until closing: Unicode.Scalar?) throws(HistoryError) {
     let start = reader.offset
     if closing != nil { reader.offset += 1 }
-    while let next = reader.peek(), next != closing {
-      let entry = try reader.read()
+    while let next = try reader.peek(), next != closing {
+      var entry = try reader.read()
+      if case .tagged(_, let record) = entry.content { entry = record }
       guard case .map(let items) = entry.content else {
         throw reader.syntax(entry.range.lowerBound, "an entry must be a map")
       }
-      func field(_ name: String) -> Datum? {
-        stride(from: 0, to: items.count, by: 2).first { items[$0].name == name }
-          .map { items[$0 + 1] }
+      let keys = items.map(\.key)
+      let names = try keys.map { key throws(HistoryError) in
+        if let name = key.name { name } else { try key.value().description }
       }
+      _ = try Datum.order(names, keys)
+      func field(_ name: String) -> Datum? { names.firstIndex(of: name).map { items[$0].value } }
       guard let process = field("process"), let type = field("type"), let function = field("f")
       else {
         throw HistoryError(
           range: entry.range, message: "this entry is incomplete",
           hint: "it needs the fields 'process', 'type' and 'f'")
       }
-      let value = field("value") ?? Datum(content: .null, range: entry.range)
-      try add(process, type, function, key: field("key"), value)
+      if process.name == "nemesis" {
+        skippedLines += 1 + reader.bytes[entry.range].count { $0 == UInt8(ascii: "\n") }
+        continue
+      }
+      try add(
+        Entry(
+          process: process, type: type, function: function, key: field("key"),
+          value: field("value"), index: field("index"), time: field("time")))
     }
     if closing == nil { return }
-    guard reader.peek() != nil else { throw reader.syntax(start, "this bracket is not closed") }
+    guard try reader.peek() != nil else { throw reader.syntax(start, "this bracket is not closed") }
     reader.offset += 1
-    if reader.peek() != nil { throw reader.syntax(reader.offset, "text follows the history") }
-  }
-
-  /// Reads the lines `PROCESS :TYPE :FUNCTION VALUE`, alone or after the name of Jepsen's logger.
-  private mutating func readLog() throws(HistoryError) {
-    for var line in reader.bytes.split(separator: UInt8(ascii: "\n")) {
-      let start = line.startIndex
-      let logger = line.indices.first { index in
-        line[index] == UInt8(ascii: "j")
-          && ["jepsen.util", "jepsen.print"].contains { line[index...].starts(with: $0.utf8) }
-      }
-      if let logger { line = line[logger...].drop { $0 > 32 } }
-      line = line.drop { $0 <= 32 || $0 == UInt8(ascii: "-") }
-      let rest = line.drop { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }
-      guard rest.count < line.count, rest.first ?? 0 <= 32,
-        rest.first(where: { $0 > 32 }) == UInt8(ascii: ":")
-      else {
-        // To skip a damaged operation could hide a violation.
-        let text = String(decoding: line, as: UTF8.self)
-        let isOperation =
-          logger == nil
-          ? ["{:process", "{:type", "{:index"].contains(where: text.hasPrefix)
-            && start == line.startIndex
-          : text.split(whereSeparator: \.isWhitespace).dropFirst().contains { $0.hasPrefix(":") }
-        guard isOperation, !text.contains("nemesis") else { continue }
-        throw HistoryError(
-          range: line.indices, message: "this operation cannot be read",
-          hint: "in a log, write 'PROCESS :TYPE :FUNCTION VALUE'")
-      }
-      (reader.offset, reader.end) = (line.startIndex, line.endIndex)
-      try add(reader.read(), reader.read(), reader.read(), key: nil, reader.read())
-    }
+    if try reader.peek() != nil { throw reader.syntax(reader.offset, "text follows the history") }
   }
 
   // MARK: Entries
 
-  private mutating func add(
-    _ process: Datum, _ type: Datum, _ function: Datum, key: Datum?, _ value: Datum
-  ) throws(HistoryError) {
-    if process.name == "nemesis" { return }
-    guard case .integer(let client) = process.content, client >= 0 else {
+  mutating func add(_ entry: Entry) throws(HistoryError) {
+    guard case .integer(let client) = entry.process.content, client >= 0 else {
       throw HistoryError(
-        range: process.range, message: "this is not a process", hint: "write a number or 'nemesis'")
+        range: entry.process.range, message: "this is not a process",
+        hint: "write a number or 'nemesis'")
     }
-    let kind = try word(type, "type", among: ["invoke", "ok", "fail", "info"])
-    let name = try word(
-      function, "function", among: ["read", "write", "cas", "get", "put", "append"])
-    let offset = process.range.lowerBound
+    let kind = try word(entry.type, "type", among: Self.types)
+    let name = try word(entry.function, "function", among: Self.functions)
+    let offset = entry.process.range.lowerBound
     place.line += UInt64(reader.bytes[place.offset..<offset].count { $0 == UInt8(ascii: "\n") })
     place.offset = offset
     func append(_ event: HistoryEvent<KeyValueModel.Operation, KeyValueModel.Result>) {
@@ -127,32 +142,101 @@ public struct HistoryFile {
     }
     func disorder(_ problem: String) -> HistoryError {
       HistoryError(
-        code: .order, range: type.range, message: "process \(client) \(problem)",
+        code: .order, range: entry.type.range, message: "process \(client) \(problem)",
         hint: "each 'invoke' needs one 'ok', 'fail' or 'info' before the process goes on")
     }
     let earlier = running.remove(UInt64(client))
+    let time = try checkOrder(of: entry, kind: kind, invoked: earlier?.time)
+    let isRead = name == "read" || name == "get"
+    if entry.value == nil, kind == (isRead ? "ok" : "invoke") {
+      throw HistoryError(
+        range: entry.function.range, message: "this '\(name)' has no value",
+        hint: "add the field 'value', also for nil")
+    }
+    let value = entry.value ?? Datum(content: .null, range: entry.function.range)
     if kind == "invoke" {
       guard earlier == nil else { throw disorder("still runs an operation") }
-      let (key, argument) = try split(key, value)
-      let id = UInt64(events.count)
-      let invoked = KeyValueModel.Operation(key: key, try operation(name, argument))
-      running.insert(UInt64(client), (id, name, invoked))
-      return append(.invoke(id: id, invoked))
+      let (key, argument) = try split(entry.key, value)
+      let invocation = Invocation(
+        id: UInt64(events.count), function: name,
+        operation: .init(key: key, try operation(name, argument)), hasName: argument.name != nil,
+        time: time)
+      running.insert(UInt64(client), invocation)
+      return append(.invoke(id: invocation.id, invocation.operation))
     }
     guard let earlier, earlier.function == name else { throw disorder("has not invoked '\(name)'") }
+    let omitsKey = entry.key == nil && (kind == "ok" ? !isRead && value.isNull : value.pair == nil)
+    let (key, result) = omitsKey ? (earlier.operation.key, value) : try split(entry.key, value)
+    guard key.utf8.elementsEqual(earlier.operation.key.utf8) else {
+      throw disorder("has asked for another key")
+    }
+    // A reason such as `:timed-out` may replace the value.
+    let isReason = result.name != nil && (kind == "info" || kind == "fail" && !earlier.hasName)
+    if !isRead, !result.isNull, !isReason, try operation(name, result) != earlier.operation.action {
+      throw disorder("has invoked '\(name)' with other values")
+    }
     if kind == "fail" { append(.fail(id: earlier.id)) }
     guard kind == "ok" else { return }
-    guard name == "read" || name == "get" else {
-      if case .null = value.content { return append(.complete(id: earlier.id, .ok)) }
-      let (key, argument) = try split(key, value)
-      guard earlier.operation == .init(key: key, try operation(name, argument)) else {
-        throw disorder("has invoked '\(name)' with other values")
-      }
-      return append(.complete(id: earlier.id, .ok))
+    append(.complete(id: earlier.id, isRead ? .value(try content(result, of: name)) : .ok))
+  }
+
+  /// Refuses an index or a time that contradicts the order of the file, and returns the time.
+  ///
+  /// Jepsen's threads read the clock before they record an entry, so times can be out of order.
+  /// Only the order of an `ok` and an `invoke` decides which operations overlap.
+  private mutating func checkOrder(of entry: Entry, kind: String, invoked: Stamp?)
+    throws(HistoryError) -> Stamp?
+  {
+    func disorder(_ datum: Datum, _ what: String, _ other: Stamp) -> HistoryError {
+      HistoryError(
+        code: .clock, range: datum.range,
+        message: "this \(what) contradicts the \(what) in line \(other.line)",
+        hint: "sort the entries by \(what); remove the field if only the file has the true order")
     }
-    let (readKey, result) = try split(key, value)
-    guard readKey == earlier.operation.key else { throw disorder("has asked for another key") }
-    append(.complete(id: earlier.id, .value(try content(result, of: name))))
+    if let datum = entry.index, let index = try stamp(datum) {
+      if let last = latest.index, !last.number.precedes(index.number) {
+        throw disorder(datum, "index", last)
+      }
+      latest.index = index
+    }
+    guard let datum = entry.time, let time = try stamp(datum) else { return nil }
+    let bound = kind == "invoke" ? latest.ok : kind == "ok" ? latest.invoke : invoked
+    if let bound, time.number.precedes(bound.number) { throw disorder(datum, "time", bound) }
+    func later(_ old: Stamp?) -> Stamp? { old?.number.precedes(time.number) == false ? old : time }
+    if kind == "invoke" { latest.invoke = later(latest.invoke) }
+    if kind == "ok" { latest.ok = later(latest.ok) }
+    return time
+  }
+
+  /// Nil for `nil` and -1, which Jepsen writes for an unknown index or time.
+  private func stamp(_ datum: Datum) throws(HistoryError) -> Stamp? {
+    var text = datum.name ?? ""
+    switch datum.content {
+    case .null, .integer(-1): return nil
+    case .integer(let number): text = "\(number)"
+    case .tagged("#inst", let date): return try stamp(date)
+    case .string(let date) where date.contains(":"): text = Self.seconds(of: date)
+    default: break
+    }
+    if let number = Numeral(text) { return (number, place.line) }
+    throw HistoryError(
+      code: .clock, range: datum.range, message: "this is not an index or a time",
+      hint: "write a number, or a date such as \"2020-01-01T10:00:00Z\"")
+  }
+
+  /// A date of ISO 8601 as a decimal number that grows with time, in any time zone.
+  private static func seconds(of date: String) -> String {
+    let zone = date.dropFirst(11).drop { !"+-".contains($0) }
+    let parts = date.dropLast(zone.count).split { !$0.isNumber }
+    let fields = parts.prefix(6).compactMap { Int32($0).map(Int.init) }
+    // The digits of other dates are at least in the order of the dates.
+    guard fields.count == 6 else { return "0." + date.filter(\.isNumber) }
+    let (year, month) = (fields[0] - (fields[1] < 3 ? 1 : 0), (fields[1] + 9) % 12)
+    let days = 365 * year + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + fields[2]
+    let offset = Int((zone.filter(\.isNumber) + "0000").prefix(4)) ?? 0
+    let minutes = fields[4] - (zone.first == "-" ? -1 : 1) * (offset / 100 * 60 + offset % 100)
+    return
+      "\(((days * 24 + fields[3]) * 60 + minutes) * 60 + fields[5]).\(parts.dropFirst(6).first ?? "0")"
   }
 
   private func word(_ datum: Datum, _ what: String, among known: [String]) throws(HistoryError)
@@ -176,17 +260,18 @@ public struct HistoryFile {
         range: value.range, message: "this operation has no key",
         hint: "write [key value], or a field 'key'; for a single register use --model register")
     }
-    if case .word(let name) = key.content { return (":" + name, rest) }
-    return (try content(key, of: "").description, rest)
+    return (try key.value().description, rest)
   }
 
-  private func operation(_ function: String, _ argument: Datum) throws(HistoryError)
+  private mutating func operation(_ function: String, _ argument: Datum) throws(HistoryError)
     -> RegisterModel.Operation
   {
     switch (function, argument.content) {
     case ("read", _), ("get", _):
-      _ = try content(argument, of: function)
-      return .read
+      guard !hasKeys, argument.pair?.1.isNull == true else { return .read }
+      throw HistoryError(
+        range: argument.range, message: "a register has no key",
+        hint: "for tuples [key value] use --model kv")
     case ("write", _), ("put", _): return .write(try content(argument, of: function))
     case ("append", .string(let suffix)): return .append(suffix)
     case ("cas", .list(let values)) where values.count == 2:
@@ -198,20 +283,14 @@ public struct HistoryFile {
     }
   }
 
-  private func content(_ datum: Datum, of function: String) throws(HistoryError)
+  private mutating func content(_ datum: Datum, of function: String) throws(HistoryError)
     -> RegisterModel.Value
   {
-    switch datum.content {
-    case .null: return .empty
-    case .integer(let number): return .integer(number)
+    let value = try datum.value()
+    if value == initial { isInitialInFile = true }
+    guard function == "get" || function == "put" else { return value }
     // A store of strings answers "" for a key that was never written.
-    case .string("") where function == "get" || function == "put": return .empty
-    case .string(let text): return .text(text)
-    default:
-      throw HistoryError(
-        range: datum.range, message: "a value must be nil, a 64-bit integer or a string",
-        hint: datum.pair != nil && !hasKeys
-          ? "for tuples [key value] use --model kv" : "replace each such value by a number")
-    }
+    if initial == .text("") { initial = .empty }
+    return value == .text("") ? .empty : value
   }
 }

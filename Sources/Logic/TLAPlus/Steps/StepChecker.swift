@@ -168,6 +168,21 @@ public final class StepChecker {
     }
   }
 
+  /// Returns the first invariant of the configuration that is false in a state; nil if all hold.
+  public func checkInvariants(_ state: SpecState) throws(SpecError) -> StepMismatch? {
+    try evaluator.run(at: moduleSpan) { () throws(Failed) -> StepMismatch? in
+      evaluator.load(state.words.span)
+      for property in specification.properties {
+        for invariant in property.invariants where !(try evaluator.test(invariant)) {
+          var mismatch = mismatch(invariant.node, StepHints(), named: property.name)
+          mismatch.nearest = property.name
+          return mismatch
+        }
+      }
+      return nil
+    }
+  }
+
   /// Returns each variable with its value in TLA+ syntax.
   public func describe(_ state: SpecState) -> [(name: String, value: String)] {
     evaluator.describe(state.words)

@@ -38,7 +38,7 @@ public struct FactBase: Sendable {
   /// For each proposition, the indices of its tables. Tables with more columns come first.
   private let projectionIDs: [[Int]]
   /// The changes that the monitors have not processed yet.
-  private var changes: [TupleChange] = []
+  private(set) var changes: [TupleChange] = []
   /// Whether `changes` includes a garbage-collected tuple.
   private var hasReleases = false
   /// The value of each parameter; nil until it is set.

@@ -63,19 +63,29 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
   }
 
   public mutating func advance(to next: RunPosition) {
-    if next.step != moment.step {
+    if next.step != moment.step || next.microseconds > moment.microseconds {
       evaluateStep()
-      if base.hasSingleStepFacts {
-        base.expireSingleStepFacts()
-        // Treat the steps without facts as one step, in which the expired facts are false.
-        if next.step > moment.step + 1 {
-          moment.step += 1
-          reevaluateChangedFacts()
-        }
-      }
+      if base.hasSingleStepFacts { endPulses(before: next) }
     }
     moment = next
     base.beginStep(next)
+  }
+
+  private mutating func endPulses(before next: RunPosition) {
+    base.expireSingleStepFacts()
+    if next.step != moment.step + 1 {
+      // Treat the steps without facts as one step, in which the expired facts are false.
+      moment.step += 1
+      reevaluateChangedFacts()
+    } else if next.microseconds > moment.microseconds {
+      // There is no step between the two, but a pulse must not last for the time between them.
+      for change in base.changes {
+        for (monitor, rule) in reevaluationRules[change.projectionID]
+        where timedMonitors.contains(monitor) {
+          monitors[monitor].reevaluateAffectedBindings(change, rule, base, moment)
+        }
+      }
+    }
   }
 
   public mutating func endLastStep() {

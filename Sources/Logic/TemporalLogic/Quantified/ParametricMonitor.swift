@@ -20,7 +20,7 @@ struct ParametricMonitor: Sendable {
   private(set) var deadlineClockStart: UInt64?
 
   init(_ plan: PropertyPlan) {
-    self.plan = plan
+    (self.plan, isExercised) = (plan, plan.isProhibition)
     sequences = plan.sequences.map { MonotonicityChecker($0.pattern, $0.first, $0.second) }
     if plan.after == nil { deadlineClockStart = 0 }
   }
@@ -204,7 +204,9 @@ struct ParametricMonitor: Sendable {
     if verdict == .false {
       let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
       violation = formatter.makeSafetyViolation(bindings, letter, at: moment)
-    } else if after != plan.idleState || plan.property.hasFixedBindings {
+    } else if after != plan.idleState || verdict == .presumablyFalse
+      || plan.property.hasFixedBindings
+    {
       instances.insertOrUpdate(
         values, at: offset, state: after, isPending: verdict == .presumablyFalse, moment)
     } else if offset >= 0 {
@@ -212,33 +214,22 @@ struct ParametricMonitor: Sendable {
     }
   }
 
-  /// Advances the monitor of `G (p -> G[<=t] q)`. It is in state 1 while p holds, and in state 2
-  /// for time t afterwards.
+  /// Advances the monitor of `G (p -> G[<=t] q)`. It is in state 1 while p holds, in state 2 for
+  /// time t afterwards, and otherwise in state 0.
   private mutating func advanceTimeBoundedAlways(
     _ bindings: VariableBindings, _ letter: UInt64, _ letters: PremiseAndGoalTruthTables,
     _ base: FactBase, _ moment: RunPosition
   ) {
     let values = valuesOfForallVariables(bindings)
-    var offset = instances.indexOfInstance(values)
-    let premiseHolds = letters.premise[Int(letter)]
-    isExercised = isExercised || premiseHolds
-    if offset >= 0, instances.instances[Int(offset)].state == 1, !premiseHolds {
-      // The premise just became false, so the time bound starts now.
-      instances.insertOrUpdate(values, at: offset, state: 2, isPending: true, moment)
-    }
-    if offset >= 0, let since = instances.instances[Int(offset)].openSince,
-      let span = plan.span, let limit = boundInMicroseconds(span, base),
-      moment.microseconds > since.microseconds + limit
-    {
-      instances.remove(offset)
-      offset = -1
-    }
-    if !letters.goal[Int(letter)], premiseHolds || offset >= 0 {
+    let offset = instances.indexOfInstance(values)
+    let before = offset < 0 ? 0 : instances.instances[Int(offset)].state
+    let after: UInt16 = letters.premise[Int(letter)] ? 1 : before == 0 ? 0 : 2
+    isExercised = isExercised || after > 0
+    if after > 0, !letters.goal[Int(letter)] {
       violation = ViolationFormatter(plan: plan, base: base, sequences: sequences)
-        .makeSafetyViolation(
-          bindings, letter, at: moment)
-    } else if premiseHolds {
-      instances.insertOrUpdate(values, at: offset, state: 1, isPending: false, moment)
+        .makeSafetyViolation(bindings, letter, at: moment)
+    } else if after > 0 || plan.property.hasFixedBindings {
+      instances.insertOrUpdate(values, at: offset, state: after, isPending: after == 2, moment)
     }
   }
 
@@ -270,13 +261,19 @@ struct ParametricMonitor: Sendable {
       makeBindings(oldest.values), since: since, limit: limit, at: moment)
   }
 
-  /// Removes the instances of `G[<=t]` whose time bound has passed.
+  /// Resets the instances of `G[<=t]` whose time bound has passed.
   private mutating func removeExpiredInstances(_ base: FactBase, _ moment: RunPosition) {
     guard let span = plan.span, let limit = boundInMicroseconds(span, base) else { return }
     while let oldest = instances.oldestPendingInstance(), let since = oldest.openSince,
       moment.microseconds > since.microseconds + limit
     {
-      instances.remove(instances.indexOfInstance(oldest.values))
+      let offset = instances.indexOfInstance(oldest.values)
+      // A fact that does not name the binding reaches only the instances that exist.
+      if plan.property.hasFixedBindings {
+        instances.insertOrUpdate(oldest.values, at: offset, state: 0, isPending: false, moment)
+      } else {
+        instances.remove(offset)
+      }
     }
   }
 
@@ -315,8 +312,6 @@ struct ParametricMonitor: Sendable {
       result.pendingSince = since.microseconds
       return result
     }
-    let isUnconditional =
-      plan.property.hasFixedBindings && plan.premise == nil && plan.sequences.isEmpty
-    return MonitorResult(isExercised || isUnconditional ? .holds : .vacuous)
+    return MonitorResult(isExercised ? .holds : .vacuous)
   }
 }

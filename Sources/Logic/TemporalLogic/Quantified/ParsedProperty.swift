@@ -76,6 +76,13 @@ enum StatePredicate: Equatable, Sendable {
   case exists(Query)
   /// `increasing x -> y: pattern`: with the other variables fixed, a greater x has a greater y.
   case increasing(Int, Int, FactPattern)
+
+  var isFalseWithoutFacts: Bool {
+    switch self {
+    case .pattern, .exists: true
+    case .comparison, .increasing: false
+    }
+  }
 }
 
 /// The time bound in `F[<=500ms]` or `G[<=500ms]`.

@@ -4,6 +4,9 @@ public import Diagnostics
 public struct PropertyFormula: Sendable {
   let text: ParsedProperty
 
+  /// The name of the property.
+  public var name: String { text.name }
+
   /// Parses and compiles a formula such as `forall m: G (submitted(m) -> F final(m))`.
   ///
   /// - Returns: The formula and any warnings, or nil and the errors.

@@ -71,6 +71,8 @@ struct PropertyPlan: Sendable {
   let idleState: UInt16
   /// The truth table of the premise p in `G (p -> q)`; nil for formulas of other shapes.
   let premise: [Bool]?
+  /// Whether any one fact violates the formula, as in `G !failed`. It then holds without facts.
+  let isProhibition: Bool
   /// Lets the monitor skip atoms that cannot change its state; nil if not applicable.
   let shortCircuit: ShortCircuitTable?
   /// The pattern and the two variables of each `increasing` constraint.

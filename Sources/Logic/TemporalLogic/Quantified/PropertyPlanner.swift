@@ -78,7 +78,9 @@ struct PropertyPlanner {
         return makeErrorResult(
           .unboundFormula, "no proposition names all variables", unboundVariablesHint)
       }
-      guard let quiet = monitorStateBeforeAnyFact(table, numbers) else {
+      guard let quiet = monitorStateBeforeAnyFact(table, numbers),
+        !startsTimeBoundBeforeAnyFact(table, numbers)
+      else {
         return makeErrorResult(
           .unboundFormula, "the formula constrains values that were never emitted",
           "begin with G, and let a proposition that names all variables be the premise")
@@ -95,14 +97,21 @@ struct PropertyPlanner {
       for pattern in full { tableLayout.disableFingerprintStorage(of: pattern.projectionID) }
     }
     let reevaluationRules = makeReevaluationRules(table, idleState, full, atoms)
-    let premise = premiseTruthTable(table)
+    let premise = text.store.premiseTruthTable(of: text.formula, table)
+    let isProhibition =
+      text.atoms.allSatisfy(\.isFalseWithoutFacts)
+      && (1..<UInt64(1) << UInt64(atoms.count)).allSatisfy {
+        table.verdict(table.successor(idleState, $0)) == .false
+      }
     return (
       PropertyPlan(
         property: text, table: table, atoms: atoms, reevaluationRules: reevaluationRules,
-        generators: full, idleState: idleState, premise: premise,
+        generators: full, idleState: idleState, premise: premise, isProhibition: isProhibition,
         shortCircuit: text.bound?.op == .always ? nil : ShortCircuitTable(table, premise: premise),
         sequences: sequences,
-        span: text.bound?.span, boundedAlways: makePremiseAndGoalTables(table), after: after,
+        span: text.bound?.span,
+        boundedAlways: text.bound?.op == .always
+          ? text.store.premiseAndGoalTables(of: text.formula, table) : nil, after: after,
         propositions: propositions), []
     )
   }
@@ -239,15 +248,31 @@ struct PropertyPlanner {
     return term.constant
   }
 
-  /// The state in which the monitor stays until a fact mentions the binding. Nil if there is no
-  /// single such state, or if its verdict is final.
-  private func monitorStateBeforeAnyFact(_ table: MonitorTable, _ numbers: [Int]) -> UInt16? {
+  /// The letters that a binding can have while no fact has mentioned it.
+  private func lettersBeforeAnyFact(_ numbers: [Int]) -> [UInt64] {
     let fixed = numbers.enumerated().map { atomValueBeforeAnyFact($1, $0) }
-    let letters = (0..<UInt64(1) << UInt64(numbers.count)).filter { letter in
+    return (0..<UInt64(1) << UInt64(numbers.count)).filter { letter in
       fixed.enumerated().allSatisfy { offset, value in
         value.map { (letter >> UInt64(offset) & 1 == 1) == $0 } ?? true
       }
     }
+  }
+
+  /// Whether a time bound can start for a binding that has no instance to remember when.
+  private func startsTimeBoundBeforeAnyFact(_ table: MonitorTable, _ numbers: [Int]) -> Bool {
+    guard let bound = text.bound else { return false }
+    let premise = text.store.premiseTruthTable(of: text.formula, table)
+    return lettersBeforeAnyFact(numbers).contains {
+      bound.op == .always
+        ? premise?[Int($0)] == true
+        : table.verdict(table.successor(table.initial, $0)) == .presumablyFalse
+    }
+  }
+
+  /// The state in which the monitor stays until a fact mentions the binding. Nil if there is no
+  /// single such state, or if its verdict is final.
+  private func monitorStateBeforeAnyFact(_ table: MonitorTable, _ numbers: [Int]) -> UInt16? {
+    let letters = lettersBeforeAnyFact(numbers)
     let idleState = table.successor(table.initial, letters[0])
     let stays = letters.allSatisfy {
       table.successor(table.initial, $0) == idleState && table.successor(idleState, $0) == idleState
@@ -318,76 +343,5 @@ struct PropertyPlanner {
       }
     }
     return reevaluationRules
-  }
-
-  // MARK: Truth tables
-
-  /// The truth tables of p and q in `G (p -> G[<=500ms] q)`; nil for other formulas.
-  private func makePremiseAndGoalTables(_ table: MonitorTable) -> PremiseAndGoalTruthTables? {
-    let store = text.store
-    guard text.bound?.op == .always else { return nil }
-    let goal = store.leftOperand(store.rightOperand(store.leftOperand(text.formula)))
-    let letters = 0..<UInt64(1) << UInt64(table.atoms.count)
-    return PremiseAndGoalTruthTables(
-      premise: letters.map {
-        store.evaluateBooleanFormula(
-          store.leftOperand(store.leftOperand(text.formula)), letter: $0, of: table.atoms)
-      }, goal: letters.map { store.evaluateBooleanFormula(goal, letter: $0, of: table.atoms) })
-  }
-
-  /// Returns the truth table of the premise p in `G (p -> q)`; nil for formulas of other shapes.
-  private func premiseTruthTable(_ table: MonitorTable) -> [Bool]? {
-    let store = text.store
-    var (waiting, premises) = ([text.formula], [FormulaID]())
-    while let formula = waiting.popLast() {
-      switch store.topOperator(formula) {
-      case .always, .and: waiting += store.operands(formula)
-      case .implies where store.isPropositional(store.leftOperand(formula)):
-        premises.append(store.leftOperand(formula))
-      default: return nil
-      }
-    }
-    if premises.isEmpty { return nil }
-    return (0..<UInt64(1) << UInt64(table.atoms.count)).map { letter in
-      premises.contains { store.evaluateBooleanFormula($0, letter: letter, of: table.atoms) }
-    }
-  }
-}
-
-extension FormulaStore {
-  /// Whether the formula is `F q`, `G (p -> F q)` or `G (p -> G q)`, with Boolean p and q.
-  fileprivate func supportsTimeBound(_ formula: FormulaID, by inner: Operator) -> Bool {
-    switch topOperator(formula) {
-    case .eventually: inner == .eventually && isPropositional(leftOperand(formula))
-    case .always:
-      topOperator(leftOperand(formula)) == .implies
-        && isPropositional(leftOperand(leftOperand(formula)))
-        && topOperator(rightOperand(leftOperand(formula))) == inner
-        && isPropositional(leftOperand(rightOperand(leftOperand(formula))))
-    default: false
-    }
-  }
-
-  /// Evaluates a Boolean formula. Bit i of `letter` is the value of `names[i]`.
-  func evaluateBooleanFormula(_ formula: FormulaID, letter: UInt64, of names: [String]) -> Bool {
-    switch topOperator(formula) {
-    case .true: true
-    case .false: false
-    case .atom:
-      names.firstIndex(of: atoms[atomIndex(formula) ?? 0]).map { letter >> UInt64($0) & 1 == 1 }
-        ?? false
-    case .not: !evaluateBooleanFormula(leftOperand(formula), letter: letter, of: names)
-    case .and:
-      operands(formula).allSatisfy { evaluateBooleanFormula($0, letter: letter, of: names) }
-    case .or: operands(formula).contains { evaluateBooleanFormula($0, letter: letter, of: names) }
-    case .xor, .iff:
-      (evaluateBooleanFormula(leftOperand(formula), letter: letter, of: names)
-        == evaluateBooleanFormula(rightOperand(formula), letter: letter, of: names))
-        == (topOperator(formula) == .iff)
-    case .implies:
-      !evaluateBooleanFormula(leftOperand(formula), letter: letter, of: names)
-        || evaluateBooleanFormula(rightOperand(formula), letter: letter, of: names)
-    default: false
-    }
   }
 }

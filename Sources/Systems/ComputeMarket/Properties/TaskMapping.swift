@@ -44,6 +44,11 @@ struct TaskMapping: SpecMapping {
     func perWorker(_ value: (WorkerProfile) -> TLAValue) -> TLAValue {
       .perNode(rules.roles.workers) { value(profiles[rules.roles.index(ofWorker: $0)]) }
     }
+    // R1 adds up all tokens, and the sum must fit as well.
+    let total =
+      Int64(min(rules.funds, mostFunds)) * Int64(rules.roles.clients.count)
+      + Int64(rules.stake) * Int64(rules.roles.workerCount)
+    let checksTotal = total <= Int32.max
     return SpecModel(
       constants: [
         "Clients": .nodes(rules.roles.clients), "Workers": .nodes(rules.roles.workers),
@@ -53,11 +58,13 @@ struct TaskMapping: SpecMapping {
         "MaxLeases": .int(rules.attempts), "MaxAudits": .clamping(UInt16.max),
         "Variant": "repaired",
       ],
-      configuration: "INIT Init NEXT Next CONSTANTS Tasks <- AnyTask Costs <- AnyCost",
+      configuration: "INIT Init NEXT Next CONSTANTS Tasks <- AnyTask Costs <- AnyCost "
+        + "INVARIANTS R2 R3 R10" + (checksTotal ? " R1" : ""),
       omissions: [
         "the steps of clients, relays and workers", "the reasons for attesting and slashing",
       ]
-        + (rules.roles.routerCount > 1 ? ["PBFT's phases", "agreement between the routers"] : []))
+        + (rules.roles.routerCount > 1 ? ["PBFT's phases", "agreement between the routers"] : [])
+        + (checksTotal ? [] : ["R1, because the sum of all tokens exceeds 32 bits"]))
   }
 
   private static func firstBalances(_ rules: MarketRules) -> TLAValue {

@@ -68,7 +68,7 @@ extension Market {
     let quorum = RouterQuorum(keys: Array(publicKeys[..<rules.roles.routerCount]), rules)
     var crashTimes = OrderedMap<NodeID, Ticks>()
     for crash in scenario.crashes where crash.until == .never {
-      for node in crash.nodes { crashTimes[node] = crash.from }
+      for node in crash.nodes { crashTimes[node] = scenario.faultPlan.clockEpoch + crash.from }
     }
     let workers = registry.workers.map {
       MarketNode.worker(Worker(rules: rules, profile: $0, crashTimes: crashTimes, routers: quorum))

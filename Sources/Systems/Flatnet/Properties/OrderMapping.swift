@@ -44,7 +44,7 @@ struct OrderMapping: SpecMapping {
         "Correct": .nodes(cluster.correct), "Byzantine": .nodes(cluster.byzantine),
         "MaxEmpty": .clamping(Int32.max), "Variant": "repaired",
       ],
-      configuration: "INIT Init NEXT Next CONSTANT Intents <- AnyIntent",
+      configuration: "INIT Init NEXT Next CONSTANT Intents <- AnyIntent INVARIANTS M1 M6 M7",
       omissions: ["PBFT's phases", "proofs and quarantine", "effects that are not irrevocable"])
   }
 

@@ -77,7 +77,6 @@ extension Flatnet {
     where given.written.contains(name) && given.nodes("tunnelled")?.isEmpty == true {
       refuse(name, "has no effect without 'tunnelled'", hint: "set that too, or remove it")
     }
-    // With more cores, a step's facts could overtake those of an earlier step that it depends on.
     let cores = scenario.classes.map { ("classes.\($0.name).cores", $0.value.cores ?? 1) }
     for (path, count) in [("cores", scenario.cores)] + cores where count > 1 {
       errors.append(

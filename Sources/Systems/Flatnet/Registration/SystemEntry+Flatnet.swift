@@ -35,9 +35,9 @@ extension Flatnet {
     // The origins' first intents are spread over one interval, unless `together` is set.
     let gap = given.boolean("together") == true ? 0 : settings.issueInterval.microseconds
     var firstIssues = [Ticks?](repeating: nil, count: keys.count)
+    let start = scenario.faultPlan.clockEpoch + (given.duration("start") ?? .zero)
     for (turn, origin) in origins.enumerated() {
-      firstIssues[Int(origin.index)] =
-        (given.duration("start") ?? .zero) + Ticks(gap / UInt64(origins.count)) * UInt64(turn)
+      firstIssues[Int(origin.index)] = start + Ticks(gap / UInt64(origins.count)) * UInt64(turn)
     }
     let stores = PBFTConfiguration.stores + ["log"]
     return Cluster(

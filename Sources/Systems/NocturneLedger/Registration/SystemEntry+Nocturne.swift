@@ -199,7 +199,7 @@ extension LedgerConfiguration {
     }
     configureOperators(given)
     // With `liveness:`, its core says who must recover. A search ignores planned outages.
-    if scenario.liveness == nil, scenario.check == nil {
+    if scenario.liveness == nil, !scenario.isExplored {
       for outage in scenario.crashes + scenario.pauses
       where outage.from < scenario.duration && outage.until == .never {
         operators.stopping = operators.stopping.union(outage.nodes)

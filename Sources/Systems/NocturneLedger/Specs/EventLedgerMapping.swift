@@ -50,7 +50,8 @@ struct EventLedgerMapping: SpecMapping {
         "MaxIdle": .int(Int(Int32.max)), "Interval": .clamping(parameters.checkpointInterval),
         "ReceiptLimit": .clamping(parameters.receiptLimit), "Variant": "repaired",
       ],
-      configuration: "INIT Init NEXT Next CONSTANTS Commands <- AnyCommand Times <- AnyTime",
+      configuration: "INIT Init NEXT Next CONSTANTS Commands <- AnyCommand Times <- AnyTime "
+        + "INVARIANTS S3 S4",
       omissions: ["the application's state", "the replies that clients accept"])
   }
 

@@ -33,6 +33,7 @@ struct HysteresisMapping: SpecMapping {
         "Recovery": .clamping(settings.recoverAfter), "Stable": .clamping(settings.normalAfter),
         "Fresh": .clamping(ModeSettings.voteLifetime), "Variant": "repaired",
       ],
+      configuration: "INIT Init NEXT Next INVARIANT ModeAuthority",
       omissions: ["the weights of local failures"]
         + (setup.operators.halts ? ["a replica's steps after its RESUME"] : []))
   }

@@ -36,7 +36,7 @@ struct PBFTMapping<N: SpecifiedPBFTNode>: SpecMapping {
         "MaxView": .int(Int(Int32.max) - 1), "MaxSlot": 1, "Variant": "longLog",
       ],
       configuration: "INIT Init NEXT Next CONSTANTS Null = Null Free = Free "
-        + "Batches <- Digests Submitted <- Digests",
+        + "Batches <- Digests Submitted <- Digests Ordered <- Certified INVARIANT Agreement",
       omissions: ["checkpoints and snapshots", "the content of batches"]
         + (size.isUnsafe ? ["the epochs after a fork"] : []))
   }

@@ -11,6 +11,13 @@ struct Claim {
     /// A slip in the text, which reading or arithmetic shows.
     case editorial
     case notTestable = "not-testable"
+
+    /// Rewords a verdict for a claim of this kind. A nearest test cannot prove or refute its claim.
+    func word(_ verdict: some RawRepresentable<String>) -> String {
+      guard self == .nearest else { return verdict.rawValue }
+      return verdict.rawValue.replacing("holds", with: "supported")
+        .replacing("refuted", with: "questioned")
+    }
   }
 
   enum Design: String, CaseIterable { case published, repaired }

@@ -57,9 +57,13 @@ struct ClaimResults {
     return verdicts == claim.sides.map(\.predicted)
   }
 
-  func summary(of claim: Claim) -> Summary? {
-    guard agrees(claim) != nil else { return nil }
-    return switch (verdict(of: claim[.published]), verdict(of: claim[.repaired])) {
+  /// The combined verdict, in the words of the claim's kind; nil unless all evidence has run.
+  func summary(of claim: Claim) -> String? {
+    agrees(claim) == nil ? nil : claim.kind.word(combinedVerdict(of: claim))
+  }
+
+  private func combinedVerdict(of claim: Claim) -> Summary {
+    switch (verdict(of: claim[.published]), verdict(of: claim[.repaired])) {
     case (.undecided, _), (_, .undecided): .undecided
     case (.refuted, .holds): .repaired
     case (.refuted, _): .refuted

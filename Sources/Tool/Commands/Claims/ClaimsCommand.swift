@@ -81,6 +81,15 @@ struct ClaimsCommand {
   private var notTestable: Int { claims.count { [.editorial, .notTestable].contains($0.kind) } }
   private var notRun: Int { claims.count { results.agrees($0) == nil } - notTestable }
 
+  /// The claims with a verdict, by their summary. Those of nearest tests come last.
+  private var groups: [(summary: String, claims: [Claim])] {
+    let all = ClaimResults.Summary.allCases
+    let summaries =
+      all.map(\.rawValue) + all.filter { $0 != .undecided }.map { Claim.Kind.nearest.word($0) }
+    return summaries.map { text in (text, claims.filter { results.summary(of: $0) == text }) }
+      .filter { !$0.claims.isEmpty }
+  }
+
   private func claims(of flaw: Flaw) -> [String] {
     list.claims.filter { $0.flaws.contains(flaw.id) }.map(\.id)
   }
@@ -89,7 +98,8 @@ struct ClaimsCommand {
 
   private func printList() {
     for claim in claims {
-      let sides = claim.sides.map { "\($0.design) \($0.predicted)" }.joined(separator: ", ")
+      let sides = claim.sides.map { "\($0.design) \(claim.kind.word($0.predicted))" }
+        .joined(separator: ", ")
       let status = claim.kindText + (sides.isEmpty ? "" : "; predicted: \(sides)")
       console.writeWrapped("\(claim.id) \(claim.statement) [\(status)]", indent: 0, hanging: 8)
     }
@@ -104,12 +114,11 @@ struct ClaimsCommand {
       "as predicted: \(count(agreeing: true)), different: \(count(agreeing: false)), "
         + "not testable: \(notTestable), not run: \(notRun); experiments: \(results.experimentCount)"
     )
-    for summary in ClaimResults.Summary.allCases {
-      let group = claims.filter { results.summary(of: $0) == summary }
-      if group.isEmpty || claims.count == 1 { continue }
-      let nearest = group.count { $0.kind == .nearest }
-      console.writeLine(
-        "\n\(summary.rawValue): \(group.count), of which \(nearest) by a nearest test")
+    if claims.contains(where: { $0.kind == .nearest }) {
+      console.writeLine("'supported' and 'questioned': a nearest test decided a related statement")
+    }
+    for (summary, group) in groups where claims.count > 1 {
+      console.writeLine("\n\(summary): \(group.count)")
       let headlines = group.compactMap { claim in claim.headline.map { "\($0) (\(claim.id))" } }
       if headlines.isEmpty { continue }
       console.writeWrapped(headlines.joined(separator: "; "), indent: 2, hanging: 0)
@@ -132,10 +141,12 @@ struct ClaimsCommand {
     if let note = claim.note { console.writeWrapped("our reading: \(note)", indent: 2) }
     if !claim.flaws.isEmpty { console.writeLine("  flaws: " + claim.flaws.joined(separator: ", ")) }
     for side in claim.sides {
+      let predicted = claim.kind.word(side.predicted)
       let status = results.verdict(of: side).map {
-        $0 == side.predicted ? "\($0), as predicted" : "\($0), but PREDICTED \(side.predicted)"
+        claim.kind.word($0)
+          + ($0 == side.predicted ? ", as predicted" : ", but PREDICTED \(predicted)")
       }
-      console.writeLine("  \(side.design): \(status ?? "not run; predicted: \(side.predicted)")")
+      console.writeLine("  \(side.design): \(status ?? "not run; predicted: \(predicted)")")
       var previous: ClaimExperiment?
       for evidence in side.evidence {
         if evidence.experiment != previous {
@@ -143,7 +154,8 @@ struct ClaimsCommand {
         }
         previous = evidence.experiment
         let seen = results.result(of: evidence).map { "; got: \($0.text)" } ?? ""
-        console.writeWrapped("the claim needs: \(evidence.text)\(seen)", indent: 6)
+        let subject = claim.kind == .nearest ? "the nearest test" : "the claim"
+        console.writeWrapped("\(subject) needs: \(evidence.text)\(seen)", indent: 6)
       }
     }
     console.writeLine("")
@@ -162,6 +174,9 @@ struct ClaimsCommand {
         json.writeField("notTestable", notTestable)
         json.writeField("notRun", notRun)
         json.writeField("experiments", results.experimentCount)
+        json.writeObject("summaries") { json in
+          for (summary, group) in groups { json.writeField(summary, group.count) }
+        }
       }
       json.writeObjectArray("flaws", of: flaws) { json, flaw in
         json.writeField("id", flaw.id)
@@ -204,7 +219,7 @@ struct ClaimsCommand {
     json.writeField("headline", claim.headline)
     json.writeField("note", claim.note)
     json.writeArray("flaws", of: claim.flaws)
-    json.writeField("summary", results.summary(of: claim)?.rawValue)
+    json.writeField("summary", results.summary(of: claim))
     let tests = claim.sides.flatMap { side in side.evidence.map { (side.design, $0) } }
     json.writeObjectArray("tests", of: tests) { json, test in
       let result = results.result(of: test.1)

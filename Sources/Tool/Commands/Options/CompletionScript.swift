@@ -38,7 +38,7 @@ struct CompletionScript {
         case .word(let words), .words(let words):
           "\(bashCompletionStatement(words.joined(separator: " "))); return"
         // Without a reply, bash completes file names.
-        case .path, .text, .letters, .integer, .seed, .seeds, .setting, .amount: "return"
+        case .path, .text, .letters, .datum, .integer, .seed, .seeds, .setting, .amount: "return"
         }
       lines.append("    --\(option.name)) \(action) ;;")
     }

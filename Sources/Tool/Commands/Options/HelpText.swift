@@ -88,7 +88,7 @@ extension Option.ValueFormat {
     switch self {
     case .word(let words), .words(let words): ": \(words.joined(separator: ", "))"
     case .amount(let amount): ", such as '\(amount.example)'"
-    case .text, .letters, .path, .integer, .seed, .seeds, .setting: ""
+    case .text, .letters, .datum, .path, .integer, .seed, .seeds, .setting: ""
     }
   }
 }

@@ -15,6 +15,8 @@ public struct Option: Sendable {
     case text
     /// A trace for an LTL formula, such as `p+q.-.r`; may be empty.
     case letters
+    /// A value of EDN or JSON.
+    case datum
     /// A path; completion offers files.
     case path
     case integer(ClosedRange<UInt64>)

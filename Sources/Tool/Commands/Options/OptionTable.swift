@@ -16,7 +16,7 @@ public enum OptionTable {
     .until, .only, .trace, .property, .budget, .out, .ledger, .genesis, .emit, .peers, .rounds,
     .bounds, .search, .reduce, .workers, .walks, .steps, .states, .memory, .time, .depth,
     .spill, .checkpoint, .resume, .checkpointEvery, .noExpect, .graph, .save, .explore,
-    .config, .library, .model, .limit,
+    .config, .library, .model, .initial, .limit,
     .scenarios, .systems, .models, .mutants, .propositions, .parameters,
     .dialect, .prefix, .cycle, .finite, .to, .quick, .automaton, .task,
     .shard, .report, .format, .compare, .threshold,

@@ -1,5 +1,6 @@
 public import Determinism
 import Diagnostics
+import Linearizability
 public import Runner
 
 /// The value of an option, checked against the format that the option requires.
@@ -14,6 +15,11 @@ extension Option.ValueFormat {
   func parseValue(_ text: String) -> Result<OptionValue, ValueError> {
     switch self {
     case .letters: .success(.text(text))
+    case .datum:
+      RegisterModel.Value(edn: text) == nil
+        ? .failure(
+          ValueError("it is not one value of EDN or JSON", hint: "write 0, :red or '[1 2]'"))
+        : .success(.text(text))
     case .text, .path:
       text.isEmpty
         ? .failure(

@@ -12,11 +12,15 @@ enum BriefReport {
       for property in scenarioCase.properties {
         text += "verdict: \(property.name) \(property.verdict.rawValue)\n"
       }
+      for failure in scenarioCase.properties.flatMap(\.failures) {
+        let signature = failure.violation.signature ?? ""
+        text += "failure: \(signature): \(failure.count) seeds, first \(failure.firstSeed)\n"
+      }
       for spec in scenarioCase.specs where spec.isRefused {
         text += "not checked: \(spec.property): \(spec.refusals.joined(separator: "; "))\n"
       }
       text += "digest: \(scenarioCase.digest)\nreplay: \(scenarioCase.replay)\n"
     }
-    return report.isMet && report.isScalingChecked ? text : text + "status: \(report.conclusion)\n"
+    return report.isMet ? text : text + "status: \(report.conclusion)\n"
   }
 }

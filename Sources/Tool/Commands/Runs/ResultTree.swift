@@ -169,7 +169,8 @@ extension ResultTree.MergedRun {
         && !known.report.cases.contains { scenarioCase in
           report.cases.contains {
             $0.name == scenarioCase.name
-              && ($0.digest != scenarioCase.digest || $0.hasFailed != scenarioCase.hasFailed)
+              && ($0.digest != scenarioCase.digest
+                || ($0.outcome == .unmet) != (scenarioCase.outcome == .unmet))
           }
         }
     }

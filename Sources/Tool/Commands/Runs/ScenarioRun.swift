@@ -18,6 +18,8 @@ struct ScenarioRun {
 
   /// The maximum number of failing seeds per case that get a folder with a trace.
   private static let maxSavedSeeds = 3
+  /// The maximum number of signatures per property that get one too.
+  private static let maxSavedSignatures = 20
   /// The maximum length of a failing seed's trace.
   private static let maxSavedEvents: UInt64 = 20_000
 
@@ -151,13 +153,20 @@ struct ScenarioRun {
         try? FileSystem.remove(early)
       }
       if seeds.count == 1 { continue }
-      for summary in report.cases[index].listedSeeds.filter({ !$0.isMet }).prefix(
-        Self.maxSavedSeeds)
-      {
-        results.append(try writeFailingSeed(scenarioCase, seed: summary.seed))
+      for seed in Self.seedsToSave(of: report.cases[index]) {
+        results.append(try writeFailingSeed(scenarioCase, seed: seed))
       }
     }
     try writePlan(results: results)
+  }
+
+  /// The first failing seeds, and an example of each other failure.
+  private static func seedsToSave(of item: CaseReport) -> [UInt64] {
+    let failing = item.listedSeeds.filter { !$0.isMet }.map(\.seed)
+    let examples =
+      item.properties.flatMap { $0.failures.prefix(maxSavedSignatures) }.map(\.firstSeed)
+      + item.properties.compactMap(\.firstSeed)
+    return failing.enumerated().filter { $0 < maxSavedSeeds || examples.contains($1) }.map(\.1)
   }
 
   private func makeHTMLReport(_ report: RunReport) -> HTMLReport {

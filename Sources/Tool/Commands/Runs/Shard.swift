@@ -10,6 +10,8 @@ struct Shard: Canonical {
   /// The shard's number, in `1...count`.
   var number: Int
   var count: Int
+  /// The digest of the code that made the results.
+  var code = ""
   /// The results, by case.
   var sums: [CaseTotals] = []
 
@@ -47,10 +49,26 @@ extension Shard {
   }
 }
 
+extension LoadedScenario {
+  /// A digest of this program, and of the code that its children run.
+  func codeDigest() throws(RunFailure) -> String {
+    let program: [UInt8]
+    do { program = try FileSystem.content(of: Subprocess.ownExecutable(), limit: 1 << 31) } catch {
+      throw .file(error)
+    }
+    do {
+      return Hashing.blake2b(Hashing.blake2b(program).bytes + (try host?.identifyCode() ?? [])).hex
+    } catch {
+      throw .childFailed(error)
+    }
+  }
+}
+
 extension ScenarioRun {
   /// Runs one shard, such as `3/16`, of every case, and saves the result for `merge`.
   func runAndSave(shard text: String) throws(RunFailure) -> ExitCode {
     var shard = try Shard(parsing: text, arguments)
+    shard.code = try input.codeDigest()
     // Mark the run as unfinished until `merge`, so that an older result is not taken as current.
     if FileSystem.kind(of: planPath) != nil { try writePlan(results: nil) }
     let parts = input.cases.indices.map { shard.assignedSeeds(of: seeds, case: $0) }
@@ -65,6 +83,10 @@ extension ScenarioRun {
     progress.finish()
     if Interrupt.isRequested {
       console.writeErrorLine("interrupted: the shard was not written")
+      return .inconclusive
+    }
+    if let gap = input.endChildren().first {
+      console.writeErrorLine("the shard was not written, because \(gap.reason)")
       return .inconclusive
     }
     let path =

@@ -108,6 +108,7 @@ struct StoredResult {
     let advice = "move the folder, or choose another place by --out"
     if let name = names.first(where: {
       $0 != ResultFolder.commandFile && !ResultFolder.otherFiles.contains($0)
+        || FileSystem.kind(of: Path.join(folder, $0), followsLink: false) != .file
     }) {
       throw FileError(
         "replace", folder, reason: "it holds '\(name)', which 'run' has not written; \(advice)")

@@ -1,6 +1,7 @@
 import Diagnostics
 import Host
 import ModelChecking
+import Outcomes
 import Reporting
 import Runner
 import TLAModel
@@ -85,7 +86,7 @@ private func check(_ files: SpecFiles, _ arguments: ParsedArguments, _ console: 
   }
   report.isInterrupted = Interrupt.isRequested
   (report.cpuUs, report.peakBytes) = (ProcessClock.cpuMicroseconds - start, ProcessClock.peakBytes)
-  let exit = report.outcome.map(ExitCode.init) ?? .badInput
+  let exit = report.isRefused ? .badInput : ExitCode(report.outcome)
   if arguments.has(.json) {
     console.writeLine(report.json(exit: Int(exit.rawValue)))
   } else if exit != .badInput {

@@ -1,6 +1,7 @@
 import Diagnostics
 import Host
 import NocturneKit
+import Outcomes
 import Reporting
 import Runner
 
@@ -8,11 +9,11 @@ extension Subcommand {
   static let history = Subcommand(
     summary: "Check that a history of Jepsen is linearizable",
     details: """
-      FILE holds Jepsen's operations as EDN maps, as JSON objects, or as lines of its log. The \
-      functions are read, write, cas, get, put and append. An operation that ends with 'fail' had \
-      no effect; one that ends with 'info', or not at all, may have had one. The exit code is 0 if \
-      every file is linearizable, 1 if one is not, and 2 if the search reached its limit or no \
-      operation succeeded.
+      FILE holds Jepsen's operations as EDN maps, as JSON objects, or as lines of its log; '-' is \
+      standard input. The functions are read, write, cas, get, put and append. An operation that \
+      ends with 'fail' had no effect; one that ends with 'info', or not at all, may have had one. \
+      The exit code is 0 if every file is linearizable, 1 if one is not, and 2 if the search \
+      reached its limit or no operation succeeded.
       """,
     operands: Operands("check FILE…", count: 2...Operands.many, kind: .verb(["check"])),
     action: checkHistories)
@@ -22,6 +23,9 @@ extension Option {
   public static let model = valueOption(
     "model", "MODEL", .word(["register", "kv"]), [.history],
     "One register with compare-and-set, or one for each key (default: register)")
+  public static let initial = valueOption(
+    "initial", "VALUE", .datum, [.history],
+    "The value of each register at the start, in EDN or JSON (default: nil)")
   public static let limit = valueOption(
     "limit", "N", .integer(1...2_000_000_000), [.history],
     "Give up on a file after N steps of the search (default: \(HistoryCheck.defaultLimit))")
@@ -31,12 +35,14 @@ private func checkHistories(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   var (report, diagnostics, exit) = (HistoryReport(), [Diagnostic](), ExitCode.met)
-  for path in arguments.operands.dropFirst() {
+  let initial = arguments.stringValue(.initial).flatMap(RegisterModel.Value.init(edn:)) ?? .empty
+  for operand in arguments.operands.dropFirst() {
+    let path = operand == "-" ? FileSystem.standardInput : operand
     let file: HistoryFile
     do {
       file = HistoryFile(
         name: path, bytes: try FileSystem.content(of: path, limit: 1 << 30),
-        hasKeys: arguments.stringValue(.model) == "kv")
+        hasKeys: arguments.stringValue(.model) == "kv", initial: initial)
     } catch {
       diagnostics.append(error.diagnostic)
       exit = exit.combined(with: FileSystem.kind(of: path) == nil ? .badInput : .inputOutput)
@@ -50,10 +56,8 @@ private func checkHistories(
     }
     report.files.append((path, check))
     if !arguments.has(.json) { console.write(HistoryReport.text(of: check, path: path)) }
-    if check.verdict != .holds {
-      exit = exit.combined(with: check.verdict == .violated ? .unmet : .inconclusive)
-    }
   }
+  exit = exit.combined(with: ExitCode(report.outcome))
   if exit == .badInput {
     return Command.failWithDiagnostics(diagnostics, exit, arguments, console)
   }

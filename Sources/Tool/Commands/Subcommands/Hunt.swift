@@ -11,7 +11,7 @@ extension Subcommand {
     details: """
       Adds faults to a scenario, within its fault bound: Twins with a leader and a partition for \
       each round, small changes to messages, crashes aimed by events, and random mixes of all \
-      other faults. With a 'check:' section it also takes random walks. For each violated property \
+      other faults. With a 'check:' section it also takes random walks. For each distinct failure \
       it saves a shrunk scenario that 'run' repeats. The exit code is 1 after any violation, \
       whatever 'expect:' says. A hunt that finds nothing proves nothing. It lasts 60 s by default. \
       After a violation it soon ends. To try it: hunt hotstuff --set mutant=noLock.
@@ -36,7 +36,7 @@ private func huntScenario(
   }
 }
 
-/// Runs a hunt, then saves and shrinks one run for each violated property.
+/// Runs a hunt, then saves and shrinks one run for each distinct failure.
 private struct HuntCommand {
   let input: LoadedScenario
   let arguments: ParsedArguments
@@ -57,10 +57,8 @@ private struct HuntCommand {
     runner.progress = { done, _ in progress.setProgress(done) }
     var report = try runner.hunt(input, options: options)
     progress.finish()
-    program.endChildren()
     if arguments.has(.node) { report.cpuUs? += ProcessClock.childrenMicroseconds }
-    var exit: ExitCode =
-      report.verdict == .violated ? .unmet : report.verdict == .notFound ? .met : .inconclusive
+    var exit = ExitCode(report.outcome)
     var diagnostics = input.warnings
     for index in report.violations.indices {
       do throws(FileError) { try saveAndShrink(&report.violations[index]) } catch {
@@ -70,7 +68,7 @@ private struct HuntCommand {
         console.writeError(report.violations[index].scenario ?? "")
       }
     }
-    let inShrinking = input.system(of: input.cases[0].scenario).childFailure()
+    let inShrinking = input.host?.failure
     if let failure = report.childFailure
       ?? inShrinking.flatMap({ $0.isHangOrNondeterminism ? $0 : nil })
     {
@@ -120,7 +118,8 @@ private struct HuntCommand {
     }
     _ = try FileSystem.makeFolders(folder)
     let original = try save(text, suffix: ".original.yaml")
-    violation.original = original
+    // The counterexample of a walk is a schedule, and a fix makes its steps impossible.
+    if violation.strategy != HuntStrategy.walks.rawValue { violation.original = original }
     let budget = arguments.intValue(.budget) ?? Self.budget
     guard violation.property != HuntReport.trapProperty, budget > 1 else { return }
     let progress = ProgressBar(

@@ -14,11 +14,13 @@ extension Subcommand {
     action: catchingDamagedResults(mergeShards))
 }
 
-/// Merges all shards under the given folders. A duplicated shard counts once.
+private typealias FoundShard = (shard: Shard, plan: RunPlan, path: String)
+
+/// Merges all shards under the given folders, scenario by scenario.
 private func mergeShards(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) throws(RunFailure) -> ExitCode {
-  var found: [(shard: Shard, plan: RunPlan, path: String)] = []
+  var found: [FoundShard] = []
   for root in arguments.operands {
     let before = found.count
     for entry in StoredResult.loadAll(below: root, console) {
@@ -33,6 +35,21 @@ private func mergeShards(
         root, "there is no shard here", hint: "'nocturne run SCENARIO --shard 1/4' writes one")
     }
   }
+  let names = Set(found.map(\.plan.outline.scenario)).sorted()
+  let sweeps = try names.map { name throws(RunFailure) in
+    try merge(found.filter { $0.plan.outline.scenario == name }, program)
+  }
+  var work = RunCommand(arguments, console, program.systems)
+  if work.checkResultsWritable() {
+    for (input, sums) in sweeps { try work.enqueueScenario(input, shardTotals: sums) }
+  }
+  return work.runQueuedScenarios()
+}
+
+/// Adds up the shards of one scenario. A duplicated shard counts once.
+private func merge(_ found: [FoundShard], _ program: Program) throws(RunFailure)
+  -> (LoadedScenario, [CaseTotals])
+{
   let (first, plan, folder) = found[0]
   var (sums, seen) = (first.sums, [first.number: first])
   for (shard, other, path) in found.dropFirst() {
@@ -56,9 +73,13 @@ private func mergeShards(
       "of \(first.count) shards these are missing: \(missing.prefix(20).map { "\($0)" }.joined(separator: ", "))",
       hint: ShellQuoting.commandLine(plan.command + ["--shard", "\(number)/\(first.count)"]))
   }
-  var work = RunCommand(arguments, console, program.systems)
-  if work.checkResultsWritable() {
-    try work.enqueueScenario(LoadedScenario(plan, in: folder, program.systems), shardTotals: sums)
+  let input = try LoadedScenario(plan, in: folder, program.systems)
+  let code = try input.codeDigest()
+  if let other = found.first(where: { $0.shard.code != code }) {
+    throw .storedResultError(
+      other.path, "other code has made this shard: the program or the nodes have changed since",
+      hint: ShellQuoting.commandLine(
+        plan.command + ["--shard", "\(other.shard.number)/\(first.count)"]))
   }
-  return work.runQueuedScenarios()
+  return (input, sums)
 }

@@ -75,7 +75,9 @@ private struct ReplayCommand {
         ?? input.replayCommand(scenarioCase, seed: seed)
     }
     if step == nil { try input.addCausalHistories(scenarioCase, &item, includesExpected: true) }
-    let report = RunReport(input, SeedRange(seed, seed), [item])
+    var report = RunReport(input, SeedRange(seed, seed), [item])
+    // One seed has nothing to say about the growth over a sweep.
+    (report.scaling, report.gaps) = ([], input.endChildren())
     // With `--until` the run is incomplete, so it fails only on a definite violation.
     var exit = step == nil || item.hasDefinitelyFailed ? ExitCode(report) : .met
     var diagnostics = input.warnings

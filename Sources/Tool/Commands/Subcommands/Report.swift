@@ -34,7 +34,7 @@ private func runReportCommand(
       : comparison.renderText(of: results.name, against: name)
   } else if form == "json" {
     text = RunJSONDocument([report], exit: Int(exit.rawValue)).json(command: "report") + "\n"
-  } else if !report.isMet || !report.isScalingChecked {
+  } else if !report.isMet {
     console.writeErrorLine("\(report.scenario): \(report.conclusion)")
   }
   if let text, !arguments.has(.out) {

@@ -98,6 +98,11 @@ struct RunCommand {
     exit = exit.combined(with: ExitCode(report))
     // Print first, so that the verdict survives a failed write.
     printOrCollectReport(report)
+    for warning in report.cases.flatMap({ run.input.warnings(about: $0.gaps, in: $0.name) })
+    where !diagnostics.contains(warning) {
+      console.writeError([warning].rendered)
+      diagnostics.append(warning)
+    }
     if let failure = report.childFailure { printAndRecordFailure(.trap(failure)) }
     try run.writeResultFolders(report)
     if let ledger = run.ledger, !report.isInterrupted {

@@ -47,11 +47,12 @@ final class Child: @unchecked Sendable {
 
   private static let maxErrorLines = 12
 
-  init(_ command: NodeCommand) throws(ChildFailure) {
+  init(_ command: NodeCommand, environment: [String: String] = [:]) throws(ChildFailure) {
     timeoutMilliseconds = command.timeoutMilliseconds
     do {
       // Without a fixed seed, Python iterates over sets in another order in each process.
-      process = try LineProcess(command.words, defaults: ["PYTHONHASHSEED": "0"])
+      process = try LineProcess(
+        command.words, defaults: environment.merging(["PYTHONHASHSEED": "0"]) { set, _ in set })
     } catch {
       throw ChildFailure(
         .invalid, "the child cannot start: '\(error.path)': \(error.reason)",
@@ -94,6 +95,19 @@ final class Child: @unchecked Sendable {
 
   /// The lines that the child wrote to its standard error during the last exchange.
   var recentErrorLines: [String] { Self.lines(process.errorTail.suffix(process.recentErrorBytes)) }
+
+  /// Waits for the child to end, after its input was closed. Returns its error, if it has one.
+  ///
+  /// A sanitizer or a leak check reports its result in this way, and may take a moment.
+  func failureAtExit() -> String? {
+    guard let code = process.waitForExit(microseconds: timeoutMilliseconds * 1_000) else {
+      return "the child did not end after its last input"
+    }
+    if code == 0 { return nil }
+    let failure = Self.describe(.ended(code: code), process)
+    let output = failure.details.last.map { " (\($0.drop(while: \.isWhitespace)))" }
+    return "\(failure.summary) after its last input" + (output ?? "")
+  }
 
   /// Ends the child, and adds its last standard error to a failure.
   func terminate(after failure: ChildFailure) -> ChildFailure {

@@ -14,6 +14,8 @@ final class Conversation {
     let line: [UInt8]
     let effects: JSON?
     let state: JSON?
+    /// The reason why the child cannot describe the state.
+    let undescribed: JSON?
     let panic: JSON?
     let result: JSON?
     let operation: JSON?
@@ -52,6 +54,15 @@ final class Conversation {
 
   /// A conversation without a child. It repeats the replies of a tape, and fails at its end.
   init(playing tape: ArraySlice<Exchange>) { (child, script, tapeBytesLeft) = (nil, tape, 0) }
+
+  /// The kind of the latest input, such as `timer tick` or `message VOTE`.
+  var lastInputKind: String {
+    let members = (try? JSON(parsing: lastInput))?.members ?? []
+    return members.filter {
+      $0.key.isString("in") || $0.key.isString("type") || $0.key.isString("name")
+    }
+    .compactMap { try? $0.value.string("") }.joined(separator: " ")
+  }
 
   /// See `LineProcess.sharingProcessor`.
   func sharingProcessor<Value>(_ body: () -> Value) -> Value {
@@ -110,7 +121,11 @@ final class Conversation {
       do throws(WireError) {
         let json = try JSON(parsing: line)
         let field = try json.fields(
-          "a reply", ["seq", "do", "state", "choose", "panic", "result", "operation", "readClock"])
+          "a reply",
+          [
+            "seq", "do", "state", "choose", "panic", "result", "operation", "readClock",
+            "undescribed",
+          ])
         guard field[0]?.number == sequenceNumber else {
           throw (field[0] ?? json).error(
             "the reply must have \"seq\":\(sequenceNumber)", hint: "write one reply for each input")
@@ -120,7 +135,8 @@ final class Conversation {
             throw flag.error("\"readClock\" must be true or false")
           }
           return Reply(
-            line: line, effects: field[1], state: field[2], panic: field[4], result: field[5],
+            line: line, effects: field[1], state: field[2], undescribed: field[8], panic: field[4],
+            result: field[5],
             operation: field[6], readsClock: field[7]?.boolean ?? true)
         }
         guard let options = count.number, options > 0 else {

@@ -33,12 +33,16 @@ final class Session: @unchecked Sendable {
   /// The steps of the explored nodes.
   private var tree: InputTree
   private var panic: (text: String, exchangesBefore: Int)?
+  private var aborted = false
   private let failed = Atomic(false)
 
   var hasFailed: Bool { failed.load(ordering: .relaxed) }
 
   /// The first panic of any node. The engines do not check the facts of Byzantine nodes.
   var firstPanic: (text: String, exchangesBefore: Int)? { withConversation { panic } }
+
+  /// Whether the child has exited or hung in a step of a run. That counts as the node's panic.
+  var hasAborted: Bool { withConversation { aborted } }
 
   /// - Parameter describes: Whether a run asks for the nodes' states, to print them.
   init(
@@ -77,7 +81,7 @@ final class Session: @unchecked Sendable {
     body: (Conversation.Reply, inout Context<External>) throws(WireError) -> Void
   ) {
     withConversation {
-      let node = context.me
+      let (node, hadFailed) = (context.me, conversation.failure != nil)
       let isExplored = handle.index == nil ? isSearch || context.isExploring : handle.isExplored
       func choose(_ json: JSON, _ count: Int) throws(WireError) -> Int {
         guard chooses else { return 0 }
@@ -103,7 +107,13 @@ final class Session: @unchecked Sendable {
         handle = StateHandle(index: instance, key: .init(high: 0, low: hash))
       }
       defer { if conversation.failure != nil { context.discardScriptedAnswers() } }
-      guard let reply else { return }
+      guard let reply else {
+        if !hadFailed, !isExplored { reportAbort(&context) }
+        return
+      }
+      if isSearch, let reason = reply.undescribed {
+        return conversation.fail(ChildFailure(.undescribed, "the child \(reason.message)"))
+      }
       // A run does not answer for the steps that its adversary only tries.
       if panic == nil, isExplored == isSearch, let text = reply.panicText {
         panic = (text, conversation.exchangeCount - 1)
@@ -113,6 +123,15 @@ final class Session: @unchecked Sendable {
         conversation.fail(error, in: reply.line)
       }
     }
+  }
+
+  /// Turns an exit or a hang in the latest step into a panic that ends the run.
+  private func reportAbort(_ context: inout Context<External>) {
+    guard let failure = conversation.failure, failure.isAbort else { return }
+    let cause = failure.kind == .exited ? failure.summary : "the child did not answer in time"
+    let text = "\(cause) (\(conversation.lastInputKind))"
+    (aborted, panic) = (true, panic ?? (text, conversation.exchangeCount - 1))
+    context.observe(.panicked(text, endsRun: true))
   }
 
   /// Sends an input that changes no instance, and returns what `read` finds in the reply.
@@ -171,8 +190,11 @@ final class Session: @unchecked Sendable {
 extension Conversation.Reply {
   var effectBytes: [UInt8] { Array((panic ?? effects)?.bytes ?? []) }
 
-  var panicText: String? {
-    panic.map { excerpt(Array(((try? $0.string("the panic")) ?? $0.text).utf8)) }
+  var panicText: String? { panic.map { Self.shortened($0.message) } }
+
+  /// Leaves out the middle of a long text, because a panic ends with its place.
+  private static func shortened(_ text: String) -> String {
+    text.count <= 300 ? text : text.prefix(220) + "…" + text.suffix(80)
   }
 
   /// Returns a field that this kind of reply must have.
@@ -182,4 +204,9 @@ extension Conversation.Reply {
     }
     return field
   }
+}
+
+extension JSON {
+  /// A string's content, or else the value as it is written.
+  fileprivate var message: String { (try? string("")) ?? text }
 }

@@ -66,7 +66,8 @@ enum External: ClientSystem {
   @Canonical
   enum Fact: Labelled, CustomStringConvertible {
     case declared(label: UInt8, values: [UInt64])
-    case panicked(String)
+    /// `endsRun` is true if the child has exited or hung.
+    case panicked(String, endsRun: Bool)
     /// A client has sent a request.
     case invoked(request: UInt64, operation: Payload)
     case answered(request: UInt64, operation: Payload, result: Payload)
@@ -88,7 +89,7 @@ enum External: ClientSystem {
       case .declared(let label, let values):
         let fields = zip(Hello.current.facts[Int(label)].fields, values).map { "\($0.name): \($1)" }
         return labelText + (fields.isEmpty ? "" : "(\(fields.joined(separator: ", ")))")
-      case .panicked(let text): return "panicked(\(text))"
+      case .panicked(let text, _): return "panicked(\(text))"
       case .invoked(let request, let value), .answered(let request, _, let value):
         return "\(labelText)(request: \(request), \(value.fieldsText))"
       }
@@ -96,6 +97,10 @@ enum External: ClientSystem {
   }
 
   static var stages: [String] { Hello.current.clients == nil ? [] : ["reply"] }
+
+  static func endsRun(_ fact: Fact) -> Bool {
+    if case .panicked(_, let endsRun) = fact { endsRun } else { false }
+  }
 
   static func wrap(_ timer: ClientTimer) -> Timer { .client(timer) }
 

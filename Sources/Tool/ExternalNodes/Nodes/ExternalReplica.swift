@@ -26,12 +26,12 @@ struct ExternalReplica: Node {
     var (moved, described, panicked) = (handle, nil as Payload?, false)
     session.step(&moved, fields, &context, chooses: chooses) { reply, context throws(WireError) in
       if reply.readsClock { _ = context.now }
-      described = reply.state.map(Payload.init)
+      described = (reply.state ?? reply.undescribed).map(Payload.init)
       guard let text = reply.panicText else {
         return try session.reader.perform(reply.require(reply.effects, "do"), &context)
       }
       panicked = true
-      context.observe(.panicked(text))
+      context.observe(.panicked(text, endsRun: false))
     }
     (handle, state, hasPanicked) = (moved, described, panicked)
   }

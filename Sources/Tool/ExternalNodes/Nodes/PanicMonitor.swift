@@ -7,8 +7,31 @@ struct PanicMonitor: Monitor {
   static let summary = "The code of a node never throws or panics."
 
   func observe(_ fact: External.Fact, _ change: FactChange, at moment: RunPosition) -> Violation? {
-    guard case .panicked(let text) = fact else { return nil }
-    return Violation(at: moment, "node \(moment.node) panicked: \(text)")
+    guard case .panicked(let text, _) = fact else { return nil }
+    return Self.violation(text, of: "node \(moment.node)", at: moment)
+  }
+
+  static func violation(_ text: String, of node: String, at moment: RunPosition) -> Violation {
+    let line = String(text.map { $0.isNewline ? " " : $0 })
+    var violation = Violation(at: moment, "\(node) panicked: \(line)")
+    violation.signature = signature(of: line)
+    return violation
+  }
+
+  /// The kind and the place of a panic, without the values that differ from run to run.
+  ///
+  /// The place stands in brackets at the end. The kind is an exception's type, or else the first
+  /// plain words. An abort has no values, so it stays whole.
+  static func signature(of text: String) -> String {
+    if text.hasPrefix("the child ") { return text }
+    let start = text.hasSuffix(")") ? text.ranges(of: " (").last?.lowerBound : nil
+    let place = start.map { text[$0...] }.flatMap { $0.contains(/:\d+\)$/) ? $0 : nil } ?? ""
+    let words = text.dropLast(place.count).split(whereSeparator: \.isWhitespace)
+    if let type = words.first, words.count == 1 || type.hasSuffix(":") {
+      return String(type.prefix { $0 != ":" } + place)
+    }
+    let plain = words.filter { $0.allSatisfy { $0.isLetter || ":,".contains($0) } }
+    return plain.prefix(8).joined(separator: " ") + place
   }
 
   func finalResult(end moment: RunPosition) -> MonitorResult { MonitorResult(.holds) }
@@ -32,7 +55,16 @@ extension RunRecord {
       microseconds: event?.microseconds ?? self.virtualUs,
       node: 0)
     properties[index].result = MonitorResult(
-      .violated, violation: Violation(at: moment, "\(event?.node ?? "a node") panicked: \(text)"))
+      .violated, violation: PanicMonitor.violation(text, of: event?.node ?? "a node", at: moment))
+  }
+
+  /// Adds the evidence for an abort to the violation of `NoPanic`, as further lines.
+  mutating func addEvidence(of abort: ChildFailure) {
+    for index in properties.indices where properties[index].name == PanicMonitor.name {
+      // The input has sequence numbers, and the trace shows it better.
+      properties[index].result.violation?.explanation +=
+        abort.details.dropFirst().map { "\n" + $0 }.joined()
+    }
   }
 }
 

@@ -45,7 +45,11 @@ public struct CheckSummary: Sendable {
 
   /// The details of the most important mismatch with a specification, if there is one.
   private var mismatchLines: [String] {
-    let spec = worstFirst.lazy.compactMap { cases[$0].record.specs.firstMismatched }.first
+    let spec = worstFirst.lazy.compactMap { index in
+      let leadsWithMismatch = cases[index].violations.first?.name.hasPrefix(
+        SpecResult.propertyPrefix)
+      return leadsWithMismatch == true ? cases[index].record.specs.firstMismatched : nil
+    }.first
     return spec.map { [""] + $0.mismatchLines(isBrief: true) } ?? []
   }
 
@@ -117,7 +121,7 @@ public struct CheckSummary: Sendable {
   /// Renders a table with one row per case. If it exceeds `height`, passed cases are omitted.
   private func caseTableLines(height: Int) -> [String] {
     var unchecked: [String] = []
-    for name in cases.flatMap(\.record.unchecked) where !unchecked.contains(name) {
+    for name in cases.flatMap(\.record.unexplored) where !unchecked.contains(name) {
       unchecked.append(name)
     }
     var notes = Text.wrapped(

@@ -46,10 +46,11 @@ extension ModelCheckReport {
       json.writeField("spilledBytes", record.counts.spilledBytes)
     }
     json.writeObjects("figures", record.figures) { $0.writeFields(of: $1) }
-    json.writeArray("unchecked", of: record.unchecked)
+    json.writeArray("unchecked", of: record.unexplored)
     json.writeField("case", record.caseName)
     json.writeField("met", record.outcome == .met)
     json.writeSpecs(record.specs)
+    json.writeUnchecked(of: record)
   }
 }
 

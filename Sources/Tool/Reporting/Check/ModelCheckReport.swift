@@ -29,18 +29,8 @@ public struct ModelCheckReport: Sendable {
     switch record.outcome {
     case .met: "all expectations are met"
     case .unmet: "NOT as expected"
-    case .inconclusive: "UNDECIDED, because " + undecidedReason
+    case .inconclusive: "UNDECIDED, because " + (record.unchecked.first?.reason ?? "")
     }
-  }
-
-  private var undecidedReason: String {
-    if record.isSkipped { return "the search did not finish" }
-    if record.limit == "interrupt" { return "the search was interrupted" }
-    if let limit = record.limit { return "the limit of \(limit) came first" }
-    if !violations.isEmpty, !record.isComplete { return "the search ended at a violation" }
-    if let limit = unstatedLimits.first { return "'\(limit.field)' has narrowed the search" }
-    if let name = record.unchecked.first { return "\(name) was not checked" }
-    return record.isComplete ? "the bounds leave a property open" : "this search proves nothing"
   }
 
   private var unstatedLimits: [ModelCheckResult.Limit] { record.withheld.filter { $0.hint != nil } }
@@ -75,8 +65,15 @@ public struct ModelCheckReport: Sendable {
     guard record.outcome == .inconclusive else { return [] }
     var hints = unstatedLimits.map { "Not covered: \($0.withheld). To decide, \($0.hint ?? "")." }
     let open = record.properties.filter(\.isUndecided)
-    for property in open where record.unchecked.contains(property.name) {
+    for property in open where record.unexplored.contains(property.name) {
       hints.append("\(property.name): \(property.premise ?? "").")
+    }
+    let first = record.unchecked.first
+    hints += record.gaps.filter { $0 != first }.map(\.sentence)
+    if let unused = record.properties.first(where: {
+      $0.verdict == .vacuous && $0.name == first?.subject
+    }) {
+      hints.append(Requirement.hint(forVacuous: unused.name, under: "check.expect"))
     }
     let fields = record.withheld.map(\.field)
     if record.engine == .cluster, record.search == "bfs",
@@ -144,8 +141,8 @@ public struct ModelCheckReport: Sendable {
       record.bounds.map { "\($0.name)=\($0.value)" }
       + (record.network.map { ["network=\($0)"] } ?? [])
     var rows = [("properties", verdictCounts)]
-    if !record.unchecked.isEmpty {
-      rows.append(("NOT checked", record.unchecked.joined(separator: ", ")))
+    if !record.unexplored.isEmpty {
+      rows.append(("NOT checked", record.unexplored.joined(separator: ", ")))
     }
     if let (steps, items) = record.prefix {
       let length = NumberFormat.pluralised(steps, "scripted step")

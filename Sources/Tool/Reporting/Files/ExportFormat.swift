@@ -40,9 +40,7 @@ public enum ExportFormat: String, CaseIterable, Sendable {
         + rows.map { "| " + $0.map(Self.escapeMarkdown).joined(separator: " | ") + " |\n" }.joined()
     case .junit:
       var suites = report.cases.map { Self.junitSuite($0, of: report) }
-      // A fit that is not checked must not appear as a test that passed.
-      let fits = report.scaling.filter { $0.status != .notChecked }
-        .map { ($0.title, $0.status == .met ? nil : $0.sentence) }
+      let fits = report.scaling.map { ($0.title, $0.status == .met ? nil : $0.sentence) }
       if !fits.isEmpty { suites.append(Self.junitSuite(report.scenario + ".scaling", fits)) }
       if !report.isMet {
         let missing = report.missing.map { ($0, "planned, but there is no result" as String?) }
@@ -76,6 +74,7 @@ public enum ExportFormat: String, CaseIterable, Sendable {
       )
     }
     tests += item.paper.map { ("paper \($0.figure.name)", $0.check.isMet ? nil : $0.sentence) }
+    tests += item.gaps.map { ($0.subject, $0.reason) }
     tests += item.traps.map { ("seed \($0.seed)", "\($0). \($0.replay)") }
     tests += report.canaries.filter { $0.caseName == item.name }.map {
       ("canary \($0.overrides)", $0.isCaught ? nil : "not caught")

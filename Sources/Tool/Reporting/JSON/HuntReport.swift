@@ -3,7 +3,7 @@ public import Outcomes
 public import TemporalLogic
 
 /// The result of `hunt`, as JSON and as text. A hunt can miss violations, so it never says `holds`.
-public struct HuntReport: Sendable {
+public struct HuntReport: HasRequirements, Sendable {
   /// The runs of one strategy.
   public struct Strategy: Equatable, Sendable {
     public let name: String
@@ -18,11 +18,13 @@ public struct HuntReport: Sendable {
     package init(name: String) { self.name = name }
   }
 
-  /// A violated property, with the first run that violates it.
+  /// A violated property with one signature, and the first run that shows it.
   public struct Violation: Sendable {
     public let property: String
     /// Either `violated` or `presumablyViolated`.
     public let verdict: Verdict
+    /// The kind and the place of a panic, an abort or a hang.
+    public var signature: String?
     public var explanation: String
     /// The text of a scenario file that repeats the run; nil if the simulator cannot repeat a walk.
     public let scenario: String?
@@ -34,12 +36,15 @@ public struct HuntReport: Sendable {
     public var caseName = ""
     /// The path of the saved scenario.
     public var saved: String?
-    /// The path of the run as it was found. Unlike a schedule, it still runs after a fix.
+    /// The path of the run as it was found. Unlike a schedule, it passes after a fix.
     public var original: String?
     /// The command that repeats the run.
     public var replay: String?
     /// The result of shrinking, if it was tried.
     public var shrinking: ShrinkReport?
+
+    /// The property and the signature, which together identify the failure.
+    package var title: String { property + (signature.map { ": " + $0 } ?? "") }
 
     package init(property: String, verdict: Verdict, explanation: String, scenario: String?) {
       (self.property, self.verdict) = (property, verdict)
@@ -76,6 +81,8 @@ public struct HuntReport: Sendable {
       }
     }
 
+    /// Whether any run was simulated. Walks do not count what they reach.
+    package var isMeasured = false
     private var listed: [Kind: Set<String>] = [:]
     private var reached: [Kind: Set<String>] = [:]
 
@@ -89,7 +96,8 @@ public struct HuntReport: Sendable {
 
     /// The names of a kind that no run has reached, sorted.
     public func unreached(_ kind: Kind) -> [String] {
-      listed[kind, default: []].subtracting(reached[kind] ?? []).sorted()
+      guard isMeasured || kind == .checked || kind == .case else { return [] }
+      return listed[kind, default: []].subtracting(reached[kind] ?? []).sorted()
     }
 
     fileprivate func all(_ kind: Kind) -> [String] {
@@ -113,6 +121,10 @@ public struct HuntReport: Sendable {
   /// the report is always the same.
   public var cpuUs: UInt64?
   public var isInterrupted = false
+  /// The things that the scenario asks for, and that no run has checked.
+  public var gaps: [Requirement] = []
+  /// Says which nodes a faulty store has taken out of the properties.
+  public var ignoredFacts: String?
   /// The failure of the child process of `--node` that ended the hunt.
   public var childFailure: RuntimeFailure?
 
@@ -120,12 +132,20 @@ public struct HuntReport: Sendable {
 
   public var runs: UInt64 { strategies.reduce(0) { $0 + $1.runs } }
 
-  /// `violated` or `notFound`; `inconclusive` after Ctrl-C, or if no run came to its end.
-  public var verdict: Verdict {
-    if violations.contains(where: { $0.verdict != .inconclusive }) { return .violated }
+  public var requirements: [Requirement] {
     let hasEnded = strategies.contains { $0.runs > $0.reachedLimit + $0.refused }
-    return hasEnded && !isInterrupted && childFailure == nil ? .notFound : .inconclusive
+    let reasons = [
+      isInterrupted ? "it was interrupted" : nil, childFailure.map { _ in "the child failed" },
+      hasEnded ? nil : "no run came to its end",
+    ]
+    return violations.filter { $0.verdict != .inconclusive }.map {
+      Requirement($0.title, isMet: false)
+    }
+      + reasons.compactMap { $0.map { Requirement("the hunt", uncheckedBecause: $0) } } + gaps
   }
+
+  /// `violated` or `notFound`; `inconclusive` if something was not checked.
+  public var verdict: Verdict { outcome == .unmet ? .violated : isMet ? .notFound : .inconclusive }
 
   /// Renders the JSON document.
   public func json(exit: Int, diagnostics: [Diagnostic] = []) -> String {
@@ -145,6 +165,7 @@ public struct HuntReport: Sendable {
         json.writeField("saved", violation.saved)
         json.writeField("original", violation.original)
         json.writeField("replay", violation.replay)
+        json.writeField("signature", violation.signature)
       }
       json.writeObjects("strategies", strategies) { json, strategy in
         json.writeField("name", strategy.name)
@@ -163,6 +184,7 @@ public struct HuntReport: Sendable {
         }
       }
       json.writeField("cpuUs", cpuUs)
+      json.writeUnchecked(of: self)
     }
   }
 
@@ -170,16 +192,13 @@ public struct HuntReport: Sendable {
   public var text: String {
     let time = cpuUs.map { " (\(NumberFormat.milliTo1Decimal($0 / 1_000)) CPU s)" }
     let work = NumberFormat.pluralised(runs, "run") + (time ?? "")
-    let names = violations.filter { $0.verdict != .inconclusive }.map(\.property).joined(
-      separator: ", ")
+    let names = violations.filter { $0.verdict != .inconclusive }.map(\.property)
+      .reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }.joined(separator: ", ")
     let answer =
       switch verdict {
       case .violated: "\(names) violated, in \(work)"
       case .notFound: "no violation found in \(work); this is not a proof"
-      default:
-        (isInterrupted
-          ? "interrupted" : childFailure != nil ? "the child failed" : "no run came to its end")
-          + ", after \(work)"
+      default: "UNDECIDED after \(work), because \(unchecked.first?.reason ?? "")"
       }
     var lines = ["\(scenario): \(answer)", ""] + violations.flatMap(describe)
     if violations.isEmpty {
@@ -193,7 +212,10 @@ public struct HuntReport: Sendable {
     }
     lines += table.renderLines() + skipped.map { "not tried: \($0.name), because \($0.reason)" }
     if let firstRefusal { lines += Text.wrapped("the first refusal: " + firstRefusal) }
-    if violations.isEmpty { lines += gaps }
+    lines += unchecked.dropFirst(outcome == .unmet ? 0 : 1).map(\.reason)
+      .flatMap { Text.wrapped("not checked: " + $0) }
+    if let ignoredFacts { lines += Text.wrapped(ignoredFacts) }
+    if violations.isEmpty { lines += unreachedLines }
     return lines.map { $0 + "\n" }.joined()
   }
 
@@ -215,18 +237,21 @@ public struct HuntReport: Sendable {
     lines += parts.dropFirst().map { "    " + Text.printable($0) }
     lines += Text.wrapped(Text.abbreviatingHashes(story), indent: 2)
     if let replay = violation.replay { lines.append("replay: \(replay)") }
-    if let original = violation.original, original != violation.saved {
+    if let original = violation.original {
       lines.append("to test a fix, run the unshrunk file: \(original)")
     }
     return lines + [""]
   }
 
   /// One line for each kind of thing that no run has reached.
-  private var gaps: [String] {
+  private var unreachedLines: [String] {
     let lines = Coverage.Kind.allCases.map { ($0.title, coverage.unreached($0)) }.filter {
       !$1.isEmpty
     }
     .flatMap { Text.wrapped("\($0): \($1.joined(separator: ", "))") }
+    guard coverage.isMeasured else {
+      return [""] + lines + ["Walks do not measure which facts and messages they reach."]
+    }
     return [""]
       + (lines.isEmpty ? ["Every property, fact and type of message was reached."] : lines)
   }

@@ -51,6 +51,8 @@ extension JSONWriter {
     writeDetailedStatistics(of: item)
     if !item.paper.isEmpty { writeObjects("paper", item.paper) { $0.writeFields(of: $1) } }
     writeSpecs(item.specs)
+    if !item.ignoredNodes.isEmpty { writeArray("ignoredNodes", of: item.ignoredNodes) }
+    if let loop = item.standstill { writeField("standstill", loop) }
   }
 
   private mutating func writeLoadStatistics(of item: CaseReport) {
@@ -192,6 +194,15 @@ extension JSONWriter {
     writeField("tla", property.tla)
     writeField("explanation", violation?.explanation)
     writeField("headline", violation?.headline)
+    if !property.failures.isEmpty {
+      writeObjects("signatures", property.failures) { json, failure in
+        json.writeField("signature", failure.violation.signature)
+        json.writeField("violations", failure.count)
+        json.writeField("firstSeed", failure.firstSeed)
+        json.writeField("explanation", failure.violation.explanation)
+        json.writeField("replay", failure.replay)
+      }
+    }
     guard let past = property.past else { return }
     writeObjects("past", past.steps) { $0.writeFields(of: $1, in: past) }
     writeField("pastLeftOut", past.noEffectCount)
@@ -228,6 +239,7 @@ extension JSONWriter {
     writeField("tolerance", figure.limit.tolerance)
     writeField("met", figure.isMet)
     writeField("bound", figure.limit.relationName)
+    if let seed = figure.seed { writeField("seed", seed) }
     if figure.isLowerBound { writeField("lowerBound", true) }
   }
 

@@ -1,4 +1,5 @@
 public import Diagnostics
+import Outcomes
 
 /// The version of this program, as `version` and every JSON document give it.
 public enum ProductVersion {
@@ -36,6 +37,14 @@ extension JSONWriter {
       json.writeArray("findings") { json in
         for diagnostic in diagnostics { json.writeElement(diagnostic) }
       }
+    }
+  }
+
+  /// Writes everything that a command was asked for and has not checked, with the reasons.
+  mutating func writeUnchecked(of report: some HasRequirements) {
+    writeObjects("notChecked", report.unchecked) { json, requirement in
+      json.writeField("subject", requirement.subject)
+      json.writeField("reason", requirement.reason)
     }
   }
 

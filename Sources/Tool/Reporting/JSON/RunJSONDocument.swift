@@ -75,6 +75,7 @@ extension JSONWriter {
     writeField("met", isMet)
     writeObjects("cases", report.cases) { $0.writeFields(of: $1) }
     writeField("complete", report.isComplete)
+    writeUnchecked(of: report)
     if !report.missing.isEmpty { writeArray("missing", of: report.missing) }
     if !report.scaling.isEmpty {
       writeObjects("scaling", report.scaling) { $0.writeFields(of: $1) }

@@ -40,10 +40,7 @@ extension SpecCheckReport {
     case .evaluation: return "an expression has no value"
     case nil: break
     }
-    if let limit {
-      return "UNDECIDED, because "
-        + (limit == "interrupt" ? "of Ctrl-C" : "of the limit on \(limit)")
-    }
+    if let reason = unchecked.first?.reason { return "UNDECIDED, because " + reason }
     guard let counts = result.counts else {
       return "the assumptions hold; there is no behaviour to check"
     }
@@ -70,7 +67,10 @@ extension SpecCheckReport {
     ]
     let states = figures.map { "\(NumberFormat.withCommas($0)) \($1), " }.joined()
     var rows = [
-      ("states", states + "depth \(counts.depth)" + (verdict == .holds ? "" : ", so far"))
+      (
+        "states",
+        states + "depth \(counts.depth)" + ([.holds, .vacuous].contains(verdict) ? "" : ", so far")
+      )
     ]
     if verdict == .holds {
       rows.append(("deadlock", configuration?.checksDeadlock == true ? "none" : "not checked"))
@@ -96,9 +96,7 @@ extension SpecCheckReport {
     case .violated: result?.violated.map { ["verdict: \($0) violated"] } ?? []
     case .deadlock: ["verdict: NoDeadlock violated"]
     case .error: []
-    case .holds where result?.counts?.initial ?? 0 == 0:
-      checkedNames.map { "verdict: \($0) vacuous" }
-    case .holds, .inconclusive: checkedNames.map { "verdict: \($0) \(verdict.rawValue)" }
+    case .holds, .inconclusive, .vacuous: checkedNames.map { "verdict: \($0) \(verdict.rawValue)" }
     }
   }
 

@@ -5,9 +5,9 @@ public import TLAModel
 public import TLAPlus
 
 /// The result of `spec check`, compared with the configuration's expectation.
-public struct SpecCheckReport: Sendable {
+public struct SpecCheckReport: HasRequirements, Sendable {
   enum Verdict: String {
-    case holds, violated, deadlock, error, inconclusive
+    case holds, violated, deadlock, error, inconclusive, vacuous
   }
 
   let modulePath: String
@@ -26,19 +26,31 @@ public struct SpecCheckReport: Sendable {
     (self.modulePath, self.configurationPath) = (modulePath, configurationPath)
   }
 
-  /// Nil if the specification was refused, and that was not expected.
-  public var outcome: OverallResult? {
-    guard result != nil else {
-      return isUnsupported && expectation?.verdict == .refused ? .met : nil
+  /// Whether the specification was refused, and that was not expected.
+  public var isRefused: Bool {
+    result == nil && !(isUnsupported && expectation?.verdict == .refused)
+  }
+
+  public var requirements: [Requirement] {
+    let subject = "the specification"
+    if result == nil { return [Requirement(subject, isMet: !isRefused)] }
+    if let limit {
+      let reason = limit == "interrupt" ? "of Ctrl-C" : "of the limit on \(limit)"
+      return [Requirement(subject, uncheckedBecause: reason)]
     }
-    if verdict == .inconclusive { return .inconclusive }
-    return (expectation == nil ? verdict == .holds : differences.isEmpty) ? .met : .unmet
+    if verdict == .vacuous, expectation?.distinct == nil {
+      return [Requirement(subject, uncheckedBecause: "there is no initial state")]
+    }
+    return [
+      Requirement(subject, isMet: expectation == nil ? verdict == .holds : differences.isEmpty)
+    ]
   }
 
   var verdict: Verdict {
     guard let result else { return .error }
     switch result.kind {
-    case nil: return result.limit == nil ? .holds : .inconclusive
+    case nil where result.limit != nil: return .inconclusive
+    case nil: return result.counts?.initial == 0 ? .vacuous : .holds
     case .deadlock: return .deadlock
     case .evaluation: return .error
     case .invariant, .action, .temporal, .assume, .assert: return .violated
@@ -62,7 +74,8 @@ public struct SpecCheckReport: Sendable {
     guard let expectation, let result else { return [] }
     func text(_ number: Int?) -> String? { number.map { "\($0)" } }
     let fields: [(name: String, expected: String?, found: String?)] = [
-      ("verdict", expectation.verdict.rawValue, verdict.rawValue),
+      // TLC, which gives the expectations, has no word for a module without states.
+      ("verdict", expectation.verdict.rawValue, (verdict == .vacuous ? .holds : verdict).rawValue),
       ("violated", expectation.violated, result.violated),
       ("traceStates", text(expectation.traceStates), text(result.trace.count)),
       ("distinct", text(expectation.distinct), text(result.counts?.distinct)),
@@ -108,6 +121,7 @@ public struct SpecCheckReport: Sendable {
       json.writeField("peakBytes", peakBytes)
       json.writeField("limit", limit)
       json.writeArray("printed", of: result?.printed ?? [])
+      json.writeUnchecked(of: self)
     }
   }
 }

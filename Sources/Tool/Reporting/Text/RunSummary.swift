@@ -41,19 +41,22 @@ public struct RunSummary: Sendable {
       + [(report.seeds.count == 1 ? "seed " : "seeds ") + report.seeds.description]
     lines += [Text.printable(subject.joined(separator: ", ") + ": " + report.conclusion), ""]
     let sentences = report.headlines
+    // Each signature is another bug, so they get more room.
+    let shown = report.cases.flatMap(\.properties).contains { $0.failures.count > 1 } ? 6 : 3
     if sentences.isEmpty { lines.append(report.noViolationText) }
-    for (index, item) in sentences.prefix(3).enumerated() {
+    for (index, item) in sentences.prefix(shown).enumerated() {
       lines += Self.wrappedLines(item.sentence, hanging: 2)
       if index == 0 || item.replay != sentences[index - 1].replay {
         lines.append("replay: " + Text.printable(item.replay))
       }
     }
-    if sentences.count > 3 {
-      lines.append("… and \(NumberFormat.withCommas(sentences.count - 3)) more.")
+    if sentences.count > shown {
+      lines.append("… and \(NumberFormat.withCommas(sentences.count - shown)) more.")
     }
     let failedFirst = report.cases.filter { !$0.isMet } + report.cases
     lines += failedFirst.compactMap(drawingLines).first ?? []
-    if let spec = failedFirst.lazy.compactMap(\.specs.firstMismatched).first {
+    let mismatched = failedFirst.filter { $0.leadsWithMismatch || !$0.isMet }
+    if let spec = mismatched.lazy.compactMap(\.specs.firstMismatched).first {
       lines += [""] + spec.mismatchLines(isBrief: true)
     }
     if let item = report.cases.first(where: { $0.loadWarning != nil }), let text = item.loadWarning
@@ -70,7 +73,8 @@ public struct RunSummary: Sendable {
     for property in item.notable {
       guard let drawing = property.result.violation?.drawing, !drawing.isEmpty else { continue }
       let place = report.cases.count > 1 ? ", case \(item.name)" : ""
-      return ["", Text.printable("The conflict in \(property.name)\(place):")]
+      let title = property.failures.isEmpty ? "The conflict in" : "More about"
+      return ["", Text.printable("\(title) \(property.name)\(place):")]
         + drawing.map { "  " + $0 }
     }
     return nil
@@ -176,6 +180,9 @@ public struct RunSummary: Sendable {
 
   private func footerLines(_ folder: String?) -> [String] {
     var lines = report.cases.count == 1 ? [] : [""]
+    if let text = report.cases.lazy.compactMap(\.measured.ignoredFactsText).first {
+      lines += Self.labelledRow("ignored", text)
+    }
     lines += SpecResult.totals(of: report.cases.map(\.specs)).coverageLines
     lines += Self.labelledRow("signatures", report.signaturesText)
     if !report.canaries.isEmpty {

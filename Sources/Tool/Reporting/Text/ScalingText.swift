@@ -55,8 +55,8 @@ extension ScalingCurve {
 }
 
 extension RunReport {
-  /// The curves that contradict their expected exponent, or that leave it undecided.
-  var failedCurves: [ScalingCurve] { scaling.filter { [.unmet, .undecided].contains($0.status) } }
+  /// The curves that contradict their expected exponent, or that leave it open.
+  var failedCurves: [ScalingCurve] { scaling.filter { $0.status != .met } }
 
   /// The table of all fits.
   var scalingTable: TextTable {

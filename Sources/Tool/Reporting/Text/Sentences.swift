@@ -23,6 +23,17 @@ extension PropertySummary {
     !isExpected || [.violated, .presumablyViolated, .inconclusive].contains(verdict)
   }
 
+  /// One summary for each signature, as if that were the only failure.
+  var bySignature: [PropertySummary] {
+    guard failures.count > 1 else { return [self] }
+    return failures.map { failure in
+      var own = self
+      (own.result.violation, own.violations) = (failure.violation, failure.count)
+      (own.firstSeed, own.replay, own.failures) = (failure.firstSeed, failure.replay, [failure])
+      return own
+    }
+  }
+
   /// Describes the verdict, such as `Agreement is violated, as expected: replicas 1 and 3 …`.
   func verdictSentence(runs: UInt64) -> String {
     var text =
@@ -42,8 +53,34 @@ extension PropertySummary {
     } else if expectation.isExplicit {
       text += ", but the scenario expects '\(TextReport.describe(expectation))'"
     }
+    if verdict == .vacuous, !isExpected, !expectation.isExplicit {
+      return "\(text). " + Requirement.hint(forVacuous: name, under: "expect")
+    }
     let why = result.violation.map { $0.headline ?? $0.sentence } ?? result.obligation
     return text + (why.map { ": \($0)" } ?? "") + "."
+  }
+}
+
+extension Requirement {
+  var sentence: String { "Not checked: \(reason)." }
+
+  static func hint(forVacuous name: String, under field: String) -> String {
+    "If that is intended, add '\(name): vacuous' under '\(field)'."
+  }
+}
+
+extension MetricCheckResult {
+  /// ` in seed 7` if that seed misses the expectation; otherwise empty.
+  var seedText: String { seed.map { " in seed \($0)" } ?? "" }
+}
+
+extension Measurements {
+  /// Says which nodes a faulty store has taken out of the properties; nil if there are none.
+  package var ignoredFactsText: String? {
+    ignoredNodes.isEmpty
+      ? nil
+      : "the facts of \(ignoredNodes.joined(separator: ", ")) are not checked: a store that loses data "
+        + "makes a node Byzantine"
   }
 }
 
@@ -66,7 +103,8 @@ extension CaseReport {
       let kind = violation == nil ? 2 : violation?.headline == nil ? 1 : 0
       // A step that a module does not allow comes before the damage that it does.
       let isMismatch = violation != nil && property.name.hasPrefix(SpecResult.propertyPrefix)
-      return (property.isExpected ? 1 : 0, isMismatch ? -1 : kind, violation?.step ?? 0)
+      let rank = !isMismatch ? kind : leadsWithMismatch || !property.isExpected ? -1 : 2
+      return (property.isExpected ? 1 : 0, rank, violation?.step ?? 0)
     }
     return properties.filter(\.isNotable).sorted { sortKey($0) < sortKey($1) }
   }
@@ -85,14 +123,19 @@ extension CaseReport {
         ("The first seed has other verdicts with real signatures: use --crypto memo.", replay))
     }
     func verdictSentences(_ isExpected: Bool) -> [(String, String)] {
-      notable.filter { $0.isExpected == isExpected }.map {
+      notable.filter { $0.isExpected == isExpected }.flatMap(\.bySignature).map {
         ($0.verdictSentence(runs: runs), $0.replay ?? replay)
       }
     }
-    if let limit { sentences.append(("The run was cut short by 'limits.\(limit)'.", replay)) }
+    if let loop = measured.standstill {
+      let cause = "Look for a timer of 0, or for endless messages over links without delay."
+      sentences.append(("The run was cut short: \(loop). \(cause)", replay))
+    } else if let limit {
+      sentences.append(("The run was cut short by 'limits.\(limit)'.", replay))
+    }
     let missed = figures.filter { !$0.isMet && limit == nil }.map {
       (
-        "\($0.name) is \(TextReport.formatMetricValue($0)), but the scenario expects \(TextReport.formatExpectedRange($0))."
+        "\($0.name) is \(TextReport.formatMetricValue($0))\($0.seedText), but the scenario expects \(TextReport.formatExpectedRange($0))."
           + ($0.hasFewSamples
             ? ($0.isUndecided
               ? " Send more requests, or run more seeds." : " No sample meets that.")
@@ -103,7 +146,8 @@ extension CaseReport {
       )
     }
     let marks = limit == nil ? unconfirmedMarkTexts.map { ($0 + ".", replay) } : []
-    return sentences + verdictSentences(false) + missed + marks + verdictSentences(true)
+    return sentences + verdictSentences(false) + missed + marks + gaps.map { ($0.sentence, replay) }
+      + verdictSentences(true)
   }
 
   /// The number of properties by verdict, such as `18 hold, 3 were not exercised`.
@@ -272,68 +316,5 @@ extension CaseReport {
       texts.append("\(name): " + parts.joined(separator: isLong ? " to " : ", "))
     }
     return texts
-  }
-}
-
-extension RunReport {
-  /// The first sentence of a report without violations. It says so if the runs showed nothing.
-  var noViolationText: String {
-    let verdicts = cases.flatMap { $0.properties.map(\.verdict) }
-    return !verdicts.isEmpty && verdicts.allSatisfy { $0 == .vacuous }
-      ? "No property was exercised, so this shows nothing about them." : "No property is violated."
-  }
-
-  /// The overall result in a few words, such as `all expectations are met`.
-  public var conclusion: String {
-    if mismatches > 0 { return "NOT DETERMINISTIC: a second process gave other runs" }
-    return switch outcome {
-    case .met where !isScalingChecked: "scaling is not checked; all other expectations are met"
-    case .met where cases.flatMap(\.specs).contains(where: \.isRefused):
-      "all expectations are met, but a module is NOT checked"
-    case .met: "all expectations are met"
-    case .unmet: "NOT as expected"
-    case .inconclusive where !missing.isEmpty:
-      "UNDECIDED, because results are missing: "
-        + Text.truncated(missing.joined(separator: ", "), to: 60)
-    case .inconclusive where !isComplete: "UNDECIDED, because the run did not finish"
-    case .inconclusive
-    where cases.contains(where: {
-      $0.limit == nil && $0.figureChecks.contains(where: \.isUndecided)
-    }):
-      cases.flatMap(\.figures).contains { $0.isUndecided && $0.hasFewSamples }
-        ? "UNDECIDED, because of too few samples" : "UNDECIDED, because requests are unfinished"
-    case .inconclusive where cases.allSatisfy(\.isMet): "UNDECIDED, because a case ended too early"
-    case .inconclusive: "UNDECIDED, because a limit came first"
-    }
-  }
-
-  /// One sentence and replay command per failure or violation. With several cases, only each case's
-  /// first is listed, and failed cases come first.
-  var headlines: [(sentence: String, replay: String)] {
-    let uncaught = canaries.filter { !$0.isCaught }.map {
-      (
-        "The canary \($0.overrides) should fail and does not, so clean seeds prove nothing.",
-        $0.replay
-      )
-    }
-    let general =
-      uncaught + failedCurves.map { ("Over the sweep, \($0.sentence).", $0.replay) }
-    if cases.count == 1 { return general + cases[0].headlines }
-    return general
-      + (cases.filter { !$0.isMet } + cases.filter(\.isMet)).compactMap { item in
-        item.headlines.first.map { ("In case \(item.name), \($0.sentence)", $0.replay) }
-      }
-  }
-
-  var earlyEndReason: String {
-    childFailure == nil ? "enough seeds had failed" : "the child failed"
-  }
-
-  /// A description of the signature mode: real or ideal.
-  var signaturesText: String {
-    guard crypto == "ideal" else { return "real (Ed25519)" }
-    let isChecked = cases.allSatisfy { $0.agreesWithRealSignatures == true }
-    return isChecked
-      ? "ideal, for speed; seed \(seeds.first) gives the same verdicts with real ones" : "ideal"
   }
 }

@@ -15,6 +15,9 @@ extension SpecResult {
       parts[0] += " in \(NumberFormat.withCommas(states)) states, searched without reduction"
     }
     parts.append(
+      invariants.isEmpty
+        ? "NO invariant is checked" : "invariants: " + invariants.joined(separator: ", "))
+    parts.append(
       uncoveredActions.isEmpty
         ? "every action is covered" : "never matched: " + uncoveredActions.joined(separator: ", "))
     if !refusals.isEmpty { parts.append("some runs are NOT checked: \(refused)") }

@@ -204,6 +204,7 @@ extension TextReport {
     case .eventLimit: "at the limit on events"
     case .timeLimit: "at the limit on virtual time"
     case .memoryLimit: "at the limit on memory"
+    case .nodeFailure: "when a node aborted or hung"
     }
   }
 

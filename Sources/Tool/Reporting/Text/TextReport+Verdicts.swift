@@ -6,21 +6,24 @@ extension TextReport {
   mutating func appendVerdictSection(_ item: CaseReport) {
     if item.properties.isEmpty { return }
     appendLines()
+    if let text = item.measured.ignoredFactsText { appendLines(Text.wrapped("Note: \(text).")) }
     for property in item.properties {
       appendLines("verdict: \(Text.printable(property.name)) \(property.verdict.rawValue)")
       appendLines(Text.wrapped(Self.describeExpectation(property), indent: 4, hanging: 6))
-      appendLines(
-        explainVerdict(property, runs: item.runs).flatMap {
-          Text.wrapped($0, indent: 4, hanging: 6)
-        })
-      appendLines((property.result.violation?.drawing ?? []).map { Text.spaces(6) + $0 })
-      if !property.isExpected || property.verdict == .violated, let replay = property.replay,
-        replay != item.replay
-      {
-        // The command is not wrapped, so that it can be copied.
-        appendLines("    " + Text.printable(replay))
-      }
+      for failure in property.bySignature { appendEvidence(for: failure, in: item) }
       if let past = property.past { appendLines(past) }
+    }
+  }
+
+  private mutating func appendEvidence(for property: PropertySummary, in item: CaseReport) {
+    appendLines(
+      explainVerdict(property, in: item).flatMap { Text.wrapped($0, indent: 4, hanging: 6) })
+    appendLines((property.result.violation?.drawing ?? []).map { Text.spaces(6) + $0 })
+    if !property.isExpected || property.verdict == .violated, let replay = property.replay,
+      replay != item.replay
+    {
+      // The command is not wrapped, so that it can be copied.
+      appendLines("    " + Text.printable(replay))
     }
   }
 
@@ -53,7 +56,8 @@ extension TextReport {
     return "\(verdicts) at step \(formatExpectedRange(steps, unit: "count"))"
   }
 
-  private func explainVerdict(_ property: PropertySummary, runs: UInt64) -> [String] {
+  private func explainVerdict(_ property: PropertySummary, in item: CaseReport) -> [String] {
+    let runs = item.runs
     let seed = property.firstSeed.map { "seed \($0)" } ?? "no seed"
     let isOne = runs <= 1
     switch property.verdict {
@@ -63,7 +67,7 @@ extension TextReport {
     case .inconclusive, .notFound:
       let open = property.result.obligation.map { ": \($0)" } ?? ""
       return runs == 0
-        ? ["not checked"] : ["a limit came first" + (isOne ? "" : " in \(seed)") + open]
+        ? ["not checked"] : [item.cause + (isOne ? "" : " in \(seed)") + open]
     case .presumablyViolated:
       return [
         "open at the end" + (isOne ? "" : " of \(seed)") + ": "

@@ -89,7 +89,9 @@ public struct TextReport: Sendable {
         "NOT DETERMINISTIC: the second run of some seeds differs from the first; trust no figure.")
     }
     appendCanaryResults()
-    let unmet = report.cases.flatMap(unmetExpectations) + report.failedCurves.map(\.sentence)
+    let unmet =
+      report.cases.flatMap(unmetExpectations) + report.failedCurves.map(\.sentence)
+      + report.gaps.map(\.reason)
     if report.isMet {
       appendLines(Text.wrapped("All expectations are met: \(expectations)."))
     } else {
@@ -101,9 +103,6 @@ public struct TextReport: Sendable {
       if unmet.count > Self.maxListLength {
         appendLines("  … and \(NumberFormat.withCommas(unmet.count - Self.maxListLength)) more")
       }
-    }
-    for curve in report.scaling.filter({ $0.status == .notChecked }).prefix(Self.maxListLength) {
-      appendLines(Text.wrapped("Note: \(curve.sentence).", hanging: 2))
     }
     if report.hasFailedFast {
       appendLines(
@@ -151,12 +150,13 @@ public struct TextReport: Sendable {
       "\(prefix)\($0.name) \($0.verdict.rawValue), expected \(Self.describe($0.expectation))"
     }
     let figures = item.figures.filter { !$0.isMet }.map {
-      "\(prefix)\($0.name) \(Self.formatMetricValue($0)), expected \(Self.formatExpectedRange($0))"
+      "\(prefix)\($0.name) \(Self.formatMetricValue($0))\($0.seedText), expected \(Self.formatExpectedRange($0))"
     }
     let real =
       item.agreesWithRealSignatures == false ? [prefix + "other verdicts with real signatures"] : []
     return item.traps.map { "\(prefix)\($0)" } + real + properties + figures
-      + item.unconfirmedMarkTexts.map { prefix + $0 }
+      + (item.unconfirmedMarkTexts + item.gaps.map(\.reason)).map { prefix + $0 }
+      + (item.measured.standstill.map { [prefix + $0] } ?? [])
   }
 
   /// The closing paragraph on the limits of the results.

@@ -16,6 +16,10 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
   private var skippedFigures: [String] = []
   /// The properties of the modules whose mappings cover the scenario.
   private var specProperties: [String] = []
+  /// Those that `--spec` or `properties:` asks for. The others only have an expectation.
+  private var leadingSpecs: [String] = []
+  /// The properties that `--property` names.
+  private let chosenProperties: [String]
   /// The modules that are not checked, each with the reason.
   private var skippedSpecs: [SpecResult] = []
 
@@ -37,7 +41,7 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     let ignored = scenarioCase.diagnoseFieldsIgnored(by: check, overrides: overrides)
     if ignored.hasErrors { throw .diagnostics(ignored) }
     (self.input, self.check, self.arguments) = (input, check, arguments)
-    warnings = input.warnings + ignored
+    (warnings, chosenProperties) = (input.warnings + ignored, options.properties)
     settings = overrides.map(\.argument) + (options.variant.map { ["variant \($0)"] } ?? [])
     reductions = options.reductions?.strongest ?? check.reduction.map { [$0] } ?? []
     try validateReductions()
@@ -51,10 +55,13 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     let entry =
       options.checksSpecs ? input.system(of: scenario).checkingSpecs() : input.system(of: scenario)
     var specs: [SpecResult] = []
-    if entry.checksSpecs || !entry.checkedSpecs(for: scenario).isEmpty {
+    leadingSpecs = entry.checkedSpecs(for: scenario, expectations: []).map(\.property)
+    let isSaved = options.checkpoint != nil || options.spillFolder != nil
+    let expectations = options.ignoresExpectations || isSaved ? [] : check.expectations
+    if entry.checksSpecs || !entry.checkedSpecs(for: scenario, expectations: expectations).isEmpty {
       specs = try input.prepareSpecs(
-        of: entry, scenario, input.cases[0].name, command: "check", adversary: check.byzantine.nodes
-      )
+        of: entry, scenario, input.cases[0].name, command: "check", expectations: expectations,
+        adversary: check.byzantine.nodes)
     }
     specProperties = specs.filter(\.refusals.isEmpty).map(\.property)
     skippedSpecs = specs.filter { !$0.refusals.isEmpty }
@@ -66,11 +73,7 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
           "'check.expect' names '\(refused.property)', but \(refused.refusals[0])",
           hint: "remove it from 'check.expect'"))
     }
-    for spec in system.specs
-    where !specProperties.contains(spec.property) && expected.contains(spec.property) {
-      skippedSpecs.append(SpecResult(spec.name, refusal: SpecResult.notRequested))
-    }
-    if !specs.isEmpty, options.checkpoint != nil || options.spillFolder != nil {
+    if !specs.isEmpty, isSaved {
       throw .checkCommandError(
         arguments, CheckDiagnostic.unsupportedField,
         "a search that checks steps cannot be saved or spilled",
@@ -93,7 +96,6 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
         let onlyChecksSteps = !properties.isEmpty && properties.allSatisfy(specProperties.contains)
         guard lacksDepth || onlyChecksSteps || reductions.first != check.reduction else { continue }
         skippedFigures.append(name)
-        warnings += .noEffect([input.reference], "'check.expect.\(name)' is skipped in this search")
       } else if system.schema.specProperties.contains(name) {
         continue
       } else if !scenario.properties.contains(name) {
@@ -138,7 +140,8 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
           hint: "add '--property \(specProperties[0])', or leave out '--spec'"))
     }
     // The modules come first, so that reports show the wrong step and not the later damage.
-    return specProperties + knownProperties.filter { !specProperties.contains($0) }
+    let leading = specProperties.filter(leadingSpecs.contains)
+    return leading + knownProperties.filter { !leading.contains($0) }
   }
 
   package func configure(_ request: inout ModelCheckRequest) {
@@ -173,28 +176,45 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     record.settings = settings
     record.addLimits(scenario.unexploredFaults(in: check, reached: record.withheld))
     record.specs += skippedSpecs
+    record.gaps += scenario.lackOfCorrectServers(adversary: check.byzantine.nodes)
+    let named = chosenProperties + scenario.namedProperties
+    for index in record.properties.indices {
+      record.properties[index].isNamed = named.contains(record.properties[index].name)
+    }
   }
 
   /// Adds `check.expect` to the record. Trace lengths are compared only if they are the shortest.
   package func addExpectations(to record: inout ModelCheckResult) {
+    func skip(_ name: String) {
+      let reason = "'check.expect.\(name)' needs another search; '--no-expect' leaves it out"
+      record.gaps.append(Requirement(name, uncheckedBecause: reason))
+    }
     for expectation in check.expectations {
       switch expectation.content {
       case .verdict(let verdicts, let steps):
         guard
           let index = record.properties.firstIndex(where: { $0.name == expectation.subject })
-        else { continue }
+        else {
+          if chosenProperties.isEmpty { skip(expectation.subject) }
+          continue
+        }
         if record.specs.contains(where: { $0.hasError && $0.property == expectation.subject }) {
           record.properties[index].premise = "an error in the module meets no expectation"
           continue
         }
         let verdict = record.properties[index].verdict
         record.properties[index].expected = verdicts.contains(verdict) ? verdict : verdicts.first
-        if let steps, let example = record.properties[index].example, record.hasShortestTraces {
-          record.recordMetricCheck(
-            "\(expectation.subject).steps", steps, of: example.steps.count)
+        guard let steps, let example = record.properties[index].example else { continue }
+        if record.hasShortestTraces {
+          record.recordMetricCheck("\(expectation.subject).steps", steps, of: example.steps.count)
+        } else {
+          skip("\(expectation.subject).steps")
         }
       case .figure(_, let bound):
-        if skippedFigures.contains(expectation.subject) { continue }
+        if skippedFigures.contains(expectation.subject) {
+          if chosenProperties.isEmpty { skip(expectation.subject) }
+          continue
+        }
         let counts = record.counts
         let value =
           switch expectation.subject {

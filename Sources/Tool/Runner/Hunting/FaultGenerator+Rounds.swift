@@ -84,8 +84,8 @@ extension FaultGenerator {
   /// Returns the fields that limit each of a round's partitions to one type of message.
   private mutating func drawFilters() -> [String] {
     let (isBySlot, known) = (profile.lastSlot > 2 && chance(50), profile.messageTypes)
-    let types = known.count > 4 ? (0..<4).map { _ in messageType() } : known
-    return (types + [messageType()]).map { type in
+    let types = known.count > 4 ? (0..<4).compactMap { _ in messageType() } : known
+    return (types + [messageType()].compactMap(\.self)).map { type in
       guard isBySlot else { return "messages: \(type), " }
       let first = 1 + random.randomBelow(profile.lastSlot)
       return "messages: \(type), slot: \(first)..\(first + random.randomBelow(profile.lastSlot)), "

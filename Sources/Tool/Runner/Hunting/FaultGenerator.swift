@@ -81,7 +81,7 @@ struct FaultGenerator {
   }
 
   private mutating func addMutations() {
-    let type = chance(30) ? "any" : messageType()
+    let type = chance(30) ? "any" : messageType() ?? "any"
     let share = pick(type == "any" ? [5, 15, 40] : [30, 100, 100])
     let behaviour = "{kind: mutate, type: \(type), chance: \(share) %}"
     document.appendItem("{nodes: \(list(byzantine)), behaviours: [\(behaviour)]}", to: "byzantine")
@@ -141,14 +141,13 @@ struct FaultGenerator {
 
   private mutating func addTriggers() {
     let seen = profile.events.filter { $0.count > 0 }
-    for _ in 0...below(2) {
+    for _ in 0...below(2) where !profile.events.isEmpty {
       // Half of the triggers follow a message, to test that a node remembers what it has sent.
       // Some wait for an event that the profile lacks, because other faults may cause it.
-      let sent = "message: " + messageType()
+      let sent = messageType().map { "message: " + $0 }
       let event =
-        chance(50)
-        ? profile.events.first { $0.yaml == sent } ?? (sent, 0)
-        : pick(seen.isEmpty || chance(20) ? profile.events : seen)
+        (chance(50) ? profile.events.first { $0.yaml == sent } : nil)
+        ?? pick(seen.isEmpty || chance(20) ? profile.events : seen)
       let fault =
         mayCrash && chance(isCrashModel ? 33 : 70) ? "crash" : pick(["pause", "isolate"])
       var fields = "\(event.yaml), fault: \(fault), "
@@ -194,9 +193,10 @@ struct FaultGenerator {
 
   mutating func pick<Value>(_ values: [Value]) -> Value { values[below(values.count)] }
 
-  /// Mostly a type that the profile has seen, and sometimes any type.
-  mutating func messageType() -> String {
-    pick(profile.messageTypes.isEmpty || chance(25) ? schema.messages : profile.messageTypes)
+  /// Mostly a type that the profile has seen, and sometimes any type; nil if there is none.
+  mutating func messageType() -> String? {
+    if schema.messages.isEmpty { return nil }
+    return pick(profile.messageTypes.isEmpty || chance(25) ? schema.messages : profile.messageTypes)
   }
 
   /// One server or several; never none.

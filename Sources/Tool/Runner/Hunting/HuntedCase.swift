@@ -26,8 +26,14 @@ struct HuntedCase: Sendable {
   private(set) var skipped: [Named<String>] = []
   /// The profiling run, if a node trapped in it. The hunt then makes no other run.
   private(set) var trappedRun: Run?
+  /// The first walk, if the child has exited or hung in it.
+  private(set) var earlyFailure: Run?
+  /// The properties that no strategy in use can refute.
+  private(set) var unreachable: [String] = []
   let scenarioCase: ScenarioCase
   let schema: SystemSchema
+  /// The names of the faults that the scenario lists, before the hunt adds its own.
+  let listedFaults: [String]
   private let input: LoadedScenario
   private let systems: Registry<SystemEntry>
   private let profile: RunProfile
@@ -46,9 +52,10 @@ struct HuntedCase: Sendable {
     let request = RunProfile.request(seed: scenario.seeds.first)
     let first = try input.runUnlessItTraps(scenarioCase, request)
     profile = RunProfile(first, scenario, schema)
+    listedFaults = scenario.requiresCoverage ? first?.record.listedFaults.map(\.name) ?? [] : []
     if first == nil {
       let text = plainDocument(seed: request.seed).map {
-        yaml(of: $0, seed: request.seed, crypto: request.crypto, expecting: nil)
+        yaml(of: $0, seed: request.seed, crypto: request.crypto)
       }
       (strategies, trappedRun) = ([.seeds], Run(strategy: .seeds, violations: [trap(text)]))
       return
@@ -70,7 +77,25 @@ struct HuntedCase: Sendable {
     }
     let target = try ScenarioCheckTarget(loaded, overrides: overrides, options)
     // A search that cannot start must be an error, and not a batch without a violation.
-    _ = try Self.makeWalks(target, seed: 1, count: 1).search(onStates: { _ in })
+    do {
+      let first = try Self.makeWalks(target, seed: 1, count: 1).search(onStates: { _ in })
+      if strategies == [.walks] {
+        let system = input.system(of: scenario).variant(for: scenario)
+        unreachable = scenario.properties.filter {
+          first.document.record.unexplored.contains($0) || system.isLiveness(scenario, $0)
+        }
+      }
+    } catch {
+      guard case .childFailed(let child) = error, child.isAbort || child.kind == .undescribed
+      else { throw error }
+      if child.isAbort {
+        earlyFailure = walkAborted(child)
+      } else {
+        skipped.append(Named(HuntStrategy.walks.rawValue, child.summary))
+        strategies.removeAll { $0 == .walks }
+        return
+      }
+    }
     walks = target
   }
 
@@ -111,13 +136,14 @@ struct HuntedCase: Sendable {
       return Run(
         strategy: strategy, refusal: parsed.error ?? "the drawn values do not fit together")
     }
-    let request = RunRequest(seed: seed, crypto: input.cryptoMode(of: scenario))
+    var request = RunRequest(seed: seed, crypto: input.cryptoMode(of: scenario))
+    request.cutsKnownHangsShort = true
     guard
       let result = Traps.runUnlessKnownToTrap(
         label,
         { Result { () throws(RunError) in try input.system(of: scenario).run(scenario, request) } })
     else {
-      run.violations = [trap(yaml(of: document, seed: seed, expecting: nil))]
+      run.violations = [trap(yaml(of: document, seed: seed))]
       return run
     }
     if case .failure(.child(let failure)) = result {
@@ -127,7 +153,7 @@ struct HuntedCase: Sendable {
           property: HuntReport.trapProperty,
           verdict: failure.child?.kind == .timedOut ? .inconclusive : .violated,
           explanation: "\(failure)",
-          scenario: yaml(of: document, seed: seed, expecting: nil))
+          scenario: yaml(of: document, seed: seed))
       ]
     }
     run.record = try? result.get().record
@@ -141,12 +167,12 @@ struct HuntedCase: Sendable {
         result.verdict == .violated
           || result.verdict == .presumablyViolated && isProgressDue && !allowsPending(property.name)
       else { continue }
-      run.violations.append(
-        HuntReport.Violation(
-          property: property.name, verdict: result.verdict,
-          explanation: result.violation?.brief ?? result.obligation
-            ?? "",
-          scenario: yaml(of: document, seed: seed, expecting: (property.name, result.verdict))))
+      var violation = HuntReport.Violation(
+        property: property.name, verdict: result.verdict,
+        explanation: result.violation?.brief ?? result.obligation ?? "",
+        scenario: yaml(of: document, seed: seed, checking: property.name))
+      violation.signature = result.violation?.signature
+      run.violations.append(violation)
     }
     return run
   }
@@ -184,21 +210,21 @@ struct HuntedCase: Sendable {
     }
   }
 
-  /// The text of a scenario file that repeats a run.
+  /// The text of a scenario file that repeats a run. It expects no violation, so it tests a fix.
   private func yaml(
     of document: ScenarioDocument, seed: UInt64, crypto: CryptoMode? = nil,
-    expecting failure: (String, Verdict)?
+    checking property: String? = nil
   ) -> String {
     var document = document
     let scenario = scenarioCase.scenario
     document.prepareForSaving(
       name: [scenario.name, input.hasSingleCase ? nil : scenarioCase.name], seed: seed)
     document.setField("crypto", (crypto ?? input.cryptoMode(of: scenario)).rawValue)
-    if let (property, verdict) = failure {
-      document.setField("properties", "[\(property)]")
-      document.setField("expect", "{\(property): \(verdict.rawValue)}")
-    }
-    return "# A run that 'nocturne hunt' found, before shrinking.\n\n" + document.yaml
+    if let property { document.setField("properties", "[\(property)]") }
+    document.setField("requireCoverage", "false")
+    return
+      "# A run that 'nocturne hunt' found, before shrinking. It fails until the bug is fixed.\n\n"
+      + document.yaml
   }
 
   private func trap(_ scenario: String?) -> HuntReport.Violation {
@@ -206,6 +232,12 @@ struct HuntedCase: Sendable {
       property: HuntReport.trapProperty, verdict: .violated,
       explanation: "a node trapped" + (scenario == nil ? " in 'check --search random'" : ""),
       scenario: scenario)
+  }
+
+  private func walkAborted(_ child: ChildFailure) -> Run {
+    var violation = trap(nil)
+    violation.explanation = child.summary + ", in 'check --search random'"
+    return Run(strategy: .walks, violations: [violation])
   }
 
   private static func makeWalks(_ target: ScenarioCheckTarget, seed: UInt64, count: Int)
@@ -228,7 +260,12 @@ struct HuntedCase: Sendable {
       found = try job.search(onStates: { _ in })
     } catch {
       var run = Run(strategy: .walks, refusal: "the model checker has failed")
-      if case .childFailed(let child) = error {
+      guard case .childFailed(let child) = error else { return run }
+      if child.isAbort {
+        run = walkAborted(child)
+      } else if child.kind == .undescribed {
+        run.refusal = child.summary
+      } else {
         run.childFailure = RuntimeFailure(seed: seed, event: nil, child: child)
       }
       return run

@@ -26,7 +26,7 @@ public struct HuntOptions: Sendable {
 extension ScenarioRunner {
   /// Searches for violations with all strategies, as `nocturne hunt` does. It writes no file.
   ///
-  /// - Returns: One unshrunk run for each violated property, and the work that was done.
+  /// - Returns: One unshrunk run for each property and signature, and the work that was done.
   /// - Throws: ``RunFailure`` if the scenario is invalid.
   /// - Precondition: `options` has a strategy, at least one job, and a shard from 1 to its count.
   public func hunt(
@@ -45,9 +45,9 @@ extension ScenarioRunner {
     // After a trap, the program starts again. It must then get as far as before, however slowly.
     let limit = Traps.knownLabels.isEmpty ? options.maxMilliseconds : nil
     let elapsed: @Sendable () -> UInt64 = { (ProcessClock.elapsedMicroseconds - start) / 1_000 }
-    let system = input.system(of: input.cases[0].scenario)
+    let host = input.host
     let isOver: @Sendable () -> Bool = {
-      Interrupt.isRequested || elapsed() >= limit ?? .max || system.childFailure() != nil
+      Interrupt.isRequested || elapsed() >= limit ?? .max || host?.failure != nil
     }
     while !isOver(), hunt.runNextBatch(shouldStop: isOver) {
       if let runs = options.runs {
@@ -57,6 +57,7 @@ extension ScenarioRunner {
       }
     }
     var report = hunt.report
+    report.gaps = hunt.gaps + input.endChildren()
     if options.runs == nil { report.cpuUs = ProcessClock.cpuMicroseconds - cpu }
     report.isInterrupted = Interrupt.isRequested
     return report
@@ -73,6 +74,9 @@ private struct Hunt {
   private let label: String
   private var next: UInt64
   private var last: UInt64
+  /// By case: the simulated runs, and the faults that the scenario lists.
+  private var listed: [String: (runs: UInt64, faults: [ListedFault])] = [:]
+  private var standstill: String?
 
   init(_ input: LoadedScenario, _ systems: Registry<SystemEntry>, _ options: HuntOptions)
     throws(RunFailure)
@@ -110,10 +114,35 @@ private struct Hunt {
     report = HuntReport(scenario: input.cases[0].scenario.name)
     for hunted in all { listTargets(of: hunted) }
     for hunted in cases {
+      if let run = hunted.earlyFailure { countResult(of: run, hunted.scenarioCase.name) }
       guard let run = hunted.trappedRun else { continue }
       countResult(of: run, hunted.scenarioCase.name)
       last = 0
     }
+  }
+
+  /// The things that the scenario asks for, and that no run has checked.
+  var gaps: [Requirement] {
+    let vacuous = listed.isEmpty ? [] : report.coverage.unreached(.property)
+    let all = cases.flatMap { hunted -> [Requirement] in
+      let scenario = hunted.scenarioCase.scenario
+      let (runs, faults) = listed[hunted.scenarioCase.name] ?? (0, [])
+      func isExcused(_ subject: String) -> Bool {
+        scenario.expectations.contains {
+          if case .verdict(let verdicts, _) = $0.content, !verdicts.contains(.vacuous) {
+            return false
+          }
+          return ($0.subject + ".").hasPrefix(subject + ".")
+        }
+      }
+      let unused = scenario.namedProperties.filter { vacuous.contains($0) && !isExcused($0) }
+      return scenario.lackOfCorrectServers()
+        + hunted.unreachable.map { Requirement($0, uncheckedBecause: "walks cannot check \($0)") }
+        + unused.map { Requirement($0, uncheckedBecause: "\($0) was not exercised") }
+        + faults.compactMap { $0.gap(after: runs) }.filter { !isExcused($0.subject) }
+    }
+    let loop = standstill.map { [Requirement("the run", uncheckedBecause: $0)] } ?? []
+    return (loop + all).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
   }
 
   /// Lists the strategies, and everything that the runs should reach.
@@ -180,6 +209,13 @@ private struct Hunt {
     }
     report.coverage.add(.progress, run.pending, areReached: false)
     guard let record = run.record else { return }
+    var known = listed[hunted.scenarioCase.name] ?? (0, [])
+    ListedFault.merge(
+      record.listedFaults.filter { hunted.listedFaults.contains($0.name) }, into: &known.faults)
+    listed[hunted.scenarioCase.name] = (known.runs + 1, known.faults)
+    standstill = standstill ?? record.standstill
+    report.ignoredFacts = report.ignoredFacts ?? record.measured.ignoredFactsText
+    report.coverage.isMeasured = true
     let decided = record.properties.filter {
       ![.vacuous, .inconclusive].contains($0.result.verdict)
     }
@@ -198,17 +234,17 @@ private struct Hunt {
     report.strategies[row].runs += 1
     if run.refusal != nil { report.strategies[row].refused += 1 }
     report.firstRefusal = report.firstRefusal ?? run.refusal
-    if run.record?.ending.reachedLimit == true { report.strategies[row].reachedLimit += 1 }
+    if run.record?.ending.limit != nil { report.strategies[row].reachedLimit += 1 }
     if !run.violations.isEmpty { report.strategies[row].failed += 1 }
     for var violation in run.violations {
-      if let known = report.violations.firstIndex(where: { $0.property == violation.property }) {
+      if let known = report.violations.firstIndex(where: { $0.title == violation.title }) {
         report.violations[known].runs += 1
         continue
       }
       (violation.firstRun, violation.strategy) = (next, run.strategy.rawValue)
       violation.caseName = caseName
       report.violations.append(violation)
-      // The user is waiting, so a timed hunt ends early. After each newly violated property it
+      // The user is waiting, so a timed hunt ends early. After each new failure it
       // makes as many runs again, and at least 256.
       if options.runs == nil, !hasTrapped { last = next + max(next, 256 * options.shard.count) }
     }

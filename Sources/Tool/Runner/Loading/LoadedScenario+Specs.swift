@@ -19,7 +19,9 @@ extension LoadedScenario {
   func validateSpecs(command: String) throws(RunFailure) {
     for scenarioCase in cases {
       let system = system(of: scenarioCase.scenario)
-      if !system.checksSpecs, system.checkedSpecs(for: scenarioCase.scenario).isEmpty { continue }
+      // A module that has only an expectation may refuse the case. It is then unchecked.
+      let listed = system.checkedSpecs(for: scenarioCase.scenario, expectations: [])
+      if !system.checksSpecs, listed.isEmpty { continue }
       var refusal: RunFailure?
       for seed in seeds.first..<seeds.first + UInt64(min(seeds.count, Self.maxRefusedSeeds)) {
         // The run reports an invalid draw.
@@ -42,10 +44,13 @@ extension LoadedScenario {
   /// - Throws: If no mapping covers the case, a listed one does not, or a module has an error.
   func prepareSpecs(
     of system: SystemEntry, _ scenario: Scenario, _ caseName: String, command: String,
-    adversary: NodeSet = NodeSet()
+    expectations: [ScenarioExpectation]? = nil, adversary: NodeSet = NodeSet()
   ) throws(RunFailure) -> [SpecResult] {
     let specs: [(name: String, refusal: String?)]
-    do { specs = try system.prepareSpecs(for: scenario, adversary: adversary) } catch {
+    let bindings = system.checkedSpecs(for: scenario, expectations: expectations)
+    do {
+      specs = try system.prepare(bindings, for: scenario, adversary: adversary)
+    } catch {
       throw .diagnostics(error.diagnostics)
     }
     let refusesListed = specs.contains {

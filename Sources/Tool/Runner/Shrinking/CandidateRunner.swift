@@ -14,6 +14,10 @@ struct CandidateRunner {
   let property: String
   /// The verdict that a candidate must have: `violated` or `presumablyViolated`.
   var verdict = Verdict.violated
+  /// The signature of the original run's first panic, if it has one. Any other is another bug.
+  var panic: String?
+  /// The promises that the schedule of a candidate must keep.
+  var links: ReliableLinks?
   /// The maximum number of candidates.
   let budget: Int
   /// Called once per candidate, to report progress.
@@ -39,7 +43,7 @@ struct CandidateRunner {
     maxEvents = 2 * original.outcome.record.events + 500
   }
 
-  /// Runs the unmodified case. Returns nil unless it violates the property.
+  /// Runs the unmodified case, and notes its panic. Returns nil unless it violates the property.
   mutating func reproduceFailure(_ scenario: ScenarioCase) -> FailingRun? {
     let drawn = try? scenario.samplingRandomFields(seed: seed, listsSettings: true)
     guard var document = drawn?.document else { return nil }
@@ -94,16 +98,33 @@ struct CandidateRunner {
       request.maxEvents = .max
       outcome = simulate(scenario, request)
     }
-    guard let outcome,
+    if count == 1 { panic = outcome?.panic }
+    guard let outcome, outcome.panic == nil || outcome.panic == panic,
       let result = outcome.record.properties.first?.result, result.verdict == verdict,
       let violation = result.violation ?? Self.pendingLivenessViolation(result, outcome.record),
       violation.step < Self.maxViolationStep
     else { return nil }
+    if steps != nil, !heals, let links, links.hasDeadlines, links.mayLoseAny,
+      !failsOnTime(scenario, request)
+    {
+      return nil
+    }
     var run = FailingRun(
       document: document, scenario: scenario, seed: seed, steps: steps, outcome: outcome,
       verdict: verdict, violation: violation)
     if steps != nil { run.steps = run.entries.map(\.step) }
     return run
+  }
+
+  /// Whether a schedule also fails if the timers that it leaves out fire on time.
+  /// If not, it needs a slow node: say, one that misses the end of its lease. That is another bug.
+  private func failsOnTime(_ scenario: ScenarioCase, _ request: RunRequest) -> Bool {
+    var request = request
+    request.schedule?.firesOverdueTimers = true
+    (request.captured, request.isJournalled) = (0..<0, false)
+    guard let outcome = simulate(scenario, request) else { return false }
+    return outcome.record.properties.first?.result.verdict == verdict
+      && (outcome.panic == nil || outcome.panic == panic)
   }
 
   /// Returns a violation for a liveness property that is still pending at the end of the run.
@@ -156,10 +177,11 @@ struct CandidateRunner {
   {
     var request = RunRequest(
       seed: seed, crypto: crypto ?? scenario.scenario.crypto, captured: 1..<Self.maxViolationStep)
-    request.keptEvents = []
+    (request.keptEvents, request.cutsKnownHangsShort) = ([], true)
     request.maxEvents = maxEvents
     request.isJournalled = true
     request.property = property
+    if steps != nil { request.linkGuarantees = links?.guarantees(in: scenario.scenario) }
     request.schedule = steps.map { steps in
       var schedule = Schedule(steps)
       schedule.isLenient = true
@@ -171,7 +193,10 @@ struct CandidateRunner {
 
   private func simulate(_ scenario: ScenarioCase, _ request: RunRequest) -> RunOutcome? {
     guard let system = systems[named: scenario.scenario.system] else { return nil }
-    let name = request.property == nil ? "all of candidate \(count)" : "candidate \(count)"
+    let form =
+      request.property == nil
+      ? "all of " : request.schedule?.firesOverdueTimers == true ? "punctual " : ""
+    let name = "\(form)candidate \(count)"
     let label = "\(name) for \(property), with seed \(request.seed)"
     func simulate() -> RunOutcome? {
       Traps.runUnlessKnownToTrap(label) { try? system.run(scenario.scenario, request) } ?? nil

@@ -50,7 +50,10 @@ extension FailingRun {
     }
     document.removeRoundPartitions()
     addPlaceholderSchedule(of: &document, isHealed: isHealed)
-    document.setField("links", "{}")
+    // Shrinking may go on from the saved file, and must then keep the order too.
+    let isOrdered = self.document.scalarValue("links.default.fifo") == "true"
+    document.setField(
+      "links", isOrdered && !scenario.scenario.hasLossyLinks ? "{default: {fifo: true}}" : "{}")
     for store in outcome.stores {
       if !keepsStoreFaults { document.removeField("stores.\(store)") }
       document.setField("stores.\(store).delay", "0 ms")

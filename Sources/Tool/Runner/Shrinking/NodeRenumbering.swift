@@ -46,7 +46,7 @@ struct NodeRenumbering {
   }
 
   /// The node's ID in the new cluster; nil if it was removed.
-  private func remapNode(_ node: NodeID) -> NodeID? {
+  func remapNode(_ node: NodeID) -> NodeID? {
     for (group, other) in zip(old, new) where group.nodes.contains(node) {
       let index = Int(node.index) - Int(group.first.index)
       return index < other.count ? other.node(index) : nil

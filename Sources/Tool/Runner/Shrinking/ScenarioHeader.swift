@@ -12,7 +12,18 @@ enum ScenarioHeader {
   {
     let conflict = drawing.isEmpty ? [] : ["The conflict:"] + drawing.map { "  " + $0 }
     let all = lines.flatMap(wrapToCommentWidth) + conflict + wrapToCommentWidth(origin) + [command]
-    return all.map { "# \($0)\n" }.joined() + "\n"
+    return all.map { "# \(printable($0))\n" }.joined() + "\n"
+  }
+
+  /// Replaces the characters that YAML forbids, or that would end a comment.
+  static func printable(_ text: String) -> String {
+    let scalars = text.unicodeScalars.map { scalar -> Unicode.Scalar in
+      switch scalar.properties.generalCategory {
+      case .control, .format, .lineSeparator, .paragraphSeparator, .unassigned: "?"
+      default: scalar
+      }
+    }
+    return String(String.UnicodeScalarView(scalars))
   }
 
   static func wrapToCommentWidth(_ line: String) -> [String] {

@@ -70,7 +70,7 @@ extension ScenarioRunner {
     shrinker.onSmaller = { options.onSmaller?($0.figures) }
     shrinker.onSmaller(first.size)
     shrinker.shrink()
-    if let failure = system.childFailure(), failure.child?.kind == .nondeterministic {
+    if let failure = input.host?.failure, failure.child?.kind == .nondeterministic {
       throw .trap(failure)
     }
     let scenario = ShrunkScenario(
@@ -103,9 +103,8 @@ extension ScenarioRunner {
         candidates += 1
         progress?(candidates, UInt64(clamping: options.budget))
       }
-      let system = input.system(of: scenarioCase.scenario)
-      runner.isStopped = {
-        options.isStopped() || system.childFailure()?.isHangOrNondeterminism == true
+      runner.isStopped = { [host = input.host] in
+        options.isStopped() || host?.failure?.isHangOrNondeterminism == true
       }
       let run = runner.reproduceFailure(scenarioCase)
       return run.map { ($0, runner) }
@@ -149,7 +148,8 @@ extension LoadedScenario {
       .filter { $0.name == name ?? $0.name }
     // A mismatch goes first, because it is the cause of any later violation.
     let all = properties.filter { $0.verdict == .violated }
-    let violated = all.filter { $0.name.hasPrefix(SpecResult.propertyPrefix) } + all
+    let mismatches = all.filter { $0.name.hasPrefix(SpecResult.propertyPrefix) }
+    let violated = (aggregator.leadsWithMismatch ? mismatches : []) + all
     let open = properties.filter { $0.verdict == .presumablyViolated }
     // A violation that the scenario requires comes before one that it only allows.
     let chosen =

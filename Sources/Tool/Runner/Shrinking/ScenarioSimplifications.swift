@@ -163,8 +163,10 @@ struct ScenarioSimplifications {
   private mutating func addLinkEdits() {
     addRemovalUnlessAssumed("topology")
     for rule in document.mappingKeys("links") {
-      addRemovalUnlessAssumed("links.\(rule)")
-      for field in document.mappingKeys("links.\(rule)") where field != "from" && field != "to" {
+      let isReliable = document.hasField("links.\(rule).fifo") && !scenario.hasLossyLinks
+      if !isReliable { addRemovalUnlessAssumed("links.\(rule)") }
+      let kept = ["from", "to"] + (isReliable ? ["fifo"] : [])
+      for field in document.mappingKeys("links.\(rule)") where !kept.contains(field) {
         let isFault = ["loss", "duplicate", "reorder", "corrupt"].contains(field)
         if isFault || !keepsAssumptions { addFieldRemoval("links.\(rule).\(field)") }
       }

@@ -62,7 +62,7 @@ struct ScheduleFormatter {
     }
     for words in [copy, forgery, event?.facts.first.map(Self.abbreviatingHashes)].compactMap({ $0 })
     {
-      let comment = (text.contains("  # ") ? "; " : "  # ") + words
+      let comment = (text.contains("  # ") ? "; " : "  # ") + ScenarioHeader.printable(words)
       if text.count + comment.count <= ScenarioHeader.width { text += comment }
     }
     text += "\n"

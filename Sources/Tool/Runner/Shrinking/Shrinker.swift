@@ -2,7 +2,7 @@ import NocturneKit
 import Simulation
 import Outcomes
 
-/// Minimises a failing run while the same property stays violated.
+/// Minimises a failing run while it keeps its signature, and stays within its scenario's network.
 ///
 /// It first removes nodes, faults and requests from the scenario. It then converts the run into a
 /// schedule, keeps the violation's causal history, applies delta debugging, and simplifies the
@@ -28,6 +28,8 @@ struct Shrinker {
   /// The scenario before it was converted into a schedule.
   private var timed: ScenarioDocument?
 
+  /// See ``ReliableLinks/candidates(for:)``.
+  private var networks: [ReliableLinks?]
   private var maxSteps = UInt64.max
   /// Whether a count parameter may be removed although its default is higher.
   private var raisesCounts = false
@@ -52,6 +54,7 @@ struct Shrinker {
       runner.verdict == .presumablyViolated
       || scenario.schedule == nil
         && system?.isLiveness(scenario, runner.property) == true
+    networks = ReliableLinks.candidates(for: scenario)
     self.runner = runner
     self.runner.bound(by: run)
   }
@@ -89,21 +92,22 @@ struct Shrinker {
   /// Switches to another seed if that violates the property with fewer faults.
   private mutating func searchOtherSeeds() {
     var other = runner
-    let addsLoss = !lacksProgress || !first.scenario.scenario.promisesProgressByTiming
+    let original = first.scenario.scenario
+    let addsLoss = original.hasLossyLinks && (!lacksProgress || !original.promisesProgressByTiming)
     let run = FewerFaultsSearch(
       of: timed ?? best.document, below: best.faultCount, addsLoss: addsLoss
     ).findFailingRun(&other)
     runner.count = other.count
     guard let run else { return }
     var shrinker = Shrinker(run, other)
-    shrinker.runner.maxEvents = runner.maxEvents
+    (shrinker.runner.maxEvents, shrinker.networks) = (runner.maxEvents, networks)
     shrinker.runAllPasses()
     runner.count = shrinker.candidates
     let simpler = shrinker.smallest
     guard simpler.faultCount < best.faultCount, simpler.size.isNoLarger(than: first.size) else {
       return
     }
-    best = simpler
+    (best, runner.links) = (simpler, shrinker.runner.links)
     isFinished = shrinker.isFinished
   }
 
@@ -116,11 +120,25 @@ struct Shrinker {
       isFinished = runner.canContinue
       return
     }
-    let passes: [(inout Shrinker) -> Void] = [
+    let ofSteps: [Pass] = [
       { _ = $0.tryCandidate($0.best.causalHistory) }, { $0.removeUnneededSteps() },
-      { $0.simplifySteps() }, { $0.removeUnneededStepTimes() }, { $0.roundStepTimes() },
-      { $0.shrinkScenario(until: $0.runner.budget) },
+      { $0.simplifySteps() },
     ]
+    let ofTimes: [Pass] = [{ $0.removeUnneededStepTimes() }, { $0.roundStepTimes() }]
+    let ofScenario: [Pass] = [{ $0.shrinkScenario(until: $0.runner.budget) }]
+    // The times show whether a message is overdue, so they must stay while steps are removed.
+    if runner.links?.promisesMessages != true {
+      repeatToFixedPoint(ofSteps + ofTimes + ofScenario)
+    } else {
+      repeatToFixedPoint(ofSteps + ofScenario)
+      repeatToFixedPoint(ofTimes)
+    }
+    isFinished = runner.canContinue
+  }
+
+  private typealias Pass = (inout Shrinker) -> Void
+
+  private mutating func repeatToFixedPoint(_ passes: [Pass]) {
     // The number of passes in a row that have nothing left to do.
     var (next, settled) = (0, 0)
     while settled < passes.count, runner.canContinue {
@@ -129,7 +147,6 @@ struct Shrinker {
       settled = steps == best.steps && text == best.document.yaml ? settled + 1 : 1
       next = (next + 1) % passes.count
     }
-    isFinished = runner.canContinue
   }
 
   /// The trace of `best`, for the comments of its schedule.
@@ -186,8 +203,14 @@ struct Shrinker {
     edit(&document)
     let old = best.scenario.scenario
     guard let new = CandidateRunner.parseScenario(document, runner.systems),
-      !new.scenario.isLarger(than: old)
+      !new.scenario.isLarger(than: old), !new.scenario.hasWorseLinks(than: old)
     else { return false }
+    // The times of the run show which message is overdue. So the delays stay, for now.
+    if best.steps == nil, !lacksProgress, networks[0]?.promisesMessages == true,
+      new.scenario.links.compactMap(\.delay) != old.links.compactMap(\.delay)
+    {
+      return false
+    }
     // A higher default can lengthen the run (more rounds) or shorten it (fewer checkpoints).
     // So compare whole runs.
     let isHigher = new.scenario.hasHigherCount(than: old)
@@ -203,6 +226,13 @@ struct Shrinker {
 
   /// Converts the run into a schedule over fault-free links. Returns false if the failure is lost.
   mutating func tryConvertToSchedule() -> Bool {
+    networks.contains { links in
+      runner.links = links
+      return trySchedules()
+    }
+  }
+
+  private mutating func trySchedules() -> Bool {
     if lacksProgress { return tryScheduleUntilGST() }
     let all = best.entries.map(\.step).filter { $0.action != .heal }
     // A schedule costs O(steps × pending messages), so try the causal history of a long run first.

@@ -38,6 +38,7 @@ struct ShrunkScenario {
     document.prepareForSaving(
       name: [run.scenario.scenario.name, source.caseName, property, "\(seed)"], seed: run.seed)
     document.setField("properties", "[\(property)]")
+    if run.steps == nil, !document.faults.isEmpty { document.setField("requireCoverage", "false") }
     return document
   }
 
@@ -90,7 +91,7 @@ extension ScenarioDocument {
   /// Removes empty and obsolete fields, and sets the name and the seed.
   mutating func prepareForSaving(name parts: [String?], seed: UInt64) {
     removeExpectations()
-    for field in ["about", "schedule"] { removeField(field) }
+    for field in ["about", "schedule", "requireCoverage"] { removeField(field) }
     for store in mappingKeys("stores") {
       if itemCount("stores.\(store).faults") == 0 { removeField("stores.\(store).faults") }
       if mappingKeys("stores.\(store)").isEmpty { removeField("stores.\(store)") }

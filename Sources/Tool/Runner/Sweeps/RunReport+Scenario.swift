@@ -4,15 +4,19 @@ import Reporting
 
 extension CaseAggregator {
   /// Prepares to collect the results of a case's seeds, and to compare them with its expectations.
-  package init(_ scenarioCase: ScenarioCase, _ system: SystemEntry, keepsEverySeed: Bool) {
+  ///
+  /// With `isWholeSweep`, some seed must inject each listed fault and exercise each named property.
+  package init(
+    _ scenarioCase: ScenarioCase, _ system: SystemEntry, keepsEverySeed: Bool,
+    isWholeSweep: Bool = false
+  ) {
     var expectations = CaseExpectations()
-    let checked = system.checkedSpecs(for: scenarioCase.scenario).map(\.property)
-    let skipped = system.variant(for: scenarioCase.scenario).specs.filter { spec in
-      !checked.contains(spec.property)
-        && scenarioCase.scenario.expectations.contains { $0.subject == spec.property }
+    expectations.gaps = scenarioCase.scenario.lackOfCorrectServers()
+    if isWholeSweep {
+      expectations.exercised = scenarioCase.scenario.namedProperties
+      expectations.requiresFaults = scenarioCase.scenario.requiresCoverage
     }
-    for expectation in scenarioCase.scenario.expectations
-    where !skipped.contains(where: { $0.property == expectation.subject }) {
+    for expectation in scenarioCase.scenario.expectations {
       switch expectation.content {
       case .verdict(let verdicts, let steps):
         let verdict = VerdictExpectation(verdicts, steps: steps)
@@ -27,7 +31,7 @@ extension CaseAggregator {
       expectations: expectations)
     loadModel = scenarioCase.scenario.loadModelName
     point = scenarioCase.point
-    skippedSpecs = skipped.map { SpecResult($0.name, refusal: SpecResult.notRequested) }
+    leadsWithMismatch = !system.checkedSpecs(for: scenarioCase.scenario, expectations: []).isEmpty
     self.keepsEverySeed = keepsEverySeed
     messageTypes = system.variant(for: scenarioCase.scenario).schema.messages
   }

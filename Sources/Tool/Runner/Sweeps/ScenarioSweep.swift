@@ -50,6 +50,7 @@ package struct ScenarioSweep {
     }
     if !Interrupt.isRequested { try verify?(&report) }
     report.isInterrupted = Interrupt.isRequested
+    report.gaps = input.endChildren()
     return markingIncompleteCases(report)
   }
 
@@ -85,7 +86,9 @@ package struct ScenarioSweep {
   /// Compares the results of a case with its expectations.
   package func makeCaseReport(of scenarioCase: ScenarioCase, _ sum: CaseTotals) -> CaseReport {
     var aggregator = CaseAggregator(
-      scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: options.keepsEverySeed)
+      scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: options.keepsEverySeed,
+      // One seed out of many only repeats a run.
+      isWholeSweep: sum.runs >= max(seeds.count, min(scenarioCase.scenario.seeds.count, 2)))
     aggregator.totals = sum
     return aggregator.makeReport { input.replayCommand(scenarioCase, seed: $0) }
   }
@@ -102,8 +105,12 @@ package struct ScenarioSweep {
       report.cases[index].isUnconfirmed = isShort || lacksCanary || isUnverified
       if isShort, !report.isInterrupted { report.hasFailedFast = true }
       // No single seed shows these failures, so the replay line repeats the whole case.
-      let missesFigure = seeds.count > 1 && item.figureChecks.contains { !$0.isMet }
-      if missesFigure || lacksCanary || isUnverified || item.agreesWithRealSignatures == false {
+      let missesFigure =
+        seeds.count > 1 && item.figureChecks.contains { !$0.isMet && $0.seed == nil }
+      let lacksCoverage = seeds.count > 1 && item.outcome == .inconclusive && !item.gaps.isEmpty
+      if missesFigure || lacksCoverage || lacksCanary || isUnverified
+        || item.agreesWithRealSignatures == false
+      {
         report.cases[index].replay = sweepCommand(item.name)
       }
     }

@@ -107,6 +107,27 @@ extension LoadedScenario {
     throw .trap(trap)
   }
 
+  /// The host of the nodes, if they live in a child process.
+  package var host: (any NodeHost)? { system(of: cases[0].scenario).host }
+
+  /// Ends the idle children of `--node`. Says so if any has ended with an error.
+  package func endChildren() -> [Requirement] { host?.endChildren() ?? [] }
+
+  /// Returns a warning for each unchecked requirement that a field of a case has asked for.
+  package func warnings(about gaps: [Requirement], in caseName: String) -> [Diagnostic] {
+    gaps.compactMap { gap in
+      guard let path = gap.path?.split(separator: ".").map(String.init),
+        let place = cases.first(where: { $0.name == caseName })?.location(of: path)
+      else { return nil }
+      return Diagnostic(
+        in: place.text, at: place.range, code: ScenarioDiagnostic.noEffect, severity: .warning,
+        message: gap.reason,
+        hint:
+          "check its nodes and times, and that the system supports it; or set 'requireCoverage: false'"
+      )
+    }
+  }
+
   package func makeSeedRunner(_ scenarioCase: ScenarioCase) -> SeedRunner {
     SeedRunner(
       system: system(of: scenarioCase.scenario), scenarioCase: scenarioCase,

@@ -1,0 +1,39 @@
+public import Determinism
+import Machine
+
+/// A fault that a scenario lists, and whether any run has injected it.
+@Canonical
+public struct ListedFault: Canonical {
+  /// The fault in words, such as `the behaviour 'equivocate'`.
+  public let name: String
+  /// The name under which reports count it, such as `crash`.
+  public let kind: String
+  /// Its field in the scenario, such as `crashes.0`.
+  public private(set) var path: String
+  private var isInjected: Bool
+  /// The number of runs that list it. With `draw:`, not all do.
+  private var runs: UInt64 = 1
+
+  public init(_ name: String, kind: String, path: String, isInjected: Bool) {
+    (self.name, self.kind, self.path, self.isInjected) = (name, kind, path, isInjected)
+  }
+
+  /// A drawn fault must be injected only if this many runs have drawn it.
+  private static let minDraws: UInt64 = 10
+
+  /// Returns nil unless the fault was asked for in all of `total` runs or in many, and never came.
+  public func gap(after total: UInt64) -> Requirement? {
+    if isInjected || runs < min(total, Self.minDraws) { return nil }
+    return Requirement(
+      "faults.\(kind)", uncheckedBecause: "\(name) was never injected", path: path)
+  }
+
+  /// Joins the faults of different runs; the order does not matter.
+  public static func merge(_ others: [Self], into faults: inout [Self]) {
+    faults.merge(others, by: \.name) {
+      $0.runs &+= $1.runs
+      ($0.path, $0.isInjected) = (min($0.path, $1.path), $0.isInjected || $1.isInjected)
+    }
+    faults.sort { $0.name < $1.name }
+  }
+}

@@ -1,0 +1,64 @@
+public import Determinism
+import Machine
+public import TemporalLogic
+
+/// The result of a command, or of one thing that it was asked for. The highest value is the worst.
+@Canonical
+public enum OverallResult: Comparable, Canonical {
+  case met
+  /// It was not checked, or the check did not decide it.
+  case inconclusive
+  /// The result contradicts the expectation.
+  case unmet
+}
+
+/// Something that a command was asked for, such as a property, a figure or a fault, and its result.
+@Canonical
+public struct Requirement: Canonical {
+  public var subject: String
+  public var result: OverallResult
+  /// Why it is unchecked, as a clause without a full stop; otherwise empty.
+  public var reason = ""
+  /// The field of the scenario that asks for it, such as `crashes.0`, if a warning should show it.
+  public var path: String?
+
+  /// Creates a requirement that was decided.
+  public init(_ subject: String, isMet: Bool) {
+    (self.subject, result) = (subject, isMet ? .met : .unmet)
+  }
+
+  /// Creates a requirement that was not checked.
+  public init(_ subject: String, uncheckedBecause reason: String, path: String? = nil) {
+    (self.subject, result, self.reason, self.path) = (subject, .inconclusive, reason, path)
+  }
+
+  /// Compares a property's verdict with its expectation. `reason` explains an inconclusive verdict.
+  public init(
+    _ subject: String, _ found: MonitorResult, expected: VerdictExpectation, reason: String
+  ) {
+    switch found.verdict {
+    case _ where expected.isMet(by: found): self.init(subject, isMet: true)
+    case .inconclusive, .notFound: self.init(subject, uncheckedBecause: reason)
+    case .vacuous where expected.verdicts.contains(.holds):
+      self.init(subject, uncheckedBecause: "\(subject) was not exercised")
+    default: self.init(subject, isMet: false)
+    }
+  }
+}
+
+/// The report of a command. Its exit code and all its formats follow from its requirements.
+public protocol HasRequirements {
+  /// Everything that was asked for. Those that are met may be left out.
+  var requirements: [Requirement] { get }
+}
+
+extension HasRequirements {
+  /// The worst result of any requirement.
+  public var outcome: OverallResult { requirements.map(\.result).max() ?? .met }
+
+  /// Whether everything that was asked for is met.
+  public var isMet: Bool { outcome == .met }
+
+  /// The requirements that were not checked, or not decided.
+  public var unchecked: [Requirement] { requirements.filter { $0.result == .inconclusive } }
+}

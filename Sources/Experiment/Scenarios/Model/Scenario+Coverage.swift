@@ -1,0 +1,82 @@
+public import Determinism
+import Faults
+public import Outcomes
+import TemporalLogic
+
+// The things that a scenario asks for, besides its expectations.
+extension Scenario {
+  /// The properties that some run must exercise: those that the file defines or lists.
+  public var namedProperties: [String] {
+    guard requiresCoverage else { return [] }
+    return hasChosenProperties ? properties : formulas.map(\.name)
+  }
+
+  /// Says so if every server is Byzantine or always down, because no property then sees a fact.
+  ///
+  /// - Parameter adversary: The Byzantine nodes that only a model check has.
+  public func lackOfCorrectServers(adversary: NodeSet = NodeSet()) -> [Requirement] {
+    let faulty = crashes.filter { $0.from == .zero && $0.until == .never }
+      .reduce(faultPlan.byzantine.union(adversary)) { $0.union($1.nodes) }
+    guard requiresCoverage, serverNodes.subtracting(faulty).isEmpty else { return [] }
+    return [Requirement("properties", uncheckedBecause: "no node is correct, apart from clients")]
+  }
+
+  /// Returns the faults that the file lists, with whether a run has injected each.
+  ///
+  /// Faults that come with a probability are left out: a run without them is a fair sample.
+  ///
+  /// - Parameters:
+  ///   - run: The run's measurements.
+  ///   - rules: Whether each trigger has fired, and whether each round's partition has hit.
+  ///   - hasInjected: Whether a Byzantine behaviour has changed something at a node.
+  public func listedFaults(
+    in run: Measurements, rules: (triggers: [Bool], rounds: [Bool]),
+    hasInjected: (String, NodeID) -> Bool
+  ) -> [ListedFault] {
+    var faults: [ListedFault] = []
+    func addItem(_ index: Int, of field: String, _ kind: FaultKind, _ isInjected: Bool) {
+      faults.append(
+        ListedFault(
+          "item \(index + 1) of '\(field)'", kind: kind.name, path: "\(field).\(index)",
+          isInjected: isInjected))
+    }
+    for (field, kind, starts) in [
+      ("crashes", FaultKind.crash, crashes.map(\.from)), ("pauses", .pause, pauses.map(\.from)),
+      ("partitions", .partition, partitions.map(\.from)),
+    ] {
+      for (index, start) in starts.enumerated() {
+        addItem(index, of: field, kind, start.microseconds <= run.virtualUs)
+      }
+    }
+    for (index, hasFired) in rules.triggers.enumerated() {
+      addItem(index, of: "triggers", triggers[index].fault.kind, hasFired)
+    }
+    let partitioning = rounds.indices.filter { !rounds[$0].partition.sides.isEmpty }
+    for (index, hasHit) in zip(partitioning, rules.rounds) {
+      addItem(index, of: "rounds", .partition, hasHit)
+    }
+    for store in stores {
+      for (index, fault) in store.value.faults.enumerated() where fault.chance == .always {
+        let kind = fault.kind.faultKind.name
+        faults.append(
+          ListedFault(
+            "the fault '\(kind)'", kind: kind, path: "stores.\(store.name).faults.\(index)",
+            isInjected: run.faults.contains { $0.kind == kind && $0.injected > 0 }))
+      }
+    }
+    return faults + listedBehaviours(hasInjected)
+  }
+
+  /// Returns the Byzantine behaviours that the file lists, with whether each has changed something.
+  public func listedBehaviours(_ hasInjected: (String, NodeID) -> Bool) -> [ListedFault] {
+    byzantine.enumerated().flatMap { index, group in
+      group.behaviours.map(\.kind).enumerated().filter { $1 != "twins" }.map { position, kind in
+        let isShared = byzantine.count { $0.behaviours.contains { $0.kind == kind } } > 1
+        return ListedFault(
+          "the behaviour '\(kind)'" + (isShared ? " in item \(index + 1) of 'byzantine'" : ""),
+          kind: kind, path: "byzantine.\(index).behaviours.\(position)",
+          isInjected: group.nodes.contains { hasInjected(kind, $0) })
+      }
+    }
+  }
+}

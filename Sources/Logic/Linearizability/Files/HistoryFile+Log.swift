@@ -1,0 +1,108 @@
+import Diagnostics
+
+extension HistoryFile {
+  private typealias Line = ArraySlice<UInt8>
+
+  /// Reads the lines `PROCESS :TYPE :FUNCTION VALUE`, alone or after the name of Jepsen's logger.
+  mutating func readLog() throws(HistoryError) {
+    var (openBraces, previous) = (0, Line())
+    for whole in reader.bytes[reader.start...].split(separator: UInt8(ascii: "\n")) {
+      defer { previous = whole }
+      let message = Self.message(of: whole)
+      (reader.offset, reader.end) = (message.startIndex, message.endIndex)
+      let words = message.split(maxSplits: 2) { $0 <= 32 }.prefix(2).map(Self.text)
+      let hasLogger = whole[..<message.startIndex].contains(UInt8(ascii: "j"))
+      if !hasLogger, words.isEmpty || words[0] == "#" || words[0].hasPrefix(";") { continue }
+      if words.count == 2, UInt64(words[0]) != nil, words[1].hasPrefix(":") {
+        openBraces = 0
+        try readOperation(time: Self.time(in: whole[..<message.startIndex]))
+        continue
+      }
+      // Jepsen prints the test and its analysis as indented maps, which quote operations.
+      let text = Self.text(whole)
+      let beginsReport = text.contains("jepsen.core") && !text.contains(":process")
+      let isInReport =
+        beginsReport && text.contains("{:")
+        || !hasLogger && whole.first == UInt8(ascii: " ")
+          && (openBraces > 0 || Self.text(previous).contains("Running test"))
+      let opened = whole.count { $0 == UInt8(ascii: "{") } - whole.count { $0 == UInt8(ascii: "}") }
+      openBraces = isInReport ? openBraces + opened : 0
+      let isNemesis = [":nemesis", "nemesis"].contains(words.first) && !Self.hasOperation(message)
+      let isCutOff = whole.endIndex == reader.bytes.count && previous.dropLast().starts(with: whole)
+      // To skip a damaged operation could hide a violation.
+      guard isInReport || isNemesis || !isCutOff && !Self.resemblesOperation(message, hasLogger)
+      else {
+        throw HistoryError(
+          range: message.indices, message: "this operation cannot be read",
+          hint: "write 'PROCESS :TYPE :FUNCTION VALUE', or ';' before a line that is no operation")
+      }
+      skippedLines += 1
+    }
+  }
+
+  private mutating func readOperation(time: Datum?) throws(HistoryError) {
+    let entry = Entry(
+      process: try reader.read(), type: try reader.read(), function: try reader.read(),
+      value: try reader.read(depth: 1), time: time)
+    try add(entry)
+    // Jepsen prints the reason for a failure after the value, as free text.
+    let hasReason = ["fail", "info"].contains(entry.type.name)
+    if hasReason
+      ? Self.hasOperation(reader.bytes[reader.offset..<reader.end]) : try reader.peek() != nil
+    {
+      throw reader.syntax(reader.offset, "text follows the operation")
+    }
+  }
+
+  private static func text(_ bytes: Line) -> String { String(decoding: bytes, as: UTF8.self) }
+
+  /// The line without the logger's prefix. A prefix has no keyword.
+  private static func message(of line: Line) -> Line {
+    var message = line
+    for index in line.indices {
+      if line[index] <= 32, line[index...].dropFirst().first == UInt8(ascii: ":") { break }
+      guard line[index] == UInt8(ascii: "j"),
+        ["jepsen.util", "jepsen.print"].contains(where: { line[index...].starts(with: $0.utf8) })
+      else { continue }
+      if line.first == UInt8(ascii: ";") || line.starts(with: "# ".utf8) { break }
+      message = line[index...].drop { $0 > 32 }.drop { $0 <= 32 }
+      if message.prefix(while: { $0 > 32 }) == [UInt8(ascii: "-")] { message.removeFirst() }
+      break
+    }
+    return message.drop { $0 <= 32 }
+  }
+
+  /// The `2020-01-01 10:00:00` of a prefix. Threads race to log, so fractions do not count.
+  private static func time(in prefix: Line) -> Datum? {
+    let shape = "0000-00-00 00:00:00".utf8
+    let start = prefix.indices.dropLast(shape.count - 1).first { start in
+      zip(prefix[start...], shape).allSatisfy { byte, wanted in
+        (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte) == (wanted == UInt8(ascii: "0"))
+      }
+    }
+    return start.map { prefix[$0...].prefix(shape.count) }.map {
+      Datum(content: .string(text($0)), range: $0.indices)
+    }
+  }
+
+  /// Whether a type and then a function stand in the text, as when two lines are joined.
+  private static func hasOperation(_ line: Line) -> Bool {
+    let names = line.split { $0 <= 32 }.map {
+      $0.first == UInt8(ascii: ":") ? text($0.dropFirst()) : ""
+    }
+    return zip(names, names.dropFirst()).contains { types.contains($0) && functions.contains($1) }
+  }
+
+  /// Whether two parts of an operation are left, or its start.
+  private static func resemblesOperation(_ line: Line, _ hasLogger: Bool) -> Bool {
+    let words = line.split { $0 <= 32 }.map(text)
+    let names = text(line).split { !$0.isLetter }.filter { $0 != "INFO" }.map { $0.lowercased() }
+    let hasProcess = words.first.map { Int($0) != nil } ?? true
+    let signs = [
+      hasProcess, hasProcess && words.count <= 1, words.contains { $0.hasPrefix(":") },
+      hasLogger && words.dropFirst().contains { $0.hasPrefix(":") },
+      names.contains(where: types.contains), names.contains(where: functions.contains),
+    ]
+    return signs.count { $0 } >= 2 || ["{", "[{", "({"].contains { line.starts(with: $0.utf8) }
+  }
+}

@@ -1,0 +1,76 @@
+import NocturneKit
+
+/// The promises that a scenario's network makes. A shrunk schedule must keep them: without a
+/// message that always arrives, a protocol can fail for a reason that its scenario excludes.
+struct ReliableLinks: Sendable {
+  private let original: Scenario
+  /// Whether timers must fire on time, and messages arrive within their link's longest delay.
+  let hasDeadlines: Bool
+  /// Whether some message is promised to arrive.
+  var promisesMessages: Bool { !mayLoseAny || original.gst != .never }
+  /// Whether the scenario can lose any message before GST.
+  var mayLoseAny: Bool {
+    !original.faultPlan.rounds.isEmpty || original.triggers.contains { $0.fault == .isolate }
+      || original.links.contains { $0.name == "default" && $0.loss ?? .never != .never }
+        && original.links.count == 1
+  }
+
+  /// The promises to try for a run of this scenario, strongest first. Nil stands for no promise.
+  ///
+  /// A busy or paused node takes its messages late, so the run itself may miss the deadlines. And a
+  /// schedule that somebody else has written may skip messages.
+  static func candidates(for scenario: Scenario) -> [ReliableLinks?] {
+    let timed = ReliableLinks(original: scenario, hasDeadlines: true)
+    let ordered =
+      timed.promisesMessages ? ReliableLinks(original: scenario, hasDeadlines: false) : nil
+    if scenario.schedule == nil { return [timed, ordered] }
+    return ordered == nil ? [nil] : [ordered, nil]
+  }
+
+  /// Returns the promises for a candidate, which may have fewer nodes, and fewer Byzantine ones.
+  func guarantees(in candidate: Scenario) -> LinkGuarantee.Lookup? {
+    guard promisesMessages else { return nil }
+    let renumbering = NodeRenumbering(old: candidate.groups, new: original.groups)
+    let byzantine = candidate.faultPlan.byzantine
+    return { sender, receiver, time in
+      let isAfterGST = time >= original.gst
+      guard isAfterGST || !mayLoseAny, !byzantine.contains(sender), !byzantine.contains(receiver),
+        let from = renumbering.remapNode(sender), let to = renumbering.remapNode(receiver),
+        isAfterGST
+          || !original.partitions.contains(where: {
+            $0.from <= time && time < $0.until && $0.blocks(from: from, to: to)
+          })
+      else { return nil }
+      var link = from == to ? LinkProfile() : original.linkProfile(from: from, to: to)
+      if isAfterGST { link.removeFaults() }
+      // A schedule has no delays, so only `fifo` says that its link keeps the order.
+      if original.schedule != nil, !link.isOrdered { return nil }
+      var guarantee = LinkGuarantee(link)
+      if !hasDeadlines { guarantee?.maxDelay = .never }
+      return guarantee
+    }
+  }
+}
+
+extension Scenario {
+  /// Whether any link can lose a message at random.
+  var hasLossyLinks: Bool { links.contains { $0.loss ?? .never != .never } }
+
+  /// Whether some link has a fault or a disorder that it lacks in `other`. Removing a rule can
+  /// expose the faults of an earlier one.
+  func hasWorseLinks(than other: Scenario) -> Bool {
+    if gst > other.gst, hasLossyLinks || !partitions.isEmpty { return true }
+    guard groups == other.groups, links != other.links else { return false }
+    func faults(_ link: LinkProfile) -> [Bool] {
+      [link.loss, link.duplicate, link.reorder, link.corrupt].map { $0 != .never }
+        + [!link.isOrdered && LinkGuarantee(link)?.isOrdered != true]
+    }
+    let nodes = (0..<nodeCount).map(NodeID.init)
+    return nodes.contains { from in
+      nodes.contains { to in
+        zip(faults(linkProfile(from: from, to: to)), faults(other.linkProfile(from: from, to: to)))
+          .contains { $0 && !$1 }
+      }
+    }
+  }
+}

@@ -1,0 +1,158 @@
+"""A failure keeps its identity in sweeps, hunts and shrinking."""
+
+import os
+import re
+
+import test_verdicts
+from test_verdicts import ONE_VALUE
+
+FATES = """
+    def on_start(self, ctx):
+        self.ticks, self.fate = 0, ctx.choose(6) if ctx.me == 0 else 5
+        ctx.set_timer("tick", MS)
+    @timer("tick")
+    def tick(self, ctx, key):
+        self.ticks += 1
+        if self.ticks < 3: return ctx.set_timer("tick", MS)
+        if self.fate == 0: raise KeyError(ctx.choose(1000))
+        if self.fate == 1: raise KeyError("\\x1b[31manother\\u2028place")
+        if self.fate == 2: os.abort()
+        if self.fate == 3: time.sleep(600)
+        if self.fate == 4: ctx.emit("bad")
+"""
+# Every mistake of the shrinker shows as another exception, or as the fact `bad`.
+STREAM = """
+    def on_start(self, ctx):
+        self.last, self.limit = 0, 3 + ctx.choose(8)
+        if ctx.me == 0:
+            for number in range(1, 13): ctx.send(ctx.others, "PART", number)
+        elif TIMEOUT: ctx.set_timer("late", 30 * MS)
+        if ctx.me == 1: ctx.send(2, "PART", 0)
+    @timer("late")
+    def late(self, ctx, key):
+        if self.last < 12: print("a part is missing")
+        ctx.emit("bad")
+    @message("PART")
+    def part(self, ctx, sender, number):
+        if sender != 0: return
+        if number != self.last + 1 and not TIMEOUT: print("a part is missing"); ctx.emit("bad")
+        self.last += 1
+        if number == self.limit and not TIMEOUT:
+            if number % 2: raise OverflowError(number)
+            ctx.emit("bad")
+"""
+# Three leases follow each other, and only the last comes too early.
+LEASES = """
+    def on_start(self, ctx): ctx.set_timer("take", [1, 20, 25][ctx.me] * MS)
+    @timer("take")
+    def take(self, ctx, key):
+        ctx.emit("chose", ctx.me)
+        ctx.set_timer("expire", 10 * MS)
+    @timer("expire")
+    def expire(self, ctx, key): ctx.emit("chose", ctx.me + 10)
+"""
+RELAY = """
+    def on_start(self, ctx):
+        self.has_part = False
+        if ctx.me == 0: ctx.send(2, "PART"); ctx.send(1, "LATE")
+    @message("PART")
+    def part(self, ctx, sender, body): self.has_part = True
+    @message("LATE")
+    def late(self, ctx, sender, body):
+        if ctx.me == 1: return ctx.send(2, "LATE")
+        if not self.has_part: print("a part is missing")
+        ctx.emit("bad")
+"""
+HELPER = """
+    def need(self, why): FAIL
+    def on_start(self, ctx):
+        if ctx.choose(2): self.need("one")
+        self.need("two")
+"""
+NEVER_BAD = 'formulas: {P: "G !bad"}\n'
+TIMEOUT = ["--node-timeout", "2 s"]
+
+
+class SignatureTests(test_verdicts.NodeTest):
+    def signatures(self, document):
+        [panic] = [each for each in document["cases"][0]["properties"] if each["name"] == "NoPanic"]
+        return panic.get("signatures", [])
+
+    def test_a_sweep_lists_each_failure(self):
+        self.write(FATES, "n: 2\nseeds: 1..24\n" + NEVER_BAD)
+        found = self.signatures(self.json(1, "run", "n.yaml", "--out", "o", *TIMEOUT))
+        self.assertEqual(
+            sorted(re.sub(r"\d+\)", "N)", each["signature"]) for each in found),
+            [
+                "KeyError (n.py:N)",
+                "KeyError (n.py:N)",
+                "the child did not answer in time (timer tick)",
+                "the child was killed by signal 6 (timer tick)",
+            ],
+        )
+        for each in found:
+            [trace] = self.folder.glob(f"o/n/*/*/{each['firstSeed']}/trace.txt")
+            self.assertIn("panicked", trace.read_text())
+
+    def test_a_hunt_shrinks_each_failure_and_its_files_test_a_fix(self):
+        self.write(FATES, "n: 2\n" + NEVER_BAD)
+        found = self.json(1, "hunt", "n.yaml", "--runs", "30", *TIMEOUT)["violations"]
+        self.assertEqual(len(found), 5)
+        for each in found:
+            self.assertEqual(each["steps"], 3)
+            shrunk = self.signatures(self.json(0, "run", each["saved"], "--node-timeout", "500 ms"))
+            self.assertEqual([one["signature"] for one in shrunk] or [None], [each["signature"]])
+            self.text(1, "run", each["original"], "--node-timeout", "500 ms")
+        self.write(FATES.replace("self.fate ==", "self.fate == 9 +"), "")
+        for each in found:
+            self.text(0, "run", each["original"])
+
+    def test_shrinking_keeps_the_failure_and_the_network(self):
+        """Set NOCTURNE_SHRINKS for more runs."""
+        links = [
+            ("False", "delay: {uniform: [1 ms, 20 ms]}, fifo: true"),
+            ("False", "delay: 5 ms"),
+            ("True", "delay: {uniform: [1 ms, 20 ms]}"),
+        ]
+        for seed in range(int(os.getenv("NOCTURNE_SHRINKS", "6"))):
+            has_timeout, link = links[seed % len(links)]
+            fields = f"n: 3\nseeds: {seed}\nlinks: {{default: {{{link}}}}}\n" + NEVER_BAD
+            self.write(STREAM.replace("TIMEOUT", has_timeout), fields)
+            before = self.signatures(self.json(1, "run", "n.yaml"))
+            shrunk = self.json(0, "shrink", "n.yaml", "--out", f"{seed}.yaml")
+            self.assertTrue(shrunk["scripted"])
+            self.assertLess(shrunk["after"]["steps"], shrunk["before"]["steps"])
+            after = self.signatures(self.json(0, "run", f"{seed}.yaml"))
+            self.assertLessEqual({each["signature"] for each in after}, {each["signature"] for each in before})
+            self.assertNotIn("missing", self.text(0, "replay", f"{seed}.yaml", "--trace", "text"))
+
+    def test_shrinking_lets_no_timer_be_late(self):
+        held = "(chose(value: {0}) & !chose(value: 1{0}))".format
+        formula = f'formulas: {{P: "G !({held(1)} & ({held(0)} | {held(2)}))"}}\n'
+        for links in ["", "links: {default: {loss: 10 %}}\n"]:
+            self.write(LEASES, "n: 3\n" + links + formula)
+            self.assertIn("replica 2, name: take", self.text(0, "shrink", "n.yaml"))
+
+    def test_shrinking_skips_no_message_to_any_node(self):
+        for links in ["{delay: 5 ms}}", "{delay: 5 ms, loss: 1 %}}\ngst: 0 ms"]:
+            self.write(RELAY, f"n: 3\nlinks: {{default: {links}\n" + NEVER_BAD)
+            self.text(0, "shrink", "n.yaml", "--out", f"{len(links)}.yaml")
+            self.assertNotIn("missing", self.text(0, "replay", f"{len(links)}.yaml", "--trace", "text"))
+
+    def test_the_caller_of_a_helper_and_of_exit_is_part_of_the_place(self):
+        for statement in ["raise KeyError(why)", "raise SystemExit(why)"]:
+            self.write(HELPER.replace("FAIL", statement), "n: 1\nseeds: 1..10\n")
+            self.assertEqual(len(self.signatures(self.json(1, "run", "n.yaml"))), 2)
+
+    def test_a_panic_explains_an_impossible_step(self):
+        steps = "schedule: [{timer: {node: replica 0, name: tick}}, {timer: {node: replica 0, name: tick}}]"
+        self.write(FATES.replace("self.ticks += 1", "assert False, 'my assertion'"), "n: 1\n" + steps)
+        self.assertIn("my assertion", self.text(1, "replay", "n.yaml"))
+
+    def test_only_a_search_needs_a_description(self):
+        node = '    def on_start(self, ctx): self.lock = threading.Lock(); ctx.emit("chose", ctx.me)\n'
+        self.write(node, "n: 3\ncheck: {}\n" + ONE_VALUE)
+        for words in [["run"], ["replay", "--until", "3"], ["hunt", "--runs", "3"]]:
+            self.assertIn("P violated", self.text(1, words[0], "n.yaml", *words[1:]))
+        self.text(0, "shrink", "n.yaml")
+        self.assertIn("cannot describe self.lock", self.text(65, "check", "n.yaml"))
