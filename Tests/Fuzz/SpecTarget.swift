@@ -1,5 +1,6 @@
 import Diagnostics
 import ModelChecking
+import Outcomes
 import TLAModel
 import TLAPlus
 
@@ -11,19 +12,21 @@ extension FuzzTarget {
     let model = SourceText(name: "M.cfg", bytes: Array(bytes[separator.upperBound...]))
     var options = SearchOptions()
     options.limits = SearchLimits(states: 50, bytes: 64 << 20, depth: 6)
-    do throws(SpecError) {
+    do {
       _ = try SpecExpectation(in: model)
       let specification = try Specification(
         ModuleSet(root: module) { _ in nil }, Configuration(parsing: model), limits: .small)
       let check = try SpecCheck(specification, options)
       precondition(
         check.kind != .evaluation || check.diagnostics.hasErrors, "an error without a place")
-      precondition(
-        check.backTo.map { $0 >= 1 && $0 <= check.trace.count } != false, "a broken lasso")
+      if let (states, backTo?) = check.trace?.tlcForm {
+        precondition(backTo >= 1 && backTo <= states.count, "a broken lasso")
+      }
     } catch {
+      var diagnostics = (error as? SpecError)?.diagnostics ?? []
+      if case SpecCheckError.refused(let reasons) = error { diagnostics = reasons }
       precondition(
-        error.diagnostics.hasErrors && !error.diagnostics.rendered.isEmpty,
-        "rejected without a diagnostic")
+        diagnostics.hasErrors && !diagnostics.rendered.isEmpty, "rejected without a diagnostic")
     }
   }
 }

@@ -1,5 +1,7 @@
+import Determinism
 public import Diagnostics
 public import ModelChecking
+public import Outcomes
 import Synchronization
 public import TLAPlus
 import TemporalLogic
@@ -8,102 +10,208 @@ import TemporalLogic
 public struct SpecCheck: Sendable {
   /// The kind of violation or error.
   public enum Kind: String, Sendable {
-    case invariant, action, temporal, assume, assert, deadlock, evaluation
+    case invariant, action, temporal, assume, assert, deadlock, evaluation, postcondition
   }
 
-  /// A state of a counterexample.
-  public struct State: Sendable {
-    /// The action that led here, with its arguments; `Init` for the first state.
-    public var action: String
-    /// Each variable, or each field of the `ALIAS`, with its value in TLA+ syntax.
-    public var values: [(name: String, value: String)]
-    /// The parts that the step changed, such as `view[2]`.
-    public var changes: [(name: String, before: String, after: String)]
-  }
-
-  /// Nil if no violation was found. If ``limit`` is set, nil proves nothing.
+  /// Nil if no violation was found. Unless the record is complete, nil proves nothing.
   public internal(set) var kind: Kind?
-  /// The name of the violated invariant or property.
+  /// The name of the violated invariant, property or postcondition.
   public internal(set) var violated: String?
   /// The place of an error or of a false conjunct, and any warnings.
   public internal(set) var diagnostics: [Diagnostic] = []
-  /// The limit that ended the search.
-  public internal(set) var limit: SearchLimits.Reason?
-  /// Nil if there was no search, because the module has only assumptions or one is false.
-  public internal(set) var counts: ExplorationCounts?
-  public internal(set) var trace: [State] = []
-  /// For a lasso, the state to which the last state returns. States count from 1.
-  public internal(set) var backTo: Int?
-  /// Whether a counterexample stutters forever in its last state.
-  public internal(set) var isStuttering = false
-  /// The counterexample to a temporal property, with its stuttering steps and its fairness.
-  public internal(set) var lasso: FairLasso?
-  /// An upper bound on the probability that a fingerprint collision hid a state, such as `1.2e-9`.
-  public internal(set) var collisionProbability = "0"
+  /// The counts, and the verdicts. After a violation it has only the violated property.
+  public internal(set) var record: ModelCheckResult
+  /// The run that leads to the violation or the error.
+  public internal(set) var trace: ModelCheckResult.ExampleTrace?
   /// The output of `Print` and `PrintT` in the assumptions.
   public internal(set) var printed: [String] = []
 
-  /// Checks the assumptions, then safety, then liveness.
+  /// Checks the assumptions, then safety, then liveness, then the postconditions.
   ///
-  /// - Throws: If the specification uses something unsupported.
-  public init(_ specification: Specification, _ options: SearchOptions) throws(SpecError) {
-    diagnostics = specification.warnings
-    let evaluator = StateEvaluator(specification)
-    do {
-      if let place = try evaluator.checkAssumptions(printing: &printed) {
-        (kind, diagnostics) = (.assume, diagnostics + [place])
-      }
-    } catch { try report(error) }
-    guard kind == nil, specification.hasBehaviour else { return }
+  /// - Parameters:
+  ///   - specification: The specification.
+  ///   - options: The limits and the workers.
+  ///   - walks: If set, random walks check only safety, in place of the search.
+  /// - Throws: If the specification uses something unsupported, or if the disk fails.
+  public init(
+    _ specification: Specification, _ options: SearchOptions, walks: RandomWalks? = nil
+  ) throws(SpecCheckError) {
     var options = options
     (options.checksDeadlock, options.stopsAtViolation) = (specification.checksDeadlock, true)
+    // The registers must see the states one by one, and in order.
+    if specification.setsRegisters { (options.workers, options.batch) = (SingleWorker(), 1) }
+    record = ModelCheckResult(
+      model: "", variant: "", search: walks == nil ? "bfs" : "random",
+      workers: options.workers.count, isComplete: false, limit: nil, counts: .init(),
+      collisionProbability: "0")
+    record.engine = .tla
+    if specification.hasSymmetry, options.usesSymmetry, walks == nil {
+      record.reductions = ["symmetry"]
+    }
+    let evaluator = StateEvaluator(specification)
+    evaluator.setFigure(
+      "config",
+      to: .record([
+        "mode": walks == nil ? "bfs" : "simulate", "worker": 1,
+        "deadlock": .bool(options.checksDeadlock),
+        "depth": .int(walks.map { $0.steps + 1 } ?? -1), "traces": .int(walks?.walks ?? -1),
+      ]))
+    do {
+      if let place = try evaluator.checkAssumptions(printing: &printed) {
+        (kind, diagnostics) = (.assume, [place])
+      }
+    } catch { try report(error) }
+    if isOpen, specification.hasBehaviour { try search(specification, options, walks, evaluator) }
+    if isOpen { try checkPostconditions(of: specification, walks: walks?.walks, evaluator) }
+    record.isComplete = isOpen && walks == nil
+    diagnostics = specification.warnings + specification.evaluationWarnings + diagnostics
+    addVerdicts(of: specification)
+  }
+
+  /// Whether neither a violation nor a limit has come so far.
+  private var isOpen: Bool { kind == nil && record.limit == nil }
+
+  private mutating func search(
+    _ specification: Specification, _ options: SearchOptions, _ walks: RandomWalks?,
+    _ evaluator: StateEvaluator
+  ) throws(SpecCheckError) {
+    // Replays and later searches repeat steps, and with them each `TLCSet`.
+    let restoreRegisters = Mutex(specification.saveRegisters())
+    defer { restoreRegisters.withLock { $0() } }
+    var first = options
+    first.limits.shouldStop = {
+      restoreRegisters.withLock { $0 = specification.saveRegisters() }
+      return options.limits.shouldStop()
+    }
     var system = TLASystem(specification)
-    let result = try Self.search(evaluator) { () throws(ExplorationError) in
-      try ModelChecker(system).explore(system.stateProperties, options)
+    try checkSafety(system, first, walks, evaluator)
+    guard isOpen, walks == nil else { return }
+    // A `VIEW` can hide a violation, so a proof may need all states. They may have no end.
+    var exact = options
+    if specification.hasView {
+      exact.limits.states = min(options.limits.states, 20 * record.counts.distinct + 200_000)
+    }
+    let hidden = specification.hiddenVariablesThatMatter.joined(separator: ", ")
+    if !hidden.isEmpty {
+      let counts = record.counts
+      system.usesView = false
+      try checkSafety(system, exact, nil, evaluator)
+      if kind == nil { record.counts = counts }
+      if record.limit != nil { warnAboutView(which: "hides \(hidden)", evaluator) }
+    }
+    if isOpen { try checkLiveness(system, options, exact: exact, evaluator) }
+  }
+
+  mutating func warnAboutView(which effect: String, _ evaluator: StateEvaluator) {
+    let message =
+      "nothing is violated under the VIEW, which \(effect); a proof needs the search without it, and that did not finish"
+    diagnostics.append(evaluator.diagnostic(message, at: nil, .configuration, .warning))
+  }
+
+  private mutating func checkSafety(
+    _ system: TLASystem, _ options: SearchOptions, _ walks: RandomWalks?,
+    _ evaluator: StateEvaluator
+  ) throws(SpecCheckError) {
+    var system = system
+    let result = try Self.catching(evaluator) { () throws(ExplorationError) in
+      guard let walks else {
+        return try ModelChecker(system).explore(system.stateProperties, options)
+      }
+      return try ModelChecker(system).walk(walks, system.stateProperties, options)
     }
     if let (state, error) = system.firstFailure.value.withLock({ $0 }), state.isEmpty {
-      try report(error)
-      return
+      return try report(error)
     }
     guard let result else { preconditionFailure("a system failed without an error") }
-    (counts, limit) = (result.counts, result.limit)
-    collisionProbability = result.collisionProbability
+    (record.counts, record.collisionProbability) = (
+      .init(result.counts), result.collisionProbability
+    )
     try reportFirstViolation(result, &system, checksDeadlock: options.checksDeadlock)
-    if kind != nil { limit = nil }
-    if kind == nil && limit == nil { try checkLiveness(system, options, evaluator) }
-    if kind == nil && result.counts.distinct == 0 {
-      let message = "there is no initial state, so every property holds vacuously"
-      diagnostics.append(evaluator.diagnostic(message, at: nil, .falseFormula, .warning))
-    }
+    if isOpen { record.limit = result.limit?.rawValue }
   }
 
   /// Runs a search, and turns the model checker's refusal into a diagnostic.
   ///
   /// - Returns: Nil if the system failed, and the search has no path to the failure.
-  private static func search<Result>(
+  static func catching<Result>(
     _ evaluator: StateEvaluator, _ body: () throws(ExplorationError) -> Result
-  ) throws(SpecError) -> Result? {
+  ) throws(SpecCheckError) -> Result? {
     do { return try body() } catch {
       if error == .failed { return nil }
+      if case .spill(let error) = error { throw .spill(error) }
       let reason =
         switch error {
         case .tooMany(let what, _): "it has more than 64 \(what)"
-        case .notRepeatable: "a counterexample does not replay; the VIEW may hide too much"
+        case .notRepeatable: "a counterexample does not replay, because of the VIEW or of TLCGet"
         case .graph(.formulaTooLarge): "a conjunct of a temporal property is too large to translate"
         case .unsound(let reason): reason
         default: "\(error)"
         }
       let message = "cannot check this model: \(reason)"
-      throw SpecError([evaluator.diagnostic(message, at: nil, .unsupported, .error)])
+      throw .refused([evaluator.diagnostic(message, at: nil, .unsupported, .error)])
     }
   }
 
-  /// Records an evaluation error as the result. Throws any other error, such as `unsupported`.
-  private mutating func report(_ error: SpecError) throws(SpecError) {
-    let code = error.diagnostics.first.flatMap { SpecDiagnostic(rawValue: $0.code) }
-    guard code == .evaluation || code == .assertion || code == .tooLarge else { throw error }
-    kind = code == .assertion ? .assert : .evaluation
+  /// Records an evaluation error or a limit as the result. Throws any other error.
+  mutating func report(_ error: SpecError) throws(SpecCheckError) {
+    switch error.diagnostics.first.flatMap({ SpecDiagnostic(rawValue: $0.code) }) {
+    case .evaluation: kind = .evaluation
+    case .assertion: kind = .assert
+    case .tooLarge: record.limit = "evaluation"
+    default: throw .refused(error.diagnostics)
+    }
     diagnostics += error.diagnostics
+  }
+
+  private mutating func checkPostconditions(
+    of specification: Specification, walks: Int?, _ evaluator: StateEvaluator
+  ) throws(SpecCheckError) {
+    let counts = record.counts
+    let figures: [(key: TLAValue, value: TLAValue)] = [
+      ("distinct", counts.distinct), ("generated", counts.generated), ("diameter", counts.depth),
+      ("initial", counts.initial), ("queue", 0), ("worker", 0), ("traces", walks ?? 0),
+    ].map { (.string($0), .int($1)) }
+    for case (.string(let name), let value) in figures + [("stats", .function(figures))] {
+      evaluator.setFigure(name, to: value)
+    }
+    evaluator.load(Span(), next: Span())
+    for (name, formula) in specification.postconditions where isOpen {
+      do {
+        if try evaluator.test(formula) { continue }
+        (kind, violated) = (.postcondition, name)
+        diagnostics +=
+          evaluator.explain([formula], "this part of \(name) is false").map { [$0] } ?? []
+      } catch { try report(error) }
+    }
+  }
+
+  private mutating func addVerdicts(of specification: Specification) {
+    func add(_ name: String, _ verdict: Verdict, about: String = "") {
+      record.properties.append(
+        .init(
+          name: name, about: about, verdict: verdict, expected: nil,
+          example: kind == nil ? nil : trace))
+      record.properties[record.properties.count - 1].isAboutRuns = trace != nil
+    }
+    switch kind {
+    case .assume: return add("Assumptions", .violated, about: "every ASSUME is true")
+    case .assert: return add("Assertions", .violated, about: "every Assert is true")
+    case .evaluation: return add("Evaluation", .violated, about: "every expression has a value")
+    case .deadlock: return add("NoDeadlock", .violated, about: "every state has a next step")
+    case .invariant, .action, .temporal, .postcondition: return add(violated ?? "", .violated)
+    case nil: break
+    }
+    var evidence = Evidence(run: nil, coverage: record.isComplete ? .complete : .partial)
+    var names = specification.properties.map(\.name) + specification.postconditions.map(\.name)
+    if specification.hasBehaviour {
+      evidence.isExercised = record.counts.distinct > 0 || !record.isComplete
+      if specification.checksDeadlock { names.append("NoDeadlock") }
+    } else {
+      names.append("Assumptions")
+    }
+    for name in names { add(name, evidence.verdict) }
+    // An error in an evaluation is a failure too, so even a model without properties can end open.
+    if record.properties.isEmpty { add("Evaluation", evidence.verdict) }
   }
 
   // MARK: Safety
@@ -111,7 +219,7 @@ public struct SpecCheck: Sendable {
   /// A level of the search can have several violations. This reports the one that TLC meets first.
   private mutating func reportFirstViolation(
     _ result: Exploration, _ system: inout TLASystem, checksDeadlock: Bool
-  ) throws(SpecError) {
+  ) throws(SpecCheckError) {
     // TLC meets a deadlock or an error in a state after that state's successors.
     let stuck = [result.failure, checksDeadlock ? result.deadlock : nil].compactMap { $0 }
     let candidates =
@@ -124,7 +232,7 @@ public struct SpecCheck: Sendable {
     guard let (path, order) = first else { return }
     do throws(SpecError) {
       let states = [path.initial] + path.steps.map(\.row)
-      setTrace(states, system.evaluator)
+      trace = .init(states: states, system.evaluator)
       if order.last == .max {
         try system.forEachSuccessor(of: path.last.span) { _, _, _ in }
         kind = .deadlock
@@ -135,8 +243,10 @@ public struct SpecCheck: Sendable {
       try report(error)
       // TLC counts and shows a successor in which a variable has no value.
       guard order.last == .max, let values = system.evaluator.incompleteSuccessor else { return }
-      counts?.generated += 1
-      trace.append(State(action: "(incomplete)", values: values, changes: []))
+      record.counts.generated += 1
+      var step = ModelCheckResult.ExampleTrace.Step(action: "(incomplete)", changes: [])
+      step.state = values.map { .init($0.name, $0.value) }
+      trace?.steps.append(step)
     }
   }
 
@@ -167,67 +277,11 @@ public struct SpecCheck: Sendable {
     }
     throw error
   }
+}
 
-  private mutating func setTrace(_ states: [[UInt32]], _ evaluator: StateEvaluator) {
-    trace = states.indices.map { index in
-      let (state, before) = (states[index], index == 0 ? nil : states[index - 1])
-      let alias = evaluator.describeAlias(state, next: states[min(index + 1, states.count - 1)])
-      return State(
-        action: before.map { evaluator.describeStep(from: $0, to: state) } ?? "Init",
-        values: alias ?? evaluator.describe(state),
-        changes: before.map { evaluator.changes(from: $0, to: state) } ?? [])
-    }
-  }
-
-  // MARK: Liveness
-
-  private mutating func checkLiveness(
-    _ safety: TLASystem, _ options: SearchOptions, _ evaluator: StateEvaluator
-  ) throws(SpecError) {
-    let (checks, specification) = (safety.livenessChecks(), safety.specification)
-    if let constraint = (specification.constraints + specification.actionConstraints).first,
-      !checks.isEmpty
-    {
-      let message = "a constraint can hide a violation of liveness, as it does in TLC"
-      diagnostics.append(evaluator.diagnostic(message, at: constraint, .configuration, .warning))
-    }
-    for (system, properties) in checks {
-      let result = try Self.search(evaluator) { () throws(ExplorationError) in
-        try ModelChecker(system).checkTemporal(properties, stuttering: .everywhere, options)
-      }
-      if let (state, error) = system.firstFailure.value.withLock({ $0 }) {
-        try report(error)
-        return setTrace(Self.path(to: state, in: safety), evaluator)
-      }
-      guard let result else { preconditionFailure("a system failed without an error") }
-      if let violation = result.properties.first(where: { $0.run != nil }), let run = violation.run
-      {
-        (kind, violated, lasso) = (.temporal, violation.name, run)
-        return setTrace(of: run, evaluator)
-      }
-      limit = result.limit
-      if limit != nil { return }
-    }
-  }
-
-  private static func path(to state: [UInt32], in safety: TLASystem) -> [[UInt32]] {
-    if state.isEmpty { return [] }
-    var (system, options) = (safety, SearchOptions())
-    (system.target, options.checksDeadlock, options.usesSymmetry) = (state, false, false)
-    let result = try? ModelChecker(system).explore([system.stateProperties[0]], options)
-    return result?.properties[0].path.map { [$0.initial] + $0.steps.map(\.row) } ?? [state]
-  }
-
-  private mutating func setTrace(of run: FairLasso, _ evaluator: StateEvaluator) {
-    var states = [run.initial]
-    for step in run.stem where step.row != states.last { states.append(step.row) }
-    let start = states.count
-    for step in run.cycle where step.row != states.last { states.append(step.row) }
-    isStuttering = states.count == start
-    if !isStuttering {
-      states.removeLast()
-      backTo = start
-    }
-    setTrace(states, evaluator)
-  }
+/// The reason why a specification has no result.
+public enum SpecCheckError: Error {
+  /// It uses something unsupported.
+  case refused([Diagnostic])
+  case spill(SpillError)
 }

@@ -30,6 +30,8 @@ public struct TLASystem: TransitionSystem {
   /// Whether the system is for a liveness search. As in TLC, it then emits no state that is outside
   /// the constraints.
   var isForLiveness = false
+  /// Whether the states that have the same `VIEW` count as one.
+  var usesView = true
   /// The first evaluation error of any copy of the system, with its state. The state is empty if
   /// the initial predicate failed.
   let firstFailure = FailureRecord()
@@ -53,7 +55,7 @@ public struct TLASystem: TransitionSystem {
   /// - Precondition: The specification has a behaviour.
   public init(_ specification: Specification) {
     precondition(specification.hasBehaviour, "a module of assumptions has no states")
-    (self.specification, width) = (specification, specification.variables.count)
+    (self.specification, width) = (specification, specification.width)
     successor = Array(repeating: 0, count: width)
     stateProperties = [.always(Self.evaluation, .init(all: 0, none: addProposition("error")))]
     for property in specification.properties {
@@ -131,6 +133,7 @@ public struct TLASystem: TransitionSystem {
         // report an error.
         let isInside = try isInsideConstraints(successor.span, from: row, evaluator)
         if isForLiveness && !isInside { continue }
+        if specification.hasSearchWord, !isInside { successor[width - 1] |= 1 }
         evaluator.load(successor.span, next: successor.span)
         if !row.isEmpty { evaluator.load(row, next: Span()) }
         pulses = try Self.letter(of: row.isEmpty ? initialAtoms : stepAtoms, evaluator)
@@ -152,6 +155,8 @@ public struct TLASystem: TransitionSystem {
   }
 
   public mutating func satisfiesConstraint(_ row: Span<UInt32>, from parent: Span<UInt32>) -> Bool {
+    // A second evaluation would repeat each `TLCSet`.
+    if specification.hasSearchWord { return row[width - 1] & 1 == 0 }
     let evaluator = evaluator
     return (try? isInsideConstraints(row, from: parent, evaluator)) == true
   }
@@ -180,7 +185,7 @@ public struct TLASystem: TransitionSystem {
   /// The propositions of a state. It also throws if the state's `VIEW` has no value.
   mutating func letter(in row: Span<UInt32>) throws(SpecError) -> UInt64 {
     let evaluator = evaluator
-    if specification.hasView { _ = try evaluator.fingerprint(of: row) }
+    if specification.hasView { _ = try evaluator.fingerprint(of: row, usesView: usesView) }
     evaluator.load(row, next: Span())
     return try Self.letter(of: stateAtoms, evaluator)
   }
@@ -223,11 +228,11 @@ public struct TLASystem: TransitionSystem {
   // search evaluates it and reports the error.
 
   public mutating func fingerprint(of row: Span<UInt32>) -> UInt64 {
-    (try? evaluator.fingerprint(of: row)) ?? 1
+    (try? evaluator.fingerprint(of: row, usesView: usesView)) ?? 1
   }
 
   public mutating func fingerprint128(of row: Span<UInt32>) -> Fingerprint128 {
-    (try? evaluator.fingerprint128(of: row)) ?? Fingerprint128(high: 1, low: 1)
+    (try? evaluator.fingerprint128(of: row, usesView: usesView)) ?? Fingerprint128(high: 1, low: 1)
   }
 
   /// If a permuted state cannot be built, the state stays as it is. That only costs more states.

@@ -138,6 +138,8 @@ public struct ModelCheckResult: Sendable {
     public var expected: Verdict?
     /// Whether the scenario or the command line asks for the property by name.
     public var isNamed = false
+    /// False for a formula about constants or figures. Its violation has no run to show.
+    public var isAboutRuns = true
     /// A counterexample, or the witness of a reachability property.
     public var example: ExampleTrace?
 
@@ -181,6 +183,8 @@ public struct ModelCheckResult: Sendable {
       public var action: String?
       /// The changed variables, with their new values.
       public var changes: [Variable]
+      /// All variables after the step; empty unless the model is a TLA+ module.
+      public var state: [Variable] = []
 
       public init(action: String?, changes: [Variable]) {
         (self.action, self.changes) = (action, changes)

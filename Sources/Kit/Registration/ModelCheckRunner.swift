@@ -2,6 +2,7 @@ import ClusterModel
 import Determinism
 import ModelChecking
 import Outcomes
+import TLAModel
 import TemporalLogic
 
 /// Runs the searches for one model, and collects their results in a `ModelCheckResult`.
@@ -166,23 +167,6 @@ struct ModelCheckRunner {
   }
 }
 
-extension ModelCheckResult.ExampleTrace {
-  /// Marks where the cycle of a lasso starts, and why it is fair.
-  mutating func addLoop(of run: FairLasso) {
-    let stem = prefixLength + run.stem.count
-    self.stem = stem
-    fairness = run.fairness.map { reason in
-      let met: ModelCheckResult.FairnessEvidence.Reason =
-        switch reason.kind {
-        case .taken(let step): .taken(step: stem + step + 1)
-        case .disabled(let step): .disabled(step: stem + step + 1)
-        case .neverEnabled: .neverEnabled
-        }
-      return ModelCheckResult.FairnessEvidence(demand: reason.condition.name, reason: met)
-    }
-  }
-}
-
 extension ModelCheckResult.ExampleTrace.Step {
   /// Describes a step of a prefix. It ignores the bounds, so no search action matches it.
   init(scripted event: TraceEntry) {
@@ -190,19 +174,5 @@ extension ModelCheckResult.ExampleTrace.Step {
     self.init(
       action: "\(event.action) \(link)" + (event.label.isEmpty ? "" : ": \(event.label)"),
       changes: event.changes.map { .init("\(event.node) \($0.path)", $0.after ?? "gone") })
-  }
-}
-
-extension ModelCheckResult.StateSpaceCounts {
-  init(_ counts: ExplorationCounts) {
-    self.init()
-    (distinct, generated, depth) = (counts.distinct, counts.generated, counts.depth)
-    (initial, deadlocks) = (counts.initial, counts.deadlocks)
-    actions = counts.actions.map {
-      ModelCheckResult.ActionCoverage(name: $0.name, taken: $0.taken, distinct: $0.distinct)
-    }
-    tableBytes = counts.tableBytes + counts.linkBytes
-    frontierBytes = counts.frontierBytes
-    spilledBytes = counts.spilledBytes
   }
 }

@@ -70,9 +70,7 @@ public struct ModelEntry: RegistryEntry {
       }
     }
     run = { request throws(ModelCheckError) in
-      do throws(SpecError) { return try model.check(request, as: name) } catch {
-        throw ModelCheckError(error)
-      }
+      try model.check(request, as: name)
     }
   }
 }
@@ -99,7 +97,7 @@ extension ModelEntry {
 
 extension ModelCheckError {
   /// A false `ASSUME` is a verdict for `spec check`, but here it means that a bound is invalid.
-  fileprivate init(_ error: SpecError) {
+  init(_ error: SpecError) {
     var diagnostics = error.diagnostics
     if let last = diagnostics.indices.last { diagnostics[last].severity = .error }
     self = .spec(diagnostics)
@@ -152,6 +150,8 @@ public struct ModelCheckRequest: Sendable {
   public var search = Search.bfs
   /// The seed, number and length of the walks in a random search.
   public var walks: RandomWalks
+  /// The walks of a random search; nil for any other.
+  public var randomWalks: RandomWalks? { search == .random ? walks : nil }
   /// Whether the search resumes from the checkpoint store in the options.
   public var resumes = false
   /// Whether a safety violation in a scenario answers the request, so that no long search follows.

@@ -66,7 +66,7 @@ struct ModuleModel: Sendable {
 
   // MARK: Checking
 
-  func check(_ request: ModelCheckRequest, as name: String) throws(SpecError)
+  func check(_ request: ModelCheckRequest, as name: String) throws(ModelCheckError)
     -> ModelCheckResult
   {
     let (own, known) = (configurations(of: request.variant), properties)
@@ -96,40 +96,41 @@ struct ModuleModel: Sendable {
   private func check(
     _ properties: [ModelProperty], with model: RecordedConfiguration, _ request: ModelCheckRequest,
     as name: String
-  ) throws(SpecError) -> ModelCheckResult {
-    var record = ModelCheckResult(
-      model: name, variant: request.variant, search: request.search.rawValue,
-      workers: request.options.workers.count, isComplete: false, limit: nil, counts: .init(),
-      collisionProbability: "0")
-    record.engine = .tla
+  ) throws(ModelCheckError) -> ModelCheckResult {
+    var record = try search(for: properties, with: model, request)
+    (record.model, record.variant) = (name, request.variant)
     record.bounds = constants(request.bounds, over: model)
-    if model.hasSymmetry, request.options.usesSymmetry { record.reductions = ["symmetry"] }
-    var open = properties
-    while !open.isEmpty {
-      let specification = try compile(model, checking: open, request.bounds)
-      let check = try SpecCheck(specification, request.options)
-      let violated = check.kind == .deadlock ? ModelProperty.noDeadlock.name : check.violated
-      let decided = check.kind == nil ? open : open.filter { $0.name == violated }
-      // An error in an evaluation decides nothing, even if it is inside a property.
-      guard [nil, .invariant, .action, .temporal, .deadlock].contains(check.kind), !decided.isEmpty,
-        let counts = check.counts
-      else { throw SpecError(check.diagnostics) }
-      record.isComplete = check.kind == nil && check.limit == nil
-      (record.limit, record.counts) = (check.limit?.rawValue, .init(counts))
-      record.collisionProbability = check.collisionProbability
-      var evidence = Evidence(
-        run: check.kind == nil ? nil : .counterexample,
-        coverage: record.isComplete ? .complete : .partial)
-      evidence.isExercised = counts.distinct > 0
-      let example = SpecStepper(specification).trace(of: check)
-      record.properties += decided.map {
-        .init(
-          name: $0.name, about: $0.about, tla: $0.tla, verdict: evidence.verdict, expected: nil,
-          example: example)
-      }
-      open.removeAll(where: decided.contains)
+    record.properties = record.properties.compactMap { result in
+      var result = result
+      guard let property = properties.first(where: { $0.name == result.name }) else { return nil }
+      (result.about, result.tla) = (property.about, property.tla)
+      return result
     }
-    return record
+    let open = properties.filter { !record.properties.map(\.name).contains($0.name) }
+    if open.isEmpty { return record }
+    var rest = try check(open, with: model, request, as: name)
+    rest.properties += record.properties
+    return rest
+  }
+
+  private func search(
+    for properties: [ModelProperty], with model: RecordedConfiguration, _ request: ModelCheckRequest
+  ) throws(ModelCheckError) -> ModelCheckResult {
+    let (specification, check): (Specification, SpecCheck)
+    do { specification = try compile(model, checking: properties, request.bounds) } catch {
+      throw ModelCheckError(error)
+    }
+    do { check = try SpecCheck(specification, request.options, walks: request.randomWalks) } catch {
+      switch error {
+      case .refused(let diagnostics): throw .spec(diagnostics)
+      case .spill(let error): throw .engine(.spill(error))
+      }
+    }
+    // An error in an evaluation decides nothing, even if it is inside a property.
+    guard [nil, .invariant, .action, .temporal, .deadlock].contains(check.kind) else {
+      throw ModelCheckError(SpecError(check.diagnostics))
+    }
+    return check.record
   }
 
   func walk(_ variant: String, _ bounds: [Int?]) throws(SpecError) -> any SteppableModel {

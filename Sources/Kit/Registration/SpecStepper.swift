@@ -1,8 +1,6 @@
 import Diagnostics
 import Faults
 import ModelChecking
-import Outcomes
-import TLAModel
 import TLAPlus
 
 /// The states of a TLA+ specification, one step at a time.
@@ -48,7 +46,7 @@ final class SpecStepper: SteppableModel {
   /// The distinct successors within the constraints; the initial states if `row` is empty.
   private func solutions(from row: [UInt32]) -> [[UInt32]] {
     do { try evaluator.findSolutions(from: row.span) } catch { record(error) }
-    var state = [UInt32](repeating: 0, count: specification.variables.count)
+    var state = [UInt32](repeating: 0, count: specification.width)
     return (0..<evaluator.solutionCount).map { index in
       _ = evaluator.solution(index, into: &state)
       return state
@@ -64,24 +62,4 @@ final class SpecStepper: SteppableModel {
   }
 
   private func record(_ error: SpecError) { if errors.isEmpty { errors = error.diagnostics } }
-
-  /// Describes the counterexample of a check of this specification; nil if there is none.
-  func trace(of check: SpecCheck) -> ModelCheckResult.ExampleTrace? {
-    guard let first = check.trace.first else { return nil }
-    var example = ModelCheckResult.ExampleTrace(
-      initial: first.values.map { .init($0.name, $0.value) },
-      steps: check.trace.dropFirst().map {
-        .init(action: $0.action, changes: $0.changes.map { .init($0.name, $0.after) })
-      })
-    guard let run = check.lasso else { return example }
-    // The reasons for fairness count the stuttering steps, which `check.trace` leaves out.
-    let rows = [run.initial] + (run.stem + run.cycle).map(\.row)
-    example.steps = zip(rows, rows.dropFirst()).map { row, next in
-      .init(
-        action: row == next ? nil : evaluator.describeStep(from: row, to: next),
-        changes: evaluator.changes(from: row, to: next).map { .init($0.name, $0.after) })
-    }
-    example.addLoop(of: run)
-    return example
-  }
 }

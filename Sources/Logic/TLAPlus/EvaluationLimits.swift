@@ -6,6 +6,8 @@ public struct EvaluationLimits: Sendable {
   public var elements = 1 << 24 - 1
   /// The size of all distinct values together; at most 8 GiB.
   public var valueBytes = 8 << 30
+  /// The size of the new values after which the temporary ones are freed.
+  public var garbageBytes = 16 << 20
   /// The stack space for recursion. The calling thread's stack must be twice as large.
   public var stackBytes = 3 << 20
   /// The number of operations after all definitions are expanded.
@@ -19,7 +21,7 @@ public struct EvaluationLimits: Sendable {
   public static var small: EvaluationLimits {
     var limits = EvaluationLimits()
     (limits.work, limits.elements, limits.valueBytes) = (100_000, 2_000, 16 << 20)
-    (limits.stackBytes, limits.nodes) = (1 << 20, 20_000)
+    (limits.stackBytes, limits.nodes, limits.garbageBytes) = (1 << 20, 20_000, 1 << 10)
     return limits
   }
 }

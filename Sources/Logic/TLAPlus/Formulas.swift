@@ -103,9 +103,21 @@ extension Evaluator {
       isStrong: formula.node.index == 1, enabled: part(0, of: formula), taken: part(1, of: formula))
   }
 
-  func temporal(_ formula: SpecPredicate) throws(Failed) -> TemporalFormula {
+  /// - Parameter isInside: Whether the formula stands under `[]` or `<>`.
+  func temporal(_ formula: SpecPredicate, isInside: Bool = false) throws(Failed) -> TemporalFormula
+  {
     let node = formula.node.uncached
     if node.level <= .state { return .state(formula) }
+    if node.level == .action, !isInside {
+      let message = "an action is no temporal formula: it would speak only of the first step"
+      throw locate(fail(message, .level, hint: "write [][A]_v, or <><<A>>_v"), at: node)
+    }
+    func translateParts() throws(Failed) -> [TemporalFormula] {
+      let isInside = isInside || node.operation == .always || node.operation == .eventually
+      return try self.parts(of: formula).map { part throws(Failed) in
+        try temporal(part, isInside: isInside)
+      }
+    }
     if program[node].isSubscripted {
       // `[A]_v` is `~<<~A>>_v`.
       return node.operation == .and ? .step(formula) : .not(.step(negated(formula)))
@@ -122,11 +134,11 @@ extension Evaluator {
       let message = "an action in a temporal formula must have the form [A]_v or <<A>>_v"
       throw locate(fail(message, .level), at: node)
     }
-    let parts = try parts(of: formula).map(temporal)
+    let parts = try translateParts()
     // `<=>` and `IF` use an operand twice. The second translation is discarded: it only spends
     // work, so that the work limit also bounds the size of the result.
     if node.operation == .equivalent || node.operation == .conditional {
-      _ = try self.parts(of: formula).map(temporal)
+      _ = try translateParts()
     }
     switch node.operation {
     case .and, .forAll: return .and(parts)

@@ -95,5 +95,5 @@ public enum SpecDiagnostic: String, DiagnosticCode {
     "A module cannot be loaded",
     "Module M must be in the file M.tla, beside the root module or in a --library folder. "
       + "Modules cannot import each other in a cycle.",
-    example: "EXTENDS SequencesExt   \\* needs --library CommunityModules/modules")
+    example: "EXTENDS Graphs   \\* needs --library CommunityModules/modules")
 }

@@ -1,11 +1,13 @@
 public import Diagnostics
+import Synchronization
 
 /// A module with its configuration, compiled and ready to be evaluated on any thread.
 ///
-/// Its copies share one table of values, which only grows.
+/// Its copies share one table of values. Use it with either `StateEvaluator` or `StepChecker`.
 public struct Specification: @unchecked Sendable {
   // Sendable is unchecked, because a node is a pointer into an immutable program.
   let program: Program
+  let collector: GarbageCollector
   /// Nil if the configuration has no behaviour, and only the assumptions are checked.
   private(set) var behaviour: (initial: Node, next: Node)?
   private(set) var view: Node?
@@ -18,6 +20,8 @@ public struct Specification: @unchecked Sendable {
   public private(set) var assumptions: [SpecPredicate] = []
   /// The invariants, then the properties, in the configuration's order.
   public private(set) var properties: [SpecProperty] = []
+  /// The formulas that must be true after the search.
+  public private(set) var postconditions: [(name: String, formula: SpecPredicate)] = []
   public private(set) var constraints: [SpecPredicate] = []
   public private(set) var actionConstraints: [SpecPredicate] = []
   public private(set) var fairness: [FairnessCondition] = []
@@ -31,7 +35,32 @@ public struct Specification: @unchecked Sendable {
   public var hasBehaviour: Bool { behaviour != nil }
   public var hasSymmetry: Bool { !permutations.isEmpty }
   public var hasView: Bool { view != nil }
-  /// The memory that the values take so far.
+  /// Whether the formulas use `TLCSet`, so that the order of evaluations matters.
+  public var setsRegisters: Bool { program.setsRegisters }
+  /// The number of words in a state: one for each variable, and perhaps one for the search.
+  public var width: Int { program.variables.count + (hasSearchWord ? 1 : 0) }
+  /// Whether a state's last word holds its level, and whether it is outside the constraints. That
+  /// word is no part of the state's identity.
+  public var hasSearchWord: Bool { program.depthRegister != nil || setsRegisters }
+  /// The warnings that evaluations have given so far.
+  public var evaluationWarnings: [Diagnostic] {
+    program.missingKeys.withLock { $0 }
+      .sorted {
+        ($0.span.file, $0.span.range.lowerBound) < ($1.span.file, $1.span.range.lowerBound)
+      }
+      .map {
+        program.diagnostic(
+          "EXCEPT changes nothing here, because \($0.key) is not in the domain", at: $0.span,
+          .evaluation, .warning, hint: "check the spelling; 'key :> value @@ f' adds a key")
+      }.reduce(into: []) { if $0.last != $1 { $0.append($1) } }
+  }
+  /// Notes the registers of `TLCSet`, and returns a function that brings those values back.
+  public func saveRegisters() -> @Sendable () -> Void {
+    let saved = program.userRegisters.withLock { $0 }
+    return { [program] in program.userRegisters.withLock { $0 = saved } }
+  }
+
+  /// The memory that the values of states and constants take so far.
   public var valueBytes: Int { program.store.bytes }
 
   /// - Parameters:
@@ -46,6 +75,7 @@ public struct Specification: @unchecked Sendable {
     let compiler = Compiler(modules, configuration, limits)
     let root = try compiler.loadRoot(configuration, constants: constants)
     (program, checksDeadlock) = (compiler.program, configuration.checksDeadlock)
+    collector = GarbageCollector(program.store)
     func formula(_ name: Name, upTo level: Level) throws(SpecError) -> SpecPredicate {
       try compiler.compile(name, in: root, upTo: level)
     }
@@ -55,8 +85,8 @@ public struct Specification: @unchecked Sendable {
     func node(_ name: Name?, upTo level: Level) throws(SpecError) -> Node? {
       try name.map { name throws(SpecError) in try formula(name, upTo: level).node }
     }
-    if let name = configuration.postconditions.first {
-      throw compiler.error("POSTCONDITION is not supported", at: name.span, .unsupported)
+    for name in configuration.postconditions {
+      postconditions.append((name.text, try formula(name, upTo: .constant)))
     }
     for (expression, scope) in compiler.assumptions {
       let node = try compiler.compile(expression, .init(scope: scope))
@@ -76,25 +106,39 @@ public struct Specification: @unchecked Sendable {
     let temporal = try formulas(configuration.properties, upTo: .temporal)
     let symmetry = try node(configuration.symmetry, upTo: .constant)
     try addBehaviour(configuration, compiler, root)
+    try addProperties(zip(configuration.properties, temporal), compiler)
+    if let symmetry {
+      let evaluator = Evaluator(program)
+      permutations = try evaluator.run(at: program[symmetry].span) { () throws(Failed) in
+        try evaluator.group(generatedBy: try evaluator.enumerate(symmetry))
+      }
+    }
+    if let name = configuration.view, hasSymmetry {
+      compiler.warn(
+        "with VIEW and SYMMETRY together, the number of states can differ from TLC's",
+        at: name.span, .configuration,
+        hint: "the hidden variables decide which symmetric state stands for the others")
+    }
+    try compiler.checkReplacements()
+    warnings = modules.warnings + compiler.warnings
+    program.store.pinEverything()
+  }
+
+  private mutating func addProperties(
+    _ formulas: some Sequence<(Name, SpecPredicate)>, _ compiler: Compiler
+  ) throws(SpecError) {
     let evaluator = Evaluator(program)
-    for (name, formula) in zip(configuration.properties, temporal) {
+    for (name, formula) in formulas {
       properties.append(
         try evaluator.run(at: name.span) { () throws(Failed) in
           try Self.split(formula, named: name.text, evaluator)
         })
       if formula.node.level <= .state {
-        compiler.warnings.append(
-          program.diagnostic(
-            "'\(name.text)' has no temporal operator, so only the initial states must satisfy it",
-            at: name.span, .level, .warning, hint: "list it as an INVARIANT to check every state"))
+        compiler.warn(
+          "'\(name.text)' has no temporal operator, so only the initial states must satisfy it",
+          at: name.span, .level, hint: "list it as an INVARIANT to check every state")
       }
     }
-    if let symmetry {
-      permutations = try evaluator.run(at: program[symmetry].span) { () throws(Failed) in
-        try evaluator.group(generatedBy: try evaluator.enumerate(symmetry))
-      }
-    }
-    warnings = modules.warnings + compiler.warnings
   }
 
   private static func split(_ formula: SpecPredicate, named name: String, _ evaluator: Evaluator)
@@ -135,6 +179,7 @@ public struct Specification: @unchecked Sendable {
             initial.append(conjunct)
           } else if let action = evaluator.boxedAction(conjunct) {
             next.append(evaluator.part(0, of: action))
+            warnAboutSubscript(of: action.node.uncached, compiler)
           } else if conjunct.node.operation == .fairness {
             fairness.append(evaluator.fairness(conjunct))
           } else {
@@ -161,6 +206,16 @@ public struct Specification: @unchecked Sendable {
       conjuncts.count == 1 ? conjuncts[0] : try compiler.make(.and, conjuncts, at: span),
       try compiler.markActions(in: try compiler.closed(next[0]), [], &actions)
     )
+  }
+
+  /// `[Next]_v` lets every variable outside `v` change freely, which the search does not explore.
+  private func warnAboutSubscript(of action: Node, _ compiler: Compiler) {
+    let reads = program[action[1]].reads
+    let missing = variables.indices.filter { !reads.contains(Int32($0)) }.map { variables[$0] }
+    if missing.isEmpty { return }
+    compiler.warn(
+      "the subscript lacks \(missing.joined(separator: ", ")); as in TLC, it is checked as if it had all variables",
+      at: program[action].span, .level, hint: "list every variable in the subscript")
   }
 }
 

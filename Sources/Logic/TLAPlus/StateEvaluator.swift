@@ -3,17 +3,52 @@ public import Diagnostics
 
 /// Evaluates a specification on states, for a model checker. One thread may use it at a time.
 ///
-/// A state has one word for each variable. Equal states have equal words in all evaluators of one
-/// ``Specification``, but the words can differ between processes.
+/// A state has ``Specification/width`` words. Equal states have equal words in all evaluators of
+/// one ``Specification``, but the words can differ between processes.
 public final class StateEvaluator {
   private let specification: Specification
   private let evaluator: Evaluator
   private let permuter: Permuter?
   private var stride: Int { evaluator.variableCount &+ 3 }
+  /// The search word of the solutions; see ``Specification/hasSearchWord``.
+  private var searchWord: UInt32?
+  private let permit: GarbageCollector.Permit
+  /// The number of nested calls that use temporary values.
+  private var entries = 0
 
   public init(_ specification: Specification) {
     (self.specification, evaluator) = (specification, Evaluator(specification.program))
     permuter = specification.hasSymmetry ? Permuter() : nil
+    permit = specification.collector.makePermit()
+  }
+
+  deinit { specification.collector.discard(permit) }
+
+  /// Keeps the temporary values alive until `leave`.
+  @inline(__always)
+  private func enter() {
+    entries &+= 1
+    guard entries == 1, specification.collector.enter(permit) else { return }
+    evaluator.clearCaches()
+    permuter?.clearCache()
+  }
+
+  @inline(__always)
+  private func leave() {
+    entries &-= 1
+    if entries == 0 { permit.leave() }
+  }
+
+  @inline(__always)
+  private func loadVariables(_ state: Span<UInt32>) {
+    evaluator.begin()
+    if !state.isEmpty { evaluator.load(state) }
+    guard let register = evaluator.program.depthRegister else { return }
+    evaluator.registers[Int(register)] = Value(small: Self.level(of: state))
+  }
+
+  private static func level(of state: Span<UInt32>) -> Int {
+    state.isEmpty ? 0 : Int(state[state.count - 1] >> 1)
   }
 
   // MARK: Successors
@@ -24,12 +59,27 @@ public final class StateEvaluator {
   public func findSolutions(from state: Span<UInt32>) throws(SpecError) {
     guard let (initial, next) = specification.behaviour else { return }
     let node = state.isEmpty ? initial : next
-    evaluator.begin()
-    if !state.isEmpty { evaluator.load(state) }
+    enter()
+    defer {
+      pinSolutions()
+      leave()
+    }
+    loadVariables(state)
+    if specification.hasSearchWord { searchWord = UInt32(Self.level(of: state) + 1) << 1 }
     if evaluator.incompleteSuccessor != nil { evaluator.incompleteSuccessor = nil }
     do { try evaluator.findSolutions(of: node, isInitial: state.isEmpty) } catch {
       throw failure(at: node)
     }
+  }
+
+  private func pinSolutions() {
+    let store = evaluator.store
+    for solution in 0..<solutionCount {
+      for variable in 0..<evaluator.variableCount {
+        store.pin(evaluator.solutions.storage[solution &* stride &+ variable])
+      }
+    }
+    for word in evaluator.incompleteSuccessor ?? [] { store.pin(Value(word: word)) }
   }
 
   public var solutionCount: Int { evaluator.solutions.count / stride }
@@ -46,6 +96,7 @@ public final class StateEvaluator {
     precondition(index < solutionCount, "solution \(index) of \(solutionCount)")
     let words = evaluator.solutions.storage.part(from: index &* stride, count: stride)
     for variable in 0..<evaluator.variableCount { state[variable] = words[variable].word }
+    if let searchWord { state[evaluator.variableCount] = searchWord }
     return (Int(words[stride &- 3].word), Int(words[stride &- 2].word))
   }
 
@@ -58,7 +109,7 @@ public final class StateEvaluator {
     for index in 0..<solutionCount {
       let action = solution(index, into: &found).action
       let label = Int(evaluator.solutions.storage[(index + 1) * stride - 1].word)
-      if found == next {
+      if found.prefix(evaluator.variableCount) == next.prefix(evaluator.variableCount) {
         return evaluator.actionLabels?.dropFirst(label).first ?? specification.actions[action]
       }
     }
@@ -69,18 +120,21 @@ public final class StateEvaluator {
 
   /// Sets the state, and the next state if there is one, for `test(_:)`.
   public func load(_ state: Span<UInt32>, next: Span<UInt32>) {
-    evaluator.begin()
-    evaluator.load(state)
+    loadVariables(state)
     if !next.isEmpty { evaluator.load(next, primed: true) }
   }
 
   /// Whether all predicates are true of the loaded state or step.
   public func test(_ predicates: [SpecPredicate]) throws(SpecError) -> Bool {
+    enter()
+    defer { leave() }
     for index in predicates.indices where !(try test(predicates[index])) { return false }
     return true
   }
 
   public func test(_ predicate: SpecPredicate) throws(SpecError) -> Bool {
+    enter()
+    defer { leave() }
     let node = predicate.node.uncached
     for (register, value) in predicate.bindings { evaluator.registers[register] = value }
     do {
@@ -97,6 +151,8 @@ public final class StateEvaluator {
 
   /// Points at the first false conjunct of the predicates in the loaded state or step.
   public func explain(_ predicates: [SpecPredicate], _ message: String) -> Diagnostic? {
+    enter()
+    defer { leave() }
     guard let predicate = predicates.first(where: { (try? test($0)) == false }),
       let blame = evaluator.blame(predicate.node)
     else { return nil }
@@ -125,6 +181,19 @@ public final class StateEvaluator {
     return nil
   }
 
+  /// Gives `TLCGet` a figure of the search, such as `"distinct"`.
+  public func setFigure(_ name: String, to tree: TLAValue) {
+    enter()
+    defer { leave() }
+    evaluator.begin()
+    guard let key = try? evaluator.makeText(name), let value = try? evaluator.make(tree) else {
+      return
+    }
+    evaluator.setUserRegister(key, to: value)
+    guard case .function(let fields) = tree else { return }
+    for case (.string(let field), let part) in fields { setFigure(name + "." + field, to: part) }
+  }
+
   /// A diagnostic at a predicate's place.
   public func diagnostic(
     _ message: String, at predicate: SpecPredicate?, _ code: SpecDiagnostic, _ severity: Severity
@@ -142,10 +211,12 @@ public final class StateEvaluator {
   // MARK: Identity
 
   /// A hash of a state's content, or of its `VIEW`. It is equal in all processes.
-  public func fingerprint(of state: Span<UInt32>) throws(SpecError) -> UInt64 {
-    if let view = try view(of: state) { return ValueHeap.mix(0, evaluator.heap.hash(view)) }
+  public func fingerprint(of state: Span<UInt32>, usesView: Bool) throws(SpecError) -> UInt64 {
+    if usesView, let view = try view(of: state) {
+      return ValueHeap.mix(0, evaluator.heap.hash(view))
+    }
     var hash: UInt64 = 0
-    for index in state.indices {
+    for index in 0..<evaluator.variableCount {
       hash = ValueHeap.mix(hash, evaluator.heap.hash(Value(word: state[index])))
     }
     return hash
@@ -153,12 +224,14 @@ public final class StateEvaluator {
 
   /// A hash of a state's words, or of its `VIEW`. It can differ between processes. That affects no
   /// result, because a collision in 128 bits is very unlikely.
-  public func fingerprint128(of state: Span<UInt32>) throws(SpecError) -> Fingerprint128 {
+  public func fingerprint128(of state: Span<UInt32>, usesView: Bool) throws(SpecError)
+    -> Fingerprint128
+  {
     var hash = FingerprintAccumulator()
-    if let view = try view(of: state) {
+    if usesView, let view = try view(of: state) {
       hash.combine(UInt64(view.word))
     } else {
-      for index in state.indices { hash.combine(UInt64(state[index])) }
+      for index in 0..<evaluator.variableCount { hash.combine(UInt64(state[index])) }
     }
     return hash.value
   }
@@ -166,20 +239,27 @@ public final class StateEvaluator {
   @inline(__always)
   private func view(of state: Span<UInt32>) throws(SpecError) -> Value? {
     guard let view = specification.view else { return nil }
-    evaluator.begin()
-    evaluator.load(state)
-    do { return try evaluator.evaluate(view) } catch { throw failure(at: view) }
+    enter()
+    defer { leave() }
+    loadVariables(state)
+    do {
+      let value = try evaluator.evaluate(view)
+      evaluator.store.pin(value)
+      return value
+    } catch { throw failure(at: view) }
   }
 
   /// Replaces a state by the least of its images under the symmetry group, as TLC does.
   public func canonicalise(_ state: inout MutableSpan<UInt32>) throws(SpecError) {
     guard let permuter, let initial = specification.behaviour?.initial else { return }
-    evaluator.begin()
-    evaluator.load(state.span)
+    let variables = 0..<evaluator.variableCount
+    enter()
+    defer { leave() }
+    loadVariables(state.span)
     do {
       for permutation in specification.permutations {
         var order = 0
-        for index in state.indices where order <= 0 {
+        for index in variables where order <= 0 {
           let image = try permuter.permute(
             evaluator.registers[index], by: permutation, in: evaluator)
           if order == 0 { order = evaluator.compare(image, Value(word: state[index])) }
@@ -187,8 +267,9 @@ public final class StateEvaluator {
           evaluator.incomparable.0 = .unset
         }
       }
+      for index in variables { evaluator.store.pin(Value(word: state[index])) }
     } catch {
-      for index in state.indices { state[index] = evaluator.registers[index].word }
+      for index in variables { state[index] = evaluator.registers[index].word }
       throw failure(at: initial)
     }
   }
@@ -202,6 +283,8 @@ public final class StateEvaluator {
 
   /// The fields of the `ALIAS`; nil if there is none, or if it does not evaluate to a record.
   public func describeAlias(_ state: [UInt32], next: [UInt32]) -> [(name: String, value: String)]? {
+    enter()
+    defer { leave() }
     load(state.span, next: next.span)
     guard let alias = specification.alias, let record = try? evaluator.evaluate(alias),
       let keys = try? evaluator.domain(record),
@@ -216,6 +299,8 @@ public final class StateEvaluator {
   public func changes(from state: [UInt32], to next: [UInt32])
     -> [(name: String, before: String, after: String)]
   {
-    evaluator.changes(from: state, to: next)
+    enter()
+    defer { leave() }
+    return evaluator.changes(from: state, to: next)
   }
 }

@@ -179,7 +179,7 @@ class StepTests(unittest.TestCase):
             with self.subTest(text):
                 (reply,), errors, _ = converse(starting(misuse), START)
                 self.assertIn(text, reply["panic"])
-                self.assertIn(f"(test_server.py:{misuse.__code__.co_firstlineno})", reply["panic"])
+                self.assertIn(f"(test_server.py:{misuse.__code__.co_firstlineno} from ", reply["panic"])
                 self.assertNotIn("nocturne/_", errors)
 
     def test_only_the_start_can_read_a_store(self):
@@ -204,7 +204,8 @@ class StepTests(unittest.TestCase):
 
         replies, errors, _ = converse(starting(act), START, {**START, "id": 2, "me": 0})
         line = act.__code__.co_firstlineno + 3
-        text = f"ValueError: (<object object>, {{...}} (test_server.py:{line})"
+        caller = starting(act).on_start.__code__.co_firstlineno
+        text = f"ValueError: (<object object>, {{...}} (test_server.py:{line} from test_server.py:{caller})"
         self.assertEqual(replies, [{"seq": 1, "panic": text}, {"seq": 2, "do": [["work", 1]]}])
         self.assertIn('raise ValueError(object(), {"a", "b"})', errors)
 

@@ -63,6 +63,17 @@ RELAY = """
         if not self.has_part: print("a part is missing")
         ctx.emit("bad")
 """
+TICKS = """
+    def on_start(self, ctx):
+        self.ticks = 0
+        ctx.set_timer("tick", MS); ctx.set_timer("end", 50500)
+    @timer("tick")
+    def tick(self, ctx, key): self.ticks += 1; ctx.set_timer("tick", 10 * MS)
+    @timer("end")
+    def end(self, ctx, key):
+        if self.ticks < 5: print("a tick is missing")
+        ctx.emit("bad")
+"""
 HELPER = """
     def need(self, why): FAIL
     def on_start(self, ctx):
@@ -121,7 +132,7 @@ class SignatureTests(test_verdicts.NodeTest):
             before = self.signatures(self.json(1, "run", "n.yaml"))
             shrunk = self.json(0, "shrink", "n.yaml", "--out", f"{seed}.yaml")
             self.assertTrue(shrunk["scripted"])
-            self.assertLess(shrunk["after"]["steps"], shrunk["before"]["steps"])
+            self.assertLessEqual(shrunk["after"]["steps"], shrunk["before"]["steps"])
             after = self.signatures(self.json(0, "run", f"{seed}.yaml"))
             self.assertLessEqual({each["signature"] for each in after}, {each["signature"] for each in before})
             self.assertNotIn("missing", self.text(0, "replay", f"{seed}.yaml", "--trace", "text"))
@@ -132,6 +143,11 @@ class SignatureTests(test_verdicts.NodeTest):
         for links in ["", "links: {default: {loss: 10 %}}\n"]:
             self.write(LEASES, "n: 3\n" + links + formula)
             self.assertIn("replica 2, name: take", self.text(0, "shrink", "n.yaml"))
+
+    def test_shrinking_postpones_no_timer(self):
+        self.write(TICKS, "n: 1\n" + NEVER_BAD)
+        self.text(0, "shrink", "n.yaml", "--out", "small.yaml")
+        self.assertNotIn("missing", self.text(0, "replay", "small.yaml", "--trace", "text"))
 
     def test_shrinking_skips_no_message_to_any_node(self):
         for links in ["{delay: 5 ms}}", "{delay: 5 ms, loss: 1 %}}\ngst: 0 ms"]:

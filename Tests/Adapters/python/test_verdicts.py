@@ -146,7 +146,7 @@ class UncheckedTests(NodeTest):
         self.write(node, fields, "fault_model='crash'")
         self.text(1, "run", "n.yaml")
         self.write(node, fields)
-        self.assertIn("the facts of replica 1 are not checked", self.text(0, "run", "n.yaml"))
+        self.assertIn("the facts of replica 1 are not checked", self.text(2, "run", "n.yaml"))
 
     def test_a_disk_fault_for_all_leaves_out_the_clients(self):
         node = """

@@ -3,6 +3,7 @@ import Diagnostics
 import FoundationEssentials
 import Host
 import ModelChecking
+import Outcomes
 import ShippedSpecs
 import TLAModel
 import TLAPlus
@@ -21,23 +22,36 @@ func compile(
   return try Specification(modules, parsed, limits: limits)
 }
 
-private func check(
+func check(
   _ body: String, _ configuration: String = "INIT Init NEXT Next CHECK_DEADLOCK FALSE",
   others: [String] = [], limits: EvaluationLimits = .init()
 ) throws -> SpecCheck {
   try SpecCheck(try compile(body, configuration, others: others, limits: limits), SearchOptions())
 }
 
-private func vector(_ name: String) throws -> String {
+/// The first diagnostic if the module is refused; nil if it gets a result.
+func refusal(_ body: String, _ configuration: String = "INIT Init NEXT Next", others: [String] = [])
+  -> Diagnostic?
+{
+  do { _ = try check(body, configuration, others: others) } catch SpecCheckError.refused(let all) {
+    return all.first
+  } catch { return (error as? SpecError)?.diagnostics.first }
+  return nil
+}
+
+func vector(_ name: String) throws -> String {
   let tests = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../..")
   return try String(contentsOf: tests.appending(path: "Fixtures/Vectors/\(name)"), encoding: .utf8)
 }
 
 extension SpecCheck {
+  var states: [ModelCheckResult.ExampleTrace.Step] { trace?.tlcForm.states ?? [] }
+
   /// The verdict, the distinct and generated states, the depth and the length of the trace.
-  fileprivate var summary: [String] {
-    let figures = [counts?.distinct, counts?.generated, counts?.depth, trace.count]
-    return [kind?.rawValue ?? "holds"] + figures.map { String($0 ?? 0) }
+  var summary: [String] {
+    let counts = record.counts
+    return [kind?.rawValue ?? "holds"]
+      + [counts.distinct, counts.generated, counts.depth, states.count].map { String($0) }
   }
 }
 
@@ -64,22 +78,23 @@ extension SpecCheck {
   }
 
   @Test(arguments: ["Teleport", "Handover", "Fairness", "XavierArgmax", "MtorMerge"])
-  func cachesAndWorkersChangeNoResult(module: String) throws {
+  func cachesWorkersAndCollectionsChangeNoResult(module: String) throws {
     let root = try #require(SpecLibrary.module("MC" + module))
     let modules = try ModuleSet(root: root, find: SpecLibrary.module)
     for source in SpecLibrary.configurations(of: module)
     where !source.name.contains("repaired") && !source.text.contains("verdict=refused") {
       var (limits, options) = (EvaluationLimits(), SearchOptions())
       var results: [[String]] = []
-      for _ in 0..<2 {
+      for _ in 0..<3 {
         let specification = try Specification(
           modules, Configuration(parsing: source), limits: limits)
         let result = try SpecCheck(specification, options)
         results.append(
-          result.summary + result.trace.flatMap { [$0.action] + $0.values.map(\.value) })
-        (limits.usesCaches, options.workers) = (false, ThreadPool(count: 3))
+          result.summary + result.states.flatMap { [$0.action ?? ""] + $0.state.map(\.value) })
+        (limits.usesCaches, limits.garbageBytes) = (!limits.usesCaches, 4 << 10)
+        options.workers = ThreadPool(count: 3)
       }
-      #expect(results[0] == results[1], "\(source.name)")
+      #expect(results[0] == results[1] && results[0] == results[2], "\(source.name)")
     }
   }
 
@@ -92,9 +107,8 @@ extension SpecCheck {
       Next == \\E i \\in 1..2 : Bump(i)
       Inv == \\A i \\in 1..2 : f[i] >= 0 /\\ f[i] < 2
       """, "INIT Init NEXT Next INVARIANT Inv")
-    #expect(result.trace.map(\.action) == ["Init", "Bump(2)"])
-    #expect(
-      result.trace[1].changes.map { [$0.name, $0.before, $0.after] } == [["f[2]", "0", "2"]])
+    #expect(result.states.map(\.action) == ["Init", "Bump(2)"])
+    #expect(result.states[1].changes == [.init("f[2]", "2")])
     let note = try #require(result.diagnostics.first)
     #expect((note.line, note.column, note.hint) == (7, 37, "with i = 2"))
   }
@@ -119,28 +133,25 @@ extension SpecCheck {
       """, "SPECIFICATION Spec \(line)")
     #expect(result.kind == .evaluation)
     #expect(result.diagnostics.last?.message == "division by zero")
-    #expect(result.trace.count >= 2)
+    #expect(result.states.count >= 2)
   }
 
   @Test(arguments: ["x = 1 \\div 0", "x = 0 \\/ x = 1 \\div 0"])
   func anErrorInTheInitialPredicateIsReported(initial: String) throws {
     let result = try check("VARIABLE x\nInit == \(initial)\nNext == x' = x")
-    #expect(result.kind == .evaluation && result.trace.isEmpty)
+    #expect(result.kind == .evaluation && result.trace == nil)
   }
 
   @Test(arguments: [
     ("x' = RandomElement({1, 2})", "'RandomElement'"), ("x' = CHOOSE y : y > 0", "without a set"),
-    ("x' = TLCGet(1)", "'TLCGet'"), ("(x' = 1) \\cdot (x' = 2)", "cdot"),
+    ("x' = TLCGet(\"queue\")", "TLCGet"), ("(x' = 1) \\cdot (x' = 2)", "cdot"),
     ("LET RECURSIVE R(_)\nR(v) == v' = 1 IN R(x)", "primes a parameter"),
     ("LET RECURSIVE R(_)\nR(v) == ENABLED v IN x' = 1 /\\ R(x' = 2)", "with ENABLED"),
     ("x' = <<Nat>>", "an infinite set as a value"),
   ])
   func whatIsUnsupportedIsRefusedByName(next: String, name: String) {
-    let error = #expect(throws: SpecError.self) {
-      try check("VARIABLE x\nInit == x = 0\nNext == \(next)")
-    }
-    #expect(error?.diagnostics.first?.code == "tla-unsupported")
-    #expect(error?.diagnostics.first?.message.contains(name) == true)
+    let diagnostic = refusal("VARIABLE x\nInit == x = 0\nNext == \(next)")
+    #expect(diagnostic?.code == "tla-unsupported" && diagnostic?.message.contains(name) == true)
   }
 
   @Test(arguments: [
@@ -149,7 +160,8 @@ extension SpecCheck {
   ])
   func aRunawayEnds(formula: String) throws {
     let result = try check("ASSUME \(formula)", "", limits: .small)
-    #expect(result.kind == .evaluation && result.diagnostics.first?.code == "tla-too-large")
+    #expect(result.kind == nil && result.record.limit == "evaluation")
+    #expect(result.diagnostics.first?.code == "tla-too-large")
   }
 
   @Test func aRecursiveActionKeepsItsCallersNames() throws {
@@ -184,7 +196,7 @@ extension SpecCheck {
       Refines == Once!Spec
       """, "SPECIFICATION Spec PROPERTY Refines CHECK_DEADLOCK FALSE", others: [abstract])
     #expect(result.kind == kind)
-    #expect(result.isStuttering == (kind != nil))
+    #expect(result.trace?.tlcForm.backTo == nil)
   }
 
   /// Each of these passed once, although the property is false.
@@ -218,7 +230,7 @@ extension SpecCheck {
       View == x
       Settles == <>[](x = 0)
       """, "SPECIFICATION Spec VIEW View PROPERTY Settles")
-    #expect(result.violated == "Settles" && result.backTo != nil)
+    #expect(result.violated == "Settles" && result.trace?.tlcForm.backTo != nil)
   }
 
   @Test func aLimitIsNotAVerdict() throws {
@@ -226,6 +238,6 @@ extension SpecCheck {
     options.limits.states = 100
     let counter = try compile(
       "VARIABLE x\nInit == x = 0\nNext == x' = x + 1", "INIT Init NEXT Next")
-    #expect(try SpecCheck(counter, options).limit == .states)
+    #expect(try SpecCheck(counter, options).record.limit == "states")
   }
 }

@@ -57,15 +57,15 @@ struct ShippedSpecTests {
     }
     let verdict =
       switch check.kind {
-      case nil: check.limit == nil ? "holds" : "unfinished"
+      case nil: check.record.limit == nil ? "holds" : "unfinished"
       case .invariant, .action, .temporal: "violated"
       case let kind?: kind.rawValue
       }
     let counts = [
-      ("traceStates", expected.traceStates, check.trace.count),
-      ("distinct", expected.distinct, check.counts?.distinct),
-      ("generated", expected.generated, check.counts?.generated),
-      ("depth", expected.depth, check.counts?.depth),
+      ("traceStates", expected.traceStates, check.trace?.tlcForm.states.count ?? 0),
+      ("distinct", expected.distinct, check.record.counts.distinct),
+      ("generated", expected.generated, check.record.counts.generated),
+      ("depth", expected.depth, check.record.counts.depth),
     ]
     return (expected.verdict.rawValue == verdict ? [] : ["verdict"])
       + (expected.violated == check.violated ? [] : ["violated"])

@@ -73,7 +73,7 @@ struct CheckModuleTests {
 
   @Test(
     "An option that a module does not support is refused",
-    arguments: ["--search random", "--spill nowhere", "--checkpoint nowhere", "--reduce symmetry"])
+    arguments: ["--checkpoint nowhere", "--reduce symmetry"])
   func refused(option: String) { #expect(check("projection " + option).exit == .usage) }
 
   @Test("A limit leaves the properties undecided")

@@ -39,7 +39,7 @@ struct OptionEffectTests {
   /// them.
   private static let unseen = [
     "jobs": "", "workers": "check two-phase-commit --out|spec check",
-    "spill": "check two-phase-commit --out",  // Speed and memory.
+    "spill": "check two-phase-commit --out|spec check",  // Speed and memory.
     "quiet": "run @/v.yaml --json",  // Progress on a terminal.
     "quick": "ltl translate",  // Large formulas.
     "states": "spec check", "memory": "spec check", "time": "spec check",  // Large models.
@@ -75,7 +75,7 @@ struct OptionEffectTests {
     _ = try folder.file("t.csv", "formula,prefix,cycle\nG!p,p,p\n")
     _ = try folder.file("h.edn", HistoryCommandTests.staleRead)
     _ = try folder.file("Count.tla", SpecCommandTests.module)
-    _ = try folder.file("Count.cfg", "\\* expect: verdict=holds\nSPECIFICATION Spec")
+    _ = try folder.file("Count.cfg", "\\* expect: verdict=deadlock\nSPECIFICATION Spec")
     if line.contains("@/r") { _ = nocturne(["run", file, "--out", root + "/r"]) }
     if line.contains("@/s") { _ = nocturne(["run", file, "--shard", "1/1", "--out", root + "/s"]) }
     func observe(_ words: [String]) throws -> [String] {

@@ -142,7 +142,7 @@ struct ShrinkTests {
 
   @Test("Of a shrunk schedule no step can be left out")
   func minimal() throws {
-    let subject = try #require(Self.subjects.first { $0.caseName == "skipLaneCheck" })
+    let subject = try #require(Self.subjects.first { $0.settings == Self.noise })
     var (run, trial) = try subject.failing()
     var shrinker = Shrinker(run, trial)
     shrinker.shrink()

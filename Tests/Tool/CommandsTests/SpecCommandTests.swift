@@ -34,13 +34,17 @@ struct SpecCommandTests {
   @Test("The answer comes first, then the counts and the actions never taken")
   func holds() throws {
     let expected = """
-      Count_a_b.cfg: all invariants and properties hold
+      Count_a_b.cfg: all expectations are met
 
-      states       3 distinct, 4 generated, 1 initial, depth 3
-      deadlock     none
-      never taken  Jump
+      No checked property is violated in any run within the bounds.
+
+      properties  2 proved
+      search      bfs, complete
+      states      3 distinct, 4 generated, 1 initial, depth 3
+      never taken Jump
 
       verdict: Small holds
+      verdict: NoDeadlock holds
 
       """
     #expect(try check("SPECIFICATION Spec INVARIANT Small") == (.met, expected, ""))
@@ -50,7 +54,7 @@ struct SpecCommandTests {
   func violation() throws {
     let answer = try check("SPECIFICATION Spec INVARIANT Small Tiny")
     #expect(answer.exit == .unmet && answer.errors.contains("Count.tla:12:9"))
-    #expect(answer.output.contains("  #1  Init: x = 0\n  #2  Up: x = 1\n  #3  Up: x = 2\n"))
+    #expect(answer.output.contains("  #0  begins: x = 0\n  #1  Up: x = 1\n  #2  Up: x = 2\n"))
     #expect(answer.output.contains("verdict: Tiny violated") && !answer.output.contains("holds"))
   }
 
@@ -115,6 +119,21 @@ struct SpecCommandTests {
     #expect(nocturne(["spec", "check", root, "--library", root]).exit == .badInput)
   }
 
+  @Test("--simulate proves nothing, and --no-deadlock allows a last state")
+  func options() throws {
+    let walks = { try check("SPECIFICATION Spec INVARIANT Tiny", "--simulate", "--depth", $0).exit }
+    #expect(try walks("2") == .inconclusive && walks("3") == .unmet)
+    #expect(try check("INIT Init NEXT Up", "--no-deadlock").exit == .met)
+  }
+
+  @Test("A search that spills has the same result")
+  func spill() throws {
+    let folder = try TemporaryFolder()
+    let lines = "SPECIFICATION Spec INVARIANT Small"
+    #expect(try check(lines, "--memory", "1 kB").exit == .inconclusive)
+    #expect(try check(lines, "--memory", "1 kB", "--spill", folder.path + "/s") == check(lines))
+  }
+
   @Test("The guide's module gives the output that the guide shows")
   func guide() throws {
     let text = try fileText(Path.join(ReferenceTests.root, "Sources/Guides/CheckingTLA.md"))
@@ -122,7 +141,8 @@ struct SpecCommandTests {
     let folder = try TemporaryFolder()
     let module = try folder.file("Lock.tla", String(blocks[1]))
     _ = try folder.file("Lock.cfg", String(blocks[3]))
-    #expect(nocturne(["spec", "check", module]).output == blocks[7])
+    #expect(
+      nocturne(["spec", "check", module]).output.replacing(module, with: "Lock.tla") == blocks[7])
   }
 
   @Test("The benchmark has the large models, and takes no figure from a TLC that fails")

@@ -31,7 +31,7 @@ public struct SearchOptions: Sendable {
 
   /// `round` is the minimum number of states expanded between two checks of the limits. `batch` is
   /// the number that a lone worker expands at once. Fewer than four batches are not parallelised.
-  var (round, batch) = (4_096, 64)
+  package var (round, batch) = (4_096, 64)
 
   /// Creates the defaults: 64-bit fingerprints, one worker, no limits, stop at the first violation.
   public init() {}

@@ -36,7 +36,8 @@ extension Simulator {
   @_semantics("optimize.sil.specialize.generic.never")
   func skipsPromisedInput(before input: EventQueue.Entry?, at time: UInt64) -> Bool {
     guard let guarantees = plan.linkGuarantees else { return false }
-    return pendingEvents { $0.order != input?.order }.contains { other in
+    // The input itself must not be late either.
+    return pendingEvents().contains { other in
       let kind = EventClass(order: other.order)
       guard kind == .timer || kind == .delivery else { return false }
       // Safe: the host index is in bounds.

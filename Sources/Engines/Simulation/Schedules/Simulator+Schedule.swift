@@ -126,7 +126,11 @@ extension Simulator {
   {
     guard let candidate = findPendingInput(step, isLenient) else { return .inputNotPending }
     let isNever = candidate.entry.time == Ticks.never.microseconds
-    let time = step.at?.microseconds ?? (isNever ? now : max(now, candidate.entry.time))
+    let isPunctual =
+      plan.schedule?.firesOverdueTimers == true
+      && EventClass(order: candidate.entry.order) == .timer
+    let time =
+      (isPunctual ? nil : step.at?.microseconds) ?? (isNever ? now : max(now, candidate.entry.time))
     if skipsPromisedInput(before: candidate.entry, at: time) { return .inputNotPending }
     fireOverdueTimers(before: time, except: candidate.entry)
     processFaultsAndCompletions(until: time)

@@ -11,6 +11,8 @@ extension Compiler {
     ("SubSeq", .subsequence), ("Cardinality", .cardinality), ("IsFiniteSet", .isFinite),
     ("Print", .print), ("Assert", .assert), (":>", .mapping), ("@@", .merge),
     ("Permutations", .permutations), ("Any", .anything), ("ToString", .toString),
+    ("AssertEq", .equal), ("Kernel_Elements", .elements), ("Kernel_Reverse", .reverse),
+    ("Kernel_Range", .image),
   ]
 
   func compileBuiltin(_ name: String, _ arguments: [Symbol], isPrimed: Bool, at span: SourceSpan)
@@ -39,7 +41,13 @@ extension Compiler {
       return function.uncached.operation == .function
         ? function.uncached[0] : try node(.domain, function)
     case "~>": return try node(.always, node(.implies, operand(0), node(.eventually, operand(1))))
-    case "TLCEval": return try operand(0)
+    case "TLCEval", "TLCCache", "TLCNoOp": return try operand(0)
+    // TLC also compares the error's text, which differs here.
+    case "AssertError": return try node(.fails, operand(1))
+    case "TLCGet": return try register(operand(0), isPrimed: isPrimed, at: span)
+    case "TLCSet":
+      program.setsRegisters = true
+      return try node(.setRegister, operand(0), operand(1))
     case "PrintT": return try node(.print, operand(0), literal(true, at: span))
     case "'": return try primed(arguments[0], isPrimed: isPrimed, at: span)
     case "UNCHANGED":
@@ -51,17 +59,44 @@ extension Compiler {
         try compile(arguments[0], isPrimed: false, at: span)
       }
     case "SelectSeq", "SortSeq":
-      let first = program.registerNames.count
-      var parameters: [Symbol] = []
-      for _ in 0..<(name == "SortSeq" ? 2 : 1) {
-        let register = try make(.register, [], at: span, index: program.addRegister(""))
-        parameters.append(Symbol(.rigid(register)))
-      }
-      let test = try compile(arguments[1], parameters, isPrimed: isPrimed, at: span)
+      let (test, first) = try body(of: arguments[1], isPrimed: isPrimed, at: span)
       let operation: Operation = name == "SortSeq" ? .sortSequence : .selectSequence
       return try make(operation, [operand(0), test], at: span, index: first)
+    case "Kernel_Function":
+      // TLC's `IsInjective` reads the set of records `[a: 1]` as the record `[a |-> 1]`.
+      let given = try operand(0).uncached
+      guard given.operation == .recordSet else { return try operand(0) }
+      return try make(.record, Array(given.operands), at: span, value: given.value)
+    case "Kernel_Fold":
+      let (join, first) = try body(of: arguments[0], isPrimed: isPrimed, at: span)
+      return try make(.fold, [operand(2), join, operand(1)], at: span, index: first)
     default: return try unsupported("the operator '\(name)'", at: span)
     }
+  }
+
+  /// Compiles an operator with a new register for each parameter. Returns the first register too.
+  private func body(of symbol: Symbol, isPrimed: Bool, at span: SourceSpan) throws(SpecError)
+    -> (Node, Int)
+  {
+    let first = program.registerNames.count
+    var arguments: [Symbol] = []
+    for _ in parameters(of: symbol) {
+      let register = try make(.register, [], at: span, index: program.addRegister(""))
+      arguments.append(Symbol(.rigid(register)))
+    }
+    return (try compile(symbol, arguments, isPrimed: isPrimed, at: span), first)
+  }
+
+  /// Compiles `TLCGet(key)`. The level is part of a state, so a formula that reads it is cached.
+  private func register(_ key: Node, isPrimed: Bool, at span: SourceSpan) throws(SpecError) -> Node
+  {
+    guard key.operation == .literal, key.value == (try literal("level", at: span)).value else {
+      return try make(.getRegister, [key], at: span)
+    }
+    let index = program.depthRegister.map(Int.init) ?? program.addRegister("TLCGet(\"level\")")
+    program.depthRegister = Int32(index)
+    let level = try make(.register, [], at: span, index: index)
+    return try make(.add, [level, try literal(isPrimed ? 1 : 0, at: span)], at: span)
   }
 
   private func primed(_ symbol: Symbol, isPrimed: Bool, at span: SourceSpan) throws(SpecError)

@@ -1,3 +1,5 @@
+import Diagnostics
+
 extension Compiler {
   /// Finds the symbol of `I(a)!J!name`.
   func symbol(_ name: Name, through instances: [Expression.Call], in scope: Scope)
@@ -5,7 +7,7 @@ extension Compiler {
   {
     var inner = scope
     for call in instances {
-      let symbol = replaced(try symbol(named: call.name, in: inner))
+      let symbol = try replaced(try symbol(named: call.name, in: inner))
       guard case .instance(let instance) = symbol.meaning, let outer = symbol.scope else {
         let what = "a reference to a part of a definition"
         return Symbol(.rigid(try unsupported(what, at: call.name.span)))
@@ -67,7 +69,7 @@ extension Compiler {
   func compile(_ symbol: Symbol, _ arguments: [Symbol] = [], isPrimed: Bool, at span: SourceSpan)
     throws(SpecError) -> Node
   {
-    let symbol = replaced(symbol)
+    let symbol = try replaced(symbol)
     try spend(at: span)
     if case .rigid(let node) = symbol.meaning { return node }
     guard parameters(of: symbol).count == arguments.count else {
@@ -96,6 +98,7 @@ extension Compiler {
       node = try compile(expression, Context(scope: scope, isPrimed: isPrimed))
     case (.definition(let definition, let isRecursive), let scope?):
       let context = Context(scope: scope, isPrimed: isPrimed)
+      warnIfTLCHasOtherFold(symbol, at: definition.name.span)
       if isRecursive && !arguments.isEmpty || definition.isFunction {
         node = try compileRecursive(symbol, definition, arguments, context, at: span)
       } else {
@@ -112,6 +115,21 @@ extension Compiler {
     symbol.nodes[isPrimed ? 1 : 0] = node
     compiledSymbols.append((symbol, isPrimed))
     return node
+  }
+
+  /// TLC replaces these operators by name, with folds that run from the first element to the last.
+  private func warnIfTLCHasOtherFold(_ symbol: Symbol, at span: SourceSpan) {
+    let folds = """
+      Functions!FoldFunction Functions!FoldFunctionOnSet FiniteSetsExt!FoldSet SequencesExt!FoldSeq
+      BagsExt!FoldBag SequencesExt!SelectInSubSeq SequencesExt!SelectLastInSubSeq
+      """
+    guard let origin = symbol.origin, origin.contains("!Fold") || origin.contains("SubSeq"),
+      folds.spaceSeparated.contains(origin),
+      !program.source(of: span).name.hasSuffix(EmbeddedModule.suffix)
+    else { return }
+    warn(
+      "this definition counts as it is written, but TLC replaces it, and can give another result",
+      at: span, .module, hint: "without this file, the built-in module gives TLC's result")
   }
 
   private func expand(_ definition: Definition, _ arguments: [Symbol], _ context: Context)
@@ -170,7 +188,7 @@ extension Compiler {
     if recursion.usesEnabled { enabledCount += 1 }
     return try make(.call, arguments, at: span, index: recursion.index) { detail in
       detail.reads = Self.merged(detail.reads + recursion.reads)
-      detail.prints = detail.prints || recursion.prints
+      detail.hasEffects = detail.hasEffects || recursion.hasEffects
     }
   }
 
@@ -198,6 +216,7 @@ extension Compiler {
     }
     let (mark, enabledBefore) = (compiledSymbols.count, enabledCount)
     while true {
+      let primedBefore = recursion.primesParameter
       let node = cached(try body(recursion, parameters), minimumCost: 20)
       if node.level == .temporal {
         throw error(
@@ -206,10 +225,10 @@ extension Compiler {
       let reads = program[node].reads.filter { !registers.contains(Int($0)) }
       let usesEnabled = enabledCount > enabledBefore
       let isStable =
-        reads == recursion.reads && program[node].prints == recursion.prints
-        && usesEnabled == recursion.usesEnabled
+        reads == recursion.reads && program[node].hasEffects == recursion.hasEffects
+        && usesEnabled == recursion.usesEnabled && primedBefore == recursion.primesParameter
       recursion.usesEnabled = usesEnabled
-      (recursion.reads, recursion.prints) = (reads, program[node].prints)
+      (recursion.reads, recursion.hasEffects) = (reads, program[node].hasEffects)
       if isStable || !recursion.isCalled {
         program.recursiveOperators[recursion.index].body = node
         return recursion

@@ -10,7 +10,7 @@ extension Compiler {
     case .string(let text): return try literal(.string(text), at: span)
     case .apply(let call, let instances):
       let symbol = try symbol(call.name, through: instances, in: context.scope)
-      let given = try arguments(of: call, for: replaced(symbol), in: context.scope)
+      let given = try arguments(of: call, for: try replaced(symbol), in: context.scope)
       return try compile(symbol, given, isPrimed: context.isPrimed, at: span)
     case .and(let parts): return try node(.and, parts)
     case .or(let parts): return try node(.or, parts)
@@ -175,6 +175,15 @@ extension Compiler {
   private func apply(_ function: Node, to key: Node, at span: SourceSpan) throws(SpecError) -> Node
   {
     let inner = function.uncached
+    // A field of a figure is a figure of its own, so that a missing one is refused by name.
+    if inner.operation == .getRegister,
+      [inner[0], key].allSatisfy({
+        $0.operation == .literal && workspace.heap.kind($0.value) == .string
+      })
+    {
+      let name = workspace.characters(inner[0].value) + "." + workspace.characters(key.value)
+      return try make(.getRegister, [try literal(.string(name), at: span)], at: span)
+    }
     if inner.operation == .record, key.operation == .literal,
       let field = workspace.heap.items(inner.value).firstIndex(of: key.value),
       inner[field].fields.isSymbolic

@@ -16,8 +16,7 @@ final class Compiler {
   /// Builds the literals.
   let workspace: Workspace
   var scopes: [Scope] = []
-  /// The configuration's replacements, by ``Symbol/origin``.
-  var replacements: [(origin: String, symbol: Symbol, reachesInstances: Bool)] = []
+  var replacements: [Replacement] = []
   /// The symbols that hold a compiled form. Recursion and `ENABLED` use the list to discard them.
   var compiledSymbols: [(symbol: Symbol, isPrimed: Bool)] = []
   var assumptions: [(expression: Expression, scope: Scope)] = []
@@ -38,13 +37,21 @@ final class Compiler {
 
   deinit {
     // An instantiation and its scopes refer to each other.
-    for scope in scopes { scope.instantiation = nil }
+    for scope in scopes {
+      scope.instantiation?.rootScope = nil
+      scope.instantiation = nil
+    }
   }
 
   func error(_ message: String, at span: SourceSpan, _ code: SpecDiagnostic, hint: String? = nil)
     -> SpecError
   {
     SpecError([program.diagnostic(message, at: span, code, hint: hint)])
+  }
+
+  func warn(_ message: String, at span: SourceSpan, _ code: SpecDiagnostic, hint: String? = nil) {
+    let warning = program.diagnostic(message, at: span, code, .warning, hint: hint)
+    if !warnings.contains(warning) { warnings.append(warning) }
   }
 
   /// Counts work towards the limits on size and depth.
@@ -91,7 +98,9 @@ final class Compiler {
     value: Value = .unset, adjust: (inout NodeDetail) -> Void = { _ in }
   ) throws(SpecError) -> Node {
     var detail = NodeDetail(span: span)
-    detail.prints = operation == .print || operands.contains { program[$0].prints }
+    detail.hasEffects =
+      [.print, .getRegister, .setRegister].contains(operation)
+      || operands.contains { program[$0].hasEffects }
     detail.depth = 1 + (operands.map { program[$0].depth }.max() ?? 0)
     detail.reads = Self.merged(operands.flatMap { program[$0].reads })
     try spend(detail.depth > 1_000 ? .max / 2 : 1 + detail.reads.count / 8, at: span)
@@ -124,7 +133,7 @@ final class Compiler {
       reads = reads.map { $0 < count ? $0 + Int32(index) * count : $0 }
     case .forAll, .exists, .choose, .filter, .map, .function, .selectSequence, .applyBody, .except:
       reads.removeAll { $0 == index }
-    case .sortSequence: reads.removeAll { $0 == index || $0 == index + 1 }
+    case .sortSequence, .fold: reads.removeAll { $0 == index || $0 == index + 1 }
     default: break
     }
   }
@@ -142,7 +151,7 @@ final class Compiler {
     }
     let count = Int32(program.variables.count)
     if detail.reads.contains(where: (count..<2 * count).contains) { return .action }
-    return detail.reads.contains { $0 < count } ? .state : .constant
+    return detail.reads.contains { $0 < count || $0 == program.depthRegister } ? .state : .constant
   }
 
   /// Adds a cache to a node, if that may save time.
@@ -155,7 +164,7 @@ final class Compiler {
       detail.reads.isEmpty || detail.cost >= minimumCost
     else { return node }
     // A cache without a key is switched off, but it still counts work.
-    let isUsed = program.limits.usesCaches && !detail.prints && detail.reads.count <= 24
+    let isUsed = program.limits.usesCaches && !detail.hasEffects && detail.reads.count <= 24
     var fields = node.fields
     if isUsed && detail.reads.isEmpty {
       (fields.operation, fields.index) = (.once, Int32(program.addRegister("")))
@@ -178,7 +187,7 @@ final class Compiler {
 
 extension Operation {
   fileprivate var isLoop: Bool {
-    [.forAll, .exists, .choose, .filter, .map, .function, .selectSequence, .sortSequence]
+    [.forAll, .exists, .choose, .filter, .map, .function, .selectSequence, .sortSequence, .fold]
       .contains(self)
   }
 
@@ -186,6 +195,7 @@ extension Operation {
   fileprivate var cost: Int {
     switch self {
     case .call, .enabled, .flatten, .powerSet, .functionSet, .recordSet, .permutations, .merge: 24
+    case .elements, .image, .reverse: 8
     case .union, .intersection, .difference, .except, .append, .concatenate, .sequences: 8
     case .set, .tuple, .record, .mapping, .tail, .subsequence, .range, .map, .function, .filter: 5
     default: 1

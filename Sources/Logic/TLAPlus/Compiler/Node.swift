@@ -43,6 +43,8 @@ enum Operation: UInt8 {
   case except
   /// Sequence, comparison. Binds the registers `index` and `index + 1`.
   case sortSequence
+  /// Sequence, join, start. Binds the sum so far to the register `index`, and an item to the next.
+  case fold
 
   case add, subtract, multiply, divide, modulo, power
   case set, union, intersection, difference, flatten, cardinality, isFinite, permutations
@@ -52,8 +54,14 @@ enum Operation: UInt8 {
   case record
   /// The element `index` of a tuple of `value` elements.
   case component
-  case length, append, head, tail, concatenate, subsequence
+  case length, append, head, tail, concatenate, subsequence, reverse
+  /// A set's elements as a sequence, and a function's values as a set.
+  case elements, image
   case print, assert, toString
+  /// Whether the operand has no value.
+  case fails
+  /// `TLCGet` and `TLCSet`.
+  case getRegister, setRegister
 
   // These sets can answer `\in` without being enumerated.
   case naturals, integers, strings, anything, sequences
@@ -119,7 +127,8 @@ struct NodeDetail {
   /// An estimate of the time for one evaluation, in operations.
   var cost = 1
   var depth = 1
-  var prints = false
+  /// Whether it prints, or uses `TLCGet` or `TLCSet`. Such a node cannot be cached.
+  var hasEffects = false
   /// Whether it is `[A]_v` or `<<A>>_v`.
   var isSubscripted = false
   /// The definitions that expand to this node, outermost first.

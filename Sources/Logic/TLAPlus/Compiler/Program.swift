@@ -1,4 +1,5 @@
 import Diagnostics
+import Synchronization
 
 /// The compiled expressions of a specification. They change only in `Specification.init`.
 ///
@@ -27,13 +28,20 @@ final class Program: @unchecked Sendable {
   /// The registers that form the key of each cache.
   var cacheKeys: [RawArray<Int32>] = []
   var unsupportedMessages: [(message: String, hint: String?)] = []
+  /// The register that holds `TLCGet("level")`; nil if no formula reads it.
+  var depthRegister: Int32?
+  var setsRegisters = false
+  /// The registers of `TLCGet` and `TLCSet`. Their keys and values are pinned.
+  let userRegisters = Mutex<[(key: Value, value: Value)]>([])
+  /// The places at which an `EXCEPT` has met a key outside the domain, each with one such key.
+  let missingKeys = Mutex<[(span: SourceSpan, key: String)]>([])
   private var nodes = Arena<Node.Fields>()
   private var operands = Arena<Node>()
   private var keys = Arena<Int32>()
 
   init(_ sources: [SourceText], configuration: SourceText, _ limits: EvaluationLimits) {
     (self.sources, configurationSource, self.limits) = (sources, configuration, limits)
-    store = ValueStore(maxBytes: limits.valueBytes)
+    store = ValueStore(limits)
   }
 
   deinit {

@@ -78,7 +78,7 @@ final class Recursion {
   let isPrimed: Bool
   /// The registers that the body reads, without the parameters.
   var reads: [Int32] = []
-  var prints = false
+  var hasEffects = false
   var isCalled = false
   /// Evaluating the arguments first would give a wrong result if the body primes a parameter, or
   /// if it has an `ENABLED` and an argument is an action.

@@ -20,8 +20,9 @@ extension Evaluator {
   ///
   /// - Parameter hints: Restricts the actions and quantifiers.
   func blame(_ formula: Node, _ hints: StepHints = StepHints()) -> Blame? {
-    let (node, mark) = (formula.uncached, scratch.count)
-    defer { scratch.count = mark }
+    let (node, mark, wasExplaining) = (formula.uncached, scratch.count, isExplaining)
+    isExplaining = true
+    defer { (scratch.count, isExplaining) = (mark, wasExplaining) }
     let isAction = node.level == .action
     func blameBody(_ element: Value) -> Blame? {
       try? binding(node.index, to: element) { () throws(Failed) in blame(node[1], hints) }

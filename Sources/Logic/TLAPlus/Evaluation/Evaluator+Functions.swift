@@ -1,10 +1,14 @@
+import Synchronization
+
 extension Evaluator {
   /// Applies an `except` node's path from `step` on. As in TLC, a key outside the domain changes
   /// nothing.
   @inline(never)
   func update(_ value: Value, _ node: Node, step: Int) throws(Failed) -> Value {
     try checkDepth()
-    guard let index = try position(of: try evaluate(node[step]), inDomainOf: value) else {
+    let key = try evaluate(node[step])
+    guard let index = try position(of: key, inDomainOf: value) else {
+      recordMissingKey(key, at: node[step])
       return value
     }
     let old = heap.items(value)[index]
@@ -13,6 +17,14 @@ extension Evaluator {
       ? try evaluate(node[step &+ 1], with: node.index, as: old)
       : try update(old, node, step: step &+ 1)
     return try replacing(index, in: value, with: new)
+  }
+
+  @inline(never)
+  private func recordMissingKey(_ key: Value, at node: Node) {
+    if isExplaining || placesWithMissingKeys.contains(node.fields.detail) { return }
+    placesWithMissingKeys.append(node.fields.detail)
+    let entry = (program[node].span, node.operation == .literal ? shortText(key) : "this key")
+    program.missingKeys.withLock { $0.append(entry) }
   }
 
   @inline(never)
@@ -37,6 +49,8 @@ extension Evaluator {
       for item in items where try test(node[1], with: node.index, as: item) { scratch.push(item) }
       return try finish(.tuple, from: mark)
     case .sortSequence: return try sort(try elements(ofSequence: value), node)
+    case .fold: return try fold(try elements(ofSequence: value), node)
+    case .reverse, .elements, .image: return try rearrange(value, node.operation)
     case .domain: return try domain(value)
     case .mapping: return try mapping(value, to: try evaluate(node[1]))
     case .merge: return try merge(value, try evaluate(node[1]))
@@ -53,6 +67,29 @@ extension Evaluator {
     let key = try evaluate(node[2])
     if try contains(node[0], key) { return key }
     throw fail("\(shortText(key)) is not in the domain of this function")
+  }
+
+  private func fold(_ items: RawArray<Value>, _ node: Node) throws(Failed) -> Value {
+    try spend(items.count)
+    var sum = try evaluate(node[2])
+    for item in items {
+      sum = try binding(node.index, to: sum) { () throws(Failed) in
+        try evaluate(node[1], with: node.index + 1, as: item)
+      }
+    }
+    return sum
+  }
+
+  private func rearrange(_ value: Value, _ operation: Operation) throws(Failed) -> Value {
+    let mark = scratch.count
+    switch operation {
+    case .image:
+      scratch.push(contentsOf: try values(of: value))
+      return try finishSet(from: mark)
+    case .elements: scratch.push(contentsOf: try elements(ofSet: value))
+    default: for item in try elements(ofSequence: value).reversed() { scratch.push(item) }
+    }
+    return try finish(.tuple, from: mark)
   }
 
   /// An insertion sort, as in TLC, so that elements that compare as equal end in the same order.

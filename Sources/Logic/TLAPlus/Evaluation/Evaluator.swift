@@ -20,6 +20,10 @@ final class Evaluator: Workspace {
   var incompleteSuccessor: [UInt32]?
   /// If set, `Print` adds to it.
   var printed: [String]?
+  /// Whether formulas are evaluated only for a message, also behind false guards.
+  var isExplaining = false
+  /// The details of the nodes that are already in ``Program/missingKeys``.
+  var placesWithMissingKeys: [Int32] = []
   /// The latest error in an argument of a recursive call. Reading that parameter throws it.
   private var argumentFailure: Failure?
   var stackLimit = 0
@@ -37,6 +41,7 @@ final class Evaluator: Workspace {
     }
     workLimit = program.limits.work
     super.init(program.store, rankedLimit: program.rankedLimit, program.limits)
+    if let depth = program.depthRegister { registers[Int(depth)] = Value(small: 0) }
   }
 
   deinit {
@@ -154,7 +159,8 @@ final class Evaluator: Workspace {
       case .union, .intersection, .difference, .filter, .choose, .cardinality, .range:
         return try computeSet(node)
       case .length, .append, .head, .tail, .concatenate, .subsequence, .selectSequence,
-        .sortSequence, .domain, .mapping, .merge, .component, .applyBody:
+        .sortSequence, .domain, .mapping, .merge, .component, .applyBody, .fold, .reverse,
+        .elements, .image:
         return try computeFunction(node)
       case .flatten, .isFinite, .permutations, .powerSet, .functionSet, .recordSet, .naturals,
         .integers, .strings, .anything, .sequences:
@@ -163,7 +169,7 @@ final class Evaluator: Workspace {
       case .cases: return try evaluate(try arm(of: node))
       case .call: return try call(node) { body throws(Failed) in try evaluate(body) }
       case .literal, .register, .once, .unsupported, .print, .assert, .toString, .always,
-        .eventually, .fairness:
+        .eventually, .fairness, .fails, .getRegister, .setRegister:
         return try computeOther(node)
       }
     } catch { throw locate(error, at: node) }
@@ -182,6 +188,7 @@ final class Evaluator: Workspace {
         hint: "conjuncts are evaluated in order, and only 'x = e' and 'x \\in S' give x a value")
     case .once:
       registers[node.index] = try evaluate(node[0])
+      store.pin(registers[node.index])
       return registers[node.index]
     case .unsupported:
       let (message, hint) = program.unsupportedMessages[node.index]
@@ -194,6 +201,20 @@ final class Evaluator: Workspace {
       if try test(node[0]) { return .true }
       throw fail("the assertion fails: \(shortText(try evaluate(node[1])))", .assertion)
     case .toString: return try makeText(text(try evaluate(node[0])))
+    case .fails:
+      let mark = scratch.count
+      if (try? evaluate(node[0])) != nil { return .false }
+      if failure.code == .unsupported || failure.code == .tooLarge { throw Failed() }
+      scratch.count = mark
+      return .true
+    case .getRegister: return try userRegister(try evaluate(node[0]))
+    case .setRegister:
+      let key = try evaluate(node[0])
+      guard key.isSmall else {
+        throw fail("TLCSet of \(shortText(key)) is not supported", .unsupported)
+      }
+      setUserRegister(key, to: try evaluate(node[1]))
+      return .true
     default: throw fail("a temporal formula has no value in a state", .level)
     }
   }

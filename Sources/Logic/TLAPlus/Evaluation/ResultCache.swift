@@ -27,6 +27,12 @@ struct ResultCache {
 }
 
 extension Evaluator {
+  /// Drops all references to values that are not pinned.
+  func clearCaches() {
+    for cache in caches { cache.entries.fill(.unset) }
+    ranges.fill(.unset)
+  }
+
   /// Evaluates a `cached` node, or counts its forks.
   @inline(__always)
   func lookUp(_ node: Node, countsForks: Bool) throws(Failed) -> Value {

@@ -47,6 +47,8 @@ final class Permuter {
 
   deinit { cache.free() }
 
+  func clearCache() { cache.fill((.unset, .unset, .unset)) }
+
   @inline(__always)
   func permute(_ value: Value, by permutation: Value, in evaluator: Evaluator) throws(Failed)
     -> Value

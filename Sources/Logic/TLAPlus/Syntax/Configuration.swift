@@ -36,7 +36,7 @@ public struct Configuration: Sendable {
   var view: Name?
   var alias: Name?
   var postconditions: [Name] = []
-  public internal(set) var checksDeadlock = true
+  public var checksDeadlock = true
   /// The model values and strings, in order of appearance.
   var words: [String] = []
 

@@ -1,43 +1,32 @@
 import Diagnostics
 
-/// The standard modules that are written in TLA+.
+/// The built-in modules that are written in TLA+. A user's module of the same name wins.
 ///
 /// - Source: Lamport, *Specifying Systems* (2002), sections 18.3 and 9.2.
 enum EmbeddedModule {
-  /// The module that replaces some operators of the CommunityModules. Their original definitions
-  /// range over infinite or huge sets, so TLC replaces them too. `M_Op` replaces `Op` of module
-  /// `M`.
-  static let finiteForms = "NocturneFiniteForms"
+  static let suffix = ".tla (built in)"
 
   static func source(of name: String) -> SourceText? {
-    let text =
-      name == "Bags" ? bags : name == "RealTime" ? realTime : name == finiteForms ? finite : nil
-    return text.map { SourceText(name: "\(name).tla (built in)", text: $0) }
+    let all = [bags, realTime, folds, functions, finiteSetsExt, bagsExt, sequencesExt]
+    let text = all.first { $0.hasPrefix("---- MODULE \(name) ") } ?? proofModule(name)
+    return text.map { SourceText(name: name + suffix, text: $0) }
   }
 
-  private static let finite = #"""
-    ---- MODULE NocturneFiniteForms ----
-    EXTENDS Sequences, Naturals
-
-    Arcs(G) == {e \in G.node \X G.node : e \in G.edge}
-    Links(G) == {e \in G.node \X G.node : {e[1], e[2]} \in G.edge}
-    RECURSIVE Reach(_, _), Extend(_, _), Ordered(_)
-    Reach(found, arcs) == LET more == found \cup {e[2] : e \in {a \in arcs : a[1] \in found}}
-                          IN IF more = found THEN found ELSE Reach(more, arcs)
-    Extend(p, arcs) ==
-      LET fresh == {e \in arcs : e[1] = p[Len(p)] /\ \A i \in DOMAIN p : p[i] # e[2]}
-      IN {p} \cup UNION {Extend(Append(p, e[2]), arcs) : e \in fresh}
-    Ordered(S) == IF S = {} THEN <<>>
-                  ELSE LET least == CHOOSE x \in S : TRUE IN <<least>> \o Ordered(S \ {least})
-
-    Graphs_SimplePath(G) == UNION {Extend(<<n>>, Arcs(G)) : n \in G.node}
-    Graphs_AreConnectedIn(m, n, G) == m \in G.node /\ n \in Reach({m}, Arcs(G))
-    UndirectedGraphs_SimplePath(G) == UNION {Extend(<<n>>, Links(G)) : n \in G.node}
-    UndirectedGraphs_AreConnectedIn(m, n, G) == m \in G.node /\ n \in Reach({m}, Links(G))
-    UndirectedGraphs_ConnectedComponents(G) == {Reach({n}, Links(G)) : n \in G.node}
-    SequencesExt_SetToSeq(S) == Ordered(S)
-    ====
-    """#
+  /// The modules of TLAPS hold only theorems. So they are empty here, except for their imports.
+  private static func proofModule(_ name: String) -> String? {
+    let imports =
+      switch name {
+      case "TLAPS", "WellFoundedInduction": ""
+      case "NaturalsInduction": "EXTENDS Integers"
+      case "FiniteSetTheorems": "EXTENDS FiniteSets, Functions"
+      case "SequenceTheorems": "EXTENDS Sequences, Functions"
+      case "FunctionTheorems": "EXTENDS Functions"
+      case "BagsTheorems", "FoldsTheorems", "SequencesExtTheorems", "FiniteSetsExtTheorems":
+        "EXTENDS " + name.dropLast("Theorems".count)
+      default: String?.none
+      }
+    return imports.map { "---- MODULE \(name) ----\n\($0)\n====" }
+  }
 
   private static let bags = #"""
     ---- MODULE Bags ----

@@ -3,6 +3,12 @@ struct Module: Sendable {
   var name: Name
   var extends: [Name] = []
   var units: [Unit] = []
+
+  func defines(_ name: String) -> Bool {
+    units.contains {
+      if case .definition(let each, _) = $0 { each.name.text == name } else { false }
+    }
+  }
 }
 
 /// A declaration or a definition.
@@ -10,10 +16,10 @@ indirect enum Unit: Sendable {
   case constants([Parameter])
   case variables([Name])
   case recursive([Parameter])
-  /// An operator, or a named `THEOREM` whose statement is an expression.
+  /// An operator, or a named `THEOREM` or `AXIOM` whose statement is an expression.
   case definition(Definition, isLocal: Bool)
   case instance(Instance, isLocal: Bool)
-  /// `ASSUME`, `ASSUMPTION` or `AXIOM`. A name also defines an operator.
+  /// `ASSUME` or `ASSUMPTION`. A name also defines an operator.
   case assumption(Name?, Expression)
   case submodule(Module)
 }

@@ -19,29 +19,15 @@ struct ModuleLoader {
   /// The indices of the files, each after those that it imports.
   private(set) var dependenciesFirst: [Int] = []
   private(set) var words: [String] = []
+  private(set) var warnings: [Diagnostic] = []
   private var knownWords = WordTable<Bool>()
   private var nodes: [Node] = []
-
-  /// The imported libraries that have finite forms. A module in the root's folder does not count:
-  /// it is the user's own, even if it has a library's name.
-  var librariesWithFiniteForms: [String] {
-    func folder(_ file: Int) -> [Substring] {
-      files[file].parser.source.name.split(separator: "/").dropLast()
-    }
-    return files.indices.filter { folder($0) != folder(0) }.map { files[$0].module.name.text }
-      .filter(["Graphs", "UndirectedGraphs", "SequencesExt"].contains)
-  }
 
   mutating func load(_ root: SourceText, find: (String) -> SourceText?) throws(SpecError) {
     meet(["STRING", "FALSE", "TRUE", "BOOLEAN"])
     try parse(root)
     while let name = firstMissing(\.extends) ?? firstMissing(\.instances) {
       try load(name, find: find)
-    }
-    if !librariesWithFiniteForms.isEmpty,
-      let source = EmbeddedModule.source(of: EmbeddedModule.finiteForms)
-    {
-      try parse(source, isEmbedded: true)
     }
     var done: [Int] = []
     try sort(0, path: [], done: &done)
@@ -52,7 +38,17 @@ struct ModuleLoader {
   private mutating func load(_ name: Name, find: (String) -> SourceText?) throws(SpecError) {
     let identifiers = Self.standardIdentifiers(of: name.text)
     func names(_ texts: [String]) -> [Name] { texts.map { Name(text: $0, span: name.span) } }
-    if let standard = StandardModule.named(name.text) {
+    let own = find(name.text)
+    if let standard = StandardModule.named(name.text), own.map(standard.isDeclared) ?? true {
+      if let own {
+        var warning = error(
+          at: name,
+          "\(own.name) is ignored: TLC implements this module in Java, and it is built in here",
+          hint: "if the file is your own module, give it another name"
+        ).diagnostics[0]
+        warning.severity = .warning
+        warnings.append(warning)
+      }
       meet(identifiers + standard.operators.map(\.name))
       let imports = identifiers.filter { StandardModule.named($0) != nil }
       nodes.append(
@@ -66,10 +62,12 @@ struct ModuleLoader {
     // As in TLC, further modules may follow the root module in its file.
     let root = files[0].parser
     let rest = root.tokens[root.tokens.count - 1].range.lowerBound
-    if let source = EmbeddedModule.source(of: name.text) ?? find(name.text) {
-      try parse(source, isEmbedded: !identifiers.isEmpty)
+    if let source = own {
+      try parse(source)
     } else if let start = Lexer.header(in: root.source, from: rest, named: name.text) {
       try parse(root.source, from: start)
+    } else if let source = EmbeddedModule.source(of: name.text) {
+      try parse(source, isEmbedded: true)
     } else {
       let similar = DidYouMean.closestSpelling(to: name.text, among: StandardModule.all.map(\.name))
       throw error(
@@ -102,7 +100,7 @@ struct ModuleLoader {
   /// If the root has the name of a built-in module, an import of that name finds the built-in one.
   private func node(named name: Name) -> Int? {
     let isStandard = StandardModule.named(name.text) != nil
-    return nodes.firstIndex { $0.name == name.text && ($0.file == nil) == isStandard }
+    return nodes.firstIndex { $0.name == name.text && ($0.file != 0 || !isStandard) }
   }
 
   /// The first import of this kind that is not loaded, in a depth-first search from the root.

@@ -8,11 +8,8 @@ public struct ModuleSet: Sendable {
   private(set) var modules: [Module] = []
   /// The identifiers and strings of all files, in the order in which TLC first meets them.
   private(set) var words: [String] = []
-  /// The names that two imports define differently. As in TLC, the first definition counts.
+  /// The files that are ignored, and the names that two imports define differently.
   public private(set) var warnings: [Diagnostic] = []
-
-  /// The imported CommunityModules for which ``EmbeddedModule/finiteForms`` has operators.
-  private(set) var librariesWithFiniteForms: [String] = []
 
   /// The name of the root module.
   public var name: String { modules[0].name.text }
@@ -34,18 +31,17 @@ public struct ModuleSet: Sendable {
   ///
   /// - Parameters:
   ///   - root: The module's file.
-  ///   - find: Returns the file of a module that is not a standard module; nil if there is none.
+  ///   - find: Returns the file of a module; nil if there is none.
   public init(root: SourceText, find: (String) -> SourceText?) throws(SpecError) {
     var loader = ModuleLoader()
     try loader.load(root, find: find)
     sources = loader.files.map(\.parser.source)
     modules = loader.files.map(\.module)
     words = loader.words
-    librariesWithFiniteForms = loader.librariesWithFiniteForms
     var check = NameCheck(sources: sources)
     for file in loader.dependenciesFirst { check.add(modules[file]) }
     guard !check.diagnostics.hasErrors else { throw SpecError(check.diagnostics) }
-    warnings = check.diagnostics
+    warnings = loader.warnings + check.diagnostics
     for file in modules.indices {
       let offsets = check.subexpressions.filter { $0.file == file }.map(\.range.lowerBound)
       guard !offsets.isEmpty else { continue }

@@ -153,8 +153,8 @@ struct NameCheck {
 
   private mutating func exports(of module: Name) -> WordTable<Symbol> {
     if case .submodule(let exported) = scope["MODULE " + module.text]?.kind { return exported }
-    if let standard = StandardModule.named(module.text) { return Self.exports(of: standard) }
     if let exported = exports[module.text] { return exported }
+    if let standard = StandardModule.named(module.text) { return Self.exports(of: standard) }
     report(
       .module, module.span, "the module '\(module.text)' is not visible here",
       hint: "a nested module must come before its use")

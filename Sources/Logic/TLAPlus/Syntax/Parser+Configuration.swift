@@ -27,6 +27,14 @@ extension Parser {
       guard !seen.contains(keyword) else {
         throw error("\(keyword) appears twice", hint: "remove one of them")
       }
+      let rivals = keyword == "SPECIFICATION" ? ["INIT", "NEXT"] : ["SPECIFICATION"]
+      if ["SPECIFICATION", "INIT", "NEXT"].contains(keyword),
+        let other = seen.first(where: rivals.contains)
+      {
+        throw error(
+          "\(keyword) cannot stand beside \(other)",
+          hint: "name a SPECIFICATION, or an INIT and a NEXT", code: .configuration)
+      }
       advance()
       if try repeatableSection(keyword, into: &result) { continue }
       seen.append(keyword)
@@ -110,7 +118,8 @@ extension Parser {
     }
     return Configuration.Assignment(
       name: name, module: module,
-      replacement: isValue ? .value(try value()) : .definition(try operatorName()))
+      replacement: isValue || ["TRUE", "FALSE"].contains(next.text)
+        ? .value(try value()) : .definition(try operatorName()))
   }
 
   private mutating func operatorName() throws(SpecError) -> Name {

@@ -26,6 +26,11 @@ extension Parser {
     if accept("CONSTANT") { return .constants(try parameters()) }
     if accept("VARIABLE") { return .variables(try identifiers()) }
     if accept("ASSUME") { return .assumption(statementName(), try expression()) }
+    // As in TLC, an axiom is only for proofs.
+    if accept("AXIOM") {
+      let (name, body) = (statementName(), try expression())
+      return name.map { .definition(Definition(name: $0, body: body), isLocal: false) }
+    }
     if accept("USE") || accept("HIDE") {
       try skipFacts()
       return nil

@@ -1,4 +1,6 @@
-/// A module that is built in, and is never read from a file.
+import Diagnostics
+
+/// A module whose operators are built in.
 struct StandardModule: Sendable {
   let name: String
   /// The standard modules whose operators it exports too.
@@ -16,6 +18,13 @@ struct StandardModule: Sendable {
   }
 
   static func named(_ name: String) -> StandardModule? { all.first { $0.name == name } }
+
+  /// Whether a file has most of the operators. It is then a copy of TLC's placeholder for this
+  /// module, and not a user's own module of the same name.
+  func isDeclared(in file: SourceText) -> Bool {
+    let text = file.text
+    return 3 * operators.count { text.contains($0.name) } >= 2 * operators.count
+  }
 
   /// The operators of the language itself.
   static let language = StandardModule(
@@ -41,6 +50,10 @@ struct StandardModule: Sendable {
       Print:00 PrintT:0 Assert:00 JavaTime TLCGet:0 TLCSet:00 :>:00 @@:00 Permutations:0 SortSeq:02
       RandomElement:0 Any ToString:0 TLCEval:0
       """),
+    // The operations on which the built-in community modules rest.
+    StandardModule(
+      "NocturneKernel",
+      "Kernel_Fold:200 Kernel_Elements:0 Kernel_Reverse:0 Kernel_Range:0 Kernel_Function:0"),
     StandardModule(
       "Randomization",
       "RandomSubset:00 RandomSetOfSubsets:000 RandomSubsetSet:000 TestRandomSetOfSubsets:000"),

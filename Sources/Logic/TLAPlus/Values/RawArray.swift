@@ -57,6 +57,8 @@ struct RawArray<Element>: RandomAccessCollection {
     return unsafe RawArray(base + start, count: length)
   }
 
+  func fill(_ element: Element) { for index in 0..<count { self[index] = element } }
+
   /// Overwrites the first elements.
   @inline(__always)
   func copy(_ source: RawArray) {

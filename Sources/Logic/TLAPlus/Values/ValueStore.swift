@@ -1,27 +1,32 @@
 import Synchronization
 
-/// Holds one copy of each value of a specification, for all threads. It only grows.
+/// Holds one copy of each value of a specification, for all threads.
 ///
 /// Looking up a known value takes no lock. A value is a header word (length and kind), a 64-bit
-/// hash of its content, and its items.
+/// hash of its content, and its items. The values of states and constants are *pinned*, and stay.
+/// All others are temporary: ``collectGarbage()`` frees them.
 ///
 /// - Source: Filliâtre and Conchon, *Type-safe modular hash-consing* (ML Workshop 2006).
 final class ValueStore: @unchecked Sendable {
   // Sendable is unchecked: writers hold `lock`, and publish a value by a releasing store.
   let heap = ValueHeap()
-  private let maxWords: Int
+  /// Whether enough new values have come since the last collection.
+  let wantsCollection = Atomic(false)
+  private let garbageWords: Int
   private let lock = Mutex(())
-  private var allocations: [RawArray<Value>] = []
-  /// The free part of the heap's last allocation, as offsets. Offset 0 is `Value.unset`.
-  private var free = 1..<1
-  private var (valueCount, wordCount) = (0, 0)
-  /// The hash tables by the logarithm of their size. Old tables stay, because threads may still be
-  /// reading them. An entry is a hash in the high half and a value in the low half, or 0.
+  private var allocator: ValueAllocator
+  /// The values that have come since the last collection, and their size.
+  private var (young, youngWords): ([Value], Int) = ([], 0)
+  private var (valueCount, pinnedCount, pinnedWords) = (0, 0, 0)
+  /// The hash tables by the logarithm of their size. Old tables stay until a collection, because
+  /// threads may still be reading them.
+  /// An entry is a hash in the high half and a value in the low half, or 0.
   private let tables = RawArray(repeating: RawArray<UInt64>(), count: 32)
   private let currentTable = Atomic(10)
 
-  init(maxBytes: Int) {
-    maxWords = min(maxBytes / 4, ValueHeap.maxWords)
+  init(_ limits: EvaluationLimits) {
+    allocator = ValueAllocator(heap, maxBytes: limits.valueBytes)
+    garbageWords = limits.garbageBytes / 4
     tables[10] = RawArray(repeating: 0, count: 1 << 10)
     let one = RawArray(repeating: Value(small: 1), count: 1)
     let first = [
@@ -34,26 +39,29 @@ final class ValueStore: @unchecked Sendable {
 
   deinit {
     for table in tables { table.free() }
-    for allocation in allocations { allocation.free() }
+    allocator.freeAll()
     tables.free()
     heap.chunks.free()
   }
 
-  /// The size of the values and their tables. It does not depend on the order of insertion.
-  var bytes: Int {
-    lock.withLock { _ in 4 * wordCount + 16 << currentTable.load(ordering: .relaxed) }
-  }
+  /// The size of the pinned values with their share of the table. No timing of threads affects it.
+  var bytes: Int { lock.withLock { _ in 4 * pinnedWords + 24 * pinnedCount } }
 
   /// Returns the value with these items; `unset` if the store is full.
   @inline(__always)
   func intern(_ kind: Value.Kind, _ items: RawArray<Value>) -> Value {
+    let (header, tag) = (ValueHeap.header(kind, items.count), Self.tag(kind, items))
+    let found = find(header, items, tag).value
+    return found != .unset ? found : insert(header, items, tag)
+  }
+
+  @inline(__always)
+  private static func tag(_ kind: Value.Kind, _ items: RawArray<Value>) -> UInt64 {
     var hash = UInt64(kind.rawValue) &+ 0x243F_6A88_85A3_08D3
     for index in 0..<items.count {
       hash = ((hash &<< 27 | hash &>> 37) ^ UInt64(items[index].word)) &* 0x9E37_79B9_7F4A_7C15
     }
-    let (header, tag) = (ValueHeap.header(kind, items.count), hash &>> 32)
-    let found = find(header, items, tag).value
-    return found != .unset ? found : insert(header, items, tag)
+    return hash &>> 32
   }
 
   /// Returns the value if it is known, and the position at which the search ended.
@@ -80,7 +88,8 @@ final class ValueStore: @unchecked Sendable {
     return lock.withLock { _ in
       // Another thread may have inserted the value meanwhile.
       let (found, position) = find(header, items, tag)
-      guard found == .unset, let value = allocate(items.count + 3) else { return found }
+      guard found == .unset, let offset = allocator.allocate(items.count + 3) else { return found }
+      let value = Value(word: UInt32(offset << 1))
       let words = heap.words(of: value)
       words[0] = header
       words[1].word = UInt32(truncatingIfNeeded: hash)
@@ -90,28 +99,12 @@ final class ValueStore: @unchecked Sendable {
       tables[size].withAtomic(at: position) {
         $0.store(tag &<< 32 | UInt64(value.word), ordering: .releasing)
       }
-      valueCount += 1
+      young.append(value)
+      (valueCount, youngWords) = (valueCount + 1, youngWords + items.count + 3)
+      if youngWords > garbageWords { wantsCollection.store(true, ordering: .relaxed) }
       if 8 * valueCount > 5 * tables[size].count { growTable(from: size) }
       return value
     }
-  }
-
-  private func allocate(_ count: Int) -> Value? {
-    if count > free.count {
-      let size = ValueHeap.chunkWords
-      let start = free.upperBound / size * size
-      let chunks = count / size + 1
-      if start + chunks * size > maxWords { return nil }
-      let memory = RawArray<Value>(capacity: chunks * size)
-      allocations.append(memory)
-      for chunk in 0..<chunks {
-        heap.chunks[start / size + chunk] = memory.part(
-          from: chunk * size, count: (chunks - chunk) * size)
-      }
-      free = max(start, 1)..<start + chunks * size
-    }
-    defer { (free, wordCount) = (free.dropFirst(count), wordCount + count) }
-    return Value(word: UInt32(free.lowerBound << 1))
   }
 
   private func growTable(from size: Int) {
@@ -124,6 +117,63 @@ final class ValueStore: @unchecked Sendable {
     tables[size + 1] = larger
     currentTable.store(size + 1, ordering: .releasing)
   }
+
+  // MARK: Freeing
+
+  /// Keeps a value and its parts for as long as the store lives.
+  @inline(__always)
+  func pin(_ value: Value) { if value != .unset, !heap.isPinned(value) { pinAll([value]) } }
+
+  /// Pins every value that exists, such as the literals of a program.
+  func pinEverything() { pinAll(lock.withLock { _ in young }) }
+
+  @inline(never)
+  private func pinAll(_ values: consuming [Value]) {
+    var pending = values
+    lock.withLock { _ in
+      while let value = pending.popLast() {
+        if heap.isPinned(value) { continue }
+        heap.words(of: value)[0].word |= ValueHeap.pin
+        (pinnedCount, pinnedWords) = (pinnedCount + 1, pinnedWords + heap.items(value).count + 3)
+        for item in heap.items(value) where !heap.isPinned(item) { pending.append(item) }
+      }
+    }
+  }
+
+  /// Frees all values that are not pinned.
+  ///
+  /// - Precondition: No other thread is evaluating. Each must then clear its caches.
+  func collectGarbage() {
+    lock.withLock { _ in
+      let size = currentTable.load(ordering: .relaxed)
+      let dead = young.filter { !heap.isPinned($0) }
+      for value in dead { remove(value, from: tables[size]) }
+      allocator.release(values: dead.map { $0.offset..<$0.offset + heap.items($0).count + 3 })
+      young.removeAll(keepingCapacity: true)
+      (valueCount, youngWords) = (valueCount - dead.count, 0)
+      for old in 0..<size {
+        tables[old].free()
+        tables[old] = RawArray()
+      }
+      wantsCollection.store(false, ordering: .relaxed)
+    }
+  }
+
+  /// Deletes an entry, and moves later ones back so that each can still be found.
+  ///
+  /// - Source: Knuth, *The Art of Computer Programming*, volume 3, algorithm 6.4 R.
+  private func remove(_ value: Value, from table: RawArray<UInt64>) {
+    let mask = table.count - 1
+    var hole = Int(Self.tag(heap.kind(value), heap.items(value))) & mask
+    while UInt32(truncatingIfNeeded: table[hole]) != value.word { hole = (hole + 1) & mask }
+    var next = (hole + 1) & mask
+    while table[next] != 0 {
+      let home = Int(table[next] >> 32) & mask
+      if (next - home) & mask >= (next - hole) & mask { (table[hole], hole) = (table[next], next) }
+      next = (next + 1) & mask
+    }
+    table[hole] = 0
+  }
 }
 
 extension RawArray<UInt64> {
@@ -132,64 +182,5 @@ extension RawArray<UInt64> {
     // Safe: `Atomic<UInt64>` has the layout of `UInt64`.
     unsafe body(
       UnsafeRawPointer(address(of: index)).assumingMemoryBound(to: Atomic<UInt64>.self).pointee)
-  }
-}
-
-/// Reads the values of a ``ValueStore``. The values never move.
-struct ValueHeap {
-  static var chunkWords: Int { 1 << 18 }
-  static var maxWords: Int { 1 << 31 }
-
-  /// The memory from the start of each chunk to the end of its allocation.
-  let chunks = RawArray<RawArray<Value>>(capacity: maxWords / chunkWords)
-
-  @inline(__always)
-  static func header(_ kind: Value.Kind, _ count: Int) -> Value {
-    Value(word: UInt32(truncatingIfNeeded: count) &<< 3 | kind.rawValue)
-  }
-
-  @inline(__always)
-  static func mix(_ hash: UInt64, _ word: UInt64) -> UInt64 {
-    let product = (hash ^ 0x2D35_8DCC_AA6C_78A5).multipliedFullWidth(
-      by: word ^ 0x8BB8_4B93_962E_ACC9)
-    return product.high ^ product.low
-  }
-
-  @inline(__always)
-  fileprivate func words(of value: Value) -> RawArray<Value> {
-    let chunk = chunks[value.offset &>> 18]
-    let start = value.offset & (Self.chunkWords &- 1)
-    return chunk.part(from: start, count: chunk.count &- start)
-  }
-
-  @inline(__always)
-  func kind(_ value: Value) -> Value.Kind {
-    if value.isSmall { return .integer }
-    // Safe: the enumeration has eight cases, which are stored as the numbers 0 to 7.
-    return unsafe unsafeBitCast(UInt8(words(of: value)[0].word & 7), to: Value.Kind.self)
-  }
-
-  /// - Precondition: The value is not a small integer.
-  @inline(__always)
-  func items(_ value: Value) -> RawArray<Value> {
-    let words = words(of: value)
-    return words.part(from: 3, count: Int(words[0].word &>> 3))
-  }
-
-  /// A hash of the content, equal in all processes.
-  @inline(__always)
-  func hash(_ value: Value) -> UInt64 {
-    if value.isSmall { return UInt64(value.word) &* 0x9E37_79B9_7F4A_7C15 }
-    let words = words(of: value)
-    return UInt64(words[1].word) | UInt64(words[2].word) &<< 32
-  }
-
-  @inline(__always)
-  fileprivate func matches(_ value: Value, _ header: Value, _ items: RawArray<Value>) -> Bool {
-    let words = words(of: value)
-    if words[0] != header { return false }
-    var differences: UInt32 = 0
-    for index in 0..<items.count { differences |= words[index &+ 3].word ^ items[index].word }
-    return differences == 0
   }
 }

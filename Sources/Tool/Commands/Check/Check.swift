@@ -46,7 +46,7 @@ private func runCheck(
 }
 
 extension CheckOptions {
-  fileprivate init(_ arguments: ParsedArguments) {
+  init(_ arguments: ParsedArguments) {
     func commaSeparatedValues(_ option: Option) -> [String]? {
       arguments.stringValue(option)?.split(separator: ",", omittingEmptySubsequences: false).map(
         String.init)

@@ -88,13 +88,14 @@ extension ClaimExperiment {
     let result = try SpecCheck(specification, options)
     // An edit that disables an action leaves every invariant true, but changes the count.
     let recorded = try SpecExpectation(in: model.file)
-    let isAsRecorded = result.kind != nil || recorded?.distinct == result.counts?.distinct
+    let isAsRecorded = result.kind != nil || recorded?.distinct == result.record.counts.distinct
     return Outcome(problem: isAsRecorded ? nil : "TLC has recorded another result") { subject in
       guard case .name(let name) = subject, checked.contains(name) else { return .unchecked }
       if [.invariant, .action, .temporal].contains(result.kind), result.violated == name {
-        return ClaimObservation(.violated, "trace of \(result.trace.count) states")
+        return ClaimObservation(
+          .violated, "trace of \(result.trace?.tlcForm.states.count ?? 0) states")
       }
-      guard result.kind == nil, result.limit == nil, let count = result.counts?.distinct, count > 0
+      guard result.record.isComplete, case let count = result.record.counts.distinct, count > 0
       else { return ClaimObservation(nil, "the search ended before it decided this") }
       return ClaimObservation(.holds, "\(count) states")
     }

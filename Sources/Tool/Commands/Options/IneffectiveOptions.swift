@@ -100,10 +100,13 @@ enum IneffectiveOptions {
 
   private static func specCommandRules(_ verb: String, _ line: ParsedArguments) -> [Rule] {
     let search: [Option] = [
-      .config, .workers, .states, .memory, .time, .depth, .noExpect, .verbose,
+      .config, .workers, .states, .memory, .time, .depth, .noExpect, .verbose, .simulate,
+      .noDeadlock, .spill,
     ]
     return [
       (verb != "check", search, "it belongs to 'spec check'"),
+      (!line.has(.simulate), [.seed, .walks], "it belongs to '--simulate'"),
+      (line.has(.simulate), [.spill], "random walks keep no states"),
       (verb == "xref", [.library], "'spec xref' reads only the shipped modules"),
       (
         line.operands.last?.hasSuffix(".cfg") == true, [.config],

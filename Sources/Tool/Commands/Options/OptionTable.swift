@@ -16,7 +16,7 @@ public enum OptionTable {
     .until, .only, .trace, .property, .budget, .out, .ledger, .genesis, .emit, .peers, .rounds,
     .bounds, .search, .reduce, .workers, .walks, .steps, .states, .memory, .time, .depth,
     .spill, .checkpoint, .resume, .checkpointEvery, .noExpect, .graph, .save, .explore,
-    .config, .library, .model, .initial, .limit,
+    .config, .library, .simulate, .noDeadlock, .model, .initial, .limit,
     .scenarios, .systems, .models, .mutants, .propositions, .parameters,
     .dialect, .prefix, .cycle, .finite, .to, .quick, .automaton, .task,
     .shard, .report, .format, .compare, .threshold,
@@ -35,7 +35,7 @@ extension Option {
   // MARK: Selecting runs
 
   public static let seed = valueOption(
-    "seed", "S", .seed, [.hunt, .run, .replay, .shrink, .check], excludes: ["seeds"],
+    "seed", "S", .seed, [.hunt, .run, .replay, .shrink, .check, .spec], excludes: ["seeds"],
     "The seed, below 2^53 (default: the scenario's; for 'hunt' and for random walks, 1)")
   public static let seeds = valueOption(
     "seeds", "A..B", .seeds, [.run], excludes: ["seed"],
@@ -154,8 +154,8 @@ extension Option {
     "Search breadth first with N threads; the result does not depend on N (default: the processors)"
   )
   public static let walks = valueOption(
-    "walks", "N", .integer(1...1_000_000_000), [.check],
-    "With '--search random': how many walks (default: 1000)")
+    "walks", "N", .integer(1...1_000_000_000), [.check, .spec],
+    "With '--search random' or '--simulate': how many walks (default: 1000)")
   public static let steps = valueOption(
     "steps", "N", .integer(1...1_000_000_000), [.check],
     "With '--search random': how many steps a walk has at most (default: 100)")
@@ -172,7 +172,7 @@ extension Option {
     "depth", "N", .integer(1...1_000_000_000), [.check, .spec],
     "Follow no path of more than N states; an initial state alone is 1")
   public static let spill = valueOption(
-    "spill", "DIR", .path, [.check], excludes: ["checkpoint", "resume", "graph", "explore"],
+    "spill", "DIR", .path, [.check, .spec], excludes: ["checkpoint", "resume", "graph", "explore"],
     "Continue a breadth-first search in this folder when --memory is full; the files are temporary"
   )
   public static let checkpoint = valueOption(
@@ -206,6 +206,10 @@ extension Option {
     "config", "FILE.cfg", .path, [.spec], "The model, in TLC's format (default: MODULE.cfg)")
   public static let library = repeatableOption(
     "library", "DIR", .path, [.spec], "A further folder in which to look for imported modules")
+  public static let simulate = flag(
+    "simulate", [.spec], "Check safety on random walks, in place of the whole search")
+  public static let noDeadlock = flag(
+    "no-deadlock", [.spec], "Allow states without a next step, as 'CHECK_DEADLOCK FALSE' does")
 
   // MARK: Lists
 

@@ -33,6 +33,13 @@ public struct ParsedArguments: Sendable {
   /// The value of an integer option whose range fits in `Int`.
   public func intValue(_ option: Option) -> Int? { uint64Value(option).map { Int($0) } }
 
+  /// The words that give a flag, a number or a text again; empty if the option was not given.
+  func words(of option: Option) -> [String] {
+    let name = "--" + option.name
+    if option.kind == .flag { return has(option) ? [name] : [] }
+    return (uint64Value(option).map { ["\($0)"] } ?? stringValues(option)).flatMap { [name, $0] }
+  }
+
   /// The seeds of `--seed` or `--seeds`; nil when neither was given.
   public var seeds: SeedRange? {
     if let seed = uint64Value(.seed) { return SeedRange(seed, seed) }

@@ -1,6 +1,7 @@
 import Diagnostics
 import Host
 import ModelChecking
+import NocturneKit
 import Outcomes
 import Reporting
 import Runner
@@ -18,6 +19,8 @@ extension Subcommand {
       violated=Agreement', the exit code is 0 when the result is that one. Otherwise, and with \
       --no-expect, it is 1 for a violation, a deadlock or an expression without a value. It is 2 if \
       a limit or Ctrl-C came first, and 65 if the module is invalid or uses something unsupported. \
+      --simulate checks safety on random walks of --depth states (default: 100); without a \
+      violation its exit code is 2. \
       'parse MODULE.tla' checks only the syntax and the names, also of the imported modules. \
       'xref' joins the papers' claims with properties, operators, actions and scenarios. It exits \
       with 1 if a reference dangles.
@@ -70,43 +73,60 @@ private func check(_ files: SpecFiles, _ arguments: ParsedArguments, _ console: 
   let text = try files.requireConfiguration()
   var report = SpecCheckReport(modulePath: files.module.name, configurationPath: text.name)
   let start = ProcessClock.cpuMicroseconds
+  var specification: Specification?
   do throws(SpecError) {
     if !arguments.has(.noExpect) { report.expectation = try SpecExpectation(in: text) }
-    let (modules, configuration) = (try files.loadModules(), try Configuration(parsing: text))
-    (report.diagnostics, report.configuration) = (modules.warnings, configuration)
-    let specification = try Specification(modules, configuration)
-    let progress = ProgressBar(on: console, total: 0, unit: "states")
-    defer { progress.finish() }
-    Interrupt.installHandlers()
-    let result = try SpecCheck(specification, searchOptions(arguments, progress))
-    report.result = result
-    report.diagnostics += result.diagnostics
+    let modules = try files.loadModules()
+    var configuration = try Configuration(parsing: text)
+    report.diagnostics = modules.warnings
+    if arguments.has(.noDeadlock) { configuration.checksDeadlock = false }
+    specification = try Specification(modules, configuration)
   } catch {
     report.diagnostics += error.diagnostics
   }
+  if let specification { try search(specification, arguments, console, &report) }
   report.isInterrupted = Interrupt.isRequested
   (report.cpuUs, report.peakBytes) = (ProcessClock.cpuMicroseconds - start, ProcessClock.peakBytes)
   let exit = report.isRefused ? .badInput : ExitCode(report.outcome)
   if arguments.has(.json) {
     console.writeLine(report.json(exit: Int(exit.rawValue)))
   } else if exit != .badInput {
-    console.write(report.text(isBrief: !arguments.has(.verbose)))
+    let options = [Option.config, .library, .noDeadlock, .simulate, .walks, .depth, .seed, .states]
+    let words = ["spec"] + arguments.operands + options.flatMap(arguments.words)
+    let command = ShellQuoting.commandLine(CommandLineText.command(words))
+    console.write(report.text(command: command, isBrief: !arguments.has(.verbose)))
   }
   console.writeError(report.diagnostics.rendered)
   return exit
 }
 
-private func searchOptions(_ arguments: ParsedArguments, _ progress: ProgressBar) -> SearchOptions {
-  var options = SearchOptions()
-  options.workers = ThreadPool(count: arguments.intValue(.workers) ?? processorCount)
-  let (start, milliseconds) = (ProcessClock.elapsedMicroseconds, arguments.uint64Value(.time))
-  options.limits = SearchLimits(
-    states: arguments.intValue(.states) ?? .max, bytes: arguments.intValue(.memory) ?? 4 << 30,
-    depth: arguments.intValue(.depth) ?? .max
-  ) {
-    Interrupt.isRequested
-      || (ProcessClock.elapsedMicroseconds - start) / 1_000 >= milliseconds ?? .max
+private func search(
+  _ specification: Specification, _ arguments: ParsedArguments, _ console: any Console,
+  _ report: inout SpecCheckReport
+) throws(RunFailure) {
+  Interrupt.installHandlers()
+  let progress = ProgressBar(on: console, total: 0, unit: "states")
+  defer { progress.finish() }
+  var given = CheckOptions(arguments)
+  if arguments.has(.simulate) {
+    (given.search, given.walks.steps, given.maxDepth) = (.random, (given.maxDepth ?? 100) - 1, nil)
   }
-  options.limits.onProgress = { progress.setProgress(UInt64($0)) }
-  return options
+  given.maxBytes = given.maxBytes ?? 4 << 30
+  var request = given.makeRequest(properties: [])
+  given.applyLimits(to: &request)
+  request.options.usesSymmetry = true
+  request.options.limits.onProgress = { progress.setProgress(UInt64($0)) }
+  let folder = given.spillFolder.map { SpillFolder(path: $0, subject: arguments.operands[1]) }
+  let scratch = try folder?.openStore(for: request)
+  defer { scratch?.close() }
+  request.options.spill = scratch.map { SpillOptions($0) { _ in } }
+  do {
+    let result = try SpecCheck(specification, request.options, walks: request.randomWalks)
+    (report.result, report.diagnostics) = (result, result.diagnostics)
+  } catch {
+    switch error {
+    case .refused(let diagnostics): report.diagnostics += diagnostics
+    case .spill(let error): throw folder?.runFailure(for: error) ?? .internalFault([])
+    }
+  }
 }

@@ -1,6 +1,7 @@
 import Diagnostics
 import Host
 import Runner
+import ShippedSpecs
 import TLAPlus
 
 /// The module and the configuration that a `spec` command line names.
@@ -49,6 +50,7 @@ struct SpecFiles {
         // The last place is for layouts with one folder for each module, as in `specs/`.
         let places = folders + [Path.join(folders[0], "../" + name)]
         let paths = places.map { Path.join($0, name + ".tla") }
+        if FileSystem.kind(of: module.name) == nil { return SpecLibrary.module(name) }
         guard let path = paths.first(where: { FileSystem.kind(of: $0) != nil }) else { return nil }
         do throws(FileError) { return try Self.text(of: path) } catch { failure = error }
         return nil
@@ -63,7 +65,8 @@ struct SpecFiles {
     var name = Path.name(of: configuration).dropLast(4)
     while true {
       let path = Path.join(Path.parent(of: configuration), name + ".tla")
-      guard FileSystem.kind(of: path) == nil, let end = name.lastIndex(of: "_") else { return path }
+      let exists = FileSystem.kind(of: path) != nil || SpecLibrary.paths.contains(path)
+      guard !exists, let end = name.lastIndex(of: "_") else { return path }
       name = name[..<end]
     }
   }
@@ -72,6 +75,8 @@ struct SpecFiles {
     -> SourceText
   {
     guard FileSystem.kind(of: path) != nil else {
+      // The files of `specs/` are compiled in, so their paths work in any folder.
+      if SpecLibrary.paths.contains(path), let shipped = SpecLibrary.file(path) { return shipped }
       throw error(path, code, "there is no such file", hint: hint)
     }
     do { return try text(of: path) } catch { throw .file(error) }

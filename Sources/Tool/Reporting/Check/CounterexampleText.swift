@@ -47,7 +47,9 @@ struct CounterexampleText {
       let text = step.actionText + (step.changes.isEmpty ? "" : ": " + step.changesText)
       var lines = Text.wrapped(text, indent: margin.count, hanging: margin.count + 2)
       if let first = lines.first { lines[0] = margin + first.dropFirst(margin.count) }
-      return lines
+      let values = isBrief ? [] : step.state.map { "\($0.name) = \($0.value)" }
+      let depth = margin.count + 4
+      return lines + values.flatMap { Text.wrapped($0, indent: depth, hanging: depth + 2) }
     }
     if let trace = run.cluster {
       let list = TraceEventPrinter(

@@ -33,11 +33,7 @@ extension ModelCheckReport {
       json.writeField("premise", property.premise)
       json.writeField("tla", property.tla)
     }
-    json.writeObjects("actions", record.counts.actions) { json, action in
-      json.writeField("name", action.name)
-      json.writeField("taken", action.taken)
-      json.writeField("distinct", action.distinct)
-    }
+    json.writeActions(record.counts.actions)
     json.writeField("cpuUs", cpuUs)
     json.writeObject("memory") { json in
       json.writeField("tableBytes", record.counts.tableBytes)
@@ -55,6 +51,14 @@ extension ModelCheckReport {
 }
 
 extension JSONWriter {
+  mutating func writeActions(_ actions: [ModelCheckResult.ActionCoverage]) {
+    writeObjects("actions", actions) { json, action in
+      json.writeField("name", action.name)
+      json.writeField("taken", action.taken)
+      json.writeField("distinct", action.distinct)
+    }
+  }
+
   fileprivate mutating func writeFields(of record: ModelCheckResult) {
     writeField("model", record.model)
     writeField("variant", record.variant)

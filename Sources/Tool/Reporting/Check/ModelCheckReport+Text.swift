@@ -94,7 +94,7 @@ extension ModelCheckReport {
       return ["    \(text.title):"] + text.allLines
     case (_, let witness?):
       return ["    seen after " + NumberFormat.pluralised(witness.steps.count, "step")]
-    case (.violated, nil): return ["    not reachable"]
+    case (.violated, nil) where property.isAboutRuns: return ["    not reachable"]
     case (.vacuous, nil): return ["    none of its events happens within these bounds"]
     default: return []
     }

@@ -8,6 +8,8 @@ public struct ModelCheckReport: Sendable {
   public var command: String
   /// The properties that `--property` chose; empty for the default ones.
   public var chosenProperties: [String] = []
+  /// Whether the command takes `--property`.
+  var canChooseProperty = true
   /// The counterexample that `--save` wrote, if any.
   public var saved: (property: String, path: String)?
   /// The CPU time of the search, in microseconds.
@@ -114,6 +116,7 @@ public struct ModelCheckReport: Sendable {
 
   /// The command that repeats the search for one property.
   public func replayCommand(for property: String) -> String {
+    guard canChooseProperty else { return command }
     // `--spec` is refused unless a module is among the chosen properties.
     let isModule = property.hasPrefix(SpecResult.propertyPrefix)
     return (isModule ? command : command.replacing(" --spec", with: ""))
@@ -196,7 +199,7 @@ extension ModelCheckResult.CheckedProperty {
       text += isMet == true ? ", as expected" : ", but '\(expected.rawValue)' is expected"
     }
     if let explanation = example?.cluster?.explanation { return "\(text): \(explanation)." }
-    if verdict == .violated, example == nil { text += ": no such state is reachable" }
+    if verdict == .violated, example == nil, isAboutRuns { text += ": no such state is reachable" }
     return about.isEmpty
       ? text + "." : "\(text). It requires: \(about)\(about.hasSuffix(".") ? "" : ".")"
   }

@@ -1,18 +1,13 @@
 public import Diagnostics
-import ModelChecking
 public import Outcomes
 public import TLAModel
 public import TLAPlus
+import TemporalLogic
 
 /// The result of `spec check`, compared with the configuration's expectation.
 public struct SpecCheckReport: HasRequirements, Sendable {
-  enum Verdict: String {
-    case holds, violated, deadlock, error, inconclusive, vacuous
-  }
-
   let modulePath: String
   let configurationPath: String
-  public var configuration: Configuration?
   public var expectation: SpecExpectation?
   /// Nil if the specification was refused.
   public var result: SpecCheck?
@@ -32,35 +27,55 @@ public struct SpecCheckReport: HasRequirements, Sendable {
   }
 
   public var requirements: [Requirement] {
-    let subject = "the specification"
-    if result == nil { return [Requirement(subject, isMet: !isRefused)] }
-    if let limit {
-      let reason = limit == "interrupt" ? "of Ctrl-C" : "of the limit on \(limit)"
-      return [Requirement(subject, uncheckedBecause: reason)]
+    record?.requirements ?? [Requirement("the specification", isMet: !isRefused)]
+  }
+
+  /// The result in the form that `check` has, with the expectations.
+  private var record: ModelCheckResult? {
+    guard let result else { return nil }
+    var record = result.record
+    record.model = String(configurationPath.split(separator: "/").last ?? "")
+    if isInterrupted, record.limit == "time" { record.limit = "interrupt" }
+    if verdict == "vacuous", expectation?.distinct == nil {
+      let reason = "there is no initial state within the constraints"
+      record.gaps.append(Requirement("the specification", uncheckedBecause: reason))
     }
-    if verdict == .vacuous, expectation?.distinct == nil {
-      return [Requirement(subject, uncheckedBecause: "there is no initial state")]
+    guard let expectation, verdict != "inconclusive" else { return record }
+    // TLC, which gives the expectations, has no word for a module without states.
+    let found = verdict == "vacuous" ? "holds" : verdict
+    if expectation.verdict.rawValue == found,
+      expectation.violated ?? result.violated == result.violated
+    {
+      if result.kind != nil { record.properties[0].expected = .violated }
+    } else if result.kind == nil {
+      let name = expectation.verdict == .deadlock ? "NoDeadlock" : expectation.violated
+      record.properties[record.properties.firstIndex { $0.name == name } ?? 0].expected = .violated
     }
-    return [
-      Requirement(subject, isMet: expectation == nil ? verdict == .holds : differences.isEmpty)
+    let figures = [
+      ("traceStates", expectation.traceStates, traceStates.count),
+      ("distinct", expectation.distinct, record.counts.distinct),
+      ("generated", expectation.generated, record.counts.generated),
+      ("depth", expectation.depth, record.counts.depth),
     ]
-  }
-
-  var verdict: Verdict {
-    guard let result else { return .error }
-    switch result.kind {
-    case nil where result.limit != nil: return .inconclusive
-    case nil: return result.counts?.initial == 0 ? .vacuous : .holds
-    case .deadlock: return .deadlock
-    case .evaluation: return .error
-    case .invariant, .action, .temporal, .assume, .assert: return .violated
+    for case (let name, let expected?, let value) in figures {
+      record.recordMetricCheck(name, .equal(UInt64(clamping: expected), tolerance: 0), of: value)
     }
+    return record
   }
 
-  /// The limit that left the verdict open.
-  var limit: String? {
-    guard verdict == .inconclusive else { return nil }
-    return isInterrupted && result?.limit == .time ? "interrupt" : result?.limit?.rawValue
+  private var traceStates: [ModelCheckResult.ExampleTrace.Step] {
+    result?.trace?.tlcForm.states ?? []
+  }
+
+  /// The verdict in TLC's terms.
+  private var verdict: String {
+    guard let result else { return "error" }
+    switch result.kind {
+    case nil: return result.record.properties[0].verdict.rawValue
+    case .deadlock: return "deadlock"
+    case .evaluation: return "error"
+    case .invariant, .action, .temporal, .assume, .assert, .postcondition: return "violated"
+    }
   }
 
   /// Whether the module is valid, but uses something unsupported.
@@ -69,57 +84,48 @@ public struct SpecCheckReport: HasRequirements, Sendable {
     return errors.allSatisfy { $0.code == SpecDiagnostic.unsupported.rawValue }
   }
 
-  /// The expected fields that the result does not have.
-  var differences: [(field: String, expected: String, found: String)] {
-    guard let expectation, let result else { return [] }
-    func text(_ number: Int?) -> String? { number.map { "\($0)" } }
-    let fields: [(name: String, expected: String?, found: String?)] = [
-      // TLC, which gives the expectations, has no word for a module without states.
-      ("verdict", expectation.verdict.rawValue, (verdict == .vacuous ? .holds : verdict).rawValue),
-      ("violated", expectation.violated, result.violated),
-      ("traceStates", text(expectation.traceStates), text(result.trace.count)),
-      ("distinct", text(expectation.distinct), text(result.counts?.distinct)),
-      ("generated", text(expectation.generated), text(result.counts?.generated)),
-      ("depth", text(expectation.depth), text(result.counts?.depth)),
-    ]
-    return fields.compactMap { name, expected, found in
-      guard let expected, expected != found else { return nil }
-      return (name, expected, found ?? "none")
-    }
+  /// The text that `check` prints for a result, and the output of `Print`.
+  ///
+  /// - Parameters:
+  ///   - command: The command that repeats the check.
+  ///   - isBrief: Whether to show only changes, and only the last steps of a long trace.
+  public func text(command: String, isBrief: Bool) -> String {
+    guard let record else { return "\(configurationPath): it cannot be checked, as expected\n" }
+    var report = ModelCheckReport(record, command: command)
+    report.canChooseProperty = false
+    let printed = (result?.printed ?? []).map { Text.printable($0) + "\n" }.joined()
+    return (isBrief ? CheckSummary([report]).text : report.text) + printed
   }
 
   /// The output of `--json`.
   public func json(exit: Int) -> String {
     JSONWriter.renderCommandOutput(command: "spec", exit: exit, diagnostics: diagnostics) { json in
+      let (counts, backTo) = (result?.record.counts ?? .init(), result?.trace?.tlcForm.backTo)
       json.writeField("module", modulePath)
       json.writeField("config", configurationPath)
-      json.writeField("verdict", verdict.rawValue)
+      json.writeField("verdict", verdict)
       json.writeField("violated", result?.violated)
       let refusal = isUnsupported ? "unsupported" : "parse"
       json.writeField("kind", result == nil ? refusal : result?.kind?.rawValue)
-      json.writeField("distinct", result?.counts?.distinct ?? 0)
-      json.writeField("generated", result?.counts?.generated ?? 0)
-      json.writeField("depth", result?.counts?.depth ?? 0)
-      json.writeField("initial", result?.counts?.initial ?? 0)
-      json.writeField("traceStates", result?.trace.count ?? 0)
-      json.writeField("backTo", result?.backTo)
-      json.writeField("stuttering", result?.isStuttering == true)
-      json.writeObjects("trace", result?.trace ?? []) { json, state in
-        json.writeField("action", state.action)
+      json.writeField("distinct", counts.distinct)
+      json.writeField("generated", counts.generated)
+      json.writeField("depth", counts.depth)
+      json.writeField("initial", counts.initial)
+      json.writeField("traceStates", traceStates.count)
+      json.writeField("backTo", backTo)
+      json.writeField("stuttering", result?.kind == .temporal && backTo == nil)
+      json.writeObjects("trace", traceStates) { json, step in
+        json.writeField("action", step.action)
         json.writeObject("values") { json in
-          for (name, value) in state.values { json.writeField(name, value) }
+          for variable in step.state { json.writeField(variable.name, variable.value) }
         }
       }
       json.writeField("expected", expectation?.verdict.rawValue)
       json.writeField("met", outcome == .met)
-      json.writeObjects("actions", result?.counts?.actions ?? []) { json, action in
-        json.writeField("name", action.name)
-        json.writeField("taken", action.taken)
-        json.writeField("distinct", action.distinct)
-      }
+      json.writeActions(counts.actions)
       json.writeField("cpuUs", cpuUs)
       json.writeField("peakBytes", peakBytes)
-      json.writeField("limit", limit)
+      json.writeField("limit", record?.limit)
       json.writeArray("printed", of: result?.printed ?? [])
       json.writeUnchecked(of: self)
     }

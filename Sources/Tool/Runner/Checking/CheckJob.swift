@@ -98,17 +98,9 @@ package struct CheckJob {
   }
 
   private func makeRequest() -> ModelCheckRequest {
-    var request = ModelCheckRequest(
-      variant: "", bounds: [], properties: subject.properties, walks: options.walks)
-    request.search = options.search
+    var request = options.makeRequest(properties: subject.properties)
     request.options.usesPartialOrderReduction = usesPartialOrderReduction
     request.options.usesSymmetry = subject.reductions.contains(.symmetry)
-    request.options.workers = ThreadPool(count: options.workers)
-    let start = ProcessClock.elapsedMicroseconds
-    request.options.limits = SearchLimits(depth: options.maxDepth ?? .max) { [options] in
-      let milliseconds = (ProcessClock.elapsedMicroseconds - start) / 1_000
-      return Interrupt.isRequested || milliseconds >= options.maxMilliseconds ?? .max
-    }
     // This text identifies the search in a checkpoint. It omits NoDeadlock, which may be added on
     // resuming, because deadlocks are always recorded.
     let properties = subject.properties.filter { $0 != ModelProperty.noDeadlock.name }
@@ -116,8 +108,7 @@ package struct CheckJob {
       ["nocturne", ProductVersion.text, "check"] + subject.arguments
         + properties.flatMap { ["--property", $0] })
     subject.configure(&request)
-    if let states = options.maxStates { request.options.limits.states = states }
-    if let bytes = options.maxBytes { request.options.limits.bytes = Int(clamping: bytes) }
+    options.applyLimits(to: &request)
     return request
   }
 

@@ -39,6 +39,24 @@ public struct CheckOptions: Sendable {
     (self.reductions, self.maxStates) = (reductions, maxStates)
   }
 
+  /// A request with the search order, the workers, and the limits of depth and time.
+  package func makeRequest(properties: [String]) -> ModelCheckRequest {
+    var request = ModelCheckRequest(variant: "", bounds: [], properties: properties, walks: walks)
+    (request.search, request.options.workers) = (search, ThreadPool(count: workers))
+    let start = ProcessClock.elapsedMicroseconds
+    request.options.limits = SearchLimits(depth: maxDepth ?? .max) { [maxMilliseconds] in
+      let milliseconds = (ProcessClock.elapsedMicroseconds - start) / 1_000
+      return Interrupt.isRequested || milliseconds >= maxMilliseconds ?? .max
+    }
+    return request
+  }
+
+  /// Replaces a request's default limits of states and memory by those that are given.
+  package func applyLimits(to request: inout ModelCheckRequest) {
+    if let maxStates { request.options.limits.states = maxStates }
+    if let maxBytes { request.options.limits.bytes = Int(clamping: maxBytes) }
+  }
+
   /// The arguments that choose the same search on a command line.
   var searchArguments: [String] {
     var words = search == .bfs ? [] : ["--search", search.rawValue]

@@ -20,14 +20,11 @@ struct ModelCheckTarget: CheckTarget {
     bounds = try model.chooseBounds(options)
     properties = try model.chooseProperties(of: variant, options)
     reductions = try model.chooseReductions(of: variant, options)
-    let refused =
-      options.search != .bfs
-      ? "search" : options.checkpoint?.optionName ?? options.spillFolder.map { _ in "spill" }
-    if model.engine == .tla, let refused {
+    if model.engine == .tla, let refused = options.checkpoint?.optionName {
       throw .checkCommandError(
         [model.name, "--" + refused], CheckDiagnostic.engineFailure,
         "'--\(refused)' does not apply to a TLA+ module",
-        hint: "a module is searched breadth first, in memory; '--bounds' makes it smaller")
+        hint: "the search of a module cannot be saved; '--bounds' makes it smaller")
     }
   }
 

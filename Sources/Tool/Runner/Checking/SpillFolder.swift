@@ -1,15 +1,17 @@
-import NocturneKit
-import Host
-import ModelChecking
+package import NocturneKit
+package import Host
+package import ModelChecking
 
 /// The folder in which a breadth-first search continues when its memory is full.
-struct SpillFolder {
+package struct SpillFolder {
   let path: String
   /// The name of the model or scenario, for diagnostics.
   let subject: String
 
+  package init(path: String, subject: String) { (self.path, self.subject) = (path, subject) }
+
   /// Validates and locks the folder. The caller closes the result after the search.
-  func openStore(for request: ModelCheckRequest) throws(RunFailure) -> SpillFileStore {
+  package func openStore(for request: ModelCheckRequest) throws(RunFailure) -> SpillFileStore {
     if request.search != .bfs {
       throw runFailure(
         for: .unavailable("a search '\(request.search.rawValue)' keeps everything in memory"))
@@ -34,7 +36,7 @@ struct SpillFolder {
     }
   }
 
-  func runFailure(for error: SpillError) -> RunFailure {
+  package func runFailure(for error: SpillError) -> RunFailure {
     switch error {
     case .unavailable(let reason):
       .checkCommandError(

@@ -210,9 +210,11 @@ private struct Hunt {
     report.coverage.add(.progress, run.pending, areReached: false)
     guard let record = run.record else { return }
     var known = listed[hunted.scenarioCase.name] ?? (0, [])
-    ListedFault.merge(
-      record.listedFaults.filter { hunted.listedFaults.contains($0.name) }, into: &known.faults)
-    listed[hunted.scenarioCase.name] = (known.runs + 1, known.faults)
+    // If the hunt has added a behaviour of the same kind, the scenario's own has another name.
+    let own = record.listedFaults.filter { hunted.listedFaults.contains($0.name) }
+    ListedFault.merge(own, into: &known.faults)
+    if own.count >= hunted.listedFaults.count { known.runs += 1 }
+    listed[hunted.scenarioCase.name] = known
     standstill = standstill ?? record.standstill
     report.ignoredFacts = report.ignoredFacts ?? record.measured.ignoredFactsText
     report.coverage.isMeasured = true
