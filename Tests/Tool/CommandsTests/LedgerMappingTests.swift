@@ -18,7 +18,8 @@ struct LedgerMappingTests {
   func coverage() throws {
     let text = try output("run", "noc-specs")
     for module in ["EventLedger", "Hysteresis"] {
-      let row = try Regex("\(module): [0-9,]+ of [0-9,]+ steps match; [^;]+; every action is covered")
+      let row = try Regex(
+        "\(module): [0-9,]+ of [0-9,]+ steps match; [^;]+; every action is covered")
       #expect(text.contains(row), "\(text)")
     }
   }
