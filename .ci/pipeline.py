@@ -82,6 +82,9 @@ Made by `.ci/long pipeline`. `nocturne check SCENARIO --case CASE` repeats a pro
 
 A mutant is the ledger with one deliberate bug. `--set mutant=NAME` finds it within the bounds of the proof, and a simulation has
 repeated that run. So the proof is not vacuous. For the other mutants, see [mutants](mutants.md).
+
+Three cases of `noc-operators` have no counterpart with four replicas. Even with a silent backup, FIFO links and only safety, those searches were far
+from their end when they were stopped: `teleport-crash` at 17 million states, `mode-votes` at 2 million, and `mode-change` at 0.6 million.
 {"".join(sections)}"""
 print(text, end="", file=sys.stderr if seconds else open("results/pipeline.md", "w"), flush=True)
 mutants = len(re.findall(r" steps[,)]", text))

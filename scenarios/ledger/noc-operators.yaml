@@ -74,7 +74,8 @@ cases:
       check.byzantine: $silentBackup
       check.reduce: por
       check.with: {properties: $safety}
-      check.expect: {S1: holds, S2: holds, S3: holds, S4: holds, I2: holds, ObservedDurable: holds}
+      # A correct observer sends nothing, so only a case with a meddler can exercise I5.
+      check.expect: {S1: holds, S2: holds, S3: holds, S4: holds, I2: holds, I5: vacuous, ObservedDurable: holds}
   # Liveness has no partial-order reduction, so here the links keep their order.
   - name: five-operators-live
     set:

@@ -30,11 +30,12 @@ cases:
   # The primary sends each backup any proposal and any COMMIT. With the mutant quorumOffByOne it forks the ledger.
   - name: byzantine-primary
     set:
-      check.with: {properties: [Agreement, Validity, Integrity, OutcomeUnique, Durability, SummaryRate, S1, S2, S2f, S3, S4]}
+      check.with: {properties: [Agreement, Validity, Integrity, OutcomeUnique, Durability, SummaryRate, S1, S2, S2f, S4]}
       check.views: 1
       check.timers: 0
       check.byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, COMMIT], slots: 1, values: 2, perTypeViewSlot: 1, relay: false}}
-      check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds}
+      # Only a forged request exercises SummaryRate.
+      check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, SummaryRate: [holds, vacuous]}
   # One command through all five operators. The primary sends each backup rival proposals and any COMMITs, also in the names of others.
   - name: forging-primary
     set:

@@ -11,6 +11,8 @@ public struct SpecCheck: Sendable {
   /// The kind of violation or error.
   public enum Kind: String, Sendable {
     case invariant, action, temporal, assume, assert, deadlock, evaluation, postcondition
+    /// A predicate of `_POSSIBLE` is never true.
+    case impossible
   }
 
   /// Nil if no violation was found. Unless the record is complete, nil proves nothing.
@@ -25,6 +27,9 @@ public struct SpecCheck: Sendable {
   public internal(set) var trace: ModelCheckResult.ExampleTrace?
   /// The output of `Print` and `PrintT` in the assumptions.
   public internal(set) var printed: [String] = []
+
+  /// The predicates of `_POSSIBLE` that the latest search has not seen to be true.
+  private var unwitnessed: [String] = []
 
   /// Checks the assumptions, then safety, then liveness, then the postconditions.
   ///
@@ -62,6 +67,9 @@ public struct SpecCheck: Sendable {
       }
     } catch { try report(error) }
     if isOpen, specification.hasBehaviour { try search(specification, options, walks, evaluator) }
+    if isOpen, walks == nil, record.counts.distinct > 0, let name = unwitnessed.first {
+      (kind, violated) = (.impossible, name)
+    }
     if isOpen { try checkPostconditions(of: specification, walks: walks?.walks, evaluator) }
     record.isComplete = isOpen && walks == nil
     diagnostics = specification.warnings + specification.evaluationWarnings + diagnostics
@@ -126,6 +134,8 @@ public struct SpecCheck: Sendable {
     (record.counts, record.collisionProbability) = (
       .init(result.counts), result.collisionProbability
     )
+    unwitnessed = result.properties.suffix(system.specification.possibilities.count)
+      .filter { $0.path == nil }.map(\.name)
     try reportFirstViolation(result, &system, checksDeadlock: options.checksDeadlock)
     if isOpen { record.limit = result.limit?.rawValue }
   }
@@ -167,10 +177,15 @@ public struct SpecCheck: Sendable {
     of specification: Specification, walks: Int?, _ evaluator: StateEvaluator
   ) throws(SpecCheckError) {
     let counts = record.counts
-    let figures: [(key: TLAValue, value: TLAValue)] = [
+    let all: [(name: String, value: Int)] = [
       ("distinct", counts.distinct), ("generated", counts.generated), ("diameter", counts.depth),
       ("initial", counts.initial), ("queue", 0), ("worker", 0), ("traces", walks ?? 0),
-    ].map { (.string($0), .int($1)) }
+    ]
+    // Walks do not count these two.
+    let figures: [(key: TLAValue, value: TLAValue)] =
+      all
+      .filter { walks == nil || !["distinct", "initial"].contains($0.name) }
+      .map { (.string($0.name), .int($0.value)) }
     for case (.string(let name), let value) in figures + [("stats", .function(figures))] {
       evaluator.setFigure(name, to: value)
     }
@@ -198,11 +213,13 @@ public struct SpecCheck: Sendable {
     case .assert: return add("Assertions", .violated, about: "every Assert is true")
     case .evaluation: return add("Evaluation", .violated, about: "every expression has a value")
     case .deadlock: return add("NoDeadlock", .violated, about: "every state has a next step")
+    case .impossible: return add(violated ?? "", .violated, about: "it is true in some run")
     case .invariant, .action, .temporal, .postcondition: return add(violated ?? "", .violated)
     case nil: break
     }
     var evidence = Evidence(run: nil, coverage: record.isComplete ? .complete : .partial)
     var names = specification.properties.map(\.name) + specification.postconditions.map(\.name)
+    names += specification.possibilities.map(\.name)
     if specification.hasBehaviour {
       evidence.isExercised = record.counts.distinct > 0 || !record.isComplete
       if specification.checksDeadlock { names.append("NoDeadlock") }
@@ -222,8 +239,9 @@ public struct SpecCheck: Sendable {
   ) throws(SpecCheckError) {
     // TLC meets a deadlock or an error in a state after that state's successors.
     let stuck = [result.failure, checksDeadlock ? result.deadlock : nil].compactMap { $0 }
+    let invariants = result.properties.dropLast(system.specification.possibilities.count)
     let candidates =
-      result.properties.compactMap(\.path).map { ($0, [$0.start] + $0.steps.map(\.ordinal)) }
+      invariants.compactMap(\.path).map { ($0, [$0.start] + $0.steps.map(\.ordinal)) }
       + stuck.map { ($0, [$0.start] + $0.steps.map(\.ordinal) + [Int.max]) }
     let first = candidates.min { one, other in
       one.1.count == other.1.count

@@ -11,7 +11,7 @@ extension TLASystem {
     var empty = TLASystem(specification)
     (empty.propositions, empty.pulses, empty.isForLiveness) = ([], 0, true)
     (empty.stateAtoms, empty.stepAtoms, empty.initialAtoms) = ([], [], [])
-    empty.usesView = false
+    (empty.witnessAtoms, empty.usesView) = ([], false)
     empty.fairness = specification.fairness.map {
       ActionFairness(Fairness($0.name, $0.isStrong ? .strong : .weak), actions: [])
     }

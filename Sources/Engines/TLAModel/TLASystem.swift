@@ -23,10 +23,13 @@ public struct TLASystem: TransitionSystem {
   public internal(set) var propositions: [String] = []
   public internal(set) var pulses: UInt64 = 0
   public internal(set) var fairness: [ActionFairness] = []
-  /// First the property ``evaluation``, then one for each property that has a safety part.
+  /// First the property ``evaluation``, then one for each property that has a safety part, and last
+  /// the possibilities.
   public private(set) var stateProperties: [StateProperty] = []
   public private(set) var hasFailed = false
   var (stateAtoms, stepAtoms, initialAtoms): ([Atom], [Atom], [Atom]) = ([], [], [])
+  /// The possibilities. Only a state or step inside the constraints is a witness.
+  var witnessAtoms: [Atom] = []
   /// Whether the system is for a liveness search. As in TLC, it then emits no state that is outside
   /// the constraints.
   var isForLiveness = false
@@ -71,6 +74,12 @@ public struct TLASystem: TransitionSystem {
         stepAtoms.append(Atom(predicates: property.steps, bit: bit, isNegated: true))
       }
       if bits != 0 { stateProperties.append(.always(property.name, .init(all: 0, none: bits))) }
+    }
+    for (name, formula) in specification.possibilities {
+      let atom = Atom(predicates: [formula], bit: addProposition(name))
+      pulses |= atom.bit
+      witnessAtoms.append(atom)
+      stateProperties.append(.sometimes(name, .init(all: atom.bit, none: 0)))
     }
   }
 
@@ -124,7 +133,7 @@ public struct TLASystem: TransitionSystem {
     let evaluator = evaluator
     var failure: SpecError?
     do { try evaluator.findSolutions(from: row) } catch { failure = error }
-    let isPlain = stepAtoms.isEmpty && !isConstrained
+    let isPlain = stepAtoms.isEmpty && witnessAtoms.isEmpty && !isConstrained
     for index in 0..<evaluator.solutionCount {
       let (action, count) = evaluator.solution(index, into: &successor)
       var pulses: UInt64 = 0
@@ -135,8 +144,10 @@ public struct TLASystem: TransitionSystem {
         if isForLiveness && !isInside { continue }
         if specification.hasSearchWord, !isInside { successor[width - 1] |= 1 }
         evaluator.load(successor.span, next: successor.span)
+        if isInside { pulses = try witnesses(areActions: false, evaluator) }
         if !row.isEmpty { evaluator.load(row, next: Span()) }
-        pulses = try Self.letter(of: row.isEmpty ? initialAtoms : stepAtoms, evaluator)
+        if isInside, !row.isEmpty { pulses |= try witnesses(areActions: true, evaluator) }
+        pulses |= try Self.letter(of: row.isEmpty ? initialAtoms : stepAtoms, evaluator)
       }
       for _ in 0..<count { visit(successor.span, action, pulses) }
     }
@@ -172,6 +183,14 @@ public struct TLASystem: TransitionSystem {
       letter |= atom.bit
     }
     return letter
+  }
+
+  @inline(__always)
+  private func witnesses(areActions: Bool, _ evaluator: StateEvaluator) throws(SpecError) -> UInt64
+  {
+    if witnessAtoms.isEmpty { return 0 }
+    let atoms = witnessAtoms.filter { $0.predicates[0].isAction == areActions }
+    return try Self.letter(of: atoms, evaluator)
   }
 
   public mutating func truePropositions(in row: Span<UInt32>) -> UInt64 {

@@ -8,7 +8,7 @@ public struct CaseExpectations: Sendable {
   public var paper: [PaperFigure] = []
   /// The properties that some seed must exercise, unless they have an expectation.
   public var exercised: [String] = []
-  /// Whether some seed must inject each listed fault, unless a figure of its kind is expected.
+  /// Whether some seed must inject each listed fault, unless a figure of its kind may be 0.
   public var requiresFaults = false
   /// The reasons why no seed can check what the scenario asks for.
   public var gaps: [Requirement] = []
@@ -23,7 +23,8 @@ public struct CaseExpectations: Sendable {
   /// Returns everything that the runs have left unchecked, apart from properties and figures.
   public func gaps(in measured: Measurements, runs: UInt64) -> [Requirement] {
     let required = measured.listedFaults.filter { fault in
-      requiresFaults && !figures.contains { $0.name.hasPrefix("faults.\(fault.kind).") }
+      requiresFaults
+        && !figures.contains { $0.name.hasPrefix("faults.\(fault.kind).") && $0.limit.isMet(by: 0) }
     }
     return gaps + required.compactMap { $0.gap(after: runs) }
   }

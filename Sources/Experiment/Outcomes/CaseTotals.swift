@@ -30,7 +30,11 @@ public struct CaseTotals: Canonical {
 
   mutating func addRun(_ record: RunRecord, meetsExpectations: Bool) {
     seeds.append(SeedSummary(record, isMet: meetsExpectations))
-    measured.merge(record.measured)
+    var ofRun = record.measured
+    for index in ofRun.listedFaults.indices where !record.drawn.isEmpty {
+      ofRun.listedFaults[index].restoreNumber(after: record.drawn)
+    }
+    measured.merge(ofRun)
     specs.merge(record.specs, by: \.name) { $0.merge($1) }
     tallies.merge(record.properties.map { VerdictAccumulator($0, seed: record.seed) }, by: \.name) {
       $0.merge($1)

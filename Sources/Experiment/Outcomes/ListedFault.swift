@@ -5,7 +5,7 @@ import Machine
 @Canonical
 public struct ListedFault: Canonical {
   /// The fault in words, such as `the behaviour 'equivocate'`.
-  public let name: String
+  public private(set) var name: String
   /// The name under which reports count it, such as `crash`.
   public let kind: String
   /// Its field in the scenario, such as `crashes.0`.
@@ -26,6 +26,20 @@ public struct ListedFault: Canonical {
     if isInjected || runs < min(total, Self.minDraws) { return nil }
     return Requirement(
       "faults.\(kind)", uncheckedBecause: "\(name) was never injected", path: path)
+  }
+
+  /// Gives it the number that it has in the file, after a draw has removed items of its list.
+  mutating func restoreNumber(after drawn: [ScenarioFieldValue]) {
+    let field = path.split(separator: ".").dropLast().joined(separator: ".")
+    guard let index = Int(path.dropFirst(field.count + 1)) else { return }
+    let removed = drawn.filter { $0.value == "off" }.map(\.path)
+    var original = 0
+    for kept in 0...index {
+      while removed.contains("\(field).\(original)") { original += 1 }
+      if kept < index { original += 1 }
+    }
+    name.replace("item \(index + 1) of '\(field)'", with: "item \(original + 1) of '\(field)'")
+    path = "\(field).\(original)"
   }
 
   /// Joins the faults of different runs; the order does not matter.

@@ -48,6 +48,8 @@ public struct ModelCheckResult: Sendable {
   /// An upper bound on the probability that a fingerprint collision hid a state, such as `1.2e-9`.
   public var collisionProbability: String
   public var properties: [CheckedProperty] = []
+  /// The properties of nodes whose events have happened, also if the search is not complete.
+  public var exercised: [String] = []
   /// The properties that no search can check. Their verdict is inconclusive.
   public var unexplored: [String] = []
   /// The expectations that the search has skipped, and other doubts that belong to no property.

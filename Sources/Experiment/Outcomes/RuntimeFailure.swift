@@ -51,6 +51,9 @@ public struct ChildFailure: Error, Canonical {
   /// The evidence, such as the input, the reply and the end of the child's standard error.
   public var details: [String]
 
+  /// The limit that makes `hunt` and `shrink` fast in spite of a hang. Their output must show it.
+  public static let shortWait = "after this hang, the same kind of input gets only half a second"
+
   /// Whether the child has exited or hung. In a node's step, that is a bug of the node.
   public var isAbort: Bool { kind == .exited || kind == .timedOut }
 

@@ -53,10 +53,9 @@ extension Scenario {
   func reportedBounds(_ check: CheckSettings) -> [(name: String, value: Int)] {
     var bounds = check.namedBounds
     let size = [(name: "n", value: cluster.replicas)]
-    if loadModelName == "closed" { bounds[0].value = 0 }
-    for group in activeClientGroups where group.load.model == .closed {
-      guard let count = group.load.commands else { return size + bounds.dropFirst() }
-      bounds[0].value += count * group.count
+    guard let closed = offeredCommands(.closed) else { return size + bounds.dropFirst() }
+    if !activeClientGroups.isEmpty {
+      bounds[0].value = closed + min(bounds[0].value, offeredCommands(.open) ?? .max)
     }
     return size + bounds
   }
@@ -98,11 +97,9 @@ extension Scenario {
       return UnsupportedField(
         "byzantine", "'mutate' is random; 'check.byzantine' tries every message instead")
     }
-    let counts = activeClientGroups.compactMap { group in
-      group.load.model == .closed ? group.load.commands.map { $0 * group.count } : nil
-    }
-    let offered = counts.reduce(0, +)
-    if counts.count == activeClientGroups.count, check.commands > max(offered, 1) {
+    if offeredCommands(.open) == 0, let offered = offeredCommands(.closed),
+      check.commands > max(offered, 1)
+    {
       return UnsupportedField(
         "check.commands",
         "only an open load takes 'commands' from here; the clients send \(offered)")

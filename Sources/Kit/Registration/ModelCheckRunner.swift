@@ -63,6 +63,9 @@ struct ModelCheckRunner {
     if states != nil, request.options.usesPartialOrderReduction { record.reductions = ["por"] }
     if states != nil, request.options.usesSymmetry { record.reductions.append("symmetry") }
     record.properties = propertyResults(states, runs)
+    record.exercised = request.properties.filter {
+      (model as? ClusterSystem)?.isExercised($0) != false
+    }
     for property in record.properties where property.verdict == .violated {
       if let path = states?[property.name]?.path { paths.append((property.name, path, nil)) }
     }

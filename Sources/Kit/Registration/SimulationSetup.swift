@@ -67,8 +67,11 @@ struct SimulationSetup<N: Node> {
     var record = try simulator.runToCompletion()
     record.specs += refusedSpecs
     record.measured.listedFaults = scenario.listedFaults(
-      in: record.measured, rules: simulator.injectedRules
-    ) { simulator.hasInjected($0, at: $1) }
+      in: record.measured, rules: simulator.injectedRules,
+      storeFaults: { name in
+        simulator.injectedStoreFaults.filter { cluster.stores[Int($0.store.index)] == name }
+      },
+      hasInjected: { simulator.hasInjected($0, at: $1) })
     var states: [(node: String, text: String)] = []
     if request.until != nil {
       for (index, member) in cluster.members.enumerated() {

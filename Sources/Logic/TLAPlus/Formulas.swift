@@ -3,6 +3,9 @@ public struct SpecPredicate: @unchecked Sendable {
   // Sendable is unchecked, because a node is a pointer into an immutable program.
   let node: Node
   let bindings: [(register: Int, value: Value)]
+
+  /// Whether it is about a step, and not about one state.
+  public var isAction: Bool { node.level == .action }
 }
 
 /// A temporal formula in which every quantifier is expanded.

@@ -13,7 +13,7 @@ extension Specification {
     }
     let count = variables.count
     let checked = constraints + actionConstraints + properties.flatMap { $0.invariants + $0.steps }
-    var reads = checked.flatMap { program[$0.node].reads }
+    var reads = (checked + possibilities.map(\.formula)).flatMap { program[$0.node].reads }
     var isVisited = [Bool](repeating: false, count: program.details.count)
     pending = [next]
     while let node = pending.popLast()?.uncached {

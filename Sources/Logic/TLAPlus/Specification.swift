@@ -22,6 +22,8 @@ public struct Specification: @unchecked Sendable {
   public private(set) var properties: [SpecProperty] = []
   /// The formulas that must be true after the search.
   public private(set) var postconditions: [(name: String, formula: SpecPredicate)] = []
+  /// The predicates of `_POSSIBLE`. Each must be true in some state, or for some step.
+  public private(set) var possibilities: [(name: String, formula: SpecPredicate)] = []
   public private(set) var constraints: [SpecPredicate] = []
   public private(set) var actionConstraints: [SpecPredicate] = []
   public private(set) var fairness: [FairnessCondition] = []
@@ -88,13 +90,10 @@ public struct Specification: @unchecked Sendable {
     for name in configuration.postconditions {
       postconditions.append((name.text, try formula(name, upTo: .constant)))
     }
-    for (expression, scope) in compiler.assumptions {
-      let node = try compiler.compile(expression, .init(scope: scope))
-      guard node.level == .constant else {
-        throw compiler.error("an assumption cannot use variables", at: expression.span, .level)
-      }
-      assumptions.append(SpecPredicate(node: node, bindings: []))
+    for name in configuration.possibilities {
+      possibilities.append((name.text, try formula(name, upTo: .action)))
     }
+    try addAssumptions(compiler)
     constraints = try formulas(configuration.constraints, upTo: .state)
     actionConstraints = try formulas(configuration.actionConstraints, upTo: .action)
     view = try node(configuration.view, upTo: .state)
@@ -122,6 +121,16 @@ public struct Specification: @unchecked Sendable {
     try compiler.checkReplacements()
     warnings = modules.warnings + compiler.warnings
     program.store.pinEverything()
+  }
+
+  private mutating func addAssumptions(_ compiler: Compiler) throws(SpecError) {
+    for (expression, scope) in compiler.assumptions {
+      let node = try compiler.compile(expression, .init(scope: scope))
+      guard node.level == .constant else {
+        throw compiler.error("an assumption cannot use variables", at: expression.span, .level)
+      }
+      assumptions.append(SpecPredicate(node: node, bindings: []))
+    }
   }
 
   private mutating func addProperties(
@@ -189,7 +198,8 @@ public struct Specification: @unchecked Sendable {
       }
     }
     let named = [configuration.specification, configuration.initial, configuration.next]
-    let needing = named.compactMap { $0 } + configuration.invariants + configuration.properties
+    let checked = configuration.invariants + configuration.properties + configuration.possibilities
+    let needing = named.compactMap { $0 } + checked
     guard let span = needing.first?.span ?? program.variables.first?.span else { return }
     guard !initial.isEmpty, next.count == 1, !program.variables.isEmpty else {
       let missing =

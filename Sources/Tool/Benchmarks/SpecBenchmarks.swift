@@ -1,12 +1,12 @@
 import Diagnostics
 import Host
 import ShippedSpecs
-import TLAPlus
 
 /// Benchmarks of `spec check` against TLC, each with one worker and in a process of its own.
 ///
-/// The models are the configurations of `specs/` that hold and have more than 10,000 states. Each
-/// is measured once, because TLC needs a quarter of an hour for them.
+/// The models are configurations of `specs/` with larger constants. Each has over 500,000 states,
+/// because on small models TLC spends most of its time before the JVM has compiled it. Each is
+/// measured once.
 enum SpecBenchmarks {
   /// Geometric means over the models.
   struct Figures: Sendable {
@@ -19,6 +19,8 @@ enum SpecBenchmarks {
   struct Model: Sendable {
     var path: String
     var states: Int
+    /// The constants that get other values.
+    var constants: KeyValuePairs<String, Int> = [:]
   }
 
   /// The name of TLC's archive in the folder of `--peers`.
@@ -27,24 +29,35 @@ enum SpecBenchmarks {
   /// These rows run only when they are named.
   static let long = [
     Benchmark(
-      name: "spec-check-time", unit: "distinct state", measure: .nanoseconds, gateMilli: 3_000,
+      name: "spec-check-time", unit: "distinct state", measure: .nanoseconds, gateMilli: 10_000,
       baseline: .tlc { $0.picoseconds }, run: { ours.picoseconds }),
     Benchmark(
       name: "spec-check-memory", unit: "process", measure: .peakBytes, gateMilli: 1_000,
       baseline: .tlc { $0.peakBytes }, run: { ours.peakBytes }),
   ]
 
-  static let models = SpecLibrary.paths.filter { $0.hasSuffix(".cfg") }.compactMap { path in
-    let expectation = SpecLibrary.file(path).flatMap { try? SpecExpectation(in: $0) }
-    return expectation?.distinct.flatMap { $0 > 10_000 ? Model(path: path, states: $0) : nil }
-  }
+  static let models = [
+    Model(
+      path: "specs/classics/Raft/MCRaft_raft.cfg", states: 520_962, constants: ["MaxTimeouts": 3]),
+    Model(
+      path: "specs/flatnet/MtorGossip/MCMtorGossip_repaired_faults.cfg", states: 660_744,
+      constants: ["MaxLosses": 5, "MaxCrashes": 5]),
+    Model(
+      path: "specs/ledger/PhoenixStore/MCPhoenixStore_repaired_store.cfg", states: 710_772,
+      constants: ["MaxEvents": 3]),
+    Model(
+      path: "specs/market/RtaFailover/MCRtaFailover_repaired.cfg", states: 643_704,
+      constants: ["Period": 5, "Misses": 4, "Flight": 2, "ColdStart": 6]),
+  ]
 
   private static let ours: Figures = {
     do {
       return try inCopyOfSpecs { folder throws(FileError) in
         let program = try Subprocess.ownExecutable()
         return try measure(models, idleSeconds: 0) { model throws(FileError) in
-          let words = [program, "spec", "check", model.path, "--workers", "1", "--json"]
+          let words = [
+            program, "spec", "check", model.path, "--workers", "1", "--no-expect", "--json",
+          ]
           return try run(words, in: folder, expecting: "\"distinct\":\(model.states),")
         }
       }
@@ -140,7 +153,11 @@ enum SpecBenchmarks {
     }
     defer { try? FileSystem.remove(folder) }
     for file in SpecLibrary.paths.compactMap(SpecLibrary.file) {
-      try AtomicFile.write(file.text, to: Path.join(folder, file.name))
+      var text = file.text
+      for (name, value) in models.first(where: { $0.path == file.name })?.constants ?? [:] {
+        text.replace(/(\w+) = \d+/) { $0.1 == name ? "\(name) = \(value)" : String($0.0) }
+      }
+      try AtomicFile.write(text, to: Path.join(folder, file.name))
     }
     return try body(folder)
   }

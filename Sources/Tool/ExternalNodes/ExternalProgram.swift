@@ -186,7 +186,10 @@ package final class ExternalProgram: NodeHost {
     outcome.record.addUnseenPanic(text) {
       event(ofExchange: index, in: conversation, scenario, request)
     }
-    if let abort = conversation.failure, index == conversation.exchangeCount - 1 {
+    if var abort = conversation.failure, index == conversation.exchangeCount - 1 {
+      if abort.kind == .timedOut, request.cutsKnownHangsShort {
+        abort.details.append(ChildFailure.shortWait)
+      }
       outcome.record.addEvidence(of: abort)
     }
     return outcome
@@ -216,8 +219,8 @@ package final class ExternalProgram: NodeHost {
     throws(ModelCheckError) -> CheckOutcome
   {
     func failed(_ failure: ChildFailure) -> ModelCheckError {
-      // A hunt goes on after the others.
-      if [.invalid, .nondeterministic].contains(failure.kind) {
+      // A hunt goes on without walks.
+      if failure.kind != .undescribed {
         _ = remember(RuntimeFailure(seed: CheckOutcome.seed, event: nil, child: failure))
       }
       return .child(failure)
@@ -230,6 +233,7 @@ package final class ExternalProgram: NodeHost {
     do { conversation = try startConversation(maxTapeBytes: Self.searchTapeBytes) } catch {
       throw failed(error)
     }
+    conversation.startChild = { try? self.startChild() }
     let session = Session(conversation, scenario, isSearch: true)
     let shouldStop = request.options.limits.shouldStop
     request.options.limits.shouldStop = { session.hasFailed || shouldStop() }

@@ -172,3 +172,31 @@ class SignatureTests(test_verdicts.NodeTest):
             self.assertIn("P violated", self.text(1, words[0], "n.yaml", *words[1:]))
         self.text(0, "shrink", "n.yaml")
         self.assertIn("cannot describe self.lock", self.text(65, "check", "n.yaml"))
+
+    def test_a_search_shows_an_abort_or_a_hang_with_its_trace(self):
+        for fate, cause in [(2, "killed by signal 6"), (3, "did not answer in time")]:
+            node = FATES.replace("ctx.choose(6)", f"[5, {fate}][ctx.choose(2)]")
+            self.write(node, "n: 1\ncheck: {timers: 3, clock: frozen}\n" + NEVER_BAD)
+            timeout = ["--node-timeout", "1 s"]
+            text = self.text(1, "check", "n.yaml", "--save", f"{fate}.yaml", *timeout)
+            self.assertIn("NoPanic is violated", text)
+            self.assertIn(cause, text)
+            self.assertIn(cause, self.text(0, "run", f"{fate}.yaml", *timeout))
+
+    def test_the_shorter_wait_after_a_hang_is_stated(self):
+        self.write(FATES.replace("ctx.choose(6)", "3"), "n: 1\n")
+        for code, words in [(1, ["hunt", "n.yaml", "--runs", "2"]), (0, ["shrink", "n.yaml", "--out", "s.yaml"])]:
+            self.assertIn("only half a second", self.text(code, *words, "--node-timeout", "1 s"))
+
+    def test_shrinking_takes_no_slow_step_for_a_hang(self):
+        node = """
+    def on_start(self, ctx):
+        if ctx.me == 0: ctx.send(1, "A")
+    @message("A")
+    def a(self, ctx, sender, body):
+        time.sleep(0.7 if ctx.me == 1 else 600)
+        ctx.send(0, "A")
+"""
+        self.write(node, "n: 2\n")
+        self.text(0, "shrink", "n.yaml", "--out", "s.yaml", "--budget", "12", *TIMEOUT)
+        self.text(0, "run", "s.yaml", *TIMEOUT)

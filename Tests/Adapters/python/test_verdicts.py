@@ -50,6 +50,31 @@ class NodeTest(test_end_to_end.ProgramTest):
 
 
 class UncheckedTests(NodeTest):
+    def test_one_of_two_store_faults_never_comes(self):
+        node = '    def on_start(self, ctx): ctx.write("disk", 1)\n'
+        faults = "[{kind: delay, by: 1 ms}, {kind: delay, by: 1 ms, from: 500 ms}]"
+        self.write(node, f"n: 1\nduration: 1 s\nstores: {{disk: {{faults: {faults}}}}}\n")
+        self.unchecked("in item 2 of 'stores.disk.faults' was never injected", "run", "n.yaml")
+        # A draw removes the first item from some runs.
+        more = "seeds: 1..6\ndraw: {stores.disk.faults.0: {chance: 50 %}}\n"
+        self.write(node, f"n: 1\nduration: 1 s\nstores: {{disk: {{faults: {faults}}}}}\n" + more)
+        self.unchecked("in item 2 of 'stores.disk.faults' was never injected", "run", "n.yaml")
+
+    def test_a_search_reports_only_the_requests_that_the_load_has(self):
+        node = "    def on_request(self, ctx, client, request, operation): ctx.reply(client, request, None)\n"
+        fields = "n: 1\nclients: {count: 1, mix: {read: 1}, load: {model: open, commands: 2}}\n"
+        self.write(node, fields + "check: {commands: 3, timers: 0, clock: frozen}\n", "clients='register'")
+        text = self.text(0, "check", "n.yaml")
+        self.assertIn("commands=2", text)
+        self.assertIn("the load's own 'commands' is lower", text)
+
+    def test_walks_alone_notice_a_property_that_is_not_exercised(self):
+        words = ["hunt", "n.yaml", "--strategy", "walks", "--runs", "2"]
+        self.write(JOB, 'n: 2\ncheck: {}\nformulas: {P: "G (bad -> good)"}\n')
+        self.unchecked("P was not exercised", *words)
+        self.write(JOB, 'n: 2\ncheck: {}\nformulas: {P: "G (good -> !bad)"}\n')
+        self.text(0, *words)
+
     def test_a_fault_that_never_comes(self):
         for field in [
             "byzantine: [{nodes: replica 0, behaviours: [equivocate]}]",

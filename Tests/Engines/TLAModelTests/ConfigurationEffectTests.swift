@@ -194,4 +194,60 @@ import Testing
     let result = try check(module, "", others: [own])
     #expect(result.record.isComplete && result.diagnostics.map(\.code) == ["tla-module"])
   }
+
+  private static let cycle = """
+    VARIABLE x
+    Init == x \\in {0, 7}
+    Next == x' = (x + 1) % 3
+    Start == x = 7
+    Five == x = 5
+    Wraps == x = 2 /\\ x' = 0
+    Jumps == x' = x + 2
+    Small == x < 3
+    MCInit == Init /\\ x = 0
+    """
+
+  @Test(arguments: [("Start Wraps", nil), ("Wraps Five", "Five"), ("Jumps Start", "Jumps")])
+  func aPossibilityNeedsAWitness(names: String, violated: String?) throws {
+    let result = try check(Self.cycle, "INIT Init NEXT Next _POSSIBLE \(names)")
+    #expect(result.violated == violated)
+    #expect(result.record.isComplete == (violated == nil))
+  }
+
+  @Test func aWitnessHidesNoViolation() throws {
+    let result = try check(Self.cycle, "INIT Init NEXT Next _POSSIBLE Start INVARIANT Small")
+    #expect(result.violated == "Small")
+  }
+
+  @Test func aReplacementMayUseItsOriginal() throws {
+    let result = try check(
+      Self.cycle, "INIT Init NEXT Next INVARIANT Small CONSTANT Init <- MCInit")
+    #expect(result.kind == nil && result.record.counts.distinct == 3)
+  }
+
+  @Test(arguments: ["Now", "x", "Other Other <- Now"])
+  func aConstantCannotDependOnTheState(replacement: String) {
+    let body = "CONSTANT C\nVARIABLE x\nInit == x = 0\nNext == x' = C'\nNow == x\nOther == 1"
+    #expect(refusal(body, "INIT Init NEXT Next CONSTANT C <- \(replacement)")?.code == "tla-level")
+  }
+
+  @Test func aModuleMayHoldItsConfiguration() throws {
+    func invariants(_ text: String, in name: String = "M.tla") throws -> [String] {
+      try Configuration(parsing: SourceText(name: name, text: text)).invariantNames
+    }
+    let (own, other) = ("---- CONFIG M ----\nINVARIANT A\n====\n", "---- CONFIG N ----\n====\n")
+    #expect(try invariants("é\n---- MODULE M ----\n====\n" + other + own) == ["A"])
+    #expect(try invariants("INVARIANT B (*\n" + own + "*)", in: "M.cfg") == ["B"])
+    for text in [other, own + own, "---- CONFIG M ---- INVARIANT A\n===="] {
+      #expect(throws: SpecError.self) { try invariants(text) }
+    }
+  }
+
+  @Test(arguments: ["Start", "Jumps"])
+  func aWitnessMustBeInsideTheConstraints(name: String) throws {
+    let body = Self.cycle + "\nMore == Next \\/ x' = x + 2\nSlow == x' # x + 2"
+    let constraints = "CONSTRAINT Small ACTION_CONSTRAINT Slow"
+    let result = try check(body, "INIT Init NEXT More \(constraints) _POSSIBLE \(name)")
+    #expect(result.violated == name)
+  }
 }

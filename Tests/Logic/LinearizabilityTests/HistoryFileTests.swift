@@ -180,6 +180,26 @@ import Testing
     [#""\u00e9""#], [#""e\u0301""#],
   ]
 
+  @Test(arguments: [
+    ("1", "1.0", true), ("[100]", "[1e2]", true), ("1.50", "1.5", true), ("1", "1.5", false),
+    ("1.0", #""1""#, false), ("1e30", "1000000000000000000000000000000", true),
+  ])
+  func jsonHasOneKindOfNumber(written: String, seen: String, isEqual: Bool) throws {
+    func entries(_ function: String, _ value: String) -> String {
+      ["invoke", "ok"].map {
+        #"{"process":0,"type":"\#($0)","f":"\#(function)","value":\#(value)}"#
+      }
+      .joined()
+    }
+    let verdicts = [
+      read(entries("write", written) + entries("read", seen)),
+      HistoryFile(
+        name: "h", bytes: Array(entries("read", written).utf8), hasKeys: false,
+        initial: try #require(RegisterModel.Value(edn: seen))),
+    ].map { $0.check()?.verdict }
+    #expect(verdicts.allSatisfy { $0 == (isEqual ? .holds : .violated) }, "\(verdicts)")
+  }
+
   @Test func valuesAndKeysAreEqualAsInEDN() {
     let all = Self.values.enumerated().flatMap { row, values in values.map { (row, $0) } }
     for (row, one) in all {

@@ -100,13 +100,13 @@ struct ModuleSetTests {
     #expect(last.body.tree == "(tuple unsupported I!One)")
   }
 
-  @Test("A module may follow the root in its file, and no file replaces a built-in module")
+  @Test("A module may follow the root in its file, and a file replaces a built-in module")
   func sources() throws {
     let text = moduleText("EXTENDS N, IOUtils").text + moduleText("", named: "N").text
     let modules = try ModuleSet(root: SourceText(name: "M.tla", text: text)) { name in
       name == "IOUtils" ? moduleText("IOExec(command) == TRUE", named: name) : nil
     }
-    #expect(modules.modules.map(\.name.text) == ["M", "N"])
+    #expect(modules.modules.map(\.name.text) == ["M", "N", "IOUtils"])
   }
 
   /// The expected order is that of TLC's table of strings after it had read these modules.

@@ -128,10 +128,11 @@ final class ChildProcessTests {
     #expect(outcome.exitCode == exit && outcome.outputText.contains("division by zero"))
   }
 
-  @Test("A child that exits after a choice ends a search with its own exit code")
+  @Test("A child that exits after a choice violates NoPanic in a search")
   func exitInSearch() throws {
     let outcome = try perform("check", "late")
-    #expect(outcome.exitCode == 1 && outcome.errorText.contains("exited with code 200"))
+    #expect(outcome.exitCode == 1 && outcome.outputText.contains("NoPanic is violated"))
+    #expect(outcome.outputText.contains("exited with code 200"))
   }
 
   @Test(

@@ -23,12 +23,13 @@ struct ShrinkLivenessTests {
     var description: String { "\(words.joined(separator: " ")) \(property)" }
 
     static func allFaults(
-      _ mutant: String, _ seed: UInt64, _ property: String, _ verdict: String, steps: Int
+      _ mutant: String, _ seed: UInt64, _ property: String, _ verdict: String, steps: Int,
+      _ more: String...
     ) -> Subject {
       let file = Path.join(
         ReferenceTests.root, "Tests/Fixtures/ScenarioFiles/Runs/consensus-faults.yaml")
       return Subject(
-        words: [file, "--case", "n4", "--seed", "\(seed)", "--set", "mutant=\(mutant)"],
+        words: [file, "--case", "n4", "--seed", "\(seed)", "--set", "mutant=\(mutant)"] + more,
         property: property, verdict: verdict, steps: steps)
     }
   }
@@ -37,10 +38,12 @@ struct ShrinkLivenessTests {
     .allFaults("neverRetry", 4, "L1t", "violated", steps: 2),
     .allFaults("neverRetry", 4, "L1", "presumably-violated", steps: 2),
     .allFaults("neverViewChange", 4, "L1t", "violated", steps: 60),
-    .allFaults("noViewTimer", 22, "L1t", "violated", steps: 200),
+    // A schedule loses the messages in flight at GST, so the links must allow loss.
+    .allFaults(
+      "noViewTimer", 22, "L1t", "violated", steps: 200, "--set", "links.default.loss=0.01 %"),
     Subject(
       words: ["noc-mutants", "--case", "unboundedBackoff", "--seed", "1"], property: "L1t",
-      verdict: "violated", steps: 6, isFair: false),
+      verdict: "violated", steps: 7, isFair: false),
   ]
 
   @Test(

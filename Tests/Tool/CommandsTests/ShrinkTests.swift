@@ -128,17 +128,19 @@ struct ShrinkTests {
     #expect(result.diagnostics.isEmpty)
     let steps = try #require(scenario.schedule).steps
     #expect(steps.count <= run.entries.count)
-    let size = Self.largest[subject.caseName ?? "noc-quorum-fork"] ?? 0
+    let name = subject.caseName ?? "noc-quorum-fork"
+    let size = (subject.settings == Self.noise ? Self.largestWithLoss : Self.largest)[name] ?? 0
     #expect(steps.count <= size, "\(steps.count) steps")
     #expect(scenario.nodeCount <= run.scenario.scenario.nodeCount)
   }
 
-  /// The maximum length of each shrunk schedule.
+  /// The maximum length of each shrunk schedule. On reliable links it skips no message or timer.
   private static let largest = [
-    "frozenSequence": 11, "showBeforeDurable": 5, "finalAtOneAnchor": 12, "rawBatchTime": 10,
+    "frozenSequence": 13, "showBeforeDurable": 5, "finalAtOneAnchor": 13, "rawBatchTime": 10,
     "skipLaneCheck": 10, "quorumOffByOne": 30, "skipWAL": 6, "skipSignatureCheck": 5,
-    "skipExecutedCheck": 12, "frozenFloors": 23, "n=4": 24, "noc-quorum-fork": 32,
+    "skipExecutedCheck": 18, "frozenFloors": 35, "n=4": 24, "noc-quorum-fork": 32,
   ]
+  private static let largestWithLoss = ["frozenSequence": 11, "showBeforeDurable": 5]
 
   @Test("Of a shrunk schedule no step can be left out")
   func minimal() throws {

@@ -1,3 +1,4 @@
+import ShippedSpecs
 import Testing
 
 @testable import Benchmarks
@@ -147,7 +148,7 @@ struct SpecCommandTests {
 
   @Test("The benchmark has the large models, and takes no figure from a TLC that fails")
   func benchmark() throws {
-    #expect(SpecBenchmarks.models.count >= 20)
+    #expect(SpecBenchmarks.models.allSatisfy { SpecLibrary.paths.contains($0.path) })
     let folder = try TemporaryFolder()
     let jar = try folder.file("empty.jar", "")
     #expect(throws: FileError.self) { try SpecBenchmarks.measureTLC(jar: jar, on: []) }

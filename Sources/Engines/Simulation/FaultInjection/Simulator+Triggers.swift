@@ -62,6 +62,9 @@ extension Simulator {
     )
   }
 
+  /// The store faults that have hit a write or a crash.
+  public var injectedStoreFaults: [StoreFault] { tally.storeFaults }
+
   /// Whether a partition of its round drops a message. Counts the partition as injected then.
   mutating func isBlockedInItsRound(_ number: UInt32, from host: Int, to target: Int) -> Bool {
     // Safe: the message is in the slab.

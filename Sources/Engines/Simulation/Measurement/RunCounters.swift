@@ -7,6 +7,8 @@ public import Outcomes
 struct RunCounters {
   @usableFromInline
   var duplicated: UInt64 = 0
+  /// The store faults that have hit a write or a crash.
+  var storeFaults: [StoreFault] = []
   /// The sent messages and bytes, by message type.
   @usableFromInline
   var byType: [MessageStatistics.MessageTypeCounts] = []

@@ -12,6 +12,7 @@ struct StoreFaultSource {
   mutating func shouldInject(at now: UInt64, _ tally: inout RunCounters) -> Bool {
     guard fault.isActive(at: Ticks(now)), stream.randomBool(fault.chance) else { return false }
     tally[fault.kind.faultKind].requested += 1
+    if !tally.storeFaults.contains(fault) { tally.storeFaults.append(fault) }
     return true
   }
 }

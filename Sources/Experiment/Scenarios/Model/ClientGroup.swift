@@ -28,6 +28,13 @@ extension Scenario {
   /// The groups that have at least one client.
   public var activeClientGroups: [ClientGroup] { clientGroups.filter { $0.count > 0 } }
 
+  /// The requests of all clients with this kind of load; nil if one has no limit.
+  public func offeredCommands(_ model: ClientLoadSettings.LoopKind) -> Int? {
+    let groups = activeClientGroups.filter { $0.load.model == model }
+    let counts = groups.compactMap { group in group.load.commands.map { $0 * group.count } }
+    return counts.count == groups.count ? counts.reduce(0, +) : nil
+  }
+
   /// `open`, `closed`, or `mixed` if the client groups differ.
   public var loadModelName: String {
     let models = activeClientGroups.map(\.load.model)

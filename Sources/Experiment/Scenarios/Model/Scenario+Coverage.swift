@@ -1,5 +1,5 @@
 public import Determinism
-import Faults
+public import Faults
 public import Outcomes
 import TemporalLogic
 
@@ -28,10 +28,11 @@ extension Scenario {
   /// - Parameters:
   ///   - run: The run's measurements.
   ///   - rules: Whether each trigger has fired, and whether each round's partition has hit.
+  ///   - storeFaults: The faults of a store that have hit a write or a crash.
   ///   - hasInjected: Whether a Byzantine behaviour has changed something at a node.
   public func listedFaults(
     in run: Measurements, rules: (triggers: [Bool], rounds: [Bool]),
-    hasInjected: (String, NodeID) -> Bool
+    storeFaults: (String) -> [StoreFault], hasInjected: (String, NodeID) -> Bool
   ) -> [ListedFault] {
     var faults: [ListedFault] = []
     func addItem(_ index: Int, of field: String, _ kind: FaultKind, _ isInjected: Bool) {
@@ -57,11 +58,18 @@ extension Scenario {
     }
     for store in stores {
       for (index, fault) in store.value.faults.enumerated() where fault.chance == .always {
-        let kind = fault.kind.faultKind.name
+        let (kind, field) = (fault.kind.faultKind.name, "stores.\(store.name).faults")
+        // The simulator renumbers the stores, and leaves out the nodes that lack one.
+        let hasHit = storeFaults(store.name).contains { hit in
+          var same = hit
+          (same.store, same.nodes) = (fault.store, fault.nodes)
+          return same == fault && hit.nodes.subtracting(fault.nodes).isEmpty
+        }
         faults.append(
           ListedFault(
-            "the fault '\(kind)'", kind: kind, path: "stores.\(store.name).faults.\(index)",
-            isInjected: run.faults.contains { $0.kind == kind && $0.injected > 0 }))
+            "the fault '\(kind)' in item \(index + 1) of '\(field)'",
+            kind: kind, path: "\(field).\(index)",
+            isInjected: hasHit && run.faults.contains { $0.kind == kind && $0.injected > 0 }))
       }
     }
     return faults + listedBehaviours(hasInjected)

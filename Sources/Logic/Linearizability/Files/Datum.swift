@@ -78,7 +78,7 @@ struct Numeral: CustomStringConvertible {
   private let digits: String
   private let point: Int
   /// Nil for an integer, `M` for an exact decimal, and empty for a float. The three always differ.
-  private let suffix: String?
+  private var suffix: String?
 
   init?(_ word: String) {
     var rest = word.utf8[...]
@@ -102,6 +102,13 @@ struct Numeral: CustomStringConvertible {
     point = all.isEmpty ? 1 : all.count - (fraction?.count ?? 0) + Int(exponent)
   }
 
+  /// The same number as an integer; nil if it has a fraction, or more digits than any double.
+  var integer: Numeral? {
+    var integer = self
+    integer.suffix = nil
+    return digits.count <= point && point <= 309 ? integer : nil
+  }
+
   var description: String {
     func zeros(_ count: Int) -> String { String(repeating: "0", count: max(count, 0)) }
     let minus = sign < 0 ? "-" : ""
@@ -120,8 +127,11 @@ struct Numeral: CustomStringConvertible {
 
 extension RegisterModel.Value {
   /// Reads one value of EDN or JSON; nil if the text is anything else.
-  public init?(edn text: String) {
+  public init?(edn text: String) { self.init(text, isJSON: false) }
+
+  init?(_ text: String, isJSON: Bool) {
     var reader = EDNReader(Array(text.utf8))
+    reader.isJSON = isJSON
     guard let value = try? reader.read(depth: 1).value(), (try? reader.peek() == nil) == true
     else { return nil }
     self = value

@@ -8,8 +8,9 @@ struct EDNReader {
   var offset: Int
   /// The offset at which the input ends.
   var end: Int
-  /// Whether every colon after a string is a separator. An entry's first key decides that.
-  private var isJSON = false
+  /// Whether every colon after a string is a separator, and 1.0 equals 1. An entry's first key
+  /// decides that.
+  var isJSON = false
 
   init(_ bytes: [UInt8]) {
     start = bytes.starts(with: "\u{FEFF}".utf8) ? 3 : 0
@@ -55,7 +56,8 @@ struct EDNReader {
       content = .tagged(try readWord(), try read(depth: depth + 1))
     case "\\": content = .word(Self.character(try readWord()))
     default:
-      let word = try readWord()
+      var word = try readWord()
+      if isJSON, Int64(word) == nil, let integer = Numeral(word)?.integer { word = "\(integer)" }
       content =
         word == "nil" || word == "null" ? .null : Int64(word).map { .integer($0) } ?? .word(word)
     }

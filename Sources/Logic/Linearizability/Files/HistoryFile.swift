@@ -70,6 +70,9 @@ public struct HistoryFile {
         in: SourceText(name: name, bytes: bytes), at: error.range, code: error.code,
         message: error.message, hint: error.hint)
     }
+    if reader.isJSON, case .other(let text) = initial, self.initial == initial {
+      self.initial = RegisterModel.Value(text, isJSON: true) ?? initial
+    }
     // A shell removes quotes, so a bare word is a string unless the file has that symbol.
     if case .other(let word) = initial, word.first?.isLetter == true, !isInitialInFile,
       Bool(word) == nil

@@ -51,7 +51,8 @@ extension Compiler {
         body: body)
       return Symbol(.definition(lambda, isRecursive: false), in: scope)
     case .apply(let call, let instances) where call.arguments.isEmpty:
-      return try symbol(call.name, through: instances, in: scope)
+      let named = try symbol(call.name, through: instances, in: scope)
+      return try original(of: named, usedAt: value.span) ?? named
     default: throw error("expected an operator with \(arity) parameters", at: value.span, .syntax)
     }
   }

@@ -13,6 +13,8 @@ extension Compiler {
     var reachesInstances = false
     /// If `INSTANCE` has imported the name: its origin inside the instance, which keeps its own.
     var original: String?
+    /// Whether it replaces a constant without parameters.
+    var isConstant = false
     var isUsed = false
     var isOriginalUsed = false
   }
@@ -108,6 +110,9 @@ extension Compiler {
     while case .imported(let next) = inner.meaning {
       (replacement.original, inner) = (next.origin, next)
     }
+    if case .constant(let constant) = symbol.meaning {
+      replacement.isConstant = constant.arity == 0
+    }
     // A model must give a value to each constant, even to one that it does not need.
     replacement.isUsed = symbol.isDeclaration
     return replacement
@@ -143,6 +148,25 @@ extension Compiler {
     return symbol
   }
 
+  /// Returns a definition that no setting replaces, if it is used inside its own replacement.
+  ///
+  /// As in TLC, `Init <- MCInit` can go with `MCInit == Init /\ …`.
+  func original(of symbol: Symbol, usedAt span: SourceSpan) throws(SpecError) -> Symbol? {
+    var inner = symbol
+    while case .imported(let next) = inner.meaning { inner = next }
+    switch inner.meaning {
+    // A recursive call would lead to the replacement again.
+    case .definition(let definition, isRecursive: false) where !definition.isFunction: break
+    case .builtin: break
+    default: return nil
+    }
+    guard case let other = try replaced(symbol), other !== inner,
+      case .definition(let definition, _) = other.meaning,
+      definition.body.span.file == span.file, definition.body.span.range.overlaps(span.range)
+    else { return nil }
+    return Symbol(inner.meaning, in: inner.scope)
+  }
+
   /// The root module under the substitutions of the instances around a scope; nil if it has none.
   ///
   /// The root may extend a module that it also instantiates. As in TLC, a replacement that is used
@@ -158,8 +182,15 @@ extension Compiler {
     return viewer.rootScope
   }
 
-  /// Reports the settings that an instance ignores. Call it after everything is compiled.
+  /// Reports the settings that are wrong or ignored. Call it after everything is compiled.
   func checkReplacements() throws(SpecError) {
+    for each in replacements where each.isConstant {
+      let node = try compile(each.symbol, isPrimed: false, at: each.name.span)
+      if node.level == .constant { continue }
+      throw error(
+        "'\(each.name.text)' is a constant, but its replacement depends on the state",
+        at: each.name.span, .level)
+    }
     for each in replacements where each.isOriginalUsed && !each.reachesInstances {
       let (name, module) = (each.name, each.original?.prefix { $0 != "!" } ?? "")
       let message =

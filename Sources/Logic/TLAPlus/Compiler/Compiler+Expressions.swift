@@ -9,7 +9,8 @@ extension Compiler {
     case .number(let number): return try literal(.int(number), at: span)
     case .string(let text): return try literal(.string(text), at: span)
     case .apply(let call, let instances):
-      let symbol = try symbol(call.name, through: instances, in: context.scope)
+      let named = try symbol(call.name, through: instances, in: context.scope)
+      let symbol = try original(of: named, usedAt: span) ?? named
       let given = try arguments(of: call, for: try replaced(symbol), in: context.scope)
       return try compile(symbol, given, isPrimed: context.isPrimed, at: span)
     case .and(let parts): return try node(.and, parts)

@@ -36,6 +36,7 @@ public struct Configuration: Sendable {
   var view: Name?
   var alias: Name?
   var postconditions: [Name] = []
+  var possibilities: [Name] = []
   public var checksDeadlock = true
   /// The model values and strings, in order of appearance.
   var words: [String] = []
@@ -43,10 +44,35 @@ public struct Configuration: Sendable {
   public var invariantNames: [String] { invariants.map(\.text) }
   public var propertyNames: [String] { properties.map(\.text) }
 
-  /// Parses a configuration.
+  /// Parses a configuration. In a module's file, it stands between `---- CONFIG M ----` and `====`.
   public init(parsing source: SourceText) throws(SpecError) {
     self.source = source
-    var parser = Parser(source: source, file: Self.file, tokens: try Lexer.tokens(in: source))
+    let tokens = try Lexer.tokens(in: try Self.section(of: source))
+    var parser = Parser(source: source, file: Self.file, tokens: tokens)
     try parser.sections(into: &self)
+  }
+
+  /// Returns a module's file with spaces before its `CONFIG` section, and any other file as it is.
+  private static func section(of source: SourceText) throws(SpecError) -> SourceText {
+    guard source.name.hasSuffix(".tla") else { return source }
+    let module = source.name.split(separator: "/").last?.dropLast(4) ?? ""
+    let lines = source.bytes.split(separator: UInt8(ascii: "\n"))
+    let headers = lines.filter { line in
+      let words = line.split { "- \t\r".utf8.contains($0) }
+      return line.starts(with: "----".utf8)
+        && words.elementsEqual(["CONFIG", module]) { $0.elementsEqual($1.utf8) }
+    }
+    guard headers.count == 1, case let start = headers[0].endIndex else {
+      throw SpecError([
+        Diagnostic(
+          in: source, at: headers.last?.indices ?? 0..<0, code: SpecDiagnostic.configuration,
+          message: "this file must have one line '---- CONFIG \(module) ----'",
+          hint: "end the section with '====', or give a .cfg file")
+      ])
+    }
+    let end = lines.first { $0.startIndex > start && $0.starts(with: "====".utf8) }?.startIndex
+    let blank = source.bytes[..<start].map { $0 == UInt8(ascii: "\n") ? $0 : UInt8(ascii: " ") }
+    return SourceText(
+      name: source.name, bytes: blank + source.bytes[start..<(end ?? source.bytes.count)])
   }
 }

@@ -4,9 +4,9 @@ extension Parser {
   private static let sectionKeywords = """
     CONSTANT SPECIFICATION INIT NEXT INVARIANT INVARIANTS PROPERTY PROPERTIES CONSTRAINT CONSTRAINTS
     ACTION_CONSTRAINT ACTION_CONSTRAINTS SYMMETRY VIEW ALIAS POSTCONDITION POSTCONDITIONS
-    CHECK_DEADLOCK
+    CHECK_DEADLOCK _POSSIBLE
     """.spaceSeparated
-  private static let refusedKeywords = ["_PERIODIC", "_RL_REWARD", "_POSSIBLE"]
+  private static let refusedKeywords = ["_PERIODIC", "_RL_REWARD"]
 
   private var isInSection: Bool {
     guard next.isWord else { return next.kind != .end }
@@ -54,6 +54,7 @@ extension Parser {
     case "CONSTRAINT", "CONSTRAINTS": result.constraints += try sectionNames()
     case "ACTION_CONSTRAINT", "ACTION_CONSTRAINTS": result.actionConstraints += try sectionNames()
     case "POSTCONDITION", "POSTCONDITIONS": result.postconditions += try sectionNames()
+    case "_POSSIBLE": result.possibilities += try sectionNames()
     default: return false
     }
     return true

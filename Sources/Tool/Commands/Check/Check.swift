@@ -1,4 +1,5 @@
 import NocturneKit
+import Diagnostics
 import Host
 import ModelChecking
 import Runner
@@ -31,6 +32,12 @@ extension Subcommand {
 private func runCheck(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
+  if case let file = arguments.operands[0], file.hasSuffix(".tla") || file.hasSuffix(".cfg") {
+    let error = CommandLineText(["check", file]).diagnostic(
+      UsageDiagnostic.unknownWord, at: 1, "this file is not a scenario",
+      hint: "'spec check' checks a TLA+ module")
+    return Command.failWithDiagnostics([error], .badInput, arguments, console)
+  }
   Interrupt.installHandlers()
   do throws(RunFailure) {
     let jobs = try ScenarioRunner(systems: program.systems, models: program.models).makeCheckJobs(

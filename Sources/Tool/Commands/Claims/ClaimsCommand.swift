@@ -109,7 +109,11 @@ struct ClaimsCommand {
   }
 
   private func printSummary() {
-    if Interrupt.isRequested { console.writeLine("UNDECIDED, because the run was interrupted") }
+    if Interrupt.isRequested {
+      console.writeLine("UNDECIDED, because the run was interrupted")
+    } else if results.experimentCount == 0 {
+      console.writeLine("UNDECIDED, because no experiment can decide what was selected")
+    }
     console.writeLine(
       "as predicted: \(count(agreeing: true)), different: \(count(agreeing: false)), "
         + "not testable: \(notTestable), not run: \(notRun); experiments: \(results.experimentCount)"

@@ -117,9 +117,10 @@ private struct HuntCommand {
       return path
     }
     _ = try FileSystem.makeFolders(folder)
-    let original = try save(text, suffix: ".original.yaml")
-    // The counterexample of a walk is a schedule, and a fix makes its steps impossible.
-    if violation.strategy != HuntStrategy.walks.rawValue { violation.original = original }
+    // A walk's counterexample cannot test a fix: it is a schedule, and a fix changes its steps.
+    let isWalk = violation.strategy == HuntStrategy.walks.rawValue
+    let original = try save(text, suffix: isWalk ? ".walk.yaml" : ".original.yaml")
+    if !isWalk { violation.original = original }
     let budget = arguments.intValue(.budget) ?? Self.budget
     guard violation.property != HuntReport.trapProperty, budget > 1 else { return }
     let progress = ProgressBar(

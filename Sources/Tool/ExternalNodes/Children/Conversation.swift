@@ -37,8 +37,11 @@ final class Conversation {
   /// Once this is true, a slow step counts as timed out.
   var shouldStop: () -> Bool = { false }
 
+  /// Starts the successor of a child that has aborted. Without it, an abort ends the conversation.
+  var startChild: (() -> Child?)?
+
   /// Nil if `script` gives the replies.
-  private let child: Child?
+  private var child: Child?
   private var script: ArraySlice<Exchange>
   private var tapeBytesLeft: Int
   private var sequenceNumber: UInt64 = 0
@@ -47,6 +50,7 @@ final class Conversation {
   private var instanceCount = 0
   /// The highest instance number on the tape.
   private var tapedInstanceCount = 0
+  private var tapeBeforeStep = (length: 0, instanceCount: 0)
 
   init(with child: Child, maxTapeBytes: Int) {
     (self.child, script, tapeBytesLeft) = (child, [], maxTapeBytes)
@@ -62,6 +66,24 @@ final class Conversation {
       $0.key.isString("in") || $0.key.isString("type") || $0.key.isString("name")
     }
     .compactMap { try? $0.value.string("") }.joined(separator: " ")
+  }
+
+  /// Describes an exit or a hang in the latest step; nil after any other failure.
+  var abortText: String? {
+    guard let failure, failure.isAbort else { return nil }
+    let cause = failure.kind == .exited ? failure.summary : "the child did not answer in time"
+    return "\(cause) (\(lastInputKind))"
+  }
+
+  /// Goes on after an abort with a new child, which has no instances. Returns false if it cannot.
+  ///
+  /// The tape ends before the step that aborted.
+  func replaceChild() -> Bool {
+    guard failure?.isAbort == true, !shouldStop(), let next = startChild?() else { return false }
+    (child, failure, liveInstances, tapeBytesLeft) = (next, nil, [], 0)
+    tape.removeSubrange(tapeBeforeStep.length...)
+    tapedInstanceCount = tapeBeforeStep.instanceCount
+    return true
   }
 
   /// See `LineProcess.sharingProcessor`.
@@ -113,7 +135,7 @@ final class Conversation {
     if let instance { lastInput.add(",\"id\":", instance) }
     lastInput += fields
     lastInput.add(describes ? ",\"describe\":true}" : "}")
-    log = []
+    (log, tapeBeforeStep) = ([], (tape.count, tapedInstanceCount))
     // The tape must not end inside a step, or the second child would still wait for a choice.
     let isTaped = tapeBytesLeft > 0
     var (input, choices) = (lastInput, 0)

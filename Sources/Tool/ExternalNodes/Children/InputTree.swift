@@ -36,6 +36,8 @@ struct InputTree {
   /// The instances that the child still holds, each with its history; oldest first.
   private var live: [(history: Int, instance: Int)] = []
   private var random = RandomStream(seed: 0, name: "merges", index: 0)
+  /// The kinds of abort that a second child has confirmed.
+  private var aborts: [String] = []
   /// Whether any reply has described a state.
   private(set) var hasDescriptions = false
 
@@ -53,7 +55,12 @@ struct InputTree {
       step.choices.append((count, try choose(json, count)))
       return step.choices[step.choices.count - 1].answer
     }
-    guard let reply else { return nil }
+    guard let reply else {
+      // A node gets no input after its panic, so the history needs no place in the tree.
+      return confirmAbort(in: step).map {
+        (steps.count, key(of: $0, after: step), $0)
+      }
+    }
     step.effects = reply.effectBytes
     hasDescriptions = hasDescriptions || reply.state != nil
     step.key = key(of: reply, after: step)
@@ -63,6 +70,25 @@ struct InputTree {
     Self.sample(history, in: &states[step.key, default: State()], &random)
     keep(instance, at: history)
     return (history, step.key, reply)
+  }
+
+  /// Repeats a step in which the child has aborted, in a new child. Returns a panic if that aborts
+  /// too. Otherwise no trace would show the abort, so the conversation fails.
+  private mutating func confirmAbort(in step: Step) -> Conversation.Reply? {
+    guard let first = conversation.failure, let text = conversation.abortText,
+      conversation.replaceChild()
+    else { return nil }
+    live = []
+    if !aborts.contains(text) {
+      guard let instance = takeInstance(at: step.parent) else { return nil }
+      guard repeatStep(step, at: instance, describes: false) == nil else {
+        conversation.fail(first)
+        return nil
+      }
+      guard conversation.replaceChild() else { return nil }
+      aborts.append(text)
+    }
+    return Conversation.Reply(panic: text)
   }
 
   /// Sends an input that does not change the instance.

@@ -127,9 +127,7 @@ final class Session: @unchecked Sendable {
 
   /// Turns an exit or a hang in the latest step into a panic that ends the run.
   private func reportAbort(_ context: inout Context<External>) {
-    guard let failure = conversation.failure, failure.isAbort else { return }
-    let cause = failure.kind == .exited ? failure.summary : "the child did not answer in time"
-    let text = "\(cause) (\(conversation.lastInputKind))"
+    guard let text = conversation.abortText else { return }
     (aborted, panic) = (true, panic ?? (text, conversation.exchangeCount - 1))
     context.observe(.panicked(text, endsRun: true))
   }
@@ -188,6 +186,16 @@ final class Session: @unchecked Sendable {
 }
 
 extension Conversation.Reply {
+  /// The reply that stands for an abort.
+  init?(panic text: String) {
+    let plain = text.filter { $0 >= " " && $0 != "\"" && $0 != "\\" }
+    let line = Array("\"\(plain)\"".utf8)
+    guard let json = try? JSON(parsing: line) else { return nil }
+    self.init(
+      line: line, effects: nil, state: nil, undescribed: nil, panic: json, result: nil,
+      operation: nil, readsClock: false)
+  }
+
   var effectBytes: [UInt8] { Array((panic ?? effects)?.bytes ?? []) }
 
   var panicText: String? { panic.map { Self.shortened($0.message) } }

@@ -83,6 +83,8 @@ public struct HuntReport: HasRequirements, Sendable {
 
     /// Whether any run was simulated. Walks do not count what they reach.
     package var isMeasured = false
+    /// Whether there were walks. They measure only the properties.
+    package var hasWalks = false
     private var listed: [Kind: Set<String>] = [:]
     private var reached: [Kind: Set<String>] = [:]
 
@@ -96,7 +98,9 @@ public struct HuntReport: HasRequirements, Sendable {
 
     /// The names of a kind that no run has reached, sorted.
     public func unreached(_ kind: Kind) -> [String] {
-      guard isMeasured || kind == .checked || kind == .case else { return [] }
+      guard isMeasured || kind == .checked || kind == .case || kind == .property && hasWalks else {
+        return []
+      }
       return listed[kind, default: []].subtracting(reached[kind] ?? []).sorted()
     }
 

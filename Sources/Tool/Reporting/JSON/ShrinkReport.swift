@@ -1,4 +1,5 @@
 public import Diagnostics
+import Outcomes
 
 /// The result of `shrink`, as JSON and as text.
 public struct ShrinkReport: Sendable {
@@ -103,6 +104,7 @@ public struct ShrinkReport: Sendable {
           ? "stopped before the run could become a schedule, so it is still a timed scenario"
           : "no schedule shows the violation, so the run is still a timed scenario")
     }
+    if explanation.contains(ChildFailure.shortWait) { lines.append(ChildFailure.shortWait) }
     if isIncomplete { lines.append("stopped before the run was minimal") }
     return lines.map { $0 + "\n" }.joined()
   }

@@ -74,7 +74,8 @@ public struct SpecCheckReport: HasRequirements, Sendable {
     case nil: return result.record.properties[0].verdict.rawValue
     case .deadlock: return "deadlock"
     case .evaluation: return "error"
-    case .invariant, .action, .temporal, .assume, .assert, .postcondition: return "violated"
+    case .invariant, .action, .temporal, .assume, .assert, .postcondition, .impossible:
+      return "violated"
     }
   }
 

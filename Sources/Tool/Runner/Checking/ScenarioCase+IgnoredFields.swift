@@ -41,6 +41,15 @@ extension Scenario {
     return faults.filter { $0.isUsed && $0.count == 0 }.map { ($0.field, $0.budget) }
   }
 
+  /// Says why a search would not make this many requests; nil if it would.
+  fileprivate func reasonToIgnore(commands: Int) -> String? {
+    if activeClientGroups.isEmpty { return nil }
+    guard loadModelName == "closed" else {
+      return commands > offeredCommands(.open) ?? .max ? "the load's own 'commands' is lower" : nil
+    }
+    return commands == offeredCommands(.closed) ? nil : "a closed load sends all its own 'commands'"
+  }
+
   /// The scenario's faults that `run` injects and the search does not, as limits of a proof.
   func unexploredFaults(in check: CheckSettings, reached: [ModelCheckResult.Limit])
     -> [ModelCheckResult.Limit]
@@ -97,6 +106,11 @@ extension ScenarioCase {
       ignored.append(("check.crashing", needsCrash))
     }
     if budgets.restart > 0, !mayBeDown { ignored.append(("check.budgets.restart", needsCrash)) }
+    if check.statedFields.contains("commands"), check.commands > 0,
+      let hint = scenario.reasonToIgnore(commands: check.commands)
+    {
+      ignored.append(("check.commands", hint))
+    }
     if !scenario.draw.isEmpty, isOverridden("draw") {
       ignored.append(("draw", "it has no seed; choose values with '--set'"))
     }

@@ -17,6 +17,8 @@ struct HuntedCase: Sendable {
     /// The properties that were pending at the end, while no progress was due.
     var pending: [String] = []
     var violations: [HuntReport.Violation] = []
+    /// The properties that a batch of walks has exercised.
+    var exercised: [String]?
     var childFailure: RuntimeFailure?
   }
 
@@ -26,8 +28,6 @@ struct HuntedCase: Sendable {
   private(set) var skipped: [Named<String>] = []
   /// The profiling run, if a node trapped in it. The hunt then makes no other run.
   private(set) var trappedRun: Run?
-  /// The first walk, if the child has exited or hung in it.
-  private(set) var earlyFailure: Run?
   /// The properties that no strategy in use can refute.
   private(set) var unreachable: [String] = []
   let scenarioCase: ScenarioCase
@@ -86,15 +86,10 @@ struct HuntedCase: Sendable {
         }
       }
     } catch {
-      guard case .childFailed(let child) = error, child.isAbort || child.kind == .undescribed
-      else { throw error }
-      if child.isAbort {
-        earlyFailure = walkAborted(child)
-      } else {
-        skipped.append(Named(HuntStrategy.walks.rawValue, child.summary))
-        strategies.removeAll { $0 == .walks }
-        return
-      }
+      guard case .childFailed(let child) = error, child.kind == .undescribed else { throw error }
+      skipped.append(Named(HuntStrategy.walks.rawValue, child.summary))
+      strategies.removeAll { $0 == .walks }
+      return
     }
     walks = target
   }
@@ -234,12 +229,6 @@ struct HuntedCase: Sendable {
       scenario: scenario)
   }
 
-  private func walkAborted(_ child: ChildFailure) -> Run {
-    var violation = trap(nil)
-    violation.explanation = child.summary + ", in 'check --search random'"
-    return Run(strategy: .walks, violations: [violation])
-  }
-
   private static func makeWalks(_ target: ScenarioCheckTarget, seed: UInt64, count: Int)
     throws(RunFailure) -> CheckJob
   {
@@ -261,9 +250,7 @@ struct HuntedCase: Sendable {
     } catch {
       var run = Run(strategy: .walks, refusal: "the model checker has failed")
       guard case .childFailed(let child) = error else { return run }
-      if child.isAbort {
-        run = walkAborted(child)
-      } else if child.kind == .undescribed {
+      if child.kind == .undescribed {
         run.refusal = child.summary
       } else {
         run.childFailure = RuntimeFailure(seed: seed, event: nil, child: child)
@@ -282,7 +269,7 @@ struct HuntedCase: Sendable {
           try? exporter.scenarioYAML($0, command: command, isShortest: false)
         })
     }
-    return Run(strategy: .walks, violations: violations)
+    return Run(strategy: .walks, violations: violations, exercised: found.document.record.exercised)
   }
 }
 

@@ -114,7 +114,6 @@ private struct Hunt {
     report = HuntReport(scenario: input.cases[0].scenario.name)
     for hunted in all { listTargets(of: hunted) }
     for hunted in cases {
-      if let run = hunted.earlyFailure { countResult(of: run, hunted.scenarioCase.name) }
       guard let run = hunted.trappedRun else { continue }
       countResult(of: run, hunted.scenarioCase.name)
       last = 0
@@ -123,7 +122,7 @@ private struct Hunt {
 
   /// The things that the scenario asks for, and that no run has checked.
   var gaps: [Requirement] {
-    let vacuous = listed.isEmpty ? [] : report.coverage.unreached(.property)
+    let vacuous = report.coverage.unreached(.property)
     let all = cases.flatMap { hunted -> [Requirement] in
       let scenario = hunted.scenarioCase.scenario
       let (runs, faults) = listed[hunted.scenarioCase.name] ?? (0, [])
@@ -135,7 +134,9 @@ private struct Hunt {
           return ($0.subject + ".").hasPrefix(subject + ".")
         }
       }
-      let unused = scenario.namedProperties.filter { vacuous.contains($0) && !isExcused($0) }
+      let unused = scenario.namedProperties.filter {
+        vacuous.contains($0) && !isExcused($0) && !hunted.unreachable.contains($0)
+      }
       return scenario.lackOfCorrectServers()
         + hunted.unreachable.map { Requirement($0, uncheckedBecause: "walks cannot check \($0)") }
         + unused.map { Requirement($0, uncheckedBecause: "\($0) was not exercised") }
@@ -208,6 +209,10 @@ private struct Hunt {
       report.coverage.add(.case, [hunted.scenarioCase.name], areReached: true)
     }
     report.coverage.add(.progress, run.pending, areReached: false)
+    if let exercised = run.exercised {
+      report.coverage.add(.property, exercised, areReached: true)
+      report.coverage.hasWalks = true
+    }
     guard let record = run.record else { return }
     var known = listed[hunted.scenarioCase.name] ?? (0, [])
     // If the hunt has added a behaviour of the same kind, the scenario's own has another name.

@@ -26,6 +26,8 @@ struct CandidateRunner {
   var count = 0
   /// The number of events after which a candidate is stopped and rejected.
   var maxEvents = UInt64.max
+  /// See ``RunRequest/cutsKnownHangsShort``.
+  var cutsKnownHangsShort = true
   /// Whether shrinking must end now.
   var isStopped: () -> Bool = { Interrupt.isRequested }
 
@@ -177,7 +179,7 @@ struct CandidateRunner {
   {
     var request = RunRequest(
       seed: seed, crypto: crypto ?? scenario.scenario.crypto, captured: 1..<Self.maxViolationStep)
-    (request.keptEvents, request.cutsKnownHangsShort) = ([], true)
+    (request.keptEvents, request.cutsKnownHangsShort) = ([], cutsKnownHangsShort)
     request.maxEvents = maxEvents
     request.isJournalled = true
     request.property = property

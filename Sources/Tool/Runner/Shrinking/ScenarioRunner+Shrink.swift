@@ -66,10 +66,7 @@ extension ScenarioRunner {
     let seed = input.firstSeed(of: scenarioCase, violating: options.property) ?? input.seeds.first
     let (first, runner) = try reproduce(scenarioCase, of: input, seed: seed, options)
     let property = runner.property
-    var shrinker = Shrinker(first, runner)
-    shrinker.onSmaller = { options.onSmaller?($0.figures) }
-    shrinker.onSmaller(first.size)
-    shrinker.shrink()
+    let shrinker = Shrinker.shrink(first, runner) { options.onSmaller?($0.figures) }
     if let failure = input.host?.failure, failure.child?.kind == .nondeterministic {
       throw .trap(failure)
     }

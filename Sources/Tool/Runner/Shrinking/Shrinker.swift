@@ -59,6 +59,27 @@ struct Shrinker {
     self.runner.bound(by: run)
   }
 
+  /// Shrinks a run. If a slow step has passed for its hang, starts again with the full timeout.
+  static func shrink(
+    _ run: FailingRun, _ runner: CandidateRunner, onSmaller: @escaping (RunSize) -> Void
+  ) -> Shrinker {
+    var shrinker = Shrinker(run, runner)
+    shrinker.onSmaller = onSmaller
+    onSmaller(run.size)
+    shrinker.shrink()
+    let best = shrinker.best
+    guard runner.cutsKnownHangsShort, !runner.isStopped(),
+      best.violation.explanation.contains(ChildFailure.shortWait)
+    else { return shrinker }
+    var unhurried = runner
+    (unhurried.cutsKnownHangsShort, unhurried.seed) = (false, best.seed)
+    if unhurried.reproduceFailure(best.document, best.scenario, best.steps) != nil {
+      return shrinker
+    }
+    unhurried.seed = runner.seed
+    return shrink(run, unhurried, onSmaller: onSmaller)
+  }
+
   /// Shrinks until a fixed point or the end of the budget. The result is in `best`.
   mutating func shrink() {
     shrinkToFixedPoint()
@@ -103,10 +124,11 @@ struct Shrinker {
     (shrinker.runner.maxEvents, shrinker.networks) = (runner.maxEvents, networks)
     shrinker.runAllPasses()
     runner.count = shrinker.candidates
-    let simpler = shrinker.smallest
-    guard simpler.faultCount < best.faultCount, simpler.size.isNoLarger(than: first.size) else {
-      return
-    }
+    // Only a schedule counts the faults of its links, so a timed run would just seem simpler.
+    let simpler = shrinker.isFinished ? shrinker.best : shrinker.smallest
+    guard simpler.steps != nil || best.steps == nil, simpler.faultCount < best.faultCount,
+      simpler.size.isNoLarger(than: first.size)
+    else { return }
     (best, runner.links) = (simpler, shrinker.runner.links)
     isFinished = shrinker.isFinished
   }
