@@ -19,7 +19,7 @@ extension FuzzTarget {
       let check = try SpecCheck(specification, options)
       precondition(
         check.kind != .evaluation || check.diagnostics.hasErrors, "an error without a place")
-      if let (states, backTo?) = check.trace?.tlcForm {
+      if case (let states, let backTo?)? = check.trace?.tlcForm {
         precondition(backTo >= 1 && backTo <= states.count, "a broken lasso")
       }
     } catch {

@@ -48,6 +48,7 @@ cases:
     set: {n: 3, quorum: 2, unsafe: true}
     expect:
       QuorumIntersection: violated
+      faults.doublePrepare.injected: 0  # A primary sends no PREPARE.
       Agreement: violated
       S1: [holds, vacuous, violated]
       S2: [holds, vacuous, violated]
@@ -65,6 +66,7 @@ cases:
     set: {n: 5, quorum: 3, unsafe: true}
     expect:
       QuorumIntersection: violated
+      faults.doublePrepare.injected: 0  # A primary sends no PREPARE.
       Agreement: violated
       S1: [holds, vacuous, violated]
       S2: [holds, vacuous, violated]

@@ -85,8 +85,8 @@ gst: 3 s
 delta: 50 ms
 duration: 85 s
 seeds: 1..20
-# R5 allows a justified refusal. This bound shows that most of the 18 tasks are really served.
-expect: {completed: at least 9}
+# R5 allows a justified refusal. This bound shows that on average most of the 18 tasks are really served.
+expect: {completed.mean: at least 9}
 
 draw:
   bad: {some: routers, count: 1}

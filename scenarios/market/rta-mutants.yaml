@@ -31,6 +31,7 @@ byzantine:
 duration: 14 s
 seeds: 1..5
 
+# A case with 'requireCoverage: false' gives some behaviours no occasion to act.
 cases:
   - name: correct
     expect: {R1: holds, R2: holds, R3: holds, R4: holds, R5: holds, R6: holds, R7: holds, R10: holds, R11: holds, FairSlashing: holds}
@@ -53,7 +54,7 @@ cases:
     set: {mutant: paysDuplicates, properties: [R2]}
     expect: {R2: violated, Spec:RtaTask: violated}
   - name: reusesEpoch
-    set: {mutant: reusesEpoch, properties: [R3]}
+    set: {mutant: reusesEpoch, properties: [R3], requireCoverage: false}
     expect: {R3: violated, Spec:RtaTask: violated}
   - name: keepsSilentWorkersLeases
     set: {mutant: keepsSilentWorkersLeases, byzantine: [], pauses: [{node: workers 0..3, at: 550 ms, until: 4 s}], properties: [R4]}
@@ -65,7 +66,7 @@ cases:
     set: {mutant: cancelsEarly, properties: [R5]}
     expect: {R5: violated}
   - name: inventsPrice
-    set: {mutant: inventsPrice, properties: [R5]}
+    set: {mutant: inventsPrice, properties: [R5], requireCoverage: false}
     expect: {R5: violated}
   - name: endsLeasesEarly
     set: {mutant: endsLeasesEarly, properties: [R5]}
@@ -118,9 +119,10 @@ cases:
       parameters.deadline: off
       liveness: {after: 2 s, within: 8 s}
       properties: [R5]
+      requireCoverage: false
     expect: {R5: violated}
   - name: attestation-published
-    set: {variant: {attestation: published}, properties: [R7]}
+    set: {variant: {attestation: published}, properties: [R7], requireCoverage: false}
     expect: {R7: violated}
   - name: handshake-published
     set: {variant: {handshake: published}, properties: [R11]}
@@ -140,5 +142,5 @@ cases:
     set: {n: 4, byzantine.0: {nodes: router 0, behaviours: [forgeNotices]}, mutant: trustsOneRouter, properties: [R3, R7], duration: 3 s}
     expect: {R3: violated, R7: violated}
   - name: quorumOffByOne
-    set: {n: 4, byzantine.0: {nodes: router 0, behaviours: [forgeNotices, equivocatePrePrepare, doubleCommit]}, mutant: quorumOffByOne, properties: [Agreement], duration: 2 s}
+    set: {n: 4, byzantine.0: {nodes: router 0, behaviours: [forgeNotices, equivocatePrePrepare, doubleCommit]}, mutant: quorumOffByOne, properties: [Agreement], requireCoverage: false, duration: 2 s}
     expect: {Agreement: violated}

@@ -7,10 +7,10 @@ claims:
     claim: Intents, the operations of clients, are routed without state.
     flaws: [FM-09]
     nearest: The paper does not define stateless. We demand that some node on the route keeps no copy.
-    note: Section 3.1 gives every node the whole log. All 256 nodes store the one intent.
+    note: Section 3.1 gives every node the whole log. All three nodes store the one intent, and so do all 256 of 'mtr-complexity'.
     repaired:
       predicted: refuted
-      run mtr-complexity tree,n=256: counters.stored below 256
+      run mtr-dup-triangle repaired: counters.stored below 3
   MTR-002:
     section: abstract, theorem 2.1
     claim: Intents form a non-commutative ring.
