@@ -9,6 +9,10 @@ import pathlib, platform, re, shutil, subprocess, sys, tempfile
 KERNELS = {
     "simulator": "run Tests/Baselines/simulator.yaml --jobs 1",
     "ledger run": "run Tests/Baselines/ledger.yaml --jobs 1",
+    "all faults": "run all-faults --case n4 --set canary=[] --seeds 1..3 --jobs 1",
+    "all faults with specs": "run all-faults --case n4 --set canary=[] --seeds 1..2 --spec --jobs 1",
+    "ledger hunt": "hunt all-faults --case n4 --runs 4 --jobs 1",
+    "HotStuff hunt": "hunt hotstuff --runs 20 --jobs 1",
     "compiled model": "check two-phase-commit --bounds managers=6 --property Consistent --workers 1",
     "ledger model": "check noc-pipeline --case crashed-client --property Agreement --workers 1",
     "cluster model": "check atomic-commit --bounds managers=6 --property Consistent --workers 1",

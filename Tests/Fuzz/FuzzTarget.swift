@@ -62,7 +62,6 @@ struct FuzzTarget: Sendable {
       }
     },
     LogicTargets.formula,
-    LogicTargets.automaton,
     LogicTargets.properties,
     .specification,
     .wire,

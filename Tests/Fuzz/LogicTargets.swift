@@ -3,7 +3,7 @@ import Diagnostics
 import NocturneLedger
 import TemporalLogic
 
-/// Fuzz targets for the parsers of formulas, automata and property files.
+/// Fuzz targets for the parsers of formulas and property files.
 enum LogicTargets {
   /// The first byte chooses the dialect, and whether parsing is lenient.
   static let formula = FuzzTarget(name: "formula") { bytes in
@@ -19,33 +19,8 @@ enum LogicTargets {
       return
     }
     precondition(!diagnostics.hasErrors, "parsed despite an error")
-    checkSourceRanges(text, dialect, isLenient: choice >= 128, store.formatFormula(formula))
-    for style in [FormulaStore.ParenthesisStyle.readable, .full] {
-      checkRoundTrip(formula, style, store)
-    }
+    checkRoundTrip(formula, store)
     if store.subformulas(of: formula).count <= 10 { checkEvaluation(formula, store, bytes) }
-  }
-
-  /// A parsed automaton must survive printing and parsing, and give the same verdict on a word.
-  static let automaton = FuzzTarget(name: "automaton") { bytes in
-    let text = SourceText(name: "automaton", bytes: bytes)
-    let (automaton, diagnostics) = HOAReader.read(text)
-    guard let automaton else {
-      precondition(
-        diagnostics.hasErrors && !diagnostics.rendered.isEmpty, "rejected without a diagnostic")
-      return
-    }
-    precondition(!diagnostics.hasErrors, "parsed despite an error")
-    // Skip large automata: printing can take exponential time.
-    if automaton.atoms.count > 10 || automaton.stateCount > 500 { return }
-    let written = automaton.hoaText()
-    let (again, problems) = HOAReader.read(SourceText(name: "again", text: written))
-    guard let again else { preconditionFailure("refused what was written: \(problems.rendered)") }
-    precondition(again.hoaText() == written, "another automaton than was written")
-    if automaton.edgeCount <= 200 {
-      let word = word(automaton.atoms, bytes)
-      precondition(automaton.accepts(word) == again.accepts(word), "accepts other words")
-    }
   }
 
   /// Each parsed property must have a unique name and a monitor.
@@ -61,30 +36,16 @@ enum LogicTargets {
     }
   }
 
-  /// Parsing with source ranges must give the same formula, except for Spot's simplifications.
-  private static func checkSourceRanges(
-    _ text: SourceText, _ dialect: Dialect, isLenient: Bool, _ formula: String
-  ) {
-    let (located, _) = FormulaParser.parseWithSourceRanges(
-      text, dialect: dialect, isLenient: isLenient)
-    guard let located else { preconditionFailure("only the located parser rejects it") }
-    for occurrence in located.occurrences {
-      precondition(
-        !occurrence.range.isEmpty && occurrence.range.upperBound <= text.bytes.count,
-        "invalid source range")
-    }
-    precondition(
-      dialect == .spot || located.store.formatFormula(located.formula) == formula, "another formula"
-    )
-  }
-
   /// The monitor must agree with direct evaluation. A final verdict must hold on an extension.
   private static func checkMonitor(
     _ formula: FormulaID, _ store: FormulaStore, _ word: Word, _ holds: Bool
   ) {
-    guard store.atoms.count <= 6,
-      let verdict = RunVerdict.verdictsOfAllPrefixes(word.prefix, of: formula, in: store)?.last
-    else { return }
+    guard store.atoms.count <= 6, let table = MonitorTable(formula, in: store) else { return }
+    let state = word.prefix.reduce(table.initial) { state, names in
+      let bits = table.atoms.indices.filter { names.contains(table.atoms[$0]) }
+      return table.successor(state, bits.reduce(0) { $0 | 1 << UInt64($1) })
+    }
+    let verdict = table.verdict(state)
     let endless = Word(prefix: word.prefix, cycle: [[]])
     let expected =
       verdict.isFinal ? WordEvaluator(formula, in: store, on: endless).holds : holds
@@ -92,11 +53,9 @@ enum LogicTargets {
       (verdict == .true || verdict == .presumablyTrue) == expected, "the monitor disagrees")
   }
 
-  private static func checkRoundTrip(
-    _ formula: FormulaID, _ style: FormulaStore.ParenthesisStyle, _ store: FormulaStore
-  ) {
+  private static func checkRoundTrip(_ formula: FormulaID, _ store: FormulaStore) {
     var store = store
-    let written = SourceText(name: "again", text: store.formatFormula(formula, style))
+    let written = SourceText(name: "again", text: store.formatFormula(formula))
     let (again, diagnostics) = FormulaParser.read(written, isLenient: true, into: &store)
     guard let again else {
       // Printing adds parentheses, which may exceed the nesting limit.
@@ -125,12 +84,11 @@ enum LogicTargets {
         "the negation has the same value")
       if word.cycle.isEmpty { checkMonitor(formula, store, word, holds) }
       if word.cycle.isEmpty || store.atoms.count > 6 { continue }
-      for effort in TranslationEffort.allCases {
-        guard let made = Automaton.translateToGeneralised(formula, in: store, effort: effort) else {
-          continue
-        }
-        precondition(made.accepts(word) == holds, "the \(effort) automaton disagrees")
-      }
+      guard let automaton = Automaton.translate(formula, in: store) else { continue }
+      let witness = automaton.findAcceptedWord()
+      precondition(
+        witness.map { WordEvaluator(formula, in: store, on: $0).holds } ?? !holds,
+        "the automaton disagrees")
     }
   }
 

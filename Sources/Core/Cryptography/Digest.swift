@@ -1,6 +1,7 @@
 public import Determinism
 
 /// A 32-byte digest: SHA-256 of a protocol value, or BLAKE2b-256 of a trace.
+@Canonical
 @frozen
 public struct Digest: Hashable, Comparable, Canonical, CustomStringConvertible {
   public let raw: Bytes32
@@ -27,12 +28,4 @@ public struct Digest: Hashable, Comparable, Canonical, CustomStringConvertible {
 
   @inlinable
   public static func < (left: Self, right: Self) -> Bool { left.raw < right.raw }
-
-  @inlinable
-  public func encode(into writer: inout CanonicalWriter) { raw.encode(into: &writer) }
-
-  @inlinable
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    raw = try Bytes32(decoding: &reader)
-  }
 }

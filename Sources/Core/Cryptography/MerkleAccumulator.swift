@@ -3,6 +3,7 @@ public import Determinism
 /// Computes the ``MerkleTree`` root of an append-only list in O(log n) memory.
 ///
 /// It stores only the roots of the maximal perfect subtrees, like a Merkle mountain range.
+@Canonical
 public struct MerkleAccumulator: Hashable, Canonical {
   /// The number of leaves.
   public private(set) var count: UInt64 = 0
@@ -28,17 +29,9 @@ public struct MerkleAccumulator: Hashable, Canonical {
     return peaks.dropLast().reversed().reduce(last) { MerkleTree.innerNodeHash($1, $0, &scratch) }
   }
 
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.put(count)
-    writer.encode(peaks)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    let start = reader.offset
-    count = try reader.take()
-    peaks = try reader.decode()
+  func validate() throws(InvalidValue) {
     guard peaks.count == count.nonzeroBitCount else {
-      throw .notCanonical("\(peaks.count) peaks of \(count) leaves", at: start)
+      throw InvalidValue("\(peaks.count) peaks of \(count) leaves")
     }
   }
 }

@@ -1,6 +1,7 @@
 public import Determinism
 
 /// A Merkle inclusion proof.
+@Canonical
 public struct MerklePath: Hashable, Canonical {
   /// The index of the leaf.
   public let index: UInt32
@@ -52,20 +53,9 @@ public struct MerklePath: Hashable, Canonical {
     return length
   }
 
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.put(index)
-    writer.put(count)
-    writer.encode(siblings)
-  }
-
-  /// - Throws: `CanonicalError`, also if the index or the number of siblings does not fit `count`.
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    let start = reader.offset
-    index = try reader.take()
-    count = try reader.take()
-    siblings = try reader.decode()
+  func validate() throws(InvalidValue) {
     guard index < count, siblings.count == Self.siblingCount(index: index, count: count) else {
-      throw .notCanonical("no such path in a tree of \(count) leaves", at: start)
+      throw InvalidValue("no such path in a tree of \(count) leaves")
     }
   }
 }

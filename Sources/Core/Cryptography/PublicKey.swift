@@ -1,6 +1,7 @@
 public import Determinism
 
 /// A 32-byte Ed25519 public key.
+@Canonical
 @frozen
 public struct PublicKey: Hashable, Comparable, Canonical, CustomStringConvertible {
   public let raw: Bytes32
@@ -18,12 +19,4 @@ public struct PublicKey: Hashable, Comparable, Canonical, CustomStringConvertibl
 
   @inlinable
   public static func < (left: Self, right: Self) -> Bool { left.raw < right.raw }
-
-  @inlinable
-  public func encode(into writer: inout CanonicalWriter) { raw.encode(into: &writer) }
-
-  @inlinable
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    raw = try Bytes32(decoding: &reader)
-  }
 }

@@ -1,6 +1,7 @@
 public import Determinism
 
 /// A detached 64-byte signature: Ed25519's R and S, or a padded fingerprint in ideal mode.
+@Canonical
 @frozen
 public struct Signature: Hashable, Canonical, CustomStringConvertible {
   /// The first 32 bytes: the point R.
@@ -32,16 +33,4 @@ public struct Signature: Hashable, Canonical, CustomStringConvertible {
   public var bytes: [UInt8] { head.bytes + tail.bytes }
   /// The bytes as 128 lower-case hexadecimal digits.
   public var description: String { head.hex + tail.hex }
-
-  @inlinable
-  public func encode(into writer: inout CanonicalWriter) {
-    head.encode(into: &writer)
-    tail.encode(into: &writer)
-  }
-
-  @inlinable
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    head = try Bytes32(decoding: &reader)
-    tail = try Bytes32(decoding: &reader)
-  }
 }

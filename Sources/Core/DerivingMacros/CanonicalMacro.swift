@@ -10,7 +10,7 @@ struct CanonicalMacro: ExtensionMacro {
     providingExtensionsOf type: some TypeSyntaxProtocol, conformingTo protocols: [TypeSyntax],
     in context: some MacroExpansionContext
   ) throws -> [ExtensionDeclSyntax] {
-    let bodies =
+    var bodies =
       if declaration.is(StructDeclSyntax.self) {
         generateMethodBodies(of: try StoredProperties(of: declaration.memberBlock.members))
       } else if declaration.is(EnumDeclSyntax.self) {
@@ -18,6 +18,15 @@ struct CanonicalMacro: ExtensionMacro {
       } else {
         throw MacroError("@Canonical is for structs and enumerations")
       }
+    if declaresValidate(declaration) {
+      bodies.decode = """
+        let startOfValue = reader.offset
+        \(bodies.decode)
+        do throws(InvalidValue) { try self.validate() } catch {
+          throw .notCanonical(error.reason, at: startOfValue)
+        }
+        """
+    }
     let access = declaration.access
     return [
       try ExtensionDeclSyntax(
@@ -32,6 +41,12 @@ struct CanonicalMacro: ExtensionMacro {
         }
         """)
     ]
+  }
+
+  private static func declaresValidate(_ declaration: some DeclGroupSyntax) -> Bool {
+    declaration.memberBlock.members.compactMap { $0.decl.as(FunctionDeclSyntax.self) }.contains {
+      $0.name.text == "validate" && $0.signature.parameterClause.parameters.isEmpty
+    }
   }
 
   private static func generateMethodBodies(of fields: StoredProperties) -> (

@@ -15,6 +15,17 @@ public protocol Canonical: Equatable, Sendable {
   init(decoding reader: inout CanonicalReader) throws(CanonicalError)
 }
 
+/// Derives a type's canonical encoding and decoding.
+///
+/// A struct is encoded as its stored properties in order, except constants such as `let x = 1`. An
+/// enum is encoded as its case index (`u8`), then the associated values.
+///
+/// To reject some values, declare `func validate() throws(InvalidValue)`. The decoder calls it
+/// last. It must be in the type's own body: a macro cannot see extensions.
+@attached(extension, names: named(encode(into:)), named(init(decoding:)))
+public macro Canonical() =
+  #externalMacro(module: "DerivingMacros", type: "CanonicalMacro")
+
 extension Canonical {
   public var canonicalBytes: [UInt8] {
     var writer = CanonicalWriter()
@@ -122,7 +133,12 @@ extension Canonical where Self: RawRepresentable, RawValue == UInt8 {
 
 extension String: Canonical {
   /// Appends a `u32` count and the UTF-8 bytes.
-  public func encode(into writer: inout CanonicalWriter) { writer.put(bytes: Array(utf8)) }
+  public func encode(into writer: inout CanonicalWriter) {
+    var text = self
+    writer.put(UInt32(utf8.count))
+    // Safe: the writer copies the bytes before the closure returns.
+    text.withUTF8 { unsafe writer.put(raw: UnsafeRawBufferPointer($0)) }
+  }
 
   /// Rejects invalid UTF-8.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {

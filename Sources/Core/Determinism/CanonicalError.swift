@@ -18,3 +18,20 @@ public enum CanonicalError: Error, Equatable, Sendable, CustomStringConvertible 
     }
   }
 }
+
+/// The error of a `validate()` method; see ``Canonical()``. The decoder adds the value's offset.
+public struct InvalidValue: Error {
+  /// A description of the value, such as "an empty range".
+  public let reason: String
+
+  public init(_ reason: String) { self.reason = reason }
+}
+
+extension Array {
+  /// Throws unless the keys are strictly ascending. `name` describes the elements in the error.
+  public func requireAscending(_ name: String, by key: (Element) -> some Comparable)
+    throws(InvalidValue)
+  {
+    guard isStrictlyAscending(by: key) else { throw InvalidValue("\(name) out of order") }
+  }
+}

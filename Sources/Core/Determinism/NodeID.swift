@@ -1,4 +1,5 @@
 /// Identifies a node by its zero-based index in the cluster.
+@Canonical
 @frozen
 public struct NodeID: Hashable, Comparable, Canonical, CustomStringConvertible {
   public let index: UInt16
@@ -8,14 +9,6 @@ public struct NodeID: Hashable, Comparable, Canonical, CustomStringConvertible {
 
   @inlinable
   public static func < (left: Self, right: Self) -> Bool { left.index < right.index }
-
-  @inlinable
-  public func encode(into writer: inout CanonicalWriter) { writer.put(index) }
-
-  @inlinable
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    index = try reader.take()
-  }
 
   public var description: String { "\(index)" }
 }

@@ -67,7 +67,10 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
   }
 
   @inlinable
-  public init(_ positions: Range<Int>) { self.init(positions.map(NodeID.init)) }
+  public init(_ positions: Range<Int>) {
+    self.init()
+    for position in positions { insert(NodeID(position)) }
+  }
 
   @inlinable
   public var count: Int {

@@ -1,5 +1,6 @@
 /// A nonempty, inclusive range of seeds.
-public struct SeedRange: Hashable, Sendable, CustomStringConvertible {
+@Canonical
+public struct SeedRange: Hashable, Canonical, CustomStringConvertible {
   /// Seeds stay below this, so that every JSON reader keeps them exact.
   public static let limit: UInt64 = Seed.maximum.value + 1
 
@@ -17,9 +18,13 @@ public struct SeedRange: Hashable, Sendable, CustomStringConvertible {
 
   /// A range such as `1..200`, or a single seed.
   public var description: String { first == last ? "\(first)" : "\(first)..\(last)" }
+
+  func validate() throws(InvalidValue) {
+    guard first <= last, last < Self.limit else { throw InvalidValue("invalid seed range") }
+  }
 }
 
-extension SeedRange: Canonical {
+extension SeedRange {
   /// Splits the range into nearly equal parts, and returns part `index`; nil if that part is empty.
   public func shard(_ index: Int, of parts: Int) -> SeedRange? {
     func firstSeedOfPart(_ index: Int) -> UInt64 {
@@ -27,17 +32,5 @@ extension SeedRange: Canonical {
     }
     return firstSeedOfPart(index) < firstSeedOfPart(index + 1)
       ? SeedRange(firstSeedOfPart(index), firstSeedOfPart(index + 1) - 1) : nil
-  }
-
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.put(first)
-    writer.put(last)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    (first, last) = (try reader.take(), try reader.take())
-    guard first <= last, last < Self.limit else {
-      throw .notCanonical("invalid seed range", at: reader.offset - 16)
-    }
   }
 }

@@ -1,6 +1,7 @@
 /// Virtual time in microseconds: an instant since the start of a run, or a duration.
 ///
 /// Arithmetic saturates, so an oversized parameter means ``never`` instead of trapping.
+@Canonical
 @frozen
 public struct Ticks: Hashable, Comparable, Canonical, CustomStringConvertible {
   public let microseconds: UInt64
@@ -40,14 +41,6 @@ public struct Ticks: Hashable, Comparable, Canonical, CustomStringConvertible {
   public static func * (left: Self, count: UInt64) -> Self {
     let (product, overflow) = left.microseconds.multipliedReportingOverflow(by: count)
     return Ticks(overflow ? .max : product)
-  }
-
-  @inlinable
-  public func encode(into writer: inout CanonicalWriter) { writer.put(microseconds) }
-
-  @inlinable
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    microseconds = try reader.take()
   }
 
   /// The time in milliseconds with three decimals, such as `160.064 ms`.

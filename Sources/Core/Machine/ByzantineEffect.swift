@@ -49,5 +49,7 @@ public struct BehaviourSet: OptionSet, Hashable, Canonical {
   }
 
   /// The indices of the behaviours in the set, ascending.
-  public var numbers: [Int] { (0..<Self.capacity).filter { rawValue >> UInt64($0) & 1 == 1 } }
+  public var numbers: [Int] {
+    (0..<Self.capacity - rawValue.leadingZeroBitCount).filter { rawValue >> UInt64($0) & 1 == 1 }
+  }
 }

@@ -206,9 +206,16 @@ public struct Context<S: System>: ~Copyable {
   }
 
   /// The effects of the step so far, in order; for wrappers and tests.
-  public var effects: [Effect<S>] {
+  public var effects: [Effect<S>] { (0..<effectCount).map { effect(at: $0) } }
+
+  /// One effect of the step so far.
+  ///
+  /// - Precondition: `position` is in `0..<count`.
+  @inlinable
+  public func effect(at position: Int) -> Effect<S> {
+    precondition(position >= 0 && position < effectCount, "no such effect")
     // Safe: the first `count` effects are initialised.
-    (0..<effectCount).map { unsafe buffer[$0] }
+    return unsafe buffer[position]
   }
 
   /// Removes and returns the effects from index `mark` on. ``perform(_:)`` puts an effect back.

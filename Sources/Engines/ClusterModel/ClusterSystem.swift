@@ -2,7 +2,7 @@ public import Determinism
 public import Faults
 public import Machine
 public import ModelChecking
-import Outcomes
+public import Outcomes
 import TemporalLogic
 
 /// A cluster as a transition system for the model checker. It runs the same node code as the
@@ -23,8 +23,7 @@ public struct ClusterSystem: CompiledModel {
   public let network: NetworkSemantics
 
   let factProperties: [String]
-  let specialised: SpecialisedCore
-  var core: any AnyClusterCore { specialised.erased }
+  let shared: LockedTables
   let actionTable: ActionTable
   let nodeCount: Int
   /// The index of the state word that holds the remaining fault and request budgets.
@@ -66,14 +65,15 @@ public struct ClusterSystem: CompiledModel {
   /// - Precondition: A search can check each fact property. There are at most 63 propositions,
   ///   counting one for each fact property.
   public init<N: Node>(_ setting: ClusterSetting<N>) {
-    let actionTable = setting.actionTable
-    self.actionTable = actionTable
-    specialised = SpecialisedCore(ClusterCore(setting, actionTable))
-    canonicaliser = SymmetryCanonicaliser(specialised.erased.permutations)
+    let rules = ClusterRules(setting)
+    let meter = SearchMeter(shouldStop: setting.shouldStop, pollsAfterStop: setting.pollsAfterStop)
+    let steps = StepTable(LocalStates(rules), meter)
+    let permutations = Permutations(of: setting.interchangeable, among: rules.nodeIndices.count)
+    shared = LockedTables(SearchTables(steps, TypedCode(NodeSteps(setting, steps)), permutations))
+    canonicaliser = SymmetryCanonicaliser(permutations)
+    (actionTable, routes, lastTick) = (rules.actionTable, rules.routes, rules.lastTick)
     nodeCount = actionTable.nodeNames.count
-    routes = TwinsRouting(originalCount: setting.cluster.members.count, twins: setting.twins)
     (bounds, network, actions) = (setting.bounds, setting.bounds.network, actionTable.names)
-    lastTick = UInt32(bounds.clock?.lastTick ?? 0)
     hasEnvironment = bounds.clock != nil || bounds.adversary.isActive
     (isFair, stabilises) = (setting.isFair, setting.isFair && setting.stabilises)
     width = nodeCount + 4 + (hasEnvironment ? 1 : 0) + (stabilises ? 2 : 0)
@@ -92,7 +92,12 @@ public struct ClusterSystem: CompiledModel {
     initialRuns = startAllNodes()
   }
 
-  mutating func refreshCache() { specialised.refreshCache(&cache) }
+  @inline(never)
+  mutating func refreshCache() { shared { $0.refresh(&cache) } }
+
+  func hasTimeRunOut() -> Bool { shared { $0.meter.mustStop() } }
+
+  func summary(of input: UInt32) -> InputSummary { shared { $0.inputs[input] } }
 
   /// Refreshes the cache if the state contains an ID that this worker has not seen.
   @inline(__always)
@@ -146,23 +151,35 @@ public struct ClusterSystem: CompiledModel {
 
   /// Encodes the interning tables, the vacuity flags and the limits that were reached.
   public mutating func encodeCheckpointData() -> [UInt8]? {
-    record.isStopped ? nil : core.encodeTables()
+    record.isStopped ? nil : shared { $0.encode() }
   }
 
   public mutating func restoreCheckpointData(_ bytes: [UInt8]) -> Bool {
     defer { refreshCache() }
-    return core.restoreTables(bytes)
+    return shared { $0.restore(bytes) }
   }
 
-  public var memoryBytes: Int { core.memoryBytes }
+  public var memoryBytes: Int { shared { $0.memoryBytes } }
 
   /// Whether any event of a fact property has occurred in the search so far; nil for other names.
   public func isExercised(_ property: String) -> Bool? {
-    factProperties.firstIndex(of: property).map { core.exercised[$0] }
+    factProperties.firstIndex(of: property).map { index in
+      shared { $0.exercised[index] }
+    }
   }
 
   /// The limits that the search has reached so far, and other things that weaken its verdicts.
-  public var record: SearchRecord { core.searchRecord }
+  public var record: SearchRecord {
+    shared {
+      var record = $0.meter.record
+      record.hasDiscardedFacts = $0.typed.monitors.hasDiscarded
+      record.needsSingleSteps = $0.typed.monitors.hasLastingPulse
+      return record
+    }
+  }
+
+  /// The coverage of the step monitor in the search so far; nil if there is no step monitor.
+  public var specResult: SpecResult? { shared { $0.typed.stepMonitor?.result } }
 
   public var networkName: String? { network.rawValue }
 

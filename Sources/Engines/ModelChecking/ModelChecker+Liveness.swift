@@ -17,7 +17,7 @@ extension ModelChecker {
   public func checkTemporal(
     _ properties: [TemporalProperty], stuttering: StutteringPolicy,
     _ options: SearchOptions = SearchOptions()
-  ) throws(ExplorationError) -> TemporalExploration {
+  ) throws(ExplorationError) -> Exploration {
     try validate([], options)
     if system.hasSymmetry && options.usesSymmetry {
       throw .unsound("symmetry reduction is unsound for temporal formulas")
@@ -27,17 +27,17 @@ extension ModelChecker {
     }
     var builder = GraphBuilder(system, options.limits)
     var graph = try builder.build()
-    var results: [TemporalResult] = []
+    var results: [PropertyResult] = []
     for property in properties {
       if builder.limit != nil {
-        results.append(TemporalResult(property.name, coverage: .partial))
+        results.append(PropertyResult(property.name, coverage: .partial))
       } else {
         results.append(try checkFormula(property, stuttering, options, &graph))
       }
     }
     // The graph may fit the state limit while its product with an automaton does not.
     let isIncomplete = results.contains { $0.verdict == .inconclusive }
-    return TemporalExploration(
+    return Exploration(
       counts: builder.counts,
       limit: builder.limit ?? (!isIncomplete ? nil : options.limits.shouldStop() ? .time : .states),
       properties: results)
@@ -46,9 +46,9 @@ extension ModelChecker {
   private func checkFormula(
     _ property: TemporalProperty, _ stuttering: StutteringPolicy, _ options: SearchOptions,
     _ graph: inout StateGraph
-  ) throws(ExplorationError) -> TemporalResult {
+  ) throws(ExplorationError) -> PropertyResult {
     if graph.count == 0 {
-      var result = TemporalResult(property.name, coverage: .complete)
+      var result = PropertyResult(property.name, coverage: .complete)
       result.evidence.isExercised = false
       return result
     }
@@ -61,14 +61,14 @@ extension ModelChecker {
     } catch {
       throw .graph(error)
     }
-    var run: FairLasso?
+    var run: StatePath?
     if let lasso = outcome.lasso {
-      run = try FairLasso(replaying: lasso.walk, of: graph, on: system)
+      run = try StatePath(replaying: lasso, of: graph, on: system)
+      run?.fairness = outcome.fairness
     }
-    var result = TemporalResult(
-      property.name, run: run,
-      coverage: outcome.verdict == .inconclusive ? .partial : .complete,
-      search: outcome.counts)
+    var result = PropertyResult(
+      property.name, path: run,
+      coverage: outcome.verdict == .inconclusive ? .partial : .complete)
     result.evidence.isExercised = outcome.verdict != .vacuous
     return result
   }

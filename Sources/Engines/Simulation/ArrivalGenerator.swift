@@ -1,23 +1,17 @@
-public import Determinism
+import Determinism
 
 /// Generates the arrival times of one client's open-loop requests.
-@usableFromInline
-struct ArrivalGenerator<Timer: Sendable> {
-  @usableFromInline
-  var plan: LoadPlan<Timer>
-  @usableFromInline
+struct ArrivalGenerator {
+  var plan: LoadPlan
   var stream: RandomStream
   /// The number of requests scheduled so far.
-  @usableFromInline
   var scheduledCount: UInt64 = 0
   /// The rounding remainder of the last Poisson interval, carried into the next.
-  @usableFromInline
   var remainder: UInt64 = 0
 
   /// Returns the time between the last request and the next, in microseconds.
   ///
   /// - Precondition: The rate is not zero.
-  @usableFromInline
   mutating func nextInterarrivalTime() -> UInt64 {
     switch plan.arrivals {
     case .steady(let count, let span):

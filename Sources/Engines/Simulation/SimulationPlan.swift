@@ -5,7 +5,7 @@ public import Machine
 public import Outcomes
 
 /// The configuration of a run: network, stores, faults, load, limits and tracing.
-public struct SimulationPlan<S: System>: Sendable {
+public struct SimulationPlan: Sendable {
   /// The seed, from which every stream of random numbers is derived.
   public var seed: UInt64
   /// The distinct link profiles of the network.
@@ -22,20 +22,12 @@ public struct SimulationPlan<S: System>: Sendable {
   public var faults = FaultPlan()
   /// The names of the Byzantine nodes' behaviours, by number.
   public var behaviours: [String] = []
-  /// Returns the message that a Byzantine node sends for `wanted`, perhaps with new signatures; nil
-  /// if the node cannot forge it. `overheard` has what other nodes have sent to Byzantine nodes.
-  public typealias MessageInjector =
-    @Sendable (
-      _ wanted: Envelope<S>, _ overheard: [Envelope<S>], _ context: inout Context<S>
-    ) -> S.Message?
-  /// Signs the Byzantine messages that a schedule injects; nil if injection is unsupported.
-  public var messageInjector: MessageInjector?
   /// GST and the delay bound after it; nil for an asynchronous network.
   public var synchrony: PartialSynchrony?
   /// The final phase, in which the faults of a quorum end and that quorum must make progress.
   public var livenessPhase: LivenessPhase?
   /// The open-loop request arrivals at clients.
-  public var loads: [LoadPlan<S.Timer>] = []
+  public var loads: [LoadPlan] = []
   /// The virtual time at which the run ends normally.
   public var duration = Ticks.never
   /// A limit on virtual time. Reaching it before ``duration`` ends the run as inconclusive.
@@ -98,7 +90,7 @@ public struct SimulationPlan<S: System>: Sendable {
 /// The open-loop load of one client: requests become due whether or not it can keep up.
 ///
 /// Latency counts from the due time, which avoids coordinated omission.
-public struct LoadPlan<Timer: Sendable>: Sendable {
+public struct LoadPlan: Sendable {
   /// The arrival process of requests.
   public enum Arrivals: Equatable, Sendable {
     /// Evenly spaced requests at the given rate, rounded to microseconds.
@@ -119,7 +111,7 @@ public struct LoadPlan<Timer: Sendable>: Sendable {
 
   public var node: NodeID
   /// The timer that fires at the client when a request is due.
-  public var timer: Timer
+  public var timer: any Labelled
   public var arrivals: Arrivals
   /// The due time of the first request.
   public var first: Ticks
@@ -129,7 +121,8 @@ public struct LoadPlan<Timer: Sendable>: Sendable {
   public var until: Ticks
 
   public init(
-    node: NodeID, timer: Timer, arrivals: Arrivals, first: Ticks = .zero, count: UInt64 = .max,
+    node: NodeID, timer: any Labelled, arrivals: Arrivals, first: Ticks = .zero,
+    count: UInt64 = .max,
     until: Ticks = .never
   ) {
     self.node = node

@@ -6,8 +6,7 @@ public import Outcomes
 import TemporalLogic
 
 extension Simulator {
-  mutating func beginMeasuring() {
-    context.collectsMetrics = true
+  func beginMeasuring() {
     meter.plan = plan.measurement
     meter.tracker.tailStart = plan.duration.microseconds / 4 * 3
     meter.recoveries = plan.faultWindows.map(RecoveryTracker.init)
@@ -19,15 +18,14 @@ extension Simulator {
   /// Returns the verdicts, digests and measurements of a run that has ended.
   ///
   /// The digest includes the final node states, to detect differences that no message revealed.
-  public mutating func finish(_ ending: RunRecord.EndReason) -> RunRecord {
+  public func finish(_ ending: RunRecord.EndReason) -> RunRecord {
     let ending = exceededLimit == .nodeFailure ? .nodeFailure : ending
     addFinalStatesToDigest()
     tally[.clock].effective = UInt64(clocks.count { $0?.hadEffect ?? false })
     recordStateChanges()
     var record = RunRecord(seed: plan.seed)
-    // Safe: `init` has initialised every host and node.
     let members = (0..<hostCount).map {
-      (name(ofHost: $0), unsafe Int(hosts[$0].cores), unsafe hosts[$0].isCorrect)
+      (name(ofHost: $0), Int(hosts[$0].cores), hosts[$0].isCorrect)
     }
     meter.busiestLink = bandwidth.busiestQueue(at: .init(Ticks(now)), names: members.map(\.0))
     // A quiescent system stays idle for the rest of the planned duration.
@@ -40,12 +38,13 @@ extension Simulator {
     meter.tracker.write(to: &record, until: end)
     record.measured.series.appendWindows(through: max(now, record.idleFrom.microseconds, 1) - 1)
     meter.writeLatencyHistograms(
-      of: &record.measured, stages: N.S.stages, phases: N.S.phases, decisionStage: N.S.decisionStage
+      of: &record.measured, stages: system.stages, phases: system.phases,
+      decisionStage: system.decisionStage
     )
     recorder.finish(into: &record)
     record.ending = ending
-    record.factCounts = N.S.Fact.labels.indices.map { tally.emitted[$0] }
-    (record.properties, record.specs) = (verdicts(at: end, ending), specResults)
+    record.factCounts = (0..<factTypeCount).map { tally.emitted[$0] }
+    (record.properties, record.specs) = (verdicts(at: end, ending), nodes.specResults)
     if ending == .eventLimit { record.measured.standstill = describeStandstill() }
     let faults = plan.faults
     let declared = faults.coalitions.reduce(NodeSet(faults.twins.map(\.node))) { $0.union($1) }
@@ -81,21 +80,14 @@ extension Simulator {
   }
 
   /// The verdicts of all properties and modules, if the run ends now.
-  @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func verdicts(at time: UInt64, _ ending: RunRecord.EndReason)
+  private func verdicts(at time: UInt64, _ ending: RunRecord.EndReason)
     -> [PropertyRunResult]
   {
     let end = RunPosition(step: recorder.events, microseconds: time, node: 0)
-    var results = monitors.verdicts(end: end, ending)
-    for index in results.indices where results[index].result.violation != nil {
-      let names = (0..<hostCount).map { name(ofHost: $0) }
-      results[index].result.violation?.substituteNodeNames(names)
-    }
-    return results + specVerdicts(ending)
+    return nodes.verdicts(end: end, ending, names: (0..<hostCount).map { name(ofHost: $0) })
   }
 
   /// Names a loop in zero time; nil unless the run has ended in one.
-  @_semantics("optimize.sil.specialize.generic.never")
   private func describeStandstill() -> String? {
     let count = recorder.events - instant.firstEvent
     guard now == instant.time, count >= 1_000 else { return nil }
@@ -106,7 +98,7 @@ extension Simulator {
   /// Runs to the end, following the plan's schedule if there is one, and returns the results.
   ///
   /// - Throws: `ScheduleError` if a step of the schedule cannot be performed.
-  public mutating func runToCompletion() throws(ScheduleError) -> RunRecord {
+  public func runToCompletion() throws(ScheduleError) -> RunRecord {
     if let schedule = plan.schedule {
       return finish(try run(schedule))
     }
@@ -117,8 +109,7 @@ extension Simulator {
 
   /// Extends the run, unmeasured, to at most twice its duration, because endless load always leaves
   /// requests unfinished. A violation in the extension counts like any other.
-  @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func extendRun(of record: inout RunRecord) {
+  private func extendRun(of record: inout RunRecord) {
     let (end, events) = (Ticks(now), recorder.events)
     (recorder.isOn, plan.progress) = (false, nil)
     extendRunForLatencies(of: &record, end: end)
@@ -129,13 +120,13 @@ extension Simulator {
     {
       record.properties[index] = later
     }
-    record.specs = specResults
+    record.specs = nodes.specResults
     if exceededLimit == .nodeFailure { record.ending = .nodeFailure }
   }
 
   /// If all obligations from before `end` are met later, a liveness property is reported as pending
   /// instead of violated.
-  private mutating func extendRunForLiveness(of record: inout RunRecord, end: Ticks) {
+  private func extendRunForLiveness(of record: inout RunRecord, end: Ticks) {
     for shift in (0...6).reversed() {
       let open = record.properties.indices.filter {
         record.properties[$0].result.pendingSince != nil
@@ -156,25 +147,23 @@ extension Simulator {
   }
 
   /// Extends the run to measure the requests still in flight, by at most twice the maximum latency.
-  @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func extendRunForLatencies(of record: inout RunRecord, end: Ticks) {
+  private func extendRunForLatencies(of record: inout RunRecord, end: Ticks) {
     let longest = min(Ticks(record.measured.clientLatency?.histogram.max ?? 0) * 2, end)
     for shift in [6, 3, 1, 0] where record.measured.clientLatency?.unfinished.isEmpty == false {
       plan.duration = end + Ticks(longest.microseconds >> shift)
       if run().reachedLimit { return }
       meter.writeLatencyHistograms(
-        of: &record.measured, stages: N.S.stages, phases: N.S.phases,
-        decisionStage: N.S.decisionStage)
+        of: &record.measured, stages: system.stages, phases: system.phases,
+        decisionStage: system.decisionStage)
     }
   }
 
-  private mutating func addFinalStatesToDigest() {
+  private func addFinalStatesToDigest() {
     guard recorder.isOn, !isFinished else { return }
     isFinished = true
     for host in 0..<hostCount {
       scratch.reset()
-      // Safe: `init` has initialised every host and node.
-      unsafe digestState(nodes[host], &scratch)
+      nodes.encodeState(of: host, forDigest: true, into: &scratch)
       recorder.addFinalStateToDigest(scratch.fingerprint, host: host)
     }
   }

@@ -40,7 +40,8 @@ extension SpecCheck {
       return try report(error)
     }
     guard let result else { preconditionFailure("a system failed without an error") }
-    if let violation = result.properties.first(where: { $0.run != nil }), let run = violation.run {
+    if let violation = result.properties.first(where: { $0.path != nil }), let run = violation.path
+    {
       (kind, violated, trace) = (.temporal, violation.name, .init(run, evaluator))
     } else {
       record.limit = result.limit?.rawValue
@@ -51,6 +52,6 @@ extension SpecCheck {
     var (system, options) = (safety, SearchOptions())
     (system.target, options.checksDeadlock, options.usesSymmetry) = (state, false, false)
     let result = try? ModelChecker(system).explore([system.stateProperties[0]], options)
-    return result?.properties[0].path.map { [$0.initial] + $0.steps.map(\.row) } ?? [state]
+    return result?.properties[0].path?.states ?? [state]
   }
 }

@@ -24,7 +24,7 @@ public struct SpecCheck: Sendable {
   /// The counts, and the verdicts. After a violation it has only the violated property.
   public internal(set) var record: ModelCheckResult
   /// The run that leads to the violation or the error.
-  public internal(set) var trace: ModelCheckResult.ExampleTrace?
+  public internal(set) var trace: ExampleTrace?
   /// The output of `Print` and `PrintT` in the assumptions.
   public internal(set) var printed: [String] = []
 
@@ -241,30 +241,28 @@ public struct SpecCheck: Sendable {
     let stuck = [result.failure, checksDeadlock ? result.deadlock : nil].compactMap { $0 }
     let invariants = result.properties.dropLast(system.specification.possibilities.count)
     let candidates =
-      invariants.compactMap(\.path).map { ($0, [$0.start] + $0.steps.map(\.ordinal)) }
-      + stuck.map { ($0, [$0.start] + $0.steps.map(\.ordinal) + [Int.max]) }
+      invariants.compactMap(\.path).map { ($0, [$0.start] + $0.steps.compactMap(\.ordinal)) }
+      + stuck.map { ($0, [$0.start] + $0.steps.compactMap(\.ordinal) + [Int.max]) }
     let first = candidates.min { one, other in
       one.1.count == other.1.count
         ? one.1.lexicographicallyPrecedes(other.1) : one.1.count < other.1.count
     }
     guard let (path, order) = first else { return }
     do throws(SpecError) {
-      let states = [path.initial] + path.steps.map(\.row)
-      trace = .init(states: states, system.evaluator)
+      trace = .init(states: path.states, system.evaluator)
       if order.last == .max {
         try system.forEachSuccessor(of: path.last.span) { _, _, _ in }
         kind = .deadlock
       } else {
-        try explainViolation(at: states, &system)
+        try explainViolation(at: path.states, &system)
       }
     } catch {
       try report(error)
       // TLC counts and shows a successor in which a variable has no value.
       guard order.last == .max, let values = system.evaluator.incompleteSuccessor else { return }
       record.counts.generated += 1
-      var step = ModelCheckResult.ExampleTrace.Step(action: "(incomplete)", changes: [])
-      step.state = values.map { .init($0.name, $0.value) }
-      trace?.steps.append(step)
+      let state = values.map { ExampleTrace.Variable($0.name, $0.value) }
+      trace?.steps.append(.init(action: "(incomplete)", changes: [], state: state))
     }
   }
 

@@ -137,6 +137,7 @@ public struct Behaviour<N: Forging>: Canonical {
         return []
       }
     case .forge(var forgery):
+      attack = .amnesia  // Leaves `forgery` as the only reference, which avoids a copy.
       forgery.rewriteEffects(&output, after: input, at: node, among: colluders, &context)
       attack = .forge(forgery)
     case .mutate(var mutator):

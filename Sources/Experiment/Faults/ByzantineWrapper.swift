@@ -5,6 +5,7 @@ public import Machine
 ///
 /// The wrapped node runs the honest code and is unaware of the behaviours. The facts that a
 /// Byzantine node emits are not checked.
+@Canonical
 @frozen
 public struct ByzantineWrapper<N: Forging>: Node {
   /// The wrapped honest node.
@@ -31,48 +32,37 @@ public struct ByzantineWrapper<N: Forging>: Node {
     stepWithBehaviours(input, &context)
   }
 
+  // These loops use indices, because a closure would get a copy of each behaviour.
   @usableFromInline
   func hasActiveBehaviour(_ context: borrowing Context<N.S>) -> Bool {
     let now = time(context)
-    return behaviours.contains { $0.isActive(at: now) }
+    return behaviours.indices.contains { behaviours[$0].isActive(at: now) }
   }
 
   /// Reads the clock only if a behaviour depends on it, because a reading can limit a proof.
   private func time(_ context: borrowing Context<N.S>) -> Ticks {
-    behaviours.contains(where: \.isTimed) ? context.now : context.unreadClock
+    behaviours.indices.contains { behaviours[$0].isTimed } ? context.now : context.unreadClock
   }
 
   /// Runs the honest node's step, with the active behaviours applied to its input and effects.
   @usableFromInline
+  @inline(never)
   mutating func stepWithBehaviours(_ input: Input<N.S>, _ context: inout Context<N.S>) {
     let now = time(context)
-    let active = behaviours.indices.filter { behaviours[$0].isActive(at: now) }
     var filteredInput = input
     var before = InterceptedEffects<N.S>([])
     var isAllowed = true
-    for position in active where isAllowed {
+    for position in behaviours.indices where isAllowed && behaviours[position].isActive(at: now) {
       isAllowed = behaviours[position].filterInput(&filteredInput, at: node, &before, &context)
     }
     let mark = context.count
     if isAllowed { node.step(filteredInput, &context) }
     var output = InterceptedEffects(context.removeEffects(since: mark))
-    for position in active {
+    for position in behaviours.indices where behaviours[position].isActive(at: now) {
       behaviours[position].rewriteEffects(
         &output, after: filteredInput, at: node, among: colluders, &context)
     }
     for effect in before.effects { context.perform(effect) }
     for effect in output.effects { context.perform(effect) }
-  }
-
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(node)
-    writer.encode(behaviours)
-    writer.encode(colluders)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    node = try reader.decode()
-    behaviours = try reader.decode()
-    colluders = try reader.decode()
   }
 }

@@ -34,6 +34,16 @@ public struct InterceptedEffects<S: System> {
     effects.append(.byzantine([.noEffect(by: behaviour)]))
   }
 
+  /// Whether the step sends a message. An attack that only rewrites messages can stop here.
+  public var sendsMessages: Bool {
+    effects.contains {
+      switch $0 {
+      case .send, .broadcast, .byzantine: true
+      default: false
+      }
+    }
+  }
+
   public var outgoingMessages: [OutgoingMessage<S>] { effects.compactMap(OutgoingMessage.init) }
 
   /// Replaces each outgoing message with the messages that `edit` returns.
@@ -44,7 +54,9 @@ public struct InterceptedEffects<S: System> {
     _ edit: (_ outgoing: OutgoingMessage<S>, _ output: inout InterceptedEffects<S>) ->
       [OutgoingMessage<S>]
   ) {
+    guard sendsMessages else { return }
     var rewritten = InterceptedEffects([])
+    rewritten.effects.reserveCapacity(effects.count)
     rewritten.behaviour = behaviour
     for effect in effects {
       if let outgoing = OutgoingMessage(effect) {

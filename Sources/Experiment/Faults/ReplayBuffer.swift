@@ -2,6 +2,7 @@ public import Determinism
 public import Machine
 
 /// The state of a replay attack: the latest messages that a Byzantine node sent or received.
+@Canonical
 public struct ReplayBuffer<S: System>: Canonical {
   /// The maximum number of remembered messages.
   let limit: UInt32
@@ -31,17 +32,9 @@ public struct ReplayBuffer<S: System>: Canonical {
     for outgoing in outgoingMessages { storeForReplay(outgoing.message) }
   }
 
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.put(limit)
-    writer.encode(remembered)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    limit = try reader.take()
-    let start = reader.offset
-    remembered = try reader.decode()
+  func validate() throws(InvalidValue) {
     guard remembered.count <= Int(limit) else {
-      throw .notCanonical("more messages than are remembered", at: start)
+      throw InvalidValue("more messages than are remembered")
     }
   }
 }

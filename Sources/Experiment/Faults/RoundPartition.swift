@@ -1,5 +1,5 @@
 public import Determinism
-public import Machine
+import Machine
 
 /// A partition that applies to the messages of some rounds, whenever they are sent.
 ///

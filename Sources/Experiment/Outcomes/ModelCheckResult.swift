@@ -168,65 +168,6 @@ public struct ModelCheckResult: Sendable {
       return Requirement(name, MonitorResult(verdict), expected: expectation, reason: reason)
     }
   }
-
-  /// A counterexample or a witness: a finite path or a lasso.
-  public struct ExampleTrace: Equatable, Sendable {
-    /// A state variable with its printed value.
-    public struct Variable: Hashable, Sendable {
-      public var name: String
-      public var value: String
-
-      public init(_ name: String, _ value: String) { (self.name, self.value) = (name, value) }
-    }
-
-    /// One transition of the trace.
-    public struct Step: Hashable, Sendable {
-      /// The name of the action; nil for a stuttering step.
-      public var action: String?
-      /// The changed variables, with their new values.
-      public var changes: [Variable]
-      /// All variables after the step; empty unless the model is a TLA+ module.
-      public var state: [Variable] = []
-
-      public init(action: String?, changes: [Variable]) {
-        (self.action, self.changes) = (action, changes)
-      }
-    }
-
-    public var initial: [Variable]
-    public var steps: [Step]
-    /// The number of leading ``steps`` that belong to the scripted prefix.
-    public var prefixLength = 0
-    /// The number of steps before the loop of a lasso; nil for a finite path.
-    public var stem: Int?
-    /// One entry for each fairness constraint that the lasso satisfies.
-    public var fairness: [FairnessEvidence] = []
-    /// The same run as events at nodes; nil if the model is not a cluster.
-    public var cluster: ClusterTrace?
-
-    public init(initial: [Variable], steps: [Step]) {
-      (self.initial, self.steps) = (initial, steps)
-    }
-  }
-
-  /// The evidence that a lasso satisfies a fairness constraint.
-  public struct FairnessEvidence: Hashable, Sendable {
-    /// The way in which the loop satisfies the constraint.
-    public enum Reason: Hashable, Sendable {
-      /// This step of the loop takes the action.
-      case taken(step: Int)
-      /// The action is disabled just before this step of the loop.
-      case disabled(step: Int)
-      /// The action is disabled throughout the loop.
-      case neverEnabled
-    }
-
-    /// The name of the constraint, such as `WF deliver 0->1`.
-    public var demand: String
-    public var reason: Reason
-
-    public init(demand: String, reason: Reason) { (self.demand, self.reason) = (demand, reason) }
-  }
 }
 
 extension ModelCheckResult: HasRequirements {

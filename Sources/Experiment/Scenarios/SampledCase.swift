@@ -5,10 +5,6 @@ public struct SampledCase: Sendable {
   public let scenario: Scenario
   /// The sampled values by field path, in the syntax of `--set`.
   public let drawn: [Named<String>]
-  /// The effective value of every field, by path. May be empty unless requested.
-  public let settings: [Named<String>]
-  /// The editable YAML with the sampled values. May be nil unless `listsSettings` was true.
-  public let document: ScenarioDocument?
 }
 
 /// An error for a seed whose randomly sampled values make the scenario invalid.
@@ -21,35 +17,26 @@ extension ScenarioCase {
   /// Whether any field is drawn at random from the seed.
   public var hasDraws: Bool { drawPlan?.rules.isEmpty == false }
 
-  /// Returns the editable YAML with a seed's random draws applied. It is not validated.
-  package func sampledDocument(seed: UInt64) -> ScenarioDocument? {
-    guard let drawPlan, hasDraws else { return document }
-    let problems = ParseContext(drawPlan.tree, texts: texts, systems: systems)
-    return drawPlan.treeWithOverrides(drawPlan.sampleOverrides(seed: seed), problems).map {
-      ScenarioDocument($0, context: ParseContext($0, texts: texts, systems: systems))
-    }
-  }
-
-  /// Parses an edited copy of the case's document. If it is invalid, returns the first error.
-  package func parse(edited document: ScenarioDocument) -> (scenario: Scenario?, error: String?) {
-    let outcome = CaseReader(texts: texts, systems: systems).parseSampledCase(
-      RandomFieldPlan(tree: document.tree, rules: []), [], listsSettings: false)
-    let error = outcome.diagnostics.first { $0.severity == .error }
-    return (error == nil ? outcome.scenario : nil, error?.message)
+  /// The case without `check:`, and without the fields that do not affect a run. It still draws.
+  package var withoutExpectations: ScenarioCase {
+    var plain = self
+    plain.scenario.removeExpectationsAndDraws()
+    plain.scenario.check = nil
+    plain.drawPlan?.tree =
+      drawPlan?.tree.removingKeys(["expect", "paper", "scaling", "check"]) ?? tree
+    return plain
   }
 
   /// Applies a seed's random draws and validates the result.
-  ///
-  /// `listsSettings` also collects the effective value of every field, which is slower.
-  public func samplingRandomFields(
-    seed: UInt64, listsSettings: Bool = false
-  ) throws(RandomSamplingError) -> SampledCase {
-    guard let drawPlan, hasDraws else {
-      return SampledCase(scenario: scenario, drawn: [], settings: settings, document: document)
-    }
+  public func samplingRandomFields(seed: UInt64) throws(RandomSamplingError) -> SampledCase {
+    guard let drawPlan, hasDraws else { return SampledCase(scenario: scenario, drawn: []) }
     let values = drawPlan.sampleOverrides(seed: seed)
-    let reader = CaseReader(texts: texts, systems: systems)
-    let outcome = reader.parseSampledCase(drawPlan, values, listsSettings: listsSettings)
+    let drawn = values.map { Named($0.key, $0.value.flowText) }
+    if let edited = drawPlan.applying(values, to: scenario) {
+      return SampledCase(scenario: edited, drawn: drawn)
+    }
+    // Only reading renumbers the nodes, and gives an error its position.
+    let outcome = CaseReader(texts: texts, systems: systems).parseSampledCase(drawPlan, values)
     guard let scenario = outcome.scenario, !outcome.diagnostics.hasErrors else {
       let errors = outcome.diagnostics.filter { $0.severity == .error }
       throw RandomSamplingError(
@@ -61,8 +48,6 @@ extension ScenarioCase {
           return diagnostic
         })
     }
-    return SampledCase(
-      scenario: scenario, drawn: values.map { Named($0.key, $0.value.flowText) },
-      settings: outcome.settings, document: listsSettings ? outcome.document : nil)
+    return SampledCase(scenario: scenario, drawn: drawn)
   }
 }

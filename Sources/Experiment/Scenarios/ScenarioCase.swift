@@ -7,29 +7,45 @@ public struct ScenarioCase: Sendable {
   /// The overrides that distinguish this case from the others.
   public let parameters: [Named<String>]
   /// The validated scenario, before any random draws.
-  public let scenario: Scenario
-  /// The effective value of every field, including defaults, by path.
-  public let settings: [Named<String>]
-  /// The editable source of the case.
-  public let document: ScenarioDocument?
+  public internal(set) var scenario: Scenario
   /// The variations of this case that are known to fail.
   public let canaries: [PlantedBugCase]
+  /// The case's YAML, for source locations.
+  let tree: YAMLNode
   /// The rules of `draw:`, if any.
-  let drawPlan: RandomFieldPlan?
-  /// The source texts, kept to parse the case again for each seed.
+  var drawPlan: RandomFieldPlan?
+  /// The source texts, for diagnostics.
   let texts: [SourceText]
   let systems: Registry<SystemSchema>
   /// The case's place on the curves of `scaling:`; nil without that field.
   public internal(set) var scalingPosition: ScalingPosition?
 
+  /// The effective value of every field, including defaults, by path.
+  public var settings: [Named<String>] { scenario.settings }
+
   /// Returns the source location of a schedule step. Steps are counted from 0.
   public func location(ofStep step: Int) -> (text: SourceText, range: Range<Int>)? {
-    sourceTextAndRange(at: document?.location(ofStep: step))
+    let steps = substitutedTree["schedule"]?.items.filter { $0["then"] == nil }
+    return sourceTextAndRange(at: steps?.dropFirst(step).first?.location)
   }
 
   /// Returns the source location of a field or its nearest ancestor; nil if neither is written.
   public func location(of path: [String]) -> (text: SourceText, range: Range<Int>)? {
-    sourceTextAndRange(at: document?.location(of: path))
+    sourceTextAndRange(at: substitutedTree.location(of: path))
+  }
+
+  /// The tree without disabled fields, and with the values of its variables in their places.
+  private var substitutedTree: YAMLNode {
+    let context = ParseContext(tree: tree)
+    func substituted(_ node: YAMLNode) -> YAMLNode {
+      var node = context.resolveReference(node) ?? node
+      if case .sequence(let items) = node.content {
+        node.content = .sequence(items.map(substituted))
+      }
+      for entry in node.entries { node.setValue(substituted(entry.value), under: entry.key) }
+      return node
+    }
+    return substituted(tree.removingDisabledFields())
   }
 
   private func sourceTextAndRange(at location: SourceRange?) -> (

@@ -142,7 +142,7 @@ struct ScenarioLoader {
     appendUniqueDiagnostics(outcome.diagnostics)
     guard let scenario = outcome.scenario else { return nil }
     if let drawPlan = outcome.drawPlan, errorCount == 0, !isOutline {
-      validateRandomFields(drawPlan, reader)
+      validateRandomFields(drawPlan, of: scenario, reader)
     }
     let canaries = (isOutline ? [] : scenario.canaries).compactMap {
       readPlantedBugCase($0, of: expanded, reader)
@@ -155,7 +155,7 @@ struct ScenarioLoader {
     }
     return ScenarioCase(
       name: expanded.name, parameters: expanded.parameters, scenario: scenario,
-      settings: outcome.settings, document: outcome.document, canaries: canaries,
+      canaries: canaries, tree: expanded.tree,
       drawPlan: outcome.drawPlan, texts: texts, systems: systems, scalingPosition: position)
   }
 
@@ -177,7 +177,7 @@ struct ScenarioLoader {
     guard let scenario = outcome.scenario else { return nil }
     let one = ScenarioCase(
       name: expanded.name, parameters: expanded.parameters, scenario: scenario,
-      settings: outcome.settings, document: outcome.document, canaries: [],
+      canaries: [], tree: expanded.tree,
       drawPlan: outcome.drawPlan, texts: texts, systems: systems)
     return PlantedBugCase(
       values: spec.values.map { Named($0.key, $0.value.flowText) }, scenarioCase: one,
@@ -188,13 +188,20 @@ struct ScenarioLoader {
   private static let maxSamples = 2_000
 
   /// Validates the boundary values of the case's random fields, before any seed runs.
-  private mutating func validateRandomFields(_ drawPlan: RandomFieldPlan, _ reader: CaseReader) {
+  private mutating func validateRandomFields(
+    _ drawPlan: RandomFieldPlan, of scenario: Scenario, _ reader: CaseReader
+  ) {
     var seen: [Diagnostic] = []
     for sample in drawPlan.boundarySamples {
       guard samples < Self.maxSamples, !hasTooManyErrors, !sampleBudget.isExceeded else { return }
       samples += 1
-      let outcome = reader.parseSampledCase(
-        drawPlan, sample.others + sample.tried, listsSettings: false)
+      let values = sample.others + sample.tried
+      // Reading the case again is slow, and only an error needs it.
+      guard drawPlan.applying(values, to: scenario) == nil else {
+        sampleBudget.addCaseSize(drawPlan.tree, addedNodes: 0)
+        continue
+      }
+      let outcome = reader.parseSampledCase(drawPlan, values)
       sampleBudget.addCaseSize(drawPlan.tree, addedNodes: outcome.expanded)
       guard let diagnostic = outcome.diagnostics.first(where: { $0.severity == .error }),
         !seen.contains(diagnostic)

@@ -88,7 +88,7 @@ extension ClusterSystem {
       scenario.name, network: nil, scenario.reportedBounds(check))
     if var spec = specResult {
       spec.states = UInt64(result.counts.distinct)
-      spec.firstMismatch = result.properties.first?.example?.cluster?.mismatch
+      spec.firstMismatch = result.properties.first?.example?.mismatch
       result.specs = [spec]
     }
     result.byzantine = scenario.faultPlan.byzantine.union(check.byzantine.nodes).map(scenario.name)
@@ -112,10 +112,10 @@ extension ClusterSystem {
         .init(field: "check.crashing", withheld: "only \(names) can crash", hint: nil)
       ])
     }
-    let scripts = run.paths.map { name, path, stem in
-      let (steps, loopStart) = schedule(for: path, stem: stem == path.steps.count ? nil : stem)
+    let scripts = run.paths.map { name, path in
+      let (steps, loopStart) = schedule(for: path)
       return ScriptedCounterexample(
-        property: name, steps: steps, isLiveness: stem != nil, loopStart: loopStart)
+        property: name, steps: steps, isLiveness: path.stem != nil, loopStart: loopStart)
     }
     // Real time would have passed before a timer fires, and a node may have read it.
     for index in result.properties.indices

@@ -24,13 +24,14 @@ extension Blueprint {
   }
 
   /// Builds the transition system of a scenario.
+  @_semantics("optimize.sil.specialize.generic.never")
   func makeTransitionSystem(
     _ scenario: Scenario, _ check: CheckSettings, _ plan: SearchPlan, spec: SpecBinding? = nil
   ) throws(ModelCheckError) -> ClusterSystem {
     if let unsupported = scenario.firstUnsupportedField(in: check) {
       throw .unsupported(unsupported)
     }
-    if check.byzantine.isActive, addAdversary == nil {
+    if check.byzantine.isActive, byzantine == nil {
       throw .unsupported(
         UnsupportedField("check.byzantine", "the system's nodes are not 'Forging'"))
     }
@@ -46,25 +47,30 @@ extension Blueprint {
     }
     var plan = plan
     (plan.goals, plan.spec) = (try prefixGoals(check), spec.map { ($0, mapped) })
-    var system: ClusterSystem
-    if let modelWithBehaviours, !scenario.faultPlan.coalitions.isEmpty {
-      system = modelWithBehaviours(cryptographer, scenario, check, plan)
-    } else {
-      var setting = Self.makeSetting(
-        of: cluster, cryptographer, scenario, check, plan, due: requestTimer, views: views?(cluster)
-      ) { $0 }
-      if check.byzantine.isActive { addAdversary?(&setting) }
-      system = ClusterSystem(setting)
-    }
+    let setup = SearchSetup(
+      scenario: scenario, check: check, plan: plan, cluster: cluster, cryptographer: cryptographer,
+      requestTimer: requestTimer)
+    var system =
+      byzantine?.makeTransitionSystem(setup)
+      ?? ClusterSystem(setup.makeSetting(of: cluster, views: nil) { $0 })
     try applyPrefix(scenario, check, to: &system)
     return system
   }
+}
+
+/// One search of a scenario, with its cluster built and ready for the model checker.
+struct SearchSetup<N: Node> {
+  let scenario: Scenario
+  let check: CheckSettings
+  let plan: Blueprint<N>.SearchPlan
+  let cluster: Cluster<N>
+  let cryptographer: CryptoProvider
+  let requestTimer: N.S.Timer?
 
   /// - Parameter unwrap: Returns the protocol's node without its wrapper.
-  static func makeSetting<Wrapped: Node>(
-    of cluster: Cluster<Wrapped>, _ cryptographer: CryptoProvider, _ scenario: Scenario,
-    _ check: CheckSettings, _ plan: SearchPlan, due: Wrapped.S.Timer?,
-    views: ViewStructure<Wrapped>?, unwrap: @escaping @Sendable (Wrapped) -> N
+  func makeSetting<Wrapped: Node>(
+    of cluster: Cluster<Wrapped>, views: ViewStructure<Wrapped>?,
+    unwrap: @escaping @Sendable (Wrapped) -> N
   ) -> ClusterSetting<Wrapped> where Wrapped.S == N.S {
     var setting = ClusterSetting(cluster, cryptographer, check.bounds) {
       NodeStatePrinter.singleLineText(of: unwrap($0))
@@ -90,8 +96,8 @@ extension Blueprint {
     if groups.contains(where: { $0.load.model == .closed }) {
       setting.bounds.freeTimers = N.S.Timer.labels.firstIndex(of: "think").map { [UInt8($0)] } ?? []
     }
-    setting.requestTimer = due
-    for group in groups where group.load.model == .open && due != nil {
+    setting.requestTimer = requestTimer
+    for group in groups where group.load.model == .open && requestTimer != nil {
       setting.requests += group.nodes.map {
         .init($0, count: group.load.commands.map { UInt64($0) })
       }

@@ -71,10 +71,10 @@ extension Blueprint {
   private func signInjectedMessage(
     _ bytes: [UInt8], by forger: NodeID, _ cluster: Cluster<N>, _ cryptographer: CryptoProvider
   ) -> N.S.Message? {
-    guard let inject = injector?(cluster), let message = try? N.S.Message(canonicalBytes: bytes)
+    guard let byzantine, let message = try? N.S.Message(canonicalBytes: bytes)
     else { return nil }
     var context = cluster.makeInitialContext(of: forger, cryptographer)
-    return inject(Envelope(message, from: forger), [], &context)
+    return byzantine.signAgain(Envelope(message, from: forger), in: cluster, &context)
   }
 }
 

@@ -12,8 +12,8 @@ struct ModelCheckRunner {
   private let request: ModelCheckRequest
   /// The formulas that replace the model's properties of the same names.
   private let replacements: [TemporalProperty]
-  /// The counterexamples, safety violations first. `stem` counts the steps before a lasso's loop.
-  private(set) var paths: [(property: String, path: StatePath, stem: Int?)] = []
+  /// The counterexamples, safety violations first.
+  private(set) var paths: [(property: String, path: StatePath)] = []
 
   init(
     _ searches: ModelSearchFunctions, _ request: ModelCheckRequest,
@@ -66,12 +66,9 @@ struct ModelCheckRunner {
     record.exercised = request.properties.filter {
       (model as? ClusterSystem)?.isExercised($0) != false
     }
-    for property in record.properties where property.verdict == .violated {
-      if let path = states?[property.name]?.path { paths.append((property.name, path, nil)) }
-    }
-    for property in record.properties where property.verdict == .violated {
-      if let run = runs?[property.name]?.run {
-        paths.append((property.name, run.path, run.stem.count))
+    for search in [states, runs] {
+      for property in record.properties where property.verdict == .violated {
+        if let path = search?[property.name]?.path { paths.append((property.name, path)) }
       }
     }
     return record
@@ -81,7 +78,7 @@ struct ModelCheckRunner {
 
   /// Checks temporal formulas on the state graph. Returns nil for random walks, which build none.
   func checkTemporalProperties(_ properties: [TemporalProperty]) throws(ExplorationError)
-    -> TemporalExploration?
+    -> Exploration?
   {
     if isRandomSearch { return nil }
     var options = request.options
@@ -91,25 +88,21 @@ struct ModelCheckRunner {
   }
 
   /// The result for each requested property, in the model's order.
-  func propertyResults(_ states: Exploration?, _ runs: TemporalExploration?) -> [ModelCheckResult
+  func propertyResults(_ states: Exploration?, _ runs: Exploration?) -> [ModelCheckResult
     .CheckedProperty]
   {
     let declaresNoDeadlock = model.properties.contains { $0.name == ModelProperty.noDeadlock.name }
     let all = model.properties + (declaresNoDeadlock ? [] : [.noDeadlock])
     return all.filter { request.properties.contains($0.name) }.map { property in
       var evidence = Evidence(run: nil, coverage: .partial)
-      var (example, premises) = (nil as ModelCheckResult.ExampleTrace?, [String]())
+      var (example, premises) = (nil as ExampleTrace?, [String]())
       let cluster = model as? ClusterSystem
       if property == .noDeadlock, let states {
         example = states.deadlock.map { makeTrace($0, for: property.name) }
         evidence = Evidence(run: example == nil ? nil : .counterexample, coverage: states.coverage)
-      } else if let result = states?[property.name] {
-        (evidence, example) = (
-          result.evidence, result.path.map { makeTrace($0, for: property.name) }
-        )
-      } else if let result = runs?[property.name] {
+      } else if let result = states?[property.name] ?? runs?[property.name] {
         evidence = result.evidence
-        example = result.run.map { makeTrace($0, for: property.name) }
+        example = result.path.map { makeTrace($0, for: property.name) }
         if evidence.run == .stoppedByBound {
           premises.append("a limit has cut a run before the formula was settled")
         }
@@ -128,49 +121,28 @@ struct ModelCheckRunner {
     }
   }
 
-  private func makeTrace(
-    _ path: StatePath, _ steps: [(action: Int?, row: [UInt32])], for property: String
-  ) -> ModelCheckResult.ExampleTrace {
-    var model = model
-    var row = path.initial
-    let described = steps.map { step in
-      let changes = model.changedVariables(from: row.span, to: step.row.span).map {
-        ModelCheckResult.ExampleTrace.Variable($0.name, $0.value)
-      }
+  private func makeTrace(_ path: StatePath, for property: String) -> ExampleTrace {
+    var (model, cluster) = (model, model as? ClusterSystem)
+    let prefix = cluster?.prefix(before: path.start)
+    let start = prefix?.start ?? path.initial
+    var trace = cluster?.trace(of: path, explaining: property) ?? ExampleTrace()
+    trace.initial = model.describeVariables(of: start.span).map { .init($0.name, $0.value) }
+    trace.steps = trace.events.filter { $0.step > 0 }.prefix(prefix?.length ?? 0)
+      .map(ExampleTrace.Step.init(scripted:))
+    trace.prefixLength = trace.steps.count
+    (trace.stem, trace.fairness) = (path.stem.map { $0 + trace.prefixLength }, path.fairness)
+    for (row, step) in zip(path.states, path.steps) {
+      let changes = model.changedVariables(from: row.span, to: step.row.span)
       let action = step.action.map {
         model.describeStep(action: $0, from: row.span, to: step.row.span)
       }
-      row = step.row
-      return ModelCheckResult.ExampleTrace.Step(action: action, changes: changes)
+      trace.steps.append(.init(action: action, changes: changes.map { .init($0.name, $0.value) }))
     }
-    var cluster = model as? ClusterSystem
-    let prefix = cluster?.prefix(before: path.start)
-    let start = prefix?.start ?? path.initial
-    let variables = model.describeVariables(of: start.span)
-    var example = ModelCheckResult.ExampleTrace(
-      initial: variables.map { .init($0.name, $0.value) }, steps: described)
-    example.cluster = cluster?.trace(of: path, explaining: property)
-    let scripted = (example.cluster?.events ?? []).filter { $0.step > 0 }.prefix(
-      prefix?.length ?? 0)
-    example.steps.insert(
-      contentsOf: scripted.map(ModelCheckResult.ExampleTrace.Step.init(scripted:)), at: 0)
-    example.prefixLength = scripted.count
-    return example
-  }
-
-  private func makeTrace(_ path: StatePath, for property: String) -> ModelCheckResult.ExampleTrace {
-    makeTrace(path, path.steps.map { ($0.action, $0.row) }, for: property)
-  }
-
-  private func makeTrace(_ run: FairLasso, for property: String) -> ModelCheckResult.ExampleTrace {
-    let steps = (run.stem + run.cycle).map { ($0.action, $0.row) }
-    var example = makeTrace(run.path, steps, for: property)
-    example.addLoop(of: run)
-    return example
+    return trace
   }
 }
 
-extension ModelCheckResult.ExampleTrace.Step {
+extension ExampleTrace.Step {
   /// Describes a step of a prefix. It ignores the bounds, so no search action matches it.
   init(scripted event: TraceEntry) {
     let link = (event.from.map { "\($0) -> " } ?? "") + event.node

@@ -12,7 +12,7 @@ struct ModelSearchFunctions {
   @usableFromInline let explore:
     ([StateProperty], ModelCheckRequest) throws(ExplorationError) -> Exploration
   @usableFromInline var checkTemporal:
-    ([TemporalProperty], SearchOptions) throws(ExplorationError) -> TemporalExploration
+    ([TemporalProperty], SearchOptions) throws(ExplorationError) -> Exploration
 
   @inlinable
   init(_ model: some CompiledModel) {

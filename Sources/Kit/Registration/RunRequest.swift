@@ -2,7 +2,7 @@ public import Cryptography
 public import Determinism
 public import Faults
 public import Outcomes
-public import Scenarios
+import Scenarios
 public import Simulation
 
 /// The settings for a run of one seed.
@@ -28,8 +28,8 @@ public struct RunRequest: Sendable {
   public var schedule: Schedule?
   /// If set, a step of the schedule is not enabled while it would break a link's promise.
   public var linkGuarantees: LinkGuarantee.Lookup?
-  /// If set, its result becomes ``RunOutcome/ledger``.
-  public var exportLedger: LedgerExport.Function?
+  /// If set, its result becomes ``RunOutcome/exported``.
+  public var export: RunExport?
   /// The modules against which the steps are checked.
   var specs: [SpecBinding] = []
 
@@ -48,7 +48,6 @@ public struct RunRequest: Sendable {
 
   /// Makes the run's signer. If the schedule injects messages, it records all signatures, so that
   /// an injected message can reuse only signatures that exist.
-  @usableFromInline
   func makeCryptoProvider(for scenario: Scenario) -> CryptoProvider {
     let cryptographer = CryptoProvider(mode: crypto, seed: seed)
     if (schedule ?? scenario.schedule)?.injectsMessages == true {
@@ -73,8 +72,8 @@ public struct RunOutcome: Sendable {
   public var stores: [String] = []
   /// The signature of the first panic, abort or hang of a child process, at any node.
   public var panic: String?
-  /// The result of ``RunRequest/exportLedger``.
-  public var ledger: LedgerExport?
+  /// The result of ``RunRequest/export``.
+  public var exported: RunExport.Content?
 
   public init(
     record: RunRecord, captured: [TraceEntry], states: [(node: String, text: String)] = []

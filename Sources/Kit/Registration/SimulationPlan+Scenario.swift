@@ -1,17 +1,16 @@
 import Cryptography
 import Determinism
 import Faults
-public import Machine
-public import Scenarios
-public import Simulation
+package import Machine
+package import Scenarios
+package import Simulation
 
 extension SimulationPlan {
   /// Converts a validated scenario to the simulator's plan.
   ///
   /// - Parameter due: The timer that signals a client's next request under an open load.
   /// - Parameter stores: The names of the cluster's stores, indexed by `StoreID`.
-  @usableFromInline
-  package init(_ scenario: Scenario, seed: UInt64, due: S.Timer?, stores: [String]) {
+  package init(_ scenario: Scenario, seed: UInt64, due: (any Labelled)?, stores: [String]) {
     self.init(seed: seed)
     let table = LinkProfileTable(scenario)
     profiles = table.profiles
@@ -48,7 +47,7 @@ extension SimulationPlan {
   }
 
   /// Plans the open-loop arrivals, and the measurement of all clients.
-  private mutating func configureClientLoad(_ scenario: Scenario, due: S.Timer?) {
+  private mutating func configureClientLoad(_ scenario: Scenario, due: (any Labelled)?) {
     let (groups, clients) = (scenario.activeClientGroups, scenario.clientNodes)
     if let due {
       loads = groups.flatMap { Self.openLoopLoadPlans(of: $0, scenario, seed: seed, due: due) }
@@ -110,11 +109,11 @@ extension SimulationPlan {
   }
 
   private static func openLoopLoadPlans(
-    of group: ClientGroup, _ scenario: Scenario, seed: UInt64, due: S.Timer
-  ) -> [LoadPlan<S.Timer>] {
+    of group: ClientGroup, _ scenario: Scenario, seed: UInt64, due: any Labelled
+  ) -> [LoadPlan] {
     let load = group.load
     guard load.model == .open else { return [] }
-    let arrivals: LoadPlan<S.Timer>.Arrivals =
+    let arrivals: LoadPlan.Arrivals =
       switch load.pattern {
       case .constant: .steady(load.rate.count, per: load.rate.span)
       case .poisson: .poisson(load.rate.count, per: load.rate.span)

@@ -1,50 +1,79 @@
-public import Cryptography
-public import Determinism
-public import Faults
-public import Machine
-public import Outcomes
-public import Scenarios
-public import Simulation
-public import TemporalLogic
+import Cryptography
+import Determinism
+import Faults
+import Machine
+import Outcomes
+import Scenarios
+import Simulation
+import TemporalLogic
 
-@usableFromInline
-typealias SimulateFunction<N: Node> =
-  @Sendable (SimulationSetup<N>, RunRequest) throws(ScheduleError) -> RunOutcome
-
-/// A scenario's cluster, built and ready for the simulator.
-@usableFromInline
+/// One seed of a scenario, with its cluster built and ready for the simulator.
 struct SimulationSetup<N: Node> {
-  @usableFromInline let scenario: Scenario
-  @usableFromInline let cluster: Cluster<N>
-  @usableFromInline let cryptographer: CryptoProvider
-  @usableFromInline let properties: [Property<N.S.Fact>]
-  @usableFromInline let due: N.S.Timer?
-  /// Returns the protocol's node without its wrapper, for printing.
-  @usableFromInline let unwrap: @Sendable (N) -> Any
-  @usableFromInline var behaviourNames: [String] = []
-  @usableFromInline var injector: SimulationPlan<N.S>.MessageInjector?
-  /// Encodes a node's final state for the trace digest; nil to encode the whole node.
-  @usableFromInline var digestState: (@Sendable (N, inout CanonicalWriter) -> Void)?
-  @usableFromInline var stepMonitors: [any StepMonitor<N>] = []
-  /// The modules whose mappings refuse the scenario.
-  @usableFromInline var refusedSpecs: [SpecResult] = []
+  let scenario: Scenario
+  let request: RunRequest
+  let cluster: Cluster<N>
+  let cryptographer: CryptoProvider
+  let properties: [Property<N.S.Fact>]
+  let requestTimer: N.S.Timer?
 
-  @inlinable
-  init(
-    _ scenario: Scenario, _ cluster: Cluster<N>, _ cryptographer: CryptoProvider,
-    _ properties: [Property<N.S.Fact>], due: N.S.Timer?, unwrap: @escaping @Sendable (N) -> Any
-  ) {
-    (self.scenario, self.cluster, self.cryptographer) = (scenario, cluster, cryptographer)
-    (self.properties, self.due, self.unwrap) = (properties, due, unwrap)
+  /// Runs the seed.
+  ///
+  /// - Parameters:
+  ///   - nodes: The cluster, perhaps with its nodes wrapped.
+  ///   - behaviours: The names of the Byzantine behaviours, by number.
+  ///   - unwrap: Returns the protocol's node without its wrapper.
+  @_semantics("optimize.sil.specialize.generic.never")
+  func simulate<Wrapped: Node>(
+    _ nodes: Cluster<Wrapped>, _ driver: NodeDriver<Wrapped>, behaviours: [String] = [],
+    unwrap: @escaping @Sendable (Wrapped) -> N
+  ) throws(ScheduleError) -> RunOutcome where Wrapped.S == N.S {
+    var (plan, driver) = (makePlan(), driver)
+    plan.behaviours = behaviours
+    if request.keptEvents != nil {
+      driver.diffStates = { StateDifference.changedFields(unwrap($0), unwrap($1)) }
+    }
+    var (monitors, refused) = ([any StepMonitor<Wrapped>](), [SpecResult]())
+    for binding in request.specs {
+      do {
+        monitors.append(
+          try MappingMonitor(binding, MappedCluster(scenario, cluster), unwrap: unwrap))
+      } catch {
+        refused.append(SpecResult(binding.name, refusal: error.reason))
+      }
+    }
+    let checked = properties.filter {
+      request.property.map([$0.name].contains) ?? scenario.properties.contains($0.name)
+    }
+    let simulator = Simulator(
+      nodes, cryptographer: cryptographer, plan: plan, properties: checked, stepMonitors: monitors,
+      driver: driver)
+    var outcome = try simulator.run(scenario, stores: cluster.stores)
+    outcome.record.specs += refused
+    if request.until != nil {
+      outcome.states = cluster.members.indices.map {
+        let state = unwrap(simulator.state(of: NodeID($0)))
+        return (cluster.members[$0].name, NodeStatePrinter.multilineText(state))
+      }
+    }
+    if let export = request.export {
+      var nodes: [FinishedNode] = []
+      for (index, member) in cluster.members.enumerated() {
+        let node = NodeID(index)
+        if plan.faults.byzantine.contains(node) { continue }
+        nodes.append(
+          FinishedNode(
+            state: unwrap(simulator.state(of: node)), records: simulator.durableRecords(of: node),
+            key: member.key))
+      }
+      outcome.exported = export.make(nodes, cryptographer)
+    }
+    return outcome
   }
 
-  /// Runs one seed.
-  @inlinable
-  func simulate(_ request: RunRequest) throws(ScheduleError) -> RunOutcome {
-    var plan = SimulationPlan<N.S>(scenario, seed: request.seed, due: due, stores: cluster.stores)
+  private func makePlan() -> SimulationPlan {
+    var plan = SimulationPlan(
+      scenario, seed: request.seed, due: requestTimer, stores: cluster.stores)
     plan.captured = request.captured
-    plan.behaviours = behaviourNames
-    plan.messageInjector = injector
     plan.isJournalled = request.isJournalled
     plan.capturedSubset = request.keptEvents
     plan.progress = request.progress
@@ -54,54 +83,28 @@ struct SimulationSetup<N: Node> {
     if let schedule = request.schedule { plan.schedule = schedule }
     plan.linkGuarantees = request.linkGuarantees
     plan.eventLimit = min(plan.eventLimit, request.maxEvents, request.until ?? .max)
-    var simulator = Simulator(
-      cluster, cryptographer: cryptographer, plan: plan,
-      properties: properties.filter {
-        request.property.map([$0.name].contains) ?? scenario.properties.contains($0.name)
-      })
-    if let digestState { simulator.digestState = digestState }
-    if request.keptEvents != nil {
-      simulator.diffStates = { [unwrap] in StateDifference.changedFields(unwrap($0), unwrap($1)) }
-    }
-    simulator.monitorSteps(with: stepMonitors)
-    var record = try simulator.runToCompletion()
-    record.specs += refusedSpecs
+    return plan
+  }
+}
+
+extension Simulator {
+  /// Runs to the end, and says which of the scenario's faults have happened.
+  fileprivate func run(_ scenario: Scenario, stores: [String]) throws(ScheduleError)
+    -> RunOutcome
+  {
+    var record = try runToCompletion()
     record.measured.listedFaults = scenario.listedFaults(
-      in: record.measured, rules: simulator.injectedRules,
-      storeFaults: { name in
-        simulator.injectedStoreFaults.filter { cluster.stores[Int($0.store.index)] == name }
-      },
-      hasInjected: { simulator.hasInjected($0, at: $1) })
-    var states: [(node: String, text: String)] = []
-    if request.until != nil {
-      for (index, member) in cluster.members.enumerated() {
-        states.append(
-          (member.name, NodeStatePrinter.multilineText(unwrap(simulator[NodeID(index)]))))
-      }
-    }
-    var outcome = RunOutcome(record: record, captured: simulator.captured, states: states)
-    outcome.journal = simulator.journal
-    outcome.performedSteps = simulator.performedSteps
-    outcome.stores = cluster.stores
-    if let export = request.exportLedger {
-      var nodes: [FinishedNode] = []
-      for (index, member) in cluster.members.enumerated() {
-        let node = NodeID(index)
-        if plan.faults.byzantine.contains(node) { continue }
-        nodes.append(
-          FinishedNode(
-            state: unwrap(simulator[node]), records: simulator.durableRecords(of: node),
-            key: member.key))
-      }
-      outcome.ledger = export(nodes, cryptographer)
-    }
+      in: record.measured, rules: injectedRules,
+      storeFaults: { name in injectedStoreFaults.filter { stores[Int($0.store.index)] == name } },
+      hasInjected: { hasInjected($0, at: $1) })
+    var outcome = RunOutcome(record: record, captured: captured)
+    (outcome.journal, outcome.performedSteps, outcome.stores) = (journal, performedSteps, stores)
     return outcome
   }
 }
 
 extension Cluster {
   /// The distinct store names of all nodes, in order of first appearance.
-  @inlinable
   var stores: [String] {
     members.reduce(into: []) { names, member in
       for store in member.stores where !names.contains(store) { names.append(store) }

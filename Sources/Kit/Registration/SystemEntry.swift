@@ -31,8 +31,8 @@ public struct SystemEntry: Sendable {
   /// The host of the nodes, if they live in a child process.
   package private(set) var host: (any NodeHost)?
 
-  /// Makes the files of `run --ledger`; nil if the system keeps no ledger.
-  public private(set) var exportLedger: LedgerExport.Function?
+  /// The files that `run` can write at the end; nil if the system offers none.
+  public private(set) var export: RunExport?
   /// The modules against which `--spec` checks every step.
   public private(set) var specs: [SpecBinding] = []
   /// Whether runs check their steps against ``specs``; see ``checkingSpecs()``.
@@ -50,6 +50,7 @@ public struct SystemEntry: Sendable {
   /// Registers a system.
   ///
   /// The schema's message types, timers, stages and properties are derived from the blueprint.
+  @_semantics("optimize.sil.specialize.generic.never")
   public init<N: Node>(_ schema: SystemSchema, _ blueprint: Blueprint<N>) {
     var schema = schema
     schema.messages = N.S.Message.labels
@@ -62,7 +63,7 @@ public struct SystemEntry: Sendable {
     schema.facts = blueprint.facts
     schema.behaviours = blueprint.behaviours + [Self.twins] + schema.behaviours
     schema.supportedFeatures.removeAll {
-      $0 == .exploration || $0 == .messageInjection && blueprint.injector == nil
+      $0 == .exploration || $0 == .messageInjection && blueprint.byzantine == nil
     }
     if blueprint.requestTimer != nil { schema.implements.append(.openLoad) }
     self.schema = schema
@@ -90,6 +91,13 @@ public struct SystemEntry: Sendable {
     isLiveness = { blueprint.searchedProperty($1, in: $0)?.formula?.isLiveness ?? false }
   }
 
+  /// Returns a copy whose own variant has this name, in scenario files and in result paths.
+  public func namingVariant(_ name: String) -> SystemEntry {
+    var entry = self
+    entry.schema.variants = [name]
+    return entry
+  }
+
   /// Returns the system with a further variant, which a scenario selects by `variant: name`.
   ///
   /// The variant keeps its own nodes, parameters, properties and behaviours. A scenario that sets
@@ -100,8 +108,8 @@ public struct SystemEntry: Sendable {
     precondition(
       !([self] + otherVariants).contains { $0.schema.variants.contains(name) },
       "'\(schema.name)' has the variant '\(name)' twice")
-    var (system, variant) = (self, entry)
-    (variant.schema.name, variant.schema.variants) = (schema.name, [name])
+    var (system, variant) = (self, entry.namingVariant(name))
+    variant.schema.name = schema.name
     system.otherVariants.append(variant)
     system.schema.otherVariants.append(variant.schema)
     return system
@@ -130,10 +138,10 @@ public struct SystemEntry: Sendable {
     return entry
   }
 
-  /// Returns a copy that supports `run --ledger`.
-  public func withLedger(_ export: @escaping LedgerExport.Function) -> SystemEntry {
+  /// Returns a copy that gives `run` an option to write these files.
+  public func withExport(_ export: RunExport) -> SystemEntry {
     var entry = self
-    entry.exportLedger = export
+    entry.export = export
     return entry
   }
 

@@ -3,6 +3,7 @@ public import Determinism
 /// A register with read, write, compare-and-set and append. It is empty at the start.
 public struct RegisterModel: SequentialModel, Sendable {
   /// The content of a register.
+  @Canonical
   public enum Value: Canonical, ExpressibleByIntegerLiteral, CustomStringConvertible {
     case empty
     case integer(Int64)
@@ -34,6 +35,7 @@ public struct RegisterModel: SequentialModel, Sendable {
   }
 
   /// A request to a register.
+  @Canonical
   public enum Operation: Canonical {
     case read
     case write(Value)
@@ -44,6 +46,7 @@ public struct RegisterModel: SequentialModel, Sendable {
   }
 
   /// The answer of a register.
+  @Canonical
   public enum Result: Canonical {
     /// The answer to a read.
     case value(Value)
@@ -90,6 +93,7 @@ public struct KeyValueModel: SequentialModel, Sendable {
   public typealias Result = RegisterModel.Result
 
   /// A request to the register of one key.
+  @Canonical
   public struct Operation: Canonical {
     public var key: String
     public var action: RegisterModel.Operation
@@ -134,91 +138,5 @@ extension RegisterModel.Operation {
       }
     let arguments = [key].compactMap(\.self) + values.map(\.description)
     return "\(name)(\(arguments.joined(separator: ", ")))"
-  }
-}
-
-// Written by hand, because `@Canonical` is declared in a module that this module does not import.
-extension RegisterModel.Value {
-  public func encode(into writer: inout CanonicalWriter) {
-    switch self {
-    case .empty: writer.put(UInt8(0))
-    case .integer(let value): writer.encode(tag: 1, value)
-    case .other(let spelling): writer.encode(tag: 3, spelling)
-    case .text(var text):
-      writer.put(UInt8(2))
-      writer.put(UInt32(text.utf8.count))
-      // Appends make many long states, and this copies their bytes only once.
-      text.withUTF8 { unsafe writer.put(raw: UnsafeRawBufferPointer($0)) }
-    }
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    switch try reader.take(UInt8.self) {
-    case 0: self = .empty
-    case 1: self = .integer(try reader.decode())
-    case 2: self = .text(try reader.decode())
-    case 3: self = .other(try reader.decode())
-    case let tag: throw .unknownTag(UInt64(tag), at: reader.offset - 1)
-    }
-  }
-}
-
-extension RegisterModel.Operation {
-  public func encode(into writer: inout CanonicalWriter) {
-    switch self {
-    case .read: writer.put(UInt8(0))
-    case .write(let value): writer.encode(tag: 1, value)
-    case .compareAndSet(let old, let new):
-      writer.encode(tag: 2, old)
-      writer.encode(new)
-    case .append(let suffix): writer.encode(tag: 3, suffix)
-    }
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    switch try reader.take(UInt8.self) {
-    case 0: self = .read
-    case 1: self = .write(try reader.decode())
-    case 2: self = .compareAndSet(try reader.decode(), try reader.decode())
-    case 3: self = .append(try reader.decode())
-    case let tag: throw .unknownTag(UInt64(tag), at: reader.offset - 1)
-    }
-  }
-}
-
-extension RegisterModel.Result {
-  public func encode(into writer: inout CanonicalWriter) {
-    switch self {
-    case .value(let value): writer.encode(tag: 0, value)
-    case .ok: writer.put(UInt8(1))
-    case .mismatch: writer.put(UInt8(2))
-    }
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    switch try reader.take(UInt8.self) {
-    case 0: self = .value(try reader.decode())
-    case 1: self = .ok
-    case 2: self = .mismatch
-    case let tag: throw .unknownTag(UInt64(tag), at: reader.offset - 1)
-    }
-  }
-}
-
-extension KeyValueModel.Operation {
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(key)
-    writer.encode(action)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    (key, action) = (try reader.decode(), try reader.decode())
-  }
-}
-
-extension CanonicalWriter {
-  fileprivate mutating func encode(tag: UInt8, _ value: some Canonical) {
-    put(tag)
-    encode(value)
   }
 }

@@ -4,12 +4,14 @@ public import Diagnostics
 ///
 /// Each text is named by its path in the repository, such as `specs/ledger/Teleport/Teleport.tla`.
 public enum SpecLibrary {
+  private static let files = embeddedFiles()
+
   /// The paths of all files, sorted.
-  public static var paths: [String] { embeddedFiles.map(\.path) }
+  public static var paths: [String] { files.map(\.path) }
 
   /// The file with this path, or with this name in any folder; nil if there is none.
   public static func file(_ name: String) -> SourceText? {
-    embeddedFiles.first { $0.path == name || $0.path.hasSuffix("/" + name) }
+    files.first { $0.path == name || $0.path.hasSuffix("/" + name) }
       .map { SourceText(name: $0.path, text: $0.text) }
   }
 
@@ -18,7 +20,7 @@ public enum SpecLibrary {
 
   /// The configurations in the folder of a module such as `Teleport`, sorted by name.
   public static func configurations(of module: String) -> [SourceText] {
-    embeddedFiles.filter {
+    files.filter {
       $0.path.hasSuffix(".cfg") && $0.path.split(separator: "/").dropLast().last == module[...]
     }.map { SourceText(name: $0.path, text: $0.text) }
   }

@@ -19,7 +19,8 @@ public enum Verdict: String, CaseIterable, Sendable {
 }
 
 /// The verdict on one property for one run, with its evidence.
-public struct MonitorResult: Equatable, Sendable {
+@Canonical
+public struct MonitorResult: Canonical {
   public var verdict: Verdict
   /// The first violation, if any.
   public var violation: Violation?
@@ -37,7 +38,8 @@ public struct MonitorResult: Equatable, Sendable {
 }
 
 /// The point at which a run first violates a property.
-public struct Violation: Equatable, Sendable {
+@Canonical
+public struct Violation: Canonical {
   /// The step of the run, counted from 1.
   public var step: UInt64
   /// The virtual time of the step in microseconds.
@@ -83,38 +85,6 @@ public struct Violation: Equatable, Sendable {
     microseconds = moment.microseconds
     self.explanation = explanation
     against = earlier.filter { $0 > 0 && $0 != moment.step }
-  }
-}
-
-// Written by hand, because `@Canonical` is declared in a module that this module cannot import.
-extension MonitorResult: Canonical {
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(verdict)
-    writer.encode(violation)
-    writer.encode(obligation)
-    writer.encode(pendingSince)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    (verdict, violation) = (try reader.decode(), try reader.decode())
-    (obligation, pendingSince) = (try reader.decode(), try reader.decode())
-  }
-}
-
-extension Violation: Canonical {
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.put(step)
-    writer.put(microseconds)
-    writer.encode(explanation)
-    writer.encode(against)
-    writer.encode(headline)
-    writer.encode(signature)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    (step, microseconds) = (try reader.take(), try reader.take())
-    (explanation, against) = (try reader.decode(), try reader.decode())
-    (headline, signature) = (try reader.decode(), try reader.decode())
   }
 }
 

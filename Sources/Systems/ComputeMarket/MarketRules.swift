@@ -50,33 +50,33 @@ struct MarketRules: Canonical {
   let publishedFlaws: UInt8
   let plantedBug: MarketMutant?
 
-  let capacity: Int
-  let service: Ticks
-  let slo: Ticks
+  var capacity = 0
+  var service = Ticks.zero
+  var slo = Ticks.zero
 
-  let isCallMarket: Bool
-  let period: Ticks
-  let gainPercent: Int
-  let initialPrice: Tokens
-  let floor: Tokens
-  let ceiling: Tokens
-  let funds: Tokens
-  let stake: Tokens
-  let penalty: Tokens
+  var isCallMarket = false
+  var period = Ticks.zero
+  var gainPercent = 0
+  var initialPrice: Tokens = 0
+  var floor: Tokens = 0
+  var ceiling: Tokens = 0
+  var funds: Tokens = 0
+  var stake: Tokens = 0
+  var penalty: Tokens = 0
 
-  let heartbeat: Ticks
+  var heartbeat = Ticks.zero
   /// The time without a heartbeat after which the router suspects a worker, k·h.
   let suspectAfter: Ticks
-  let reroute: Ticks
-  let leaseTime: Ticks
-  let attempts: Int
-  let retry: Ticks
+  var reroute = Ticks.zero
+  var leaseTime = Ticks.zero
+  var attempts = 0
+  var retry = Ticks.zero
 
-  let attestEvery: Ticks
-  let proofDeadline: Ticks
-  let auditPartsPerBillion: UInt32
-  let tunnelStart: Ticks
-  let rotation: Ticks
+  var attestEvery = Ticks.zero
+  var proofDeadline = Ticks.zero
+  var auditPartsPerBillion: UInt32 = 0
+  var tunnelStart = Ticks.zero
+  var rotation = Ticks.zero
 
   func isPublished(_ flaw: Flaw) -> Bool { publishedFlaws >> flaw.label & 1 == 1 }
   func mutant(_ bug: MarketMutant) -> Bool { plantedBug == bug }

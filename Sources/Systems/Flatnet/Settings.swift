@@ -79,20 +79,20 @@ struct Settings: Canonical {
   let flaws: UInt16
   let plantedBug: FlatnetMutant?
 
-  let intentCount: UInt32
-  let issueInterval: Ticks
+  var intentCount: UInt32 = 0
+  var issueInterval = Ticks.zero
   /// The nodes that intents address in turn; all nodes if empty.
-  let targets: [NodeID]
+  var targets: [NodeID] = []
   /// The kind of every effect; nil to use the kinds in turn.
-  let effect: EffectKind?
-  let payloadSize: Int
+  var effect: EffectKind?
+  var payloadSize = 0
 
-  let summaryInterval: Ticks
-  let cutInterval: Ticks
-  let futureTolerance: Ticks
-  let auditInterval: Ticks
-  let tunnelLifetime: Ticks
-  let tunnelSetup: Ticks
+  var summaryInterval = Ticks.zero
+  var cutInterval = Ticks.zero
+  var futureTolerance = Ticks.zero
+  var auditInterval = Ticks.zero
+  var tunnelLifetime = Ticks.zero
+  var tunnelSetup = Ticks.zero
 
   /// The most intents that one PULL returns. It also limits ``Chain/early``.
   static var pullLimit: UInt32 { 256 }

@@ -6,19 +6,29 @@ struct Settings: Canonical {
   /// The default of `lastView`. No run reaches it, and it keeps sums of views from overflowing.
   static let maxView = 1_000_000_000
 
-  static let parameters: [SystemSchema.Parameter] = [
+  static let parameters: [ParameterField<Self>] = [
     .init(
       "timeout", .duration, "1 s", about: "the length of a view; doubles with each failed leader"),
     .init("timeoutLimit", .duration, "64 s", about: "the longest such timeout"),
     .init(
-      "tenure", .count(1...1_000_000), "4", about: "views in a row per leader; a commit needs 4"),
+      "tenure", \.tenure, .count(1...1_000_000), "4",
+      about: "views in a row per leader; a commit needs 4"),
     .init(
-      "lastView", .count(1...maxView), "\(maxView)", about: "the replicas stop after this view"),
-    .init("batch", .count(1...65_536), "400", about: "the maximum number of requests in a block"),
-    .init("batchWait", .duration, "10 ms", about: "how long a leader waits for a full batch"),
+      "lastView", \.lastView, .count(1...maxView), "\(maxView)",
+      about: "the replicas stop after this view"),
     .init(
-      "values", .count(1...65_536), "1", about: "a leader puts one of so many values in a block"),
-    .init("replyBytes", .count(0...1_048_576), "0", about: "the payload of a reply"),
+      "batch", \.batch, .count(1...65_536), "400",
+      about: "the maximum number of requests in a block"),
+    .init(
+      "batchWait", \.batchWait, .duration, "10 ms",
+      about: "how long a leader waits for a full batch"),
+    .init(
+      "values", \.values, .count(1...65_536), "1",
+      about: "a leader puts one of so many values in a block"),
+    .init(
+      "replyBytes", \.reply,
+      ParameterType<Int>.count(0...1_048_576).map { Array(repeating: 0, count: $0) }, "0",
+      about: "the payload of a reply"),
   ]
 
   let validators: ValidatorSet
@@ -26,23 +36,12 @@ struct Settings: Canonical {
   let leaders: LeaderSchedule
   let plantedBug: HotStuffMutant?
   let timeout: RetryPolicy
-  let tenure: UInt32
-  let lastView: UInt32
-  let batch: Int
-  let batchWait: Ticks
-  let values: Int
-  let reply: [UInt8]
-
-  init(_ scenario: Scenario, _ keys: ClusterKeys) {
-    func count(_ name: String) -> Int { scenario.parameters.count(name) ?? 0 }
-    func duration(_ name: String) -> Ticks { scenario.parameters.duration(name) ?? .zero }
-    (validators, clients) = (ValidatorSet(scenario, keys: keys.replicas), keys.clients.count)
-    (leaders, plantedBug) = (scenario.leaders, HotStuffMutant(scenario))
-    timeout = RetryPolicy(initial: duration("timeout"), limit: duration("timeoutLimit"))
-    (tenure, lastView) = (UInt32(count("tenure")), UInt32(count("lastView")))
-    (batch, batchWait, values) = (count("batch"), duration("batchWait"), count("values"))
-    reply = Array(repeating: 0, count: count("replyBytes"))
-  }
+  var tenure: UInt32 = 0
+  var lastView: UInt32 = 0
+  var batch = 0
+  var batchWait = Ticks.zero
+  var values = 0
+  var reply: [UInt8] = []
 
   /// The number of a leader's term: `tenure` views in a row. Term 0 begins with view 1.
   func term(of view: UInt32) -> UInt32 { (max(view, 1) - 1) / tenure }
@@ -55,5 +54,16 @@ struct Settings: Canonical {
 
   func node(ofClient index: UInt64) -> NodeID? {
     index < clients ? NodeID(validators.count + Int(index)) : nil
+  }
+}
+
+extension Settings {
+  init(_ scenario: Scenario, _ keys: ClusterKeys) {
+    func duration(_ name: String) -> Ticks { scenario.parameters.duration(name) ?? .zero }
+    self.init(
+      validators: ValidatorSet(scenario, keys: keys.replicas), clients: keys.clients.count,
+      leaders: scenario.leaders, plantedBug: HotStuffMutant(scenario),
+      timeout: RetryPolicy(initial: duration("timeout"), limit: duration("timeoutLimit")))
+    self = Self.parameters.read(scenario.parameters, into: self)
   }
 }

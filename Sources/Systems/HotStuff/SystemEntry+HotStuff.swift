@@ -4,7 +4,8 @@ extension SystemEntry {
   /// Chained HotStuff with generic clients.
   public static let hotStuff = SystemEntry(
     replicated: "hotstuff", about: "Chained HotStuff (Yin et al., PODC 2019)",
-    parameters: Settings.parameters, stores: ["wal"], implements: [.quorum, .leaders],
+    parameters: Settings.parameters.map(\.declaration), stores: ["wal"],
+    implements: [.quorum, .leaders],
     properties: """
       /// No two replicas commit different blocks at one height.
       property Agreement = forall h: G (count b: committed(height: h, block: b) <= 1)

@@ -108,17 +108,19 @@ public struct LedgerConfiguration: Sendable {
     let replicas = replicaKeys.enumerated().map { (index, key) -> Cluster<LedgerNode>.Member in
       .init(
         group: "replica", index: index,
-        node: .replica(Replica(setup: setup, index: UInt16(index), state: state)), key: key,
+        node: .replica(CopyOnWrite(Replica(setup: setup, index: UInt16(index), state: state))),
+        key: key,
         stores: stores)
     }
     let clients = clientKeys.enumerated().map { (index, key) -> Cluster<LedgerNode>.Member in
       let workload = configuration.clientWorkloads.element(at: index) ?? configuration.workload
       let client = Client(setup: setup, index: UInt16(index), workload: workload)
       guard configuration.hasDurableClients else {
-        return .init(group: "client", index: index, node: .client(client), key: key)
+        return .init(group: "client", index: index, node: .client(CopyOnWrite(client)), key: key)
       }
       return .init(
-        group: "client", index: index, node: .durableClient(DurableClient(client)), key: key,
+        group: "client", index: index, node: .durableClient(CopyOnWrite(DurableClient(client))),
+        key: key,
         stores: clientStores)
     }
     return Cluster(replicas + clients + governorsAndObservers(setup, governorKeys))
@@ -130,7 +132,7 @@ public struct LedgerConfiguration: Sendable {
     (0..<setup.governors.count).map { index in
       .init(
         group: "governor", index: index,
-        node: .governor(Governor(setup: setup, index: UInt16(index))),
+        node: .governor(CopyOnWrite(Governor(setup: setup, index: UInt16(index)))),
         key: keys[index], stores: clientStores)
     }
       + (0..<setup.operators.observers).map {

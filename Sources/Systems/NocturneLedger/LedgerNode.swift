@@ -1,31 +1,37 @@
 public import NocturneKit
 
-/// A node of the ledger, in one of its roles.
+/// A node of the ledger, in one of its roles. The large ones are on the heap, so a node is cheap to
+/// move and to copy.
 @Canonical
 public enum LedgerNode: Node {
-  case replica(Replica)
-  case client(Client)
+  case replica(CopyOnWrite<Replica>)
+  case client(CopyOnWrite<Client>)
   /// A client that logs its requests, and resumes them after a crash.
-  case durableClient(DurableClient)
-  case governor(Governor)
+  case durableClient(CopyOnWrite<DurableClient>)
+  case governor(CopyOnWrite<Governor>)
   case observer(Shadowcat)
 
   public typealias S = Ledger
 
+  /// The node's state if it is a replica. This copies it.
+  var replica: Replica? { if case .replica(let replica) = self { replica.value } else { nil } }
+  /// The node's state if it is a client without a log. This copies it.
+  var client: Client? { if case .client(let client) = self { client.value } else { nil } }
+
   public mutating func step(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
-    // Consuming `self` keeps the role's arrays uniquely referenced, which avoids copying them.
+    // Consuming `self` keeps the role uniquely referenced, which avoids copying it.
     switch consume self {
     case .replica(var replica):
-      replica.step(input, &context)
+      replica.value.step(input, &context)
       self = .replica(replica)
     case .client(var client):
-      client.step(input, &context)
+      client.value.step(input, &context)
       self = .client(client)
     case .durableClient(var client):
-      client.step(input, &context)
+      client.value.step(input, &context)
       self = .durableClient(client)
     case .governor(var governor):
-      governor.step(input, &context)
+      governor.value.step(input, &context)
       self = .governor(governor)
     case .observer(var observer):
       observer.step(input, &context)

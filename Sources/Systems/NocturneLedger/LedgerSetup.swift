@@ -13,6 +13,9 @@ public final class LedgerSetup: Canonical {
   public let reading: ReadSettings
 
   let hasObjects: Bool
+  let hasModes: Bool
+  /// Whether coherence checks, modes, halting or observers are on.
+  let hasOptionalDuties: Bool
   let consensus: PBFTConfiguration
   /// The root of an empty Merkle tree.
   let emptyTree: Digest
@@ -34,6 +37,9 @@ public final class LedgerSetup: Canonical {
     self.operators = operators
     self.reading = reading
     hasObjects = genesis.domains.contains { !$0.objects.isEmpty }
+    hasModes = operators.modes != nil
+    hasOptionalDuties =
+      operators.checksCoherence || operators.reportsModes || operators.observers > 0
     var consensus = PBFTConfiguration(
       keys: genesis.replicaKeys, faults: Int(genesis.faults), quorum: quorum,
       plantedBug: plantedBug?.inConsensus)
@@ -90,8 +96,16 @@ public final class LedgerSetup: Canonical {
     self.init(
       genesis: try reader.decode(), plantedBug: try reader.decode(PlantedBug?.self),
       quorum: try reader.decode(Int.self), timing: try reader.decode(),
-      retention: try reader.take(), subscriptions: try reader.decodeAscendingList(),
+      retention: try reader.take(), subscriptions: try Self.decodeSubscriptions(&reader),
       operators: try reader.decode(), reading: try reader.decode())
+  }
+
+  private static func decodeSubscriptions(_ reader: inout CanonicalReader) throws(CanonicalError)
+    -> [LedgerSubscription]
+  {
+    let (start, list) = (reader.offset, try reader.decode([LedgerSubscription].self))
+    if list.isStrictlyAscending(by: \.self) { return list }
+    throw .notCanonical("subscriptions out of order", at: start)
   }
 }
 

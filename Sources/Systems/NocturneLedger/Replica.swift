@@ -22,17 +22,17 @@ public struct Replica: Canonical {
 
   var setup: LedgerSetup { epochs.setup }
   var epoch: UInt32 { xavier.configuration.epoch }
-  /// Whether coherence checks, modes, halting or observers are on.
-  var hasOptionalDuties: Bool { coherence != nil || setup.operators.observers > 0 }
+  /// `halt != nil` would copy the value to compare it.
+  var isHalted: Bool { if case .some = halt { true } else { false } }
 
   mutating func step(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
-    guard hasOptionalDuties else { return serve(input, &context) }
+    guard setup.hasOptionalDuties else { return serve(input, &context) }
     if case .received(_, let sender) = input, setup.isObserver(sender) {
       return ignoreObserver(input, &context)
     }
     let (mark, status) = (context.count, setup.operators.observers > 0 ? observedStatus : nil)
     supervise(input, &context)
-    if modes != nil { observeServices(since: mark, &context) }
+    if setup.hasModes { observeServices(since: mark, &context) }
     if let status, case let new = observedStatus, new != status {
       context.broadcast(operators: new.message, to: setup.observers)
     }
@@ -44,7 +44,7 @@ public struct Replica: Canonical {
     switch input {
     case .start(let durable): start(from: durable, &context)
     case .received(.operators(let message), let sender): receive(message, from: sender, &context)
-    case _ where halt != nil: stepHalted(input, &context)
+    case _ where isHalted: stepHalted(input, &context)
     case .timerFired(.tick): tick(&context)
     case .received(.consensus(.anchor(let anchor)), let sender):
       if anchor.body.epoch > epoch { context.send(operators: .askEpoch(epoch), to: sender) }
@@ -56,7 +56,7 @@ public struct Replica: Canonical {
       if let slot = xavier.slotBeforeUnclosedGap { compare(through: slot, with: sender, &context) }
     default: serve(input, &context)
     }
-    guard halt == nil else { return }
+    if isHalted { return }
     checkCoherence(&context)
     recordHealth(after: input, view: view, at: context.now)
   }
@@ -66,9 +66,9 @@ public struct Replica: Canonical {
   ) {
     switch message {
     case .modeVote(let vote, let stable):
-      if halt == nil { receive(vote, stable: stable, from: sender, &context) }
+      if !isHalted { receive(vote, stable: stable, from: sender, &context) }
     case .compare(let certificates, let viewChanges):
-      guard halt == nil,
+      guard !isHalted,
         let proof = xavier.findFork(in: certificates, viewChanges: viewChanges, &context)
       else { return }
       halt(on: proof, &context)

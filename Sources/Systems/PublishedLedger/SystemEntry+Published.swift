@@ -45,7 +45,7 @@ extension Published {
     schema.stores = [.init("ledger", delay: "100 ms"), .init("views", delay: "2 ms")]
     schema.operations = [.init("sign.a", about: "a gateway's signature of an event")]
     schema.modes = Mode.labels
-    schema.parameters = Interpretation.parameters
+    schema.parameters = Interpretation.parameters.map(\.declaration)
     schema.mutants = [.init("neverFinalises", breaks: "L1"), .init("highestHash", breaks: "S5")]
     schema.isPropertyApplicable = { name, parameters, _ in
       parts.allSatisfy { !$0.properties.contains(name) || isOn($0.name, parameters) }

@@ -3,26 +3,41 @@ public import NocturneKit
 /// The values of `parameters:`, and the scenario's leaders and mutant.
 @Canonical
 struct Settings: Canonical {
-  let timeout: Ticks
-  let timeoutStep: Ticks
-  let lastHeight: UInt64
-  let batch: Int
-  let values: Int
+  var timeout = Ticks.zero
+  var timeoutStep = Ticks.zero
+  var lastHeight: UInt64 = 0
+  var batch = 0
+  var values = 0
   let relaysRequests: Bool
   let leaders: LeaderSchedule
   let mutant: Mutant?
+
+  static let parameters: [ParameterField<Self>] = [
+    .init(
+      "timeout", \.timeout, .duration, "300 ms", about: "each of the three timeouts of round 1"),
+    .init(
+      "timeoutStep", \.timeoutStep, .duration, "100 ms",
+      about: "how much each round adds to the timeouts"),
+    .init(
+      "heights", \.lastHeight, .count(0...1_000_000_000), "0",
+      about: "the last height; 0 for no limit"),
+    .init(
+      "batch", \.batch, .count(1...65_536), "64", about: "the maximum number of requests in a block"
+    ),
+    .init(
+      "values", \.values, .count(1...1_000_000), "1",
+      about: "how many blocks a proposer can make of the same requests"),
+  ]
 }
 
 extension Replica {
   init(_ scenario: Scenario, _ keys: ClusterKeys) {
     let given = scenario.parameters
-    let heights = UInt64(given.count("heights") ?? 0)
-    let settings = Settings(
-      timeout: given.duration("timeout") ?? .zero,
-      timeoutStep: given.duration("timeoutStep") ?? .zero,
-      lastHeight: heights == 0 ? .max : heights, batch: given.count("batch") ?? 1,
-      values: given.count("values") ?? 1, relaysRequests: given.boolean("askAll") != true,
-      leaders: scenario.leaders, mutant: Mutant(scenario))
+    var settings = Settings(
+      relaysRequests: given.boolean("askAll") != true, leaders: scenario.leaders,
+      mutant: Mutant(scenario))
+    settings = Settings.parameters.read(given, into: settings)
+    if settings.lastHeight == 0 { settings.lastHeight = .max }
     self.init(
       validators: ValidatorSet(scenario, keys: keys.replicas), settings: settings,
       application: Application(keys: keys, settings: settings))
@@ -33,15 +48,7 @@ extension SystemEntry {
   /// Tendermint with a write-ahead log and generic clients.
   public static let tendermint = SystemEntry(
     replicated: "tendermint", about: "Tendermint (Buchman, Kwon and Milosevic), with clients",
-    parameters: [
-      .init("timeout", .duration, "300 ms", about: "each of the three timeouts of round 1"),
-      .init("timeoutStep", .duration, "100 ms", about: "how much each round adds to the timeouts"),
-      .init("heights", .count(0...1_000_000_000), "0", about: "the last height; 0 for no limit"),
-      .init("batch", .count(1...65_536), "64", about: "the maximum number of requests in a block"),
-      .init(
-        "values", .count(1...1_000_000), "1",
-        about: "how many blocks a proposer can make of the same requests"),
-    ],
+    parameters: Settings.parameters.map(\.declaration),
     stores: ["wal"], implements: [.quorum, .leaders],
     properties: """
       /// No two correct replicas decide different values at one height.

@@ -5,8 +5,26 @@ import Machine
 import Reporting
 import Runner
 
-/// The action of `nocturne audit`.
-package func runAudit(_ arguments: ParsedArguments, _ console: any Console, _ program: Program)
+extension Subcommand {
+  /// The command `nocturne audit`.
+  package static let audit = Subcommand(
+    summary: "Verify a ledger's files, and execute them again",
+    details: """
+      LEDGER is a folder that 'run --ledger' has written. The first line of the output is PASS, or \
+      FAIL with the first check that failed, its slot and the index of the command. The exit code is \
+      0 or 1. Anyone can make a valid ledger with a genesis of their own, so give --genesis, or \
+      compare the printed digest. The keys of a simulated ledger are not secret: they follow from \
+      the run's seed.
+      """,
+    operands: Operands("LEDGER", count: 1...1), options: [.genesis], action: runAudit)
+}
+
+extension Option {
+  fileprivate static let genesis = valueOption(
+    "genesis", "FILE", .path, [.audit], "The genesis that you trust (default: the ledger's own)")
+}
+
+private func runAudit(_ arguments: ParsedArguments, _ console: any Console, _ program: Program)
   -> ExitCode
 {
   let report: AuditReport
@@ -52,22 +70,13 @@ extension AuditReport {
   }
 
   fileprivate func json(exit: ExitCode) -> String {
-    var json = JSONWriter()
-    json.writeTopLevelObject(command: "audit", exit: Int(exit.rawValue)) { json in
-      json.writeField("verdict", failure == nil ? "PASS" : "FAIL")
-      json.writeField("check", failure?.check.name)
-      json.writeField("slot", failure?.slot)
-      json.writeField("index", failure?.index)
-      json.writeField("events", counts.events)
-      json.writeField("slots", counts.slots)
-      json.writeField("stateDigest", state?.hex)
-      json.writeField("signaturesVerified", counts.signatures)
-      json.writeField("receipts", counts.receipts)
-      json.writeField("epoch", counts.epoch)
-      json.writeField("genesisDigest", chain?.hex)
-      json.writeField("reason", failure?.reason)
-      json.writeField("keys", Self.keys)
-    }
-    return json.text
+    let json: JSONObject = [
+      "verdict": failure == nil ? "PASS" : "FAIL", "check": failure?.check.name,
+      "slot": failure?.slot, "index": failure?.index, "events": counts.events,
+      "slots": counts.slots, "stateDigest": state?.hex, "signaturesVerified": counts.signatures,
+      "receipts": counts.receipts, "epoch": counts.epoch, "genesisDigest": chain?.hex,
+      "reason": failure?.reason, "keys": Self.keys,
+    ]
+    return json.output(of: "audit", exit: exit.rawValue)
   }
 }

@@ -5,7 +5,7 @@ import Registration
 import Reporting
 import Runner
 
-/// The action of `nocturne bench`.
+/// The action of `nocturne-bench bench`.
 package func runBenchmarks(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {

@@ -1,6 +1,6 @@
 import Host
 
-/// One row of `nocturne bench`: a workload that is compared with a baseline or a limit.
+/// One row of `nocturne-bench bench`: a workload that is compared with a baseline or a limit.
 struct Benchmark: Sendable {
   /// The measured quantity, and its conversion to a speed ratio in which larger is better.
   enum MeasuredQuantity: Sendable {

@@ -1,4 +1,5 @@
 import Commands
+import Reporting
 
 /// Benchmark results as a table that reads well in a terminal and in Markdown alike.
 enum BenchmarkFormatter {
@@ -57,7 +58,7 @@ enum BenchmarkFormatter {
     case .nanoseconds:
       // Converts picoseconds to nanoseconds with one decimal.
       "\((value + 50) / 1_000).\((value + 50) % 1_000 / 100) ns"
-    case .perSecond: "\(ProgressBar.withThousandsSeparators(value))/s"
+    case .perSecond: "\(commas: value)/s"
     case .microseconds: "\((value + 50) / 1_000).\((value + 50) % 1_000 / 100) ms"
     case .bytes, .peakBytes: "\(value / 1_000_000) MB"
     }

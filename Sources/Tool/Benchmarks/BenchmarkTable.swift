@@ -4,8 +4,8 @@ import Cryptography
 enum BenchmarkTable {
   static let all: [Benchmark] =
     queue + engine + exchange + signed + [idle, seedSweep] + LedgerBenchmarks.rows
-    + ScaleBenchmarks.rows
-    + [AuditBenchmarks.quick, monitor] + TranslationBenchmarks.rows + ModelBenchmarks.rows + costs
+    + CommandBenchmarks.rows + ScaleBenchmarks.rows
+    + [AuditBenchmarks.quick, monitor] + ModelBenchmarks.rows + costs
 
   private static func pholdBaseline(_ population: Int) -> Benchmark.Baseline {
     .program(

@@ -6,9 +6,9 @@ import Simulation
 package enum SimulatorBenchmarks {
   /// Returns virtual seconds per CPU second, for four nodes that only set timers.
   package static func measureIdleCluster(seconds: UInt64) -> UInt64 {
-    var plan = SimulationPlan<Idle>(seed: 1)
+    var plan = SimulationPlan(seed: 1)
     plan.duration = .seconds(seconds)
-    var simulator = Simulator(
+    let simulator = Simulator(
       Idle.makeCluster(nodes: 4), cryptographer: CryptoProvider(mode: .ideal, seed: 1), plan: plan,
       properties: [])
     let clock = CPUStopwatch()
@@ -20,9 +20,9 @@ package enum SimulatorBenchmarks {
   package static func measureSeedSweep(runs: UInt64) -> UInt64 {
     let clock = CPUStopwatch()
     for seed in 0..<runs {
-      var plan = SimulationPlan<Idle>(seed: seed)
+      var plan = SimulationPlan(seed: seed)
       plan.duration = Idle.interval
-      var simulator = Simulator(
+      let simulator = Simulator(
         Idle.makeCluster(nodes: 1), cryptographer: CryptoProvider(mode: .ideal, seed: seed),
         plan: plan, properties: [])
       _ = simulator.finish(simulator.run())
@@ -32,14 +32,14 @@ package enum SimulatorBenchmarks {
 
   /// Returns picoseconds per event of the PHOLD benchmark, with `population` messages in flight.
   package static func measurePhold(population: Int, events: UInt64) -> UInt64 {
-    var plan = SimulationPlan<Phold>(seed: 1)
+    var plan = SimulationPlan(seed: 1)
     var link = LinkProfile(delay: .constantDelay(Ticks(100_000)))
     link.jitter = requireValidSampler { () throws(SamplerError) in try .exponential(mean: 1_000_000)
     }
     plan.profiles = [link]
     plan.computesDigest = false
     plan.eventLimit = events
-    var simulator = Simulator(
+    let simulator = Simulator(
       Phold.makeCluster(population: population),
       cryptographer: CryptoProvider(mode: .ideal, seed: 1), plan: plan, properties: [])
     let clock = CPUStopwatch()
@@ -56,7 +56,7 @@ package enum SimulatorBenchmarks {
     replicas: Int, messages: UInt64, mode: CryptoMode?,
     isMonitored: Bool = true, hasByzantineNode: Bool = false
   ) -> UInt64 {
-    var plan = SimulationPlan<ThreePhase>(seed: 1)
+    var plan = SimulationPlan(seed: 1)
     var medians = RandomStream(seed: 1, name: "median", index: 0)
     plan.profiles = (0..<replicas * replicas).map { _ in
       let median = 10_000 + medians.randomBelow(20_000)
@@ -74,7 +74,7 @@ package enum SimulatorBenchmarks {
     let cluster = ThreePhase.makeCluster(configuration, cryptographer)
     let properties = isMonitored ? ThreePhase.properties : []
     guard hasByzantineNode else {
-      var simulator = Simulator(
+      let simulator = Simulator(
         cluster, cryptographer: cryptographer, plan: plan, properties: properties)
       let clock = CPUStopwatch()
       _ = simulator.run()
@@ -86,7 +86,7 @@ package enum SimulatorBenchmarks {
         behaviours: id == NodeID(0)
           ? [Behaviour(.amnesia, number: BehaviourSet(0), from: .never)] : [])
     }
-    var simulator = Simulator(
+    let simulator = Simulator(
       wrappedNodes, cryptographer: cryptographer, plan: plan, properties: properties)
     let clock = CPUStopwatch()
     _ = simulator.run()

@@ -58,7 +58,7 @@ enum SpecBenchmarks {
           let words = [
             program, "spec", "check", model.path, "--workers", "1", "--no-expect", "--json",
           ]
-          return try run(words, in: folder, expecting: "\"distinct\":\(model.states),")
+          return try ProcessUsage(of: words, in: folder, expecting: "\"distinct\":\(model.states),")
         }
       }
     } catch {
@@ -71,7 +71,7 @@ enum SpecBenchmarks {
     try inCopyOfSpecs { folder throws(FileError) in
       try AtomicFile.write(try FileSystem.content(of: jar), to: Path.join(folder, Self.jar))
       let library = Set(SpecLibrary.paths.map { Path.join(folder, Path.parent(of: $0)) }).sorted()
-      func tlc(_ model: Model) throws(FileError) -> Usage {
+      func tlc(_ model: Model) throws(FileError) -> ProcessUsage {
         let (path, name) = (Path.join(folder, model.path), Path.name(of: model.path))
         // TLC 2.15 does not know `CHECK_DEADLOCK FALSE`, and needs the option `-deadlock` instead.
         let text = String(decoding: try FileSystem.content(of: path), as: UTF8.self)
@@ -85,8 +85,9 @@ enum SpecBenchmarks {
             "-metadir", name + ".states", "-config", name,
             String(name.prefix { !"_.".contains($0) }),
           ]
-        return try run(
-          words, in: Path.parent(of: path), expecting: " \(model.states) distinct states found, 0 ")
+        return try ProcessUsage(
+          of: words, in: Path.parent(of: path),
+          expecting: " \(model.states) distinct states found, 0 ")
       }
       try AtomicFile.write(idleModule, to: Path.join(folder, "Idle.tla"))
       try AtomicFile.write("INIT Init NEXT Next", to: Path.join(folder, "Idle.cfg"))
@@ -103,10 +104,8 @@ enum SpecBenchmarks {
     ====
     """
 
-  private typealias Usage = (seconds: Double, bytes: Double)
-
   private static func measure(
-    _ models: [Model], idleSeconds: Double, _ check: (Model) throws(FileError) -> Usage
+    _ models: [Model], idleSeconds: Double, _ check: (Model) throws(FileError) -> ProcessUsage
   ) throws(FileError) -> Figures {
     var (time, bytes) = (1.0, 1.0)
     for model in models {
@@ -118,47 +117,18 @@ enum SpecBenchmarks {
     return Figures(picoseconds: UInt64(time), peakBytes: UInt64(bytes))
   }
 
-  /// Runs a program that must succeed and print `expected`.
-  ///
-  /// Python starts it, because a direct child would inherit this process's peak memory.
-  private static func run(_ words: [String], in folder: String, expecting expected: String)
-    throws(FileError) -> Usage
-  {
-    let script = """
-      import resource, subprocess, sys
-      code = subprocess.call(sys.argv[2:], cwd=sys.argv[1])
-      use = resource.getrusage(resource.RUSAGE_CHILDREN)
-      print("\\n", use.ru_utime + use.ru_stime, use.ru_maxrss * (1 if sys.platform == "darwin" else 1024))
-      sys.exit(code)
-      """
-    let outcome = try Subprocess(
-      executable: "/usr/bin/env", arguments: ["python3", "-c", script, folder] + words
-    ).run()
-    let figures = outcome.outputText.split(whereSeparator: \.isWhitespace).suffix(2)
-      .compactMap { Double($0) }
-    guard outcome.exitCode == 0, outcome.outputText.contains(expected), figures.count == 2 else {
-      throw FileError(
-        "measure", words[0], reason: "it needs python3, and must succeed and print '\(expected)'")
-    }
-    return (figures[0], figures[1])
-  }
-
   private static func inCopyOfSpecs(_ body: (String) throws(FileError) -> Figures)
     throws(FileError) -> Figures
   {
-    let made = try Subprocess(executable: "/usr/bin/env", arguments: ["mktemp", "-d"]).run()
-    let folder = String(made.outputText.prefix { $0 != "\n" })
-    guard made.exitCode == 0, !folder.isEmpty else {
-      throw FileError("make", "a temporary folder", reason: made.errorText)
-    }
-    defer { try? FileSystem.remove(folder) }
-    for file in SpecLibrary.paths.compactMap(SpecLibrary.file) {
-      var text = file.text
-      for (name, value) in models.first(where: { $0.path == file.name })?.constants ?? [:] {
-        text.replace(/(\w+) = \d+/) { $0.1 == name ? "\(name) = \(value)" : String($0.0) }
+    try ProcessUsage.inTemporaryFolder { folder throws(FileError) in
+      for file in SpecLibrary.paths.compactMap(SpecLibrary.file) {
+        var text = file.text
+        for (name, value) in models.first(where: { $0.path == file.name })?.constants ?? [:] {
+          text.replace(/(\w+) = \d+/) { $0.1 == name ? "\(name) = \(value)" : String($0.0) }
+        }
+        try AtomicFile.write(text, to: Path.join(folder, file.name))
       }
-      try AtomicFile.write(text, to: Path.join(folder, file.name))
+      return try body(folder)
     }
-    return try body(folder)
   }
 }

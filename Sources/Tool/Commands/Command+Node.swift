@@ -43,8 +43,8 @@ extension Command {
     } catch {
       return RunFailure.childFailed(error).printError(arguments, console)
     }
-    let exit = arguments.command.subcommand.action(
-      arguments, console, Program(systems: [external.system]))
+    let hosted = Program(systems: [external.system])
+    let exit = arguments.command.subcommand(in: hosted).action(arguments, console, hosted)
     let gaps = external.endChildren()
     guard exit == .met else { return exit }
     // A run whose result was optional, such as one for a diagram, must not hide a broken child.

@@ -4,21 +4,15 @@ public import Diagnostics
 public enum StoredResultDiagnostic: String, DiagnosticCode {
   case unreadableRecord = "unreadable-record"
   case otherResult = "other-result"
-  case badQuery = "bad-query"
 
   public var explanation: Explanation {
     switch self {
     case .unreadableRecord:
       Explanation(
         "The folder of results cannot be used",
-        "'replay', 'report' and 'merge' need the folder as 'run' wrote it, and 'merge' needs every shard. "
+        "'replay', 'report', 'results' and 'merge' need the folder as 'run' wrote it, and 'merge' needs every shard. "
           + "The first line of run.txt is the command that makes it again.",
         example: "nocturne replay results/noc-happy-160/repaired/default/1 --trace text")
-    case .badQuery:
-      Explanation(
-        "The index of results cannot answer that",
-        "'nocturne help results' lists the tables. A query can only read.",
-        example: "nocturne results query 'SELECT path FROM verdicts WHERE NOT met'")
     case .otherResult:
       Explanation(
         "The replay differs from the recorded run",

@@ -10,7 +10,7 @@ public enum UsageDiagnostic: String, DiagnosticCode {
   case unknownCode = "unknown-code"
   case badName = "bad-new-name"
   case occupied = "occupied-path"
-  case noLedger = "no-ledger"
+  case noExport = "no-export"
   case fileSystem = "file-system"
   case childFailed = "child-failed"
 
@@ -58,14 +58,14 @@ public enum UsageDiagnostic: String, DiagnosticCode {
     case .occupied:
       Explanation(
         "The output file already exists",
-        "'shrink' and 'check' overwrite only files that they wrote themselves, and '--ledger' none.",
+        "'shrink' and 'check' overwrite only files that they wrote themselves, and an export none.",
         example: "nocturne shrink noc-quorum-fork --seed 1 --out small.yaml")
-    case .noLedger:
+    case .noExport:
       Explanation(
-        "The run leaves no ledger to write",
+        "The run leaves no files to export",
         """
-        '--ledger' writes the final slots of one correct replica, from slot 1 on. It needs a replica \
-        that is up at the end, has a final slot, and has not compacted its log.
+        A system can give 'run' an option that writes files from the correct nodes at the end of \
+        the run. The message says what these nodes lack.
         """, example: "nocturne run noc-cold-replay --ledger ledger")
     case .fileSystem:
       Explanation(

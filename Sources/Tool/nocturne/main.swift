@@ -1,8 +1,8 @@
 import Audit
-import Benchmarks
 import Catalog
 import Commands
 
 Command.main(
-  Program(systems: Systems.all, models: Models.all, bench: runBenchmarks, audit: runAudit)
+  hasShippedSystems: true,
+  Program(systems: Systems.all, models: Models.all, audit: .audit)
 ).exit()

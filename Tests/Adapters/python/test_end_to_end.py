@@ -65,7 +65,7 @@ class NodeTests(ProgramTest):
 
 class TemplateTests(ProgramTest):
     def new(self, language, name="MyVote"):
-        self.expect(0, PROGRAM, "new", "system", name, "--language", language, "--package", ROOT)
+        self.expect(0, PROGRAM, "new", "system", name, "--language", language)
         return self.folder / name
 
     def behaves_like_swift(self, language):

@@ -6,7 +6,6 @@ import sys
 import unittest
 
 import test_end_to_end
-from support import ROOT
 from test_end_to_end import HERE, PROGRAM
 
 SOURCES = HERE / "overhearing"
@@ -25,7 +24,7 @@ class OverhearingTests(test_end_to_end.ProgramTest):
 
     @unittest.skipUnless(shutil.which("go"), "needs Go")
     def test_go(self):
-        new = "new", "system", "Certified", "--language", "go", "--package", ROOT
+        new = "new", "system", "Certified", "--language", "go"
         self.expect(0, PROGRAM, *new)
         folder = self.folder / "Certified"
         for file in folder.glob("*.go"):

@@ -45,6 +45,37 @@ struct DerivingTests {
     #expect(throws: CanonicalError.unknownTag(2, at: 0)) { try Message(canonicalBytes: [2]) }
   }
 
+  @Canonical
+  struct Span: Canonical {
+    var first: UInt8
+    var last: UInt8
+
+    func validate() throws(InvalidValue) {
+      guard first <= last else { throw InvalidValue("an empty span") }
+    }
+  }
+
+  @Canonical
+  enum Choice: Canonical {
+    case some([UInt8])
+
+    func validate() throws(InvalidValue) {
+      if case .some(let items) = self { try items.requireAscending("items", by: \.self) }
+    }
+  }
+
+  @Test("Decoding calls validate(), and reports the offset of the value")
+  func validation() throws {
+    #expect(try Span(canonicalBytes: [1, 2]) == Span(first: 1, last: 2))
+    #expect(throws: CanonicalError.notCanonical("an empty span", at: 6)) {
+      try [Span](canonicalBytes: [0, 0, 0, 2, 1, 2, 2, 1])
+    }
+    #expect(try Choice(canonicalBytes: [0, 0, 0, 0, 2, 4, 5]) == .some([4, 5]))
+    #expect(throws: CanonicalError.notCanonical("items out of order", at: 0)) {
+      try Choice(canonicalBytes: [0, 0, 0, 0, 2, 5, 5])
+    }
+  }
+
   @Test("Labels come from the attribute's arguments, or from the case names")
   func labels() {
     #expect(Message.vote(Ballot(slot: 1)).labelText == "vote-for" && Message.ask.labelText == "ASK")

@@ -40,7 +40,7 @@ enum LedgerPipeline {
 
   static let asksAgain = (1...2).map { number in
     Proposition("asks again for \(number)") { _, node in
-      guard case .client(let client) = node else { return false }
+      guard let client = node.client else { return false }
       return client.lanes.contains { $0.open.contains { $0.number == number && $0.attempt > 0 } }
     }
   }
@@ -50,7 +50,7 @@ enum LedgerPipeline {
     func proposition(_ name: String, _ holds: @escaping @Sendable (Replica) -> Bool) -> Proposition
     {
       Proposition("replica \(index) \(name)") { nodeIndex, node in
-        guard nodeIndex == index, case .replica(let replica) = node else { return false }
+        guard nodeIndex == index, let replica = node.replica else { return false }
         return holds(replica)
       }
     }

@@ -35,7 +35,7 @@ struct CheckpointTests {
   static func summary(_ exploration: Exploration) -> String {
     var counts = exploration.counts
     counts.frontierBytes = 0
-    return "\(counts) \(exploration.properties) \(String(describing: exploration.deadlock?.rows))"
+    return "\(counts) \(exploration.properties) \(String(describing: exploration.deadlock?.states))"
   }
 
   /// Explores, stopping and resuming after every `pause` states.

@@ -19,7 +19,7 @@ extension TemporalProperty {
 struct LivenessTests {
   static func check<System: TransitionSystem>(
     _ text: String, on system: System, _ stuttering: StutteringPolicy = .inDeadlocks
-  ) throws -> TemporalResult {
+  ) throws -> PropertyResult {
     try ModelChecker(system).checkTemporal([TemporalProperty(text)], stuttering: stuttering)
       .properties[0]
   }
@@ -28,13 +28,13 @@ struct LivenessTests {
   @Test("Finds liveness violations on a cycle, and where two acyclic paths join")
   func knownMisses() throws {
     let cycle = ExplicitGraph(successors: [[1], [2], [1]], marked: [])
-    let first = try #require(try Self.check("F p", on: cycle).run)
-    #expect(first.stem.map(\.row) == [[1]] && first.cycle.map(\.row) == [[2], [1]])
+    let first = try #require(try Self.check("F p", on: cycle).path)
+    #expect(first.stemSteps.map(\.row) == [[1]] && first.loopSteps.map(\.row) == [[2], [1]])
     // A diamond: p holds on the branch through 1, but not on the branch through 2.
     let joining = ExplicitGraph(successors: [[1, 2], [3], [3], []], marked: [1])
-    let second = try #require(try Self.check("F p", on: joining).run)
-    #expect(second.initial == [0] && second.stem.map(\.row) == [[2], [3]])
-    #expect(second.cycle.map(\.action) == [nil])
+    let second = try #require(try Self.check("F p", on: joining).path)
+    #expect(second.initial == [0] && second.stemSteps.map(\.row) == [[2], [3]])
+    #expect(second.loopSteps.map(\.action) == [nil])
     let fine = ExplicitGraph(successors: [[1, 2], [3], [3], []], marked: [1, 2])
     #expect(try Self.check("F p", on: fine).verdict == .holds)
     // A run may stay on the cycle without p, or visit p forever.
@@ -51,11 +51,13 @@ struct LivenessTests {
       #expect(try Self.check(served, on: Peterson()).verdict == .holds)
       #expect(try Self.check(served, on: Peterson(), .everywhere).verdict == .holds)
       let lazy = try Self.check(served, on: Peterson(isFair: false), .everywhere)
-      #expect(lazy.verdict == .violated && lazy.run?.fairness == [])
+      #expect(lazy.verdict == .violated && lazy.path?.fairness == [])
     }
     let mutant = try Self.check("G !(critical0 & critical1)", on: Peterson(skipsWaiting: true))
-    let run = try #require(mutant.run)
-    #expect((run.stem + run.cycle).contains { $0.letter & 12 == 12 })
+    let run = try #require(mutant.path)
+    let system = Peterson(skipsWaiting: true)
+    let letters = run.states.map { system.truePropositions(in: $0.span) }
+    #expect(letters.contains { $0 & 12 == 12 })
     // Fairness does not force a process to request the lock.
     #expect(try Self.check("F wants0", on: Peterson()).verdict == .violated)
   }
@@ -63,13 +65,13 @@ struct LivenessTests {
   @Test("A counterexample explains how it meets each fairness condition")
   func reasons() throws {
     let result = try Self.check("F G !critical0", on: Peterson())
-    let run = try #require(result.run)
+    let run = try #require(result.path)
     #expect(run.fairness.map(\.condition.name) == ["WF go 0", "WF go 1"])
-    for reason in run.fairness {
-      switch reason.kind {
+    for evidence in run.fairness {
+      switch evidence.reason {
       case .taken(let step):
-        #expect(run.cycle[step].action == (reason.condition.name == "WF go 0" ? 1 : 3))
-      case .disabled, .neverEnabled: #expect(reason.condition.name == "WF go 1")
+        #expect(run.loopSteps[step].action == (evidence.condition.name == "WF go 0" ? 1 : 3))
+      case .disabled, .neverEnabled: #expect(evidence.condition.name == "WF go 1")
       }
     }
   }
@@ -113,4 +115,9 @@ struct LivenessTests {
     #expect(shallow.properties[0].verdict == .inconclusive && shallow.limit == .depth)
     #expect(shallow.counts.depth == 4)
   }
+}
+
+extension StatePath {
+  var stemSteps: [Step] { Array(steps.prefix(stem ?? .max)) }
+  var loopSteps: [Step] { Array(steps.dropFirst(stem ?? .max)) }
 }

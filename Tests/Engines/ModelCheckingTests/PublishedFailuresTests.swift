@@ -118,7 +118,7 @@ struct PublishedFailuresTests {
     for (formula, holds) in failure.formulas {
       let result = try LivenessTests.check(formula, on: failure.system, .everywhere)
       #expect(result.verdict == (holds ? .holds : .violated), "\(formula)")
-      #expect((result.run == nil) == holds)
+      #expect((result.path == nil) == holds)
     }
   }
 
@@ -131,8 +131,8 @@ struct PublishedFailuresTests {
       options.workers = TestPool(count: 1 + round % 4)
       let outcome = try ModelChecker(Self.coin).checkTemporal(
         [property], stuttering: .everywhere, options)
-      let run = try #require(outcome.properties[0].run)
-      #expect(run.stem.map(\.row) == [[1], [0], [1]] && run.cycle.map(\.row) == [[1]])
+      let run = try #require(outcome.properties[0].path)
+      #expect(run.stemSteps.map(\.row) == [[1], [0], [1]] && run.loopSteps.map(\.row) == [[1]])
     }
   }
 
@@ -144,10 +144,10 @@ struct PublishedFailuresTests {
       count: 3, initial: 0, facts: ["zero": { $0 == 0 }],
       next: { $1 == ($0 + 1) % 3 || $0 + $1 == 0 })
     for stuttering in [StutteringPolicy.everywhere, .inDeadlocks] {
-      let run = try #require(try LivenessTests.check("F G !zero", on: system, stuttering).run)
-      #expect(run.stem.isEmpty && run.cycle.map(\.row) == [[0]])
+      let run = try #require(try LivenessTests.check("F G !zero", on: system, stuttering).path)
+      #expect(run.stemSteps.isEmpty && run.loopSteps.map(\.row) == [[0]])
     }
-    let round = try #require(try LivenessTests.check("G (!zero -> G !zero)", on: system).run)
-    #expect(round.stem.map(\.row) == [[1], [2], [0]])
+    let round = try #require(try LivenessTests.check("G (!zero -> G !zero)", on: system).path)
+    #expect(round.stemSteps.map(\.row) == [[1], [2], [0]])
   }
 }

@@ -95,7 +95,3 @@ struct ReferenceSearch<System: TransitionSystem> {
     counts.distinct = parents.count
   }
 }
-
-extension StatePath {
-  var rows: [[UInt32]] { [initial] + steps.map(\.row) }
-}

@@ -112,8 +112,8 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
       ], "\(name), counts")
     tally.compare(counts.actions.map(\.taken), slow.taken, "\(name), steps by action")
     tally.compare(counts.actions.map(\.distinct), slow.first, "\(name), states by action")
-    tally.compare(fast.properties.map { $0.path?.rows }, slow.deciding, "\(name), paths")
-    tally.compare(fast.deadlock?.rows, slow.deadlock, "\(name), path to the deadlock")
+    tally.compare(fast.properties.map { $0.path?.states }, slow.deciding, "\(name), paths")
+    tally.compare(fast.deadlock?.states, slow.deadlock, "\(name), path to the deadlock")
   }
 
   /// A path refutes an invariant, and is a witness of reachability.
@@ -161,7 +161,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
           [less.counts.distinct, less.counts.generated, less.counts.depth],
           [reference.0.distinct, reference.0.generated, reference.0.depth], "\(name), counts")
         tally.compare(
-          less.properties.map { $0.path?.rows.count }, slow.deciding.map { $0?.count },
+          less.properties.map { $0.path?.states.count }, slow.deciding.map { $0?.count },
           "\(name), lengths")
       }
     }
@@ -191,16 +191,16 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
   private static func automaton(against property: TemporalProperty) throws -> Automaton {
     var opposites = property.store
     let opposite = opposites.make(.not, property.formula)
-    return try #require(Automaton.translate(opposite, in: opposites)).0
+    return try #require(Automaton.translate(opposite, in: opposites))
   }
 
   private static func compareVerdict(
-    _ outcome: TemporalExploration, isViolated: Bool, _ name: String, _ tally: inout Tally
+    _ outcome: Exploration, isViolated: Bool, _ name: String, _ tally: inout Tally
   ) {
     let verdict = outcome.properties[0].verdict
     tally.searches += 1
     if isViolated { tally.violated += 1 } else { tally.held += 1 }
-    if outcome.properties[0].run?.fairness.isEmpty == false { tally.fair += 1 }
+    if outcome.properties[0].path?.fairness.isEmpty == false { tally.fair += 1 }
     tally.compare(verdict, isViolated ? .violated : .holds, name)
   }
 }

@@ -28,7 +28,7 @@ struct AllFaultsTests {
 
   static func run(
     _ seed: UInt64, properties: [Property<ToyFact>] = [],
-    _ change: (inout SimulationPlan<Toy>) -> Void = { _ in }
+    _ change: (inout SimulationPlan) -> Void = { _ in }
   ) -> Outcome<ToyNode> {
     simulate(Array(repeating: node, count: size), seed: seed, properties: properties) { plan in
       plan.duration = Ticks(span)

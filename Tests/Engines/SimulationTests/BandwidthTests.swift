@@ -14,7 +14,7 @@ struct BandwidthTests {
   enum Bottleneck: CaseIterable {
     case link, uplink, downlink, all
 
-    func apply(to plan: inout SimulationPlan<Toy>) {
+    func apply(to plan: inout SimulationPlan) {
       let nodes = NodeSet(0..<3)
       if self == .link || self == .all { plan.profiles[0].bytesPerSecond = rate }
       if self == .uplink || self == .all { plan.bandwidth.append(.init(nodes, outgoing: rate)) }

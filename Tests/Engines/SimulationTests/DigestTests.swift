@@ -11,7 +11,7 @@ struct DigestTests {
   /// Runs three toy nodes that use every effect, under faults of every kind.
   static func busy(
     seed: UInt64 = 7, properties: [Property<ToyFact>] = [],
-    _ change: (inout SimulationPlan<Toy>) -> Void = { _ in }
+    _ change: (inout SimulationPlan) -> Void = { _ in }
   ) -> Outcome<ToyNode> {
     let node = ToyNode([
       .start: [.set(1, after: 40), .choose(6)],

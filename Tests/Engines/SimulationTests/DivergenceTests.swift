@@ -10,7 +10,7 @@ struct DivergenceTests {
   static let events: UInt64 = 14_000
 
   static func run(_ node: ImpureNode, captured: Range<UInt64> = 0..<0) -> Outcome<ImpureNode> {
-    var plan = SimulationPlan<Toy>(seed: 1)
+    var plan = SimulationPlan(seed: 1)
     plan.profiles = [.init(delay: .constantDelay(Ticks(10)))]
     plan.eventLimit = events
     plan.captured = captured

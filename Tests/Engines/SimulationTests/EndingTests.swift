@@ -221,10 +221,10 @@ struct EndingTests {
 
   @Test("Finishing a run twice gives the same record")
   func twice() {
-    var simulator = Simulator(
+    let simulator = Simulator(
       Cluster(toys: [Self.clock]), cryptographer: .init(mode: .ideal, seed: 1),
       plan: {
-        var plan = SimulationPlan<Toy>(seed: 1)
+        var plan = SimulationPlan(seed: 1)
         plan.duration = Ticks(200)
         return plan
       }(), properties: [])

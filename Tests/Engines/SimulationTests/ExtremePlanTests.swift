@@ -101,9 +101,9 @@ struct ExtremePlanTests {
     return profile
   }
 
-  static func load(_ stream: inout RandomStream) -> LoadPlan<ToyTimer> {
+  static func load(_ stream: inout RandomStream) -> LoadPlan {
     let (count, span) = (time(&stream), Ticks(time(&stream)))
-    let arrivals: [LoadPlan<ToyTimer>.Arrivals] = [
+    let arrivals: [LoadPlan.Arrivals] = [
       .steady(count, per: span), .poisson(count, per: span),
       .bursts(of: count, time(&stream), per: span),
     ]

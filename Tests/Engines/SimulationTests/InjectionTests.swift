@@ -8,18 +8,23 @@ import Testing
 
 @Suite("Byzantine messages injected by a schedule")
 struct InjectionTests {
+  /// Message 7 cannot be forged, and re-signing turns 9 into 11.
+  private static let signAgain: NodeDriver<ToyNode>.MessageInjector = { wanted, _, _ in
+    let message = wanted.message
+    return message.number == 7 ? nil : message.number == 9 ? ToyMessage(11) : message
+  }
+
   /// Node 0 is Byzantine. No node sends unprompted.
   private static func run(
-    _ steps: [Schedule.Step], _ change: (inout SimulationPlan<Toy>) -> Void = { _ in }
+    _ steps: [Schedule.Step], _ change: (inout SimulationPlan) -> Void = { _ in },
+    injector: NodeDriver<ToyNode>.MessageInjector? = signAgain
   ) throws(ScheduleError) -> (outcome: Outcome<ToyNode>, journal: RunJournal?) {
-    try JournalTests.run([ToyNode(), ToyNode([.anyMessage: [.reply]]), ToyNode()]) { plan in
+    var driver = NodeDriver<ToyNode>()
+    driver.messageInjector = injector
+    let nodes = [ToyNode(), ToyNode([.anyMessage: [.reply]]), ToyNode()]
+    return try JournalTests.run(nodes, driver: driver) { plan in
       plan.faults.coalitions = [NodeSet(0)]
       plan.schedule = Schedule(steps)
-      // Message 7 cannot be forged, and re-signing turns 9 into 11.
-      plan.messageInjector = { wanted, _, _ in
-        let message = wanted.message
-        return message.number == 7 ? nil : message.number == 9 ? ToyMessage(11) : message
-      }
       change(&plan)
     }
   }
@@ -69,12 +74,11 @@ struct InjectionTests {
 
   @Test("The injector gets the messages that were sent to Byzantine nodes, delivered or not")
   func overheard() throws {
-    let (outcome, _) = try Self.run([Self.say(4), Self.say(6, to: 2)]) { plan in
-      plan.messageInjector = { wanted, overheard, _ in
-        let expected = wanted.message.number == 4 ? [] : [Envelope<Toy>(.init(5), from: NodeID(1))]
-        return overheard == expected ? wanted.message : nil
-      }
+    let injector: NodeDriver<ToyNode>.MessageInjector = { wanted, overheard, _ in
+      let expected = wanted.message.number == 4 ? [] : [Envelope<Toy>(.init(5), from: NodeID(1))]
+      return overheard == expected ? wanted.message : nil
     }
+    let (outcome, _) = try Self.run([Self.say(4), Self.say(6, to: 2)], injector: injector)
     #expect(outcome.log(2) == ["0: start", "0: 6 from 0"])
   }
 
@@ -99,7 +103,7 @@ struct InjectionTests {
       #expect(error?.reason == .unknownNode)
     }
     let mute = #expect(throws: ScheduleError.self) {
-      _ = try Self.run([Self.say(4)]) { $0.messageInjector = nil }
+      _ = try Self.run([Self.say(4)], injector: nil)
     }
     #expect(mute?.reason == .cannotForge)
     #expect(mute.map { "\($0)" }?.contains("a message that it cannot forge") ?? false)

@@ -11,18 +11,19 @@ import Testing
 struct JournalTests {
   /// Runs toys with a journal.
   static func run(
-    _ nodes: [ToyNode], _ change: (inout SimulationPlan<Toy>) -> Void = { _ in }
+    _ nodes: [ToyNode], driver: NodeDriver<ToyNode> = NodeDriver(),
+    _ change: (inout SimulationPlan) -> Void = { _ in }
   ) throws(ScheduleError) -> (outcome: Outcome<ToyNode>, journal: RunJournal?) {
-    var plan = SimulationPlan<Toy>(seed: 1)
+    var plan = SimulationPlan(seed: 1)
     plan.profiles = [LinkProfile(delay: .constantDelay(Ticks(10)))]
     plan.captured = 1..<100_000
     plan.isJournalled = true
     change(&plan)
-    var simulator = Simulator(
+    let simulator = Simulator(
       Cluster(toys: nodes), cryptographer: .init(mode: .ideal, seed: plan.seed), plan: plan,
-      properties: [])
+      properties: [], driver: driver)
     let record = try simulator.runToCompletion()
-    let states = nodes.indices.map { simulator[NodeID($0)] }
+    let states = nodes.indices.map { simulator.state(of: NodeID($0), as: ToyNode.self) }
     return (
       Outcome(record: record, nodes: states, entries: simulator.captured), simulator.journal
     )
@@ -117,16 +118,17 @@ struct JournalTests {
 
   @Test("Trace entries list state changes if a comparison is set")
   func changes() throws {
-    var plan = SimulationPlan<Toy>(seed: 1)
+    var plan = SimulationPlan(seed: 1)
     plan.captured = 1..<100
     plan.schedule = Schedule([.init(ScheduleTests.deliver(1, 0, 1)), .init(.crash(NodeID(1)))])
-    var simulator = Simulator(
-      Cluster(toys: ScheduleTests.nodes), cryptographer: .init(mode: .ideal, seed: 1), plan: plan,
-      properties: [])
-    simulator.diffStates = { before, after in
+    var driver = NodeDriver<ToyNode>()
+    driver.diffStates = { before, after in
       before.log.count == after.log.count
         ? [] : [StateChange("inputs", before: "\(before.log.count)", after: "\(after.log.count)")]
     }
+    let simulator = Simulator(
+      Cluster(toys: ScheduleTests.nodes), cryptographer: .init(mode: .ideal, seed: 1), plan: plan,
+      properties: [], driver: driver)
     _ = try simulator.runToCompletion()
     let changes = simulator.captured.map { $0.changes }
     let one = [StateChange("inputs", before: "0", after: "1")]
@@ -173,7 +175,7 @@ struct JournalTests {
   }
 
   /// Adds a few faults of every kind.
-  private static func addFaults(_ plan: inout SimulationPlan<Toy>, _ seed: UInt64) throws {
+  private static func addFaults(_ plan: inout SimulationPlan, _ seed: UInt64) throws {
     plan.seed = seed
     plan.eventLimit = 300
     plan.duration = Ticks(2_000)
@@ -194,7 +196,7 @@ struct JournalTests {
   }
 
   /// Removes the faults that the schedule replays.
-  private static func plain(_ plan: inout SimulationPlan<Toy>) {
+  private static func plain(_ plan: inout SimulationPlan) {
     plan.profiles = [LinkProfile()]
     plan.stores = { _, _ in .init() }
     plan.faults.pauses = []
@@ -224,13 +226,13 @@ struct JournalTests {
     #expect(try again(entries.map(\.step), isLenient: true) == inputs)
 
     // The steps performed by the lenient schedule replay as a strict schedule.
-    var plan = SimulationPlan<Toy>(seed: seed)
+    var plan = SimulationPlan(seed: seed)
     plan.captured = 1..<100_000
     try Self.addFaults(&plan, seed)
     Self.plain(&plan)
     plan.schedule = Schedule(entries.map(\.step))
     plan.schedule?.isLenient = true
-    var simulator = Simulator(
+    let simulator = Simulator(
       Cluster(toys: nodes), cryptographer: .init(mode: .ideal, seed: seed), plan: plan,
       properties: [])
     _ = try simulator.runToCompletion()

@@ -24,7 +24,7 @@ struct LivenessStepTests {
 
   private static func run(
     _ steps: [Schedule.Step], goesOn: Bool = true,
-    _ change: (inout SimulationPlan<Toy>) -> Void = { _ in }
+    _ change: (inout SimulationPlan) -> Void = { _ in }
   ) throws(ScheduleError) -> Outcome<ToyNode> {
     try ScheduleTests.run(nodes, steps, goesOn: goesOn) { plan in
       plan.livenessPhase = healing(at: 1_000)

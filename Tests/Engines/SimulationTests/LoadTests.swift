@@ -8,15 +8,15 @@ import Testing
 @Suite("Requests")
 struct LoadTests {
   /// Returns the times at which node 0's timer `number` fires.
-  static func due(_ loads: LoadPlan<ToyTimer>..., number: UInt64 = 0) -> [UInt64] {
+  static func due(_ loads: LoadPlan..., number: UInt64 = 0) -> [UInt64] {
     simulate([ToyNode()]) { $0.loads = loads }.entries.compactMap {
       $0.action == "client" && $0.slot == number ? $0.microseconds : nil
     }
   }
 
   static func load(
-    _ arrivals: LoadPlan<ToyTimer>.Arrivals, first: UInt64 = 0, count: UInt64, number: UInt64 = 0
-  ) -> LoadPlan<ToyTimer> {
+    _ arrivals: LoadPlan.Arrivals, first: UInt64 = 0, count: UInt64, number: UInt64 = 0
+  ) -> LoadPlan {
     LoadPlan(
       node: NodeID(0), timer: ToyTimer(number), arrivals: arrivals, first: Ticks(first),
       count: count)
@@ -82,7 +82,7 @@ struct LoadTests {
 
   @Test("Adding a load does not change the random draws of other loads")
   func streams() {
-    let poisson = LoadPlan<ToyTimer>.Arrivals.poisson(10, per: Ticks(10_000))
+    let poisson = LoadPlan.Arrivals.poisson(10, per: Ticks(10_000))
     let alone = Self.due(Self.load(poisson, count: 50))
     let (first, second) = (Self.load(poisson, count: 50), Self.load(poisson, count: 50, number: 1))
     #expect(Self.due(first, second) == alone)

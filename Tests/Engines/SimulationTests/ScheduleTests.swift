@@ -16,9 +16,9 @@ struct ScheduleTests {
 
   static func run(
     _ nodes: [ToyNode], _ steps: [Schedule.Step], goesOn: Bool = false,
-    _ change: (inout SimulationPlan<Toy>) -> Void = { _ in }
+    _ change: (inout SimulationPlan) -> Void = { _ in }
   ) throws(ScheduleError) -> Outcome<ToyNode> {
-    var plan = SimulationPlan<Toy>(seed: 1)
+    var plan = SimulationPlan(seed: 1)
     plan.profiles = [LinkProfile(delay: .constantDelay(Ticks(10)))]
     plan.captured = 1..<10_000
     plan.schedule = Schedule(steps, continuesAfterLastStep: goesOn)
@@ -220,10 +220,10 @@ struct ScheduleTests {
     for nth in 1...4 {
       var step = Schedule.Step(Self.deliver(1, 0, 1, nth: nth))
       step.inputKey = Schedule.PendingInputKey(view: 0, slot: 1, payload: 7, host: 1)
-      var plan = SimulationPlan<Toy>(seed: 1)
+      var plan = SimulationPlan(seed: 1)
       plan.schedule = Schedule([step])
       plan.schedule?.isLenient = true
-      var simulator = Simulator(
+      let simulator = Simulator(
         Cluster(toys: nodes), cryptographer: .init(mode: .ideal, seed: 1), plan: plan,
         properties: [])
       _ = try simulator.runToCompletion()

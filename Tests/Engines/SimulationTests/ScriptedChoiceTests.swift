@@ -122,11 +122,11 @@ struct ScriptedChoiceTests {
       step(Self.timer, ToyTimer(2), host: 1),
       step(ScheduleTests.deliver(0, 0, 0), ToyMessage(4, filler: [0]), host: 1),
     ]
-    var plan = SimulationPlan<Toy>(seed: 1)
+    var plan = SimulationPlan(seed: 1)
     plan.faults.twins = [Twin(Self.node, side: NodeSet())]
     plan.schedule = Schedule(steps)
     plan.schedule?.isLenient = true
-    var simulator = Simulator(
+    let simulator = Simulator(
       Cluster(toys: [node]), cryptographer: .init(mode: .ideal, seed: 1), plan: plan, properties: []
     )
     _ = try simulator.runToCompletion()

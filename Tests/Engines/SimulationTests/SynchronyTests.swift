@@ -10,7 +10,7 @@ struct SynchronyTests {
   /// Messages from node 1 to node 0 at some instants, over a bad link.
   static func run(
     _ instants: some Sequence<UInt64>, nodes: Int = 2,
-    _ change: @escaping (inout SimulationPlan<Toy>) -> Void
+    _ change: @escaping (inout SimulationPlan) -> Void
   ) -> Outcome<ToyNode> {
     let idle = Array(repeating: ToyNode(), count: nodes - 2)
     return simulate([ToyNode(), .beacon(at: instants, to: 0)] + idle) { plan in

@@ -45,7 +45,7 @@ func vector(_ name: String) throws -> String {
 }
 
 extension SpecCheck {
-  var states: [ModelCheckResult.ExampleTrace.Step] { trace?.tlcForm.states ?? [] }
+  var states: [ExampleTrace.Step] { trace?.tlcForm.states ?? [] }
 
   /// The verdict, the distinct and generated states, the depth and the length of the trace.
   var summary: [String] {

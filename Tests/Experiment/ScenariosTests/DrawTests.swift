@@ -68,13 +68,13 @@ struct DrawTests {
   func reproducible() throws {
     let one = try #require(ScenarioTests.load(Self.swarm).cases.first)
     for seed in 1...50 as ClosedRange<UInt64> {
-      let drawn = try one.samplingRandomFields(seed: seed, listsSettings: true)
+      let drawn = try one.samplingRandomFields(seed: seed)
       let again = ScenarioTests.load(
         Self.swarm, drawn.drawn.map { CommandLineOverride(key: $0.name, value: $0.value) })
       let fixed = try #require(again.cases.first, "\(again.diagnostics.rendered)")
       // Draw rules for removed fields remain, without effect.
-      let values = drawn.settings.filter { !$0.name.hasPrefix("draw") }
-      let settings = try fixed.samplingRandomFields(seed: seed, listsSettings: true).settings
+      let values = drawn.scenario.settings.filter { !$0.name.hasPrefix("draw") }
+      let settings = try fixed.samplingRandomFields(seed: seed).scenario.settings
       #expect(settings.filter { !$0.name.hasPrefix("draw") } == values, "seed \(seed)")
     }
   }

@@ -40,7 +40,7 @@ struct SchemaTests {
       case .scalar, .words, .object, .anything: break
       }
     }
-    visit(.object(name: "a scenario", fields: TopLevelFields.all.map(\.summary)), "")
+    visit(.object(name: "a scenario", fields: Scenario.mapping.documentation()), "")
   }
 
   @Test("Every code has an explanation, and names are unique")

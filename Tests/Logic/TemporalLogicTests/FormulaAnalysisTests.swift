@@ -62,8 +62,7 @@ struct FormulaAnalysisTests {
       }
       var store = random.store
       let normal = store.negationNormalForm(formula).formula
-      var simplifier = Simplifier(store)
-      let syntacticClasses = simplifier.syntacticClasses(normal)
+      let syntacticClasses = store.syntacticClasses(of: normal)
       if syntacticClasses.isSafety { #expect(one == .safety, "\(text)") }
       if syntacticClasses.isGuarantee { #expect([.safety, .guarantee].contains(one), "\(text)") }
       if syntacticClasses.isObligation {
@@ -185,8 +184,8 @@ struct FormulaAnalysisTests {
     var store = FormulaStore()
     let formula = try Vectors.formula("G F a & F G b", into: &store)
     let opposite = store.make(.not, formula)
-    let holds = try #require(Automaton.translateWithoutMinimising(formula, in: store))
-    let fails = try #require(Automaton.translateWithoutMinimising(opposite, in: store))
+    let holds = try #require(Automaton.translate(formula, in: store))
+    let fails = try #require(Automaton.translate(opposite, in: store))
     let few = Automaton.ClassificationLimits(obligationSets: 1, sets: 1)
     #expect(holds.propertyClass(negation: fails, limits: few) == nil)
     #expect(holds.propertyClass(negation: fails) == .reactivity)

@@ -13,7 +13,7 @@ struct FormulaSyntaxTests {
       var store = FormulaStore()
       let source = SourceText(name: "formula", text: row["input"] ?? "")
       let (formula, diagnostics) = FormulaParser.read(source, dialect: dialect, into: &store)
-      let full = formula.map { store.formatFormula($0, dialect == .spot ? .full : .spin) }
+      let full = formula.map { dialect == .spot ? store.fullText($0) : store.spinText($0) }
       #expect((row["result"] == "ok") == (formula != nil), "\(row)")
       #expect(formula == nil || full == row["full_parentheses"], "\(row)")
       #expect((formula == nil) == diagnostics.hasErrors)
@@ -24,7 +24,7 @@ struct FormulaSyntaxTests {
   static func reading(_ text: String) -> String {
     var store = FormulaStore()
     let (formula, diagnostics) = FormulaParser.read(SourceText(name: "f", text: text), into: &store)
-    if let formula { return store.formatFormula(formula, .full) }
+    if let formula { return store.fullText(formula) }
     return diagnostics.map { "\($0.code) at \($0.column), \($0.length) long" }.joined(
       separator: "; ")
   }

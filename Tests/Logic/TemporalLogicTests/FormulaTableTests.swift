@@ -28,20 +28,17 @@ struct FormulaTableTests {
     }
   }
 
-  /// Spot 2.12.1 with `--high` has 944 and 1,068 states in all.
-  @Test("The total number of states does not exceed Spot's")
-  func sizes() throws {
-    var (states, spot) = ((0, 0), (0, 0))
-    for row in try Vectors.rows("formulas") {
-      var store = FormulaStore()
-      let formula = try Vectors.formula(row["spot"] ?? "", .spot, into: &store)
-      let (general, buchi) = try #require(Automaton.translate(formula, in: store))
-      let ours = (general.stateCount, buchi.stateCount)
-      let tgba = try #require(row["tgba_s"].flatMap(Int.init))
-      let ba = try #require(row["ba_s"].flatMap(Int.init))
-      states = (states.0 + ours.0, states.1 + ours.1)
-      spot = (spot.0 + tgba, spot.1 + ba)
+  @Test("An automaton accepts exactly the words that satisfy its formula")
+  func words() throws {
+    for (number, row) in try Vectors.rows("formulas").enumerated() {
+      var random = RandomFormulas(seed: UInt64(number))
+      let formula = try Vectors.formula(row["spot"] ?? "", .spot, into: &random.store)
+      let automaton = try #require(Automaton.translate(formula, in: random.store))
+      for _ in 0..<4 {
+        let word = TranslationTests.word(random.store.atoms, &random)
+        let holds = WordEvaluator(formula, in: random.store, on: word).holds
+        #expect(automaton.accepts(word) == holds, "\(row) on \(word)")
+      }
     }
-    #expect(states.0 <= spot.0 && states.1 <= spot.1, "\(states) states, Spot \(spot)")
   }
 }

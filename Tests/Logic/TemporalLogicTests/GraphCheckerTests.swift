@@ -27,8 +27,8 @@ struct GraphCheckerTests {
   func strengths() throws {
     let weak = try Self.check("G F b", on: Self.intermittentlyEnabled(.weak))
     #expect(weak.verdict == .violated)
-    #expect(weak.lasso?.walk.cycle.map(\.source) == [0, 2])
-    #expect(weak.lasso?.walk.stem == [])
+    #expect(weak.lasso?.cycle.map(\.source) == [0, 2])
+    #expect(weak.lasso?.stem == [])
     let strong = try Self.check("G F b", on: Self.intermittentlyEnabled(.strong))
     #expect(strong.verdict == .holds && strong.lasso == nil)
     #expect(strong.counts.decompositions == 1)
@@ -41,12 +41,12 @@ struct GraphCheckerTests {
     graph.enabled = [0, 0]
     graph.steps[0][0].taken = 0
     let lazy = try Self.check("F a", on: graph, .everywhere)
-    #expect(lazy.lasso?.walk.cycle == [.init(from: 0, GraphStep(to: 0), isStutter: true)])
+    #expect(lazy.lasso?.cycle == [.init(from: 0, GraphStep(to: 0), isStutter: true)])
     #expect(try Self.check("F a", on: graph, .inDeadlocks).verdict == .holds)
     graph = SmallGraph([[step], []], fairness: [.weak("step")])
     #expect(try Self.check("F a", on: graph, .everywhere).verdict == .holds)
     let late = try Self.check("G F a", on: graph, .everywhere)
-    #expect(late.lasso?.walk.cycle == [.init(from: 1, GraphStep(to: 1), isStutter: true)])
+    #expect(late.lasso?.cycle == [.init(from: 1, GraphStep(to: 1), isStutter: true)])
   }
 
   @Test("A deadlock is an error unless the state may stutter")
@@ -55,8 +55,8 @@ struct GraphCheckerTests {
     graph.stutters[1] = 1
     #expect(throws: GraphError.deadlock(state: 1)) { try Self.check("G !a", on: graph) }
     let stuck = try Self.check("G !a", on: graph, .inDeadlocks)
-    #expect(stuck.lasso?.walk.stem.map(\.source) == [0])
-    #expect(stuck.lasso?.walk.cycle.map(\.source) == [1])
+    #expect(stuck.lasso?.stem.map(\.source) == [0])
+    #expect(stuck.lasso?.cycle.map(\.source) == [1])
     #expect(try Self.check("G !a", on: graph, .everywhere).verdict == .violated)
     graph.stutters[1] = nil
     for stuttering in [StutteringPolicy.inDeadlocks, .everywhere] {
@@ -89,7 +89,7 @@ struct GraphCheckerTests {
     let counts = result.counts
     #expect((counts.states, counts.transitions, counts.components) == (3, 3, 3))
     graph.initialStates.append(3)
-    #expect(try Self.check("G !a", on: graph).lasso?.walk.cycle.map(\.source) == [3])
+    #expect(try Self.check("G !a", on: graph).lasso?.cycle.map(\.source) == [3])
   }
 
   @Test("A step that takes a disabled action traps")
@@ -152,8 +152,9 @@ struct GraphCheckerTests {
         graph.enabled = [0, 0, 0, 0]
         graph.enabled[other] = 3
         let result = try Self.check("F G !a", on: graph)
-        #expect(result.lasso?.walk.stem == [] && result.lasso?.walk.cycle.count == 4)
-        #expect(result.counts.states == 4 && result.counts.transitions == 4)
+        #expect(result.lasso?.stem == [] && result.lasso?.cycle.count == 4)
+        // The letter `a` enables two edges of the automaton.
+        #expect(result.counts.states == 4 && result.counts.transitions == 5)
         graph.steps[index][0].letter = 0
         #expect(try Self.check("F G !a", on: graph).verdict == .holds)
         graph.enabled[index] = 3
@@ -173,7 +174,8 @@ struct GraphCheckerTests {
       [GraphStep(to: 2, letter: 2)],
     ])
     let result = try Self.check("G (b -> O a)", on: graph)
-    #expect(result.lasso?.word == Word(prefix: [[]], cycle: [["b"]]))
+    #expect(
+      result.lasso?.propositionTrace(graph.propositions) == Word(prefix: [[]], cycle: [["b"]]))
     #expect(try Self.check("G (b -> Y (O (a | H !a)))", on: graph).verdict == .holds)
   }
 
@@ -193,8 +195,8 @@ struct GraphCheckerTests {
       return graph
     }
     let result = try Self.check("F a", on: graph(endless: true))
-    #expect(result.lasso?.walk.stem.count == constraints)
-    #expect(result.lasso?.walk.cycle.map(\.source) == [constraints])
+    #expect(result.lasso?.stem.count == constraints)
+    #expect(result.lasso?.cycle.map(\.source) == [constraints])
     #expect(result.counts.decompositions == constraints)
     #expect(try Self.check("F a", on: graph(endless: false)).verdict == .holds)
   }

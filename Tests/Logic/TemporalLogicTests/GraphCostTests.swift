@@ -141,7 +141,7 @@ struct GraphCostTestsSlow {
     let holds = try GraphCostTests.check("F G end", on: line)
     #expect(holds.verdict == .holds)
     let violated = try GraphCostTests.check("G !end", on: line)
-    #expect(violated.lasso?.walk.stem.count == 999_999)
-    #expect(violated.lasso?.walk.cycle.count == 1)
+    #expect(violated.lasso?.stem.count == 999_999)
+    #expect(violated.lasso?.cycle.count == 1)
   }
 }

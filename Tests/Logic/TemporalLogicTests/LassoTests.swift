@@ -13,9 +13,8 @@ struct LassoTests {
     let formula = try Vectors.formula(text, into: &store)
     var graph = graph
     do throws(LassoError) {
-      let lasso = try Lasso(
-        checking: walk, against: formula, in: store, on: &graph, stuttering: stuttering)
-      #expect(lasso.walk == walk)
+      _ = try walk.verify(
+        against: formula, in: store, on: &graph, stuttering: stuttering)
       return nil
     } catch { return error }
   }

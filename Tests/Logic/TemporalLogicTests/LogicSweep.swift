@@ -11,7 +11,7 @@ enum LogicSweep: String, CaseIterable, CustomTestStringConvertible {
   case printing
   /// Monitors with and without a table agree with the evaluator after each letter.
   case monitors
-  /// Both automata of both efforts accept a word if and only if the formula holds on it.
+  /// The automaton accepts a word if and only if the formula holds on it.
   case automata
 
   var testDescription: String { rawValue }
@@ -62,9 +62,8 @@ enum LogicSweep: String, CaseIterable, CustomTestStringConvertible {
 
   private static func printing(_ random: inout RandomFormulas, _ tally: inout Tally) {
     let formula = random.formula(size: 14, past: true)
-    for style in [FormulaStore.ParenthesisStyle.readable, .full] {
+    for text in [random.store.formatFormula(formula), random.store.fullText(formula)] {
       var store = random.store
-      let text = store.formatFormula(formula, style)
       if (try? Vectors.formula(text, into: &store)) != formula { tally.different.append(text) }
       tally.cases += 1
     }
@@ -97,15 +96,11 @@ enum LogicSweep: String, CaseIterable, CustomTestStringConvertible {
 
   private static func automata(_ random: inout RandomFormulas, _ tally: inout Tally) throws {
     let formula = random.formula(size: 9, past: random.below(3) == 0)
-    let made = try TranslationEffort.allCases.flatMap { effort in
-      let (general, buchi) = try #require(
-        Automaton.translate(formula, in: random.store, effort: effort))
-      return [general, buchi]
-    }
+    let automaton = try #require(Automaton.translate(formula, in: random.store))
     for _ in 0..<6 {
       let word = random.word()
       let holds = WordEvaluator(formula, in: random.store, on: word).holds
-      if made.contains(where: { $0.accepts(word) != holds }) {
+      if automaton.accepts(word) != holds {
         tally.different.append("\(random.store.formatFormula(formula)) on \(word)")
       }
       tally.cases += 1

@@ -14,9 +14,35 @@ extension MonitorTable {
   }
 }
 
+extension RunVerdict {
+  /// The corresponding three-valued verdict.
+  var prefix: PrefixVerdict {
+    self == .true ? .true : self == .false ? .false : .inconclusive
+  }
+
+  /// The verdict after each letter. States are computed on demand, so this also works for formulas
+  /// that have no `MonitorTable`.
+  ///
+  /// - Returns: Nil if the automata or BDDs are too large.
+  static func verdictsOfAllPrefixes(
+    _ letters: [[String]], of formula: FormulaID, in store: FormulaStore
+  ) -> [RunVerdict]? {
+    guard var prefix = PrefixMonitor(formula, in: store) else { return nil }
+    var progression = FormulaProgression(formula, in: store)
+    var state = progression.initial
+    let verdicts = letters.map { letter in
+      prefix.observeStep(letter)
+      if prefix.verdict == .inconclusive {
+        state = progression.successor(state) { letter.contains($0) }
+      }
+      return RunVerdict(prefix.verdict, holdsSoFar: progression.holdsIfTraceEndsHere(state))
+    }
+    return progression.isExhausted ? nil : verdicts
+  }
+}
+
 @Suite("Monitor tables")
 struct MonitorTableTests {
-
   @Test("Verdicts match the RV-LTL and LTL3 reference vectors")
   func vectors() throws {
     for row in try Vectors.rows("finite") {

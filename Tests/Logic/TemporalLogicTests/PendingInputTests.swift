@@ -96,6 +96,6 @@ struct PendingInputTests {
     var (all, allButLast) = (ManyInputs(pending: 100), ManyInputs(pending: 99))
     #expect(try checker.check(&all).verdict == .holds)
     let lasso = try #require(try checker.check(&allButLast).lasso)
-    #expect(Set(lasso.walk.cycle.map(\.step.ordinal)) == Set(0..<99))
+    #expect(Set(lasso.cycle.map(\.step.ordinal)) == Set(0..<99))
   }
 }

@@ -14,7 +14,7 @@ enum RandomGraphs {
     var random = RandomFormulas(seed: seed)
     let formula = formula(past: past, &random)
     let opposite = random.store.make(.not, formula)
-    let (automaton, _) = try #require(Automaton.translate(opposite, in: random.store))
+    let automaton = try #require(Automaton.translate(opposite, in: random.store))
     let checkers = try [StutteringPolicy.never, .inDeadlocks, .everywhere].map {
       try GraphChecker(formula, in: random.store, stuttering: $0)
     }
@@ -36,21 +36,21 @@ enum RandomGraphs {
       if isViolated != oracle.hasRun() { tally.different.append(index) }
       if isViolated { tally.violated += 1 } else { tally.holds += 1 }
       if result.counts.decompositions > 0 { tally.decomposed += 1 }
-      if let walk = result.lasso?.walk {
+      if let walk = result.lasso {
         if walk.cycle[0].isStutter { tally.ends += 1 }
         let sooner = ending(before: walk, on: graph, stuttering) { walk in
-          let lasso = try? Lasso(
-            checking: walk, against: formula, in: random.store, on: &graph, stuttering: stuttering)
-          return lasso != nil
+          let evidence = try? walk.verify(
+            against: formula, in: random.store, on: &graph, stuttering: stuttering)
+          return evidence != nil
         }
         if let sooner { tally.different.append("\(index): \(sooner)") }
       }
       for _ in 0..<4 {
         guard let walk = walk(graph, stuttering, &random) else { continue }
         tally.walks += 1
-        let lasso = try? Lasso(
-          checking: walk, against: formula, in: random.store, on: &graph, stuttering: stuttering)
-        if lasso != nil, !isViolated { tally.different.append("\(index): \(walk)") }
+        let evidence = try? walk.verify(
+          against: formula, in: random.store, on: &graph, stuttering: stuttering)
+        if evidence != nil, !isViolated { tally.different.append("\(index): \(walk)") }
       }
     }
   }

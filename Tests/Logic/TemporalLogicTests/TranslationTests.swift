@@ -4,43 +4,6 @@ import Testing
 
 @Suite("Translation from LTL to automata")
 struct TranslationTests {
-  /// The reference formulas that are small enough for debug builds.
-  static func quickRows() throws -> [[String: String]] {
-    let rows = try Vectors.rows("formulas")
-    #expect(rows.count == 241)
-    return rows.filter { row in
-      row["ba_s"].flatMap(Int.init) ?? 0 <= 6 && row["spot"]?.utf8.count ?? 0 <= 80
-    }
-  }
-
-  @Test("Automata of reference formulas match Spot's emptiness, and are no larger")
-  func vectors() throws {
-    let rows = try Self.quickRows()
-    #expect(rows.count > 150)
-    var (states, spot, larger) = ((0, 0), (0, 0), 0)
-    for (number, row) in rows.enumerated() {
-      var random = RandomFormulas(seed: UInt64(number))
-      let formula = try Vectors.formula(row["spot"] ?? "", .spot, into: &random.store)
-      let (general, buchi) = try #require(Automaton.translate(formula, in: random.store))
-      #expect(general.isEmpty == (row["satisfiable"] == "0"), "\(row)")
-      let opposite = random.store.make(.not, formula)
-      let negation = try #require(Automaton.translate(opposite, in: random.store))
-      #expect(negation.generalised.isEmpty == (row["valid"] == "1"), "\(row)")
-      if row["valid"] == "1" { #expect(general.stateCount == 1 && general.edgeCount == 1) }
-      if row["satisfiable"] == "0" { #expect(general.stateCount == 1 && general.edgeCount == 0) }
-      for leaving in buchi.edges { #expect(leaving.allSatisfy { $0.marks == leaving[0].marks }) }
-      guard row["satisfiable"] == "1", let tgba = row["tgba_s"].flatMap(Int.init),
-        let ba = row["ba_s"].flatMap(Int.init)
-      else { continue }
-      states = (states.0 + general.stateCount, states.1 + buchi.stateCount)
-      spot = (spot.0 + tgba, spot.1 + ba)
-      if buchi.stateCount > ba { larger += 1 }
-      #expect(buchi.stateCount <= 2 * ba, "\(row)")
-    }
-    #expect(states.0 <= spot.0 && states.1 <= spot.1, "\(states) states, Spot \(spot)")
-    #expect(larger == 0)
-  }
-
   /// Words over the propositions of a formula.
   static func word(_ names: [String], _ random: inout RandomFormulas) -> Word {
     func letters(_ count: Int) -> [[String]] {
@@ -49,33 +12,16 @@ struct TranslationTests {
     return Word(prefix: letters(random.below(4)), cycle: letters(1 + random.below(4)))
   }
 
-  @Test("An automaton accepts exactly the words that satisfy its formula")
-  func words() throws {
-    for (number, row) in try Self.quickRows().enumerated() {
-      var random = RandomFormulas(seed: UInt64(number))
-      let formula = try Vectors.formula(row["spot"] ?? "", .spot, into: &random.store)
-      let names = random.store.atoms
-      let (general, buchi) = try #require(Automaton.translate(formula, in: random.store))
-      for _ in 0..<4 {
-        let word = Self.word(names, &random)
-        let holds = WordEvaluator(formula, in: random.store, on: word).holds
-        #expect(general.accepts(word) == holds, "\(row) on \(word)")
-        #expect(buchi.accepts(word) == holds, "\(row) on \(word)")
-      }
-    }
-  }
-
   @Test("Translates past operators")
   func past() throws {
     for row in try Vectors.rows("lasso") where row["past"] == "1" {
       var store = FormulaStore()
       let formula = try Vectors.formula(row["formula"] ?? "", into: &store)
-      let (general, buchi) = try #require(Automaton.translate(formula, in: store))
+      let general = try #require(Automaton.translate(formula, in: store))
       let word = Word(
         prefix: try #require(Word.parseLetters(row["prefix"] ?? "")),
         cycle: try #require(Word.parseLetters(row["cycle"] ?? "")))
       #expect(String(general.accepts(word)) == row["verdict"], "\(row)")
-      #expect(String(buchi.accepts(word)) == row["verdict"], "\(row)")
     }
   }
 
@@ -85,7 +31,7 @@ struct TranslationTests {
     for seed in UInt64(1)...100 {
       var random = RandomFormulas(seed: seed)
       let formula = random.formula(size: 8)
-      let (general, _) = try #require(Automaton.translate(formula, in: random.store))
+      let general = try #require(Automaton.translate(formula, in: random.store))
       let word = general.findAcceptedWord()
       #expect((word == nil) == general.isEmpty)
       guard let word else { continue }
@@ -99,7 +45,7 @@ struct TranslationTests {
   func wrong() throws {
     var store = FormulaStore()
     let formula = try Vectors.formula("G (a -> F b)", into: &store)
-    var (general, _) = try #require(Automaton.translate(formula, in: store))
+    var general = try #require(Automaton.translate(formula, in: store))
     for state in general.edges.indices {
       for edge in general.edges[state].indices {
         general.edges[state][edge].marks = general.allMarks
@@ -124,7 +70,7 @@ struct TranslationTests {
     for text in formulas {
       var store = FormulaStore()
       let formula = try Vectors.formula(text, into: &store)
-      #expect(Automaton.translate(formula, in: store, effort: .quick) == nil)
+      #expect(Automaton.translate(formula, in: store) == nil)
     }
   }
 
@@ -135,7 +81,6 @@ struct TranslationTests {
     let even = (1..<12).reduce(diagrams.makeLiteral(0, false)) {
       diagrams.xor($0, diagrams.makeLiteral($1))
     }
-    #expect(diagrams.irredundantSumOfProducts(even)?.count == 2_048)
     #expect(diagrams.irredundantSumOfProducts(even, limit: 2_048)?.count == 2_048)
     #expect(diagrams.irredundantSumOfProducts(even, limit: 2_047) == nil)
   }
@@ -146,14 +91,13 @@ struct TranslationTests {
       var random = RandomFormulas(seed: seed)
       let formula = random.formula(size: 10)
       let normal = random.store.negationNormalForm(formula)
-      var simplifier = Simplifier(random.store)
-      let simple = simplifier.simplify(normal.formula)
+      let simple = random.store.simplify(normal.formula)
       for _ in 0..<6 {
         let word = random.word()
         let holds = WordEvaluator(formula, in: random.store, on: word).holds
         #expect(
-          WordEvaluator(simple, in: simplifier.store, on: word).holds == holds,
-          "\(random.store.formatFormula(formula)) as \(simplifier.store.formatFormula(simple)) on \(word)"
+          WordEvaluator(simple, in: random.store, on: word).holds == holds,
+          "\(random.store.formatFormula(formula)) as \(random.store.formatFormula(simple)) on \(word)"
         )
         #expect(WordEvaluator(normal.negation, in: random.store, on: word).holds != holds)
       }

@@ -152,7 +152,7 @@ struct FieldEffectTests {
       return shape.fields.isEmpty
         ? [path] : shape.fields.flatMap { missing($0.shape, "\(path).\($0.name)") }
     }
-    #expect(TopLevelFields.all.flatMap { missing($0.summary.shape, $0.name) } == [])
+    #expect(Scenario.mapping.documentation().flatMap { missing($0.shape, $0.name) } == [])
   }
 
   @Test("Each probe changes the ledger's run", arguments: probes)

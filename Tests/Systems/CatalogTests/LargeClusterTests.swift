@@ -56,7 +56,7 @@ struct LargeClusterTests {
 
   @Test("A rumour reaches 4,096 nodes of degree 8, whose links take under 1 KiB a node")
   func flood() {
-    var simulator = Simulator(
+    let simulator = Simulator(
       Gossip.cluster(4_096), cryptographer: CryptoProvider(mode: .ideal, seed: 1),
       plan: SimulationPlan(seed: 1), properties: [])
     let record = simulator.finish(simulator.run())

@@ -96,7 +96,8 @@ struct ModelListTests {
     #expect(
       example.steps[3].changes
         == [.init("philosopher 1", "thinks"), .init("forks taken", "{0}")])
+    // Steps of the loop count from 0.
     #expect(
-      example.fairness.map(\.reason) == [.disabled(step: 3), .taken(step: 2), .neverEnabled])
+      example.fairness.map(\.reason) == [.disabled(step: 1), .taken(step: 0), .neverEnabled])
   }
 }

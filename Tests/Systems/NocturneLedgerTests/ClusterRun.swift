@@ -15,11 +15,13 @@ import Testing
 final class ClusterRun: @unchecked Sendable {
   let harness: NodeHarness
   let replicas: Int
-  var plan: SimulationPlan<Ledger>
+  var plan: SimulationPlan
   /// Sees each input before its node does, and returns whether the node gets it.
   var admits: (Input<Ledger>, LedgerNode, inout Context<Ledger>) -> Bool = { _, _, _ in true }
   /// Changes each input before its node gets it.
   var replaces: (Input<Ledger>) -> Input<Ledger> = { $0 }
+  /// Sees each node after its step, with the node's ID and the time.
+  var didStep: (LedgerNode, NodeID, Ticks) -> Void = { _, _, _ in }
 
   private(set) var facts: [(fact: LedgerFact, at: RunPosition)] = []
   private(set) var delivered: [LedgerMessage] = []
@@ -68,7 +70,7 @@ final class ClusterRun: @unchecked Sendable {
 
   /// Runs to the end, and expects that no property is violated but the named ones.
   func finish(violating expected: [String] = []) throws {
-    var simulator = Simulator(
+    let simulator = Simulator(
       Cluster(harness.members).map { Tapped(node: $1, run: self) },
       cryptographer: harness.cryptographer, plan: plan,
       properties: Ledger.demanded + [Property("Facts", "Records facts.") { Recorder(run: self) }])
@@ -134,6 +136,7 @@ final class ClusterRun: @unchecked Sendable {
       guard run.admits(input, node, &context) else { return }
       if case .received(let message, _) = input { run.delivered.append(message) }
       node.step(run.replaces(input), &context)
+      run.didStep(node, context.me, context.now)
       let me = Int(context.me.index)
       for effect in context.effects {
         if case .write(let record, let store, let ticket) = effect {

@@ -183,12 +183,4 @@ struct EncodingTests {
     #expect(genesis.chain == Hashing.sha256(bytes))
     #expect(throws: CanonicalError.self) { try Genesis(canonicalBytes: [9] + bytes.dropFirst()) }
   }
-
-  @Test("An event's identifier is a version 8 UUID")
-  func identifier() {
-    let bytes = LedgerEvent.uuidBytes(of: Digest(bytes: Array(repeating: 0xFF, count: 32)))
-    #expect(bytes.count == 16)
-    #expect(bytes[6] == 0x8F)
-    #expect(bytes[8] == 0xBF)
-  }
 }

@@ -33,7 +33,8 @@ struct FuzzedMessageTests {
     run.plan.faults.coalitions = [NodeSet(byzantine)]
     run.plan.duration = .seconds(60)
     run.plan.loads = byzantine.map {
-      LoadPlan(node: $0, timer: .due, arrivals: .steady(250, per: .seconds(1)), count: 60)
+      LoadPlan(
+        node: $0, timer: LedgerTimer.due, arrivals: .steady(250, per: .seconds(1)), count: 60)
     }
     var sent = 0
     run.admits = { [unowned run] input, _, context in

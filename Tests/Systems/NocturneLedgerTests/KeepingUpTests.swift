@@ -28,7 +28,7 @@ struct KeepingUpTests {
         body: .init(epoch: 0, slot: UInt64(slot), execution: .zero, replica: 0), signature: .zero)
       _ = harness.effects(1, .received(.consensus(.anchor(anchor)), from: NodeID(peer)))
     }
-    guard case .replica(let replica) = harness.nodes[1] else { preconditionFailure("no replica") }
+    guard let replica = harness.nodes[1].replica else { preconditionFailure("no replica") }
     #expect(replica.xavier.futureMessages.byPeer.map(\.count) == [0, 0, 1, 128])
   }
 

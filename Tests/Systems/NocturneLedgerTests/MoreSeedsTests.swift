@@ -15,8 +15,12 @@ struct MoreSeedsSlow {
   @Test("Losses and crashes of all kinds", arguments: 1..<UInt64(24))
   func chaos(seed: UInt64) throws { try ViewChangeTests().chaos(seed: seed) }
 
-  @Test("A crash in the middle of a transfer", arguments: 1..<UInt64(24))
-  func transfer(seed: UInt64) throws { try StateTransferTests().crashing(seed: seed) }
+  @Test(
+    "A crash in the middle of a transfer", arguments: 2..<UInt64(24),
+    StateTransferTests.Phase.allCases)
+  func transfer(seed: UInt64, phase: StateTransferTests.Phase) throws {
+    try StateTransferTests().crashing(seed: seed, phase: phase)
+  }
 
   @Test(
     "Slow snapshot writes do not stop compaction", arguments: [1, 2] as [UInt32])

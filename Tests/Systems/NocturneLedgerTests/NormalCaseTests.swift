@@ -135,7 +135,8 @@ struct NormalCaseTests {
     let run = try ClusterRun(Self.configuration(replicas: 4, commands: 3))
     run.plan.loads = [
       LoadPlan(
-        node: NodeID(4), timer: .due, arrivals: .steady(1, per: .seconds(1)), first: .seconds(5),
+        node: NodeID(4), timer: LedgerTimer.due, arrivals: .steady(1, per: .seconds(1)),
+        first: .seconds(5),
         count: 1)
     ]
     run.admits = { [unowned run] input, _, context in
@@ -188,7 +189,8 @@ struct NormalCaseTests {
     let run = try ClusterRun(configuration)
     run.plan.loads = [
       LoadPlan(
-        node: NodeID(4), timer: .due, arrivals: .bursts(of: 5, 1, per: .seconds(1)), count: 5)
+        node: NodeID(4), timer: LedgerTimer.due, arrivals: .bursts(of: 5, 1, per: .seconds(1)),
+        count: 5)
     ]
     try run.complete(5)
     #expect(run.count("offered", before: 1) == 5 && run.count("admitted", before: 1) == 2)

@@ -12,7 +12,7 @@ struct RejectionTests {
   @Test("One summary covers all rejected requests of an interval")
   func summary() throws {
     var harness = try ReplicaTests.harness(4)
-    guard case .replica(let replica) = harness.nodes[0] else { return #expect(Bool(false)) }
+    guard let replica = harness.nodes[0].replica else { return #expect(Bool(false)) }
     var bad = harness.request(4)
     bad.signature = Signature(bytes: Array(repeating: 0, count: 64))
     var tree = MerkleAccumulator()

@@ -1,9 +1,12 @@
 import Clients
 import Cryptography
 import Determinism
+import Faults
 import Machine
-import NocturneLedger
+@testable import NocturneLedger
+@testable import PBFT
 import Outcomes
+import Simulation
 import TemporalLogic
 import Testing
 
@@ -25,15 +28,42 @@ struct StateTransferTests {
     #expect(run.record.ending == .quiet)
   }
 
-  @Test("A crash in the middle of a transfer loses nothing", arguments: [0] as [UInt64])
-  func crashing(seed: UInt64) throws {
-    let run = try ClusterRun(Self.configuration(commands: 300), seed: seed, delay: 1...10)
-    run.isolate(3..<4, from: 1_000, until: 9_000)
-    for round in 0..<UInt64(8) {
-      let time: UInt64 = 9_050 + round * 150 + seed * 11
-      run.crash(3, at: time, restart: time + 30)
+  /// The parts of a state transfer.
+  enum Phase: CaseIterable { case storingSnapshot, backfilling }
+
+  /// Makes a run in which replica 3 lags, and reports its phase after each of its steps.
+  private func laggingRun(seed: UInt64, observe: @escaping (Phase?, Ticks) -> Void) throws
+    -> ClusterRun
+  {
+    let run = try ClusterRun(Self.configuration(commands: 120), seed: seed, delay: 1...10)
+    run.isolate(3..<4, from: 300, until: 4_000)
+    run.didStep = { node, id, now in
+      guard id.index == 3, let replica = node.replica else { return }
+      let hasGap = replica.xavier.firstSlotOfGap != nil
+      observe(
+        replica.xavier.snapshots.incoming != nil ? .storingSnapshot : hasGap ? .backfilling : nil,
+        now)
     }
-    try run.complete(300)
+    return run
+  }
+
+  @Test(
+    "A crash in the middle of a transfer loses nothing", arguments: [0, 1] as [UInt64],
+    Phase.allCases)
+  func crashing(seed: UInt64, phase: Phase) throws {
+    // A run without crashes shows when the phase begins.
+    var begin: Ticks?
+    try laggingRun(seed: seed) { if $0 == phase, begin == nil { begin = $1 } }.finish()
+    let first = try #require(begin) + Ticks(1)
+    var interrupted: Phase?
+    let run = try laggingRun(seed: seed) { if $1 < first { interrupted = $0 } }
+    // The later crashes hit the transfers that follow.
+    for round in 0..<UInt64(8) {
+      let time = first + .milliseconds(round * 150)
+      run.plan.faults.crashes.append(Crash(NodeID(3), at: time, restart: time + .milliseconds(30)))
+    }
+    try run.complete(120)
+    #expect(interrupted == phase)
   }
 
   @Test("With a retention, memory and stores stay small, and restarts and transfers still work")

@@ -1,5 +1,4 @@
 import Audit
-import Benchmarks
 import Catalog
 import Scenarios
 import Registration
@@ -8,8 +7,7 @@ import Registration
 @testable import Host
 
 extension Program {
-  static let shipped = Program(
-    systems: Systems.all, models: Models.all, bench: runBenchmarks, audit: runAudit)
+  static let shipped = Program(systems: Systems.all, models: Models.all, audit: .audit)
 }
 
 extension Command {

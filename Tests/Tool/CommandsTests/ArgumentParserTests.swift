@@ -125,7 +125,7 @@ struct ArgumentParserTests {
   @Test("Random command lines never crash the parser")
   func neverCrashes() {
     let pieces =
-      Command.allCases.map(\.rawValue) + OptionTable.all.map { "--\($0.name)" }
+      Command.allCases.map(\.rawValue) + Program.shipped.options.map { "--\($0.name)" }
       + [
         "", "-", "--", "---", "=", "--=", "--seed=", "--set==", "1..2", "..", "é=\u{0}", "--seed=1",
       ]

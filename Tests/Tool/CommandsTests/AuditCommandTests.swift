@@ -1,3 +1,6 @@
+import Catalog
+import Registration
+import Scenarios
 import Testing
 
 @testable import Commands
@@ -97,6 +100,24 @@ struct AuditCommandTests {
     let answer = nocturne(line.split(separator: " ").map(String.init))
     #expect(answer.exit == exit && answer.errors.contains(text), "\(answer.errors)")
     #expect(FileSystem.kind(of: folder.path + "/ledger") == nil)
+  }
+
+  @Test("A system brings its own option, and a program without the ledger lacks the ledger's")
+  func ownExport() throws {
+    let folder = try TemporaryFolder()
+    let export = RunExport("census", about: "Count the nodes") { nodes, _ in
+      .files([("count", Array("\(nodes.count)".utf8))])
+    }
+    let systems: Registry = [try #require(Systems.all[named: "signed-vote"]).withExport(export)]
+    let run = [
+      "run", try folder.file("v.yaml", "name: v\nsystem: signed-vote"), "--out", folder.path,
+    ]
+    let (console, target) = (CapturedConsole(), folder.path + "/census")
+    #expect(Command.main(run + ["--ledger", target], console: console, systems: systems) == .usage)
+    #expect(
+      console.errors.contains("has no option '--ledger'") && console.errors.contains("--census"))
+    _ = Command.main(run + ["--census", target], console: console, systems: systems)
+    #expect(try fileText(target + "/count") == "4")
   }
 
   @Test("Other files, several cases and other systems are refused")

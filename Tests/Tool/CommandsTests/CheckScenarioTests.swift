@@ -169,7 +169,7 @@ struct CheckScenarioTests {
       ["check", "three-phase-forks", "--case", "two-of-four", "--reduce", "por", "--save", saved])
     #expect(found.exit == .met && found.output.contains("saved: "), "\(found.errors)")
     let text = String(decoding: try FileSystem.content(of: saved), as: UTF8.self)
-    #expect(text.contains("byzantine: [{nodes: [replica 0, replica 1], behaviours: [silent]}]"))
+    #expect(text.contains("byzantine: [{nodes: replicas 0..1, behaviours: [silent]}]"))
     for crypto in ["ideal", "memo", "full"] {
       let run = nocturne(["run", saved, "--crypto", crypto, "--out", folder.path + "/run"])
       #expect(run.exit == .met && run.output.contains("verdict: Agreement violated"))

@@ -70,7 +70,7 @@ final class ChildProcessTests {
     }
     #expect(outcome.outputText.contains("9 ran to the end"))
     #expect(
-      FileSystem.kind(of: folder.path + "/child/repaired/default/1-30.partial/result.json") == .file
+      FileSystem.kind(of: folder.path + "/child/main/default/1-30.partial/result.json") == .file
     )
     #expect(!hasProcessLeft)
   }
@@ -182,7 +182,7 @@ final class ChildProcessTests {
     _ = try folder.file("start.sh", "touch \(marker); exec \(command("good"))")
     _ = try runFixtureProgram(["run", scenario, "--node", "sh \(script)", "--out", folder.path])
     try FileSystem.remove(marker)
-    let result = folder.path + "/child/repaired/default/1-30"
+    let result = folder.path + "/child/main/default/1-30"
     #expect(try runFixtureProgram(["replay", result]).exitCode == 65)
     _ = try runFixtureProgram(["report", result, "--out", folder.path + "/report.html"])
     #expect(nocturne(["run", scenario, "--node", "sh \(script)"]).exit == .usage)

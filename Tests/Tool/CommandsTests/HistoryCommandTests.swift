@@ -95,7 +95,7 @@ struct HistoryCommandTests {
     #expect(answer.output.contains("  |--|  client 0: increment -> 2  (steps "), "\(answer)")
     guard command == "run" else { return }
     _ = nocturne(["report", folder.path, "--out", folder.path + "/page.html"])
-    #expect(try fileText(folder.path + "/page.html").contains("overflow-x:auto'>|--"))
+    #expect(try fileText(folder.path + "/page.html").contains("<pre>|--"))
   }
 
   @Test("'check' explores the property")

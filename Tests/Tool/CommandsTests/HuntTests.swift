@@ -1,7 +1,10 @@
 import Catalog
+import Determinism
 import Diagnostics
 import Outcomes
+import Registration
 import Reporting
+import Scenarios
 import TemporalLogic
 import Testing
 
@@ -81,6 +84,33 @@ struct HuntTests {
       // The run as it was found tests a fix, so it fails. The shrunk one expects its violation.
       #expect(again.exit == (name.contains("original") ? .unmet : .met))
       #expect(again.output.contains("verdict: Agreement violated"))
+    }
+  }
+
+  @Test(
+    "A hunted run and its shrunk form are read as they were written",
+    arguments: ["hotstuff", "all-faults"])
+  func roundTrip(name: String) throws {
+    let selection = try ScenarioSelection(name, nil, nil, [:], nil, checksSpecs: false)
+    let scenario = try runner.load(selection, command: "hunt").cases[0].withoutExpectations
+    let schema = try #require(Systems.all[named: scenario.scenario.system]).schema
+    let profile = RunProfile(nil, scenario.scenario, schema)
+    for (seed, strategy) in zip(1...20, repeatElement(HuntStrategy.allCases, count: 4).joined()) {
+      var generator = FaultGenerator(
+        try scenario.samplingRandomFields(seed: UInt64(seed)).scenario, schema, profile,
+        drawnFields: ["byzantine"], random: RandomStream(seed: UInt64(seed), name: "hunt", index: 0)
+      )
+      generator.addFaults(of: strategy)
+      let hunted = try generator.edited.validated()
+      let edits = ScenarioSimplifications(hunted, property: "Agreement", lacksProgress: false).all
+      var shrunk = hunted
+      edits[seed % edits.count](&shrunk)
+      for value in [hunted, try? shrunk.reloaded()].compactMap(\.self) {
+        let file = ScenarioFile.load(
+          SourceText(name: "saved", text: value.yaml), systems: Systems.all.schemas)
+        let isSame = file.cases.map(\.scenario) == [value]
+        #expect(isSame, "\(value.yaml)\(file.diagnostics.rendered)")
+      }
     }
   }
 

@@ -1,4 +1,5 @@
 import Runner
+import ShippedFiles
 import Testing
 
 @testable import Commands
@@ -75,6 +76,15 @@ struct NewTests {
     #expect(try text("scenarios/temporal-logic.yaml").contains("expect: {Agreement: violated}"))
     #expect(try text(".nocturne-program") == Subprocess.ownExecutable())
     #expect(try text(".gitignore").contains(".nocturne-program"))
+  }
+
+  @Test("The program holds every scenario and each file of the adapters, byte for byte")
+  func shippedFiles() throws {
+    for file in ShippedFile.all {
+      #expect(try fileText(Path.join(ReferenceTests.root, file.path)) == file.text, "\(file.path)")
+    }
+    #expect(
+      ShippedFile.all.count { $0.path.hasPrefix("scenarios/") } == ReferenceTests.scenarios.count)
   }
 
   @Test("Only a system has a language")

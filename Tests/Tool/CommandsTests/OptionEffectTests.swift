@@ -17,9 +17,8 @@ struct OptionEffectTests {
     "check two-phase-commit --graph @/o/g.dot",
     "check two-phase-commit --explore", "list --mutants", "list --mutants --json",
     "list --propositions three-phase",
-    "new scenario a --folder @/o", "ltl parse G!p", "ltl check G!p", "ltl translate G!p",
-    "ltl eval G!p --cycle -",
-    "ltl explain G!p --cycle -", "ltl monitor G!p --finite p", "ltl equivalent G!p q",
+    "new scenario a --folder @/o", "ltl check G!p", "ltl eval G!p --cycle -",
+    "ltl eval G!p --finite p", "ltl equivalent G!p q",
     "ltl batch @/t.csv", "audit @/s", "history check @/h.edn", "claims MTR-037",
     "hunt @/v.yaml --case known --runs 40 --out @/o",
     "spec parse @/Count.tla", "spec check @/Count.tla",
@@ -41,7 +40,6 @@ struct OptionEffectTests {
     "jobs": "", "workers": "check two-phase-commit --out|spec check",
     "spill": "check two-phase-commit --out|spec check",  // Speed and memory.
     "quiet": "run @/v.yaml --json",  // Progress on a terminal.
-    "quick": "ltl translate",  // Large formulas.
     "states": "spec check", "memory": "spec check", "time": "spec check",  // Large models.
     "json": "ltl batch",  // Errors; the answers are always JSON.
   ]
@@ -87,7 +85,7 @@ struct OptionEffectTests {
     let plain = try observe(base)
     try #require(["met", "unmet", "inconclusive"].contains(plain[0]), "\(plain[2])")
     try #require(try observe(base) == plain, "the line alone must always give the same")
-    for option in OptionTable.options(of: try ArgumentParser.parse(base).command) {
+    for option in Program.shipped.options(of: try ArgumentParser.parse(base).command) {
       // The second process of `--verify` would be this test program.
       let starts = Self.unseen[option.name]?.split(separator: "|", omittingEmptySubsequences: false)
       if option.name == "verify" || starts?.contains(where: line.hasPrefix) == true { continue }
@@ -99,7 +97,7 @@ struct OptionEffectTests {
   @Test("Every command with options is walked, except the one that measures time")
   func coverage() {
     for command in Command.allCases
-    where OptionTable.options(of: command).count > 1 && command != .bench {
+    where Program.shipped.options(of: command).count > 1 && command != .bench {
       #expect(Self.lines.contains { $0.hasPrefix(command.rawValue + " ") }, "\(command)")
     }
   }

@@ -7,21 +7,21 @@ import Testing
 struct OptionTableTests {
   @Test("No two options share a name, and each belongs to a command")
   func unique() {
-    let names = OptionTable.all.map(\.name)
+    let names = Program.shipped.options.map(\.name)
     #expect(names.sorted() == Set(names).sorted())
-    #expect(OptionTable.all.allSatisfy { !$0.commands.isEmpty })
+    #expect(Program.shipped.options.allSatisfy { !$0.commands.isEmpty })
   }
 
-  @Test("Exactly the options with a value have a metavariable", arguments: OptionTable.all)
+  @Test("Exactly the options with a value have a metavariable", arguments: Program.shipped.options)
   func metavariables(option: Option) {
     #expect((option.kind == .flag) == option.metavariable.isEmpty)
     #expect(!option.doc.isEmpty && !option.doc.hasSuffix("."))
   }
 
-  @Test("Exclusion is mutual and speaks of options that exist", arguments: OptionTable.all)
+  @Test("Exclusion is mutual and speaks of options that exist", arguments: Program.shipped.options)
   func exclusion(option: Option) {
     for other in option.excludes {
-      let excluded = OptionTable.all.first { $0.name == other }
+      let excluded = Program.shipped.options.first { $0.name == other }
       #expect(excluded?.excludes.contains(option.name) == true)
     }
   }
@@ -40,7 +40,7 @@ struct OptionTableTests {
       (.bench, "json"), (.audit, "genesis json"),
     ])
   func contract(command: Command, names: String) {
-    let known = OptionTable.options(of: command).map(\.name)
+    let known = Program.shipped.options(of: command).map(\.name)
     for name in names.split(separator: " ") { #expect(known.contains(String(name))) }
   }
 

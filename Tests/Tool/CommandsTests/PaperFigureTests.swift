@@ -81,7 +81,7 @@ struct PaperFigureTests {
     let isConfirmed = paper.agrees != (mark.word == "contradicted")
     let exit = isConfirmed ? ExitCode.met : .unmet
     let (summary, full, json) = (scenario.run(), scenario.run("--verbose"), scenario.run("--json"))
-    let replay = scenario.command("replay", scenario.results + "/census/repaired/default/1")
+    let replay = scenario.command("replay", scenario.results + "/census/main/default/1")
     let page = try scenario.page()
     #expect([summary.exit, full.exit, json.exit, replay.exit, page.exit].allSatisfy { $0 == exit })
     for text in [summary.output, full.output, replay.output, page.html] {
@@ -173,7 +173,7 @@ struct ScalingTests {
     #expect(json.output.contains("\"paperExponentMilli\":500,"))
     #expect(page.html.contains("log-log") && page.html.contains("log n: exponent 0.500"))
     #expect(scenario.run().output.contains("but the scenario expects") != isMet)
-    let folder = scenario.results + "/census/repaired/n=8/1"
+    let folder = scenario.results + "/census/main/n=8/1"
     #expect(scenario.command("replay", folder).exit == json.exit)
   }
 

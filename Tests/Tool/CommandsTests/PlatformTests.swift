@@ -1,4 +1,5 @@
 import Synchronization
+import Reporting
 import Testing
 
 @testable import Commands
@@ -219,7 +220,7 @@ struct ProgressBarTests {
   @Test("Numbers and durations read well")
   func words() {
     #expect(
-      [0, 999, 1000, 1_234_567].map(ProgressBar.withThousandsSeparators) == [
+      [0, 999, 1000, 1_234_567].map(NumberFormat.withCommas) == [
         "0", "999", "1,000", "1,234,567",
       ])
     #expect(

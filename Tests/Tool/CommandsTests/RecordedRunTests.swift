@@ -68,18 +68,18 @@ struct RecordedRunTests {
     try #require(failing > 1)
     let replayed = run(["replay", result])
     #expect(replayed.exit == .unmet)
-    #expect(replayed.output.contains("seeds     \(failing)\n"))
+    #expect(replayed.output.hasPrefix("swarm, seed \(failing)\n"))
     #expect(
       replayed.errors
         == "note: seed \(failing) is replayed, the first that failed in the sweep of seeds "
         + "1 to 20; --seed chooses another\n")
     let chosen = run(["replay", result, "--seed", "1"])
-    #expect(chosen.output.contains("seeds     1\n") && chosen.errors.isEmpty)
+    #expect(chosen.output.hasPrefix("swarm, seed 1\n") && chosen.errors.isEmpty)
 
     let sound = try Self.sweep(in: folder.path, seeds: "1..\(failing - 1)")
     guard failing > 2 else { return }
     let first = run(["replay", sound])
-    #expect(first.exit == .met && first.output.contains("seeds     1\n"))
+    #expect(first.exit == .met && first.output.hasPrefix("swarm, seed 1\n"))
     #expect(first.errors.contains("in which none failed"))
   }
 

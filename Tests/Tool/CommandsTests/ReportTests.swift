@@ -146,20 +146,20 @@ struct ReportTests {
     #expect(exit == .badInput)
   }
 
-  @Test("The index follows the folders, and only reads")
-  func index() throws {
+  @Test("The list of results follows the folders")
+  func list() throws {
     let folder = try TemporaryFolder()
     let root = folder.path
-    func query(_ sql: String) -> Answer { nocturne(["results", "query", sql, "--out", root]) }
-    for count in [1, 2] {
-      _ = try folder.run("clients: {load: {commands: \(count)}}")
-      #expect(query("SELECT completed FROM results").output == "completed\n\(count)\n")
+    func list(_ words: String...) -> String {
+      nocturne(["results", "list", "--out", root] + words).output
     }
+    _ = try folder.run("clients: {load: {commands: 1}}")
     _ = nocturne(["check", "two-phase-commit", "--variant", "hasty", "--out", root])
-    #expect(nocturne(["results", "list", "--out", root]).output.contains("Consistent"))
-    #expect(query("DELETE FROM folders").exit == .badInput)
+    let run = #"{"path":"trial/repaired/default/1","met":"yes","seeds":1,"violated":null}"#
+    #expect(list("trial", "--json").contains(#""rows":[\#(run)]"#))
+    #expect(list().contains("trial/") && list().contains("Consistent"))
     try FileSystem.remove(root + "/trial")
-    #expect(query("SELECT kind FROM results").output == "kind\ncheck\n")
+    #expect(!list().contains("trial/") && list().contains("Consistent"))
   }
 
   @Test("A table of one's own gives links their delays, and its mistakes have their lines")

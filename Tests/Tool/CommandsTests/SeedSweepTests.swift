@@ -96,12 +96,12 @@ final class SeedSweepTests {
         return item
       })
     report.hasFailedFast = true
-    let text = TextReport(report).text
+    let text = FullReport(report).text
     #expect(text.contains("1 to 20, 10 to 20 runs of each case\n"))
     #expect(text.contains("Limits: 10 to 20 seeds of each case are samples;"))
     let whole = ScenarioRun.extractCase(report, 0)
     #expect(whole.runs == 20 && !whole.hasFailedFast && whole.outcome == .met)
-    #expect(TextReport(whole).text.contains("1 to 20, 20 runs\n"))
+    #expect(FullReport(whole).text.contains("1 to 20, 20 runs\n"))
     let part = ScenarioRun.extractCase(report, 1)
     #expect(part.runs == 10 && part.hasFailedFast)
     report.isInterrupted = true

@@ -1,4 +1,5 @@
 import Catalog
+import Determinism
 import Diagnostics
 import Outcomes
 import Registration
@@ -65,13 +66,13 @@ struct ShrinkBoundTests {
       systems: Systems.all, seed: 1, crypto: nil, property: "Agreement", budget: 10
     ) {}
     let original = runner.reproduceFailure(try load(Self.endless))
-    var late = try #require(original).document
-    late.setField("byzantine.0.from", "1 s")
-    let unbounded = runner.reproduceFailure(late, nil)
+    var late = try #require(original).scenario
+    late.byzantine[0].from = .seconds(1)
+    let unbounded = runner.reproduceFailure(edited: late, nil)
     runner.bound(by: try #require(original))
     #expect(try #require(unbounded).outcome.record.events > runner.maxEvents)
-    #expect(runner.reproduceFailure(late, nil) == nil)
-    #expect(runner.reproduceFailure(try #require(original).document, nil) != nil)
+    #expect(runner.reproduceFailure(edited: late, nil) == nil)
+    #expect(runner.reproduceFailure(try #require(original).scenario, nil) != nil)
   }
 
   @Test("A result that would run on for long gets a limit, and still fails")

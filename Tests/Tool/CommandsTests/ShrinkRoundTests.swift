@@ -31,32 +31,32 @@ struct ShrinkRoundTests {
 
   @Test("Triggers and partitions count as faults, and leaders do not")
   func faults() throws {
-    var document = try #require(try load(Self.faulty).document)
-    #expect(document.faults == ["triggers.0", "rounds.1", "rounds.2"])
-    document.removeFaults(document.faults)
-    let scenario = try load(document.yaml).scenario
-    #expect(document.faults.isEmpty && scenario.triggers.isEmpty)
+    var edited = try load(Self.faulty).scenario
+    #expect(edited.faultCount == 3)
+    edited.keepFaults { _ in false }
+    let scenario = try load(edited.yaml).scenario
+    #expect(scenario.faultCount == 0 && scenario.triggers.isEmpty)
     #expect(scenario.rounds.map { $0.leader?.index } == [1, 2])
   }
 
   @Test(
     "Each rule, trigger and optional field can be removed",
     arguments: [
-      "{round: 2, leader: replica 2}", "{round: 2, messages: VOTE, sides:",
-      "{round: 2, leader: replica 2, sides:", "triggers: []", "nth: 2..3,", "nth: 4..5,",
+      "{round: 2, leader: replica 2}",
+      "{round: 2, sides: [replicas 0..1, replicas 2..3], messages: VOTE}",
+      "{round: 2, leader: replica 2, sides: [replicas 0..1, replicas 2..3]}",
+      "replicas 1..3]}\nEND", "nth: 2..3,", "nth: 4..5,",
       "{message: VOTE, fault: pause, for: 1 ms}", "nth: 2..5, fault: pause}",
     ])
   func edits(text: String) throws {
-    let original = try load(Self.faulty)
-    let document = try #require(original.document)
-    let edits = ScenarioSimplifications(
-      document, original.scenario, property: "Agreement", lacksProgress: false)
+    let original = try load(Self.faulty).scenario
+    let edits = ScenarioSimplifications(original, property: "Agreement", lacksProgress: false)
     let texts = edits.all.map { edit in
-      var edited = document
+      var edited = original
       edit(&edited)
-      return edited.yaml
+      return edited.yaml + "END"
     }
-    #expect(!document.yaml.contains(text) && texts.contains { $0.contains(text) })
+    #expect(!(original.yaml + "END").contains(text) && texts.contains { $0.contains(text) })
   }
 
   @Test("A schedule replaces the trigger and the partitions")

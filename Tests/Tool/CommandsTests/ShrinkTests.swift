@@ -94,14 +94,14 @@ struct ShrinkTests {
   func script(subject: Subject) throws {
     let (run, trial) = try subject.failing()
     var shrinker = Shrinker(run, trial)
-    guard run.scenario.scenario.schedule == nil else { return }
+    guard run.scenario.schedule == nil else { return }
     let isMade = shrinker.tryConvertToSchedule()
     #expect(isMade)
     #expect(shrinker.best.violation.explanation == run.violation.explanation)
     // With CPU costs, the violation is observed after its step.
     let steps = run.entries.filter { $0.event <= run.violation.step }
     #expect(shrinker.best.entries.count == steps.count)
-    #expect(shrinker.best.scenario.scenario.links.allSatisfy { $0.loss ?? .never == .never })
+    #expect(shrinker.best.scenario.links.allSatisfy { $0.loss ?? .never == .never })
   }
 
   @Test(
@@ -132,7 +132,7 @@ struct ShrinkTests {
     let sizes = subject.settings == Self.noise ? Self.largestWithLoss : Self.largest
     let size = sizes["\(name) \(subject.seed)"] ?? sizes[name] ?? 0
     #expect(steps.count <= size, "\(steps.count) steps")
-    #expect(scenario.nodeCount <= run.scenario.scenario.nodeCount)
+    #expect(scenario.nodeCount <= run.scenario.nodeCount)
   }
 
   /// The maximum length of each shrunk schedule. On reliable links it skips no message or timer.
@@ -154,12 +154,12 @@ struct ShrinkTests {
     #expect(shrinker.isFinished)
     let steps = try #require(shrinker.best.steps)
     #expect(steps.count < run.entries.count)
-    trial.links = ReliableLinks.candidates(for: run.scenario.scenario)[0]
+    trial.links = ReliableLinks.candidates(for: run.scenario)[0]
     for position in steps.indices {
       var fewer = steps
       fewer.remove(at: position)
       run = shrinker.best
-      let still = trial.reproduceFailure(run.document, run.scenario, fewer)
+      let still = trial.reproduceFailure(run.scenario, fewer)
       #expect(still == nil, "step \(position + 1)")
     }
   }
@@ -167,10 +167,10 @@ struct ShrinkTests {
   @Test("A smaller cluster is found, and the schedule's nodes are carried over")
   func nodes() throws {
     let (run, trial) = try #require(Self.subjects.first { $0.caseName == "skipWAL" }).failing()
-    #expect(run.scenario.scenario.nodeCount == 4)
+    #expect(run.scenario.nodeCount == 4)
     var shrinker = Shrinker(run, trial)
     shrinker.shrink()
-    #expect(shrinker.best.scenario.scenario.nodeCount == 2)
+    #expect(shrinker.best.scenario.nodeCount == 2)
   }
 
   @Test("A small budget gives a partial result, marked incomplete")
@@ -241,26 +241,24 @@ struct ShrinkTests {
       SourceText(name: "faulty", text: yaml), systems: Systems.all.schemas)
     #expect(file.diagnostics.isEmpty)
     let one = try #require(file.cases.first)
-    let drawn = try one.samplingRandomFields(seed: 1, listsSettings: true)
-    let document = try #require(drawn.document)
-    #expect(document.faults == ["byzantine.0.behaviours.0", "crashes.0"])
+    #expect(one.scenario.faultCount == 2)
     var trial = CandidateRunner(
       systems: Systems.all, seed: 1, crypto: nil, property: "Agreement", budget: 200
     ) {}
-    let run = FewerFaultsSearch(of: document, below: 3).findFailingRun(&trial)
+    let run = FewerFaultsSearch(of: one.scenario, below: 3).findFailingRun(&trial)
     let reduced = try #require(run)
     #expect(reduced.faultCount == 0)
-    #expect(reduced.document.itemCount("byzantine") == 0)
+    #expect(reduced.scenario.byzantine.isEmpty)
     #expect(reduced.violation.explanation.contains("ordered"))
     // The run is that of its own seed.
     let again = trial.captureTrace(of: reduced)
     #expect(again.contains { $0.step == reduced.violation.step })
     trial.seed = reduced.seed
-    #expect(trial.reproduceFailure(reduced.document, nil)?.violation == reduced.violation)
+    #expect(trial.reproduceFailure(reduced.scenario, nil)?.violation == reduced.violation)
 
     // Without the mutant no seed shows it.
-    var sound = document
-    sound.removeField("mutant")
+    var sound = one.scenario
+    sound.mutant = nil
     trial.count = 0
     #expect(FewerFaultsSearch(of: sound, below: 3).findFailingRun(&trial) == nil)
     #expect(trial.count == 200)

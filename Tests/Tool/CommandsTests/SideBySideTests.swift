@@ -27,7 +27,9 @@ struct SideBySideTests {
     #expect(answer.output.contains(#""second","parameters":{"system":"tendermint"}"#))
     _ = nocturne(["report", folder.path, "--out", page])
     // Both need five hops and three writes. PBFT also writes its ledger, for 100 ms.
-    #expect(try fileText(page).contains("<td>median latency in ms</td><td>153.0</td><td>53.0</td>"))
+    #expect(
+      try fileText(page).contains(
+        "<td>median latency in ms</td><td class='right'>153.0</td><td class='right'>53.0</td>"))
     #expect(nocturne(["replay", file, "--case", "second", "--json"]).output.contains("PREVOTE"))
   }
 

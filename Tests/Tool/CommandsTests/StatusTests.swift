@@ -208,7 +208,7 @@ final class StatusTests {
   func links() throws {
     try run(sound)
     try FileSystem.makeFolders(folder.path + "/outside")
-    for (name, target) in [("loop", "."), ("w", "../outside"), ("index.sqlite", "../outside/db")] {
+    for (name, target) in [("loop", "."), ("w", "../outside"), ("dangling", "../outside/db")] {
       try FileManager.default.createSymbolicLink(
         atPath: root + "/" + name, withDestinationPath: target)
     }

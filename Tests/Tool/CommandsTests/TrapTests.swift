@@ -1,6 +1,8 @@
 import Host
 import Testing
 
+@testable import Commands
+
 @Suite("Traps and the worker process")
 final class TrapTests {
   private let folder: TemporaryFolder
@@ -69,15 +71,14 @@ final class TrapTests {
         ["check", scenario("small", fields), "--out", folder.path] + options
       ).exitCode
     }
-    func storedExitCodes() -> String {
-      nocturne(["results", "query", "SELECT exit FROM results ORDER BY exit", "--out", folder.path])
-        .output
+    func storedExitCodes() -> [Int32] {
+      ResultRow.all(below: folder.path, CapturedConsole()).map(\.exit.rawValue).sorted()
     }
     #expect(try check(n: 4, "--case", "a") == 0)
     #expect(try check(n: 2, "--case", "a") == 1)
-    #expect(storedExitCodes() == "exit\n0\n2\n")
+    #expect(storedExitCodes() == [0, 2])
     #expect(try check(n: 2) == 1)
-    #expect(storedExitCodes() == "exit\n0\n0\n2\n")
+    #expect(storedExitCodes() == [0, 0, 2])
   }
 
   /// An orphaned worker would keep the output pipe open, and would finish its sweep.

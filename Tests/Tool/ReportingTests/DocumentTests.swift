@@ -114,10 +114,9 @@ struct DocumentTests {
 
   @Test("A replay that stops shows the state of each node")
   func stop() throws {
-    let stop = RunJSONDocument.ClusterSnapshot(
-      step: 12, state: [("replica 1", "view 0"), ("replica 0", "\"x\"\n")])
-    let json = try Self.read(
-      RunJSONDocument([Samples.happy], exit: 0, stop: stop).json(command: "replay"))
+    var document = RunJSONDocument([Samples.happy], exit: 0)
+    document.stop = (12, [("replica 1", "view 0"), ("replica 0", "\"x\"\n")])
+    let json = try Self.read(document.json(command: "replay"))
     #expect(json["command"] == .string("replay"))
     #expect(json.keys.suffix(3) == ["step", "state", "findings"])
     #expect(json["step"] == .number("12"))

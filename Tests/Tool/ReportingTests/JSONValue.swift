@@ -25,6 +25,14 @@ indirect enum JSONValue: Equatable {
     return members.map(\.key)
   }
 
+  /// The text of a string or a number; otherwise empty.
+  var text: String {
+    switch self {
+    case .string(let text), .number(let text): text
+    default: ""
+    }
+  }
+
   var elements: [JSONValue] {
     guard case .array(let elements) = self else { return [] }
     return elements
@@ -111,7 +119,7 @@ private struct JSONReader {
     return nil
   }
 
-  /// Parses an integer. `JSONWriter` writes no other numbers.
+  /// Parses an integer. Reports have no other numbers.
   mutating func number() -> JSONValue? {
     skipSpace()
     var text = ""

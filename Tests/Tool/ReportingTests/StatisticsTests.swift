@@ -97,7 +97,7 @@ struct StatisticsTests {
       guard let read = try? Measurements(canonicalBytes: bytes), read.isWellFormed else { continue }
       report.cases[0].measured = read
       for other in [read, sound] { report.cases[0].measured.merge(other) }
-      #expect(!HTMLReport(report, commands: [], diagrams: []).html.isEmpty)
+      #expect(!FullReport(report, commands: [], diagrams: []).html.isEmpty)
     }
   }
 

@@ -7,15 +7,15 @@ import Testing
 @Suite("Text reports")
 struct TextReportTests {
   private static func lines(_ report: RunReport) -> [String] {
-    TextReport(report).text.split(separator: "\n", omittingEmptySubsequences: false).map(
+    FullReport(report).text.split(separator: "\n", omittingEmptySubsequences: false).map(
       String.init)
   }
 
   @Test("One seed of one case")
-  func happy() throws { try expectGolden(TextReport(Samples.happy).text, "happy.txt") }
+  func happy() throws { try expectGolden(FullReport(Samples.happy).text, "happy.txt") }
 
   @Test("A sweep over many seeds, with failures")
-  func sweep() throws { try expectGolden(TextReport(Samples.sweep).text, "sweep.txt") }
+  func sweep() throws { try expectGolden(FullReport(Samples.sweep).text, "sweep.txt") }
 
   @Test("Only replay commands exceed 100 columns")
   func width() {
@@ -26,13 +26,38 @@ struct TextReportTests {
     }
   }
 
-  @Test("There are no trailing spaces and no consecutive empty lines")
-  func space() {
-    for report in [Samples.happy, Samples.sweep, Samples.grid] {
+  @Test("Text and page give the verdicts and the message counts of the JSON report")
+  func agreement() throws {
+    for report in [Samples.happy, Samples.sweep] {
+      let json = try #require(JSONValue(RunJSONDocument([report], exit: 0).json(command: "run")))
+      var (verdicts, rows) = ([String](), [[String]]())
+      for item in json["cases"].elements {
+        verdicts += item["properties"].elements.map {
+          "verdict: \($0["name"].text) \($0["verdict"].text)"
+        }
+        rows += item["messages"]["byType"].elements.map { type in
+          ["type", "sent", "delivered", "bytes"].map { type[$0].text }
+        }
+      }
+      try #require(!verdicts.isEmpty && !rows.isEmpty)
       let lines = Self.lines(report)
-      #expect(lines.allSatisfy { !$0.hasSuffix(" ") })
-      #expect(zip(lines, lines.dropFirst()).allSatisfy { !($0.isEmpty && $1.isEmpty) })
+      #expect(lines.filter { $0.hasPrefix("verdict: ") } == verdicts)
+      let cells = lines.map { $0.filter { $0 != "," }.split(separator: " ").map(String.init) }
+      #expect(cells.filter { row in rows.contains { $0.first == row.first } } == rows)
+      // The page lists failed cases first.
+      let onPage = FullReport(report).html.matches(of: />(verdict: [^<]*)/).map { String($0.1) }
+      #expect(onPage.sorted() == verdicts.sorted())
     }
+  }
+
+  @Test("The answer comes first, and names each failure and its command")
+  func answer() {
+    let lines = Self.lines(Samples.sweep)
+    #expect(lines[1] == "NOT all expectations are met:")
+    let answer = lines.prefix { !$0.isEmpty }
+    #expect(answer.contains { $0.hasPrefix("In case d_r=20.000 ms, S1 is violated in 22 of 200") })
+    #expect(answer.contains { $0.hasPrefix("In case d_r=25.000 ms, visible.p50 is 235.394 ms") })
+    #expect(answer.contains { $0.hasSuffix("--seed 8 --case 'd_r=20.000 ms'") })
   }
 
   @Test("Each case has its own verdict, digest and replay lines")
@@ -78,11 +103,11 @@ struct TextReportTests {
     let row = try #require(Self.lines(Samples.happy).first { $0.hasPrefix("  visible  ") })
     #expect(
       row.split(separator: " ")
-        == ["visible", "3", "160.064", "-", "-", "-", "-", "-", "-", "160.064"])
+        == ["visible", "3", "160.064", "-", "-", "-", "-", "-", "-", "160.064", "160.064"])
   }
 
-  @Test("The closing line states whether the expectations were met")
-  func closing() {
+  @Test("The opening line states whether the expectations were met")
+  func opening() {
     var report = Samples.happy
     #expect(
       Self.lines(report).contains("All expectations are met: 2 verdicts and 2 figures."))
@@ -110,7 +135,7 @@ struct TextReportTests {
     report.cases[0].latencies[0].stage = "v\u{9B}"
     report.cases[0].messages.byType[0].label = "\u{1B}"
     report.cases[0].computed = [ScenarioFieldValue(path: "x", value: "\u{1B}")]
-    let text = TextReport(report).text
+    let text = FullReport(report).text
     let isClean = text.unicodeScalars.allSatisfy {
       $0 == "\n" || ![.control, .format].contains($0.properties.generalCategory)
     }

@@ -38,7 +38,9 @@ extension ClusterSystem {
       return false
     }
     let timers = fair.filter { cache.moves[$0].kind == .timer }
-    let due = timers.first { core.isReleased(cache.moves[$0].input) }
+    let due = timers.first {
+      summary(of: cache.moves[$0].input).due == InputSummary.releasedAfterGST
+    }
     let hasTimers = awaitsGST || !timers.isEmpty
     if let next = due ?? fair.first(where: { !timers.contains($0) }) {
       // Keep every choice that the node has for this input.
@@ -66,15 +68,19 @@ extension ClusterSystem {
       if row[progressWord] > 0 { row[progressWord] += 1 }
       return
     }
-    core.recordLimit(ReachedLimit(.heals))
+    shared { $0.meter.reach(ReachedLimit(.heals)) }
     // A round that changed nothing is not counted, so that a run without progress has a loop.
     let isStuck = row[progressWord] > 0 && row[roundStartWord] == row[sumWord]
     let rounds = row[progressWord] >> 16 + (isStuck ? 0 : 1)
     (row[progressWord], row[roundStartWord]) = (rounds << 16, row[sumWord])
     let before = Array(row[..<nodeCount])
-    var after = before.map { core.releasingTimers(of: $0, onlyResends: true) }
+    var after = shared { tables in
+      before.map { tables.locals.releasingTimers(of: $0, onlyResends: true) }
+    }
     if after == before || isStuck || rounds.isMultiple(of: Self.roundsPerTimeout) {
-      after = before.map { core.releasingTimers(of: $0, onlyResends: false) }
+      after = shared { tables in
+        before.map { tables.locals.releasingTimers(of: $0, onlyResends: false) }
+      }
     }
     refreshCache()
     row = recomputingFingerprintSum(after + row[nodeCount...])

@@ -13,11 +13,11 @@ extension ClusterSystem {
   /// name. A quantified one is checked for each binding that occurs.
   /// - Precondition: ``ClusterSetting/isFair`` is set.
   public func checkLiveness(_ properties: [TemporalProperty], _ limits: SearchLimits)
-    throws(ExplorationError) -> TemporalExploration
+    throws(ExplorationError) -> Exploration
   {
     precondition(isFair, "the system has no idle moves")
     var graph = RunGraph(of: self, limits)
-    var (results, limit) = ([TemporalResult](), graph.limit)
+    var (results, limit) = ([PropertyResult](), graph.limit)
     for property in properties {
       var result = try check(property, on: &graph, limits)
       if limit == nil, result.evidence.coverage == .partial {
@@ -26,21 +26,22 @@ extension ClusterSystem {
       if graph.limit != nil { result.evidence.coverage = .partial }
       results.append(result)
     }
-    return TemporalExploration(counts: graph.counts, limit: limit, properties: results)
+    return Exploration(counts: graph.counts, limit: limit, properties: results)
   }
 
   private func check(_ property: TemporalProperty, on graph: inout RunGraph, _ limits: SearchLimits)
-    throws(ExplorationError) -> TemporalResult
+    throws(ExplorationError) -> PropertyResult
   {
     // The time may run out before the nodes have started.
-    if graph.counts.initial == 0 { return TemporalResult(property.name, coverage: .partial) }
+    if graph.counts.initial == 0 { return PropertyResult(property.name, coverage: .partial) }
     var store = property.store
     let (formula, labels) = (property.formula, graph.labels.values)
     var instances = [labels.map(\.predicates)]
     graph.propositions = propositions
     if let index = factProperties.firstIndex(of: property.name) {
       graph.propositions = store.atomNames(in: formula)
-      instances = core.instances(of: index).reduce(into: []) { distinct, letters in
+      instances = shared { $0.typed.monitors.instances(of: index) }.reduce(into: []) {
+        distinct, letters in
         let instance = labels.map { letters[Int($0.monitor)] }
         if !distinct.contains(instance) { distinct.append(instance) }
       }
@@ -54,7 +55,7 @@ extension ClusterSystem {
       store.hasFiniteWitnesses(formula)
       ? formula : store.make(.and, formula, store.make(.not, isCut))
     let excused = store.make(.or, formula, isCut)
-    var result = TemporalResult(property.name, coverage: .complete)
+    var result = PropertyResult(property.name, coverage: .complete)
     let checkers = try [settled, excused].map { formula throws(ExplorationError) in
       do throws(GraphError) {
         return try GraphChecker(
@@ -74,8 +75,7 @@ extension ClusterSystem {
       } catch { throw .graph(error) }
       if outcome.verdict == .inconclusive { result.evidence.coverage = .partial }
       guard let lasso = outcome.lasso else { continue }
-      let (path, stem) = try graph.path(of: lasso.walk)
-      return TemporalResult(property.name, run: FairLasso(path, stem: stem), coverage: .complete)
+      return PropertyResult(property.name, path: try graph.path(of: lasso), coverage: .complete)
     }
     return result
   }

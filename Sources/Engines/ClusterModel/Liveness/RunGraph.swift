@@ -141,15 +141,17 @@ struct RunGraph: FairGraph {
 
   private var cutBit: UInt64 { 1 << UInt64(propositions.count - 1) }
 
-  /// Converts a lasso to a path of the system, and the number of its steps before the cycle.
-  mutating func path(of lasso: LassoPath) throws(ExplorationError) -> (StatePath, stem: Int) {
-    func ordinals(_ steps: [LassoPath.Step]) -> [Int] {
+  /// Converts a lasso to a path of the system. If its cycle has no move, the path stutters.
+  mutating func path(of lasso: LassoPath) throws(ExplorationError) -> StatePath {
+    func ordinals(_ steps: [LassoPath.Step]) -> [Int?] {
       steps.filter { !$0.isStutter && $0.source >= firstState }.map { Int($0.step.ordinal) }
     }
-    let (stem, start) = (ordinals(lasso.stem), Int(lasso.stem[0].step.ordinal))
-    return (
-      try StatePath(replaying: stem + ordinals(lasso.cycle), from: start, on: &system), stem.count
-    )
+    let (stem, cycle) = (ordinals(lasso.stem), ordinals(lasso.cycle))
+    var path = try StatePath(
+      replaying: stem + (cycle.isEmpty ? [nil] : cycle), from: Int(lasso.stem[0].step.ordinal),
+      on: &system)
+    path.stem = stem.count
+    return path
   }
 
   // MARK: FairGraph
@@ -183,7 +185,7 @@ struct RunGraph: FairGraph {
 
   private mutating func fairInputs(of move: UInt32) -> FairInputs {
     if let known = inputsOfMoves[UInt64(move)] { return known }
-    let inputs = system.core.fairInputs(of: system.cache.moves[Int(move)])
+    let inputs = system.shared { $0.moves.fairInputs(of: $0.moves.all[Int(move)]) }
     inputsOfMoves.insert(UInt64(move), inputs)
     return inputs
   }
@@ -197,18 +199,16 @@ struct FairInputs: Sendable {
   var taken: [UInt64]
 }
 
-extension ClusterCore {
+extension MoveTable {
   func fairInputs(of move: Move) -> FairInputs {
     func key(_ kind: ActionTable.Kind, _ detail: UInt32) -> UInt64 {
       UInt64(move.node) << 40 | UInt64(kind.rawValue) << 32 | UInt64(detail)
     }
-    return withLock {
-      let detail =
-        move.input == .max ? UInt32(move.store) : inputSummaries[Int(move.input)].identity
-      let edits = move.result == .max ? [] : results[Int(move.result)].edits
-      let timers = edits.filter { !isMessage($0.input) }.map { key(.timer, $0.input) }
-      let own = key(move.kind, detail)
-      return FairInputs(own: move.isFair ? own : nil, taken: [own] + timers)
-    }
+    let detail =
+      move.input == .max ? UInt32(move.store) : inputs[move.input].identity
+    let edits = move.result == .max ? [] : steps.results[Int(move.result)].edits
+    let timers = edits.filter { !inputs[$0.input].isMessage }.map { key(.timer, $0.input) }
+    let own = key(move.kind, detail)
+    return FairInputs(own: move.isFair ? own : nil, taken: [own] + timers)
   }
 }

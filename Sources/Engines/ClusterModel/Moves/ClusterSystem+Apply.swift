@@ -66,10 +66,8 @@ extension ClusterSystem {
     let before = draft[environmentWord]
     let key = UInt64(before) << 32 | UInt64(move.overheard)
     if environmentCache[key] == nil {
-      environmentCache.insert(
-        key,
-        move.kind == .tick
-          ? core.advanceClock(in: before) : core.overhear(move.overheard, in: before))
+      let after = shared { $0.environment(after: move, in: before) }
+      environmentCache.insert(key, after)
       refreshCache()
     }
     let after = environmentCache[key] ?? before
@@ -110,7 +108,7 @@ extension ClusterSystem {
   private mutating func addInputToInbox(_ input: UInt32, to local: UInt32) -> UInt32 {
     let key = UInt64(local) << 32 | UInt64(input)
     if let after = addInputCache[key] { return after }
-    let after = specialised.addInput(input, local)
+    let after = shared.addInput(input, to: local)
     addInputCache.insert(key, after)
     refreshCache()
     return after
@@ -119,7 +117,7 @@ extension ClusterSystem {
   private mutating func monitorStateAfterFacts(_ factBatch: UInt32, in state: UInt32) -> UInt32 {
     let key = UInt64(state) << 32 | UInt64(factBatch)
     if let after = monitorCache[key] { return after }
-    let after = specialised.observeFacts(factBatch, state)
+    let after = shared.observeFacts(factBatch, in: state)
     monitorCache.insert(key, after)
     refreshCache()
     return after

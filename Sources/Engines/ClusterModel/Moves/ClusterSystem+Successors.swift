@@ -16,21 +16,23 @@ extension ClusterSystem {
 
   /// Starts all nodes in index order. Each combination of their choices gives one state.
   mutating func startAllNodes() -> [PartialRun] {
-    let unstarted = (0..<nodeCount).map { core.unstartedState($0) }
+    let unstarted = shared { (0..<nodeCount).map($0.typed.values.unstartedState) }
     var first = unstarted + [Budgets(bounds).word]
     first += repeatElement(0, count: width - first.count)
     refreshCache()
     var runs = [PartialRun(row: recomputingFingerprintSum(first))]
     for nodeIndex in 0..<nodeCount {
-      let moveIDs = core.startMoves(of: nodeIndex)
+      let moveIDs = shared { $0.moves.startMoves(of: nodeIndex) }
       refreshCache()
       runs = runs.flatMap { run in
-        (core.hasTimeRunOut() ? 0..<0 : moveIDs.all).map {
+        (hasTimeRunOut() ? 0..<0 : moveIDs.all).map {
           var next = run
           extend(&next, by: cache.moves[$0])
           // Keep the messages that were sent to this node before it started.
           if run.row[nodeIndex] != unstarted[nodeIndex] {
-            next.row[nodeIndex] = core.mergeInbox(of: run.row[nodeIndex], into: next.row[nodeIndex])
+            next.row[nodeIndex] = shared {
+              $0.locals.mergeInbox(of: run.row[nodeIndex], into: next.row[nodeIndex])
+            }
             refreshCache()
             next.row = recomputingFingerprintSum(next.row)
           }
@@ -95,7 +97,7 @@ extension ClusterSystem {
     if Budgets(word: row[budgetWord]).covers(move.cost) { return true }
     if move.kind == .request, !hasWithheldRequest {
       hasWithheldRequest = true
-      core.recordLimit(ReachedLimit(.commands))
+      shared { $0.meter.reach(ReachedLimit(.commands)) }
     }
     return false
   }
@@ -148,9 +150,12 @@ extension ClusterSystem {
   private mutating func fetchAndCacheMoves(of local: UInt32, under conditions: UInt32)
     -> LocalMoves?
   {
-    guard
-      let found = (isCompound ? specialised.compoundMoves : specialised.moves)(local, conditions)
-    else { return nil }
+    let found = shared { [isCompound] in
+      isCompound
+        ? $0.compound.moves(of: local, under: conditions)
+        : $0.moves.moves(of: local, under: conditions)
+    }
+    guard let found else { return nil }
     refreshCache()
     if conditions == 0 {
       moveCache += repeatElement(.unknown, count: cache.localKeys.count - moveCache.count)

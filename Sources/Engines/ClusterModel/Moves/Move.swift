@@ -16,9 +16,9 @@ struct Move: Sendable {
   var sendCount: UInt32 = 0
   /// The ID of the message or timer; `.max` for other moves.
   var input: UInt32 = .max
-  /// The index of the move's entry in `ClusterCore.results`; `.max` if it has none.
+  /// The index of the move's entry in `StepTable.results`; `.max` if it has none.
   var result: UInt32 = .max
-  /// If this move joins several single moves, their start index in `ClusterCore.compoundParts`.
+  /// If this move joins several single moves, their start index in `CompoundMoves.parts`.
   var firstPart: UInt32 = 0
   /// The number of single moves that this move consists of.
   var length: UInt32 = 1

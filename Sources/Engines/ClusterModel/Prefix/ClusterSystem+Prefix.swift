@@ -44,7 +44,11 @@ extension ClusterSystem {
     var runs = initialRuns.map { started in
       var run = PrefixRun(start: started.row, run: started)
       for traced in started.moves {
-        record(core.describeStart(traced.move, goalState: run.goalState), &run)
+        let forced = shared {
+          let local = $0.typed.values.unstartedState(Int(traced.move.node))
+          return $0.typed.nodes.describe(traced.move, from: local, goalState: run.goalState)
+        }
+        record(forced, &run)
       }
       return run
     }
@@ -61,7 +65,7 @@ extension ClusterSystem {
         case .run: next += try runInOrder(index, of: prefix, from: run, reason: &reason)
         }
       }
-      if core.hasTimeRunOut() { return }
+      if hasTimeRunOut() { return }
       if next.isEmpty { throw PrefixError(item: index, reason: reason) }
       try checkSize(next.count, item: index)
       runs = next
@@ -70,7 +74,7 @@ extension ClusterSystem {
     initialRuns = runs.map { finished in
       var run = finished.run
       for nodeIndex in 0..<nodeCount {
-        run.row[nodeIndex] = core.renewingBudgets(of: run.row[nodeIndex])
+        run.row[nodeIndex] = shared { $0.typed.values.renewingBudgets(of: run.row[nodeIndex]) }
       }
       refreshCache()
       run.row = recomputingFingerprintSum(run.row)
@@ -101,15 +105,19 @@ extension ClusterSystem {
       input = takeNth(nth, .deliver) { isSelected($0, by: selection) }
       if step.keepsCopy { input?.kind = .duplicate }
     case .timer(let label, _, let nth):
-      input = takeNth(nth, .timer) { core.inputHeader(of: $0.input).label == label }
+      input = takeNth(nth, .timer) { summary(of: $0.input).label == label }
     case .stored(_, let store, let nth): input = takeNth(nth, .stored) { $0.store == store.index }
     case .client: input = PrefixInput(kind: .request, nodeIndex: Int(node.index))
     case .crash: input = PrefixInput(kind: .crash, nodeIndex: Int(node.index))
     case .restart: input = PrefixInput(kind: .start, nodeIndex: Int(node.index))
     case .inject(_, let forger, _, let bytes):
       // A prefix may forge only a message that the search could forge too.
-      input = core.findForgery(bytes, by: forger, in: UInt32(environment(of: run.row.span)))
-        .map { PrefixInput(kind: .deliver, nodeIndex: Int(node.index), input: $0) }
+      input = shared { tables in
+        tables.environments.conditions(of: UInt32(environment(of: run.row.span))).forgeries.first {
+          tables.inputs[$0].sender == forger.index
+            && tables.typed.values.messageBytes(of: $0) == bytes
+        }
+      }.map { PrefixInput(kind: .deliver, nodeIndex: Int(node.index), input: $0) }
     case .heal, .start: break
     }
     return input.map { take($0, in: run) } ?? []
@@ -134,8 +142,10 @@ extension ClusterSystem {
     guard case .run(let selection, let timers, let until) = prefix[index] else { return [] }
     let goal = prefix[..<index].count { $0.goal != nil }
     var (open, done) = ([first], [PrefixRun]())
-    while let run = open.popLast(), !core.hasTimeRunOut() {
-      let isReached = until != nil && core.isGoalReached(goal, in: run.goalState)
+    while let run = open.popLast(), !hasTimeRunOut() {
+      let isReached =
+        until != nil
+        && shared { $0.typed.goals.summaries[Int(run.goalState)].violations } >> goal & 1 == 1
       let next = isReached ? [] : takeOldest(selection, timers: timers, in: run)
       open += next.reversed()
       try checkSize(open.count + done.count, item: index)
@@ -160,7 +170,7 @@ extension ClusterSystem {
   ) -> [PrefixRun] {
     let selected = run.pending.filter { isSelected($0, by: selection) }
     let due = selected.filter {
-      $0.kind == .timer && timers.contains(core.inputHeader(of: $0.input).label)
+      $0.kind == .timer && timers.contains(summary(of: $0.input).label)
     }
     for input in selected.filter({ $0.kind != .timer }) + due {
       let next = take(input, in: run)
@@ -173,8 +183,8 @@ extension ClusterSystem {
   private func isSelected(_ input: PrefixInput, by selection: PrefixStep.Selection) -> Bool {
     if selection.receivers?.contains(routes.nodeID(input.nodeIndex)) == false { return false }
     return input.kind != .deliver
-      || selection.labels.contains(core.inputHeader(of: input.input).label)
-        && selection.senders?.contains(routes.nodeID(Int(core.inputHeader(of: input.input).sender)))
+      || selection.labels.contains(summary(of: input.input).label)
+        && selection.senders?.contains(routes.nodeID(Int(summary(of: input.input).sender)))
           != false
   }
 
@@ -183,7 +193,10 @@ extension ClusterSystem {
   /// Returns one run for each choice that the node has for an input; none if it cannot happen.
   private mutating func take(_ input: PrefixInput, in run: PrefixRun) -> [PrefixRun] {
     let nodeIndex = input.nodeIndex
-    return core.forceMoves(input, at: run.row[nodeIndex], goalState: run.goalState).map { forced in
+    let moves = shared {
+      $0.moves.forceMoves(input, at: run.row[nodeIndex], goalState: run.goalState)
+    }
+    return moves.map { forced in
       refreshCache()
       var (next, consumed) = (run, input)
       extend(&next.run, by: forced.move)
@@ -209,9 +222,10 @@ extension ClusterSystem {
       if input.kind == .timer { run.pending.removeAll { $0 == input } }
       run.pending.append(input)
     }
-    let (node, row) = (Int(forced.move.node), run.row)
+    let node = Int(forced.move.node)
+    let set = shared { $0.locals.inbox(of: run.row[node]) }.map { summary(of: $0).identity }
     run.pending.removeAll {
-      $0.kind == .timer && $0.nodeIndex == node && core.findTimer($0.input, in: row[node]) == nil
+      $0.kind == .timer && $0.nodeIndex == node && !set.contains($0.input)
     }
   }
 
@@ -219,9 +233,9 @@ extension ClusterSystem {
     let texts = run.pending.prefix(12).map { input in
       let node = actionTable.nodeNames[input.nodeIndex]
       if input.input == .max { return "a write at \(node)" }
-      let name = core.describe(input: input.input).prefix { $0 != " " }
+      let name = shared { $0.typed.values.describe(input: input.input) }.prefix { $0 != " " }
       if input.kind == .timer { return "timer \(name) of \(node)" }
-      let sender = Int(core.inputHeader(of: input.input).sender)
+      let sender = Int(summary(of: input.input).sender)
       return "\(name) from \(actionTable.nodeNames[sender]) to \(node)"
     }
     return texts.isEmpty

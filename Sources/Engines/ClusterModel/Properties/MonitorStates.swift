@@ -1,4 +1,4 @@
-import Determinism
+public import Determinism
 import Machine
 import TemporalLogic
 
@@ -13,12 +13,21 @@ struct MonitorSummary: Sendable {
   var hasPulse = false
 }
 
+extension FactChange: Canonical {}
+
+@Canonical
+struct EmittedFact<Fact: Canonical & Sendable>: Canonical {
+  let fact: Fact
+  let change: FactChange
+}
+
 /// Interns the states of the property monitors. Runs that share a monitor state get the same
 /// verdicts for every continuation.
-struct MonitorStates<Fact: Canonical & Sendable> {
+final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
   /// The facts that one node emits in one step.
-  struct FactBatch {
-    let facts: [(fact: Fact, latch: FactChange)]
+  @Canonical
+  struct FactBatch: Canonical {
+    let facts: [EmittedFact<Fact>]
     let node: UInt16
   }
 
@@ -37,7 +46,7 @@ struct MonitorStates<Fact: Canonical & Sendable> {
   /// Whether each state has the exact facts of the last step, as temporal formulas need them.
   private let keepsLetters: Bool
   /// For each property, whether any of its events has occurred. Used to detect vacuity.
-  var exercised: [Bool]
+  private(set) var exercised: [Bool]
   /// Whether some property depended on facts that its monitor had discarded.
   private(set) var hasDiscarded = false
   private(set) var hasLastingPulse = false
@@ -66,32 +75,30 @@ struct MonitorStates<Fact: Canonical & Sendable> {
   var batchCount: Int { batches.count }
 
   /// Interns the facts of a step. Returns 0 if no property observes any of them.
-  mutating func intern(_ facts: [(fact: Fact, latch: FactChange)], at nodeIndex: Int) -> UInt32 {
+  func intern(_ facts: [EmittedFact<Fact>], at nodeIndex: Int) -> UInt32 {
     if facts.isEmpty { return 0 }
     let first = states[0]
-    let facts = facts.filter { fact, _ in
-      first.formulas?.isRelevant(fact) == true || first.others.contains { $0.isRelevant(fact) }
+    let facts = facts.filter { each in
+      first.formulas?.isRelevant(each.fact) == true
+        || first.others.contains { $0.isRelevant(each.fact) }
     }
     if facts.isEmpty { return 0 }
     var writer = CanonicalWriter(capacity: 128)
     writer.put(UInt16(nodeIndex))
-    for (fact, latch) in facts {
-      writer.encode(fact)
-      writer.put(latch.rawValue)
-    }
+    for fact in facts { writer.encode(fact) }
     return batches.intern(bytes: writer.bytes) { FactBatch(facts: facts, node: UInt16(nodeIndex)) }
   }
 
   /// Returns the monitor state after a step with a batch of facts.
-  mutating func stateAfterFactBatch(_ id: UInt32, in state: UInt32) -> UInt32 {
+  func stateAfterFactBatch(_ id: UInt32, in state: UInt32) -> UInt32 {
     guard id != 0 || summaries[Int(state)].hasPulse else { return state }
     var next = states[state]
     (next.lastBatch, next.parent, next.depth) = (id, state, next.depth + 1)
     let moment = RunPosition(step: next.depth, microseconds: 0, node: batches[id].node)
     next.formulas?.advance(to: moment)
-    for (fact, change) in batches[id].facts {
-      next.formulas?.observe(fact, change, at: moment)
-      for index in next.others.indices { next.others[index].observe(fact, change) }
+    for each in batches[id].facts {
+      next.formulas?.observe(each.fact, each.change, at: moment)
+      for index in next.others.indices { next.others[index].observe(each.fact, each.change) }
     }
     next.formulas?.evaluateStep()
     // For most formulas it does not matter when a pulse ends, and ending it now saves states.
@@ -99,7 +106,7 @@ struct MonitorStates<Fact: Canonical & Sendable> {
     return intern(next)
   }
 
-  private mutating func intern(_ state: State) -> UInt32 {
+  private func intern(_ state: State) -> UInt32 {
     var summary = MonitorSummary(hasPulse: state.formulas?.hasPulses ?? false)
     let formulaCount = positions.count - state.others.count
     let statuses = (0..<formulaCount).compactMap { state.formulas?.status($0) }
@@ -141,47 +148,26 @@ struct MonitorStates<Fact: Canonical & Sendable> {
 
   /// Encodes all fact batches, and the transition that first reached each monitor state.
   func encode(into writer: inout CanonicalWriter) {
-    writer.put(UInt32(batches.count))
-    for step in batches.values {
-      writer.put(step.node)
-      writer.put(UInt32(step.facts.count))
-      for (fact, latch) in step.facts {
-        writer.encode(fact)
-        writer.put(latch.rawValue)
-      }
-    }
-    writer.put(UInt32(states.count))
-    for state in states.values {
-      writer.put(state.lastBatch)
-      writer.put(state.parent)
-    }
+    writer.encode(exercised)
+    writer.encode(batches.values)
+    writer.encode(states.values.map(\.lastBatch))
+    writer.encode(states.values.map(\.parent))
   }
 
   /// Rebuilds the monitor states by replaying the saved transitions.
   ///
   /// - Returns: Whether every state received the ID that it had when saved.
-  mutating func decode(_ reader: inout CanonicalReader) throws(CanonicalError) -> Bool {
-    var steps: [UInt32] = []
-    for _ in 0..<(try reader.readElementCount()) {
-      let node = try reader.take(UInt16.self)
-      var facts: [(Fact, FactChange)] = []
-      for _ in 0..<(try reader.readElementCount()) {
-        let fact: Fact = try reader.decode()
-        let latch = try reader.take(UInt8.self)
-        guard let latch = FactChange(rawValue: latch) else {
-          throw .unknownTag(UInt64(latch), at: reader.offset - 1)
-        }
-        facts.append((fact, latch))
-      }
-      steps.append(intern(facts, at: Int(node)))
-    }
-    for state in 0..<UInt32(try reader.readElementCount()) {
-      let (last, before) = (try reader.take(UInt32.self), try reader.take(UInt32.self))
-      guard state > 0 else { continue }
-      guard before < state, Int(last) < steps.count,
-        stateAfterFactBatch(steps[Int(last)], in: before) == state
+  func decode(_ reader: inout CanonicalReader) throws(CanonicalError) -> Bool {
+    let saved: [Bool] = try reader.decode()
+    let ids = (try reader.decode() as [FactBatch]).map { intern($0.facts, at: Int($0.node)) }
+    let (lastBatches, parents): ([UInt32], [UInt32]) = (try reader.decode(), try reader.decode())
+    for (state, (last, parent)) in zip(lastBatches, parents).enumerated().dropFirst() {
+      guard parent < state, last < ids.count,
+        stateAfterFactBatch(ids[Int(last)], in: parent) == state
       else { return false }
     }
+    guard saved.count == exercised.count else { return false }
+    exercised = saved
     return true
   }
 }

@@ -1,10 +1,10 @@
 import Determinism
 import Machine
-public import Outcomes
+import Outcomes
 
 /// Interns the states of a step monitor. In a search that checks steps, they take the place of
 /// ``MonitorStates``, and a node's event takes the place of its batch of facts.
-struct StepMonitorStates<N: Node> {
+final class StepMonitorStates<N: Node>: AnyStepMonitorStates {
   /// The coverage. Each pair of a monitor state and an event counts once.
   private(set) var result: SpecResult
   /// For each state, whether there was a mismatch.
@@ -28,11 +28,13 @@ struct StepMonitorStates<N: Node> {
   }
 
   /// Interns an event. Equal `words` must mean equal events.
-  mutating func intern(_ words: [UInt32], event: () -> NodeEvent<N>) -> UInt32 {
+  func intern(_ words: [UInt32], event: () -> NodeEvent<N>) -> UInt32 {
     events.intern(bytes: words.canonicalBytes, make: event)
   }
 
-  mutating func state(after event: UInt32, in state: UInt32) -> UInt32 {
+  func internCrash(of node: NodeID) -> UInt32 { intern([UInt32(node.index)]) { .crash(node) } }
+
+  func state(after event: UInt32, in state: UInt32) -> UInt32 {
     let key = UInt64(state) << 32 | UInt64(event)
     if let known = transitions[key] { return known }
     guard summaries[Int(state)].violations == 0, let event = events[event] else { return state }
@@ -56,7 +58,7 @@ struct StepMonitorStates<N: Node> {
     return nil
   }
 
-  private mutating func intern(_ monitor: any StepMonitor<N>) -> UInt32 {
+  private func intern(_ monitor: any StepMonitor<N>) -> UInt32 {
     var writer = CanonicalWriter(capacity: 256)
     let isViolated = monitor.mismatch != nil
     writer.encode(isViolated)
@@ -65,40 +67,4 @@ struct StepMonitorStates<N: Node> {
     if Int(id) == summaries.count { summaries.append(.init(violations: isViolated ? 1 : 0)) }
     return id
   }
-}
-
-extension ClusterCore {
-  /// Interns a step for the step monitor. Returns 0 for an adversary node, which runs no protocol.
-  @_semantics("optimize.sil.specialize.generic.never")
-  func internStep(_ event: Event, at id: UInt32, _ result: StepResult, effects: [Effect<N.S>])
-    -> UInt32
-  {
-    let index = snapshotSummaries[Int(id)].nodeIndex
-    guard let state = snapshots[result.snapshot].node, !isAdversary(UInt16(index)) else { return 0 }
-    let step = NodeStep(
-      node: routes.nodeID(index), isByzantine: isByzantine(index), state: state,
-      input: nodeInput(of: event, at: id), effects: effects)
-    // The number of effects separates a first start from a restart that recovers facts.
-    let words = [
-      id, UInt32(event.kind.rawValue), event.input, UInt32(event.store), result.snapshot,
-    ]
-    return stepMonitor?.intern(
-      words + [UInt32(effects.count)] + result.choices.map(UInt32.init(truncatingIfNeeded:)) + [
-        result.firstSend
-      ]
-    ) { .step(step) } ?? 0
-  }
-
-  /// Interns a crash for the step monitor. Returns 0 if there is no step monitor.
-  func internCrash(of nodeIndex: Int) -> UInt32 {
-    let node = routes.nodeID(nodeIndex)
-    return stepMonitor?.intern([UInt32(node.index)]) { .crash(node) } ?? 0
-  }
-
-  var specResult: SpecResult? { withLock { stepMonitor?.result } }
-}
-
-extension ClusterSystem {
-  /// The coverage of the step monitor in the search so far; nil if there is no step monitor.
-  public var specResult: SpecResult? { core.specResult }
 }

@@ -18,7 +18,9 @@ extension ClusterSystem {
     }
     let move = compound.cache.moves[id]
     var (row, ordinals) = (row.indices.map { row[$0] }, [Int]())
-    for part in move.kind.isGlobal ? [id] : core.componentMoves(of: move).map(Int.init) {
+    let parts =
+      move.kind.isGlobal ? [id] : shared { $0.compound.componentMoves(of: move) }.map(Int.init)
+    for part in parts {
       guard let ordinal = enabledMoves(from: row.span).ids.firstIndex(of: part) else { return nil }
       ordinals.append(ordinal)
       row = successor(of: row, by: cache.moves[part])

@@ -90,50 +90,11 @@ struct ForgeryKey: Comparable, Canonical {
   }
 }
 
-/// The IDs of a node's snapshot and inbox.
-struct LocalState {
-  let snapshot: UInt32
-  let inbox: UInt32
-}
-
-/// The frequently read attributes of a snapshot, cached to avoid copying the node.
-struct SnapshotSummary {
-  let nodeIndex: Int
-  let isUp: Bool
-  let mayCrash: Bool
-  let mayStart: Bool
-  let timerBudgets: [UInt8]
-  /// Whether the node is in the last view that the bounds allow, where no timer fires.
-  let isInLastView: Bool
-  /// Whether the node is a client whose load has a further request.
-  let hasRequest: Bool
-  let receivedForgeries: [ForgeryKey]
-  /// The oldest write in flight to each store.
-  let pendingWrites: [WriteTicket?]
-}
-
-/// The frequently read attributes of an input, cached to avoid copying the message.
-struct InputSummary {
-  let isMessage: Bool
-  /// The sender's index; `.max` for a timer.
-  let sender: UInt16
-  let label: UInt8
-  let view: UInt32
-  /// The ID of the same input without a due time.
-  let identity: UInt32
-  let due: UInt32
-  /// Set for a forgery that counts against `perTypeViewSlot`.
-  var forgeryKey: ForgeryKey?
-}
-
 /// An inbox entry: a message in flight, or a timer that is set. The encoding sorts messages by
 /// sender, and timers last.
 @Canonical
 enum PendingInput<S: System>: Canonical {
   case message(from: UInt16, S.Message)
-  /// `due` is the first tick at which the timer may fire, or ``releasedAfterGST``.
+  /// `due` is the first tick at which the timer may fire, or ``InputSummary/releasedAfterGST``.
   case timer(S.Timer, due: UInt32)
-
-  /// The due time of a timer that may fire regardless of its budget.
-  static var releasedAfterGST: UInt32 { .max }
 }

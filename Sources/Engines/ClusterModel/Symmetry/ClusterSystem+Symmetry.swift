@@ -83,7 +83,7 @@ extension ClusterSystem {
 
   /// Two nodes that were declared interchangeable but behave differently. If this is not nil,
   /// results obtained with symmetry reduction are invalid.
-  public var asymmetry: (String, String)? { core.asymmetry }
+  public var asymmetry: (String, String)? { shared { $0.symmetry.asymmetry } }
 
   /// Permutes interchangeable nodes to minimise the state's fingerprint sum.
   public mutating func canonicalise(_ row: inout MutableSpan<UInt32>) {
@@ -118,7 +118,7 @@ extension ClusterSystem {
   /// Returns the offset of an ID's images in its cache; nil if the symmetry check failed.
   @inline(never)
   private mutating func cachePermutedStates(of id: UInt32, _ part: StatePart) -> Int? {
-    let images = core.permutedStates(of: id, part)
+    let images = shared { $0.symmetry.permutedStates(of: id, part) }
     refreshCache()
     if images.isEmpty {
       canonicaliser.foundAsymmetry = true

@@ -88,19 +88,3 @@ struct Permutations: Sendable {
     }
   }
 }
-
-/// The state of the symmetry check, shared by all workers.
-struct SymmetryTables: Sendable {
-  let permutations: Permutations
-  var swaps: [NodeSwap]
-  /// The keys of the transitions already checked.
-  var verified = LookupTable<Fingerprint128, Bool>()
-  /// Two nodes that were declared interchangeable but behave differently.
-  var asymmetry: (String, String)?
-  /// Each local state's ID under every node permutation.
-  var images = LookupTable<UInt64, [UInt32]>()
-
-  init(_ permutations: Permutations) {
-    (self.permutations, swaps) = (permutations, permutations.swaps)
-  }
-}

@@ -8,11 +8,14 @@ extension ClusterSystem {
   /// the adversary has overheard.
   public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     var all = (0..<nodeCount).flatMap { nodeIndex in
-      let text = core.describeNodeAndInbox(local: row[nodeIndex])
-      return [
-        ModelVariable(actionTable.nodeNames[nodeIndex], text.snapshot),
-        ModelVariable("for \(actionTable.nodeNames[nodeIndex])", text.inbox),
-      ]
+      let (name, local) = (actionTable.nodeNames[nodeIndex], row[nodeIndex])
+      return shared {
+        let inbox = $0.typed.values.describe(inputs: $0.locals.inbox(of: local))
+        return [
+          ModelVariable(name, $0.typed.values.describeNode(of: local)),
+          ModelVariable("for \(name)", inbox),
+        ]
+      }
     }
     // Test the bounds and not the state, so that every state lists the same variables.
     if Budgets(bounds) != .free {
@@ -24,7 +27,8 @@ extension ClusterSystem {
       all.append(ModelVariable("time", "\(bounds.time(ofTick: system.tick(of: row)))"))
     }
     if bounds.adversary.isActive {
-      all.append(ModelVariable("overheard", core.describeKnowledge(in: row[environmentWord])))
+      let known = shared { $0.environments.states[row[environmentWord]].knowledge }
+      all.append(ModelVariable("overheard", shared { $0.typed.values.describe(inputs: known) }))
     }
     return all
   }
@@ -34,20 +38,27 @@ extension ClusterSystem {
     let (before, after) = (describeVariables(of: row), describeVariables(of: next))
     let changed = (0..<nodeCount).filter { row[$0] != next[$0] }
     let newInputs = changed.compactMap { nodeIndex -> ModelVariable? in
-      let new = core.describeNewInputs(from: row[nodeIndex], to: next[nodeIndex])
+      var new = shared { $0.locals.inbox(of: next[nodeIndex]) }
+      for old in shared({ $0.locals.inbox(of: row[nodeIndex]) }) {
+        if let position = new.firstIndex(of: old) { new.remove(at: position) }
+      }
       let name = "new \(after[2 * nodeIndex + 1].name)"
-      return new.isEmpty ? nil : ModelVariable(name, new.joined(separator: ", "))
+      return new.isEmpty
+        ? nil : ModelVariable(name, shared { $0.typed.values.describe(inputs: new) })
     }
     let nodeChanges = changed.flatMap { nodeIndex -> [ModelVariable] in
       let variable = after[2 * nodeIndex]
       // If no listed field differs, compare the node's whole description.
-      guard let parts = core.nodeStateChanges(from: row[nodeIndex], to: next[nodeIndex]),
-        !parts.isEmpty
-      else { return variable == before[2 * nodeIndex] ? [] : [variable] }
+      let parts = shared {
+        $0.typed.values.nodeStateChanges(from: row[nodeIndex], to: next[nodeIndex])
+      }
+      guard let parts, !parts.isEmpty else {
+        return variable == before[2 * nodeIndex] ? [] : [variable]
+      }
       return parts.map { ModelVariable("\(variable.name) \($0.path)", $0.after ?? "gone") }
     }
-    let shared = (2 * self.nodeCount..<after.count).filter { before[$0] != after[$0] }
-    return newInputs + nodeChanges + shared.map { after[$0] }
+    let others = (2 * self.nodeCount..<after.count).filter { before[$0] != after[$0] }
+    return newInputs + nodeChanges + others.map { after[$0] }
   }
 
   /// Returns the action's name, followed by its message or timer.
@@ -57,7 +68,7 @@ extension ClusterSystem {
     let (before, after) = (row.indices.map { row[$0] }, next.indices.map { next[$0] })
     for move in enabledMoves(from: row).ids.map({ cache.moves[$0] })
     where move.action == action && move.input != .max && successor(of: before, by: move) == after {
-      return "\(actions[action]): \(core.describe(input: move.input))"
+      return "\(actions[action]): \(shared { $0.typed.values.describe(input: move.input) })"
     }
     return actions[action]
   }

@@ -9,8 +9,9 @@ extension ClusterSystem {
   /// Converts a path to the events that a simulation would report. They include the prefix.
   ///
   /// `property` is the name of the property whose violation is to be explained.
-  public mutating func trace(of path: StatePath, explaining property: String) -> ClusterTrace {
-    core.buildTrace(moves(of: path), explaining: property)
+  public mutating func trace(of path: StatePath, explaining property: String) -> ExampleTrace {
+    let moves = moves(of: path)
+    return shared { $0.typed.nodes.buildTrace(moves, explaining: property) }
   }
 
   /// Returns the state before the prefix that leads to an initial state, and the prefix's length;
@@ -21,66 +22,66 @@ extension ClusterSystem {
   }
 }
 
-extension ClusterCore {
-  @_semantics("optimize.sil.specialize.generic.never")
-  func buildTrace(_ moves: [TracedMove], explaining property: String) -> ClusterTrace {
-    withLock {
-      var builder = TraceBuilder(self, property: property)
-      for (index, move) in moves.enumerated() {
-        builder.append(move, step: UInt64(max(index + 1 - nodes.count, 0)))
-      }
-      var trace = builder.finish()
-      if let mismatch = stepMonitor?.firstMismatch(in: moves, starts: nodes.count) {
-        (trace.mismatch, trace.explanation) = (mismatch, mismatch.explanation)
-        trace.violatingSteps = [mismatch.step].filter { $0 > 0 }
-      }
-      return trace
+extension NodeSteps {
+  func buildTrace(_ moves: [TracedMove], explaining property: String) -> ExampleTrace {
+    var builder = TraceBuilder(self, property: property)
+    for (index, move) in moves.enumerated() {
+      builder.append(move, step: UInt64(max(index + 1 - rules.nodeIndices.count, 0)))
     }
+    var trace = builder.finish()
+    if let mismatch = stepMonitor?.firstMismatch(in: moves, starts: rules.nodeIndices.count) {
+      (trace.mismatch, trace.explanation) = (mismatch, mismatch.explanation)
+      trace.violatingSteps = [mismatch.step].filter { $0 > 0 }
+    }
+    return trace
   }
 }
 
 /// Repeats the node steps of a counterexample, to recover their facts and log lines.
-private struct TraceBuilder<N: Node> {
+private struct TraceBuilder<N: Node>: StepTableUser {
   /// A message, timer or write that will cause a later event at a node.
   private enum Cause: Equatable {
     case input(UInt32, at: Int)
     case write(WriteTicket?, at: Int)
   }
 
-  private let core: ClusterCore<N>
-  private var trace = ClusterTrace()
+  let steps: StepTable
+  private let nodes: NodeSteps<N>
+  private let values: NodeValues<N>
+  private var trace = ExampleTrace()
   private var monitor: (any FormulaSetMonitoring<N.S.Fact>)?
   /// The monitor of a property that is no formula, and its violation.
   private var other: (monitor: any Monitor<N.S.Fact>, violation: Violation?)?
   private var pendingCauses: [(cause: Cause, step: UInt64)] = []
 
-  init(_ core: ClusterCore<N>, property name: String) {
-    self.core = core
-    let property = core.setting.properties.first { $0.name == name }
+  init(_ nodes: NodeSteps<N>, property name: String) {
+    (self.nodes, steps, values) = (nodes, nodes.steps, nodes.values)
+    let property = values.setting.properties.first { $0.name == name }
     monitor = property?.formula.flatMap { FormulaProperty.makeMonitor([$0]) }
-    monitor?.runDidStart(correct: NodeSet(core.nodes.indices).subtracting(core.byzantineNodes))
+    monitor?.runDidStart(correct: nodes.rules.correctNodes)
     if monitor == nil { other = property.map { ($0.makeMonitor(), nil) } }
   }
 
   mutating func append(_ traced: TracedMove, step: UInt64) {
-    let (move, id) = (traced.move, core.locals[Int(traced.before)].snapshot)
+    let (move, id) = (traced.move, locals[traced.before].snapshot)
     let nodeIndex = Int(move.node)
     var event = makeTraceEntry(of: traced, step: step)
     let cause: Cause =
       move.kind == .stored || move.kind == .storeFailed
-      ? .write(core.snapshotSummaries[Int(id)].pendingWrites[Int(move.store)], at: nodeIndex)
+      ? .write(locals.snapshots[Int(id)].pendingWrites[Int(move.store)], at: nodeIndex)
       : .input(
-        move.input == .max ? .max : core.inputSummaries[Int(move.input)].identity, at: nodeIndex)
+        move.input == .max ? .max : inputs[move.input].identity, at: nodeIndex)
     if let index = pendingCauses.firstIndex(where: { $0.cause == cause }) {
       let previous = trace.events.last { $0.node == event.node }?.step ?? 0
       event.causes = .init(previous: previous, origin: pendingCauses[index].step)
-      if move.kind != .duplicate, core.bounds.network != .set { pendingCauses.remove(at: index) }
+      if move.kind != .duplicate, rules.bounds.network != .set { pendingCauses.remove(at: index) }
     }
-    for sent in core.sentMessages[move.sends] {
+    for sent in steps.sentMessages[move.sends] {
       pendingCauses.append((.input(sent.input, at: Int(sent.receiver)), step))
     }
     if move.result != .max {
-      let choices = core.results[Int(move.result)].choices.map(String.init).joined(separator: ", ")
+      let choices = steps.results[Int(move.result)].choices.map(String.init).joined(
+        separator: ", ")
       if move.kind.runsNode { replayStepIntoEntry(traced, &event) }
       if !choices.isEmpty {
         event.note =
@@ -92,35 +93,35 @@ private struct TraceBuilder<N: Node> {
   }
 
   private func makeTraceEntry(of traced: TracedMove, step: UInt64) -> TraceEntry {
-    let (move, names, nodeIndex) = (traced.move, core.actionTable.nodeNames, Int(traced.move.node))
+    let (move, names, nodeIndex) = (traced.move, rules.actionTable.nodeNames, Int(traced.move.node))
     var event = TraceEntry(
-      step: step, microseconds: core.bounds.time(ofTick: traced.tick).microseconds,
+      step: step, microseconds: rules.bounds.time(ofTick: traced.tick).microseconds,
       action: move.kind.traceAction, node: move.kind.isGlobal ? "network" : names[nodeIndex],
       from: nil,
       label: "", view: 0, slot: 0, length: 0, payload: UInt64(move.input))
     if move.kind == .stored || move.kind == .storeFailed {
-      event.label = core.nodes[nodeIndex].stores[Int(move.store)]
+      event.label = values.storeNames(at: nodeIndex)[Int(move.store)]
     }
     if move.input == .max { return event }
-    switch core.inputs[move.input] {
+    switch values[move.input] {
     case .timer(let timer, _):
       (event.label, event.view, event.slot) = (timer.labelText, timer.view, timer.slot)
     case .message(let sender, let message):
       (event.label, event.view, event.slot) = (message.labelText, message.view, message.slot)
-      (event.values, event.namedDigest) = core.valueNamer.describe(message)
-      (event.from, event.isFromByzantineNode) = (names[Int(sender)], core.isByzantine(Int(sender)))
+      (event.values, event.namedDigest) = values.valueNamer.describe(message)
+      (event.from, event.isFromByzantineNode) = (names[Int(sender)], rules.isByzantine(Int(sender)))
     }
     return event
   }
 
   private mutating func replayStepIntoEntry(_ traced: TracedMove, _ event: inout TraceEntry) {
     let nodeIndex = Int(traced.move.node)
-    let result = core.repeatStep(of: traced.move, from: traced.before, tick: traced.tick)
+    let result = nodes.repeatStep(of: traced.move, from: traced.before, tick: traced.tick)
     event.log = result.log
-    if let old = core.snapshots[core.locals[Int(traced.before)].snapshot].node, old != result.node {
+    if let old = values.snapshots[locals[traced.before].snapshot].node, old != result.node {
       event.changes =
-        core.setting.differences?(old, result.node) ?? [
-          StateChange("state", before: nil, after: core.setting.describeNode(result.node))
+        values.setting.differences?(old, result.node) ?? [
+          StateChange("state", before: nil, after: values.setting.describeNode(result.node))
         ]
     }
     var facts: [(N.S.Fact, FactChange)] = []
@@ -132,11 +133,11 @@ private struct TraceBuilder<N: Node> {
       case .setTimer(let timer, _):
         // The latest setting of a timer replaces the earlier ones.
         pendingCauses.insert(
-          (.input(core.intern(.timer(timer, due: 0)), at: nodeIndex), event.step), at: 0)
+          (.input(values.intern(.timer(timer, due: 0)), at: nodeIndex), event.step), at: 0)
       default: break
       }
     }
-    guard !core.isByzantine(nodeIndex), !facts.isEmpty else { return }
+    guard !rules.isByzantine(nodeIndex), !facts.isEmpty else { return }
     // A short report shows only the first fact, so list those that the property uses first.
     for isUsed in [true, false] {
       for (fact, change) in facts where (monitor?.isRelevant(fact) ?? true) == isUsed {
@@ -154,12 +155,12 @@ private struct TraceBuilder<N: Node> {
     monitor?.evaluateStep()
   }
 
-  mutating func finish() -> ClusterTrace {
+  mutating func finish() -> ExampleTrace {
     let end = RunPosition(step: (trace.events.last?.step ?? 0) + 1, microseconds: 0, node: 0)
     monitor?.advance(to: end)
     monitor?.evaluateStep()
     if var violation = monitor?.popUnreportedViolation()?.violation ?? other?.violation {
-      violation.substituteNodeNames(core.actionTable.nodeNames)
+      violation.substituteNodeNames(rules.actionTable.nodeNames)
       trace.explanation = violation.headline ?? violation.explanation
       trace.violatingSteps = (violation.against + [violation.step]).filter { $0 > 0 }
     } else {

@@ -74,23 +74,17 @@ struct StateGraph: FairGraph, Sendable {
     state == 0 ? nil : letters[state]
   }
 
-  /// Converts a walk to the index of its initial state and the successor index of each step.
-  /// Stuttering steps are skipped.
+  /// Returns the successor index of each step; nil for a stuttering step.
   ///
   /// - Throws: ``ExplorationError/notRepeatable`` if a step is not in the graph.
-  func pathAsSuccessorIndices(of walk: LassoPath) throws(ExplorationError) -> (
-    start: Int, steps: [Int]
-  ) {
-    var ordinals: [Int] = []
-    for taken in walk.stem + walk.cycle where !taken.isStutter {
+  func successorIndices(along lasso: LassoPath) throws(ExplorationError) -> [Int?] {
+    try (lasso.stem + lasso.cycle).map { taken throws(ExplorationError) in
+      if taken.isStutter { return nil }
       let range = starts[taken.source]..<starts[taken.source + 1]
       guard let index = range.first(where: { stepAtIndex($0) == taken.step }) else {
         throw .notRepeatable
       }
-      ordinals.append(index - range.lowerBound)
+      return index - range.lowerBound
     }
-    guard let start = ordinals.first else { throw .notRepeatable }
-    return (start, Array(ordinals.dropFirst()))
   }
-
 }

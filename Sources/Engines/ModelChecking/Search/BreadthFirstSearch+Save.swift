@@ -103,7 +103,7 @@ extension BreadthFirstSearch {
   }
 
   /// The first bytes of the `head` block. The digit is the format version.
-  static var magic: [UInt8] { Array("nocturne checkpoint 3\n".utf8) }
+  static var magic: [UInt8] { Array("nocturne checkpoint 4\n".utf8) }
 
   /// Encodes the `head` block: the search's identity, counters, results so far and block list.
   private func encodeCheckpointHeader(listing blocks: CheckpointBlockList, from first: Int)

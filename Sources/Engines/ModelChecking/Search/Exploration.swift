@@ -1,6 +1,7 @@
 public import TemporalLogic
 
-/// The result of a search for invariant violations, witnesses and deadlocks.
+/// The result of a search: for invariant violations, witnesses and deadlocks, or for fair runs
+/// that violate temporal formulas.
 public struct Exploration: Sendable {
   public let counts: ExplorationCounts
   /// The limit that ended the search; nil if it completed or stopped at a violation.
@@ -27,19 +28,36 @@ public struct Exploration: Sendable {
   public subscript(name: String) -> PropertyResult? { properties.first { $0.name == name } }
 }
 
-/// The result of checking one invariant or reachability property.
+extension Exploration {
+  /// Creates the result for temporal formulas. `limit` is the one that left a formula undecided.
+  package init(counts: ExplorationCounts, limit: SearchLimits.Reason?, properties: [PropertyResult])
+  {
+    self.init(
+      counts: counts, limit: limit, coverage: limit == nil ? .complete : .partial,
+      properties: properties, deadlock: nil, failure: nil, fingerprintBits: 128)
+  }
+}
+
+/// The result of checking one property.
 public struct PropertyResult: Hashable, Sendable {
   public let name: String
-  public internal(set) var evidence: Evidence
+  public package(set) var evidence: Evidence
   public var verdict: Verdict { evidence.verdict }
   /// The counterexample or witness, if the search found one.
   public let path: StatePath?
 
-  init(_ property: StateProperty, path: StatePath?, coverage: Coverage) {
-    (name, self.path) = (property.name, path)
-    let needsWitness = property.quantifier == .sometimes
+  package init(
+    _ name: String, path: StatePath? = nil, coverage: Coverage, needsWitness: Bool = false
+  ) {
+    (self.name, self.path) = (name, path)
     evidence = Evidence(
       run: path == nil ? nil : needsWitness ? .witness : .counterexample, coverage: coverage)
     evidence.needsWitness = needsWitness
+  }
+
+  init(_ property: StateProperty, path: StatePath?, coverage: Coverage) {
+    self.init(
+      property.name, path: path, coverage: coverage, needsWitness: property.quantifier == .sometimes
+    )
   }
 }

@@ -1,13 +1,14 @@
+import Determinism
 public import TemporalLogic
 
-/// A finite run from an initial state, obtained by replaying it on the system.
+/// A run from an initial state, obtained by replaying it on the system. It may end in a loop.
 public struct StatePath: Hashable, Sendable {
   /// A step of a path.
   public struct Step: Hashable, Sendable {
-    /// The action's index.
-    public let action: Int
-    /// The step's index among the successors of its source state.
-    public let ordinal: Int
+    /// The action's index; nil for a stuttering step.
+    public let action: Int?
+    /// The step's index among the successors of its source state; nil for a stuttering step.
+    public let ordinal: Int?
     /// The propositions true of the step itself, as a bit set.
     public let pulses: UInt64
     /// The target state.
@@ -18,19 +19,25 @@ public struct StatePath: Hashable, Sendable {
   public let start: Int
   public let initial: [UInt32]
   public private(set) var steps: [Step] = []
+  /// The number of steps before the loop, which repeats for ever; nil for a finite run.
+  public package(set) var stem: Int?
+  /// The reason why the loop satisfies each fairness condition.
+  public internal(set) var fairness: [FairnessEvidence] = []
 
   /// The final state.
   public var last: [UInt32] { steps.last?.row ?? initial }
+  /// The initial state, and the state after each step.
+  public var states: [[UInt32]] { [initial] + steps.map(\.row) }
 
   /// Replays a path on a system.
   ///
   /// - Parameters:
-  ///   - ordinals: The index of the successor to take in each state.
+  ///   - ordinals: The index of the successor to take in each state; nil to stutter.
   ///   - start: The index of the initial state.
   ///   - system: The system.
   /// - Throws: ``ExplorationError/notRepeatable`` if an index is out of range.
   public init<System: TransitionSystem>(
-    replaying ordinals: [Int], from start: Int, on system: inout System
+    replaying ordinals: [Int?], from start: Int, on system: inout System
   ) throws(ExplorationError) {
     var buffer = SuccessorBuffer(width: system.width)
     system.appendInitialStates(to: &buffer)
@@ -40,12 +47,15 @@ public struct StatePath: Hashable, Sendable {
     for ordinal in ordinals { try appendStep(ordinal, on: &system) }
   }
 
-  /// Extends the path to the last state's successor with index `ordinal`.
+  /// Extends the path to the last state's successor with index `ordinal`. Nil stutters.
   ///
   /// - Throws: ``ExplorationError/notRepeatable`` if the index is out of range.
   mutating func appendStep<System: TransitionSystem>(
-    _ ordinal: Int, on system: inout System
+    _ ordinal: Int?, on system: inout System
   ) throws(ExplorationError) {
+    guard let ordinal else {
+      return steps.append(Step(action: nil, ordinal: nil, pulses: 0, row: last))
+    }
     var buffer = SuccessorBuffer(width: system.width)
     system.appendSuccessors(of: last.span, to: &buffer)
     guard ordinal < buffer.count else { throw .notRepeatable }
@@ -66,13 +76,37 @@ extension StatePath {
     try self.init(replaying: [], from: path.start, on: &system)
     var before = path.initial
     for step in path.steps {
+      guard let ordinal = step.ordinal else { continue }
       let single = system.splitIntoSingleSteps(
-        ofStep: step.ordinal, from: before.span, in: &compound, at: last.span)
+        ofStep: ordinal, from: before.span, in: &compound, at: last.span)
       guard let single else { throw .notRepeatable }
       for ordinal in single { try appendStep(ordinal, on: &system) }
       before = step.row
     }
     if system.truePropositions(in: last.span) != compound.truePropositions(in: path.last.span) {
+      throw .notRepeatable
+    }
+  }
+
+  /// Replays a lasso of the state graph on the system.
+  ///
+  /// - Throws: ``ExplorationError/notRepeatable`` if the replay differs.
+  init<System: TransitionSystem>(
+    replaying lasso: LassoPath, of graph: StateGraph, on system: System
+  ) throws(ExplorationError) {
+    var system = system
+    // The graph's first step chooses the initial state.
+    let ordinals = try graph.successorIndices(along: lasso)
+    guard let start = ordinals[0], !lasso.stem.isEmpty else { throw .notRepeatable }
+    try self.init(replaying: Array(ordinals.dropFirst()), from: start, on: &system)
+    stem = lasso.stem.count - 1
+    for (step, expected) in zip(steps, (lasso.stem + lasso.cycle).dropFirst()) {
+      let letter = system.truePropositions(in: step.row.span) | step.pulses & system.pulses
+      if letter != expected.step.letter { throw .notRepeatable }
+    }
+    // Under a TLA+ `VIEW`, different rows can be one state of the graph.
+    let loopStart = states[lasso.stem.count - 1]
+    if system.fingerprint128(of: last.span) != system.fingerprint128(of: loopStart.span) {
       throw .notRepeatable
     }
   }

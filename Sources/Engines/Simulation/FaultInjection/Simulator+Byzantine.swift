@@ -1,75 +1,51 @@
 public import Determinism
 import Faults
-public import Machine
+import Machine
 
 // Performs the effects of Byzantine nodes, and counts them per behaviour.
 extension Simulator {
-  @_semantics("optimize.sil.specialize.generic.never")
-  mutating func shareColludersKeys() {
-    for sender in plan.faults.byzantine {
-      for other in plan.faults.colluders(of: sender) where other != sender {
-        guard let key = cluster.members[Int(other.index)].key else { continue }
-        context.grantKey(key, of: other, to: sender)
-      }
-    }
+  /// Notes the behaviours that have changed something at a host.
+  func recordMisbehaviour(_ behaviours: BehaviourSet, of host: Int) {
+    precondition(
+      !hosts[host].isCorrect, "\(name(ofHost: host)) misbehaves, but is not Byzantine in the plan")
+    hosts[host].injected.formUnion(behaviours)
   }
 
-  /// Sends a Byzantine node's forged messages and counts its other misbehaviour.
-  @usableFromInline
-  @inline(never)
-  mutating func perform(byzantineEffects: [ByzantineEffect<N.S>], of host: Int) {
-    // Safe: the host index is in bounds.
-    precondition(
-      unsafe !hosts[host].isCorrect,
-      "\(name(ofHost: host)) misbehaves, but is not Byzantine in the plan")
-    for effect in byzantineEffects {
-      // Safe: as above.
-      unsafe hosts[host].injected.formUnion(effect.injected)
-      switch effect {
-      case .message(let message, let receivers, let delay, let behaviours):
-        let number = storeMessage(message)
-        // Safe: the message was just inserted into the slab.
-        unsafe slab.base[Int(number)].forgeryID = tally.internBehaviours(behaviours)
-        for receiver in receivers {
-          tally.countAttemptedFault(behaviours)
-          countSentMessages(of: number, copies: 1)
-          transmitOnSlowPath(number, from: host, to: receiver, late: delay)
-        }
-        freeMessageIfUnreferenced(number)
-      case .withheld(let nodes, let behaviours):
-        for node in nodes {
-          tally.countAttemptedFault(behaviours)
-          if isCorrect(node) { tally.countEffectiveFault(behaviours) }
-        }
-      case .tampered(let behaviours):
-        tally.countAttemptedFault(behaviours)
-        tally.countEffectiveFault(behaviours)
-      case .noEffect(let behaviours): tally.countAttemptedFault(behaviours, isInjected: false)
-      }
+  func sendForgery(
+    _ number: UInt32, by behaviours: BehaviourSet, from host: Int, to receivers: NodeSet,
+    late delay: Ticks
+  ) {
+    slab[number].forgeryID = tally.internBehaviours(behaviours)
+    for receiver in receivers {
+      tally.countAttemptedFault(behaviours)
+      countSentMessages(of: number, copies: 1)
+      transmitOnSlowPath(number, from: host, to: receiver, late: delay)
+    }
+    slab.freeIfUnreferenced(number)
+  }
+
+  /// Counts a message to or from each of these nodes that a Byzantine node has dropped.
+  func countWithheld(_ nodes: NodeSet, by behaviours: BehaviourSet) {
+    for node in nodes {
+      tally.countAttemptedFault(behaviours)
+      if isCorrect(node) { tally.countEffectiveFault(behaviours) }
     }
   }
 
   /// Whether a Byzantine behaviour has changed something at a node.
-  @_semantics("optimize.sil.specialize.generic.never")
   public func hasInjected(_ behaviour: String, at node: NodeID) -> Bool {
-    // Safe: the first hosts are the nodes.
-    unsafe hosts[Int(node.index)].injected.numbers.contains { plan.behaviours[$0] == behaviour }
+    hosts[Int(node.index)].injected.numbers.contains { plan.behaviours[$0] == behaviour }
   }
 
   /// Counts the network's duplicate of a forged message as another injected fault.
-  @_semantics("optimize.sil.specialize.generic.never")
-  mutating func countDuplicatedForgery(of number: UInt32) {
-    // Safe: the message is in the slab.
-    let mark = unsafe slab.base[Int(number)].forgeryID
+  func countDuplicatedForgery(of number: UInt32) {
+    let mark = slab[number].forgeryID
     if mark > 0 { tally.countAttemptedFault(tally.behaviourSets[Int(mark) - 1]) }
   }
 
   /// Counts a delivered forgery as an effective fault if its receiver is correct.
-  @usableFromInline
-  @inline(never)
-  mutating func countDeliveredForgery(_ mark: UInt16, at host: Int) {
-    // Safe: the host index is in bounds.
-    if unsafe hosts[host].isCorrect {
+  func countDeliveredForgery(_ mark: UInt16, at host: Int) {
+    if hosts[host].isCorrect {
       tally.countEffectiveFault(tally.behaviourSets[Int(mark) - 1])
     }
   }
@@ -82,8 +58,7 @@ extension Simulator {
   }
 
   private func isCorrect(_ node: NodeID) -> Bool {
-    // Safe: the bounds check comes first, because a behaviour may name nodes that do not exist.
-    unsafe Int(node.index) < cluster.members.count && hosts[Int(node.index)].isCorrect
+    Int(node.index) < members.count && hosts[Int(node.index)].isCorrect
   }
 }
 

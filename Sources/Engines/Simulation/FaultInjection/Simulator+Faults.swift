@@ -1,5 +1,5 @@
 import Cryptography
-public import Determinism
+import Determinism
 import Faults
 import Machine
 import Outcomes
@@ -7,8 +7,7 @@ import Outcomes
 // Planned faults: crashes, restarts, pauses, partitions and clock errors.
 extension Simulator {
   /// Schedules the start of every node, the first requests and the planned faults.
-  @_semantics("optimize.sil.specialize.generic.never")
-  mutating func scheduleInitialEvents() {
+  func scheduleInitialEvents() {
     let faults = plan.faults
     // A partition from time 0 must also hit the messages that nodes send at their start.
     let initial = faults.partitions.indices.filter { faults.partitions[$0].from == .zero }
@@ -41,42 +40,40 @@ extension Simulator {
     }
   }
 
-  mutating func scheduleCrash(_ position: Int) {
+  func scheduleCrash(_ position: Int) {
     let crash = plan.faults.crashes[position]
     tally[.crash].requested += 1
     if crash.restart != .never { tally[.restart].requested += 1 }
     scheduleFault(.crash, position, at: crash.at)
   }
 
-  mutating func schedulePause(_ position: Int) {
+  func schedulePause(_ position: Int) {
     tally[.pause].requested += 1
     scheduleFault(.pause, position, at: plan.faults.pauses[position].at)
   }
 
-  mutating func schedulePartition(_ position: Int) {
+  func schedulePartition(_ position: Int) {
     tally[.partition].requested += 1
     scheduleFault(.beginPartition, position, at: plan.faults.partitions[position].from)
   }
 
   /// Schedules a planned fault. A time in the past means now.
-  private mutating func scheduleFault(_ action: FaultAction, _ slot: Int, at time: Ticks) {
+  private func scheduleFault(_ action: FaultAction, _ slot: Int, at time: Ticks) {
     enqueueEvent(
       .fault, at: max(time.microseconds, now), slot: UInt32(slot), to: 0,
       from: UInt16(action.rawValue))
   }
 
-  private mutating func enqueueRequest(_ index: Int, at time: UInt64) {
+  private func enqueueRequest(_ index: Int, at time: UInt64) {
     loads[index].scheduledCount += 1
     enqueueEvent(
       .client, at: time, slot: UInt32(index), to: loads[index].plan.node.index, from: 0)
   }
 
   /// Counts a request that is due now, and puts the next one into the queue.
-  @usableFromInline
-  mutating func scheduleNextRequest(_ entry: EventQueue.Entry) {
+  func scheduleNextRequest(_ entry: EventQueue.Entry) {
     let (index, host) = (Int(entry.slot), Int(entry.to))
-    // Safe: the host index is in bounds.
-    if unsafe hosts[host].isCorrect { meter.recordOpenLoopArrival(at: entry.time, host: host) }
+    if hosts[host].isCorrect { meter.recordOpenLoopArrival(at: entry.time, host: host) }
     if meter.nodes[host].unreported.count + meter.missed.count > InputQueue.limit {
       stopAtMemoryLimit()
     }
@@ -92,18 +89,15 @@ extension Simulator {
     return action
   }
 
-  @usableFromInline
-  @inline(never)
-  mutating func injectFault(_ entry: EventQueue.Entry) {
+  func injectFault(_ entry: EventQueue.Entry) {
     let slot = Int(entry.slot)
     if isCancelledByLivenessPhase(faultAction(of: entry), slot) { return }
     switch faultAction(of: entry) {
     case .start: startNode(slot)
     case .crash: performPlannedCrash(slot)
     case .restart:
-      // Safe: the host index is in bounds.
-      unsafe hosts[slot].crashes -= 1
-      if unsafe hosts[slot].crashes == 0 { restartNode(slot) }
+      hosts[slot].crashes -= 1
+      if hosts[slot].crashes == 0 { restartNode(slot) }
     case .pause: pauseNode(plan.faults.pauses[slot])
     case .resume: resumeNode(slot)
     case .beginPartition: beginPartition(slot)
@@ -113,25 +107,19 @@ extension Simulator {
     }
   }
 
-  @usableFromInline
-  @inline(never)
-  mutating func localTime(of host: Int) -> Ticks {
-    // Safe: the host index is in bounds.
-    let node = unsafe Int(hosts[host].identity.index)
+  func localTime(of host: Int) -> Ticks {
+    let node = Int(hosts[host].identity.index)
     return clocks[node]?.readLocalTime(at: now, epoch: clockEpoch) ?? clockEpoch + Ticks(now)
   }
 
   /// Returns the true time at which a timer fires, allowing for the node's clock drift.
-  @usableFromInline
-  @inline(never)
-  mutating func timerDeadline(after delay: Ticks, _ host: Int) -> UInt64 {
-    // Safe: the host index is in bounds.
+  func timerDeadline(after delay: Ticks, _ host: Int) -> UInt64 {
     let exact = (Ticks(now) + delay).microseconds
-    let node = unsafe Int(hosts[host].identity.index)
+    let node = Int(hosts[host].identity.index)
     return clocks[node]?.deadline(after: delay.microseconds, at: now) ?? exact
   }
 
-  mutating func recordFaultEvent(
+  func recordFaultEvent(
     _ action: FaultAction, host: Int?, length: UInt32 = 0, payload: UInt64 = 0
   ) {
     recorder.recordEvent(
@@ -144,14 +132,13 @@ extension Simulator {
   }
 
   /// Starts a node. If the node is paused, its `start` input is queued.
-  private mutating func startNode(_ host: Int) {
-    // Safe: the host index is in bounds.
-    unsafe hosts[host].blockedBy = hosts[host].pauses > 0 ? .paused : []
-    unsafe hosts[host].incarnation += 1
-    if unsafe hosts[host].incarnation > 1 {
-      unsafe hosts[host].sequenceAtStart = lastSequenceNumber
+  private func startNode(_ host: Int) {
+    hosts[host].blockedBy = hosts[host].pauses > 0 ? .paused : []
+    hosts[host].incarnation += 1
+    if hosts[host].incarnation > 1 {
+      hosts[host].sequenceAtStart = lastSequenceNumber
     }
-    passToStepMonitors(.crash(unsafe hosts[host].identity))
+    nodes.nodeWillStart(hosts[host].identity, self)
     meter.countMissedRequests(host: host, now: now)
     meter.nodes[host].modes.interrupt(by: .unreported, at: now)
     handleOrQueueInput(
@@ -160,41 +147,28 @@ extension Simulator {
         to: UInt16(host), from: 0))
   }
 
-  /// Delivers the `start` input, with the records recovered from the node's stores.
-  @usableFromInline
-  mutating func deliverStartInput(_ entry: EventQueue.Entry) {
-    let host = Int(entry.to)
+  /// Records that a node gets `start`, with the records that its stores have kept.
+  func recordStart(of host: Int) {
     for store in stores[host].indices where !stores[host][store].faultSources.isEmpty {
       stores[host][store].applyBitRot(&tally)
     }
-    let writes = stores[host].flatMap(\.durable).sorted { $0.ticket < $1.ticket }
+    let writes = durableWrites(of: host)
     var fingerprints = FingerprintAccumulator()
     for write in writes { fingerprints.combine(write.fingerprint) }
     recordFaultEvent(
       .start, host: host, length: UInt32(clamping: writes.count),
       payload: writes.isEmpty ? 0 : fingerprints.value.high)
-    let records = writes.map(\.record)
-    // Safe: the host index is in bounds. Only a restart can recover records.
-    if unsafe hosts[host].incarnation > 1 { emitRecoveryFacts(records, host) }
-    runNodeStepNotInlined(host, .start(durable: records), due: entry.time)
   }
 
-  /// Emits the facts about the records that a correct node has recovered.
-  @_semantics("optimize.sil.specialize.generic.never")
-  mutating func emitRecoveryFacts(_ records: [N.S.Record], _ host: Int) {
-    // Safe: the host index is in bounds. Skip Byzantine nodes, including Twins copies.
-    guard unsafe hosts[host].isCorrect, host < cluster.members.count else { return }
-    for fact in N.S.facts(recoveredBy: NodeID(host), records) {
-      passFactToMonitors(fact, .latch, host, due: now, step: recorder.events)
-    }
+  /// The durable writes of all stores of a host, in the order of writing.
+  func durableWrites(of host: Int) -> [StoreDevice.Write] {
+    stores[host].flatMap(\.durable).sorted { $0.ticket < $1.ticket }
   }
 
   /// Performs a planned crash. Schedules the restart and, if the crash is periodic, the next crash.
-  @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func performPlannedCrash(_ position: Int) {
+  private func performPlannedCrash(_ position: Int) {
     let crash = plan.faults.crashes[position]
-    // Safe: the host index is in bounds.
-    unsafe hosts[Int(crash.node.index)].crashes += 1
+    hosts[Int(crash.node.index)].crashes += 1
     crashNode(Int(crash.node.index))
     if crash.every == .never {
       if crash.restart != .never {
@@ -213,76 +187,68 @@ extension Simulator {
   }
 
   /// Crashes a node. Only its durable records survive.
-  @_semantics("optimize.sil.specialize.generic.never")
-  mutating func crashNode(_ host: Int) {
-    // Safe: the host index is in bounds.
-    let wasUp = unsafe !hosts[host].blockedBy.contains(.down)
+  func crashNode(_ host: Int) {
+    let wasUp = !hosts[host].blockedBy.contains(.down)
     recordFaultEvent(.crash, host: host)
     guard wasUp else { return }
     tally[.crash].injected += 1
     tally[.crash].effective += 1
-    unsafe hosts[host].blockedBy.insert(.down)
-    unsafe hosts[host].busyCores = 0
+    hosts[host].blockedBy.insert(.down)
+    hosts[host].busyCores = 0
     timers.removeAll(host: host)
     interruptTransfers(crashed: host)
     meter.endResourceSaturation(host: host, now: now)
     meter.nodes[host].modes.interrupt(by: .down, at: now)
     for store in stores[host].indices { stores[host][store].crash(at: now, &tally) }
-    while let entry = unsafe hosts[host].inputQueue.popFirst() { discardInput(entry) }
-    unsafe nodes[host] = cluster.members[Int(hosts[host].identity.index)].node
-    // Safe: the host index is in bounds. A new incarnation cancels pending writes and steps.
-    unsafe hosts[host].incarnation += 1
+    while let entry = hosts[host].inputQueue.popFirst() { discardInput(entry) }
+    nodes.resetState(of: host, identity: hosts[host].identity)
+    // A new incarnation cancels pending writes and steps.
+    hosts[host].incarnation += 1
   }
 
-  mutating func restartNode(_ host: Int) {
-    // Safe: the host index is in bounds.
-    guard unsafe hosts[host].blockedBy.contains(.down) else { return }
+  func restartNode(_ host: Int) {
+    guard hosts[host].blockedBy.contains(.down) else { return }
     tally[.restart].injected += 1
     tally[.restart].effective += 1
     startNode(host)
   }
 
-  @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func pauseNode(_ pause: Pause) {
+  private func pauseNode(_ pause: Pause) {
     let host = Int(pause.node.index)
     recordFaultEvent(.pause, host: host)
     tally[.pause].injected += 1
-    // Safe: the host index is in bounds.
-    if unsafe hosts[host].pauses == 0 {
-      unsafe hosts[host].pausedSince = now
-      unsafe hosts[host].pauseHadEffect = false
-      unsafe hosts[host].blockedBy.insert(.paused)
+    if hosts[host].pauses == 0 {
+      hosts[host].pausedSince = now
+      hosts[host].pauseHadEffect = false
+      hosts[host].blockedBy.insert(.paused)
     }
-    unsafe hosts[host].pauses += 1
+    hosts[host].pauses += 1
     if pause.until != .never { scheduleFault(.resume, host, at: pause.until) }
   }
 
-  mutating func resumeNode(_ host: Int) {
+  func resumeNode(_ host: Int) {
     recordFaultEvent(.resume, host: host)
-    // Safe: the host index is in bounds. Every resume follows a pause, so the count is positive.
-    unsafe hosts[host].pauses -= 1
-    guard unsafe hosts[host].pauses == 0 else { return }
-    unsafe hosts[host].blockedBy.remove(.paused)
-    if unsafe hosts[host].busyCores > 0 { recordPauseHadEffect(host) }
-    unsafe hosts[host].totalPausedTime += now - hosts[host].pausedSince
-    let parked = unsafe hosts[host].pausedCompletions
-    unsafe hosts[host].pausedCompletions = []
+    // Every resume follows a pause, so the count is positive.
+    hosts[host].pauses -= 1
+    guard hosts[host].pauses == 0 else { return }
+    hosts[host].blockedBy.remove(.paused)
+    if hosts[host].busyCores > 0 { recordPauseHadEffect(host) }
+    hosts[host].totalPausedTime += now - hosts[host].pausedSince
+    let parked = hosts[host].pausedCompletions
+    hosts[host].pausedCompletions = []
     for entry in parked { postponeStepCompletion(entry) }
     shuffleBacklog(of: host)
     drainInputQueue(host)
   }
 
   /// Counts a pause as effective the first time that it delays an input or a step.
-  @usableFromInline
-  mutating func recordPauseHadEffect(_ host: Int) {
-    // Safe: the host index is in bounds.
-    if unsafe hosts[host].pauseHadEffect { return }
-    unsafe hosts[host].pauseHadEffect = true
+  func recordPauseHadEffect(_ host: Int) {
+    if hosts[host].pauseHadEffect { return }
+    hosts[host].pauseHadEffect = true
     tally[.pause].effective += 1
   }
 
-  @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func beginPartition(_ position: Int) {
+  private func beginPartition(_ position: Int) {
     let partition = plan.faults.partitions[position]
     recordFaultEvent(.beginPartition, host: nil)
     tally[.partition].injected += 1
@@ -298,8 +264,7 @@ extension Simulator {
     }
   }
 
-  @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func endPartition(_ position: Int) {
+  private func endPartition(_ position: Int) {
     let partition = plan.faults.partitions[position]
     recordFaultEvent(.endPartition, host: nil)
     network.setPartition(partition, isActive: false)
@@ -313,8 +278,7 @@ extension Simulator {
   }
 
   /// Counts a partition as effective when it drops its first message.
-  @_semantics("optimize.sil.specialize.generic.never")
-  mutating func recordPartitionHadEffect(from sender: NodeID, to receiver: NodeID) {
+  func recordPartitionHadEffect(from sender: NodeID, to receiver: NodeID) {
     let partitions = plan.faults.partitions
     let before = partitionsWithoutDrops.count
     partitionsWithoutDrops.removeAll { partitions[$0].blocks(from: sender, to: receiver) }

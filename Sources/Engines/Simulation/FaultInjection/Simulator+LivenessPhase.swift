@@ -7,37 +7,31 @@ import TemporalLogic
 // The liveness phase: a quorum stabilises, and the faults of all other nodes become permanent.
 extension Simulator {
   /// Ends all faults of the nodes that must now make progress, and notifies the monitors.
-  @_semantics("optimize.sil.specialize.generic.never")
-  mutating func beginLivenessPhase() {
+  func beginLivenessPhase() {
     guard let phase = plan.livenessPhase else { return }
     recordFaultEvent(.beginLivenessPhase, host: nil)
     isInLivenessPhase = true
     livenessPhaseStart = Ticks(now)
     for node in phase.nodes {
       let host = Int(node.index)
-      // Safe: the node IDs were validated in `init`, so the index is in bounds.
-      if unsafe hosts[host].pauses > 0 {
-        unsafe hosts[host].pauses = 1
+      if hosts[host].pauses > 0 {
+        hosts[host].pauses = 1
         resumeNode(host)
       }
-      if unsafe hosts[host].blockedBy.contains(.down) { tally[.restart].requested += 1 }
+      if hosts[host].blockedBy.contains(.down) { tally[.restart].requested += 1 }
       restartNode(host)
       clocks[host] = nil
       for store in stores[host].indices { stores[host][store].removeFaults() }
     }
-    monitors.beginLivenessPhase(
+    nodes.beginLivenessPhase(
       core: phase.core, within: phase.within.microseconds,
       at: RunPosition(step: recorder.events, microseconds: now, node: 0))
   }
 
   /// Drops all messages in flight, except those from a node to itself.
-  @_semantics("optimize.sil.specialize.generic.never")
-  mutating func dropMessagesInFlight() {
-    // Safe: `self` owns the memory. The copy avoids an access to `self` while the queue changes.
-    let hosts = unsafe hosts
+  func dropMessagesInFlight() {
     func isMessageBetweenNodes(_ entry: EventQueue.Entry) -> Bool {
-      // Safe: the host index is in bounds.
-      unsafe EventClass(order: entry.order) == .delivery
+      EventClass(order: entry.order) == .delivery
         && hosts[Int(entry.to)].identity.index != entry.from
     }
     var lost: [UInt32] = []
@@ -51,7 +45,6 @@ extension Simulator {
 
   /// Whether the liveness phase cancels a planned action. Nodes that must make progress get no new
   /// faults, and all other faults become permanent.
-  @_semantics("optimize.sil.specialize.generic.never")
   func isCancelledByLivenessPhase(_ action: FaultAction, _ slot: Int) -> Bool {
     guard isInLivenessPhase, let phase = plan.livenessPhase else { return false }
     switch action {

@@ -1,9 +1,8 @@
 import Determinism
 public import Faults
-public import Machine
+import Machine
 
 /// The steps that a trigger has seen so far.
-@usableFromInline
 struct TriggerState {
   var count: UInt64 = 0
   /// The latest of them. A step counts once, even if it sends several messages.
@@ -15,10 +14,7 @@ extension Simulator {
   /// Plans the fault of each trigger that this effect of a step sets off.
   ///
   /// Faults come first among simultaneous events, so without a delay the node does nothing more.
-  @usableFromInline
-  @inline(never)
-  @_semantics("optimize.sil.specialize.generic.never")
-  mutating func fireTriggers(after event: FaultTrigger.Event, at host: Int) {
+  func fireTriggers(after event: FaultTrigger.Event, at host: Int) {
     let (node, step) = (NodeID(host), (recorder.events, now, host))
     for (index, trigger) in plan.faults.triggers.enumerated()
     where trigger.event == event && trigger.nodes.contains(node) {
@@ -40,7 +36,7 @@ extension Simulator {
         plan.faults.pauses.append(Pause(node, at: start, until: end))
         schedulePause(plan.faults.pauses.count - 1)
       case .isolate:
-        let others = NodeSet(cluster.members.indices).subtracting([node])
+        let others = NodeSet(members.indices).subtracting([node])
         plan.faults.partitions.append(
           Partition(.symmetric, sides: [[node], others], from: start, until: end))
         schedulePartition(plan.faults.partitions.count - 1)
@@ -48,9 +44,7 @@ extension Simulator {
     }
   }
 
-  @usableFromInline
-  @inline(never)
-  mutating func fireTriggers(afterWriteTo store: StoreID, at host: Int) {
+  func fireTriggers(afterWriteTo store: StoreID, at host: Int) {
     fireTriggers(after: .write(storeName(UInt16(store.index), ofHost: host)), at: host)
   }
 
@@ -66,11 +60,10 @@ extension Simulator {
   public var injectedStoreFaults: [StoreFault] { tally.storeFaults }
 
   /// Whether a partition of its round drops a message. Counts the partition as injected then.
-  mutating func isBlockedInItsRound(_ number: UInt32, from host: Int, to target: Int) -> Bool {
-    // Safe: the message is in the slab.
-    let message = unsafe slab.base + Int(number)
-    let (label, view, slot) = unsafe (
-      message.pointee.label, message.pointee.view, message.pointee.slot
+  func isBlockedInItsRound(_ number: UInt32, from host: Int, to target: Int) -> Bool {
+    let message = slab[number]
+    let (label, view, slot) = (
+      message.label, message.view, message.slot
     )
     let index = plan.faults.rounds.firstIndex {
       $0.blocks(label: label, view: view, slot: slot, from: NodeID(host), to: NodeID(target))
@@ -87,12 +80,10 @@ extension Simulator {
   ///
   /// A real process reads its sockets one after the other, so a late message of one peer can come
   /// before an early one of another. The node's timers and stores count as one more sender.
-  @_semantics("optimize.sil.specialize.generic.never")
-  mutating func shuffleBacklog(of host: Int) {
+  func shuffleBacklog(of host: Int) {
     var bySender = OrderedMap<UInt16, [EventQueue.Entry]>()
     var ordered: [EventQueue.Entry] = []
-    // Safe: the host index is in bounds.
-    while let entry = unsafe hosts[host].inputQueue.popFirst() {
+    while let entry = hosts[host].inputQueue.popFirst() {
       switch EventClass(order: entry.order) {
       case .fault: ordered.append(entry)  // The start comes before every other input.
       case .delivery: bySender[entry.from, default: []].append(entry)
@@ -102,7 +93,6 @@ extension Simulator {
     var backlogs = Array(bySender.values)
     var stream = RandomStream(seed: plan.seed, name: "backlog", index: now << 16 | UInt64(host))
     stream.shuffle(&backlogs)
-    // Safe: as above.
-    for entry in ordered + backlogs.joined() { unsafe hosts[host].inputQueue.append(entry) }
+    for entry in ordered + backlogs.joined() { hosts[host].inputQueue.append(entry) }
   }
 }

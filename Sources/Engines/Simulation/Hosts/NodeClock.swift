@@ -5,7 +5,6 @@ import Faults
 ///
 /// All arithmetic is in integers: at a rate of r parts per billion, the clock advances by ⌊t·r /
 /// 10⁹⌋ µs in t µs.
-@usableFromInline
 struct NodeClock {
   /// An interval of time with a constant rate and skew.
   private struct RateInterval {
@@ -22,7 +21,6 @@ struct NodeClock {
   private static let billion: UInt64 = 1_000_000_000
   private var intervals: [RateInterval]
   /// Whether a reading or a timer of the node has differed from true time.
-  @usableFromInline
   var hadEffect = false
 
   /// Returns nil if the node has no clock fault.
@@ -53,7 +51,6 @@ struct NodeClock {
   }
 
   /// Returns the true time at which `delay` has elapsed on this clock. Clock jumps are ignored.
-  @usableFromInline
   mutating func deadline(after delay: UInt64, at now: UInt64) -> UInt64 {
     let (target, overflow) = elapsedLocalTime(at: now).addingReportingOverflow(delay)
     guard !overflow else { return .max }

@@ -1,6 +1,6 @@
 import Cryptography
 import Determinism
-public import Machine
+import Machine
 import Outcomes
 
 /// The performance measurements of one node.
@@ -56,7 +56,6 @@ extension PerformanceMeter {
   /// The number of recent consensus slots whose phase times are kept.
   private static let keptSlots: UInt64 = 1 << 16
 
-  @usableFromInline
   @inline(never)
   mutating func recordMetric(_ metric: Metric, host: Int, isCorrect: Bool, now: UInt64) {
     switch metric {

@@ -1,23 +1,17 @@
-public import Determinism
-public import Machine
-public import Outcomes
+import Determinism
+import Machine
+import Outcomes
 
 /// Computes throughput and latency from the milestones of requests.
 ///
 /// A repeated milestone counts once. A client may repeat milestones when it restarts from its log.
-@usableFromInline
 struct PerformanceMeter {
-  @usableFromInline
   var load = RequestCounts()
-  @usableFromInline
   var histograms: [Histogram]
-  @usableFromInline
   var series = TimeSeries()
   /// Dropped messages, by reason.
-  @usableFromInline
   var drops = MessageStatistics().drops
   /// The outstanding requests, by request number.
-  @usableFromInline
   var open = LookupTable<UInt64, Request>()
 
   /// The requests that clients never made, because they were down.
@@ -53,7 +47,6 @@ struct PerformanceMeter {
   /// The latency from a proposal to the proposer's decision, in microseconds.
   var decisionLatency = Histogram(digits: .four)
 
-  @usableFromInline
   struct Request: Sendable {
     /// The time at which the request was due, in microseconds.
     let due: UInt64
@@ -66,7 +59,6 @@ struct PerformanceMeter {
     var isAnswered = false
   }
 
-  @usableFromInline
   init(stages: Int, phases: Int, hosts: Int) {
     nodes = Array(repeating: NodeMetrics(), count: hosts)
     completingStage = max(stages - 1, 0)
@@ -75,7 +67,6 @@ struct PerformanceMeter {
     histograms = (0..<stages).map { _ in Histogram(digits: .five) }
   }
 
-  @usableFromInline
   @inline(never)
   mutating func recordDrop(_ reason: MessageStatistics.DropReason, at now: UInt64) {
     drops[reason.rawValue] += 1
@@ -93,7 +84,6 @@ struct PerformanceMeter {
   ///   - slot: The consensus slot of the request.
   ///   - host: The client's host.
   ///   - due: The due time of the input that the client was handling, in microseconds.
-  @usableFromInline
   mutating func recordMilestone(
     _ milestone: RequestMilestone, slot: UInt64, host: Int, due instant: UInt64, now: UInt64
   ) {

@@ -9,12 +9,12 @@ extension Simulator {
   ///
   /// Encoding all node states is expensive. So their size is updated only when the event count has
   /// grown by a factor of two, or by 2²⁰.
-  mutating func measureMemoryUse() -> UInt64 {
+  func measureMemoryUse() -> UInt64 {
     if recorder.events >= nextStateMeasurement {
       nextStateMeasurement = recorder.events + min(recorder.events, 1 << 20)
       measureStateSizes()
     }
-    let monitorMemory = monitors.memory
+    let monitorMemory = nodes.monitorMemory
     let bytes = stateBytes + slab.bytes + tableAndStoreBytes() + UInt64(monitorMemory.window)
     let duration = plan.duration.microseconds
     let (high, low) = now.multipliedFullWidth(by: 4)
@@ -25,20 +25,19 @@ extension Simulator {
     return bytes + memory.history
   }
 
-  mutating func measureStores() {
-    for (member, devices) in zip(cluster.members, stores) {
+  func measureStores() {
+    for (member, devices) in zip(members, stores) {
       for (name, device) in zip(member.stores, devices) {
         memory.stores[name] = max(memory.stores[name] ?? 0, device.bytes)
       }
     }
   }
 
-  private mutating func measureStateSizes() {
+  private func measureStateSizes() {
     stateBytes = 0
     for host in 0..<hostCount {
       scratch.reset()
-      // Safe: `init` has initialised every host and node.
-      unsafe nodes[host].encode(into: &scratch)
+      nodes.encodeState(of: host, forDigest: false, into: &scratch)
       stateBytes += UInt64(scratch.count)
     }
   }
@@ -47,18 +46,17 @@ extension Simulator {
   private func tableAndStoreBytes() -> UInt64 {
     let entry = MemoryLayout<EventQueue.Entry>.stride
     var rows = queue.count * entry
-    rows += slab.count * MemoryLayout<InFlightMessage<N.S.Message>>.stride
-    rows += timers.slots.count * MemoryLayout<TimerTable<N.S.Timer>.Slot>.stride
+    rows += slab.count * MemoryLayout<InFlightMessage>.stride
+    rows +=
+      timers.orders.count * MemoryLayout<UInt64>.stride + nodes.payloadBytes(messages: slab.count)
     rows +=
       meter.open.count
       * (MemoryLayout<UInt64>.stride + MemoryLayout<PerformanceMeter.Request>.stride)
-    for work in deferredSteps { rows += work.effects.count * MemoryLayout<Effect<N.S>>.stride }
     var bytes: UInt64 = 0
     for host in 0..<hostCount {
-      // Safe: `init` has initialised every host and node.
-      rows += unsafe hosts[host].inputQueue.count * entry
+      rows += hosts[host].inputQueue.count * entry
       for store in stores[host] {
-        rows += (store.durable.count + store.pending.count) * store.stride
+        rows += (store.durable.count + store.pending.count) * MemoryLayout<StoreDevice.Write>.stride
         bytes += store.bytes
       }
     }
@@ -66,9 +64,7 @@ extension Simulator {
   }
 
   /// Ends the run before the next event, with the memory limit as the reason.
-  @usableFromInline
-  @_semantics("optimize.sil.specialize.generic.never")
-  mutating func stopAtMemoryLimit() {
+  func stopAtMemoryLimit() {
     exceededLimit = .memoryLimit
     eventBudget = 0
   }

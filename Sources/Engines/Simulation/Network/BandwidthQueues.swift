@@ -37,7 +37,6 @@ extension MessageTransfer.Time {
 /// The FIFO queues on a message's path: sender's uplink, link, and receiver's downlink.
 ///
 /// A message streams through them as packets do, so on an idle path only the slowest queue counts.
-@usableFromInline
 struct BandwidthQueues {
   typealias Time = MessageTransfer.Time
 

@@ -1,29 +1,21 @@
-public import Determinism
-public import Faults
+import Determinism
+import Faults
 
 /// The directed links of a cluster, with their profiles and random streams.
 ///
 /// A link is added to a hash table on its first message, so memory grows with the links in use. If
 /// the table has room for all pairs of nodes, there are no collisions.
 @safe
-@usableFromInline
 struct Network: ~Copyable {
   /// The mutable state of a directed link.
-  @frozen
-  @usableFromInline
   struct Link {
-    @usableFromInline
     var stream: RandomStream
     /// The latest arrival time so far, in microseconds. Only FIFO links use it.
-    @usableFromInline
     var lastArrival: UInt64 = 0
     /// The sender and receiver, 16 bits each; `UInt32.max` marks an empty bucket.
-    @usableFromInline
     var ends = UInt32.max
     /// The number of active partitions that block the link.
-    @usableFromInline
     var partitionCount: UInt16 = 0
-    @usableFromInline
     var profile: UInt16 = 0
 
     var from: NodeID { NodeID(Int(ends >> 16)) }
@@ -31,18 +23,12 @@ struct Network: ~Copyable {
   }
 
   /// A link profile with only delay, jitter and loss. Using it needs no reference counting.
-  @frozen
-  @usableFromInline
   struct FastPathProfile {
-    @usableFromInline
     let loss: Probability
-    @usableFromInline
     let delay: Sampler.ParametricDistribution
-    @usableFromInline
     let jitter: Sampler.ParametricDistribution?
 
     /// Returns nil if the profile needs the slow path.
-    @usableFromInline
     init?(_ profile: LinkProfile) {
       guard profile.allowsFastPath, let delay = profile.delay.parametricDistribution else {
         return nil
@@ -54,19 +40,13 @@ struct Network: ~Copyable {
     }
   }
 
-  @usableFromInline
   let size: Int
-  @usableFromInline
   var links: UnsafeMutablePointer<Link>
   /// The number of buckets in `links` (a power of two) minus one.
-  @usableFromInline
   var mask: Int
   /// The hash multiplier: a link's first bucket is `(sender * stride + receiver) & mask`.
-  @usableFromInline
   var stride: Int
-  @usableFromInline
   let profiles: UnsafeMutablePointer<LinkProfile>
-  @usableFromInline
   let fastPaths: UnsafeMutablePointer<FastPathProfile?>
   private let profileCount: Int
   private let seed: UInt64
@@ -76,7 +56,6 @@ struct Network: ~Copyable {
   private(set) var partitions: [Partition] = []
 
   /// Creates a network of `size` nodes. Links are created on first use.
-  @usableFromInline
   init(
     size: Int, seed: UInt64, profiles list: [LinkProfile],
     profile: @escaping @Sendable (NodeID, NodeID) -> Int
@@ -113,7 +92,6 @@ struct Network: ~Copyable {
   var bytes: Int { (mask + 1) * MemoryLayout<Link>.stride }
 
   /// Returns the link between two nodes. The pointer is valid until the next call.
-  @inlinable
   @inline(__always)
   mutating func link(from: Int, to receiver: NodeID) -> UnsafeMutablePointer<Link> {
     let to = Int(receiver.index)
@@ -123,7 +101,6 @@ struct Network: ~Copyable {
     return unsafe link.pointee.ends == ends ? link : findOrCreateLink(ends)
   }
 
-  @usableFromInline
   @inline(never)
   mutating func findOrCreateLink(_ ends: UInt32) -> UnsafeMutablePointer<Link> {
     // Safe: probing returns only pointers into the table.

@@ -15,14 +15,13 @@ extension Simulator {
     {
       return nil
     }
-    // Safe: the message is in the slab.
     return MessageTransfer(
-      message: message, length: unsafe slab.base[Int(message)].length, sender: host,
+      message: message, length: slab[message].length, sender: host,
       receiver: target, linkRate: profile.bytesPerSecond, isOrdered: profile.isOrdered)
   }
 
   /// Spends the sender's bandwidth on a message that is lost on the way.
-  mutating func spendBandwidthOnLostMessage(_ transfer: MessageTransfer?) {
+  func spendBandwidthOnLostMessage(_ transfer: MessageTransfer?) {
     guard var transfer else { return }
     transfer.isLost = true
     lastSequenceNumber += 1
@@ -30,7 +29,7 @@ extension Simulator {
   }
 
   /// Puts a transfer into the sender's queues.
-  mutating func enqueueTransfer(_ transfer: MessageTransfer, sequence: UInt64) {
+  func enqueueTransfer(_ transfer: MessageTransfer, sequence: UInt64) {
     if bandwidth.transfers.count > 2 * queue.count + 1_024 {
       // Deliveries do not remove their transfers: that would slow down every run.
       let pending = pendingTransfers()
@@ -58,13 +57,13 @@ extension Simulator {
   }
 
   /// Puts a transfer into the receiver's queue, and schedules its delivery.
-  mutating func receiveTransfer(_ sequence: UInt64) {
+  func receiveTransfer(_ sequence: UInt64) {
     guard var transfer = bandwidth.transfers[sequence], !transfer.isLost else { return }
     // Event times are rounded up to microseconds. Use the exact time unless it has passed.
     let ready = transfer.firstByte.microseconds < now ? .init(Ticks(now)) : transfer.firstByte
-    // Safe: the receiver's host index is in bounds. A node that is down does not start to receive.
+    // A node that is down does not start to receive.
     if !isScripted, transfer.downlink == nil,
-      unsafe hosts[transfer.receiver].blockedBy.contains(.down),
+      hosts[transfer.receiver].blockedBy.contains(.down),
       bandwidth.uplinkAndDownlinkRates(from: transfer.sender, to: transfer.receiver).downlink > 0
     {
       transfer.interruption = (ready, true)
@@ -79,13 +78,12 @@ extension Simulator {
       EventQueue.Entry(
         time: arrival.microseconds, order: EventClass.delivery.tieBreakKey(sequence),
         slot: transfer.message, to: UInt16(transfer.receiver),
-        from: unsafe hosts[transfer.sender].identity.index))
+        from: hosts[transfer.sender].identity.index))
   }
 
   /// Drops the unfinished transfers of a crashed node or, if nil, across the active partitions.
   /// Then reschedules the remaining transfers.
-  @_semantics("optimize.sil.specialize.generic.never")
-  mutating func interruptTransfers(crashed host: Int?) {
+  func interruptTransfers(crashed host: Int?) {
     if bandwidth.transfers.isEmpty { return }
     let (pending, known) = (pendingTransfers(), bandwidth.transfers)
     let time = MessageTransfer.Time(Ticks(now))
@@ -112,27 +110,23 @@ extension Simulator {
   }
 
   private func isPartitioned(_ transfer: MessageTransfer) -> Bool {
-    // Safe: both host indices are in bounds.
-    let (from, to) = unsafe (hosts[transfer.sender].identity, hosts[transfer.receiver].identity)
+    let (from, to) = (hosts[transfer.sender].identity, hosts[transfer.receiver].identity)
     return network.partitions.contains { $0.blocks(from: from, to: to) }
       && !deliveryDeadline(from: from, to: to).isAfterGST
   }
 
-  @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func dropInterruptedTransfer(_ transfer: MessageTransfer, _ sequence: UInt64) {
+  private func dropInterruptedTransfer(_ transfer: MessageTransfer, _ sequence: UInt64) {
     if transfer.isLost { return }
     let isCrash = transfer.interruption?.isCrash == true
     recordDrop(
       isCrash ? .crash : .partition, transfer.message, to: transfer.receiver, order: sequence)
     slab.releaseReference(transfer.message)
     if isCrash { return }
-    // Safe: both host indices are in bounds.
-    unsafe recordPartitionHadEffect(
+    recordPartitionHadEffect(
       from: hosts[transfer.sender].identity, to: hosts[transfer.receiver].identity)
   }
 
   /// The transfers that have not arrived, in the order of sending.
-  @_semantics("optimize.sil.specialize.generic.never")
   private func pendingTransfers() -> [(sequence: UInt64, MessageTransfer)] {
     var pending: [(sequence: UInt64, MessageTransfer)] = []
     queue.forEach { entry in

@@ -1,4 +1,4 @@
-public import Determinism
+import Determinism
 import Faults
 import Machine
 import Outcomes
@@ -8,16 +8,17 @@ extension Simulator {
   /// Sends a message to one node, or to each copy of a Twins node that the sender reaches.
   ///
   /// - Parameter delay: The extra delay that a Byzantine sender adds.
-  @usableFromInline
-  @inline(never)
-  mutating func transmitOnSlowPath(
+  func transmitOnSlowPath(
     _ number: UInt32, from host: Int, to receiver: NodeID, late delay: Ticks = .zero
   ) {
     if !triggers.isEmpty {
-      // Safe: the message is in the slab.
-      fireTriggers(after: .message(unsafe slab.base[Int(number)].label), at: host)
+      fireTriggers(after: .message(slab[number].label), at: host)
     }
-    if isScripted, overheard != nil { recordOverheardMessage(number, from: host, to: receiver) }
+    if isScripted, injectsMessages, hosts[host].identity != receiver,
+      plan.faults.byzantine.contains(receiver)
+    {
+      nodes.overhear(message: number, from: hosts[host].identity)
+    }
     guard let target = receivingHost(from: host, to: receiver) else {
       return recordDrop(.twin, number, to: Int(receiver.index))
     }
@@ -26,18 +27,18 @@ extension Simulator {
       let copy = plan.faults.twins.firstIndex(where: { $0.node == receiver && $0.side == nil })
     else { return }
     countSentMessages(of: number, copies: 1)
-    transmitOverLink(number, from: host, to: cluster.members.count + copy, late: delay)
+    transmitOverLink(number, from: host, to: members.count + copy, late: delay)
   }
 
   /// Sends one copy of a message, applying every kind of link fault.
   ///
   /// Random draws have a fixed order: loss, delay, jitter, relay, reordering, corruption,
   /// duplication. A fault with probability 0 draws nothing.
-  private mutating func transmitOverLink(
+  private func transmitOverLink(
     _ number: UInt32, from host: Int, to target: Int, late delay: Ticks
   ) {
     // Safe: the host indices are in bounds, and the link pointer is valid until the next lookup.
-    let (identity, receiver) = unsafe (hosts[host].identity, hosts[target].identity)
+    let (identity, receiver) = (hosts[host].identity, hosts[target].identity)
     let link = unsafe network.link(from: Int(identity.index), to: receiver)
     let (limit, isAfterGST) = deliveryDeadline(from: identity, to: receiver)
     guard unsafe isAfterGST || link.pointee.partitionCount == 0 else {
@@ -78,21 +79,19 @@ extension Simulator {
   }
 
   /// Records corrupted or duplicated copies of a message in the journal.
-  @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func addToJournal(
+  private func addToJournal(
     _ copies: [SentMessageCopy], _ group: UInt64, of number: UInt32, to target: Int
   ) {
     guard journal != nil else { return }
-    // Safe: the message is in the slab.
-    let slot = unsafe slab.base + Int(number)
-    let original = unsafe Schedule.PendingInputKey(
-      view: slot.pointee.view, slot: slot.pointee.slot, payload: slot.pointee.fingerprint,
+    let slot = slab[number]
+    let original = Schedule.PendingInputKey(
+      view: slot.view, slot: slot.slot, payload: slot.fingerprint,
       host: UInt16(target))
     for copy in copies {
       journal?.add(
         RunJournal.MessageCopy(
           sequence: copy.sequence, group: group, original: original,
-          label: unsafe slot.pointee.label, bit: copy.bit))
+          label: slot.label, bit: copy.bit))
     }
   }
 
@@ -101,9 +100,8 @@ extension Simulator {
   func deliveryDeadline(
     from sender: NodeID, to receiver: NodeID
   ) -> (arrival: Ticks, isAfterGST: Bool) {
-    // Safe: a node ID is also a valid host index.
     let isCorrect =
-      unsafe hosts[Int(sender.index)].isCorrect && hosts[Int(receiver.index)].isCorrect
+      hosts[Int(sender.index)].isCorrect && hosts[Int(receiver.index)].isCorrect
     guard isCorrect else { return (.never, false) }
     var (arrival, isAfterGST) = (Ticks.never, false)
     func applySynchronyBound(_ synchrony: PartialSynchrony) {
@@ -123,9 +121,8 @@ extension Simulator {
   ///
   /// - Returns: Nil if a Twins copy sends to a peer of the other copy.
   func receivingHost(from host: Int, to receiver: NodeID) -> Int? {
-    let members = cluster.members.count
-    // Safe: the host index is in bounds.
-    let sender = unsafe hosts[host].identity
+    let members = self.members.count
+    let sender = hosts[host].identity
     if receiver == sender { return host }
     for twin in plan.faults.twins where twin.node == sender {
       if let side = twin.side, side.contains(receiver) != (host >= members) { return nil }
@@ -136,9 +133,10 @@ extension Simulator {
   }
 
   /// Counts a Twins fault as effective once the second copy exchanges a message with another node.
-  private mutating func recordTwinsHadEffect(from host: Int, to target: Int) {
-    let members = cluster.members.count
+  private func recordTwinsHadEffect(from host: Int, to target: Int) {
+    let members = self.members.count
     guard host != target else { return }
+    guard host >= members || target >= members else { return }
     for copy in [host - members, target - members] where copy >= 0 && !effectiveTwins[copy] {
       effectiveTwins[copy] = true
       tally[.twin].effective += 1
@@ -148,7 +146,7 @@ extension Simulator {
   /// Schedules the delivery of one copy of a message.
   ///
   /// - Returns: Nil if corruption made the message undecodable.
-  private mutating func scheduleDelivery(
+  private func scheduleDelivery(
     _ number: UInt32, from host: Int, to target: Int,
     over link: UnsafeMutablePointer<Network.Link>, _ profile: LinkProfile, late delay: Ticks,
     by limit: Ticks
@@ -174,10 +172,10 @@ extension Simulator {
         spendBandwidthOnLostMessage(transfer)
         return nil
       }
-      unsafe slab.base[Int(altered.0)].forgeryID = slab.base[Int(number)].forgeryID
+      slab[altered.0].forgeryID = slab[number].forgeryID
       (number, flipped) = altered
     }
-    unsafe slab.base[Int(number)].references += 1
+    slab[number].references += 1
     if var transfer {
       transfer.message = number
       (transfer.delay, transfer.latestArrival) = (.init(propagation), .init(limit))
@@ -194,12 +192,11 @@ extension Simulator {
   /// Flips a random bit of an encoded message. An empty message is returned unchanged.
   ///
   /// - Returns: The new message's slab index and the bit; nil if it no longer decodes.
-  @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func corruptMessage(
+  private func corruptMessage(
     _ number: UInt32, over link: UnsafeMutablePointer<Network.Link>
   ) -> (UInt32, Int?)? {
     // Safe: the message is in the slab, and the link table outlives this call.
-    let length = unsafe slab.base[Int(number)].message.canonicalBytes.count
+    let length = nodes.message(at: number).canonicalBytes.count
     guard length > 0 else {
       tally[.corrupt].requested += 1
       return (number, nil)
@@ -214,13 +211,10 @@ extension Simulator {
   }
 
   /// Stores a copy of a message with one bit flipped; nil if the result does not decode.
-  @_semantics("optimize.sil.specialize.generic.never")
-  mutating func storeCopyWithFlippedBit(_ bit: Int, of number: UInt32) -> UInt32? {
-    // Safe: the message is in the slab.
-    var bytes = unsafe slab.base[Int(number)].message.canonicalBytes
+  func storeCopyWithFlippedBit(_ bit: Int, of number: UInt32) -> UInt32? {
+    var bytes = nodes.message(at: number).canonicalBytes
     guard bit >= 0, bit < bytes.count * 8 else { return nil }
     bytes[bit >> 3] ^= 1 << UInt8(bit & 7)
-    guard let altered = try? N.S.Message(canonicalBytes: bytes) else { return nil }
-    return storeMessage(altered)
+    return nodes.storeMessage(decoding: bytes, self)
   }
 }

@@ -33,15 +33,13 @@ extension Simulator {
 
   /// Whether an input at `time` would come before a message or a timer that is promised to come
   /// first. Without an input: whether any message in flight is promised to arrive.
-  @_semantics("optimize.sil.specialize.generic.never")
   func skipsPromisedInput(before input: EventQueue.Entry?, at time: UInt64) -> Bool {
     guard let guarantees = plan.linkGuarantees else { return false }
     // The input itself must not be late either.
     return pendingEvents().contains { other in
       let kind = EventClass(order: other.order)
       guard kind == .timer || kind == .delivery else { return false }
-      // Safe: the host index is in bounds.
-      let node = unsafe hosts[Int(other.to)].identity
+      let node = hosts[Int(other.to)].identity
       if kind == .timer {
         // A node's link to itself has a deadline exactly if the node is punctual.
         let isPunctual = guarantees(node, node, Ticks(other.time))?.maxDelay ?? .never != .never
@@ -57,8 +55,7 @@ extension Simulator {
   }
 
   private func guarantee(for message: EventQueue.Entry) -> LinkGuarantee? {
-    // Safe: the host index is in bounds.
-    let receiver = unsafe hosts[Int(message.to)]
+    let receiver = hosts[Int(message.to)]
     guard Self.sequenceNumber(of: message.order) > receiver.sequenceAtStart,
       !receiver.blockedBy.contains(.down), !keptCopies.contains(message.order)
     else { return nil }
@@ -68,7 +65,6 @@ extension Simulator {
   /// Returns the index of the best match with the same view and slot; nil if there is none.
   ///
   /// Prefers the same host, then the same payload, then the position closest to `nth`.
-  @_semantics("optimize.sil.specialize.generic.never")
   private func indexOfBestMatchingInput(
     of mark: Schedule.PendingInputKey, _ nth: Int, among entries: [EventQueue.Entry]
   ) -> Int? {
@@ -87,13 +83,12 @@ extension Simulator {
   func inputKey(of entry: EventQueue.Entry) -> Schedule.PendingInputKey {
     switch EventClass(order: entry.order) {
     case .delivery:
-      // Safe: a queued delivery keeps its message in the slab.
-      let slot = unsafe slab.base + Int(entry.slot)
-      return unsafe Schedule.PendingInputKey(
-        view: slot.pointee.view, slot: slot.pointee.slot, payload: slot.pointee.fingerprint,
+      let slot = slab[entry.slot]
+      return Schedule.PendingInputKey(
+        view: slot.view, slot: slot.slot, payload: slot.fingerprint,
         host: entry.to)
     case .timer:
-      let timer = timers.slots[Int(entry.slot)].timer
+      let timer = nodes.timer(at: entry.slot)
       var scratch = CanonicalWriter()
       timer.encode(into: &scratch)
       return Schedule.PendingInputKey(
@@ -109,20 +104,18 @@ extension Simulator {
 
   /// Whether an input is addressed to `node`, or to either copy of a Twins node.
   private func isAddressedTo(_ node: NodeID, _ entry: EventQueue.Entry) -> Bool {
-    // Safe: the host index is in bounds.
-    unsafe entry.to == node.index || hosts[Int(entry.to)].identity == node
+    entry.to == node.index || hosts[Int(entry.to)].identity == node
   }
 
   private func matchesAction(_ entry: EventQueue.Entry, _ action: Schedule.Action) -> Bool {
     let kind = EventClass(order: entry.order)
     switch action {
     case .deliver(let label, let from, let to, _):
-      // Safe: a queued delivery keeps its message in the slab.
-      return unsafe kind == .delivery && entry.from == from.index && isAddressedTo(to, entry)
-        && slab.base[Int(entry.slot)].label == label
+      return kind == .delivery && entry.from == from.index && isAddressedTo(to, entry)
+        && slab[entry.slot].label == label
     case .timer(let label, let node, _):
       return kind == .timer && isAddressedTo(node, entry)
-        && timers.slots[Int(entry.slot)].timer.label == label
+        && nodes.timer(at: entry.slot).label == label
     case .stored(let node, let store, _):
       return kind == .stored && isAddressedTo(node, entry) && entry.from == UInt16(store.index)
         && isFromCurrentIncarnation(entry)
@@ -133,12 +126,10 @@ extension Simulator {
 
   /// Whether the node has not crashed since it began a write.
   private func isFromCurrentIncarnation(_ write: EventQueue.Entry) -> Bool {
-    // Safe: the host index is in bounds.
-    unsafe hosts[Int(write.to)].incarnation == write.slot
+    hosts[Int(write.to)].incarnation == write.slot
   }
 
   /// Returns the pending events in time order, without cancelled and replaced timers.
-  @_semantics("optimize.sil.specialize.generic.never")
   func pendingEvents(
     where isWanted: (EventQueue.Entry) -> Bool = { _ in true }
   ) -> [EventQueue.Entry] {
@@ -154,7 +145,6 @@ extension Simulator {
     return entries.sorted { ($0.time, $0.order) < ($1.time, $1.order) }
   }
 
-  @_semantics("optimize.sil.specialize.generic.never")
   func describePendingEvents() -> [String] {
     pendingEvents().prefix(ScheduleError.maxPending).map { entry in
       let kind = EventClass(order: entry.order)
@@ -162,10 +152,9 @@ extension Simulator {
       let node = kind == .fault ? "" : name(ofHost: Int(entry.to))
       switch kind {
       case .delivery:
-        // Safe: a queued delivery keeps its message in the slab.
-        let label = unsafe N.S.Message.labels[Int(slab.base[Int(entry.slot)].label)]
+        let label = messageLabels[Int(slab[entry.slot].label)]
         return "deliver \(label) from \(name(ofHost: Int(entry.from))) to \(node)"
-      case .timer: return "timer \(timers.slots[Int(entry.slot)].timer.labelText) of \(node)"
+      case .timer: return "timer \(nodes.timer(at: entry.slot).labelText) of \(node)"
       case .stored:
         return "stored at \(node), store \(storeName(entry.from, ofHost: Int(entry.to)))"
       case .client: return "client \(node)"
@@ -175,10 +164,8 @@ extension Simulator {
     }
   }
 
-  @_semantics("optimize.sil.specialize.generic.never")
   func storeName(_ store: UInt16, ofHost host: Int) -> String {
-    // Safe: the host index is in bounds.
-    let identity = unsafe Int(hosts[host].identity.index)
-    return cluster.members[identity].stores[Int(store)]
+    let identity = Int(hosts[host].identity.index)
+    return members[identity].stores[Int(store)]
   }
 }

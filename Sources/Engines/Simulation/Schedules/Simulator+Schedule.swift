@@ -11,7 +11,7 @@ extension Simulator {
   /// happen when a step reaches their time.
   ///
   /// - Throws: `ScheduleError` at the first impossible step, unless the schedule skips such steps.
-  public mutating func run(_ schedule: Schedule) throws(ScheduleError) -> RunRecord.EndReason {
+  public func run(_ schedule: Schedule) throws(ScheduleError) -> RunRecord.EndReason {
     isScripted = true
     let started = try startNodes(schedule)
     for (position, step) in schedule.steps.enumerated() where !started.contains(position) {
@@ -32,8 +32,7 @@ extension Simulator {
   /// Starts all nodes, with the choices of the schedule's leading `start` steps.
   ///
   /// - Returns: The indices of the steps that were used.
-  @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func startNodes(_ schedule: Schedule) throws(ScheduleError) -> [Int] {
+  private func startNodes(_ schedule: Schedule) throws(ScheduleError) -> [Int] {
     let starts = schedule.steps.prefix(while: \.isFirstStart)
     let entries = pendingEvents {
       EventClass(order: $0.order) == .fault && $0.time == 0
@@ -45,12 +44,12 @@ extension Simulator {
       guard faultAction(of: entry) == .start,
         let position = starts.firstIndex(where: { $0.action == .start(NodeID(Int(entry.slot))) })
       else {
-        processEventNotInlined(entry, at: now)
+        processEvent(entry, at: now)
         continue
       }
       used.append(position)
       let reason = perform(starts[position]) {
-        $0.processEventNotInlined(entry, at: $0.now)
+        processEvent(entry, at: now)
       }
       if let reason, !schedule.isLenient {
         throw ScheduleError(step: position, reason: reason, pending: describePendingEvents())
@@ -62,8 +61,7 @@ extension Simulator {
   /// Performs one step of a schedule.
   ///
   /// - Returns: The reason for failure; nil on success.
-  @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func performScheduleStep(
+  private func performScheduleStep(
     _ step: Schedule.Step, isLenient: Bool
   ) -> ScheduleError.Reason? {
     var step = step
@@ -87,32 +85,32 @@ extension Simulator {
       }
       tally[.crash].requested += 1
       return perform(step) {
-        $0.crashNode(Int(node.index))
+        crashNode(Int(node.index))
       }
     case .restart(let node):
       guard node.index < hostCount else { return .unknownNode }
       advance(to: step.at)
       tally[.restart].requested += 1
       return perform(step) {
-        $0.restartNode(Int(node.index))
+        restartNode(Int(node.index))
       }
     case .heal:
       guard plan.livenessPhase != nil, !isInLivenessPhase else { return .noLivenessPhase }
       if skipsPromisedInput(before: nil, at: now) { return .inputNotPending }
       advance(to: step.at)
       return perform(step) {
-        $0.dropMessagesInFlight()
-        $0.beginLivenessPhase()
+        dropMessagesInFlight()
+        beginLivenessPhase()
       }
     case .inject(let label, let sender, let receiver, let bytes):
       advance(to: step.at)
-      let members = cluster.members.count
+      let members = self.members.count
       guard sender.index < members, receiver.index < members else { return .unknownNode }
       guard let entry = prepareInjection(step.action, label, by: sender, to: receiver, bytes) else {
         return .cannotForge
       }
       return perform(step) {
-        $0.processEventNotInlined(entry, at: $0.now)
+        processEvent(entry, at: now)
       }
     case .deliver, .timer, .stored, .client:
       return performInput(step, isLenient: isLenient)
@@ -120,8 +118,7 @@ extension Simulator {
   }
 
   /// Performs a step that names a pending input.
-  @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func performInput(_ step: Schedule.Step, isLenient: Bool)
+  private func performInput(_ step: Schedule.Step, isLenient: Bool)
     -> ScheduleError.Reason?
   {
     guard let candidate = findPendingInput(step, isLenient) else { return .inputNotPending }
@@ -140,8 +137,7 @@ extension Simulator {
   }
 
   /// Fires the timers that are due before `time`, if the schedule asks for that.
-  @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func fireOverdueTimers(
+  private func fireOverdueTimers(
     before time: UInt64, except wanted: EventQueue.Entry? = nil
   ) {
     while plan.schedule?.firesOverdueTimers == true, checkRunIsWithinLimits() {
@@ -150,19 +146,19 @@ extension Simulator {
       }
       guard let entry = timers.first else { return }
       queue.removeAll { $0.order == entry.order }
-      processEventNotInlined(entry, at: max(now, entry.time))
+      processEvent(entry, at: max(now, entry.time))
       processFaultsAndCompletions(until: now)
     }
   }
 
-  private mutating func advance(to time: Ticks?) {
+  private func advance(to time: Ticks?) {
     fireOverdueTimers(before: time?.microseconds ?? now)
     now = max(now, time?.microseconds ?? now)
     processFaultsAndCompletions(until: now)
   }
 
   /// Delivers the input that a step selected, with the step's duplication or corruption.
-  private mutating func deliverScheduledInput(
+  private func deliverScheduledInput(
     _ step: Schedule.Step, _ found: MatchedInput, at time: UInt64
   ) -> ScheduleError.Reason? {
     var entry = found.entry
@@ -175,8 +171,7 @@ extension Simulator {
         tally.countInjectedFault(.corrupt)
         number = altered
       }
-      // Safe: both the original and a corrupted copy are in the slab.
-      unsafe slab.base[Int(number)].references += 1
+      slab[number].references += 1
       if step.keepsCopy {
         tally.countInjectedFault(.duplicate)
         tally.duplicated += 1
@@ -197,25 +192,21 @@ extension Simulator {
     done.action = found.action
     done.inputKey = found.mark
     entry.time = min(entry.time, time)
-    return perform(done) { $0.processEventNotInlined(entry, at: max($0.now, time)) }
+    return perform(done) { processEvent(entry, at: max(now, time)) }
   }
 
   /// Runs `event` with the step's choices, and records the step as it really happened.
   ///
   /// - Returns: Nil, unless the answers do not fit the node's choices.
-  @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func perform(_ step: Schedule.Step, _ event: (inout Self) -> Void)
+  private func perform(_ step: Schedule.Step, _ event: () -> Void)
     -> ScheduleError.Reason?
   {
     let before = recorder.events
     var (done, options) = (step, [Int]())
     if step.choices.isEmpty {
-      event(&self)
+      event()
     } else {
-      let random = context.replaceChoices(with: .scripted(answers: step.choices, alternatives: []))
-      event(&self)
-      options = context.alternatives
-      _ = context.replaceChoices(with: random)
+      options = nodes.withChoices(step.choices, event)
       done.choices = zip(step.choices, options).map { (0..<$1).contains($0) ? $0 : 0 }
     }
     let entry = RunJournal.Entry(event: recorder.events > before ? before + 1 : 0, step: done)
@@ -227,7 +218,7 @@ extension Simulator {
   /// Processes planned faults up to `time`, and continues until no step is in progress.
   ///
   /// - Parameter limit: The time at which work ends at the latest.
-  private mutating func processFaultsAndCompletions(
+  private func processFaultsAndCompletions(
     until time: UInt64, notAfter limit: Ticks? = nil
   ) {
     let limit = max(now, limit?.microseconds ?? .max)
@@ -240,7 +231,7 @@ extension Simulator {
       let isWorking = entries.contains { EventClass(order: $0.order) == .completion }
       guard let first = entries.first, isWorking || first.time <= time else { return }
       queue.removeAll { $0.order == first.order }
-      processEventNotInlined(first, at: max(now, min(first.time, limit)))
+      processEvent(first, at: max(now, min(first.time, limit)))
     }
   }
 }

@@ -3,7 +3,6 @@ import Faults
 import Machine
 
 /// A store fault with the random stream that decides when it occurs.
-@usableFromInline
 struct StoreFaultSource {
   let fault: StoreFault
   var stream: RandomStream
@@ -40,7 +39,6 @@ extension StoreDevice {
   /// Starts a write, applying the store's faults.
   ///
   /// - Returns: The time of the acknowledgement, in microseconds.
-  @usableFromInline
   @inline(never)
   mutating func writeWithFaults(
     _ write: consuming Write, at now: UInt64, _ tally: inout RunCounters
@@ -161,7 +159,7 @@ extension StoreDevice {
     var left = unfinished.dropLast()
     if !profile.hasChecksums {
       let bytes = last.record.canonicalBytes
-      if let half = try? Record(canonicalBytes: Array(bytes.prefix(bytes.count / 2))) {
+      if let half = last.record.decodingSameType(Array(bytes.prefix(bytes.count / 2))) {
         left.append(replacingRecord(last, to: half))
       }
     }
@@ -203,7 +201,7 @@ extension StoreDevice {
       tally[.bitRot].effective += 1
       let bit = draw % UInt64(raw.count * 8)
       raw[Int(bit >> 3)] ^= 1 << UInt8(bit & 7)
-      if !profile.hasChecksums, let other = try? Record(canonicalBytes: raw) {
+      if !profile.hasChecksums, let other = durable[index].record.decodingSameType(raw) {
         durable[index] = replacingRecord(durable[index], to: other)
       } else {
         bytes -= UInt64(durable[index].length)
@@ -213,7 +211,7 @@ extension StoreDevice {
     corruptedRecords = []
   }
 
-  private func replacingRecord(_ write: Write, to record: Record) -> Write {
+  private func replacingRecord(_ write: Write, to record: any Labelled) -> Write {
     var write = write
     write.record = record
     var writer = CanonicalWriter()
@@ -221,4 +219,8 @@ extension StoreDevice {
     write.fingerprint = writer.fingerprint
     return write
   }
+}
+
+extension Labelled {
+  fileprivate func decodingSameType(_ bytes: [UInt8]) -> Self? { try? Self(canonicalBytes: bytes) }
 }

@@ -1,66 +1,37 @@
-public import Determinism
-public import Faults
-public import Machine
+import Determinism
+import Faults
+import Machine
 
 /// A simulated disk: the durable records and pending writes of one store.
-@frozen
-@usableFromInline
-struct StoreDevice<Record: Labelled> {
+struct StoreDevice {
   /// A written record with its metadata.
-  @frozen
-  @usableFromInline
   struct Write {
-    @usableFromInline
-    var record: Record
-    @usableFromInline
+    var record: any Labelled
     var ticket: WriteTicket
     /// The encoded size in bytes. Like `fingerprint`, it is 0 if the run does not encode records.
-    @usableFromInline
     var length: UInt32
-    @usableFromInline
     var fingerprint: UInt64
     /// The time at which the write becomes durable, in microseconds. For a pending write, 0 means
     /// on acknowledgement, and ``failing`` means never.
-    @usableFromInline
     var durableAt: UInt64 = 0
 
-    @inlinable
-    init(record: Record, ticket: WriteTicket, length: UInt32, fingerprint: UInt64) {
-      self.record = record
-      self.ticket = ticket
-      self.length = length
-      self.fingerprint = fingerprint
-    }
-
     /// The value of `durableAt` for a write that fails.
-    @usableFromInline
     static var failing: UInt64 { .max }
   }
 
-  @usableFromInline
   let profile: StoreProfile
-  @usableFromInline
   var stream: RandomStream
   /// The time at which the latest write becomes durable, in microseconds. Writes complete in order.
-  @usableFromInline
   var lastDurable: UInt64 = 0
   /// The acknowledged records, oldest first.
-  @usableFromInline
   var durable: ContiguousArray<Write> = []
   /// The highest ticket up to which the node has deleted records.
-  @usableFromInline
   var deletedUpTo: WriteTicket?
   /// The writes in flight, oldest first.
-  @usableFromInline
   var pending: ContiguousArray<Write> = []
-  @usableFromInline
   var head = 0
   /// The total encoded size of the durable and pending records.
-  @usableFromInline
   var bytes: UInt64 = 0
-  /// The memory overhead per record, in bytes.
-  var stride: Int { MemoryLayout<Write>.stride }
-  @usableFromInline
   var faultSources: ContiguousArray<StoreFaultSource> = []
   /// The time of the latest acknowledgement, in microseconds. Tracked only for faulty stores.
   var lastAcknowledged: UInt64 = 0
@@ -69,16 +40,9 @@ struct StoreDevice<Record: Labelled> {
   /// The deleted records that a rollback could restore, with their deletion times.
   var rollbackHistory: [(write: Write, at: UInt64)] = []
 
-  @inlinable
-  init(profile: StoreProfile, stream: RandomStream) {
-    self.profile = profile
-    self.stream = stream
-  }
-
   /// Starts a write on a store without faults.
   ///
   /// - Returns: The time at which the write is durable, in microseconds.
-  @inlinable
   mutating func beginWrite(_ write: consuming Write, at now: UInt64) -> UInt64 {
     bytes += UInt64(write.length)
     pending.append(write)
@@ -88,7 +52,6 @@ struct StoreDevice<Record: Labelled> {
   }
 
   /// Completes the oldest pending write, and returns its ticket and whether it succeeded.
-  @inlinable
   mutating func completeOldestWrite(at now: UInt64) -> (ticket: WriteTicket, isStored: Bool) {
     var write = pending[head]
     head += 1
@@ -107,14 +70,12 @@ struct StoreDevice<Record: Labelled> {
   }
 
   /// Returns the fingerprint of an acknowledged record; 0 if it was deleted or its write failed.
-  @inlinable
   func fingerprint(of ticket: WriteTicket) -> UInt64 {
     // The record is recent, so search from the end.
     durable.last { $0.ticket == ticket }?.fingerprint ?? 0
   }
 
   /// Deletes the records up to and including a ticket, even if their writes are still pending.
-  @usableFromInline
   mutating func deleteRecords(upTo ticket: WriteTicket, at now: UInt64) {
     if !faultSources.isEmpty { saveForRollback(upTo: ticket, at: now) }
     removeDurableRecords { $0.ticket <= ticket }

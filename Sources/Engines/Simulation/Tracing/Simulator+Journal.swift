@@ -13,8 +13,7 @@ extension Simulator {
   /// Appends the latest event to the causal history.
   ///
   /// - Returns: False if there is no journal, or if it has missed an event.
-  @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func addToCausalHistory(host: Int?, sequence: UInt64?) -> Bool {
+  private func addToCausalHistory(host: Int?, sequence: UInt64?) -> Bool {
     guard var journal = journal.take() else { return false }
     let isNext = journal.history.count + 1 == recorder.events
     if isNext {
@@ -25,8 +24,7 @@ extension Simulator {
     return isNext
   }
 
-  @_semantics("optimize.sil.specialize.generic.never")
-  mutating func addToJournal(_ slot: InFlightMessage<N.S.Message>, _ entry: EventQueue.Entry) {
+  func addToJournal(_ slot: InFlightMessage, _ entry: EventQueue.Entry) {
     let sequence = Self.sequenceNumber(of: entry.order)
     let injection = journal?.injectingAction(by: sequence)
     // An injected Byzantine message has no causing event.
@@ -50,8 +48,7 @@ extension Simulator {
     }
   }
 
-  @_semantics("optimize.sil.specialize.generic.never")
-  mutating func addToJournal(_ timer: N.S.Timer, _ kind: EventClass, _ entry: EventQueue.Entry) {
+  func addToJournal(_ timer: any Labelled, _ kind: EventClass, _ entry: EventQueue.Entry) {
     // An open-loop request has no causing event.
     let isTimer = kind == .timer
     guard
@@ -69,8 +66,7 @@ extension Simulator {
     journal?.add(step)
   }
 
-  @_semantics("optimize.sil.specialize.generic.never")
-  mutating func addToJournal(acknowledgement entry: EventQueue.Entry) {
+  func addToJournal(acknowledgement entry: EventQueue.Entry) {
     guard addToCausalHistory(host: Int(entry.to), sequence: Self.sequenceNumber(of: entry.order))
     else { return }
     var step = Schedule.Step(
@@ -82,8 +78,7 @@ extension Simulator {
     journal?.add(step)
   }
 
-  @_semantics("optimize.sil.specialize.generic.never")
-  mutating func addToJournal(_ action: FaultAction, host: Int?) {
+  func addToJournal(_ action: FaultAction, host: Int?) {
     guard addToCausalHistory(host: host, sequence: nil) else { return }
     if action == .beginLivenessPhase { journal?.add(Schedule.Step(.heal, at: Ticks(now))) }
     guard let host else { return }
@@ -95,7 +90,6 @@ extension Simulator {
   }
 
   private func receiverID(of entry: EventQueue.Entry) -> NodeID {
-    // Safe: the host index is in bounds.
-    unsafe hosts[Int(entry.to)].identity
+    hosts[Int(entry.to)].identity
   }
 }

@@ -1,5 +1,5 @@
-public import Cryptography
-public import Determinism
+import Cryptography
+import Determinism
 import Outcomes
 
 /// Hashes the events of a run as they happen.
@@ -7,47 +7,33 @@ import Outcomes
 /// Each event is four little-endian words: time; class, label, receiver and sender; view and
 /// length; the payload's fingerprint. The trace digest is BLAKE2b-256 over these words. The shape
 /// digest uses the slot number in place of the payload.
-@frozen
 @safe
-@usableFromInline
 struct TraceRecorder: ~Copyable {
   /// The number of events between two snapshots of the running digest.
-  @usableFromInline
   static var snapshotInterval: UInt64 { 4_096 }
-  @usableFromInline
   static var bufferedRecords: Int { 128 }
 
-  @usableFromInline
   var isOn: Bool
-  @usableFromInline
   var digest = BLAKE2bStream()
-  @usableFromInline
   var shape = FingerprintAccumulator()
-  @usableFromInline
   let buffer: UnsafeMutablePointer<UInt64>
-  @usableFromInline
   var buffered = 0
   /// The number of events so far.
-  @usableFromInline
   var events: UInt64 = 0
-  @usableFromInline
   var digestSnapshots: [UInt64] = []
 
-  @inlinable
   init(isOn: Bool) {
     self.isOn = isOn
     // Safe: the recorder owns this buffer, and `deinit` frees it.
     unsafe buffer = .allocate(capacity: Self.bufferedRecords * 4)
   }
 
-  @inlinable
   deinit {
     // Safe: words are trivial and need no deinitialisation.
     unsafe buffer.deallocate()
   }
 
   /// Counts an event and adds it to the digests.
-  @inlinable
   @inline(__always)
   mutating func recordEvent(
     time: UInt64, class kind: EventClass, label: UInt8, to: UInt16, from: UInt16, view: UInt32,
@@ -71,7 +57,6 @@ struct TraceRecorder: ~Copyable {
     if buffered == Self.bufferedRecords * 4 { flush() }
   }
 
-  @usableFromInline
   @inline(never)
   mutating func flush() {
     hashBuffer()

@@ -28,8 +28,8 @@ struct CaseExpansion {
     self.context = context
     self.overrides = overrides.filter { !["cases", "sweep"].contains($0.path[0]) }
     base = tree.removingKeys(["cases", "sweep"])
-    specs = tree["cases"].flatMap { context.parseValue(CaseFields.cases, $0) } ?? []
-    axes = tree["sweep"].flatMap { context.parseValue(CaseFields.sweep, $0) } ?? []
+    specs = tree["cases"].flatMap { context.parseValue(CaseSpec.list, $0) } ?? []
+    axes = tree["sweep"].flatMap { context.parseValue(SweepAxis.all, $0) }?.value ?? []
     if specs.isEmpty { specs = [nil] }
     let paths = specs.flatMap { $0?.values ?? [] }.map(\.path) + axes.map(\.path)
     comparesSystems = paths.contains(["system"])

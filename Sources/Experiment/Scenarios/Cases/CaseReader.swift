@@ -9,10 +9,7 @@ struct CaseReader {
   struct ParsedCase {
     /// Valid only if `diagnostics` has no errors.
     var scenario: Scenario?
-    var settings: [Named<String>] = []
     var diagnostics: [Diagnostic]
-    /// The editable source of the case, without defaults; nil unless requested.
-    var document: ScenarioDocument?
     /// The number of YAML nodes that `$name` references added.
     var expanded = 0
     /// The rules of `draw:`; nil if there are none or they have already been applied.
@@ -34,22 +31,19 @@ struct CaseReader {
       return ParsedCase(diagnostics: context.diagnostics)
     }
     context.overriddenPaths = expanded.overriddenPaths
-    let scenario = parseScenario(expanded.tree, context)
+    context.warnsOfIdleFields = true
+    let scenario = Scenario(expanded.tree, context: context)
     var drawPlan: RandomFieldPlan?
     if let scenario, !scenario.draw.isEmpty {
       drawPlan = RandomFieldPlan(
         expanded.tree, scenario, overriddenPaths: expanded.overriddenPaths, context)
     }
     return ParsedCase(
-      scenario: scenario, settings: context.settings, diagnostics: context.diagnostics,
-      document: ScenarioDocument(expanded.tree, context: context), expanded: more,
-      drawPlan: drawPlan)
+      scenario: scenario, diagnostics: context.diagnostics, expanded: more, drawPlan: drawPlan)
   }
 
   /// Parses a case with its random fields set to the sampled `values`.
-  func parseSampledCase(_ drawPlan: RandomFieldPlan, _ values: [FieldOverride], listsSettings: Bool)
-    -> ParsedCase
-  {
+  func parseSampledCase(_ drawPlan: RandomFieldPlan, _ values: [FieldOverride]) -> ParsedCase {
     let problems = ParseContext(drawPlan.tree, texts: texts, systems: systems)
     guard let tree = drawPlan.treeWithOverrides(values, problems) else {
       return ParsedCase(diagnostics: problems.diagnostics)
@@ -58,26 +52,7 @@ struct CaseReader {
     guard let more = VariableExpansionCheck.countAddedNodes(in: tree, context) else {
       return ParsedCase(diagnostics: context.diagnostics)
     }
-    context.listsSettings = listsSettings
-    let scenario = parseScenario(tree, context)
-    var document = listsSettings ? ScenarioDocument(tree, context: context) : nil
-    document?.removeField("draw")
-    return ParsedCase(
-      scenario: scenario, settings: context.settings, diagnostics: context.diagnostics,
-      document: document, expanded: more)
-  }
-
-  private func parseScenario(_ tree: YAMLNode, _ context: ParseContext) -> Scenario? {
-    var tree = tree.removingDisabledFields()
-    for defaultValue in context.system.defaults {
-      guard let path = FieldPath.components(defaultValue.name),
-        let value = YAMLNode(parsing: defaultValue.value)
-      else { preconditionFailure("the default of \(defaultValue.name) is malformed") }
-      if tree.descendant(path[...]) == nil {
-        // If the file has a scalar where a mapping belongs, parsing that field reports the error.
-        try? tree.setValue(value, at: path[...], keyLocation: ParseContext.noLocation)
-      }
-    }
-    return Scenario(tree, context: context)
+    let scenario = Scenario(tree, context: context)
+    return ParsedCase(scenario: scenario, diagnostics: context.diagnostics, expanded: more)
   }
 }

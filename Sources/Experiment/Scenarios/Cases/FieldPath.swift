@@ -117,6 +117,11 @@ extension YAMLNode {
     }
   }
 
+  /// Returns the location of a descendant, or of its nearest ancestor below this node.
+  func location(of path: [String]) -> SourceRange? {
+    path.indices.reversed().lazy.compactMap { descendant(path[...$0])?.location }.first
+  }
+
   /// Returns the descendant at a path, if it exists.
   func descendant(_ path: ArraySlice<String>) -> YAMLNode? {
     guard let component = path.first else { return self }

@@ -11,10 +11,10 @@ extension RandomFieldPlan {
   ) {
     self.tree = tree.removingKeys(["draw", "canary"])
     let entries = tree["draw"].flatMap(context.resolveReference)?.entries ?? []
-    rules = scenario.draw.compactMap { draw in
+    let rules: [FieldSamplingRule] = scenario.draw.compactMap { draw in
       let path = context.pathComponents(draw.name)
       // Skip a rule whose random value would overwrite a field set by a case, a sweep or `--set`.
-      let replaces = if case .asWritten = draw.value.source { false } else { true }
+      let replaces = !draw.value.drawsPresence
       guard
         !overriddenPaths.contains(where: {
           path.starts(with: $0) || replaces && $0.starts(with: path)
@@ -22,43 +22,66 @@ extension RandomFieldPlan {
         let entry = entries.first(where: { $0.key == draw.name }),
         let node = context.resolveReference(entry.value)
       else { return nil }
-      if case .asWritten = draw.value.source, tree.descendant(path[...]) == nil {
+      if !replaces, tree.descendant(path[...]) == nil {
         context.report(
           .badPath, entry.location, "there is no '\(draw.name)' that could be left out",
           hint: "write it in the file, or draw its value by 'oneOf' or 'between'")
         return nil
       }
-      if case .rounds = draw.value.source, path != [TopLevelFields.rounds.name] {
+      if !draw.value.rounds.isEmpty, path != ["rounds"] {
         context.report(
           .badPath, entry.location, "'each' draws only 'rounds'",
           hint: "write 'draw: {rounds: {each: 1..7}}'")
         return nil
       }
-      guard let source = Self.parseValueSource(draw.value.source, node, scenario, context) else {
+      guard let source = Self.parseValueSource(draw.value, node, scenario, context) else {
         return nil
       }
       return FieldSamplingRule(
         key: draw.name, path: path, keyLocation: entry.location, location: node.location,
         chance: draw.value.chance, source: source)
     }
+    self.rules = rules
+    let unaffected = ["let", "expect", "paper", "scaling", "check"]
+    references =
+      rules.contains { $0.path[0] == "let" }
+      ? self.tree.removingKeys(unaffected).references(at: []) : []
+    // A schedule numbers its twins by `byzantine:`.
+    let defaults = context.system.defaults.compactMap { FieldPath.components($0.name) }
+    canEditValues =
+      scenario.script == nil
+      && rules.indices.allSatisfy { index in
+        let rule = rules[index]
+        let holdsDisabled = tree.descendant(rule.path[...])?.containsDisabledField == true
+        return !holdsDisabled
+          && !defaults.contains { $0.starts(with: rule.path) || rule.path.starts(with: $0) }
+          && !rules[..<index].contains { replaces(rule, $0) }
+      }
+    func replaces(_ later: FieldSamplingRule, _ earlier: FieldSamplingRule) -> Bool {
+      if case .presence = later.source { false } else { earlier.path.starts(with: later.path) }
+    }
   }
 
   private static func parseValueSource(
-    _ source: RandomFieldRule.ValueDistribution, _ node: YAMLNode, _ scenario: Scenario,
+    _ rule: RandomFieldRule, _ node: YAMLNode, _ scenario: Scenario,
     _ context: ParseContext
   ) -> ValueSource? {
     func nodeNames(_ nodes: some Sequence<NodeID>) -> [String] {
       nodes.map { context.groups.name(of: $0) }
     }
-    switch source {
-    case .asWritten: return .presence
-    case .oneOf:
-      guard case .sequence(let items)? = node["oneOf"].flatMap(context.resolveReference)?.content
-      else {
-        return nil
-      }
-      return .values(items)
-    case .between:
+    if !rule.rounds.isEmpty {
+      let servers = nodeNames(scenario.serverNodes)
+      let twins = context.names.twins.filter(scenario.serverNodes.contains)
+      let all = RoundCombinations(
+        rounds: rule.rounds, leaders: context.system.implements.contains(.leaders) ? servers : [],
+        nodes: servers + twins.map { "twin \($0.index)" })
+      if rule.isEnumerated { checkSeedsCover(all, scenario.seeds, at: node.location, context) }
+      return .rounds(all, isEnumerated: rule.isEnumerated)
+    }
+    if !rule.values.isEmpty {
+      return node["oneOf"].flatMap(context.resolveReference).map { .values($0.items) }
+    }
+    if !rule.ends.isEmpty {
       guard let list = node["between"].flatMap(context.resolveReference),
         case .sequence(let items) = list.content
       else { return nil }
@@ -72,18 +95,13 @@ extension RandomFieldPlan {
         return nil
       }
       return .range(range)
-    case .some(let pool, let count):
-      return count.upperBound > pool.count ? nil : .some(nodeNames(pool), count)
-    case .split(let nodes): return nodes.count < 2 ? nil : .split(nodeNames(nodes))
-    case .rounds(let rounds, let isEnumerated):
-      let servers = nodeNames(scenario.serverNodes)
-      let all = RoundCombinations(
-        rounds: rounds, leaders: context.system.implements.contains(.leaders) ? servers : [],
-        nodes: servers
-          + context.twins.filter(scenario.serverNodes.contains).map { "twin \($0.index)" })
-      if isEnumerated { checkSeedsCover(all, scenario.seeds, at: node.location, context) }
-      return .rounds(all, isEnumerated: isEnumerated)
     }
+    if let pool = rule.pool {
+      let count = (rule.counts.min() ?? 1)...(rule.counts.max() ?? 1)
+      return count.upperBound > pool.count ? nil : .some(nodeNames(pool), count)
+    }
+    guard let nodes = rule.split else { return .presence }
+    return nodes.count < 2 ? nil : .split(nodeNames(nodes))
   }
 
   /// Warns unless the file's seeds take every combination, so that a sample is not read as a proof.
@@ -162,7 +180,7 @@ extension RandomFieldPlan.FieldSamplingRule {
         + [makeList(names.suffix(count.upperBound))]
     case .split(let names):
       [makeList([makeList(names.prefix(1)), makeList(names.dropFirst())])]
-    case .rounds(let all, _): [makeRules(all.yaml { $0 - 1 })]
+    case .rounds(let all, _): [all.yaml { $0 - 1 }]
     }
   }
 
@@ -170,4 +188,18 @@ extension RandomFieldPlan.FieldSamplingRule {
     makeList(names.map(makeScalar))
   }
 
+}
+
+extension YAMLNode {
+  /// Returns each `$name` reference in the tree, with its path.
+  fileprivate func references(at path: [String]) -> [FieldOverride] {
+    switch content {
+    case .scalar:
+      variableName == nil
+        ? [] : [FieldOverride(key: "", path: path, location: location, value: self)]
+    case .sequence(let items):
+      items.filter { !$0.isDisabled }.enumerated().flatMap { $1.references(at: path + ["\($0)"]) }
+    case .mapping(let entries): entries.flatMap { $0.value.references(at: path + [$0.key]) }
+    }
+  }
 }

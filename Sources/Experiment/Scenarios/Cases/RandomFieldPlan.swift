@@ -32,8 +32,12 @@ struct RandomFieldPlan: Sendable {
   static let off = "off"
 
   /// The case's YAML tree without `draw:` and `canary:`.
-  let tree: YAMLNode
+  var tree: YAMLNode
   let rules: [FieldSamplingRule]
+  /// The `$name` references that each seed must resolve again; none if it draws no variable.
+  let references: [FieldOverride]
+  /// Whether editing the scenario's values gives the same result as editing ``tree``.
+  let canEditValues: Bool
 
   /// Returns the overrides that a seed draws, in file order. Skips children of removed fields.
   ///
@@ -57,6 +61,40 @@ struct RandomFieldPlan: Sendable {
     return drawn.filter { value in
       !absent.contains { $0.count < value.path.count && value.path.starts(with: $0) }
     }
+  }
+
+  /// Sets the drawn values in the case's scenario, without reading any other field again.
+  ///
+  /// - Returns: Nil if the result is invalid, or if only reading the whole case can give it.
+  func applying(_ values: [FieldOverride], to original: Scenario) -> Scenario? {
+    guard canEditValues else { return nil }
+    var (scenario, variables) = (original, YAMLNode.mapping([("let", tree["let"] ?? .mapping([]))]))
+    var (edits, removals) = (references, [FieldOverride]())
+    for var value in values {
+      value.path = tree.pathAmongEnabled(value.path)
+      if value.path[0] == "let" {
+        guard !value.value.isDisabled, variables.applyOverride(value, ParseContext()) else {
+          return nil
+        }
+      } else if value.value.isDisabled {
+        removals.append(value)
+      } else {
+        edits.append(value)
+      }
+    }
+    // Items go last and from the end, so that the indices in the paths stay valid.
+    removals.sort { $1.path.lexicographicallyPrecedes($0.path) { ($0.count, $0) < ($1.count, $1) } }
+    let context = ParseContext(scenario.names, tree: variables)
+    let mapping = Scenario.mapping(for: context.system)
+    for edit in edits + removals {
+      let node = edit.value.removingDisabledFields()
+      guard mapping.set(&scenario, at: edit.path[...], to: node, context) else { return nil }
+    }
+    (scenario.draw, scenario.canaries) = ([], [])
+    if !references.isEmpty, !scenario.variables.isEmpty {
+      _ = mapping.set(&scenario, at: ["let"], to: variables.entries[0].value, context)
+    }
+    return context.hasErrors ? nil : try? scenario.validated()
   }
 
   /// Returns the tree with the drawn values applied; nil after reporting an invalid path.
@@ -89,13 +127,10 @@ extension RandomFieldPlan.FieldSamplingRule {
     case .range(let range): makeScalar(range.sampleValue(from: &stream))
     case .some(let names, let count): sampleNodeSubset(names, count, from: &stream)
     case .split(let names): samplePartitionSides(names, from: &stream)
-    case .rounds(let all, isEnumerated: true): makeRules(all.yaml(number: seed &- 1))
-    case .rounds(let all, isEnumerated: false): makeRules(all.yaml { stream.randomBelow($0) })
+    case .rounds(let all, isEnumerated: true): all.yaml(number: seed &- 1)
+    case .rounds(let all, isEnumerated: false): all.yaml { stream.randomBelow($0) }
     }
   }
-
-  /// Parses generated rules for `rounds:`.
-  func makeRules(_ yaml: String) -> YAMLNode { YAMLNode(parsing: yaml) ?? makeScalar(yaml) }
 
   private func sampleNodeSubset(
     _ names: [String], _ count: ClosedRange<Int>, from stream: inout RandomStream
@@ -153,7 +188,19 @@ extension YAMLNode {
     if case .scalar(RandomFieldPlan.off, isPlain: true) = content { true } else { false }
   }
 
-  private var containsDisabledField: Bool {
+  /// Returns the path that a descendant has once the disabled items of lists are gone.
+  fileprivate func pathAmongEnabled(_ path: [String]) -> [String] {
+    var node: YAMLNode? = self
+    return path.map { component in
+      defer { node = node?.descendant([component]) }
+      guard case .sequence(let items)? = node?.content,
+        let index = FieldPath.parseListIndex(component)
+      else { return component }
+      return String(index - items.prefix(index).count(where: \.isDisabled))
+    }
+  }
+
+  var containsDisabledField: Bool {
     switch content {
     case .scalar: isDisabled
     case .sequence(let items): items.contains(where: \.containsDisabledField)

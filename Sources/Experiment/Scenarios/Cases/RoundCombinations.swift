@@ -23,7 +23,7 @@ struct RoundCombinations: Sendable {
   }
 
   /// Returns the combination with this number. Numbers from `count` on start again.
-  func yaml(number: UInt64) -> String {
+  func yaml(number: UInt64) -> YAMLNode {
     var rest = number
     return yaml { choices in
       defer { rest /= choices }
@@ -32,17 +32,20 @@ struct RoundCombinations: Sendable {
   }
 
   /// Returns one combination. `choose(n)` makes each choice, and returns a number below n.
-  func yaml(choosing choose: (UInt64) -> UInt64) -> String {
-    let rules = rounds.compactMap { range -> String? in
-      var fields = leaders.isEmpty ? [] : ["leader: \(leaders[Int(choose(UInt64(leaders.count)))])"]
+  func yaml(choosing choose: (UInt64) -> UInt64) -> YAMLNode {
+    let rules = rounds.compactMap { range -> YAMLNode? in
+      var fields = [("round", YAMLNode.scalar(range.rangeText))]
+      if !leaders.isEmpty {
+        fields.append(("leader", .scalar(leaders[Int(choose(UInt64(leaders.count)))])))
+      }
       // The first node stays on the first side, because the order of the sides has no effect.
       let away = nodes.dropFirst().filter { _ in choose(2) == 1 }
       if !away.isEmpty {
-        let sides = [nodes.filter { !away.contains($0) }, away].map { $0.joined(separator: ", ") }
-        fields.append("sides: [[\(sides[0])], [\(sides[1])]]")
+        let sides = [nodes.filter { !away.contains($0) }, away]
+        fields.append(("sides", .sequence(sides.map { .sequence($0.map(YAMLNode.scalar)) })))
       }
-      return fields.isEmpty ? nil : "{round: \(range.rangeText), \(fields.joined(separator: ", "))}"
+      return fields.count == 1 ? nil : .mapping(fields)
     }
-    return "[\(rules.joined(separator: ", "))]"
+    return .sequence(rules)
   }
 }

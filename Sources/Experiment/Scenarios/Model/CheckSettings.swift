@@ -30,53 +30,62 @@ public struct CheckSettings: Equatable, Sendable {
 
   /// The maximum number of faults of each kind in one execution.
   public struct FaultBudgets: Hashable, Sendable {
-    public internal(set) var drop: Int
-    public internal(set) var duplicate: Int
-    public internal(set) var crash: Int
-    public internal(set) var restart: Int
-    public internal(set) var store: Int
+    public var (drop, duplicate, crash, restart, store) = (0, 0, 0, 0, 0)
   }
 
   /// The resource limits of a model check.
   public struct Limits: Hashable, Sendable {
     /// The maximum number of distinct states.
-    public internal(set) var states: UInt64
+    public var states: UInt64 = 50_000_000
     /// The memory limit in bytes.
-    public internal(set) var memory: UInt64
+    public var memory: UInt64 = 4 << 30
   }
 
   /// The maximum bound on commands, timeouts or faults. The model counts each in five bits.
   public static let maxBound = 31
 
   /// The overrides that apply only to model checking, by field path.
-  public internal(set) var overrides: [Named<String>]
-  /// The scripted run after which the search starts. Each item is named by its text.
-  public internal(set) var prefix: [Named<PrefixStep>]
-  public internal(set) var network: NetworkSemantics
+  public var overrides: [Named<String>] = []
+  var prefixItems: [Verbatim<PrefixStep>] = []
+  public var network = NetworkSemantics.bag
   /// Nil for a frozen clock.
-  public internal(set) var clock: SteppedClock?
+  public var clock: SteppedClock?
   /// The total number of commands from all clients.
-  public internal(set) var commands: Int
-  /// How often each node's timers may fire.
-  public internal(set) var timers: TimerBounds
+  public var commands = 1
+  var chosenTimers: TimerBounds?
   /// The maximum number of views; nil means unbounded.
-  public internal(set) var views: Int?
-  public internal(set) var budgets: FaultBudgets
+  public var views: Int?
+  public var budgets = FaultBudgets()
   /// The nodes that may crash. Empty means all nodes.
-  public internal(set) var crashing: NodeSet
-  public internal(set) var byzantine: AdversaryBounds
+  public var crashing = NodeSet()
+  public var byzantine = AdversaryBounds()
   /// Whether liveness is checked after GST: messages arrive, Byzantine nodes are silent, and timers
   /// fire.
-  public internal(set) var stabilises: Bool
+  public var stabilises = false
   /// The sets of interchangeable nodes, for symmetry reduction.
-  public internal(set) var symmetry: [NodeSet]
+  public var symmetry: [NodeSet] = []
   /// The reduction to use unless `--reduce` is given.
-  public internal(set) var reduction: Reduction?
-  public internal(set) var limits: Limits
-  public internal(set) var expectations: [ScenarioExpectation]
+  public var reduction: Reduction?
+  public var limits = Limits()
+  var expected = Verbatim<[ScenarioExpectation]>([])
   /// The paths of the fields that the scenario writes, such as `timers` and `budgets.crash`. Only a
   /// limit that is written may narrow a proof.
-  public internal(set) var statedFields: [String]
+  public internal(set) var statedFields: [String] = []
+
+  /// The scripted run after which the search starts. Each item is named by its text.
+  public var prefix: [Named<PrefixStep>] { prefixItems.map { Named($0.source.flowText, $0.value) } }
+  /// How often each node's timers may fire.
+  public var timers: TimerBounds { chosenTimers ?? (clock == nil ? .all(0) : .unlimited) }
+  public var expectations: [ScenarioExpectation] { expected.value }
+
+  /// Only the settings that decide what the `say` steps of a schedule may send.
+  package var adversaryOnly: Self {
+    let kept = ["clock", "views", "timers", "budgets", "crashing", "byzantine"]
+    return Self(
+      overrides: [Named("byzantine", "[]")], clock: clock, chosenTimers: chosenTimers, views: views,
+      budgets: budgets, crashing: crashing, byzantine: byzantine,
+      statedFields: statedFields.filter { kept.contains(where: $0.hasPrefix) })
+  }
 
   public var withoutSymmetry: Self {
     var check = self

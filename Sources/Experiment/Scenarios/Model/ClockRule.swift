@@ -1,13 +1,19 @@
 public import Determinism
 
-/// A named entry of `clocks:`: the skew and drift of some nodes' clocks.
+/// An entry of `clocks:`: the skew and drift of some nodes' clocks.
+///
+/// A node follows the rule that started last; on a tie, the later rule in the file.
 public struct ClockRule: Hashable, Sendable {
-  public internal(set) var name: String
-  public internal(set) var nodes: NodeSet
-  /// The offset from true time. A positive skew puts the clock ahead.
-  public internal(set) var skewMicroseconds: Int64
-  /// The rate error. A positive drift makes the clock run fast.
-  public internal(set) var driftPartsPerBillion: Int64
-  /// The time at which the rule takes effect.
-  public internal(set) var from: Ticks
+  public var nodes = NodeSet()
+  public var skewMicroseconds: Int64 = 0
+  public var driftPartsPerBillion: Int64 = 0
+  public var from = Ticks.zero
+
+  static let type = FieldType.mapping("a clock rule", Self()) {
+    Field("nodes", \.nodes, .nodes, .text("all")).about("The affected nodes.")
+    Field("skew", \.skewMicroseconds, .signedDuration)
+      .about("The offset from true time; positive means ahead.")
+    Field("drift", \.driftPartsPerBillion, .drift).about("The rate error; positive means fast.")
+    Field("from", \.from, .duration).about("The start time. The clock jumps to the new skew then.")
+  }
 }

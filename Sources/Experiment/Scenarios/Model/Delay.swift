@@ -12,7 +12,7 @@ public struct Delay: Hashable, Sendable, CustomStringConvertible {
   /// The value of `relay: none`, which makes a link direct.
   static let noRelay = Delay("none", .instant)
 
-  init(_ description: String, _ sampler: Sampler) {
+  package init(_ description: String, _ sampler: Sampler) {
     self.description = description
     self.sampler = sampler
   }

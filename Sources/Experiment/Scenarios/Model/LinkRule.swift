@@ -1,24 +1,36 @@
 public import Determinism
 public import Faults
 
-/// A named entry of `links:`: settings for the links from some nodes to others.
+/// An entry of `links:`: settings for the links from some nodes to others.
 ///
 /// The fields are those of `LinkProfile`. A nil field keeps its value from earlier rules.
 public struct LinkRule: Hashable, Sendable {
-  public internal(set) var name: String
-  public internal(set) var from: NodeSet
-  public internal(set) var to: NodeSet
-  public internal(set) var delay: Delay?
-  public internal(set) var jitter: Delay?
-  public internal(set) var relay: Delay?
-  public internal(set) var loss: Probability?
-  public internal(set) var duplicate: Probability?
-  public internal(set) var reorder: Probability?
-  public internal(set) var reorderBy: Ticks?
-  public internal(set) var corrupt: Probability?
+  /// The probability that a link reorders a message, and the extra delay if it does.
+  public struct Reordering: Hashable, Sendable {
+    var chance: Probability
+    var by: Ticks
+
+    package init(chance: Probability = .never, by: Ticks = .zero) {
+      (self.chance, self.by) = (chance, by)
+    }
+  }
+
+  public var from: NodeSet
+  public var to: NodeSet
+  public var delay: Delay?
+  public var jitter: Delay?
+  public var relay: Delay?
+  public var loss: Probability?
+  public var duplicate: Probability?
+  public var reorder: Reordering?
+  public var corrupt: Probability?
   /// The link's bandwidth; 0 means unlimited.
-  public internal(set) var bytesPerSecond: UInt64?
-  public internal(set) var isOrdered: Bool?
+  public var bytesPerSecond: UInt64?
+  public var isOrdered: Bool?
+
+  package init(from: NodeSet, to: NodeSet, delay: Delay? = nil) {
+    (self.from, self.to, self.delay) = (from, to, delay)
+  }
 
   /// Overwrites the fields of `profile` that this rule sets.
   public func apply(to profile: inout LinkProfile) {
@@ -27,10 +39,94 @@ public struct LinkRule: Hashable, Sendable {
     if let relay { profile.relay = relay == .noRelay ? nil : relay.sampler }
     if let loss { profile.loss = loss }
     if let duplicate { profile.duplicate = duplicate }
-    if let reorder { profile.reorder = reorder }
-    if let reorderBy { profile.reorderBy = reorderBy }
+    if let reorder { (profile.reorder, profile.reorderBy) = (reorder.chance, reorder.by) }
     if let corrupt { profile.corrupt = corrupt }
     if let bytesPerSecond { profile.bytesPerSecond = bytesPerSecond }
     if let isOrdered { profile.isOrdered = isOrdered }
+  }
+
+  /// This rule as the first one, which has no earlier rule to take values from.
+  var withDefaults: Self {
+    var rule = self
+    (rule.delay, rule.jitter) = (delay ?? Delay.none, jitter ?? Delay.none)
+    (rule.loss, rule.duplicate, rule.corrupt) = (
+      loss ?? .never, duplicate ?? .never, corrupt ?? .never
+    )
+    (rule.bytesPerSecond, rule.isOrdered) = (bytesPerSecond ?? 0, isOrdered ?? false)
+    return rule
+  }
+
+  static let type = FieldType.mapping("a link rule", Self(from: [], to: [])) {
+    Field("from", \.from, .nodes, .text("all"))
+      .about("The senders: `all`, a group, a node, or a list.")
+    Field("to", \.to, .nodes, .text("all")).about("The receivers.")
+    Field("delay", \.delay, .delay, ifNil: earlier("0 ms")).about("The one-way propagation delay.")
+    Field("jitter", \.jitter, .delay, ifNil: earlier("0 ms"))
+      .about("An extra delay, drawn independently.")
+    Field("relay", \.relay, relayDelay, ifNil: earlier("none"))
+      .about(
+        "The delay in a relay. The link then has two legs, each with its own `delay`,",
+        "`jitter` and `loss`.")
+    Field("loss", \.loss, .probability, ifNil: earlier("0 %"))
+      .about("The probability that a message is lost.")
+    Field("duplicate", \.duplicate, .probability, ifNil: earlier("0 %"))
+      .about("The probability that a message is duplicated.")
+    Field("reorder", \.reorder, reordering, ifNil: earlier("never"))
+      .about("Holds messages back, so that later ones overtake them.")
+    Field("corrupt", \.corrupt, .probability, ifNil: earlier("0 %"))
+      .about("The probability that one bit of a message is flipped.")
+    Field("bandwidth", \.bytesPerSecond, .bandwidth, ifNil: earlier("unlimited"))
+      .about("The bandwidth of each link.")
+    Field("fifo", \.isOrdered, .boolean, ifNil: earlier("false"))
+      .about("Whether messages keep their order.")
+  }
+
+  private static let relayDelay = FieldType<Delay>(
+    shape: .either([.words([Delay.noRelay.description]), FieldType<Delay>.delay.shape]),
+    read: { $0.text == Delay.noRelay.description ? .noRelay : FieldType<Delay>.delay.read($0, $1) },
+    write: FieldType<Delay>.delay.write)
+
+  private static let reordering = FieldType.mapping("reordering", Reordering()) {
+    Field("chance", \.chance, .probability, .required)
+      .about("The probability that a message gets an extra delay.")
+    Field("by", \.by, .duration, .required).about("The extra delay.")
+  }
+}
+
+private func earlier(_ value: String) -> String { "from earlier rules, else \(value)" }
+
+extension NodeBandwidth {
+  static let rates: [Field<Self>] = [
+    Field("in", \.incoming, .bandwidth, ifNil: earlier("unlimited"))
+      .about("The rate at which each node receives, over all its links."),
+    Field("out", \.outgoing, .bandwidth, ifNil: earlier("unlimited"))
+      .about("The rate at which each node sends, over all its links."),
+  ]
+
+  static let type = FieldType.mapping("a bandwidth rule", Self([])) {
+    Field("nodes", \.nodes, .nodes, .text("all")).about("The nodes.")
+    rates
+  }
+}
+
+extension Scenario {
+  /// The rule `default` of `links:`, as the file has it. It applies before all others.
+  package var defaultLink: LinkRule {
+    get {
+      let all = NodeSet(0..<nodeCount)
+      return linkRules.first { $0.name == "default" }?.value ?? LinkRule(from: all, to: all)
+    }
+    set { linkRules = [Named("default", newValue)] + linkRules.filter { $0.name != "default" } }
+  }
+
+  /// The rules of `links:` and `regions:` in the order in which they apply.
+  var namedLinks: [Named<LinkRule>] {
+    [Named("default", defaultLink.withDefaults)] + placement.rules
+      + linkRules.filter { $0.name != "default" }
+  }
+
+  /// The rules of `bandwidth:` in the order in which they apply.
+  var namedBandwidth: [Named<NodeBandwidth>] {
+    bandwidthRules.filter { $0.name == "default" } + bandwidthRules.filter { $0.name != "default" }
   }
 }

@@ -4,14 +4,29 @@ public import Determinism
 public struct LivenessSettings: Hashable, Sendable {
   /// The replicas that are free of faults after GST. If the file names fewer than a quorum, the
   /// correct replicas with the lowest IDs are added.
-  public internal(set) var core: NodeSet
+  public internal(set) var core = NodeSet()
   /// The stabilisation time; nil if a schedule's `heal` step sets it.
-  public internal(set) var after: Ticks?
+  public var after: Ticks?
   /// The deadline for completing every request, measured from stabilisation.
-  public internal(set) var within: Ticks
+  public internal(set) var within = Ticks(1)
   /// Whether the system computed ``within``, because the file omits it.
-  public internal(set) var isDeadlineComputed: Bool
+  public internal(set) var isDeadlineComputed = false
+  var chosenCore: NodeSet?
+  var chosenDeadline: Ticks?
 
   /// The deadline in the syntax of scenario files.
   public var withinText: String { durationText(within) }
+
+  static let type = FieldType.mapping("a liveness phase", Self()) {
+    Field("core", \.chosenCore, .nodes, ifNil: "the first `quorum` correct replicas")
+      .about(
+        "The replicas that stabilise. Byzantine ones are left out, and correct ones are",
+        "added up to a quorum.")
+    Field("after", \.after, .duration, ifNil: "the step `heal` of `schedule:`")
+      .about("When the core stabilises.")
+    Field("within", \.chosenDeadline, .positiveDuration, ifNil: "computed by the system")
+      .about("The deadline for completing every request, measured from stabilisation.")
+  } check: {
+    $1.reject([\.chosenDeadline], unless: .deadline)
+  }
 }

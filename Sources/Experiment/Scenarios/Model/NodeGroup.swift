@@ -27,12 +27,6 @@ extension [NodeGroup] {
     return "node \(node)"
   }
 
-  /// Formats a set of nodes in the syntax of scenario files.
-  func formattedNodeSet(of nodes: NodeSet) -> String {
-    let names = compactNodeNames(of: nodes)
-    return names.count == 1 ? names[0] : "[\(names.joined(separator: ", "))]"
-  }
-
   /// Returns compact names for a set of nodes, such as `clients` and `replicas 0..2`.
   func compactNodeNames(of nodes: NodeSet) -> [String] {
     if !isEmpty, allSatisfy({ group in group.nodes.allSatisfy(nodes.contains) }) { return ["all"] }

@@ -14,8 +14,16 @@ public struct PlantedBugCase: Sendable {
 }
 
 /// An entry of `canary:`, before its overrides are applied.
-struct PlantedBugEntry: Sendable {
-  var values: [FieldOverride]
-  var seeds: SeedRange
-  var breaks: [String]
+struct PlantedBugEntry: Equatable, Sendable {
+  var values: [FieldOverride] = []
+  var seeds = SeedRange(1, 1)
+  var breaks: [String] = []
+
+  static let type = FieldType.mapping("a canary", Self()) {
+    Field("set", \.values, .pathMap(except: ["system"]))
+      .about("Overrides by field path, as in `cases:`.")
+    Field("seeds", \.seeds, .seeds).about("At least one of these seeds must fail.")
+    Field("breaks", \.breaks, .list(of: .property, allowsSingle: true))
+      .about("One of these properties must be violated; any property if empty.")
+  }
 }

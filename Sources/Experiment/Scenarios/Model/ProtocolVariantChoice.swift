@@ -4,8 +4,6 @@ public struct ProtocolVariantChoice: Hashable, Sendable {
   public struct Variant: Hashable, Sendable {
     /// The protocol exactly as published.
     public static let published = Variant("published")
-    /// The protocol with its known flaws fixed.
-    public static let repaired = Variant("repaired")
 
     /// The name in scenario files and result paths.
     public let rawValue: String

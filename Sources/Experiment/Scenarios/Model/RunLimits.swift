@@ -3,14 +3,26 @@ public import Determinism
 /// The resource limits of a run. Reaching a limit makes the run inconclusive.
 public struct RunLimits: Hashable, Sendable {
   /// The maximum number of events, such as deliveries and timeouts.
-  public internal(set) var events: UInt64
+  public var events: UInt64 = 20_000_000
   /// The memory limit in bytes.
-  public internal(set) var memory: UInt64
-  public internal(set) var virtualTime: Ticks
+  public var memory: UInt64 = 4 << 30
+  public var virtualTime = Ticks.never
+
+  package init() {}
 
   /// The most events while virtual time stands still. A scenario that changes ``events`` has no
   /// such limit.
   public func eventsInOneInstant(nodes: Int) -> UInt64 {
-    events == 20_000_000 ? 250_000 + 8 * UInt64(nodes * nodes) : .max
+    events == Self().events ? 250_000 + 8 * UInt64(nodes * nodes) : .max
+  }
+
+  static let type = FieldType.mapping("limits", Self()) {
+    Field("events", \.events, .uint64InRange(1...(1 << 53 - 1)), .text("20M"))
+      .about("The maximum number of events in a run: node inputs and planned faults.")
+    Field("memory", \.memory, .memory)
+      .about(
+        "The memory limit of one run: queue, tables, messages in flight, stores, nodes and",
+        "monitors. It is counted the same way on every machine.")
+    Field("virtualTime", \.virtualTime, .durationOrNever).about("The maximum virtual time.")
   }
 }

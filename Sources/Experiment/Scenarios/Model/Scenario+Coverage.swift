@@ -8,7 +8,7 @@ extension Scenario {
   /// The properties that some run must exercise: those that the file defines or lists.
   public var namedProperties: [String] {
     guard requiresCoverage else { return [] }
-    return hasChosenProperties ? properties : formulas.map(\.name)
+    return chosenProperties != nil ? properties : formulas.map(\.name)
   }
 
   /// Says so if every server is Byzantine or always down, because no property then sees a fact.
@@ -52,7 +52,7 @@ extension Scenario {
     for (index, hasFired) in rules.triggers.enumerated() {
       addItem(index, of: "triggers", triggers[index].fault.kind, hasFired)
     }
-    let partitioning = rounds.indices.filter { !rounds[$0].partition.sides.isEmpty }
+    let partitioning = rounds.indices.filter { !rounds[$0].sides.isEmpty }
     for (index, hasHit) in zip(partitioning, rules.rounds) {
       addItem(index, of: "rounds", .partition, hasHit)
     }

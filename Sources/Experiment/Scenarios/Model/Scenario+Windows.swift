@@ -37,7 +37,7 @@ extension Scenario {
         appendWindow("\(store.name) \(fault.kind.rawValue)", [fault.nodes], fault.from, fault.until)
       }
     }
-    for clock in clocks { appendWindow("clock", [clock.nodes], clock.from, .never) }
+    for clock in clocks.map(\.value) { appendWindow("clock", [clock.nodes], clock.from, .never) }
     return Array(windows.sorted { $0.from < $1.from }.prefix(FaultWindow.maxPerRun))
   }
 }

@@ -4,90 +4,126 @@ public import Faults
 public import Outcomes
 public import TemporalLogic
 
+/// The engine that a scenario is written for.
+public enum ScenarioMode: String, CaseIterable, Sendable {
+  /// Seeded random simulation.
+  case simulate
+  /// Exhaustive model checking within bounds.
+  case explore
+}
+
 /// One case of a scenario file, validated and with all defaults filled in.
 ///
 /// Node IDs are assigned group by group. ``name(of:)`` converts an ID to a name.
-public struct Scenario: Sendable {
-  public internal(set) var name: String
+public struct Scenario: Equatable, Sendable {
   /// Whether the model checker runs it. Planned crashes and pauses then do not happen.
   public var isExplored = false
-  /// A short description of the scenario.
-  public internal(set) var about: String
+  var names = ScenarioNames.none
+
+  // MARK: The fields of the file. `Scenario+Fields.swift` describes them.
+
+  public package(set) var name = ""
+  public package(set) var about = ""
   /// The name of the system under test.
-  public internal(set) var system: String
-  /// The protocol variant: as published, or repaired.
-  public internal(set) var variant: ProtocolVariantChoice
+  public internal(set) var system = ""
+  var chosenVariant: ProtocolVariantChoice?
   /// The numbers n, f and quorum; all 0 in a system without replicas.
-  public internal(set) var cluster: ClusterSize
+  public package(set) var cluster = ClusterSize()
+  package var chosenFaults: Int?
+  package var chosenQuorum: Int?
+  var variables: [Named<String>] = []
   /// The system's own parameters, in the order of its schema.
-  public internal(set) var parameters: Parameters
-  public internal(set) var groups: [NodeGroup]
-  /// The clients and their load; none in a system without clients.
-  public internal(set) var clientGroups: [ClientGroup]
-  /// The shape of the graph among the servers. See ``neighbours()``.
-  var topology: Topology
-  /// The link rules. Later rules override earlier rules.
-  public internal(set) var links: [LinkRule]
-  /// The nodes in each geographic region. ``links`` includes the delays between regions.
-  public internal(set) var regions: [Named<NodeSet>]
+  public package(set) var parameters = Parameters()
+  package var clients = ClientGroup()
+  package var topology = Topology.full
+  package var linkRules: [Named<LinkRule>] = []
+  package var bandwidthRules: [Named<NodeBandwidth>] = []
+  package var placement = RegionPlacement()
   /// The stores, in the order of the system's schema.
-  public internal(set) var stores: [Named<StoreSettings>]
-  /// The bandwidth of nodes; later rules override earlier ones.
-  public internal(set) var bandwidth: [NodeBandwidth]
-  public internal(set) var clocks: [ClockRule]
+  public package(set) var stores: [Named<StoreSettings>] = []
+  public package(set) var clocks: [Named<ClockRule>] = []
   /// The cost of each operation, in the order of the system's schema.
-  public internal(set) var costs: [Named<CPUTime>]
+  public package(set) var costs: [Named<CPUTime>] = []
   /// The number of CPU cores per node.
-  public internal(set) var cores: Int
+  public package(set) var cores = 1
   /// The classes of nodes with their own hardware. ``bandwidth`` includes their bandwidth rules.
-  public internal(set) var classes: [Named<NodeClass>]
-  public internal(set) var partitions: [Partition]
-  public internal(set) var crashes: [Outage]
-  public internal(set) var pauses: [Outage]
-  public internal(set) var byzantine: [ByzantineGroup]
-  public internal(set) var rounds: [RoundRule]
-  public internal(set) var triggers: [FaultTrigger]
-  /// The global stabilisation time; `Ticks.never` for an asynchronous network.
-  public internal(set) var gst: Ticks
+  public package(set) var classes: [Named<NodeClass>] = []
+  package var partitionRules: [PartitionRule] = []
+  public package(set) var crashes: [Outage] = []
+  public package(set) var pauses: [Outage] = []
+  public package(set) var byzantine: [ByzantineGroup] = []
+  public package(set) var rounds: [RoundRule] = []
+  public package(set) var triggers: [FaultTrigger] = []
+  package var chosenGST: Ticks?
   /// The maximum message delay after GST, Δ.
-  public internal(set) var delta: Ticks
+  public package(set) var delta = Ticks.milliseconds(100)
   /// The length of a run in virtual time.
-  public internal(set) var duration: Ticks
+  public package(set) var duration = Ticks.seconds(60)
   /// The time from which latency and throughput are measured.
-  public internal(set) var warmup: Ticks
-  public internal(set) var limits: RunLimits
+  public package(set) var warmup = Ticks.zero
+  public package(set) var limits = RunLimits()
   /// The seeds that are run if the command line names none.
-  public internal(set) var seeds: SeedRange
-  public internal(set) var crypto: CryptoMode
-  /// Whether the file sets `crypto:` explicitly.
-  public internal(set) var hasChosenCrypto: Bool
-  public internal(set) var mode: ScenarioMode
-  /// Additional properties that the file defines as temporal formulas.
-  public internal(set) var formulas: [PropertyFormula]
-  public internal(set) var properties: [String]
-  /// Whether the file lists ``properties`` explicitly.
-  var hasChosenProperties: Bool
+  public package(set) var seeds = SeedRange(1, 1)
+  package var chosenCrypto: CryptoMode?
+  public package(set) var mode = ScenarioMode.simulate
+  var writtenFormulas: [Verbatim<PropertyFormula>] = []
+  package var chosenProperties: [String]?
   /// The name of the deliberate bug to enable, if any.
-  public internal(set) var mutant: String?
+  public package(set) var mutant: String?
   /// The settings for checking progress after GST; nil if the file has no `liveness:` section.
-  public internal(set) var liveness: LivenessSettings?
+  public package(set) var liveness: LivenessSettings?
   /// The fields that each seed draws at random, by path.
-  public internal(set) var draw: [Named<RandomFieldRule>]
-  /// The configurations that are known to fail.
-  var canaries: [PlantedBugEntry]
-  /// A scripted order of events, if any.
-  public internal(set) var schedule: Schedule?
+  public internal(set) var draw: [Named<RandomFieldRule>] = []
+  var canaries: [PlantedBugEntry] = []
+  var script: [ScheduleItem]?
   /// The bounds for model checking.
-  public internal(set) var check: CheckSettings?
-  /// The expected verdicts and metrics.
-  public internal(set) var expectations: [ScenarioExpectation]
-  /// Whether some seed must inject each listed fault, and exercise each named property. A scripted
-  /// run never has to.
-  public internal(set) var requiresCoverage: Bool
-  /// The figures that a paper states, with their marks.
-  public internal(set) var paper: [PaperFigure]
+  public package(set) var check: CheckSettings?
+  /// Always empty: the loader expands these two before it reads a case.
+  var cases: [CaseSpec] = []
+  var sweep = Verbatim<[SweepAxis]>([])
+  var expected = Verbatim<[ScenarioExpectation]>([])
+  package var asksForCoverage = true
+  var paperFigures = Verbatim<[PaperFigure]>([])
   /// The expected growth of figures over a sweep.
   public internal(set) var scaling: ScalingSettings?
+
+  // MARK: The values that follow from the fields
+
+  /// The clients and their load; none in a system without clients.
+  public internal(set) var clientGroups: [ClientGroup] = []
+  /// The link rules. Later rules override earlier rules.
+  public internal(set) var links: [LinkRule] = []
+  /// The properties to check.
+  public internal(set) var properties: [String] = []
+  /// A scripted order of events, if any.
+  public internal(set) var schedule: Schedule?
+
+  public var groups: [NodeGroup] { names.groups }
+  /// The protocol variant: as published, or repaired.
+  public var variant: ProtocolVariantChoice {
+    chosenVariant ?? ProtocolVariantChoice(base: names.system.defaultVariant)
+  }
+  /// The nodes in each geographic region. ``links`` includes the delays between regions.
+  public var regions: [Named<NodeSet>] { placement.regions }
+  /// The bandwidth of nodes; later rules override earlier ones.
+  public var bandwidth: [NodeBandwidth] {
+    namedBandwidth.map(\.value) + classes.compactMap(\.value.bandwidth)
+  }
+  public var partitions: [Partition] { partitionRules.map(\.partition) }
+  /// The global stabilisation time; `Ticks.never` for an asynchronous network.
+  public var gst: Ticks { chosenGST ?? .never }
+  public var crypto: CryptoMode { chosenCrypto ?? .memo }
+  /// Whether the file sets `crypto:` explicitly.
+  public var hasChosenCrypto: Bool { chosenCrypto != nil }
+  /// Additional properties that the file defines as temporal formulas.
+  public var formulas: [PropertyFormula] { writtenFormulas.map(\.value) }
+  /// The expected verdicts and metrics.
+  public var expectations: [ScenarioExpectation] { expected.value }
+  /// Whether some seed must inject each listed fault, and exercise each named property. A scripted
+  /// run never has to.
+  public var requiresCoverage: Bool { asksForCoverage && script == nil }
+  /// The figures that a paper states, with their marks.
+  public var paper: [PaperFigure] { paperFigures.value }
 }
 
 extension Scenario {
@@ -107,13 +143,15 @@ extension Scenario {
       outage.nodes.map { Pause($0, at: outage.from, until: outage.until) }
     }
     plan.stores = stores.flatMap(\.value.faults)
-    plan.clocks = clocks.map {
+    plan.clocks = clocks.map(\.value).map {
       ClockFault(
         $0.nodes, skew: $0.skewMicroseconds, drift: $0.driftPartsPerBillion, from: $0.from)
     }
-    plan.rounds = rounds.map(\.partition).filter { !$0.sides.isEmpty }
     plan.triggers = triggers
     plan.twins = byzantine.twins
+    plan.rounds = rounds.filter { !$0.sides.isEmpty }.map {
+      $0.partition(twins: names.twins, nodeCount: nodeCount)
+    }
     plan.coalitions = byzantine.filter { $0.behaviours.contains { $0.kind != "twins" } }.map(
       \.nodes)
     return plan
@@ -147,8 +185,10 @@ extension Scenario {
 
   /// The replicas; in a system without replicas, all nodes but the clients.
   public var serverNodes: NodeSet {
-    groups.first { $0.role == .replicas }?.nodes ?? NodeSet(0..<nodeCount).subtracting(clientNodes)
+    groups.first { $0.role == .replicas }?.nodes ?? nodesExceptClients
   }
+
+  package var nodesExceptClients: NodeSet { NodeSet(0..<nodeCount).subtracting(clientNodes) }
 
   /// Builds the graph of `topology:` among the ``serverNodes``. It is undirected and connected.
   ///

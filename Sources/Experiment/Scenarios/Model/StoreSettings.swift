@@ -1,10 +1,54 @@
+import Determinism
 public import Faults
+import Machine
 
 /// An entry of `stores:`: a store's write latency and faults.
 public struct StoreSettings: Hashable, Sendable {
   /// The time from the write to its acknowledgement.
-  public internal(set) var delay: Delay
+  public var delay = Delay.none
   /// The store's faults. Store IDs follow the order of the system's schema.
-  public internal(set) var faults: [StoreFault]
-  public internal(set) var hasChecksums: Bool
+  public var faults: [StoreFault] = []
+  public var hasChecksums = true
+
+  /// Accepts the settings of all the system's stores. Omitted stores get their defaults.
+  static let all = FieldType<[Named<Self>]>.declared("store", .unknownStore, each: type, Self()) {
+    $0.stores.map { Named($0.name, "{}") }
+  }
+
+  private static let type = FieldType.mapping("a store", Self()) {
+    Field("delay", \.delay, .delay, .text("the store's")) { context in
+      let store = context.system.stores.first { $0.name == context.path.dropLast().last }
+      return store.map { context.parseDefaultValue(.delay, $0.delay) } ?? .none
+    }
+    .about("The time from a write to its acknowledgement.")
+    Field("checksums", \.hasChecksums, .boolean)
+      .about(
+        "Whether a restart drops corrupt records. Without checksums the node gets whatever",
+        "they decode to.")
+    Field("faults", \.faults, .list(of: fault)).about("The store's faults.")
+  }
+
+  private static let fault = FieldType.mapping(
+    "a store fault", StoreFault(.delay, of: StoreID(0), at: [])
+  ) {
+    Field("kind", \.kind, .enumKeyword("store fault"), .required)
+      .about(
+        "The failure mode. 'ackBeforeDurable', 'truncateTail', 'rollback' and 'bitRot' make",
+        "the nodes Byzantine, unless the system tolerates only crashes.")
+    Field("nodes", \.nodes, .nodes, .text("all"))
+      .about("The affected nodes. Those without this store are ignored.")
+    Field("from", \.from, .duration).about("The start time.")
+    Field("until", \.until, .durationOrNever).about("The end time.")
+    Field("chance", \.chance, .probability)
+      .about("The chance per write; per crash for 'torn', 'truncateTail' and 'rollback'.")
+    Field("by", \.by, .duration)
+      .about(
+        "The extra time until a write is durable ('delay', 'ackBeforeDurable'), or the",
+        "length of history that a crash loses ('truncateTail', 'rollback').")
+  } check: { fault, section in
+    section.checkInterval(\.from, \.until)
+    if [.unavailable, .torn, .bitRot].contains(fault.kind) {
+      section.reject([\.by], "with 'kind: \(fault.kind.rawValue)'")
+    }
+  }
 }

@@ -1,7 +1,7 @@
 import Determinism
 
 /// The shape of an undirected, connected graph. It does not fix the number of nodes.
-struct Topology: Sendable {
+package struct Topology: Equatable, Sendable {
   enum Kind: String, CaseIterable, Sendable {
     case full, line, ring, tree, regular
     case smallWorld = "small-world"
@@ -9,13 +9,36 @@ struct Topology: Sendable {
 
   var kind: Kind
   /// The number of a node's neighbours; in a tree, of its children.
-  var degree = 2
+  var degree: Int { chosenDegree ?? (isRandom ? 4 : 2) }
+  var chosenDegree: Int?
   /// The probability that a small world moves an edge of its ring.
-  var rewiring = Probability.never
+  var rewiring = Probability(percent: 10)
   /// The seed of a random graph. All runs of a scenario share the graph.
   var seed: UInt64 = 1
 
-  static let full = Topology(kind: .full)
+  private var isRandom: Bool { kind == .regular || kind == .smallWorld }
+
+  static let type = FieldType.mapping("a topology", full) {
+    Field("kind", \.kind, .enumKeyword("topology"), .required).about("The shape of the graph.")
+    Field("degree", \.chosenDegree, .integerInRange(1...maxDegree), ifNil: "2; 4 in a random graph")
+      .about(
+        "The number of a node's neighbours: on average in a small world; in a tree, its",
+        "children.")
+    Field("rewire", \.rewiring, .probability)
+      .about("In a small world: the probability that an edge of the ring moves to a random node.")
+    Field("seed", \.seed, .uint64InRange(0...(1 << 53 - 1)))
+      .about("The seed of a random graph. It is the same graph in every run.")
+  } check: { graph, section in
+    if section.context.hasErrors { return }
+    let reason = "in a topology of the kind '\(graph.kind.rawValue)'"
+    if graph.kind != .smallWorld { section.rejectAndHide([\.rewiring], reason) }
+    if !graph.isRandom { section.rejectAndHide([\.seed], reason) }
+    if graph.kind == .full || graph.kind == .line {
+      section.rejectAndHide([\.chosenDegree], reason)
+    }
+  }.orShort(FieldType<Kind>.enumKeyword("topology")) { Self(kind: $0) }
+
+  package static let full = Topology(kind: .full)
   static let maxDegree = 256
 
   /// Returns why no such graph of `size` nodes exists; nil if one does.

@@ -10,28 +10,17 @@ enum ExpectationParser {
 
   private static func makeExpectationsFieldType(
     _ figures: @escaping @Sendable (SystemSchema) -> [SystemSchema.MetricDefinition]
-  ) -> FieldType<[ScenarioExpectation]> {
-    FieldType<[ScenarioExpectation]>(
-      shape: .map(
-        key: "properties and figures",
-        value: .either([
-          verdictWords.shape, .list(verdictWords.shape), verdictObject.shape, boundShape,
-        ])),
-      read: { node, context in
-        guard case .mapping(let entries) = node.content else {
-          context.report(
-            .wrongShape, node.location,
-            "expected a mapping from properties and figures, found \(node.noun)",
-            hint: "write 'Agreement: holds' or 'completed: at least 10'")
-          return nil
-        }
-        // Lazy, because most entries are properties and a system has hundreds of metrics.
-        lazy var known = figures(context.system)
-        return entries.compactMap { entry in
-          context.withPathComponent(entry.key) { parseExpectation(entry, known, context) }
-        }
-      },
-      write: { $0.isEmpty ? "{}" : nil })
+  ) -> FieldType<Verbatim<[ScenarioExpectation]>> {
+    let (keys, words) = ("properties and figures", verdictWords.shape)
+    let value = ValueSyntax.either([words, .list(words), verdictObject.shape, boundShape])
+    return .verbatim(.map(key: keys, value: value), depth: 1) { node, context in
+      // Lazy, because most entries are properties and a system has hundreds of metrics.
+      lazy var known = figures(context.system)
+      let hint = "write 'Agreement: holds' or 'completed: at least 10'"
+      return context.entries(of: node, from: keys, hint: hint)?.compactMap {
+        parseExpectation($0, known, context)
+      }
+    }
   }
 
   private static func parseExpectation(
@@ -45,18 +34,14 @@ enum ExpectationParser {
     }
     let properties = context.system.properties + context.system.specProperties
     if properties.contains(entry.key) {
-      let content = context.withSettingsCollapsed(to: value.flowText) {
-        Self.parseVerdict(value, context)
+      return parseVerdict(value, context).map {
+        ScenarioExpectation(subject: entry.key, content: $0)
       }
-      return content.map { ScenarioExpectation(subject: entry.key, content: $0) }
     }
     let figures = figures()
     let isMean = Measurements().total(ofMean: entry.key) != nil
     if let figure = figures.first(where: { $0.name + (isMean ? ".mean" : "") == entry.key }) {
-      let range = context.withSettingsCollapsed(to: value.flowText) {
-        parseBound(value, figure.unit, context)
-      }
-      return range.map {
+      return parseBound(value, figure.unit, context).map {
         ScenarioExpectation(subject: entry.key, content: .figure(figure.unit, $0))
       }
     }
@@ -83,28 +68,27 @@ enum ExpectationParser {
     case .sequence:
       return FieldType<[Verdict]>.list(of: verdictWords).read(node, context)
         .map { .verdict($0, steps: nil) }
-    case .mapping: return verdictObject.read(node, context)
+    case .mapping:
+      return verdictObject.read(node, context).map {
+        .verdict([$0.verdict], steps: $0.steps?.value)
+      }
     }
   }
 
-  private static let verdictField = Field(
-    "verdict", FieldType<Verdict>.enumKeyword("verdict"), absent: .required(placeholder: .violated),
-    "The verdict.")
-  private static let steps = Field.optional(
-    "steps", stepBound, description: "any number",
-    "The length of the counterexample, such as `at most 4`.")
+  private struct BoundedVerdict: Equatable {
+    var verdict = Verdict.violated
+    var steps: Verbatim<MetricBound>?
+  }
 
-  private static let stepBound = FieldType<MetricBound>(
-    shape: boundShape, read: { parseBound($0, .count, $1) }, write: { _ in nil })
-
-  private static let verdictObject = FieldType<ScenarioExpectation.VerdictOrBound>
-    .mappingWithFields(
-      "a verdict", [verdictField, steps]
-    ) { reader in
-      let verdict = reader[verdictField]
-      if verdict != .violated { reader.rejectIfSet([steps], "unless the verdict is 'violated'") }
-      return .verdict([verdict], steps: reader[steps])
-    }
+  private static let verdictObject = FieldType.mapping("a verdict", BoundedVerdict()) {
+    Field("verdict", \.verdict, verdictWords, .required).about("The verdict.")
+    Field(
+      "steps", \.steps, .verbatim(boundShape) { parseBound($0, .count, $1) }, ifNil: "any number"
+    )
+    .about("The length of the counterexample, such as `at most 4`.")
+  } check: {
+    if $0.verdict != .violated { $1.reject([\.steps], "unless the verdict is 'violated'") }
+  }
 
   private static let boundShape = ValueSyntax.either([
     .scalar(noun: "a value or a bound", example: "at least 10", pattern: nil),
@@ -225,6 +209,6 @@ extension ParseContext {
       let node = withoutReporting { resolveReference(entry.value) }
       return node?.text.map { Named(entry.key, $0) }
     }
-    return own + builtInVariables
+    return own + names.builtInVariables
   }
 }

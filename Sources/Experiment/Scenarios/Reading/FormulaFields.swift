@@ -3,19 +3,17 @@ import TemporalLogic
 
 /// The parser for `formulas:`, the temporal properties that a scenario defines.
 enum FormulaFields {
-  static let formulas = FieldType<[PropertyFormula]>(
+  static let formulas = FieldType<[Verbatim<PropertyFormula>]>(
     shape: .map(
       key: "names",
       value: .scalar(
         noun: "a formula", example: "forall m: G (submitted(command: m) -> F final(command: m))",
         pattern: nil)),
     read: { node, context in
-      guard case .mapping(let entries) = node.content else {
-        context.report(
-          .wrongShape, node.location, "expected a mapping from names, found \(node.noun)",
-          hint: "write each as 'name: formula'")
-        return nil
-      }
+      guard
+        let entries = context.entries(
+          of: node, from: "names", hint: "write each as 'name: formula'")
+      else { return nil }
       if entries.isEmpty || context.system.isUnknown { return [] }
       guard let schema = context.system.facts else {
         context.report(
@@ -25,14 +23,12 @@ enum FormulaFields {
       }
       return entries.compactMap { entry in
         guard context.validateName(entry) else { return nil }
-        if context.system.properties.contains(entry.key) {
+        if context.names.declared.properties.contains(entry.key) {
           context.report(
             .badName, entry.location, "the system has a property '\(entry.key)'",
             hint: "call the formula something else")
           return nil
         }
-        // Register the name even if the formula is invalid, to avoid follow-up errors.
-        context.system.properties.append(entry.key)
         guard let text = entry.value.text else {
           context.report(
             .wrongShape, entry.value.location, "expected a formula, found \(entry.value.noun)")
@@ -43,17 +39,17 @@ enum FormulaFields {
         for diagnostic in diagnostics {
           context.reportFormulaDiagnostic(diagnostic, inside: entry.value, text)
         }
-        return formula
+        return formula.map { Verbatim($0, entry.value) }
       }
     },
-    write: { $0.isEmpty ? "{}" : nil })
+    write: { formulas, _ in .mapping(formulas.map { ($0.value.name, $0.source) }) })
 }
 
 extension ParseContext {
   /// Reports a formula's diagnostic at its position in the scenario file. If escapes or line breaks
   /// prevent mapping the position, points at the whole formula.
   func reportFormulaDiagnostic(_ diagnostic: Diagnostic, inside node: YAMLNode, _ text: String) {
-    guard texts.indices.contains(node.location.text) else { return }
+    guard hasText(at: node.location) else { return appendDiagnostic(diagnostic) }
     let source = texts[node.location.text]
     let written = source.bytes[node.location.range]
     var range = node.location.range

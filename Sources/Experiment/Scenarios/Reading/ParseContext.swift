@@ -1,7 +1,7 @@
 import Determinism
 import Diagnostics
 
-/// The shared state for parsing one case: diagnostics, effective settings and `let:` variables.
+/// The shared state for reading, validating or writing one case: its names and its diagnostics.
 final class ParseContext {
   /// The number of errors after which parsing stops.
   static let maxDiagnostics = 200
@@ -20,45 +20,59 @@ final class ParseContext {
   let variables: [YAMLEntry]
   /// The `let:` variables, indexed by name.
   private let values: [String: YAMLNode]
-  /// The selected system's schema. Parsing adds the scenario's formulas to its properties.
-  var system: SystemSchema
+  /// The names that fields may use. They are known before the first field is read.
+  var names: ScenarioNames
   /// The names of all registered systems.
   let systemNames: [String]
   private(set) var diagnostics: [Diagnostic] = []
-  /// The effective value of every field, by path.
-  private(set) var settings: [Named<String>] = []
-  /// Whether to collect ``settings``.
-  var listsSettings = true
-  /// The node groups, available once `n` and the number of clients are parsed.
-  var groups: [NodeGroup] = []
-  /// The nodes that run as two copies, available once `byzantine:` is parsed.
-  var twins: [NodeID] = []
-  /// The built-in variables `n` and `f`, for expressions.
-  var builtInVariables: [Named<String>] = []
+  /// Whether to warn about fields without effect. A file needs that once, and not for each seed.
+  var warnsOfIdleFields = false
+  /// Whether writing gives the effective value of every field, and not a file.
+  var listsSettings = false
+  /// The paths of the fields that are written even if they have their defaults.
+  var statedPaths: [String] = []
   /// The paths that the case, the sweep and the command line set.
   var overriddenPaths: [[String]] = []
+  /// The keys of the mappings around the current value.
+  var path: [String] = []
   private let tree: YAMLNode
-  private var path: [String] = []
   private var suppressionDepth = 0
   /// The `$name` reference through which the current value was reached, if any.
   private var origin: YAMLNode?
 
+  var system: SystemSchema { names.system }
+  var groups: [NodeGroup] { names.groups }
+
   /// Creates the context for a tree, and selects the schema that `system:` and `variant:` name.
-  init(_ tree: YAMLNode, texts: [SourceText], systems: Registry<SystemSchema>) {
-    self.texts = texts
-    self.tree = tree
+  convenience init(_ tree: YAMLNode, texts: [SourceText], systems: Registry<SystemSchema>) {
+    // Parsing the field `variant` reports its errors.
+    let scope = ParseContext(tree: tree)
+    let variant = tree["variant"].flatMap(scope.resolveReference)
+    let system = tree["system"]?.text.flatMap { systems[named: $0] }?
+      .selectingVariant((variant?["default"].flatMap(scope.resolveReference) ?? variant)?.text)
+    self.init(system.map { ScenarioNames($0) } ?? .none, tree: tree, texts, systems.names)
+  }
+
+  /// Creates the context for values that have no source text. `tree` gives only the variables.
+  init(
+    _ names: ScenarioNames = .none, tree: YAMLNode = .mapping([]), _ texts: [SourceText] = [],
+    _ systemNames: [String] = []
+  ) {
+    (self.names, self.tree, self.systemNames) = (names, tree, systemNames)
+    self.texts = texts.isEmpty ? Self.noTexts : texts
     variables = Array((tree["let"]?.entries ?? []).prefix(Self.maxVariables))
     values = Dictionary(variables.map { ($0.key, $0.value) }) { first, _ in first }
-    let name = tree["system"]?.text
-    system = name.flatMap { systems[named: $0] } ?? SystemSchema(name: "", about: "")
-    systemNames = systems.names
-    // Parsing the field `variant` reports its errors.
-    let variant = withoutReporting {
-      let node = tree["variant"].flatMap(resolveReference)
-      return node?["default"].flatMap(resolveReference) ?? node
-    }
-    system = system.selectingVariant(variant?.text)
   }
+
+  private static let noTexts = [SourceText(name: "", text: " ")]
+
+  /// False for a default, and for a value that an edited scenario has kept from its file.
+  func hasText(at location: SourceRange) -> Bool {
+    texts.indices.contains(location.text)
+      && location.range.upperBound <= texts[location.text].bytes.count
+  }
+
+  var hasErrors: Bool { errorCount > 0 }
 
   /// Whether the error limit is reached, so that further diagnostics are dropped.
   var hasTooManyErrors: Bool { errorCount >= Self.maxDiagnostics }
@@ -82,9 +96,7 @@ final class ParseContext {
     _ message: @autoclosure () -> String, hint: @autoclosure () -> String? = nil
   ) {
     guard countDiagnosticIfAllowed(severity) else { return }
-    // A default has no source location, so point at the start of the file.
-    let location =
-      texts.indices.contains(location.text) ? location : SourceRange(text: 0, range: 0..<1)
+    let location = hasText(at: location) ? location : SourceRange(text: 0, range: 0..<1)
     var diagnostic = Diagnostic(
       in: texts[location.text], at: location.range, code: code, severity: severity,
       message: message(), hint: hint())
@@ -128,71 +140,62 @@ final class ParseContext {
       hint: isIgnorable ? "a run ignores it" : "leave it out until it can be")
   }
 
-  /// Parses a node, resolving `$name` references, and records the value in the settings.
+  /// Parses a node, resolving `$name` references.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func parseValue<Value>(_ kind: FieldType<Value>, _ node: YAMLNode) -> Value? {
     let outer = origin
     defer { origin = outer }
-    if case .scalar(let text, true) = node.content, text.hasPrefix("$") { origin = node }
+    if node.variableName != nil { origin = node }
     guard let node = resolveReference(node) else { return nil }
     if node.isNull {
       report(
         .missingValue, node.location, "a value is missing", hint: "expected \(kind.shape.noun)")
       return nil
     }
-    let noted = settings.count
-    guard let value = kind.read(node, self) else { return nil }
-    if suppressionDepth == 0, listsSettings, let text = kind.write(value) {
-      settings.removeSubrange(noted...)  // One entry replaces those of the nested values.
-      recordEffectiveValue(text)
+    return kind.read(node, self)
+  }
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
+  func parseDefaultValue<Value>(_ kind: FieldType<Value>, _ text: String) -> Value {
+    guard let value = YAMLNode(parsing: text).flatMap({ parseValue(kind, $0) }) else {
+      preconditionFailure("the default '\(text)' of \(path.joined(separator: ".")) is not one")
     }
     return value
   }
 
-  @_semantics("optimize.sil.specialize.generic.never")
-  @inline(never)
-  func parseDefaultValue<Value>(_ kind: FieldType<Value>, _ text: String) -> Value? {
-    YAMLNode(parsing: text).flatMap { parseValue(kind, $0) }
+  /// Returns the entries of a mapping from `keys`. Reports an error for any other node.
+  func entries(of node: YAMLNode, from keys: String, hint: String) -> [YAMLEntry]? {
+    if case .mapping(let entries) = node.content { return entries }
+    report(
+      .wrongShape, node.location, "expected a mapping from \(keys), found \(node.noun)", hint: hint)
+    return nil
   }
 
-  /// Records the effective value of the current field.
-  func recordEffectiveValue(_ value: @autoclosure () -> String) {
-    guard suppressionDepth == 0, listsSettings else { return }
-    let value = value()
-    guard !value.isEmpty else { return }
-    settings.append(Named(path.joined(separator: "."), value))
+  /// In a list of settings, joins the parts of a node below `depth` mappings into one text.
+  func asOneSetting(_ node: YAMLNode, below depth: Int = 0) -> YAMLNode {
+    guard listsSettings else { return node }
+    guard depth > 0, !node.entries.isEmpty else { return .scalar(node.flowText) }
+    return .mapping(node.entries.map { ($0.key, asOneSetting($0.value, below: depth - 1)) })
   }
 
-  /// Removes and returns the settings from index `mark` on.
-  func removeRecordedSettings(from mark: Int) -> [Named<String>] {
-    defer { settings.removeSubrange(mark...) }
-    return Array(settings[mark...])
-  }
-
-  func appendSettings(_ list: [Named<String>]) { settings += list }
-
-  /// Runs `body`, and replaces the settings that it records with the single value `text`.
-  @_semantics("optimize.sil.specialize.generic.never")
-  @inline(never)
-  func withSettingsCollapsed<Value>(to text: String, _ body: () -> Value) -> Value {
-    let mark = settings.count
-    let value = body()
-    settings.removeSubrange(mark...)
-    recordEffectiveValue(text)
-    return value
+  /// Whether a field of the current mapping is at one of `paths`, or holds one of them.
+  func isField(_ name: String, among paths: [String]) -> Bool {
+    let own = (path + [name, ""]).joined(separator: ".")
+    return paths.contains { ($0 + ".").hasPrefix(own) }
   }
 
   /// Runs `body` with `name` appended to the current field path.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  func withPathComponent<Value>(_ name: String, _ body: () -> Value) -> Value {
+  func inField<Value>(_ name: String, _ body: () -> Value) -> Value {
     path.append(name)
     defer { path.removeLast() }
     return body()
   }
 
-  /// Runs `body` without recording diagnostics or settings.
+  /// Runs `body` without recording diagnostics.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func withoutReporting<Value>(_ body: () -> Value) -> Value {
@@ -206,8 +209,7 @@ final class ParseContext {
     var node = node
     let location = node.location
     for _ in 0...Self.maxReferenceChain {
-      guard case .scalar(let text, true) = node.content, text.hasPrefix("$") else { return node }
-      let name = String(text.dropFirst())
+      guard let name = node.variableName else { return node }
       guard let found = values[name] else {
         reportUnknownName(
           name, location, noun: "name", of: "let", known: variables.map(\.key), code: .unknownLet)
@@ -228,10 +230,8 @@ final class ParseContext {
     var name = name
     for _ in 0...Self.maxReferenceChain {
       guard let node = values[name] else { return nil }
-      guard case .scalar(let text, true) = node.content, text.hasPrefix("$") else {
-        return (name, node)
-      }
-      name = String(text.dropFirst())
+      guard let next = node.variableName else { return (name, node) }
+      name = next
     }
     return nil
   }
@@ -253,12 +253,20 @@ final class ParseContext {
 
   /// Describes where the variable of a `$name` reference is defined, for a hint.
   private func variableDefinitionHint(of node: YAMLNode) -> String? {
-    guard case .scalar(let text, true) = node.content, text.hasPrefix("$"),
-      let found = values[String(text.dropFirst())], texts.indices.contains(found.location.text)
+    guard let name = node.variableName, let found = values[name], hasText(at: found.location)
     else { return nil }
     let source = texts[found.location.text]
     let position = source.position(at: found.location.range.lowerBound)
-    return "\(text) is \(found.noun) at \(source.name):\(position)"
+    return "$\(name) is \(found.noun) at \(source.name):\(position)"
+  }
+
+  /// Returns whether the key is one of the `known` names. Reports an error if not.
+  func validateKey(
+    _ entry: YAMLEntry, _ noun: String, among known: [String], _ code: ScenarioDiagnostic
+  ) -> Bool {
+    if known.contains(entry.key) { return true }
+    reportUnknownName(entry.key, entry.location, noun: noun, known: known, code: code)
+    return false
   }
 
   /// Returns whether the key is a valid user-defined name. Reports an error if not.

@@ -1,227 +1,140 @@
-import Cryptography
 import Determinism
 import Diagnostics
 import Faults
+import Machine
+
+/// The reason why an edited scenario is invalid.
+package struct InvalidScenario: Error {
+  package let message: String
+
+  package init(_ message: String) { self.message = message }
+}
 
 extension Scenario {
   /// Parses one case from a tree with its overrides applied.
   ///
   /// Parsing continues after an error, to report all diagnostics at once. The result is valid only
   /// if there were no errors.
-  init?(_ tree: YAMLNode, context: ParseContext) {
-    guard
-      let reader = MappingReader(
-        tree, name: "a scenario", fields: TopLevelFields.applicableFields(context.system),
-        context: context)
-    else { return nil }
-    (name, about) = (reader[TopLevelFields.name], reader[TopLevelFields.about])
-    system = reader[TopLevelFields.system]
+  init?(_ written: YAMLNode, context: ParseContext) {
+    var tree = written.removingDisabledFields()
+    for defaultValue in context.system.defaults {
+      guard let path = FieldPath.components(defaultValue.name),
+        let value = YAMLNode(parsing: defaultValue.value)
+      else { preconditionFailure("the default of \(defaultValue.name) is malformed") }
+      if tree.descendant(path[...]) == nil {
+        // If the file has a scalar where a mapping belongs, parsing that field reports the error.
+        try? tree.setValue(value, at: path[...], keyLocation: ParseContext.noLocation)
+      }
+    }
     if context.system.isUnknown, let node = tree["system"], node.text != nil {
       context.reportUnknownName(
-        system, node.location, noun: "system", known: context.systemNames, code: .unknownSystem)
+        context.withoutReporting { context.parseValue(.name, node) } ?? "", node.location,
+        noun: "system", known: context.systemNames, code: .unknownSystem)
     }
-    variant = Self.readVariant(reader)
-    cluster = Self.readClusterSize(reader)
-    _ = reader[TopLevelFields.letValues]
-    groups = Self.makeNodeGroups(reader, replicas: cluster.replicas)
-    context.groups = groups
-    parameters = reader[TopLevelFields.parameters]
-    clientGroups = Self.readClientGroups(reader)
-    topology = reader[TopLevelFields.topology]
-    links = reader[TopLevelFields.links]
-    regions = Self.readRegions(&links, reader)
-    stores = reader[TopLevelFields.stores]
-    bandwidth = BandwidthFields.movingDefaultFirst(reader[TopLevelFields.bandwidth], \.name).map(
-      \.value)
-    clocks = reader[TopLevelFields.clocks]
-    costs = reader[TopLevelFields.costs]
-    cores = reader[TopLevelFields.cores]
-    classes = reader[TopLevelFields.classes]
-    bandwidth += classes.compactMap(\.value.bandwidth)
-    partitions = reader[TopLevelFields.partitions]
-    (crashes, pauses) = (reader[TopLevelFields.crashes], reader[TopLevelFields.pauses])
-    byzantine = reader[TopLevelFields.byzantine]
-    context.twins = byzantine.twins.map(\.node)
-    rounds = reader[TopLevelFields.rounds]
-    triggers = reader[TopLevelFields.triggers]
-    (gst, delta) = (reader[TopLevelFields.gst], reader[TopLevelFields.delta])
-    duration = reader[TopLevelFields.duration]
-    warmup = reader[TopLevelFields.warmup]
-    limits = reader[TopLevelFields.limits]
-    seeds = reader[TopLevelFields.seeds]
-    (crypto, hasChosenCrypto) = reader.read(TopLevelFields.crypto)
-    mode = reader[TopLevelFields.mode]
-    formulas = reader[TopLevelFields.formulas]
-    properties = Self.readProperties(reader, parameters, cluster)
-    hasChosenProperties = reader.hasField(TopLevelFields.properties)
-    mutant = reader[TopLevelFields.mutant].flatMap { $0 == "none" ? nil : $0 }
-    liveness = reader[TopLevelFields.liveness]
-    draw = reader[TopLevelFields.draw]
-    canaries = reader[TopLevelFields.canary]
-    schedule = reader[TopLevelFields.schedule]
-    check = reader[TopLevelFields.check]
-    _ = (reader[TopLevelFields.cases], reader[TopLevelFields.sweep])
-    expectations = reader[TopLevelFields.expect]
-    requiresCoverage = reader[TopLevelFields.requireCoverage] ? schedule == nil : false
-    (paper, scaling) = (reader[TopLevelFields.paper], reader[TopLevelFields.scaling])
-    fillLivenessDefaults(reader)
-    ScenarioValidator(reader: reader, scenario: self).validateAll()
-    reader.finishAndRecordSettings()
+    ScenarioNames.declare(in: tree, context)
+    let mapping = Self.mapping(for: context.system)
+    guard let scenario = mapping.read(tree, context) else { return nil }
+    self = scenario
+    complete(Section(self, of: mapping, tree, context))
   }
 
-  private mutating func fillLivenessDefaults(_ reader: MappingReader) {
-    guard var phase = liveness else { return }
-    phase.core = LivenessFields.fillToQuorum(
-      phase.core, replicas: serverNodes, byzantine: byzantineNodes.union(faultPlan.byzantine),
-      quorum: cluster.replicas == 0 && phase.core.isEmpty ? nodeCount : cluster.quorum)
-    liveness = phase
-    if phase.isDeadlineComputed {
-      phase.within = computeLivenessDeadline(reader)
-      liveness = phase
-    }
-  }
-
-  /// Asks the system to compute the liveness deadline, when the file omits `within`.
-  private func computeLivenessDeadline(_ reader: MappingReader) -> Ticks {
-    let context = reader.context
-    guard !context.diagnostics.hasErrors, !context.system.isUnknown else { return Ticks(1) }
-    guard let bound = context.system.progressBound(self) else {
-      context.report(
-        .missingField, reader.location(of: TopLevelFields.liveness), "'within' is missing",
-        hint: "the system '\(context.system.name)' has no default deadline; write 'within: 10 s'")
-      return Ticks(1)
-    }
-    reader.recordComputedDefault(
-      TopLevelFields.liveness, LivenessFields.within, durationText(bound))
-    return bound
-  }
-
-  private static func readVariant(_ reader: MappingReader) -> ProtocolVariantChoice {
-    if let choice = reader[TopLevelFields.variant] { return choice }
-    let choice = ProtocolVariantChoice(base: reader.context.system.defaultVariant)
-    reader.recordComputedDefault(TopLevelFields.variant, choice.base.rawValue)
-    return choice
-  }
-
-  /// Adds the link rules between regions, and makes each region's latency available to `expect:`.
-  private static func readRegions(
-    _ links: inout [LinkRule], _ reader: MappingReader
-  ) -> [Named<NodeSet>] {
-    let placement = reader[TopLevelFields.regions]
-    links.insert(contentsOf: placement.rules, at: min(1, links.count))
-    reader.context.system.stages += placement.regions.map(\.name)
-    return placement.regions
-  }
-
-  /// Assigns nodes to the client groups. Expectations may then name the latency of a group.
-  private static func readClientGroups(_ reader: MappingReader) -> [ClientGroup] {
-    guard reader.context.system.hasNodeGroup(.clients) else { return [] }
-    var groups = reader[TopLevelFields.clients]
-    var unassigned = ArraySlice(reader.context.groups.first { $0.role == .clients }?.nodes ?? [])
-    for index in groups.indices {
-      groups[index].nodes = NodeSet(unassigned.prefix(groups[index].count))
-      unassigned = unassigned.dropFirst(groups[index].count)
-    }
-    reader.context.system.stages += groups.compactMap(\.name)
-    return groups
-  }
-
-  private static func readClusterSize(_ reader: MappingReader) -> ClusterSize {
-    let context = reader.context
-    guard context.system.hasNodeGroup(.replicas) else {
-      // A system without replicas has no f, so skip the checks that involve it.
-      return ClusterSize(replicas: 0, faults: 0, quorum: 0, isUnsafe: true)
-    }
-    let model = context.system.faultModel
-    let replicas = reader[TopLevelFields.replicas]
-    let faults = reader[TopLevelFields.faults] ?? model.maxFaults(replicas: replicas)
-    if !reader.hasField(TopLevelFields.faults) {
-      reader.recordComputedDefault(TopLevelFields.faults, "\(faults)")
-    }
-    let quorum =
-      reader[TopLevelFields.quorum] ?? model.quorumSize(replicas: replicas, faults: faults)
-    if !reader.hasField(TopLevelFields.quorum) {
-      reader.recordComputedDefault(TopLevelFields.quorum, "\(quorum)")
-    }
-    reader.rejectUnlessSupported(.quorum, fields: [TopLevelFields.quorum])
-    context.builtInVariables = [Named("n", "\(replicas)"), Named("f", "\(faults)")]
-    return ClusterSize(
-      replicas: replicas, faults: faults, quorum: quorum, isUnsafe: reader[TopLevelFields.unsafe])
-  }
-
-  /// Assigns node IDs to the groups. Reports an error if the nodes exceed `NodeSet.capacity`.
-  private static func makeNodeGroups(_ reader: MappingReader, replicas: Int) -> [NodeGroup] {
-    var first = 0
-    var sizes: [NodeGroup] = []
-    for group in reader.context.system.groups {
-      let (count, location) =
-        switch group.count {
-        case .fixed(let count): (count, reader.node.location)
-        case .replicas: (replicas, reader.location(of: TopLevelFields.replicas))
-        case .clients:
-          (
-            clientCount(reader),
-            reader.hasField(TopLevelFields.clients)
-              ? reader.location(of: TopLevelFields.clients)
-              : reader.location(of: TopLevelFields.replicas)
-          )
-        case .parameter(let name):
-          (readCountParameter(name, reader), reader.location(of: TopLevelFields.parameters))
+  /// Validates an edited scenario as reading does, and updates the values that follow from its
+  /// fields. It reads no YAML, so it is fast enough for each run.
+  ///
+  /// Node IDs stay as they are. So after a change to the number of nodes, use ``reloaded()``.
+  package func validated() throws(InvalidScenario) -> Scenario {
+    for group in groups {
+      let count =
+        switch group.role {
+        case .fixed(let count): count
+        case .replicas: cluster.replicas
+        case .clients: clients.total
+        case .parameter(let name): parameters.count(name) ?? 0
         }
-      let room = NodeSet.capacity - first
-      if count > room {
-        reader.context.report(
-          .outOfRange, location,
-          (count == 1 ? "1 \(group.singular) is" : "\(count) \(group.plural) are")
-            + " too many" + (first == 0 ? "" : " beside \(first) other nodes"),
-          hint: "all groups together have at most \(NodeSet.capacity) nodes")
+      if count != group.count { throw InvalidScenario("the number of \(group.plural) has changed") }
+    }
+    let (context, mapping) = (ParseContext(names), Self.mapping(for: names.system))
+    context.names.twins = byzantine.twins.map(\.node)
+    mapping.validate(self, context)
+    var scenario = self
+    scenario.complete(Section(self, of: mapping, nil, context))
+    return try scenario.unlessErrors(in: context)
+  }
+
+  /// Returns the scenario that a saved copy of this one would give.
+  ///
+  /// Nodes keep their names, omitted fields get their defaults, and fields without effect go.
+  package func reloaded() throws(InvalidScenario) -> Scenario {
+    let tree = written()
+    let context = ParseContext(ScenarioNames(names.declared), tree: tree)
+    return try (Scenario(tree, context: context) ?? self).unlessErrors(in: context)
+  }
+
+  private func unlessErrors(in context: ParseContext) throws(InvalidScenario) -> Scenario {
+    guard let error = context.diagnostics.first(where: { $0.severity == .error }) else {
+      return self
+    }
+    throw InvalidScenario(error.message)
+  }
+
+  func completedCluster(_ model: FaultModel) -> ClusterSize {
+    var size = cluster
+    size.faults = chosenFaults ?? model.maxFaults(replicas: size.replicas)
+    size.quorum = chosenQuorum ?? model.quorumSize(replicas: size.replicas, faults: size.faults)
+    return size
+  }
+
+  /// Computes the values that follow from the fields, and validates the whole.
+  private mutating func complete(_ section: Section<Scenario>) {
+    names = section.context.names
+    let system = names.system
+    // A system without replicas has no f, so skip the checks that involve it.
+    cluster =
+      system.hasNodeGroup(.replicas)
+      ? completedCluster(system.faultModel) : ClusterSize(replicas: 0, isUnsafe: true)
+    if system.hasNodeGroup(.clients) {
+      clientGroups = clients.assigning(clientNodes, kinds: system.requestKinds)
+    }
+    links = namedLinks.map(\.value)
+    for store in stores.indices {
+      for index in stores[store].value.faults.indices {
+        stores[store].value.faults[index].store = StoreID(UInt8(clamping: store))
+        stores[store].value.faults[index].isInByzantineSystem = system.faultModel == .byzantine
       }
-      let size = NodeGroup(
-        singular: group.singular, plural: group.plural, role: group.count, first: NodeID(first),
-        count: max(0, min(count, room)))
-      sizes.append(size)
-      first += size.count
     }
-    return sizes
-  }
-
-  // Looks ahead, because earlier sections can name clients. Errors are reported when `clients:`
-  // itself is parsed.
-
-  private static func clientCount(_ reader: MappingReader) -> Int {
-    reader.context.withoutReporting {
-      let groups = reader.node[TopLevelFields.clients.name].flatMap {
-        reader.context.parseValue(ClientFields.kind, $0)
+    if let chosenProperties {
+      properties =
+        chosenProperties + system.requiredProperties.filter { !chosenProperties.contains($0) }
+    } else {
+      properties = system.properties.filter {
+        !system.publishedProperties.contains($0)
+          && system.isPropertyApplicable($0, parameters, cluster)
       }
-      return groups?.reduce(0) { $0 + $1.count } ?? 1
     }
+    schedule = script.map {
+      Schedule($0.compactMap(\.step), continuesAfterLastStep: $0.last?.ending == .run)
+    }
+    completeLiveness(section)
+    ScenarioValidator(section: section, scenario: self).validateAll()
   }
 
-  private static func readCountParameter(_ name: String, _ reader: MappingReader) -> Int {
-    reader.context.withoutReporting {
-      let table = reader.context.system.parameters
-      guard let defaultValue = table.first(where: { $0.name == name })?.defaultValue,
-        let other = YAMLNode(parsing: defaultValue)
-      else { return 0 }
-      let node = reader.node[TopLevelFields.parameters.name].flatMap(
-        reader.context.resolveReference)
-      return reader.context.parseValue(
-        FieldType<Int>.integerInRange(0...65_535), node?[name] ?? other) ?? 0
+  /// Fills the core up to a quorum of correct replicas. Asks the system for an omitted deadline.
+  private mutating func completeLiveness(_ section: Section<Scenario>) {
+    guard var phase = liveness else { return }
+    let (system, chosen) = (names.system, phase.chosenCore ?? [])
+    let correct = serverNodes.subtracting(byzantineNodes.union(faultPlan.byzantine))
+    let quorum = cluster.replicas == 0 && chosen.isEmpty ? nodeCount : cluster.quorum
+    phase.core = chosen.intersection(correct)
+    for replica in correct where phase.core.count < quorum { phase.core.insert(replica) }
+    phase.within = phase.chosenDeadline ?? Ticks(1)
+    phase.isDeadlineComputed = phase.chosenDeadline == nil && system.implements.contains(.deadline)
+    liveness = phase
+    guard phase.isDeadlineComputed, !section.context.hasErrors else { return }
+    guard let bound = system.progressBound(self) else {
+      return section.report(
+        .missingField, at: \.liveness, "'within' is missing",
+        hint: "the system '\(system.name)' has no default deadline; write 'within: 10 s'")
     }
-  }
-
-  private static func readProperties(
-    _ reader: MappingReader, _ parameters: Parameters, _ cluster: ClusterSize
-  ) -> [String] {
-    let system = reader.context.system
-    if let names = reader[TopLevelFields.properties] {
-      return names + system.requiredProperties.filter { !names.contains($0) }
-    }
-    let names = system.properties.filter {
-      !system.publishedProperties.contains($0)
-        && system.isPropertyApplicable($0, parameters, cluster)
-    }
-    reader.recordComputedDefault(TopLevelFields.properties, "[\(names.joined(separator: ", "))]")
-    return names
+    liveness?.within = bound
   }
 }

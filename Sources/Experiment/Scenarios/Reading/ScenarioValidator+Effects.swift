@@ -7,10 +7,8 @@ import Faults
 extension ScenarioValidator {
   func reportIneffectiveFields() {
     // After an error some values are placeholders, which would cause false diagnostics.
-    guard !context.diagnostics.hasErrors else { return }
-    if !reader.hasField(TopLevelFields.gst), scenario.liveness == nil {
-      reader.rejectIfSet([TopLevelFields.delta], "without 'gst' or 'liveness'")
-    }
+    guard !context.hasErrors else { return }
+    if !scenario.usesDelta { section.reject([\.delta], "without 'gst' or 'liveness'") }
     for group in scenario.activeClientGroups where scenario.schedule == nil {
       guard let end = scenario.plannedEndTime(of: group.load), group.load.start > end else {
         continue
@@ -21,7 +19,7 @@ extension ScenarioValidator {
         hint: "start it before \(durationText(end)), or raise 'duration'", isError: true)
     }
     // Warn once for the file, not for each seed.
-    guard context.listsSettings else { return }
+    guard context.warnsOfIdleFields else { return }
     checkOverriddenLinks()
     checkOverriddenBandwidth()
     let costs = scenario.costs + scenario.classes.flatMap(\.value.costs)
@@ -35,7 +33,7 @@ extension ScenarioValidator {
     // The steps of a schedule can go beyond the duration.
     guard scenario.schedule == nil else { return }
     warnIfStartsAfterRun(["byzantine"], scenario.byzantine.map(\.from))
-    for rule in scenario.clocks { warnIfStartsAfterRun(["clocks", rule.name], [rule.from]) }
+    for rule in scenario.clocks { warnIfStartsAfterRun(["clocks", rule.name], [rule.value.from]) }
     if scenario.gst != .never { warnIfStartsAfterRun(["gst"], [scenario.gst], of: "synchrony") }
     for store in scenario.stores {
       let (path, faults) = (["stores", store.name, "faults"], store.value.faults)
@@ -53,9 +51,9 @@ extension ScenarioValidator {
   private func reportIneffectiveField(
     _ path: [String], _ message: String, hint: String, isError: Bool = false
   ) {
-    let node = path.indices.compactMap { reader.node.descendant(path[...$0]) }.last ?? reader.node
     context.report(
-      .noEffect, node.location, severity: isError ? .error : .warning, message, hint: hint)
+      .noEffect, section.node.location(of: path) ?? section.node.location,
+      severity: isError ? .error : .warning, message, hint: hint)
   }
 
   private func warnIfStartsAfterRun(
@@ -69,10 +67,8 @@ extension ScenarioValidator {
 
   /// Reports a bandwidth rule that is empty, or whose rate later rules replace at every node.
   private func checkOverriddenBandwidth() {
-    let written = reader.node["bandwidth"].flatMap(context.resolveReference)?.entries ?? []
-    let names = BandwidthFields.movingDefaultFirst(written, \.key).map(\.key)
     var (incoming, outgoing) = (NodeSet(), NodeSet())
-    for (name, rule) in zip(names, scenario.bandwidth).reversed() {
+    for (name, rule) in scenario.namedBandwidth.reversed().map({ ($0.name, $0.value) }) {
       func reportIfOverridden(_ key: String, _ covered: inout NodeSet) {
         defer { covered = covered.union(rule.nodes) }
         guard rule.nodes.subtracting(covered).isEmpty else { return }
@@ -98,16 +94,16 @@ extension ScenarioValidator {
   /// This is a warning, as the field may be a fallback. It is an error if a case, a sweep or
   /// `--set` sets the field, because all its values would give the same run.
   private func checkOverriddenLinks() {
-    let rules = scenario.links
-    guard let written = reader.node[TopLevelFields.links.name].flatMap(context.resolveReference),
+    let (rules, names) = (scenario.links, scenario.namedLinks.map(\.name))
+    guard let written = section.node["links"].flatMap(context.resolveReference),
       written.entries.count * rules.count * scenario.nodeCount <= 1 << 20
     else { return }
-    let fields = rules.map { rule in
-      written[rule.name].flatMap(context.resolveReference)?.entries.map(\.key)
+    let fields = zip(names, rules).map { name, rule in
+      written[name].flatMap(context.resolveReference)?.entries.map(\.key)
         ?? (rule.delay == nil ? [] : ["delay"]) + (rule.bytesPerSecond == nil ? [] : ["bandwidth"])
     }
     for (index, rule) in rules.enumerated() {
-      for entry in written[rule.name]?.entries ?? []
+      for entry in written[names[index]]?.entries ?? []
       where entry.key != "from" && entry.key != "to" && entry.location != ParseContext.noLocation {
         let later = rules.indices.filter { $0 > index && fields[$0].contains(entry.key) }.map {
           rules[$0]
@@ -121,7 +117,7 @@ extension ScenarioValidator {
         guard !affectsAnyLink(despite: later), affectsAnyLink(despite: []) else { continue }
         context.report(
           .noEffect, entry.location,
-          severity: context.overriddenPaths.contains(["links", rule.name, entry.key])
+          severity: context.overriddenPaths.contains(["links", names[index], entry.key])
             ? .error : .warning,
           "'\(entry.key)' has no effect: later rules or 'regions' replace it on every link",
           hint: "'default' applies first, then 'regions', then the other rules in order")

@@ -2,12 +2,12 @@ import Determinism
 import Diagnostics
 import Faults
 
-/// Validates the constraints between the fields of a scenario.
+/// Validates the constraints between the fields of a scenario, whether it was read or edited.
 struct ScenarioValidator {
-  let reader: MappingReader
+  let section: Section<Scenario>
   let scenario: Scenario
 
-  var context: ParseContext { reader.context }
+  var context: ParseContext { section.context }
   private var model: FaultModel { context.system.faultModel }
 
   func validateAll() {
@@ -24,12 +24,47 @@ struct ScenarioValidator {
     validateExpectedProperties()
     reportUnsupportedFeatures()
     reportIneffectiveFields()
-    if !context.diagnostics.hasErrors, !context.system.isUnknown { runSystemValidation() }
+    if !context.hasErrors, !context.system.isUnknown { runSystemValidation() }
+  }
+
+  /// Reports a topology that the system ignores, or that does not exist for its number of servers.
+  private func checkTopology() {
+    section.reject([\.topology], unless: .topology)
+    guard context.system.implements.contains(.topology), !context.hasErrors,
+      let (message, hint) = scenario.topology.obstacle(size: scenario.serverNodes.count)
+    else { return }
+    section.report(
+      .outOfRange, at: section.has(\.topology) ? \.topology : \.cluster.replicas, message,
+      hint: hint)
+  }
+
+  /// Reports a node in two classes, and a class that changes nothing.
+  private func checkNodeClasses() {
+    guard !context.hasErrors else { return }
+    var classified = NodeSet()
+    for named in scenario.classes {
+      let hardware = named.value
+      let location =
+        section.node.descendant(["classes", named.name])?.location
+        ?? section.location(of: \.classes)
+      if let node = hardware.nodes.first(where: classified.contains) {
+        context.report(
+          .conflictingFields, location, "\(scenario.name(of: node)) is in two classes",
+          hint: "remove it from '\(named.name)', or from the earlier class")
+      }
+      classified = classified.union(hardware.nodes)
+      let isPlain = hardware.cores == nil && hardware.costs.isEmpty && hardware.bandwidth == nil
+      if context.warnsOfIdleFields, isPlain || hardware.nodes.isEmpty {
+        context.report(
+          .noEffect, location, severity: .warning, "the class '\(named.name)' changes nothing",
+          hint: "it needs nodes, and 'cores', 'costs' or 'bandwidth'")
+      }
+    }
   }
 
   /// A group's name is a prefix of metrics such as `writers.p99`, so it must be unambiguous.
   private func checkClientGroupNames() {
-    for entry in reader.node.descendant(["clients", "groups"])?.entries ?? []
+    for entry in section.node.descendant(["clients", "groups"])?.entries ?? []
     where context.system.stages.count(where: { $0 == entry.key }) > 1
       || SystemSchema.commonFigures.contains(where: { $0.name.hasPrefix(entry.key + ".") })
     {
@@ -43,12 +78,12 @@ struct ScenarioValidator {
     let end = scenario.loadEnd ?? scenario.duration
     guard scenario.warmup > .zero, !context.system.isUnknown else { return }
     if context.system.stages.isEmpty {
-      context.report(
-        .conflictingFields, reader.location(of: TopLevelFields.warmup),
-        "'\(scenario.system)' has no requests to measure", hint: "leave 'warmup' out")
+      section.report(
+        .conflictingFields, at: \.warmup, "'\(scenario.system)' has no requests to measure",
+        hint: "leave 'warmup' out")
     } else if scenario.warmup >= end {
-      context.report(
-        .outOfRange, reader.location(of: TopLevelFields.warmup),
+      section.report(
+        .outOfRange, at: \.warmup,
         "the warm-up leaves nothing to measure: the load ends at \(durationText(end))",
         hint: "shorten 'warmup', or let the load last longer")
     }
@@ -58,23 +93,23 @@ struct ScenarioValidator {
     let size = scenario.cluster
     let voters = model.voters(replicas: size.replicas, faults: size.faults)
     if size.quorum > voters {
-      context.report(
-        .outOfRange, reader.location(of: TopLevelFields.quorum),
+      section.report(
+        .outOfRange, at: \.chosenQuorum,
         "a quorum of \(size.quorum) votes cannot be had from \(voters) replicas",
         hint: "at most \(voters)")
     }
     guard !size.isUnsafe else { return }
     let maxByzantine = model.maxByzantine(faults: size.faults)
     if size.replicas < model.minReplicas(faults: size.faults) {
-      context.report(
-        .tooFewReplicas, reader.location(of: TopLevelFields.replicas),
+      section.report(
+        .tooFewReplicas, at: \.cluster.replicas,
         "\(size.replicas) replicas cannot tolerate f = \(size.faults): "
           + "n must be at least \(model.replicasPerFault)f + 1",
         hint: "take \(suggestedClusterSize(size)), or set 'unsafe: true' to allow this")
     } else if 2 * size.quorum - voters <= maxByzantine {
       let common = max(0, 2 * size.quorum - voters)
-      context.report(
-        .quorumTooSmall, reader.location(of: TopLevelFields.quorum),
+      section.report(
+        .quorumTooSmall, at: \.chosenQuorum,
         "two quorums of \(size.quorum) out of \(voters) may share only "
           + "\(common) of the replicas, and \(maxByzantine) may be Byzantine",
         hint: "take quorum: "
@@ -103,8 +138,8 @@ struct ScenarioValidator {
       if byzantineCount > limit {
         context.report(
           .tooManyByzantineNodes,
-          reader.node.descendant(["check", "byzantine"])?.location
-            ?? reader.location(of: TopLevelFields.check),
+          section.node.descendant(["check", "byzantine"])?.location
+            ?? section.location(of: \.check),
           "\(byzantineCount) \(replicas.plural) are Byzantine, \(reason)",
           hint: "set 'unsafe: true' to allow this")
       }
@@ -118,8 +153,8 @@ struct ScenarioValidator {
     context.report(
       .tooManyByzantineNodes,
       isOfStores
-        ? reader.location(of: TopLevelFields.stores)
-        : reader.location(of: TopLevelFields.byzantine),
+        ? section.location(of: \.stores)
+        : section.location(of: \.byzantine),
       "\(byzantineCount) \(replicas.plural) are Byzantine\(stores.isEmpty ? "" : " or have Byzantine stores"), "
         + reason,
       hint: "set 'unsafe: true' to allow this")
@@ -129,8 +164,8 @@ struct ScenarioValidator {
   private func rejectDuplicateTwins() {
     var duplicated = NodeSet()
     for twin in scenario.faultPlan.twins where !duplicated.insert(twin.node) {
-      context.report(
-        .overlappingFaults, reader.location(of: TopLevelFields.byzantine),
+      section.report(
+        .overlappingFaults, at: \.byzantine,
         "\(context.groups.name(of: twin.node)) has twins twice",
         hint: "a node has at most two copies; keep one 'twins' behaviour")
       return
@@ -143,14 +178,14 @@ struct ScenarioValidator {
     guard let phase = scenario.liveness, !context.system.isUnknown else { return }
     let quorum = scenario.cluster.quorum
     if phase.core.count < quorum {
-      context.report(
-        .outOfRange, reader.location(of: TopLevelFields.liveness),
+      section.report(
+        .outOfRange, at: \.liveness,
         "only \(phase.core.count) replicas are correct, fewer than the \(quorum) of a core",
         hint: "a core must be a quorum")
     }
     if let after = phase.after, after + phase.within > scenario.duration {
-      context.report(
-        .outOfRange, reader.location(of: TopLevelFields.liveness),
+      section.report(
+        .outOfRange, at: \.liveness,
         "the run ends at \(durationText(scenario.duration)), before the progress required within "
           + "\(durationText(phase.within)) after \(durationText(after)) is due",
         hint: "let the duration be \(durationText(after + phase.within)) at least")
@@ -159,7 +194,8 @@ struct ScenarioValidator {
 
   /// Rejects expectations about properties that are not checked.
   private func validateExpectedProperties() {
-    for entry in reader.node["expect"].flatMap(context.resolveReference)?.entries ?? []
+    let subjects = YAMLNode.mapping(scenario.expectations.map { ($0.subject, .mapping([])) })
+    for entry in (section.node["expect"].flatMap(context.resolveReference) ?? subjects).entries
     where context.system.properties.contains(entry.key)
       && !scenario.properties.contains(entry.key)
     {
@@ -179,23 +215,21 @@ struct ScenarioValidator {
   }
 
   private func reportUnsupportedFeatures() {
-    let tree = reader.node
-    for (feature, field) in Self.features {
-      guard let node = tree[field] else { continue }
-      switch node.content {
-      case .mapping(let entries) where entries.isEmpty: continue
-      case .sequence(let items) where items.isEmpty: continue
-      case .scalar where field == TopLevelFields.gst.name && scenario.gst == .never: continue
-      case .scalar, .mapping, .sequence: break
+    let tree = section.node
+    for (feature, property) in Self.features
+    where !context.system.supportedFeatures.contains(feature) && section.has(property) {
+      let name = section.name(of: property)
+      if ["{}", "[]"].contains(tree[name]?.flowText) || feature == .gst && scenario.gst == .never {
+        continue
       }
-      context.reportIfUnsupported(feature, node.location, "'\(field):'")
+      context.reportIfUnsupported(feature, section.location(of: property), "'\(name):'")
     }
     if let limit = tree["limits"]?["memory"] {
       context.reportIfUnsupported(.memoryLimit, limit.location, "'limits.memory'")
     }
     if scenario.mode == .explore {
       context.reportIfUnsupported(
-        .exploration, reader.location(of: TopLevelFields.mode), "'mode: explore'")
+        .exploration, section.location(of: \.mode), "'mode: explore'")
     }
     for store in scenario.stores where !store.value.faults.isEmpty {
       let location = tree["stores"]?[store.name]?["faults"]?.location ?? tree.location
@@ -203,21 +237,19 @@ struct ScenarioValidator {
     }
   }
 
-  private static let features: [(ScenarioFeature, String)] = [
-    (.partitions, "partitions"), (.crashes, "crashes"), (.pauses, "pauses"),
-    (.partitions, "rounds"), (.crashes, "triggers"),
-    (.byzantine, "byzantine"), (.clocks, "clocks"), (.gst, "gst"), (.schedule, "schedule"),
-    (.liveness, "liveness"), (.draw, "draw"), (.check, "check"),
+  private static let features: [(ScenarioFeature, any PartialKeyPath<Scenario> & Sendable)] = [
+    (.partitions, \Scenario.partitionRules), (.crashes, \Scenario.crashes),
+    (.pauses, \Scenario.pauses),
+    (.partitions, \Scenario.rounds), (.crashes, \Scenario.triggers),
+    (.byzantine, \Scenario.byzantine),
+    (.clocks, \Scenario.clocks), (.gst, \Scenario.chosenGST), (.schedule, \Scenario.script),
+    (.liveness, \Scenario.liveness), (.draw, \Scenario.draw), (.check, \Scenario.check),
   ]
 
   private func runSystemValidation() {
     for error in context.system.check(scenario) {
       let path = error.path.split(separator: ".").map(String.init)
-      var location = reader.node.location
-      for length in path.indices {
-        if let node = reader.node.descendant(path[...length]) { location = node.location }
-      }
-      if location == reader.node.location { location = ParseContext.noLocation }
+      let location = section.node.location(of: path) ?? ParseContext.noLocation
       context.report(.systemCheck, location, error.message, hint: error.hint)
     }
   }

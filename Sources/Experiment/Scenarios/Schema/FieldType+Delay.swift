@@ -33,7 +33,7 @@ extension FieldType where Value == Delay {
         }
         return form.read(entry.value, context)
       },
-      write: \.description)
+      write: { $1.asOneSetting(YAMLNode(parsing: $0.description) ?? .scalar($0.description)) })
   }
 }
 
@@ -43,130 +43,93 @@ private struct DistributionSyntax: Sendable {
   var summary: FieldDocumentation
   var read: @Sendable (YAMLNode, ParseContext) -> Delay?
 
-  init<Value>(
+  /// The arguments of a distribution. Each distribution uses some of them.
+  private struct Arguments: Equatable {
+    var (time, deviation, millionths) = (Ticks.zero, Ticks.zero, 1)
+  }
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
+  private init<Value>(
     _ name: String, _ about: String, _ kind: FieldType<Value>,
-    _ make: @escaping @Sendable (Value) throws(ScalarParseError) -> Delay
+    _ make: @escaping @Sendable (Value) throws -> Sampler
   ) {
     self.name = name
     summary = FieldDocumentation(
       name: name, shape: kind.shape, absent: "none", isRequired: false, about: about)
     read = { node, context in
       guard let value = context.parseValue(kind, node) else { return nil }
-      do throws(ScalarParseError) {
-        return try make(value)
-      } catch {
+      do {
+        return Delay("{\(name): \(kind.write(value, context).flowText)}", try make(value))
+      } catch let error as ScalarParseError {
         context.report(error.code, node.location, error.message, hint: error.hint)
-        return nil
+      } catch {
+        context.report(.outOfRange, node.location, "\(error)", hint: (error as? SamplerError)?.hint)
       }
+      return nil
     }
   }
+
+  private init(
+    _ name: String, _ about: String, fields: [Field<Arguments>],
+    _ make: @escaping @Sendable (Arguments) throws -> Sampler
+  ) {
+    self.init(name, about, .mapping(name, Arguments()) { fields }, make)
+  }
+
+  private static let mean = Field<Arguments>("mean", \.time, .duration, .required).about(
+    "The mean.")
 
   static let all: [DistributionSyntax] = [
-    uniform, exponential, normal, lognormal, pareto, empirical,
+    Self(
+      "uniform", "The uniform distribution between two bounds.",
+      FieldType<[Ticks]>.list(of: .duration)
+    ) {
+      guard $0.count == 2 else {
+        throw ScalarParseError(
+          .wrongShape, "a uniform delay has two ends, not \($0.count)",
+          hint: "write it as in '{uniform: [20 ms, 30 ms]}'")
+      }
+      return try .uniform(low: $0[0].microseconds, high: $0[1].microseconds)
+    },
+    Self("exponential", "The time between events of a Poisson process.", fields: [mean]) {
+      try .exponential(mean: $0.time.microseconds)
+    },
+    Self(
+      "normal", "The normal distribution, with a minimum of 0.",
+      fields: [
+        mean,
+        Field("deviation", \.deviation, .duration, .required).about("The standard deviation."),
+      ]
+    ) { try .normal(mean: $0.time.microseconds, standardDeviation: $0.deviation.microseconds) },
+    Self(
+      "lognormal", "The lognormal distribution, which fits many measured delays.",
+      fields: [
+        Field("median", \.time, .duration, .required).about("The median."),
+        Field(
+          "sigma", \.millionths, .decimalInMillionths(0...1_000_000_000, "0 to 1000"), .required
+        )
+        .about("The standard deviation of the natural logarithm."),
+      ]
+    ) { try .lognormal(median: $0.time.microseconds, sigmaMillionths: UInt64($0.millionths)) },
+    Self(
+      "pareto", "P(delay > t) = (minimum / t)^alpha.",
+      fields: [
+        Field("minimum", \.time, .duration, .required).about("The shortest delay."),
+        Field(
+          "alpha", \.millionths,
+          .decimalInMillionths(1...1_000_000_000_000, "above 0, at most 1000000"), .required
+        )
+        .about("The exponent of the tail; the mean is finite above 1."),
+      ]
+    ) { try .pareto(minimum: $0.time.microseconds, alphaMillionths: UInt64($0.millionths)) },
+    Self(
+      "empirical", "One of the samples, each equally likely.",
+      FieldType<[Ticks]>.list(of: .duration)
+    ) {
+      try .empirical($0.map(\.microseconds))
+    },
   ]
-
-  private static let uniform = DistributionSyntax(
-    "uniform", "The uniform distribution between two bounds.",
-    FieldType.list(of: FieldType<Ticks>.duration)
-  ) { (ends) throws(ScalarParseError) -> Delay in
-    guard ends.count == 2 else {
-      throw ScalarParseError(
-        .wrongShape, "a uniform delay has two ends, not \(ends.count)",
-        hint: "write it as in '{uniform: [20 ms, 30 ms]}'")
-    }
-    return try Delay("{uniform: [\(durationText(ends[0])), \(durationText(ends[1]))]}") {
-      () throws(SamplerError) in
-      try .uniform(low: ends[0].microseconds, high: ends[1].microseconds)
-    }
-  }
-
-  private static let exponential = DistributionSyntax(
-    "exponential", "The time between events of a Poisson process.",
-    FieldType.mappingWithFields("exponential", [mean]) { $0[mean] }
-  ) { (mean) throws(ScalarParseError) -> Delay in
-    try Delay("{exponential: {mean: \(durationText(mean))}}") { () throws(SamplerError) in
-      try .exponential(mean: mean.microseconds)
-    }
-  }
-
-  private static let normal = DistributionSyntax(
-    "normal", "The normal distribution, with a minimum of 0.",
-    FieldType.mappingWithFields("normal", [mean, deviation]) {
-      (mean: $0[mean], deviation: $0[deviation])
-    }
-  ) { (values) throws(ScalarParseError) -> Delay in
-    try Delay(
-      "{normal: {mean: \(durationText(values.mean)), deviation: \(durationText(values.deviation))}}"
-    ) { () throws(SamplerError) in
-      try .normal(mean: values.mean.microseconds, standardDeviation: values.deviation.microseconds)
-    }
-  }
-
-  private static let lognormal = DistributionSyntax(
-    "lognormal", "The lognormal distribution, which fits many measured delays.",
-    FieldType.mappingWithFields("lognormal", [median, sigma]) {
-      (median: $0[median], sigma: UInt64($0[sigma]))
-    }
-  ) { (values) throws(ScalarParseError) -> Delay in
-    let sigma = decimalText(values.sigma, scale: 6)
-    return try Delay("{lognormal: {median: \(durationText(values.median)), sigma: \(sigma)}}") {
-      () throws(SamplerError) in
-      try .lognormal(median: values.median.microseconds, sigmaMillionths: values.sigma)
-    }
-  }
-
-  private static let pareto = DistributionSyntax(
-    "pareto", "P(delay > t) = (minimum / t)^alpha.",
-    FieldType.mappingWithFields("pareto", [minimum, alpha]) {
-      (minimum: $0[minimum], alpha: UInt64($0[alpha]))
-    }
-  ) { (values) throws(ScalarParseError) -> Delay in
-    let alpha = decimalText(values.alpha, scale: 6)
-    return try Delay("{pareto: {minimum: \(durationText(values.minimum)), alpha: \(alpha)}}") {
-      () throws(SamplerError) in
-      try .pareto(minimum: values.minimum.microseconds, alphaMillionths: values.alpha)
-    }
-  }
-
-  private static let empirical = DistributionSyntax(
-    "empirical", "One of the samples, each equally likely.",
-    FieldType.list(of: FieldType<Ticks>.duration)
-  ) { (samples) throws(ScalarParseError) -> Delay in
-    try Delay("{empirical: [\(samples.map(durationText).joined(separator: ", "))]}") {
-      () throws(SamplerError) in
-      try .empirical(samples.map(\.microseconds))
-    }
-  }
-
-  private static let mean = Field(
-    "mean", FieldType<Ticks>.duration, absent: .required(placeholder: .zero), "The mean.")
-  private static let deviation = Field(
-    "deviation", FieldType<Ticks>.duration, absent: .required(placeholder: .zero),
-    "The standard deviation.")
-  private static let median = Field(
-    "median", FieldType<Ticks>.duration, absent: .required(placeholder: .zero), "The median.")
-  private static let sigma = Field(
-    "sigma", FieldType<Int>.decimalInMillionths(0...1_000_000_000, "0 to 1000"),
-    absent: .required(placeholder: 0), "The standard deviation of the natural logarithm.")
-  private static let minimum = Field(
-    "minimum", FieldType<Ticks>.duration, absent: .required(placeholder: .zero),
-    "The shortest delay.")
-  private static let alpha = Field(
-    "alpha", FieldType<Int>.decimalInMillionths(1...1_000_000_000_000, "above 0, at most 1000000"),
-    absent: .required(placeholder: 1), "The exponent of the tail; the mean is finite above 1.")
-}
-
-extension Delay {
-  /// Creates a delay, converting invalid sampler parameters to a parse error.
-  fileprivate init(
-    _ description: String, _ make: () throws(SamplerError) -> Sampler
-  ) throws(ScalarParseError) {
-    do throws(SamplerError) {
-      self.init(description, try make())
-    } catch {
-      throw ScalarParseError(.outOfRange, "\(error)", hint: error.hint)
-    }
-  }
 }
 
 extension SamplerError {

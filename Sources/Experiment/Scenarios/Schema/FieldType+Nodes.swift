@@ -20,10 +20,9 @@ extension FieldType where Value == NodeID {
             hint: "write a node such as '\(NodeNameResolver(context).example)'")
           return nil
         }
-        context.recordEffectiveValue(context.groups.name(of: first))
         return first
       },
-      write: { _ in nil })
+      write: { .scalar($1.groups.name(of: $0)) })
   }
 }
 
@@ -35,12 +34,11 @@ extension FieldType where Value == NodeSet {
         .scalar(noun: "nodes", example: "replicas", pattern: nil),
         .list(.scalar(noun: "nodes", example: "replica 0", pattern: nil)),
       ]),
-      read: { node, context in
-        let nodes = readNodes(node, context)
-        if let nodes { context.recordEffectiveValue(context.groups.formattedNodeSet(of: nodes)) }
-        return nodes
-      },
-      write: { _ in nil })
+      read: readNodes,
+      write: { nodes, context in
+        let names = context.groups.compactNodeNames(of: nodes).map(YAMLNode.scalar)
+        return names.count == 1 ? names[0] : context.asOneSetting(.sequence(names))
+      })
   }
 
   private static func readNodes(_ node: YAMLNode, _ context: ParseContext) -> NodeSet? {

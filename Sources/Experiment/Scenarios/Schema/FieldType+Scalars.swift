@@ -41,7 +41,21 @@ extension FieldType where Value == String {
         if context.system.isUnknown { return node.text }
         return readKeyword(node, context, words: names(context), noun: noun, code: code)
       },
-      write: { $0 })
+      write: { name, _ in .scalar(name) })
+  }
+
+  /// Accepts any YAML value, and keeps it as one line of text.
+  static var rawText: FieldType {
+    FieldType(
+      shape: .anything("a value of the field"), read: { node, _ in node.flowText },
+      write: { $1.listsSettings ? .scalar($0) : YAMLNode(parsing: $0) ?? .scalar($0) })
+  }
+}
+
+extension FieldType where Value == YAMLNode {
+  /// Accepts any YAML value, unparsed.
+  static func unparsedYAML(_ noun: String) -> FieldType {
+    FieldType(shape: .anything(noun), read: { node, _ in node }, write: { $1.asOneSetting($0) })
   }
 }
 
@@ -61,7 +75,7 @@ extension FieldType where Value == Bool {
           return nil
         }
       },
-      write: { $0 ? "true" : "false" })
+      write: { value, _ in .scalar("\(value)") })
   }
 }
 

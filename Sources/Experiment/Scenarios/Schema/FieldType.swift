@@ -1,16 +1,32 @@
-/// The type of a field's value: its syntax, parser and formatter.
+/// The type of a field's value: its syntax, and how to read, write, validate and edit it.
 ///
-/// On an error, `read` reports it and returns nil. The caller continues with the field's default,
-/// so that one pass finds all errors.
-///
-/// The generic parsing functions opt out of specialisation, to keep the build fast.
+/// The generic functions opt out of specialisation, to keep the build fast.
 struct FieldType<Value: Sendable>: Sendable {
   /// The accepted syntax, for hints, the JSON Schema and the reference guide.
-  let shape: ValueSyntax
-  /// Parses a non-null YAML node.
-  let read: @Sendable (YAMLNode, ParseContext) -> Value?
-  /// Formats a value for the list of settings; nil if `read` records the settings itself.
-  let write: @Sendable (Value) -> String?
+  var shape: ValueSyntax
+  /// Parses and validates a non-null YAML node. Returns nil after reporting an error.
+  var read: @Sendable (YAMLNode, ParseContext) -> Value?
+  var write: @Sendable (Value, ParseContext) -> YAMLNode
+  /// Repeats the validation of `read` on an edited value; nil if there is nothing to validate.
+  var validate: (@Sendable (Value, ParseContext) -> Void)?
+  /// Does the work of ``set(_:at:to:_:)`` for a path that is not empty.
+  var setPart: @Sendable (inout Value, ArraySlice<String>, YAMLNode, ParseContext) -> Bool = {
+    _, _, _, _ in false
+  }
+
+  /// Replaces the part of `value` at `path`, or removes it if `node` is `off`.
+  ///
+  /// - Returns: False if the node is invalid, or if this type cannot edit that part.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
+  func set(
+    _ value: inout Value, at path: ArraySlice<String>, to node: YAMLNode, _ context: ParseContext
+  ) -> Bool {
+    guard path.isEmpty else { return setPart(&value, path, node, context) }
+    guard let new = context.parseValue(self, node) else { return false }
+    value = new
+    return true
+  }
 }
 
 extension FieldType {
@@ -22,25 +38,19 @@ extension FieldType {
     parse: @escaping @Sendable (String, ParseContext) throws(ScalarParseError) -> Value,
     write: @escaping @Sendable (Value) -> String
   ) -> FieldType {
-    let shape = ValueSyntax.scalar(noun: noun, example: example, pattern: pattern)
-    return FieldType(shape: shape, read: { Self.readScalar($0, $1, shape, parse) }, write: write)
-  }
-
-  @_semantics("optimize.sil.specialize.generic.never")
-  @inline(never)
-  static func readScalar(
-    _ node: YAMLNode, _ context: ParseContext, _ shape: ValueSyntax,
-    _ parse: (String, ParseContext) throws(ScalarParseError) -> Value
-  ) -> Value? {
-    guard let text = node.text else {
-      context.report(.wrongShape, node.location, "expected \(shape.noun), found \(node.noun)")
-      return nil
-    }
-    do throws(ScalarParseError) {
-      return try parse(text, context)
-    } catch {
-      context.report(error.code, node.location, error.message, hint: error.hint)
-      return nil
+    FieldType(shape: .scalar(noun: noun, example: example, pattern: pattern)) { node, context in
+      guard let text = node.text else {
+        context.report(.wrongShape, node.location, "expected \(noun), found \(node.noun)")
+        return nil
+      }
+      do throws(ScalarParseError) {
+        return try parse(text, context)
+      } catch {
+        context.report(error.code, node.location, error.message, hint: error.hint)
+        return nil
+      }
+    } write: { value, _ in
+      .scalar(write(value))
     }
   }
 
@@ -54,13 +64,6 @@ extension FieldType {
       dimension.noun, example: dimension.example, pattern: dimension.pattern,
       parse: { (text, _) throws(ScalarParseError) -> Value in make(try dimension.parse(text)) },
       write: write)
-  }
-
-  /// This type with its values wrapped in `Optional`.
-  var optional: FieldType<Value?> {
-    FieldType<Value?>(
-      shape: shape, read: { node, context in read(node, context).map { .some($0) } },
-      write: { $0.flatMap(write) })
   }
 
   /// Accepts the raw value of one of an enum's cases.
@@ -83,7 +86,94 @@ extension FieldType {
         let word = FieldType<String>.readKeyword(node, context, words: words, noun: noun)
         return Value.allCases.first { spelled($0) == word }
       },
-      write: spelled)
+      write: { value, _ in .scalar(spelled(value)) })
+  }
+
+  /// The same syntax for another type. `from` must undo `to`.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
+  func converted<Other>(
+    to: @escaping @Sendable (Value, ParseContext) -> Other,
+    from: @escaping @Sendable (Other, ParseContext) -> Value
+  ) -> FieldType<Other> {
+    FieldType<Other>(
+      shape: shape, read: { node, context in read(node, context).map { to($0, context) } },
+      write: { write(from($0, $1), $1) },
+      validate: validate.map { validate in { @Sendable in validate(from($0, $1), $1) } },
+      setPart: { other, path, node, context in
+        var value = from(other, context)
+        defer { other = to(value, context) }
+        return setPart(&value, path, node, context)
+      })
+  }
+
+  /// This type with its values wrapped in `Optional`.
+  var optional: FieldType<Value?> {
+    @_semantics("optimize.sil.specialize.generic.never")
+    @inline(never)
+    get {
+      FieldType<Value?>(
+        shape: shape, read: { node, context in read(node, context).map { .some($0) } },
+        write: { value, context in value.map { write($0, context) } ?? .scalar("off") },
+        validate: validate.map { validate in
+          { @Sendable in if let value = $0 { validate(value, $1) } }
+        },
+        setPart: { optional, path, node, context in
+          guard var value = optional else { return false }
+          defer { optional = value }
+          return setPart(&value, path, node, context)
+        })
+    }
+  }
+
+  /// This mapping, or a scalar that stands for one. `shortening` returns nil if no scalar does.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
+  func orShort<Short>(
+    _ short: FieldType<Short>, _ expanding: @escaping @Sendable (Short) -> Value,
+    shortening: @escaping @Sendable (Value) -> Short? = { _ in nil }
+  ) -> FieldType {
+    var type = self
+    type.shape = .either([short.shape, shape])
+    type.read = { node, context in
+      if case .mapping = node.content { return read(node, context) }
+      return short.read(node, context).map(expanding)
+    }
+    type.write = { value, context in
+      shortening(value).map { short.write($0, context) } ?? write(value, context)
+    }
+    return type
+  }
+
+  /// This type with a further check of each value that is read or edited.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
+  func checked(_ check: @escaping @Sendable (Value, YAMLNode, ParseContext) -> Void) -> FieldType {
+    var type = self
+    type.read = { node, context in
+      let value = read(node, context)
+      if let value { check(value, node, context) }
+      return value
+    }
+    type.validate = { value, context in
+      validate?(value, context)
+      check(value, .mapping([]), context)
+    }
+    return type
+  }
+
+  /// Accepts a value that is written back as the file has it.
+  ///
+  /// - Parameter depth: The levels of mappings that a list of settings shows one by one.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
+  static func verbatim<Content>(
+    _ shape: ValueSyntax, depth: Int = 0,
+    read: @escaping @Sendable (YAMLNode, ParseContext) -> Content?
+  ) -> FieldType where Value == Verbatim<Content> {
+    FieldType(
+      shape: shape, read: { node, context in read(node, context).map { Verbatim($0, node) } },
+      write: { $1.asOneSetting($0.source, below: depth) })
   }
 }
 
@@ -107,93 +197,22 @@ extension FieldType where Value == String {
   }
 }
 
-extension FieldType {
-  /// Accepts a list. With `allowsSingle`, also accepts one item without brackets.
-  @_semantics("optimize.sil.specialize.generic.never")
-  @inline(never)
-  static func list<StepOrEnding: Sendable>(
-    of item: FieldType<StepOrEnding>, maxCount: Int = 10_000, allowsSingle: Bool = false
-  ) -> FieldType where Value == [StepOrEnding] {
-    let list = ValueSyntax.list(item.shape)
-    return FieldType(
-      shape: allowsSingle ? .either([item.shape, list]) : list,
-      read: { node, context in
-        guard case .sequence(let items) = node.content else {
-          if allowsSingle { return context.parseValue(item, node).map { [$0] } }
-          context.report(
-            .wrongShape, node.location, "expected a list, found \(node.noun)",
-            hint: "write each item on a line of its own after '- ', or all in [ ]")
-          return nil
-        }
-        guard items.count <= maxCount else {
-          context.report(
-            .tooLarge, node.location, "\(items.count) items, more than \(maxCount)",
-            hint: "at most \(maxCount) items are allowed here")
-          return nil
-        }
-        return items.enumerated().compactMap { index, child in
-          context.withPathComponent(String(index)) { context.parseValue(item, child) }
-        }
-      },
-      write: { items in
-        let texts = items.map(item.write)
-        guard texts.allSatisfy({ $0 != nil }) else { return nil }
-        return "[\(texts.compactMap { $0 }.joined(separator: ", "))]"
-      })
+/// A value with the YAML that it was read from. An expression, for one, cannot be rebuilt.
+struct Verbatim<Value: Sendable>: Equatable, Sendable {
+  let value: Value
+  let source: YAMLNode
+
+  init(_ value: Value, _ source: YAMLNode = .mapping([])) {
+    (self.value, self.source) = (value, source)
   }
 
-  /// Accepts a mapping with user-defined keys, and preserves their order.
-  ///
-  /// - Parameters:
-  ///   - key: Describes the keys in messages, in the plural.
-  ///   - validateKey: Validates a key, and reports an error if it is invalid.
-  @_semantics("optimize.sil.specialize.generic.never")
-  @inline(never)
-  static func dictionary<StepOrEnding: Sendable>(
-    from key: String, to item: FieldType<StepOrEnding>,
-    validateKey: @escaping @Sendable (YAMLEntry, ParseContext) -> Bool = { $1.validateName($0) }
-  ) -> FieldType where Value == [Named<StepOrEnding>] {
-    FieldType(
-      shape: .map(key: key, value: item.shape),
-      read: { node, context in
-        guard case .mapping(let entries) = node.content else {
-          context.report(
-            .wrongShape, node.location, "expected a mapping from \(key), found \(node.noun)",
-            hint: "write each as 'name: value'")
-          return nil
-        }
-        return entries.compactMap { entry in
-          guard validateKey(entry, context) else { return nil }
-          let value = context.withPathComponent(entry.key) { context.parseValue(item, entry.value) }
-          return value.map { Named(entry.key, $0) }
-        }
-      },
-      write: { $0.isEmpty ? "{}" : nil })
-  }
-
-  /// Accepts a mapping with the declared fields.
-  @_semantics("optimize.sil.specialize.generic.never")
-  @inline(never)
-  static func mappingWithFields(
-    _ name: String, _ fields: [any AnyField], make: @escaping @Sendable (MappingReader) -> Value
-  ) -> FieldType {
-    FieldType(
-      shape: .object(name: name, fields: fields.map(\.summary)),
-      read: { node, context in
-        MappingReader(node, name: name, fields: fields, context: context).map { reader in
-          let value = make(reader)
-          reader.finishAndRecordSettings()
-          return value
-        }
-      },
-      write: { _ in nil })
-  }
+  static func == (left: Self, right: Self) -> Bool { left.source == right.source }
 }
 
 /// A name-value pair.
 public struct Named<Value: Sendable>: Sendable {
   public let name: String
-  public let value: Value
+  public var value: Value
 
   public init(_ name: String, _ value: Value) {
     self.name = name

@@ -2,8 +2,8 @@
 public enum ScenarioFieldReference {
   /// One Markdown table for the top-level fields, and one for each nested mapping.
   public static var markdown: String {
-    var text = markdownTable("Top level", TopLevelFields.all.map(\.summary))
-    for (path, fields) in nestedSections(of: TopLevelFields.all.map(\.summary), path: "") {
+    var text = markdownTable("Top level", Scenario.mapping.documentation())
+    for (path, fields) in nestedSections(of: Scenario.mapping.documentation(), path: "") {
       text += "\n" + markdownTable("`\(path)`", fields)
     }
     return text

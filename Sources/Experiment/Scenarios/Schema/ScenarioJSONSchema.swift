@@ -9,7 +9,7 @@ public enum ScenarioJSONSchema {
     writer.writeLine("  \"$schema\": \"https://json-schema.org/draft/2020-12/schema\",")
     writer.writeLine("  \"title\": \"A scenario of nocturne\",")
     writer.writeSchema(
-      .object(name: "a scenario", fields: TopLevelFields.all.map(\.summary)), depth: 1)
+      .object(name: "a scenario", fields: Scenario.mapping.documentation()), depth: 1)
     writer.writeLine("}")
     return writer.text
   }

@@ -1,6 +1,6 @@
 extension SystemSchema {
   var defaultVariant: ProtocolVariantChoice.Variant {
-    variants.first.map(ProtocolVariantChoice.Variant.init) ?? .repaired
+    ProtocolVariantChoice.Variant(variants.first ?? "main")
   }
 
   /// Returns the named variant's own schema; this schema if the variant has none.

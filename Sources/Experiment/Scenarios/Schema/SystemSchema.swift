@@ -11,8 +11,8 @@ public struct SystemSchema: Sendable {
   public var name: String
   /// A one-sentence description.
   public var about: String
-  /// The variants that this schema describes (`published`, `repaired`), with the default first.
-  public var variants: [String] = ["repaired"]
+  /// The variants that this schema describes, with the default first.
+  public var variants: [String] = ["main"]
   /// The schemas of the variants that have their own node types.
   public var otherVariants: [SystemSchema] = []
   /// The protocol components whose variant can be chosen separately.

@@ -26,6 +26,14 @@ indirect enum ValueSyntax: Sendable {
     }
   }
 
+  /// Whether a value is always one word or one phrase.
+  var isScalar: Bool {
+    switch self {
+    case .scalar, .words, .anything: true
+    case .object, .map, .list, .either: false
+    }
+  }
+
   /// The declared fields of this mapping, or of its alternatives.
   var fields: [FieldDocumentation] {
     switch self {

@@ -30,3 +30,10 @@ extension Probability {
   /// The probability in percent, exactly: `0.5 %`.
   var percentText: String { "\(decimalText(UInt64(partsPerBillion), scale: 7)) %" }
 }
+
+extension Probability {
+  /// - Precondition: `percent` is from 0 to 100.
+  package init(percent: Int) {
+    self = Probability(partsPerBillion: UInt64(percent) * 10_000_000) ?? .always
+  }
+}

@@ -61,7 +61,7 @@ extension Rate: CustomStringConvertible {
 }
 
 /// Formats a duration without rounding, such as `13.3 ms` or `64 us`.
-func durationText(_ duration: Ticks) -> String {
+package func durationText(_ duration: Ticks) -> String {
   guard duration != .never else { return "never" }
   let count = duration.microseconds
   if count >= 1_000_000, count % 1_000 == 0 { return "\(decimalText(count / 1_000, scale: 3)) s" }

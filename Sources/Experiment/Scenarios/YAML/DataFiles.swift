@@ -27,8 +27,6 @@ extension SystemSchema {
   /// Parses a bound as under `expect:`; nil if it is malformed, or the system has no such figure.
   package func parseBound(_ text: String, on name: String) -> MetricBound? {
     guard let figure = figure(named: name) else { return nil }
-    let node = YAMLNode(content: .scalar(text, isPlain: true), location: ParseContext.noLocation)
-    let context = ParseContext(node, texts: [], systems: Registry([]))
-    return context.withoutReporting { ExpectationParser.parseBound(node, figure.unit, context) }
+    return ExpectationParser.parseBound(.scalar(text), figure.unit, ParseContext())
   }
 }

@@ -1,25 +1,34 @@
 extension YAMLNode {
   /// The node as one line of normalised YAML in flow style.
-  var flowText: String {
+  var flowText: String { flowText(isExact: false) }
+
+  /// - Parameter isExact: Whether a quoted `off` or `$name` keeps its quotes, and so its meaning.
+  func flowText(isExact: Bool) -> String {
     switch content {
-    case .scalar(let text, let isPlain): Self.quotedIfNeeded(text, isPlain: isPlain)
-    case .sequence(let items): "[" + items.map(\.flowText).joined(separator: ", ") + "]"
+    case .scalar(let text, let isPlain):
+      let isKeyword = isExact && !isPlain && (text == RandomFieldPlan.off || text.hasPrefix("$"))
+      return Self.quotedIfNeeded(text, isPlain: isPlain, isKeyword: isKeyword)
+    case .sequence(let items):
+      return "[" + items.map { $0.flowText(isExact: isExact) }.joined(separator: ", ") + "]"
     case .mapping(let entries):
-      "{"
-        + entries.map { "\(Self.quotedIfNeeded($0.key, isPlain: true)): \($0.value.flowText)" }
-        .joined(separator: ", ") + "}"
+      let pairs = entries.map {
+        "\(Self.quotedIfNeeded($0.key, isPlain: true)): \($0.value.flowText(isExact: isExact))"
+      }
+      return "{" + pairs.joined(separator: ", ") + "}"
     }
   }
 
   /// Formats a scalar, with quotes only where they are needed.
-  private static func quotedIfNeeded(_ text: String, isPlain: Bool) -> String {
+  private static func quotedIfNeeded(_ text: String, isPlain: Bool, isKeyword: Bool = false)
+    -> String
+  {
     if isPlain, ["", "~", "null"].contains(text) { return "null" }
     let isSafe =
       !["", "~", "null"].contains(text)
       && text.utf8.allSatisfy(isSafeUnquoted)
       && !text.hasPrefix(" ") && !text.hasSuffix(" ") && !text.hasPrefix("-")
       && !text.hasPrefix("%") && !text.hasPrefix("/")
-    if isSafe { return text }
+    if isSafe, !isKeyword { return text }
     var quoted = "\""
     for scalar in text.unicodeScalars {
       switch scalar {

@@ -24,6 +24,12 @@ package struct YAMLNode: Sendable {
     if case .scalar(let text, true) = content { ["", "~", "null"].contains(text) } else { false }
   }
 
+  /// The name in a `$name` reference.
+  var variableName: String? {
+    guard case .scalar(let text, true) = content, text.hasPrefix("$") else { return nil }
+    return String(text.dropFirst())
+  }
+
   /// The entries of a mapping, none for other nodes.
   package var entries: [YAMLEntry] {
     if case .mapping(let entries) = content { entries } else { [] }
@@ -59,12 +65,30 @@ package struct YAMLNode: Sendable {
   }
 }
 
-extension YAMLNode {
+extension YAMLNode: Equatable {
+  /// Compares the content, without locations and quotes.
+  package static func == (left: Self, right: Self) -> Bool { left.flowText == right.flowText }
+
+  static func scalar(_ text: String) -> Self {
+    Self(content: .scalar(text, isPlain: false), location: ParseContext.noLocation)
+  }
+
+  static func sequence(_ items: [Self]) -> Self {
+    Self(content: .sequence(items), location: ParseContext.noLocation)
+  }
+
+  static func mapping(_ entries: [(key: String, value: Self)]) -> Self {
+    let location = ParseContext.noLocation
+    return Self(
+      content: .mapping(entries.map { YAMLEntry(key: $0, location: location, value: $1) }),
+      location: location)
+  }
+
   /// Parses YAML that has no source location, such as a default; nil if it is malformed.
   init?(parsing text: String) {
     switch text {
-    case "{}": self.init(content: .mapping([]), location: ParseContext.noLocation)
-    case "[]": self.init(content: .sequence([]), location: ParseContext.noLocation)
+    case "{}": self = .mapping([])
+    case "[]": self = .sequence([])
     case _ where !text.utf8.contains(where: Self.punctuation.contains):
       self.init(content: .scalar(text, isPlain: true), location: ParseContext.noLocation)
     default:

@@ -17,23 +17,6 @@ extension MappedCluster {
   }
 }
 
-extension SimulationSetup {
-  /// Adds a step monitor for each binding, or records why its mapping refuses the scenario.
-  @_semantics("optimize.sil.specialize.generic.never")
-  mutating func monitorSteps<Inner: Node>(
-    of honest: Cluster<Inner>, against bindings: [SpecBinding], unwrap: @escaping (N) -> Inner
-  ) where Inner.S == N.S {
-    for binding in bindings {
-      do {
-        stepMonitors.append(
-          try MappingMonitor(binding, MappedCluster(scenario, honest), unwrap: unwrap))
-      } catch {
-        refusedSpecs.append(SpecResult(binding.name, refusal: error.reason))
-      }
-    }
-  }
-}
-
 extension Blueprint {
   /// Compiles a binding's module for a scenario.
   ///

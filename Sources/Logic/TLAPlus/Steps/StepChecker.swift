@@ -5,8 +5,6 @@ public struct SpecState: Hashable, Sendable {
   /// One interned value per variable. Equal states have equal words, but the words can differ
   /// between processes.
   public var words: [UInt32]
-
-  public init(words: [UInt32]) { self.words = words }
 }
 
 /// A change to a variable, or to the part of it at a path, as in `EXCEPT ![a][b]`.
@@ -181,11 +179,6 @@ public final class StepChecker {
       }
       return nil
     }
-  }
-
-  /// Returns each variable with its value in TLA+ syntax.
-  public func describe(_ state: SpecState) -> [(name: String, value: String)] {
-    evaluator.describe(state.words)
   }
 
   /// Returns a hash of each variable's content. Unlike the words, it is equal in all processes.

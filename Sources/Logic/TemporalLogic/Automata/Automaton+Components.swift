@@ -79,7 +79,10 @@ extension Automaton {
   /// Removes states that are on no accepting run, and marks outside accepting SCCs.
   mutating func removeUselessStates() {
     var components = computeSCCs()
-    if isEmpty(components) { return resetToEmptyLanguage() }
+    if isEmpty(components) {
+      (edges, initial, markCount) = ([[]], 0, 0)
+      return
+    }
     let useful = statesOnAcceptingRuns(components)
     if useful.count < stateCount {
       restrictToStates(useful)
@@ -99,11 +102,7 @@ extension Automaton {
     removeRedundantMarks(components)
   }
 
-  mutating func resetToEmptyLanguage() { (edges, initial, markCount) = ([[]], 0, 0) }
-
   /// The initial state, and every state on an accepting run.
-  func statesOnAcceptingRuns() -> [Int] { statesOnAcceptingRuns(computeSCCs()) }
-
   private func statesOnAcceptingRuns(_ components: SCCDecomposition) -> [Int] {
     var isUseful = (0..<components.count).map { isAccepting($0, of: components) }
     // Visit successors first: SCCs are numbered in reverse topological order.
@@ -121,7 +120,7 @@ extension Automaton {
   }
 
   /// Removes all states except `states`, which must include the initial state.
-  mutating func restrictToStates(_ states: [Int]) {
+  private mutating func restrictToStates(_ states: [Int]) {
     var offset = [Int](repeating: -1, count: stateCount)
     for (new, state) in states.enumerated() { offset[state] = new }
     edges = states.map { state in

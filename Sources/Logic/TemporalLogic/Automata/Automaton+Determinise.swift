@@ -3,8 +3,8 @@ import Determinism
 extension Automaton {
   /// The powerset construction. The result is deterministic and complete, and has no marks.
   ///
-  /// - Returns: The automaton and the subset behind each state; nil beyond `limit` states.
-  mutating func powersetAutomaton(limit: Int) -> (automaton: Automaton, members: [[Int]])? {
+  /// - Returns: Nil beyond `limit` states.
+  func powersetAutomaton(limit: Int) -> Automaton? {
     var result = self
     result.edges = []
     result.initial = 0
@@ -39,7 +39,7 @@ extension Automaton {
       }
       if members.count > limit { return nil }
     }
-    return (result, members)
+    return result
   }
 
   private static func findOrAddSubsetState(
@@ -54,42 +54,6 @@ extension Automaton {
     var accumulator = FingerprintAccumulator()
     for state in set { accumulator.combine(UInt64(state) + 1) }
     return accumulator.value
-  }
-
-  /// Minimises a complete deterministic automaton by partition refinement.
-  ///
-  /// - Precondition: All edges of a state have the same marks.
-  /// - Source: Moore, *Gedanken-experiments on sequential machines* (1956), with functions for
-  ///   letters.
-  mutating func minimiseDeterministic() {
-    var classOf = edges.map { $0.first?.marks == 0 ? 0 : 1 }
-    var count = 0
-    while true {
-      var next = [Int](repeating: 0, count: stateCount)
-      var keys = LookupTable<UInt64, Int>()
-      for state in edges.indices {
-        var signature = BDD.never
-        for edge in edges[state] {
-          let target = diagrams.makeLiteral(atoms.count + 1 + classOf[edge.target])
-          signature = diagrams.or(signature, diagrams.and(edge.label, target))
-        }
-        // Include the old class, so that the partition only gets finer.
-        signature = diagrams.and(signature, diagrams.makeLiteral(atoms.count, classOf[state] == 0))
-        let key = (UInt64(UInt32(bitPattern: signature.index)) << 32 | UInt64(classOf[state])) + 1
-        next[state] = keys.getOrInsert(key, keys.count)
-      }
-      classOf = next
-      if keys.count == count { break }
-      count = keys.count
-    }
-    var merged = [[Edge]](repeating: [], count: count)
-    for state in edges.indices.reversed() {
-      merged[classOf[state]] = edges[state].map {
-        .init($0.label, $0.marks, to: classOf[$0.target])
-      }
-    }
-    (edges, initial) = (merged, classOf[initial])
-    mergeParallelEdges()
   }
 }
 

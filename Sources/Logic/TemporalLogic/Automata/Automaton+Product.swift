@@ -1,20 +1,17 @@
 import Determinism
 
 extension Automaton {
-  /// Whether both automata accept some word. Conservatively true if the product is too large.
-  ///
-  /// - Precondition: `atoms` includes the atoms of `other`.
-  mutating func intersects(_ other: Automaton, limit: Int = 200_000) -> Bool {
-    guard let product = product(other, limit: limit) else { return true }
-    return !product.isEmpty
-  }
-
   /// The synchronous product, which accepts the intersection of the languages; nil if too large.
   ///
   /// - Precondition: `atoms` includes the atoms of `other`.
-  /// - Parameter suspended: Whether the language of `other` is prefix-independent. Then `other`
-  ///   runs only while this automaton is in an accepting SCC.
-  mutating func product(_ other: Automaton, limit: Int, suspended: Bool = false) -> Automaton? {
+  mutating func product(_ other: Automaton, limit: Int) -> Automaton? {
+    productWithPairs(other, limit: limit)?.automaton
+  }
+
+  /// The product, and the pair of states behind each of its states.
+  mutating func productWithPairs(_ other: Automaton, limit: Int)
+    -> (automaton: Automaton, pairs: [(Int, Int)])?
+  {
     guard markCount + other.markCount <= 64 else { return nil }
     var labels = LookupTable<UInt64, BDD>()
     let others = other.edges.map { outgoing in
@@ -24,14 +21,7 @@ extension Automaton {
     var pairs: [(Int, Int)] = []
     var built = self
     (built.edges, built.initial, built.markCount) = ([], 0, markCount + other.markCount)
-    let components = computeSCCs()
-    let isWaiting = (0..<components.count).map { suspended && !isAccepting($0, of: components) }
-    func findOrAddState(_ leftState: Int, _ rightState: Int, from: Int? = nil) -> Int {
-      // If `suspended`, `other` restarts whenever this automaton enters a new or rejecting SCC.
-      let number = components.componentOf[leftState]
-      let isNew =
-        isWaiting[number] || suspended && from.map { components.componentOf[$0] != number } ?? true
-      let rightState = isNew ? other.initial : rightState
+    func findOrAddState(_ leftState: Int, _ rightState: Int) -> Int {
       let key = UInt64(leftState) << 32 | UInt64(rightState) + 1
       if let known = stateIDs[key] { return known }
       stateIDs.insert(key, pairs.count)
@@ -42,36 +32,25 @@ extension Automaton {
     while built.edges.count < pairs.count {
       let (leftState, rightState) = pairs[built.edges.count]
       var outgoing: [Edge] = []
-      for left in edges[leftState]
-      where suspended
-        && (isWaiting[components.componentOf[leftState]]
-          || components.componentOf[left.target] != components.componentOf[leftState])
-      {
-        outgoing.append(.init(left.label, 0, to: findOrAddState(left.target, 0, from: leftState)))
-      }
-      for left in edges[leftState]
-      where !suspended
-        || !isWaiting[components.componentOf[leftState]]
-          && components.componentOf[left.target] == components.componentOf[leftState]
-      {
+      for left in edges[leftState] {
         for right in others[rightState] {
           let label = diagrams.and(left.label, right.label)
           if label == .never { continue }
           outgoing.append(
             .init(
               label, left.marks | right.marks << UInt64(markCount),
-              to: findOrAddState(left.target, right.target, from: leftState)))
+              to: findOrAddState(left.target, right.target)))
         }
       }
       built.edges.append(outgoing)
       if pairs.count > limit { return nil }
     }
     built.diagrams = diagrams
-    return built
+    return (built, pairs)
   }
 
   /// Copies a label of `other` into this automaton's BDD store.
-  mutating func copyEdgeLabelBDD(
+  private mutating func copyEdgeLabelBDD(
     _ label: BDD, of other: Automaton, _ labels: inout LookupTable<UInt64, BDD>
   ) -> BDD {
     if label == .never || label == .always { return label }

@@ -45,7 +45,7 @@ extension Automaton {
   }
 
   /// A shortest path to a goal state: empty if `start` is a goal, nil if no goal is reachable.
-  func shortestPath(
+  private func shortestPath(
     from start: Int, to isGoal: (Int) -> Bool, through isAllowed: (Edge) -> Bool
   ) -> [Edge]? {
     if isGoal(start) { return [] }
@@ -91,6 +91,18 @@ extension Automaton {
 }
 
 extension BDDStore {
+  /// A satisfying assignment of the first `count` variables.
+  fileprivate func satisfyingAssignment(of diagram: BDD, count: Int) -> [Bool] {
+    var letter = [Bool](repeating: false, count: count)
+    var node = diagram
+    while node != .always, node != .never {
+      let goesHigh = falseBranch(node) == .never
+      letter[topVariable(node)] = goesHigh
+      node = goesHigh ? trueBranch(node) : falseBranch(node)
+    }
+    return letter
+  }
+
   /// Returns the BDD of `∃ variable: diagram`.
   mutating func existentiallyQuantify(_ diagram: BDD, _ variable: Int) -> BDD {
     let first = self.topVariable(diagram)

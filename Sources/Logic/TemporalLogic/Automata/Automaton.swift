@@ -29,20 +29,7 @@ public struct Automaton: Sendable {
   var diagrams: BDDStore
 
   public var stateCount: Int { edges.count }
-  public var edgeCount: Int { edges.reduce(0) { $0 + $1.count } }
   var allMarks: UInt64 { markCount == 64 ? .max : 1 << UInt64(markCount) &- 1 }
-
-  /// Whether each state has at most one edge for each letter.
-  public mutating func isDeterministic() -> Bool {
-    for outgoing in edges {
-      var seen = BDD.never
-      for edge in outgoing {
-        if diagrams.and(seen, edge.label) != .never { return false }
-        seen = diagrams.or(seen, edge.label)
-      }
-    }
-    return true
-  }
 
   /// Merges parallel edges with equal marks, and sorts edges by target and marks.
   mutating func mergeParallelEdges() {

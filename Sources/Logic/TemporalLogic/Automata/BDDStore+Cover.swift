@@ -2,13 +2,13 @@
 typealias LiteralConjunction = [(variable: Int, isTrue: Bool)]
 
 extension BDDStore {
-  /// The maximum number of literals in a sum of products, if the caller sets a size limit.
+  /// The maximum number of literals in a sum of products.
   private static let maxLiterals = 1 << 24
 
   /// A sum of products under construction.
   private struct SumOfProductsBuilder {
-    /// The maximum number of product terms; nil for no limit.
-    let limit: Int?
+    /// The maximum number of product terms.
+    let limit: Int
     var cubes: [LiteralConjunction] = []
     var path: LiteralConjunction = []
     var literals = 0
@@ -17,18 +17,17 @@ extension BDDStore {
     mutating func appendCurrentTerm() {
       literals += path.count
       cubes.append(path)
-      if let limit { exceedsLimit = cubes.count > limit || literals > maxLiterals }
+      exceedsLimit = cubes.count > limit || literals > maxLiterals
     }
   }
 
   /// Computes an irredundant sum of products (ISOP) of a BDD.
   ///
-  /// - Parameter limit: The maximum number of cubes; nil for no limit.
+  /// - Parameter limit: The maximum number of cubes.
   /// - Returns: Nil if the limit on cubes, literals or BDD nodes is exceeded.
   /// - Source: Minato, *Fast generation of irredundant sum-of-products forms from binary decision
   ///   diagrams* (SASIMI 1992).
-  mutating func irredundantSumOfProducts(_ diagram: BDD, limit: Int? = nil) -> [LiteralConjunction]?
-  {
+  mutating func irredundantSumOfProducts(_ diagram: BDD, limit: Int) -> [LiteralConjunction]? {
     var cover = SumOfProductsBuilder(limit: limit)
     _ = appendProductTerms(&cover, diagram, diagram)
     return cover.exceedsLimit || isExhausted ? nil : cover.cubes

@@ -17,10 +17,7 @@ struct TableauTranslator {
   }
 
   /// Translation fails if the automaton exceeds these sizes.
-  struct Limits {
-    var states = 100_000
-    var edges = 2_000_000
-  }
+  private static let (maxStates, maxEdges) = (100_000, 2_000_000)
 
   private var store: FormulaStore
   private var diagrams = BDDStore()
@@ -38,23 +35,13 @@ struct TableauTranslator {
   private var conjunctions = LookupTable<Fingerprint128, FormulaID>()
   /// The BDD of each formula that has already been expanded.
   private var expansionCache = LookupTable<UInt64, BDD>()
-  private let limits: Limits
-  /// Whether to split edges by the truth values of the propositions. This reduces nondeterminism
-  /// but may add states.
-  private let byLetter: Bool
 
-  init(
-    _ store: FormulaStore, atoms: [String], byLetter: Bool = false, limits: Limits = Limits()
-  ) {
-    self.byLetter = byLetter
+  init(_ store: FormulaStore, atoms: [String]) {
     self.store = store
     self.atoms = atoms
-    self.limits = limits
     diagrams.limit = Self.maxNodes
     numberOfAtom = store.atoms.map { atoms.firstIndex(of: $0) ?? -1 }
     variableOfAtom = Array(repeating: -1, count: atoms.count)
-    // Splitting edges by input needs the propositions first in the BDD variable order.
-    if byLetter { for number in atoms.indices { _ = findOrAllocateVariable(ofAtom: number) } }
   }
 
   /// Returns nil if the automaton exceeds the limits.
@@ -73,20 +60,17 @@ struct TableauTranslator {
       let index = edges.count
       edges.append([])
       let function = cachedExpansion(of: states[index])
-      guard let products = splitIntoEdges(of: function), built + products.count <= limits.edges
-      else {
-        return nil
-      }
-      for (label, product) in products {
-        guard var step = edgeFromProductTerm(product) else { return nil }
-        step.label = diagrams.and(step.label, label)
+      guard let products = diagrams.irredundantSumOfProducts(function, limit: Self.maxEdges - built)
+      else { return nil }
+      for product in products {
+        guard let step = edgeFromProductTerm(product) else { return nil }
         let target = self.cachedExpansion(of: step.next)
         if target == .never { continue }
         edges[index].append(
           .init(step.label, step.promises, to: findOrAddState(step.next, target)))
       }
       built += edges[index].count
-      if states.count > limits.states || diagrams.isExhausted { return nil }
+      if states.count > Self.maxStates || diagrams.isExhausted { return nil }
     }
     // An edge gets the acceptance mark of each eventuality that it does not postpone.
     let all: UInt64 = promiseCount == 64 ? .max : 1 << UInt64(promiseCount) &- 1
@@ -103,21 +87,6 @@ struct TableauTranslator {
 
   /// The limit on BDD nodes during one translation.
   private static let maxNodes = 1 << 21
-
-  /// Splits a state's BDD into one guard and product term per edge; nil if there are too many.
-  private mutating func splitIntoEdges(of function: BDD) -> [(BDD, LiteralConjunction)]? {
-    if !byLetter {
-      return diagrams.irredundantSumOfProducts(function, limit: limits.edges)?.map { (.always, $0) }
-    }
-    var products: [(BDD, LiteralConjunction)] = []
-    for (label, rest) in diagrams.splitOnLeadingVariables(of: function, count: atoms.count) {
-      guard products.count <= limits.edges,
-        let cover = diagrams.irredundantSumOfProducts(rest, limit: limits.edges)
-      else { return nil }
-      for product in cover { products.append((label, product)) }
-    }
-    return products
-  }
 
   /// Converts a product term into an edge: its label, its target formula, and the bit set of `F`,
   /// `U` and `M` goals that it postpones.

@@ -24,10 +24,7 @@ extension Automaton {
     if isSafety { return .safety }
     if isGuarantee { return .guarantee }
     // A property is an obligation exactly if its negation is. Try both: one may be much cheaper.
-    var (automaton, negated) = (self, negation)
-    if automaton.minimalWeakAutomaton(negation: negation, limit: limits.obligationSets) != nil
-      || negated.minimalWeakAutomaton(negation: self, limit: limits.obligationSets) != nil
-    {
+    if isKnownObligation(negation, limits) || negation.isKnownObligation(self, limits) {
       return .obligation
     }
     guard let isPersistence = isPersistenceProperty(negation, limits),
@@ -56,6 +53,30 @@ extension Automaton {
     return closure.product(negation, limit: limits.products)?.isEmpty
   }
 
+  /// Whether the language is an obligation; false at a size limit.
+  ///
+  /// It is one exactly if the SCC in which the powerset automaton ends decides each word.
+  ///
+  /// - Source: Dax, Eisinger and Klaedtke, *Mechanizing the powerset construction for restricted
+  ///   classes of ω-automata* (ATVA 2007), §3.
+  private func isKnownObligation(_ negation: Automaton, _ limits: ClassificationLimits) -> Bool {
+    guard var sets = powersetAutomaton(limit: limits.obligationSets) else { return false }
+    let componentOf = sets.computeSCCs().componentOf
+    var sideOf = [Int?](repeating: nil, count: sets.stateCount)
+    for (side, automaton) in [self, negation].enumerated() {
+      guard let (both, pairs) = sets.productWithPairs(automaton, limit: limits.products) else {
+        return false
+      }
+      let components = both.computeSCCs()
+      for (state, (subset, _)) in pairs.enumerated()
+      where both.isAccepting(components.componentOf[state], of: components) {
+        if sideOf[componentOf[subset]] == 1 - side { return false }
+        sideOf[componentOf[subset]] = side
+      }
+    }
+    return true
+  }
+
   /// Whether a deterministic co-Büchi automaton recognises the language.
   ///
   /// Builds the product with the powerset automaton, and accepts every run that stays in an
@@ -68,7 +89,7 @@ extension Automaton {
   {
     var automaton = self
     let subsetLimit = min(limits.sets, limits.totalSubsetSize / stateCount)
-    guard let (sets, _) = automaton.powersetAutomaton(limit: subsetLimit),
+    guard let sets = powersetAutomaton(limit: subsetLimit),
       var augmented = automaton.product(sets, limit: limits.products)
     else { return nil }
     let components = augmented.computeSCCs()

@@ -19,8 +19,8 @@ public struct FormulaAnalysis: Sendable {
   public init?(_ formula: FormulaID, in store: FormulaStore) {
     var store = store
     let negated = store.make(.not, formula)
-    guard let holds = Automaton.translateWithoutMinimising(formula, in: store),
-      let fails = Automaton.translateWithoutMinimising(negated, in: store)
+    guard let holds = Automaton.translate(formula, in: store),
+      let fails = Automaton.translate(negated, in: store)
     else { return nil }
     (isSatisfiable, isValid) = (!holds.isEmpty, fails.isEmpty)
     if holds.isEmpty || fails.isEmpty {
@@ -38,26 +38,6 @@ public struct FormulaAnalysis: Sendable {
   }
 }
 
-extension Automaton {
-  /// Translates without reducing the automaton; nil if it is too large. The result keeps all the
-  /// formula's atoms in order, even if no label uses them.
-  static func translateWithoutMinimising(_ formula: FormulaID, in store: FormulaStore) -> Automaton?
-  {
-    var store = store
-    let names = store.atomNames(in: formula)
-    let (future, histories) = store.eliminatePastOperators(formula)
-    if names.count + histories.count > maxAtoms { return nil }
-    let normal = store.negationNormalForm(future).formula
-    var simplifier = Simplifier(store)
-    let simple = simplifier.simplify(normal)
-    var translator = TableauTranslator(simplifier.store, atoms: names + histories)
-    guard var automaton = translator.translate(simple) else { return nil }
-    automaton.quantifyOutPropositions(histories)
-    automaton.removeUselessStates()
-    return automaton
-  }
-}
-
 extension FormulaStore {
   /// Classifies a formula that no finite prefix affects, such as `G F p`, from its syntax alone.
   /// Returns nil for other formulas.
@@ -71,8 +51,7 @@ extension FormulaStore {
     let (future, histories) = store.eliminatePastOperators(formula)
     guard histories.isEmpty else { return nil }
     let normal = store.negationNormalForm(future).formula
-    var simplifier = Simplifier(store)
-    let classes = simplifier.syntacticClasses(simplifier.simplify(normal))
+    let classes = store.syntacticClasses(of: normal)
     guard classes.isPrefixIndependent else { return nil }
     return classes.isRecurrence ? .recurrence : classes.isPersistence ? .persistence : nil
   }
@@ -80,7 +59,7 @@ extension FormulaStore {
   /// Whether the formula has a next or previous operator. If not, it is stutter-invariant.
   ///
   /// - Source: Lamport, *What good is temporal logic?* (IFIP Congress 1983), §3.
-  public func mayBeStutterSensitive(_ formula: FormulaID) -> Bool {
+  func mayBeStutterSensitive(_ formula: FormulaID) -> Bool {
     subformulas(of: formula).contains { topOperator($0).isNextOrPrevious }
   }
 }

@@ -24,26 +24,6 @@ extension FormulaStore {
     return result[Int(root.index)]
   }
 
-  /// Replaces each occurrence of `part` by `other`, and folds constants.
-  mutating func replacingSubformula(_ part: FormulaID, in root: FormulaID, by other: FormulaID)
-    -> FormulaID
-  {
-    let parts = subformulas(of: root)
-    if parts.first(where: { $0 >= part }) != part { return root }
-    var result = [FormulaID](repeating: root, count: Int(root.index) + 1)
-    for piece in parts {
-      if piece == part {
-        result[Int(piece.index)] = other
-      } else {
-        let operands = operands(piece)
-        result[Int(piece.index)] =
-          operands.isEmpty
-          ? piece : makeSimplified(topOperator(piece), operands.map { result[Int($0.index)] })
-      }
-    }
-    return result[Int(root.index)]
-  }
-
   private func isSameConnective(_ operand: FormulaID, of whole: FormulaID) -> Bool {
     let op = topOperator(whole)
     return (op == .and || op == .or) && topOperator(operand) == op

@@ -13,11 +13,20 @@ extension FormulaStore {
     var isPrefixIndependent: Bool { isEventual && isUniversal }
   }
 
+  func syntacticClasses(of root: FormulaID) -> SyntacticClasses {
+    var known = Array(repeating: syntacticClasses(.true, []), count: Int(root.index) + 1)
+    for part in subformulas(of: root) {
+      let parts = operands(part).map { known[Int($0.index)] }
+      known[Int(part.index)] = syntacticClasses(topOperator(part), parts)
+    }
+    return known[Int(root.index)]
+  }
+
   /// Computes the syntactic classes of a formula from those of its operands.
   ///
   /// - Source: Etessami and Holzmann, *Optimizing Büchi automata* (CONCUR 2000), §3; Manna and
   ///   Pnueli, *A hierarchy of temporal properties* (PODC 1990).
-  func syntacticClasses(_ op: Operator, _ parts: [SyntacticClasses]) -> SyntacticClasses {
+  private func syntacticClasses(_ op: Operator, _ parts: [SyntacticClasses]) -> SyntacticClasses {
     let (eventual, universal) = (parts.allSatisfy(\.isEventual), parts.allSatisfy(\.isUniversal))
     let (safe, guaranteed) = (parts.allSatisfy(\.isSafety), parts.allSatisfy(\.isGuarantee))
     let obligations = parts.allSatisfy(\.isObligation)

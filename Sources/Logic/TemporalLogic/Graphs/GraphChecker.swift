@@ -21,7 +21,7 @@ public struct GraphChecker: Sendable {
   ) throws(GraphError) {
     var opposites = store
     let negated = opposites.make(.not, formula)
-    guard let (automaton, _) = Automaton.translate(negated, in: opposites) else {
+    guard let automaton = Automaton.translate(negated, in: opposites) else {
       throw .formulaTooLarge
     }
     self.automaton = automaton
@@ -62,9 +62,9 @@ public struct GraphChecker: Sendable {
         walk = ending
       }
       do {
-        let lasso = try Lasso(
-          checking: walk, against: formula, in: store, on: &graph, stuttering: stuttering)
-        return GraphCheckResult(.violated, search.counts, lasso)
+        let fairness = try walk.verify(
+          against: formula, in: store, on: &graph, stuttering: stuttering)
+        return GraphCheckResult(.violated, search.counts, walk, fairness)
       } catch {
         preconditionFailure("the counterexample is invalid: \(error)")
       }
@@ -77,12 +77,17 @@ public struct GraphCheckResult: Hashable, Sendable {
   /// `holds`, `violated`, `vacuous` if the graph has no initial state, or `inconclusive` if the
   /// limit was reached.
   public let verdict: Verdict
-  /// The counterexample, if the verdict is `violated`.
-  public let lasso: Lasso?
+  /// The verified counterexample, if the verdict is `violated`.
+  public let lasso: LassoPath?
+  /// The reason why the counterexample satisfies each fairness condition.
+  public let fairness: [FairnessEvidence]
   public let counts: SearchStatistics
 
-  init(_ verdict: Verdict, _ counts: SearchStatistics, _ lasso: Lasso? = nil) {
-    (self.verdict, self.counts, self.lasso) = (verdict, counts, lasso)
+  init(
+    _ verdict: Verdict, _ counts: SearchStatistics, _ lasso: LassoPath? = nil,
+    _ fairness: [FairnessEvidence] = []
+  ) {
+    (self.verdict, self.counts, self.lasso, self.fairness) = (verdict, counts, lasso, fairness)
   }
 }
 

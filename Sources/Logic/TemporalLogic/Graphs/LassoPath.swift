@@ -1,4 +1,4 @@
-/// An unverified infinite path in a ``FairGraph``: a stem, then a cycle. ``Lasso`` verifies it.
+/// An infinite path in a ``FairGraph``: a stem, then a cycle.
 public struct LassoPath: Hashable, Sendable {
   /// A graph step with its source state.
   public struct Step: Hashable, Sendable {
@@ -15,10 +15,6 @@ public struct LassoPath: Hashable, Sendable {
   public var stem: [Step]
   /// The steps that repeat forever.
   public var cycle: [Step]
-
-  public init(stem: [Step], cycle: [Step]) {
-    (self.stem, self.cycle) = (stem, cycle)
-  }
 
   /// The same infinite run, written with the shortest cycle and then the shortest stem.
   func withShortestStemAndCycle() -> LassoPath {

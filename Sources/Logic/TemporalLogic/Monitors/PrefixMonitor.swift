@@ -49,8 +49,8 @@ struct FormulaAndNegationAutomata: Sendable {
   init?(_ formula: FormulaID, in store: FormulaStore) {
     var store = store
     let negated = store.make(.not, formula)
-    guard let holds = Automaton.translateToGeneralised(formula, in: store),
-      let fails = Automaton.translateToGeneralised(negated, in: store)
+    guard let holds = Automaton.translate(formula, in: store),
+      let fails = Automaton.translate(negated, in: store)
     else { return nil }
     (self.holds, self.fails) = (holds, fails)
   }

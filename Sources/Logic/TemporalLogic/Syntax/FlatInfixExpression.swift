@@ -40,18 +40,9 @@ struct FlatInfixExpression {
 
   /// Builds the formula by the dialect's precedence rules.
   func applyPrecedence(as dialect: Dialect, _ store: inout FormulaStore) -> FormulaID {
-    applyPrecedence(operands, as: dialect) { store.make($0, $1, $2) }
-  }
-
-  /// Folds `values`, one per operand, by the dialect's precedence rules.
-  func applyPrecedence<Value>(
-    _ values: [Value], as dialect: Dialect, _ make: (Operator, Value, Value) -> Value
-  ) -> Value {
-    switch dialect {
-    case .spin: applyPrecedence(values, Self.spinPrecedence, isRight: { _ in false }, make)
-    case .spot, .nocturne:
-      applyPrecedence(values, Self.spotPrecedence, isRight: Self.isRightAssociative, make)
-    }
+    dialect == .spin
+      ? applyPrecedence(Self.spinPrecedence, isRight: { _ in false }, &store)
+      : applyPrecedence(Self.spotPrecedence, isRight: Self.isRightAssociative, &store)
   }
 
   private static func isSupportedBySpin(_ op: Operator) -> Bool {
@@ -79,16 +70,15 @@ struct FlatInfixExpression {
   /// Applies precedence and associativity with the shunting-yard algorithm.
   ///
   /// - Source: Dijkstra's shunting yard (Mathematisch Centrum, report MR 35, 1961).
-  private func applyPrecedence<Value>(
-    _ operands: [Value], _ level: (Operator) -> Int, isRight: (Int) -> Bool,
-    _ make: (Operator, Value, Value) -> Value
-  ) -> Value {
+  private func applyPrecedence(
+    _ level: (Operator) -> Int, isRight: (Int) -> Bool, _ store: inout FormulaStore
+  ) -> FormulaID {
     var values = [operands[0]]
     var waiting: [Operator] = []
     func applyTopOperator() {
       let right = values.removeLast()
       let left = values.removeLast()
-      values.append(make(waiting.removeLast(), left, right))
+      values.append(store.make(waiting.removeLast(), left, right))
     }
     for (op, operand) in zip(operators, operands.dropFirst()) {
       let tightness = level(op)

@@ -17,27 +17,14 @@ public struct FormulaParser {
   private var store: FormulaStore
   /// The number of operators and atoms parsed so far, with bounded operators expanded.
   private var size = 0
-  /// The source ranges of subformulas. Recorded only if `isLocated`.
-  private var occurrences: [LocatedFormula.SubformulaOccurrence] = []
-  private let isLocated: Bool
   /// The error for the first expression that SPIN and Spot group differently.
   private var ambiguous: Diagnostic?
 
   private struct ParseError: Error { let diagnostic: Diagnostic }
 
-  /// A parsed subformula, with its source range and its index in `occurrences`.
-  private struct ParsedSubformula {
-    var formula: FormulaID
-    var range: Range<Int>
-    var occurrence = -1
-  }
-
   private init(
-    _ text: SourceText, _ dialect: Dialect, isLenient: Bool, isLocated: Bool = false,
-    keepsNames: Bool = false,
-    _ store: FormulaStore
+    _ text: SourceText, _ dialect: Dialect, isLenient: Bool, keepsNames: Bool, _ store: FormulaStore
   ) {
-    self.isLocated = isLocated
     (self.text, self.dialect, self.isLenient, self.store) = (text, dialect, isLenient, store)
     var lexer = Lexer(text, dialect, keepsNames: keepsNames)
     tokens = lexer.tokenise()
@@ -70,22 +57,6 @@ public struct FormulaParser {
     }
   }
 
-  /// Like ``read(_:dialect:isLenient:keepsNames:into:)``, but records the source range of each
-  /// subformula, and does not apply Spot's trivial identities.
-  public static func parseWithSourceRanges(
-    _ text: SourceText, dialect: Dialect = .nocturne, isLenient: Bool = false
-  ) -> (formula: LocatedFormula?, diagnostics: [Diagnostic]) {
-    if let diagnostic = errorIfTooLong(text) { return (nil, [diagnostic]) }
-    var parser = FormulaParser(
-      text, dialect, isLenient: isLenient, isLocated: true, FormulaStore())
-    do throws(ParseError) {
-      _ = try parser.parseFormula()
-      return (LocatedFormula(text: text, store: parser.store, occurrences: parser.occurrences), [])
-    } catch {
-      return (nil, [error.diagnostic])
-    }
-  }
-
   static func errorIfTooLong(_ text: SourceText, _ subject: String = "formula has") -> Diagnostic? {
     if text.bytes.count <= maxBytes { return nil }
     return Diagnostic(
@@ -94,7 +65,7 @@ public struct FormulaParser {
   }
 
   private mutating func parseFormula() throws(ParseError) -> FormulaID {
-    let formula = try parseInfixExpression(depth: 0).formula
+    let formula = try parseInfixExpression(depth: 0)
     if token.kind != .end { throw unexpectedTokenError("an operator or the end") }
     if let ambiguous { throw ParseError(diagnostic: ambiguous) }
     if store.nestingDepth(of: formula) > Self.maxOperatorDepth {
@@ -107,36 +78,22 @@ public struct FormulaParser {
 
   // MARK: Grammar
 
-  private mutating func parseInfixExpression(depth: Int) throws(ParseError) -> ParsedSubformula {
+  private mutating func parseInfixExpression(depth: Int) throws(ParseError) -> FormulaID {
     let start = token.range.lowerBound
-    let first = try parseOperand(depth: depth)
-    var (chain, pieces) = (FlatInfixExpression(first: first.formula), [first])
+    var chain = FlatInfixExpression(first: try parseOperand(depth: depth))
     while case .infix(let op) = token.kind {
       cursor += 1
-      pieces.append(try parseOperand(depth: depth))
-      chain.append(op, pieces[pieces.count - 1].formula)
+      size += 1
+      chain.append(op, try parseOperand(depth: depth))
     }
     if dialect == .nocturne, !isLenient, ambiguous == nil, chain.isAmbiguous() {
       ambiguous = chain.ambiguityDiagnostic(
         in: text, at: start..<tokens[cursor - 1].range.upperBound, &store)
     }
-    return chain.applyPrecedence(pieces, as: dialect) { op, left, right in
-      recordSubformula(
-        store.make(op, left.formula, right.formula),
-        left.range.lowerBound..<right.range.upperBound, [left.occurrence, right.occurrence])
-    }
+    return chain.applyPrecedence(as: dialect, &store)
   }
 
-  /// Counts a parsed subformula, and records its source range if `isLocated`.
-  private mutating func recordSubformula(
-    _ formula: FormulaID, _ range: Range<Int>, _ operands: [Int] = []
-  ) -> ParsedSubformula {
-    size += 1
-    if isLocated { occurrences.append(.init(formula: formula, range: range, operands: operands)) }
-    return ParsedSubformula(formula: formula, range: range, occurrence: occurrences.count - 1)
-  }
-
-  private mutating func parseOperand(depth: Int) throws(ParseError) -> ParsedSubformula {
+  private mutating func parseOperand(depth: Int) throws(ParseError) -> FormulaID {
     let (start, sizeBefore) = (cursor, size)
     skipping: while true {
       switch token.kind {
@@ -145,21 +102,17 @@ public struct FormulaParser {
       }
     }
     let prefixes = tokens[start..<cursor]
-    let range = token.range
-    var result: ParsedSubformula
+    var result: FormulaID
     switch token.kind {
     case .name(let name):
       cursor += 1
-      let atom = store.makeAtom(name)
-      let isSet = parseEqualsZeroOrOne()
-      let whole = range.lowerBound..<tokens[cursor - 1].range.upperBound
-      result = recordSubformula(atom, isSet == false ? range : whole)
-      if isSet == false {
-        result = recordSubformula(store.make(.not, atom), whole, [result.occurrence])
-      }
+      size += 1
+      result = store.makeAtom(name)
+      if parseEqualsZeroOrOne() == false { result = applyOperator(.not, to: [result]) }
     case .constant(let value):
       cursor += 1
-      result = recordSubformula(value ? FormulaStore.true : FormulaStore.false, range)
+      size += 1
+      result = value ? FormulaStore.true : FormulaStore.false
     case .open:
       guard depth < Self.maxParenthesisDepth else {
         throw nestingTooDeepError(token.range, "parentheses", Self.maxParenthesisDepth)
@@ -167,14 +120,13 @@ public struct FormulaParser {
       cursor += 1
       result = try parseInfixExpression(depth: depth + 1)
       guard token.kind == .close else { throw unexpectedTokenError("an operator or ')'") }
-      result.range = range.lowerBound..<token.range.upperBound
       cursor += 1
     case .prefix, .bounded, .infix, .close, .sign, .number, .text, .doc, .unknown, .end:
       throw unexpectedTokenError("a proposition or an operator before one")
     }
     for prefix in prefixes.reversed() {
       if case .prefix(let op) = prefix.kind {
-        result = applyOperator(op, at: prefix.range, to: [result])
+        result = applyOperator(op, to: [result])
       } else if case .bounded(let bound) = prefix.kind {
         result = try expandBoundedOperator(bound, at: prefix.range, result, size: size - sizeBefore)
       }
@@ -182,19 +134,16 @@ public struct FormulaParser {
     return result
   }
 
-  private mutating func applyOperator(
-    _ op: Operator, at sign: Range<Int>, to parts: [ParsedSubformula]
-  ) -> ParsedSubformula {
-    recordSubformula(
-      store.make(op, parts.map(\.formula)), sign.lowerBound..<parts[0].range.upperBound,
-      parts.map(\.occurrence))
+  private mutating func applyOperator(_ op: Operator, to parts: [FormulaID]) -> FormulaID {
+    size += 1
+    return store.make(op, parts)
   }
 
   /// Expands a bounded operator into nested `X` operators.
   private mutating func expandBoundedOperator(
-    _ bound: StepBoundedOperator, at sign: Range<Int>, _ operand: ParsedSubformula,
+    _ bound: StepBoundedOperator, at sign: Range<Int>, _ operand: FormulaID,
     size operandSize: Int
-  ) throws(ParseError) -> ParsedSubformula {
+  ) throws(ParseError) -> FormulaID {
     let last = bound.last ?? bound.first
     if last < bound.first {
       throw ParseError(
@@ -213,11 +162,11 @@ public struct FormulaParser {
           in: text, at: sign, code: LogicDiagnostic.formulaTooLarge,
           message: "the bounds expand to more than \(Self.maxBytes) operators"))
     }
-    var result = bound.last == nil ? applyOperator(bound.op, at: sign, to: [operand]) : operand
+    var result = bound.last == nil ? applyOperator(bound.op, to: [operand]) : operand
     for position in (0..<last).reversed() {
-      result = applyOperator(bound.step, at: sign, to: [result])
+      result = applyOperator(bound.step, to: [result])
       if position >= bound.first {
-        result = applyOperator(bound.op == .always ? .and : .or, at: sign, to: [operand, result])
+        result = applyOperator(bound.op == .always ? .and : .or, to: [operand, result])
       }
     }
     return result

@@ -1,20 +1,9 @@
 import Diagnostics
 
 extension FormulaStore {
-  /// The use of parentheses in a printed formula.
-  public enum ParenthesisStyle: Sendable {
-    /// Parentheses only around nested binary operators, so that all dialects group alike.
-    case readable
-    /// Parentheses around every operand, like Spot's `-p` option.
-    case full
-    /// Parentheses around every operand except literals, as in `(F p) U q`.
-    case spin
-  }
-
-  /// Prints a formula, truncated after about `longest` characters.
-  public func formatFormula(
-    _ root: FormulaID, _ style: ParenthesisStyle = .readable, maxLength: Int = .max
-  ) -> String {
+  /// Prints a formula, truncated after about `maxLength` characters. Nested binary operators get
+  /// parentheses, so that all dialects group them alike.
+  public func formatFormula(_ root: FormulaID, maxLength: Int = .max) -> String {
     var text = ""
     // An explicit stack avoids recursion on deep formulas.
     var pending: [FormulaTextFragment] = [.formula(root)]
@@ -22,7 +11,7 @@ extension FormulaStore {
       if maxLength < .max, text.count > maxLength { return String(text.prefix(maxLength)) + "…" }
       switch piece {
       case .words(let words): text += words
-      case .formula(let id): pending += textFragments(of: id, style).reversed()
+      case .formula(let id): pending += textFragments(of: id).reversed()
       }
     }
     return text
@@ -33,41 +22,19 @@ extension FormulaStore {
     case formula(FormulaID)
   }
 
-  private func textFragments(of id: FormulaID, _ style: ParenthesisStyle) -> [FormulaTextFragment] {
+  private func textFragments(of id: FormulaID) -> [FormulaTextFragment] {
     let op = topOperator(id)
     if let number = atomIndex(id) { return [.words(Self.quotedIfNeeded(atoms[number]))] }
     if op.arity == 0 { return [.words(op == .true ? "1" : "0")] }
     let sign = Self.operatorSymbol(op)
     if op.arity == 1 {
-      let part = leftOperand(id)
-      switch style {
-      case .full: return [.words(sign + "("), .formula(part), .words(")")]
-      case .spin, .readable:
-        let space = op == .not ? "" : " "
-        return [.words(sign + space)] + parenthesisedIfNeeded(part, style)
-      }
+      return [.words(op == .not ? sign : sign + " ")] + parenthesisedIfNeeded(leftOperand(id))
     }
-    var pieces: [FormulaTextFragment] = []
-    for part in operands(id) {
-      if !pieces.isEmpty { pieces.append(.words(" \(sign) ")) }
-      pieces +=
-        style == .full
-        ? [.words("("), .formula(part), .words(")")] : parenthesisedIfNeeded(part, style)
-    }
-    return pieces
+    return Array(operands(id).map(parenthesisedIfNeeded).joined(separator: [.words(" \(sign) ")]))
   }
 
-  private func parenthesisedIfNeeded(_ part: FormulaID, _ style: ParenthesisStyle)
-    -> [FormulaTextFragment]
-  {
-    let op = topOperator(part)
-    let isBare =
-      switch style {
-      case .readable: op.arity <= 1
-      case .spin, .full:
-        op.arity == 0 || op == .not && topOperator(leftOperand(part)).arity == 0
-      }
-    return isBare ? [.formula(part)] : [.words("("), .formula(part), .words(")")]
+  private func parenthesisedIfNeeded(_ part: FormulaID) -> [FormulaTextFragment] {
+    topOperator(part).arity <= 1 ? [.formula(part)] : [.words("("), .formula(part), .words(")")]
   }
 
   /// Quotes a proposition's name unless it would parse as a plain name.
@@ -76,7 +43,7 @@ extension FormulaStore {
     let tokens = lexer.tokenise()
     return tokens.count == 2 && tokens[0].kind == .name(name)
       && name.utf8.first != UInt8(ascii: "\"")
-      ? name : Automaton.quoted(name)
+      ? name : Lexer.quoted(name)
   }
 
   static func operatorSymbol(_ op: Operator) -> String {

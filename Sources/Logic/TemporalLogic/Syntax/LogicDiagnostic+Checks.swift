@@ -42,15 +42,4 @@ extension LogicDiagnostic {
     words. Steps of other nodes, refinement and reductions all change how often a letter repeats. Formulas without X \
     are stutter-invariant. Use U to state what comes next: 'p holds until q does' is p U q.
     """, example: "G (request -> X grant)\n\n# perhaps\nG (request -> (request U grant))")
-
-  static let aboutIdlePart = Explanation(
-    "A part of the formula does not matter",
-    """
-    The formula holds vacuously: it would hold with anything in place of this part. Usually the premise of an \
-    implication never holds, because its event does not happen or is misspelled. Or the conclusion always holds, and \
-    the premise is not needed.
-    """,
-    example:
-      "G (requested -> F granted)\n\n# and, that it happens at all, as a formula that has to fail\nG !requested"
-  )
 }

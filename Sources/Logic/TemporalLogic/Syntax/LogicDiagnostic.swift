@@ -1,6 +1,6 @@
 public import Diagnostics
 
-/// The diagnostic codes for formulas, properties and automata. ``explanation`` describes each code.
+/// The diagnostic codes for formulas and properties. ``explanation`` describes each code.
 public enum LogicDiagnostic: String, DiagnosticCode {
   case badFormula = "bad-formula"
   case ambiguousFormula = "ambiguous-formula"
@@ -11,10 +11,6 @@ public enum LogicDiagnostic: String, DiagnosticCode {
   case validFormula = "valid-formula"
   case unsatisfiableFormula = "unsatisfiable-formula"
   case stutterSensitive = "stutter-sensitive"
-  case idlePart = "idle-part"
-  case badAutomaton = "bad-automaton"
-  case unsupportedAutomaton = "unsupported-automaton"
-  case automatonTooLarge = "automaton-too-large"
 
   case badProperty = "bad-property"
   case unknownProposition = "unknown-proposition"
@@ -45,9 +41,9 @@ public enum LogicDiagnostic: String, DiagnosticCode {
         "The table does not fit the task",
         """
         The first line of the table names its columns; each task of 'ltl batch' reads some of them: 'eval' formula, \
-        prefix and cycle, 'finite' formula and trace, 'equivalent' formula and other, 'check' and 'translate' formula, \
-        'parse' formula and, if there is one, dialect. A field with a comma in it stands between quotes, and no row has \
-        more fields than the first one. Words are letters joined by dots, letters propositions joined by plus signs, \
+        prefix and cycle, 'finite' formula and trace, 'equivalent' formula and other, 'check' formula. A field with a \
+        comma in it stands between quotes, and no row has more fields than the first one. Words are letters joined by \
+        dots, letters propositions joined by plus signs, \
         '-' is the empty letter.
         """, example: "formula,prefix,cycle\nG F p,q.-,p+q.p")
     case .formulaTooLarge:
@@ -63,10 +59,6 @@ public enum LogicDiagnostic: String, DiagnosticCode {
     case .validFormula: Self.aboutValidFormula
     case .unsatisfiableFormula: Self.aboutUnsatisfiableFormula
     case .stutterSensitive: Self.aboutStutterSensitive
-    case .idlePart: Self.aboutIdlePart
-    case .badAutomaton: Self.aboutBadAutomaton
-    case .unsupportedAutomaton: Self.aboutUnsupportedAutomaton
-    case .automatonTooLarge: Self.aboutAutomatonTooLarge
     case .badProperty: Self.aboutBadProperty
     case .unknownProposition: Self.aboutUnknownProposition
     case .unboundFormula: Self.aboutUnboundFormula

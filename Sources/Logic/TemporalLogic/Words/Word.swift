@@ -65,6 +65,6 @@ public struct Word: Hashable, Sendable {
   }
 
   private static func quotedIfNeeded(_ name: String) -> String {
-    isIdentifier(name) ? name : Automaton.quoted(name)
+    isIdentifier(name) ? name : Lexer.quoted(name)
   }
 }

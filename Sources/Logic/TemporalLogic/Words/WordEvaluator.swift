@@ -17,11 +17,11 @@ public struct WordEvaluator: Sendable {
   }
 
   /// The subformulas, each after its operands.
-  public let parts: [FormulaID]
+  private let parts: [FormulaID]
   /// The length of the unrolled word.
-  public let positions: Int
+  private let positions: Int
   /// The position that follows the last position; nil for a finite word.
-  public let loop: Int?
+  private let loop: Int?
   private let reading: NextOperatorSemantics
   /// The offset of each subformula's row in `values`, indexed by formula ID.
   private var rows: [Int32]
@@ -82,12 +82,7 @@ public struct WordEvaluator: Sendable {
   }
 
   /// Whether the whole formula holds at the first position.
-  public var holds: Bool { self[parts[parts.count - 1], 0] }
-
-  /// Whether a subformula holds at a position.
-  public subscript(part: FormulaID, position: Int) -> Bool {
-    values[Int(rows[Int(part.index)]) + position]
-  }
+  public var holds: Bool { values[truthTableOffset(parts[parts.count - 1])] }
 
   private static func pastOperatorNestingDepth(_ parts: [FormulaID], _ store: FormulaStore) -> Int {
     var depths = [Int](repeating: 0, count: Int(parts[parts.count - 1].index) + 1)
@@ -145,7 +140,7 @@ public struct WordEvaluator: Sendable {
 
   private func truthTableOffset(_ part: FormulaID) -> Int { Int(rows[Int(part.index)]) }
 
-  func nextPosition(_ position: Int) -> Int? {
+  private func nextPosition(_ position: Int) -> Int? {
     position + 1 < positions ? position + 1 : loop
   }
 

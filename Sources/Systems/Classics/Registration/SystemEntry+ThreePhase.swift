@@ -10,12 +10,7 @@ extension SystemEntry {
     ) { scenario, cryptographer in
       var configuration = ThreePhase.Configuration(replicas: scenario.cluster.replicas)
       configuration.quorum = scenario.cluster.quorum
-      let parameters = scenario.parameters
-      configuration.payload = parameters.size("payload") ?? configuration.payload
-      configuration.payloads = parameters.count("payloads") ?? configuration.payloads
-      configuration.isSigned = parameters.boolean("signed") ?? configuration.isSigned
-      configuration.slots = parameters.count("slots").map(UInt64.init) ?? configuration.slots
-      configuration.timeout = parameters.duration("timeout") ?? configuration.timeout
+      configuration = threePhaseParameters.read(scenario.parameters, into: configuration)
       return ThreePhase.makeCluster(configuration, cryptographer)
     }.withProjection(ThreePhaseProjection.self))
 
@@ -29,17 +24,21 @@ extension SystemEntry {
       .init("sign.3p", about: "signing a message"),
       .init("verify.3p", about: "verifying a message's signature"),
     ]
-    schema.parameters = [
-      .init(
-        "slots", .count(1...1_000_000_000), "100", about: "how many slots the leader proposes"),
-      .init("payload", .size, "500 B", about: "the payload size of every message"),
-      .init(
-        "payloads", .count(1...65_535), "1",
-        about: "how many different contents the leader chooses from"),
-      .init("signed", .boolean, "true", about: "whether messages are signed and verified"),
-      .init(
-        "timeout", .duration, "2 s", about: "when the leader abandons a slot"),
-    ]
+    schema.parameters = threePhaseParameters.map(\.declaration)
     return schema
   }
+
+  private static let threePhaseParameters: [ParameterField<ThreePhase.Configuration>] = [
+    .init(
+      "slots", \.slots, .count(1...1_000_000_000), "100",
+      about: "how many slots the leader proposes"),
+    .init("payload", \.payload, .size, "500 B", about: "the payload size of every message"),
+    .init(
+      "payloads", \.payloads, .count(1...65_535), "1",
+      about: "how many different contents the leader chooses from"),
+    .init(
+      "signed", \.isSigned, .boolean, "true", about: "whether messages are signed and verified"),
+    .init(
+      "timeout", \.timeout, .duration, "2 s", about: "when the leader abandons a slot"),
+  ]
 }

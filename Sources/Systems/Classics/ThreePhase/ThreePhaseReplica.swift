@@ -1,6 +1,7 @@
 public import NocturneKit
 
 /// A replica of ``ThreePhase``. Replica 0 is the leader.
+@Canonical
 @frozen
 public struct ThreePhaseReplica: Node {
   public typealias S = ThreePhase
@@ -234,34 +235,5 @@ public struct ThreePhaseReplica: Node {
       message.signature = context.sign(ThreePhaseMessage.SignedBody(message), Self.tag)
     }
     context.broadcast(consume message, to: peers)
-  }
-
-  /// Written by hand to copy `payload` as one block; `@Canonical` would encode it byte by byte.
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(id)
-    writer.encode(peers)
-    writer.put(quorum)
-    writer.encode(isSigned)
-    writer.put(lastSlot)
-    writer.encode(timeout)
-    writer.put(payloads)
-    writer.put(bytes: payload)
-    writer.encode(keys)
-    writer.put(nextSlot)
-    writer.encode(slots)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    id = try reader.decode()
-    peers = try reader.decode()
-    quorum = try reader.take()
-    isSigned = try reader.decode()
-    lastSlot = try reader.take()
-    timeout = try reader.decode()
-    payloads = try reader.take()
-    payload = try reader.readLengthPrefixedBytes()
-    keys = try reader.decode()
-    nextSlot = try reader.take()
-    slots = try reader.decode()
   }
 }

@@ -2,44 +2,65 @@ import NocturneKit
 
 extension MarketRules {
   /// A token is a millionth of a dollar. The default cost and limit are the paper's two prices.
-  static let parameters: [SystemSchema.Parameter] = [
+  static let parameters: [ParameterField<Self>] = [
     .init("workers", .count(1...8_192), "8", about: "how many workers there are"),
     .init("relays", .count(0...64), "2", about: "how many relays; with 0, there are no tunnels"),
     .init("realms", .count(1...4), "4", about: "how many of the four realms one worker serves"),
-    .init("capacity", .count(1...64), "1", about: "how many tasks one worker runs at a time"),
-    .init("service", .duration, "50 ms", about: "the GPU time of a task"),
     .init(
-      "slo", .duration, "1 s", about: "the longest round trip between client and worker regions"),
+      "capacity", \.capacity, .count(1...64), "1", about: "how many tasks one worker runs at a time"
+    ),
+    .init("service", \.service, .duration, "50 ms", about: "the GPU time of a task"),
+    .init(
+      "slo", \.slo, .duration, "1 s",
+      about: "the longest round trip between client and worker regions"),
 
-    .init("market", .word(["posted", "call"]), "posted", about: "how the price is found"),
-    .init("period", .duration, "1 s", about: "the time between auctions or price changes, Θ"),
-    .init("gain", .count(0...1_000), "50", about: "the posted price's gain κ, in percent"),
-    .init("price", .count(10_000...most), "110k", about: "the first posted price"),
-    .init("floor", .count(10_000...most), "110k", about: "the lowest posted price"),
-    .init("ceiling", .count(10_000...most), "490k", about: "the highest posted price"),
+    .init(
+      "market", \.isCallMarket, .word(["posted", "call"], trueFor: "call"), "posted",
+      about: "how the price is found"),
+    .init(
+      "period", \.period, .duration, "1 s", about: "the time between auctions or price changes, Θ"),
+    .init(
+      "gain", \.gainPercent, .count(0...1_000), "50", about: "the posted price's gain κ, in percent"
+    ),
+    .init("price", \.initialPrice, .count(10_000...most), "110k", about: "the first posted price"),
+    .init("floor", \.floor, .count(10_000...most), "110k", about: "the lowest posted price"),
+    .init("ceiling", \.ceiling, .count(10_000...most), "490k", about: "the highest posted price"),
     .init("lowestCost", .count(0...most), "110k", about: "workers' costs are spread from here"),
     .init("highestCost", .count(0...most), "110k", about: "workers' costs are spread up to here"),
     .init("lowestLimit", .count(1...most), "490k", about: "a group's limits are spread from here"),
     .init(
       "highestLimit", .count(1...most), "490k", about: "a group's limits are spread up to here"),
-    .init("funds", .count(1...100_000 * most), "1000000M", about: "a client's first balance"),
-    .init("stake", .count(1...100_000 * most), "10M", about: "a worker's first stake"),
-    .init("penalty", .count(1...100_000 * most), "10M", about: "the stake that one slashing burns"),
+    .init(
+      "funds", \.funds, .count(1...100_000 * most), "1000000M", about: "a client's first balance"),
+    .init("stake", \.stake, .count(1...100_000 * most), "10M", about: "a worker's first stake"),
+    .init(
+      "penalty", \.penalty, .count(1...100_000 * most), "10M",
+      about: "the stake that one slashing burns"),
 
-    .init("heartbeat", .duration, "250 ms", about: "the time between heartbeats, h"),
+    .init("heartbeat", \.heartbeat, .duration, "250 ms", about: "the time between heartbeats, h"),
     .init("misses", .count(2...1_000), "3", about: "a worker is suspect after k·h of silence; k"),
-    .init("reroute", .duration, "120 ms", about: "the wait before a task is routed again, t_r"),
-    .init("lease", .duration, "5 s", about: "the longest time of a lease, and of an audit"),
-    .init("attempts", .count(1...64), "4", about: "the leases before a task is cancelled, E_max"),
-    .init("retry", .duration, "1 s", about: "how often a client sends an open task again"),
+    .init(
+      "reroute", \.reroute, .duration, "120 ms",
+      about: "the wait before a task is routed again, t_r"),
+    .init(
+      "lease", \.leaseTime, .duration, "5 s", about: "the longest time of a lease, and of an audit"),
+    .init(
+      "attempts", \.attempts, .count(1...64), "4",
+      about: "the leases before a task is cancelled, E_max"),
+    .init("retry", \.retry, .duration, "1 s", about: "how often a client sends an open task again"),
     .init("deadline", .duration, "30 s", about: "R5's bound on a task, once the network is stable"),
     .init("flight", .duration, "0 ms", about: "R4's allowance for message delays; 0 leaves R4 out"),
 
-    .init("attestEvery", .duration, "5 s", about: "the time between two challenges"),
-    .init("proofDeadline", .duration, "500 ms", about: "the time to answer a challenge, τ"),
-    .init("audit", .probability, "0 %", about: "the share of results that are re-executed, ρ"),
-    .init("tunnelStart", .duration, "3 s", about: "the time to start a tunnel, o"),
-    .init("rotation", .duration, "0 s", about: "the life of a tunnel, P; 0 for no rotation"),
+    .init("attestEvery", \.attestEvery, .duration, "5 s", about: "the time between two challenges"),
+    .init(
+      "proofDeadline", \.proofDeadline, .duration, "500 ms",
+      about: "the time to answer a challenge, τ"),
+    .init(
+      "audit", \.auditPartsPerBillion, ParameterType.probability.map(\.partsPerBillion), "0 %",
+      about: "the share of results that are re-executed, ρ"),
+    .init("tunnelStart", \.tunnelStart, .duration, "3 s", about: "the time to start a tunnel, o"),
+    .init(
+      "rotation", \.rotation, .duration, "0 s", about: "the life of a tunnel, P; 0 for no rotation"),
   ]
 
   private static let most = 1_000_000_000
@@ -54,18 +75,8 @@ extension MarketRules {
         lanesPerClient: scenario.clientGroups.map(\.lanes).max() ?? 1),
       faults: scenario.cluster.faults, publishedFlaws: flaws.reduce(0) { $0 | 1 << $1.label },
       plantedBug: MarketMutant.allCases.first { $0.labelText == scenario.mutant },
-      capacity: given.number("capacity"), service: given.time("service"), slo: given.time("slo"),
-      isCallMarket: given.word("market") == "call", period: given.time("period"),
-      gainPercent: given.number("gain"), initialPrice: given.tokens("price"),
-      floor: given.tokens("floor"), ceiling: given.tokens("ceiling"), funds: given.tokens("funds"),
-      stake: given.tokens("stake"), penalty: given.tokens("penalty"),
-      heartbeat: given.time("heartbeat"),
-      suspectAfter: given.time("heartbeat") * UInt64(given.number("misses")),
-      reroute: given.time("reroute"), leaseTime: given.time("lease"),
-      attempts: given.number("attempts"), retry: given.time("retry"),
-      attestEvery: given.time("attestEvery"), proofDeadline: given.time("proofDeadline"),
-      auditPartsPerBillion: given.probability("audit")?.partsPerBillion ?? 0,
-      tunnelStart: given.time("tunnelStart"), rotation: given.time("rotation"))
+      suspectAfter: given.time("heartbeat") * UInt64(given.number("misses")))
+    self = Self.parameters.read(given, into: self)
   }
 }
 

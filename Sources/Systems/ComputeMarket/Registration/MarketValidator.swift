@@ -113,7 +113,8 @@ struct MarketValidator {
 
   private mutating func checkSingleRouter() {
     let hint = "replicate the router with 'n: 4'"
-    for name in given.written where !MarketRules.parameters.contains(where: { $0.name == name }) {
+    for name in given.written
+    where !MarketRules.parameters.contains(where: { $0.declaration.name == name }) {
       refuse(name, because: "'\(name)' belongs to PBFT, and there is one router", hint: hint)
     }
     if ["quorumOffByOne", "trustsOneRouter"].contains(scenario.mutant) {

@@ -34,7 +34,7 @@ extension Market {
     schema.requestKinds = Realm.labels
     schema.implements = [.lanes, .closedLoad, .think, .deadline]
     schema.stages = ["recovery"]
-    schema.parameters = MarketRules.parameters
+    schema.parameters = MarketRules.parameters.map(\.declaration)
     schema.operations = [
       .init("work.proof", about: "a worker's zero-knowledge proof for a challenge"),
       .init("work.kem", about: "one operation of the KEM: a key pair, sealing or opening"),

@@ -2,24 +2,47 @@ import NocturneKit
 import PBFT
 
 extension Flatnet {
-  static let parameters: [SystemSchema.Parameter] = [
+  static let parameters: [ParameterField<Settings>] = [
     .init("origins", .nodes, "[]", about: "the nodes that issue intents; all when empty"),
-    .init("intents", .count(1...10_000_000), "3", about: "how many intents each origin issues"),
-    .init("every", .duration, "100 ms", about: "the time between two intents of an origin"),
+    .init(
+      "intents", \.intentCount, .count(1...10_000_000), "3",
+      about: "how many intents each origin issues"),
+    .init(
+      "every", \.issueInterval, .duration, "100 ms",
+      about: "the time between two intents of an origin"),
     .init("start", .duration, "10 ms", about: "the time of the first intent"),
     .init("together", .boolean, "false", about: "whether all origins issue at the same instants"),
-    .init("targets", .nodes, "[]", about: "the nodes that intents address in turn; all when empty"),
     .init(
-      "effect", .word(["mixed"] + EffectKind.allCases.map { "\($0)" }), "mixed",
+      "targets", \.targets, ParameterType.nodes.map { Array($0) }, "[]",
+      about: "the nodes that intents address in turn; all when empty"),
+    .init(
+      "effect", \.effect,
+      .word(["mixed"] + EffectKind.allCases.map { "\($0)" }) { word in
+        EffectKind.allCases.first { "\($0)" == word }
+      }, "mixed",
       about: "the kind of effect that intents have"),
-    .init("payload", .size, "16 B", about: "the size of an intent's parameters before encryption"),
-    .init("summary", .duration, "250 ms", about: "the time between a node's summaries, T_ae"),
-    .init("cut", .duration, "100 ms", about: "how long the primary collects intents for a cut, Θ"),
-    .init("future", .duration, "500 ms", about: "how far a timestamp may be in the future, Δ_f"),
-    .init("audit", .duration, "0 ms", about: "the time between reconstructions; none when 0"),
+    .init(
+      "payload", \.payloadSize, .size, "16 B",
+      about: "the size of an intent's parameters before encryption"),
+    .init(
+      "summary", \.summaryInterval, .duration, "250 ms",
+      about: "the time between a node's summaries, T_ae"),
+    .init(
+      "cut", \.cutInterval, .duration, "100 ms",
+      about: "how long the primary collects intents for a cut, Θ"),
+    .init(
+      "future", \.futureTolerance, .duration, "500 ms",
+      about: "how far a timestamp may be in the future, Δ_f"),
+    .init(
+      "audit", \.auditInterval, .duration, "0 ms",
+      about: "the time between reconstructions; none when 0"),
     .init("tunnelled", .nodes, "[]", about: "the nodes behind a tunnel"),
-    .init("tunnelSetup", .duration, "3 s", about: "the time to open a tunnel, as in appendix A.2"),
-    .init("tunnelLifetime", .duration, "0 ms", about: "how long an address lasts; for ever when 0"),
+    .init(
+      "tunnelSetup", \.tunnelSetup, .duration, "3 s",
+      about: "the time to open a tunnel, as in appendix A.2"),
+    .init(
+      "tunnelLifetime", \.tunnelLifetime, .duration, "0 ms",
+      about: "how long an address lasts; for ever when 0"),
   ]
 
   /// PBFT's mutants that scenarios can plant, each with the property that it violates.
@@ -40,7 +63,7 @@ extension Flatnet {
     schema.groups = [.init("node", "nodes", count: .replicas)]
     schema.faultModel = .byzantineCommittee
     schema.implements = [.deadline, .topology]
-    schema.parameters = parameters
+    schema.parameters = parameters.map(\.declaration)
     schema.stores = [.init("log", delay: "2 ms")]
     schema.operations = [
       .init("work.effect", about: "decrypting and executing an intent at its target")
@@ -114,7 +137,7 @@ extension Flatnet {
           hint: "set 'f' to \(maxFaults) or less; the first 3f + 1 nodes vote, whatever 'n' is"))
     }
     if scenario.isPublished(.finality) {
-      let used = parameters.map(\.name).filter { $0 != "cut" && $0 != "future" }
+      let used = parameters.map(\.declaration.name).filter { $0 != "cut" && $0 != "future" }
       return given.written.filter { !used.contains($0) }.map {
         .init(
           "parameters.\($0)", "'\($0)' has no effect, because the published design has no cuts",

@@ -69,20 +69,12 @@ extension Scenario {
 
 extension Settings {
   init(_ scenario: Scenario, keys: [PublicKey]) {
-    let given = scenario.parameters
-    func duration(_ name: String) -> Ticks { given.duration(name) ?? .zero }
     self.init(
       registry: KeyRegistry(keys),
       committee: PBFTConfiguration(scenario, keys: Array(keys.prefix(scenario.committee.count))),
       flaws: Flaw.allCases.filter(scenario.isPublished).reduce(0) { $0 | 1 << $1.rawValue },
-      plantedBug: FlatnetMutant.allCases.first { "\($0)" == scenario.mutant },
-      intentCount: UInt32(given.count("intents") ?? 0), issueInterval: duration("every"),
-      targets: Array(given.nodes("targets") ?? NodeSet()),
-      effect: EffectKind.allCases.first { "\($0)" == given.word("effect") },
-      payloadSize: given.size("payload") ?? 0, summaryInterval: duration("summary"),
-      cutInterval: duration("cut"), futureTolerance: duration("future"),
-      auditInterval: duration("audit"), tunnelLifetime: duration("tunnelLifetime"),
-      tunnelSetup: duration("tunnelSetup"))
+      plantedBug: FlatnetMutant.allCases.first { "\($0)" == scenario.mutant })
+    self = Flatnet.parameters.read(scenario.parameters, into: self)
   }
 }
 

@@ -1,6 +1,7 @@
 public import NocturneKit
 
 /// A client's request to the ledger.
+@Canonical
 public struct Command: Canonical {
   /// The maximum payload size: 64 KiB.
   public static let payloadLimit = 1 << 16
@@ -20,36 +21,11 @@ public struct Command: Canonical {
   public var expireSlot: UInt64?
   /// The client's clock in microseconds; advisory.
   public var clientTime: UInt64 = 0
-}
 
-extension Command {
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(client)
-    writer.put(lane)
-    writer.put(sequence)
-    writer.encode(session)
-    writer.encode(kind)
-    writer.put(bytes: payload)
-    writer.encode(expectedHead)
-    writer.encode(expireSlot)
-    writer.put(clientTime)
-  }
-
-  /// - Throws: `CanonicalError`, also if the payload exceeds ``payloadLimit``.
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    client = try reader.decode()
-    lane = try reader.take()
-    sequence = try reader.take()
-    session = try reader.decode()
-    kind = try reader.decode()
-    let start = reader.offset
-    payload = try reader.readLengthPrefixedBytes()
+  func validate() throws(InvalidValue) {
     guard payload.count <= Self.payloadLimit else {
-      throw .notCanonical("a payload of \(payload.count) bytes", at: start)
+      throw InvalidValue("a payload of \(payload.count) bytes")
     }
-    expectedHead = try reader.decode()
-    expireSlot = try reader.decode()
-    clientTime = try reader.take()
   }
 }
 

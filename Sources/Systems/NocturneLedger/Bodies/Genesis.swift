@@ -59,32 +59,20 @@ extension Genesis {
 }
 
 /// A session that is open from the start.
+@Canonical
 public struct GenesisSession: Canonical {
   public var name: Name
   public var domain: Name
   /// The keys that may use the session, sorted. If empty, every key may.
-  public var access: [PublicKey]
+  public var access: [PublicKey] = []
 
-  public init(name: Name, domain: Name, access: [PublicKey] = []) {
-    self.name = name
-    self.domain = domain
-    self.access = access
-  }
-
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(name)
-    writer.encode(domain)
-    writer.encode(access)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    name = try reader.decode()
-    domain = try reader.decode()
-    access = try reader.decodeAscendingList()
+  func validate() throws(InvalidValue) {
+    try access.requireAscending("keys", by: \.self)
   }
 }
 
 /// A domain: a set of virtual nodes, and the initial placement of objects on them.
+@Canonical
 public struct GenesisDomain: Canonical {
   /// An object and the virtual node on which it starts.
   @Canonical
@@ -95,37 +83,15 @@ public struct GenesisDomain: Canonical {
 
   public var name: Name
   /// The virtual nodes, strictly ascending.
-  public var nodes: [Name]
+  public var nodes: [Name] = []
   /// The objects, strictly ascending.
-  public var objects: [InitialObjectPlacement]
+  public var objects: [InitialObjectPlacement] = []
   /// The number of slots by which a replica may stay behind another (Λ in the paper).
-  public var lag: UInt32
+  public var lag: UInt32 = 16
 
-  public init(
-    name: Name, nodes: [Name] = [], objects: [InitialObjectPlacement] = [], lag: UInt32 = 16
-  ) {
-    self.name = name
-    self.nodes = nodes
-    self.objects = objects
-    self.lag = lag
-  }
-
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(name)
-    writer.encode(nodes)
-    writer.encode(objects)
-    writer.put(lag)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    name = try reader.decode()
-    nodes = try reader.decodeAscendingList()
-    let start = reader.offset
-    objects = try reader.decode()
-    guard objects.isStrictlyAscending(by: \.object) else {
-      throw .notCanonical("objects out of order", at: start)
-    }
-    lag = try reader.take()
+  func validate() throws(InvalidValue) {
+    try nodes.requireAscending("nodes", by: \.self)
+    try objects.requireAscending("objects", by: \.object)
   }
 }
 
@@ -148,18 +114,4 @@ public struct GenesisParameters: Hashable, Canonical {
   public var clockTolerance: UInt64 = 2_000_000
 
   public init() {}
-}
-
-extension CanonicalReader {
-  /// Reads a list, and throws unless it is strictly ascending.
-  mutating func decodeAscendingList<Value: Canonical & Comparable>() throws(CanonicalError)
-    -> [Value]
-  {
-    let start = offset
-    let list = try decode([Value].self)
-    guard list.isStrictlyAscending(by: { $0 }) else {
-      throw .notCanonical("a list out of order", at: start)
-    }
-    return list
-  }
 }

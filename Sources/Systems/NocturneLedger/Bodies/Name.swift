@@ -4,6 +4,7 @@ public import NocturneKit
 /// characters, without spaces.
 ///
 /// ASCII avoids any dependence on Unicode normalisation.
+@Canonical
 public struct Name: Hashable, Comparable, Canonical, CustomStringConvertible {
   /// The maximum length in bytes.
   public static let limit = 64
@@ -29,18 +30,9 @@ public struct Name: Hashable, Comparable, Canonical, CustomStringConvertible {
 
   public var description: String { text }
 
-  /// Appends a `u32` count and the bytes.
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.put(UInt32(text.utf8.count))
-    for byte in text.utf8 { writer.put(byte) }
-  }
-
-  /// - Throws: `CanonicalError`, also for an invalid name.
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    let start = reader.offset
-    guard let name = Self(try reader.readASCIIString()) else {
-      throw .notCanonical("not a name of 1 to \(Self.limit) printable bytes", at: start)
+  func validate() throws(InvalidValue) {
+    guard Self(text) != nil else {
+      throw InvalidValue("not a name of 1 to \(Self.limit) printable bytes")
     }
-    self = name
   }
 }

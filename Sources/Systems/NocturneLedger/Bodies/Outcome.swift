@@ -56,6 +56,7 @@ public enum Outcome: Hashable, Canonical {
 }
 
 /// The kind and hash of an outcome. A slot's record has one for each command.
+@Canonical
 public struct OutcomeDigest: Hashable, Canonical {
   /// The possible results of executing a command.
   public enum Kind: UInt8, Canonical {
@@ -71,11 +72,6 @@ public struct OutcomeDigest: Hashable, Canonical {
 
   public static let none = OutcomeDigest(kind: .none, hash: .zero)
 
-  public init(kind: Kind, hash: Digest) {
-    self.kind = kind
-    self.hash = hash
-  }
-
   /// The leaf in the slot's Merkle tree: SHA-256(kind ‖ hash).
   public var leaf: Digest { leaf(nil) }
 
@@ -83,18 +79,8 @@ public struct OutcomeDigest: Hashable, Canonical {
     MerkleTree.outcomeLeaf(kind: kind.rawValue, hash: hash, cache)
   }
 
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(kind)
-    writer.encode(hash)
-  }
-
-  /// - Throws: `CanonicalError`, also if the kind is `none` and the hash is not zero.
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    kind = try reader.decode()
-    hash = try reader.decode()
-    guard kind != .none || hash == .zero else {
-      throw .notCanonical("a hash of no outcome", at: reader.offset - 32)
-    }
+  func validate() throws(InvalidValue) {
+    guard kind != .none || hash == .zero else { throw InvalidValue("a hash of no outcome") }
   }
 }
 

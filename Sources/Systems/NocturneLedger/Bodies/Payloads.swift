@@ -40,6 +40,7 @@ public struct KeyRegistration: Hashable, Canonical {
 }
 
 /// The payload that opens a session.
+@Canonical
 public struct OpenSessionPayload: Hashable, Canonical {
   public var domain: Name
   /// The keys that may use the session, sorted. If empty, every key may.
@@ -50,18 +51,13 @@ public struct OpenSessionPayload: Hashable, Canonical {
     self.access = access.sorted()
   }
 
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(domain)
-    writer.encode(access)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    domain = try reader.decode()
-    access = try reader.decodeAscendingList()
+  func validate() throws(InvalidValue) {
+    try access.requireAscending("keys", by: \.self)
   }
 }
 
 /// The payload that starts or ends a domain's quarantine, with the governors' signatures.
+@Canonical
 public struct QuarantinePayload: Hashable, Canonical {
   /// The part of the order that the governors sign.
   @Canonical
@@ -76,17 +72,9 @@ public struct QuarantinePayload: Hashable, Canonical {
   public var body: Body
   /// The governors' signatures, sorted by governor index.
   public var endorsements: [ReplicaSignature]
-}
 
-extension QuarantinePayload {
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(body)
-    writer.encode(endorsements)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    body = try reader.decode()
-    endorsements = try reader.decodeReplicaSignatures()
+  func validate() throws(InvalidValue) {
+    try endorsements.requireAscendingReplicas()
   }
 }
 

@@ -46,6 +46,7 @@ public enum RejectionReason: UInt8, CaseIterable, Canonical {
 }
 
 /// The record of a rejected command.
+@Canonical
 public struct RejectionReceipt: Hashable, Canonical {
   public var epoch: UInt32
   public var slot: UInt64
@@ -67,39 +68,9 @@ public struct RejectionReceipt: Hashable, Canonical {
   /// The slot's timestamp in microseconds, plus ``index`` to make it unique.
   public var time: UInt64
 
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.put(epoch)
-    writer.put(slot)
-    writer.put(index)
-    writer.encode(command)
-    writer.encode(client)
-    writer.put(lane)
-    writer.put(clientSequence)
-    writer.encode(session)
-    writer.encode(attemptedSequence)
-    writer.encode(reason)
-    writer.put(failedRule)
-    writer.put(time)
-  }
-}
-
-extension RejectionReceipt {
-  /// - Throws: `CanonicalError`, also if the rule number contradicts the other fields.
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    epoch = try reader.take()
-    slot = try reader.take()
-    index = try reader.take()
-    command = try reader.decode()
-    client = try reader.decode()
-    lane = try reader.take()
-    clientSequence = try reader.take()
-    session = try reader.decode()
-    attemptedSequence = try reader.decode()
-    reason = try reader.decode()
-    failedRule = try reader.take()
+  func validate() throws(InvalidValue) {
     guard failedRule == 0 ? reason == .epochSuperseded : (2...9).contains(failedRule),
       (attemptedSequence != nil) == (failedRule >= 8)
-    else { throw .notCanonical("a receipt of rule \(failedRule)", at: reader.offset - 1) }
-    time = try reader.take()
+    else { throw InvalidValue("a receipt of rule \(failedRule)") }
   }
 }

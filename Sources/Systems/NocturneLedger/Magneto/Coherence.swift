@@ -35,8 +35,8 @@ struct Coherence: Canonical {
   /// - Returns: The verified ANCHORs that were found to differ from this log.
   mutating func review(_ xavier: Xavier, _ context: inout Context<Ledger>) -> [AnchorBody] {
     var differing: [AnchorBody] = []
-    for anchor in early.values where anchor.body.slot <= xavier.log.lastExecuted {
-      let body = anchor.body
+    for pair in early where pair.value.body.slot <= xavier.log.lastExecuted {
+      let (anchor, body) = (pair.value, pair.value.body)
       early[body.replica] = nil
       guard let entry = xavier.log[body.slot], entry.execution != body.execution,
         xavier.configuration.verify(anchor, .anchor, by: body.replica, &context)
@@ -44,8 +44,8 @@ struct Coherence: Canonical {
       differing.append(body)
       if quarantined[body.replica] == nil { dissent[body.replica] = anchor }
     }
-    for anchor in dissent.values where anchor.body.slot <= xavier.log.lastFinal {
-      quarantine(anchor.body.replica, for: anchor, xavier, &context)
+    for pair in dissent where pair.value.body.slot <= xavier.log.lastFinal {
+      quarantine(pair.key, for: pair.value, xavier, &context)
     }
     raiseLagAlarms(xavier, &context)
     return differing
@@ -70,7 +70,7 @@ struct Coherence: Canonical {
       let heights = xavier.peers.map { xavier.height(of: $0) }.filter { $0 > 0 }.sorted(by: >)
       assumedHeight = heights.dropFirst(xavier.configuration.faults).first
     }
-    for peer in xavier.peers where quarantined[peer.index] == nil {
+    for peer in xavier.peers where quarantined.isEmpty || quarantined[peer.index] == nil {
       let reported = xavier.height(of: peer)
       guard let height = reported > 0 ? reported : assumedHeight,
         height.saturatingSum(with: UInt64(setup.maxLag)) < xavier.log.lastFinal

@@ -1,6 +1,7 @@
 public import NocturneKit
 
 /// An outcome with the evidence that a client needs to verify it.
+@Canonical
 public struct OutcomeReport: Canonical {
   /// Whether one replica or a quorum vouches for the outcome.
   public enum FinalityLevel: UInt8, CaseIterable, Canonical {
@@ -25,24 +26,10 @@ public struct OutcomeReport: Canonical {
   public var backing: Evidence
 
   public var level: FinalityLevel { if case .anchor = backing { .committed } else { .final } }
-}
 
-extension OutcomeReport {
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(outcome)
-    writer.encode(path)
-    writer.encode(header)
-    writer.encode(backing)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    let start = reader.offset
-    outcome = try reader.decode()
-    path = try reader.decode()
-    header = try reader.decode()
+  func validate() throws(InvalidValue) {
     guard outcome.slot == header.slot, outcome.index == path.index else {
-      throw .notCanonical("an outcome that does not match its header or path", at: start)
+      throw InvalidValue("an outcome that does not match its header or path")
     }
-    backing = try reader.decode()
   }
 }

@@ -15,19 +15,15 @@ extension Replica {
 
   /// Records the failures that a step of Xavier has revealed. `view` is the view before that step.
   mutating func recordHealth(after input: Input<Ledger>, view: UInt32, at now: Ticks) {
-    guard var controller = modes.take() else { return }
+    guard let settings = modes?.settings else { return }
     switch input {
-    case .storeFailed: controller.health.record(.storeUnavailable)
+    case .storeFailed: modes?.health.record(.storeUnavailable)
     case .timerFired(.request), .timerFired(.viewChange):
-      if xavier.view > view {
-        controller.health.recordTimeout(tolerated: xavier.configuration.faults)
-      }
+      if xavier.view > view { modes?.health.recordTimeout(tolerated: xavier.configuration.faults) }
     default: break
     }
-    for _ in 0..<controller.stopwatch.update(xavier.log, now: now, controller.settings) {
-      controller.health.record(.storeSlow)
-    }
-    modes = controller
+    let slow = modes?.stopwatch.update(xavier.log, now: now, settings) ?? 0
+    for _ in 0..<slow { modes?.health.record(.storeSlow) }
   }
 
   mutating func tick(_ context: inout Context<Ledger>) {

@@ -25,8 +25,8 @@ extension Replica {
   func observeServices(since mark: Int, _ context: inout Context<Ledger>) {
     guard context.count > mark else { return }
     var services: [ReplicaService] = []
-    for effect in context.effects[mark...] {
-      switch effect {
+    for position in mark..<context.count {
+      switch context.effect(at: position) {
       case .send(let message, _), .broadcast(let message, _):
         if let service = message.service, !services.contains(service) { services.append(service) }
       default: break

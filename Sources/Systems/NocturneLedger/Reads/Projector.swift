@@ -39,7 +39,7 @@ struct Projector: Canonical {
 
   /// Begins a transaction with all final slots after the cursor.
   mutating func project(_ log: ExecutionLog<Ledger>, _ context: inout Context<Ledger>) {
-    guard transaction == nil, view.cursor < log.lastFinal else { return }
+    guard view.cursor < log.lastFinal, transaction == nil else { return }
     var next = view
     while next.cursor < log.lastFinal, let entry = log[next.cursor + 1] {
       next.fold(entry, setup, &context)

@@ -10,7 +10,7 @@ extension LedgerFeature {
   static let coherence = LedgerFeature(
     parameters: [
       .init(
-        "coherence", .boolean, "false",
+        "coherence", \.operators.checksCoherence, .boolean, "false",
         about:
           "whether replicas compare ANCHORs, raise lag alarms and quarantine; on with modes or governors"
       )
@@ -21,29 +21,32 @@ extension LedgerFeature {
     parameters: [
       .init(
         "modes", .boolean, "false", about: "whether replicas degrade and recover with their health"),
-      .init("tick", .duration, "1 s", about: "how often a replica reviews its health and votes"),
       .init(
-        "healthWindow", .count(1...1_000), "10", about: "ticks for which a failure counts, T_w"),
+        "tick", \.modeSettings.tick, .duration, "1 s",
+        about: "how often a replica reviews its health and votes"),
       .init(
-        "degradeAt", .count(1...1_000), "5",
+        "healthWindow", \.modeSettings.window, .count(1...1_000), "10",
+        about: "ticks for which a failure counts, T_w"),
+      .init(
+        "degradeAt", \.modeSettings.degradeAt, .count(1...1_000), "5",
         about: "the weight of failures that degrades a replica, θ_up"),
       .init(
-        "recoverAt", .count(0...1_000), "1",
+        "recoverAt", \.modeSettings.recoverAt, .count(0...1_000), "1",
         about: "the weight of failures that allows recovery, θ_down"),
       .init(
-        "hold", .count(1...1_000), "5",
+        "hold", \.modeSettings.hold, .count(1...1_000), "5",
         about: "the minimum number of ticks in a mode, T_hold"),
       .init(
-        "recoverAfter", .count(1...1_000), "10",
+        "recoverAfter", \.modeSettings.recoverAfter, .count(1...1_000), "10",
         about: "ticks with few failures before SYNC_FV, T_rec"),
       .init(
-        "normalAfter", .count(1...1_000), "10",
+        "normalAfter", \.modeSettings.normalAfter, .count(1...1_000), "10",
         about: "ticks without a failure before SYNC_WS, T_ws"),
       .init(
-        "storeLatency", .duration, "100 ms",
+        "storeLatency", \.modeSettings.storeLatency, .duration, "100 ms",
         about: "the nominal time of a ledger write; three times that is a failure"),
       .init(
-        "latencyBudget", .duration, "200 ms",
+        "latencyBudget", \.modeSettings.latencyBudget, .duration, "200 ms",
         about: "the budget for storing a slot; a p95 of twice that is a failure"),
     ], properties: ["ModeAuthority", "NoFlap", "ModeReturn"],
     behaviours: [
@@ -55,13 +58,14 @@ extension LedgerFeature {
   static let halting = LedgerFeature(
     parameters: [
       .init(
-        "governors", .count(0...16), "0",
+        "governors", \.governors, .count(0...16), "0",
         about: "nodes that resume the ledger after a fork; without any, replicas never halt"),
       .init(
         "threshold", .count(0...16), "0",
         about: "governors that must sign a RESUME, m; 0 for a majority"),
       .init(
-        "review", .duration, "2 s", about: "how long the governors collect reports after a halt"),
+        "review", \.operators.review, .duration, "2 s",
+        about: "how long the governors collect reports after a halt"),
     ], properties: ["NoFalseHalt"] + forkProperties,
     behaviours: [
       behaviour(.falseHalt, about: "sends HALTPROOFs that prove nothing").restricted(to: "replica"),
@@ -71,7 +75,11 @@ extension LedgerFeature {
   ) { $0.count("governors") != 0 }
 
   static let observers = LedgerFeature(
-    parameters: [.init("observers", .count(0...64), "0", about: "nodes that watch the replicas")],
+    parameters: [
+      .init(
+        "observers", \.operators.observers, .count(0...64), "0",
+        about: "nodes that watch the replicas")
+    ],
     properties: ["I5", "ObservedDurable"],
     behaviours: [
       behaviour(.meddle, about: "sends requests to the replicas that it watches").restricted(
@@ -93,7 +101,8 @@ extension LedgerFeature {
   /// Refuses settings of the operators that contradict each other, or would have no effect.
   static func validateOperators(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
     let given = scenario.parameters
-    let (settings, governors) = (ModeSettings(given), given.count("governors") ?? 0)
+    let settings = modes.parameters.read(given, into: LedgerConfiguration()).modeSettings
+    let governors = given.count("governors") ?? 0
     let threshold = given.count("threshold") ?? 0
     let observers = scenario.groups.last?.nodes ?? NodeSet()
     let problems: [(isPresent: Bool, path: String, message: String, hint: String)] = [
@@ -153,7 +162,7 @@ extension LedgerFeature {
         let (name, path) = (behaviour.kind, "byzantine.\(index).behaviours")
         let feature = all.first { $0.behaviours.contains { $0.behaviour.name == name } }
         if let feature, !feature.isEnabled(scenario.parameters) {
-          let needed = feature.parameters[0].name
+          let needed = feature.switchName
           return .init(
             path, "'\(name)' has no effect without '\(needed)'", hint: "set 'parameters.\(needed)'")
         }
@@ -166,30 +175,17 @@ extension LedgerFeature {
   }
 }
 
-extension ModeSettings {
-  fileprivate init(_ given: Parameters) {
-    self.init()
-    tick = given.duration("tick") ?? tick
-    window = given.count("healthWindow").map(UInt16.init) ?? window
-    degradeAt = given.count("degradeAt").map(UInt32.init) ?? degradeAt
-    recoverAt = given.count("recoverAt").map(UInt32.init) ?? recoverAt
-    hold = given.count("hold").map(UInt16.init) ?? hold
-    recoverAfter = given.count("recoverAfter").map(UInt16.init) ?? recoverAfter
-    normalAfter = given.count("normalAfter").map(UInt16.init) ?? normalAfter
-    storeLatency = given.duration("storeLatency") ?? storeLatency
-    latencyBudget = given.duration("latencyBudget") ?? latencyBudget
-  }
-}
-
 extension LedgerConfiguration {
+  /// The settings of the modes. Setting them turns the modes on.
+  fileprivate var modeSettings: ModeSettings {
+    get { operators.modes ?? ModeSettings() }
+    set { operators.modes = newValue }
+  }
+
   mutating func configureOperators(_ given: Parameters) {
-    operators.checksCoherence = given.boolean("coherence") == true
-    operators.modes = LedgerFeature.modes.isEnabled(given) ? ModeSettings(given) : nil
-    operators.observers = given.count("observers") ?? 0
-    governors = given.count("governors") ?? 0
+    if !LedgerFeature.modes.isEnabled(given) { operators.modes = nil }
     guard governors > 0 else { return }
     operators.halts = true
-    operators.review = given.duration("review") ?? operators.review
     governorThreshold = max(given.count("threshold") ?? 0, governors / 2 + 1)
   }
 }

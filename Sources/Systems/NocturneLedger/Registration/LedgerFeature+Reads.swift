@@ -17,10 +17,14 @@ extension LedgerFeature {
   static let handover = LedgerFeature(
     parameters: [
       .init(
-        "handover", .boolean, "false",
+        "handover", \.reading.hasHandover, .boolean, "false",
         about: "whether subscribers join by SUBSCRIBE, and fetch the events that they have missed"),
-      .init("joinAfter", .duration, "0 ms", about: "how long after its start a subscriber joins"),
-      .init("poll", .duration, "500 ms", about: "the time between its SUBSCRIBEs, T_poll"),
+      .init(
+        "joinAfter", \.reading.joinAfter, .duration, "0 ms",
+        about: "how long after its start a subscriber joins"),
+      .init(
+        "poll", \.reading.poll, .duration, "500 ms",
+        about: "the time between its SUBSCRIBEs, T_poll"),
     ], properties: ["Delivery"],
     behaviours: [
       .read(.forgeHistory, of: "replica", about: "sends histories with gaps and false events")
@@ -30,16 +34,19 @@ extension LedgerFeature {
   static let reads = LedgerFeature(
     parameters: [
       .init(
-        "reads", .count(0...255), "0",
+        "reads", \.workload.reads, .count(0...255), "0",
         about: "how often a client reads back what a command has written, one read after another"),
       .init(
-        "trust", .word(TrustLevel.allCases.map { "\($0)" }), "local",
+        "trust", \.workload.trust,
+        .word(TrustLevel.allCases.map { "\($0)" }) { word in
+          TrustLevel.allCases.first { "\($0)" == word } ?? .local
+        }, "local",
         about: "the evidence that a client demands for an answer"),
       .init(
-        "queryWait", .duration, "200 ms",
+        "queryWait", \.reading.queryWait, .duration, "200 ms",
         about: "how long a replica holds a query that is ahead of it, T_q"),
       .init(
-        "openEvery", .count(0...1_000), "0",
+        "openEvery", \.workload.openEvery, .count(0...1_000), "0",
         about:
           "with the value k, every k-th command opens a session, an event that views do not know"),
     ], properties: ["RYFW", "TrueAnswer", "NoSilentDrop", "ReadsComplete"],
@@ -57,7 +64,7 @@ extension BehaviourDefinition where N == LedgerNode {
 }
 
 extension LedgerConfiguration {
-  /// Reads the parameters of teleports, subscribers and reads. The domains must be complete.
+  /// Completes the settings of teleports and reads. The domains must be complete.
   mutating func configureReads(_ given: Parameters) {
     if let objects = given.count("objects"), objects > 0 {
       let nodes = (0..<(given.count("virtualNodes") ?? 3)).map { Name(known: "node-\($0)") }
@@ -71,14 +78,7 @@ extension LedgerConfiguration {
       }
       workload.teleportEvery = UInt16(given.count("teleportEvery") ?? 1)
     }
-    workload.openEvery = UInt16(given.count("openEvery") ?? 0)
-    workload.reads = UInt16(given.count("reads") ?? 0)
-    workload.trust = TrustLevel.allCases.first { "\($0)" == given.word("trust") } ?? .local
     reading.hasViews = workload.reads > 0
-    reading.queryWait = given.duration("queryWait") ?? reading.queryWait
-    reading.hasHandover = given.boolean("handover") ?? false
-    reading.joinAfter = given.duration("joinAfter") ?? reading.joinAfter
-    reading.poll = given.duration("poll") ?? reading.poll
   }
 
   /// Refuses the settings of teleports, subscribers and reads that have no effect or cannot work.

@@ -69,7 +69,7 @@ extension LedgerFeature {
     ]
     return parts.filter { !$0.feature.isEnabled(scenario.parameters) }.flatMap {
       feature, settings in
-      let needed = feature.parameters[0].name
+      let needed = feature.switchName
       return settings.filter(\.isSet).map {
         SystemSchema.ValidationError(
           $0.path, "'\($0.path)' has no effect without '\(needed)'",

@@ -17,7 +17,7 @@ extension SystemEntry {
         preconditionFailure("validation has let through what makes no cluster: \(error)")
       }
     }.withProjection(LedgerProjection.self)
-  ).withLedger(LedgerExport.nocturne)
+  ).namingVariant("repaired").withExport(.ledger)
     .withSpec(.pbft(LedgerNode.self))
     .withSpec(SpecBinding(shipped: "EventLedger", mapping: EventLedgerMapping.self))
     .withSpec(SpecBinding(shipped: "Hysteresis", mapping: HysteresisMapping.self))
@@ -42,7 +42,7 @@ extension SystemEntry {
       .init("work.view", about: "a lookup in the view, or in the state for a proof"),
     ]
     schema.stages = [Ledger.readStage]
-    schema.parameters = nocturneParameters + LedgerFeature.all.flatMap(\.parameters)
+    schema.parameters = ledgerParameters.map(\.declaration)
     schema.isPropertyApplicable = { name, parameters, cluster in
       // Within the fault bound there is no fork, so nobody halts or resumes.
       if LedgerFeature.forkProperties.contains(name), !cluster.isUnsafe { return false }
@@ -61,32 +61,40 @@ extension SystemEntry {
     return schema
   }
 
-  private static let nocturneParameters: [SystemSchema.Parameter] = [
-    .init("batch", .count(1...4_096), "64", about: "commands in a batch at most"),
-    .init("fanOut", .duration, "0 ms", about: "how long a replica takes to fan an outcome out"),
+  fileprivate static let ledgerParameters = coreParameters + LedgerFeature.all.flatMap(\.parameters)
+
+  private static let coreParameters: [ParameterField<LedgerConfiguration>] = [
     .init(
-      "clientLog", .boolean, "false",
+      "batch", \.parameters.batchLimit, .count(1...4_096), "64",
+      about: "commands in a batch at most"),
+    .init(
+      "fanOut", \.timing.fanOut, .duration, "0 ms",
+      about: "how long a replica takes to fan an outcome out"),
+    .init(
+      "clientLog", \.hasDurableClients, .boolean, "false",
       about: "whether clients log their requests; always on if a client is to crash"),
     .init(
-      "askAll", .boolean, "false",
+      "askAll", \.workload.sendsToAllReplicas, .boolean, "false",
       about: "whether clients send to all replicas at once, not to one that forwards to the primary"
     ),
     .init(
-      "retry", .duration, "400 ms",
+      "retry", \.timing.clientRetry, .duration, "400 ms",
       about: "how long until a client retries with all replicas; doubles each time"),
     .init(
-      "summary", .duration, "10 s",
+      "summary", \.timing.summary, .duration, "10 s",
       about: "the interval that one summary of refused requests covers, T_rs"),
     .init(
       "lag", .count(1...65_536), "16",
       about: "the lag between replicas, in slots, that may only be temporary, Λ"),
-    .init("keys", .count(1...1_000_000), "16", about: "keys that the commands write to"),
+    .init(
+      "keys", \.workload.keys, .count(1...1_000_000), "16", about: "keys that the commands write to"
+    ),
     .init("sessions", .count(1...64), "1", about: "sessions that the commands take turns in"),
     .init(
       "subscribers", .count(0...256), "0",
       about: "how many clients, from the first, subscribe to all sessions"),
     .init(
-      "perLane", .count(1...64), "1",
+      "perLane", \.workload.perLane, .count(1...64), "1",
       about: "commands that a client has in flight in one lane; above 1 it breaks its own rule"),
   ]
 
@@ -161,7 +169,7 @@ extension SystemEntry {
 
 extension LedgerConfiguration {
   init(_ scenario: Scenario) {
-    self.init()
+    self = SystemEntry.ledgerParameters.read(scenario.parameters, into: Self())
     replicas = scenario.cluster.replicas
     faults = scenario.cluster.faults
     quorum = scenario.cluster.quorum
@@ -171,22 +179,14 @@ extension LedgerConfiguration {
     let given = scenario.parameters
     let consensus = PBFTConfiguration(scenario, keys: [])
     parameters.window = UInt32(consensus.window)
-    parameters.batchLimit = UInt32(given.count("batch") ?? 64)
     parameters.checkpointInterval = UInt32(consensus.checkpointInterval)
     parameters.clockTolerance = consensus.clockTolerance.microseconds
-    timing.fanOut = given.duration("fanOut") ?? timing.fanOut
-    timing.clientRetry = given.duration("retry") ?? timing.clientRetry
-    timing.summary = given.duration("summary") ?? timing.summary
     timing.consensus = consensus.timeouts
     retention = UInt32(consensus.retention)
     // Clients keep a log only if the scenario requests it or crashes a client.
-    let crashing = scenario.crashingNodes
-    hasDurableClients =
-      (given.boolean("clientLog") ?? false)
-      || scenario.clientNodes.contains(where: crashing.contains)
-    workload.keys = UInt32(given.count("keys") ?? 16)
-    workload.perLane = UInt16(given.count("perLane") ?? 1)
-    workload.sendsToAllReplicas = given.boolean("askAll") ?? false
+    if !scenario.crashingNodes.intersection(scenario.clientNodes).isEmpty {
+      hasDurableClients = true
+    }
     let names = (0..<(given.count("sessions") ?? 1)).map { number in
       Name(known: number == 0 ? "main" : "session-\(number)")
     }

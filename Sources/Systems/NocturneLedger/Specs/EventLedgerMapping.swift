@@ -78,9 +78,9 @@ struct EventLedgerMapping: SpecMapping {
   mutating func observe(_ step: NodeStep<LedgerNode>, _ spec: inout SpecSteps) {
     guard sound.contains(step.node) else { return }
     switch step.state {
-    case .replica(let replica): observe(replica, step, &spec)
-    case .client(let client): observe(client, step, &spec)
-    case .durableClient(let wrapper): observe(wrapper.client, step, &spec)
+    case .replica(let replica): observe(replica.value, step, &spec)
+    case .client(let client): observe(client.value, step, &spec)
+    case .durableClient(let wrapper): observe(wrapper.value.client, step, &spec)
     case .governor, .observer: break
     }
   }

@@ -97,7 +97,7 @@ struct HysteresisMapping: SpecMapping {
 
   mutating func observe(_ step: NodeStep<LedgerNode>, _ spec: inout SpecSteps) {
     let node = step.node
-    guard let before = tracked[node]?.variables, case .replica(let replica) = step.state,
+    guard let before = tracked[node]?.variables, let replica = step.state.replica,
       let controller = replica.modes
     else { return }
     if before.mode == nil {

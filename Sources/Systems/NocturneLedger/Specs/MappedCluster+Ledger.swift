@@ -2,7 +2,7 @@ import NocturneKit
 
 extension MappedCluster<LedgerNode> {
   var setup: LedgerSetup {
-    guard case .replica(let replica) = members[0].node else {
+    guard let replica = members[0].node.replica else {
       preconditionFailure("the first node is a replica")
     }
     return replica.setup

@@ -2,11 +2,10 @@ import NocturneKit
 
 /// One domain of the replicated state: its sessions, values, counters and object placements, in one
 /// sorted map.
+@Canonical
 struct DomainState: Canonical {
   let name: Name
   var entries = MerkleMap<DomainKey, DomainValue>()
-
-  init(name: Name) { self.name = name }
 
   var header: DomainHeader {
     guard case .header(let header) = entries[.header(name)] else {
@@ -28,18 +27,10 @@ struct DomainState: Canonical {
     if case .counter(let value) = entries[.counter(session, key)] { value } else { 0 }
   }
 
-  func encode(into writer: inout CanonicalWriter) {
-    writer.encode(name)
-    writer.encode(entries)
-  }
-
-  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    let start = reader.offset
-    name = try reader.decode()
-    entries = try reader.decode()
+  func validate() throws(InvalidValue) {
     guard zip(entries.keys, entries.values).allSatisfy({ key, value in key.kind == value.kind }),
       entries.keys.first == .header(name)
-    else { throw .notCanonical("a domain without its header", at: start) }
+    else { throw InvalidValue("a domain without its header") }
   }
 }
 
@@ -106,54 +97,33 @@ enum DomainValue: Hashable, Canonical {
     case .placement: .placement
     }
   }
-
 }
 
 /// A domain's configuration and quarantine status.
+@Canonical
 struct DomainHeader: Hashable, Canonical {
   var nodes: [Name]
   var lag: UInt32
   var isQuarantined = false
   var version: UInt64 = 0
-}
 
-extension DomainHeader {
-  func encode(into writer: inout CanonicalWriter) {
-    writer.encode(nodes)
-    writer.put(lag)
-    writer.encode(isQuarantined)
-    writer.put(version)
-  }
-
-  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    nodes = try reader.decodeAscendingList()
-    lag = try reader.take()
-    isQuarantined = try reader.decode()
-    version = try reader.take()
+  func validate() throws(InvalidValue) {
+    try nodes.requireAscending("nodes", by: \.self)
   }
 }
 
 /// A session: whether it is open, who may use it, and its last event.
+@Canonical
 struct SessionState: Hashable, Canonical {
   var isOpen = true
   var access: [PublicKey]
   var head: LatestSessionEvent
-}
 
-extension SessionState {
+  func validate() throws(InvalidValue) {
+    try access.requireAscending("keys", by: \.self)
+  }
+
   func allowsClient(_ key: PublicKey) -> Bool { access.isEmpty || access.contains(key) }
-
-  func encode(into writer: inout CanonicalWriter) {
-    writer.encode(isOpen)
-    writer.encode(access)
-    writer.encode(head)
-  }
-
-  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    isOpen = try reader.decode()
-    access = try reader.decodeAscendingList()
-    head = try reader.decode()
-  }
 }
 
 /// The virtual node that holds an object, and the command that moved it there.

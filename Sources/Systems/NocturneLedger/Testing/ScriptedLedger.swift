@@ -19,7 +19,7 @@ package struct ScriptedLedger {
   {
     crypto = CryptoProvider(mode: .full, seed: seed)
     let members = try LedgerConfiguration.cluster(configuration, cryptographer: crypto).members
-    guard case .replica(let replica) = members[0].node else { preconditionFailure("no replica") }
+    guard let replica = members[0].node.replica else { preconditionFailure("no replica") }
     setup = replica.setup
     signers = members.prefix(setup.quorum).compactMap { member in
       member.key.map { (UInt16(member.index), $0) }

@@ -43,6 +43,7 @@ public struct ExecutionHeader: Hashable, Canonical {
 }
 
 /// The durable form of an executed slot.
+@Canonical
 public struct SlotRecord<S: PBFTSystem>: Canonical {
   public var batch: Batch<S>
   public var certificate: CommitCertificate
@@ -52,6 +53,12 @@ public struct SlotRecord<S: PBFTSystem>: Canonical {
   public func outcomeMerkleTree(chain: Digest, _ cache: HashCache?) -> MerkleTree {
     MerkleTree(of: outcomes.map { $0.leaf(cache) }, in: DomainSeparator(chain: chain), cache)
   }
+
+  func validate() throws(InvalidValue) {
+    guard outcomes.count == batch.commands.count else {
+      throw InvalidValue("\(outcomes.count) outcomes of \(batch.commands.count) commands")
+    }
+  }
 }
 
 extension SlotRecord {
@@ -59,22 +66,5 @@ extension SlotRecord {
   public init(uncertified batch: Batch<S>, outcomes: [S.OutcomeHash]) {
     self.init(
       batch: batch, certificate: CommitCertificate(view: 0, endorsements: []), outcomes: outcomes)
-  }
-
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(batch)
-    writer.encode(certificate)
-    writer.encode(outcomes)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    batch = try reader.decode()
-    certificate = try reader.decode()
-    let start = reader.offset
-    outcomes = try reader.decode()
-    guard outcomes.count == batch.commands.count else {
-      throw .notCanonical(
-        "\(outcomes.count) outcomes of \(batch.commands.count) commands", at: start)
-    }
   }
 }

@@ -1,6 +1,7 @@
 public import NocturneKit
 
 /// The value that one slot decides.
+@Canonical
 public struct Batch<S: PBFTSystem>: Canonical {
   public static var commandLimit: Int { 4_096 }
 
@@ -34,28 +35,12 @@ public struct Batch<S: PBFTSystem>: Canonical {
     }
     return hashes
   }
-}
 
-extension Batch {
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.put(slot)
-    writer.put(time)
-    writer.put(epoch)
-    writer.encode(commands)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    let start = reader.offset
-    slot = try reader.take()
-    time = try reader.take()
-    epoch = try reader.take()
-    commands = try reader.decode()
+  func validate() throws(InvalidValue) {
     guard commands.count <= Self.commandLimit else {
-      throw .notCanonical("a batch of \(commands.count) commands", at: start)
+      throw InvalidValue("a batch of \(commands.count) commands")
     }
-    guard !commands.isEmpty || time == 0 else {
-      throw .notCanonical("a null batch with a time", at: start)
-    }
+    guard !commands.isEmpty || time == 0 else { throw InvalidValue("a null batch with a time") }
   }
 }
 

@@ -17,60 +17,38 @@ extension [ReplicaSignature] {
     filter { $0.replica < replica } + [ReplicaSignature(replica: replica, signature: signature)]
       + filter { $0.replica > replica }
   }
-}
 
-extension CanonicalReader {
-  /// Reads endorsements, which must be strictly ascending by replica.
-  public mutating func decodeReplicaSignatures() throws(CanonicalError) -> [ReplicaSignature] {
-    let start = offset
-    let list = try decode([ReplicaSignature].self)
-    guard list.isStrictlyAscending(by: { $0.replica }) else {
-      throw .notCanonical("endorsements out of order", at: start)
-    }
-    return list
+  /// Throws unless the signatures are strictly ascending by replica, so that none counts twice.
+  public func requireAscendingReplicas() throws(InvalidValue) {
+    try requireAscending("endorsements", by: \.replica)
   }
 }
 
 /// A PREPREPARE without its batch, and matching PREPAREs from the rest of a quorum.
+@Canonical
 public struct PreparedCertificate: Hashable, Canonical {
   public var body: ProposalBody
   public var signature: Signature
   public var endorsements: [ReplicaSignature]
-}
 
-extension PreparedCertificate {
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(body)
-    writer.encode(signature)
-    writer.encode(endorsements)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    body = try reader.decode()
-    signature = try reader.decode()
-    endorsements = try reader.decodeReplicaSignatures()
+  func validate() throws(InvalidValue) {
+    try endorsements.requireAscendingReplicas()
   }
 }
 
 /// A quorum of matching COMMITs from one view. It proves that a batch is decided.
+@Canonical
 public struct CommitCertificate: Hashable, Canonical {
   public var view: UInt32
   public var endorsements: [ReplicaSignature]
-}
 
-extension CommitCertificate {
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(view)
-    writer.encode(endorsements)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    view = try reader.take()
-    endorsements = try reader.decodeReplicaSignatures()
+  func validate() throws(InvalidValue) {
+    try endorsements.requireAscendingReplicas()
   }
 }
 
 /// A quorum of matching CHECKPOINTs. It proves that a checkpoint is stable.
+@Canonical
 public struct CheckpointProof: Hashable, Canonical {
   public var epoch: UInt32
   public var slot: UInt64
@@ -81,6 +59,10 @@ public struct CheckpointProof: Hashable, Canonical {
   func voteBody(of replica: UInt16) -> CheckpointBody {
     CheckpointBody(epoch: epoch, slot: slot, execution: execution, state: state, replica: replica)
   }
+
+  func validate() throws(InvalidValue) {
+    try endorsements.requireAscendingReplicas()
+  }
 }
 
 extension CheckpointProof {
@@ -89,25 +71,10 @@ extension CheckpointProof {
       epoch: header.epoch, slot: header.slot, execution: execution, state: header.state,
       endorsements: endorsements)
   }
-
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.put(epoch)
-    writer.put(slot)
-    writer.encode(execution)
-    writer.encode(state)
-    writer.encode(endorsements)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    epoch = try reader.take()
-    slot = try reader.take()
-    execution = try reader.decode()
-    state = try reader.decode()
-    endorsements = try reader.decodeReplicaSignatures()
-  }
 }
 
 /// Proves that a slot is final: a quorum signed its header, or a later header chained to it.
+@Canonical
 public struct FinalityProof: Hashable, Canonical {
   /// The type of message that the quorum signed.
   public enum Kind: UInt8, CaseIterable, Canonical {
@@ -123,19 +90,10 @@ public struct FinalityProof: Hashable, Canonical {
     (self.chain, self.kind, self.endorsements) = (chain, kind, endorsements)
   }
 
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(chain)
-    writer.encode(kind)
-    writer.encode(endorsements)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    let start = reader.offset
-    chain = try reader.decode()
+  func validate() throws(InvalidValue) {
     guard zip(chain, chain.dropFirst()).allSatisfy({ $0.slot &+ 1 == $1.slot }) else {
-      throw .notCanonical("headers out of order", at: start)
+      throw InvalidValue("headers out of order")
     }
-    kind = try reader.decode()
-    endorsements = try reader.decodeReplicaSignatures()
+    try endorsements.requireAscendingReplicas()
   }
 }

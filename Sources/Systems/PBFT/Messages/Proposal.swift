@@ -1,32 +1,23 @@
 public import NocturneKit
 
 /// A PREPREPARE: the primary's signed assignment of a batch to a slot.
+@Canonical
 public struct Proposal<S: PBFTSystem>: Canonical {
   public var body: ProposalBody
   public var signature: Signature
   public var batch: Batch<S>
+
+  func validate() throws(InvalidValue) {
+    guard batch.slot == body.slot, batch.epoch == body.epoch else {
+      throw InvalidValue("a proposal for another slot than its batch")
+    }
+  }
 }
 
 extension Proposal {
   init(signing batch: Batch<S>, view: UInt32, _ context: inout Context<S>) {
     let body = ProposalBody(for: batch, view: view, &context)
     self.init(body: body, signature: context.sign(body, .prePrepare), batch: batch)
-  }
-
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(body)
-    writer.encode(signature)
-    writer.encode(batch)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    let start = reader.offset
-    body = try reader.decode()
-    signature = try reader.decode()
-    batch = try reader.decode()
-    guard batch.slot == body.slot, batch.epoch == body.epoch else {
-      throw .notCanonical("a proposal for another slot than its batch", at: start)
-    }
   }
 }
 

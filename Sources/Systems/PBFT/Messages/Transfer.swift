@@ -1,6 +1,7 @@
 public import NocturneKit
 
 /// A FETCH: asks for a non-empty range of slots. 0...0 asks which slot the peer stored last.
+@Canonical
 public struct SlotRange: Hashable, Canonical {
   public var first: UInt64
   public var last: UInt64
@@ -11,27 +12,14 @@ public struct SlotRange: Hashable, Canonical {
 
   /// The maximum number of slots in one answer.
   static var maxCount: UInt64 { 16 }
-}
 
-extension SlotRange {
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.put(first)
-    writer.put(last)
-    writer.put(view)
-    writer.encode(wantsHeaders)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    let start = reader.offset
-    first = try reader.take()
-    last = try reader.take()
-    view = try reader.take()
-    wantsHeaders = try reader.decode()
-    guard first <= last else { throw .notCanonical("an empty range", at: start) }
+  func validate() throws(InvalidValue) {
+    guard first <= last else { throw InvalidValue("an empty range") }
   }
 }
 
 /// A SLOTS message: decided slots and certificates for a replica that lags.
+@Canonical
 public struct SlotTransfer<S: PBFTSystem>: Canonical {
   /// The records of consecutive slots.
   public var records: [SlotRecord<S>] = []
@@ -40,29 +28,16 @@ public struct SlotTransfer<S: PBFTSystem>: Canonical {
   public var stable: CheckpointProof?
   /// The execution headers of the records, if the request asked for them.
   public var headers: [ExecutionHeader] = []
-}
 
-extension SlotTransfer {
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(records)
-    writer.encode(anchors)
-    writer.encode(stable)
-    writer.encode(headers)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    let start = reader.offset
-    records = try reader.decode()
+  func validate() throws(InvalidValue) {
     guard records.count <= SlotRange.maxCount,
       zip(records, records.dropFirst()).allSatisfy({ $0.batch.slot &+ 1 == $1.batch.slot })
-    else { throw .notCanonical("records out of order", at: start) }
-    anchors = try reader.decode()
-    stable = try reader.decode()
-    headers = try reader.decode()
+    else { throw InvalidValue("records out of order") }
   }
 }
 
 /// The replicated state at a checkpoint, for a state transfer or for log compaction.
+@Canonical
 public struct Snapshot<S: PBFTSystem>: Canonical {
   public var state: S.State
   public var header: ExecutionHeader
@@ -80,22 +55,8 @@ public struct Snapshot<S: PBFTSystem>: Canonical {
   public func hasCertifiedHeader(_ context: inout Context<S>) -> Bool {
     header.digest(&context) == proof.execution && header.state == proof.state
   }
-}
 
-extension Snapshot {
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(state)
-    writer.encode(header)
-    writer.encode(proof)
-    writer.encode(replies)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    let start = reader.offset
-    state = try reader.decode()
-    header = try reader.decode()
-    proof = try reader.decode()
-    replies = try reader.decode()
-    guard isConsistent else { throw .notCanonical("a snapshot of two slots", at: start) }
+  func validate() throws(InvalidValue) {
+    guard isConsistent else { throw InvalidValue("a snapshot of two slots") }
   }
 }

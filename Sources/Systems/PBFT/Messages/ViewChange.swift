@@ -53,6 +53,7 @@ extension [ViewChange] {
 public typealias NewView = Signed<NewViewBody>
 
 /// The signed part of a NEWVIEW.
+@Canonical
 public struct NewViewBody: Hashable, Canonical {
   public var epoch: UInt32
   public var newView: UInt32
@@ -60,24 +61,9 @@ public struct NewViewBody: Hashable, Canonical {
   public var viewChanges: [ViewChange]
   /// PREPREPAREs without batches for the slots that may be decided, ascending by slot.
   public var proposals: [Signed<ProposalBody>]
-}
 
-extension NewViewBody {
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.put(epoch)
-    writer.put(newView)
-    writer.encode(viewChanges)
-    writer.encode(proposals)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    epoch = try reader.take()
-    newView = try reader.take()
-    let start = reader.offset
-    viewChanges = try reader.decode()
-    proposals = try reader.decode()
-    guard viewChanges.isStrictlyAscending(by: { $0.body.replica }),
-      proposals.isStrictlyAscending(by: { $0.body.slot })
-    else { throw .notCanonical("a new view out of order", at: start) }
+  func validate() throws(InvalidValue) {
+    try viewChanges.requireAscending("view changes", by: \.body.replica)
+    try proposals.requireAscending("proposals", by: \.body.slot)
   }
 }

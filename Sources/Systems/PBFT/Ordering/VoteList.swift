@@ -46,8 +46,6 @@ struct VoteList: Canonical {
     votes.insert(vote, at: votes.prefixCount { $0.replica < vote.replica })
   }
 
-  mutating func removeAll(where isObsolete: (Vote) -> Bool) { votes.removeAll(where: isObsolete) }
-
   func voteCount(for digest: Digest, in view: UInt32 = 0) -> Int {
     votes.count { $0.view == view && $0.digest == digest }
   }

@@ -8,7 +8,7 @@ extension SystemSchema {
     stores = [.init("wal", delay: "2 ms"), .init("ledger", delay: "100 ms")] + stores
     implements.append(.quorum)
     counters.append("slots voted for")
-    parameters = Self.pbftParameters + parameters
+    parameters = Self.pbftParameters.map(\.declaration) + parameters
     addSignatureCosts([
       ("pp", "a PREPREPARE"), ("p", "a PREPARE"), ("c", "a COMMIT"), ("a", "an ANCHOR"),
       ("ck", "a CHECKPOINT"), ("vc", "a VIEWCHANGE"), ("nv", "a NEWVIEW"),
@@ -20,27 +20,33 @@ extension SystemSchema {
     }
   }
 
-  private static let pbftParameters: [Parameter] = [
-    .init("window", .count(1...65_536), "64", about: "slots above the last stable checkpoint, W"),
-    .init("checkpoint", .count(1...65_536), "16", about: "slots between checkpoints, K; divides W"),
+  fileprivate static let pbftParameters: [ParameterField<PBFTConfiguration>] = [
     .init(
-      "resend", .duration, "500 ms",
+      "window", \.window, .count(1...65_536), "64",
+      about: "slots above the last stable checkpoint, W"),
+    .init(
+      "checkpoint", \.checkpointInterval, .count(1...65_536), "16",
+      about: "slots between checkpoints, K; divides W"),
+    .init(
+      "resend", \.timeouts.resend, .duration, "500 ms",
       about: "how long until a replica resends a message that had no effect"),
-    .init("resendLimit", .duration, "8 s", about: "the longest such wait"),
+    .init("resendLimit", \.timeouts.resendLimit, .duration, "8 s", about: "the longest such wait"),
     .init(
-      "requestTimeout", .duration, "500 ms",
+      "requestTimeout", \.timeouts.request, .duration, "500 ms",
       about: "how long a backup waits for a command's outcome, T_req(0); doubles with view changes"
     ),
     .init(
-      "viewTimeout", .duration, "1 s",
+      "viewTimeout", \.timeouts.viewChange, .duration, "1 s",
       about: "how long a replica waits for a view to begin, T_vc(0); doubles with view changes"),
     .init(
-      "timeoutLimit", .duration, "64 s",
+      "timeoutLimit", \.timeouts.limit, .duration, "64 s",
       about: "the longest of those two waits; 64 s is raised to 8 times `delta` if that is longer"),
     .init(
-      "retention", .count(0...65_536), "0",
+      "retention", \.retention, .count(0...65_536), "0",
       about: "checkpoints' worth of slots that a replica keeps at least; 0 for all"),
-    .init("clockTolerance", .duration, "2 s", about: "how far a proposal's time may be off, Δ_ts"),
+    .init(
+      "clockTolerance", \.clockTolerance, .duration, "2 s",
+      about: "how far a proposal's time may be off, Δ_ts"),
   ]
 
   private static func validatePBFT(_ scenario: Scenario) -> [ValidationError] {
@@ -68,17 +74,9 @@ extension PBFTConfiguration {
     self.init(
       keys: keys, faults: scenario.cluster.faults, quorum: scenario.cluster.quorum,
       plantedBug: scenario.mutant.flatMap(PBFTMutant.init(named:)))
-    let given = scenario.parameters
-    window = given.count("window").map(UInt64.init) ?? window
-    checkpointInterval = given.count("checkpoint").map(UInt64.init) ?? checkpointInterval
-    retention = given.count("retention").map(UInt64.init) ?? retention
-    clockTolerance = given.duration("clockTolerance") ?? clockTolerance
-    timeouts.resend = given.duration("resend") ?? timeouts.resend
-    timeouts.resendLimit = given.duration("resendLimit") ?? timeouts.resendLimit
-    timeouts.request = given.duration("requestTimeout") ?? timeouts.request
-    timeouts.viewChange = given.duration("viewTimeout") ?? timeouts.viewChange
+    let defaultLimit = timeouts.limit
+    self = SystemSchema.pbftParameters.read(scenario.parameters, into: self)
     // A timeout must cover several hops, so the default limit grows with Δ.
-    let limit = given.duration("timeoutLimit") ?? timeouts.limit
-    timeouts.limit = limit == timeouts.limit ? max(limit, scenario.delta * 8) : limit
+    if timeouts.limit == defaultLimit { timeouts.limit = max(defaultLimit, scenario.delta * 8) }
   }
 }

@@ -37,10 +37,6 @@ public struct RequestPool<Command: LaneCommand>: Canonical {
   /// The number of waiting and proposed requests.
   public var count: Int { queue.count }
 
-  public func contains(_ command: Command) -> Bool {
-    queue[command.laneKey].contains { $0.command == command }
-  }
-
   public func hasRoom(for lane: LaneKey) -> Bool {
     queue.count < 2 * Self.maxWaiting && queue.waitingCount < Self.maxWaiting
       && queue[lane].count < Self.maxPerLane

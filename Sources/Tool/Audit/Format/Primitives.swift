@@ -2,23 +2,15 @@ import Cryptography
 import Machine
 
 /// A name: 1 to 64 printable ASCII characters, without spaces.
+@Canonical
 struct Identifier: Hashable, Comparable, Canonical {
   private let text: String
 
   static func < (left: Self, right: Self) -> Bool { left.text < right.text }
 
-  func encode(into writer: inout CanonicalWriter) {
-    writer.put(UInt32(text.utf8.count))
-    for byte in text.utf8 { writer.put(byte) }
-  }
-
-  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    let start = reader.offset
-    let bytes = try reader.readLengthPrefixedBytes()
-    guard (1...64).contains(bytes.count), bytes.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else {
-      throw .notCanonical("an invalid name", at: start)
-    }
-    text = String(decoding: bytes, as: UTF8.self)
+  func validate() throws(InvalidValue) {
+    guard (1...64).contains(text.utf8.count), text.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F })
+    else { throw InvalidValue("an invalid name") }
   }
 }
 
@@ -33,10 +25,9 @@ extension PublicKey: Keyed { var sortKey: Self { self } }
 extension UInt16: Keyed { var sortKey: Self { self } }
 
 /// A list that decodes only if its keys are strictly ascending.
+@Canonical
 struct SortedList<Element: Keyed>: Canonical {
   private(set) var items: [Element] = []
-
-  init() {}
 
   func position(of key: Element.Key) -> Int? {
     let position = items.prefixCount { $0.sortKey < key }
@@ -45,14 +36,8 @@ struct SortedList<Element: Keyed>: Canonical {
 
   func contains(_ key: Element.Key) -> Bool { position(of: key) != nil }
 
-  func encode(into writer: inout CanonicalWriter) { writer.encode(items) }
-
-  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    let start = reader.offset
-    items = try reader.decode()
-    guard items.isStrictlyAscending(by: \.sortKey) else {
-      throw .notCanonical("a list out of order", at: start)
-    }
+  func validate() throws(InvalidValue) {
+    try items.requireAscending("a list", by: \.sortKey)
   }
 }
 

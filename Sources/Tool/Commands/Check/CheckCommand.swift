@@ -88,7 +88,7 @@ struct CheckCommand {
       progress.setSuffix(
         label
           + (bytes == 0
-            ? "" : "  \(ProgressBar.withThousandsSeparators(UInt64(bytes))) bytes on disk"))
+            ? "" : "  \(commas: bytes) bytes on disk"))
     }
   }
 
@@ -125,7 +125,7 @@ struct CheckCommand {
       (Int(document.peakBytes), "bytes of peak memory"), (counts.spilledBytes, "bytes on disk"),
     ]
     console.writeErrorLine(
-      figures.map { "\(ProgressBar.withThousandsSeparators(UInt64($0))) \($1)" }.joined(
+      figures.map { "\(commas: $0) \($1)" }.joined(
         separator: ", "))
   }
 

@@ -21,7 +21,6 @@ struct ClaimsCommand {
   let list: ClaimList
   let claims: [Claim]
   let flaws: [Flaw]
-  let console: any Console
   var results = ClaimResults()
 
   static func run(
@@ -43,16 +42,9 @@ struct ClaimsCommand {
       claims: list.claims.filter {
         ids.isEmpty || ([$0.id] + $0.flaws).contains(where: ids.contains)
       },
-      flaws: list.flaws.filter { ids.isEmpty || ids.contains($0.id) }, console: console)
+      flaws: list.flaws.filter { ids.isEmpty || ids.contains($0.id) })
     var exit = ExitCode.met
     if arguments.has(.run) {
-      if SourceTree.current == nil,
-        command.claims.flatMap(\.evidence).contains(where: { $0.tla == nil })
-      {
-        console.writeErrorLine(
-          "error: 'claims --run' reads Nocturne's scenarios; run it at the top of a checkout")
-        return .inputOutput
-      }
       Interrupt.installHandlers()
       command.results.obtain(command.claims, console) {
         $0.perform(program, folder: arguments.resultsFolder)
@@ -62,17 +54,18 @@ struct ClaimsCommand {
       if command.count(agreeing: false) > 0 { exit = .unmet }
     }
     if arguments.has(.json) {
-      command.printJSON(exit)
+      console.writeLine(command.json.output(of: "claims", exit: exit.rawValue))
       return exit
     }
-    if arguments.has(.run) { command.printSummary() }
-    if !ids.isEmpty {
-      command.flaws.forEach(command.printDetails)
-      command.claims.forEach(command.printDetails)
-    } else if arguments.has(.run) {
-      command.claims.filter { command.results.agrees($0) == false }.forEach(command.printDetails)
-    } else {
-      command.printList()
+    console.writeReport {
+      if arguments.has(.run) { command.summary }
+      if !ids.isEmpty {
+        command.flaws.flatMap(command.describe) + command.claims.flatMap(command.describe)
+      } else if arguments.has(.run) {
+        command.claims.filter { command.results.agrees($0) == false }.flatMap(command.describe)
+      } else {
+        command.overview
+      }
     }
     return exit
   }
@@ -96,145 +89,120 @@ struct ClaimsCommand {
 
   // MARK: Text
 
-  private func printList() {
+  @Blocks private var overview: [Block] {
     for claim in claims {
       let sides = claim.sides.map { "\($0.design) \(claim.kind.word($0.predicted))" }
         .joined(separator: ", ")
       let status = claim.kindText + (sides.isEmpty ? "" : "; predicted: \(sides)")
-      console.writeWrapped("\(claim.id) \(claim.statement) [\(status)]", indent: 0, hanging: 8)
+      Block.paragraph("\(claim.id) \(claim.statement) [\(status)]", hanging: 8)
     }
-    for flaw in flaws { console.writeWrapped("\(flaw.id) \(flaw.problem)", indent: 0, hanging: 6) }
-    console.writeLine("\n\(claims.count) claims, \(flaws.count) flaws. Nothing was run.")
-    console.writeLine("More: 'nocturne claims ID' shows the evidence, and --run obtains verdicts.")
+    flaws.map { Block.paragraph("\($0.id) \($0.problem)", hanging: 6) }
+    Block.gap
+    Block.line("\(claims.count) claims, \(flaws.count) flaws. Nothing was run.")
+    Block.line("More: 'nocturne claims ID' shows the evidence, and --run obtains verdicts.")
   }
 
-  private func printSummary() {
+  @Blocks private var summary: [Block] {
     if Interrupt.isRequested {
-      console.writeLine("UNDECIDED, because the run was interrupted")
+      Block.line("UNDECIDED, because the run was interrupted")
     } else if results.experimentCount == 0 {
-      console.writeLine("UNDECIDED, because no experiment can decide what was selected")
+      Block.line("UNDECIDED, because no experiment can decide what was selected")
     }
-    console.writeLine(
+    Block.line(
       "as predicted: \(count(agreeing: true)), different: \(count(agreeing: false)), "
         + "not testable: \(notTestable), not run: \(notRun); experiments: \(results.experimentCount)"
     )
     if claims.contains(where: { $0.kind == .nearest }) {
-      console.writeLine("'supported' and 'questioned': a nearest test decided a related statement")
+      Block.line("'supported' and 'questioned': a nearest test decided a related statement")
     }
     for (summary, group) in groups where claims.count > 1 {
-      console.writeLine("\n\(summary): \(group.count)")
       let headlines = group.compactMap { claim in claim.headline.map { "\($0) (\(claim.id))" } }
-      if headlines.isEmpty { continue }
-      console.writeWrapped(headlines.joined(separator: "; "), indent: 2, hanging: 0)
-    }
-    console.writeLine("")
-  }
-
-  private func printDetails(_ flaw: Flaw) {
-    console.writeLine("\(flaw.id), a flaw of \(flaw.paper), \(flaw.section)")
-    console.writeWrapped(flaw.problem, indent: 2, hanging: 0)
-    console.writeWrapped("repair: \(flaw.repair)", indent: 2)
-    console.writeWrapped("claims: " + claims(of: flaw).joined(separator: ", "), indent: 2)
-    console.writeLine("")
-  }
-
-  private func printDetails(_ claim: Claim) {
-    console.writeLine("\(claim.id), a claim of \(claim.paper), \(claim.section)")
-    console.writeWrapped(claim.statement, indent: 2, hanging: 0)
-    if let reason = claim.reason { console.writeWrapped("\(claim.kindText): \(reason)", indent: 2) }
-    if let note = claim.note { console.writeWrapped("our reading: \(note)", indent: 2) }
-    if !claim.flaws.isEmpty { console.writeLine("  flaws: " + claim.flaws.joined(separator: ", ")) }
-    for side in claim.sides {
-      let predicted = claim.kind.word(side.predicted)
-      let status = results.verdict(of: side).map {
-        claim.kind.word($0)
-          + ($0 == side.predicted ? ", as predicted" : ", but PREDICTED \(predicted)")
+      Block.gap
+      Block.item("\(summary): \(group.count)") {
+        Block.paragraph(headlines.joined(separator: "; "), hanging: 0)
       }
-      console.writeLine("  \(side.design): \(status ?? "not run; predicted: \(predicted)")")
-      var previous: ClaimExperiment?
-      for evidence in side.evidence {
-        if evidence.experiment != previous {
-          console.writeLine("    " + evidence.experiment.command)
+    }
+    Block.gap
+  }
+
+  @Blocks private func describe(_ flaw: Flaw) -> [Block] {
+    Block.item("\(flaw.id), a flaw of \(flaw.paper), \(flaw.section)") {
+      Block.paragraph(flaw.problem, hanging: 0)
+      Block.paragraph("repair: \(flaw.repair)")
+      Block.paragraph("claims: " + claims(of: flaw).joined(separator: ", "))
+    }
+    Block.gap
+  }
+
+  @Blocks private func describe(_ claim: Claim) -> [Block] {
+    Block.item("\(claim.id), a claim of \(claim.paper), \(claim.section)") {
+      Block.paragraph(claim.statement, hanging: 0)
+      if let reason = claim.reason { Block.paragraph("\(claim.kindText): \(reason)") }
+      if let note = claim.note { Block.paragraph("our reading: \(note)") }
+      if !claim.flaws.isEmpty { Block.line("flaws: " + claim.flaws.joined(separator: ", ")) }
+      claim.sides.map { describe($0, of: claim) }
+    }
+    Block.gap
+  }
+
+  private func describe(_ side: Claim.Side, of claim: Claim) -> Block {
+    let predicted = claim.kind.word(side.predicted)
+    let status = results.verdict(of: side).map {
+      claim.kind.word($0)
+        + ($0 == side.predicted ? ", as predicted" : ", but PREDICTED \(predicted)")
+    }
+    let subject = claim.kind == .nearest ? "the nearest test" : "the claim"
+    return .item("\(side.design): \(status ?? "not run; predicted: \(predicted)")") {
+      for (index, evidence) in side.evidence.enumerated() {
+        if index == 0 || evidence.experiment != side.evidence[index - 1].experiment {
+          Block.line(evidence.experiment.command)
         }
-        previous = evidence.experiment
         let seen = results.result(of: evidence).map { "; got: \($0.text)" } ?? ""
-        let subject = claim.kind == .nearest ? "the nearest test" : "the claim"
-        console.writeWrapped("\(subject) needs: \(evidence.text)\(seen)", indent: 6)
+        Block.indented { Block.paragraph("\(subject) needs: \(evidence.text)\(seen)") }
       }
     }
-    console.writeLine("")
   }
 
   // MARK: JSON
 
-  private func printJSON(_ exit: ExitCode) {
-    var json = JSONWriter()
-    json.writeTopLevelObject(command: "claims", exit: Int(exit.rawValue)) { json in
-      json.writeObjectArray("rows", of: claims) { write($1, to: &$0) }
-      json.writeObject("counts") { json in
-        json.writeField("rows", claims.count)
-        json.writeField("agree", count(agreeing: true))
-        json.writeField("differ", count(agreeing: false))
-        json.writeField("notTestable", notTestable)
-        json.writeField("notRun", notRun)
-        json.writeField("experiments", results.experimentCount)
-        json.writeObject("summaries") { json in
-          for (summary, group) in groups { json.writeField(summary, group.count) }
-        }
-      }
-      json.writeObjectArray("flaws", of: flaws) { json, flaw in
-        json.writeField("id", flaw.id)
-        json.writeField("paper", flaw.paper)
-        json.writeField("section", flaw.section)
-        json.writeField("problem", flaw.problem)
-        json.writeField("repair", flaw.repair)
-        json.writeArray("claims", of: claims(of: flaw))
-      }
-    }
-    console.writeLine(json.text)
+  private var json: JSONObject {
+    let counts: JSONObject = [
+      "rows": claims.count, "agree": count(agreeing: true), "differ": count(agreeing: false),
+      "notTestable": notTestable, "notRun": notRun, "experiments": results.experimentCount,
+      "summaries": JSONObject(groups) { ($0.summary, $0.claims.count) },
+    ]
+    let flaws = flaws.jsonObjects { $0.json + ["claims": claims(of: $0)] }
+    return ["rows": claims.map(json(of:)), "counts": counts, "flaws": flaws]
   }
 
-  private func write(_ claim: Claim, to json: inout JSONWriter) {
-    let evidence = claim.evidence
-    json.writeField("id", claim.id)
-    json.writeField("statement", claim.statement)
-    json.writeField("kind", claim.kind.rawValue)
-    json.writeField("property", evidence.first?.name)
-    json.writeField("scenario", evidence.first { $0.tla == nil }?.experiment.name)
-    json.writeField("tla", evidence.lazy.compactMap(\.tla).first)
-    func writeDesigns(_ key: String, _ verdict: (Claim.Side) -> Claim.Verdict?) {
-      json.writeObject(key) { json in
-        for design in Claim.Design.allCases {
-          json.writeField(design.rawValue, claim[design].flatMap(verdict)?.rawValue)
-        }
+  private func json(of claim: Claim) -> JSONObject {
+    func byDesign(_ verdict: (Claim.Side) -> Claim.Verdict?) -> JSONObject {
+      JSONObject(Claim.Design.allCases) { ($0.rawValue, claim[$0].flatMap(verdict)?.rawValue) }
+    }
+    let tests = claim.sides.flatMap { side in
+      side.evidence.jsonObjects { evidence in
+        let result = results.result(of: evidence)
+        return [
+          "design": side.design.rawValue, "command": evidence.experiment.command,
+          "needs": evidence.text, "observed": result?.text, "obtained": result?.verdict.rawValue,
+        ]
       }
     }
-    writeDesigns("predicted") { $0.predicted }
-    writeDesigns("obtained") { results.verdict(of: $0) }
-    if let agrees = results.agrees(claim) {
-      json.writeField("agrees", agrees)
-    } else {
-      json.writeNull("agrees")
-    }
-    json.writeField("evidence", evidence.first?.experiment.command)
-    json.writeField("reason", claim.reason)
-    json.writeField("paper", claim.paper)
-    json.writeField("section", claim.section)
-    json.writeField("headline", claim.headline)
-    json.writeField("note", claim.note)
-    json.writeArray("flaws", of: claim.flaws)
-    json.writeField("summary", results.summary(of: claim))
-    let tests = claim.sides.flatMap { side in side.evidence.map { (side.design, $0) } }
-    json.writeObjectArray("tests", of: tests) { json, test in
-      let result = results.result(of: test.1)
-      json.writeField("design", test.0.rawValue)
-      json.writeField("command", test.1.experiment.command)
-      json.writeField("needs", test.1.text)
-      json.writeField("observed", result?.text)
-      json.writeField("obtained", result?.verdict.rawValue)
-    }
+    let evidence = claim.evidence
+    return [
+      "id": claim.id, "statement": claim.statement, "kind": claim.kind.rawValue,
+      "property": evidence.first?.name,
+      "scenario": evidence.first { $0.tla == nil }?.experiment.name,
+      "tla": evidence.compactMap(\.tla).first, "predicted": byDesign { $0.predicted },
+      "obtained": byDesign { results.verdict(of: $0) }, "agrees": results.agrees(claim),
+      "evidence": evidence.first?.experiment.command, "reason": claim.reason, "paper": claim.paper,
+      "section": claim.section, "headline": claim.headline, "note": claim.note,
+      "flaws": claim.flaws, "summary": results.summary(of: claim), "tests": tests,
+    ]
   }
 }
+
+extension Flaw: JSONRecord {}
 
 extension Claim {
   fileprivate var kindText: String {

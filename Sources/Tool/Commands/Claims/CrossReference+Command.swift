@@ -57,42 +57,34 @@ extension CrossReference {
   }
 
   private func text(fileCount: Int) -> String {
-    let titles = [
-      "claim", "property", "TLA+ operator", "published", "repaired", "scenario", "steps",
-    ]
-    var table = TextTable(titles.map(TextTable.Column.left))
-    table.rows = rows.map { row in
+    let table = Table(
+      rows,
       [
-        row.claim, row.property, row.tla, row.recorded[.published], row.recorded[.repaired],
-        row.scenario, row.step,
-      ].map { $0 ?? "-" }
-    }
-    let lines =
-      table.renderLines(indent: 0) + [
-        "",
-        "Verdicts are those of TLC that the configurations record; 'claims --run' obtains new ones.",
-        "Steps are the actions that assign a variable which the operator reads.",
-        "\(rows.count) rows, \(fileCount) files searched, \(dangling.count) dangling references",
-      ]
-    return lines.joined(separator: "\n") + "\n"
+        .left("claim", \.claim), .left("property", \.property), .left("TLA+ operator", \.tla),
+        .left("published") { $0.recorded[.published] },
+        .left("repaired") { $0.recorded[.repaired] },
+        .left("scenario", \.scenario), .left("steps", \.step),
+      ])
+    let notes = [
+      "Verdicts are those of TLC that the configurations record; 'claims --run' obtains new ones.",
+      "Steps are the actions that assign a variable which the operator reads.",
+      "\(rows.count) rows, \(fileCount) files searched, \(dangling.count) dangling references",
+    ]
+    return [Block.lines(table.renderLines(indent: 0)), .gap, .lines(notes)].text
   }
 
   private func json(_ exit: ExitCode) -> String {
-    var json = JSONWriter()
-    json.writeTopLevelObject(command: "spec", exit: Int(exit.rawValue), diagnostics: dangling) {
-      json in
-      json.writeObjectArray("rows", of: rows) { json, row in
-        json.writeField("claim", row.claim)
-        json.writeField("property", row.property)
-        json.writeField("step", row.step)
-        json.writeField("tla", row.tla)
-        json.writeField("scenario", row.scenario)
-        json.writeField("verdictPublished", row.recorded[.published])
-        json.writeField("verdictRepaired", row.recorded[.repaired])
-      }
-      json.writeArray("dangling", of: dangling.map { "\($0.file):\($0.line): \($0.message)" })
+    let rows = rows.jsonObjects {
+      [
+        "claim": $0.claim, "property": $0.property, "step": $0.step, "tla": $0.tla,
+        "scenario": $0.scenario, "verdictPublished": $0.recorded[.published],
+        "verdictRepaired": $0.recorded[.repaired],
+      ]
     }
-    return json.text
+    let json: JSONObject = [
+      "rows": rows, "dangling": dangling.map { "\($0.file):\($0.line): \($0.message)" },
+    ]
+    return json.output(of: "spec", exit: exit.rawValue, diagnostics: dangling)
   }
 }
 

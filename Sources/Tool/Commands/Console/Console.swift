@@ -1,5 +1,5 @@
-import Runner
 public import Host
+import Reporting
 
 /// The standard streams of a command. Tests replace them with a ``CapturedConsole``.
 ///
@@ -24,10 +24,6 @@ extension Console {
 
   public func writeErrorLine(_ line: String) { writeError(line + "\n") }
 
-  /// Writes an indented paragraph. Lines after the first are indented by `hanging` more columns.
-  func writeWrapped(_ text: String, indent: Int, hanging: Int = 2) {
-    for (index, line) in wrapWords(text, width: width - indent - hanging).enumerated() {
-      writeLine(String(repeating: " ", count: indent + (index == 0 ? 0 : hanging)) + line)
-    }
-  }
+  /// Writes a report as text, wrapped at the console's width.
+  func writeReport(@Blocks _ blocks: () -> [Block]) { write(blocks().text(width: width)) }
 }

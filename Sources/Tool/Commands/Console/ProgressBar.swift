@@ -1,4 +1,5 @@
 public import Host
+import Reporting
 import Synchronization
 
 /// A terminal line that shows progress, rate and time left. Any thread may update it.
@@ -87,24 +88,14 @@ public final class ProgressBar: Sendable {
     let perSecond = UInt64(Double(done) / seconds)
     guard total > 0 else {
       return
-        "\(unit) \(Self.withThousandsSeparators(done))  \(Self.withThousandsSeparators(perSecond))/s"
+        "\(unit) \(commas: done)  \(commas: perSecond)/s"
     }
     let share = min(1, Double(partsDone) / Double(parts) / Double(total))
     let left = share == 0 ? nil : UInt64(min(seconds * (1 - share) / share, 1e9))
     return
-      "\(unit) \(Self.withThousandsSeparators(done))/\(Self.withThousandsSeparators(total))  \(Int(share * 100)) %"
-      + "  \(Self.withThousandsSeparators(perSecond))/s"
+      "\(unit) \(commas: done)/\(commas: total)  \(Int(share * 100)) %"
+      + "  \(commas: perSecond)/s"
       + (left.map { "  \(Self.formatDuration($0)) left" } ?? "")
-  }
-
-  package static func withThousandsSeparators(_ number: UInt64) -> String {
-    let digits = Array(String(number))
-    var text = ""
-    for (index, digit) in digits.enumerated() {
-      if index > 0 && (digits.count - index).isMultiple(of: 3) { text += "," }
-      text.append(digit)
-    }
-    return text
   }
 
   /// Formats seconds as `7 s`, `3 min 20 s` or `2 h 5 min`.

@@ -4,32 +4,56 @@ import TemporalLogic
 
 /// The result of a `nocturne ltl` command, as text and as JSON.
 enum LTLAnswer {
-  case parsed(formula: String, full: String)
-  case verdict(Bool, WordExplanation.Failure?)
+  case verdict(Bool)
   case finiteVerdict(strong: Bool, weak: Bool, verdict: PrefixVerdict)
-  /// The sizes of the automata, and the automaton in the format of `--to`.
-  case sizes(AutomatonSizes, text: String?)
-  case explained(WordExplanation, [Diagnostic])
-  case monitored(MonitorTrace)
   case equivalent
   case different(Word, holdsFor: String)
   case checked(FormulaAnalysis, [Diagnostic])
   case tooLarge
 
-  struct AutomatonSizes {
-    var buchi: Int
-    var general: Int
-    var edges: Int
-    var isDeterministic: Bool
+  static let wordHint =
+    "letters are joined by '.', propositions by '+', '-' is the empty letter: p+q.-.r; "
+    + "quote other names: \"proc.cs\" is one name, \"proc\".cs two letters"
+
+  /// The maximum size of an evaluation table: the number of subformulas times the word's length.
+  private static let maxValues = 1 << 28
+
+  static func check(_ formula: FormulaID, _ text: SourceText, in store: FormulaStore) -> Self {
+    guard let check = FormulaAnalysis(formula, in: store) else { return .tooLarge }
+    return .checked(check, check.diagnostics(of: formula, in: store, text))
+  }
+
+  /// Evaluates a formula on a word, which is finite if it has no cycle.
+  static func evaluate(_ formula: FormulaID, on word: Word, in store: FormulaStore) -> Self {
+    if WordEvaluator.truthTableSize(of: formula, in: store, on: word) > maxValues {
+      return .tooLarge
+    }
+    let holds = WordEvaluator(formula, in: store, on: word).holds
+    if !word.cycle.isEmpty { return .verdict(holds) }
+    guard var monitor = PrefixMonitor(formula, in: store) else { return .tooLarge }
+    for letter in word.prefix { monitor.observeStep(letter) }
+    return .finiteVerdict(
+      strong: holds, weak: WordEvaluator(formula, in: store, on: word, next: .weak).holds,
+      verdict: monitor.verdict)
+  }
+
+  static func compare(_ one: FormulaID, _ other: FormulaID, in store: FormulaStore) -> Self {
+    var store = store
+    for (first, second, name) in [(one, other, "A"), (other, one, "B")] {
+      let difference = store.make(.and, first, store.make(.not, second))
+      guard let automaton = Automaton.translate(difference, in: store) else { return .tooLarge }
+      guard let word = automaton.findAcceptedWord() else { continue }
+      precondition(WordEvaluator(difference, in: store, on: word).holds, "the word is no witness")
+      return .different(word, holdsFor: name)
+    }
+    return .equivalent
   }
 
   var exit: ExitCode {
     switch self {
-    case .parsed, .verdict(true, _), .sizes, .equivalent: .met
-    case .verdict(false, _), .different: .unmet
-    case .finiteVerdict(let strong, _, _): strong ? .met : .unmet
-    case .explained(let explanation, _): explanation.holds ? .met : .unmet
-    case .monitored(let run): run.holds ? .met : .unmet
+    case .equivalent: .met
+    case .different: .unmet
+    case .verdict(let holds), .finiteVerdict(let holds, _, _): holds ? .met : .unmet
     case .checked(let check, _):
       !check.isSatisfiable ? .unmet : check.isComplete ? .met : .inconclusive
     case .tooLarge: .inconclusive
@@ -37,30 +61,17 @@ enum LTLAnswer {
   }
 
   var diagnostics: [Diagnostic] {
-    switch self {
-    case .checked(_, let diagnostics), .explained(_, let diagnostics): diagnostics
-    default: []
-    }
+    if case .checked(_, let diagnostics) = self { diagnostics } else { [] }
   }
 
   var lines: [String] {
     switch self {
-    case .parsed(let formula, let full): [formula, full]
-    case .verdict(let holds, let failure): [String(holds)] + (failure.map { [$0.sentence] } ?? [])
+    case .verdict(let holds): [String(holds)]
     case .finiteVerdict(let strong, let weak, let verdict):
       [
         "as a finite word: \(strong)" + (strong == weak ? "" : ", with a weak X \(weak)"),
         "whatever comes:   \(verdict.rawValue)",
         "with four values: \(RunVerdict(verdict, holdsSoFar: strong).rawValue)",
-      ]
-    case .explained(let explanation, _): explanation.renderTruthTable()
-    case .monitored(let run): run.lines
-    case .sizes(_, let text?): text.split(separator: "\n").map(String.init)
-    case .sizes(let sizes, nil):
-      [
-        "Büchi automaton: \(sizes.buchi) states",
-        "generalised, with marks on edges: \(sizes.general) states, \(sizes.edges) edges, "
-          + (sizes.isDeterministic ? "deterministic" : "not deterministic"),
       ]
     case .equivalent: ["equivalent"]
     case .different(let word, let name):
@@ -84,58 +95,29 @@ enum LTLAnswer {
     ]
   }
 
-  func writeJSONFields(_ json: inout JSONWriter) {
+  var json: JSONObject {
     switch self {
-    case .parsed(let formula, let full):
-      json.writeField("formula", formula)
-      json.writeField("full", full)
-    case .verdict(let holds, let failure):
-      json.writeField("verdict", holds)
-      failure?.write(&json)
+    case .verdict(let holds): return ["verdict": holds]
     case .finiteVerdict(let strong, let weak, let verdict):
-      json.writeField("ltlf", strong)
-      json.writeField("ltlfWeakNext", weak)
-      json.writeField("ltl3", verdict.rawValue)
-      json.writeField("rvltl", RunVerdict(verdict, holdsSoFar: strong).rawValue)
-    case .sizes(let sizes, let text):
-      json.writeField("buchiStates", sizes.buchi)
-      json.writeField("tgbaStates", sizes.general)
-      json.writeField("tgbaEdges", sizes.edges)
-      json.writeField("deterministic", sizes.isDeterministic)
-      if let text { json.writeField("text", text) }
-    case .explained(let explanation, _): explanation.write(&json)
-    case .monitored(let run): run.writeJSONFields(&json)
-    case .equivalent:
-      json.writeField("equivalent", true)
-      json.writeNull("word")
+      return [
+        "ltlf": strong, "ltlfWeakNext": weak, "ltl3": verdict.rawValue,
+        "rvltl": RunVerdict(verdict, holdsSoFar: strong).rawValue,
+      ]
+    case .equivalent: return ["equivalent": true, "word": JSONObject?.none]
     case .different(let word, let name):
-      json.writeField("equivalent", false)
-      json.writeObject("word") { json in
-        json.writeField("prefix", Word.formatLetters(word.prefix))
-        json.writeField("cycle", Word.formatLetters(word.cycle))
-        json.writeField("holdsFor", name)
-      }
-    case .checked(let check, let diagnostics): Self.writeAnalysisJSON(check, diagnostics, &json)
-    case .tooLarge: json.writeField("limit", "states")
+      let word: JSONObject = [
+        "prefix": Word.formatLetters(word.prefix), "cycle": Word.formatLetters(word.cycle),
+        "holdsFor": name,
+      ]
+      return ["equivalent": false, "word": word]
+    case .checked(let check, let diagnostics):
+      return [
+        "satisfiable": check.isSatisfiable, "valid": check.isValid,
+        "class": check.propertyClass?.rawValue, "stutterInvariant": check.isStutterInvariant,
+        "lint": diagnostics.map(\.code).withoutDuplicates,
+        "limit": "states".only(if: !check.isComplete),
+      ]
+    case .tooLarge: return ["limit": "states"]
     }
-  }
-
-  private static func writeAnalysisJSON(
-    _ check: FormulaAnalysis, _ diagnostics: [Diagnostic], _ json: inout JSONWriter
-  ) {
-    json.writeField("satisfiable", check.isSatisfiable)
-    json.writeField("valid", check.isValid)
-    json.writeField("class", check.propertyClass?.rawValue)
-    if let isInvariant = check.isStutterInvariant {
-      json.writeField("stutterInvariant", isInvariant)
-    } else {
-      json.writeNull("stutterInvariant")
-    }
-    var codes: [String] = []
-    for diagnostic in diagnostics where !codes.contains(diagnostic.code) {
-      codes.append(diagnostic.code)
-    }
-    json.writeArray("lint", of: codes)
-    if !check.isComplete { json.writeField("limit", "states") }
   }
 }

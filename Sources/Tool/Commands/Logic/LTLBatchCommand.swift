@@ -5,17 +5,16 @@ import Reporting
 import TemporalLogic
 
 /// `nocturne ltl batch`: answers each row of a CSV file with one JSON document.
-package struct LTLBatchCommand {
+struct LTLBatchCommand {
   enum RowOperation: String, CaseIterable {
-    case parse, check, eval, finite, translate, equivalent
+    case check, eval, finite, equivalent
 
     /// The columns that the task reads, each with its accepted names in order of preference.
     var columns: [[String]] {
       switch self {
-      case .parse: [["input", "formula", "spot"]]
       case .eval: [["formula"], ["prefix"], ["cycle"]]
       case .finite: [["formula"], ["trace"]]
-      case .check, .translate: [["formula", "spot"]]
+      case .check: [["formula", "spot"]]
       case .equivalent: [["formula"], ["other"]]
       }
     }
@@ -24,13 +23,11 @@ package struct LTLBatchCommand {
   let task: RowOperation
   let text: SourceText
   let dialect: Dialect?
-  let effort: TranslationEffort
   /// The index of each column that the task reads.
   var columnIndices: [Int] = []
   var names: [String] = []
   /// The number of columns.
   var width = 0
-  var dialectColumn: Int?
 
   static func answer(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
     let path = arguments.operands[1]
@@ -38,8 +35,7 @@ package struct LTLBatchCommand {
       let text = SourceText(name: path, bytes: try FileSystem.content(of: path, limit: 1 << 26))
       var batch = LTLBatchCommand(
         task: arguments.stringValue(.task).flatMap(RowOperation.init) ?? .eval, text: text,
-        dialect: arguments.stringValue(.dialect).flatMap(Dialect.init),
-        effort: arguments.has(.quick) ? .quick : .full)
+        dialect: arguments.stringValue(.dialect).flatMap(Dialect.init))
       if let diagnostic = batch.readHeader() {
         return Command.failWithDiagnostics([diagnostic], .badInput, arguments, console)
       }
@@ -55,7 +51,6 @@ package struct LTLBatchCommand {
     if first.starts(with: [0xEF, 0xBB, 0xBF]) { first = first.dropFirst(3) }
     let header = Self.splitCSVLine(first)
     width = header.count
-    if task == .parse { dialectColumn = header.firstIndex(of: "dialect") }
     for wanted in task.columns {
       guard let name = wanted.first(where: header.contains),
         let index = header.firstIndex(of: name)
@@ -80,24 +75,14 @@ package struct LTLBatchCommand {
       if bytes.isEmpty { continue }
       let fields = Self.splitCSVLine(bytes)
       func fieldInColumn(_ index: Int) -> String { index < fields.count ? fields[index] : "" }
-      var json = JSONWriter()
       let (answer, diagnostics) =
         fields.count > width
         ? (nil, [tooManyFieldsError(line, fields.count)])
-        : answer(columnIndices.map(fieldInColumn), dialectColumn.map(fieldInColumn))
-      json.writeObject { json in
-        json.writeField("row", line - 1)
-        answer?.writeJSONFields(&json)
-        if !diagnostics.isEmpty {
-          json.writeArray("findings") { json in
-            for diagnostic in diagnostics { json.writeElement(diagnostic) }
-          }
-        }
-      }
-      // For `--task parse`, a syntax error is a regular answer.
-      if answer == nil, task != .parse { exit = .badInput }
+        : answer(columnIndices.map(fieldInColumn))
+      let json = ["row": line - 1] + (answer?.json ?? [:]) + ["findings": diagnostics.unlessEmpty]
+      if answer == nil { exit = .badInput }
       if answer?.exit == .inconclusive { exit = exit.combined(with: .inconclusive) }
-      console.writeLine(json.text)
+      console.writeLine(json.jsonText())
     }
     return exit
   }
@@ -109,48 +94,36 @@ package struct LTLBatchCommand {
       hint: "a field with a comma in it stands between quotes")
   }
 
-  private func answer(_ values: [String], _ spelling: String?) -> (LTLAnswer?, [Diagnostic]) {
+  private func answer(_ values: [String]) -> (LTLAnswer?, [Diagnostic]) {
     var store = FormulaStore()
-    let read =
-      spelling.map { spelling in Dialect.allCases.first { spelling.hasPrefix($0.rawValue) } }
-      ?? (names[0] == "spot" ? .spot : nil)
-    let chosen = dialect ?? read ?? .nocturne
+    let chosen = dialect ?? (names[0] == "spot" ? .spot : .nocturne)
     // Lenient parsing accepts mixed operators without parentheses, as the Spot LTL library does.
     let text = SourceText(name: "formula", text: values[0])
     let (formula, diagnostics) = FormulaParser.read(
-      text, dialect: chosen, isLenient: task != .parse, into: &store)
+      text, dialect: chosen, isLenient: true, into: &store)
     guard let formula else { return (nil, diagnostics) }
     switch task {
-    case .parse: return (LTLRequest.parse(formula, chosen).computeAnswer(store), diagnostics)
-    case .check: return (LTLRequest.check(formula, text).computeAnswer(store), diagnostics)
-    case .translate:
-      return (LTLRequest.translate(formula, nil, effort).computeAnswer(store), diagnostics)
+    case .check: return (.check(formula, text, in: store), diagnostics)
     case .equivalent:
       let (other, more) = FormulaParser.read(
         SourceText(name: "other", text: values[1]), dialect: chosen, isLenient: true, into: &store)
       guard let other else { return (nil, more) }
-      return (LTLRequest.equivalent(formula, other).computeAnswer(store), diagnostics + more)
+      return (.compare(formula, other, in: store), diagnostics + more)
     case .eval, .finite:
       let letters = values.dropFirst().map { Word.parseLetters($0, among: store.atoms) }
       guard letters.allSatisfy({ $0 != nil }), letters[letters.count - 1]?.isEmpty == false else {
         let diagnostic = Diagnostic(
           in: SourceText(name: "word", text: values.dropFirst().joined(separator: ",")), at: 0..<1,
-          code: LogicDiagnostic.badTable, message: "this is no word", hint: LTLRequest.hint)
+          code: LogicDiagnostic.badTable, message: "this is no word", hint: LTLAnswer.wordHint)
         return (nil, [diagnostic])
       }
-      if task == .finite {
-        return (
-          LTLRequest.evaluateFinite(formula, letters: letters[0] ?? []).computeAnswer(store),
-          diagnostics
-        )
-      }
-      let word = Word(prefix: letters[0] ?? [], cycle: letters[1] ?? [])
-      return (LTLRequest.evaluate(formula, on: word).computeAnswer(store), diagnostics)
+      let word = Word(prefix: letters[0] ?? [], cycle: task == .finite ? [] : letters[1] ?? [])
+      return (.evaluate(formula, on: word, in: store), diagnostics)
     }
   }
 
   /// Splits a CSV line. A quoted field may contain commas and escaped quotes (RFC 4180).
-  package static func splitCSVLine(_ line: ArraySlice<UInt8>) -> [String] {
+  private static func splitCSVLine(_ line: ArraySlice<UInt8>) -> [String] {
     var fields: [[UInt8]] = [[]]
     let quote = UInt8(ascii: "\"")
     var (rest, isQuoted) = (line.filter { $0 != UInt8(ascii: "\r") }[...], false)

@@ -14,7 +14,7 @@ public struct ArgumentParser {
 
   private let line: CommandLineText
   private let command: Command
-  private let known: [Option]
+  private let program: Program
   private var operands: [Int] = []
   private var options: [(index: Int, option: Option, value: OptionValue?)] = []
   private var problems: [(index: Int, diagnostic: Diagnostic)] = []
@@ -36,18 +36,16 @@ public struct ArgumentParser {
     if words.prefix(while: { $0 != "--" }).contains(where: { ["--help", "-h"].contains($0) }) {
       return ParsedArguments(command: .help, operands: [command.rawValue], options: [])
     }
-    var parser = ArgumentParser(line, command)
+    var parser = ArgumentParser(line, command, program)
     parser.parseOptionsAndOperands()
     parser.checkOperands()
     parser.checkConflicts()
-    parser.rejectIneffectiveOptions(try parser.validatedArguments(), program)
+    parser.rejectIneffectiveOptions(try parser.validatedArguments())
     return try parser.validatedArguments()
   }
 
-  private init(_ line: CommandLineText, _ command: Command) {
-    self.line = line
-    self.command = command
-    known = OptionTable.options(of: command)
+  private init(_ line: CommandLineText, _ command: Command, _ program: Program) {
+    (self.line, self.command, self.program) = (line, command, program)
   }
 
   private func validatedArguments() throws(Failure) -> ParsedArguments {
@@ -107,7 +105,7 @@ public struct ArgumentParser {
     let start = index
     let equals = word.firstIndex(of: "=")
     let spelling = String(word[..<(equals ?? word.endIndex)])
-    guard let option = known.first(where: { "--\($0.name)" == spelling }) else {
+    guard let option = findOption(spelling), option.commands.contains(command) else {
       return reportUnknownOption(spelling, at: index)
     }
     var text = equals.map { String(word[word.index(after: $0)...]) }
@@ -132,6 +130,12 @@ public struct ArgumentParser {
     validateAndStoreOption(option, text, at: start, valueAt: index)
   }
 
+  /// Looks in the table first, so that most command lines need no system's entry.
+  private func findOption(_ spelling: String) -> Option? {
+    OptionTable.all.first { "--\($0.name)" == spelling }
+      ?? program.options.first { "--\($0.name)" == spelling }
+  }
+
   private mutating func validateAndStoreOption(
     _ option: Option, _ text: String?, at start: Int, valueAt: Int
   ) {
@@ -154,8 +158,8 @@ public struct ArgumentParser {
   }
 
   private mutating func reportUnknownOption(_ spelling: String, at index: Int) {
-    let names = known.map { "--\($0.name)" }
-    let others = OptionTable.all.first { "--\($0.name)" == spelling }?.commands ?? []
+    let names = program.options(of: command).map { "--\($0.name)" }
+    let others = findOption(spelling)?.commands ?? []
     let hint =
       others.isEmpty
       ? DidYouMean.hint(for: spelling, among: names, kind: "options")
@@ -177,7 +181,7 @@ public struct ArgumentParser {
     }
   }
 
-  private mutating func rejectIneffectiveOptions(_ arguments: ParsedArguments, _ program: Program) {
+  private mutating func rejectIneffectiveOptions(_ arguments: ParsedArguments) {
     let rules = IneffectiveOptions.rules(for: arguments, program).filter(\.applies)
     for (index, option, _) in options where problems.count < Self.maxDiagnostics {
       guard let rule = rules.first(where: { $0.options.contains { $0.name == option.name } })
@@ -191,8 +195,8 @@ public struct ArgumentParser {
   // MARK: Operands
 
   private mutating func checkOperands() {
-    let expected = command.subcommand.operands
-    let usage = "usage: \(command.usage)"
+    let expected = command.subcommand(in: program).operands
+    let usage = "usage: nocturne \(command.usage(in: program))"
     // The value of an unknown option would be mistaken for an extra operand.
     let isSure = problems.isEmpty
     if operands.count < expected.count.lowerBound {

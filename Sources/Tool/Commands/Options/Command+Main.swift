@@ -4,6 +4,7 @@ public import Registration
 import Reporting
 import Runner
 import Scenarios
+import Synchronization
 
 extension Command {
   /// Performs a command line in this process. `words` follow the program's name.
@@ -28,7 +29,10 @@ extension Command {
   }
 
   /// Runs this process's command line. `program` is lazy, because a supervisor does not need it.
-  package static func main(_ program: @autoclosure () -> Program) -> ExitCode {
+  package static func main(hasShippedSystems: Bool = false, _ program: @autoclosure () -> Program)
+    -> ExitCode
+  {
+    ScenarioLocator.offersShipped.store(hasShippedSystems, ordering: .relaxed)
     let words = movingLeadingNodeOption(Array(CommandLine.arguments.dropFirst()))
     let console = TerminalConsole()
     return runInWorkerProcess(words, console)
@@ -43,15 +47,14 @@ extension Command {
       if arguments.has(.node) {
         return runWithChild(arguments, console, program, isOwnCommandLine: isOwnCommandLine)
       }
-      return arguments.command.subcommand.action(arguments, console, program)
+      return arguments.command.subcommand(in: program).action(arguments, console, program)
     } catch {
       console.writeError(error.diagnostics.rendered)
       if words.contains("--\(Option.json.name)") {
-        var json = JSONWriter()
-        json.writeTopLevelObject(
-          command: error.command?.rawValue, exit: Int(ExitCode.usage.rawValue),
-          diagnostics: error.diagnostics)
-        console.writeLine(json.text)
+        console.writeLine(
+          JSONObject().output(
+            of: error.command?.rawValue, exit: ExitCode.usage.rawValue,
+            diagnostics: error.diagnostics))
       }
       return .usage
     }
@@ -72,10 +75,9 @@ extension Command {
     _ console: any Console
   ) {
     guard arguments.has(.json) else { return }
-    var json = JSONWriter()
-    json.writeTopLevelObject(
-      command: arguments.command.rawValue, exit: Int(exit.rawValue), diagnostics: diagnostics)
-    console.writeLine(json.text)
+    console.writeLine(
+      JSONObject().output(
+        of: arguments.command.rawValue, exit: exit.rawValue, diagnostics: diagnostics))
   }
 
   static func printFileError(_ error: FileError, _ console: any Console) -> ExitCode {

@@ -3,8 +3,8 @@ public enum Command: String, CaseIterable, Sendable {
   case run, replay, hunt, check, spec, ltl, history, audit, report, merge, results, shrink
   case claims, list, new, explain, bench, completion, help, version
 
-  /// The command's help text and implementation.
-  public var subcommand: Subcommand {
+  /// The command's help text and implementation. A program that lacks the command has `help`.
+  func subcommand(in program: Program) -> Subcommand {
     switch self {
     case .completion: .completion
     case .explain: .explain
@@ -17,7 +17,7 @@ public enum Command: String, CaseIterable, Sendable {
     case .list: .list
     case .claims: .claims
     case .history: .history
-    case .audit: .audit
+    case .audit: program.audit ?? .help
     case .bench: .bench
     case .shrink: .shrink
     case .ltl: .logic

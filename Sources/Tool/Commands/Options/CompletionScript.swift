@@ -32,7 +32,7 @@ struct CompletionScript {
       "  fi",
       #"  case "$previous" in"#,
     ]
-    for option in OptionTable.all where option.kind != .flag {
+    for option in program.options where option.kind != .flag {
       let action =
         switch option.form {
         case .word(let words), .words(let words):
@@ -46,13 +46,13 @@ struct CompletionScript {
     for command in program.commands {
       let name = command.rawValue
       lines.append("    \(name):-*) \(bashCompletionStatement(optionNames(of: command))) ;;")
-      switch command.subcommand.operands.kind {
+      switch command.subcommand(in: program).operands.kind {
       case .scenario: lines.append("    \(name):*) _nocturne_scenarios ;;")
       case .modelOrScenario:
         lines.append(
           "    \(name):*) \(bashCompletionStatement(models)); _nocturne_scenarios ;;")
       case .verb, .command:
-        let words = command.subcommand.operands.kind.words ?? []
+        let words = command.subcommand(in: program).operands.kind.words ?? []
         lines.append(
           "    \(name):*) if [ \"$COMP_CWORD\" -eq 2 ]; then "
             + "\(bashCompletionStatement(words.joined(separator: " "))); fi ;;")
@@ -83,7 +83,8 @@ struct CompletionScript {
       "  commands=(",
     ]
     for command in program.commands {
-      lines.append("    '\(command.rawValue):\(zshEscaped(command.subcommand.summary))'")
+      lines.append(
+        "    '\(command.rawValue):\(zshEscaped(command.subcommand(in: program).summary))'")
     }
     lines += [
       "  )",
@@ -99,14 +100,14 @@ struct CompletionScript {
       lines.append("    \(command.rawValue))")
       lines.append("      _arguments \\")
       lines += zshOptionSpecs(of: command).map { "        \($0) \\" }
-      lines.append("        \(zshOperandSpec(command.subcommand.operands.kind)) ;;")
+      lines.append("        \(zshOperandSpec(command.subcommand(in: program).operands.kind)) ;;")
     }
     lines += ["  esac", "}", #"_nocturne "$@""#]
     return lines.joined(separator: "\n") + "\n"
   }
 
   private func zshOptionSpecs(of command: Command) -> [String] {
-    OptionTable.options(of: command).map { option in
+    program.options(of: command).map { option in
       let often = option.kind == .repeated ? "*" : ""
       let value =
         switch (option.kind, option.form) {
@@ -154,9 +155,9 @@ struct CompletionScript {
       let name = command.rawValue
       let condition = "-n '__fish_seen_subcommand_from \(name)'"
       lines.append(
-        "\(base) -n __fish_use_subcommand -a \(name) -d '\(fishEscaped(command.subcommand.summary))'"
+        "\(base) -n __fish_use_subcommand -a \(name) -d '\(fishEscaped(command.subcommand(in: program).summary))'"
       )
-      switch command.subcommand.operands.kind {
+      switch command.subcommand(in: program).operands.kind {
       case .scenario:
         lines.append(
           "\(base) \(condition) -F "
@@ -165,11 +166,12 @@ struct CompletionScript {
       case .modelOrScenario:
         lines.append("\(base) \(condition) -F -a '\(models)'")
       case .verb, .command:
-        let words = (command.subcommand.operands.kind.words ?? []).joined(separator: " ")
+        let words = (command.subcommand(in: program).operands.kind.words ?? []).joined(
+          separator: " ")
         lines.append("\(base) \(condition) -a '\(words)'")
       case .text: break
       }
-      for option in OptionTable.options(of: command) {
+      for option in program.options(of: command) {
         lines.append(
           "\(base) \(condition) -l \(option.name)\(fishValueCompletionFlags(option)) -d '\(fishEscaped(option.doc))'"
         )
@@ -192,7 +194,7 @@ struct CompletionScript {
   }
 
   private func optionNames(of command: Command) -> String {
-    OptionTable.options(of: command).map { "--\($0.name)" }
+    program.options(of: command).map { "--\($0.name)" }
       .joined(separator: " ")
   }
 }

@@ -6,16 +6,14 @@ struct HelpText {
   private var lines: [String] = []
 
   /// The text of `nocturne help`.
-  static func programHelp(_ commands: [Command], width: Int) -> String {
+  static func programHelp(_ program: Program, width: Int) -> String {
     var help = HelpText(width: width)
     help.lines += [
       "nocturne: a deterministic simulator and model checker for Byzantine protocols", "",
       "usage: nocturne COMMAND …", "",
     ]
     help.appendTable(
-      commands.map { command in
-        (String(command.usage.dropFirst("nocturne ".count)), command.subcommand.summary)
-      })
+      program.commands.map { ($0.usage(in: program), $0.subcommand(in: program).summary) })
     help.lines.append("")
     help.appendParagraph(
       """
@@ -31,16 +29,16 @@ struct HelpText {
   }
 
   /// The text of `nocturne help COMMAND`.
-  static func commandHelp(_ command: Command, width: Int) -> String {
+  static func commandHelp(_ command: Command, in program: Program, width: Int) -> String {
     var help = HelpText(width: width)
-    let subcommand = command.subcommand
-    help.lines.append("usage: \(command.usage) [options]")
+    let subcommand = command.subcommand(in: program)
+    help.lines.append("usage: nocturne \(command.usage(in: program)) [options]")
     help.lines.append("")
     help.appendParagraph(subcommand.summary + ".")
     if !subcommand.details.isEmpty { help.appendParagraph(subcommand.details) }
     help.lines.append("")
     help.appendTable(
-      OptionTable.options(of: command).map { option in
+      program.options(of: command).map { option in
         let often = option.kind == .repeated ? "…" : ""
         return (option.usage + often, option.doc + option.form.remark)
       })
@@ -75,10 +73,10 @@ struct HelpText {
 }
 
 extension Command {
-  /// The usage line, such as `nocturne run SCENARIO…`.
-  var usage: String {
-    let operands = subcommand.operands.usage
-    return "nocturne \(rawValue)" + (operands.isEmpty ? "" : " \(operands)")
+  /// The command with its operands, such as `run SCENARIO…`.
+  func usage(in program: Program) -> String {
+    let operands = subcommand(in: program).operands.usage
+    return rawValue + (operands.isEmpty ? "" : " \(operands)")
   }
 }
 

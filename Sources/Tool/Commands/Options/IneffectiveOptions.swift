@@ -42,9 +42,7 @@ enum IneffectiveOptions {
           exclusiveModeRule(
             .shard, takes: runs + [.out, .quiet, .spec], line,
             "a shard has no report; 'merge' makes it"),
-          (line.operands.count > 1, [.ledger], "a folder holds the ledger of one scenario"),
-          (line.stringValue(.crypto) == "ideal", [.ledger], "a ledger needs real signatures"),
-        ]
+        ] + line.exports.flatMap { exportRules($0, line) }
       case .replay:
         [
           (line.has(.json), [.trace], "'--json' prints one document and no trace"),
@@ -52,7 +50,11 @@ enum IneffectiveOptions {
         ]
       case .check: checkCommandRules(line, program.models)
       case .spec: specCommandRules(verb, line)
-      case .ltl: ltlCommandRules(verb, line)
+      case .ltl:
+        [
+          (verb != "batch", [.task], "it belongs to 'ltl batch'"),
+          (verb != "eval", [.prefix, .cycle, .finite], "it belongs to 'ltl eval'"),
+        ]
       case .report: [(!line.has(.compare), [.threshold], "it belongs to '--compare'")]
       case .list:
         [
@@ -60,10 +62,25 @@ enum IneffectiveOptions {
             .propositions, takes: [.json], line, "'--propositions' lists nothing else"),
           exclusiveModeRule(.parameters, takes: [], line, "'--parameters' lists nothing else"),
         ]
-      case .new: [(verb != "system", [.language, .package], "it belongs to 'new system'")]
+      case .new: newCommandRules(verb, line)
       default: []
       }
     return common + own
+  }
+
+  private static func newCommandRules(_ verb: String, _ line: ParsedArguments) -> [Rule] {
+    let isSwift = line.stringValue(.language) ?? "swift" == "swift"
+    return [
+      (verb != "system", [.language, .package], "it belongs to 'new system'"),
+      (!isSwift, [.package], "only a system in Swift needs the sources"),
+    ]
+  }
+
+  private static func exportRules(_ option: Option, _ line: ParsedArguments) -> [Rule] {
+    [
+      (line.operands.count > 1, [option], "a folder holds the \(option.name) of one scenario"),
+      (line.stringValue(.crypto) == "ideal", [option], "a \(option.name) needs real signatures"),
+    ]
   }
 
   /// The rule for an option that changes what the command does. It refuses every option that
@@ -74,7 +91,9 @@ enum IneffectiveOptions {
     -> Rule
   {
     let names = (takes + [mode, .node, .nodeTimeout]).map(\.name)
-    return (line.has(mode), OptionTable.all.filter { !names.contains($0.name) }, why)
+    return (
+      line.has(mode), (OptionTable.all + line.exports).filter { !names.contains($0.name) }, why
+    )
   }
 
   private static func checkCommandRules(_ line: ParsedArguments, _ models: Registry<ModelEntry>)
@@ -111,19 +130,6 @@ enum IneffectiveOptions {
       (
         line.operands.last?.hasSuffix(".cfg") == true, [.config],
         "the configuration is already given"
-      ),
-    ]
-  }
-
-  private static func ltlCommandRules(_ verb: String, _ line: ParsedArguments) -> [Rule] {
-    [
-      (verb != "translate", [.to], "it belongs to 'ltl translate'"),
-      (line.stringValue(.task) ?? verb != "translate", [.quick], "it belongs to 'translate'"),
-      (verb != "batch", [.task], "it belongs to 'ltl batch'"),
-      (verb != "equivalent", [.automaton], "it belongs to 'ltl equivalent'"),
-      (
-        !["eval", "explain", "monitor"].contains(verb), [.prefix, .cycle, .finite],
-        "it belongs to 'ltl eval', 'explain' or 'monitor'"
       ),
     ]
   }

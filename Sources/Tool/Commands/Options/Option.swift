@@ -55,7 +55,7 @@ public struct Option: Sendable {
       excludes: excludes)
   }
 
-  static func valueOption(
+  package static func valueOption(
     _ name: String, _ metavariable: String, _ form: ValueFormat, _ commands: [Command],
     excludes: [String] = [], _ doc: String
   ) -> Option {
@@ -71,6 +71,11 @@ public struct Option: Sendable {
     Option(
       name: name, kind: .repeated, form: form, metavariable: metavariable, doc: doc,
       commands: commands, excludes: [])
+  }
+
+  /// The option for a system's `RunExport`.
+  static func export(_ name: String, about: String = "") -> Option {
+    valueOption(name, "DIR", .path, [.run], about)
   }
 
   /// The form in the help, such as `--seed S`.

@@ -2,7 +2,8 @@ import NocturneKit
 import Reporting
 import Runner
 
-/// All command-line options. Parsing, help and shell completion are derived from this table.
+/// The options of every program. Parsing, help and shell completion are derived from this table,
+/// and from what a program's systems add.
 ///
 /// A new option needs a static constant and an entry in ``all``. If it does not always apply, it
 /// also needs a rule in `IneffectiveOptions`.
@@ -13,22 +14,17 @@ public enum OptionTable {
     .node, .nodeTimeout,
     .verify, .each,
     .explain,
-    .until, .only, .trace, .property, .budget, .out, .ledger, .genesis, .emit, .peers, .rounds,
+    .until, .only, .trace, .property, .budget, .out, .emit, .peers, .rounds,
     .bounds, .search, .reduce, .workers, .walks, .steps, .states, .memory, .time, .depth,
     .spill, .checkpoint, .resume, .checkpointEvery, .noExpect, .graph, .save, .explore,
     .config, .library, .simulate, .noDeadlock, .model, .initial, .limit,
     .scenarios, .systems, .models, .mutants, .propositions, .parameters,
-    .dialect, .prefix, .cycle, .finite, .to, .quick, .automaton, .task,
+    .dialect, .prefix, .cycle, .finite, .task,
     .shard, .report, .format, .compare, .threshold,
     .language, .folder, .package, .run,
     .json, .quiet, .verbose,
     .help,
   ]
-
-  /// The options that a command takes, in the order of the help.
-  public static func options(of command: Command) -> [Option] {
-    all.filter { $0.commands.contains(command) }
-  }
 }
 
 extension Option {
@@ -95,11 +91,6 @@ extension Option {
     "out", "PATH", .path, [.hunt, .run, .check, .shrink, .report, .merge, .results],
     "The folder of results (default: $NOCTURNE_RESULTS, or results); for 'shrink' and 'report' the file to write"
   )
-  public static let ledger = valueOption(
-    "ledger", "DIR", .path, [.run],
-    "Write the ledger of one seed and case to this new folder, with real signatures, for 'audit'")
-  public static let genesis = valueOption(
-    "genesis", "FILE", .path, [.audit], "The genesis that you trust (default: the ledger's own)")
   public static let property = repeatableOption(
     "property", "P", .text, [.shrink, .check],
     "For 'shrink', the property that must stay violated; for 'check', one to check (default: all)")
@@ -235,14 +226,6 @@ extension Option {
     "cycle", "W", .letters, [.ltl], excludes: ["finite"], "What the word repeats for ever")
   public static let finite = valueOption(
     "finite", "W", .letters, [.ltl], excludes: ["prefix", "cycle"], "A word that ends")
-  public static let to = valueOption(
-    "to", "FORM", .word(AutomatonFormat.allCases.map(\.rawValue)), [.ltl],
-    "What 'translate' writes: the automaton itself, in this form")
-  public static let quick = flag(
-    "quick", [.ltl], "With 'translate': make the automata sooner, and larger")
-  public static let automaton = valueOption(
-    "automaton", "FILE", .path, [.ltl],
-    "With 'equivalent': compare the formula with this automaton, in the HOA format")
   public static let task = valueOption(
     "task", "T", .word(LTLBatchCommand.RowOperation.allCases.map(\.rawValue)), [.ltl],
     "What 'batch' does with every row (default: eval)")

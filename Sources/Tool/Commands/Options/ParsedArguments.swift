@@ -40,6 +40,13 @@ public struct ParsedArguments: Sendable {
     return (uint64Value(option).map { ["\($0)"] } ?? stringValues(option)).flatMap { [name, $0] }
   }
 
+  /// The given options of `run` that a system has added, each for a `RunExport`.
+  var exports: [Option] {
+    options.map(\.name)
+      .filter { name in command == .run && !OptionTable.all.contains { $0.name == name } }
+      .map { .export($0) }
+  }
+
   /// The seeds of `--seed` or `--seeds`; nil when neither was given.
   public var seeds: SeedRange? {
     if let seed = uint64Value(.seed) { return SeedRange(seed, seed) }

@@ -6,10 +6,19 @@ public struct Subcommand: Sendable {
   /// One sentence without a full stop, in the imperative.
   public let summary: String
   /// Further help, printed after the summary; may be empty.
-  public var details = ""
-  public var operands = Operands.none
+  public let details: String
+  public let operands: Operands
+  /// The options that come with the command, if it is not part of every program.
+  let options: [Option]
   let action: Action
 
+  package init(
+    summary: String, details: String = "", operands: Operands = .none, options: [Option] = [],
+    action: @escaping Action
+  ) {
+    (self.summary, self.details, self.operands) = (summary, details, operands)
+    (self.options, self.action) = (options, action)
+  }
 }
 
 /// The positional arguments that a command accepts.

@@ -22,8 +22,8 @@ extension LoadedScenario {
   ) throws(RunFailure) {
     var selection = arguments.scenarioSelection(word)
     var input = try LoadedScenario(selection, systems, command: arguments.command.rawValue)
-    // Nobody could audit a ledger with ideal signatures.
-    if arguments.has(.ledger), input.cryptoMode(of: input.cases[0].scenario) == .ideal {
+    // Nobody could verify exported files with ideal signatures.
+    if !arguments.exports.isEmpty, input.cryptoMode(of: input.cases[0].scenario) == .ideal {
       selection.crypto = .memo
       input = try LoadedScenario(selection, systems, command: arguments.command.rawValue)
     }

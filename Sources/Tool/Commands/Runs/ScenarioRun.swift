@@ -13,8 +13,8 @@ struct ScenarioRun {
   let sweep: ScenarioSweep
   /// The merged results of shards, by case; nil if the seeds have yet to run.
   var sums: [CaseTotals]?
-  /// The folder of `--ledger`.
-  var ledger: LedgerFolder?
+  /// The folders of the options that systems add.
+  var exports: [ExportFolder] = []
 
   /// The maximum number of failing seeds per case that get a folder with a trace.
   private static let maxSavedSeeds = 3
@@ -169,8 +169,8 @@ struct ScenarioRun {
     return failing.enumerated().filter { $0 < maxSavedSeeds || examples.contains($1) }.map(\.1)
   }
 
-  private func makeHTMLReport(_ report: RunReport) -> HTMLReport {
-    HTMLReport(
+  private func makeHTMLReport(_ report: RunReport) -> FullReport {
+    FullReport(
       report, commands: [ShellQuoting.commandLine(plan.command + ["--report"])],
       diagrams: input.diagrams(of: report))
   }
@@ -271,8 +271,7 @@ struct ScenarioRun {
     var settings = scenarioCase.settings
     if seeds.count == 1 {
       do throws(RandomSamplingError) {
-        settings = try scenarioCase.samplingRandomFields(seed: seeds.first, listsSettings: true)
-          .settings
+        settings = try scenarioCase.samplingRandomFields(seed: seeds.first).scenario.settings
       } catch {
         throw .diagnostics(error.diagnostics)
       }

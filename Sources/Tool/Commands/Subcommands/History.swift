@@ -55,7 +55,7 @@ private func checkHistories(
       continue
     }
     report.files.append((path, check))
-    if !arguments.has(.json) { console.write(HistoryReport.text(of: check, path: path)) }
+    if !arguments.has(.json) { console.write(HistoryReport.blocks(of: check, path: path).text) }
   }
   exit = exit.combined(with: ExitCode(report.outcome))
   if exit == .badInput {

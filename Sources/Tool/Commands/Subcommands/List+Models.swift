@@ -4,84 +4,55 @@ import Registration
 import Reporting
 import Scenarios
 
-extension ListCommand {
-  func showModels(_ console: any Console) {
-    if models.isEmpty { return }
-    console.writeLine("Models, for 'nocturne check NAME':")
-    for model in models {
-      console.writeWrapped("\(model.name): \(model.about)", indent: 2)
-      if model.engine == .tla {
-        showModule(model, console)
-        continue
-      }
-      for bound in model.bounds {
-        let range = "\(bound.range.lowerBound) to \(bound.range.upperBound)"
-        console.writeWrapped(
-          "bound \(bound.name): \(bound.about), \(range), default \(bound.defaultValue)", indent: 4)
-      }
-      for variant in model.variants {
-        let violates =
-          variant.violates.isEmpty ? "" : " (violates \(variant.violates.joined(separator: ", ")))"
-        console.writeWrapped("variant \(variant.name): \(variant.about)\(violates)", indent: 4)
-      }
-      for property in model.properties {
-        console.writeWrapped("\(property.name): \(property.about)", indent: 4)
-      }
-      if !model.reductions.isEmpty {
-        console.writeWrapped("reductions: \(model.reductions.joined(separator: ", "))", indent: 4)
-      }
+extension ModelEntry {
+  /// The model's entry in `list`.
+  @Blocks var blocks: [Block] {
+    Block.paragraph("\(name): \(about)")
+    Block.indented { (engine == .tla ? moduleDetails : details).map { Block.paragraph($0) } }
+  }
+
+  private var details: [String] {
+    var lines = bounds.map {
+      "bound \($0.name): \($0.about), \($0.range.lowerBound) to \($0.range.upperBound), default \($0.defaultValue)"
     }
+    lines += variants.map { "variant \($0.name): \($0.about)\($0.violationNote)" }
+    lines += properties.map { "\($0.name): \($0.about)" }
+    return lines + (reductions.isEmpty ? [] : ["reductions: " + reductions.joined(separator: ", ")])
   }
 
   /// A short form, because the module itself explains its variants, constants and properties.
-  private func showModule(_ model: ModelEntry, _ console: any Console) {
-    let variants = model.variants.map {
-      $0.name + ($0.violates.isEmpty ? "" : " (violates \($0.violates.joined(separator: ", ")))")
-    }
+  private var moduleDetails: [String] {
     let rows = [
-      ("bounds", model.bounds.map { "\($0.name)=\($0.defaultValue)" }), ("variants", variants),
-      ("properties", model.properties.map(\.name)),
+      ("bounds", bounds.map { "\($0.name)=\($0.defaultValue)" }),
+      ("variants", variants.map { $0.name + $0.violationNote }),
+      ("properties", properties.map(\.name)),
     ]
-    for (title, items) in rows where !items.isEmpty {
-      console.writeWrapped("\(title): \(items.joined(separator: ", "))", indent: 4)
+    return rows.filter { !$1.isEmpty }.map { "\($0): \($1.joined(separator: ", "))" }
+  }
+
+  /// The model's entry in `list --json`.
+  var json: JSONObject {
+    let bounds = bounds.jsonObjects {
+      [
+        "name": $0.name, "about": $0.about, "from": $0.range.lowerBound, "to": $0.range.upperBound,
+        "default": $0.defaultValue,
+      ]
     }
+    let properties = properties.jsonObjects {
+      ["name": $0.name, "kind": "\($0.kind)", "formula": $0.formula, "about": $0.about]
+    }
+    return [
+      "name": name, "about": about, "engine": engine.rawValue, "network": network, "bounds": bounds,
+      "variants": variants.jsonObjects {
+        ["name": $0.name, "about": $0.about, "violates": $0.violates]
+      },
+      "properties": properties, "reductions": reductions,
+    ]
   }
 }
 
-extension JSONWriter {
-  /// Writes an array with one object for each item.
-  mutating func writeObjectArray<StepOrEnding>(
-    _ key: String, of items: [StepOrEnding], _ fields: (inout JSONWriter, StepOrEnding) -> Void
-  ) {
-    writeArray(key) { json in
-      for item in items { json.writeObject { fields(&$0, item) } }
-    }
-  }
-
-  /// Writes a model's fields for `list --json`.
-  mutating func writeFields(of model: ModelEntry) {
-    writeField("name", model.name)
-    writeField("about", model.about)
-    writeField("engine", model.engine.rawValue)
-    writeField("network", model.network)
-    writeObjectArray("bounds", of: model.bounds) { json, bound in
-      json.writeField("name", bound.name)
-      json.writeField("about", bound.about)
-      json.writeField("from", bound.range.lowerBound)
-      json.writeField("to", bound.range.upperBound)
-      json.writeField("default", bound.defaultValue)
-    }
-    writeObjectArray("variants", of: model.variants) { json, variant in
-      json.writeField("name", variant.name)
-      json.writeField("about", variant.about)
-      json.writeArray("violates", of: variant.violates)
-    }
-    writeObjectArray("properties", of: model.properties) { json, property in
-      json.writeField("name", property.name)
-      json.writeField("kind", "\(property.kind)")
-      json.writeField("formula", property.formula)
-      json.writeField("about", property.about)
-    }
-    writeArray("reductions", of: model.reductions)
+extension ModelVariant {
+  fileprivate var violationNote: String {
+    violates.isEmpty ? "" : " (violates \(violates.joined(separator: ", ")))"
   }
 }

@@ -1,5 +1,4 @@
 import Diagnostics
-import Host
 import NocturneKit
 import Reporting
 import Runner
@@ -21,13 +20,19 @@ private func runListCommand(
   }
   func isSectionShown(_ part: Option) -> Bool { chosen.isEmpty || arguments.has(part) }
   if arguments.has(.json) {
-    console.writeLine(listing.jsonDocument(isSectionShown))
+    console.writeLine(listing.json(isSectionShown).output(of: "list", exit: 0))
     return .met
   }
-  if isSectionShown(.scenarios) { listing.showScenarios(console) }
-  if isSectionShown(.systems) { listing.showSystems(console) }
-  if isSectionShown(.models) { listing.showModels(console) }
-  if isSectionShown(.mutants) { listing.showMutants(console) }
+  console.writeReport {
+    if isSectionShown(.scenarios) { listing.scenarioList }
+    if isSectionShown(.systems) { listing.systemList }
+    if isSectionShown(.models), !program.models.isEmpty {
+      Block.item("Models, for 'nocturne check NAME':") { program.models.flatMap(\.blocks) }
+    }
+    if isSectionShown(.mutants), program.systems.contains(where: { !$0.schema.mutants.isEmpty }) {
+      listing.mutantList
+    }
+  }
   return .met
 }
 
@@ -47,8 +52,7 @@ struct ListCommand {
   private var scenarios: [ListedScenario] {
     ScenarioLocator.names.map { name in
       let path = ScenarioLocator.paths(named: name).first ?? name
-      let maxBytes = ScenarioFile.maxBytes + 1
-      let bytes = (try? FileSystem.readPrefix(of: path, bytes: maxBytes)) ?? []
+      let bytes = (try? ScenarioLocator.read(path)) ?? []
       let file = ScenarioFile.loadNamesAndFirstCase(
         SourceText(name: path, bytes: bytes), systems: systems.schemas,
         readFile: ScenarioLocator.makeFileReader(beside: path))
@@ -63,83 +67,63 @@ struct ListCommand {
     }
   }
 
-  func showScenarios(_ console: any Console) {
-    console.writeLine("Scenarios, for 'nocturne run NAME':")
+  var scenarioList: Block {
     let scenarios = scenarios
-    if scenarios.isEmpty { console.writeLine("  none: there is no file in scenarios/ here") }
-    for line in scenarios {
-      let count = line.cases.count == 1 ? "" : ", \(line.cases.count) cases"
-      console.writeLine("  \(line.name) (\(line.system)\(count))")
-      console.writeWrapped(line.about, indent: 4, hanging: 0)
-    }
-  }
-
-  func showSystems(_ console: any Console) {
-    console.writeLine("Systems, for 'system:' in a scenario, and their properties:")
-    for (title, system) in systems.flatMap(\.titledVariants) {
-      let schema = system.schema
-      console.writeLine("  \(title): \(schema.about)")
-      for summary in system.summaries {
-        console.writeWrapped("\(summary.property): \(summary.text)", indent: 4)
+    return .item("Scenarios, for 'nocturne run NAME':") {
+      if scenarios.isEmpty { Block.line("none: there is no file in scenarios/ here") }
+      for scenario in scenarios {
+        let count = scenario.cases.count == 1 ? "" : ", \(scenario.cases.count) cases"
+        Block.item("\(scenario.name) (\(scenario.system)\(count))") {
+          Block.paragraph(scenario.about, hanging: 0)
+        }
       }
-      let behaviours = schema.behaviours.filter(\.isAvailable).map(\.name)
-      if behaviours.isEmpty { continue }
-      console.writeWrapped("behaviours: " + behaviours.joined(separator: ", "), indent: 4)
     }
   }
 
-  func showMutants(_ console: any Console) {
-    if systems.allSatisfy(\.schema.mutants.isEmpty) { return }
-    console.writeLine("Mutants, for 'mutant:' in a scenario:")
-    for (title, system) in systems.flatMap(\.titledVariants) {
-      for mutant in system.schema.mutants {
-        console.writeLine("  \(mutant.name) (\(title)) breaks \(mutant.breaks)")
+  var systemList: Block {
+    .item("Systems, for 'system:' in a scenario, and their properties:") {
+      for (title, system) in systems.flatMap(\.titledVariants) {
+        let behaviours = system.schema.behaviours.filter(\.isAvailable).map(\.name)
+        Block.item("\(title): \(system.schema.about)") {
+          system.summaries.map { Block.paragraph("\($0.property): \($0.text)") }
+          if !behaviours.isEmpty {
+            Block.paragraph("behaviours: " + behaviours.joined(separator: ", "))
+          }
+        }
+      }
+    }
+  }
+
+  var mutantList: Block {
+    .item("Mutants, for 'mutant:' in a scenario:") {
+      for (title, system) in systems.flatMap(\.titledVariants) {
+        Block.lines(system.schema.mutants.map { "\($0.name) (\(title)) breaks \($0.breaks)" })
       }
     }
   }
 
   /// The document of `list --json`. Parts that are not shown are empty.
-  func jsonDocument(_ isSectionShown: (Option) -> Bool) -> String {
-    var json = JSONWriter()
-    json.writeTopLevelObject(command: "list", exit: 0) { json in
-      json.writeObjectArray("scenarios", of: isSectionShown(.scenarios) ? scenarios : []) {
-        json, line in
-        json.writeField("name", line.name)
-        json.writeField("system", line.system)
-        json.writeArray("variants", of: line.variants)
-        json.writeArray("cases", of: line.cases)
-      }
-      json.writeArray("systems", of: isSectionShown(.systems) ? systems.names : [])
-      json.writeArray("mutants") { json in
-        for system in systems where isSectionShown(.mutants) {
-          for mutant in system.schema.mutants {
-            json.writeObject { json in
-              json.writeField("name", mutant.name)
-              json.writeField("system", system.schema.name)
-              json.writeField("breaks", mutant.breaks)
-            }
-          }
-        }
-      }
-      json.writeArray("behaviours") { json in
-        for system in systems where isSectionShown(.systems) {
-          for behaviour in system.schema.behaviours {
-            json.writeObject { json in
-              json.writeField("name", behaviour.name)
-              json.writeField("system", system.schema.name)
-              json.writeField("about", behaviour.about)
-              json.writeArray("options", of: behaviour.options.map(\.name))
-              json.writeField("available", behaviour.isAvailable)
-            }
-          }
-        }
-      }
-      json.writeObjectArray("models", of: isSectionShown(.models) ? Array(models) : []) {
-        $0.writeFields(of: $1)
-      }
-      json.writeArray("propositions", of: [])
+  func json(_ isShown: (Option) -> Bool) -> JSONObject {
+    let scenarios = (isShown(.scenarios) ? scenarios : []).jsonObjects {
+      ["name": $0.name, "system": $0.system, "variants": $0.variants, "cases": $0.cases]
     }
-    return json.text
+    let schemas = isShown(.systems) ? systems.map(\.schema) : []
+    let mutants = (isShown(.mutants) ? systems.map(\.schema) : []).flatMap { system in
+      system.mutants.jsonObjects { ["name": $0.name, "system": system.name, "breaks": $0.breaks] }
+    }
+    let behaviours = schemas.flatMap { system in
+      system.behaviours.jsonObjects {
+        [
+          "name": $0.name, "system": system.name, "about": $0.about,
+          "options": $0.options.map(\.name), "available": $0.isAvailable,
+        ]
+      }
+    }
+    let models = isShown(.models) ? models.map(\.json) : []
+    return [
+      "scenarios": scenarios, "systems": schemas.map(\.name), "mutants": mutants,
+      "behaviours": behaviours, "models": models, "propositions": [String](),
+    ]
   }
 
   /// Prints the propositions or the parameters of one system.
@@ -154,16 +138,17 @@ struct ListCommand {
       return Command.failWithDiagnostics([diagnostic], .badInput, arguments, console)
     }
     if arguments.has(.json) {
-      console.writeLine(
-        jsonDocument(system.schema.facts?.propositions ?? [], system.schema.emittedFacts))
+      let propositions = (system.schema.facts?.propositions ?? []).map(json(of:))
+      let json: JSONObject = ["propositions": propositions, "facts": system.schema.emittedFacts]
+      console.writeLine(json.output(of: "list", exit: 0))
       return .met
     }
-    let show = option.name == Option.parameters.name ? showParameters : showPropositions(of:_:_:)
-    for (title, variant) in system.titledVariants { show(variant, title, console) }
+    let describe = option.name == Option.parameters.name ? parameters : propositions
+    console.writeReport { system.titledVariants.flatMap { describe($1, $0) } }
     return .met
   }
 
-  private func showParameters(of system: SystemEntry, _ title: String, _ console: any Console) {
+  private func parameters(of system: SystemEntry, _ title: String) -> [Block] {
     func describe(_ parameter: SystemSchema.Parameter) -> String {
       "\(parameter.name) (\(parameter.defaultValue ?? "required")): \(parameter.about)"
     }
@@ -181,52 +166,38 @@ struct ListCommand {
       ("Behaviours, for 'byzantine:'", behaviours),
       ("Switches, for 'variant:'", schema.operators),
     ]
-    for (heading, lines) in sections where !lines.isEmpty {
-      console.writeLine("\(heading) in a scenario of \(title):")
-      for line in lines { console.writeWrapped(line, indent: 2) }
+    return sections.filter { !$1.isEmpty }.map { heading, lines in
+      .item("\(heading) in a scenario of \(title):") { lines.map { Block.paragraph($0) } }
     }
   }
 
-  private func showPropositions(of system: SystemEntry, _ title: String, _ console: any Console) {
-    let propositions = system.schema.facts?.propositions ?? []
-    if propositions.isEmpty {
-      for fact in system.schema.emittedFacts { console.writeLine(fact) }
-      return
+  private func propositions(of system: SystemEntry, _ title: String) -> [Block] {
+    guard let facts = system.schema.facts, !facts.propositions.isEmpty else {
+      return [.lines(system.schema.emittedFacts)]
     }
-    console.writeLine("Propositions, for 'formulas:' in a scenario of \(title):")
-    for proposition in propositions {
+    let entries = facts.propositions.map { proposition in
       let places = proposition.fields.map { "\($0.name): \($0.kind.rawValue)" }
-      console.writeLine("  \(proposition.name)(\(places.joined(separator: ", ")))")
       let lasting =
         switch proposition.lifetime {
         case .latched: ""
         case .pulsed: " For its step only."
         case .revocable: " Until it is no longer so."
         }
-      console.writeWrapped(proposition.summary + lasting, indent: 6, hanging: 0)
+      return Block.item("\(proposition.name)(\(places.joined(separator: ", ")))", indent: 4) {
+        Block.paragraph(proposition.summary + lasting, hanging: 0)
+      }
     }
-    let parameters = system.schema.facts?.parameters ?? []
-    if !parameters.isEmpty {
-      console.writeLine("  parameters: \(parameters.joined(separator: ", "))")
-    }
+    let names = facts.parameters.joined(separator: ", ")
+    let all = entries + (names.isEmpty ? [] : [.line("parameters: \(names)")])
+    return [.item("Propositions, for 'formulas:' in a scenario of \(title):") { all }]
   }
 
-  /// The document of `list --propositions SYSTEM --json`.
-  private func jsonDocument(_ propositions: [Proposition], _ facts: [String]) -> String {
-    var json = JSONWriter()
-    json.writeTopLevelObject(command: "list", exit: 0) { json in
-      json.writeObjectArray("propositions", of: propositions) { json, proposition in
-        json.writeField("name", proposition.name)
-        json.writeObjectArray("fields", of: proposition.fields) { json, field in
-          json.writeField("name", field.name)
-          json.writeField("kind", field.kind.rawValue)
-        }
-        json.writeField("lasting", proposition.lifetime.rawValue)
-        json.writeField("about", proposition.summary)
-      }
-      json.writeArray("facts", of: facts)
-    }
-    return json.text
+  private func json(of proposition: Proposition) -> JSONObject {
+    [
+      "name": proposition.name,
+      "fields": proposition.fields.jsonObjects { ["name": $0.name, "kind": $0.kind.rawValue] },
+      "lasting": proposition.lifetime.rawValue, "about": proposition.summary,
+    ]
   }
 }
 

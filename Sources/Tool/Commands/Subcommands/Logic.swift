@@ -1,28 +1,22 @@
 import Diagnostics
-import Host
 import Reporting
 import Runner
 import TemporalLogic
 
 extension Subcommand {
   static let logic = Subcommand(
-    summary: "Read, check, evaluate, translate and compare temporal formulas",
+    summary: "Check, evaluate and compare temporal formulas",
     details: """
-      'parse F' shows how a formula is read. 'check F' says whether it is satisfiable, valid and stutter-invariant, gives \
-      its class, and warns of common mistakes. 'eval F' evaluates it on an infinite word (--prefix W --cycle W) or a finite \
-      one (--finite W). 'explain F' shows where each subformula holds. 'monitor F' gives the verdict after each letter of \
-      --finite W, and exits as 'eval' does. 'translate F' gives the sizes of its automata; --to prints one as HOA, as a \
-      never claim for SPIN, or as a graph. --quick makes larger automata sooner. 'equivalent A B' compares two formulas, \
-      and shows a word on which they differ. 'equivalent A --automaton FILE' compares a formula with an automaton in the \
-      HOA format. 'batch FILE.csv' runs one --task on every row of a table. In a word, '.' joins letters, '+' joins the \
-      propositions of a letter, and '-' is the empty letter. A name that is no identifier stands in double quotes. The exit \
-      code is 0 for yes, 1 for no, and 2 if a limit came first.
+      'check F' says whether a formula is satisfiable, valid and stutter-invariant, gives its class, and warns of common \
+      mistakes. 'eval F' evaluates it on an infinite word (--prefix W --cycle W) or a finite one (--finite W). \
+      'equivalent A B' compares two formulas, and shows a word on which they differ. 'batch FILE.csv' runs one --task on \
+      every row of a table. In a word, '.' joins letters, '+' joins the propositions of a letter, and '-' is the empty \
+      letter. A name that is no identifier stands in double quotes. The exit code is 0 for yes, 1 for no, and 2 if a \
+      limit came first.
       """,
     operands: Operands(
-      "parse|check|eval|explain|monitor|translate|equivalent|batch WORD…", count: 2...3,
-      kind: .verb([
-        "parse", "check", "eval", "explain", "monitor", "translate", "equivalent", "batch",
-      ])),
+      "check|eval|equivalent|batch WORD…", count: 2...3,
+      kind: .verb(["check", "eval", "equivalent", "batch"])),
     action: runLogicCommand)
 }
 
@@ -31,13 +25,10 @@ private func runLogicCommand(
 ) -> ExitCode {
   let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
   let verb = arguments.operands[0]
-  let isMatched = arguments.has(.automaton)
-  let wanted = verb == "equivalent" && !isMatched ? 3 : 2
+  let wanted = verb == "equivalent" ? 3 : 2
   guard arguments.operands.count == wanted else {
     let code = arguments.operands.count < wanted ? UsageDiagnostic.missingOperand : .extraOperand
-    let taken =
-      wanted == 3
-      ? "two formulas" : verb == "equivalent" ? "one formula beside an automaton" : "one word"
+    let taken = wanted == 3 ? "two formulas" : "one word"
     let diagnostic = line.diagnostic(
       code, at: min(arguments.operands.count, wanted) + 1, "'ltl \(verb)' takes \(taken)")
     return Command.failWithDiagnostics([diagnostic], .usage, arguments, console)
@@ -56,47 +47,42 @@ private func runLogicCommand(
   if diagnostics.hasErrors {
     return Command.failWithDiagnostics(diagnostics, .badInput, arguments, console)
   }
-  let question: LTLRequest
+  let answer: LTLAnswer
   switch verb {
-  case "parse": question = .parse(formulas[0], dialect)
-  case "check": question = .check(formulas[0], texts[0])
-  case "translate":
-    question = .translate(
-      formulas[0], arguments.stringValue(.to).flatMap(AutomatonFormat.init),
-      arguments.has(.quick) ? .quick : .full)
-  case "equivalent" where isMatched:
-    return compareWithAutomaton(formulas[0], store, diagnostics, arguments, console)
-  case "equivalent": question = .equivalent(formulas[0], formulas[1])
+  case "check": answer = .check(formulas[0], texts[0], in: store)
+  case "equivalent": answer = .compare(formulas[0], formulas[1], in: store)
   default:
     do {
-      question = try .makeEvaluationRequest(
-        verb, formulas[0], texts[0], dialect, store.atoms, arguments)
+      answer = .evaluate(formulas[0], on: try parseWord(store.atoms, arguments), in: store)
     } catch {
       let diagnostic = line.diagnostic(
-        OptionDiagnostic.badValue, at: line.words.count, error.reason, hint: LTLRequest.hint)
+        OptionDiagnostic.badValue, at: line.words.count, error.reason, hint: LTLAnswer.wordHint)
       return Command.failWithDiagnostics([diagnostic], .usage, arguments, console)
     }
   }
-  return printAnswer(question.computeAnswer(store), diagnostics, arguments, console)
+  return printAnswer(answer, diagnostics, arguments, console)
 }
 
-/// Compares a formula with the automaton that the command line names.
-private func compareWithAutomaton(
-  _ formula: FormulaID, _ store: FormulaStore, _ warnings: [Diagnostic],
-  _ arguments: ParsedArguments, _ console: any Console
-) -> ExitCode {
-  let path = arguments.stringValue(.automaton) ?? ""
-  do throws(FileError) {
-    let bytes = try FileSystem.content(of: path, limit: HOAReader.maxBytes)
-    let (automaton, found) = HOAReader.read(SourceText(name: path, bytes: bytes))
-    guard let automaton else {
-      return Command.failWithDiagnostics(found, .badInput, arguments, console)
-    }
-    return printAnswer(
-      LTLRequest.matches(formula, automaton).computeAnswer(store), warnings, arguments, console)
-  } catch {
-    return RunFailure.file(error).printError(arguments, console)
+private struct WordOptionError: Error {
+  let reason: String
+}
+
+/// Reads the word from `--finite`, or from `--prefix` and `--cycle`.
+private func parseWord(_ names: [String], _ arguments: ParsedArguments) throws(WordOptionError)
+  -> Word
+{
+  func parseLetters(_ option: Option) throws(WordOptionError) -> [[String]] {
+    let text = arguments.stringValue(option) ?? ""
+    if let letters = Word.parseLetters(text, among: names) { return letters }
+    throw WordOptionError(reason: "'\(text)' of '--\(option.name)' is no word")
   }
+  let (finite, prefix, cycle) = try (
+    parseLetters(.finite), parseLetters(.prefix), parseLetters(.cycle)
+  )
+  if !finite.isEmpty { return Word(prefix: finite) }
+  if !cycle.isEmpty { return Word(prefix: prefix, cycle: cycle) }
+  throw WordOptionError(
+    reason: "'ltl eval' needs a word: --cycle W, with --prefix W before it, or --finite W")
 }
 
 private func printAnswer(
@@ -105,11 +91,8 @@ private func printAnswer(
 ) -> ExitCode {
   let diagnostics = warnings + answer.diagnostics
   if arguments.has(.json) {
-    var json = JSONWriter()
-    json.writeTopLevelObject(
-      command: "ltl", exit: Int(answer.exit.rawValue), diagnostics: diagnostics,
-      answer.writeJSONFields)
-    console.writeLine(json.text)
+    console.writeLine(
+      answer.json.output(of: "ltl", exit: answer.exit.rawValue, diagnostics: diagnostics))
   } else {
     for line in answer.lines { console.writeLine(line) }
     console.writeError(diagnostics.rendered)

@@ -39,7 +39,7 @@ private func createFromTemplate(
     let made =
       kind == "scenario"
       ? try Template.scenario(for: program.systems.first?.schema).writeFile(name, below: folder)
-      : try systemTemplate(in: language, from: sources.get()).writeFolder(name, below: folder)
+      : try systemTemplate(in: language, from: sources).writeFolder(name, below: folder)
     for path in made { console.writeLine("made \(path)") }
     if kind == "system" {
       let path = ShellQuoting.quoted(Path.join(folder, name))
@@ -52,16 +52,16 @@ private func createFromTemplate(
 }
 
 private func systemTemplate(
-  in language: TemplateLanguage, from sources: String
+  in language: TemplateLanguage, from sources: Result<String, FileError>
 ) throws(FileError) -> Template {
   switch language {
-  case .swift: try .systemPackage(from: sources)
-  case .python: try .pythonSystem(from: sources, program: Subprocess.ownExecutable())
-  case .go: try .goSystem(from: sources, program: Subprocess.ownExecutable())
+  case .swift: try .systemPackage(from: sources.get())
+  case .python: try .pythonSystem(program: Subprocess.ownExecutable())
+  case .go: try .goSystem(program: Subprocess.ownExecutable())
   }
 }
 
-/// The absolute path of the sources that a new package depends on.
+/// The absolute path of the sources that a new package in Swift depends on.
 private func findNocturneSources(_ arguments: ParsedArguments) throws(FileError) -> String {
   if let named = arguments.stringValue(.package) {
     guard SourceTree.exists(at: named) else {
@@ -73,7 +73,12 @@ private func findNocturneSources(_ arguments: ParsedArguments) throws(FileError)
   for path in [try Subprocess.ownExecutable(), manifest, #filePath] {
     if let folder = SourceTree.findRoot(near: path) { return folder }
   }
-  throw FileError("find", "the sources of nocturne", reason: "name their folder with --package")
+  throw FileError(
+    "find", "the sources of nocturne",
+    reason: """
+      a system in Swift is built with them. Install Swift 6.2 or later, clone Nocturne's repository, \
+      run its .ci/setup, and add '--package FOLDER'. '--language python' and '--language go' need no sources
+      """)
 }
 
 /// Validates the name of a new scenario or system.

@@ -91,8 +91,7 @@ private struct ReplayCommand {
     if arguments.has(.json) {
       var document = RunJSONDocument([report], exit: Int(exit.rawValue), diagnostics: diagnostics)
       if step != nil {
-        document.stop = .init(
-          step: outcome.record.events, state: outcome.states.map { ($0.node, $0.text) })
+        document.stop = (outcome.record.events, outcome.states.map { ($0.node, $0.text) })
       }
       console.writeLine(document.json(command: "replay"))
     } else {
@@ -131,7 +130,7 @@ private struct ReplayCommand {
         text += "\nverdict: \(name) violated\n"
       }
     } else {
-      text = TextReport(report).text
+      text = FullReport(report).text
     }
     if form ?? .text == .text {
       console.write(text)

@@ -119,7 +119,7 @@ private struct LoadedResults {
     return whole
   }
 
-  func makeHTMLReport(_ systems: Registry<SystemEntry>) -> HTMLReport {
+  func makeHTMLReport(_ systems: Registry<SystemEntry>) -> FullReport {
     var (commands, diagrams) = ([String](), [(name: String, diagram: SpaceTimeDiagram)]())
     for run in runs {
       var plan = run.plan
@@ -137,7 +137,7 @@ private struct LoadedResults {
         }.prefix(3)
       }
     }
-    return HTMLReport(report, commands: commands, diagrams: diagrams)
+    return FullReport(report, commands: commands, diagrams: diagrams)
   }
 
   func compare(with baseline: LoadedResults, _ arguments: ParsedArguments, _ console: any Console)

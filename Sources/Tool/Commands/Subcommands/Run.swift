@@ -77,8 +77,8 @@ struct RunCommand {
     diagnostics += input.warnings
     var run = ScenarioRun(input, arguments, console)
     run.sums = shardTotals
-    if let path = arguments.stringValue(.ledger) {
-      run.ledger = try LedgerFolder(path, input, arguments)
+    for option in arguments.exports {
+      run.exports.append(try ExportFolder(option, input, arguments))
     }
     if !arguments.has(.emit), !arguments.has(.shard) { try run.validateAndWritePlan() }
     runs.append(run)
@@ -105,9 +105,9 @@ struct RunCommand {
     }
     if let failure = report.childFailure { printAndRecordFailure(.trap(failure)) }
     try run.writeResultFolders(report)
-    if let ledger = run.ledger, !report.isInterrupted {
-      try ledger.write()
-      console.writeErrorLine("ledger: \(ledger.path)")
+    for export in run.exports where !report.isInterrupted {
+      try export.write()
+      console.writeErrorLine("\(export.option.name): \(export.path)")
     }
     if arguments.has(.report) {
       console.writeErrorLine("report: \(try run.writeHTMLReport(report))")
@@ -140,9 +140,9 @@ struct RunCommand {
     if arguments.has(.json) {
       reports.append(report)
     } else if arguments.has(.quiet) {
-      console.write(BriefReport.format(report))
+      console.write(report.quietBlocks.text)
     } else if [.verbose, .explain, .each].contains(where: arguments.has) {
-      console.write(TextReport(report).text)
+      console.write(FullReport(report).text)
     } else {
       let folder = Path.join(arguments.resultsFolder, FileName.percentEncoded(report.scenario))
       console.write(RunSummary(report, folder: folder).text)

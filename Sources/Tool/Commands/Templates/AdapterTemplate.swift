@@ -1,4 +1,5 @@
 import Host
+import ShippedFiles
 
 /// A language that `new system` can write a system in.
 enum TemplateLanguage: String, CaseIterable {
@@ -10,27 +11,24 @@ enum TemplateLanguage: String, CaseIterable {
 extension Template {
   /// The signed vote in Python.
   ///
-  /// - Parameters:
-  ///   - package: The absolute path of this package's sources.
-  ///   - program: The absolute path of the program that the wrapper runs.
-  static func pythonSystem(from package: String, program: String) throws(FileError) -> Template {
+  /// - Parameter program: The absolute path of the program that the wrapper runs.
+  static func pythonSystem(program: String) -> Template {
     let source = "Sources/Adapters/python"
     let start = #"""
       command -v python3 >/dev/null || fail "python3 was not found; on Debian: sudo apt-get install python3"
       export PYTHONPATH="$here/adapter${PYTHONPATH:+:$PYTHONPATH}"
       exec "$program" --node "python3 $quoted/protocol.py" "$@"
       """#
-    let node = try renamed("\(source)/examples/signed_vote.py", in: package)
-    let adapter = try copies(of: "\(source)/nocturne", in: package, to: "adapter/nocturne") {
-      $0.hasSuffix(".py") || $0 == "py.typed"
-    }
-    let rest = try commonFiles(
-      from: package, program: program, node: "protocol.py", start: start, ignoring: "__pycache__/")
+    let node = shipped("\(source)/examples/signed_vote.py")
+    let adapter =
+      copies(of: "\(source)/nocturne", to: "adapter/nocturne") + [("adapter/nocturne/py.typed", "")]
+    let rest = commonFiles(
+      program: program, node: "protocol.py", start: start, ignoring: "__pycache__/")
     return Template(files: [("protocol.py", node)] + rest + adapter)
   }
 
-  /// The signed vote in Go. The parameters are those of ``pythonSystem(from:program:)``.
-  static func goSystem(from package: String, program: String) throws(FileError) -> Template {
+  /// The signed vote in Go. The parameter is that of ``pythonSystem(program:)``.
+  static func goSystem(program: String) -> Template {
     let source = "Sources/Adapters/go"
     let start = #"""
       command -v go >/dev/null ||
@@ -38,12 +36,10 @@ extension Template {
       (cd "$here" && go build -buildvcs=false -o .build/node .) >&2 || fail "the node could not be built"
       exec "$program" --node "$quoted/.build/node" "$@"
       """#
-    let settings = try renamed("\(source)/go.mod", in: package).split(separator: "\n")
+    let settings = shipped("\(source)/go.mod").split(separator: "\n")
     guard let module = settings.first(where: { $0.hasPrefix("module ") })?.dropFirst(7),
       let version = settings.first(where: { $0.hasPrefix("go ") })
-    else {
-      throw FileError("use", Path.join(package, "\(source)/go.mod"), reason: "it is incomplete")
-    }
+    else { preconditionFailure("the adapter's go.mod is incomplete") }
     let manifest = """
       module example.com/{{DASHED}}
 
@@ -54,29 +50,31 @@ extension Template {
       replace \(module) => ./adapter
 
       """
-    let node = try renamed("\(source)/examples/signedvote/main.go", in: package)
-    let adapter = try copies(of: source, in: package, to: "adapter") {
-      $0 == "go.mod" || $0.hasSuffix(".go") && !$0.hasSuffix("_test.go")
-    }
-    let rest = try commonFiles(
-      from: package, program: program, node: "main.go", start: start, ignoring: ".build/")
+    let node = shipped("\(source)/examples/signedvote/main.go")
+    let adapter = copies(of: source, to: "adapter")
+    let rest = commonFiles(program: program, node: "main.go", start: start, ignoring: ".build/")
     return Template(files: [("main.go", node), ("go.mod", manifest)] + rest + adapter)
   }
 
-  private static func copies(
-    of folder: String, in package: String, to target: String, where isWanted: (String) -> Bool
-  ) throws(FileError) -> [(path: String, text: String)] {
-    try FileSystem.entryNames(in: Path.join(package, folder)).filter(isWanted).sorted().map {
-      name throws(FileError) in
-      (Path.join(target, name), try renamed(Path.join(folder, name), in: package))
+  /// A file that is compiled in, with a placeholder for the name of the signed vote.
+  private static func shipped(_ path: String) -> String {
+    guard let text = ShippedFile.text(of: path) else { preconditionFailure("\(path) is missing") }
+    return text.replacing("signed-vote", with: "{{DASHED}}")
+  }
+
+  private static func copies(of folder: String, to target: String) -> [(path: String, text: String)]
+  {
+    ShippedFile.all.map(\.path).filter {
+      Path.parent(of: $0) == folder && !$0.hasSuffix("_test.go")
     }
+    .map { (Path.join(target, Path.name(of: $0)), shipped($0)) }
   }
 
   private static func commonFiles(
-    from package: String, program: String, node: String, start: String, ignoring: String
-  ) throws(FileError) -> [(path: String, text: String)] {
+    program: String, node: String, start: String, ignoring: String
+  ) -> [(path: String, text: String)] {
     // `--spec` needs a mapping in Swift.
-    let scenario = try renamed("scenarios/examples/signed-vote.yaml", in: package)
+    let scenario = shipped("scenarios/examples/signed-vote.yaml")
       .replacing(", Spec:VoteOnce: violated", with: "")
       .split(separator: "\n", omittingEmptySubsequences: false)
       .filter { !$0.contains("`--spec`") }.joined(separator: "\n")

@@ -7,7 +7,8 @@ extension Template {
   /// - Parameter package: The absolute path of this package's sources.
   static func systemPackage(from package: String) throws(FileError) -> Template {
     func readAsTemplate(_ path: String) throws(FileError) -> String {
-      try renamed(path, in: package).replacing("signedVote", with: "mine")
+      String(decoding: try FileSystem.content(of: Path.join(package, path)), as: UTF8.self)
+        .replacing("signed-vote", with: "{{DASHED}}").replacing("signedVote", with: "mine")
     }
     return Template(files: [
       (
@@ -27,12 +28,6 @@ extension Template {
       ("Package.swift", manifest), ("nocturne", launcher), ("README.md", readme),
       (".nocturne-sources", package), (".gitignore", ".build/\n/results/\n.nocturne-sources\n"),
     ])
-  }
-
-  /// A file of the sources, with a placeholder for the name of the signed vote.
-  static func renamed(_ path: String, in package: String) throws(FileError) -> String {
-    String(decoding: try FileSystem.content(of: Path.join(package, path)), as: UTF8.self)
-      .replacing("signed-vote", with: "{{DASHED}}")
   }
 
   private static let launcher = #"""
@@ -60,10 +55,10 @@ extension Template {
       ?? [note?.trimmingCharacters(in: .newlines) ?? ""]
       + (Context.environment["PATH"] ?? "").split(separator: ":")
         .map { URL(filePath: "\($0)/nocturne").resolvingSymlinksInPath().deletingLastPathComponent() }
-        .flatMap { bin in ["../share/nocturne", "../../.."].map { bin.appending(path: $0).standardized.path } }
+        .map { $0.appending(path: "../../..").standardized.path }
     guard let nocturne = candidates.first(where: { FileManager.default.fileExists(atPath: $0 + "/Sources/Kit/NocturneKit") })
     else {
-      print("Nocturne was not found: put 'nocturne' on the PATH, or set NOCTURNE_SOURCES to its checkout.")
+      print("Nocturne's sources were not found: clone its repository, and set NOCTURNE_SOURCES to that folder.")
       exit(1)
     }
 
@@ -117,8 +112,8 @@ extension Template {
 
     ## On another machine
 
-    The package finds Nocturne by the variable `NOCTURNE_SOURCES`, then by the file `.nocturne-sources`, which git
-    ignores, then by the `nocturne` on the `PATH`. So a colleague only has to install Nocturne.
+    The package needs a checkout of Nocturne. It finds one by the variable `NOCTURNE_SOURCES`, then by the file
+    `.nocturne-sources`, which git ignores, then by a `nocturne` on the `PATH` that stands in a checkout's `.build`.
 
     """
 }

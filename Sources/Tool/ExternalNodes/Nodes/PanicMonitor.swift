@@ -90,9 +90,9 @@ extension ModelCheckResult {
       return
     case .violated:
       let prefix = "+panicked("
-      for event in property.example?.cluster?.events ?? [] {
+      for event in property.example?.events ?? [] {
         guard let fact = event.facts.first(where: { $0.hasPrefix(prefix) }) else { continue }
-        property.example?.cluster?.explanation =
+        property.example?.explanation =
           "\(event.node) panicked: \(fact.dropFirst(prefix.count).dropLast())"
       }
     default: break

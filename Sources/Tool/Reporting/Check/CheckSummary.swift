@@ -17,16 +17,15 @@ public struct CheckSummary: Sendable {
   }
 
   public var text: String {
-    let head = [headline, ""] + answerLines + mismatchLines
     let shown = worstFirst.first { cases[$0].violations.contains { $0.example != nil } }
-    let footer = pages[shown ?? worstFirst[0]].map { ["More: --verbose, or \($0)"] } ?? []
-    let height = RunSummary.height - head.count - footer.count - 1
-    let tableHeight = height - counterexampleLines(height: Self.minTraceLines).count
+    let footer =
+      pages[shown ?? worstFirst[0]].map { [Block.line("More: --verbose, or \($0)")] } ?? []
+    let height = RunSummary.height - answer.height - footer.height - 1
+    let tableHeight = height - counterexample(height: Self.minTraceLines).height
     let table =
-      cases.count == 1
-      ? searchSummaryLines(height: tableHeight) : caseTableLines(height: tableHeight)
-    let trace = counterexampleLines(height: max(height - table.count, Self.minTraceLines))
-    return [head, trace, [""], table, footer].joined().map { Text.printable($0) + "\n" }.joined()
+      cases.count == 1 ? searchSummary(height: tableHeight) : caseTable(height: tableHeight)
+    let trace = counterexample(height: max(height - table.height, Self.minTraceLines))
+    return (answer + trace + [.gap] + table + footer).text
   }
 
   /// The indices of the failed cases, then of the undecided cases, then of the others.
@@ -40,94 +39,101 @@ public struct CheckSummary: Sendable {
     let worst = cases[worstFirst[0]]
     if cases.count == 1 { return worst.headline }
     let subject = [worst.record.model] + worst.record.settings + ["\(cases.count) cases"]
-    return subject.joined(separator: ", ") + ": " + worst.conclusion
+    return subject.joined(separator: ", ") + ": " + worst.record.outcomeText
   }
 
-  /// The details of the most important mismatch with a specification, if there is one.
-  private var mismatchLines: [String] {
-    let spec = worstFirst.lazy.compactMap { index in
-      let leadsWithMismatch = cases[index].violations.first?.name.hasPrefix(
-        SpecResult.propertyPrefix)
-      return leadsWithMismatch == true ? cases[index].record.specs.firstMismatched : nil
-    }.first
-    return spec.map { [""] + $0.mismatchLines(isBrief: true) } ?? []
-  }
-
-  private var answerLines: [String] {
+  @Blocks private var answer: [Block] {
+    Block.title(headline)
+    Block.gap
     let results =
-      cases.count == 1 ? cases[0].notableResults : worstFirst.compactMap(headlineAndReplayCommand)
+      cases.count == 1 ? cases[0].notableResults : worstFirst.compactMap(headline(ofCase:))
     if results.isEmpty {
       let sentences = cases.map(\.noViolationSentences)
-      let common =
-        sentences.allSatisfy { $0 == sentences[0] } ? sentences[0] : ["No violation was found."]
-      return common.flatMap { Text.wrapped($0, hanging: 2) }
-        + (cases[0].record.outcome == .met ? [] : ["replay: " + cases[0].wholeCommand])
+      let areSame = sentences.allSatisfy { $0 == sentences[0] }
+      (areSame ? sentences[0] : ["No violation was found."]).map { Block.paragraph($0) }
+      if !cases[0].record.isMet { Block.line("replay: " + cases[0].wholeCommand) }
+    } else {
+      results.briefBlocks(atMost: Self.maxSentences)
+      Block.lines(cases.compactMap(\.savedLine))
     }
-    var lines = results.prefix(Self.maxSentences).flatMap {
-      RunSummary.wrappedLines($0.sentence, hanging: 2) + ["replay: " + $0.replay]
+    let mismatched = worstFirst.map { cases[$0] }.filter {
+      $0.violations.first?.name.hasPrefix(SpecResult.propertyPrefix) == true
     }
-    if results.count > Self.maxSentences {
-      lines.append("… and \(results.count - Self.maxSentences) more.")
+    if let spec = mismatched.lazy.compactMap(\.record.specs.firstMismatched).first {
+      Block.gap
+      spec.mismatchRows(isBrief: true)
     }
-    return lines + cases.compactMap(\.savedLine)
   }
 
-  private func headlineAndReplayCommand(ofCase index: Int) -> (sentence: String, replay: String)? {
+  private func headline(ofCase index: Int) -> Headline? {
     let (document, name) = (cases[index], cases[index].record.caseName ?? "")
     if document.record.outcome == .inconclusive {
-      let sentences = ["Case \(name) is \(document.conclusion)."] + document.hints.prefix(1)
+      let sentences = ["Case \(name) is \(document.record.outcomeText)."] + document.hints.prefix(1)
       return (sentences.joined(separator: " "), document.wholeCommand)
     }
     return document.notableResults.first.map { ("In case \(name), \($0.sentence)", $0.replay) }
   }
 
   /// The most important counterexample, if there is one.
-  private func counterexampleLines(height: Int) -> [String] {
+  private func counterexample(height: Int) -> [Block] {
     for document in worstFirst.map({ cases[$0] }) {
       for property in document.violations {
         guard let run = property.example else { continue }
-        let text = CounterexampleText(run, of: document.record, indent: 2)
         let caseText = cases.count == 1 ? "" : " in case \(document.record.caseName ?? "")"
-        let location = run.steps.isEmpty ? "in an initial state" : "on " + text.title
-        let title = Text.wrapped("\(property.name) fails\(caseText) \(location)", hanging: 2)
-        return [""] + title + text.linesOfLastSteps(fitting: height - title.count - 1)
+        let location =
+          run.steps.isEmpty ? "in an initial state" : "on " + document.describeLength(of: run)
+        let title = [Block.gap, .paragraph("\(property.name) fails\(caseText) \(location)")]
+        return title + [.indented { Block.trace(run, height: height - title.height) }]
       }
     }
     return []
   }
 
   /// The summary rows, premises and verdicts of a single case.
-  private func searchSummaryLines(height: Int) -> [String] {
+  private func searchSummary(height: Int) -> [Block] {
     let document = cases[0]
     var rows = document.summaryRows
-    var others = document.record.properties.filter { !$0.isRefuted && $0.verdict != .violated }
+    var others = document.otherProperties
     let decided = document.record.properties.filter { $0.verdict != .vacuous }
     for premise in Set(decided.compactMap(\.premise)).sorted() {
       let names = decided.filter { $0.premise == premise }.map(\.name).joined(separator: ", ")
-      rows.append(("premise", "\(names): \(premise)"))
+      rows.append(.row("premise", "\(names): \(premise)"))
     }
     let undecided = others.filter { $0.verdict == .inconclusive }
     if !document.violations.isEmpty, !undecided.isEmpty {
-      rows.append(("undecided", undecided.map(\.name).joined(separator: ", ")))
+      rows.append(.row("undecided", undecided.map(\.name).joined(separator: ", ")))
       others.removeAll { $0.verdict == .inconclusive }
     }
-    let lines =
-      rows.flatMap(RunSummary.labelledRow) + document.record.specs.coverageLines + [""]
-      + document.notableProperties.map(\.verdictLine)
-    if lines.count + others.count > height { others.removeAll { !$0.isUndecided } }
-    return lines + others.map(\.verdictLine)
+    let blocks =
+      rows.map(\.brief) + document.record.specs.coverageRows
+      + [.gap, .lines(document.notableProperties.map(\.verdictLine))]
+    if blocks.height + others.count > height { others.removeAll { !$0.isUndecided } }
+    return blocks + [.lines(others.map(\.verdictLine))]
   }
 
-  /// Renders a table with one row per case. If it exceeds `height`, passed cases are omitted.
-  private func caseTableLines(height: Int) -> [String] {
-    var unchecked: [String] = []
-    for name in cases.flatMap(\.record.unexplored) where !unchecked.contains(name) {
-      unchecked.append(name)
-    }
-    var notes = Text.wrapped(
-      unchecked.isEmpty
-        ? "" : "NOT checked in some or all cases: " + unchecked.joined(separator: ", "), hanging: 2)
-    notes += Text.wrapped(largestBounds, hanging: 2)
+  /// A table with one row per case. If it exceeds `height`, passed cases are omitted.
+  @Blocks private func caseTable(height: Int) -> [Block] {
+    let count = max(height - notes.height - 4, cases.count { !$0.record.isMet })
+    Block.line("Cases")
+    Table(
+      worstFirst.prefix(count).sorted().map { cases[$0] },
+      [
+        .left("case") { $0.record.caseName ?? "" },
+        .left("met") { $0.record.isMet ? "yes" : $0.record.outcome == .unmet ? "NO" : "UNDECIDED" },
+        .count("states", \.record.counts.distinct),
+        .left("search") { Self.coverage(of: $0.record) },
+        .left("properties", \.verdictCounts),
+      ])
+    Block.indented { Block.more(cases.count - count, ", whose expectations are met") }
+    Block.gap
+    notes
+  }
+
+  /// The scope of the searches of all cases.
+  @Blocks private var notes: [Block] {
+    let unchecked = cases.flatMap(\.record.unexplored).withoutDuplicates.joined(separator: ", ")
+    if !unchecked.isEmpty { Block.paragraph("NOT checked in some or all cases: " + unchecked) }
+    Block.paragraph(largestBounds)
     let byzantine = Set(cases.flatMap(\.record.byzantine)).sorted().joined(separator: ", ")
     let fields = Set(cases.flatMap(\.record.withheld).map(\.field)).sorted().map {
       $0.split(separator: ".").last ?? ""
@@ -136,50 +142,31 @@ public struct CheckSummary: Sendable {
       byzantine.isEmpty ? nil : "Byzantine in some case: " + byzantine,
       fields.isEmpty ? nil : "Limits that withheld steps: " + fields.joined(separator: ", "),
     ]
-    notes += Text.wrapped(scope.compactMap(\.self).joined(separator: ". "), hanging: 2)
+    Block.paragraph(scope.compactMap(\.self).joined(separator: ". "))
     let decided = cases.flatMap(\.record.properties).filter { $0.verdict != .vacuous }
     let premises = Set(decided.filter { $0.verdict != .violated }.map(\.premise))
     if premises.count == 1, let premise = premises.first ?? nil {
-      notes += Text.wrapped("Premise: " + premise, hanging: 2)
+      Block.paragraph("Premise: " + premise)
     } else if decided.contains(where: { $0.premise != nil }) {
-      notes += ["Premises apply; see --verbose"]
+      Block.paragraph("Premises apply; see --verbose")
     }
-    notes += SpecResult.totals(of: cases.map(\.record.specs)).coverageLines
-    let rowCount = max(height - notes.count - 4, cases.count { $0.record.outcome != .met })
-    var table = TextTable([
-      .left("case"), .left("met"), .right("states"), .left("search"), .left("properties"),
-    ])
-    table.rows = worstFirst.prefix(rowCount).sorted().map { Self.caseTableRow(of: cases[$0]) }
-    let omitted = cases.count - table.rows.count
-    let rest = omitted == 0 ? [] : ["  … and \(omitted) more, whose expectations are met"]
-    return ["Cases"] + table.renderLines() + rest + [""] + notes
+    SpecResult.totals(of: cases.map(\.record.specs)).coverageRows
   }
 
   /// The largest value that any case gives each bound, and the number of cases with a prefix.
   private var largestBounds: String {
-    var largest: [(name: String, value: Int)] = []
-    for (name, value) in cases.flatMap(\.record.bounds) where value > 0 {
-      if let index = largest.firstIndex(where: { $0.name == name }) {
-        largest[index].value = max(largest[index].value, value)
-      } else {
-        largest.append((name, value))
-      }
+    let bounds = cases.flatMap(\.record.bounds).filter { $0.value > 0 }
+    if bounds.isEmpty { return "" }
+    let largest = bounds.map(\.name).withoutDuplicates.map { name in
+      "\(name)=\(bounds.filter { $0.name == name }.map(\.value).max() ?? 0)"
     }
-    if largest.isEmpty { return "" }
     let scripted = cases.count { $0.record.prefix != nil }
-    return "Bounds, at most: " + largest.map { "\($0.name)=\($0.value)" }.joined(separator: ", ")
+    return "Bounds, at most: " + largest.joined(separator: ", ")
       + (scripted > 0 ? "; \(scripted) of the cases start after a scripted prefix" : "")
   }
 
-  private static func caseTableRow(of document: ModelCheckReport) -> [String] {
-    let record = document.record
-    let coverage = record.isComplete ? "complete" : "partial"
-    return [
-      record.caseName ?? "",
-      record.outcome == .met ? "yes" : record.outcome == .unmet ? "NO" : "UNDECIDED",
-      NumberFormat.withCommas(record.counts.distinct),
-      record.isSkipped ? "not searched" : record.limit.map { "stopped: \($0)" } ?? coverage,
-      document.verdictCounts,
-    ]
+  private static func coverage(of record: ModelCheckResult) -> String {
+    if record.isSkipped { return "not searched" }
+    return record.limit.map { "stopped: \($0)" } ?? (record.isComplete ? "complete" : "partial")
   }
 }

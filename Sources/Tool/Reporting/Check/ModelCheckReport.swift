@@ -24,15 +24,7 @@ public struct ModelCheckReport: Sendable {
   /// The first line of a report: the subject, and whether its expectations are met.
   public var headline: String {
     let subject = [record.model] + (record.caseName.map { ["case \($0)"] } ?? []) + record.settings
-    return Text.printable(subject.joined(separator: ", ") + ": " + conclusion)
-  }
-
-  var conclusion: String {
-    switch record.outcome {
-    case .met: "all expectations are met"
-    case .unmet: "NOT as expected"
-    case .inconclusive: "UNDECIDED, because " + (record.unchecked.first?.reason ?? "")
-    }
+    return Text.printable(subject.joined(separator: ", ") + ": " + record.outcomeText)
   }
 
   private var unstatedLimits: [ModelCheckResult.Limit] { record.withheld.filter { $0.hint != nil } }
@@ -43,16 +35,21 @@ public struct ModelCheckReport: Sendable {
       + record.properties.filter { !$0.isRefuted && $0.verdict == .violated }
   }
 
+  /// The properties that ``notableProperties`` leaves out.
+  var otherProperties: [ModelCheckResult.CheckedProperty] {
+    record.properties.filter { !$0.isRefuted && $0.verdict != .violated }
+  }
+
   var violations: [ModelCheckResult.CheckedProperty] {
     notableProperties.filter { $0.verdict == .violated }
   }
 
   /// One sentence for each violation or unmet expectation, with the command that reproduces it.
-  var notableResults: [(sentence: String, replay: String)] {
+  var notableResults: [Headline] {
     let figures = record.figures.filter { !$0.isMet }.map { figure in
       let value = figure.value.map { NumberFormat.withCommas($0) } ?? "not known"
       return (
-        "\(figure.name) is \(value), but \(TextReport.formatExpectedRange(figure)) is expected.",
+        "\(figure.name) is \(value), but \(figure.expectedText) is expected.",
         wholeCommand
       )
     }
@@ -138,41 +135,49 @@ public struct ModelCheckReport: Sendable {
   }
 
   /// The rows of the summary table: verdict counts, bounds, search method and state counts.
-  var summaryRows: [(title: String, text: String)] {
+  @Blocks var summaryRows: [Block] {
     let counts = record.counts
     let bounds =
       record.bounds.map { "\($0.name)=\($0.value)" }
       + (record.network.map { ["network=\($0)"] } ?? [])
-    var rows = [("properties", verdictCounts)]
-    if !record.unexplored.isEmpty {
-      rows.append(("NOT checked", record.unexplored.joined(separator: ", ")))
-    }
+    Block.row("properties", verdictCounts)
+    Block.row("NOT checked", record.unexplored.joined(separator: ", "))
     if let (steps, items) = record.prefix {
-      let length = NumberFormat.pluralised(steps, "scripted step")
-      rows.append(("prefix", "the search starts after \(length): " + items.joined(separator: ", ")))
+      let length = "\(steps, of: "scripted step")"
+      Block.row("prefix", "the search starts after \(length): " + items.joined(separator: ", "))
     }
-    if !bounds.isEmpty { rows.append(("bounds", bounds.joined(separator: ", "))) }
-    if !record.byzantine.isEmpty {
-      rows.append(("Byzantine", record.byzantine.joined(separator: ", ")))
-    }
-    for (index, limit) in record.withheld.enumerated() {
-      rows.append((index == 0 ? "withheld" : "", "\(limit.field): \(limit.withheld)"))
-    }
-    rows.append(("search", searchText))
-    // Random walks store no states.
+    Block.row("bounds", bounds.joined(separator: ", "))
+    Block.row("Byzantine", record.byzantine.joined(separator: ", "))
+    Block.rows("withheld", record.withheld.map { "\($0.field): \($0.withheld)" })
+    Block.row("search", searchText)
     if record.search == "random" {
-      return rows + [("steps", NumberFormat.withCommas(counts.generated))]
+      // Random walks store no states.
+      Block.row("steps", "\(commas: counts.generated)")
+    } else {
+      let found = "\(commas: counts.distinct) distinct, \(commas: counts.generated) generated"
+      Block.row(
+        "states", "\(found), \(commas: counts.initial) initial, depth \(commas: counts.depth)")
+      // A bound can disable an action, and an invariant may then hold vacuously.
+      if record.engine == .tla, record.isComplete { Block.row("never taken", unusedActions) }
     }
-    let states =
-      "\(NumberFormat.withCommas(counts.distinct)) distinct, \(NumberFormat.withCommas(counts.generated)) generated, "
-      + "\(NumberFormat.withCommas(counts.initial)) initial, depth \(NumberFormat.withCommas(counts.depth))"
-    rows.append(("states", states))
-    // A bound can disable an action, and an invariant may then hold vacuously.
-    let unused = counts.actions.filter { $0.taken == 0 }.map(\.name)
-    if record.engine == .tla, record.isComplete, !unused.isEmpty {
-      rows.append(("never taken", unused.joined(separator: ", ")))
+  }
+
+  var unusedActions: String {
+    record.counts.actions.filter { $0.taken == 0 }.map(\.name).joined(separator: ", ")
+  }
+
+  /// Describes a counterexample's length, such as `a run of 8 steps; none is shorter`.
+  func describeLength(of run: ExampleTrace) -> String {
+    let scripted = record.prefix == nil ? "" : " (\(commas: run.prefixLength) scripted)"
+    let length = "a run of \(run.steps.count, of: "step")\(scripted)"
+    if let stem = run.stem {
+      let cycle = run.steps.count - stem
+      let last = cycle == 1 ? "one is" : "\(commas: cycle) are"
+      return "\(length), of which the last \(last) repeated for ever"
     }
-    return rows
+    if !record.hasShortestTraces { return length + "; others may be shorter" }
+    return length
+      + (record.prefix == nil ? "; none is shorter" : "; none with this prefix is shorter")
   }
 
   private var searchText: String {
@@ -198,12 +203,12 @@ extension ModelCheckResult.CheckedProperty {
     if let expected {
       text += isMet == true ? ", as expected" : ", but '\(expected.rawValue)' is expected"
     }
-    if let explanation = example?.cluster?.explanation { return "\(text): \(explanation)." }
+    if let explanation = example?.explanation { return "\(text): \(explanation)." }
     if verdict == .violated, example == nil, isAboutRuns { text += ": no such state is reachable" }
     return about.isEmpty
       ? text + "." : "\(text). It requires: \(about)\(about.hasSuffix(".") ? "" : ".")"
   }
 
   /// The machine-readable line `verdict: NAME VERDICT`.
-  var verdictLine: String { "verdict: \(Text.printable(name)) \(verdict.rawValue)" }
+  var verdictLine: String { verdict.line(for: name) }
 }

@@ -21,23 +21,12 @@ public enum ExportFormat: String, CaseIterable, Sendable {
     case .csv: return MetricsCSV.render(report)
     case .jsonl:
       return report.cases.map { item in
-        var json = JSONWriter()
-        json.writeObject { json in
-          json.writeField("scenario", report.scenario)
-          json.writeFields(of: item)
-          json.writeField("met", item.isMet)
-          json.writeField("complete", report.isComplete)
-        }
-        return json.text + "\n"
+        let status: JSONObject = ["met": item.isMet, "complete": report.isComplete]
+        return (["scenario": report.scenario] + item.json + status).jsonText() + "\n"
       }.joined()
     case .markdown:
-      let (title, table) = CaseOverviewTable.make(report.cases)
-      let rows =
-        [table.columns.map(\.title), table.columns.map { $0.isRightAligned ? "---:" : "---" }]
-        + table.rows
-      return
-        "**\(Self.escapeMarkdown(report.scenario))**: \(Self.escapeMarkdown("\(report.conclusion). \(title)")):\n\n"
-        + rows.map { "| " + $0.map(Self.escapeMarkdown).joined(separator: " | ") + " |\n" }.joined()
+      return [Block.title("\(report.scenario): \(report.conclusion)"), report.cases.overview()]
+        .markdown
     case .junit:
       var suites = report.cases.map { Self.junitSuite($0, of: report) }
       let fits = report.scaling.map { ($0.title, $0.status == .met ? nil : $0.sentence) }
@@ -53,25 +42,12 @@ public enum ExportFormat: String, CaseIterable, Sendable {
     }
   }
 
-  /// Escapes the characters that Markdown would interpret as formatting, HTML or links.
-  private static func escapeMarkdown(_ text: String) -> String {
-    Text.printable(text).unicodeScalars.map { scalar -> String in
-      if scalar == "<" { return "&lt;" }
-      return ("\\`*[]|&".unicodeScalars.contains(scalar) ? "\\" : "") + String(scalar)
-    }.joined()
-  }
-
   private static func junitSuite(_ item: CaseReport, of report: RunReport) -> Markup {
     var tests: [(name: String, failure: String?)] = item.properties.map {
       ($0.name, $0.isExpected ? nil : "\($0.verdictSentence(runs: item.runs)) \($0.replay ?? "")")
     }
     tests += item.figures.map {
-      (
-        $0.name,
-        $0.isMet
-          ? nil
-          : "\(TextReport.formatMetricValue($0)), expected \(TextReport.formatExpectedRange($0))"
-      )
+      ($0.name, $0.isMet ? nil : "\($0.valueText), expected \($0.expectedText)")
     }
     tests += item.paper.map { ("paper \($0.figure.name)", $0.check.isMet ? nil : $0.sentence) }
     tests += item.gaps.map { ($0.subject, $0.reason) }

@@ -68,7 +68,7 @@ public struct ResultFolder: Sendable {
   public init(
     _ report: RunReport, case index: Int, exit: Int, changes: [String] = [], settings: RunSettings,
     record: [UInt8] = [], trace: [TraceEntry]? = nil, form: TraceFormat? = nil,
-    page: HTMLReport? = nil
+    page: FullReport? = nil
   ) {
     var report = report
     report.cases = [report.cases[index]]
@@ -79,7 +79,7 @@ public struct ResultFolder: Sendable {
     let document = RunJSONDocument([report], exit: exit)
     var files = [
       File("result.json", document.json(command: "run", isPretty: true)),
-      File("report.txt", TextReport(report).text),
+      File("report.txt", FullReport(report).text),
       File("figures.csv", MetricsCSV.render(report)),
       File(Self.recordFile, record),
     ]
@@ -106,9 +106,10 @@ public struct ResultFolder: Sendable {
     self.init(
       (names.map { FileName.percentEncoded($0) } + [last]).joined(separator: "/"), settings,
       [
-        File("result.json", document.json(exit: exit) + "\n"), File("report.txt", document.text),
+        File("result.json", ModelCheckReport.json([document], exit: exit) + "\n"),
+        File("report.txt", document.text),
         File(
-          "report.html", document.renderHTML(command: ShellQuoting.commandLine(settings.command))),
+          "report.html", document.html(command: ShellQuoting.commandLine(settings.command))),
       ])
   }
 

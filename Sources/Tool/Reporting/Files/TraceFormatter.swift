@@ -10,68 +10,43 @@ public enum TraceFormatter {
   ///                   +prepared(0, 1)
   /// ```
   public static func plainText(_ entries: [TraceEntry]) -> String {
-    var table = TextTable([
-      .right(""), .right(""), .left(""), .left(""), .left(""), .right(""), .left(""),
-    ])
     // Long values get a line of their own, so that one message does not widen the whole column.
     func isLong(_ entry: TraceEntry) -> Bool { entry.values.utf8.count > 64 }
-    table.rows = entries.map { entry in
-      let values = isLong(entry) ? "" : entry.values
-      let from = entry.from.map { Text.printable($0) + " → " } ?? ""
-      let isEmpty = entry.length == 0 && entry.payload == 0
-      return [
-        "#\(entry.step)", NumberFormat.milliseconds(entry.microseconds),
-        Text.printable(
-          entry.label.isEmpty ? entry.action : "\(entry.action) \(entry.label)\(values)"),
-        from + Text.printable(entry.node),
-        entry.view == 0 && entry.slot == 0 ? "" : "view \(entry.view) slot \(entry.slot)",
-        isEmpty ? "" : NumberFormat.pluralised(entry.length, "byte"),
-        isEmpty ? "" : String(hexadecimal(entry.payload).prefix(12)),
-      ]
-    }
-    var text = ""
-    let indent = Text.spaces(
-      [0, 1].reduce(2) { sum, column in
-        sum + TextTable.gap + (table.rows.map { Text.displayWidth($0[column]) }.max() ?? 0)
-      })
-    for (entry, line) in zip(entries.replacingDigestsWithNames(), table.renderLines(indent: 0)) {
-      text += line + "\n"
-      if isLong(entry) { text += indent + Text.printable(String(entry.values.dropFirst())) + "\n" }
-      if let forged = entry.forged { text += indent + Text.printable("forged by \(forged)") + "\n" }
-      for detail in entry.logLines + entry.facts {
-        text += indent + Text.abbreviatingHashes(detail) + "\n"
+    func isEmpty(_ entry: TraceEntry) -> Bool { entry.length == 0 && entry.payload == 0 }
+    let table = Table(
+      entries,
+      [
+        .right("") { "#\($0.step)" }, .right("") { NumberFormat.milliseconds($0.microseconds) },
+        .left("") {
+          $0.action + ($0.label.isEmpty ? "" : " \($0.label)\(isLong($0) ? "" : $0.values)")
+        },
+        .left("") { ($0.from.map { $0 + " → " } ?? "") + $0.node },
+        .left("") { $0.view == 0 && $0.slot == 0 ? "" : "view \($0.view) slot \($0.slot)" },
+        .right("") { isEmpty($0) ? "" : "\($0.length, of: "byte")" },
+        .left("") { isEmpty($0) ? "" : String(hexadecimal($0.payload).prefix(12)) },
+      ])
+    // The details start just after the columns of the number and the time.
+    let widths = [0, 1].map { column in table.rows.map { $0[column].text.count }.max() ?? 0 }
+    return zip(entries.replacingDigestsWithNames(), table.renderLines(indent: 0)).map {
+      entry, line in
+      Block.item(line, indent: widths[0] + widths[1] + 6) {
+        if isLong(entry) { Block.line(String(entry.values.dropFirst())) }
+        if let forged = entry.forged { Block.line("forged by \(forged)") }
+        Block.lines((entry.logLines + entry.facts).map(Text.abbreviatingHashes))
+        Block.lines(entry.dropped.map { "\($0.label) to \($0.to) is dropped: \($0.reason)" })
       }
-      for lost in entry.dropped {
-        text +=
-          indent + Text.printable("\(lost.label) to \(lost.to) is dropped: \(lost.reason)") + "\n"
-      }
-    }
-    return text
+    }.text
   }
 
   /// Renders one JSON object per line. The payload's fingerprint has 16 hexadecimal digits.
   public static func jsonLines(_ entries: [TraceEntry]) -> String {
-    var text = ""
-    for entry in entries {
-      var json = JSONWriter()
-      json.writeObject { json in
-        json.writeField("step", entry.step)
-        json.writeField("virtualUs", entry.microseconds)
-        json.writeField("action", entry.action)
-        json.writeField("node", entry.node)
-        json.writeField("from", entry.from)
-        json.writeField("label", entry.label)
-        json.writeField("view", entry.view)
-        json.writeField("slot", entry.slot)
-        json.writeField("length", entry.length)
-        json.writeField("payload", hexadecimal(entry.payload))
-        if let forged = entry.forged { json.writeField("forged", forged) }
-        json.writeArray("facts", of: entry.facts)
-        if !entry.log.isEmpty { json.writeArray("log", of: entry.log) }
-      }
-      text += json.text + "\n"
-    }
-    return text
+    entries.map { entry in
+      let rest: JSONObject = [
+        "length": entry.length, "payload": hexadecimal(entry.payload),
+        "forged": entry.forged.unlessNil, "facts": entry.facts, "log": entry.log.unlessEmpty,
+      ]
+      return (entry.headerJSON + rest).jsonText() + "\n"
+    }.joined()
   }
 
   private static func hexadecimal(_ value: UInt64) -> String {

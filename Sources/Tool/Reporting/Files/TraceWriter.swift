@@ -80,12 +80,6 @@ public struct TraceWriter: Sendable {
     }
   }
 
-  private static func jsonQuoted(_ text: String) -> String {
-    var json = JSONWriter()
-    json.writeElement(text)
-    return json.text
-  }
-
   /// Records an event.
   ///
   /// - Returns: The index of its node and, for a delivery, the index in `past` of the send event.
@@ -101,27 +95,26 @@ public struct TraceWriter: Sendable {
   }
 
   private mutating func renderPerfetto(_ entry: TraceEntry) -> String {
-    func eventJSON(_ phase: String, _ node: Int, _ time: UInt64, _ name: String, _ more: String)
+    func event(_ phase: String, _ node: Int, _ time: UInt64, _ name: String, _ more: JSONObject)
       -> String
     {
-      ",\n"
-        + #"{"ph":"\#(phase)","pid":1,"tid":\#(node + 2),"ts":\#(time),"cat":"step","name":\#(Self.jsonQuoted(name)),\#(more)}"#
+      let json: JSONObject = [
+        "ph": phase, "pid": 1, "tid": node + 2, "ts": time, "cat": "step", "name": name,
+      ]
+      return ",\n" + (json + more).jsonText()
     }
     let known = nodes.count
     let (node, origin) = recordEventAndFindSend(entry)
-    var text =
-      node < known
-      ? ""
-      : eventJSON("M", node, 0, "thread_name", #""args":{"name":\#(Self.jsonQuoted(entry.node))}"#)
-    let facts = Self.jsonQuoted((entry.logLines + entry.facts).joined(separator: "; "))
-    text += eventJSON(
-      "X", node, entry.microseconds, entry.input,
-      #""dur":1,"args":{"step":\#(entry.step),"facts":\#(facts)}"#)
-    guard let origin else { return text }
-    return text
-      + eventJSON(
-        "s", past[origin].node, past[origin].microseconds, entry.label, #""id":\#(entry.step)"#)
-      + eventJSON("f", node, entry.microseconds, entry.label, #""id":\#(entry.step),"bp":"e""#)
+    let name: JSONObject = ["name": entry.node]
+    let details: JSONObject = [
+      "step": entry.step, "facts": (entry.logLines + entry.facts).joined(separator: "; "),
+    ]
+    let text =
+      (node < known ? "" : event("M", node, 0, "thread_name", ["args": name]))
+      + event("X", node, entry.microseconds, entry.input, ["dur": 1, "args": details])
+    guard let sent = origin.map({ past[$0] }) else { return text }
+    return text + event("s", sent.node, sent.microseconds, entry.label, ["id": entry.step])
+      + event("f", node, entry.microseconds, entry.label, ["id": entry.step, "bp": "e"])
   }
 
   private mutating func renderShiViz(_ entry: TraceEntry) -> String {
@@ -132,27 +125,24 @@ public struct TraceWriter: Sendable {
     for (other, time) in sent.enumerated() { clock[other] = max(clock[other], time) }
     clock[node] += 1
     (clocks[node], past[past.count - 1].clock) = (clock, clock)
-    let times = zip(nodes, clock).filter { $1 > 0 }.map { "\(Self.jsonQuoted(hostName($0))):\($1)" }
-    return "\(hostName(entry.node)) {\(times.joined(separator: ","))}\n"
+    let times = JSONObject(zip(nodes, clock).filter { $1 > 0 }) { (hostName($0), $1) }
+    return "\(hostName(entry.node)) \(times.jsonText())\n"
       + Text.abbreviatingHashes(
         ([entry.input] + entry.logLines + entry.facts).joined(separator: "; ")) + "\n"
   }
 
   private static func renderITF(_ entry: TraceEntry) -> String {
-    var json = JSONWriter()
-    json.writeObject { json in
-      json.writeObject("#meta") { $0.writeField("index", entry.step - 1) }
-      json.writeObject("timeUs") { $0.writeField("#bigint", String(entry.microseconds)) }
-      json.writeField("node", entry.node)
-      json.writeField("input", entry.input)
-      json.writeArray("facts", of: entry.facts)
-    }
-    return (entry.step == 1 ? "\n" : ",\n") + json.text
+    let json: JSONObject = [
+      "#meta": ["index": entry.step - 1] as JSONObject,
+      "timeUs": ["#bigint": String(entry.microseconds)] as JSONObject, "node": entry.node,
+      "input": entry.input, "facts": entry.facts,
+    ]
+    return (entry.step == 1 ? "\n" : ",\n") + json.jsonText()
   }
 
   private static func renderDot(_ entry: TraceEntry) -> String {
     var text =
-      "  e\(entry.step) [label=\(jsonQuoted("\(entry.node): \(entry.input)")), group=\(jsonQuoted(entry.node))];\n"
+      "  e\(entry.step) [label=\("\(entry.node): \(entry.input)".jsonText()), group=\(entry.node.jsonText())];\n"
     guard let causes = entry.causes else { return text }
     if causes.previous > 0 { text += "  e\(causes.previous) -> e\(entry.step) [color=gray];\n" }
     if causes.origin > 0, entry.from != nil { text += "  e\(causes.origin) -> e\(entry.step);\n" }

@@ -7,7 +7,7 @@ public struct BenchmarkJSONDocument: Sendable {
   public init(rows: [BenchmarkResultRow]) { self.rows = rows }
 
   /// One benchmark result, optionally compared with another tool (the peer).
-  public struct BenchmarkResultRow: Equatable, Sendable {
+  public struct BenchmarkResultRow: Equatable, JSONRecord, Sendable {
     public var name: String
     /// The unit, such as `events/CPU s`.
     public var unit: String
@@ -31,17 +31,6 @@ public struct BenchmarkJSONDocument: Sendable {
   }
 
   public func json(exit: Int, diagnostics: [Diagnostic] = []) -> String {
-    JSONWriter.renderCommandOutput(command: "bench", exit: exit, diagnostics: diagnostics) { json in
-      json.writeObjects("rows", rows) { json, row in
-        json.writeField("name", row.name)
-        json.writeField("unit", row.unit)
-        json.writeField("ours", row.ours)
-        json.writeField("peer", row.peer)
-        json.writeField("peerName", row.peerName)
-        json.writeField("ratioMilli", row.ratioMilli)
-        json.writeField("gateMilli", row.gateMilli)
-        if let isMet = row.isMet { json.writeField("met", isMet) } else { json.writeNull("met") }
-      }
-    }
+    (["rows": rows] as JSONObject).output(of: "bench", exit: exit, diagnostics: diagnostics)
   }
 }

@@ -34,6 +34,11 @@ public struct BaselineComparison: Sendable {
 
     /// Whether the metric is a rate, for which more is better.
     var isRate: Bool { figure == "throughput" }
+
+    /// One of the row's numbers in thousandths; nil if no seed has the metric.
+    func thousandths(_ value: Double) -> UInt64? {
+      seeds == 0 ? nil : UInt64(min(value * 1_000, 1e18).rounded())
+    }
   }
 
   private var rows: [MetricComparison] = []
@@ -107,55 +112,48 @@ public struct BaselineComparison: Sendable {
     }
   }
 
-  private static func toThousandths(_ value: Double) -> UInt64 {
-    UInt64(min(value * 1_000, 1e18).rounded())
-  }
-
   /// Renders the overall result, then a table with one row per metric.
   public func renderText(of subject: String, against baseline: String) -> String {
-    var table = TextTable(
-      [.left("case"), .left("figure")]
-        + ["seeds", "ms or /s", "baseline", "ratio", "95 % interval", "p"].map { .right($0) } + [
-          .left("answer")
-        ])
-    table.rows = rows.map { row in
-      let cells = [
-        row.value / 1_000, row.baseline / 1_000, row.ratio, row.low, row.high, max(row.p, 0.001),
-      ]
-      .map { row.seeds == 0 ? "-" : NumberFormat.milliTo3Decimals(Self.toThousandths($0)) }
-      return [
-        Text.printable(row.name), row.figure, "\(row.seeds)", cells[0], cells[1], cells[2],
-        "\(cells[3]) to \(cells[4])", cells[5], row.answer.rawValue,
-      ]
-    }
-    let head =
-      "\(overridingAnswer?.answer ?? answer.rawValue): \(subject) against the baseline \(baseline), with a threshold of \(percent) %"
-    return
-      ([head, overridingAnswer?.reason, ""].compactMap { $0.map(Text.printable) }
-      + table.renderLines())
-      .joined(separator: "\n") + "\n"
-  }
-
-  public func json(exit: Int) -> String {
-    JSONWriter.renderCommandOutput(command: "report", exit: exit) { json in
-      json.writeField("answer", overridingAnswer?.answer ?? answer.rawValue)
-      if let overridingAnswer { json.writeField("reason", overridingAnswer.reason) }
-      json.writeField("thresholdPercent", percent)
-      json.writeObjects("rows", rows) { json, row in
-        json.writeField("case", row.name)
-        json.writeField("figure", row.figure)
-        json.writeField("seeds", row.seeds)
-        let numbers = [
-          ("valueUs", row.value / 1_000), ("baselineUs", row.baseline / 1_000),
-          ("ratioMilli", row.ratio),
-          ("lowMilli", row.low), ("highMilli", row.high), ("pMicro", row.p * 1_000),
-        ]
-        for (name, value) in numbers {
-          json.writeField(name, row.seeds == 0 ? nil : Self.toThousandths(value))
-        }
-        json.writeField("answer", row.answer.rawValue)
-        if row.isRate { json.writeField("unit", MetricUnit.perSecondMilli.rawValue) }
+    func column(_ title: String, _ values: @escaping (MetricComparison) -> [Double])
+      -> Table.Column<MetricComparison>
+    {
+      .right(title) { row in
+        values(row).map { row.thousandths($0).map(NumberFormat.milliTo3Decimals) ?? "-" }.joined(
+          separator: " to ")
       }
     }
+    let table = Table(
+      rows,
+      [
+        .left("case", \.name), .left("figure", \.figure), .right("seeds") { "\($0.seeds)" },
+        column("ms or /s") { [$0.value / 1_000] }, column("baseline") { [$0.baseline / 1_000] },
+        column("ratio") { [$0.ratio] }, column("95 % interval") { [$0.low, $0.high] },
+        column("p") { [max($0.p, 0.001)] }, .left("answer", \.answer.rawValue),
+      ])
+    let title =
+      "\(answerText): \(subject) against the baseline \(baseline), with a threshold of \(percent) %"
+    let reason = overridingAnswer.map { [$0.reason] } ?? []
+    return [Block.title(title), .lines(reason), .gap, .table(table)].text
+  }
+
+  private var answerText: String { overridingAnswer?.answer ?? answer.rawValue }
+
+  public func json(exit: Int) -> String {
+    let rows = rows.jsonObjects { row in
+      [
+        "case": row.name, "figure": row.figure, "seeds": row.seeds,
+        "valueUs": row.thousandths(row.value / 1_000),
+        "baselineUs": row.thousandths(row.baseline / 1_000),
+        "ratioMilli": row.thousandths(row.ratio), "lowMilli": row.thousandths(row.low),
+        "highMilli": row.thousandths(row.high), "pMicro": row.thousandths(row.p * 1_000),
+        "answer": row.answer.rawValue,
+        "unit": MetricUnit.perSecondMilli.rawValue.only(if: row.isRate),
+      ]
+    }
+    let json: JSONObject = [
+      "answer": answerText, "reason": (overridingAnswer?.reason).unlessNil,
+      "thresholdPercent": percent, "rows": rows,
+    ]
+    return json.output(of: "report", exit: exit)
   }
 }

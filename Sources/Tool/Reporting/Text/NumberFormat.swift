@@ -1,7 +1,7 @@
 /// Formats numbers for reports, independently of the locale.
 package enum NumberFormat {
   /// A number with commas between groups of three digits: `12,345`.
-  static func withCommas(_ value: some BinaryInteger) -> String {
+  package static func withCommas(_ value: some BinaryInteger) -> String {
     let digits = Array(String(value).utf8)
     var text: [UInt8] = []
     for (index, digit) in digits.enumerated() {
@@ -70,5 +70,17 @@ package enum NumberFormat {
     -> String
   {
     withCommas(number) + " " + (number == 1 ? singular : plural ?? singular + "s")
+  }
+}
+
+extension DefaultStringInterpolation {
+  /// Interpolates a number with commas: `12,345`.
+  package mutating func appendInterpolation(commas value: some BinaryInteger) {
+    appendLiteral(NumberFormat.withCommas(value))
+  }
+
+  /// Interpolates a count with its noun: `2 runs`.
+  mutating func appendInterpolation(_ count: some BinaryInteger, of noun: String) {
+    appendLiteral(NumberFormat.pluralised(count, noun))
   }
 }

@@ -46,12 +46,12 @@ extension PropertySummary {
       case .holds: "\(name) holds"
       }
     if verdict == .violated, runs > 1 {
-      text += " in \(NumberFormat.withCommas(violations)) of \(NumberFormat.withCommas(runs)) seeds"
+      text += " in \(commas: violations) of \(commas: runs) seeds"
     }
     if isExpected {
       text += ", as expected"
     } else if expectation.isExplicit {
-      text += ", but the scenario expects '\(TextReport.describe(expectation))'"
+      text += ", but the scenario expects '\(expectation.detailedText)'"
     }
     if verdict == .vacuous, !isExpected, !expectation.isExplicit {
       return "\(text). " + Requirement.hint(forVacuous: name, under: "expect")
@@ -69,9 +69,55 @@ extension Requirement {
   }
 }
 
-extension MetricCheckResult {
-  /// ` in seed 7` if that seed misses the expectation; otherwise empty.
-  var seedText: String { seed.map { " in seed \($0)" } ?? "" }
+extension VerdictExpectation {
+  /// The expected verdicts and, if given, the expected step of the violation.
+  var detailedText: String {
+    guard isExplicit else { return "\(text) by default" }
+    return verdicts.map(\.rawValue).joined(separator: " or ")
+      + (steps.map { " at step " + $0.text(unit: "count") } ?? "")
+  }
+}
+
+extension Verdict {
+  /// The line that scripts search for: `verdict: NAME VERDICT`.
+  package func line(for property: String) -> String { "verdict: \(property) \(rawValue)" }
+}
+
+extension HasRequirements {
+  /// The overall result in a few words, such as `all expectations are met`.
+  var outcomeText: String {
+    switch outcome {
+    case .met: "all expectations are met"
+    case .unmet: "NOT as expected"
+    case .inconclusive: "UNDECIDED, because " + (unchecked.first?.reason ?? "")
+    }
+  }
+}
+
+/// A failure or a violation in one sentence, and the command that repeats it.
+typealias Headline = (sentence: String, replay: String)
+
+extension [Headline] {
+  /// The first headlines for one screen. A command is not repeated.
+  @Blocks func briefBlocks(atMost count: Int) -> [Block] {
+    for (index, (sentence, replay)) in prefix(count).enumerated() {
+      Block.paragraph(Text.abbreviatingHashes(sentence)).brief
+      if index == 0 || replay != self[index - 1].replay { Block.line("replay: " + replay) }
+    }
+    Block.more(self.count - count, ".")
+  }
+
+  /// The first headlines in full. Each command follows the last sentence that it belongs to.
+  @Blocks func blocks(atMost count: Int, first: Block.Emphasis = .bad) -> [Block] {
+    let shown = prefix(count)
+    for (index, (sentence, replay)) in shown.enumerated() {
+      Block.paragraph(Text.abbreviatingHashes(sentence), index == 0 ? first : .bad)
+      if !replay.isEmpty, shown.dropFirst(index + 1).first?.replay != replay {
+        Block.indented(4) { Block.line(replay) }
+      }
+    }
+    Block.more(self.count - count, ".")
+  }
 }
 
 extension Measurements {
@@ -113,7 +159,7 @@ extension CaseReport {
   public var mainViolation: PropertySummary? { notable.first { $0.verdict == .violated } }
 
   /// The case's failures and violations, most important first, each with its replay command.
-  var headlines: [(sentence: String, replay: String)] {
+  var headlines: [Headline] {
     var sentences = traps.map { trap in
       ("\(trap).".replacing("the child", with: "The child", maxReplacements: 1), trap.replay)
     }
@@ -133,20 +179,11 @@ extension CaseReport {
     } else if let limit {
       sentences.append(("The run was cut short by 'limits.\(limit)'.", replay))
     }
-    let missed = figures.filter { !$0.isMet && limit == nil }.map {
-      (
-        "\($0.name) is \(TextReport.formatMetricValue($0))\($0.seedText), but the scenario expects \(TextReport.formatExpectedRange($0))."
-          + ($0.hasFewSamples
-            ? ($0.isUndecided
-              ? " Send more requests, or run more seeds." : " No sample meets that.")
-            : $0.isUndecided
-              ? " Unfinished requests leave that undecided: let the run last longer than the load."
-              : ""),
-        replay
-      )
-    }
-    let marks = limit == nil ? unconfirmedMarkTexts.map { ($0 + ".", replay) } : []
-    return sentences + verdictSentences(false) + missed + marks + gaps.map { ($0.sentence, replay) }
+    let misses =
+      figures.filter { !$0.isMet }.map(\.missedSentence)
+      + paper.filter { !$0.check.isMet }.map { $0.sentence + "." }
+    let others = (limit == nil ? misses : []) + gaps.map(\.sentence)
+    return sentences + verdictSentences(false) + others.map { ($0, replay) }
       + verdictSentences(true)
   }
 
@@ -190,8 +227,8 @@ extension CaseReport {
     (measured.windows ?? []).sorted { $0.longestGap ?? .zero > $1.longestGap ?? .zero }
   }
 
-  var gapTexts: [String] {
-    windowsByGap.compactMap { window in
+  var longestGapText: String? {
+    windowsByGap.first.flatMap { window in
       window.longestGap.map {
         "\(window.lowerBoundPrefix)\(NumberFormat.milliseconds($0.microseconds)) without an answer (\(window.kind): \(window.nodes))"
           + (window.recovery == .never ? ", not recovered by the end" : "")
@@ -220,31 +257,31 @@ extension CaseReport {
   var requestsText: String {
     let load = measured.load
     var text =
-      "\(NumberFormat.withCommas(load.offered)) offered, \(NumberFormat.withCommas(load.completed)) completed"
+      "\(commas: load.offered) offered, \(commas: load.completed) completed"
     if load.rejected > 0 {
-      let reasons = measured.refusals.map { "\(NumberFormat.withCommas($0.value)) \($0.name)" }
-      text += ", \(NumberFormat.withCommas(load.rejected)) refused"
+      let reasons = measured.refusals.map { "\(commas: $0.value) \($0.name)" }
+      text += ", \(commas: load.rejected) refused"
       if !reasons.isEmpty { text += " (\(reasons.joined(separator: ", ")))" }
     }
     if load.missed > 0 {
-      text += ", \(NumberFormat.withCommas(load.missed)) missed by crashed clients"
+      text += ", \(commas: load.missed) missed by crashed clients"
     }
     return load.unfinished == 0
-      ? text : text + ", \(NumberFormat.withCommas(load.unfinished)) unfinished at the end"
+      ? text : text + ", \(commas: load.unfinished) unfinished at the end"
   }
 
   /// The message counts, such as `1,200 sent, 31 dropped (30 by partition, 1 by loss)`.
   var messagesText: String {
     let messages = measured.messages
-    var text = "\(NumberFormat.withCommas(messages.sent)) sent"
+    var text = "\(commas: messages.sent) sent"
     if messages.dropped > 0 {
       let reasons = zip(MessageStatistics.DropReason.allCases, messages.drops).filter { $1 > 0 }
-        .map { "\(NumberFormat.withCommas($1)) by \($0)" }
+        .map { "\(commas: $1) by \($0)" }
       text +=
-        ", \(NumberFormat.withCommas(messages.dropped)) dropped (\(reasons.joined(separator: ", ")))"
+        ", \(commas: messages.dropped) dropped (\(reasons.joined(separator: ", ")))"
     }
     return messages.duplicated == 0
-      ? text : text + ", \(NumberFormat.withCommas(messages.duplicated)) duplicated"
+      ? text : text + ", \(commas: messages.duplicated) duplicated"
   }
 
   /// The availability in the worst seed; nil if a seed had less than a second of load.
@@ -312,7 +349,7 @@ extension CaseReport {
         counts.sort { $0.value < $1.value }
         counts = [counts[0], counts[counts.count - 1]]
       }
-      let parts = counts.map { "\(NumberFormat.withCommas($0.value)) (\($0.node))" }
+      let parts = counts.map { "\(commas: $0.value) (\($0.node))" }
       texts.append("\(name): " + parts.joined(separator: isLong ? " to " : ", "))
     }
     return texts

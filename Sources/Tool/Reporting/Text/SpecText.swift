@@ -8,11 +8,11 @@ extension SpecResult {
     var parts = [
       steps == 0 && firstMismatch == nil
         ? "\(name): the mapping only stutters"
-        : "\(name): \(NumberFormat.withCommas(matched)) of \(NumberFormat.pluralised(Int(clamping: steps), "step")) match"
+        : "\(name): \(commas: matched) of \(Int(clamping: steps), of: "step") match"
     ]
     // Random walks store no states.
     if let states, states > 0 {
-      parts[0] += " in \(NumberFormat.withCommas(states)) states, searched without reduction"
+      parts[0] += " in \(commas: states) states, searched without reduction"
     }
     parts.append(
       invariants.isEmpty
@@ -28,23 +28,19 @@ extension SpecResult {
   /// The first mismatch: the step, the nearest action, its false conjunct, and the values.
   ///
   /// - Parameter isBrief: Whether to show only a few values and changes, each on one line.
-  func mismatchLines(isBrief: Bool) -> [String] {
+  func mismatchRows(isBrief: Bool) -> [Block] {
     guard let mismatch = firstMismatch else { return [] }
-    func rows(_ title: String, _ texts: [String]) -> [String] {
-      let shown = isBrief && texts.count > 4 ? texts.prefix(3) + ["… --verbose shows all"] : texts
-      return shown.enumerated().flatMap { index, text in
-        let brief = isBrief ? Text.truncated(text, to: Text.width - 12) : text
-        var lines = Text.wrapped(brief, indent: 12, hanging: 14)
-        if index == 0, let first = lines.first { lines[0] = title + first.dropFirst(title.count) }
-        return lines
-      }
+    func rows(_ title: String, _ texts: [String]) -> [Block] {
+      guard isBrief else { return Block.rows(title, texts) }
+      let shown = texts.count > 4 ? texts.prefix(3) + ["… --verbose shows all"] : texts
+      return Block.rows(title, shown.map { Text.truncated($0, to: Text.width - 12) })
     }
     let seed = mismatch.seed.map { " of seed \($0)" } ?? ""
     let instance = mismatch.instance == 0 ? "" : ", instance \(mismatch.instance)"
-    let step = "step \(NumberFormat.withCommas(mismatch.step))\(seed)"
+    let step = "step \(commas: mismatch.step)\(seed)"
     return rows("mismatch", ["\(name)\(instance), at \(step): \(mismatch.action)"])
       + rows("nearest", [mismatch.nearest ?? mismatch.reason])
-      + mismatch.place.map { Text.printable("  " + $0) }
+      + [.indented { Block.lines(mismatch.place) }]
       + rows("values", mismatch.values.map { "\($0.path) = \($0.value)" })
       + rows(
         "changed",
@@ -54,22 +50,10 @@ extension SpecResult {
 
 extension [SpecResult] {
   /// One row of coverage for each module.
-  var coverageLines: [String] {
-    enumerated().flatMap { index, spec in
-      var lines = Text.wrapped(spec.coverageText, indent: 12, hanging: 12)
-      if index == 0 { lines[0] = "spec" + lines[0].dropFirst(4) }
-      return lines
-    }
-  }
+  var coverageRows: [Block] { Block.rows("spec", map(\.coverageText)) }
 
   /// The coverage, and every mismatch in full.
-  var detailedLines: [String] { coverageLines + flatMap { $0.mismatchLines(isBrief: false) } }
-
-  /// The details for a page; empty without modules.
-  var markup: Markup {
-    let lines = detailedLines.map { "\($0)\n" as Markup }
-    return isEmpty ? "" : "<pre>\(lines)</pre>"
-  }
+  var detailedRows: [Block] { coverageRows + flatMap { $0.mismatchRows(isBrief: false) } }
 
   /// The module with the earliest mismatch.
   var firstMismatched: SpecResult? {

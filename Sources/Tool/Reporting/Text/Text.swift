@@ -3,8 +3,6 @@ enum Text {
   /// The maximum line width of reports. Commands and digests may exceed it.
   static let width = 100
 
-  static func displayWidth(_ text: String) -> Int { text.count }
-
   /// Makes `text` safe to print on one line. Non-printing characters become a space or U+FFFD.
   static func printable(_ text: String) -> String {
     if text.utf8.allSatisfy({ $0 >= 32 && $0 < 127 }) { return text }
@@ -22,14 +20,21 @@ enum Text {
 
   /// Wraps `text` at spaces. `indent` applies to the first line, and `hanging` to the following
   /// lines; it defaults to `indent`.
-  static func wrapped(_ text: String, indent: Int = 0, hanging: Int? = nil) -> [String] {
-    var lines: [String] = []
-    var line = spaces(indent)
-    var isEmpty = true
+  static func wrapped(_ text: String, indent: Int = 0, hanging: Int? = nil, width: Int = width)
+    -> [String]
+  {
+    wrapped(text, after: spaces(indent), hanging: hanging ?? indent, width: width)
+  }
+
+  /// Wraps `text` at spaces. The first line begins with `margin`, such as a label.
+  static func wrapped(_ text: String, after margin: String, hanging: Int, width: Int = width)
+    -> [String]
+  {
+    var (lines, line, isEmpty) = ([String](), printable(margin), true)
     for word in printable(text).split(separator: " ") {
-      if !isEmpty, displayWidth(line) + 1 + word.count > width {
+      if !isEmpty, line.count + 1 + word.count > width {
         lines.append(line)
-        line = spaces(hanging ?? indent)
+        line = spaces(hanging)
         isEmpty = true
       }
       line += (isEmpty ? "" : " ") + word
@@ -78,4 +83,9 @@ extension UInt8 {
   var isAlphanumeric: Bool {
     ["a"..."z", "A"..."Z", "0"..."9"].contains { $0.contains(Unicode.Scalar(self)) }
   }
+}
+
+extension [String] {
+  /// The first occurrence of each element, in order.
+  package var withoutDuplicates: Self { reduce(into: []) { if !$0.contains($1) { $0.append($1) } } }
 }

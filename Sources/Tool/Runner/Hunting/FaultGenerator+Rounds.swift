@@ -3,8 +3,10 @@ import NocturneKit
 // Leaders and partitions by round, as in Twins. A fork needs one side to finish several rounds in a
 // row. Uniform choices almost never allow that, so each run first draws its own probabilities.
 extension FaultGenerator {
-  /// The names of the nodes on two sides. A side may be empty.
-  private typealias Sides = [[String]]
+  /// The nodes on two sides, as `RoundRule` numbers them. A side may be empty.
+  private typealias Sides = [[NodeID]]
+  /// The message types and the slots to which a partition is limited; nil for all.
+  private typealias Filter = (messages: [UInt8]?, slots: ClosedRange<UInt64>?)
 
   /// The rounds that get rules: those of the profile, but at least 4 and at most 14.
   private var rounds: Range<UInt64> {
@@ -14,91 +16,95 @@ extension FaultGenerator {
 
   mutating func addRounds() {
     guard scenario.rounds.isEmpty || isDrawn("rounds") else { return }
-    let rules = drawLeaders() + (chance(50) ? drawIndependentPartitions() : drawMovingPartitions())
-    document.setField("rounds", Self.list(rules))
+    edited.rounds = drawLeaders()
+    if chance(50) { addIndependentPartitions() } else { addMovingPartitions() }
   }
 
-  private mutating func drawLeaders() -> [String] {
+  private mutating func drawLeaders() -> [RoundRule] {
     guard schema.implements.contains(.leaders) else { return [] }
     let byzantinePercent = byzantine.isEmpty ? 0 : pick([30, 70, 100])
-    return rounds.map { round in
-      let leader = pick(chance(byzantinePercent) ? byzantine : Array(scenario.serverNodes))
-      return "{round: \(round), leader: \(scenario.name(of: leader))}"
+    return rounds.map {
+      RoundRule($0...$0, leader: pick(chance(byzantinePercent) ? byzantine : servers))
     }
   }
 
   /// Each round, or each type of message in it, keeps the previous partition or gets a new one.
-  private mutating func drawIndependentPartitions() -> [String] {
+  private mutating func addIndependentPartitions() {
     let (keepPercent, healPercent) = (pick([0, 50, 75]), pick([0, 0, 30, 60]))
     let (byTypePercent, oneWayPercent) = (pick([0, 0, 50, 100]), pick([0, 0, 50, 100]))
-    var (rules, sides) = ([String](), drawSides())
+    var sides = drawSides()
     for round in rounds {
-      for filter in chance(byTypePercent) ? drawFilters() : [""] where !chance(healPercent) {
+      for filter in chance(byTypePercent) ? drawFilters() : [(nil, nil)] where !chance(healPercent)
+      {
         if !chance(keepPercent) { sides = drawSides() }
-        rules += rule(round, filter + (chance(oneWayPercent) ? "kind: one-way, " : ""), sides)
+        addRule(round, sides, filter, isOneWay: chance(oneWayPercent))
       }
     }
-    return rules
   }
 
   /// Draws one partition for all rounds. Sometimes a node changes sides in the middle of a round.
   ///
   /// The node's votes then help its old side to finish the round, but the node misses the result.
-  private mutating func drawMovingPartitions() -> [String] {
+  private mutating func addMovingPartitions() {
     let (movePercent, phases) = (pick([25, 50, 75]), profile.messageTypes)
-    var (rules, sides) = ([String](), drawSides())
+    var sides = drawSides()
     for round in rounds {
       // A side without a quorum has nothing to finish, so nodes mostly leave the larger side.
       if (sides[0].count < sides[1].count) == chance(80) { sides.reverse() }
-      let correct = sides[0].filter { name in
-        !name.hasPrefix("twin") && !twins.contains { scenario.name(of: $0) == name }
-      }
+      let correct = sides[0].filter { $0.index < scenario.nodeCount && !twins.contains($0) }
       guard !correct.isEmpty, !phases.isEmpty, chance(movePercent) else {
-        rules += rule(round, "", sides)
+        addRule(round, sides)
         continue
       }
       let (node, phase) = (pick(correct), chance(50) ? phases.count - 1 : below(phases.count))
       let later = Array(phases[phase...])
-      rules += rule(
-        round, "messages: \(Self.list(schema.messages.filter { !later.contains($0) })), ", sides)
+      let earlier = schema.messages.indices.map { UInt8($0) }.filter { !later.contains($0) }
+      addRule(round, sides, (earlier, nil))
       sides = [sides[0].filter { $0 != node }, sides[1] + [node]]
       // In the phase of the move, the node's messages may still reach its old side.
-      let (moving, rest) = ("messages: \(later[0]), ", Array(later.dropFirst()))
+      let moving: Filter = ([later[0]], nil)
       if chance(70) {
-        rules += rule(round, moving, [sides[0], sides[1].dropLast()])
-        rules += rule(round, moving + "kind: one-way, ", [sides[0], [node]])
+        addRule(round, [sides[0], sides[1].dropLast()], moving)
+        addRule(round, [sides[0], [node]], moving, isOneWay: true)
       } else {
-        rules += rule(round, moving, sides)
+        addRule(round, sides, moving)
       }
-      if !rest.isEmpty { rules += rule(round, "messages: \(Self.list(rest)), ", sides) }
+      addRule(round, sides, (Array(later.dropFirst()), nil))
     }
-    return rules
   }
 
-  /// Returns one rule, or none if a side is empty. `fields` ends with a comma, or is empty.
-  private func rule(_ round: UInt64, _ fields: String, _ sides: Sides) -> [String] {
-    if sides.contains(where: \.isEmpty) || fields.contains("[]") { return [] }
-    return ["{round: \(round), \(fields)sides: \(Self.list(sides.map(Self.list)))}"]
+  /// Adds a partition, unless a side or the list of messages is empty.
+  private mutating func addRule(
+    _ round: UInt64, _ sides: Sides, _ filter: Filter = (nil, nil), isOneWay: Bool = false
+  ) {
+    if sides[0].isEmpty || sides[1].isEmpty || filter.messages == [] { return }
+    var rule = RoundRule(round...round)
+    (rule.sides, rule.direction) = (
+      [NodeSet(sides[0]), NodeSet(sides[1])], isOneWay ? .oneWay : .symmetric
+    )
+    (rule.messages, rule.slots) = (filter.messages ?? [], filter.slots)
+    edited.rounds.append(rule)
   }
 
-  /// Returns the fields that limit each of a round's partitions to one type of message.
-  private mutating func drawFilters() -> [String] {
+  /// Returns the filters that limit each of a round's partitions to one type of message.
+  private mutating func drawFilters() -> [Filter] {
     let (isBySlot, known) = (profile.lastSlot > 2 && chance(50), profile.messageTypes)
     let types = known.count > 4 ? (0..<4).compactMap { _ in messageType() } : known
     return (types + [messageType()].compactMap(\.self)).map { type in
-      guard isBySlot else { return "messages: \(type), " }
+      guard isBySlot else { return ([type], nil) }
       let first = 1 + random.randomBelow(profile.lastSlot)
-      return "messages: \(type), slot: \(first)..\(first + random.randomBelow(profile.lastSlot)), "
+      return ([type], first...first + random.randomBelow(profile.lastSlot))
     }
   }
 
   /// Puts each server on a random side. The two copies of a node mostly get different sides.
   private mutating func drawSides() -> Sides {
     var sides: Sides = [[], []]
-    for node in scenario.serverNodes {
+    for node in servers {
       let side = below(2)
-      sides[side].append(scenario.name(of: node))
-      if twins.contains(node) { sides[chance(90) ? 1 - side : side].append("twin \(node.index)") }
+      sides[side].append(node)
+      guard twins.contains(node) else { continue }
+      sides[chance(90) ? 1 - side : side].append(NodeID(scenario.nodeCount + Int(node.index)))
     }
     return sides
   }

@@ -5,8 +5,10 @@ import NocturneKit
 /// At most f replicas become Byzantine. Only nodes with a store crash, because a restart without
 /// one is amnesia, which is a Byzantine fault.
 struct FaultGenerator {
-  var document: ScenarioDocument
+  /// The scenario with the faults so far. It is not validated.
+  var edited: Scenario
   let scenario: Scenario
+  let servers: [NodeID]
   let schema: SystemSchema
   let profile: RunProfile
   var random: RandomStream
@@ -15,20 +17,20 @@ struct FaultGenerator {
   /// The Byzantine replicas that run as two copies.
   private(set) var twins: [NodeID] = []
 
-  /// The paths that the scenario draws from the seed. Only these may be removed or replaced.
-  private let drawnPaths: [String]
+  /// The fields that the scenario draws from the seed. Only these may be removed or replaced.
+  private let drawnFields: [String]
 
-  /// - Parameter scenario: The parsed form of `document`.
   init(
-    _ document: ScenarioDocument, _ scenario: Scenario, _ schema: SystemSchema,
-    _ profile: RunProfile, drawnPaths: [String], random: RandomStream
+    _ scenario: Scenario, _ schema: SystemSchema, _ profile: RunProfile, drawnFields: [String],
+    random: RandomStream
   ) {
-    (self.document, self.scenario, self.schema) = (document, scenario, schema)
-    (self.profile, self.drawnPaths, self.random) = (profile, drawnPaths, random)
-    byzantine = scenario.faultPlan.byzantine.intersection(scenario.serverNodes).map { $0 }
+    (edited, self.scenario, self.schema) = (scenario, scenario, schema)
+    (self.profile, self.drawnFields, self.random) = (profile, drawnFields, random)
+    servers = Array(scenario.serverNodes)
+    byzantine = Array(scenario.faultPlan.byzantine.intersection(scenario.serverNodes))
     let limit = schema.faultModel == .crash ? 0 : scenario.cluster.faults
     let voters = schema.faultModel.voters(replicas: scenario.cluster.replicas, faults: limit)
-    var others = scenario.serverNodes.prefix(voters).filter { !byzantine.contains($0) }
+    var others = servers.prefix(voters).filter { !byzantine.contains($0) }
     self.random.shuffle(&others)
     // The first leader is the most dangerous Byzantine node.
     if chance(40) { others.sort() }
@@ -38,14 +40,15 @@ struct FaultGenerator {
   mutating func addFaults(of strategy: HuntStrategy) {
     // One fault can hide another, so half of the runs leave out the faults that the scenario draws.
     if chance(50) {
-      for field in ["partitions", "crashes", "pauses", "byzantine", "rounds", "triggers"]
-      where isDrawn(field) {
-        document.removeField(field)
-      }
+      if isDrawn("partitions") { edited.partitionRules = [] }
+      if isDrawn("crashes") { edited.crashes = [] }
+      if isDrawn("pauses") { edited.pauses = [] }
+      if isDrawn("byzantine") { edited.byzantine = [] }
+      if isDrawn("rounds") { edited.rounds = [] }
+      if isDrawn("triggers") { edited.triggers = [] }
     }
     // A run that never becomes quiescent must not use up the hunt's time.
-    let events = min(scenario.limits.events, max(50_000, profile.eventCount * 10))
-    document.setField("limits.events", "\(events)")
+    edited.limits.events = min(scenario.limits.events, max(50_000, profile.eventCount * 10))
     switch strategy {
     case .seeds, .walks: break
     case .swarm:
@@ -71,20 +74,26 @@ struct FaultGenerator {
 
   private mutating func addTwins() {
     if byzantine.isEmpty { return }
-    if isDrawn("byzantine"), !scenario.faultPlan.twins.isEmpty { document.removeField("byzantine") }
+    var existing = scenario.faultPlan.twins.map(\.node)
+    if isDrawn("byzantine"), !existing.isEmpty { (edited.byzantine, existing) = ([], []) }
     // A node has at most two copies, so the scenario may already have made all that are possible.
-    let existing = isDrawn("byzantine") ? [] : scenario.faultPlan.twins.map(\.node)
-    let added = byzantine.filter { !existing.contains($0) }
+    let added = NodeSet(byzantine).subtracting(NodeSet(existing))
     twins = byzantine
-    if added.isEmpty { return }
-    document.appendItem("{nodes: \(list(added)), behaviours: [twins]}", to: "byzantine")
+    if !added.isEmpty { edited.byzantine.append(ByzantineGroup(added, [behaviour("twins")])) }
   }
 
   private mutating func addMutations() {
-    let type = chance(30) ? "any" : messageType() ?? "any"
-    let share = pick(type == "any" ? [5, 15, 40] : [30, 100, 100])
-    let behaviour = "{kind: mutate, type: \(type), chance: \(share) %}"
-    document.appendItem("{nodes: \(list(byzantine)), behaviours: [\(behaviour)]}", to: "byzantine")
+    let type = chance(30) ? nil : messageType()
+    let share = pick(type == nil ? [5, 15, 40] : [30, 100, 100])
+    var mutate = behaviour("mutate")
+    mutate.options.set("type", to: .word(type.map { schema.messages[Int($0)] } ?? "any"))
+    mutate.options.set("chance", to: .probability(Probability(percent: share)))
+    edited.byzantine.append(ByzantineGroup(NodeSet(byzantine), [mutate]))
+  }
+
+  /// A behaviour with its default options. Validation refuses it if the system lacks it.
+  private func behaviour(_ name: String) -> ByzantineGroup.Behaviour {
+    .init(schema.behaviours.first { $0.name == name } ?? .init(name), in: scenario)
   }
 
   /// Adds a few of the system's behaviours, in the system's order.
@@ -100,16 +109,16 @@ struct FaultGenerator {
     if byzantine.isEmpty || known.isEmpty { return }
     let chosen = (0...below(4)).map { _ in below(known.count) }
     let behaviours = known.indices.filter(chosen.contains).map { index in
-      var fields = ["kind: \(known[index].name)"]
+      var behaviour = ByzantineGroup.Behaviour(known[index], in: scenario)
       for option in known[index].options where option.defaultValue == nil || chance(50) {
-        if option.kind == .nodes { fields.append("\(option.name): \(list(someServers()))") }
-        if option.kind == .duration { fields.append("\(option.name): \(drawDuration()) us") }
+        if option.kind == .nodes { behaviour.options.set(option.name, to: .nodes(someServers())) }
+        if option.kind == .duration {
+          behaviour.options.set(option.name, to: .duration(drawDuration()))
+        }
       }
-      return "{\(fields.joined(separator: ", "))}"
+      return behaviour
     }
-    document.appendItem(
-      "{nodes: \(list(byzantine)), behaviours: \(Self.list(behaviours))}",
-      to: "byzantine")
+    edited.byzantine.append(ByzantineGroup(NodeSet(byzantine), behaviours))
   }
 
   // MARK: Other faults
@@ -118,23 +127,18 @@ struct FaultGenerator {
 
   private mutating func addTimedFaults() {
     for _ in 0...below(3) {
-      let (nodes, start) = (someServers(), pick(profile.times))
-      let end = min(
-        start + drawDuration(), scenario.liveness == nil ? scenario.gst.microseconds : .max)
+      let (nodes, start) = (someServers(), Ticks(pick(profile.times)))
       // A liveness phase ends faults by itself. Without one, they must be over by GST.
+      let end = min(start + drawDuration(), scenario.liveness == nil ? scenario.gst : .never)
       guard start < end else { continue }
-      let (from, until) = ("\(start) us", "\(end) us")
-      let others = scenario.serverNodes.filter { !nodes.contains($0) }
+      let others = NodeSet(servers).subtracting(nodes)
       switch below(3) {
-      case 0 where mayCrash:
-        document.appendItem("{node: \(list(nodes)), at: \(from), restart: \(until)}", to: "crashes")
+      case 0 where mayCrash: edited.crashes.append(Outage(nodes, from: start, until: end))
       case 1 where !others.isEmpty:
-        let kind = pick(["symmetric", "one-way"])
-        document.appendItem(
-          "{kind: \(kind), from: \(from), until: \(until), sides: [\(list(nodes)), \(list(others))]}",
-          to: "partitions")
-      default:
-        document.appendItem("{node: \(list(nodes)), at: \(from), until: \(until)}", to: "pauses")
+        let kind: PartitionRule.Kind = pick([.symmetric, .oneWay])
+        edited.partitionRules.append(
+          PartitionRule(kind, sides: [nodes, others], from: start, until: end))
+      default: edited.pauses.append(Outage(nodes, from: start, until: end))
       }
     }
   }
@@ -144,48 +148,45 @@ struct FaultGenerator {
     for _ in 0...below(2) where !profile.events.isEmpty {
       // Half of the triggers follow a message, to test that a node remembers what it has sent.
       // Some wait for an event that the profile lacks, because other faults may cause it.
-      let sent = messageType().map { "message: " + $0 }
+      let sent = messageType().map(FaultTrigger.Event.message)
       let event =
-        (chance(50) ? profile.events.first { $0.yaml == sent } : nil)
+        (chance(50) ? profile.events.first { $0.kind == sent } : nil)
         ?? pick(seen.isEmpty || chance(20) ? profile.events : seen)
-      let fault =
-        mayCrash && chance(isCrashModel ? 33 : 70) ? "crash" : pick(["pause", "isolate"])
-      var fields = "\(event.yaml), fault: \(fault), "
+      let fault: FaultTrigger.Fault =
+        mayCrash && chance(isCrashModel ? 33 : 70) ? .crash : pick([.pause, .isolate])
+      var trigger = FaultTrigger(
+        fault, after: event.kind, at: scenario.nodesExceptClients, for: .never)
       if chance(40) {
         // A correct protocol hardly notices a short outage, so one can follow every occurrence.
-        fields += "nth: 1..\(max(event.count, 16) * 2), for: \(drawDuration() / 100 + 1) us"
+        trigger.occurrences = 1...max(event.count, 16) * 2
+        trigger.duration = Ticks(drawDuration().microseconds / 100 + 1)
       } else {
         let first =
           chance(50) ? 1 + random.randomBelow(max(event.count, 4)) : logUniform(upTo: event.count)
-        let last = chance(50) ? first : first + logUniform(upTo: event.count)
-        fields += "nth: \(first)..\(last), for: \(drawDuration()) us"
-        if chance(30) { fields += ", delay: \(drawDuration()) us" }
-        if chance(30) { fields += ", nodes: \(list(someServers()))" }
+        trigger.occurrences = first...(chance(50) ? first : first + logUniform(upTo: event.count))
+        trigger.duration = drawDuration()
+        if chance(30) { trigger.delay = drawDuration() }
+        if chance(30) { trigger.nodes = someServers() }
       }
-      document.appendItem("{\(fields)}", to: "triggers")
+      edited.triggers.append(trigger)
     }
   }
 
   private mutating func addLinkFaults(percent: Int) {
-    let faults = [
-      ("loss", "\(pick([2, 10, 30])) %"), ("duplicate", "\(pick([10, 50])) %"),
-      ("reorder", "{chance: \(pick([5, 30])) %, by: \(drawDuration()) us}"),
-    ]
-    let written = document.mappingKeys("links.default")
-    for (name, value) in faults where !written.contains(name) && chance(percent) {
-      document.setField("links.default.\(name)", value)
+    let (loss, duplicate, reorder) = (pick([2, 10, 30]), pick([10, 50]), pick([5, 30]))
+    let delay = drawDuration()
+    var link = scenario.defaultLink
+    if link.loss == nil, chance(percent) { link.loss = Probability(percent: loss) }
+    if link.duplicate == nil, chance(percent) { link.duplicate = Probability(percent: duplicate) }
+    if link.reorder == nil, chance(percent) {
+      link.reorder = .init(chance: Probability(percent: reorder), by: delay)
     }
+    if link != scenario.defaultLink { edited.defaultLink = link }
   }
 
-  func isDrawn(_ field: String) -> Bool {
-    drawnPaths.contains { ($0 + ".").hasPrefix(field + ".") }
-  }
+  func isDrawn(_ field: String) -> Bool { drawnFields.contains(field) }
 
-  // MARK: Drawing and writing values
-
-  static func list(_ items: [String]) -> String { "[\(items.joined(separator: ", "))]" }
-
-  private func list(_ nodes: [NodeID]) -> String { Self.list(nodes.map(scenario.name)) }
+  // MARK: Drawing values
 
   mutating func below(_ count: Int) -> Int { Int(random.randomBelow(UInt64(count))) }
 
@@ -194,16 +195,17 @@ struct FaultGenerator {
   mutating func pick<Value>(_ values: [Value]) -> Value { values[below(values.count)] }
 
   /// Mostly a type that the profile has seen, and sometimes any type; nil if there is none.
-  mutating func messageType() -> String? {
+  mutating func messageType() -> UInt8? {
     if schema.messages.isEmpty { return nil }
-    return pick(profile.messageTypes.isEmpty || chance(25) ? schema.messages : profile.messageTypes)
+    return profile.messageTypes.isEmpty || chance(25)
+      ? UInt8(below(schema.messages.count)) : pick(profile.messageTypes)
   }
 
   /// One server or several; never none.
-  private mutating func someServers() -> [NodeID] {
-    var servers = Array(scenario.serverNodes)
-    random.shuffle(&servers)
-    return servers.prefix(Int(logUniform(upTo: UInt64(servers.count)))).sorted()
+  private mutating func someServers() -> NodeSet {
+    var shuffled = servers
+    random.shuffle(&shuffled)
+    return NodeSet(shuffled.prefix(Int(logUniform(upTo: UInt64(servers.count)))))
   }
 
   /// A number from 1 to about `limit`, where each order of magnitude is equally likely.
@@ -212,11 +214,11 @@ struct FaultGenerator {
     return low + random.randomBelow(low)
   }
 
-  /// A duration in microseconds, from a thousandth of the profile's length to about all of it.
-  private mutating func drawDuration() -> UInt64 {
+  /// A duration from a thousandth of the profile's length to about all of it.
+  private mutating func drawDuration() -> Ticks {
     let thousandth = max((profile.times.last ?? 0) / 1_000, 10)
     let isLong = isCrashModel && chance(50)
-    return thousandth * (isLong ? 1 + random.randomBelow(666) : logUniform(upTo: 1_000))
+    return Ticks(thousandth * (isLong ? 1 + random.randomBelow(666) : logUniform(upTo: 1_000)))
   }
 
   /// Without Byzantine nodes, most bugs need an old leader that returns after a failover. So pauses

@@ -34,6 +34,10 @@ struct HuntedCase: Sendable {
   let schema: SystemSchema
   /// The names of the faults that the scenario lists, before the hunt adds its own.
   let listedFaults: [String]
+  /// The case without the fields that do not affect a run.
+  private let plain: ScenarioCase
+  /// The top-level fields of which the case draws some part.
+  private let drawnFields: [String]
   private let input: LoadedScenario
   private let systems: Registry<SystemEntry>
   private let profile: RunProfile
@@ -48,14 +52,16 @@ struct HuntedCase: Sendable {
   ) throws(RunFailure) {
     let scenario = scenarioCase.scenario
     (self.scenarioCase, self.input, self.systems) = (scenarioCase, input, systems)
+    plain = scenarioCase.withoutExpectations
+    drawnFields = Set(scenario.draw.map { String($0.name.prefix { $0 != "." }) }).sorted()
     schema = input.system(of: scenario).variant(for: scenario).schema
     let request = RunProfile.request(seed: scenario.seeds.first)
     let first = try input.runUnlessItTraps(scenarioCase, request)
     profile = RunProfile(first, scenario, schema)
     listedFaults = scenario.requiresCoverage ? first?.record.listedFaults.map(\.name) ?? [] : []
     if first == nil {
-      let text = plainDocument(seed: request.seed).map {
-        yaml(of: $0, seed: request.seed, crypto: request.crypto)
+      let text = (try? plain.samplingRandomFields(seed: request.seed)).map {
+        yaml(of: $0.scenario, seed: request.seed, crypto: request.crypto)
       }
       (strategies, trappedRun) = ([.seeds], Run(strategy: .seeds, violations: [trap(text)]))
       return
@@ -126,10 +132,9 @@ struct HuntedCase: Sendable {
     _ strategy: HuntStrategy, seed: UInt64, _ random: RandomStream, label: String
   ) -> Run {
     var run = Run(strategy: strategy)
-    let (document, parsed) = makeScenario(strategy, seed: seed, random)
-    guard let document, let scenario = parsed.scenario else {
-      return Run(
-        strategy: strategy, refusal: parsed.error ?? "the drawn values do not fit together")
+    let scenario: Scenario
+    do { scenario = try makeScenario(strategy, seed: seed, random) } catch {
+      return Run(strategy: strategy, refusal: error.message)
     }
     var request = RunRequest(seed: seed, crypto: input.cryptoMode(of: scenario))
     request.cutsKnownHangsShort = true
@@ -138,7 +143,7 @@ struct HuntedCase: Sendable {
         label,
         { Result { () throws(RunError) in try input.system(of: scenario).run(scenario, request) } })
     else {
-      run.violations = [trap(yaml(of: document, seed: seed))]
+      run.violations = [trap(yaml(of: scenario, seed: seed))]
       return run
     }
     if case .failure(.child(let failure)) = result {
@@ -148,7 +153,7 @@ struct HuntedCase: Sendable {
           property: HuntReport.trapProperty,
           verdict: failure.child?.kind == .timedOut ? .inconclusive : .violated,
           explanation: "\(failure)",
-          scenario: yaml(of: document, seed: seed))
+          scenario: yaml(of: scenario, seed: seed))
       ]
     }
     run.record = try? result.get().record
@@ -165,34 +170,26 @@ struct HuntedCase: Sendable {
       var violation = HuntReport.Violation(
         property: property.name, verdict: result.verdict,
         explanation: result.violation?.brief ?? result.obligation ?? "",
-        scenario: yaml(of: document, seed: seed, checking: property.name))
+        scenario: yaml(of: scenario, seed: seed, checking: property.name))
       violation.signature = result.violation?.signature
       run.violations.append(violation)
     }
     return run
   }
 
-  /// Returns a run's YAML and its parsed form, or the reason why the system refuses it.
+  /// Returns the scenario with the seed's draws and the strategy's faults.
   private func makeScenario(_ strategy: HuntStrategy, seed: UInt64, _ random: RandomStream)
-    -> (ScenarioDocument?, (scenario: Scenario?, error: String?))
+    throws(InvalidScenario) -> Scenario
   {
-    guard let document = plainDocument(seed: seed) else { return (nil, (nil, nil)) }
-    let drawn =
-      scenarioCase.hasDraws ? scenarioCase.parse(edited: document) : (scenarioCase.scenario, nil)
-    guard strategy != .seeds, let scenario = drawn.0 else { return (document, drawn) }
-    var generator = FaultGenerator(
-      document, scenario, schema, profile, drawnPaths: scenarioCase.scenario.draw.map(\.name),
-      random: random)
+    let drawn: Scenario
+    do { drawn = try plain.samplingRandomFields(seed: seed).scenario } catch {
+      throw InvalidScenario(
+        error.diagnostics.first?.message ?? "the drawn values do not fit together")
+    }
+    if strategy == .seeds { return drawn }
+    var generator = FaultGenerator(drawn, schema, profile, drawnFields: drawnFields, random: random)
     generator.addFaults(of: strategy)
-    return (generator.document, scenarioCase.parse(edited: generator.document))
-  }
-
-  /// The scenario with the seed's draws, and without the fields that do not affect a run.
-  private func plainDocument(seed: UInt64) -> ScenarioDocument? {
-    guard var document = scenarioCase.sampledDocument(seed: seed) else { return nil }
-    document.removeExpectations()
-    for field in ["check", "canary", "draw"] { document.removeField(field) }
-    return document
+    return try generator.edited.validated()
   }
 
   /// Whether the scenario accepts that a property is still pending at the end.
@@ -207,19 +204,17 @@ struct HuntedCase: Sendable {
 
   /// The text of a scenario file that repeats a run. It expects no violation, so it tests a fix.
   private func yaml(
-    of document: ScenarioDocument, seed: UInt64, crypto: CryptoMode? = nil,
-    checking property: String? = nil
+    of scenario: Scenario, seed: UInt64, crypto: CryptoMode? = nil, checking property: String? = nil
   ) -> String {
-    var document = document
-    let scenario = scenarioCase.scenario
-    document.prepareForSaving(
+    var saved = scenario
+    saved.prepareForSaving(
       name: [scenario.name, input.hasSingleCase ? nil : scenarioCase.name], seed: seed)
-    document.setField("crypto", (crypto ?? input.cryptoMode(of: scenario)).rawValue)
-    if let property { document.setField("properties", "[\(property)]") }
-    document.setField("requireCoverage", "false")
+    saved.chosenCrypto = crypto ?? input.cryptoMode(of: scenario)
+    if let property { saved.chosenProperties = [property] }
+    saved.asksForCoverage = false
     return
       "# A run that 'nocturne hunt' found, before shrinking. It fails until the bug is fixed.\n\n"
-      + document.yaml
+      + saved.yaml
   }
 
   private func trap(_ scenario: String?) -> HuntReport.Violation {

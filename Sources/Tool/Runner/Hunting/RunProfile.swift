@@ -3,14 +3,14 @@ import Outcomes
 
 /// The times, rounds and events of one run of a scenario. A hunt aims its faults at these.
 struct RunProfile: Sendable {
-  /// An event that can trigger a fault: its text in a scenario, and its count in the run.
-  typealias Event = (yaml: String, count: UInt64)
+  /// An event that can trigger a fault, with its count in the run.
+  typealias Event = (kind: FaultTrigger.Event, count: UInt64)
 
   private(set) var eventCount: UInt64 = 0
   /// The times of the first events, in microseconds. Never empty.
   private(set) var times: [UInt64] = [0]
   /// The phases of a round: the message types between servers, in the order of first arrival.
-  private(set) var messageTypes: [String] = []
+  private(set) var messageTypes: [UInt8] = []
   private(set) var rounds: ClosedRange<UInt64> = 0...0
   private(set) var lastSlot: UInt64 = 0
   private(set) var events: [Event] = []
@@ -34,21 +34,22 @@ struct RunProfile: Sendable {
         && schema.messages.contains($0.label)
     }
     let numbered = exchanged.filter { $0.view > 0 || $0.slot > 0 }
-    for entry in numbered.isEmpty ? exchanged : numbered where !messageTypes.contains(entry.label) {
-      messageTypes.append(entry.label)
+    for entry in numbered.isEmpty ? exchanged : numbered {
+      let label = UInt8(schema.messages.firstIndex(of: entry.label) ?? 0)
+      if !messageTypes.contains(label) { messageTypes.append(label) }
     }
     let views = numbered.map { UInt64($0.view) }
     rounds = (views.min() ?? 0)...(views.max() ?? 0)
     lastSlot = numbered.map(\.slot).max() ?? 0
     events =
-      schema.emittedFacts.enumerated().map { index, name in
-        ("fact: \(name)", record.factCounts.dropFirst(index).first ?? 0)
+      schema.emittedFacts.indices.map { index in
+        (.fact(UInt8(index)), record.factCounts.dropFirst(index).first ?? 0)
       }
-      + schema.messages.map { type in
-        let sent = record.messages.byType.first { $0.label == type }?.sent ?? 0
-        return ("message: \(type)", (sent + 1) / 2)
-      }
+    events += schema.messages.enumerated().map { index, type in
+      let sent = record.messages.byType.first { $0.label == type }?.sent ?? 0
+      return (.message(UInt8(index)), (sent + 1) / 2)
+    }
     // Writes are not counted by store, so they get the count of the most frequent fact.
-    events += schema.stores.map { ("write: \($0.name)", record.factCounts.max() ?? 0) }
+    events += schema.stores.map { (.write($0.name), record.factCounts.max() ?? 0) }
   }
 }

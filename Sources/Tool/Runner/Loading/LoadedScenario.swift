@@ -39,12 +39,7 @@ package struct LoadedScenario: Sendable {
       throw .diagnostics([ScenarioLocator.notFoundError(word, line, at: 1)])
     }
     let bytes: [UInt8]
-    do throws(FileError) {
-      // One byte over the limit is enough to detect an oversized file.
-      bytes = try FileSystem.readPrefix(of: path, bytes: ScenarioFile.maxBytes + 1)
-    } catch {
-      throw .file(error)
-    }
+    do { bytes = try ScenarioLocator.read(path) } catch { throw .file(error) }
     let source = ScenarioSource(
       reference: word, text: bytes, settings: selection.settings,
       caseName: selection.caseName, crypto: selection.crypto?.rawValue,

@@ -1,40 +1,57 @@
 package import Diagnostics
-import Host
+package import Host
 import Reporting
+import Scenarios
+import ShippedFiles
+package import Synchronization
 
 /// Finds a scenario by path, or by name: first under `scenarios/`, then among the shipped ones.
 package enum ScenarioLocator {
   package static let suffix = ".yaml"
 
-  /// The folders to search. A user's program lacks the shipped systems, so it skips their
-  /// scenarios.
+  /// The folders to search. A launcher script stands beside the scenarios of its child.
   private static let folders: [String] = {
-    if !CommandLineText.nodeOptions.isEmpty {
-      // A launcher script stands beside the scenarios of its child.
-      let beside = Path.join(Path.parent(of: CommandLineText.program), "scenarios")
-      return beside == "scenarios" || beside == "./scenarios"
-        ? ["scenarios"] : ["scenarios", beside]
-    }
-    guard let program = try? Subprocess.ownExecutable(), Path.name(of: program) == "nocturne",
-      let tree = SourceTree.findRoot(near: program)
-    else { return ["scenarios"] }
-    return ["scenarios", Path.join(tree, "scenarios")]
+    let beside = Path.join(Path.parent(of: CommandLineText.program), "scenarios")
+    return CommandLineText.nodeOptions.isEmpty || beside == "scenarios" || beside == "./scenarios"
+      ? ["scenarios"] : ["scenarios", beside]
   }()
+
+  /// Set by a program that has the shipped systems. A user's own program lacks them.
+  package static let offersShipped = Atomic(false)
+
+  /// The paths of the scenarios that are compiled in. A child has none of their systems.
+  private static var shipped: [String] {
+    let isOffered = offersShipped.load(ordering: .relaxed)
+    guard isOffered, CommandLineText.nodeOptions.isEmpty else { return [] }
+    return ShippedFile.all.map(\.path).filter { $0.hasPrefix("scenarios/") }
+  }
 
   /// The file for a path or a name; nil if there is none, or if the name is ambiguous.
   package static func resolvePath(_ word: String) -> String? {
-    if FileSystem.kind(of: word) == .file { return word }
+    if FileSystem.kind(of: word) == .file || shippedText(at: word) != nil { return word }
     let matches = paths(named: word)
     return matches.count == 1 ? matches[0] : nil
   }
 
-  /// The scenarios of this name in the first folder that has any.
+  /// The scenarios of this name in the first folder that has any, or else the shipped one.
   package static func paths(named word: String) -> [String] {
     for folder in folders {
       let matches = scenarioFiles(in: folder).filter { name(of: $0) == word }
       if !matches.isEmpty { return matches.map { Path.join(folder, $0) } }
     }
-    return []
+    return shipped.filter { name(of: $0) == word }
+  }
+
+  /// Reads the scenario at a path that ``resolvePath(_:)`` has returned.
+  package static func read(_ path: String) throws(FileError) -> [UInt8] {
+    if let text = shippedText(at: path) { return Array(text.utf8) }
+    // One byte over the limit is enough to detect an oversized file.
+    return try FileSystem.readPrefix(of: path, bytes: ScenarioFile.maxBytes + 1)
+  }
+
+  /// Nil if a file has this path too, because the user's own file wins.
+  private static func shippedText(at path: String) -> String? {
+    FileSystem.kind(of: path) == nil && shipped.contains(path) ? ShippedFile.text(of: path) : nil
   }
 
   /// Returns a function that reads files relative to the scenario's folder.
@@ -76,7 +93,9 @@ package enum ScenarioLocator {
   }
 
   /// The names of all scenarios, sorted.
-  package static var names: [String] { Set(folders.flatMap(scenarioFiles).map(name)).sorted() }
+  package static var names: [String] {
+    Set((folders.flatMap(scenarioFiles) + shipped).map(name)).sorted()
+  }
 
   /// The relative paths of the scenarios in `folder`, then of those in its direct subfolders.
   package static func scenarioFiles(in folder: String) -> [String] {

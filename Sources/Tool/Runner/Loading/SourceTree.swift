@@ -2,18 +2,16 @@ package import Diagnostics
 import Host
 import ShippedSpecs
 
-/// Finds Nocturne's own files: a checkout, or the copy that `.ci/install` makes.
+/// Finds a checkout of Nocturne.
 package enum SourceTree {
   /// The current folder if it is a tree, or else the program's own tree.
   package static var current: String? {
     exists(at: ".") ? "." : (try? Subprocess.ownExecutable()).flatMap(findRoot)
   }
 
-  /// The tree that contains `path`, or that is installed under the same prefix.
+  /// The tree that contains `path`.
   package static func findRoot(near path: String) -> String? {
     var folder = Path.parent(of: path)
-    let installed = Path.join(Path.parent(of: folder), "share/nocturne")
-    if exists(at: installed) { return installed }
     while !folder.isEmpty, folder != "/" {
       if exists(at: folder) { return folder }
       folder = Path.parent(of: folder)

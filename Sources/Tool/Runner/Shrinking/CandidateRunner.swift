@@ -1,6 +1,5 @@
 import Simulation
 import NocturneKit
-import Diagnostics
 import Host
 import Outcomes
 
@@ -46,46 +45,31 @@ struct CandidateRunner {
   }
 
   /// Runs the unmodified case, and notes its panic. Returns nil unless it violates the property.
-  mutating func reproduceFailure(_ scenario: ScenarioCase) -> FailingRun? {
-    let drawn = try? scenario.samplingRandomFields(seed: seed, listsSettings: true)
-    guard var document = drawn?.document else { return nil }
-    // These fields do not affect the run, and may refer to fields that shrinking removes.
-    document.removeExpectations()
-    for field in ["canary", "draw"] { document.removeField(field) }
-    document.removeCheck(keepsAdversary: scenario.scenario.schedule?.injectsMessages == true)
-    if let crypto { document.setField("crypto", crypto.rawValue) }
-    return reproduceFailure(document, nil)
-  }
-
-  /// Runs a candidate. Returns nil unless it violates the property.
-  ///
-  /// Steps that are not enabled are skipped. If `steps` is nil, the seed decides the event order.
-  mutating func reproduceFailure(_ document: ScenarioDocument, _ steps: [Schedule.Step]?)
-    -> FailingRun?
-  {
-    guard let scenario = Self.parseScenario(document, systems) else {
-      count += 1
+  mutating func reproduceFailure(_ scenarioCase: ScenarioCase) -> FailingRun? {
+    guard var scenario = try? scenarioCase.samplingRandomFields(seed: seed).scenario else {
       return nil
     }
-    return reproduceFailure(document, scenario, steps)
+    // These fields do not affect the run, and may refer to fields that shrinking removes.
+    scenario.removeExpectationsAndDraws()
+    scenario.removeCheck(keepsAdversary: scenario.schedule?.injectsMessages == true)
+    if let crypto { scenario.chosenCrypto = crypto }
+    return reproduceFailure(edited: scenario, nil)
   }
 
-  /// Parses a single-case scenario. Returns nil if it is invalid.
-  static func parseScenario(_ document: ScenarioDocument, _ systems: Registry<SystemEntry>)
-    -> ScenarioCase?
-  {
-    let file = ScenarioFile.load(
-      SourceText(name: "candidate", text: document.yaml), systems: systems.schemas)
-    return file.cases.count == 1 ? file.cases[0] : nil
+  /// Validates a candidate as its saved file would be validated, and runs it.
+  mutating func reproduceFailure(edited: Scenario, _ steps: [Schedule.Step]?) -> FailingRun? {
+    if let scenario = try? edited.reloaded() { return reproduceFailure(scenario, steps) }
+    count += 1
+    return nil
   }
 
-  /// Runs a candidate that is already loaded as `scenario`.
-  mutating func reproduceFailure(
-    _ document: ScenarioDocument, _ scenario: ScenarioCase, _ steps: [Schedule.Step]?
-  ) -> FailingRun? {
+  /// Runs a valid candidate. Returns nil unless it violates the property.
+  ///
+  /// Steps that are not enabled are skipped. If `steps` is nil, the seed decides the event order.
+  mutating func reproduceFailure(_ scenario: Scenario, _ steps: [Schedule.Step]?) -> FailingRun? {
     let heals = steps?.contains { $0.action == .heal } ?? false
     let needsHealing =
-      verdict == .presumablyViolated || scenario.scenario.liveness.map { $0.after == nil } ?? false
+      verdict == .presumablyViolated || scenario.liveness.map { $0.after == nil } ?? false
     // A schedule that stops before GST cannot show a liveness failure.
     if needsHealing, steps != nil, !heals { return nil }
     count += 1
@@ -112,7 +96,7 @@ struct CandidateRunner {
       return nil
     }
     var run = FailingRun(
-      document: document, scenario: scenario, seed: seed, steps: steps, outcome: outcome,
+      scenario: scenario, seed: seed, steps: steps, outcome: outcome,
       verdict: verdict, violation: violation)
     if steps != nil { run.steps = run.entries.map(\.step) }
     return run
@@ -120,7 +104,7 @@ struct CandidateRunner {
 
   /// Whether a schedule also fails if the timers that it leaves out fire on time.
   /// If not, it needs a slow node: say, one that misses the end of its lease. That is another bug.
-  private func failsOnTime(_ scenario: ScenarioCase, _ request: RunRequest) -> Bool {
+  private func failsOnTime(_ scenario: Scenario, _ request: RunRequest) -> Bool {
     var request = request
     request.schedule?.firesOverdueTimers = true
     (request.captured, request.isJournalled) = (0..<0, false)
@@ -149,12 +133,12 @@ struct CandidateRunner {
   func limitingLength(of run: FailingRun) -> FailingRun {
     let limit = max(maxEvents, Self.quickRun)
     guard verdict == .violated, run.steps == nil || run.continuesAfterGST,
-      run.scenario.scenario.limits.events > limit
+      run.scenario.limits.events > limit
     else { return run }
     // After Ctrl-C there is no time for another run.
     guard isStopped() || wholeLength(of: run, atMost: limit) == nil else { return run }
     var run = run
-    run.document.setField("limits.events", "\(limit)")
+    run.scenario.limits.events = limit
     return run
   }
 
@@ -174,16 +158,16 @@ struct CandidateRunner {
     }
   }
 
-  private func makeRequest(_ scenario: ScenarioCase, _ steps: [Schedule.Step]?, seed: UInt64)
+  private func makeRequest(_ scenario: Scenario, _ steps: [Schedule.Step]?, seed: UInt64)
     -> RunRequest
   {
     var request = RunRequest(
-      seed: seed, crypto: crypto ?? scenario.scenario.crypto, captured: 1..<Self.maxViolationStep)
+      seed: seed, crypto: crypto ?? scenario.crypto, captured: 1..<Self.maxViolationStep)
     (request.keptEvents, request.cutsKnownHangsShort) = ([], cutsKnownHangsShort)
     request.maxEvents = maxEvents
     request.isJournalled = true
     request.property = property
-    if steps != nil { request.linkGuarantees = links?.guarantees(in: scenario.scenario) }
+    if steps != nil { request.linkGuarantees = links?.guarantees(in: scenario) }
     request.schedule = steps.map { steps in
       var schedule = Schedule(steps)
       schedule.isLenient = true
@@ -193,15 +177,15 @@ struct CandidateRunner {
     return request
   }
 
-  private func simulate(_ scenario: ScenarioCase, _ request: RunRequest) -> RunOutcome? {
-    guard let system = systems[named: scenario.scenario.system] else { return nil }
+  private func simulate(_ scenario: Scenario, _ request: RunRequest) -> RunOutcome? {
+    guard let system = systems[named: scenario.system] else { return nil }
     let form =
       request.property == nil
       ? "all of " : request.schedule?.firesOverdueTimers == true ? "punctual " : ""
     let name = "\(form)candidate \(count)"
     let label = "\(name) for \(property), with seed \(request.seed)"
     func simulate() -> RunOutcome? {
-      Traps.runUnlessKnownToTrap(label) { try? system.run(scenario.scenario, request) } ?? nil
+      Traps.runUnlessKnownToTrap(label) { try? system.run(scenario, request) } ?? nil
     }
     Traps.detectTrapsInForks { _ in _ = simulate() }
     return simulate()

@@ -17,8 +17,6 @@ package struct CounterexampleExporter {
 
   /// A simulated run that has performed all steps of a path.
   private struct Replay {
-    /// The scenario, without its schedule.
-    let document: ScenarioDocument
     let scenario: Scenario
     let outcome: RunOutcome
 
@@ -52,7 +50,7 @@ package struct CounterexampleExporter {
     let first = replay.outcome.performedSteps.map(\.step)
     for count in (0..<loop.count).dropFirst() where !showsFailure(replay) {
       let more = steps.suffix(loop.count).prefix(count)
-      let longer = try? self.replay(first + more, replay.document, replay.scenario)
+      let longer = try? self.replay(first + more, replay.scenario)
       if let longer, showsFailure(longer) { replay = longer }
     }
     replay = withoutTimesIfPossible(replay)
@@ -116,29 +114,29 @@ package struct CounterexampleExporter {
   private func firstReplay(_ steps: [Schedule.Step], checking property: String?) throws(RunFailure)
     -> Replay
   {
-    guard var document = scenarioCase.document else { throw failure("its scenario has no text") }
-    document.prepareForReplay(of: steps, in: scenarioCase.scenario, schema: system.schema)
+    var whole = scenarioCase.scenario
+    whole.prepareForReplay(of: steps, schema: system.schema)
     let caseName = input.hasSingleCase ? nil : scenarioCase.name
-    document.prepareForSaving(
-      name: [scenarioCase.scenario.name, caseName, property ?? "walked"], seed: CheckOutcome.seed)
-    var narrowed = document
-    if let property { narrowed.setField("properties", "[\(property)]") }
+    whole.prepareForSaving(
+      name: [whole.name, caseName, property ?? "walked"], seed: CheckOutcome.seed)
+    var narrowed = whole
+    if let property { narrowed.chosenProperties = [property] }
     // A system may configure its nodes for the list of properties, and for the scenario's crashes.
     // So those may have to stay. And a client that never restarts can simply take no step.
-    let documents = [narrowed, document].flatMap { whole in
-      var bare = whole
-      bare.removeField("crashes")
-      return [bare, whole]
+    let scenarios = [narrowed, whole].flatMap { scenario in
+      var bare = scenario
+      bare.crashes = []
+      return [bare, scenario]
     }
     let needed = steps.filter { step in
       guard case .crash(let node) = step.action else { return true }
       return !scenarioCase.scenario.clientNodes.contains(node)
         || steps.contains { $0.action == .restart(node) }
     }
-    do { return try replay(steps, documents[0], parse(documents[0], steps)) } catch {
+    do { return try replay(steps, reload(scenarios[0], steps)) } catch {
       for path in needed.count == steps.count ? [steps] : [needed, steps] {
-        for document in documents {
-          if let replay = try? replay(path, document, parse(document, path)) { return replay }
+        for edited in scenarios {
+          if let replay = try? replay(path, reload(edited, path)) { return replay }
         }
       }
       throw error
@@ -152,16 +150,16 @@ package struct CounterexampleExporter {
     return entry.variant(for: scenarioCase.scenario)
   }
 
-  /// Parses a document with only the `crash` steps. A system reads no others of a schedule.
-  private func parse(_ document: ScenarioDocument, _ steps: [Schedule.Step]) throws(RunFailure)
-    -> Scenario
-  {
-    var items: [String] = []
-    for case .crash(let node) in steps.map(\.action)
-    where node.index < scenarioCase.scenario.nodeCount {
-      items.append("{crash: \(scenarioCase.scenario.name(of: node))}")
+  /// Validates a scenario with only the `crash` steps. A system reads no others of a schedule.
+  private func reload(_ edited: Scenario, _ steps: [Schedule.Step]) throws(RunFailure) -> Scenario {
+    var (scenario, crashes) = (edited, [Schedule.Step]())
+    for case .crash(let node) in steps.map(\.action) where node.index < edited.nodeCount {
+      crashes.append(Schedule.Step(.crash(node)))
     }
-    return try parse(document.yaml + "schedule: [\(items.joined(separator: ", "))]\n")
+    scenario.setSchedule(crashes)
+    do { return try scenario.reloaded() } catch {
+      throw failure("its scenario is invalid: \(error.message)")
+    }
   }
 
   private func parse(_ text: String) throws(RunFailure) -> Scenario {
@@ -172,9 +170,7 @@ package struct CounterexampleExporter {
   }
 
   /// Runs steps that name their inputs by content. The result names them by position, as files do.
-  private func replay(_ steps: [Schedule.Step], _ document: ScenarioDocument, _ scenario: Scenario)
-    throws(RunFailure) -> Replay
-  {
+  private func replay(_ steps: [Schedule.Step], _ scenario: Scenario) throws(RunFailure) -> Replay {
     var schedule = Schedule(steps)
     schedule.isLenient = true
     let outcome = try simulate(scenario, schedule)
@@ -189,12 +185,12 @@ package struct CounterexampleExporter {
       }
       if done != step { throw failure("the simulator cannot take step \(index + 1)") }
     }
-    return Replay(document: document, scenario: scenario, outcome: outcome)
+    return Replay(scenario: scenario, outcome: outcome)
   }
 
   private func withoutTimesIfPossible(_ timed: Replay) -> Replay {
     let steps = timed.outcome.performedSteps.map { $0.step.with { $0.at = nil } }
-    guard let untimed = try? replay(steps, timed.document, timed.scenario),
+    guard let untimed = try? replay(steps, timed.scenario),
       untimed.verdicts == timed.verdicts
     else { return timed }
     return untimed
@@ -226,7 +222,7 @@ package struct CounterexampleExporter {
   ) throws(RunFailure) -> String {
     let outcome = replay.outcome
     let schedule = ScheduleFormatter(
-      scenario: replay.scenario, system: system, stores: outcome.stores, events: outcome.captured
+      scenario: replay.scenario, stores: outcome.stores, events: outcome.captured
     ).formatSchedule(
       outcome.performedSteps.filter { !$0.step.isFirstStart || !$0.step.choices.isEmpty }
     ) { event in
@@ -235,8 +231,10 @@ package struct CounterexampleExporter {
     let expected = outcome.record.properties
       .filter { $0.name == property || !VerdictExpectation.implicit.isMet(by: $0.result) }
       .map { "\($0.name): \($0.result.verdict.rawValue)" }
+    var unscripted = replay.scenario
+    unscripted.setSchedule(nil)
     let text =
-      header + replay.document.yaml + "\n" + schedule + (ending.map { "  # \($0)\n" } ?? "")
+      header + unscripted.yaml + "\n" + schedule + (ending.map { "  # \($0)\n" } ?? "")
       + "  - then: stop\n"
       + (expected.isEmpty ? "" : "\nexpect: {\(expected.joined(separator: ", "))}\n")
     guard try simulate(parse(text), nil).record.traceDigest == outcome.record.traceDigest else {
@@ -254,43 +252,35 @@ package struct CounterexampleExporter {
   }
 }
 
-extension ScenarioDocument {
+extension Scenario {
   /// Removes all that could stop a path of the model checker, or make it differ, except `crashes:`.
   ///
   /// Delays stay, because nodes may be configured by them, and a step's time overrides them.
-  fileprivate mutating func prepareForReplay(
-    of steps: [Schedule.Step], in scenario: Scenario, schema: SystemSchema
-  ) {
-    for field in [
-      "canary", "draw", "mode", "partitions", "pauses", "triggers", "clocks", "costs", "cores",
-      "classes", "limits", "warmup",
-    ] + mappingKeys("stores").map({ "stores.\($0).faults" }) {
-      removeField(field)
-    }
+  fileprivate mutating func prepareForReplay(of steps: [Schedule.Step], schema: SystemSchema) {
+    let defaults = defaults
+    (partitionRules, pauses, triggers, clocks, classes) = ([], [], [], [], [])
+    (mode, costs, cores, limits, warmup) = (.simulate, defaults.costs, 1, defaults.limits, .zero)
+    for index in stores.indices { stores[index].value.faults = [] }
     removeLinkFaults()
     removeRoundPartitions()
-    let end = steps.compactMap(\.at).max() ?? .zero
-    if let phase = scenario.liveness, phase.after ?? .zero <= end {
-      removeField("liveness")
+    if let phase = liveness, phase.after ?? .zero <= steps.compactMap(\.at).max() ?? .zero {
+      liveness = nil
       // `delta` needs one of `liveness` and `gst`.
-      if hasField("delta"), !hasField("gst") { setField("gst", "never") }
+      if delta != defaults.delta { chosenGST = gst }
     }
-    for group in scenario.clientGroups where group.load.model == .open {
-      removeField("\(group.path).load.rest")
+    for (group, path) in zip(clientGroups, clientGroupPaths) where group.load.model == .open {
+      self[keyPath: path].load.drainTime = nil
       let most = group.nodes.map { node in steps.count { $0.action == .client(node: node) } }.max()
-      if let most, most > group.load.commands ?? .max {
-        setField("\(group.path).load.commands", "\(most)")
-      }
+      if let most, most > group.load.commands ?? .max { self[keyPath: path].load.commands = most }
     }
     // Injected messages have the signatures of the search.
-    if schema.usesCryptography { setField("crypto", CryptoMode.ideal.rawValue) }
-    removeCheck(keepsAdversary: Schedule(steps).injectsMessages)
-    if let nodes = scenario.check?.byzantine.nodes, !nodes.isEmpty {
+    if schema.usesCryptography { chosenCrypto = .ideal }
+    if let nodes = check?.byzantine.nodes, !nodes.isEmpty {
       // They send only the injected messages. Every system has `twins`, and no step names a copy.
-      let behaviour = schema.behaviours.contains { $0.name == "silent" } ? "silent" : "twins"
-      let names = nodes.map(scenario.name).joined(separator: ", ")
-      setField("byzantine", "[{nodes: [\(names)], behaviours: [\(behaviour)]}]")
+      let behaviour = schema.behaviours.first { $0.name == "silent" } ?? .init("twins")
+      byzantine = [ByzantineGroup(nodes, [.init(behaviour, in: self)])]
     }
+    removeCheck(keepsAdversary: Schedule(steps).injectsMessages)
   }
 }
 

@@ -4,10 +4,7 @@ import Simulation
 
 /// A run that violates a property or leaves a liveness property pending, with its inputs.
 struct FailingRun {
-  /// The scenario's editable YAML.
-  var document: ScenarioDocument
-  /// The case that was loaded from `document`.
-  var scenario: ScenarioCase
+  var scenario: Scenario
   var seed: UInt64
   /// The schedule up to the violation; nil if the run is not scripted.
   var steps: [Schedule.Step]?
@@ -47,13 +44,13 @@ struct FailingRun {
         }
       return count + [isFault, step.keepsCopy, step.flippedBit != nil, step.fails].count { $0 }
     }
-    return document.faults.count + byStep
+    return scenario.faultCount + byStep
   }
 
   var size: RunSize {
     let counted = continuesAfterGST ? outcome.journal?.steps ?? [] : entries
     return RunSize(
-      nodes: scenario.scenario.nodeCount,
+      nodes: scenario.nodeCount,
       faults: outcome.record.faults.reduce(0) { $0 + $1.injected },
       steps: UInt64(counted.count { !$0.step.isFirstStart }),
       messages: outcome.record.messages.delivered)

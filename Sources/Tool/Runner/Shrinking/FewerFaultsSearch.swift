@@ -1,4 +1,4 @@
-import Scenarios
+import NocturneKit
 
 /// Searches other seeds for a run that violates the same property with fewer faults.
 ///
@@ -6,27 +6,30 @@ import Scenarios
 /// search tries the scenario with no fault or one fault. It also tries lossy links, because a
 /// schedule can express loss without a fault.
 struct FewerFaultsSearch {
-  /// The documents to try, those with the fewest faults first.
-  private let documents: [ScenarioDocument]
+  /// The scenarios to try, those with the fewest faults first.
+  private let scenarios: [Scenario]
 
-  /// The number of seeds per document.
+  /// The number of seeds per scenario.
   private static let seeds: UInt64 = 24
-  private static let losses = ["10 %", "30 %"]
+  private static let delay = (try? Sampler.uniform(low: 1_000, high: 10_000)).map {
+    Delay("{uniform: [1 ms, 10 ms]}", $0)
+  }
 
-  /// Prepares variants of the unscripted `document` with fewer than `limit` faults.
+  /// Prepares variants of the unscripted `scenario` with fewer than `limit` faults.
   ///
   /// - Parameter addsLoss: Whether to try lossy links too.
-  init(of document: ScenarioDocument, below limit: Int, addsLoss: Bool = true) {
-    let faults = document.faults
+  init(of scenario: Scenario, below limit: Int, addsLoss: Bool = true) {
     // Keep no fault, or one. The reverse order prefers a crash to a Byzantine node.
-    let kept = [nil] + (limit > 1 ? faults.reversed().map(Optional.some) : [])
-    documents = kept.flatMap { fault in
-      var reduced = document
-      reduced.removeFaults(faults.filter { $0 != fault })
+    let kept = [nil] + (0..<(limit > 1 ? scenario.faultCount : 0)).reversed().map(Optional.some)
+    scenarios = kept.flatMap { fault in
+      var reduced = scenario
+      reduced.keepFaults { $0 == fault }
       return [reduced]
-        + (addsLoss ? Self.losses : []).map { loss in
+        + (addsLoss ? [10, 30] : []).map { percent in
           var lossy = reduced
-          lossy.setField("links", "{default: {delay: {uniform: [1 ms, 10 ms]}, loss: \(loss)}}")
+          lossy.linkRules = []
+          lossy.defaultLink.delay = Self.delay
+          lossy.defaultLink.loss = Probability(percent: percent)
           return lossy
         }
     }
@@ -34,11 +37,11 @@ struct FewerFaultsSearch {
 
   /// Returns the first run that violates the property.
   func findFailingRun(_ runner: inout CandidateRunner) -> FailingRun? {
-    for document in documents {
-      guard let scenario = CandidateRunner.parseScenario(document, runner.systems) else { continue }
+    for edited in scenarios {
+      guard let scenario = try? edited.reloaded() else { continue }
       for seed in 1...Self.seeds where runner.canContinue {
         runner.seed = seed
-        if let run = runner.reproduceFailure(document, scenario, nil) { return run }
+        if let run = runner.reproduceFailure(scenario, nil) { return run }
       }
     }
     return nil

@@ -7,7 +7,7 @@ struct InactiveByzantineNodes {
   let names: [String]
 
   init(_ run: FailingRun) {
-    let scenario = run.scenario.scenario
+    let scenario = run.scenario
     let plan = scenario.faultPlan
     let injectedKinds = run.outcome.record.faults.filter { $0.injected > 0 }.map(\.kind)
     var active = NodeSet(plan.twins.map(\.node))

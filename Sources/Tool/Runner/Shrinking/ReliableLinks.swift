@@ -11,8 +11,7 @@ struct ReliableLinks: Sendable {
   /// Whether the scenario can lose any message before GST.
   var mayLoseAny: Bool {
     !original.faultPlan.rounds.isEmpty || original.triggers.contains { $0.fault == .isolate }
-      || original.links.contains { $0.name == "default" && $0.loss ?? .never != .never }
-        && original.links.count == 1
+      || original.hasLossyLinks && original.links.count == 1
   }
 
   /// The promises to try for a run of this scenario, strongest first. Nil stands for no promise.
@@ -31,13 +30,13 @@ struct ReliableLinks: Sendable {
   func guarantees(in candidate: Scenario) -> LinkGuarantee.Lookup? {
     guard promisesMessages else { return nil }
     let renumbering = NodeRenumbering(old: candidate.groups, new: original.groups)
-    let byzantine = candidate.faultPlan.byzantine
+    let (byzantine, partitions) = (candidate.faultPlan.byzantine, original.partitions)
     return { sender, receiver, time in
       let isAfterGST = time >= original.gst
       guard isAfterGST || !mayLoseAny, !byzantine.contains(sender), !byzantine.contains(receiver),
         let from = renumbering.remapNode(sender), let to = renumbering.remapNode(receiver),
         isAfterGST
-          || !original.partitions.contains(where: {
+          || !partitions.contains(where: {
             $0.from <= time && time < $0.until && $0.blocks(from: from, to: to)
           })
       else { return nil }

@@ -74,7 +74,7 @@ extension ScenarioRunner {
       source: .init(
         reference: input.reference, caseName: input.hasSingleCase ? nil : scenarioCase.name,
         replay: input.replayCommand(scenarioCase, seed: seed)), property: property, seed: seed,
-      before: first.size, run: shrinker.best, system: system,
+      before: first.size, run: shrinker.best,
       isPartial: !shrinker.isFinished,
       events: shrinker.events)
     var summary = ShrinkReport(

@@ -1,12 +1,12 @@
-import Faults
-import Scenarios
+import NocturneKit
 
 /// The edits that simplify a scenario. None removes `limits:`, which protects every run.
 struct ScenarioSimplifications {
-  typealias Edit = (inout ScenarioDocument) -> Void
+  typealias Edit = (inout Scenario) -> Void
+  private typealias Path<Value> = WritableKeyPath<Scenario, Value>
 
-  private let document: ScenarioDocument
   private let scenario: Scenario
+  private let defaults: Scenario
   private let lacksProgress: Bool
   /// Whether to keep the timing, the resources and the ends of faults, because progress needs them.
   private let keepsAssumptions: Bool
@@ -14,46 +14,64 @@ struct ScenarioSimplifications {
 
   /// - Parameter lacksProgress: Whether the failure is a lack of progress. Then GST and timeouts
   ///   are kept, because removing them would cause that failure trivially.
-  init(_ document: ScenarioDocument, _ scenario: Scenario, property: String, lacksProgress: Bool) {
-    self.lacksProgress = lacksProgress
+  init(_ scenario: Scenario, property: String, lacksProgress: Bool) {
+    (self.scenario, defaults, self.lacksProgress) = (scenario, scenario.defaults, lacksProgress)
     keepsAssumptions = lacksProgress && scenario.promisesProgressByTiming
-    self.document = document
-    self.scenario = scenario
     // Simulated signatures make all later candidates faster.
-    if !scenario.hasChosenCrypto { addCandidate { $0.setField("crypto", "ideal") } }
-    if !lacksProgress { addFieldRemoval("liveness") }
+    if !scenario.hasChosenCrypto { set(\.chosenCrypto, to: .ideal) }
+    if !lacksProgress { set(\.liveness, to: nil) }
     addRemovalOfCounts()
     addSizeEdits()
     addFaultEdits()
     addLinkEdits()
     addParameterEdits()
     addCosmeticEdits()
-    for formula in document.mappingKeys("formulas") where formula != property {
-      addCandidate { document in
-        document.setField("properties", "[\(property)]")
-        document.removeField("formulas.\(formula)")
+    for formula in scenario.formulas.map(\.name) where formula != property {
+      all.append { edited in
+        edited.chosenProperties = [property]
+        edited.removeFormula(formula)
       }
     }
   }
 
-  private mutating func addCandidate(_ edit: @escaping Edit) { all.append(edit) }
+  /// Adds a candidate with another value, unless the scenario already has it.
+  private mutating func set<Value: Equatable>(_ path: Path<Value>, to value: Value) {
+    if scenario[keyPath: path] != value { all.append { $0[keyPath: path] = value } }
+  }
 
-  /// Adds a candidate without the field at `path`, if the field exists.
-  private mutating func addFieldRemoval(_ path: String) {
-    guard document.hasField(path) else { return }
-    addCandidate { document in
-      document.removeField(path)
-      // Remove dependent fields too, because validation rejects a field without effect.
-      if path == "clients.load.pattern" { document.removeField("clients.load.burst") }
-      if !document.hasField("gst"), !document.mappingKeys("").contains("liveness") {
-        document.removeField("delta")
+  /// Like `set`, for a value that might prevent progress.
+  private mutating func relax<Value: Equatable>(_ path: Path<Value>, to value: Value) {
+    if !keepsAssumptions { set(path, to: value) }
+  }
+
+  /// Like `relax`, with the field's default.
+  private mutating func reset<Value: Equatable>(_ path: Path<Value>) {
+    relax(path, to: defaults[keyPath: path])
+  }
+
+  private mutating func remove<Item>(_ range: Range<Int>, of list: Path<[Item]>) {
+    all.append { $0[keyPath: list].removeSubrange(range) }
+  }
+
+  /// Adds one candidate without each item, from the last. A hunt writes dozens of rules, so a long
+  /// list first loses halves and quarters.
+  private mutating func removeItems<Item>(of list: Path<[Item]>) {
+    let count = scenario[keyPath: list].count
+    for size in [count / 2, count / 4].filter({ $0 > 3 }) + [1] {
+      for end in stride(from: count, through: size, by: -size) {
+        remove(end - size..<end, of: list)
       }
     }
   }
 
-  /// Like `addFieldRemoval`, for a field whose default might prevent progress.
-  private mutating func addRemovalUnlessAssumed(_ path: String) {
-    if !keepsAssumptions { addFieldRemoval(path) }
+  /// Adds one candidate without each parameter that is written and not `kept`.
+  private mutating func resetEach(
+    of path: Path<Parameters>, kept: (String) -> Bool = { _ in false }
+  ) {
+    for (index, name) in scenario[keyPath: path].written.enumerated()
+    where !keepsAssumptions && !kept(name) {
+      remove(index..<index + 1, of: path.appending(path: \.written))
+    }
   }
 
   /// Returns 1, 2, 4, … and `number - 1`, in ascending order.
@@ -65,168 +83,169 @@ struct ScenarioSimplifications {
   /// Adds a candidate that resets all count parameters at once, because they depend on each other.
   /// It comes early, because these parameters decide how many requests a failure needs.
   private mutating func addRemovalOfCounts() {
-    let counts = document.mappingKeys("parameters").filter { scenario.parameters.count($0) != nil }
-    guard counts.count > 1, !keepsAssumptions else { return }
-    addCandidate { for name in counts { $0.removeField("parameters.\(name)") } }
+    let given = scenario.parameters
+    let others = given.written.filter { given.count($0) == nil }
+    if given.written.count - others.count > 1 { relax(\.parameters.written, to: others) }
   }
 
   private mutating func addSizeEdits() {
-    let cluster = scenario.cluster
     // A smaller cluster tolerates fewer faults, so it could stall without the bug.
-    for count in 1..<max(1, cluster.replicas) where !lacksProgress || scenario.liveness != nil {
-      addCandidate { $0.setField("n", "\(count)") }
-      guard document.hasField("f") || document.hasField("quorum") else { continue }
-      addCandidate { document in
-        document.setField("n", "\(count)")
-        document.removeField("f")
-        document.removeField("quorum")
-      }
+    for count in 1..<max(1, scenario.cluster.replicas)
+    where !lacksProgress || scenario.liveness != nil {
+      set(\.cluster.replicas, to: count)
+      guard scenario.chosenFaults != nil || scenario.chosenQuorum != nil else { continue }
+      all.append { ($0.cluster.replicas, $0.chosenFaults, $0.chosenQuorum) = (count, nil, nil) }
     }
-    for group in scenario.clientGroups where document.hasField("clients") {
-      if group.name != nil { addFieldRemoval(group.path) }
-      for (field, size) in group.sizes where group.count > 0 {
-        for count in Self.candidateSizes(below: size) {
-          addCandidate { $0.setField(field, "\(count)") }
-        }
+    for (index, (group, path)) in zip(scenario.clientGroups, scenario.clientGroupPaths).enumerated()
+    {
+      if group.name != nil { remove(index..<index + 1, of: \.clients.groups) }
+      guard group.count > 0 else { continue }
+      for count in Self.candidateSizes(below: group.count) {
+        set(path.appending(path: \.count), to: count)
+      }
+      for lanes in Self.candidateSizes(below: group.lanes) {
+        set(path.appending(path: \.lanes), to: lanes)
+      }
+      for commands in Self.candidateSizes(below: group.load.commands ?? 1 << 20) {
+        set(path.appending(path: \.load.commands), to: commands)
       }
     }
   }
 
   private mutating func addFaultEdits() {
-    for list in ["byzantine", "crashes", "pauses", "partitions", "triggers", "rounds"] {
-      addChunkRemovals(of: list)
-      for item in document.itemPaths(list).reversed() { addFieldRemoval(item) }
-    }
+    removeItems(of: \.byzantine)
+    removeItems(of: \.crashes)
+    removeItems(of: \.pauses)
+    removeItems(of: \.partitionRules)
+    removeItems(of: \.triggers)
+    removeItems(of: \.rounds)
     addRoundEdits()
     addTriggerEdits()
-    for item in 0..<document.itemCount("byzantine") { addBehaviourEdits("byzantine.\(item)") }
-    for store in document.mappingKeys("stores") {
-      let faults = "stores.\(store).faults"
-      for item in (0..<document.itemCount(faults)).reversed() {
-        addFieldRemoval("\(faults).\(item)")
-      }
-    }
-    for rule in document.mappingKeys("bandwidth") { addRemovalUnlessAssumed("bandwidth.\(rule)") }
-    for clock in document.mappingKeys("clocks") { addFieldRemoval("clocks.\(clock)") }
-    for name in document.mappingKeys("classes") { addRemovalUnlessAssumed("classes.\(name)") }
-  }
-
-  /// Adds candidates without a half or a quarter of a long list. A hunt writes dozens of rules.
-  private mutating func addChunkRemovals(of list: String) {
-    let items = document.itemPaths(list)
-    for size in [items.count / 2, items.count / 4] where size > 3 {
-      for end in stride(from: items.count, through: size, by: -size) {
-        addCandidate { for item in items[end - size..<end].reversed() { $0.removeField(item) } }
-      }
-    }
+    for index in scenario.byzantine.indices { addBehaviourEdits(index) }
+    for index in scenario.stores.indices { removeItems(of: \.stores[index].value.faults) }
+    if !keepsAssumptions { removeItems(of: \.bandwidthRules) }
+    removeItems(of: \.clocks)
+    if !keepsAssumptions { removeItems(of: \.classes) }
   }
 
   /// Adds candidates in which a rule for rounds has only a leader, or a plainer partition.
   private mutating func addRoundEdits() {
-    for rule in document.itemPaths("rounds") where document.hasField("\(rule).sides") {
-      if document.hasField("\(rule).leader") {
-        addCandidate { $0.removeFaults([rule]) }
-        addFieldRemoval("\(rule).leader")
-      }
-      for field in ["kind", "messages", "slot"] { addRemovalUnlessAssumed("\(rule).\(field)") }
+    for (index, rule) in scenario.rounds.enumerated() where !rule.sides.isEmpty {
+      if let leaderOnly = rule.leaderOnly { set(\.rounds[index], to: leaderOnly) }
+      set(\.rounds[index].leader, to: nil)
+      relax(\.rounds[index].direction, to: .symmetric)
+      relax(\.rounds[index].messages, to: [])
+      relax(\.rounds[index].slots, to: nil)
     }
   }
 
   /// Adds candidates in which a trigger fires less often, or has fewer fields.
   private mutating func addTriggerEdits() {
-    for (path, trigger) in zip(document.itemPaths("triggers"), scenario.triggers) {
+    for (index, trigger) in scenario.triggers.enumerated() {
       let (first, last) = (trigger.occurrences.lowerBound, trigger.occurrences.upperBound)
       if first < last {
         let middle = first + (last - first) / 2
-        for (low, high) in [(first, middle), (middle + 1, last)] {
-          addCandidate { $0.setField("\(path).nth", low == high ? "\(low)" : "\(low)..\(high)") }
-        }
+        set(\.triggers[index].occurrences, to: first...middle)
+        set(\.triggers[index].occurrences, to: middle + 1...last)
       }
-      for field in ["nth", "delay", "for", "nodes"] { addRemovalUnlessAssumed("\(path).\(field)") }
+      relax(\.triggers[index].occurrences, to: 1...1)
+      relax(\.triggers[index].delay, to: .zero)
+      relax(\.triggers[index].duration, to: .never)
+      relax(\.triggers[index].nodes, to: scenario.nodesExceptClients)
     }
   }
 
   /// Adds candidates in which a Byzantine node has fewer behaviours, options or time limits.
-  private mutating func addBehaviourEdits(_ coalition: String) {
-    let behaviours = "\(coalition).behaviours"
-    let count = document.itemCount(behaviours)
-    for behaviour in (0..<count).reversed() {
-      let path = "\(behaviours).\(behaviour)"
-      if count > 1 { addFieldRemoval(path) }
-      for option in document.mappingKeys(path) where option != "kind" {
-        addRemovalUnlessAssumed("\(path).\(option)")
-      }
+  private mutating func addBehaviourEdits(_ group: Int) {
+    let count = scenario.byzantine[group].behaviours.count
+    for index in (0..<count).reversed() {
+      if count > 1 { remove(index..<index + 1, of: \.byzantine[group].behaviours) }
+      resetEach(of: \.byzantine[group].behaviours[index].options)
     }
-    for window in ["from", "until"] { addRemovalUnlessAssumed("\(coalition).\(window)") }
+    relax(\.byzantine[group].from, to: .zero)
+    relax(\.byzantine[group].until, to: .never)
   }
 
   private mutating func addLinkEdits() {
-    addRemovalUnlessAssumed("topology")
-    for rule in document.mappingKeys("links") {
-      let isReliable = document.hasField("links.\(rule).fifo") && !scenario.hasLossyLinks
-      if !isReliable { addRemovalUnlessAssumed("links.\(rule)") }
-      let kept = ["from", "to"] + (isReliable ? ["fifo"] : [])
-      for field in document.mappingKeys("links.\(rule)") where !kept.contains(field) {
-        let isFault = ["loss", "duplicate", "reorder", "corrupt"].contains(field)
-        if isFault || !keepsAssumptions { addFieldRemoval("links.\(rule).\(field)") }
-      }
+    reset(\.topology)
+    for (index, rule) in scenario.linkRules.enumerated() {
+      let isReliable = rule.value.isOrdered != nil && !scenario.hasLossyLinks
+      if !isReliable, !keepsAssumptions { remove(index..<index + 1, of: \.linkRules) }
+      relax(\.linkRules[index].value.delay, to: nil)
+      relax(\.linkRules[index].value.jitter, to: nil)
+      relax(\.linkRules[index].value.relay, to: nil)
+      set(\.linkRules[index].value.loss, to: nil)
+      set(\.linkRules[index].value.duplicate, to: nil)
+      set(\.linkRules[index].value.reorder, to: nil)
+      set(\.linkRules[index].value.corrupt, to: nil)
+      relax(\.linkRules[index].value.bytesPerSecond, to: nil)
+      if !isReliable { relax(\.linkRules[index].value.isOrdered, to: nil) }
     }
   }
 
   private mutating func addParameterEdits() {
     // A liveness deadline is valid only for the timeouts that it was derived from.
-    let keepsTimes = lacksProgress || document.hasField("liveness")
-    for field in ["costs", "cores", "clients.payload"] { addRemovalUnlessAssumed(field) }
-    if !lacksProgress { addFieldRemoval("gst") }
-    if !keepsTimes { addFieldRemoval("delta") }
-    for parameter in document.mappingKeys("parameters")
-    where !keepsTimes || scenario.parameters.duration(parameter) == nil {
-      addRemovalUnlessAssumed("parameters.\(parameter)")
-    }
+    let (keepsTimes, given) = (lacksProgress || scenario.liveness != nil, scenario.parameters)
+    reset(\.costs)
+    reset(\.cores)
+    reset(\.clients.payloadBytes)
+    if !lacksProgress { reset(\.chosenGST) }
+    if !keepsTimes { reset(\.delta) }
+    resetEach(of: \.parameters) { keepsTimes && given.duration($0) != nil }
   }
 
   /// Adds candidates that only improve readability: shorter node lists, and default values.
   private mutating func addCosmeticEdits() {
-    for coalition in (0..<document.itemCount("byzantine")).map({ "byzantine.\($0)" }) {
-      addItemRemovals(of: "\(coalition).nodes")
-      for behaviour in 0..<document.itemCount("\(coalition).behaviours") {
-        let path = "\(coalition).behaviours.\(behaviour)"
-        for option in document.mappingKeys(path) { addItemRemovals(of: "\(path).\(option)") }
+    for (group, coalition) in scenario.byzantine.enumerated() {
+      removeNodes(of: \.byzantine[group].nodes)
+      for (index, options) in coalition.behaviours.map(\.options).enumerated() {
+        for name in options.written {
+          for nodes in smallerSets(options.nodes(name) ?? []) {
+            all.append {
+              $0.byzantine[group].behaviours[index].options.set(name, to: .nodes(nodes))
+            }
+          }
+        }
       }
     }
-    for list in ["crashes", "pauses"] {
-      for item in 0..<document.itemCount(list) { addItemRemovals(of: "\(list).\(item).node") }
-    }
-    for partition in 0..<document.itemCount("partitions") {
-      addRemovalUnlessAssumed("partitions.\(partition).from")
-    }
-    for clock in document.mappingKeys("clocks") { addItemRemovals(of: "clocks.\(clock).nodes") }
-    for store in document.mappingKeys("stores") { addCosmeticEdits(ofStore: "stores.\(store)") }
-    for field in Self.defaultableFields { addRemovalUnlessAssumed(field) }
+    for index in scenario.crashes.indices { removeNodes(of: \.crashes[index].nodes) }
+    for index in scenario.pauses.indices { removeNodes(of: \.pauses[index].nodes) }
+    for index in scenario.partitionRules.indices { relax(\.partitionRules[index].from, to: .zero) }
+    for index in scenario.clocks.indices { removeNodes(of: \.clocks[index].value.nodes) }
+    for index in scenario.stores.indices { addCosmeticEdits(ofStore: index) }
+    reset(\.clients.count)
+    reset(\.clients.lanes)
+    reset(\.clients.load.pattern)
+    reset(\.clients.load.burst)
+    reset(\.clients.load.start)
+    reset(\.clients.load.isInPhase)
+    reset(\.warmup)
+    if scenario.cluster.replicas > 0 { reset(\.cluster.isUnsafe) }
+    reset(\.chosenQuorum)
+    reset(\.chosenFaults)
   }
 
-  private mutating func addCosmeticEdits(ofStore store: String) {
-    for item in 0..<document.itemCount("\(store).faults") {
-      let fault = "\(store).faults.\(item)"
-      addItemRemovals(of: "\(fault).nodes")
-      for field in ["chance", "from", "until"] { addRemovalUnlessAssumed("\(fault).\(field)") }
-      if document.scalarValue("\(fault).kind") != "delay" { addRemovalUnlessAssumed("\(fault).by") }
+  private mutating func addCosmeticEdits(ofStore store: Int) {
+    for (index, fault) in scenario.stores[store].value.faults.enumerated() {
+      removeNodes(of: \.stores[store].value.faults[index].nodes)
+      relax(\.stores[store].value.faults[index].chance, to: .always)
+      relax(\.stores[store].value.faults[index].from, to: .zero)
+      relax(\.stores[store].value.faults[index].until, to: .never)
+      if fault.kind != .delay { relax(\.stores[store].value.faults[index].by, to: .zero) }
     }
-    for field in ["checksums", "delay"] { addRemovalUnlessAssumed("\(store).\(field)") }
+    reset(\.stores[store].value.hasChecksums)
+    reset(\.stores[store].value.delay)
   }
 
-  /// Adds one candidate for each item that can be removed from a list.
-  private mutating func addItemRemovals(of list: String) {
-    let count = document.itemCount(list)
-    guard count > 1 else { return }
-    for item in (0..<count).reversed() { addFieldRemoval("\(list).\(item)") }
+  private mutating func removeNodes(of path: Path<NodeSet>) {
+    for nodes in smallerSets(scenario[keyPath: path]) { set(path, to: nodes) }
   }
 
-  /// The fields to try resetting to their defaults.
-  private static let defaultableFields = [
-    "clients.count", "clients.lanes", "clients.load.pattern", "clients.load.burst",
-    "clients.load.start", "clients.load.together", "warmup", "unsafe", "quorum", "f",
-  ]
+  /// Returns the set without each of its nodes; nothing if `all` or a long range reads better.
+  private func smallerSets(_ nodes: NodeSet) -> [NodeSet] {
+    guard (2...16).contains(nodes.count), nodes.count < scenario.nodeCount else { return [] }
+    return nodes.reversed().map { nodes.subtracting([$0]) }
+  }
 }
 
 extension Scenario {

@@ -5,13 +5,10 @@ import Simulation
 /// Formats a schedule as commented YAML.
 struct ScheduleFormatter {
   let scenario: Scenario
-  let system: SystemEntry
   /// The store names, by ID.
   let stores: [String]
   /// The events of the run, for comments.
   let events: [TraceEntry]
-
-  private var schema: SystemSchema { system.variant(for: scenario).schema }
 
   /// Returns the `schedule:` field without its final `then:`.
   ///
@@ -54,7 +51,14 @@ struct ScheduleFormatter {
   }
 
   private func formatStep(_ step: Schedule.Step, _ event: TraceEntry?) -> String {
-    var text = "  - " + formatAction(step)
+    var step = step
+    // The simulator numbers only the stores that the nodes have.
+    if case .stored(let node, let store, let nth) = step.action {
+      let index = scenario.stores.firstIndex { $0.name == stores[Int(store.index)] } ?? 0
+      step.action = .stored(node: node, store: StoreID(UInt8(index)), nth: nth)
+    }
+    let fields = scenario.yamlLines(of: step)
+    var text = "  - " + fields[0]
     let forgery = event?.forged.map { "forged by \($0)" }
     // A step names a Twins node, but only one of its copies takes it.
     let copy = event.flatMap {
@@ -65,11 +69,7 @@ struct ScheduleFormatter {
       let comment = (text.contains("  # ") ? "; " : "  # ") + ScenarioHeader.printable(words)
       if text.count + comment.count <= ScenarioHeader.width { text += comment }
     }
-    text += "\n"
-    if !step.choices.isEmpty { text += "    choices: \(step.choices)\n" }
-    if !step.survivingWrites.isEmpty { text += "    surviving: \(step.survivingWrites)\n" }
-    if let time = step.at, !step.isFirstStart { text += "    at: \(Self.formatDuration(time))\n" }
-    return text
+    return text + "\n" + fields.dropFirst().map { "    \($0)\n" }.joined()
   }
 
   private static func abbreviatingHashes(_ fact: String) -> String {
@@ -78,48 +78,5 @@ struct ScheduleFormatter {
       return digits.count < 24
         ? String(word) : digits.prefix(12) + "…" + word.dropFirst(digits.count)
     }.joined(separator: " ")
-  }
-
-  private func formatAction(_ step: Schedule.Step) -> String {
-    switch step.action {
-    case .deliver(let label, let from, let to, let nth):
-      var fields = [
-        "type: \(schema.messages[Int(label)])", "from: \(nodeName(from))",
-        "to: \(nodeName(to))",
-      ]
-      if nth > 1 { fields.append("nth: \(nth)") }
-      if step.keepsCopy { fields.append("keep: true") }
-      if let bit = step.flippedBit { fields.append("flip: \(bit)") }
-      return "deliver: {\(fields.joined(separator: ", "))}"
-    case .timer(let label, let node, let nth):
-      let rest = nth > 1 ? ", nth: \(nth)" : ""
-      return "timer: {node: \(nodeName(node)), name: \(schema.timers[Int(label)])\(rest)}"
-    case .stored(let node, let store, let nth):
-      let rest = (nth > 1 ? ", nth: \(nth)" : "") + (step.fails ? ", fails: true" : "")
-      return
-        "stored: {node: \(nodeName(node)), store: \(stores[Int(store.index)])\(rest)}"
-    case .start(let node): return "start: \(nodeName(node))"
-    case .client(let node): return "client: {node: \(nodeName(node))}"
-    case .crash(let node): return "crash: \(nodeName(node))"
-    case .restart(let node): return "restart: \(nodeName(node))"
-    case .inject(let label, let sender, let receiver, let message):
-      let type = schema.messages[Int(label)]
-      let bytes = hexadecimalText(message)
-      return
-        "say: {type: \(type), from: \(nodeName(sender)), to: \(nodeName(receiver)), message: \"\(bytes)\"}"
-    case .heal: return "heal: core"
-    }
-  }
-
-  private func nodeName(_ node: NodeID) -> String {
-    let copy = Int(node.index) - scenario.nodeCount
-    return copy < 0 ? scenario.name(of: node) : "twin \(scenario.faultPlan.twins[copy].node.index)"
-  }
-
-  /// Formats a duration in the syntax of scenario files.
-  static func formatDuration(_ time: Ticks) -> String {
-    let count = time.microseconds
-    if count % 1_000_000 == 0 { return "\(count / 1_000_000) s" }
-    return count % 1_000 == 0 ? "\(count / 1_000) ms" : "\(count) us"
   }
 }

@@ -26,7 +26,7 @@ struct Shrinker {
   var candidates: Int { runner.count }
 
   /// The scenario before it was converted into a schedule.
-  private var timed: ScenarioDocument?
+  private var timed: Scenario?
 
   /// See ``ReliableLinks/candidates(for:)``.
   private var networks: [ReliableLinks?]
@@ -48,7 +48,7 @@ struct Shrinker {
     best = run
     first = run
     smallest = run
-    let scenario = run.scenario.scenario
+    let scenario = run.scenario
     let system = runner.systems[named: scenario.system]?.variant(for: scenario)
     lacksProgress =
       runner.verdict == .presumablyViolated
@@ -73,7 +73,7 @@ struct Shrinker {
     else { return shrinker }
     var unhurried = runner
     (unhurried.cutsKnownHangsShort, unhurried.seed) = (false, best.seed)
-    if unhurried.reproduceFailure(best.document, best.scenario, best.steps) != nil {
+    if unhurried.reproduceFailure(best.scenario, best.steps) != nil {
       return shrinker
     }
     unhurried.seed = runner.seed
@@ -113,10 +113,10 @@ struct Shrinker {
   /// Switches to another seed if that violates the property with fewer faults.
   private mutating func searchOtherSeeds() {
     var other = runner
-    let original = first.scenario.scenario
+    let original = first.scenario
     let addsLoss = original.hasLossyLinks && (!lacksProgress || !original.promisesProgressByTiming)
     let run = FewerFaultsSearch(
-      of: timed ?? best.document, below: best.faultCount, addsLoss: addsLoss
+      of: timed ?? best.scenario, below: best.faultCount, addsLoss: addsLoss
     ).findFailingRun(&other)
     runner.count = other.count
     guard let run else { return }
@@ -135,7 +135,7 @@ struct Shrinker {
 
   private mutating func runAllPasses() {
     shrinkScenario(until: runner.count + runner.budget / Self.firstPassBudgetDivisor)
-    timed = best.document
+    timed = best.scenario
     guard best.steps != nil || tryConvertToSchedule() else {
       hasTriedSchedule = runner.canContinue
       shrinkScenario(until: runner.budget)
@@ -164,9 +164,9 @@ struct Shrinker {
     // The number of passes in a row that have nothing left to do.
     var (next, settled) = (0, 0)
     while settled < passes.count, runner.canContinue {
-      let (steps, text) = (best.steps, best.document.yaml)
+      let (steps, scenario) = (best.steps, best.scenario)
       passes[next](&self)
-      settled = steps == best.steps && text == best.document.yaml ? settled + 1 : 1
+      settled = steps == best.steps && scenario == best.scenario ? settled + 1 : 1
       next = (next + 1) % passes.count
     }
   }
@@ -175,15 +175,13 @@ struct Shrinker {
   var events: [TraceEntry] { best.steps == nil ? [] : runner.captureTrace(of: best) }
 
   /// Runs a candidate, and accepts it if it still fails.
-  private mutating func tryCandidate(_ document: ScenarioDocument, _ steps: [Schedule.Step]?)
-    -> Bool
-  {
-    runner.canContinue && accept(runner.reproduceFailure(document, steps))
+  private mutating func tryCandidate(_ edited: Scenario, _ steps: [Schedule.Step]?) -> Bool {
+    runner.canContinue && accept(runner.reproduceFailure(edited: edited, steps))
   }
 
   /// Runs another schedule for the current scenario, and accepts it if it still fails.
   private mutating func tryCandidate(_ steps: [Schedule.Step]) -> Bool {
-    runner.canContinue && accept(runner.reproduceFailure(best.document, best.scenario, steps))
+    runner.canContinue && accept(runner.reproduceFailure(best.scenario, steps))
   }
 
   private mutating func accept(_ run: FailingRun?) -> Bool {
@@ -214,31 +212,30 @@ struct Shrinker {
   }
 
   private var simplifications: [ScenarioSimplifications.Edit] {
-    ScenarioSimplifications(
-      best.document, best.scenario.scenario, property: runner.property, lacksProgress: lacksProgress
-    ).all
+    ScenarioSimplifications(best.scenario, property: runner.property, lacksProgress: lacksProgress)
+      .all
   }
 
   /// Tries an edit of the scenario, with the schedule mapped to its nodes.
   private mutating func trySimplerScenario(_ edit: ScenarioSimplifications.Edit) -> Bool {
-    var document = best.document
-    edit(&document)
-    let old = best.scenario.scenario
-    guard let new = CandidateRunner.parseScenario(document, runner.systems),
-      !new.scenario.isLarger(than: old), !new.scenario.hasWorseLinks(than: old)
+    var edited = best.scenario
+    edit(&edited)
+    let old = best.scenario
+    guard let new = try? edited.reloaded(),
+      !new.isLarger(than: old), !new.hasWorseLinks(than: old)
     else { return false }
     // The times of the run show which message is overdue. So the delays stay, for now.
     if best.steps == nil, !lacksProgress, networks[0]?.promisesMessages == true,
-      new.scenario.links.compactMap(\.delay) != old.links.compactMap(\.delay)
+      new.links.compactMap(\.delay) != old.links.compactMap(\.delay)
     {
       return false
     }
     // A higher default can lengthen the run (more rounds) or shorten it (fewer checkpoints).
     // So compare whole runs.
-    let isHigher = new.scenario.hasHigherCount(than: old)
+    let isHigher = new.hasHigherCount(than: old)
     if isHigher, best.steps != nil { return false }
-    let steps = best.steps.map(NodeRenumbering(old: old.groups, new: new.scenario.groups).remap)
-    guard let run = runner.reproduceFailure(document, new, steps) else { return false }
+    let steps = best.steps.map(NodeRenumbering(old: old.groups, new: new.groups).remap)
+    guard let run = runner.reproduceFailure(new, steps) else { return false }
     if isHigher, !raisesCounts {
       couldRaiseCount = true
       return false
@@ -262,8 +259,8 @@ struct Shrinker {
       (all.count > Self.longRun ? [best.causalHistory.filter { $0.action != .heal }, all] : [all])
       .filter { $0.count <= Self.maxScheduleLength }
     let isMade = [false, true].contains { keepsStoreFaults in
-      let document = best.scenarioForSchedule(keepsStoreFaults: keepsStoreFaults)
-      return candidates.contains { tryCandidate(document, $0) }
+      let edited = best.scenarioForSchedule(keepsStoreFaults: keepsStoreFaults)
+      return candidates.contains { tryCandidate(edited, $0) }
     }
     return isMade || tryScheduleUntilGST()
   }
@@ -275,12 +272,12 @@ struct Shrinker {
     let steps = entries[...end].map(\.step)
     guard steps.count <= Self.maxScheduleLength else { return false }
     let bare = best.scenarioForSchedule(keepsStoreFaults: false, isHealed: true)
-    let documents = [
+    let scenarios = [
       bare, best.scenarioForSchedule(keepsStoreFaults: true, isHealed: true),
       best.scenarioWithoutLinkFaults(keepsPartitions: false),
       best.scenarioWithoutLinkFaults(keepsPartitions: true),
     ]
-    return documents.contains { tryCandidate($0, steps) }
+    return scenarios.contains { tryCandidate($0, steps) }
   }
 
   /// Above this number of steps, the causal history is tried before the whole run.

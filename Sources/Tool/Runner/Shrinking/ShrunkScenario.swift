@@ -19,7 +19,6 @@ struct ShrunkScenario {
   let seed: UInt64
   let before: RunSize
   let run: FailingRun
-  let system: SystemEntry
   /// Whether shrinking stopped before a fixed point.
   let isPartial: Bool
   /// The events of the run, for comments.
@@ -27,19 +26,19 @@ struct ShrunkScenario {
 
   /// The content of the file.
   var text: String {
-    var text = comments + document.yaml
+    var text = comments + saved.yaml
     if run.steps != nil { text += "\n" + schedule }
     return text + "\nexpect: {\(property): \(run.verdict.rawValue)}\n"
   }
 
   /// The scenario without its schedule and expectations.
-  private var document: ScenarioDocument {
-    var document = run.document
-    document.prepareForSaving(
-      name: [run.scenario.scenario.name, source.caseName, property, "\(seed)"], seed: run.seed)
-    document.setField("properties", "[\(property)]")
-    if run.steps == nil, !document.faults.isEmpty { document.setField("requireCoverage", "false") }
-    return document
+  private var saved: Scenario {
+    var saved = run.scenario
+    saved.prepareForSaving(
+      name: [saved.name, source.caseName, property, "\(seed)"], seed: run.seed)
+    saved.chosenProperties = [property]
+    saved.asksForCoverage = run.steps != nil || saved.faultCount == 0
+    return saved
   }
 
   private var comments: String {
@@ -71,7 +70,7 @@ struct ShrunkScenario {
 
   private var schedule: String {
     let steps = ScheduleFormatter(
-      scenario: run.scenario.scenario, system: system, stores: run.outcome.stores, events: events)
+      scenario: run.scenario, stores: run.outcome.stores, events: events)
     let text = steps.formatSchedule(
       run.entries, until: run.continuesAfterGST ? " by the time the core stabilises" : ""
     ) {
@@ -81,26 +80,8 @@ struct ShrunkScenario {
           ? ["Here \(property) is violated:"] : [])
     }
     if !run.continuesAfterGST { return text + "  - then: stop\n" }
-    let time = ScheduleFormatter.formatDuration(Ticks(run.violation.microseconds))
+    let time = durationText(Ticks(run.violation.microseconds))
     let end = run.verdict == .violated ? "is violated at \(time)" : "stays open to its end"
     return text + "  # From here on the run goes on by itself; \(property) \(end):\n  - then: run\n"
-  }
-}
-
-extension ScenarioDocument {
-  /// Removes empty and obsolete fields, and sets the name and the seed.
-  mutating func prepareForSaving(name parts: [String?], seed: UInt64) {
-    removeExpectations()
-    for field in ["about", "schedule", "requireCoverage"] { removeField(field) }
-    for store in mappingKeys("stores") {
-      if itemCount("stores.\(store).faults") == 0 { removeField("stores.\(store).faults") }
-      if mappingKeys("stores.\(store)").isEmpty { removeField("stores.\(store)") }
-    }
-    removeEmptyFields()
-    let name = parts.compactMap { $0 }.joined(separator: "-").map { character in
-      character.isASCII && (character.isLetter || character.isNumber) ? character : "-"
-    }
-    setField("name", String(name.prefix(64)))
-    setField("seeds", "\(seed)")
   }
 }

@@ -64,9 +64,9 @@ extension TraceEntry {
 /// Runs toys with two stores each, on links that take 10 µs, unless the plan is changed.
 func simulate(
   _ nodes: [ToyNode], seed: UInt64 = 1, properties: [Property<ToyFact>] = [],
-  _ change: (inout SimulationPlan<Toy>) -> Void = { _ in }
+  _ change: (inout SimulationPlan) -> Void = { _ in }
 ) -> Outcome<ToyNode> {
-  var plan = SimulationPlan<Toy>(seed: seed)
+  var plan = SimulationPlan(seed: seed)
   plan.profiles = [LinkProfile(delay: .constantDelay(Ticks(10)))]
   plan.captured = 1..<10_000
   change(&plan)
@@ -79,13 +79,13 @@ func simulate(
 
 /// Runs a cluster by a plan.
 func run<N: Node>(
-  _ cluster: Cluster<N>, _ plan: SimulationPlan<N.S>, properties: [Property<N.S.Fact>] = []
+  _ cluster: Cluster<N>, _ plan: SimulationPlan, properties: [Property<N.S.Fact>] = []
 ) throws(ScheduleError) -> Outcome<N> {
-  var simulator = Simulator(
+  let simulator = Simulator(
     cluster, cryptographer: CryptoProvider(mode: .ideal, seed: plan.seed), plan: plan,
     properties: properties)
   let record = try simulator.runToCompletion()
-  let nodes = cluster.members.indices.map { simulator[NodeID($0)] }
+  let nodes = cluster.members.indices.map { simulator.state(of: NodeID($0), as: N.self) }
   return Outcome(record: record, nodes: nodes, entries: simulator.captured)
 }
 

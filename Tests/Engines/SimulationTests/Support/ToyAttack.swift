@@ -37,9 +37,9 @@ struct ToyAttack {
 func simulate(
   _ nodes: [ToyNode], attacks: [ToyAttack], coalitions: [NodeSet]? = nil,
   properties: [Property<ToyFact>] = [],
-  _ change: (inout SimulationPlan<Toy>) -> Void = { _ in }
+  _ change: (inout SimulationPlan) -> Void = { _ in }
 ) -> Outcome<Faults.ByzantineWrapper<ToyNode>> {
-  var plan = SimulationPlan<Toy>(seed: 1)
+  var plan = SimulationPlan(seed: 1)
   plan.profiles = [LinkProfile(delay: .constantDelay(Ticks(10)))]
   plan.captured = 1..<10_000
   plan.faults.coalitions = coalitions ?? attacks.map { NodeSet($0.node) }

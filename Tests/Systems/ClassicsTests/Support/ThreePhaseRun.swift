@@ -16,18 +16,18 @@ struct ThreePhaseRun {
   init(
     _ configuration: ThreePhase.Configuration, seed: UInt64 = 1, mode: CryptoMode = .ideal,
     properties: [Property<ThreePhaseFact>] = ThreePhase.properties,
-    _ change: (inout SimulationPlan<ThreePhase>) -> Void = { _ in }
+    _ change: (inout SimulationPlan) -> Void = { _ in }
   ) throws {
     let cryptographer = CryptoProvider(mode: mode, seed: seed)
-    var plan = SimulationPlan<ThreePhase>(seed: seed)
+    var plan = SimulationPlan(seed: seed)
     plan.profiles = [LinkProfile(delay: try .uniform(low: 1_000, high: 9_000))]
     change(&plan)
-    var simulator = Simulator(
+    let simulator = Simulator(
       ThreePhase.makeCluster(configuration, cryptographer), cryptographer: cryptographer,
       plan: plan,
       properties: properties)
     record = try simulator.runToCompletion()
-    replicas = (0..<configuration.replicas).map { simulator[NodeID($0)] }
+    replicas = (0..<configuration.replicas).map { simulator.state(of: NodeID($0)) }
   }
 
   var agreement: Verdict? { record.properties.first?.result.verdict }

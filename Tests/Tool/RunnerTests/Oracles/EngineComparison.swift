@@ -163,7 +163,8 @@ extension TextScenario {
     -> [String]
   {
     try outcome.record.properties.filter { $0.verdict == .violated }.compactMap { property in
-      let events = try #require(property.example?.cluster).events
+      let events = try #require(property.example).events
+      try #require(!events.isEmpty)
       coverage.count("counterexamples")
       coverage.count("counterexample with a loop", if: property.example?.stem != nil)
       for action in Set(events.map(\.action)) { coverage.count("counterexample with \(action)") }

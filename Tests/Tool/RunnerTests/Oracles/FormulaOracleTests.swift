@@ -128,10 +128,10 @@ private struct FormulaOracle {
   }
 
   /// The letters of a counterexample. A run without a step in its loop ends.
-  private func word(of example: ModelCheckResult.ExampleTrace) throws -> (stem: [Int], loop: [Int])
-  {
+  private func word(of example: ExampleTrace) throws -> (stem: [Int], loop: [Int]) {
     var (stem, loop, latched) = ([0], [Int](), 0)
-    for event in try #require(example.cluster).events
+    try #require(!example.events.isEmpty)
+    for event in example.events
     where event.action != "drop" {
       var pulsed = 0
       for fact in TableSystem.Fact.all {

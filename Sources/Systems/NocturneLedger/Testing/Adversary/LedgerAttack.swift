@@ -17,23 +17,26 @@ public enum LedgerAttack: Forger {
     _ effects: inout InterceptedEffects<Ledger>, after input: Input<Ledger>, at node: LedgerNode,
     among colluders: NodeSet, _ context: inout Context<Ledger>
   ) {
-    switch (self, node) {
-    case (.consensus(var attack), _):
+    switch self {
+    case .consensus(var attack):
+      self = .forgeReceipt  // Leaves `attack` as the only reference, which avoids a copy.
       attack.rewriteEffects(&effects, after: input, at: node, among: colluders, &context)
       self = .consensus(attack)
-    case (.forgeReceipt, .replica(let replica)):
-      ByzantineReplica(replica.xavier, colluders: colluders).forgeOutcomes(&effects, &context)
-    case (.spamRequests(var spam), .client(let client)):
+    case .forgeReceipt:
+      guard effects.sendsMessages, let xavier = node.consensus else { return }
+      ByzantineReplica(xavier, colluders: colluders).forgeOutcomes(&effects, &context)
+    case .spamRequests(var spam):
+      guard let client = node.client else { return }
       for _ in 0..<spam.consumeDueRequestCount(at: context.now) {
         effects.send(.client(.request(spam.nextRequest(of: client))), to: client.setup.allReplicas)
       }
       self = .spamRequests(spam)
-    case (.doubleSubmit, .client(let client)):
+    case .doubleSubmit:
+      guard let client = node.client else { return }
       Self.submitConflictingCommands(&effects, as: client.key, &context)
-    case (.operators(let attack), _):
+    case .operators(let attack):
       attack.rewriteEffects(&effects, after: input, at: node, among: colluders, &context)
-    case (.reads(let attack), _): attack.rewrite(&effects, at: node, &context)
-    default: break  // The attack is for another role.
+    case .reads(let attack): attack.rewrite(&effects, at: node, &context)
     }
   }
 

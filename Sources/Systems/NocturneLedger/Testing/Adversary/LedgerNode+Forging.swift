@@ -5,10 +5,10 @@ extension LedgerNode: PBFTNode {
   public typealias Forgery = LedgerAttack
 
   public var consensus: Xavier? {
-    get { if case .replica(let replica) = self { replica.xavier } else { nil } }
+    get { if case .replica(let replica) = self { replica.value.xavier } else { nil } }
     set {
       guard let newValue, case .replica(var replica) = self else { return }
-      replica.xavier = newValue
+      replica.value.xavier = newValue
       self = .replica(replica)
     }
   }

@@ -16,16 +16,17 @@ public enum OperatorAttack: UInt8, Canonical {
     among colluders: NodeSet, _ context: inout Context<Ledger>
   ) {
     switch (self, node) {
-    case (.falseHalt, .replica(let replica)): replica.sendFalseProofs(&effects, colluders, &context)
-    case (.forgeResume, .replica(let replica)):
-      replica.sendFalseResumption(&effects, colluders, &context)
+    case (.falseHalt, .replica(let replica)) where effects.anchoredSlot != nil:
+      replica.value.sendFalseProofs(&effects, colluders, &context)
+    case (.forgeResume, .replica(let replica)) where effects.anchoredSlot != nil:
+      replica.value.sendFalseResumption(&effects, colluders, &context)
     case (.forgeResume, .governor(let governor)):
       if case .received(.operators(.draft(let draft)), _) = input {
-        governor.sendRivals(of: draft, &effects, &context)
+        governor.value.sendRivals(of: draft, &effects, &context)
       }
     case (.forgeHealth, .replica(let replica)):
       Self.forgeHealth(&effects, &context)
-      if input == .timerFired(.tick) { replica.sendFalseAnchor(&effects, &context) }
+      if case .timerFired(.tick) = input { replica.value.sendFalseAnchor(&effects, &context) }
     case (.meddle, .observer):
       guard case .received(_, let replica) = input else { return }
       let command = Command(
@@ -64,17 +65,18 @@ public enum OperatorAttack: UInt8, Canonical {
   }
 }
 
-extension Replica {
-  /// The log entry for which this step sends an ANCHOR. The attacks run once per ANCHOR.
-  private func anchoredEntry(_ effects: InterceptedEffects<Ledger>) -> LogEntry<Ledger>? {
-    for outgoing in effects.outgoingMessages where outgoing.behaviours.isEmpty {
-      if case .consensus(.anchor(let anchor)) = outgoing.message {
-        return xavier.log[anchor.body.slot]
-      }
+extension InterceptedEffects<Ledger> {
+  /// The slot for which this step sends a genuine ANCHOR. The attacks run once per ANCHOR.
+  fileprivate var anchoredSlot: UInt64? {
+    guard sendsMessages else { return nil }
+    for outgoing in outgoingMessages where outgoing.behaviours.isEmpty {
+      if case .consensus(.anchor(let anchor)) = outgoing.message { return anchor.body.slot }
     }
     return nil
   }
+}
 
+extension Replica {
   fileprivate func sendFalseAnchor(
     _ effects: inout InterceptedEffects<Ledger>, _ context: inout Context<Ledger>
   ) {
@@ -104,7 +106,7 @@ extension Replica {
     _ effects: inout InterceptedEffects<Ledger>, _ colluders: NodeSet,
     _ context: inout Context<Ledger>
   ) {
-    guard let entry = anchoredEntry(effects) else { return }
+    guard let slot = effects.anchoredSlot, let entry = xavier.log[slot] else { return }
     for proof in falseProofs(at: entry, colluders, &context) + epochs.resumptions.map(\.proof) {
       effects.send(.operators(.haltProof(proof)), to: xavier.peers)
       effects.send(.operators(.compare([proof.second], viewChanges: [])), to: xavier.peers)
@@ -118,7 +120,7 @@ extension Replica {
     _ effects: inout InterceptedEffects<Ledger>, _ colluders: NodeSet,
     _ context: inout Context<Ledger>
   ) {
-    guard let entry = anchoredEntry(effects) else { return }
+    guard let slot = effects.anchoredSlot, let entry = xavier.log[slot] else { return }
     let batch = Batch<Ledger>(slot: 1, time: 0, epoch: epoch + 1, commands: [])
     let genesis = setup.consensus.genesisExecution
     let body = ResumeBody(

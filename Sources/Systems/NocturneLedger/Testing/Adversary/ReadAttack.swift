@@ -13,9 +13,11 @@ public enum ReadAttack: UInt8, CaseIterable, Canonical {
     _ effects: inout InterceptedEffects<Ledger>, at node: LedgerNode,
     _ context: inout Context<Ledger>
   ) {
-    var setup = node.consensus?.application.setup
-    if case .client(let client) = node { setup = client.setup }
-    if case .durableClient(let durable) = node { setup = durable.client.setup }
+    guard effects.sendsMessages else { return }
+    var setup: LedgerSetup?
+    if case .replica(let replica) = node { setup = replica.value.setup }
+    if case .client(let client) = node { setup = client.value.setup }
+    if case .durableClient(let durable) = node { setup = durable.value.client.setup }
     guard let setup else { return }
     effects.rewriteMessages { outgoing, effects in
       guard case .reads(let message) = outgoing.message,

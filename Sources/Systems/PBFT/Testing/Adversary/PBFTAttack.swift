@@ -23,7 +23,9 @@ public enum PBFTAttack<N: PBFTNode>: Forger {
     _ effects: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
     among colluders: NodeSet, _ context: inout Context<N.S>
   ) {
-    guard let replica = node.consensus else { return }
+    // Taking the replica out of the node copies it, so most steps should end before that.
+    guard effects.sendsMessages || canStartMessages(after: input), let replica = node.consensus
+    else { return }
     let adversary = ByzantineReplica(replica, colluders: colluders)
     switch self {
     case .equivocate(let split): adversary.equivocate(&effects, split, &context)
@@ -51,6 +53,18 @@ public enum PBFTAttack<N: PBFTNode>: Forger {
       adversary.claimStaleCheckpoint(first == stable ? nil : first, &effects, &context)
       self = .staleCheckpoint(first: first ?? stable)
     case .forgeTransfers: adversary.falsifyStateTransfers(&effects, &context)
+    }
+  }
+
+  /// Whether the attack can act in a step in which the honest replica sends nothing.
+  private func canStartMessages(after input: Input<N.S>) -> Bool {
+    switch self {
+    case .spamViewChange, .staleCheckpoint: true
+    case .doublePrepare, .doubleCommit, .proposeAsBackup, .claimPrepared:
+      if case .received = input { true } else { false }
+    case .equivocate, .wrongDigest, .reorderBatch, .hidePrepared, .forgeNewView, .equivocateNewView,
+      .forgeTransfers:
+      false
     }
   }
 }

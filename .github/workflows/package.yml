@@ -1,0 +1,40 @@
+name: Package
+
+# It keeps both files with the run, and publishes nothing. See "Packages" in CONTRIBUTING.md.
+on:
+  push:
+    tags: ["v*"]
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  build:
+    runs-on: ubuntu-24.04
+    container: swift:6.3.1-bookworm
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+      - run: .ci/setup && .ci/package --out packages
+      - name: The tag is the program's version
+        if: github.ref_type == 'tag'
+        run: ls packages/nocturne-"${GITHUB_REF_NAME#v}"-linux-*.tar.gz
+      - uses: actions/upload-artifact@v4
+        with:
+          name: packages
+          path: packages
+
+  without-swift:
+    needs: build
+    runs-on: ubuntu-24.04
+    container: debian:bookworm
+    timeout-minutes: 15
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates python3-venv
+      - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
+        with:
+          name: packages
+          path: packages
+      - run: .ci/try-package packages

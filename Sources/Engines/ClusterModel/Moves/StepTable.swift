@@ -1,0 +1,124 @@
+import Determinism
+import Faults
+import Machine
+
+/// An event that changes a node, such as a delivery, a timer firing or a crash.
+struct Event {
+  let kind: ActionTable.Kind
+  var cost = Budgets.free
+  var sender: UInt16 = 0
+  /// The ID of the message or timer; `.max` for other events.
+  var input: UInt32 = .max
+  var store: UInt8 = 0
+}
+
+extension Event {
+  init(of move: Move) {
+    self.init(kind: move.kind, cost: move.cost, input: move.input, store: move.store)
+  }
+}
+
+/// The interned result of an event: the node's next snapshot, and the facts and messages it emits.
+struct StepResult {
+  var snapshot: UInt32
+  var factBatch: UInt32 = 0
+  var firstSend: UInt32 = 0
+  var sendCount: UInt32 = 0
+  var overheard: UInt32 = 0
+  /// The changes to the node's own inbox: timers, and messages to itself.
+  var edits: [InboxEdit] = []
+  /// The answers to the node's choices. For a crash, the pending writes that survive, from 1.
+  var choices: [Int] = []
+  /// For a crash, the number of writes that have failed before one that survives.
+  var failedWrites = 0
+  var readsClock = false
+
+  var hasNoOutput: Bool { sendCount == 0 && factBatch == 0 && overheard == 0 && edits.isEmpty }
+}
+
+/// Runs each event once for each snapshot, and stores its results and what it has sent.
+final class StepTable {
+  let locals: LocalStates
+  let meter: SearchMeter
+  private(set) var results: [StepResult] = []
+  private(set) var sentMessages: [SentMessage] = []
+  /// The messages that one step sends to the adversary. ID 0 is the empty list.
+  var overheard = Interner<[UInt32]>()
+  /// The results by snapshot and input. Table 0 has the steps that do not depend on the time, and
+  /// table `tick + 1` has the others.
+  private(set) var ranges = [LookupTable<UInt64, IndexRange>()]
+  private let rules: ClusterRules
+
+  init(_ locals: LocalStates, _ meter: SearchMeter) {
+    (self.locals, self.meter, rules) = (locals, meter, locals.rules)
+    _ = overheard.intern(bytes: [UInt32]().canonicalBytes) { [] }
+  }
+
+  func send(
+    _ input: UInt32, to receivers: NodeSet, from nodeIndex: Int, _ result: inout StepResult,
+    _ overheard: inout [UInt32]
+  ) {
+    for receiver in receivers {
+      guard let target = rules.routes.receiverIndex(from: nodeIndex, to: receiver) else { continue }
+      if rules.isAdversary(receiver.index) {
+        if rules.bounds.adversary.isActive, !overheard.contains(input) { overheard.append(input) }
+      } else if target == nodeIndex {
+        result.edits.append(.send(input))
+      } else {
+        sentMessages.append(SentMessage(receiver: UInt32(target), input: input))
+      }
+    }
+  }
+
+  /// Rounds a timer's delay up to whole ticks, so that it never fires early.
+  func setTimer(_ timer: UInt32, after delay: Ticks) -> InboxEdit {
+    meter.record.addTimerDelay(delay)
+    guard let step = rules.bounds.clock?.step.microseconds else {
+      return .setTimer(timer, delay: 0)
+    }
+    let (whole, rest) = delay.microseconds.quotientAndRemainder(dividingBy: step)
+    if rest != 0 {
+      meter.reach(ReachedLimit(.roundedDelay, rules.timerLabels[Int(locals.inputs[timer].label)]))
+    }
+    let ticks = UInt32(min(whole, UInt64(rules.lastTick) + 1)) + (rest == 0 ? 0 : 1)
+    return .setTimer(timer, delay: ticks)
+  }
+
+  /// Returns an event's results, one for each outcome of the nondeterministic choices.
+  func run(_ event: Event, at id: UInt32, tick: UInt32, _ typed: TypedCode) -> IndexRange {
+    // A restart differs from the first start, which has no cost.
+    let eventKey =
+      event.input != .max
+      ? locals.inputs[event.input].identity
+      : ~(UInt32(event.kind.rawValue) << 9 | (event.cost == .free ? 0 : 256) | UInt32(event.store))
+    let (key, timed) = (UInt64(id) << 32 | UInt64(eventKey), Int(tick) + 1)
+    if let known = ranges[0][key] { return known }
+    if timed < ranges.count, let known = ranges[timed][key] { return known }
+    var found: [StepResult] = []
+    if !meter.isStopped {
+      found =
+        event.kind == .crash ? typed.nodes.crashResults(at: id) : typed.runStep(event, id, tick)
+    }
+    if meter.mustStop() {
+      meter.interruptions += 1
+      return IndexRange(first: 0, count: 0)
+    }
+    let range = IndexRange(first: UInt32(results.count), count: UInt32(found.count))
+    results += found
+    let readsClock = found.contains { $0.readsClock }
+    if readsClock, rules.bounds.clock == nil { meter.reach(ReachedLimit(.clock)) }
+    while readsClock, ranges.count <= timed { ranges.append(LookupTable()) }
+    ranges[readsClock ? timed : 0].insert(key, range)
+    return range
+  }
+}
+
+/// A type that works on the IDs of a ``StepTable``, and on the tables below it.
+protocol StepTableUser { var steps: StepTable { get } }
+
+extension StepTableUser {
+  var meter: SearchMeter { steps.meter }
+  var locals: LocalStates { steps.locals }
+  var inputs: InputTable { steps.locals.inputs }
+  var rules: ClusterRules { steps.locals.rules }
+}

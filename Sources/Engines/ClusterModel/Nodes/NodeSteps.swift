@@ -1,0 +1,222 @@
+import Determinism
+import Faults
+import Machine
+
+/// Runs the nodes' code, and turns its effects into IDs. A result does not depend on the inbox.
+final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
+  let steps: StepTable
+  let values: NodeValues<N>
+  let monitors: MonitorStates<N.S.Fact>
+  let stepMonitor: StepMonitorStates<N>?
+  /// The monitors for the `until` formulas of a prefix. They are not part of a state.
+  let goals: MonitorStates<N.S.Fact>
+  private let runner: NodeRunner<N>
+  private var scratch = ScratchNode<N>(nil, snapshot: nil)
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  init(_ setting: ClusterSetting<N>, _ steps: StepTable) {
+    precondition(
+      setting.stepMonitor == nil || setting.properties.isEmpty && setting.interchangeable.isEmpty,
+      "a step monitor needs an unreduced search of its own")
+    (self.steps, values) = (steps, NodeValues(setting, steps))
+    let correct = steps.locals.rules.correctNodes
+    monitors = MonitorStates(setting.properties, correct: correct, keepsLetters: setting.isFair)
+    goals = MonitorStates(setting.prefixGoals, correct: correct, keepsLetters: false)
+    stepMonitor = setting.stepMonitor.map(StepMonitorStates.init)
+    runner = NodeRunner(setting.cluster, setting.cryptographer, coalitions: setting.coalitions)
+  }
+
+  func run(_ event: Event, at id: UInt32, tick: UInt32) -> [StepResult] {
+    let input = values.nodeInput(of: event, at: id)
+    if event.kind == .deliver, rules.isAdversary(event.sender),
+      let result = resultIfIgnored(input, at: id, tick: tick)
+    {
+      return [result]
+    }
+    var snapshot = values.snapshots[id]
+    updateSnapshotBeforeStep(&snapshot, for: event)
+    let node = rules.routes.nodeID(Int(snapshot.nodeIndex))
+    let outcomes = runner.outcomes(
+      of: input, on: snapshot.node ?? runner.initialState(of: node), as: node,
+      at: rules.bounds.time(ofTick: tick), nextTicket: snapshot.nextTicket, mustStop: meter.mustStop
+    )
+    return outcomes.map { outcome in
+      (snapshot.node, snapshot.nextTicket) = (outcome.node, outcome.nextTicket)
+      let effects = recoveredFacts(event, input, of: node) + outcome.effects
+      var result = applyEffects(effects, to: snapshot, from: id)
+      (result.choices, result.readsClock) = (outcome.choices, outcome.readsClock)
+      // In a run, a crash can cut such a step short. For safety on a bag, that equals a delay.
+      if outcome.takesTime || values.setting.sendingTakesTime,
+        rules.isFair || rules.bounds.network == .fifo,
+        locals.snapshots[Int(id)].mayCrash, !result.hasNoOutput
+      {
+        meter.reach(ReachedLimit(.unsent))
+      }
+      // A step that does nothing must still look idle. `appendMoves` interns it if it is a move.
+      if stepMonitor != nil, result.snapshot != id || !effects.isEmpty {
+        result.factBatch = internStep(event, at: id, result, effects: effects)
+      }
+      return result
+    }
+  }
+
+  /// Returns the result of a step that certainly does nothing. That is true of most forged
+  /// messages, so they share one copy of the node: to copy it takes longer than such a step.
+  private func resultIfIgnored(_ input: Input<N.S>, at id: UInt32, tick: UInt32) -> StepResult? {
+    if scratch.snapshot != id { scratch = ScratchNode(values.snapshots[id].node, snapshot: id) }
+    let node = rules.routes.nodeID(locals.snapshots[Int(id)].nodeIndex)
+    var context = runner.makeContext(as: node, at: rules.bounds.time(ofTick: tick))
+    scratch.node?.step(input, &context)
+    if !scratch.isUnchanged { scratch.snapshot = nil }
+    guard scratch.snapshot == id, context.effects.isEmpty, context.alternatives.isEmpty else {
+      return nil
+    }
+    return StepResult(snapshot: id, readsClock: context.hasReadClock)
+  }
+
+  /// Repeats the step of a move, for the effects that a move does not record.
+  @_semantics("optimize.sil.specialize.generic.never")
+  func repeatStep(of move: Move, from local: UInt32, tick: UInt32) -> NodeRunner<N>.Outcome {
+    let (id, node) = (locals[local].snapshot, rules.routes.nodeID(Int(move.node)))
+    let input = values.nodeInput(of: Event(of: move), at: id)
+    var outcome = runner.run(
+      input, on: values.snapshots[id].node ?? runner.initialState(of: node), as: node,
+      at: rules.bounds.time(ofTick: tick), nextTicket: values.snapshots[id].nextTicket,
+      answers: steps.results[Int(move.result)].choices, isLogged: true
+    ).outcome
+    outcome.effects = recoveredFacts(Event(of: move), input, of: node) + outcome.effects
+    return outcome
+  }
+
+  /// The facts about the records that a restarted node finds. They precede the step's own.
+  private func recoveredFacts(_ event: Event, _ input: Input<N.S>, of node: NodeID) -> [Effect<N.S>]
+  {
+    guard case .start(let durable) = input, event.cost == .restart else { return [] }
+    return N.S.facts(recoveredBy: node, durable).map { .observe($0, .latch) }
+  }
+
+  /// A crash loses the volatile state. Each store completes its writes in order, so any first few
+  /// may be durable although the node has seen no acknowledgement.
+  func crashResults(at id: UInt32) -> [StepResult] {
+    var crashed = values.snapshots[id]
+    crashed.node = nil
+    let tickets = crashed.stores.flatMap(\.pending).map(\.ticket).sorted()
+    var open = [(snapshot: crashed, result: StepResult(snapshot: 0))]
+    for store in crashed.stores.indices {
+      var next = 0
+      // Each entry grows by one surviving write, after any number of failed ones.
+      while next < open.count, !meter.mustStop() {
+        var (snapshot, result) = open[next]
+        while let write = snapshot.stores[store].pending.first,
+          result.failedWrites <= rules.bounds.storeFaults
+        {
+          var kept = (snapshot: snapshot, result: result)
+          kept.snapshot.stores[store].completeOldestWrite(isDurable: true)
+          kept.result.choices.append(tickets.count { $0 <= write.ticket })
+          open.append(kept)
+          snapshot.stores[store].completeOldestWrite(isDurable: false)
+          result.failedWrites += 1
+        }
+        open[next].snapshot.stores[store].losePendingWrites()
+        next += 1
+      }
+    }
+    return open.map { snapshot, result in
+      StepResult(
+        snapshot: values.intern(snapshot), choices: result.choices.sorted(),
+        failedWrites: result.failedWrites)
+    }
+  }
+
+  /// Updates a snapshot's stores and budgets before the node's step runs.
+  private func updateSnapshotBeforeStep(_ snapshot: inout NodeSnapshot<N>, for event: Event) {
+    switch event.kind {
+    case .deliver:
+      if let key = inputs[event.input].forgeryKey,
+        !snapshot.receivedForgeries.contains(key)
+      {
+        snapshot.receivedForgeries = (snapshot.receivedForgeries + [key]).sorted()
+      }
+    case .timer:
+      rules.bounds.chargeTimer(inputs[event.input].label, to: &snapshot.timerBudgets)
+    case .stored, .storeFailed:
+      snapshot.stores[Int(event.store)].completeOldestWrite(isDurable: event.kind == .stored)
+    case .start:
+      snapshot.timerBudgets = rules.bounds.timerBudgets
+      snapshot.mayStart = rules.bounds.restarts > 0 || values.setting.hasPrefix
+    case .request: snapshot.requestsLeft = snapshot.requestsLeft.map { $0 - 1 }
+    default: break
+    }
+  }
+
+  /// Applies the effects of a step, and interns the result.
+  private func applyEffects(
+    _ effects: [Effect<N.S>], to after: NodeSnapshot<N>, from before: UInt32
+  ) -> StepResult {
+    var snapshot = after
+    let nodeIndex = Int(snapshot.nodeIndex)
+    var (facts, overheard) = ([EmittedFact<N.S.Fact>](), [UInt32]())
+    var result = StepResult(snapshot: before, firstSend: UInt32(steps.sentMessages.count))
+    for effect in effects {
+      switch effect {
+      case .send, .broadcast, .byzantine:
+        if case .byzantine(let parts) = effect {
+          for part in parts { meter.record.injected.formUnion(part.injected) }
+        }
+        for (message, receivers) in effect.sentMessages {
+          let input = values.intern(.message(from: UInt16(nodeIndex), message))
+          steps.send(input, to: receivers, from: nodeIndex, &result, &overheard)
+        }
+      case .setTimer(let timer, let delay) where delay != .never:
+        result.edits.append(steps.setTimer(values.intern(.timer(timer, due: 0)), after: delay))
+      case .setTimer(let timer, _), .cancelTimer(let timer):
+        result.edits.append(.cancelTimer(values.intern(.timer(timer, due: 0))))
+        rules.bounds.renewBudget(of: timer.label, in: &snapshot.timerBudgets)
+      case .write(let record, let store, let ticket):
+        snapshot.stores[Int(store.index)].pending.append(.init(record: record, ticket: ticket))
+      case .deleteRecords(let ticket, let store):
+        snapshot.stores[Int(store.index)].deleteRecords(upTo: ticket)
+      case .observe(let fact, let change): facts.append(.init(fact: fact, change: change))
+      case .measure: break
+      }
+    }
+    result.sendCount = UInt32(steps.sentMessages.count) - result.firstSend
+    result.overheard = steps.overheard.intern(bytes: overheard.canonicalBytes) { overheard }
+    if !rules.isByzantine(nodeIndex) {
+      result.factBatch = monitors.intern(facts, at: nodeIndex)
+    }
+    if result.hasNoOutput,
+      snapshot.receivedForgeries != locals.snapshots[Int(before)].receivedForgeries
+    {
+      // A forged message without effect does not count against `perTypeViewSlot`.
+      snapshot.receivedForgeries = locals.snapshots[Int(before)].receivedForgeries
+      let key = Fingerprint.hash128(snapshot.canonicalBytes)
+      if key == values.snapshots.fingerprintOfValue(before) { return result }
+      snapshot.receivedForgeries = after.receivedForgeries
+    }
+    result.snapshot = values.intern(snapshot)
+    return result
+  }
+
+  /// Interns a step for the step monitor. Returns 0 for an adversary node, which runs no protocol.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private func internStep(
+    _ event: Event, at id: UInt32, _ result: StepResult, effects: [Effect<N.S>]
+  ) -> UInt32 {
+    let index = locals.snapshots[Int(id)].nodeIndex
+    guard let state = values.snapshots[result.snapshot].node, !rules.isAdversary(UInt16(index))
+    else { return 0 }
+    let step = NodeStep(
+      node: rules.routes.nodeID(index), isByzantine: rules.isByzantine(index), state: state,
+      input: values.nodeInput(of: event, at: id), effects: effects)
+    // The number of effects separates a first start from a restart that recovers facts.
+    let words =
+      [id, UInt32(event.kind.rawValue), event.input, UInt32(event.store), result.snapshot]
+      + [UInt32(effects.count)] + result.choices.map(UInt32.init(truncatingIfNeeded:))
+    return stepMonitor?.intern(words + [result.firstSend]) { .step(step) } ?? 0
+  }
+
+  func internSilentStep(_ event: Event, at snapshot: UInt32, _ result: StepResult) -> UInt32 {
+    internStep(event, at: snapshot, result, effects: [])
+  }
+}

@@ -1,0 +1,72 @@
+import Determinism
+import Faults
+import Machine
+
+/// The part of a ``ClusterSetting`` that does not depend on the node type.
+final class ClusterRules: Sendable {
+  let bounds: ClusterBounds
+  let routes: TwinsRouting
+  let actionTable: ActionTable
+  let byzantineNodes: NodeSet
+  let isFair: Bool
+  let messageLabels: [String]
+  let timerLabels: [String]
+  /// The labels of the timers that only resend; nil if the system has no ``ViewStructure``.
+  let resendTimers: [UInt8]?
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  init<N>(_ setting: ClusterSetting<N>) {
+    (bounds, actionTable, isFair) = (setting.bounds, setting.actionTable, setting.isFair)
+    routes = TwinsRouting(originalCount: setting.cluster.members.count, twins: setting.twins)
+    (messageLabels, timerLabels) = (N.S.Message.labels, N.S.Timer.labels)
+    (byzantineNodes, resendTimers) = (setting.byzantineIndices, setting.views?.resendTimers)
+  }
+
+  /// The indices of the cluster's nodes, followed by those of the second copies of Twins nodes.
+  var nodeIndices: Range<Int> { actionTable.nodeNames.indices }
+  var correctNodes: NodeSet { NodeSet(nodeIndices).subtracting(byzantineNodes) }
+  var lastTick: UInt32 { UInt32(bounds.clock?.lastTick ?? 0) }
+
+  func isByzantine(_ nodeIndex: Int) -> Bool { byzantineNodes.contains(NodeID(nodeIndex)) }
+
+  func isAdversary(_ nodeIndex: UInt16) -> Bool {
+    bounds.adversary.nodes.contains(NodeID(Int(nodeIndex)))
+  }
+
+  func isResendTimer(_ input: InputSummary) -> Bool {
+    !input.isMessage && resendTimers?.contains(input.label) == true
+  }
+
+  /// Whether the view bound stops a message, or a timer that would lead to the next view.
+  func exceedsViewBound(_ input: InputSummary, isInLastView: Bool) -> Bool {
+    guard let bound = bounds.views else { return false }
+    if resendTimers != nil { return !input.isMessage && isInLastView }
+    return input.view >= (input.isMessage ? bound : bound - 1)
+  }
+}
+
+/// Records the limits that a search reaches, and whether its time has run out.
+final class SearchMeter {
+  var record = SearchRecord()
+  /// The number of events whose results are missing, because the time has run out.
+  var interruptions = 0
+  private let shouldStop: @Sendable () -> Bool
+  private var pollsAfterStop: Int
+
+  init(shouldStop: @escaping @Sendable () -> Bool, pollsAfterStop: Int) {
+    (self.shouldStop, self.pollsAfterStop) = (shouldStop, pollsAfterStop)
+  }
+
+  var isStopped: Bool { record.isStopped }
+
+  func reach(_ limit: ReachedLimit) { record.reached.insert(limit) }
+
+  /// Whether the time has run out. No further moves are computed then.
+  func mustStop() -> Bool {
+    if !record.isStopped, shouldStop() {
+      record.isStopped = pollsAfterStop == 0
+      pollsAfterStop -= 1
+    }
+    return record.isStopped
+  }
+}

@@ -1,0 +1,92 @@
+import Determinism
+import Faults
+
+/// What a search must know of an input, whatever its type.
+struct InputSummary {
+  let isMessage: Bool
+  /// The sender's index; `.max` for a timer.
+  let sender: UInt16
+  let label: UInt8
+  let view: UInt32
+  /// The ID of the same input without a due time.
+  let identity: UInt32
+  /// The position of the message or timer in `NodeValues`.
+  let valueIndex: UInt32
+  var due: UInt32 = 0
+  /// Set for a forgery that counts against `perTypeViewSlot`.
+  var forgeryKey: ForgeryKey?
+
+  /// The due time of a timer that may fire regardless of its budget.
+  static var releasedAfterGST: UInt32 { .max }
+}
+
+/// Gives each message and timer an ID, and keeps lists of them in canonical order.
+final class InputTable {
+  private let rules: ClusterRules
+  /// The canonical bytes of each `PendingInput`.
+  private(set) var encodings = Interner<[UInt8]>()
+  var summaries: [InputSummary] = []
+
+  init(_ rules: ClusterRules) { self.rules = rules }
+
+  subscript(input: UInt32) -> InputSummary { summaries[Int(input)] }
+
+  /// Returns the ID for an encoding. If it is new, the caller must append its summary.
+  func intern(_ bytes: [UInt8]) -> (id: UInt32, isNew: Bool) {
+    let id = encodings.intern(bytes: bytes) { bytes }
+    return (id, Int(id) == summaries.count)
+  }
+
+  /// Returns the ID of a timer with another due time.
+  func timer(_ input: UInt32, due: UInt32) -> UInt32 {
+    var summary = self[input]
+    precondition(!summary.isMessage, "not a timer")
+    summary.due = due
+    // The due time is the last four bytes of the encoding.
+    let (id, isNew) = intern(encodings[input].dropLast(4) + due.canonicalBytes)
+    if isNew { summaries.append(summary) }
+    return id
+  }
+
+  /// Compares two inputs by their canonical bytes, since IDs depend on the order of discovery.
+  func precedes(_ input: UInt32, _ other: UInt32) -> Bool {
+    encodings[input].lexicographicallyPrecedes(encodings[other])
+  }
+
+  /// Inserts a message or timer into an inbox, preserving the canonical order.
+  func insert(_ input: UInt32, into inbox: inout [UInt32]) {
+    let (isMessage, sender) = (self[input].isMessage, self[input].sender)
+    if isMessage, rules.bounds.network == .set, inbox.contains(input) { return }
+    let position =
+      isMessage && rules.bounds.network == .fifo
+      ? inbox.firstIndex { !self[$0].isMessage || self[$0].sender > sender }
+      : inbox.firstIndex { !precedes($0, input) }
+    inbox.insert(input, at: position ?? inbox.count)
+  }
+
+  /// Applies a change that a node makes to its own inbox at a tick.
+  func apply(_ edit: InboxEdit, to inbox: inout [UInt32], atTick tick: UInt32) {
+    if case .send(let input) = edit { return insert(input, into: &inbox) }
+    inbox.removeAll { self[$0].identity == edit.input }
+    guard case .setTimer(let input, let delay) = edit else { return }
+    insert(
+      delay == 0 ? input : timer(input, due: min(tick + delay, rules.lastTick + 1)), into: &inbox)
+  }
+
+  /// Returns the ID of an input in an inbox, with its due time; nil if it is not there.
+  func find(_ identity: UInt32, in inbox: [UInt32]) -> UInt32? {
+    inbox.first { self[$0].identity == identity }
+  }
+
+  /// Encodes a list of inputs by their fingerprints, after a tag.
+  func encoding(of list: [UInt32], tag: UInt32) -> [UInt8] {
+    var writer = CanonicalWriter(capacity: 16 * list.count + 8)
+    writer.put(tag)
+    for input in list {
+      let key = encodings.fingerprintOfValue(input)
+      writer.put(key.high)
+      writer.put(key.low)
+    }
+    return writer.bytes
+  }
+}

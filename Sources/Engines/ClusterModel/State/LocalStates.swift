@@ -1,0 +1,96 @@
+import Determinism
+import Faults
+import Machine
+
+/// The IDs of a node's snapshot and inbox.
+struct LocalState {
+  let snapshot: UInt32
+  let inbox: UInt32
+}
+
+/// What a search must know of a snapshot, whatever its node's type.
+struct SnapshotSummary {
+  let key: Fingerprint128
+  /// The propositions that hold for the node, as a bit set.
+  let letter: UInt64
+  let nodeIndex: Int
+  let isUp: Bool
+  let mayCrash: Bool
+  let mayStart: Bool
+  let timerBudgets: [UInt8]
+  /// Whether the node is in the last view that the bounds allow, where no timer fires.
+  let isInLastView: Bool
+  /// Whether the node is a client whose load has a further request.
+  let hasRequest: Bool
+  let receivedForgeries: [ForgeryKey]
+  /// The oldest write in flight to each store.
+  let pendingWrites: [WriteTicket?]
+}
+
+/// Gives each local state an ID. A global state holds one such ID per node.
+final class LocalStates {
+  let rules: ClusterRules
+  let inputs: InputTable
+  var snapshots: [SnapshotSummary] = []
+  /// Each inbox lists the IDs of a node's pending messages and timers.
+  private(set) var inboxes = Interner<[UInt32]>()
+  private(set) var all: [LocalState] = []
+  private(set) var keys: [Fingerprint128] = []
+  private(set) var letters: [UInt64] = []
+  private var ids = LookupTable<UInt64, UInt32>()
+
+  init(_ rules: ClusterRules) { (self.rules, inputs) = (rules, InputTable(rules)) }
+
+  subscript(local: UInt32) -> LocalState { all[Int(local)] }
+
+  /// Returns the input IDs of a local state, in canonical order.
+  func inbox(of local: UInt32) -> [UInt32] { inboxes[self[local].inbox] }
+
+  func intern(snapshot: UInt32, inbox list: [UInt32]) -> UInt32 {
+    let bytes = inputs.encoding(of: list, tag: UInt32(snapshots[Int(snapshot)].nodeIndex))
+    let inbox = inboxes.intern(bytes: bytes) { list }
+    let key = UInt64(snapshot) << 32 | UInt64(inbox)
+    if let known = ids[key] { return known }
+    let id = UInt32(all.count)
+    ids.insert(key, id)
+    all.append(LocalState(snapshot: snapshot, inbox: inbox))
+    let (own, waiting) = (snapshots[Int(snapshot)].key, inboxes.fingerprintOfValue(inbox))
+    keys.append(Fingerprint128(high: own.high &+ waiting.high, low: own.low &+ waiting.low))
+    letters.append(snapshots[Int(snapshot)].letter)
+    return id
+  }
+
+  func replaceInbox(of local: UInt32, with inbox: [UInt32]) -> UInt32 {
+    intern(snapshot: self[local].snapshot, inbox: inbox)
+  }
+
+  func addInput(_ input: UInt32, to local: UInt32) -> UInt32 {
+    let receiver = Int(self[local].snapshot)
+    guard snapshots[receiver].isUp || snapshots[receiver].mayStart else { return local }
+    var inbox = inbox(of: local)
+    inputs.insert(input, into: &inbox)
+    return replaceInbox(of: local, with: inbox)
+  }
+
+  /// Adds the inbox of `local` to that of `other`, and returns the resulting local state's ID.
+  func mergeInbox(of local: UInt32, into other: UInt32) -> UInt32 {
+    var inbox = inbox(of: local)
+    for input in self.inbox(of: other) { inputs.insert(input, into: &inbox) }
+    return replaceInbox(of: other, with: inbox)
+  }
+
+  /// Returns the local state with its timers due, as a round after GST begins.
+  func releasingTimers(of local: UInt32, onlyResends: Bool) -> UInt32 {
+    let snapshot = snapshots[Int(self[local].snapshot)]
+    if rules.isByzantine(snapshot.nodeIndex) { return local }
+    // Timers are sorted by name before due time, so they keep their order.
+    let inbox = inbox(of: local).map { id in
+      let input = inputs[id]
+      let isTimeout =
+        !input.isMessage && !rules.exceedsViewBound(input, isInLastView: snapshot.isInLastView)
+      return rules.isResendTimer(input) || isTimeout && !onlyResends
+        ? inputs.timer(id, due: InputSummary.releasedAfterGST) : id
+    }
+    return replaceInbox(of: local, with: inbox)
+  }
+}

@@ -1,0 +1,123 @@
+import Determinism
+import Machine
+import Outcomes
+import TemporalLogic
+
+/// The runtime monitors that check a run's properties, and the violations found so far.
+struct PropertyMonitors<Fact: Sendable> {
+  let properties: [Property<Fact>]
+  /// The hand-written monitors. `monitorProperties` holds the property index of each. An array
+  /// of tuples would copy a monitor on every mutation.
+  var monitors: [any Monitor<Fact>] = []
+  var monitorProperties: [Int] = []
+  /// The property index of each temporal formula in `formulas`.
+  private var formulaProperties: [Int] = []
+  var formulas: (any FormulaSetMonitoring<Fact>)?
+  var violations: [Violation?]
+  /// Whether facts were emitted since the formulas were last evaluated.
+  var needsEvaluation = false
+  private var hasCorrectNode = true
+
+  init(_ properties: [Property<Fact>]) {
+    self.properties = properties
+    violations = properties.map { _ in nil }
+    var formulas: [FormulaProperty<Fact>] = []
+    for (number, property) in properties.enumerated() {
+      switch property.implementation {
+      case .monitor(let make):
+        monitors.append(make())
+        monitorProperties.append(number)
+      case .formula(let formula):
+        formulas.append(formula)
+        formulaProperties.append(number)
+      }
+    }
+    self.formulas = FormulaProperty.makeMonitor(formulas)
+  }
+
+  /// Passes the set of correct nodes to every monitor, at the start of the run.
+  mutating func beginRun(correct: NodeSet) {
+    for index in monitors.indices { monitors[index].runDidStart(correct: correct) }
+    formulas?.runDidStart(correct: correct)
+    hasCorrectNode = !correct.isEmpty
+    collectViolations()
+  }
+
+  var memory: MonitorMemoryUsage {
+    monitors.reduce(into: formulas?.memory ?? MonitorMemoryUsage()) { sum, monitor in
+      let part = monitor.memory
+      sum.window += part.window
+      sum.history += part.history
+    }
+  }
+
+  var hasViolation: Bool { violations.contains { $0 != nil } }
+
+  /// Passes a fact to every monitor whose property is not yet violated.
+  mutating func observe(_ fact: Fact, _ change: FactChange, at moment: RunPosition) {
+    for index in monitors.indices where violations[monitorProperties[index]] == nil {
+      violations[monitorProperties[index]] = monitors[index].observe(fact, change, at: moment)
+    }
+    if formulas != nil {
+      formulas?.observe(fact, change, at: moment)
+      needsEvaluation = true
+    }
+  }
+
+  /// Evaluates the formulas on the facts of the current step.
+  @inline(never)
+  mutating func evaluateFormulas() {
+    needsEvaluation = false
+    formulas?.evaluateStep()
+    collectViolations()
+  }
+
+  private mutating func collectViolations() {
+    while let (number, violation) = formulas?.popUnreportedViolation() {
+      violations[formulaProperties[number]] = violation
+    }
+  }
+
+  mutating func beginLivenessPhase(core: NodeSet, within bound: UInt64, at moment: RunPosition) {
+    for index in monitors.indices where violations[monitorProperties[index]] == nil {
+      monitors[index].networkDidStabilise(core: core, within: bound, at: moment)
+    }
+    formulas?.networkDidStabilise(core: core, within: bound, at: moment)
+    collectViolations()
+  }
+
+  /// Returns the final verdicts. If a limit ended the run, unviolated properties are inconclusive.
+  mutating func verdicts(end: RunPosition, _ ending: RunRecord.EndReason) -> [PropertyRunResult] {
+    formulas?.advance(to: end)
+    // Such a run stays in its last state for ever, but a pulse lasts only one step.
+    if ending == .quiet || ending == .schedule { formulas?.endLastStep() }
+    evaluateFormulas()
+    return properties.indices.map { index in
+      let result: MonitorResult
+      if var violation = violations[index] {
+        let property = properties[index]
+        // The name and the parts of a formula do not say what the property is for.
+        if formulaProperties.contains(index), violation.headline == nil,
+          property.summary.last == "."
+        {
+          violation.explanation += ". \(property.name) states: \(property.summary.dropLast())"
+        }
+        result = MonitorResult(.violated, violation: violation)
+      } else if ending.reachedLimit {
+        result = MonitorResult(.inconclusive)
+      } else {
+        result = hasCorrectNode ? self.finalVerdict(index, end) : MonitorResult(.vacuous)
+      }
+      return PropertyRunResult(
+        name: properties[index].name, tla: properties[index].tla, result: result)
+    }
+  }
+
+  private func finalVerdict(_ property: Int, _ end: RunPosition) -> MonitorResult {
+    if let number = formulaProperties.firstIndex(of: property), let formulas {
+      return formulas.finalResult(number, end: end)
+    }
+    let own = monitorProperties.firstIndex(of: property)
+    return own.map { monitors[$0].finalResult(end: end) } ?? MonitorResult(.inconclusive)
+  }
+}

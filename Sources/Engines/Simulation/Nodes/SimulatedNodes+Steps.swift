@@ -1,0 +1,254 @@
+import Cryptography
+public import Determinism
+import Faults
+import Machine
+import Outcomes
+import TemporalLogic
+
+// The path of every event. `NodeDriver` has it specialised for each system, so keep it short.
+extension SimulatedNodes {
+  @usableFromInline
+  func runStep(_ entry: EventQueue.Entry, _ simulator: Simulator) {
+    let host = Int(entry.to)
+    // Each branch builds its own input. A shared one would be destroyed by slow, generic code.
+    if EventClass(order: entry.order) == .delivery, !isStepWatched {
+      callNode(host, takeMessage(entry, simulator), simulator)
+    } else {
+      runOtherStep(entry, simulator)
+    }
+    if context.cost == .zero, simulator.hosts[host].busyCores == 0 {
+      performEffects(of: host, due: entry.time, step: simulator.recorder.events, simulator)
+    } else {
+      deferEffects(of: host, due: entry.time, simulator)
+    }
+  }
+
+  @inline(never)
+  private func runOtherStep(_ entry: EventQueue.Entry, _ simulator: Simulator) {
+    let (host, input) = (Int(entry.to), takeInput(entry, simulator))
+    callNode(host, input, simulator)
+    if isStepWatched { finishWatchedStep(host, input, simulator) }
+  }
+
+  @inline(__always)
+  private func callNode(_ host: Int, _ input: Input<S>, _ simulator: Simulator) {
+    beginStep(of: host, simulator)
+    states[host].step(input, &context)
+    simulator.hosts[host].nextTicket = context.nextTicketNumber
+  }
+
+  @inline(__always)
+  func beginStep(of host: Int, _ simulator: Simulator) {
+    let identity = simulator.hosts[host].identity
+    context.beginStep(
+      as: identity, at: simulator.hasClocks ? simulator.localTime(of: host) : Ticks(simulator.now),
+      key: keys[Int(identity.index)], nextTicket: simulator.hosts[host].nextTicket)
+  }
+
+  @inline(__always)
+  func storedMessage(_ index: UInt32) -> S.Message {
+    guard let message = messages[Int(index)] else { preconditionFailure("a freed message") }
+    return message
+  }
+
+  /// The last receiver gets the only reference, so that it can change the message without a copy.
+  @inline(__always)
+  private func takeMessage(_ entry: EventQueue.Entry, _ simulator: Simulator) -> Input<S> {
+    let sender = NodeID(Int(entry.from))
+    if simulator.slab.releaseReference(entry.slot), let last = messages[Int(entry.slot)].take() {
+      return .received(last, from: sender)
+    }
+    return .received(storedMessage(entry.slot), from: sender)
+  }
+
+  private func takeInput(_ entry: EventQueue.Entry, _ simulator: Simulator) -> Input<S> {
+    let kind = EventClass(order: entry.order)
+    switch kind {
+    case .delivery: return takeMessage(entry, simulator)
+    case .timer, .client:
+      let timer = kind == .timer ? timers[Int(entry.slot)] : requestTimers[Int(entry.slot)]
+      simulator.scratch.reset()
+      timer.encode(into: &simulator.scratch)
+      simulator.recordTimerEvent(label: timer.label, view: timer.view, slot: timer.slot, entry)
+      return .timerFired(timer)
+    case .stored:
+      let ticket = WriteTicket(entry.slot)
+      return entry.from < Simulator.failedWriteFlag ? .stored(ticket) : .storeFailed(ticket)
+    case .fault: return .start(durable: recoverRecords(of: Int(entry.to), simulator))
+    case .completion: preconditionFailure("not an input of a node")
+    }
+  }
+
+  /// Returns the records that a host's stores have kept. After a restart, emits the facts on them.
+  @inline(never)
+  @_semantics("optimize.sil.specialize.generic.never")
+  private func recoverRecords(of host: Int, _ simulator: Simulator) -> [S.Record] {
+    let records = simulator.durableWrites(of: host).compactMap { $0.record as? S.Record }
+    // The second copy of a Twins node is Byzantine too.
+    guard simulator.hosts[host].incarnation > 1, simulator.hosts[host].isCorrect else {
+      return records
+    }
+    for fact in S.facts(recoveredBy: NodeID(host), records) {
+      pass(fact, .latch, host, due: simulator.now, step: simulator.recorder.events, simulator)
+    }
+    return records
+  }
+
+  /// Passes a step to the trace and to the step monitors.
+  @inline(never)
+  private func finishWatchedStep(_ host: Int, _ input: Input<S>, _ simulator: Simulator) {
+    if let lines = context.logLines.take() { simulator.addToTrace(log: lines) }
+    isStepWatched = !specs.isEmpty
+    guard isStepWatched else { return }
+    let (node, isCorrect) = (simulator.hosts[host].identity, simulator.hosts[host].isCorrect)
+    var effects = context.effects
+    if case .start(let durable) = input, simulator.hosts[host].incarnation > 1 {
+      effects = S.facts(recoveredBy: node, durable).map { .observe($0, .latch) } + effects
+    }
+    let step = NodeStep(
+      node: node, isByzantine: !isCorrect, state: states[host], input: input, effects: effects)
+    specs.observe(.step(step), simulator)
+  }
+
+  // MARK: Effects
+
+  /// Performs all effects in the context, then evaluates the temporal formulas.
+  ///
+  /// - Parameters:
+  ///   - due: The due time of the step's input, in microseconds. A queued input is overdue.
+  ///   - step: The step's event number.
+  @inline(never)
+  private func performEffects(of host: Int, due: UInt64, step: UInt64, _ simulator: Simulator) {
+    let count = context.count
+    if count == 0 { return }
+    for position in 0..<count {
+      switch context.moveEffectOut(at: position) {
+      case .send(let message, let receiver):
+        simulator.send(store(message, simulator), from: host, to: receiver)
+      case .broadcast(let message, let receivers):
+        simulator.broadcast(store(message, simulator), from: host, to: receivers)
+      case .setTimer(let timer, let delay):
+        let index = simulator.setTimer(replacing: find(timer, host, simulator), host, after: delay)
+        if index < timers.count { timers[index] = timer } else { timers.append(timer) }
+      case .cancelTimer(let timer):
+        if let index = find(timer, host, simulator) { simulator.timers.cancel(index, host: host) }
+      case .write(let record, let store, let ticket):
+        simulator.scratch.reset()
+        if simulator.encodesMessages { record.encode(into: &simulator.scratch) }
+        simulator.beginStoreWrite(record, host, store, ticket)
+      case .deleteRecords(let ticket, let store): simulator.deleteRecords(ticket, host, store)
+      case .observe(let fact, let change):
+        pass(fact, change, host, due: due, step: step, simulator)
+      case .measure(let metric): simulator.record(metric, host, due: due)
+      case .byzantine(let effects): perform(effects, of: host, simulator)
+      }
+    }
+    context.markEffectBufferEmpty()
+    evaluateFormulas(simulator)
+  }
+
+  /// Stores a message and returns its index. Fingerprints it once for all receivers.
+  @inline(__always)
+  func store(_ message: consuming S.Message, _ simulator: Simulator) -> UInt32 {
+    if simulator.encodesMessages {
+      simulator.scratch.reset()
+      message.encode(into: &simulator.scratch)
+    }
+    let number = simulator.addMessage(label: message.label, view: message.view, slot: message.slot)
+    if number == messages.count { messages.append(nil) }
+    messages[Int(number)] = consume message
+    return number
+  }
+
+  /// The index of a host's pending timer with this name.
+  @inline(__always)
+  private func find(_ timer: S.Timer, _ host: Int, _ simulator: Simulator) -> UInt32? {
+    simulator.timers.active[host].first { timers[Int($0)] == timer }
+  }
+
+  @inline(never)
+  private func perform(_ effects: [ByzantineEffect<S>], of host: Int, _ simulator: Simulator) {
+    for effect in effects {
+      simulator.recordMisbehaviour(effect.injected, of: host)
+      switch effect {
+      case .message(let message, let receivers, let delay, let behaviours):
+        let number = store(message, simulator)
+        simulator.sendForgery(number, by: behaviours, from: host, to: receivers, late: delay)
+      case .withheld(let nodes, let behaviours): simulator.countWithheld(nodes, by: behaviours)
+      case .tampered(let behaviours):
+        simulator.tally.countAttemptedFault(behaviours)
+        simulator.tally.countEffectiveFault(behaviours)
+      case .noEffect(let behaviours):
+        simulator.tally.countAttemptedFault(behaviours, isInjected: false)
+      }
+    }
+  }
+
+  /// Passes a fact to the monitors and the latency statistics. Ignores Byzantine nodes.
+  ///
+  /// Without `due`, the caller measures the latency itself.
+  @inline(never)
+  private func pass(
+    _ fact: S.Fact, _ change: FactChange, _ host: Int, due: UInt64?, step: UInt64,
+    _ simulator: Simulator
+  ) {
+    if S.endsRun(fact) { (simulator.exceededLimit, simulator.eventBudget) = (.nodeFailure, 0) }
+    guard let moment = simulator.countFact(fact.label, change, host, step: step) else { return }
+    if let due, let milestone = S.milestone(of: fact) {
+      simulator.record(.milestone(milestone, slot: fact.slot), host, due: due)
+    }
+    if simulator.plan.captured.contains(step) {
+      simulator.addToTrace(fact: fact, change, step: step)
+    }
+    monitors.observe(fact, change, at: moment)
+    if simulator.plan.stopsAtViolation, monitors.hasViolation { simulator.eventBudget = 0 }
+  }
+
+  /// Evaluates the temporal formulas, treating all facts of the step as simultaneous.
+  @inline(__always)
+  private func evaluateFormulas(_ simulator: Simulator) {
+    guard monitors.needsEvaluation else { return }
+    monitors.evaluateFormulas()
+    if simulator.plan.stopsAtViolation, monitors.hasViolation { simulator.eventBudget = 0 }
+  }
+
+  // MARK: Steps that cost CPU time
+
+  @inline(never)
+  private func deferEffects(of host: Int, due: UInt64, _ simulator: Simulator) {
+    let time = context.scheduleStep(onCores: simulator.idleCores(of: host))
+    guard let index = simulator.occupyCores(of: host, work: context.cost, time, due: due) else {
+      return performEffects(of: host, due: due, step: simulator.recorder.events, simulator)
+    }
+    while deferredEffects.count < simulator.deferredSteps.count { deferredEffects.append([]) }
+    for position in 0..<context.count {
+      deferredEffects[index].append(context.moveEffectOut(at: position))
+    }
+    context.markEffectBufferEmpty()
+  }
+
+  @usableFromInline
+  func completeStep(_ index: Int, _ work: DeferredStep, _ simulator: Simulator) {
+    simulator.beginEffects(of: work, hasEffects: !deferredEffects[index].isEmpty)
+    for effect in deferredEffects[index] { context.perform(effect) }
+    deferredEffects[index].removeAll(keepingCapacity: true)
+    performEffects(of: work.host, due: work.due, step: work.step, simulator)
+  }
+
+  @usableFromInline
+  func passFacts(ofDeferred index: Int, _ simulator: Simulator) {
+    let work = simulator.deferredSteps[index]
+    var rest = ContiguousArray<Effect<S>>()
+    for effect in deferredEffects[index] {
+      if case .observe(let fact, let change) = effect {
+        pass(fact, change, work.host, due: nil, step: work.step, simulator)
+        guard let milestone = S.milestone(of: fact) else { continue }
+        rest.append(.measure(.milestone(milestone, slot: fact.slot)))
+      } else {
+        rest.append(effect)
+      }
+    }
+    deferredEffects[index] = rest
+    evaluateFormulas(simulator)
+  }
+}

@@ -1,0 +1,153 @@
+import Cryptography
+import Determinism
+import Faults
+public import Machine
+import Outcomes
+import TemporalLogic
+
+/// The nodes of a run, with the typed values that the simulator refers to by index.
+@usableFromInline
+final class SimulatedNodes<N: Node> {
+  typealias S = N.S
+
+  let cluster: Cluster<N>
+  let driver: NodeDriver<N>
+  /// The state of each host's node.
+  var states: ContiguousArray<N>
+  /// The signing key of each node.
+  let keys: ContiguousArray<SigningKey?>
+  var context: Context<S>
+
+  /// Indexed like the simulator's `MessageSlab`. A dropped message stays until its index is reused.
+  var messages: ContiguousArray<S.Message?> = []
+  /// Indexed like the slots of the simulator's `TimerTable`.
+  var timers: ContiguousArray<S.Timer> = []
+  /// The timer of each load.
+  let requestTimers: ContiguousArray<S.Timer>
+  /// Indexed like the simulator's deferred steps.
+  var deferredEffects: ContiguousArray<ContiguousArray<Effect<S>>> = []
+  /// The messages that other nodes have sent to Byzantine nodes, while a schedule injects.
+  private var overheard: [Envelope<S>] = []
+
+  var monitors: PropertyMonitors<S.Fact>
+  var specs: SpecMonitors<N>
+  /// Whether the next step is traced, or checked against a specification.
+  var isStepWatched: Bool
+  private var stateBeforeStep: (host: Int, state: N)?
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  init(
+    _ cluster: Cluster<N>, _ driver: NodeDriver<N>, _ cryptographer: CryptoProvider,
+    _ plan: SimulationPlan, _ properties: [Property<S.Fact>], _ stepMonitors: [any StepMonitor<N>]
+  ) {
+    let (members, faults) = (cluster.members, plan.faults)
+    (self.cluster, self.driver) = (cluster, driver)
+    let identities = members.indices + faults.twins.map { Int($0.node.index) }
+    states = ContiguousArray(identities.map { members[$0].node })
+    keys = ContiguousArray(members.map { $0.key })
+    requestTimers = ContiguousArray(plan.loads.compactMap { $0.timer as? S.Timer })
+    precondition(requestTimers.count == plan.loads.count, "a load has another system's timer")
+    monitors = PropertyMonitors(properties)
+    specs = SpecMonitors(stepMonitors)
+    isStepWatched = !stepMonitors.isEmpty
+    context = Context(
+      cryptographer: cryptographer, costs: plan.costs,
+      choices: .randomPerNode(seed: plan.seed, nodes: members.count))
+    context.collectsMetrics = true
+    monitors.beginRun(correct: NodeSet(members.indices).subtracting(faults.byzantine))
+    for sender in faults.byzantine {
+      for other in faults.colluders(of: sender) where other != sender {
+        if let key = keys[Int(other.index)] { context.grantKey(key, of: other, to: sender) }
+      }
+    }
+  }
+}
+
+extension SimulatedNodes: NodeRunner {
+  func step(_ entry: EventQueue.Entry, _ simulator: Simulator) {
+    driver.step(self, entry, simulator)
+  }
+
+  func performEffects(ofDeferred index: Int, _ work: DeferredStep, _ simulator: Simulator) {
+    driver.performDeferred(self, (index, work), simulator)
+  }
+
+  func checkFacts(ofDeferred index: Int, _ simulator: Simulator) {
+    driver.checkDeferred(self, index, simulator)
+  }
+
+  func discardEffects(ofDeferred index: Int) { deferredEffects[index] = [] }
+
+  func nodeWillStart(_ node: NodeID, _ simulator: Simulator) {
+    specs.observe(.crash(node), simulator)
+  }
+
+  func resetState(of host: Int, identity: NodeID) {
+    states[host] = cluster.members[Int(identity.index)].node
+  }
+
+  func encodeState(of host: Int, forDigest: Bool, into writer: inout CanonicalWriter) {
+    guard forDigest, let digest = driver.digestState else { return writer.encode(states[host]) }
+    digest(states[host], &writer)
+  }
+
+  func message(at index: UInt32) -> any Labelled { storedMessage(index) }
+  func timer(at index: UInt32) -> any Labelled { timers[Int(index)] }
+
+  func storeMessage(decoding bytes: [UInt8], _ simulator: Simulator) -> UInt32? {
+    guard let message = try? S.Message(canonicalBytes: bytes) else { return nil }
+    return store(message, simulator)
+  }
+
+  func storeInjectedMessage(
+    _ bytes: [UInt8], label: UInt8, by sender: NodeID, _ simulator: Simulator
+  ) -> UInt32? {
+    guard let inject = driver.messageInjector, let wanted = try? S.Message(canonicalBytes: bytes)
+    else { return nil }
+    beginStep(of: Int(sender.index), simulator)
+    let signed = inject(Envelope(wanted, from: sender), overheard, &context)
+    _ = context.removeEffects(since: 0)
+    guard let signed, signed.label == label else { return nil }
+    return store(signed, simulator)
+  }
+
+  func overhear(message index: UInt32, from sender: NodeID) {
+    overheard.append(Envelope(storedMessage(index), from: sender))
+  }
+
+  func beginTracedStep(of host: Int) {
+    (context.logLines, isStepWatched) = ([], true)
+    if driver.diffStates != nil { stateBeforeStep = (host, states[host]) }
+  }
+
+  func takeStateChanges() -> [StateChange]? {
+    stateBeforeStep.take().flatMap { driver.diffStates?($0.state, states[$0.host]) }
+  }
+
+  func withChoices(_ answers: [Int], _ event: () -> Void) -> [Int] {
+    let random = context.replaceChoices(with: .scripted(answers: answers, alternatives: []))
+    defer { _ = context.replaceChoices(with: random) }
+    event()
+    return context.alternatives
+  }
+
+  func beginLivenessPhase(core: NodeSet, within bound: UInt64, at moment: RunPosition) {
+    monitors.beginLivenessPhase(core: core, within: bound, at: moment)
+  }
+
+  func verdicts(end: RunPosition, _ ending: RunRecord.EndReason, names: [String])
+    -> [PropertyRunResult]
+  {
+    var results = monitors.verdicts(end: end, ending)
+    for index in results.indices { results[index].result.violation?.substituteNodeNames(names) }
+    return results + specs.verdicts(ending)
+  }
+
+  var specResults: [SpecResult] { specs.results }
+  var monitorMemory: MonitorMemoryUsage { monitors.memory }
+
+  func payloadBytes(messages: Int) -> Int {
+    messages * MemoryLayout<S.Message>.stride + timers.count * MemoryLayout<S.Timer>.stride
+      + deferredEffects.reduce(0) { $0 + $1.count } * MemoryLayout<Effect<S>>.stride
+  }
+}

@@ -1,0 +1,63 @@
+import Determinism
+import Faults
+
+extension FaultTrigger {
+  private static let noEvent = Event.write("")
+
+  private var fact: UInt8? {
+    get { if case .fact(let label) = event { label } else { nil } }
+    set { event = newValue.map(Event.fact) ?? (fact == nil ? event : Self.noEvent) }
+  }
+
+  private var message: UInt8? {
+    get { if case .message(let label) = event { label } else { nil } }
+    set { event = newValue.map(Event.message) ?? (message == nil ? event : Self.noEvent) }
+  }
+
+  private var store: String? {
+    get { if case .write(let name) = event, event != Self.noEvent { name } else { nil } }
+    set { event = newValue.map(Event.write) ?? (store == nil ? event : Self.noEvent) }
+  }
+
+  static let type = FieldType.mapping(
+    "a trigger", Self(.crash, after: noEvent, at: [], for: .never)
+  ) {
+    Field("fact", \.fact, .label("fact", .unknownWord) { $0.emittedFacts }, ifNil: "none")
+      .about("The fault follows a step that emits this fact.")
+    Field("message", \.message, .message, ifNil: "none")
+      .about("The fault follows a step that sends this type of message.")
+    Field(
+      "write", \.store,
+      .nameDeclaredBySystem("store", .unknownStore) { $0.system.stores.map(\.name) }, ifNil: "none"
+    )
+    .about("The fault follows a step that begins a write to this store.")
+    Field("nodes", \.nodes, .nodes, .described("all but the clients")) {
+      NodeSet($0.groups.filter { $0.role != .clients }.flatMap(\.nodes))
+    }
+    .about("The nodes that are watched. The fault hits the one that took the step.")
+    Field("nth", \.occurrences, .numbers(in: 1...UInt64.max))
+      .about("Which of these steps cause the fault, counted over all watched nodes.")
+    Field("fault", \.fault, .enumKeyword("fault"), .required)
+      .about("`crash`, `pause`, or `isolate` from all other nodes.")
+    Field("delay", \.delay, .duration)
+      .about(
+        "The time from the step to the fault. With 0, its messages leave but its writes are",
+        "pending.")
+    Field("for", \.duration, .durationOrNever, .described("for ever"))
+      .about("The time after which the node restarts, resumes or is connected again.")
+  } check: { trigger, section in
+    let system = section.context.system
+    if [\Self.fact, \Self.message, \Self.store].count(where: section.has) != 1 {
+      section.report(
+        .conflictingFields, "a trigger has one of 'fact', 'message' and 'write'",
+        hint: "write '{message: \(system.messages.first ?? "VOTE"), fault: crash, for: 50 ms}'")
+    }
+    if trigger.duration == .zero {
+      section.report(
+        .outOfRange, at: \.duration, "a fault needs some time", hint: "write 'for: 1 ms'")
+    }
+    if trigger.nodes.isEmpty, !system.isUnknown {
+      section.report(.outOfRange, at: \.nodes, "this trigger watches no node")
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package import Determinism
+import Faults
+
+/// An entry of `partitions:`.
+package struct PartitionRule: Equatable, Sendable {
+  package enum Kind: String, CaseIterable, Sendable {
+    case symmetric
+    case oneWay = "one-way"
+    case flapping, permanent
+  }
+
+  /// The times for which a flapping partition blocks (`closed`) and passes (`open`) messages.
+  struct Period: Equatable, Sendable {
+    var (closed, open) = (Ticks(1), Ticks(1))
+  }
+
+  var kind: Kind
+  var sides: [NodeSet]
+  package var from: Ticks
+  var until: Ticks
+  var period: Period?
+
+  package init(
+    _ kind: Kind = .symmetric, sides: [NodeSet] = [], from: Ticks = .zero, until: Ticks = .never
+  ) {
+    (self.kind, self.sides, self.from, self.until) = (kind, sides, from, until)
+  }
+
+  var partition: Partition {
+    let shape = period.map { Partition.Shape.flapping(closed: $0.closed, open: $0.open) }
+    return Partition(
+      shape ?? (kind == .oneWay ? .oneWay : .symmetric), sides: sides, from: from, until: until)
+  }
+
+  static let type = FieldType.mapping("a partition", Self()) {
+    Field("kind", \.kind, .enumKeyword("partition"))
+      .about(
+        "`symmetric`; `one-way`: nothing passes from an earlier side to a later one;",
+        "`flapping`: closed and open in turn; `permanent`: never healed.")
+    Field("from", \.from, .duration).about("The start time.")
+    Field("until", \.until, .durationOrNever).about("The time at which the partition heals.")
+    Field("period", \.period, periodType, ifNil: "needed for flapping")
+      .about(
+        "For `flapping`: the length of a cycle, half closed and half open; or `closed` and",
+        "`open` separately.")
+    Field("sides", \.sides, .list(of: .nodes, maxCount: 256), .required)
+      .about("The groups of nodes that cannot reach each other; other nodes are not affected.")
+  } check: { rule, section in
+    section.checkInterval(\.from, \.until)
+    if let items = section.locations(ofItems: \.sides, count: rule.sides.count) {
+      section.context.checkSides(rule.sides, at: section.location(of: \.sides), items)
+    }
+    if rule.kind == .permanent, rule.until != .never {
+      section.report(
+        .conflictingFields, at: \.until, "a permanent partition has no 'until'",
+        hint: "leave out 'until', or take kind: symmetric")
+    }
+    let flaps = rule.kind == .flapping
+    guard flaps != section.has(\.period) else { return }
+    section.report(
+      flaps ? .missingField : .conflictingFields, at: \.period,
+      flaps ? "a flapping partition needs a 'period'" : "only a flapping partition has a 'period'",
+      hint: "write 'kind: flapping' with 'period: 2 s'")
+  }
+
+  private static let periodType = FieldType.mapping("a period", Period()) {
+    Field("closed", \.closed, .positiveDuration, .required).about("How long no message passes.")
+    Field("open", \.open, .positiveDuration, .required).about("How long messages pass.")
+  }.orShort(.positiveDuration, halves, shortening: cycle)
+
+  private static func halves(of cycle: Ticks) -> Period {
+    let half = Ticks(cycle.microseconds / 2)
+    return Period(closed: cycle - half, open: max(half, Ticks(1)))
+  }
+
+  private static func cycle(of period: Period) -> Ticks? {
+    period.closed == period.open ? period.closed + period.open : nil
+  }
+}
+
+extension ParseContext {
+  /// Checks that a partition has several sides, each with nodes of its own.
+  func checkSides(_ sides: [NodeSet], at location: SourceRange, _ items: [SourceRange]) {
+    if system.isUnknown { return }
+    if sides.count < 2 {
+      report(
+        .outOfRange, location, "a partition has at least two sides, not \(sides.count)",
+        hint: "write 'sides: [replicas 0..1, replicas 2..3]'")
+    }
+    var seen = NodeSet()
+    for (side, item) in zip(sides, items) {
+      if side.isEmpty { report(.outOfRange, item, "this side has no nodes") }
+      let twice = seen.intersection(side)
+      if !twice.isEmpty {
+        let names = groups.compactNodeNames(of: twice).joined(separator: ", ")
+        report(
+          .overlappingSides, item, "\(names) already on another side",
+          hint: "a node is on one side of a partition at most")
+      }
+      seen = seen.union(side)
+    }
+  }
+}

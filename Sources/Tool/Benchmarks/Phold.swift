@@ -1,0 +1,80 @@
+import NocturneKit
+
+/// PHOLD, the standard synthetic benchmark for discrete-event simulators.
+///
+/// A fixed number of messages circulates among logical processes. Each arrival sends one new
+/// message: to a random process with probability 1/4, otherwise to the same process. Each node
+/// hosts several processes, which keeps the number of links small.
+///
+/// - Source: Fujimoto, *Performance of Time Warp Under Synthetic Workloads* (SCS 1990).
+enum Phold: System {
+  typealias Message = PholdMessage
+  typealias Timer = NoTimerOrRecord
+  typealias Record = NoTimerOrRecord
+  typealias Fact = NoTimerOrRecord
+
+  /// The number of logical processes.
+  static let processes = 1_024
+  /// The number of nodes that host the logical processes.
+  static let nodes = 32
+
+  /// Creates a cluster in which `population` messages circulate.
+  static func makeCluster(population: Int) -> Cluster<PholdNode> {
+    Cluster(
+      (0..<nodes).map { index in
+        let share = population / nodes + (index < population % nodes ? 1 : 0)
+        return .init(group: "host", index: index, node: PholdNode(id: index, population: share))
+      })
+  }
+}
+
+/// A PHOLD message, addressed to a logical process.
+@Canonical
+struct PholdMessage: Labelled {
+  static let labels = ["JOB"]
+
+  var process: UInt32
+
+  var label: UInt8 { 0 }
+
+  func validate() throws(InvalidValue) {
+    guard process < Phold.processes else { throw InvalidValue("no process \(process)") }
+  }
+}
+
+/// A node that hosts several of PHOLD's logical processes.
+@Canonical
+struct PholdNode: Node {
+  typealias S = Phold
+
+  let id: UInt32
+  let population: UInt32
+  /// The number of messages received.
+  private(set) var arrivals: UInt64 = 0
+
+  init(id: Int, population: Int) {
+    self.id = UInt32(id)
+    self.population = UInt32(population)
+  }
+
+  mutating func step(_ input: Input<Phold>, _ context: inout Context<Phold>) {
+    switch input {
+    case .start:
+      let share = UInt32(Phold.processes / Phold.nodes)
+      for number in 0..<population {
+        sendToProcess(id * share + number % share, &context)
+      }
+    case .received(let message, _):
+      arrivals += 1
+      let isRemote = context.choose(4) == 0
+      sendToProcess(
+        isRemote ? UInt32(context.choose(Phold.processes)) : message.process, &context)
+    case .timerFired, .stored, .storeFailed: break
+    }
+  }
+
+  func sendToProcess(_ process: UInt32, _ context: inout Context<Phold>) {
+    let host = Int(process) / (Phold.processes / Phold.nodes)
+    context.send(PholdMessage(process: process), to: NodeID(host))
+  }
+}

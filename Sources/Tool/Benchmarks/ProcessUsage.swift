@@ -1,0 +1,43 @@
+import Host
+
+/// The CPU time and the peak memory of a program that has run.
+struct ProcessUsage {
+  let seconds: Double
+  let bytes: Double
+
+  /// Runs a program that must succeed and print `expected`.
+  ///
+  /// Python starts it, because a direct child would inherit this process's peak memory.
+  init(of words: [String], in folder: String, expecting expected: String) throws(FileError) {
+    let script = """
+      import resource, subprocess, sys
+      code = subprocess.call(sys.argv[2:], cwd=sys.argv[1])
+      use = resource.getrusage(resource.RUSAGE_CHILDREN)
+      print("\\n", use.ru_utime + use.ru_stime, use.ru_maxrss * (1 if sys.platform == "darwin" else 1024))
+      sys.exit(code)
+      """
+    let outcome = try Subprocess(
+      executable: "/usr/bin/env", arguments: ["python3", "-c", script, folder] + words
+    ).run()
+    let figures = outcome.outputText.split(whereSeparator: \.isWhitespace).suffix(2)
+      .compactMap { Double($0) }
+    guard outcome.exitCode == 0, outcome.outputText.contains(expected), figures.count == 2 else {
+      throw FileError(
+        "measure", words[0], reason: "it needs python3, and must succeed and print '\(expected)'")
+    }
+    (seconds, bytes) = (figures[0], figures[1])
+  }
+
+  /// Calls `body` with an empty folder, and deletes that afterwards.
+  static func inTemporaryFolder<Result>(_ body: (String) throws(FileError) -> Result)
+    throws(FileError) -> Result
+  {
+    let made = try Subprocess(executable: "/usr/bin/env", arguments: ["mktemp", "-d"]).run()
+    let folder = String(made.outputText.prefix { $0 != "\n" })
+    guard made.exitCode == 0, !folder.isEmpty else {
+      throw FileError("make", "a temporary folder", reason: made.errorText)
+    }
+    defer { try? FileSystem.remove(folder) }
+    return try body(folder)
+  }
+}

@@ -1,0 +1,81 @@
+import Determinism
+import Outcomes
+import Reporting
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
+
+/// One row of `results list`: a result, a damaged result, or an unfinished plan.
+struct ResultRow {
+  /// The path below the folder of results.
+  let path: String
+  let exit: ExitCode
+  private(set) var seeds: UInt64?
+  /// The names of the violated properties, joined by spaces.
+  private(set) var violated: String?
+
+  /// The fields of `result.json` that a row shows, for `run` and for `check`.
+  private struct Document: Decodable {
+    struct Seeds: Decodable { let count: UInt64 }
+    struct Property: Decodable { let name: String, verdict: String }
+    struct Case: Decodable { let properties: [Property]? }
+
+    let exit: Int32?
+    let seeds: Seeds?
+    let cases: [Case]?
+    let properties: [Property]?
+  }
+
+  /// The rows of a folder, sorted by path.
+  static func all(below root: String, _ console: any Console) -> [ResultRow] {
+    func relative(_ path: String) -> String { String(path.trimmingPrefix(root).drop { $0 == "/" }) }
+    let tree = ResultTree(root, console)
+    var rows: [String: ResultRow] = [:]
+    for entry in tree.entries where entry.record == nil || entry.report != nil {
+      if entry.isDamaged {
+        console.writeErrorLine("warning: '\(entry.path)' is damaged, or of another version")
+      }
+      rows[entry.path] = row(of: entry, path: relative(entry.path))
+    }
+    for gap in tree.gaps {
+      rows[gap.path] = ResultRow(
+        path: relative(gap.path), exit: ExitCode(gap.report), seeds: UInt64(gap.report.seeds.count))
+    }
+    return rows.values.sorted { $0.path.utf8.lexicographicallyPrecedes($1.path.utf8) }
+  }
+
+  private static func row(of entry: StoredResult, path: String) -> ResultRow {
+    let json = Data(entry.readTextFile("result.json").utf8)
+    guard !entry.isDamaged, let document = try? JSONDecoder().decode(Document.self, from: json)
+    else { return ResultRow(path: path, exit: .badInput) }
+    let exit = entry.report.map { ExitCode($0) } ?? document.exit.flatMap(ExitCode.init(rawValue:))
+    let properties = document.cases?.first?.properties ?? document.properties ?? []
+    let violated = properties.filter { $0.verdict == "violated" }.map(\.name)
+    return ResultRow(
+      path: path, exit: exit ?? .badInput, seeds: document.seeds?.count,
+      violated: violated.isEmpty ? nil : violated.joined(separator: " "))
+  }
+
+  private var met: String {
+    switch exit {
+    case .met: "yes"
+    case .inconclusive: "undecided"
+    case .badInput: "DAMAGED"
+    default: "NO"
+    }
+  }
+
+  static func text(of rows: [ResultRow]) -> String {
+    if rows.isEmpty { return "path  met  seeds  violated\n" }
+    let columns: [Table.Column<ResultRow>] = [
+      .left("path") { $0.path }, .left("met") { $0.met }, .left("seeds") { $0.seeds?.description },
+      .left("violated") { $0.violated },
+    ]
+    return [Block.lines(Table(rows, columns).renderLines(indent: 0))].text
+  }
+
+  var json: JSONObject { ["path": path, "met": met, "seeds": seeds, "violated": violated] }
+}

@@ -1,0 +1,193 @@
+/// A line chart in inline SVG.
+///
+/// Positions are percentages, so the chart scales to any screen while its text keeps its size. The
+/// page's style sheet supplies the colours.
+struct Plot: Figure {
+  /// A series. Each has its own colour and dash pattern.
+  struct Line {
+    var name: String
+    /// A nil point leaves a gap in the line.
+    var points: [(x: Double, y: Double)?]
+    /// The index of a point to highlight with a circle.
+    var highlightedIndex: Int?
+    /// Whether the line is computed for comparison. It is then grey, and has no dots.
+    var isReference = false
+  }
+
+  var title: String
+  var xTitle: String
+  var lines: [Line]
+  /// The maximum of the x axis; nil to derive it from the data.
+  var end: Double?
+  /// Names for x = 0, 1, …, in place of numbers.
+  var categories: [String] = []
+  var bands: [(name: String, from: Double, until: Double)] = []
+  var whiskers: [(x: Double, low: Double, high: Double)] = []
+  /// Whether values that span more than a factor of 20 get a logarithmic axis.
+  var allowsLogScale = false
+  /// Whether both axes are logarithmic. All coordinates must then be positive.
+  var isLogLog = false
+
+  var markup: Markup {
+    let points = lines.flatMap(\.points).compactMap(\.self)
+    var x = categories.isEmpty ? Axis(points.map(\.x), end: end) : Axis(categories)
+    var y = Axis(points.map(\.y) + whiskers.map(\.high), allowsLogScale: allowsLogScale)
+    if isLogLog { (x, y) = (Axis(logTicksAt: points.map(\.x)), Axis(logAround: points.map(\.y))) }
+    func percentage(_ fraction: Double) -> String { Axis.format(fraction * 100, decimals: 2) }
+    var svg = renderShadedIntervals(x)
+    for (value, text) in y.ticks {
+      let height = percentage(1 - y.relativePosition(value))
+      svg +=
+        "<line class='grid' x2='100%' y1='\(height)%' y2='\(height)%'/><text class='y' x='-6' y='\(height)%' dy='4'>\(text)</text>"
+    }
+    svg = "\(svg)\(renderLabels(of: x))"
+    for (xValue, low, high) in whiskers {
+      let left = percentage(x.relativePosition(xValue))
+      svg +=
+        "<line class='whisker' x1='\(left)%' x2='\(left)%' y1='\(percentage(1 - y.relativePosition(low)))%' y2='\(percentage(1 - y.relativePosition(high)))%'/>"
+    }
+    var legend: Markup = ""
+    for (number, line) in lines.enumerated() {
+      var (path, dots) = ("", [Markup]())
+      for (index, point) in line.points.enumerated() {
+        guard let point else { continue }
+        let (left, top) = (
+          percentage(x.relativePosition(point.x)), percentage(1 - y.relativePosition(point.y))
+        )
+        let starts = index == 0 || line.points[index - 1] == nil
+        let ends = index == line.points.count - 1 || line.points[index + 1] == nil
+        path += "\(starts ? "M" : "L")\(left) \(top)"
+        if !line.isReference, line.points.count <= 16 || starts && ends {
+          dots.append("<circle cx='\(left)%' cy='\(top)%' r='3'/>")
+        }
+        if index == line.highlightedIndex {
+          dots.append("<circle class='ring' cx='\(left)%' cy='\(top)%' r='8'/>")
+        }
+      }
+      let style = line.isReference ? 6 : number % 7
+      svg +=
+        "<g class='s\(style)'><svg viewBox='0 0 100 100' preserveAspectRatio='none'><path d='\(path)'/></svg>\(dots)</g>"
+      legend =
+        "\(legend)<span><svg class='s\(style)' width='26' height='8'><path d='M0 4H26'/></svg> \(line.name)</span> "
+    }
+    let scale = isLogLog ? ", log-log" : y.isLogarithmic ? ", log scale" : ""
+    return
+      "<figure><figcaption><b>\(title)\(scale)</b> \(legend)</figcaption><div class='plot'><svg role='img' aria-label='\(title)'>\(svg)</svg></div></figure>"
+  }
+
+  /// Renders the numbers and the title below the x axis.
+  func renderLabels(of axis: Axis) -> Markup {
+    var svg: Markup = ""
+    for (value, text) in axis.ticks {
+      svg +=
+        "<text class='x' x='\(Axis.format(axis.relativePosition(value) * 100, decimals: 2))%' y='100%' dy='20'>\(text)</text>"
+    }
+    svg += "<text class='x' x='50%' y='100%' dy='38'>\(xTitle)</text>"
+    return svg
+  }
+
+  /// Renders the shaded bands. Omits labels that could overlap on a narrow screen.
+  func renderShadedIntervals(_ axis: Axis) -> Markup {
+    var (svg, free): (Markup, Double) = ("", 0)
+    for (name, from, until) in bands where axis.relativePosition(from) < 1 {
+      let (left, right) = (axis.relativePosition(from) * 100, axis.relativePosition(until) * 100)
+      svg +=
+        "<rect class='band' x='\(Axis.format(left, decimals: 2))%' width='\(Axis.format(max(right - left, 0.3), decimals: 2))%' height='100%'><title>\(name)</title></rect>"
+      let width = Double(name.count) * 2.8 + 2
+      guard min(left, 105 - width) >= free else { continue }
+      svg += "<text x='\(Axis.format(min(left, 105 - width), decimals: 2))%' y='-6'>\(name)</text>"
+      free = left + width
+    }
+    return svg
+  }
+}
+
+/// A plot axis, with tick marks at round numbers.
+struct Axis {
+  private(set) var ticks: [(value: Double, text: String)] = []
+  private(set) var isLogarithmic = false
+  private var low = 0.0
+  private var high = 1.0
+
+  init(_ names: [String]) {
+    ticks = names.enumerated().map { (Double($0), $1) }
+    (low, high) = (-0.3, Double(names.count) - 0.7)
+  }
+
+  init(_ values: [Double], end: Double? = nil, allowsLogScale: Bool = false) {
+    let (minimum, maximum) = (
+      values.min() ?? 0, end ?? values.max().flatMap { $0 > 0 ? $0 : nil } ?? 1
+    )
+    let powers = sequence(first: 0.001) { $0 < 1e20 ? $0 * 10 : nil }
+    var marks: [Double]
+    if allowsLogScale, minimum >= 0.001, maximum > 20 * minimum {
+      isLogarithmic = true
+      marks = powers.filter { $0 * 10 > minimum && $0 < maximum }
+      (low, high) = (marks[0], maximum * 1.2)
+    } else {
+      let step = powers.flatMap { [$0, 2 * $0, 5 * $0] }.first { $0 * 5 >= maximum } ?? maximum
+      high = end ?? (maximum / step).rounded(.up) * step
+      marks = Array(stride(from: 0, through: high + step / 1_000, by: step))
+    }
+    ticks = Self.labelled(marks)
+  }
+
+  /// Creates a logarithmic axis over positive values, with ticks at those that have room.
+  init(logTicksAt values: [Double]) {
+    (isLogarithmic, low, high) = (true, (values.min() ?? 1) / 1.1, (values.max() ?? 1) * 1.1)
+    var marks: [Double] = []
+    for value in values.sorted()
+    where marks.last.map({ relativePosition(value) - relativePosition($0) > 0.1 }) ?? true {
+      marks.append(value)
+    }
+    ticks = Self.labelled(marks)
+  }
+
+  /// Creates a logarithmic axis between the round numbers that enclose positive values.
+  init(logAround values: [Double]) {
+    let (minimum, maximum) = (values.min() ?? 1, values.max() ?? 1)
+    let steps: [Double] = maximum > 300 * minimum ? [1] : [1, 2, 5]
+    let round = sequence(first: 0.001) { $0 < 1e20 ? $0 * 10 : nil }
+      .flatMap { power in steps.map { $0 * power } }
+    let (first, last) = (
+      round.last { $0 < minimum } ?? minimum / 2, round.first { $0 > maximum } ?? maximum * 2
+    )
+    (isLogarithmic, low, high) = (true, first, last)
+    ticks = Self.labelled(round.filter { $0 >= first && $0 <= last })
+  }
+
+  private static func labelled(_ marks: [Double]) -> [(value: Double, text: String)] {
+    marks.map {
+      (
+        $0,
+        $0 >= 1e6
+          ? Self.format($0 / 1e6) + "M" : $0 >= 1e5 ? Self.format($0 / 1e3) + "k" : Self.format($0)
+      )
+    }
+  }
+
+  /// The position of `value` along the axis, from 0 to 1.
+  func relativePosition(_ value: Double) -> Double {
+    let value = min(max(value, low), high)
+    return isLogarithmic
+      ? Self.naturalLogarithm(value / low) / Self.naturalLogarithm(high / low)
+      : (value - low) / (high - low)
+  }
+
+  /// Formats a number without trailing zeros.
+  static func format(_ value: Double, decimals: Int = 3) -> String {
+    var text = NumberFormat.milliTo3Decimals(UInt64(min(max(value, 0) * 1_000, 1e19).rounded()))
+      .dropLast(
+        3 - decimals)
+    while text.last == "0" { text.removeLast() }
+    return String(text.last == "." ? text.dropLast() : text)
+  }
+
+  /// Approximates the natural logarithm. The C library's result differs between machines.
+  private static func naturalLogarithm(_ value: Double) -> Double {
+    let z = (value.significand - 1) / (value.significand + 1)
+    let square = z * z
+    let series: Double = 1 + square / 3 + square * square / 5
+    return Double(value.exponent) * 0.693_147 + 2 * z * series
+  }
+}

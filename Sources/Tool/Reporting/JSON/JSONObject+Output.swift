@@ -1,0 +1,36 @@
+package import Diagnostics
+package import Outcomes
+
+/// The version of this program, as `version` and every JSON document give it.
+public enum ProductVersion {
+  /// A semantic version. A breaking change to the command line or its JSON raises the major number.
+  public static let text = "0.1.0"
+}
+
+extension JSONObject {
+  /// Returns a command's whole `--json` output: these keys, inside those that all commands have.
+  ///
+  /// `command` is nil if the command line had no subcommand.
+  package func output(
+    of command: String?, exit: some BinaryInteger, diagnostics: [Diagnostic] = [],
+    isPretty: Bool = false
+  ) -> String {
+    let head: JSONObject = [
+      "schema": 1, "command": command, "version": ProductVersion.text, "exit": Int(exit),
+    ]
+    return (head + self + ["findings": diagnostics]).jsonText(isPretty: isPretty)
+  }
+}
+
+extension Diagnostic: JSONRecord {
+  package var json: JSONObject {
+    [
+      "file": file, "line": line, "column": column, "code": code, "severity": severity.rawValue,
+      "message": message, "hint": hint,
+    ]
+  }
+}
+
+extension Requirement: JSONRecord {
+  package var json: JSONObject { ["subject": subject, "reason": reason] }
+}

@@ -1,0 +1,67 @@
+package import Diagnostics
+package import Linearizability
+package import Outcomes
+import TemporalLogic
+
+/// The result of `history check`, as JSON and as text.
+package struct HistoryReport: HasRequirements {
+  package var files: [(path: String, check: HistoryCheck)] = []
+
+  package init() {}
+
+  package var requirements: [Requirement] {
+    files.map { path, check in
+      var requirement = Requirement(
+        path, MonitorResult(check.verdict), expected: .exercised, reason: "")
+      if requirement.result == .inconclusive { requirement.reason = Self.answer(of: check) }
+      return requirement
+    }
+  }
+
+  package func json(exit: Int, diagnostics: [Diagnostic]) -> String {
+    let histories = files.jsonObjects { path, check in
+      let rows = (check.conflict?.rows ?? []).jsonObjects {
+        [
+          "process": $0.client, "operation": $0.operation, "result": $0.result,
+          "fromLine": $0.start, "toLine": $0.end,
+        ]
+      }
+      return [
+        "file": path, "verdict": check.verdict.rawValue, "operations": check.operations,
+        "skippedLines": check.skippedLines, "initial": check.initial, "steps": check.steps,
+        "headline": check.conflict?.headline(client: "process"), "omitted": check.conflict?.omitted,
+        "conflict": rows,
+      ]
+    }
+    let json: JSONObject = ["histories": histories, "notChecked": unchecked]
+    return json.output(of: "history", exit: exit, diagnostics: diagnostics)
+  }
+
+  private static func answer(of check: HistoryCheck) -> String {
+    switch check.verdict {
+    case .holds: "linearizable"
+    case .violated: "NOT linearizable"
+    case .vacuous where check.operations == 0: "nothing to check, because no client has an entry"
+    case .vacuous: "nothing to check, because no operation has succeeded"
+    default: "undecided after \(commas: check.steps) steps; raise --limit"
+    }
+  }
+
+  /// The answer for one file, then the evidence.
+  @Blocks package static func blocks(of check: HistoryCheck, path: String) -> [Block] {
+    let notes = [
+      NumberFormat.pluralised(check.operations, "operation"),
+      check.initial.map { "initially " + $0 },
+      check.skippedLines > 0 ? NumberFormat.pluralised(check.skippedLines, "skipped line") : nil,
+    ]
+    Block.title(
+      "\(path): \(answer(of: check)) (\(notes.compactMap(\.self).joined(separator: ", ")))")
+    if let conflict = check.conflict {
+      Block.indented {
+        Block.paragraph(conflict.headline(client: "process") + ":", .bad, hanging: 0)
+      }
+      Block.indented(4) { Block.lines(conflict.timeline(client: "process", unit: "line")) }
+    }
+    Block.line(check.verdict.line(for: "Linearizable"))
+  }
+}

@@ -1,0 +1,244 @@
+public import Diagnostics
+public import Outcomes
+public import TemporalLogic
+
+/// The result of `hunt`, as JSON and as text. A hunt can miss violations, so it never says `holds`.
+public struct HuntReport: HasRequirements, Sendable {
+  /// The runs of one strategy.
+  public struct Strategy: Equatable, JSONRecord, Sendable {
+    public let name: String
+    /// All its runs. For `walks`, each is a batch of walks.
+    public var runs: UInt64 = 0
+    public var failed: UInt64 = 0
+    /// The runs that a limit ended early.
+    public var reachedLimit: UInt64 = 0
+    /// The runs that were not made, because the system does not accept their faults.
+    public var refused: UInt64 = 0
+
+    package init(name: String) { self.name = name }
+  }
+
+  /// A violated property with one signature, and the first run that shows it.
+  public struct Violation: Sendable {
+    public let property: String
+    /// Either `violated` or `presumablyViolated`.
+    public let verdict: Verdict
+    /// The kind and the place of a panic, an abort or a hang.
+    public var signature: String?
+    public var explanation: String
+    /// The text of a scenario file that repeats the run; nil if the simulator cannot repeat a walk.
+    public let scenario: String?
+    /// The number of runs that violate the property.
+    public var runs: UInt64 = 1
+    /// The number of the first of them, from 1.
+    public var firstRun: UInt64 = 0
+    public var strategy = ""
+    public var caseName = ""
+    /// The path of the saved scenario.
+    public var saved: String?
+    /// The path of the run as it was found. Unlike a schedule, it passes after a fix.
+    public var original: String?
+    /// The command that repeats the run.
+    public var replay: String?
+    /// The result of shrinking, if it was tried.
+    public var shrinking: ShrinkReport?
+
+    /// The property and the signature, which together identify the failure.
+    package var title: String { property + (signature.map { ": " + $0 } ?? "") }
+
+    package init(property: String, verdict: Verdict, explanation: String, scenario: String?) {
+      (self.property, self.verdict) = (property, verdict)
+      (self.explanation, self.scenario) = (explanation, scenario)
+    }
+  }
+
+  /// The parts of a system that simulated runs have reached.
+  public struct Coverage: Sendable {
+    /// The things that a hunt can miss.
+    public enum Kind: String, CaseIterable, Sendable {
+      /// A property that was pending at the end of a run, which needs a liveness phase to count.
+      case progress
+      /// A property of the system that the scenario does not check.
+      case checked = "unchecked"
+      case `case` = "cases"
+      /// A property that was vacuous in every run.
+      case property = "properties"
+      case fact = "facts"
+      case message = "messages"
+      /// A fault that never had an effect.
+      case fault = "faults"
+
+      fileprivate var title: String {
+        switch self {
+        case .progress: "pending after some runs, but not demanded without a 'liveness:' section"
+        case .checked: "not checked by this scenario"
+        case .case: "cases that never ran"
+        case .property: "vacuous in every run"
+        case .fact: "never emitted by a correct node"
+        case .message: "never sent"
+        case .fault: "never had an effect"
+        }
+      }
+    }
+
+    /// Whether any run was simulated. Walks do not count what they reach.
+    package var isMeasured = false
+    /// Whether there were walks. They measure only the properties.
+    package var hasWalks = false
+    private var listed: [Kind: Set<String>] = [:]
+    private var reached: [Kind: Set<String>] = [:]
+
+    package mutating func add(_ kind: Kind, _ names: [String], areReached: Bool) {
+      if areReached {
+        reached[kind, default: []].formUnion(names)
+      } else {
+        listed[kind, default: []].formUnion(names)
+      }
+    }
+
+    /// The names of a kind that no run has reached, sorted.
+    public func unreached(_ kind: Kind) -> [String] {
+      guard isMeasured || kind == .checked || kind == .case || kind == .property && hasWalks else {
+        return []
+      }
+      return listed[kind, default: []].subtracting(reached[kind] ?? []).sorted()
+    }
+
+    fileprivate func all(_ kind: Kind) -> [String] {
+      listed[kind, default: []].union(reached[kind] ?? []).sorted()
+    }
+  }
+
+  /// The name under which a trap in a node is reported.
+  public static let trapProperty = "NoTrap"
+
+  public let scenario: String
+  public var strategies: [Strategy] = []
+  /// The strategies that cannot be used for the scenario.
+  public var skipped: [(name: String, reason: String)] = []
+  /// In the order in which they were found.
+  public var violations: [Violation] = []
+  /// The reason for the first refused run.
+  public var firstRefusal: String?
+  public var coverage = Coverage()
+  /// The CPU time of the search, without shrinking; nil if the number of runs was given, so that
+  /// the report is always the same.
+  public var cpuUs: UInt64?
+  public var isInterrupted = false
+  /// The things that the scenario asks for, and that no run has checked.
+  public var gaps: [Requirement] = []
+  /// Says which nodes a faulty store has taken out of the properties.
+  public var ignoredFacts: String?
+  /// The failure of the child process of `--node` that ended the hunt.
+  public var childFailure: RuntimeFailure?
+
+  package init(scenario: String) { self.scenario = scenario }
+
+  public var runs: UInt64 { strategies.reduce(0) { $0 + $1.runs } }
+
+  public var requirements: [Requirement] {
+    let hasEnded = strategies.contains { $0.runs > $0.reachedLimit + $0.refused }
+    let reasons = [
+      isInterrupted ? "it was interrupted" : nil, childFailure.map { _ in "the child failed" },
+      hasEnded ? nil : "no run came to its end",
+    ]
+    return violations.filter { $0.verdict != .inconclusive }.map {
+      Requirement($0.title, isMet: false)
+    }
+      + reasons.compactMap { $0.map { Requirement("the hunt", uncheckedBecause: $0) } } + gaps
+  }
+
+  /// `violated` or `notFound`; `inconclusive` if something was not checked.
+  public var verdict: Verdict { outcome == .unmet ? .violated : isMet ? .notFound : .inconclusive }
+
+  /// Renders the JSON document.
+  public func json(exit: Int, diagnostics: [Diagnostic] = []) -> String {
+    let violations = violations.jsonObjects {
+      [
+        "property": $0.property, "verdict": $0.verdict.rawValue, "explanation": $0.explanation,
+        "runs": $0.runs, "firstRun": $0.firstRun, "strategy": $0.strategy, "case": $0.caseName,
+        "steps": $0.shrinking?.after.steps, "saved": $0.saved, "original": $0.original,
+        "replay": $0.replay, "signature": $0.signature,
+      ]
+    }
+    let json: JSONObject = [
+      "scenario": scenario, "verdict": verdict.rawValue, "runs": runs, "violations": violations,
+      "strategies": strategies, "firstRefusal": firstRefusal,
+      "skipped": JSONObject(skipped) { ($0.name, $0.reason) },
+      "unreached": JSONObject(Coverage.Kind.allCases) { ($0.rawValue, coverage.unreached($0)) },
+      "cpuUs": cpuUs, "notChecked": unchecked,
+    ]
+    return json.output(of: "hunt", exit: exit, diagnostics: diagnostics)
+  }
+
+  /// The summary for the terminal: the answer, each violation, and then what was tried.
+  public var text: String { blocks.text }
+
+  private var answer: String {
+    let time = cpuUs.map { " (\(NumberFormat.milliTo1Decimal($0 / 1_000)) CPU s)" }
+    let work = "\(runs, of: "run")\(time ?? "")"
+    let names = violations.filter { $0.verdict != .inconclusive }.map(\.property).withoutDuplicates
+    return switch verdict {
+    case .violated: "\(names.joined(separator: ", ")) violated, in \(work)"
+    case .notFound: "no violation found in \(work); this is not a proof"
+    default: "UNDECIDED after \(work), because \(unchecked.first?.reason ?? "")"
+    }
+  }
+
+  @Blocks private var blocks: [Block] {
+    Block.title("\(scenario): \(answer)")
+    Block.gap
+    violations.flatMap(describe)
+    if violations.isEmpty {
+      Block.paragraph("checked: " + coverage.all(.property).joined(separator: ", "))
+      Block.line(verdict.line(for: "all"))
+      Block.gap
+    }
+    Table(
+      strategies,
+      [
+        .left("strategy", \.name), .count("runs", \.runs), .count("failed", \.failed),
+        .count("at a limit", \.reachedLimit), .count("refused", \.refused),
+      ])
+    Block.lines(skipped.map { "not tried: \($0.name), because \($0.reason)" })
+    if let firstRefusal { Block.paragraph("the first refusal: " + firstRefusal) }
+    unchecked.dropFirst(outcome == .unmet ? 0 : 1).map {
+      Block.paragraph("not checked: " + $0.reason)
+    }
+    Block.paragraph(ignoredFacts ?? "")
+    if violations.isEmpty { unreached }
+  }
+
+  @Blocks private func describe(_ violation: Violation) -> [Block] {
+    let place = coverage.all(.case).count > 1 ? ", in the case \(violation.caseName)" : ""
+    let first = "First in run \(commas: violation.firstRun) (\(violation.strategy)\(place))"
+    let shrunk = violation.shrinking.map {
+      " Shrunk from \(commas: $0.before.steps) steps to \(commas: $0.after.steps)"
+        + ($0.isIncomplete ? "; 'shrink' can go on from this file." : ".")
+    }
+    // Lines after the first are a drawing.
+    let parts = violation.explanation.split(separator: "\n").map(String.init)
+    Block.item(violation.verdict.line(for: violation.property)) {
+      Block.paragraph(Text.abbreviatingHashes(parts.first ?? ""), .bad, hanging: 0)
+      Block.indented { Block.lines(Array(parts.dropFirst())) }
+      Block.paragraph("\(first); \(violation.runs, of: "run") in all.\(shrunk ?? "")", hanging: 0)
+    }
+    if let replay = violation.replay { Block.line("replay: \(replay)") }
+    if let original = violation.original {
+      Block.line("to test a fix, run the unshrunk file: \(original)")
+    }
+    Block.gap
+  }
+
+  /// One paragraph for each kind of thing that no run has reached.
+  @Blocks private var unreached: [Block] {
+    let kinds = Coverage.Kind.allCases.filter { !coverage.unreached($0).isEmpty }
+    Block.gap
+    kinds.map { Block.paragraph("\($0.title): \(coverage.unreached($0).joined(separator: ", "))") }
+    if !coverage.isMeasured {
+      Block.paragraph("Walks do not measure which facts and messages they reach.")
+    } else if kinds.isEmpty {
+      Block.paragraph("Every property, fact and type of message was reached.")
+    }
+  }
+}

@@ -1,0 +1,97 @@
+public import Diagnostics
+import Outcomes
+
+/// The result of `shrink`, as JSON and as text.
+public struct ShrinkReport: Sendable {
+  /// The size of a failing run, up to its violation.
+  public struct FailingRunSize: Equatable, JSONRecord, Sendable {
+    public var nodes: Int
+    /// The number of injected faults.
+    public var faults: UInt64
+    /// The number of node inputs and crashes. Starts are not counted.
+    public var steps: UInt64
+    /// The number of delivered messages.
+    public var messages: UInt64
+
+    public init(nodes: Int, faults: UInt64, steps: UInt64, messages: UInt64) {
+      self.nodes = nodes
+      self.faults = faults
+      self.steps = steps
+      self.messages = messages
+    }
+
+    /// The size in words, such as `4 nodes, 1 fault, 12 steps`.
+    public var text: String {
+      "\(nodes, of: "node"), \(faults, of: "fault"), \(steps, of: "step")"
+    }
+
+    fileprivate var counts: [(name: String, value: UInt64)] {
+      [("nodes", UInt64(nodes)), ("faults", faults), ("steps", steps), ("messages", messages)]
+    }
+  }
+
+  public var scenario: String
+  public var caseName: String
+  public var seed: UInt64
+  /// The property that both the original and the shrunk run violate.
+  public var property: String
+  /// Whether the result is a scripted schedule rather than a timed scenario.
+  public var isScripted: Bool
+  public var before: FailingRunSize
+  public var after: FailingRunSize
+  /// The number of smaller runs that were tried.
+  public var candidates: Int
+  /// The path of the output file, if one was written.
+  public var out: String?
+  /// Whether shrinking stopped before the run was minimal.
+  public var isIncomplete: Bool
+  /// Whether shrinking stopped before it tried to convert the run to a scripted schedule.
+  public var stoppedBeforeScripting = false
+  /// The violation in the shrunk run, in words.
+  public var explanation = ""
+
+  public init(
+    scenario: String, caseName: String, seed: UInt64, property: String, isScripted: Bool,
+    before: FailingRunSize, after: FailingRunSize, candidates: Int, out: String?, isIncomplete: Bool
+  ) {
+    self.scenario = scenario
+    self.caseName = caseName
+    self.seed = seed
+    self.property = property
+    self.isScripted = isScripted
+    self.before = before
+    self.after = after
+    self.candidates = candidates
+    self.out = out
+    self.isIncomplete = isIncomplete
+  }
+
+  /// Renders the JSON. `text` is the shrunk scenario, and is included if no file was written.
+  public func json(exit: Int, text: String, diagnostics: [Diagnostic] = []) -> String {
+    let json: JSONObject = [
+      "scenario": scenario, "case": caseName, "seed": seed, "property": property,
+      "scripted": isScripted, "before": before, "after": after, "candidates": candidates,
+      "complete": !isIncomplete, "out": out, "text": text.only(if: out == nil),
+    ]
+    return json.output(of: "shrink", exit: exit, diagnostics: diagnostics)
+  }
+
+  /// The summary for the terminal, with the sizes before and after shrinking.
+  public var text: String { blocks.text }
+
+  @Blocks private var blocks: [Block] {
+    Block.title(
+      "\(property) of \(scenario), \(caseName), seed \(seed): \(candidates, of: "candidate") tried")
+    Table(
+      zip(before.counts, after.counts),
+      [.left("", \.0.name), .count("before", \.0.value), .count("after", \.1.value)])
+    if !isScripted {
+      Block.paragraph(
+        stoppedBeforeScripting
+          ? "stopped before the run could become a schedule, so it is still a timed scenario"
+          : "no schedule shows the violation, so the run is still a timed scenario")
+    }
+    if explanation.contains(ChildFailure.shortWait) { Block.paragraph(ChildFailure.shortWait) }
+    if isIncomplete { Block.paragraph("stopped before the run was minimal") }
+  }
+}

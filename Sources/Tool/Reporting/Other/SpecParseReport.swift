@@ -1,0 +1,24 @@
+import Diagnostics
+public import TLAPlus
+
+/// The output of `spec parse` for a valid module.
+public struct SpecParseReport: Sendable {
+  private let modules: ModuleSet
+
+  public init(_ modules: ModuleSet) { self.modules = modules }
+
+  public var text: String {
+    let definitions = NumberFormat.pluralised(modules.definitions.count, "definition")
+    let lines = ["\(modules.name): the syntax and the names are valid; \(definitions)"]
+    let imports = modules.sources.dropFirst().map { "imports " + Text.printable($0.name) }
+    return (lines + imports).joined(separator: "\n")
+  }
+
+  public var json: String {
+    let json: JSONObject = [
+      "module": modules.name, "files": modules.sources.map(\.name),
+      "definitions": modules.definitions.jsonObjects { ["name": $0.name, "line": $0.line] },
+    ]
+    return json.output(of: "spec", exit: 0, diagnostics: modules.warnings)
+  }
+}

@@ -1,0 +1,271 @@
+import Determinism
+public import Outcomes
+import TemporalLogic
+
+/// The full report of `run`: `report.txt`, `report.html`, and the output of `--verbose`.
+///
+/// Text and page have the same blocks. Text goes case by case, and the page topic by topic. The
+/// lines that begin with `verdict:`, `digest:` or `replay:` are never wrapped.
+public struct FullReport {
+  /// The maximum number of cases that a page shows in detail. It keeps the file small.
+  public static let maxCases = 40
+  /// Longer lists are truncated.
+  static let maxListLength = 20
+
+  private let report: RunReport
+  private let commands: [String]
+  private let diagrams: [(name: String, diagram: SpaceTimeDiagram)]
+  private let cases: [CaseTopics]
+
+  /// Creates the report. `commands` reproduce it. Each diagram is named after its case.
+  public init(
+    _ report: RunReport, commands: [String] = [],
+    diagrams: [(name: String, diagram: SpaceTimeDiagram)] = []
+  ) {
+    (self.report, self.commands, self.diagrams) = (report, commands, diagrams)
+    cases = report.cases.enumerated().map {
+      CaseTopics(item: $1, index: $0, isOnlyCase: report.cases.count == 1)
+    }
+  }
+
+  public var text: String { byCase.text }
+  public var html: String { byTopic.html(title: report.subject) }
+
+  @Blocks private var byCase: [Block] {
+    overview
+    for topics in cases {
+      let all = topics.verdicts + topics.latency + topics.throughput + topics.faults + topics.runs
+      let title = "── Case \(topics.index + 1) of \(cases.count): \(topics.item.name) "
+      let rule = String(repeating: "─", count: max(Text.width - title.count, 0))
+      if cases.count == 1 { all } else { Block.section(title + rule) { all } }
+    }
+    Block.chapter("again", "Reproduce") { provenance }
+  }
+
+  @Blocks private var byTopic: [Block] {
+    overview
+    let modes = report.modeNames
+    if !modes.isEmpty {
+      Block.chapter("modes", "Modes") { eachCase { $0.modes(colouredAs: modes) } }
+    }
+    Block.chapter("latency", "Latency") {
+      if SystemComparison(report.cases) == nil, let sweep = SweepPlot(report.cases) { sweep.blocks }
+      if report.cases.allSatisfy({ $0.load.offered == 0 }) {
+        Block.note("No request was made.")
+      } else {
+        eachCase(\.latency)
+      }
+    }
+    Block.chapter("throughput", "Throughput") { eachCase(\.throughput) }
+    if report.cases.contains(where: { $0.history != nil }) {
+      Block.chapter("gauges", "Gauges and counters") {
+        // More than four cases start folded, so show the first gauge of the first few.
+        Block.columns { cases.prefix(cases.count > 4 ? 4 : 0).flatMap(\.firstGauge) }
+        eachCase(\.history)
+      }
+    }
+    Block.chapter("faults", "Faults") { faults }
+    Block.chapter("verdicts", "Verdicts") { eachCase(\.verdicts) }
+    Block.chapter("diagram", "Space-time diagram") { diagramBlocks }
+    Block.chapter("again", "Reproduce") {
+      Block.lines(Array(commands.prefix(Self.maxCases)))
+      eachCase(\.runs)
+      provenance
+    }
+  }
+
+  /// One section for each case, failed cases first. More than four cases start folded.
+  private func eachCase(_ topic: (CaseTopics) -> [Block]) -> [Block] {
+    if cases.count == 1 { return topic(cases[0]) }
+    let shown = cases.failedFirst(isMet: \.item.isMet).prefix(Self.maxCases).map { topics in
+      let title = topics.item.name + (topics.item.isMet ? "" : ": not as expected")
+      return Block.section(title, isOpen: cases.count <= 4) { topic(topics) }
+    }
+    if cases.count <= 4 { return shown }
+    let share = shown.count == cases.count ? "Each" : "\(shown.count)"
+    return [.section("\(share) of the \(cases.count) cases", isOpen: !report.isMet) { shown }]
+  }
+
+  // MARK: The parts about all cases
+
+  @Blocks private var overview: [Block] {
+    Block.chapter("answer", "") {
+      Block.title(report.subject)
+      answer
+      Block.gap
+      Block.paragraph(report.about, hanging: 0)
+      Block.page { if let comparison = SystemComparison(report.cases) { comparison.blocks } }
+      if cases.count > 1 { report.cases.overview(isOpen: cases.count <= 12) }
+    }
+    if report.cases.contains(where: { !$0.paper.isEmpty }) {
+      Block.chapter("paper", "The paper's figures") { Block.columns { paperFigures } }
+    }
+    if !report.scaling.isEmpty { Block.chapter("scaling", "Scaling") { report.scaling.blocks } }
+  }
+
+  @Blocks private var answer: [Block] {
+    let headlines = report.headlines(withAllFailures: true)
+    if report.isMet {
+      Block.paragraph("All expectations are met: \(expectations).", .strong)
+    } else {
+      let answer = report.outcome == .unmet ? "NOT all expectations are met" : report.conclusion
+      Block.paragraph(answer + (headlines.isEmpty ? "." : ":"), .strong)
+    }
+    if report.mismatches > 0 {
+      let warning = "the second run of some seeds differs from the first; trust no figure."
+      Block.paragraph("NOT DETERMINISTIC: " + warning, .bad)
+    }
+    if headlines.isEmpty, report.isMet { Block.paragraph(report.noViolationText, .met) }
+    // With several cases, each case repeats its own headlines.
+    headlines.blocks(
+      atMost: report.isMet && cases.count > 1 ? 1 : Self.maxListLength,
+      first: report.isMet ? .met : .unmet)
+    Block.page { Block.paragraph(report.performanceSummary) }
+    report.canaries.map(describe)
+    if report.hasFailedFast {
+      let reason = "because \(report.earlyEndReason); the report covers those that ran."
+      Block.paragraph("ENDED EARLY, " + reason, .bad)
+    } else if report.isInterrupted {
+      Block.paragraph(
+        "STOPPED before all runs were made; the report covers the finished ones.", .bad)
+    } else if !report.isComplete {
+      Block.paragraph("Some planned runs have no result.", .bad)
+    }
+  }
+
+  private func describe(_ canary: PlantedBugReport) -> Block {
+    let name = (cases.count > 1 ? "\(canary.caseName): " : "") + canary.overrides
+    guard let seed = canary.seed, let property = canary.property else {
+      return .paragraph("CANARY NOT CAUGHT: \(name) should fail and did not.", .bad)
+    }
+    return .paragraph("Canary caught: \(name) fails by \(property) with seed \(seed).")
+  }
+
+  private var expectations: String {
+    let figures = report.cases.flatMap(\.figureChecks).count
+    let exponents = report.scaling.count { $0.status == .met }
+    var text = "\(report.cases.flatMap(\.properties).count, of: "verdict")"
+    if figures > 0 { text += " and \(figures, of: "figure")" }
+    if exponents > 0 { text += " and \(exponents, of: "exponent")" }
+    return cases.count > 1 ? text + " in \(cases.count, of: "case")" : text
+  }
+
+  private var paperFigures: [Block] {
+    let all = report.cases.flatMap { item in item.paper.map { (name: item.name, result: $0) } }
+    return all.failedFirst(isMet: \.result.check.isMet).map { name, result in
+      .stack {
+        Block.paragraph((cases.count > 1 ? "\(name): " : "") + result.comparisonText)
+        Block.indented(4) { Block.paragraph(result.markText, result.check.isMet ? .note : .bad) }
+      }
+    }
+  }
+
+  @Blocks private var faults: [Block] {
+    if report.cases.allSatisfy(\.faults.isEmpty) {
+      Block.note("None.")
+    } else {
+      eachCase(\.faults)
+      Block.note(
+        """
+        A fault is effective if it changed a delivery or a state. A gap is a time in which a \
+        client waited and got no answer. Recovery lasts from the end of a fault until all earlier \
+        requests are answered, or from the start of a lasting one until service resumes. Both are \
+        those of the slowest seed.
+        """)
+    }
+  }
+
+  @Blocks private var diagramBlocks: [Block] {
+    Block.note(
+      diagrams.isEmpty
+        ? "A diagram is drawn by running the scenario again, and this build does not repeat the run."
+        : "Time runs down, one event a row. Each arrow is a message.")
+    for (index, (name, diagram)) in diagrams.enumerated() {
+      if cases.count == 1 { diagram } else { Block.section(name, isOpen: index == 0) { diagram } }
+    }
+  }
+
+  /// The origin of the results, and their limits.
+  @Blocks private var provenance: [Block] {
+    // The numbers of runs differ if the sweep ended early.
+    let (fewest, most) = (report.runs, report.cases.map(\.runs).max() ?? 0)
+    let from = fewest == most ? "" : "\(commas: fewest) to "
+    let seeds = "\(report.seeds.first) to \(report.seeds.last), \(from)\(most, of: "run")"
+    let each = cases.count > 1 ? " of each case" : ""
+    Block.row("variant", report.variant)
+    Block.row("set", report.settings.joined(separator: ", "))
+    Block.row("crypto", report.crypto == "ideal" ? report.signaturesText : report.crypto)
+    Block.row("seeds", report.seeds.count == 1 ? "\(report.seeds.first)" : seeds + each)
+    if report.verified > 0 {
+      let result =
+        report.mismatches == 0
+        ? "no difference" : "\(commas: report.mismatches) CAME OUT DIFFERENTLY"
+      Block.row("verified", "\(report.verified, of: "run") repeated in another process: \(result)")
+    }
+    Block.row("scenario", report.scenarioDigest)
+    Block.row("nocturne", ProductVersion.text)
+    Block.gap
+    let samples =
+      most == 1 ? "one seed is one sample" : "\(from)\(most, of: "seed")\(each) are samples"
+    let ideal = " Signatures are ideal: they are assumed to be unforgeable."
+    Block.note(
+      """
+      Limits: \(samples); nothing is proved about others. Times are computed from the delays, \
+      costs and faults that the scenario names, not measured on hardware.\
+      \(report.crypto == "ideal" ? ideal : "")
+      """)
+  }
+}
+
+extension Array {
+  /// The elements that miss their expectations, and then the others.
+  func failedFirst(isMet: (Element) -> Bool) -> Self { filter { !isMet($0) } + filter(isMet) }
+}
+
+extension [CaseReport] {
+  /// A table with one row per case, under its title.
+  func overview(isOpen: Bool = true) -> Block {
+    let stage = first { $0.load.offered > 0 }?.measured.clientLatency?.stage
+    let columns: [Table.Column<CaseReport>] = [
+      .left("case", \.name), .left("met") { $0.isMet ? "yes" : "NO" },
+      .count("hold") { $0.properties.count { $0.verdict == .holds } },
+      .left("violated", \.violatedNamesText),
+      .right("req/s") {
+        $0.load.offered == 0 ? nil : NumberFormat.milliTo1Decimal($0.perSecondMilli)
+      },
+      .right("p50") { $0.latencyText(.p50) }, .right("p99") { $0.latencyText(.p99) },
+      .right("max") { $0.latencyText(nil) }, .right("gap") { $0.windowsByGap.first?.gapText },
+      .right("dropped") { $0.messages.dropped == 0 ? nil : "\(commas: $0.messages.dropped)" },
+      .left("limited by") { $0.measured.bottleneck?.resource },
+    ]
+    let filled = columns.filter { column in contains { column.cell($0) != nil } }
+    return .section(
+      stage.map { "Cases, with the latency of '\($0)' in ms" } ?? "Cases", isOpen: isOpen
+    ) {
+      Table(self, filled).whenTooWide(.dropColumns)
+    }
+  }
+}
+
+extension CaseReport {
+  /// A percentile of the client latency in milliseconds. Nil asks for the maximum.
+  func latencyText(_ percentile: Percentile?) -> String? {
+    guard let record = measured.clientLatency else { return nil }
+    return (percentile.map(record.percentileIfEnoughSamples) ?? record.all.max).map {
+      record.lowerBoundPrefix + NumberFormat.milliTo1Decimal($0)
+    }
+  }
+
+  fileprivate var violatedNamesText: String? {
+    let names = notable.filter { [.violated, .presumablyViolated].contains($0.verdict) }.map(\.name)
+    return names.first.map {
+      Text.truncated($0, to: 18) + (names.count > 1 ? " +\(names.count - 1)" : "")
+    }
+  }
+}
+
+extension FaultWindow {
+  fileprivate var gapText: String? {
+    longestGap.map { lowerBoundPrefix + NumberFormat.milliTo1Decimal($0.microseconds) }
+  }
+}

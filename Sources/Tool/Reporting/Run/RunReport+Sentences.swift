@@ -1,0 +1,100 @@
+import Determinism
+public import Outcomes
+import TemporalLogic
+
+extension RunReport {
+  /// The first sentence of a report without violations. It says so if the runs showed nothing.
+  var noViolationText: String {
+    let verdicts = cases.flatMap { $0.properties.map(\.verdict) }
+    return !verdicts.isEmpty && verdicts.allSatisfy { $0 == .vacuous }
+      ? "No property was exercised, so this shows nothing about them." : "No property is violated."
+  }
+
+  /// The overall result in a few words, such as `all expectations are met`.
+  public var conclusion: String {
+    if mismatches > 0 { return "NOT DETERMINISTIC: a second process gave other runs" }
+    let isRefused = isMet && cases.flatMap(\.specs).contains(where: \.isRefused)
+    return outcomeText + (isRefused ? ", but a module is NOT checked" : "")
+  }
+
+  /// The scenario, its only case, the settings and the seeds.
+  var subject: String {
+    let name = cases.count == 1 ? cases[0].name : "default"
+    let parts =
+      [scenario] + (["", "default"].contains(name) ? [] : ["case \(name)"])
+      + settings.filter { $0 != name } + [
+        (seeds.count == 1 ? "seed " : "seeds ") + seeds.description
+      ]
+    return parts.joined(separator: ", ")
+  }
+
+  /// One sentence and replay command per failure or violation. With several cases, only each case's
+  /// first property is listed, and failed cases come first.
+  var headlines: [Headline] { headlines(withAllFailures: false) }
+
+  /// The same. With `withAllFailures`, a failed case lists all its headlines.
+  func headlines(withAllFailures: Bool) -> [Headline] {
+    let uncaught = canaries.filter { !$0.isCaught }.map {
+      (
+        "The canary \($0.overrides) should fail and does not, so clean seeds prove nothing.",
+        $0.replay
+      )
+    }
+    let general =
+      uncaught
+      + scaling.filter { $0.status != .met }.map { ("Over the sweep, \($0.sentence).", $0.replay) }
+      + gaps.map { ($0.sentence, cases.first?.replay ?? "") }
+    if cases.count == 1 { return general + cases[0].headlines }
+    return general
+      + cases.failedFirst(isMet: \.isMet).flatMap { item in
+        let first = item.notable.first?.bySignature.count ?? 1
+        return item.headlines.prefix(withAllFailures && !item.isMet ? .max : first).map {
+          ("In case \(item.name), \($0.sentence.asClause)", $0.replay)
+        }
+      }
+  }
+
+  /// The first scaling law, or else the systems side by side, or else latency and throughput.
+  var performanceSummary: String {
+    if let curve = scaling.first(where: { $0.status == .met }) { return curve.sentence + "." }
+    if let comparison = SystemComparison(cases) { return comparison.summary }
+    func range(_ values: [UInt64]) -> String {
+      let ends = [values.min(), values.max()].map { NumberFormat.milliTo1Decimal($0 ?? 0) }
+      return ends[0] == ends[1] ? ends[0] : ends.joined(separator: " to ")
+    }
+    let served = cases.map(\.measured).filter { $0.load.completed > 0 }
+    let means = served.compactMap(\.clientLatency?.mean)
+    if means.isEmpty { return "" }
+    let bound = served.contains { $0.clientLatency?.unfinished.isEmpty == false } ? "at least " : ""
+    return (served.count > 1 ? "Depending on the case, a" : "A")
+      + " client waits \(bound)\(range(means)) ms on average, at "
+      + "\(range(served.map(\.perSecondMilli))) requests a second."
+  }
+
+  /// The modes that nodes reported, earliest first. So a mode has the same colour in all cases.
+  var modeNames: [String] {
+    let spans = cases.flatMap { $0.modes?.bands ?? [] }.flatMap(\.spans)
+    return spans.sorted { $0.from < $1.from }.compactMap { span in
+      if case .mode(let name) = span.state { name } else { nil }
+    }.withoutDuplicates
+  }
+
+  var earlyEndReason: String {
+    childFailure == nil ? "enough seeds had failed" : "the child failed"
+  }
+
+  /// A description of the signature mode: real or ideal.
+  var signaturesText: String {
+    guard crypto == "ideal" else { return "real (Ed25519)" }
+    let isChecked = cases.allSatisfy { $0.agreesWithRealSignatures == true }
+    return isChecked
+      ? "ideal, for speed; seed \(seeds.first) gives the same verdicts with real ones" : "ideal"
+  }
+}
+
+extension String {
+  /// This sentence as the second part of another. A property's name keeps its capital letter.
+  fileprivate var asClause: String {
+    hasPrefix("The ") || hasPrefix("Not ") ? prefix(1).lowercased() + dropFirst() : self
+  }
+}

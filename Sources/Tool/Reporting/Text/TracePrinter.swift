@@ -1,0 +1,191 @@
+import Outcomes
+import TemporalLogic
+
+/// Prints a run: events for nodes, and changed variables for other models.
+struct TracePrinter {
+  private static let (maxFacts, maxChanges) = (4, 3)
+
+  private let run: ExampleTrace
+  private let events: [TraceEntry]
+  private let indent: Int
+  /// The widths of the step number column, including its indentation, and of the time column.
+  private let numberWidth, timeWidth: Int
+
+  init(_ run: ExampleTrace, indent: Int) {
+    (self.run, self.indent, events) = (run, indent, run.events.replacingDigestsWithNames())
+    numberWidth = indent + "#\(max(events.last?.step ?? 0, UInt64(run.steps.count)))".count
+    let end = events.map(\.microseconds).max() ?? 0
+    timeWidth = end > 0 ? 2 + NumberFormat.milliseconds(end).count : 0
+  }
+
+  /// The last steps that fit in `height` lines. Without a height: every step with its details, and
+  /// the reasons why a loop is fair.
+  func lines(fitting height: Int?) -> [String] {
+    var steps = linesByStep(isBrief: height != nil)[...]
+    guard let height else {
+      return steps.joined() + fairnessReasons.flatMap { remark("fair: " + $0) }
+    }
+    var count = steps.joined().count
+    if count <= height { return Array(steps.joined()) }
+    while count >= height, steps.count > 1 { count -= steps.removeFirst().count }
+    return remark("… --verbose shows the steps before #\(steps.startIndex)")
+      + steps.joined().prefix(height - 1)
+  }
+
+  /// Returns the printed lines of each step. In a search, element 0 describes the initial state.
+  private func linesByStep(isBrief: Bool) -> [[String]] {
+    // A causal history has only events.
+    if run.steps.isEmpty, let step = events.last?.step, step > 0 {
+      return events.map { [heading($0)] + details($0) }
+    }
+    var lines = run.stepsFromStart.enumerated().map { number, step in
+      let text = step.actionText + (step.changes.isEmpty ? "" : ": " + step.changesText)
+      let values = isBrief ? [] : step.state.map { "\($0.name) = \($0.value)" }
+      return Text.wrapped(text, after: margin(number) + "  ", hanging: numberWidth + 4)
+        + values.flatMap { Text.wrapped($0, indent: numberWidth + 6, hanging: numberWidth + 8) }
+    }
+    if !events.isEmpty { lines[0] = [] }
+    for event in events {
+      // Without an explanation, only the state changes show what went wrong.
+      let details = isBrief && run.explanation != nil ? briefDetails(event) : details(event)
+      if event.step > 0 {
+        lines[Int(event.step)] = [heading(event)] + details
+      } else if !details.isEmpty {
+        lines[0] += [heading(event)] + details
+      }
+    }
+    if run.prefixLength > 0 { lines[run.prefixLength] += remark("the prefix ends here") }
+    if let stem = run.stem {
+      lines[stem + 1].insert(contentsOf: remark("loop starts here"), at: 0)
+      lines[run.steps.count] += remark("returns to step \(stem)")
+    }
+    return lines
+  }
+
+  private var fairnessReasons: [String] {
+    guard let stem = run.stem else { return [] }
+    if !events.isEmpty { return ["the loop leaves no input waiting for ever"] }
+    if run.fairness.isEmpty { return ["no fairness is required"] }
+    var (reasons, neverEnabled) = ([String](), [String]())
+    for evidence in run.fairness {
+      let name = evidence.condition.name
+      switch evidence.reason {
+      case .taken(let step):
+        reasons.append("\(name): taken by step \(stem + step + 1) of each round")
+      case .disabled(let step):
+        reasons.append("\(name): disabled before step \(stem + step + 1), in each round")
+      case .neverEnabled: neverEnabled.append(name)
+      }
+    }
+    if neverEnabled.isEmpty { return reasons }
+    if reasons.isEmpty {
+      return ["none of \(neverEnabled.count) fair actions is enabled in the loop"]
+    }
+    return reasons + ["never enabled in the loop: " + neverEnabled.joined(separator: ", ")]
+  }
+
+  private func remark(_ text: String) -> [String] {
+    Text.wrapped(text, indent: indent, hanging: indent + 2)
+  }
+
+  private func margin(_ number: some BinaryInteger) -> String {
+    Text.spaces(numberWidth - "#\(number)".count) + "#\(number)"
+  }
+
+  /// An event and its cause: `#15  replica 1: PREPARE view 0 slot 1 batch A from replica 2 (#14)`.
+  private func heading(_ event: TraceEntry) -> String {
+    let origin = event.causes?.origin ?? 0
+    var event = event
+    // Under Twins, only the send event identifies which copy of the node was the sender.
+    if event.from != nil, origin > 0 {
+      event.from = events.first { $0.step == origin }?.node ?? event.from
+    }
+    let time = timeWidth == 0 ? "" : NumberFormat.milliseconds(event.microseconds)
+    var line = margin(event.step)
+    line += Text.spaces(timeWidth - time.count) + "\(time)  \(event.node): \(event.input)"
+    if event.isFromByzantineNode || event.forged != nil { line += ", Byzantine" }
+    if let behaviours = event.forged { line += ", forged by \(behaviours)" }
+    let ending = (origin > 0 ? " (#\(origin))" : "") + (isViolating(event) ? "  ← here" : "")
+    return Text.truncated(Text.printable(line), to: Text.width - ending.count) + ending
+  }
+
+  /// The event's log lines, facts and state changes.
+  private func details(_ event: TraceEntry) -> [String] {
+    var lines = event.logLines + event.facts.prefix(Self.maxFacts)
+    if event.facts.count > Self.maxFacts {
+      lines.append(
+        "… and \(event.facts.count - Self.maxFacts, of: "fact") more")
+    }
+    // Modified fields are more informative than new fields, so they come first.
+    let changes =
+      event.changes.filter { $0.before != nil } + event.changes.filter { $0.before == nil }
+    var text = changes.prefix(Self.maxChanges).map(\.text).joined(separator: "; ")
+    if changes.count > Self.maxChanges { text += "; … \(changes.count - Self.maxChanges) more" }
+    return indented(lines) + Text.wrapped(text, indent: detailIndent, hanging: detailIndent + 2)
+  }
+
+  /// The event's log lines, and its first fact if it is part of the violation.
+  private func briefDetails(_ event: TraceEntry) -> [String] {
+    indented(event.logLines + event.facts.prefix(isViolating(event) ? 1 : 0))
+  }
+
+  private var detailIndent: Int { numberWidth + timeWidth + 4 }
+
+  private func isViolating(_ event: TraceEntry) -> Bool { run.violatingSteps.contains(event.step) }
+
+  private func indented(_ lines: [String]) -> [String] {
+    lines.map {
+      Text.truncated(Text.spaces(detailIndent) + Text.abbreviatingHashes($0), to: Text.width)
+    }
+  }
+}
+
+extension ExampleTrace {
+  /// The steps, after one that gives the initial values.
+  var stepsFromStart: [Step] { [Step(action: "begins", changes: initial)] + steps }
+}
+
+extension ExampleTrace.Step {
+  var actionText: String { action ?? "nothing happens" }
+  var changesText: String { changes.map { "\($0.name) = \($0.value)" }.joined(separator: "; ") }
+}
+
+extension StateChange {
+  /// The field's path with its old and new value, such as `votes[1]: {0} → {0, 3}`.
+  var text: String {
+    let values = [before, after].compactMap {
+      $0.map { Text.truncated(Text.abbreviatingHashes($0), to: 20) }
+    }
+    return Text.abbreviatingHashes(path) + ": "
+      + (after == nil ? "gone" : values.joined(separator: " → "))
+  }
+}
+
+extension TraceEntry {
+  var logLines: [String] { log.map { "log: " + $0 } }
+}
+
+extension [TraceEntry] {
+  /// Replaces hexadecimal digests in facts, logs and state changes with short names like `batch A`.
+  func replacingDigestsWithNames() -> Self {
+    let names = Dictionary(compactMap(\.namedDigest).map { ($0.hex, $0) }) { first, _ in first }
+    if names.isEmpty { return self }
+    func nameDigests(_ text: String) -> String {
+      Text.replacingHashes(in: text) { hex, prefix in
+        guard let name = names[hex] else { return hex }
+        let hasNoun = prefix.hasSuffix(name.noun + ": ") || prefix.hasSuffix(name.noun + " ")
+        return hasNoun ? name.symbol : "\(name.noun) \(name.symbol)"
+      }
+    }
+    return map { event in
+      var event = event
+      (event.facts, event.log) = (event.facts.map(nameDigests), event.log.map(nameDigests))
+      event.changes = event.changes.map {
+        StateChange(
+          nameDigests($0.path), before: $0.before.map(nameDigests), after: $0.after.map(nameDigests)
+        )
+      }
+      return event
+    }
+  }
+}

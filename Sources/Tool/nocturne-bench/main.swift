@@ -1,0 +1,10 @@
+import Audit
+import Benchmarks
+import Catalog
+import Commands
+
+// The whole program, because the benchmarks of `spec check` start it again as a child.
+Command.main(
+  hasShippedSystems: true,
+  Program(systems: Systems.all, models: Models.all, bench: runBenchmarks, audit: .audit)
+).exit()

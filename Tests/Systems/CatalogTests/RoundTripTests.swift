@@ -1,0 +1,52 @@
+import Catalog
+import Diagnostics
+import FoundationEssentials
+import Registration
+import Testing
+
+@testable import Scenarios
+
+@Suite("Writing and drawing the shipped scenarios")
+struct RoundTripTests {
+  private static let folder =
+    "/" + #filePath.split(separator: "/").dropLast(4).joined(separator: "/") + "/scenarios/"
+  private static let files = ((try? FileManager.default.subpathsOfDirectory(atPath: folder)) ?? [])
+    .filter { $0.hasSuffix(".yaml") && !$0.contains("claims") }.sorted()
+
+  private static func text(_ file: String) -> SourceText? {
+    (try? Data(contentsOf: URL(filePath: folder + file))).map {
+      SourceText(name: file, bytes: Array($0))
+    }
+  }
+
+  private static func cases(of file: String) throws -> [ScenarioCase] {
+    let parent = file.split(separator: "/").dropLast().map { $0 + "/" }.joined()
+    let loaded = ScenarioFile.load(try #require(text(file)), systems: Systems.all.schemas) {
+      text(parent + $0)
+    }
+    try #require(!loaded.cases.isEmpty, "\(loaded.diagnostics.rendered)")
+    return loaded.cases
+  }
+
+  @Test("There are files to test")
+  func count() { #expect(Self.files.count > 50) }
+
+  @Test("Each case is read as it was written, and drawn as it would be read", arguments: files)
+  func roundTrip(file: String) throws {
+    for one in try Self.cases(of: file) {
+      // `scaling:` needs the file's sweep, so the text is read as one case and not as a file.
+      let tree = try #require(YAMLNode.parse(SourceText(name: file, text: one.scenario.yaml)).tree)
+      let context = ParseContext(tree, texts: [], systems: Systems.all.schemas)
+      let isSame = Scenario(tree, context: context) == one.scenario
+      #expect(isSame && !context.hasErrors, "\(one.name) \(context.diagnostics.rendered)")
+      guard let plan = one.drawPlan, one.hasDraws else { continue }
+      for seed in 1...10 as ClosedRange<UInt64> {
+        let values = plan.sampleOverrides(seed: seed)
+        let read = CaseReader(texts: one.texts, systems: one.systems).parseSampledCase(plan, values)
+        let edited = plan.applying(values, to: one.scenario)
+        let isSame = edited == read.scenario
+        #expect(isSame, "\(one.name), seed \(seed): \(edited?.yaml ?? "not edited")")
+      }
+    }
+  }
+}
