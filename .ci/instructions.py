@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""instructions.py NOCTURNE [--record]: counts the instructions of short kernels with callgrind.
+"""instructions.py NOCTURNE [--record]: counts the instructions of short kernels with cachegrind.
 
 Fails if a count is more than 20 % above the one recorded for this toolchain. Unlike a time, the count does not depend
 on other load. It shows when the compiler stops specialising an engine. --record replaces this toolchain's counts.
@@ -9,9 +9,9 @@ import pathlib, platform, re, shutil, subprocess, sys, tempfile
 KERNELS = {
     "simulator": "run Tests/Baselines/simulator.yaml --jobs 1",
     "ledger run": "run Tests/Baselines/ledger.yaml --jobs 1",
-    "all faults": "run all-faults --case n4 --set canary=[] --seeds 1..3 --jobs 1",
-    "all faults with specs": "run all-faults --case n4 --set canary=[] --seeds 1..2 --spec --jobs 1",
-    "ledger hunt": "hunt all-faults --case n4 --runs 4 --jobs 1",
+    "all faults": "run all-faults --case n4 --set canary=[] --seeds 1..12 --jobs 1",
+    "all faults with specs": "run all-faults --case n4 --set canary=[] --seeds 1..5 --spec --jobs 1",
+    "ledger hunt": "hunt all-faults --case n4 --runs 12 --jobs 1",
     "HotStuff hunt": "hunt hotstuff --runs 20 --jobs 1",
     "compiled model": "check two-phase-commit --bounds managers=6 --property Consistent --workers 1",
     "ledger model": "check noc-pipeline --case crashed-client --property Agreement --workers 1",
@@ -25,11 +25,11 @@ def count(command):
         # Older versions of valgrind cannot read Swift's debug information.
         subprocess.run(["strip", "-o", f"{folder}/nocturne", sys.argv[1]], check=True)
         # Valgrind would count only the supervisor of a worker process.
-        valgrind = ["env", "NOCTURNE_WORKER=off", "valgrind", "--tool=callgrind", f"--callgrind-out-file={folder}/profile"]
+        valgrind = ["env", "NOCTURNE_WORKER=off", "valgrind", "--tool=cachegrind", "--cache-sim=no", f"--cachegrind-out-file={folder}/profile"]
         run = subprocess.run([*valgrind, f"{folder}/nocturne", *command.split(), "--out", folder], capture_output=True, text=True)
     if run.returncode != 0:
         sys.exit(f"nocturne {command} exited with {run.returncode}\n{run.stdout}{run.stderr}")
-    return sum(map(int, re.findall(r"Collected : (\d+)", run.stderr)))
+    return sum(int(number.replace(",", "")) for number in re.findall(r"I +refs: +([\d,]+)", run.stderr))
 
 
 version = re.search(r"Swift version (\S+)", subprocess.getoutput("swift --version"))[1]

@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
-"""mutants.py PROGRAM MODE [--short N] [--only MUTANT]: tries the tools on the mutants, and prints the outcome in one line.
+"""mutants.py PROGRAM MODE [--short N] [--only MUTANT] [--starts N] [--page]: tries the tools on the mutants, and prints the outcome in one line.
 
-`.ci/long` describes the modes. N limits the seeds or the seconds of each part. A short or partial run writes no page.
+`.ci/long` describes the modes. N limits the seeds or the seconds of each part. A short or partial run writes no page,
+unless --page is given. --starts is the number of hunts for each mutant.
 """
 import argparse, collections, concurrent.futures, json, math, os, re, signal, statistics, subprocess, sys, tempfile
 
@@ -40,7 +41,7 @@ def table(titles, rows):
 
 
 def write(page, text):
-    print(text, end="", file=sys.stderr if options.short or options.only else open(f"results/{page}.md", "w"), flush=True)
+    print(text, end="", file=sys.stderr if (options.short or options.only) and not options.page else open(f"results/{page}.md", "w"), flush=True)
 
 
 # Plain seeds
@@ -76,7 +77,7 @@ def seeds(size=2000):
     rows = each(row, [mutant for mutant in mutants("nocturne") if mutant["name"] not in AFTER_A_FORK])
     write("mutants", f"""# Mutants
 
-Made by `.ci/long mutants`: each mutant of the ledger under `all-faults`, seeds 1 to {size} of each case
+Made by `{COMMAND}`: each mutant of the ledger under `all-faults`, seeds 1 to {size} of each case
 in turn, until the first that fails. The mutants that act only after a fork are left out.
 
 With `--spec`, the table names the module and the action that the wrong step came nearest to. *Step* is that
@@ -84,7 +85,7 @@ step's number in the run, and *fork* the step at which the same run violates Agr
 Where no module is named, a property fails first: a module allows a node to do nothing, and does not cover every part.
 """ + table(["mutant", "breaks", "without `--spec`: seed", "found by", "with `--spec`: seed", "module and action", "step", "fork"], rows))
     found = sum(row[4] != "NOT FOUND" for row in rows)
-    return found == len(rows), f"{found} of {len(rows)} mutants found, see results/mutants.md"
+    return 0 < found == len(rows), f"{found} of {len(rows)} mutants found"
 
 
 # Hunting
@@ -98,8 +99,8 @@ SCENARIOS = {
 }
 
 
-def one_hunt(system, seconds, *words, sets=()):
-    answer = nocturne("hunt", *SCENARIOS[system], "--time", "10 h", "--fail-fast", 1, "--jobs", 1, "--budget", 1, *words,
+def one_hunt(system, seconds, *words, sets=(), scenario=None):
+    answer = nocturne("hunt", *(scenario or SCENARIOS[system]), "--time", "10 h", "--fail-fast", 1, "--jobs", 1, "--budget", 1, *words,
                       sets=sets, cpu_limit=seconds)
     if answer.json and answer.exit != 1:
         sys.exit(f"a hunt of {system} {' '.join(sets)} ended early, with exit code {answer.exit}")
@@ -108,34 +109,32 @@ def one_hunt(system, seconds, *words, sets=()):
 
 def hunt(size=60):
     def median(mutant, seconds, *words):
-        """The middle one of three starts. Two misses decide it."""
-        starts = []
-        for seed in 1, 2, 3:
-            if sum(not found for _, found in starts) < 2:
-                starts.append(one_hunt(mutant["system"], seconds, "--seed", seed, *words, sets=[f"mutant={mutant['name']}", "canary=[]"]))
-        cpu, found = sorted(starts, key=lambda start: start[0])[1]
+        """The middle one of the starts. A majority of misses decides it."""
+        starts, middle = [], options.starts // 2
+        scenario = ["noc-fork-faults"] if mutant["name"] in AFTER_A_FORK else None
+        for seed in range(1, options.starts + 1):
+            if sum(not found for _, found in starts) <= middle:
+                sets = [f"mutant={mutant['name']}", "canary=[]"]
+                starts.append(one_hunt(mutant["system"], seconds, "--seed", seed, *words, sets=sets, scenario=scenario))
+        cpu, found = sorted(starts, key=lambda start: start[0])[middle]
         return f"{cpu:.2f}" if found else f"> {seconds}", found
 
     def row(mutant):
-        if mutant["name"] in AFTER_A_FORK:
-            return [mutant["name"], "not tried", "not tried", "", ""]
         short = max(size // 6, 2)
-        # A miss uses its whole limit. So only the hunts for forks and for the ledger's mutants get all the time.
-        time, found = median(mutant, size if mutant["system"] == "nocturne" or mutant["breaks"] == "Agreement" else short)
+        time, found = median(mutant, size)
         return [mutant["name"], time, median(mutant, short, "--strategy", "seeds")[0], found[0]["strategy"] if found else "",
                 ", ".join(violation["property"] for violation in found[:3])]
 
     rows = {system: each(row, mutants(system)) for system in SCENARIOS if mutants(system)}
     totals = [[system, f"`{' '.join(SCENARIOS[system][:3])}`", len(own), *(sum(row[column][0].isdigit() for row in own) for column in (1, 2))]
               for system, own in rows.items()]
-    write("hunt", """# Hunting the mutants
+    starts = ", from one start" if options.starts == 1 else f": the median of {options.starts} starts"
+    write("hunt", f"""# Hunting the mutants
 
-Made by `.ci/long hunt`. Each figure is the CPU seconds until the first violation, without shrinking: the median of three starts.
+Made by `{COMMAND}`. Each figure is the CPU seconds until the first violation, without shrinking{starts}.
 The command for one start is `nocturne hunt SCENARIO --set mutant=NAME --seed START --fail-fast 1`; plain seeds add `--strategy seeds`.
-`> 10` means that two starts found nothing within their limit of 10 s. The scenarios of HotStuff and Tendermint have no faults of their
-own, and no `liveness:` section, so their stalls cannot be found. The ledger's mutants that act only after a fork count as not found: they need more than f faults, which a hunt never adds.
-The ledger's resends and view changes hide `forgetEarlyPrepares` and `forgetEarlyCommits`. In `rta-all-faults`, every worker serves
-every realm, every limit is above the market's ceiling, and a lease ends before R4's bound. That hides `ignoresRealm`, `ignoresLimit` and `keepsSilentWorkersLeases`.
+`> 10` means that nothing was found within a limit of 10 s. The scenarios of HotStuff and Tendermint have no faults of their
+own. The ledger's mutants that act only after a fork are hunted in `noc-fork-faults`.
 """ + table(["system", "scenario", "mutants", "found by `hunt`", "by plain seeds"], totals) + "".join(
         f"\n## {system}\n" + table(["mutant", "`hunt`", "plain seeds", "strategy", "violated"], own) for system, own in rows.items()))
     return True, "; ".join(f"{system} {found} of {count}" for system, _, count, found, _ in totals)
@@ -350,7 +349,10 @@ parser.add_argument("program")
 parser.add_argument("mode", choices=MODES)
 parser.add_argument("--short", type=int)
 parser.add_argument("--only")
+parser.add_argument("--starts", type=int, choices=[1, 3, 5], default=3)
+parser.add_argument("--page", action="store_true")
 options = parser.parse_args()
+COMMAND = " ".join([".ci/mutants.py PROGRAM", *sys.argv[2:]])
 listing = nocturne("list").json
 if options.only and options.only not in (mutant["name"] for mutant in listing["mutants"]):
     sys.exit(f"there is no mutant '{options.only}'")

@@ -16,7 +16,14 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
-      - run: .ci/setup && .ci/package --out packages
+      - run: .ci/setup curl bzip2
+      # Debian's libfyaml has a header under GPL-2; this version is all under the MIT licence.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          environment-name: yaml
+          micromamba-root-path: /opt/conda
+          create-args: libfyaml=0.9.6
+      - run: PKG_CONFIG_PATH=/opt/conda/envs/yaml/lib/pkgconfig .ci/package --out packages
       - name: The tag is the program's version
         if: github.ref_type == 'tag'
         run: ls packages/nocturne-"${GITHUB_REF_NAME#v}"-linux-*.tar.gz

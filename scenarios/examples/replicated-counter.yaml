@@ -41,7 +41,6 @@ check:
 cases:
   - name: byzantine-primary
     set:
-      formulas.ViewChange: "F view(view: 1)"
       check.with.properties: [Agreement, SameState, CorrectResult]
       check.with.expect: {}
       check.expect: {Agreement: holds, CorrectResult: holds}
@@ -53,10 +52,19 @@ cases:
       Progress: holds
       Linearizable: holds
       UniqueValues: holds
-      ViewChange: holds
       completed: 50
       faults.equivocatePrePrepare.effective: above 0
       faults.forgeReply.effective: above 0
+  # No slot commits in view 0, so the new primary finds its oldest requests reproposed. It must skip them: the backups
+  # would replace it for an empty batch.
+  - name: reproposed-requests
+    set:
+      byzantine: []
+      parameters: {batch: 1, window: 8, checkpoint: 4, askAll: true}
+      rounds: [{round: 0, messages: COMMIT, sides: [replicas 0..1, replicas 2..3]}]
+      formulas.OneViewChange: "F view(view: 1) & G !view(view: 2)"
+      check: off
+    expect: {OneViewChange: holds, Progress: holds}
   - name: small-quorum
     set:
       mutant: quorumOffByOne

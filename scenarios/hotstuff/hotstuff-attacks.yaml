@@ -63,6 +63,9 @@ cases:
   - {name: noLock, set: {mutant: noLock, rounds: $locked}, expect: {Agreement: violated}}
   - {name: noLock-correct, set: {rounds: $locked}, expect: {Agreement: holds, Commits: holds}}
   - {name: votesTwice, set: {mutant: votesTwice, rounds: $both}, expect: {Agreement: violated}}
+  - name: votesTwice-lemmas
+    set: {mutant: votesTwice, rounds: $both, properties: [OneVote, OneCertificate]}
+    expect: {OneVote: violated, OneCertificate: violated}
   - {name: votesTwice-correct, set: {rounds: $both}, expect: {Agreement: holds, Commits: holds}}
   - {name: forgetsLock, set: {mutant: forgetsLock, rounds: $oneLock, triggers: $restart}, expect: {Agreement: violated}}
   - {name: forgetsLock-correct, set: {rounds: $oneLock, triggers: $restart}, expect: {Agreement: holds, Commits: holds}}

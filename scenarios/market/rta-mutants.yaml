@@ -32,6 +32,8 @@ duration: 14 s
 seeds: 1..5
 
 # A case with 'requireCoverage: false' gives some behaviours no occasion to act.
+let:
+  clockStep: {wrong: {nodes: router 0, skew: 1 h, from: 400 ms}, corrected: {nodes: router 0, from: 500 ms}}
 cases:
   - name: correct
     expect: {R1: holds, R2: holds, R3: holds, R4: holds, R5: holds, R6: holds, R7: holds, R10: holds, R11: holds, FairSlashing: holds}
@@ -71,6 +73,12 @@ cases:
   - name: endsLeasesEarly
     set: {mutant: endsLeasesEarly, properties: [R5]}
     expect: {R5: violated}
+  - name: trustsClock
+    set: {mutant: trustsClock, properties: [R5], clocks: $clockStep}
+    expect: {R5: violated}
+  - name: clock-step
+    set: {properties: [R5], clocks: $clockStep}
+    expect: {R5: holds}
   - name: ignoresRealm
     set: {mutant: ignoresRealm, properties: [R6]}
     expect: {R6: violated, Spec:RtaTask: violated}

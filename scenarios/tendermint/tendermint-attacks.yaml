@@ -63,7 +63,8 @@ cases:
       parameters.values: 1M
       links.default.duplicate: 100 %
       rounds: [{round: 1, sides: [[replicas 0..1], [twin 0, replicas 2..3]]}]
-    expect: {Agreement: violated}
+      properties: [Agreement, Termination, OneLock]
+    expect: {Agreement: violated, OneLock: violated}
   - name: countsDuplicateVotes-correct
     set:
       parameters.values: 1M
@@ -75,7 +76,8 @@ cases:
       mutant: forgetsVote
       rounds: [$split, $deaf, $again]
       crashes: [{node: replica 2, at: 40 ms, restart: 50 ms}]
-    expect: {Agreement: violated}
+      properties: [Agreement, Termination, OneVote]
+    expect: {Agreement: violated, OneVote: violated}
   - name: forgetsVote-correct
     set:
       rounds: [$split, $deaf, $again]

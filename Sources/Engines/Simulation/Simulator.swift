@@ -115,10 +115,11 @@ public final class Simulator {
     _ driver: NodeDriver<N>
   ) {
     Self.validatePlan(plan, nodeCount: cluster.members.count)
+    let members = cluster.members.map { Member(name: $0.name, stores: $0.stores) }
+    let plan = Self.normalisePlan(plan, to: members)
     self.init(
       SimulatedNodes(cluster, driver, cryptographer, plan, properties, stepMonitors), of: N.S.self,
-      members: cluster.members.map { Member(name: $0.name, stores: $0.stores) },
-      labels: (N.S.Message.labels, N.S.Fact.labels), cryptographer, plan)
+      members: members, labels: (N.S.Message.labels, N.S.Fact.labels), cryptographer, plan)
   }
 
   private init(
@@ -131,7 +132,6 @@ public final class Simulator {
     (self.nodes, self.system, self.members) = (nodes, system, members)
     (messageLabels, factTypeCount) = (labels.messages, labels.facts.count)
     self.cryptographer = cryptographer
-    let plan = Self.normalisePlan(plan, to: members)
     self.plan = plan
     livenessPhaseStart = plan.schedule?.startsLivenessPhase == true ? nil : plan.livenessPhase?.at
     (hostCount, injectsMessages) = (count, plan.schedule?.injectsMessages == true)

@@ -1,5 +1,6 @@
 import Cryptography
 import Determinism
+import Machine
 
 /// A value inside a message, with its place in the message's canonical bytes.
 ///
@@ -33,7 +34,12 @@ struct MessageField {
     for (name, part) in Self.children(of: value).reversed() {
       let encoded = part.canonicalBytes
       let start = end - encoded.count
-      guard start >= range.lowerBound, bytes[start..<end].elementsEqual(encoded) else { return [] }
+      // `@Flattened` encodes the inner message with another tag, which is its first byte.
+      let tag =
+        value is any Labelled && part is any Labelled && encoded.count == range.count ? 1 : 0
+      guard start >= range.lowerBound,
+        bytes[start..<end].dropFirst(tag).elementsEqual(encoded.dropFirst(tag))
+      else { return [] }
       parts.append(MessageField(part, name: name ?? self.name, range: start..<end))
       end = start
     }

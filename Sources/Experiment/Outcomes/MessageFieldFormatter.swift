@@ -72,9 +72,10 @@ public struct MessageFieldFormatter: Sendable {
     }
     guard mirror.displayStyle == .tuple else { return [] }
     return mirror.children.compactMap { label, value in
-      guard let label, !label.hasPrefix("."), value is any BinaryInteger || value is Bool
-      else { return nil }
-      return (label, value)
+      guard let label, !label.hasPrefix(".") else { return nil }
+      // The casts also unwrap an optional.
+      if let number = value as? any BinaryInteger { return (label, number) }
+      return (value as? Bool).map { (label, $0) }
     }
   }
 

@@ -191,13 +191,15 @@ struct ScenarioLoader {
   private mutating func validateRandomFields(
     _ drawPlan: RandomFieldPlan, of scenario: Scenario, _ reader: CaseReader
   ) {
-    var seen: [Diagnostic] = []
+    var (seen, readKeys) = ([Diagnostic](), Set<String>())
     for sample in drawPlan.boundarySamples {
       guard samples < Self.maxSamples, !hasTooManyErrors, !sampleBudget.isExceeded else { return }
       samples += 1
       let values = sample.others + sample.tried
-      // Reading the case again is slow, and only an error needs it.
-      guard drawPlan.applying(values, to: scenario) == nil else {
+      // Reading the case again is slow. It is needed to place an error, and to check a path or a
+      // structure against the file: so once for each field, and for each value that is no scalar.
+      let isNew = sample.tried.contains { readKeys.insert($0.key).inserted || $0.value.text == nil }
+      guard isNew || drawPlan.applying(values, to: scenario) == nil else {
         sampleBudget.addCaseSize(drawPlan.tree, addedNodes: 0)
         continue
       }

@@ -1,10 +1,12 @@
+import Determinism
 public import Machine
 
 /// A client for any request-reply protocol. It generates load, retries with exponential backoff,
 /// waits for matching replies, and measures latency.
 ///
 /// A new request goes to one replica. If it times out, it goes to all replicas, and later requests
-/// go to the next replica. The client keeps no log, so it cannot restart after a crash.
+/// go to the next replica. With more than eight lanes, a ``RetryBudget`` limits the retries. The
+/// client keeps no log, so it cannot restart after a crash.
 ///
 /// - Source: Castro and Liskov, *Practical Byzantine Fault Tolerance* (OSDI 1999), §4.1.
 @Canonical
@@ -22,11 +24,14 @@ public struct Client<W: Workload>: Node, LoadGenerator {
   var idleLanes: [Int] = []
   /// The index in `configuration.replicas` of the replica that gets new requests.
   var contact = 0
+  /// Nil for a client with so few lanes that its retries cannot overload anything.
+  var budget: RetryBudget?
 
   public init(_ configuration: ClientConfiguration, workload: W) {
     self.configuration = configuration
     self.workload = workload
     load = ClientLoad(configuration.arrivals, client: configuration.index)
+    budget = configuration.lanes > RetryBudget.maxProbes ? RetryBudget() : nil
   }
 
   public mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
@@ -68,7 +73,7 @@ public struct Client<W: Workload>: Node, LoadGenerator {
       for: ClientRequest(
         id: request, lane: UInt16(lane), sequence: lanes[lane].sequence, kind: kind,
         payloadBytes: configuration.payloadBytes), &context)
-    lanes[lane].pending = InFlightRequest(message: message, contact: contact)
+    lanes[lane].pending = InFlightRequest(message: message, contact: contact, budget: budget?.didSend())
     if configuration.sendsToAllReplicas {
       context.broadcast(message, to: NodeSet(configuration.replicas))
     } else {
@@ -84,11 +89,17 @@ public struct Client<W: Workload>: Node, LoadGenerator {
       contact = (contact + 1) % configuration.replicas.count
     }
     request.retries = min(request.retries + 1, RetryPolicy.maxDoublings)
+    var delay = configuration.retry.delay(afterRetries: request.retries)
+    var isAllowed = true
+    if var entry = request.budget {
+      isAllowed = budget?.allowsRetry(&entry) ?? true
+      request.budget = entry
+      // Requests that time out together spread over a quarter of the delay.
+      delay = delay - Ticks(delay.microseconds / 64) * UInt64(context.choose(16))
+    }
     lanes[lane].pending = request
-    context.broadcast(request.message, to: NodeSet(configuration.replicas))
-    context.setTimer(
-      S.wrap(.retry(lane: UInt16(lane))),
-      after: configuration.retry.delay(afterRetries: request.retries))
+    if isAllowed { context.broadcast(request.message, to: NodeSet(configuration.replicas)) }
+    context.setTimer(S.wrap(.retry(lane: UInt16(lane))), after: delay)
   }
 
   private mutating func handleReply(_ reply: ClientReply<W.Result>, _ context: inout Context<S>) {
@@ -98,7 +109,7 @@ public struct Client<W: Workload>: Node, LoadGenerator {
         reply.result, from: reply.replica.index),
       matching >= configuration.matchingReplies
     else { return }
-    lanes[lane].pending = nil
+    if let entry = lanes[lane].pending.take()?.budget { budget?.didComplete(entry) }
     busyLanes[reply.request] = nil
     idleLanes.insert(lane, at: idleLanes.firstIndex { $0 < lane } ?? idleLanes.count)
     context.cancelTimer(S.wrap(.retry(lane: UInt16(lane))))
@@ -123,6 +134,7 @@ struct InFlightRequest<W: Workload>: Canonical {
   let message: W.S.Message
   /// The index of the replica that got the first attempt.
   let contact: Int
+  var budget: RetryBudget.Entry?
   var retries: UInt8 = 0
   var tally = ReplyTally<W.Result>()
 }

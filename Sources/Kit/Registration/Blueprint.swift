@@ -106,6 +106,13 @@ public struct Blueprint<N: Node>: Sendable {
     return blueprint
   }
 
+  /// Returns the form of a property that a search can monitor; nil if it has none.
+  func searchedProperty(_ name: String, in scenario: Scenario) -> Property<N.S.Fact>? {
+    (formulas + compileFormulas(scenario.formulas)).first {
+      $0.name == name && ($0.formula != nil || $0.makeSearchMonitor != nil)
+    }
+  }
+
   @_semantics("optimize.sil.specialize.generic.never")
   func simulateSeed(_ scenario: Scenario, _ request: RunRequest) throws(ScheduleError) -> RunOutcome
   {

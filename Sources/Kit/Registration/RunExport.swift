@@ -4,7 +4,7 @@ public import Cryptography
 public struct FinishedNode {
   /// The node's state, of the system's node type.
   public let state: Any
-  /// The durable records of all its stores, as an array of the system's record type.
+  /// The durable records of all its stores, as an array. Each has the system's record type.
   public let records: Any
   public let key: SigningKey?
 

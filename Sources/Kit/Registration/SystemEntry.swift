@@ -77,15 +77,17 @@ public struct SystemEntry: Sendable {
       }
     }
     search = { scenario, check, request, specs throws(ModelCheckError) in
-      try blueprint.modelCheck(scenario, check, request, specs: specs)
+      try ScenarioChecker(blueprint: blueprint, scenario: scenario, settings: check).check(
+        request, specs: specs)
     }
     specRefusal = { binding, scenario, adversary throws(SpecError) in
-      try blueprint.refusal(of: binding, scenario, adversary: adversary)
+      try binding.refusal(blueprint, scenario, adversary: adversary)
     }
     walk = { scenario, check, properties throws(ModelCheckError) in
       let checked = properties.compactMap { blueprint.searchedProperty($0, in: scenario) }
       return ModelStepper(
-        try blueprint.makeTransitionSystem(scenario, check.withoutSymmetry, .init(checked: checked))
+        try SearchSetup.makeTransitionSystem(
+          blueprint, scenario, check.withoutSymmetry, .init(checked: checked))
       )
     }
     isLiveness = { blueprint.searchedProperty($1, in: $0)?.formula?.isLiveness ?? false }

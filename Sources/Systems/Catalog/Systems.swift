@@ -16,16 +16,13 @@ public enum Systems {
   public static let all: Registry<SystemEntry> = Registry()
     .adding("nocturne", nocturne)
     .adding("flatnet", .flatnet)
-    .adding("intent-algebra", .intentAlgebra.namingVariant(repaired))
+    .adding("intent-algebra", .intentAlgebra)
     .adding("compute-market", .computeMarket)
-    .adding("hotstuff", .hotStuff.namingVariant(repaired))
-    .adding("three-phase", .threePhase.namingVariant(repaired))
-    .adding("signed-vote", .signedVote.namingVariant(repaired))
-    .adding("replicated-counter", .replicatedCounter.namingVariant(repaired))
-    .adding("tendermint", .tendermint.namingVariant(repaired))
-
-  /// The variant of the systems that have only one. Their result paths and digests contain it.
-  private static let repaired = "repaired"
+    .adding("hotstuff", .hotStuff)
+    .adding("three-phase", .threePhase)
+    .adding("signed-vote", .signedVote)
+    .adding("replicated-counter", .replicatedCounter)
+    .adding("tendermint", .tendermint)
 
   /// The repaired ledger, the design as published, and the paper's two baselines.
   private static let nocturne = SystemEntry.nocturne

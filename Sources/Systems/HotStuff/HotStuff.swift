@@ -4,7 +4,7 @@ import NocturneKit
 ///
 /// - Source: Yin et al., *HotStuff: BFT Consensus in the Lens of Blockchain* (arXiv 1803.05069).
 enum HotStuff: ClientSystem {
-  @Canonical @Labelled("PROPOSE", "VOTE", "NEWVIEW", "FETCH", "BLOCK", "REQUEST", "REPLY")
+  @Canonical @Labelled("PROPOSE", "VOTE", "NEWVIEW", "FETCH", "BLOCK", "REQUEST", "REPLY", "WANT")
   enum Message: Labelled {
     case propose(Signed<Block>)
     case vote(Signed<Ballot>)
@@ -13,15 +13,18 @@ enum HotStuff: ClientSystem {
     /// `view` is the current view of the replica that asks. The BLOCK in answer repeats it.
     case fetch(view: UInt32, Digest)
     case block(view: UInt32, Block)
-    case request(Command, payload: [UInt8])
+    /// From a client, or from a leader in answer to a WANT. Only the latter needs the signature.
+    case request(Command, payload: [UInt8], Signature?)
     /// `slot` is the view of the block that has ordered the request.
     case reply(request: UInt64, slot: UInt64, payload: [UInt8])
+    /// The requests of the leader's proposal that the sender lacks.
+    case want(view: UInt32, [Command])
 
     var view: UInt32 {
       switch self {
       case .propose(let proposal): proposal.body.view
       case .vote(let vote): vote.body.view
-      case .newView(let view, _), .fetch(let view, _), .block(let view, _): view
+      case .newView(let view, _), .fetch(let view, _), .block(let view, _), .want(let view, _): view
       case .request, .reply: 0
       }
     }
@@ -32,6 +35,8 @@ enum HotStuff: ClientSystem {
     case timeout
     /// The leader stops waiting, and proposes with what it has.
     case propose
+    /// The replica stops waiting for the clients, and asks the leader for the missing requests.
+    case want
   }
 
   @Flattened
@@ -50,6 +55,8 @@ enum HotStuff: ClientSystem {
   enum Fact: Facts {
     case proposed(view: UInt32, block: Digest)
     case voted(view: UInt32, block: Digest)
+    /// A vote has left the replica.
+    case sentVote(replica: NodeID, view: UInt32, block: Digest)
     case certified(view: UInt32, block: Digest)
     case locked(view: UInt32, block: Digest)
     case timedOut(view: UInt32)

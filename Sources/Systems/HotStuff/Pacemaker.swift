@@ -12,12 +12,15 @@ struct Pacemaker: Canonical {
   var lastReady: UInt32 = 0
   /// The highest view that each replica has asked for by a NEWVIEW.
   var wishes = OrderedMap<NodeID, UInt32>()
+  /// Whether the replica is ahead, and stays in its view until a quorum has joined it.
+  var awaitsQuorum = false
 
   func replicas(wishingFor view: UInt32) -> Int { wishes.count { $0.value >= view } }
 }
 
 // The paper's Algorithm 5 leaves view synchronisation open. Here a replica broadcasts its NEWVIEW.
-// A replica that is behind joins a later view when f + 1 replicas ask for it.
+// A replica that is behind joins a later view when f + 1 replicas ask for it. One that is
+// ahead has longer timeouts, so the others catch up. Once its timeout stops growing, it waits.
 extension Replica {
   /// Moves to a later view. A vote, a certificate and a timeout each end a view.
   mutating func enter(_ view: UInt32, _ context: inout Context<HotStuff>) {
@@ -25,10 +28,28 @@ extension Replica {
     pacemaker.view = view
     fetching.removeAll()
     guard view <= settings.lastView else { return context.cancelTimer(.replica(.timeout)) }
-    // Without faults, the view is four ahead of the last commit. Each term beyond that doubles
-    // the timeout.
-    let (term, expected) = (settings.term(of: view), settings.term(of: pacemaker.lastProgress + 4))
-    let timeout = settings.timeout.delay(afterRetries: UInt8(clamping: term - min(term, expected)))
+    startTimers(&context)
+  }
+
+  /// Without faults, the view is four ahead of the last commit. Each term beyond that doubles the
+  /// timeout.
+  private var timeout: Ticks {
+    let term = settings.term(of: pacemaker.view)
+    let expected = settings.term(of: pacemaker.lastProgress + 4)
+    return settings.timeout.delay(afterRetries: UInt8(clamping: term - min(term, expected)))
+  }
+
+  /// The first view of the current term.
+  private var termStart: UInt32 { settings.startOfTerm(after: pacemaker.view) - settings.tenure }
+
+  /// Whether the replica knows that a quorum has reached its term.
+  private var hasQuorumInTerm: Bool {
+    highest.body.view + 1 >= termStart
+      || pacemaker.replicas(wishingFor: termStart) >= validators.quorum
+  }
+
+  private mutating func startTimers(_ context: inout Context<HotStuff>) {
+    pacemaker.awaitsQuorum = false
     context.setTimer(.replica(.timeout), after: timeout)
     // Votes and NEWVIEWs can be lost, so the leader waits only for three quarters of the view.
     if mayPropose(context.me) {
@@ -39,7 +60,13 @@ extension Replica {
   mutating func timeOut(_ context: inout Context<HotStuff>) {
     if mutant(.neverTimesOut) { return }
     context.observe(.timedOut(view: pacemaker.view))
-    leave(pacemaker.view, &context)
+    // With a last view, all replicas meet there.
+    let mustWait =
+      timeout >= settings.timeout.limit && settings.lastView == Settings.maxView && !hasQuorumInTerm
+    guard mustWait, !mutant(.runsAhead) else { return leave(pacemaker.view, &context) }
+    pacemaker.awaitsQuorum = true
+    context.broadcast(.newView(leaving: termStart - 1, highest), to: validators.all)
+    context.setTimer(.replica(.timeout), after: settings.timeout.initial)
   }
 
   mutating func countNewView(
@@ -49,6 +76,8 @@ extension Replica {
     pacemaker.wishes[sender] = max(wish, pacemaker.wishes[sender] ?? 0)
     if wish > pacemaker.view, pacemaker.replicas(wishingFor: wish) > validators.faults {
       leave(view, &context)
+    } else if pacemaker.awaitsQuorum, hasQuorumInTerm {
+      startTimers(&context)
     }
   }
 

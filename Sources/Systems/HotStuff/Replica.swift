@@ -39,15 +39,19 @@ struct Replica: Node {
   func mutant(_ bug: HotStuffMutant) -> Bool { settings.plantedBug == bug }
 
   mutating func step(_ input: Input<HotStuff>, _ context: inout Context<HotStuff>) {
+    let before = Views(of: self)
+    defer { if settings.plantedBug == nil { assertInvariants(since: before) } }
     switch input {
     case .start(let records): recover(from: records, &context)
     case .received(let message, let sender): receive(message, from: sender, &context)
     case .timerFired(.replica(.timeout)): timeOut(&context)
     case .timerFired(.replica(.propose)): propose(&context)
+    case .timerFired(.replica(.want)): askForRequests(&context)
     case .timerFired(.client): break
     case .storeFailed(let ticket): unsent[ticket] = nil
     case .stored(let ticket):
       guard let vote = unsent.remove(ticket) else { return }
+      context.observe(.sentVote(replica: context.me, view: vote.body.view, block: vote.body.block))
       context.send(.vote(vote), to: settings.leader(of: vote.body.view + 1))
     }
     for proposal in proposals where tryToVote(for: proposal.value, &context) {
@@ -59,7 +63,9 @@ struct Replica: Node {
   private mutating func receive(
     _ message: HotStuff.Message, from sender: NodeID, _ context: inout Context<HotStuff>
   ) {
-    if case .request(let command, _) = message { return admit(command, from: sender, &context) }
+    if case .request(let command, let payload, let signature) = message {
+      return admit(command, payload, signature, from: sender, &context)
+    }
     guard validators.all.contains(sender), message.view <= settings.lastView + 1 else { return }
     switch message {
     case .propose(let proposal):
@@ -87,6 +93,7 @@ struct Replica: Node {
       // The replica looks blocks up only by digest, so a forged block cannot replace a real one.
       blocks[block.digest(&context)] = block
       _ = find(block.parent, &context)
+    case .want(_, let commands): forward(commands, to: sender, &context)
     case .request, .reply: break
     }
   }
@@ -107,7 +114,13 @@ struct Replica: Node {
     // A vote in a future view would let a Byzantine leader use up the views of correct leaders.
     guard block.view <= pacemaker.view else { return false }
     blocks[digest] = block
-    guard pool.hasAll(block.batch) || mutant(.skipsRequestCheck) else { return false }
+    guard pool.hasAll(block.batch) || mutant(.skipsRequestCheck) else {
+      if !pool.isWaiting {
+        context.setTimer(.replica(.want), after: Ticks(settings.timeout.initial.microseconds / 8))
+      }
+      pool.isWaiting = true
+      return false
+    }
     lastVoted = block.view
     context.observe(.voted(view: block.view, block: digest))
     let ticket = context.write(
@@ -159,6 +172,7 @@ struct Replica: Node {
   {
     if certificate == highest || certificate == Certificate(.genesis) { return true }
     guard validators.verify(certificate, &context) else { return false }
+    context.observe(.certified(view: certificate.body.view, block: certificate.body.block))
     raiseHighest(to: certificate, &context)
     return true
   }

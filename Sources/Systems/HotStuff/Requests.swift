@@ -2,7 +2,9 @@ import NocturneKit
 
 /// The ID of a request. Clients send the payload to every replica, so blocks carry only IDs.
 @Canonical
-struct Command: Hashable, Canonical {
+struct Command: Hashable, Signable {
+  static var tag: Tag { Tag("cmd") }
+
   var id: UInt64
   var lane: UInt16
 
@@ -17,6 +19,9 @@ struct RequestPool: Canonical {
   @Canonical
   struct Stream: Canonical {
     var received: UInt64?
+    /// The rest of the request `received`, for replicas that lack it.
+    var payload: [UInt8] = []
+    var signature: Signature?
     var isQueued = false
     var executed: UInt64 = 0
     /// The slot in which the replica executed the request `executed`.
@@ -25,14 +30,16 @@ struct RequestPool: Canonical {
 
   var streams = OrderedMap<UInt64, Stream>()
   var queue: [Command] = []
+  /// Whether the timer `want` is set.
+  var isWaiting = false
 
-  /// Whether each request has come from its client, or would be skipped as a duplicate.
-  func hasAll(_ batch: [Command]) -> Bool {
-    // The last request is the most likely to be missing.
-    batch.reversed().allSatisfy { command in
-      streams[command.stream].map { $0.received == command.id || $0.executed >= command.id } == true
-    }
+  /// Whether the replica has the request, or would skip it as a duplicate.
+  func has(_ command: Command) -> Bool {
+    streams[command.stream].map { $0.received == command.id || $0.executed >= command.id } == true
   }
+
+  /// The last request is the most likely to be missing.
+  func hasAll(_ batch: [Command]) -> Bool { batch.reversed().allSatisfy(has) }
 
   /// Takes requests out of the queue. If their block is abandoned, the clients send them again.
   mutating func dequeue(_ batch: [Command]) {
@@ -47,8 +54,16 @@ struct RequestPool: Canonical {
 
 extension Replica {
   /// Queues a request, or repeats its reply.
-  mutating func admit(_ command: Command, from sender: NodeID, _ context: inout Context<HotStuff>) {
-    guard settings.node(ofClient: command.client) == sender else { return }
+  mutating func admit(
+    _ command: Command, _ payload: [UInt8], _ signature: Signature?, from sender: NodeID,
+    _ context: inout Context<HotStuff>
+  ) {
+    if settings.node(ofClient: command.client) != sender {
+      guard let signature, command.client < settings.clientKeys.count,
+        context.verify(
+          signature, of: command, Command.tag, by: settings.clientKeys[Int(command.client)])
+      else { return }
+    }
     context.work(Tag("request"))
     var stream = pool.streams[command.stream] ?? .init()
     if command.id == stream.executed { return reply(to: command, slot: stream.slot, &context) }
@@ -57,8 +72,29 @@ extension Replica {
       command.id > received || command.id == received && !stream.isQueued
     else { return }
     (stream.received, stream.isQueued) = (command.id, true)
+    (stream.payload, stream.signature) = (payload, signature)
     pool.streams[command.stream] = stream
     pool.queue.append(command)
+  }
+
+  /// Asks each leader for the requests that its waiting proposal needs. Otherwise a client that
+  /// reaches only some replicas would spoil every block that has its request.
+  mutating func askForRequests(_ context: inout Context<HotStuff>) {
+    pool.isWaiting = false
+    for proposal in proposals where !mutant(.neverFetchesRequests) {
+      let block = proposal.value.block
+      let missing = block.batch.filter { !pool.has($0) }
+      if !missing.isEmpty { context.send(.want(view: block.view, missing), to: proposal.key) }
+    }
+  }
+
+  func forward(_ commands: [Command], to replica: NodeID, _ context: inout Context<HotStuff>) {
+    for command in commands.prefix(settings.batch) {
+      guard let stream = pool.streams[command.stream], stream.received == command.id,
+        stream.signature != nil
+      else { continue }
+      context.send(.request(command, payload: stream.payload, stream.signature), to: replica)
+    }
   }
 
   /// Executes the requests of a committed block. The only result of a request is its slot.
@@ -84,18 +120,21 @@ extension Replica {
   }
 }
 
-/// The requests of the generic client. Links are authenticated, so nothing is signed.
+/// The requests of the generic client. Links are authenticated, so replies are not signed.
 @Canonical
 struct HotStuffWorkload: Workload {
   static let usesPayload = true
+
+  let signs: Bool
 
   func makeMessage(for request: ClientRequest, _ context: inout Context<HotStuff>)
     -> HotStuff.Message
   {
     context.observe(.submitted(request: request.id))
+    let command = Command(id: request.id, lane: request.lane)
     return .request(
-      Command(id: request.id, lane: request.lane),
-      payload: Array(repeating: 0, count: request.payloadBytes))
+      command, payload: Array(repeating: 0, count: request.payloadBytes),
+      signs ? context.signed(command).signature : nil)
   }
 
   func readReply(_ message: HotStuff.Message, from sender: NodeID, _: inout Context<HotStuff>)

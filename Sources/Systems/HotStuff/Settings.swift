@@ -29,10 +29,14 @@ struct Settings: Canonical {
       "replyBytes", \.reply,
       ParameterType<Int>.count(0...1_048_576).map { Array(repeating: 0, count: $0) }, "0",
       about: "the payload of a reply"),
+    .init(
+      "signRequests", .boolean, "true",
+      about: "whether clients sign, so that a replica can get a request from the leader"),
   ]
 
   let validators: ValidatorSet
-  let clients: Int
+  let clientKeys: [PublicKey]
+  var clients: Int { clientKeys.count }
   let leaders: LeaderSchedule
   let plantedBug: HotStuffMutant?
   let timeout: RetryPolicy
@@ -61,7 +65,7 @@ extension Settings {
   init(_ scenario: Scenario, _ keys: ClusterKeys) {
     func duration(_ name: String) -> Ticks { scenario.parameters.duration(name) ?? .zero }
     self.init(
-      validators: ValidatorSet(scenario, keys: keys.replicas), clients: keys.clients.count,
+      validators: ValidatorSet(scenario, keys: keys.replicas), clientKeys: keys.clients,
       leaders: scenario.leaders, plantedBug: HotStuffMutant(scenario),
       timeout: RetryPolicy(initial: duration("timeout"), limit: duration("timeoutLimit")))
     self = Self.parameters.read(scenario.parameters, into: self)

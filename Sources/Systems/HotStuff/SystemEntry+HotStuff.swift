@@ -10,29 +10,45 @@ extension SystemEntry {
       /// No two replicas commit different blocks at one height.
       property Agreement = forall h: G (count b: committed(height: h, block: b) <= 1)
 
+      /// A lemma: a replica sends votes for at most one block in each view, even after a restart.
+      property OneVote = forall r, v: G (count b: sentVote(replica: r, view: v, block: b) <= 1)
+
+      /// A lemma: at most one block of each view is certified.
+      property OneCertificate = forall v: G (count b: certified(view: v, block: b) <= 1)
+
       /// Only requests that a client has submitted are executed.
       property Validity = forall q: G (executed(request: q) -> submitted(request: q))
 
       /// No request is executed in two slots.
       property AtMostOnce = forall q: G (count k: executed(request: q, slot: k) <= 1)
 
-      /// Every request completes once the network is stable. It needs an unlimited 'lastView'.
+      /// Every request completes once the network is stable. It needs an unlimited 'lastView' and a 'tenure' of 4.
       property Progress = forall q: G (submitted(request: q) -> F accepted(request: q))
       """,
     schema: { schema in
       schema.mutants = HotStuffMutant.all
-      schema.addSignatureCosts([("block", "a PROPOSE"), ("vote", "a VOTE")])
+      schema.addSignatureCosts([("block", "a PROPOSE"), ("vote", "a VOTE"), ("cmd", "a REQUEST")])
       schema.operations += [
         .init("work.request", about: "receiving a request"),
         .init("work.execute", about: "executing a request and replying"),
       ]
       schema.sendRequestsToAllReplicas()
+      // Progress needs both of the first two.
+      schema.tuning.ranges = [
+        ("lastView", Settings.maxView...Settings.maxView), ("tenure", 4...5), ("batch", 1...2),
+      ]
+      schema.tuning.resendTimeouts = ["retry", "retryLimit", "timeout", "timeoutLimit"]
       schema.isPropertyApplicable = { name, parameters, _ in
-        name != "Progress" || parameters.count("lastView") == Settings.maxView
+        name != "Progress"
+          || parameters.count("lastView") == Settings.maxView
+            && parameters.count("tenure") ?? 0 >= 4
       }
       schema.check = { [check = schema.check] in check($0) + validationErrors($0) }
     },
-    replica: { Replica(Settings($0, $1)) }, workload: { _, _ in HotStuffWorkload() })
+    replica: { Replica(Settings($0, $1)) },
+    workload: { scenario, _ in
+      HotStuffWorkload(signs: scenario.parameters.boolean("signRequests") == true)
+    })
 }
 
 private func validationErrors(_ scenario: Scenario) -> [SystemSchema.ValidationError] {

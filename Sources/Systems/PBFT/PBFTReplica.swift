@@ -59,7 +59,7 @@ public struct PBFTReplica<Application: ReplicatedApplication>: Canonical {
 
   /// Handles one input. The host's own messages, timers, records and tickets are ignored.
   public mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
-    let lowMark = window.lowMark
+    let (view, lowMark, executed) = (view, window.lowMark, log.lastExecuted)
     switch input {
     case .start(let durable): start(from: durable, &context)
     case .received(let wrapped, let sender):
@@ -79,6 +79,12 @@ public struct PBFTReplica<Application: ReplicatedApplication>: Canonical {
     case .storeFailed(let ticket): if writes.markFailed(ticket) { armResendTimer(&context) }
     }
     if window.lowMark > lowMark { replayFutureMessages(&context) }
+    // These trap at the first wrong step, long before a fork would show it.
+    guard configuration.plantedBug == nil else { return }
+    precondition(self.view >= view, "the view has gone back")
+    precondition(window.lowMark >= lowMark, "the window has gone back")
+    precondition(log.lastExecuted >= executed, "the log has lost an executed slot")
+    precondition(log.lastDurable <= log.lastExecuted, "a slot is durable, but not executed")
   }
 
   /// Continues execution, voting and proposing. Call it when the application has stopped waiting.

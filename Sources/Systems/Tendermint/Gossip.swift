@@ -15,10 +15,10 @@ extension Replica {
       if isCertified(polka, .prevote, &context) { valid = polka }
     case .wish(let wish) where message.slot <= height:
       if validators.verify(wish, by: sender, &context) { add(wish.body, from: sender, &context) }
-    case .decisions(let decided, _):
-      for decision in decided where isCertified(decision, .precommit, &context) {
-        decide(decision, &context)
-      }
+    case .decisions(let decided, let round, let hasMore):
+      takeDecisions(decided, hasMore: hasMore, round: round, from: sender, &context)
+    case .fetch(let first, let round) where first < height:
+      sendDecisions(from: first, isPage: true, round: round, to: sender, &context)
     default: break
     }
   }
@@ -62,7 +62,7 @@ extension Replica {
     }
   }
 
-  private func isCertified(
+  func isCertified(
     _ value: CertifiedBlock, _ kind: Vote.Kind, _ context: inout Context<Consensus>
   ) -> Bool {
     value.vote.kind == kind && value.vote.height == height
@@ -85,8 +85,8 @@ extension Replica {
   private mutating func add(_ wish: Wish, from sender: NodeID, _ context: inout Context<Consensus>)
   {
     if wish.height < height {
-      let missed = Array(decisions[Int(wish.height - 1)...])
-      return context.send(.decisions(missed, round: wish.round), to: sender)
+      return sendDecisions(
+        from: wish.height, isPage: false, round: wish.round, to: sender, &context)
     }
     guard wish.round > messages.wishes[sender] ?? 0 else { return }
     messages.wishes[sender] = wish.round

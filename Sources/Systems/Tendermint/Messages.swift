@@ -9,13 +9,15 @@ enum Consensus: ClientSystem {
     /// A value with a quorum of prevotes. The paper leaves this and the next two to gossip.
     case polka(CertifiedBlock)
     case wish(Signed<Wish>)
-    /// The answer to a WISH from a replica that is behind: all decisions that it has missed.
-    case decisions([CertifiedBlock], round: UInt32)
+    /// The answer to a WISH or a FETCH from a replica that is behind: its next decisions.
+    case decisions([CertifiedBlock], round: UInt32, hasMore: Bool)
     case request(Signed<Request>)
     case reply(ClientReply<UInt64>, Signature)
+    /// Asks one replica for a page of decisions, from this height on.
+    case fetch(height: UInt64, round: UInt32)
 
     static let labels = [
-      "PROPOSAL", "PREVOTE", "PRECOMMIT", "POLKA", "WISH", "DECISIONS", "REQUEST", "REPLY",
+      "PROPOSAL", "PREVOTE", "PRECOMMIT", "POLKA", "WISH", "DECISIONS", "REQUEST", "REPLY", "FETCH",
     ]
 
     private var header: (label: UInt8, height: UInt64, round: UInt32) {
@@ -25,9 +27,10 @@ enum Consensus: ClientSystem {
         (signed.body.kind == .prevote ? 1 : 2, signed.body.height, signed.body.round)
       case .polka(let polka): (3, polka.vote.height, polka.vote.round)
       case .wish(let signed): (4, signed.body.height, signed.body.round)
-      case .decisions(let decisions, let round): (5, decisions.first?.vote.height ?? 0, round)
+      case .decisions(let decisions, let round, _): (5, decisions.first?.vote.height ?? 0, round)
       case .request: (6, 0, 0)
       case .reply: (7, 0, 0)
+      case .fetch(let height, let round): (8, height, round)
       }
     }
 
@@ -55,9 +58,9 @@ enum Consensus: ClientSystem {
   enum Fact: Facts {
     case started(height: UInt64, round: UInt32)
     case proposed(replica: NodeID, height: UInt64, round: UInt32)
-    /// A prevote or a precommit has left the replica.
-    case voted(replica: NodeID, height: UInt64, round: UInt32, isPrecommit: Bool)
-    case locked(replica: NodeID, height: UInt64, round: UInt32)
+    /// A prevote or a precommit has left the replica. The value of nil is zero.
+    case voted(replica: NodeID, height: UInt64, round: UInt32, isPrecommit: Bool, value: Digest)
+    case locked(replica: NodeID, height: UInt64, round: UInt32, value: Digest)
     case decided(height: UInt64, value: Digest)
     case submitted(request: UInt64)
     case executed(request: UInt64, position: UInt64)
@@ -131,12 +134,16 @@ struct CertifiedBlock: Canonical {
   var vote: Vote { certificate.body }
 }
 
-/// The paper's three timeouts, and one after which a stuck replica sends a WISH.
+/// The paper's three timeouts, and two after which a replica sends a WISH.
 @Canonical
 struct Timeout: Labelled {
   @Canonical
   enum Kind: CaseIterable, Canonical {
-    case propose, prevote, precommit, wish
+    case propose, prevote, precommit
+    /// The replica is stuck in a round.
+    case wish
+    /// The replica is stuck in a height, although its rounds may change. Its `view` is 0.
+    case height
   }
 
   static let labels = Kind.allCases.map { "\($0)" }

@@ -54,6 +54,13 @@ extension SystemEntry {
       /// No two correct replicas decide different values at one height.
       property Agreement = forall h: G (count v: decided(height: h, value: v) <= 1)
 
+      /// A lemma: a replica sends one prevote and one precommit in a round, even after a restart.
+      property OneVote = forall r, h, n, p:
+        G (count v: voted(replica: r, height: h, round: n, isPrecommit: p, value: v) <= 1)
+
+      /// A lemma: all replicas that lock in a round lock on the same value.
+      property OneLock = forall h, n: G (count v: locked(height: h, round: n, value: v) <= 1)
+
       /// A decided block holds only requests that clients have made.
       property Validity = forall q: G (executed(request: q) -> submitted(request: q))
 
@@ -70,6 +77,8 @@ extension SystemEntry {
         ("cmd", "a REQUEST"), ("reply", "a REPLY"),
       ])
       schema.operations.append(.init("hash", about: "hashing a block"))
+      schema.tuning.ranges = [("batch", 1...2)]
+      schema.tuning.resendTimeouts = ["retry", "retryLimit", "timeout"]
       schema.check = { [check = schema.check] in check($0) + tendermintErrors($0) }
     },
     replica: { Replica($0, $1) }, workload: { Requests(replicaKeys: $1.replicas) })

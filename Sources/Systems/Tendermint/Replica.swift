@@ -6,7 +6,7 @@ import NocturneKit
 @Canonical
 struct Replica: Node {
   @Canonical
-  enum Step: Canonical {
+  enum Step: Comparable, Canonical {
     case propose, prevote, precommit
   }
 
@@ -29,6 +29,7 @@ struct Replica: Node {
   var unsaved = OrderedMap<WriteTicket, Consensus.Record>()
   /// The replica's own proposals and votes from before a restart. Each waits here for its height.
   var recovered: [Consensus.Record] = []
+  var catchUp = CatchUp()
 
   var height: UInt64 { UInt64(decisions.count) + 1 }
 
@@ -41,6 +42,7 @@ struct Replica: Node {
   /// Whether this height should begin: the replica has requests, or others are waiting for it.
   private var hasWork: Bool {
     application.hasWork || !messages[1].proposals.isEmpty || !messages.wishes.isEmpty
+      || catchUp.peer != nil
       || log.contains { $0.value.latestRound(withSenders: validators.faults + 1) != nil }
   }
 
@@ -52,13 +54,15 @@ struct Replica: Node {
   }
 
   mutating func step(_ input: Input<Consensus>, _ context: inout Context<Consensus>) {
+    let before = Position(of: self)
+    defer { if settings.mutant == nil { assertInvariants(since: before) } }
     switch input {
     case .start(let durable): recover(durable, &context)
     case .received(.request(let request), let sender):
       application.admit(request, from: sender, &context)
       if round > 0 { return }
     case .received(let message, let sender): receive(message, from: sender, &context)
-    case .timerFired(.replica(let timeout)) where (timeout.slot, timeout.view) == (height, round):
+    case .timerFired(.replica(let timeout)) where timeout == timer(timeout.kind):
       handle(timeout.kind, &context)
     case .timerFired: return
     case .stored(let ticket):
@@ -84,6 +88,7 @@ struct Replica: Node {
   private mutating func applyRule(_ context: inout Context<Consensus>) -> Bool {
     if let decision = messages.decision(at: height, quorum: validators.quorum) {
       decide(decision, &context)  // Lines 49 and 50.
+      catchUp = CatchUp()
     } else if let later = messages.latestRound(withSenders: validators.faults + 1), later > round {
       startRound(later, &context)  // Lines 55 and 56.
     } else if round > 0 {
@@ -118,7 +123,9 @@ struct Replica: Node {
       context.measure(.phase(1, slot: height))
       if step == .prevote {
         locked = polka.vote
-        context.observe(.locked(replica: context.me, height: height, round: round))
+        context.observe(
+          .locked(
+            replica: context.me, height: height, round: round, value: polka.vote.value ?? .zero))
         cast(.precommit, for: polka.vote.value, lock: polka, &context)
       }
       valid = polka
@@ -174,6 +181,7 @@ struct Replica: Node {
     case .wish:
       if mutant(.neverWishes) { return }
       wish(for: max(round, messages.wishes[context.me] ?? 0) + 1, &context)
+    case .height: askForDecision(&context)
     }
   }
 
@@ -186,15 +194,21 @@ struct Replica: Node {
     save(.voted(context.signed(vote), lock: lock), &context)
   }
 
-  /// Lines 12 and 13. Also cancels the old round's timers, and sets the WISH timer.
+  /// Lines 12 and 13. Also cancels the old round's timers, and sets those for a WISH.
   mutating func enterRound(_ next: UInt32, _ context: inout Context<Consensus>) {
-    for kind in Timeout.Kind.allCases where round > 0 {
-      context.cancelTimer(.replica(Timeout(kind: kind, slot: height, view: round)))
+    for kind in Timeout.Kind.allCases where round > 0 && (kind != .height || next == 0) {
+      context.cancelTimer(.replica(timer(kind)))
     }
+    let isFirst = round == 0
     (round, step) = (next, .propose)
     guard round > 0 else { return }
     context.observe(.started(height: height, round: round))
     schedule(.wish, &context)
+    if isFirst { schedule(.height, &context) }
+  }
+
+  private func timer(_ kind: Timeout.Kind) -> Timeout {
+    Timeout(kind: kind, slot: height, view: kind == .height ? 0 : round)
   }
 
   /// Sets a timer. Timeouts grow with the round, so that one is long enough after GST.
@@ -202,7 +216,6 @@ struct Replica: Node {
     let latest = kind == .wish ? max(round, messages.wishes[context.me] ?? 0) : round
     let delay = settings.timeout + settings.timeoutStep * UInt64(latest - 1)
     context.setTimer(
-      .replica(Timeout(kind: kind, slot: height, view: round)),
-      after: kind == .wish ? delay * 4 : delay)
+      .replica(timer(kind)), after: kind == .wish || kind == .height ? delay * 4 : delay)
   }
 }

@@ -12,7 +12,10 @@ extension Replica {
     let (me, height, round) = (context.me, message.slot, message.view)
     if case .vote(let vote) = message {
       let isPrecommit = vote.body.kind == .precommit
-      context.observe(.voted(replica: me, height: height, round: round, isPrecommit: isPrecommit))
+      context.observe(
+        .voted(
+          replica: me, height: height, round: round, isPrecommit: isPrecommit,
+          value: vote.body.value ?? .zero))
     } else {
       context.observe(.proposed(replica: me, height: height, round: round))
     }

@@ -47,9 +47,8 @@ package func runBenchmarks(
     peers: arguments.stringValue(.peers), console)
   let exit: ExitCode = hasFailedPeer || results.contains { $0.isMet == false } ? .unmet : .met
   if arguments.has(.json) {
-    let document = BenchmarkJSONDocument(
-      rows: results.map(BenchmarkJSONDocument.BenchmarkResultRow.init))
-    console.writeLine(document.json(exit: Int(exit.rawValue)))
+    let document: JSONObject = ["rows": results.map(\.json)]
+    console.writeLine(document.output(of: "bench", exit: exit.rawValue))
   } else {
     for line in BenchmarkFormatter.formatTable(results) { console.writeLine(line) }
   }
@@ -108,15 +107,14 @@ func measureMedians(
   private let isCrossModuleOptimised = false
 #endif
 
-extension BenchmarkJSONDocument.BenchmarkResultRow {
-  init(_ result: BenchmarkResult) {
-    let benchmark = result.benchmark
-    self.init(
-      name: benchmark.name, unit: BenchmarkFormatter.unit(of: benchmark), ours: result.ours)
-    peer = result.peer ?? BenchmarkFormatter.performanceTarget(of: benchmark)
-    peerName = BenchmarkFormatter.baselineName(of: benchmark)
-    ratioMilli = result.ratioMilli
-    gateMilli = benchmark.gateMilli
-    isMet = result.isMet
+extension BenchmarkResult {
+  /// A row of the JSON report. Above 1,000, `ratioMilli` means that Nocturne is better.
+  var json: JSONObject {
+    [
+      "name": benchmark.name, "unit": BenchmarkFormatter.unit(of: benchmark), "ours": ours,
+      "peer": peer ?? BenchmarkFormatter.performanceTarget(of: benchmark),
+      "peerName": BenchmarkFormatter.baselineName(of: benchmark), "ratioMilli": ratioMilli,
+      "gateMilli": benchmark.gateMilli, "met": isMet,
+    ]
   }
 }

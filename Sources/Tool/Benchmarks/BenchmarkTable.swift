@@ -28,14 +28,14 @@ enum BenchmarkTable {
 
   private static let engine: [Benchmark] = [1_024, 16_384, 131_072].map { population in
     Benchmark(
-      name: "engine-phold-\(population)", unit: "event", measure: .nanoseconds, gateMilli: 500,
+      name: "engine-phold-\(population)", unit: "event", measure: .nanoseconds, gateMilli: 400,
       baseline: pholdBaseline(population),
       run: { SimulatorBenchmarks.measurePhold(population: population, events: 2_000_000) })
   }
 
   private static let exchange: [Benchmark] = [4, 16, 64].map { replicas in
     Benchmark(
-      name: "three-phase-\(replicas)", unit: "message", measure: .nanoseconds, gateMilli: 500,
+      name: "three-phase-\(replicas)", unit: "message", measure: .nanoseconds, gateMilli: 400,
       baseline: .program(
         ProgramBaseline(
           program: "pbft", arguments: ["\(replicas)", "2000000", "unsigned"],

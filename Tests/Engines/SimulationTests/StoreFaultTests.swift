@@ -3,6 +3,7 @@ import Faults
 import Machine
 import Outcomes
 import Simulation
+import TemporalLogic
 import Testing
 
 @Suite("Faults of stores")
@@ -229,5 +230,25 @@ struct StoreFaultTests {
       }
       #expect(log.entries.map(\.node) == (kind.losesData ? [0, 2] : [0, 1, 2]), "\(kind)")
     }
+  }
+
+  @Test("Monitors count a node as correct if it lacks the faulty store")
+  func correctNodes() {
+    struct ExpectsCorrect: Monitor {
+      var correct = NodeSet()
+      mutating func runDidStart(correct: NodeSet) { self.correct = correct }
+      func observe(_ fact: ToyFact, _ change: FactChange, at: RunPosition) -> Violation? { nil }
+      func finalResult(end: RunPosition) -> MonitorResult {
+        MonitorResult(correct == [NodeID(0)] ? .holds : .inconclusive)
+      }
+    }
+    let property = Property("Correct", "Only node 0 is correct.") { ExpectsCorrect() }
+    let outcome = simulate([ToyNode(), ToyNode()], properties: [property]) { plan in
+      plan.faults.stores = [
+        StoreFault(.ackBeforeDurable, of: Self.first, at: [NodeID(1)]),
+        StoreFault(.ackBeforeDurable, of: StoreID(2), at: [NodeID(0)]),
+      ]
+    }
+    #expect(outcome.record.properties[0].result.verdict == .holds)
   }
 }

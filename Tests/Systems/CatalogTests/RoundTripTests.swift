@@ -28,6 +28,23 @@ struct RoundTripTests {
     return loaded.cases
   }
 
+  @Test(
+    "A draw is checked against the file, as '--set' is",
+    arguments: [
+      "draw: {delta: {oneOf: [100 ms]}}",
+      "draw: {clients.groups: {oneOf: [{a: {count: 1}}, {visible: {count: 1}}]}}",
+      "let: {c: [{node: replica 1, at: 1 s}]}\ncrashes: $c\n"
+        + "draw: {crashes.0.at: {between: [1 ms, 2 s]}}",
+    ])
+  func invalidDraws(fields: String) {
+    let start = "name: a\nsystem: nocturne\nclients: {groups: {a: {count: 1}}}\nduration: 3 s\n"
+    func loads(_ text: String) -> Bool {
+      !ScenarioFile.load(SourceText(name: "a", text: text), systems: Systems.all.schemas)
+        .diagnostics.hasErrors
+    }
+    #expect(loads(start) && !loads(start + fields))
+  }
+
   @Test("There are files to test")
   func count() { #expect(Self.files.count > 50) }
 

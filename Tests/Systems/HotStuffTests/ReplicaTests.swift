@@ -22,7 +22,9 @@ final class ReplicaTests {
     let cluster = Cluster<ReplicaOrClient<Replica, HotStuffWorkload>>(
       scenario, crypto, replicaStores: ["wal"],
       replicas: { Array(repeating: .replica(Replica(Settings(scenario, $0))), count: 4) },
-      client: { configuration, _ in .client(Client(configuration, workload: HotStuffWorkload())) })
+      client: { configuration, _ in
+        .client(Client(configuration, workload: HotStuffWorkload(signs: true)))
+      })
     guard case .replica(let node) = cluster.members[1].node else { throw CancellationError() }
     (keys, initial, replica) = (cluster.members.compactMap(\.key), node, node)
     _ = step(.start(durable: []))
@@ -100,8 +102,19 @@ final class ReplicaTests {
   @Test func aVoteWaitsForTheClientsOwnRequest() {
     let command = Command(id: 1, lane: 0)
     #expect(propose(Block(view: 1, batch: [command])).isEmpty)
-    #expect(step(.received(.request(command, payload: []), from: NodeID(0))).isEmpty)
-    #expect(step(.received(.request(command, payload: []), from: NodeID(4))).count == 1)
+    #expect(step(.received(.request(command, payload: [], nil), from: NodeID(0))).isEmpty)
+    #expect(step(.received(.request(command, payload: [], nil), from: NodeID(4))).count == 1)
+  }
+
+  @Test func theLeaderForwardsOnlySignedRequests() {
+    let command = Command(id: 1, lane: 0)
+    #expect(propose(Block(view: 1, batch: [command])).isEmpty)
+    #expect(step(.timerFired(.replica(.want))) == [.want(view: 1, [command])])
+    for (signer, votes) in [(0, 0), (4, 1)] {
+      let signature = crypto.sign(command, Command.tag, with: keys[signer])
+      let request = Message.request(command, payload: [], signature)
+      #expect(step(.received(request, from: NodeID(0))).count == votes)
+    }
   }
 
   @Test func aMissingParentIsFetched() {

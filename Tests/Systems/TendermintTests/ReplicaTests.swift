@@ -151,7 +151,7 @@ struct ReplicaTests {
       var fixture = Fixture()
       let decision = CertifiedBlock(
         block: fixture.block(1), certificate: fixture.certificate(kind, 1, nonce, by: signers))
-      fixture.take(.received(.decisions([decision], round: 2), from: NodeID(0)))
+      fixture.take(.received(.decisions([decision], round: 2, hasMore: false), from: NodeID(0)))
       #expect(fixture.replica.height == height)
     }
   }

@@ -84,6 +84,24 @@ struct TendermintTests {
     ])
   func recovery(faults: String) throws { try expectAllHold(faults) }
 
+  @Test("A returning replica gets each missed decision about once", arguments: ["0 %", "10 %"])
+  func catchUp(loss: String) throws {
+    let record = try run(
+      """
+      links: {default: {delay: 5 ms, loss: \(loss)}}
+      bandwidth: {default: {in: 1 Mbit/s, out: 1 Mbit/s}}
+      clients: {lanes: 100, load: {rate: 20/s, commands: 1200}}
+      crashes: [{node: replica 3, at: 1 ms, restart: 40 s}, {node: replica 0, at: 45 s}]
+      gst: 44 s
+      delta: 1 s
+      duration: 120 s
+      """)
+    let sent = record.messages.byType
+    // Each request has 82 bytes, and a decision has at least one and a certificate of 250 bytes.
+    #expect(sent.contains { $0.label == "FETCH" } && record.measured.load.completed == 1_200)
+    #expect(sent.first { $0.label == "DECISIONS" }?.bytes ?? .max < 2 * 1_200 * (82 + 250))
+  }
+
   @Test("Without clients, the replicas decide all heights and go quiet")
   func withoutClients() throws {
     let record = try run(
@@ -107,7 +125,7 @@ struct TendermintTests {
       """)
     let scenario = try #require(file.cases.first, "\(file.diagnostics)").scenario
     var request = ModelCheckRequest(
-      variant: "repaired", bounds: [], properties: ["Agreement"],
+      variant: "main", bounds: [], properties: ["Agreement"],
       walks: RandomWalks(seed: .standard, walks: 2_000, steps: 60))
     request.search = .random
     let outcome = try SystemEntry.tendermint.explore(scenario, #require(scenario.check), request)

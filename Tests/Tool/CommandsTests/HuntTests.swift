@@ -1,6 +1,7 @@
 import Catalog
 import Determinism
 import Diagnostics
+import Host
 import Outcomes
 import Registration
 import Reporting
@@ -30,8 +31,45 @@ struct HuntTests {
     #expect(try huntVote("broken") { $0.strategies = [.seeds] }.verdict == .notFound)
     for strategy in [HuntStrategy.swarm, .walks] {
       let report = try huntVote("broken") { ($0.strategies, $0.failFast) = ([strategy], 1) }
-      #expect(report.violations.map(\.property) == ["Agreement"], "\(strategy)")
+      #expect(
+        report.violations.map(\.property).sorted() == ["Agreement", "Spec:VoteOnce"], "\(strategy)")
     }
+  }
+
+  @Test(
+    "A hunt checks a module that only an expectation names",
+    arguments: [
+      ("swarm", "expect: {Spec:VoteOnce: holds}"),
+      (
+        "seeds",
+        "expect: {Spec:VoteOnce: holds}\ndraw: {links.default.loss: {between: [0 %, 1 %]}}"
+      ),
+      (
+        "walks",
+        """
+        formulas: {Valid: 'G !decided(value: 7)'}
+        check: {with: {byzantine: []}, byzantine: {nodes: replica 0, closure: {perTypeViewSlot: 2}},
+          timers: 1, expect: {Spec:VoteOnce: holds}}
+        """
+      ),
+    ])
+  func expectedModule(strategy: String, fields: String) throws {
+    let folder = try TemporaryFolder()
+    let text = """
+      name: vote
+      system: signed-vote
+      parameters: {votesOnce: false}
+      links: {default: {delay: {uniform: [1 ms, 20 ms]}}}
+      byzantine: [{nodes: replica 0, behaviours: [equivocate]}]
+      \(fields)
+      """
+    let path = folder.path + "/vote.yaml"
+    try AtomicFile.write(text, to: path)
+    let answer = nocturne([
+      "hunt", path, "--strategy", strategy, "--runs", "20", "--fail-fast", "1", "--budget", "1",
+      "--out", folder.path,
+    ])
+    #expect(answer.exit == .unmet && answer.output.contains("Spec:VoteOnce violated"))
   }
 
   @Test("A hunt stays within the fault bound, and never says that a property holds")
@@ -48,8 +86,9 @@ struct HuntTests {
     #expect(try huntVote("broken") { $0.seed = 2 }.json(exit: 1) != whole.json(exit: 1))
     let parts = try (1...3).map { number in try huntVote("broken") { $0.shard = (number, 3) } }
     #expect(parts.map(\.runs) == [100, 100, 100])
-    #expect(parts.flatMap(\.violations).map(\.runs).reduce(0, +) == whole.violations[0].runs)
-    #expect(parts.flatMap(\.violations).map(\.firstRun).min() == whole.violations[0].firstRun)
+    let same = parts.flatMap(\.violations).filter { $0.property == whole.violations[0].property }
+    #expect(same.map(\.runs).reduce(0, +) == whole.violations[0].runs)
+    #expect(same.map(\.firstRun).min() == whole.violations[0].firstRun)
   }
 
   @Test("A hunt lists what it never reached, and one without a whole run is inconclusive")
@@ -118,7 +157,10 @@ struct HuntTests {
   func ownFaults() throws {
     let silent = try runner.hunt(
       "hotstuff",
-      set: ["links.default.loss": "100 %", "formulas.None": "'G !committed(height: 1)'"],
+      set: [
+        "links.default.loss": "100 %", "formulas.None": "'G !committed(height: 1)'",
+        "properties": "[None]", "expect": "{}",
+      ],
       options: HuntOptions(runs: 60))
     #expect(silent.verdict == .notFound)
     let never = try runner.hunt(
@@ -128,17 +170,75 @@ struct HuntTests {
     #expect(never.violations.map(\.property) == ["Never"])
   }
 
-  @Test("Progress needs a liveness phase. The report says so, and a shrunk stall still runs")
-  func progress() throws {
+  @Test(
+    "A hunt demands progress without a liveness phase, and a shrunk stall still runs",
+    arguments: [
+      ("tendermint", "neverWishes"), ("tendermint", "neverRepeatsReply"),
+      ("hotstuff", "neverTimesOut"), ("hotstuff", "runsAhead"),
+    ])
+  func progress(scenario: String, mutant: String) throws {
     let folder = try TemporaryFolder()
-    let words = [
-      "hunt", "tendermint", "--set", "mutant=neverWishes", "--runs", "100", "--out", folder.path,
-    ]
-    let plain = nocturne(words)
-    #expect(plain.exit == .met && plain.output.contains("not demanded without a 'liveness:'"))
-    let answer = nocturne(words + ["--set", "liveness={after: 1 s}", "--budget", "100"])
+    let answer = nocturne([
+      "hunt", scenario, "--set", "mutant=\(mutant)", "--runs", "5000", "--fail-fast", "1",
+      "--budget", "20", "--out", folder.path,
+    ])
+    #expect(answer.exit == .unmet && answer.output.contains("presumably-violated"))
     let saved = try #require(answer.output.firstMatch(of: /replay: nocturne run (.*)/)?.1)
     #expect(nocturne(["run", String(saved), "--out", folder.path]).exit == .met)
+  }
+
+  @Test(
+    "A correct system that is only slow is not reported", arguments: ["tendermint", "hotstuff"])
+  func noFalseStall(scenario: String) throws {
+    let report = try runner.hunt(scenario, options: HuntOptions(runs: 500))
+    #expect(report.verdict == .notFound && report.coverage.unreached(.checked).isEmpty)
+    #expect(report.strategies.allSatisfy { $0.refused == 0 })
+  }
+
+  @Test(
+    "Without resends, a message that is dropped for being early stalls the ledger",
+    arguments: ["forgetEarlyPrepares", "forgetEarlyCommits", "none"])
+  func calm(mutant: String) throws {
+    var options = HuntOptions(runs: 60)
+    (options.strategies, options.failFast) = ([.calm], 1)
+    let report = try runner.hunt(
+      "all-faults", case: "n4", set: ["mutant": mutant], options: options)
+    #expect(report.violations.map(\.verdict).contains(.presumablyViolated) == (mutant != "none"))
+  }
+
+  @Test("Beyond f, the properties that must fail are left out, unless there is no other")
+  func beyondTheBound() throws {
+    var options = HuntOptions(runs: 50)
+    options.strategies = [.seeds]
+    let alone = try runner.hunt(
+      "signed-vote", case: "broken", set: ["unsafe": "true"], options: options)
+    #expect(alone.violations.contains { $0.property == "Agreement" })
+    let report = try runner.hunt(
+      "signed-vote", case: "broken",
+      set: ["unsafe": "true", "formulas.Valid": "'G !decided(value: 7)'"], options: options)
+    #expect(report.verdict == .notFound && report.text.contains("left out"))
+  }
+
+  @Test(
+    "`mutate` changes the messages that a system wraps",
+    arguments: ["nocturne", "flatnet", "replicated-counter"], ["PREPREPARE", "PREPARE", "COMMIT"])
+  func wrappedMessages(system: String, type: String) throws {
+    let folder = try TemporaryFolder()
+    let file = try folder.file(
+      "m.yaml",
+      """
+      name: m
+      system: \(system)
+      n: 4
+      crypto: ideal
+      duration: 10 s
+      links: {default: {delay: 5 ms}}
+      byzantine:
+        - nodes: \(type == "PREPREPARE" ? 0 : 1)
+          behaviours: [{kind: mutate, type: \(type), chance: 100 %, to: [2, 3]}]
+      """)
+    let answer = nocturne(["run", file, "--json", "--out", folder.path])
+    #expect(answer.output.contains(/"kind":"mutate","requested":\d+,"injected":[1-9]/))
   }
 
   @Test("After `gst`, no added fault keeps a correct system from meeting its deadline")

@@ -10,7 +10,7 @@ struct OptionEffectTests {
     "run @/v.yaml --out @/o", "run @/v.yaml --json --out @/o", "run @/v.yaml --emit digests",
     "run @/v.yaml --shard 1/2 --out @/o", "replay @/v.yaml --case bad",
     "replay @/v.yaml --case bad --json",
-    "replay @/r/v/repaired/good/1-4", "merge @/s --out @/o", "report @/r --out @/o/report",
+    "replay @/r/v/main/good/1-4", "merge @/s --out @/o", "report @/r --out @/o/report",
     "report @/r --compare @/r", "results list --out @/r", "shrink @/v.yaml --case bad --budget 3",
     "check two-phase-commit --out @/o",
     "check two-phase-commit --search random --walks 5 --out @/o",

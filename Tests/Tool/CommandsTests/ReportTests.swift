@@ -130,8 +130,8 @@ struct ReportTests {
     #expect(
       nocturne(["run", "signed-vote", "--case", "broken", "--fail-fast", "1", "--out", root]).exit
         == .met)
-    #expect(try FileSystem.entryNames(in: root + "/signed-vote/repaired/broken") == ["1-200"])
-    #expect(nocturne(["replay", root + "/signed-vote/repaired/broken/1-200"]).exit == .met)
+    #expect(try FileSystem.entryNames(in: root + "/signed-vote/main/broken") == ["1-200"])
+    #expect(nocturne(["replay", root + "/signed-vote/main/broken/1-200"]).exit == .met)
   }
 
   @Test("A changed result is refused, and somebody's file is not replaced")

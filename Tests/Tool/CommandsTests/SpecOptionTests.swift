@@ -19,7 +19,7 @@ struct SpecOptionTests {
     let replay = try #require(lines.first { $0.hasPrefix("replay: ") })
     let again = nocturne(replay.split(separator: " ").dropFirst(2).map(String.init))
     #expect(again.output.contains("verdict: Spec:VoteOnce violated"))
-    let stored = folder.path + "/signed-vote/repaired/broken,spec/1-10"
+    let stored = folder.path + "/signed-vote/main/broken,spec/1-10"
     #expect(nocturne(["replay", stored]).output.contains("verdict: Spec:VoteOnce"))
   }
 

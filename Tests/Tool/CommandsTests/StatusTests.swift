@@ -27,7 +27,7 @@ final class StatusTests {
   private let sound = vote.replacing("false", with: "true")
   private let folder: TemporaryFolder
   private var root: String { folder.path + "/r" }
-  private var good: String { root + "/v/repaired/good/1-4" }
+  private var good: String { root + "/v/main/good/1-4" }
 
   init() throws { folder = try TemporaryFolder() }
 
@@ -98,11 +98,11 @@ final class StatusTests {
   func lost() throws {
     try run(Self.vote)
     expectEverywhere(.unmet)
-    _ = try folder.file("r/v/repaired/bad/1-4/result.json", "{")
+    _ = try folder.file("r/v/main/bad/1-4/result.json", "{")
     expectEverywhere(.badInput)
     #expect(call("results list bad/1-4 --out @/r").output.contains("DAMAGED"))
-    #expect(call("results show v/repaired/bad/1-4 --out @/r").exit == .badInput)
-    try FileSystem.remove(root + "/v/repaired/bad")
+    #expect(call("results show v/main/bad/1-4 --out @/r").exit == .badInput)
+    try FileSystem.remove(root + "/v/main/bad")
     expectEverywhere(.inconclusive)
     try FileSystem.remove(root + "/v/1-4.plan.bin")
     expectEverywhere(.inconclusive)

@@ -84,7 +84,7 @@ final class UncheckedTests {
   @Test("A folder with the name of a result's file is the user's")
   func usersFolder() throws {
     _ = try run("")
-    let own = "r/v/repaired/default/1/trace.perfetto.json"
+    let own = "r/v/main/default/1/trace.perfetto.json"
     _ = try FileSystem.makeFolders(Path.join(folder.path, own))
     let notes = try folder.file(own + "/notes", "mine")
     #expect(try run("").exit == .inputOutput)

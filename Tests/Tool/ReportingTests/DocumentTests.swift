@@ -144,26 +144,4 @@ struct DocumentTests {
     #expect(
       try Self.read(plain) == Self.read(document.json(command: "run", isPretty: true)))
   }
-
-  @Test("Measurements with and without a peer have the same keys")
-  func bench() throws {
-    var row = BenchmarkJSONDocument.BenchmarkResultRow(
-      name: "queue", unit: "events/CPU s", ours: 12_000_000)
-    let alone = try Self.read(BenchmarkJSONDocument(rows: [row]).json(exit: 0))
-    row.peer = 10_000_000
-    row.peerName = "C++ heap"
-    row.ratioMilli = 1_200
-    row.gateMilli = 900
-    row.isMet = true
-    let beside = try Self.read(BenchmarkJSONDocument(rows: [row]).json(exit: 0))
-    for json in [alone, beside] {
-      #expect(json.keys == Self.envelope + ["rows", "findings"])
-      #expect(
-        json["rows"][0].keys == [
-          "name", "unit", "ours", "peer", "peerName", "ratioMilli", "gateMilli", "met",
-        ])
-    }
-    #expect(alone["rows"][0]["met"] == .null)
-    #expect(beside["rows"][0]["ratioMilli"] == .number("1200"))
-  }
 }

@@ -2,9 +2,9 @@ import Determinism
 import Faults
 import Machine
 
-/// Verifies the declared  Each transition is repeated with two nodes swapped, and must give
-/// the swapped result. Pairing the results also defines how a swap maps states, messages and facts,
-/// so a system needs no code to rename nodes.
+/// Verifies the declared symmetry. Each transition is repeated with two nodes swapped, and must
+/// give the swapped result. Pairing the results also defines how a swap maps states, messages and
+/// facts, so a system needs no code to rename nodes.
 final class SymmetryCheck: StepTableUser {
   /// A transition that must commute with every swap of interchangeable nodes.
   enum Transition {
@@ -70,7 +70,7 @@ final class SymmetryCheck: StepTableUser {
     return id
   }
 
-  /// Repeats a transition under every node swap, and records the swapped results or an a
+  /// Repeats a transition under every node swap, and records the swapped results or an asymmetry.
   ///
   /// - Precondition: The swapped forms of the source state and the input are already recorded.
   private func verifySymmetry(_ transition: Transition) {

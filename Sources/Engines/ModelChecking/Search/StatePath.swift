@@ -97,7 +97,7 @@ extension StatePath {
     var system = system
     // The graph's first step chooses the initial state.
     let ordinals = try graph.successorIndices(along: lasso)
-    guard let start = ordinals[0], !lasso.stem.isEmpty else { throw .notRepeatable }
+    guard !lasso.stem.isEmpty, let start = ordinals[0] else { throw .notRepeatable }
     try self.init(replaying: Array(ordinals.dropFirst()), from: start, on: &system)
     stem = lasso.stem.count - 1
     for (step, expected) in zip(steps, (lasso.stem + lasso.cycle).dropFirst()) {

@@ -59,7 +59,7 @@ extension PerformanceMeter {
   @inline(never)
   mutating func recordMetric(_ metric: Metric, host: Int, isCorrect: Bool, now: UInt64) {
     switch metric {
-    case .milestone: break  // Handled in `Simulator.performEffect`.
+    case .milestone: break  // It is recorded with the step's effects.
     case _ where !isCorrect && !metric.countsAtByzantineNodes: break
     case .count(let name, let step):
       nodes[host].counters[name, default: 0] += UInt64(step)

@@ -47,20 +47,20 @@ extension Simulator {
     let entry = MemoryLayout<EventQueue.Entry>.stride
     var rows = queue.count * entry
     rows += slab.count * MemoryLayout<InFlightMessage>.stride
-    rows +=
-      timers.orders.count * MemoryLayout<UInt64>.stride + nodes.payloadBytes(messages: slab.count)
+    rows += timers.orders.count * MemoryLayout<UInt64>.stride
     rows +=
       meter.open.count
       * (MemoryLayout<UInt64>.stride + MemoryLayout<PerformanceMeter.Request>.stride)
-    var bytes: UInt64 = 0
+    var (bytes, writes) = (0 as UInt64, 0)
     for host in 0..<hostCount {
       rows += hosts[host].inputQueue.count * entry
       for store in stores[host] {
-        rows += (store.durable.count + store.pending.count) * MemoryLayout<StoreDevice.Write>.stride
+        writes += store.durable.count + store.pending.count
         bytes += store.bytes
       }
     }
-    return bytes + UInt64(rows)
+    rows += writes * MemoryLayout<StoreDevice.Write>.stride
+    return bytes + UInt64(rows + nodes.payloadBytes(messages: slab.count, records: writes))
   }
 
   /// Ends the run before the next event, with the memory limit as the reason.

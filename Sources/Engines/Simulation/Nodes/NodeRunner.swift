@@ -47,5 +47,5 @@ protocol NodeRunner: AnyObject {
 
   var monitorMemory: MonitorMemoryUsage { get }
   /// The size of the timers, the deferred effects and this many messages, without heap parts.
-  func payloadBytes(messages: Int) -> Int
+  func payloadBytes(messages: Int, records: Int) -> Int
 }

@@ -146,8 +146,9 @@ extension SimulatedNodes: NodeRunner {
   var specResults: [SpecResult] { specs.results }
   var monitorMemory: MonitorMemoryUsage { monitors.memory }
 
-  func payloadBytes(messages: Int) -> Int {
-    messages * MemoryLayout<S.Message>.stride + timers.count * MemoryLayout<S.Timer>.stride
+  func payloadBytes(messages: Int, records: Int) -> Int {
+    messages * MemoryLayout<S.Message>.stride + records * MemoryLayout<S.Record>.stride + timers
+      .count * MemoryLayout<S.Timer>.stride
       + deferredEffects.reduce(0) { $0 + $1.count } * MemoryLayout<Effect<S>>.stride
   }
 }

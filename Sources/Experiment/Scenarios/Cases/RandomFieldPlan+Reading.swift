@@ -53,7 +53,8 @@ extension RandomFieldPlan {
       && rules.indices.allSatisfy { index in
         let rule = rules[index]
         let holdsDisabled = tree.descendant(rule.path[...])?.containsDisabledField == true
-        return !holdsDisabled
+        // The names of client groups are also names of stages.
+        return !holdsDisabled && !["clients", "groups"].starts(with: rule.path)
           && !defaults.contains { $0.starts(with: rule.path) || rule.path.starts(with: $0) }
           && !rules[..<index].contains { replaces(rule, $0) }
       }

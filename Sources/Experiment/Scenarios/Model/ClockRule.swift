@@ -9,6 +9,8 @@ public struct ClockRule: Hashable, Sendable {
   public var driftPartsPerBillion: Int64 = 0
   public var from = Ticks.zero
 
+  package init() {}
+
   static let type = FieldType.mapping("a clock rule", Self()) {
     Field("nodes", \.nodes, .nodes, .text("all")).about("The affected nodes.")
     Field("skew", \.skewMicroseconds, .signedDuration)

@@ -11,8 +11,10 @@ public struct LivenessSettings: Hashable, Sendable {
   public internal(set) var within = Ticks(1)
   /// Whether the system computed ``within``, because the file omits it.
   public internal(set) var isDeadlineComputed = false
-  var chosenCore: NodeSet?
-  var chosenDeadline: Ticks?
+  package var chosenCore: NodeSet?
+  package var chosenDeadline: Ticks?
+
+  package init() {}
 
   /// The deadline in the syntax of scenario files.
   public var withinText: String { durationText(within) }

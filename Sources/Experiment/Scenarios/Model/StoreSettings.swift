@@ -10,6 +10,8 @@ public struct StoreSettings: Hashable, Sendable {
   public var faults: [StoreFault] = []
   public var hasChecksums = true
 
+  package init() {}
+
   /// Accepts the settings of all the system's stores. Omitted stores get their defaults.
   static let all = FieldType<[Named<Self>]>.declared("store", .unknownStore, each: type, Self()) {
     $0.stores.map { Named($0.name, "{}") }

@@ -5,17 +5,11 @@ import Faults
 extension ScenarioValidator {
   /// Checks that the system supports injected messages, and that their senders are Byzantine.
   func checkInjectedMessages() {
-    let injections = scheduleItems.compactMap { context.resolveReference($0)?["say"] }
-    for injection in injections {
+    for (item, node) in scheduleItems {
+      guard let sender = item.say?.sender else { continue }
+      let injection = node["say"] ?? node
       context.reportIfUnsupported(.messageInjection, injection.location, "'say:'")
-    }
-    let senders = (scenario.schedule?.steps ?? []).compactMap { step -> NodeID? in
-      if case .inject(_, let sender, _, _) = step.action { sender } else { nil }
-    }
-    // Avoid follow-up errors if a step failed to parse.
-    guard senders.count == injections.count, !context.hasErrors else { return }
-    for (injection, sender) in zip(injections, senders)
-    where !scenario.byzantineNodes.contains(sender) {
+      if context.hasErrors || scenario.byzantineNodes.contains(sender) { continue }
       let name = context.groups.name(of: sender)
       context.report(
         .conflictingFields,
@@ -27,7 +21,9 @@ extension ScenarioValidator {
 
   /// Checks that GST is set exactly once: by `liveness.after`, or by a `heal` step of the schedule.
   func checkGSTIsSetOnce() {
-    let steps = scheduleItems.filter { $0["heal"] != nil }
+    // A step that could not be read may be the 'heal' step.
+    guard scheduleItems.count >= writtenSteps.count else { return }
+    let steps = scheduleItems.filter { $0.item.heal != nil }.map(\.node)
     guard let phase = scenario.liveness else {
       for step in steps {
         context.report(
@@ -56,12 +52,17 @@ extension ScenarioValidator {
     }
   }
 
-  /// The items of `schedule:`, as written in the file.
-  var scheduleItems: [YAMLNode] {
+  /// The items of `schedule:`, each with its source. Those of an edited scenario have none.
+  private var scheduleItems: [(item: ScheduleItem, node: YAMLNode)] {
+    let (items, nodes) = (scenario.script ?? [], writtenSteps)
+    return items.enumerated().map { ($1, nodes.count == items.count ? nodes[$0] : section.node) }
+  }
+
+  private var writtenSteps: [YAMLNode] {
     guard
       let node = section.node["schedule"].flatMap(context.resolveReference),
       case .sequence(let items) = node.content
     else { return [] }
-    return items
+    return items.map { context.resolveReference($0) ?? $0 }
   }
 }

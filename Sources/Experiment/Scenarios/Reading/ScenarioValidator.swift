@@ -64,12 +64,14 @@ struct ScenarioValidator {
 
   /// A group's name is a prefix of metrics such as `writers.p99`, so it must be unambiguous.
   private func checkClientGroupNames() {
-    for entry in section.node.descendant(["clients", "groups"])?.entries ?? []
-    where context.system.stages.count(where: { $0 == entry.key }) > 1
-      || SystemSchema.commonFigures.contains(where: { $0.name.hasPrefix(entry.key + ".") })
+    let written = section.node.descendant(["clients", "groups"])?.entries ?? []
+    for name in scenario.clients.groups.map(\.name)
+    where context.system.stages.count(where: { $0 == name }) > 1
+      || SystemSchema.commonFigures.contains(where: { $0.name.hasPrefix(name + ".") })
     {
       context.report(
-        .badName, entry.location, "'\(entry.key)' already names a stage, region or figure",
+        .badName, written.first { $0.key == name }?.location ?? section.location(of: \.clients),
+        "'\(name)' already names a stage, region or figure",
         hint: "rename the group")
     }
   }
@@ -224,8 +226,9 @@ struct ScenarioValidator {
       }
       context.reportIfUnsupported(feature, section.location(of: property), "'\(name):'")
     }
-    if let limit = tree["limits"]?["memory"] {
-      context.reportIfUnsupported(.memoryLimit, limit.location, "'limits.memory'")
+    let limit = tree["limits"]?["memory"]
+    if limit != nil || scenario.limits.memory != RunLimits().memory {
+      context.reportIfUnsupported(.memoryLimit, (limit ?? tree).location, "'limits.memory'")
     }
     if scenario.mode == .explore {
       context.reportIfUnsupported(

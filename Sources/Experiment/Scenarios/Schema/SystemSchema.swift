@@ -35,6 +35,8 @@ public struct SystemSchema: Sendable {
   public var operations: [Operation] = []
   /// The parameters that a scenario can set under `parameters:`.
   public var parameters: [Parameter] = []
+  /// What `hunt` may do with the parameters.
+  public var tuning = ParameterTuning()
   /// The properties that can be checked.
   public var properties: [String] = []
   /// The properties that are checked even if a scenario's `properties:` leaves them out.
@@ -84,7 +86,7 @@ public struct SystemSchema: Sendable {
   }
 
   /// Whether the system has a group with this role. Always true for an unknown system.
-  func hasNodeGroup(_ role: Group.GroupSizeSource) -> Bool {
+  package func hasNodeGroup(_ role: Group.GroupSizeSource) -> Bool {
     isUnknown || groups.contains { $0.count == role }
   }
 

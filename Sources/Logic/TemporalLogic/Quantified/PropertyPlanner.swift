@@ -44,7 +44,7 @@ struct PropertyPlanner {
       return makeErrorResult(
         .formulaTooLarge,
         "the formula is too large to monitor, or has a future operator inside a past operator",
-        "a monitor takes at most 12 propositions; split the property")
+        "make each conjunct a property; a monitor has at most 12 propositions, and a limited size")
     }
     if compiled.isStutterSensitive {
       return makeErrorResult(

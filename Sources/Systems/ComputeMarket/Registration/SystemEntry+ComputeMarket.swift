@@ -53,6 +53,7 @@ extension Market {
     }
     schema.progressBound = { $0.parameters.duration("deadline") }
     schema.check = MarketValidator.validate
+    schema.tuning.resendTimeouts = ["retry"]
     schema.addPBFT()
     schema.addSignatureCosts([
       ("cmd", "a command to the router"), ("notice", "a router's notice"), ("offer", "an OFFER"),

@@ -92,8 +92,12 @@ extension Exchange {
       if untried != nil, let cost = leastCost(for: lane), cost > limit {
         return close(lane, .declined(price: cost), &context)
       }
+      if untried == nil, leastCost(for: lane) != nil {
+        context.measure(.saturated("workers", true))
+      }
       return setDeadline(of: lane, to: now + rules.reroute)
     }
+    context.measure(.saturated("workers", false))
     // If the workers at the market's price are busy, the task pays the cost of the next one.
     if !mutant(.ignoresCost) {
       tasks[lane].price = max(tasks[lane].price, registry.workers[index].cost)

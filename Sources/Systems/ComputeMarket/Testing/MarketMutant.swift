@@ -13,6 +13,7 @@ enum MarketMutant: Labelled, CaseIterable {
   case ignoresLimit, ignoresCost
   case skipsCertificate
   case skipsInputCheck
+  case trustsClock
 
   /// The property that the bug violates.
   var breaks: String {
@@ -21,7 +22,7 @@ enum MarketMutant: Labelled, CaseIterable {
     case .paysDuplicates: "R2"
     case .reusesEpoch: "R3"
     case .keepsSilentWorkersLeases: "R4"
-    case .forgetsExpiredTask, .cancelsEarly, .inventsPrice, .endsLeasesEarly: "R5"
+    case .forgetsExpiredTask, .cancelsEarly, .inventsPrice, .endsLeasesEarly, .trustsClock: "R5"
     case .ignoresRealm, .acceptsLateProof, .acceptsWrongProof, .routesToSilentWorkers,
       .ignoresStake:
       "R6"

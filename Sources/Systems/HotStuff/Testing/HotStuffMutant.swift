@@ -19,13 +19,17 @@ enum HotStuffMutant: SystemMutant {
   case executesTwice
   /// Never gives up a view.
   case neverTimesOut
+  /// Goes on to later views alone, even when its timeout no longer grows.
+  case runsAhead
+  /// Waits for a missing request to come from its client.
+  case neverFetchesRequests
 
   var breaks: String {
     switch self {
     case .twoChainCommit, .nonConsecutiveCommit, .noLock, .votesTwice, .forgetsLock: "Agreement"
     case .skipsRequestCheck: "Validity"
     case .executesTwice: "AtMostOnce"
-    case .neverTimesOut: "Progress"
+    case .neverTimesOut, .runsAhead, .neverFetchesRequests: "Progress"
     }
   }
 }

@@ -69,7 +69,7 @@ extension Replica: CertificateForging {
 
   private func commands(_ knowledge: AdversaryKnowledge<HotStuff>) -> [Command] {
     let commands = knowledge.messages.flatMap { message in
-      if case .request(let command, _) = message { return [command] }
+      if case .request(let command, _, _) = message { return [command] }
       return Self.block(in: message)?.batch ?? []
     }
     return commands.filter { $0.id != 1 << 39 }.distinct()

@@ -57,6 +57,8 @@ extension SystemEntry {
     schema.check = validateScenario
     schema.progressBound = { LedgerConfiguration($0).progressBoundAfterGST($0) }
     schema.stores = [.init("epochs", delay: "2 ms"), .init("views")]
+    schema.tuning.ranges = [("batch", 1...4)]
+    // `retry` is no resend timeout: a read that races with a write needs it without any fault.
     schema.addPBFT()
     return schema
   }

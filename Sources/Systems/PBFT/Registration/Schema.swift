@@ -9,6 +9,9 @@ extension SystemSchema {
     implements.append(.quorum)
     counters.append("slots voted for")
     parameters = Self.pbftParameters.map(\.declaration) + parameters
+    tuning.ranges += [("window", 2...8), ("checkpoint", 1...4), ("retention", 0...2)]
+    tuning.resendTimeouts += ["resend", "resendLimit"]
+    tuning.primaryTimeouts += ["requestTimeout", "viewTimeout", "timeoutLimit"]
     addSignatureCosts([
       ("pp", "a PREPREPARE"), ("p", "a PREPARE"), ("c", "a COMMIT"), ("a", "an ANCHOR"),
       ("ck", "a CHECKPOINT"), ("vc", "a VIEWCHANGE"), ("nv", "a NEWVIEW"),

@@ -62,7 +62,11 @@ struct RequestQueue<Command: LaneCommand>: Canonical {
     var servedLanes: [LaneKey] = []
     let allFit = waitingCount <= limit
     var end = head
-    while taken.count < limit, bytesLeft > 0, end < order.count, allFit || end < head + 4 * limit {
+    // The entries of reproposed requests are dead, and may fill the part that is searched for other
+    // lanes. The search must still find one request: backups depose a primary for an empty batch.
+    while taken.count < limit, bytesLeft > 0, end < order.count,
+      allFit || taken.isEmpty || end < head + 4 * limit
+    {
       let id = order[end]
       end += 1
       if servedLanes.contains(id.lane) {

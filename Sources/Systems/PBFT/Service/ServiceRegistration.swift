@@ -10,6 +10,8 @@ extension SystemEntry {
       .init("batch", .count(1...4_096), "64", about: "the maximum number of requests in a batch")
     ]
     schema.mutants = ServiceProperties.mutants.map { .init($0.name, breaks: $1) }
+    schema.tuning.ranges = [("batch", 1...4)]
+    schema.tuning.resendTimeouts = ["retry", "retryLimit"]
     schema.addPBFT()
     schema.addClients(ServiceWorkload<M>.self)
     schema.addSignatureCosts([("cmd", "a REQUEST"), ("reply", "a REPLY")])

@@ -60,7 +60,7 @@ extension Replica: CertificateForging {
     switch message {
     case .proposal(let proposal): proposal.body.prevotes.map { [$0] } ?? []
     case .polka(let polka): [polka.certificate]
-    case .decisions(let decisions, _): decisions.map(\.certificate)
+    case .decisions(let decisions, _, _): decisions.map(\.certificate)
     default: []
     }
   }
@@ -69,7 +69,7 @@ extension Replica: CertificateForging {
     switch message {
     case .proposal(let proposal): [proposal.body.block]
     case .polka(let polka): [polka.block]
-    case .decisions(let decisions, _): decisions.map(\.block)
+    case .decisions(let decisions, _, _): decisions.map(\.block)
     default: []
     }
   }
@@ -143,7 +143,9 @@ extension Replica: CertificateForging {
         .first(where: { $0.id(&context) == vote.value })
     else { return [] }
     let certified = CertifiedBlock(block: block, certificate: certificate)
-    if vote.kind == .precommit { return [.decisions([certified], round: vote.round)] }
+    if vote.kind == .precommit {
+      return [.decisions([certified], round: vote.round, hasMore: false)]
+    }
     var messages: [Consensus.Message] = [.polka(certified)]
     for round in rounds(knowledge)
     where round > vote.round && proposer(vote.height, round) == context.me {
@@ -166,7 +168,7 @@ extension Replica: CertificateForging {
     case .vote(let vote): .vote(context.signed(vote.body))
     case .wish(let wish): .wish(context.signed(wish.body))
     case .reply(let reply, _): .reply(reply, context.sign(reply, .reply))
-    case .polka, .decisions, .request: message
+    case .polka, .decisions, .request, .fetch: message
     }
   }
 }

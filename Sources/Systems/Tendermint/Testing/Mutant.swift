@@ -15,6 +15,8 @@ enum Mutant: SystemMutant {
   case acceptsInvalidValue
   /// A replica waits for ever for lost messages, as in the paper.
   case neverWishes
+  /// A replica asks for a missed decision only if it stays in one round for long.
+  case wishesOnlyWhenIdle
   /// A replica ignores the retry of a request that it has executed.
   case neverRepeatsReply
 
@@ -22,7 +24,7 @@ enum Mutant: SystemMutant {
     switch self {
     case .ignoresLock, .validRoundUnchecked, .countsDuplicateVotes, .forgetsVote: "Agreement"
     case .acceptsInvalidValue: "Validity"
-    case .neverWishes: "Termination"
+    case .neverWishes, .wishesOnlyWhenIdle: "Termination"
     case .neverRepeatsReply: "Progress"
     }
   }

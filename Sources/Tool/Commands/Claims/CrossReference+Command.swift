@@ -14,13 +14,9 @@ extension CrossReference {
     guard errors.isEmpty else {
       return Command.failWithDiagnostics(errors, .badInput, arguments, console)
     }
-    guard let root = SourceTree.current else {
-      console.writeErrorLine(
-        "error: 'spec xref' reads Nocturne's sources; run it at the top of a checkout")
-      return .inputOutput
-    }
+    // Without a checkout there are the claims and the modules, but no other files that cite them.
     let files: [SourceText]
-    do { files = try texts(in: root) } catch {
+    do { files = if let root = SourceTree.current { try texts(in: root) } else { [] } } catch {
       return RunFailure.file(error).printError(arguments, console)
     }
     let references = CrossReference(list, citedIn: files, program)

@@ -209,7 +209,7 @@ public struct ArgumentParser {
         UsageDiagnostic.extraOperand, at: first, "'\(line.words[first])' is one word too many",
         hint: usage)
     }
-    guard let first = operands.first, let words = expected.kind.words else { return }
+    guard let first = operands.first, let words = expected.kind.words(in: program) else { return }
     let word = line.words[first]
     guard !words.contains(word) else { return }
     addDiagnostic(
@@ -227,10 +227,10 @@ public struct ArgumentParser {
 
 extension Operands.Kind {
   /// The allowed values of the first operand; nil if any value is allowed.
-  var words: [String]? {
+  func words(in program: Program) -> [String]? {
     switch self {
     case .text, .scenario, .modelOrScenario: nil
-    case .command: Command.allCases.map(\.rawValue)
+    case .command: program.commands.map(\.rawValue)
     case .verb(let words): words
     }
   }

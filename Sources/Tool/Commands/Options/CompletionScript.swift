@@ -52,7 +52,7 @@ struct CompletionScript {
         lines.append(
           "    \(name):*) \(bashCompletionStatement(models)); _nocturne_scenarios ;;")
       case .verb, .command:
-        let words = command.subcommand(in: program).operands.kind.words ?? []
+        let words = command.subcommand(in: program).operands.kind.words(in: program) ?? []
         lines.append(
           "    \(name):*) if [ \"$COMP_CWORD\" -eq 2 ]; then "
             + "\(bashCompletionStatement(words.joined(separator: " "))); fi ;;")
@@ -126,7 +126,8 @@ struct CompletionScript {
     case .scenario: "'*:scenario:_nocturne_scenarios'"
     case .modelOrScenario:
       "'*:model or scenario:{compadd \(models); _nocturne_scenarios}'"
-    case .verb, .command: "'1:word:(\((kind.words ?? []).joined(separator: " ")))' '*:name:'"
+    case .verb, .command:
+      "'1:word:(\((kind.words(in: program) ?? []).joined(separator: " ")))' '*:name:'"
     case .text: "'*:word:'"
     }
   }
@@ -166,7 +167,7 @@ struct CompletionScript {
       case .modelOrScenario:
         lines.append("\(base) \(condition) -F -a '\(models)'")
       case .verb, .command:
-        let words = (command.subcommand(in: program).operands.kind.words ?? []).joined(
+        let words = (command.subcommand(in: program).operands.kind.words(in: program) ?? []).joined(
           separator: " ")
         lines.append("\(base) \(condition) -a '\(words)'")
       case .text: break

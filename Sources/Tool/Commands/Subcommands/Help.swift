@@ -3,9 +3,7 @@ extension Subcommand {
     summary: "Explain how to use this program, or one of its commands",
     operands: Operands("[COMMAND]", count: 0...1, kind: .command)
   ) { arguments, console, program in
-    guard let command = arguments.operands.first.flatMap(Command.init(rawValue:)),
-      program.commands.contains(command)
-    else {
+    guard let command = arguments.operands.first.flatMap(Command.init(rawValue:)) else {
       console.write(HelpText.programHelp(program, width: console.width))
       return .met
     }

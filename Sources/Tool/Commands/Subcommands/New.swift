@@ -9,7 +9,8 @@ extension Subcommand {
     summary: "Make a scenario file, or a package with your own system",
     details: """
       'new scenario lossy-link' makes scenarios/lossy-link.yaml; 'new system MyProtocol' makes the \
-      folder MyProtocol. An existing file is never overwritten.
+      folder MyProtocol. An existing file is never overwritten. A system in Swift needs a \
+      checkout of Nocturne; one in Python or Go does not.
       """,
     operands: Operands("scenario|system NAME", count: 2...2, kind: .verb(["scenario", "system"])),
     action: createFromTemplate)
@@ -70,7 +71,7 @@ private func findNocturneSources(_ arguments: ParsedArguments) throws(FileError)
     return named.hasPrefix("/") ? named : Path.join(try FileSystem.currentFolder(), named)
   }
   let manifest = Path.join(try FileSystem.currentFolder(), "Package.swift")
-  for path in [try Subprocess.ownExecutable(), manifest, #filePath] {
+  for path in [try Subprocess.ownExecutable(), manifest] {
     if let folder = SourceTree.findRoot(near: path) { return folder }
   }
   throw FileError(

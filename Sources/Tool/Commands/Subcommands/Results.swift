@@ -28,8 +28,11 @@ private func showResult(_ path: String, _ arguments: ParsedArguments, _ console:
   -> ExitCode
 {
   func fail(_ message: String, hint: String) -> ExitCode {
-    let diagnostic = CommandLineText(["results"] + arguments.operands).diagnostic(
-      StoredResultDiagnostic.unreadableRecord, at: arguments.operands.count, message, hint: hint)
+    let (line, end) = (CommandLineText(["results"] + arguments.operands), arguments.operands.count)
+    let diagnostic =
+      path.isEmpty
+      ? line.diagnostic(UsageDiagnostic.missingOperand, at: end, message, hint: hint)
+      : line.diagnostic(OptionDiagnostic.badValue, at: end, message, hint: hint)
     return Command.failWithDiagnostics(
       [diagnostic], path.isEmpty ? .usage : .badInput, arguments, console)
   }

@@ -8,7 +8,7 @@ public enum ExportFormat: String, CaseIterable, Sendable {
   case csv
   /// One line of JSON for each case.
   case jsonl
-  /// A table with a row for each case.
+  /// The answer, a table with a row for each case, and the paper's figures.
   case markdown
   /// JUnit XML: a suite for each case, a test for each expectation.
   case junit
@@ -25,8 +25,7 @@ public enum ExportFormat: String, CaseIterable, Sendable {
         return (["scenario": report.scenario] + item.json + status).jsonText() + "\n"
       }.joined()
     case .markdown:
-      return [Block.title("\(report.scenario): \(report.conclusion)"), report.cases.overview()]
-        .markdown
+      return FullReport(report).markdown
     case .junit:
       var suites = report.cases.map { Self.junitSuite($0, of: report) }
       let fits = report.scaling.map { ($0.title, $0.status == .met ? nil : $0.sentence) }

@@ -56,8 +56,10 @@ public struct HuntReport: HasRequirements, Sendable {
   public struct Coverage: Sendable {
     /// The things that a hunt can miss.
     public enum Kind: String, CaseIterable, Sendable {
-      /// A property that was pending at the end of a run, which needs a liveness phase to count.
+      /// A property that was pending at the end of a run to which no liveness phase can be added.
       case progress
+      /// A property that a scenario beyond the fault bound expects to fail.
+      case leftOut
       /// A property of the system that the scenario does not check.
       case checked = "unchecked"
       case `case` = "cases"
@@ -70,7 +72,8 @@ public struct HuntReport: HasRequirements, Sendable {
 
       fileprivate var title: String {
         switch self {
-        case .progress: "pending after some runs, but not demanded without a 'liveness:' section"
+        case .progress: "pending after some runs, but not demanded, because their faults cannot end"
+        case .leftOut: "left out, because the scenario expects them to fail"
         case .checked: "not checked by this scenario"
         case .case: "cases that never ran"
         case .property: "vacuous in every run"
@@ -98,7 +101,9 @@ public struct HuntReport: HasRequirements, Sendable {
 
     /// The names of a kind that no run has reached, sorted.
     public func unreached(_ kind: Kind) -> [String] {
-      guard isMeasured || kind == .checked || kind == .case || kind == .property && hasWalks else {
+      guard
+        isMeasured || [.checked, .case, .leftOut].contains(kind) || kind == .property && hasWalks
+      else {
         return []
       }
       return listed[kind, default: []].subtracting(reached[kind] ?? []).sorted()

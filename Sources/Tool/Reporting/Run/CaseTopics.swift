@@ -127,6 +127,7 @@ struct CaseTopics {
     Block.columns {
       Block.page { if let plot = item.percentilePlot(client) { plot } }
       Block.stack {
+        Block.gap
         Table(
           item.phases,
           [
@@ -136,6 +137,7 @@ struct CaseTopics {
               .init(text: "", bar: Double($0.value) / longest)
             },
           ])
+        Block.gap
         Table(
           intervals, path: { path("intervalsUs/\($1.of.name)") },
           [
@@ -191,7 +193,7 @@ struct CaseTopics {
 
   @Blocks var faults: [Block] {
     Block.gap
-    if item.faults.isEmpty { Block.note("Faults: none") }
+    Block.note(item.faults.isEmpty ? "Faults: none" : "Faults")
     Block.columns {
       Table(
         item.faults, path: { index, _ in path("faults/\(index)") },

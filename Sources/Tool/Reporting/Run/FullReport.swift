@@ -31,6 +31,13 @@ public struct FullReport {
   public var text: String { byCase.text }
   public var html: String { byTopic.html(title: report.subject) }
 
+  /// Only the parts about all cases, which suit a comment on a pull request.
+  var markdown: String {
+    let headlines = report.headlines(withAllFailures: true).blocks(atMost: Self.maxListLength)
+    let title = Block.title("\(report.scenario): \(report.conclusion)")
+    return ([title] + headlines + [report.cases.overview()] + paperFigures).markdown
+  }
+
   @Blocks private var byCase: [Block] {
     overview
     for topics in cases {

@@ -246,6 +246,7 @@ extension CaseReport {
     return switch resource {
     case "cores": "its cores: \(node) was busy \(share)"
     case "faults": "a fault (\(node)): a client got no answer for \(share)"
+    case "workers": "its workers: all were busy \(share)"
     case "link": "its links: \(node) was in use \(share)"
     case _ where measured.clientResources.contains(resource):
       "its clients: all \(resource) of \(node) were full \(share)"

@@ -1,6 +1,8 @@
 extension [Block] {
   /// The blocks as Markdown, without figures.
-  var markdown: String { flatMap(\.markdownParts).map { $0 + "\n" }.joined(separator: "\n") }
+  var markdown: String {
+    flatMap(\.markdownParts).filter { !$0.isEmpty }.map { $0 + "\n" }.joined(separator: "\n")
+  }
 }
 
 extension Block {

@@ -51,6 +51,8 @@ struct FaultGenerator {
     edited.limits.events = min(scenario.limits.events, max(50_000, profile.eventCount * 10))
     switch strategy {
     case .seeds, .walks: break
+    case .calm: return makeCalm()
+    case .operation: addOperationFaults()
     case .swarm:
       if chance(70) { addBehaviours() }
       if chance(50) { addTimedFaults() }
@@ -92,7 +94,7 @@ struct FaultGenerator {
   }
 
   /// A behaviour with its default options. Validation refuses it if the system lacks it.
-  private func behaviour(_ name: String) -> ByzantineGroup.Behaviour {
+  func behaviour(_ name: String) -> ByzantineGroup.Behaviour {
     .init(schema.behaviours.first { $0.name == name } ?? .init(name), in: scenario)
   }
 
@@ -131,15 +133,20 @@ struct FaultGenerator {
       // A liveness phase ends faults by itself. Without one, they must be over by GST.
       let end = min(start + drawDuration(), scenario.liveness == nil ? scenario.gst : .never)
       guard start < end else { continue }
-      let others = NodeSet(servers).subtracting(nodes)
-      switch below(3) {
-      case 0 where mayCrash: edited.crashes.append(Outage(nodes, from: start, until: end))
-      case 1 where !others.isEmpty:
-        let kind: PartitionRule.Kind = pick([.symmetric, .oneWay])
-        edited.partitionRules.append(
-          PartitionRule(kind, sides: [nodes, others], from: start, until: end))
-      default: edited.pauses.append(Outage(nodes, from: start, until: end))
-      }
+      addOutage(of: nodes, from: start, until: end)
+    }
+  }
+
+  /// Crashes, isolates or pauses some servers.
+  mutating func addOutage(of nodes: NodeSet, from start: Ticks, until end: Ticks) {
+    let others = NodeSet(servers).subtracting(nodes)
+    switch below(3) {
+    case 0 where mayCrash: edited.crashes.append(Outage(nodes, from: start, until: end))
+    case 1 where !others.isEmpty:
+      let kind: PartitionRule.Kind = pick([.symmetric, .oneWay])
+      edited.partitionRules.append(
+        PartitionRule(kind, sides: [nodes, others], from: start, until: end))
+    default: edited.pauses.append(Outage(nodes, from: start, until: end))
     }
   }
 
@@ -202,20 +209,20 @@ struct FaultGenerator {
   }
 
   /// One server or several; never none.
-  private mutating func someServers() -> NodeSet {
+  mutating func someServers() -> NodeSet {
     var shuffled = servers
     random.shuffle(&shuffled)
     return NodeSet(shuffled.prefix(Int(logUniform(upTo: UInt64(servers.count)))))
   }
 
   /// A number from 1 to about `limit`, where each order of magnitude is equally likely.
-  private mutating func logUniform(upTo limit: UInt64) -> UInt64 {
+  mutating func logUniform(upTo limit: UInt64) -> UInt64 {
     let low = UInt64(1) << below(max(1, 64 - limit.leadingZeroBitCount))
     return low + random.randomBelow(low)
   }
 
   /// A duration from a thousandth of the profile's length to about all of it.
-  private mutating func drawDuration() -> Ticks {
+  mutating func drawDuration() -> Ticks {
     let thousandth = max((profile.times.last ?? 0) / 1_000, 10)
     let isLong = isCrashModel && chance(50)
     return Ticks(thousandth * (isLong ? 1 + random.randomBelow(666) : logUniform(upTo: 1_000)))

@@ -14,13 +14,19 @@ public enum HuntStrategy: String, CaseIterable, Sendable {
   case mutations
   /// Faults hit the node that has just emitted a fact, sent a message or begun a write.
   case triggers
+  /// Long outages, clock steps, store faults, bursts, and clients that reach only some servers.
+  case operation
+  /// Nothing is lost, delays are random, and nobody resends. Everything must complete all the same.
+  case calm
   /// Random walks of the model checker, within the bounds under `check:`.
   case walks
 
   /// The reason why the strategy does not apply to a scenario; nil if it applies.
   func reasonToSkip(in scenario: Scenario, _ schema: SystemSchema) -> String? {
     switch self {
-    case .seeds, .swarm: nil
+    case .seeds, .swarm, .operation: nil
+    case .calm:
+      schema.tuning.resendTimeouts.isEmpty ? "the system does not name its resend timeouts" : nil
     case .triggers:
       // Progress may be due after GST, and only a liveness phase stops a trigger then.
       scenario.gst != .never && scenario.liveness == nil

@@ -14,12 +14,17 @@ struct HuntedCase: Sendable {
     var record: RunRecord?
     /// The reason why the run was not made.
     var refusal: String?
-    /// The properties that were pending at the end, while no progress was due.
-    var pending: [String] = []
+    /// The properties that were pending at the end, each with the time since when. They are no
+    /// violations yet.
+    var pending: [(violation: HuntReport.Violation, since: UInt64)] = []
     var violations: [HuntReport.Violation] = []
     /// The properties that a batch of walks has exercised.
     var exercised: [String]?
     var childFailure: RuntimeFailure?
+    /// Whether the event limit has kept a longer run from deciding the pending properties.
+    var isCutShort = false
+
+    var stalls: [HuntReport.Violation] { pending.map(\.violation) }
   }
 
   /// The strategies that can be used.
@@ -30,6 +35,9 @@ struct HuntedCase: Sendable {
   private(set) var trappedRun: Run?
   /// The properties that no strategy in use can refute.
   private(set) var unreachable: [String] = []
+  /// The properties that a scenario beyond the fault bound expects to fail. Their violations would
+  /// end the hunt at once, and hide those of the others.
+  let leftOut: [String]
   let scenarioCase: ScenarioCase
   let schema: SystemSchema
   /// The names of the faults that the scenario lists, before the hunt adds its own.
@@ -38,6 +46,8 @@ struct HuntedCase: Sendable {
   private let plain: ScenarioCase
   /// The top-level fields of which the case draws some part.
   private let drawnFields: [String]
+  /// The modules that only `expect:` names. `plain` has no expectations, so each run adds them.
+  private let expectedSpecs: [String]
   private let input: LoadedScenario
   private let systems: Registry<SystemEntry>
   private let profile: RunProfile
@@ -55,6 +65,13 @@ struct HuntedCase: Sendable {
     plain = scenarioCase.withoutExpectations
     drawnFields = Set(scenario.draw.map { String($0.name.prefix { $0 != "." }) }).sorted()
     schema = input.system(of: scenario).variant(for: scenario).schema
+    let specs = input.system(of: scenario).checkedSpecs(for: scenario).map(\.property)
+    expectedSpecs = specs.filter { name in
+      !scenario.properties.contains(name) && scenario.expectations.contains { $0.subject == name }
+    }
+    let failing = (scenario.properties + expectedSpecs).filter(scenario.expectsFailure)
+    let hasOthers = failing.count < scenario.properties.count + expectedSpecs.count
+    leftOut = scenario.cluster.isUnsafe && hasOthers ? failing : []
     let request = RunProfile.request(seed: scenario.seeds.first)
     let first = try input.runUnlessItTraps(scenarioCase, request)
     profile = RunProfile(first, scenario, schema)
@@ -73,9 +90,19 @@ struct HuntedCase: Sendable {
         strategies.append(strategy)
       }
     }
-    guard strategies.contains(.walks) else { return }
+    if strategies.contains(.walks) { try prepareWalks(checksSpecs: !specs.isEmpty) }
+  }
+
+  private mutating func prepareWalks(checksSpecs: Bool) throws(RunFailure) {
+    let scenario = scenarioCase.scenario
     var options = CheckOptions(reductions: [])
     options.ignoresExpectations = true
+    // Other strategies check the modules far more cheaply.
+    options.checksSpecs =
+      strategies == [.walks]
+      && (checksSpecs
+        || scenario.check?.expectations.contains { schema.specProperties.contains($0.subject) }
+          == true)
     let loaded = try input.loadForCheck(scenarioCase, options, systems)
     // `check` refuses an override that only affects simulation, but the other strategies use it.
     let overrides = input.settings.filter {
@@ -124,18 +151,32 @@ struct HuntedCase: Sendable {
   func runAsWritten(label: String) -> Run? {
     guard strategies.contains(.seeds) else { return nil }
     let seed = scenarioCase.scenario.seeds.first
-    return simulate(
-      .seeds, seed: seed, RandomStream(seed: seed, name: "hunt", index: 0), label: label)
+    guard let scenario = try? drawScenario(seed: seed) else { return nil }
+    var run = simulate(scenario, .seeds, seed: seed, label: label)
+    // `run` fails here too, so this run is not continued.
+    (run.violations, run.pending) = (run.violations + run.stalls, [])
+    return run
   }
 
   private func simulate(
     _ strategy: HuntStrategy, seed: UInt64, _ random: RandomStream, label: String
   ) -> Run {
-    var run = Run(strategy: strategy)
-    let scenario: Scenario
-    do { scenario = try makeScenario(strategy, seed: seed, random) } catch {
+    let (written, scenario): (Scenario, Scenario)
+    do {
+      written = try drawScenario(seed: seed)
+      scenario = try addingFaults(of: strategy, to: written, seed: seed, random)
+    } catch {
       return Run(strategy: strategy, refusal: error.message)
     }
+    return Continuation(written: written, schema: schema, strategy: strategy) {
+      simulate($0, strategy, seed: seed, label: label)
+    }.run(scenario)
+  }
+
+  private func simulate(_ scenario: Scenario, _ strategy: HuntStrategy, seed: UInt64, label: String)
+    -> Run
+  {
+    var run = Run(strategy: strategy)
     var request = RunRequest(seed: seed, crypto: input.cryptoMode(of: scenario))
     request.cutsKnownHangsShort = true
     guard
@@ -157,38 +198,46 @@ struct HuntedCase: Sendable {
       ]
     }
     run.record = try? result.get().record
-    // Added faults may last to the end of the run. So a pending property counts as a violation
-    // only if the scenario has a liveness phase, or if the hunt has added no fault.
-    let isProgressDue = scenario.liveness != nil || run.strategy == .seeds
-    for property in run.record?.properties ?? [] {
+    for property in run.record?.properties ?? [] where !leftOut.contains(property.name) {
       let result = property.result
-      if result.verdict == .presumablyViolated, !isProgressDue { run.pending.append(property.name) }
       guard
         result.verdict == .violated
-          || result.verdict == .presumablyViolated && isProgressDue && !allowsPending(property.name)
+          || result.verdict == .presumablyViolated && !allowsPending(property.name)
       else { continue }
       var violation = HuntReport.Violation(
         property: property.name, verdict: result.verdict,
         explanation: result.violation?.brief ?? result.obligation ?? "",
         scenario: yaml(of: scenario, seed: seed, checking: property.name))
       violation.signature = result.violation?.signature
-      run.violations.append(violation)
+      if result.verdict == .violated {
+        run.violations.append(violation)
+      } else {
+        run.pending.append((violation, result.pendingSince ?? 0))
+      }
     }
     return run
   }
 
-  /// Returns the scenario with the seed's draws and the strategy's faults.
-  private func makeScenario(_ strategy: HuntStrategy, seed: UInt64, _ random: RandomStream)
-    throws(InvalidScenario) -> Scenario
-  {
-    let drawn: Scenario
+  /// Returns the scenario with the seed's draws.
+  private func drawScenario(seed: UInt64) throws(InvalidScenario) -> Scenario {
+    var drawn: Scenario
     do { drawn = try plain.samplingRandomFields(seed: seed).scenario } catch {
       throw InvalidScenario(
         error.diagnostics.first?.message ?? "the drawn values do not fit together")
     }
+    if expectedSpecs.isEmpty { return drawn }
+    drawn.chosenProperties = drawn.properties + expectedSpecs
+    return try drawn.validated()
+  }
+
+  private func addingFaults(
+    of strategy: HuntStrategy, to drawn: Scenario, seed: UInt64, _ random: RandomStream
+  ) throws(InvalidScenario) -> Scenario {
     if strategy == .seeds { return drawn }
     var generator = FaultGenerator(drawn, schema, profile, drawnFields: drawnFields, random: random)
     generator.addFaults(of: strategy)
+    var stream = RandomStream(seed: seed, name: "hunt.parameters", index: 0)
+    generator.varyParameters(&stream)
     return try generator.edited.validated()
   }
 
@@ -255,8 +304,9 @@ struct HuntedCase: Sendable {
     let command = ShellQuoting.commandLine(CommandLineText.command(["check"] + job.arguments))
     let exporter = CounterexampleExporter(
       input: target.input, scenarioCase: target.input.cases[0], systems: systems)
-    let violations = found.document.record.properties.filter { $0.verdict == .violated }.map {
-      property in
+    let violations = found.document.record.properties.filter {
+      $0.verdict == .violated && !leftOut.contains($0.name)
+    }.map { property in
       let script = found.counterexamples.first { $0.property == property.name }
       return HuntReport.Violation(
         property: property.name, verdict: .violated, explanation: "shown by: \(command)",
@@ -276,6 +326,17 @@ extension LoadedScenario {
     do { return try run(scenarioCase, request) } catch {
       guard case .trap(let trap) = error, trap.child == nil else { throw error }
       return nil
+    }
+  }
+}
+
+extension Scenario {
+  fileprivate func expectsFailure(of property: String) -> Bool {
+    expectations.contains {
+      guard $0.subject == property, case .verdict(let verdicts, _) = $0.content else {
+        return false
+      }
+      return verdicts.contains(.violated)
     }
   }
 }

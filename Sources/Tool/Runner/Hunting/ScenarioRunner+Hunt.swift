@@ -57,6 +57,9 @@ extension ScenarioRunner {
       }
     }
     var report = hunt.report
+    if report.strategies.contains(where: { $0.name == "walks" && $0.runs == 0 }) {
+      report.skipped.append(("walks", "the hunt ended before their first turn"))
+    }
     report.gaps = hunt.gaps + input.endChildren()
     if options.runs == nil { report.cpuUs = ProcessClock.cpuMicroseconds - cpu }
     report.isInterrupted = Interrupt.isRequested
@@ -77,6 +80,8 @@ private struct Hunt {
   /// By case: the simulated runs, and the faults that the scenario lists.
   private var listed: [String: (runs: UInt64, faults: [ListedFault])] = [:]
   private var standstill: String?
+  /// The properties that were still pending when the event limit ended a continued run.
+  private var undecided: [String] = []
 
   init(_ input: LoadedScenario, _ systems: Registry<SystemEntry>, _ options: HuntOptions)
     throws(RunFailure)
@@ -90,9 +95,10 @@ private struct Hunt {
         "the case '\(scripted.name)' has a schedule, which fixes every step",
         hint: "leave it out with '--set schedule=off'")
     }
-    if let bare = input.cases.first(where: { $0.scenario.properties.isEmpty }),
-      !input.source.checksSpecs
-    {
+    if let bare = input.cases.first(where: {
+      $0.scenario.properties.isEmpty
+        && input.system(of: $0.scenario).checkedSpecs(for: $0.scenario).isEmpty
+    }), !input.source.checksSpecs {
       throw refusal(
         "the case '\(bare.name)' checks no property",
         hint: "add one under 'formulas:' or 'properties:'")
@@ -143,7 +149,11 @@ private struct Hunt {
         + faults.compactMap { $0.gap(after: runs) }.filter { !isExcused($0.subject) }
     }
     let loop = standstill.map { [Requirement("the run", uncheckedBecause: $0)] } ?? []
-    return (loop + all).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
+    let open = undecided.map {
+      Requirement(
+        $0, uncheckedBecause: "\($0) was still pending when a run reached 'limits.events'")
+    }
+    return (loop + open + all).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
   }
 
   /// Lists the strategies, and everything that the runs should reach.
@@ -164,7 +174,9 @@ private struct Hunt {
       .checked, schema.properties.filter { !schema.publishedProperties.contains($0) },
       areReached: false)
     report.coverage.add(.checked, scenario.properties, areReached: true)
-    report.coverage.add(.property, scenario.properties, areReached: false)
+    report.coverage.add(.leftOut, hunted.leftOut, areReached: false)
+    report.coverage.add(
+      .property, scenario.properties.filter { !hunted.leftOut.contains($0) }, areReached: false)
     report.coverage.add(.fact, hunted.schema.emittedFacts, areReached: false)
     report.coverage.add(.message, hunted.schema.messages, areReached: false)
   }
@@ -208,7 +220,11 @@ private struct Hunt {
     if run.refusal == nil {
       report.coverage.add(.case, [hunted.scenarioCase.name], areReached: true)
     }
-    report.coverage.add(.progress, run.pending, areReached: false)
+    if run.isCutShort {
+      undecided += run.stalls.map(\.property).filter { !undecided.contains($0) }
+    } else {
+      report.coverage.add(.progress, run.stalls.map(\.property), areReached: false)
+    }
     if let exercised = run.exercised {
       report.coverage.add(.property, exercised, areReached: true)
       report.coverage.hasWalks = true
@@ -224,8 +240,10 @@ private struct Hunt {
     report.ignoredFacts = report.ignoredFacts ?? record.measured.ignoredFactsText
     report.coverage.isMeasured = true
     let decided = record.properties.filter {
-      ![.vacuous, .inconclusive].contains($0.result.verdict)
+      ![.vacuous, .inconclusive].contains($0.result.verdict) && !hunted.leftOut.contains($0.name)
     }
+    // Other parameters can make further properties apply.
+    report.coverage.add(.checked, decided.map(\.name), areReached: true)
     report.coverage.add(.property, decided.map(\.name), areReached: true)
     let facts = zip(hunted.schema.emittedFacts, record.factCounts).filter { $1 > 0 }
     report.coverage.add(.fact, facts.map(\.0), areReached: true)

@@ -21,7 +21,10 @@ struct ScenarioSimplifications {
     if !scenario.hasChosenCrypto { set(\.chosenCrypto, to: .ideal) }
     if !lacksProgress { set(\.liveness, to: nil) }
     addRemovalOfCounts()
-    addSizeEdits()
+    // A formula may wait for a given node or request, so a smaller scenario would always be stuck.
+    if !lacksProgress || !scenario.formulas.contains(where: { $0.name == property }) {
+      addSizeEdits()
+    }
     addFaultEdits()
     addLinkEdits()
     addParameterEdits()

@@ -41,6 +41,10 @@ struct Shrinker {
   /// Whether every attempt to convert the run into a schedule has failed.
   private(set) var hasTriedSchedule = false
 
+  private var maxFaults = UInt64.max
+  /// The scenarios of the timed runs that were `best`, oldest first.
+  private var acceptedScenarios: [Scenario] = []
+
   /// The first pass over the scenario may use a quarter of the budget.
   private static let firstPassBudgetDivisor = 4
 
@@ -87,7 +91,8 @@ struct Shrinker {
     // Only the final schedule shows which, so both are tried.
     if couldRaiseCount, runner.canContinue {
       var other = self
-      (other.best, other.maxSteps, other.raisesCounts) = (first, .max, true)
+      (other.best, other.maxSteps, other.maxFaults) = (first, .max, .max)
+      other.raisesCounts = true
       other.shrinkToFixedPoint()
       runner.count = other.runner.count
       if other.isFinished, !isFinished || other.best.entries.count < best.entries.count {
@@ -104,6 +109,11 @@ struct Shrinker {
       // The simpler scenario needs more steps to fail. Restart, and reject runs longer than the
       // original.
       (best, isFinished, maxSteps) = (first, false, first.size.steps)
+      runAllPasses()
+    }
+    if isFinished, best.size.faults > first.size.faults {
+      // The same for faults: each message that a silent node withholds after GST counts as one.
+      (best, isFinished, maxFaults) = (first, false, first.size.faults)
       runAllPasses()
     }
     if !best.size.isNoLarger(than: first.size) { isFinished = false }
@@ -134,9 +144,10 @@ struct Shrinker {
   }
 
   private mutating func runAllPasses() {
+    acceptedScenarios = []
     shrinkScenario(until: runner.count + runner.budget / Self.firstPassBudgetDivisor)
     timed = best.scenario
-    guard best.steps != nil || tryConvertToSchedule() else {
+    guard best.steps != nil || tryConvertToSchedule() || tryConvertEarlierRun() else {
       hasTriedSchedule = runner.canContinue
       shrinkScenario(until: runner.budget)
       isFinished = runner.canContinue
@@ -185,7 +196,9 @@ struct Shrinker {
   }
 
   private mutating func accept(_ run: FailingRun?) -> Bool {
-    guard let run, case let size = run.size, size.steps <= maxSteps else { return false }
+    guard let run, case let size = run.size, size.steps <= maxSteps, size.faults <= maxFaults else {
+      return false
+    }
     best = run
     if size.isNoLarger(than: first.size), size.total <= smallest.size.total {
       smallest = run
@@ -205,6 +218,7 @@ struct Shrinker {
       next %= edits.count
       if trySimplerScenario(edits[next]) {
         (edits, failures) = (simplifications, 0)
+        if best.steps == nil { acceptedScenarios.append(best.scenario) }
       } else {
         (next, failures) = (next + 1, failures + 1)
       }
@@ -249,6 +263,18 @@ struct Shrinker {
       runner.links = links
       return trySchedules()
     }
+  }
+
+  /// If the simplest timed run gives no schedule that fails within the limits, an earlier one may.
+  private mutating func tryConvertEarlierRun() -> Bool {
+    guard lacksProgress, best.scenario.liveness != nil else { return false }
+    let (simplest, links) = (best, runner.links)
+    for scenario in ([first.scenario] + acceptedScenarios).dropLast().suffix(32).reversed() {
+      runner.links = nil
+      if tryCandidate(scenario, nil), tryConvertToSchedule() { return true }
+    }
+    (best, runner.links) = (simplest, links)
+    return false
   }
 
   private mutating func trySchedules() -> Bool {

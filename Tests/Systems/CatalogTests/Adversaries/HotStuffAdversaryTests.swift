@@ -12,11 +12,18 @@ func hotStuffAdversary() throws {
     Cluster(
       scenario, crypto, replicaStores: ["wal"],
       replicas: { Array(repeating: .replica(Replica(Settings(scenario, $0))), count: 4) },
-      client: { configuration, _ in .client(Client(configuration, workload: HotStuffWorkload())) })
+      client: { configuration, _ in
+        .client(Client(configuration, workload: HotStuffWorkload(signs: false)))
+      })
   }
   run.views = 6
   run.equivalents = { message, _ in
-    if case .fetch(_, let block) = message { [.fetch(view: 1, block)] } else { [message] }
+    switch message {
+    case .fetch(_, let block): [.fetch(view: 1, block)]
+    // The answer is a request that its client has sent to the same replica.
+    case .want: []
+    default: [message]
+    }
   }
   #expect(try run.verify(byzantine: [0, 1]).contains("NEWVIEW"))
   run.isLate = { $0 == .replica(.timeout) }

@@ -25,7 +25,10 @@ func tendermintAdversary() throws {
   run.equivalents = { message, context in
     switch message {
     case .polka(let polka): return [.polka(minimal(polka))]
-    case .decisions(let all, _): return all.map { .decisions([minimal($0)], round: $0.vote.round) }
+    case .decisions(let all, _, _):
+      return all.map { .decisions([minimal($0)], round: $0.vote.round, hasMore: false) }
+    // The answer has only decisions, which the adversary can also get by a WISH.
+    case .fetch: return []
     case .proposal(var proposal):
       proposal.body.prevotes = proposal.body.prevotes.map(minimal)
       return [.proposal(context.signed(proposal.body))]

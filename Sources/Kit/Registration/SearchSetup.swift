@@ -7,65 +7,65 @@ import ModelChecking
 import Scenarios
 import TemporalLogic
 
-extension Blueprint {
-  /// The task of one search.
-  struct SearchPlan {
-    var checked: [Property<N.S.Fact>] = []
-    /// In a search for safety after GST, the liveness properties whose obligations lead runs on.
-    var awaited: [Property<N.S.Fact>]?
-    /// Whether the search has fairness and GST, as liveness needs them.
-    var isFair = false
-    var shouldStop: @Sendable () -> Bool = { false }
-    var savesCheckpoints = false
-    /// The formulas that end items of the prefix.
-    var goals: [Property<N.S.Fact>] = []
-    /// The module that the steps are checked against.
-    var spec: (binding: SpecBinding, cluster: MappedCluster<N>)?
-  }
-
-  /// Builds the transition system of a scenario.
-  @_semantics("optimize.sil.specialize.generic.never")
-  func makeTransitionSystem(
-    _ scenario: Scenario, _ check: CheckSettings, _ plan: SearchPlan, spec: SpecBinding? = nil
-  ) throws(ModelCheckError) -> ClusterSystem {
-    if let unsupported = scenario.firstUnsupportedField(in: check) {
-      throw .unsupported(unsupported)
-    }
-    if check.byzantine.isActive, byzantine == nil {
-      throw .unsupported(
-        UnsupportedField("check.byzantine", "the system's nodes are not 'Forging'"))
-    }
-    var scenario = scenario
-    scenario.isExplored = true
-    let cryptographer = CryptoProvider(mode: .ideal, seed: CheckOutcome.seed)
-    let cluster = cluster(scenario, cryptographer)
-    let mapped = MappedCluster(scenario, cluster, adversary: check.byzantine.nodes)
-    if let spec {
-      do { _ = try spec.factory(for: N.self).model(mapped) } catch {
-        throw .unsupported(UnsupportedField("system", "\(spec.name): \(error.reason)"))
-      }
-    }
-    var plan = plan
-    (plan.goals, plan.spec) = (try prefixGoals(check), spec.map { ($0, mapped) })
-    let setup = SearchSetup(
-      scenario: scenario, check: check, plan: plan, cluster: cluster, cryptographer: cryptographer,
-      requestTimer: requestTimer)
-    var system =
-      byzantine?.makeTransitionSystem(setup)
-      ?? ClusterSystem(setup.makeSetting(of: cluster, views: nil) { $0 })
-    try applyPrefix(scenario, check, to: &system)
-    return system
-  }
+/// The task of one search.
+struct SearchPlan<N: Node> {
+  var checked: [Property<N.S.Fact>] = []
+  /// In a search for safety after GST, the liveness properties whose obligations lead runs on.
+  var awaited: [Property<N.S.Fact>]?
+  /// Whether the search has fairness and GST, as liveness needs them.
+  var isFair = false
+  var shouldStop: @Sendable () -> Bool = { false }
+  var savesCheckpoints = false
+  /// The formulas that end items of the prefix.
+  var goals: [Property<N.S.Fact>] = []
+  /// The module that the steps are checked against.
+  var spec: (binding: SpecBinding, cluster: MappedCluster<N>)?
 }
 
 /// One search of a scenario, with its cluster built and ready for the model checker.
 struct SearchSetup<N: Node> {
   let scenario: Scenario
   let check: CheckSettings
-  let plan: Blueprint<N>.SearchPlan
+  let plan: SearchPlan<N>
   let cluster: Cluster<N>
   let cryptographer: CryptoProvider
   let requestTimer: N.S.Timer?
+
+  /// Builds the transition system of a scenario.
+  @_semantics("optimize.sil.specialize.generic.never")
+  static func makeTransitionSystem(
+    _ blueprint: Blueprint<N>, _ scenario: Scenario, _ check: CheckSettings, _ plan: SearchPlan<N>,
+    spec: SpecBinding? = nil
+  ) throws(ModelCheckError) -> ClusterSystem {
+    if let unsupported = scenario.firstUnsupportedField(in: check) {
+      throw .unsupported(unsupported)
+    }
+    if check.byzantine.isActive, blueprint.byzantine == nil {
+      throw .unsupported(
+        UnsupportedField("check.byzantine", "the system's nodes are not 'Forging'"))
+    }
+    var scenario = scenario
+    scenario.isExplored = true
+    let cryptographer = CryptoProvider(mode: .ideal, seed: CheckOutcome.seed)
+    let cluster = blueprint.cluster(scenario, cryptographer)
+    let mapped = MappedCluster(scenario, cluster, adversary: check.byzantine.nodes)
+    if let spec {
+      do { _ = try spec.factory(for: N.self).model(mapped) } catch {
+        throw .unsupported(UnsupportedField("system", "\(spec.name): \(error.reason)"))
+      }
+    }
+    let prefix = SearchPrefix(blueprint: blueprint, scenario: scenario, check: check)
+    var plan = plan
+    (plan.goals, plan.spec) = (try prefix.compileGoals(), spec.map { ($0, mapped) })
+    let setup = SearchSetup(
+      scenario: scenario, check: check, plan: plan, cluster: cluster, cryptographer: cryptographer,
+      requestTimer: blueprint.requestTimer)
+    var system =
+      blueprint.byzantine?.makeTransitionSystem(setup)
+      ?? ClusterSystem(setup.makeSetting(of: cluster, views: nil) { $0 })
+    try prefix.apply(to: &system)
+    return system
+  }
 
   /// - Parameter unwrap: Returns the protocol's node without its wrapper.
   func makeSetting<Wrapped: Node>(

@@ -8,17 +8,22 @@ import Scenarios
 import Simulation
 import TemporalLogic
 
-extension Blueprint {
+/// The steps of `check.prefix`, after which a search starts.
+struct SearchPrefix<N: Node> {
+  let blueprint: Blueprint<N>
+  let scenario: Scenario
+  let check: CheckSettings
+
   /// Compiles the `until` formulas of `check.prefix`.
   @_semantics("optimize.sil.specialize.generic.never")
-  func prefixGoals(_ check: CheckSettings) throws(ModelCheckError) -> [Property<N.S.Fact>] {
+  func compileGoals() throws(ModelCheckError) -> [Property<N.S.Fact>] {
     var goals: [Property<N.S.Fact>] = []
     for (index, item) in check.prefix.enumerated() {
-      guard let text = item.value.goal, let facts else { continue }
+      guard let text = item.value.goal, let facts = blueprint.facts else { continue }
       let formula = PropertyFormula.read(
         name: "until", SourceText(name: "until", text: text), facts)
       // A monitor state has one bit for each formula.
-      guard let goal = compileFormulas([formula.formula].compactMap(\.self)).first,
+      guard let goal = blueprint.compileFormulas([formula.formula].compactMap(\.self)).first,
         goal.formula?.isSafety == true, goals.count < 64
       else {
         throw .unsupported(
@@ -33,12 +38,12 @@ extension Blueprint {
 
   /// Makes `system` start in the states after `check.prefix`.
   @_semantics("optimize.sil.specialize.generic.never")
-  func applyPrefix(_ scenario: Scenario, _ check: CheckSettings, to system: inout ClusterSystem)
+  func apply(to system: inout ClusterSystem)
     throws(ModelCheckError)
   {
     if check.prefix.isEmpty { return }
     let items = check.prefix.map { item -> PrefixStep in
-      guard case .single(let step) = item.value, let signed = signingInjection(step, scenario)
+      guard case .single(let step) = item.value, let signed = signingInjection(step)
       else { return item.value }
       return .single(signed)
     }
@@ -54,27 +59,20 @@ extension Blueprint {
   /// Signs the step's injected message again, if it has one, with the search's signer. Returns nil
   /// if the sender cannot sign the message.
   @_semantics("optimize.sil.specialize.generic.never")
-  private func signingInjection(_ step: Schedule.Step, _ scenario: Scenario) -> Schedule.Step? {
+  private func signingInjection(_ step: Schedule.Step) -> Schedule.Step? {
     guard case .inject(let label, let forger, let receiver, let bytes) = step.action else {
       return step
     }
     let cryptographer = CryptoProvider(mode: .ideal, seed: CheckOutcome.seed)
-    var step = step
-    guard
-      let message = signInjectedMessage(
-        bytes, by: forger, cluster(scenario, cryptographer), cryptographer)
-    else { return nil }
-    step.action = .inject(label: label, from: forger, to: receiver, message: message.canonicalBytes)
-    return step
-  }
-
-  private func signInjectedMessage(
-    _ bytes: [UInt8], by forger: NodeID, _ cluster: Cluster<N>, _ cryptographer: CryptoProvider
-  ) -> N.S.Message? {
-    guard let byzantine, let message = try? N.S.Message(canonicalBytes: bytes)
-    else { return nil }
+    let cluster = blueprint.cluster(scenario, cryptographer)
     var context = cluster.makeInitialContext(of: forger, cryptographer)
-    return byzantine.signAgain(Envelope(message, from: forger), in: cluster, &context)
+    guard let message = try? N.S.Message(canonicalBytes: bytes),
+      let signed = blueprint.byzantine?.signAgain(
+        Envelope(message, from: forger), in: cluster, &context)
+    else { return nil }
+    var step = step
+    step.action = .inject(label: label, from: forger, to: receiver, message: signed.canonicalBytes)
+    return step
   }
 }
 

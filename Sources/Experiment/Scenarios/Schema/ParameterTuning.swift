@@ -1,0 +1,16 @@
+/// The parameters that `hunt` may change. A correct system must work with every such change.
+public struct ParameterTuning: Sendable {
+  /// The counts that some runs draw anew, each with its range.
+  ///
+  /// Give small values for thresholds such as batch and window sizes: a short run reaches no large
+  /// one. A hunt skips the combinations that the system's validation refuses.
+  public var ranges: [(name: String, values: ClosedRange<Int>)] = []
+  /// The timeouts that a run without faults does not need, such as those for resending.
+  ///
+  /// The strategy `calm` makes them longer than the run, because a resend hides a message that a
+  /// node has wrongly dropped.
+  public var resendTimeouts: [String] = []
+  /// The durations after which nodes replace their primary. `calm` makes them longer than the run
+  /// too. List them only if the first replica stays the primary until then.
+  public var primaryTimeouts: [String] = []
+}

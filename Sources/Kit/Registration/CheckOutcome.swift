@@ -1,0 +1,71 @@
+import TemporalLogic
+public import Diagnostics
+public import Faults
+public import ModelChecking
+public import Outcomes
+
+/// A scenario field that the model checker does not support.
+public struct UnsupportedField: Error, Hashable, Sendable {
+  /// The field's path, such as `check.clock`.
+  public let field: String
+  public let reason: String
+  /// The remedy, for the diagnostic.
+  public let hint: String
+
+  init(_ field: String, _ reason: String, hint: String? = nil) {
+    (self.field, self.reason, self.hint) = (field, reason, hint ?? "see the field '\(field)'")
+  }
+}
+
+/// An error that prevents the model checking of a scenario.
+public enum ModelCheckError: Error, Sendable {
+  case unsupported(UnsupportedField)
+  case engine(ExplorationError)
+  /// An error in a TLA+ module, its constants or its evaluation.
+  case spec([Diagnostic])
+  /// The child process that hosts the nodes has failed.
+  case child(ChildFailure)
+}
+
+/// The result of model checking a scenario.
+public struct CheckOutcome: Sendable {
+  /// The seed that generates the signing keys. A replay must use it too, because forged messages
+  /// may contain other nodes' signatures.
+  public static let seed: UInt64 = 0
+
+  public let record: ModelCheckResult
+  /// The counterexamples that a simulation can replay.
+  public let scripts: [ScriptedCounterexample]
+
+  public init(record: ModelCheckResult, scripts: [ScriptedCounterexample]) {
+    (self.record, self.scripts) = (record, scripts)
+  }
+
+  /// Adds the results of a second search of the same scenario. If both have checked a property, a
+  /// violation counts first, and a proof last.
+  func merged(with other: Self, inOrder names: [String]) -> Self {
+    var joined = record
+    joined.isComplete = record.isComplete && other.record.isComplete
+    joined.limit = record.limit ?? other.record.limit
+    joined.specs += other.record.specs
+    let known = other.record.properties + record.properties
+    joined.properties = names.compactMap { name in
+      let results = known.filter { $0.name == name }
+      return results.first { $0.verdict == .violated } ?? results.first(where: \.isUndecided)
+        ?? results.first
+    }
+    joined.addLimits(other.record.withheld)
+    return Self(record: joined, scripts: scripts + other.scripts)
+  }
+}
+
+/// A counterexample as a schedule for the simulator.
+public struct ScriptedCounterexample: Sendable {
+  public let property: String
+  public let steps: [Schedule.Step]
+  /// True for a liveness counterexample: the run ends with an obligation unmet. False if the last
+  /// step violates the property.
+  public let isLiveness: Bool
+  /// The index of the first step of the loop that repeats for ever; nil if the run ends.
+  public var loopStart: Int?
+}

@@ -1,0 +1,257 @@
+import ClusterModel
+import Cryptography
+import Determinism
+import Diagnostics
+import Faults
+import Machine
+import ModelChecking
+import Outcomes
+import Scenarios
+import Simulation
+import TemporalLogic
+
+/// Model checks one scenario: chooses the searches that it needs, and merges their results.
+struct ScenarioChecker<N: Node> {
+  let blueprint: Blueprint<N>
+  let scenario: Scenario
+  let settings: CheckSettings
+
+  /// Model checks a scenario's properties, then the steps against each requested module.
+  ///
+  /// Each module gets a search of its own, without any reduction: a mapping sees every step and
+  /// every field, and so can distinguish the runs that a reduction treats as one.
+  @_semantics("optimize.sil.specialize.generic.never")
+  func check(
+    _ request: ModelCheckRequest, specs: [SpecBinding]
+  ) throws(ModelCheckError) -> CheckOutcome {
+    let specs = specs.filter { request.properties.contains($0.property) }
+    if specs.isEmpty { return try checkProperties(request) }
+    var own = request
+    own.properties.removeAll(where: specs.map(\.property).contains)
+    var outcomes = own.properties.isEmpty ? [] : [try checkProperties(own)]
+    (own.options.usesPartialOrderReduction, own.options.usesSymmetry) = (false, false)
+    own.properties = []
+    for spec in specs {
+      outcomes.append(try runSingleSearch(own, .init(), spec: spec))
+    }
+    let all = outcomes.dropFirst().reduce(outcomes[0]) {
+      $0.merged(with: $1, inOrder: request.properties)
+    }
+    // Only the first counterexample is saved, so the modules keep their place in the request.
+    let leading = request.properties.prefix(while: specs.map(\.property).contains)
+    return CheckOutcome(
+      record: all.record,
+      scripts: all.scripts.filter { leading.contains($0.property) }
+        + all.scripts.filter { !leading.contains($0.property) })
+  }
+
+  /// Model checks the scenario's own properties.
+  ///
+  /// The first search looks for finite runs that violate a property, and gives the counts. The
+  /// second checks the formulas that also say something about infinite runs. If it goes beyond
+  /// GST, a third checks the other properties there.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private func checkProperties(_ request: ModelCheckRequest) throws(ModelCheckError) -> CheckOutcome
+  {
+    var (checked, unchecked) = ([Property<N.S.Fact>](), [ModelCheckResult.CheckedProperty]())
+    for name in request.properties {
+      let property = blueprint.searchedProperty(name, in: scenario)
+      if let reason = obstacle(toChecking: property) {
+        unchecked.append(
+          .init(name: name, about: "", verdict: .inconclusive, expected: nil, example: nil))
+        unchecked[unchecked.count - 1].premise = "it was not checked, because it " + reason
+      } else if let property {
+        checked.append(property)
+      }
+    }
+    // A state has 64 proposition bits.
+    guard checked.count < 64 else {
+      throw .unsupported(
+        UnsupportedField(
+          "properties", "there are \(checked.count), and at most 63 are checked at a time"))
+    }
+    if checked.isEmpty, let first = unchecked.first {
+      let reason = obstacle(toChecking: blueprint.searchedProperty(first.name, in: scenario)) ?? ""
+      throw .unsupported(UnsupportedField("properties", "'\(first.name)' \(reason)"))
+    }
+    let outcome = try runSearches(request, checked)
+    var record = outcome.record
+    let all = record.properties + unchecked
+    record.properties = request.properties.compactMap { name in all.first { $0.name == name } }
+    record.unexplored = unchecked.map(\.name)
+    for (index, result) in record.properties.enumerated() {
+      guard let formula = checked.first(where: { $0.name == result.name })?.formula else {
+        continue
+      }
+      // A violation is real in both cases, but a proof would claim too much.
+      var caveats: [String] = []
+      if formula.hasTimeBound { caveats.append("its deadline after GST is read as 'eventually'") }
+      if !formula.isSafety, settings.network == .set, result.verdict == .holds {
+        caveats.append("a fair 'set' network repeats each message for ever; a proof needs 'bag'")
+      }
+      if caveats.isEmpty { continue }
+      record.properties[index].premise = ((result.premise.map { [$0] } ?? []) + caveats).joined(
+        separator: "; ")
+      if result.verdict == .holds { record.properties[index].verdict = .inconclusive }
+    }
+    return CheckOutcome(record: record, scripts: outcome.scripts)
+  }
+
+  private func runSearches(
+    _ request: ModelCheckRequest,
+    _ checked: [Property<N.S.Fact>]
+  ) throws(ModelCheckError) -> CheckOutcome {
+    var temporal = request.search == .random ? [] : checked.filter { $0.formula?.isSafety == false }
+    let finite = checked.filter { property in
+      property.formula?.hasSafetyPart == true || !temporal.contains { $0.name == property.name }
+    }
+    var later = request
+    (later.options.usesPartialOrderReduction, later.options.usesSymmetry) = (false, false)
+    if finite.isEmpty, !temporal.isEmpty {
+      return try runSingleSearch(later, .init(checked: temporal, isFair: true))
+    }
+    let first = try runSingleSearch(request, .init(checked: finite))
+    func verdict(_ property: Property<N.S.Fact>) -> Verdict? {
+      first.record.properties.first { $0.name == property.name }?.verdict
+    }
+    temporal.removeAll { verdict($0) == .violated }
+    // The steps after GST must be safe too. There are some only if a timer was withheld.
+    let hasGST =
+      settings.stabilises
+      && first.record.withheld.contains { ["check.timers", "check.views"].contains($0.field) }
+    let safety = finite.filter { property in
+      hasGST && [.holds, .vacuous].contains(verdict(property))
+        && !temporal.contains { $0.name == property.name }
+    }
+    if request.skipsLivenessAfterViolation, finite.contains(where: { verdict($0) == .violated }),
+      !(temporal + safety).isEmpty
+    {
+      var record = first.record
+      (record.isComplete, record.specs) = (false, [])
+      record.properties = (temporal + safety).map {
+        .init(name: $0.name, about: "", verdict: .inconclusive, expected: nil, example: nil)
+      }
+      return first.merged(
+        with: CheckOutcome(record: record, scripts: []), inOrder: request.properties)
+    }
+    (later.options.checkpoints, later.options.spill) = (nil, nil)
+    var outcome = first
+    for plan in [
+      SearchPlan<N>(checked: temporal, isFair: true),
+      SearchPlan<N>(checked: safety, awaited: temporal, isFair: true),
+    ] where !plan.checked.isEmpty {
+      outcome = outcome.merged(
+        with: try runSingleSearch(later, plan), inOrder: request.properties)
+    }
+    return outcome
+  }
+
+  /// Searches for violations of the plan's properties, or for a step that `spec` does not allow.
+  private func runSingleSearch(
+    _ request: ModelCheckRequest, _ plan: SearchPlan<N>,
+    spec: SpecBinding? = nil
+  ) throws(ModelCheckError) -> CheckOutcome {
+    if !settings.prefix.isEmpty, request.options.usesSymmetry {
+      throw .unsupported(
+        UnsupportedField("check.prefix", "after a prefix, the only reduction is '--reduce por'"))
+    }
+    var (request, plan) = (request, plan)
+    request.properties = spec.map { [$0.property] } ?? plan.checked.map(\.name)
+    plan.shouldStop = request.options.limits.shouldStop
+    plan.savesCheckpoints = request.options.checkpoints != nil
+    let temporal = (plan.isFair && plan.awaited == nil ? plan.checked : []).compactMap {
+      property in
+      property.formula.map(\.instanceFormula).map { TemporalProperty(property.name, $0, in: $1) }
+    }
+    let check = request.options.usesSymmetry ? settings : settings.withoutSymmetry
+    var system = try SearchSetup.makeTransitionSystem(blueprint, scenario, check, plan, spec: spec)
+    let names = blueprint.behaviours.map(\.name)
+    do throws(ExplorationError) {
+      let outcome = Result { () throws(ExplorationError) in
+        try system.runModelCheck(request, temporal: temporal, scenario, settings, behaviours: names)
+      }
+      guard request.options.usesPartialOrderReduction, system.record.needsSingleSteps else {
+        return try outcome.get()
+      }
+      request.options.usesPartialOrderReduction = false
+      return try system.runModelCheck(
+        request, temporal: temporal, scenario, settings, behaviours: names)
+    } catch {
+      if case .unsound(let why) = error, system.asymmetry != nil {
+        throw .unsupported(
+          UnsupportedField(
+            "check.symmetry", why,
+            hint:
+              "after their IDs are swapped, their steps must be the same; or leave out the reduction"
+          ))
+      }
+      throw .engine(error)
+    }
+  }
+
+  /// Says why a property cannot be checked, as the rest of a sentence that begins with its name.
+  private func obstacle(toChecking property: Property<N.S.Fact>?) -> String? {
+    guard let property else { return "has no formula, so it is not explored" }
+    // `within` stands for "eventually, once the network is stable". Other bounds are figures.
+    if property.formula?.hasTimeBound(otherThan: "within") == true {
+      return
+        "has a time bound, but a search lets a message take any time; use 'run', or a formula without the bound"
+    }
+    return nil
+  }
+}
+
+extension ClusterSystem {
+  /// Runs one search. It is not generic, so it is compiled once for all systems.
+  @inline(never)
+  mutating func runModelCheck(
+    _ request: ModelCheckRequest, temporal: [TemporalProperty], _ scenario: Scenario,
+    _ check: CheckSettings, behaviours: [String]
+  ) throws(ExplorationError) -> CheckOutcome {
+    var run = ModelCheckRunner(.makeTypeErased(self), request, temporal: temporal)
+    var result = try run.checkProperties(
+      scenario.name, network: nil, scenario.reportedBounds(check))
+    if var spec = specResult {
+      spec.states = UInt64(result.counts.distinct)
+      spec.firstMismatch = result.properties.first?.example?.mismatch
+      result.specs = [spec]
+    }
+    result.byzantine = scenario.faultPlan.byzantine.union(check.byzantine.nodes).map(scenario.name)
+    for index in result.properties.indices
+    where result.byzantine.count == scenario.nodeCount && result.properties[index].verdict == .holds
+    {
+      result.properties[index].verdict = .vacuous
+    }
+    if result.isComplete, scenario.requiresCoverage,
+      result.properties.allSatisfy({ $0.example == nil })
+    {
+      let injected = record.injected.numbers.map { behaviours[$0] }
+      let listed = scenario.listedBehaviours { name, _ in injected.contains(name) }
+      result.gaps += listed.compactMap { $0.gap(after: 1) }
+    }
+    result.prefix = prefixLength.map { ($0, check.prefix.map(\.name)) }
+    result.addLimits(check.describeLimits(in: record))
+    if check.budgets.crash > 0, !check.crashing.isEmpty {
+      let names = check.crashing.map(scenario.name).joined(separator: ", ")
+      result.addLimits([
+        .init(field: "check.crashing", withheld: "only \(names) can crash", hint: nil)
+      ])
+    }
+    let scripts = run.paths.map { name, path in
+      let (steps, loopStart) = schedule(for: path)
+      return ScriptedCounterexample(
+        property: name, steps: steps, isLiveness: path.stem != nil, loopStart: loopStart)
+    }
+    // Real time would have passed before a timer fires, and a node may have read it.
+    for index in result.properties.indices
+    where result.withheld.contains(where: { $0.field == "check.clock" && $0.hint != nil })
+      && scripts.contains(where: {
+        $0.property == result.properties[index].name && $0.steps.contains(where: \.firesTimer)
+      })
+    {
+      result.properties[index].premise =
+        "a timer may fire while the clock reads 0; 'check.clock' lets time pass"
+    }
+    return CheckOutcome(record: result, scripts: scripts)
+  }
+}

@@ -1,0 +1,39 @@
+import ClusterModel
+import Cryptography
+import Determinism
+import Faults
+import Machine
+import ModelChecking
+import Outcomes
+import Scenarios
+import TLAPlus
+
+extension MappedCluster {
+  /// - Parameter adversary: The Byzantine nodes that only a model check has.
+  init(_ scenario: Scenario, _ cluster: Cluster<N>, adversary: NodeSet = NodeSet()) {
+    self.init(
+      scenario: scenario, members: cluster.members,
+      byzantine: scenario.faultPlan.byzantine.union(adversary))
+  }
+}
+
+extension SpecBinding {
+  /// Compiles the module for a scenario.
+  ///
+  /// - Returns: The reason why the mapping refuses the scenario; nil if the mapping accepts it.
+  @_semantics("optimize.sil.specialize.generic.never")
+  func refusal<N>(_ blueprint: Blueprint<N>, _ scenario: Scenario, adversary: NodeSet)
+    throws(SpecError) -> String?
+  {
+    let nodes = blueprint.cluster(scenario, CryptoProvider(mode: .ideal, seed: CheckOutcome.seed))
+    let model: SpecModel
+    do {
+      model = try factory(for: N.self).model(
+        MappedCluster(scenario, nodes, adversary: adversary))
+    } catch {
+      return error.reason
+    }
+    _ = try compiler.lease(for: model)
+    return nil
+  }
+}

@@ -1,0 +1,104 @@
+import NocturneKit
+import Outcomes
+
+/// Lets a run go on after its faults, to see whether the system is stuck or only slow.
+///
+/// The longer run repeats the first one, because the seed and the faults are the same.
+struct Continuation {
+  typealias Run = HuntedCase.Run
+
+  /// How long the run goes on in each attempt, as a multiple of its duration. Timeouts back off
+  /// under faults, so a correct system can need several times the duration.
+  static let lengths: [UInt64] = [2, 8, 32]
+  /// A run that an event limit ends sooner than this proves nothing.
+  static let shortestToReport: UInt64 = 8
+
+  /// The scenario before the hunt has added faults.
+  let written: Scenario
+  let schema: SystemSchema
+  let strategy: HuntStrategy
+  let simulate: (Scenario) -> Run
+
+  /// Runs a scenario, and continues it while a property is pending.
+  func run(_ scenario: Scenario) -> Run {
+    var run = simulate(scenario)
+    guard run.violations.isEmpty else { return run }
+    guard let record = run.record, record.ending == .eventLimit else {
+      return run.pending.isEmpty ? run : continuing(scenario, after: run)
+    }
+    // A stuck node may poll until the limit, which hides what is pending. A shorter run shows it.
+    var shorter = scenario
+    shorter.duration = Ticks(record.virtualUs / 4)
+    guard scenario.duration == written.duration, shorter.duration * 8 >= written.duration,
+      let shorter = try? shorter.validated()
+    else { return run }
+    let early = simulate(shorter)
+    if early.pending.isEmpty { return run }
+    let later = continuing(shorter, after: early)
+    (run.violations, run.pending, run.isCutShort) = (
+      later.violations, later.pending, later.isCutShort
+    )
+    return run
+  }
+
+  private func continuing(_ scenario: Scenario, after first: Run) -> Run {
+    var run = first
+    // Progress was due within the scenario's duration. That counts unless a longer run refutes it.
+    var stalls = scenario.liveness != nil || strategy == .seeds ? first.stalls : []
+    for length in Self.lengths {
+      let extra = scenario.duration * length
+      guard let longer = try? extending(scenario, by: extra) else { break }
+      var later = simulate(longer)
+      run.isCutShort = later.record?.ending.limit != nil && later.violations.isEmpty
+      if run.isCutShort { break }
+      // A system that never rests always has some young obligation.
+      later.pending.removeAll { $0.since > scenario.duration.microseconds + extra.microseconds / 2 }
+      if later.pending.isEmpty, later.violations.isEmpty || later.record == nil { return later }
+      // The added deadline grows with the run, so a longer run may still meet it.
+      if length >= Self.shortestToReport { stalls = later.violations + later.stalls }
+    }
+    if !stalls.isEmpty { (run.violations, run.pending) = (stalls, []) }
+    return run
+  }
+
+  /// Returns the scenario with more time at its end, in which progress is due.
+  ///
+  /// - Throws: If no liveness phase is possible, for example without a quorum of correct replicas.
+  private func extending(_ scenario: Scenario, by extra: Ticks) throws(InvalidScenario) -> Scenario
+  {
+    // These two strategies add no fault that must end.
+    let endsFaults = strategy != .seeds && strategy != .calm
+    var longer = scenario
+    longer.lengthen(by: extra)
+    longer.limits.events = min(written.limits.events, scenario.limits.events * 10)
+    guard endsFaults, scenario.liveness == nil else { return try longer.validated() }
+    var phase = LivenessSettings()
+    // A server that the scenario itself stops for good stays down, if a quorum is left.
+    let stopped = (written.crashes + written.pauses).filter { $0.until == .never }
+    phase.chosenCore = stopped.reduce(scenario.serverNodes) { $0.subtracting($1.nodes) }
+    phase.after = scenario.duration
+    if schema.implements.contains(.deadline) { phase.chosenDeadline = extra }
+    longer.liveness = phase
+    // The network becomes as good as the scenario describes it, neither better nor worse.
+    if scenario.gst == .never { longer.delta = max(written.longestLinkDelay, Ticks(1)) }
+    return try longer.validated()
+  }
+}
+
+extension Scenario {
+  /// Adds time at the end, without more load from the open loops.
+  mutating func lengthen(by extra: Ticks) {
+    duration = duration + extra
+    for (group, path) in zip(clientGroups, clientGroupPaths)
+    where group.count > 0 && group.load.model == .open {
+      self[keyPath: path].load.drainTime = (self[keyPath: path].load.drainTime ?? .zero) + extra
+    }
+  }
+
+  fileprivate var longestLinkDelay: Ticks {
+    let parts = [\LinkRule.delay, \.jitter, \.relay].map { path in
+      links.compactMap { $0[keyPath: path]?.sampler.quantile(at: .max) }.max() ?? 0
+    }
+    return parts.reduce(.zero) { $0 + Ticks($1) }
+  }
+}

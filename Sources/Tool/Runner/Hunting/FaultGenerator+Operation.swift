@@ -1,0 +1,152 @@
+import NocturneKit
+
+// The faults that a deployment meets, and the settings that it may have.
+extension FaultGenerator {
+  /// Adds one or two faults of operation.
+  mutating func addOperationFaults() {
+    if !byzantine.isEmpty, chance(40) { silence(NodeSet(byzantine)) }
+    for _ in 0...below(2) {
+      switch below(5) {
+      case 0: addLongOutage()
+      case 1: addClockStep()
+      case 2: addStoreFault()
+      case 3: addBurst()
+      default: cutOffClients()
+      }
+    }
+  }
+
+  /// An outage of up to 17 minutes, after which every timeout has backed off to its limit.
+  private mutating func addLongOutage() {
+    // Only a deadline that the system computes for a liveness phase allows for the outage.
+    let hasFixedDeadline =
+      scenario.liveness.map { $0.chosenDeadline != nil } ?? schema.implements.contains(.deadline)
+      || scenario.settings.contains { $0.name.hasPrefix("formulas.") && $0.value.contains("[<") }
+    guard scenario.gst == .never, !hasFixedDeadline else { return }
+    let (nodes, start) = (someServers(), Ticks(pick(profile.times)))
+    let length = Ticks.seconds(1) * logUniform(upTo: 512)
+    edited.lengthen(by: length)
+    if let after = edited.liveness?.after { edited.liveness?.after = after + length }
+    addOutage(of: nodes, from: start, until: start + length)
+  }
+
+  /// One clock is up to an hour wrong, for up to a second.
+  private mutating func addClockStep() {
+    guard schema.supportedFeatures.contains(.clocks), edited.clocks.isEmpty else { return }
+    var wrong = ClockRule()
+    (wrong.nodes, wrong.from) = ([pick(servers)], Ticks(pick(profile.times)))
+    var corrected = wrong
+    corrected.from = wrong.from + Ticks.milliseconds(1) * logUniform(upTo: 512)
+    wrong.skewMicroseconds = Int64(logUniform(upTo: 2_048)) * pick([1_000_000, -1_000_000])
+    if corrected.from > scenario.gst { return }
+    edited.clocks = [Named("wrong", wrong), Named("corrected", corrected)]
+  }
+
+  /// A store is slow or refuses writes for a while. It never loses what it has acknowledged.
+  private mutating func addStoreFault() {
+    guard schema.supportedFeatures.contains(.storeFaults), !edited.stores.isEmpty else { return }
+    let (index, start) = (below(edited.stores.count), Ticks(pick(profile.times)))
+    let (kind, end) = (pick([StoreFault.Kind.delay, .unavailable]), start + drawDuration())
+    if end > scenario.gst { return }
+    let fault = StoreFault(
+      kind, of: StoreID(UInt8(index)), at: someServers(), from: start, until: end,
+      by: kind == .delay ? drawDuration() : .zero)
+    attempt { $0.stores[index].value.faults.append(fault) }
+  }
+
+  /// Each client offers all its requests at once.
+  private mutating func addBurst() {
+    for (group, path) in zip(scenario.clientGroups, scenario.clientGroupPaths) {
+      guard let commands = group.load.commands, commands > 1, commands <= 1_000 else { continue }
+      if group.load.model == .open {
+        (edited[keyPath: path].load.pattern, edited[keyPath: path].load.burst) = (.burst, commands)
+      } else if schema.implements.contains(.lanes) {
+        edited[keyPath: path].load.outstanding = commands
+        edited[keyPath: path].lanes = commands
+      }
+    }
+  }
+
+  /// For a while, some clients reach only some servers.
+  private mutating func cutOffClients() {
+    let end = min(Ticks(pick(profile.times)) + drawDuration(), scenario.gst)
+    for client in scenario.clientNodes.prefix(4) where end > .zero && chance(70) {
+      edited.partitionRules.append(PartitionRule(sides: [[client], someServers()], until: end))
+    }
+  }
+
+  /// Makes an edit unless the system refuses it, for example because the store is not in use.
+  @discardableResult
+  private mutating func attempt(_ edit: (inout Scenario) -> Void) -> Bool {
+    var changed = edited
+    edit(&changed)
+    guard schema.check(changed).isEmpty else { return false }
+    edited = changed
+    return true
+  }
+
+  // MARK: Parameters
+
+  /// Draws some of the system's counts anew, in half of the runs.
+  mutating func varyParameters(_ random: inout RandomStream) {
+    guard !schema.tuning.ranges.isEmpty, random.randomBelow(2) == 0 else { return }
+    // Parameters depend on each other, and only the system's validation knows how.
+    for _ in 0..<4 {
+      let ranges = schema.tuning.ranges
+      let isValid = attempt { varied in
+        for (name, values) in ranges where random.randomBelow(4) > 0 {
+          let value = values.lowerBound + Int(random.randomBelow(UInt64(values.count)))
+          varied.parameters.set(name, to: .count(value))
+        }
+      }
+      if isValid { return }
+    }
+  }
+
+  // MARK: Calm
+
+  /// Removes every fault and every resend, and makes the delays random.
+  ///
+  /// A node that drops an early message is then stuck, and no resend rescues it.
+  mutating func makeCalm() {
+    (edited.partitionRules, edited.crashes, edited.pauses, edited.triggers) = ([], [], [], [])
+    (edited.byzantine, edited.rounds, edited.clocks) = ([], [], [])
+    (edited.liveness, edited.chosenGST, edited.delta) = (nil, nil, scenario.defaults.delta)
+    for index in edited.stores.indices {
+      edited.stores[index].value.faults = []
+    }
+    for index in edited.stores.indices where chance(50) {
+      let delay = drawCalmDelay()
+      attempt { $0.stores[index].value.delay = delay }
+    }
+    // The scenario's own formulas may be about the faults that are gone.
+    let own = scenario.formulas.map(\.name)
+    if !own.isEmpty { edited.chosenProperties = scenario.properties.filter { !own.contains($0) } }
+    edited.linkRules = []
+    edited.defaultLink.delay = drawCalmDelay()
+    var unused = schema.tuning.resendTimeouts + schema.tuning.primaryTimeouts
+    // With a silent replica, the quorum needs every message of every other one.
+    if !schema.tuning.primaryTimeouts.isEmpty, !byzantine.isEmpty, chance(75) {
+      let isPrimary = chance(33)
+      silence([isPrimary ? servers[0] : pick(Array(servers.dropFirst()))])
+      if isPrimary { unused = schema.tuning.resendTimeouts }
+      // A client may have asked the silent replica.
+      unused.removeAll(where: ["retry", "retryLimit"].contains)
+    }
+    let never = scenario.duration * (2 * (Continuation.lengths.last ?? 0))
+    // From the end, because a timeout must not exceed the limit that is listed after it.
+    for name in unused.reversed() { attempt { $0.parameters.set(name, to: .duration(never)) } }
+  }
+
+  private mutating func drawCalmDelay() -> Delay {
+    let longest = Ticks.milliseconds(1) * logUniform(upTo: 16)
+    return (try? Sampler.uniform(low: 0, high: longest.microseconds)).map {
+      Delay("{uniform: [\(durationText(.zero)), \(durationText(longest))]}", $0)
+    } ?? .none
+  }
+
+  private mutating func silence(_ nodes: NodeSet) {
+    guard schema.behaviours.contains(where: { $0.name == "silent" }) else { return }
+    edited.byzantine.append(ByzantineGroup(nodes, [behaviour("silent")]))
+  }
+}
