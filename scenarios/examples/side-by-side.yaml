@@ -2,7 +2,7 @@ name: side-by-side
 about: >-
   PBFT, chained HotStuff and Tendermint, each with four replicas in Virginia, Oregon, Ireland and Tokyo, and a client in Virginia.
   All have the same load, batch size, timeout, store delay and signature costs. In half of the cases replica 0, the first leader,
-  crashes for good. HotStuff keeps its leader until it fails, as PBFT does. Its requests are unsigned, and so smaller.
+  crashes for good. HotStuff keeps its leader until it fails, as PBFT does.
 system: replicated-counter
 n: 4
 regions:

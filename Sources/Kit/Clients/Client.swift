@@ -73,7 +73,8 @@ public struct Client<W: Workload>: Node, LoadGenerator {
       for: ClientRequest(
         id: request, lane: UInt16(lane), sequence: lanes[lane].sequence, kind: kind,
         payloadBytes: configuration.payloadBytes), &context)
-    lanes[lane].pending = InFlightRequest(message: message, contact: contact, budget: budget?.didSend())
+    lanes[lane].pending = InFlightRequest(
+      message: message, contact: contact, budget: budget?.didSend())
     if configuration.sendsToAllReplicas {
       context.broadcast(message, to: NodeSet(configuration.replicas))
     } else {
