@@ -334,7 +334,7 @@ Made by `.ci/long pipeline`. `nocturne check SCENARIO --case CASE` repeats a pro
 "Withheld" lists each limit that really kept the search from a step. The states are those of the safety search.
 
 A mutant is the ledger with one deliberate bug. `--set mutant=NAME` finds it within the bounds of the proof, and a simulation has
-repeated that run. So the proof is not vacuous. For the other mutants, see [mutants](mutants.md).
+repeated that run. So the proof is not vacuous. For the other mutants, see [the hunt](hunt.md).
 
 Three cases of `noc-operators` have no counterpart with four replicas. Even with a silent backup, FIFO links and only safety, those searches were far
 from their end when they were stopped: `teleport-crash` at 17 million states, `mode-votes` at 2 million, and `mode-change` at 0.6 million.
