@@ -9,7 +9,7 @@ public import Machine
 /// - Source: the loss detection of RACK-TLP (RFC 8985), with Karn's rule for resent requests.
 @Canonical
 public struct RetryBudget: Canonical {
-  /// What the budget knows of one request in flight.
+  /// The budget's record of one request in flight.
   @Canonical
   public struct Entry: Canonical {
     /// The numbers of its first and its latest transmission.

@@ -6,7 +6,7 @@ import Machine
 import Scenarios
 import Simulation
 
-/// What both engines need for Byzantine nodes. It hides that the node type is `Forging`.
+/// The support for Byzantine nodes in both engines. It hides that the node type is `Forging`.
 protocol ByzantineSupport<N>: Sendable {
   associatedtype N: Node
 

@@ -1,7 +1,7 @@
 import Determinism
 import Faults
 
-/// What a search must know of an input, whatever its type.
+/// The properties of an input that a search needs, whatever its type.
 struct InputSummary {
   let isMessage: Bool
   /// The sender's index; `.max` for a timer.

@@ -8,7 +8,7 @@ struct LocalState {
   let inbox: UInt32
 }
 
-/// What a search must know of a snapshot, whatever its node's type.
+/// The properties of a snapshot that a search needs, whatever its node's type.
 struct SnapshotSummary {
   let key: Fingerprint128
   /// The propositions that hold for the node, as a bit set.

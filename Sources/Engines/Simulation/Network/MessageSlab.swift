@@ -1,4 +1,4 @@
-/// What the simulator knows of a message in flight. All receivers share it.
+/// The simulator's record of a message in flight. All receivers share it.
 struct InFlightMessage {
   /// Like `length`, it is 0 if the run does not encode messages.
   var fingerprint: UInt64 = 0

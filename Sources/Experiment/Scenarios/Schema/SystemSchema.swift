@@ -35,7 +35,7 @@ public struct SystemSchema: Sendable {
   public var operations: [Operation] = []
   /// The parameters that a scenario can set under `parameters:`.
   public var parameters: [Parameter] = []
-  /// What `hunt` may do with the parameters.
+  /// The parameters that `hunt` may change.
   public var tuning = ParameterTuning()
   /// The properties that can be checked.
   public var properties: [String] = []
