@@ -11,6 +11,8 @@ import PBFT
 import Registration
 import Scenarios
 
+@testable import Benchmarks
+
 /// A parser under test. For any bytes, it must return a value or an error.
 struct FuzzTarget: Sendable {
   let name: String

@@ -174,3 +174,21 @@ cases:
       parameters: {origins: node 0, targets: node 1, effect: irrevocable}
       properties: [M4, NoStall]
     expect: {M4: holds, NoStall: presumably-violated, counters.effects: 0}
+  # The clock of node 2 is an hour ahead for one second, in which it signs an intent.
+  - name: trustsClock
+    set:
+      mutant: trustsClock
+      clocks: {wrong: {nodes: node 2, skew: 1 h, from: 200 ms}, corrected: {nodes: node 2, from: 1200 ms}}
+      properties: [M4]
+    expect: {M4: presumably-violated}
+  # Node 7 misses 48 intents. Every neighbour then sends it the same cuts, which fills its link.
+  - name: pullsFromAll
+    set:
+      mutant: pullsFromAll
+      n: 8
+      bandwidth.slow: {nodes: node 7, in: 1 Mbit/s}
+      parameters: {origins: node 0, targets: node 7, intents: 80, every: 125 ms, payload: 1000 B}
+      partitions: [{from: 1 s, until: 7 s, sides: [node 7, nodes 0..6]}]
+      duration: 15 s
+      properties: [M4]
+    expect: {M4: presumably-violated}

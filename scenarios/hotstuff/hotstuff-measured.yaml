@@ -25,7 +25,7 @@ costs:
   work.execute: 0.5 us
 bandwidth:
   default: {in: 8.2 Gbit/s, out: 8.2 Gbit/s}
-parameters: {tenure: 1000000, batch: 400, timeout: 5 s, batchWait: 1 s, retry: 5 s, signRequests: false}
+parameters: {tenure: 1000000, batch: 400, timeout: 5 s, batchWait: 1 s, retry: 5 s, signRequests: false, congestionControl: false}
 crypto: ideal
 properties: [Agreement]
 limits: {events: 100M}

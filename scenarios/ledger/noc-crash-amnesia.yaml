@@ -44,6 +44,10 @@ cases:
       L2: [holds, vacuous, violated]
       Spec:XavierPBFT: violated
       Spec:EventLedger: violated
+  # The lemmas fail earlier: at the second vote, and at the second certificate.
+  - name: skipWAL-lemmas
+    set: {mutant: skipWAL, properties: [OneVote, OneCertificate], expect: {}}
+    expect: {OneVote: violated, OneCertificate: violated, Spec:XavierPBFT: violated, Spec:EventLedger: violated}
   # The primary pauses, and replica 2 forgets the new view. It is the one faulty replica, so nothing breaks.
   - name: forgets-its-view
     set:

@@ -13,7 +13,7 @@ clients: {lanes: 256, payload: $value, load: {model: closed, outstanding: $outst
 links:
   default: {delay: 1 ms}
 # The first two slots hold one command each. Then the window is full, and batches fill.
-parameters: {window: 2, checkpoint: 1, keys: 10}
+parameters: {window: 2, checkpoint: 1, keys: 10, congestionControl: false}
 duration: 120 s
 crypto: ideal
 properties: [Agreement, L1]

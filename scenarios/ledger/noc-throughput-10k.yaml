@@ -16,7 +16,7 @@ costs:
   {verify.cmd: 128 us, verify.pp: 128 us, verify.p: 128 us, verify.c: 256 us, sign.pp: 64 us, sign.p: 64 us,
    sign.c: 64 us, sign.a: 64 us}
 # Timeouts are long, because this is about queues and not about view changes.
-parameters: {retry: 30 s, resend: 30 s, resendLimit: 30 s, requestTimeout: 30 s}
+parameters: {retry: 30 s, resend: 30 s, resendLimit: 30 s, requestTimeout: 30 s, congestionControl: false}
 warmup: 600 ms
 duration: 60 s
 crypto: ideal

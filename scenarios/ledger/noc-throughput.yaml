@@ -18,7 +18,7 @@ links:
 stores: {wal: {delay: 1 ms}, ledger: {delay: 2 ms}}
 costs: {verify.cmd: 2 ms, verify.pp: 2 ms, verify.p: 2 ms, verify.c: 2 ms, verify.ck: 2 ms}
 # A small window makes batches fill. Timeouts are long, because this is about queues and not about view changes.
-parameters: {window: 2, checkpoint: 1, batch: 64, retry: 30 s, resend: 30 s, resendLimit: 30 s, requestTimeout: 30 s}
+parameters: {window: 2, checkpoint: 1, batch: 64, retry: 30 s, resend: 30 s, resendLimit: 30 s, requestTimeout: 30 s, congestionControl: false}
 crypto: ideal
 properties: [Agreement, L1]
 

@@ -27,13 +27,12 @@ parameters:
   attestEvery: 2 s
   proofDeadline: 1500 ms
   tunnelStart: 300 ms
-  # The market can be overloaded here, and it serves no queue in order: a low bid waits for all higher ones. So a task may
-  # wait for all the work of the other 26. Each has three attempts, and an attempt holds one slot for 2 s and two more for
-  # 2 s of audit. Workers 3 to 6 have 8 slots, so the wait is at most 26 × 3 × 6 s / 8 = 58.5 s. Seed 1903 waits 10 s.
-  # R4 allows that wait, and 6 s for a view change or two and the next attestation. rta-failover-820 has a tight bound.
-  flight: 65 s
-  # R5 also allows the task's own three leases and audits, 12 s, and 1 s for the next auction.
-  deadline: 78 s
+  # The market can be overloaded here. It refuses a task that has waited for 2 s, at the latest in the next auction, 1 s later.
+  maxWait: 2 s
+  # R4 allows those 3 s, and 6 s for a view change or two and the next attestation. rta-failover-820 has a tight bound.
+  flight: 9 s
+  # R5 allows three attempts, each with 3 s of waiting, a lease of 2 s and an audit of 2 s; and the same 6 s.
+  deadline: 27 s
   window: 32
   checkpoint: 8
   resend: 250 ms
@@ -83,7 +82,7 @@ byzantine:
   - {nodes: client 2, behaviours: [equivocateInput]}
 gst: 3 s
 delta: 50 ms
-duration: 85 s
+duration: 34 s
 seeds: 1..20
 # R5 allows a justified refusal. This bound shows that on average most of the 18 tasks are really served.
 expect: {completed.mean: at least 9}
@@ -159,5 +158,3 @@ draw:
 canary:
   - {set: {variant: published}, seeds: 1..10, breaks: [R2, R3, R7, R11]}
   - {set: {mutant: forgetsExpiredTask}, seeds: 1..10, breaks: R5}
-  # A deadline without the wait for other tasks is too short.
-  - {set: {parameters.deadline: 16 s}, seeds: 1903, breaks: R5}

@@ -79,6 +79,19 @@ cases:
   - name: clock-step
     set: {properties: [R5], clocks: $clockStep}
     expect: {R5: holds}
+  - name: refusesEarly
+    set: {mutant: refusesEarly, properties: [R5]}
+    expect: {R5: violated}
+  # The tasks need far more than 8 s of the workers' time. A correct router refuses those that have waited for 2 s.
+  # Each realm has one worker, so nobody could audit it.
+  - name: queuesWithoutLimit
+    set: {mutant: queuesWithoutLimit, properties: [R5], pauses: [], byzantine: [],
+      parameters.workers: 4, parameters.realms: 4, parameters.service: 1 s, parameters.funds: 100M, parameters.maxWait: 2 s, parameters.audit: 0 %}
+    expect: {R5: violated}
+  - name: overload
+    set: {properties: [R5], pauses: [], byzantine: [],
+      parameters.workers: 4, parameters.realms: 4, parameters.service: 1 s, parameters.funds: 100M, parameters.maxWait: 2 s, parameters.audit: 0 %}
+    expect: {R5: holds, counters.refused-as-busy: above 0}
   - name: ignoresRealm
     set: {mutant: ignoresRealm, properties: [R6]}
     expect: {R6: violated, Spec:RtaTask: violated}

@@ -10,6 +10,15 @@ public protocol Node: Canonical {
 
   /// Handles one input, and emits effects through the context.
   mutating func step(_ input: Input<S>, _ context: inout Context<S>)
+
+  /// The facts that the engine emits if the node now crashes or pauses for good. None by default.
+  ///
+  /// A client names its open requests here, so that a property need not demand their completion.
+  var factsWhenStopped: [S.Fact] { get }
+}
+
+extension Node {
+  public var factsWhenStopped: [S.Fact] { [] }
 }
 
 /// An event that a node handles in one step.
@@ -23,7 +32,7 @@ public enum Input<S: System> {
   case timerFired(S.Timer)
   /// A write is durable.
   case stored(WriteTicket)
-  /// A write failed. The record was not stored.
+  /// A write failed. A restart may still find its record, as after a failed `fsync`.
   case storeFailed(WriteTicket)
 }
 

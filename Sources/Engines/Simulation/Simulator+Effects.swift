@@ -121,11 +121,14 @@ extension Simulator {
     let host = Int(entry.to)
     // Ignore a write from before the last crash.
     guard hosts[host].incarnation == entry.slot else { return }
-    let (ticket, isStored) = stores[host][Int(entry.from)].completeOldestWrite(at: now)
+    let write = stores[host][Int(entry.from)].completeOldestWrite(at: now)
+    if !write.isAcknowledged {
+      tally[write.isStored ? .falseFailure : .storeUnavailable].effective += 1
+    }
     handleOrQueueInput(
       EventQueue.Entry(
-        time: entry.time, order: entry.order, slot: ticket.number, to: entry.to,
-        from: isStored ? entry.from : entry.from | Self.failedWriteFlag))
+        time: entry.time, order: entry.order, slot: write.ticket.number, to: entry.to,
+        from: write.isAcknowledged ? entry.from : entry.from | Self.failedWriteFlag))
   }
 
   /// The bit in a queue entry's `from` that marks a failed write. The low byte is the store index.
@@ -141,7 +144,6 @@ extension Simulator {
       view: 0, length: 0, slot: UInt64(entry.slot),
       payload: stores[Int(entry.to)][store].fingerprint(of: ticket))
     if isCaptured { addToTrace(acknowledgement: entry) }
-    if !isStored { tally[.storeUnavailable].effective += 1 }
   }
 
   /// - Parameter due: The due time of the step's input, in microseconds.

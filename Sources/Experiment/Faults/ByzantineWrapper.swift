@@ -32,6 +32,8 @@ public struct ByzantineWrapper<N: Forging>: Node {
     stepWithBehaviours(input, &context)
   }
 
+  public var factsWhenStopped: [N.S.Fact] { node.factsWhenStopped }
+
   // These loops use indices, because a closure would get a copy of each behaviour.
   @usableFromInline
   func hasActiveBehaviour(_ context: borrowing Context<N.S>) -> Bool {

@@ -24,11 +24,30 @@ public struct LinkProfile: Equatable, Sendable {
   public var bytesPerSecond: UInt64 = 0
   /// Whether the link is FIFO.
   public var isOrdered = false
+  /// The time until which the link holds every message. The delay begins then.
+  public var heldUntil = Ticks.zero
+  /// The profiles that replace this one later in the run, in the order of time.
+  public var changes: [Change] = []
+
+  /// The profile for the messages that are sent from some time on.
+  public struct Change: Equatable, Sendable {
+    public let time: Ticks
+    public let profile: LinkProfile
+
+    public init(at time: Ticks, to profile: LinkProfile) {
+      (self.time, self.profile) = (time, profile)
+    }
+  }
+
+  /// Every profile that the link has during a run.
+  public var phases: [LinkProfile] { [self] + changes.map(\.profile) }
+
   /// Whether only delay, jitter and loss apply, so that the simulator can use its fast path.
   public var allowsFastPath: Bool {
     @inlinable get {
       duplicate == .never && reorder == .never && corrupt == .never
-        && bytesPerSecond == 0 && !isOrdered && relay == nil
+        && bytesPerSecond == 0 && !isOrdered && relay == nil && heldUntil == .zero
+        && changes.isEmpty
     }
   }
 
@@ -55,6 +74,7 @@ public struct LinkProfile: Equatable, Sendable {
     duplicate = .never
     reorder = .never
     corrupt = .never
+    heldUntil = .zero
   }
 
   public init(delay: Sampler = .instant, loss: Probability = .never) {
@@ -87,7 +107,7 @@ public struct LinkGuarantee: Sendable {
   public typealias Lookup =
     @Sendable (_ from: NodeID, _ to: NodeID, _ sent: Ticks) -> LinkGuarantee?
 
-  /// Returns nil if the link can lose or damage a message.
+  /// Returns nil if the link can lose or damage a message. It ignores `changes` and `heldUntil`.
   public init?(_ link: LinkProfile) {
     guard link.loss == .never, link.corrupt == .never else { return nil }
     let leg = [link.delay, link.jitter ?? .instant]

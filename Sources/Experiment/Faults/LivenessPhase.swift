@@ -4,7 +4,8 @@ public import Determinism
 ///
 /// At ``at``, the nodes of ``core`` and ``clients`` restart or resume, and their store and clock
 /// faults end. Links between them deliver within ``bound``. No planned fault affects them again.
-/// All other crashes, pauses and partitions become permanent.
+/// A crashed client without a store stays down. All other crashes, pauses and partitions become
+/// permanent.
 public struct LivenessPhase: Equatable, Sendable {
   /// The quorum of correct replicas that must make progress.
   public var core: NodeSet

@@ -46,6 +46,11 @@ struct MessageField {
     return parts.reversed()
   }
 
+  /// Returns this field and every value inside it, at any depth.
+  func descendants(in bytes: [UInt8]) -> [MessageField] {
+    [self] + parts(in: bytes).flatMap { $0.descendants(in: bytes) }
+  }
+
   /// Returns the values anywhere in `other` that can take this field's place: those of its type
   /// and, for a number, also of its name.
   func substitutes(in other: any Canonical, named name: String? = nil) -> [any Canonical] {
@@ -81,10 +86,10 @@ extension Canonical {
   /// The value's encoding, with zeros in place of every signature.
   var bytesWithoutSignatures: [UInt8] {
     let bytes = canonicalBytes
-    var (masked, pending) = (bytes, [MessageField(self, count: bytes.count)])
-    while let field = pending.popLast() {
-      if field.value is Signature { for index in field.range { masked[index] = 0 } }
-      pending += field.parts(in: bytes)
+    var masked = bytes
+    for field in MessageField(self, count: bytes.count).descendants(in: bytes)
+    where field.value is Signature {
+      for index in field.range { masked[index] = 0 }
     }
     return masked
   }

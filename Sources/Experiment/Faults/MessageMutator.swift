@@ -14,8 +14,9 @@ package protocol SelfMutatingMessage {
 /// The state of the attack that makes one small change to some outgoing messages.
 ///
 /// It changes a number by one, removes an item from a list, or uses a value from an earlier
-/// message. Such a message passes a receiver's first checks, unlike one with a flipped bit. The
-/// fields are found by reflection, so a system declares nothing.
+/// message, such as a genuine certificate. It may change two fields, give the content another
+/// type, or move an old message to the current round. Such a message passes a receiver's first
+/// checks, unlike one with a flipped bit. Reflection finds the fields.
 ///
 /// - Source: Winter et al., *Randomized Testing of Byzantine Fault Tolerant Algorithms*
 ///   (OOPSLA 2023), §3: small-scope mutations.
@@ -85,16 +86,10 @@ public struct MessageMutator<S: System>: Canonical {
   private func signedMutation<N: Forging>(
     of message: S.Message, at node: N, _ random: inout RandomStream, _ context: inout Context<S>
   ) -> S.Message? where N.S == S {
-    let (bytes, observed) = (message.canonicalBytes, overheard.messages)
-    var result: (message: S.Message, change: Change)?
+    let observed = overheard.messages
+    var result: Mutation?
     for _ in 0..<Self.attempts {
-      let change =
-        if let own = message as? any SelfMutatingMessage {
-          own.mutated(using: earlier.remembered, &random)
-        } else {
-          mutate(MessageField(message, count: bytes.count), in: bytes, &random)
-        }
-      guard let change, let changed = try? S.Message(canonicalBytes: change.bytes) else { continue }
+      guard let (changed, change) = drawChange(of: message, &random) else { continue }
       guard let signed = node.signedForInjection(changed, given: observed, &context) else {
         result = result ?? (changed, change)
         continue
@@ -103,10 +98,75 @@ public struct MessageMutator<S: System>: Canonical {
       result = (signed, change)
       break
     }
-    if let change = result?.change {
-      context.log("mutate: in \(message.labelText), '\(change.field ?? "a value")' \(change.how)")
-    }
+    if let result { context.log("mutate: in \(message.labelText), \(result.description)") }
     return result?.message
+  }
+
+  /// A changed message, with the words for the trace.
+  typealias Mutation = (message: S.Message, description: String)
+
+  /// Returns a message with one random kind of change; nil if that change is not possible.
+  @_semantics("optimize.sil.specialize.generic.never")
+  func drawChange(of message: S.Message, _ random: inout RandomStream) -> Mutation? {
+    switch random.randomBelow(10) {
+    case 0: return changeType(of: message, &random)
+    case 1: return renewOldMessage(like: message, &random)
+    case 2, 3:
+      guard let first = changeField(of: message, &random),
+        let second = changeField(of: first.message, &random), second.message != message
+      else { return nil }
+      return (second.message, "\(first.description), and \(second.description)")
+    default: return changeField(of: message, &random)
+    }
+  }
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  private func changeField(of message: S.Message, _ random: inout RandomStream) -> Mutation? {
+    let bytes = message.canonicalBytes
+    let change =
+      if let own = message as? any SelfMutatingMessage {
+        own.mutated(using: earlier.remembered, &random)
+      } else {
+        mutate(MessageField(message, count: bytes.count), in: bytes, &random)
+      }
+    guard let change, let changed = try? S.Message(canonicalBytes: change.bytes) else { return nil }
+    return (changed, "'\(change.field ?? "a value")' \(change.how)")
+  }
+
+  /// Gives the content another type with the same fields, as from PREPARE to COMMIT.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private func changeType(of message: S.Message, _ random: inout RandomStream) -> Mutation? {
+    let bytes = message.canonicalBytes
+    // The tag of a case comes first. That of a nested enumeration follows it.
+    let others = bytes.indices.prefix(2).flatMap { position in
+      S.Message.labels.indices.compactMap { tag in
+        var changed = bytes
+        changed[position] = UInt8(tag)
+        return try? S.Message(canonicalBytes: changed)
+      }
+    }.filter { $0.label != message.label }
+    if others.isEmpty { return nil }
+    let other = others[Int(random.randomBelow(UInt64(others.count)))]
+    return (other, "the type becomes \(other.labelText)")
+  }
+
+  /// Takes a message of the same type from an earlier round, and gives it the current round.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private func renewOldMessage(like message: S.Message, _ random: inout RandomStream) -> Mutation? {
+    let olds = earlier.remembered.filter { $0.label == message.label && $0.view < message.view }
+    if olds.isEmpty { return nil }
+    let old = olds[Int(random.randomBelow(UInt64(olds.count)))]
+    let bytes = old.canonicalBytes
+    // The round is the number that changes the message's `view`. Certificates keep theirs.
+    for field in MessageField(old, count: bytes.count).descendants(in: bytes)
+    where field.value as? UInt32 == old.view {
+      var changed = bytes
+      changed.replaceSubrange(field.range, with: message.view.canonicalBytes)
+      guard let renewed = try? S.Message(canonicalBytes: changed), renewed.view == message.view
+      else { continue }
+      return (renewed, "the content is that of round \(old.view)")
+    }
+    return nil
   }
 
   /// The new bytes of a message, and the words that describe the change in a trace.

@@ -14,6 +14,8 @@ public struct StoreFault: Hashable, Sendable {
     case delay
     /// A write fails. The node is notified when the write would have become durable.
     case unavailable
+    /// A write is reported as failed, but is durable all the same, as after a failed `fsync`.
+    case falseFailure
     /// A write is acknowledged at once, but is durable only after its normal delay plus
     /// ``StoreFault/by``. A crash before then loses it. Acknowledgements keep their order.
     case ackBeforeDurable
@@ -32,7 +34,7 @@ public struct StoreFault: Hashable, Sendable {
     /// Slow, failed and torn writes do not.
     public var losesData: Bool {
       switch self {
-      case .delay, .unavailable, .torn: false
+      case .delay, .unavailable, .falseFailure, .torn: false
       case .ackBeforeDurable, .truncateTail, .rollback, .bitRot: true
       }
     }
@@ -41,7 +43,7 @@ public struct StoreFault: Hashable, Sendable {
     public var isTriggeredByCrash: Bool {
       switch self {
       case .torn, .truncateTail, .rollback: true
-      case .delay, .unavailable, .ackBeforeDurable, .bitRot: false
+      case .delay, .unavailable, .falseFailure, .ackBeforeDurable, .bitRot: false
       }
     }
 
@@ -50,6 +52,7 @@ public struct StoreFault: Hashable, Sendable {
       switch self {
       case .delay: .storeDelay
       case .unavailable: .storeUnavailable
+      case .falseFailure: .falseFailure
       case .ackBeforeDurable: .ackBeforeDurable
       case .torn: .torn
       case .truncateTail: .truncateTail

@@ -5,7 +5,7 @@ public import Machine
 /// waits for matching replies, and measures latency.
 ///
 /// A new request goes to one replica. If it times out, it goes to all replicas, and later requests
-/// go to the next replica. With more than eight lanes, a ``RetryBudget`` limits the retries. The
+/// go to the next replica. With more than 16 lanes, ``CongestionControl`` limits the load. The
 /// client keeps no log, so it cannot restart after a crash.
 ///
 /// - Source: Castro and Liskov, *Practical Byzantine Fault Tolerance* (OSDI 1999), §4.1.
@@ -24,14 +24,14 @@ public struct Client<W: Workload>: Node, LoadGenerator {
   var idleLanes: [Int] = []
   /// The index in `configuration.replicas` of the replica that gets new requests.
   var contact = 0
-  /// Nil for a client with so few lanes that its retries cannot overload anything.
-  var budget: RetryBudget?
+  public internal(set) var congestion: CongestionControl?
 
   public init(_ configuration: ClientConfiguration, workload: W) {
     self.configuration = configuration
     self.workload = workload
     load = ClientLoad(configuration.arrivals, client: configuration.index)
-    budget = configuration.lanes > RetryBudget.maxProbes ? RetryBudget() : nil
+    guard configuration.controlsCongestion else { return }
+    congestion = CongestionControl(lanes: configuration.lanes, timeout: configuration.retry.initial)
   }
 
   public mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
@@ -45,6 +45,7 @@ public struct Client<W: Workload>: Node, LoadGenerator {
       switch S.clientTimer(in: timer) {
       case .due: generateRequest(&context)
       case .think: handleThinkTimer(&context)
+      case .retry(CongestionControl.pacingLane): sendWaitingRequests(&context)
       case .retry(let lane): retryRequest(lane: Int(lane), &context)
       case nil: break
       }
@@ -52,10 +53,14 @@ public struct Client<W: Workload>: Node, LoadGenerator {
     }
   }
 
+  public var factsWhenStopped: [S.Fact] { busyLanes.keys.compactMap(workload.abandonedFact) }
+
   public var freeLane: Int? {
     let lane = idleLanes.last ?? lanes.count
     return lane < configuration.lanes ? lane : nil
   }
+
+  public var pacingTimer: S.Timer? { S.wrap(.retry(lane: CongestionControl.pacingLane)) }
 
   public func thinkTimer(after request: UInt64) -> S.Timer { S.wrap(.think(request: request)) }
 
@@ -74,29 +79,32 @@ public struct Client<W: Workload>: Node, LoadGenerator {
         id: request, lane: UInt16(lane), sequence: lanes[lane].sequence, kind: kind,
         payloadBytes: configuration.payloadBytes), &context)
     lanes[lane].pending = InFlightRequest(
-      message: message, contact: contact, budget: budget?.didSend())
+      message: message, contact: contact, congestion: congestion?.didSend(at: context.now))
     if configuration.sendsToAllReplicas {
       context.broadcast(message, to: NodeSet(configuration.replicas))
     } else {
       context.send(message, to: configuration.replicas[contact])
     }
-    context.setTimer(S.wrap(.retry(lane: UInt16(lane))), after: configuration.retry.initial)
+    context.setTimer(
+      S.wrap(.retry(lane: UInt16(lane))),
+      after: congestion?.firstRetry ?? configuration.retry.initial)
     context.measure(.milestone(.admitted(request: request)))
   }
 
   private mutating func retryRequest(lane: Int, _ context: inout Context<S>) {
     guard lane < lanes.count, var request = lanes[lane].pending else { return }
-    if request.retries == 0, request.contact == contact, !configuration.sendsToAllReplicas {
-      contact = (contact + 1) % configuration.replicas.count
-    }
     request.retries = min(request.retries + 1, RetryPolicy.maxDoublings)
     var delay = configuration.retry.delay(afterRetries: request.retries)
     var isAllowed = true
-    if var entry = request.budget {
-      isAllowed = budget?.allowsRetry(&entry) ?? true
-      request.budget = entry
-      // Requests that time out together spread over a quarter of the delay.
-      delay = delay - Ticks(delay.microseconds / 64) * UInt64(context.choose(16))
+    if var entry = request.congestion {
+      isAllowed = congestion?.allowsRetry(&entry) ?? true
+      request.congestion = entry
+      delay = CongestionControl.jitter(delay, &context)
+    }
+    if isAllowed, request.contact == contact, !configuration.sendsToAllReplicas,
+      request.retries == 1 || congestion != nil
+    {
+      contact = (contact + 1) % configuration.replicas.count
     }
     lanes[lane].pending = request
     if isAllowed { context.broadcast(request.message, to: NodeSet(configuration.replicas)) }
@@ -110,7 +118,9 @@ public struct Client<W: Workload>: Node, LoadGenerator {
         reply.result, from: reply.replica.index),
       matching >= configuration.matchingReplies
     else { return }
-    if let entry = lanes[lane].pending.take()?.budget { budget?.didComplete(entry) }
+    if let entry = lanes[lane].pending.take()?.congestion {
+      congestion?.didComplete(entry, at: context.now)
+    }
     busyLanes[reply.request] = nil
     idleLanes.insert(lane, at: idleLanes.firstIndex { $0 < lane } ?? idleLanes.count)
     context.cancelTimer(S.wrap(.retry(lane: UInt16(lane))))
@@ -135,7 +145,7 @@ struct InFlightRequest<W: Workload>: Canonical {
   let message: W.S.Message
   /// The index of the replica that got the first attempt.
   let contact: Int
-  var budget: RetryBudget.Entry?
+  var congestion: CongestionControl.Entry?
   var retries: UInt8 = 0
   var tally = ReplyTally<W.Result>()
 }

@@ -21,6 +21,8 @@ public struct ClientConfiguration: Canonical {
   public var retry: RetryPolicy
   /// Whether the first attempt goes to all replicas. Retries always do.
   public var sendsToAllReplicas: Bool
+  /// Whether the client uses ``CongestionControl``.
+  public var controlsCongestion = true
 
   /// The settings of each client of a scenario. They use all servers, and wait for f + 1 replies.
   ///
@@ -37,7 +39,8 @@ public struct ClientConfiguration: Canonical {
         lanes: group.lanes, payloadBytes: group.payloadBytes, mix: group.mix, replicas: replicas,
         matchingReplies: scenario.cluster.faults + 1,
         retry: RetryPolicy(initial: retry, limit: limit),
-        sendsToAllReplicas: scenario.parameters.boolean("askAll") == true)
+        sendsToAllReplicas: scenario.parameters.boolean("askAll") == true,
+        controlsCongestion: scenario.parameters.boolean("congestionControl") != false)
     }
   }
 
@@ -70,12 +73,11 @@ public struct ClientConfiguration: Canonical {
     let clients = scenario.clientNodes
     func hasClient(_ nodes: NodeSet) -> Bool { nodes.contains(where: clients.contains) }
     for (index, crash) in scenario.crashes.enumerated() where hasClient(crash.nodes) {
-      // The liveness phase restarts every crashed client.
-      if crash.until != .never || scenario.liveness != nil { return "crashes.\(index)" }
+      if crash.until != .never { return "crashes.\(index)" }
     }
     for (index, trigger) in scenario.triggers.enumerated()
     where trigger.fault == .crash && hasClient(trigger.nodes) {
-      if trigger.duration != .never || scenario.liveness != nil { return "triggers.\(index)" }
+      if trigger.duration != .never { return "triggers.\(index)" }
     }
     for step in scenario.schedule?.steps ?? [] {
       if case .restart(let node) = step.action, clients.contains(node) { return "schedule" }
@@ -98,6 +100,7 @@ extension SystemSchema {
       .init("retryLimit", .duration, "8 s", about: "the longest time between two retries"),
       .init(
         "askAll", .boolean, "false", about: "whether clients send new requests to all replicas"),
+      .init("congestionControl", .boolean, "true", about: CongestionControl.parameterText),
     ]
     check = { [check] in check($0) + ClientConfiguration.validationErrors($0) }
   }

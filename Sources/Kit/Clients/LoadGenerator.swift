@@ -10,6 +10,11 @@ public protocol LoadGenerator {
   /// The index of a request stream (lane) with no request in flight; nil if all are busy.
   var freeLane: Int? { get }
 
+  /// Limits and paces the requests; nil by default.
+  var congestion: CongestionControl? { get }
+  /// The timer that ends a pause of ``congestion``. When it fires, call `sendWaitingRequests`.
+  var pacingTimer: S.Timer? { get }
+
   /// The timer for the think time after a request. When it fires, call `handleThinkTimer`.
   func thinkTimer(after request: UInt64) -> S.Timer
   /// Records that a request has become due. Its latency is measured from this time.
@@ -19,6 +24,11 @@ public protocol LoadGenerator {
 }
 
 extension LoadGenerator {
+  @inlinable
+  public var congestion: CongestionControl? { nil }
+  @inlinable
+  public var pacingTimer: S.Timer? { nil }
+
   /// Starts a closed loop. The clients' first requests are spread over one think time.
   @inlinable
   public mutating func startLoad(clientCount: Int, _ context: inout Context<S>) {
@@ -73,12 +83,19 @@ extension LoadGenerator {
     context.setTimer(thinkTimer(after: timer), after: delay)
   }
 
+  /// Sends the due requests, as far as lanes and congestion control allow.
   @inlinable
-  mutating func sendWaitingRequests(_ context: inout Context<S>) {
+  public mutating func sendWaitingRequests(_ context: inout Context<S>) {
+    var pause = Ticks.zero
     while load.sent < load.offered, let lane = freeLane {
+      pause = congestion?.pause(backlog: load.offered - load.sent, at: context.now) ?? .zero
+      if pause > .zero { break }
       load.sent += 1
       sendRequest(load.requestID(load.sent), lane: lane, &context)
     }
-    context.measure(.saturated("lanes", load.sent < load.offered))
+    context.measure(.saturated("lanes", load.sent < load.offered && pause == .zero))
+    guard case .some = congestion, let pacingTimer else { return }
+    context.measure(.saturated("congestion", pause > .zero))
+    if pause > .zero, pause != .never { context.setTimer(pacingTimer, after: pause) }
   }
 }

@@ -22,9 +22,17 @@ public protocol Workload: Canonical {
 
   /// Called once per request, when enough replies match. Emit the client's facts here.
   mutating func didAccept(_ result: Result, for request: UInt64, _ context: inout Context<S>)
+
+  /// The fact that the client has stopped for good with this request open; nil by default.
+  func abandonedFact(of request: UInt64) -> S.Fact?
+
+  /// Signs a request that a Byzantine client has changed. By default, it keeps its old signature.
+  func signedAgain(_ message: S.Message, _ context: inout Context<S>) -> S.Message?
 }
 
 extension Workload {
+  public func abandonedFact(of request: UInt64) -> S.Fact? { nil }
+  public func signedAgain(_ message: S.Message, _ context: inout Context<S>) -> S.Message? { nil }
   public static var requestKinds: [String] { [] }
   public static var usesPayload: Bool { false }
 }

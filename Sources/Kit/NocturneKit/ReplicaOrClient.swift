@@ -22,9 +22,13 @@ public enum ReplicaOrClient<Replica: Forging, W: Workload>: Node where Replica.S
       self = .client(client)
     }
   }
+
+  public var factsWhenStopped: [S.Fact] {
+    if case .client(let client) = self { client.factsWhenStopped } else { [] }
+  }
 }
 
-/// Forwards to the replica. A Byzantine client can only withhold, delay and replay messages.
+/// Forwards to the replica. A Byzantine client forges nothing, but can sign changed requests.
 extension ReplicaOrClient: Forging {
   private var replica: Replica? { if case .replica(let replica) = self { replica } else { nil } }
 
@@ -43,6 +47,7 @@ extension ReplicaOrClient: Forging {
   public func signedForInjection(
     _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
   ) -> S.Message? {
-    replica?.signedForInjection(message, given: observed, &context)
+    if case .client(let client) = self { return client.workload.signedAgain(message, &context) }
+    return replica?.signedForInjection(message, given: observed, &context)
   }
 }

@@ -27,6 +27,8 @@ public struct SystemEntry: Sendable {
     @Sendable (Scenario, CheckSettings, [String]) throws(ModelCheckError) -> any SteppableModel
   /// Returns whether the named property can have an open obligation at the end of a run.
   public let isLiveness: @Sendable (Scenario, String) -> Bool
+  /// Returns whether the named property demands that something eventually stays true.
+  public let isPersistence: @Sendable (Scenario, String) -> Bool
 
   /// The host of the nodes, if they live in a child process.
   package private(set) var host: (any NodeHost)?
@@ -91,6 +93,7 @@ public struct SystemEntry: Sendable {
       )
     }
     isLiveness = { blueprint.searchedProperty($1, in: $0)?.formula?.isLiveness ?? false }
+    isPersistence = { blueprint.searchedProperty($1, in: $0)?.formula?.isPersistence ?? false }
   }
 
   /// Returns a copy whose own variant has this name, in scenario files and in result paths.

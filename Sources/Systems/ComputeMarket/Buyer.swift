@@ -47,6 +47,10 @@ struct Buyer: LoadGenerator, Canonical {
     }
   }
 
+  var factsWhenStopped: [MarketFact] {
+    lanes.filter { $0.request != nil }.map { .abandoned(task: $0.task) }
+  }
+
   // MARK: Load
 
   var freeLane: Int? { idleLanes.last ?? (lanes.count < laneLimit ? lanes.count : nil) }
@@ -121,7 +125,8 @@ struct Buyer: LoadGenerator, Canonical {
       if value != compute(Self.input(of: task)) { context.increment(.wrongResults) }
     } else {
       context.measure(.milestone(.rejected(request: request)))
-      context.increment(outcome == .cancelled ? .cancelled : .declined)
+      context.increment(
+        outcome == .cancelled ? .cancelled : outcome == .busy ? .refused : .declined)
     }
     lanes[lane].task += TaskID(rules.roles.laneCount)
     idleLanes.append(lane)

@@ -65,6 +65,10 @@ enum MarketNode: Node {
       self = .client(client)
     }
   }
+
+  var factsWhenStopped: [MarketFact] {
+    if case .client(let client) = self { client.factsWhenStopped } else { [] }
+  }
 }
 
 extension Tag {
@@ -105,6 +109,7 @@ enum MarketCounter: String, CaseIterable {
   case workersCaught = "workers caught"
   case declined
   case cancelled
+  case refused = "refused as busy"
   case wrongResults = "wrong results"
   case sessions
   case exposed
@@ -114,5 +119,7 @@ enum MarketCounter: String, CaseIterable {
   static let ofRouters: [Self] = [
     .beatsHeard, .attestations, .leases, .payments, .audits, .slashes, .workersCaught,
   ]
-  static let ofClients: [Self] = [.declined, .cancelled, .wrongResults, .sessions, .exposed]
+  static let ofClients: [Self] = [
+    .declined, .cancelled, .refused, .wrongResults, .sessions, .exposed,
+  ]
 }

@@ -68,6 +68,7 @@ struct MarketRules: Canonical {
   /// The time without a heartbeat after which the router suspects a worker, k·h.
   let suspectAfter: Ticks
   var reroute = Ticks.zero
+  var maxWait = Ticks.zero
   var leaseTime = Ticks.zero
   var attempts = 0
   var retry = Ticks.zero

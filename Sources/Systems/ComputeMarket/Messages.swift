@@ -91,12 +91,15 @@ enum TaskOutcome: Canonical, CustomStringConvertible {
   case declined(price: Tokens)
   /// The last lease has ended without a result.
   case cancelled
+  /// The task has waited too long, while other tasks had the workers.
+  case busy
 
   var description: String {
     switch self {
     case .done(let worker, let value, let price): "value \(value) by node \(worker) for \(price)"
     case .declined(let price): "declined at \(price)"
     case .cancelled: "cancelled"
+    case .busy: "refused as busy"
     }
   }
 }

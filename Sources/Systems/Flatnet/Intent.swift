@@ -22,7 +22,11 @@ struct Intent: Canonical {
     /// The name in traces: origin and sequence number, such as `2.1`.
     var name: String { "\(origin).\(sequence)" }
     /// The number of the intent in latency statistics.
-    var request: UInt64 { UInt64(origin.index) << 32 | UInt64(sequence) }
+    var request: UInt64 { Self.request(origin, sequence) }
+
+    static func request(_ origin: NodeID, _ sequence: UInt32) -> UInt64 {
+      UInt64(origin.index) << 32 | UInt64(sequence)
+    }
   }
 
   var body: Body

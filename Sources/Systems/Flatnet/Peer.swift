@@ -42,9 +42,15 @@ struct Peer: Canonical {
 
   /// The end of the node's own chain, including intents that are not durable yet.
   var ownTip = ChainTip()
+  /// A time that the node can account for, by stable intents and by its own timer.
+  var knownTime: Ticks
   var store = IntentStore()
   var cuts: [Cut] = []
-  var cutRequest = CutRequest()
+  /// A neighbour offers its number of cuts.
+  var cutPull = CatchUp<UInt64>()
+  /// The pull of longer parts of chains, and the last intent that it asks for.
+  var chainPull = CatchUp<[Summary.Head]>()
+  var lastPulled: UInt64?
   var history = History()
   /// The IDs of the intents whose effect has fired, or fires once the journal has stored that.
   var fired = OrderedMap<Digest, Bool>()
@@ -63,7 +69,11 @@ struct Peer: Canonical {
         receive(message, from: sender, &context)
       }
     case .timerFired(.peer(.issue)): issueIntent(&context)
-    case .timerFired(.peer(.summary)): sendSummary(&context)
+    case .timerFired(.peer(.summary)):
+      if firstIssue != nil, ownTip.sequence < settings.intentCount {
+        knownTime = max(knownTime, plausibleTime(context))
+      }
+      sendSummary(&context)
     case .timerFired(.peer(.audit)): audit(&context)
     case .timerFired(.peer(.tunnel)): tunnelTimerFired(&context)
     case .stored(let ticket): journalWriteCompleted(ticket, &context)
@@ -77,7 +87,9 @@ struct Peer: Canonical {
     _ message: GossipMessage, from sender: NodeID, _ context: inout Context<S>
   ) {
     switch message {
-    case .push(let intent, let hops): receive(intent, hops: hops, from: sender, &context)
+    case .push(let intent, let hops):
+      receive(intent, hops: hops, from: sender, &context)
+      if hops == 0, intent.body.request == lastPulled { chainPull.didReceivePage(from: sender) }
     case .summary(let summary): receive(summary, from: sender, &context)
     case .pull(let origin, let first, let last):
       answerPull(of: origin, first: first, last: last, from: sender, &context)
@@ -107,7 +119,7 @@ struct Peer: Canonical {
   /// Signs the next intent. The journal sends it once it is durable.
   private mutating func issueIntent(_ context: inout Context<S>) {
     // A hybrid logical clock: the time is above that of every own intent and every stable intent.
-    let time = max(context.now, max(ownTip.time, history.latestStableTime) + Ticks(1))
+    let time = max(plausibleTime(context), max(ownTip.time, history.latestStableTime) + Ticks(1))
     let intent = settings.makeIntent(after: &ownTip, at: time, &context)
     context.measure(.milestone(.started(request: intent.body.request)))
     context.observe(.signed(origin: context.me, intent: ownTip.id))
@@ -116,11 +128,25 @@ struct Peer: Canonical {
     scheduleIntent(after: ownTip, &context)
   }
 
+  private var trustsClock: Bool { isPublished(.finality) || mutant(.trustsClock) }
+
+  /// The node's clock, unless that has jumped ahead.
+  ///
+  /// Timestamps rise along a chain, so one that is an hour ahead would block the origin for an
+  /// hour. One that is too old does no harm. So the time follows a jump only at twice real speed.
+  private func plausibleTime(_ context: borrowing Context<S>) -> Ticks {
+    if trustsClock { return context.now }
+    let known = max(knownTime, history.latestStableTime)
+    return min(context.now, known + settings.summaryInterval * 2)
+  }
+
   /// The times are fixed in advance, so a busy node does not lower the load that it offers.
   func scheduleIntent(after tip: ChainTip, _ context: inout Context<S>) {
     guard let firstIssue, tip.sequence < settings.intentCount else { return }
     let due = firstIssue + settings.issueInterval * UInt64(tip.sequence)
-    context.setTimer(.peer(.issue), after: due - context.now)
+    // A clock that has jumped back must not postpone the intent.
+    let longest = tip.sequence > 0 ? settings.issueInterval : firstIssue - knownTime
+    context.setTimer(.peer(.issue), after: min(due - context.now, trustsClock ? .never : longest))
   }
 
   /// Sends a message to all neighbours except `sender`. Returns the number of receivers.

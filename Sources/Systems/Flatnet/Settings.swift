@@ -51,13 +51,17 @@ enum FlatnetMutant: UInt8, CaseIterable, Canonical {
   case ignoresChain
   /// Stops writing its log after one failed write.
   case neverRetriesWrite
+  /// Dates its intents by its clock, even if that has just jumped ahead.
+  case trustsClock
+  /// Pulls the same cuts at every summary of every neighbour, which fills a slow link.
+  case pullsFromAll
 
   /// The property that the bug violates.
   var breaks: String {
     switch self {
     case .skipCertificate: "M1"
     case .neverPulls: "M3"
-    case .keepsAddressSecret: "M4"
+    case .keepsAddressSecret, .trustsClock, .pullsFromAll: "M4"
     case .forgetsFired: "M5"
     case .hidesProof: "M8"
     case .skipCutValidation: "M9"
@@ -96,8 +100,9 @@ struct Settings: Canonical {
 
   /// The most intents that one PULL returns. It also limits ``Chain/early``.
   static var pullLimit: UInt32 { 256 }
-  /// The most cuts in one message.
+  /// The most cuts in one message. It also ends once it has `cutBytes` bytes of parameters.
   static var cutLimit: Int { 16 }
+  static var cutBytes: Int { 32_768 }
 
   func isPublished(_ flaw: Flaw) -> Bool { flaw.isAmong(flaws) }
   func mutant(_ bug: FlatnetMutant) -> Bool { plantedBug == bug }

@@ -64,6 +64,8 @@ enum HotStuff: ClientSystem {
     case submitted(request: UInt64)
     case executed(request: UInt64, slot: UInt64)
     case accepted(request: UInt64, slot: UInt64)
+    /// The client has stopped for good with this request open.
+    case abandoned(request: UInt64)
   }
 
   static let phases = ["queue", "commit", "reply"]

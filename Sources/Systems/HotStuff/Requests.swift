@@ -147,4 +147,13 @@ struct HotStuffWorkload: Workload {
   func didAccept(_ slot: UInt64, for request: UInt64, _ context: inout Context<HotStuff>) {
     context.observe(.accepted(request: request, slot: slot))
   }
+
+  func abandonedFact(of request: UInt64) -> HotStuff.Fact? { .abandoned(request: request) }
+
+  func signedAgain(_ message: HotStuff.Message, _ context: inout Context<HotStuff>)
+    -> HotStuff.Message?
+  {
+    guard signs, case .request(let command, let payload, _) = message else { return message }
+    return .request(command, payload: payload, context.signed(command).signature)
+  }
 }

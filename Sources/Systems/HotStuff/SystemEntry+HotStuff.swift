@@ -23,7 +23,8 @@ extension SystemEntry {
       property AtMostOnce = forall q: G (count k: executed(request: q, slot: k) <= 1)
 
       /// Every request completes once the network is stable. It needs an unlimited 'lastView' and a 'tenure' of 4.
-      property Progress = forall q: G (submitted(request: q) -> F accepted(request: q))
+      property Progress =
+        forall q: G (submitted(request: q) -> F (accepted(request: q) | abandoned(request: q)))
       """,
     schema: { schema in
       schema.mutants = HotStuffMutant.all
@@ -38,6 +39,7 @@ extension SystemEntry {
         ("lastView", Settings.maxView...Settings.maxView), ("tenure", 4...5), ("batch", 1...2),
       ]
       schema.tuning.resendTimeouts = ["retry", "retryLimit", "timeout", "timeoutLimit"]
+      schema.tuning.propertiesOfCorrectClients = ["Validity", "AtMostOnce"]
       schema.isPropertyApplicable = { name, parameters, _ in
         name != "Progress"
           || parameters.count("lastView") == Settings.maxView
@@ -65,7 +67,9 @@ private func validationErrors(_ scenario: Scenario) -> [SystemSchema.ValidationE
     parameters.duration("timeoutLimit") ?? .zero >= timeout, "parameters.timeoutLimit",
     "'timeoutLimit' is below 'timeout'", hint: "raise 'timeoutLimit'")
   require(
-    !scenario.byzantineNodes.contains(where: scenario.clientNodes.contains), "byzantine",
-    "Validity is not defined for Byzantine clients", hint: "name only replicas")
+    !scenario.properties.contains("Validity")
+      || !scenario.byzantineNodes.contains(where: scenario.clientNodes.contains), "byzantine",
+    "'Validity' does not see the requests of a Byzantine client",
+    hint: "list the other properties under 'properties'")
   return errors
 }

@@ -6,7 +6,7 @@ public import NocturneKit
   "joined", "offered", "admitted", "submitted", "rejected", "ordered", "exec", "bound", "refused",
   "durable", "anchored", "final", "discarded", "shown", "shownFinal", "delivered", "cluster",
   "kept", "summarised", "view", "height", "snapshot", "resolved", "declined", "voted", "operators",
-  "reads")
+  "reads", "prepared", "abandoned")
 public enum LedgerFact: Labelled {
   /// A correct client with this key has started.
   case joined(client: PublicKey)
@@ -55,9 +55,13 @@ public enum LedgerFact: Labelled {
   /// A replica has stored a rejection of the command with this sequence number.
   indirect case declined(SequencedCommand)
   /// A replica sent its PREPREPARE or PREPARE for the first time.
-  case voted(replica: UInt16, view: UInt32, slot: UInt64)
+  case voted(replica: UInt16, view: UInt32, slot: UInt64, batch: Digest = .zero)
   indirect case operators(OperatorFact)
   indirect case reads(ReadFact)
+  /// A replica has a prepared certificate.
+  case prepared(replica: UInt16, view: UInt32, slot: UInt64, batch: Digest)
+  /// A client has stopped for good with this command open.
+  case abandoned(command: Digest)
 
   /// The fact as a restarted client emits it: it may already have been emitted before the crash.
   var afterRestart: LedgerFact {
@@ -74,7 +78,7 @@ public enum LedgerFact: Labelled {
     switch self {
     case .ordered(_, let slot, _), .executed(_, let slot, _), .refused(_, let slot, _, _, _),
       .durable(_, let slot, _), .anchored(_, let slot, _), .height(_, let slot, _),
-      .snapshot(_, let slot, _), .voted(_, _, let slot):
+      .snapshot(_, let slot, _), .voted(_, _, let slot, _), .prepared(_, _, let slot, _):
       slot
     case .bound(let durable): durable.event.slot
     case .shown(let accepted), .shownFinal(let accepted, _): accepted.slot

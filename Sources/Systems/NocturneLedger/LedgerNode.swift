@@ -38,4 +38,12 @@ public enum LedgerNode: Node {
       self = .observer(observer)
     }
   }
+
+  public var factsWhenStopped: [LedgerFact] {
+    switch self {
+    case .client(let client): client.value.factsWhenStopped
+    case .durableClient(let durable): durable.value.client.factsWhenStopped
+    case .replica, .governor, .observer: []
+    }
+  }
 }

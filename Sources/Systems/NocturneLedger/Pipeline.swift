@@ -98,7 +98,7 @@ extension Pipeline: ReplicatedApplication {
 
   public func validate(_ batch: Batch<Ledger>, isFresh: Bool, _ context: inout Context<Ledger>)
     -> Validation
-  { magneto.validate(batch, &context) }
+  { magneto.validate(batch, nightcrawler.pool, &context) }
 
   public func digest(of state: LedgerState, _ context: inout Context<Ledger>) -> Digest? {
     state.digestIfWellFormed(setup: setup, &context)

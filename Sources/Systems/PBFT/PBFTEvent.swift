@@ -3,7 +3,9 @@ public import NocturneKit
 /// A step of the protocol that a replica reports to its application.
 public enum PBFTEvent: Sendable {
   /// The replica sent its PREPREPARE or PREPARE for the first time.
-  case voted(view: UInt32, slot: UInt64)
+  case voted(ProposalBody)
+  /// The replica has a prepared certificate for the proposal.
+  case prepared(ProposalBody)
   case decided(slot: UInt64, batch: Digest)
   /// The replica has reached the state after `slot`, by execution, recovery or state transfer.
   case executed(slot: UInt64, execution: Digest)

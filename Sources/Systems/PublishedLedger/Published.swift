@@ -87,6 +87,7 @@ enum Published: System {
     case appended(replica: NodeID, position: Int)
     case projected(replica: NodeID, cursor: Int, applied: UInt32)
     case writing(replica: NodeID, readers: Int)
+    case abandoned(command: Digest)
 
     static let revocable = ["stored"]
     static let pulsed = [
@@ -175,5 +176,10 @@ enum PublishedNode: Node {
       observer.step(input, &context)
       self = .observer(observer)
     }
+  }
+
+  var factsWhenStopped: [Published.Fact] {
+    guard case .client(let client) = self, let event = client.pending?.event else { return [] }
+    return [.abandoned(command: event.hash)]
   }
 }

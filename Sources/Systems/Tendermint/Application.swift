@@ -129,6 +129,12 @@ struct Requests: Workload {
   func didAccept(_ position: UInt64, for request: UInt64, _ context: inout Context<S>) {
     context.observe(.accepted(request: request, position: position))
   }
+
+  func abandonedFact(of request: UInt64) -> S.Fact? { .abandoned(request: request) }
+
+  func signedAgain(_ message: S.Message, _ context: inout Context<S>) -> S.Message? {
+    if case .request(let request) = message { .request(context.signed(request.body)) } else { nil }
+  }
 }
 
 extension Tag {

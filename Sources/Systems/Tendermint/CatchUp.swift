@@ -1,36 +1,19 @@
 import NocturneKit
 
-/// The FETCH that a replica has in flight. It asks only one peer, so its link gets each page once.
-@Canonical
-struct CatchUp: Canonical {
-  /// The most decisions in a page. It also ends once it has `pageRequests` requests.
-  static let pageDecisions = 32
-  static let pageRequests = 128
-
-  private(set) var peer: NodeID?
-  /// The timeouts since the FETCH was sent.
-  private var waited: UInt32 = 0
-  /// The timeouts after which the replica gives up. It doubles each time, for a slow link.
-  private var maxWaits: UInt32 = 1
-
-  mutating func didAsk(_ peer: NodeID?) { (self.peer, waited) = (peer, 0) }
-
-  mutating func timeOut() {
-    guard peer != nil else { return }
-    waited += 1
-    if waited >= maxWaits { (peer, maxWaits) = (nil, min(2 * maxWaits, 64)) }
-  }
-}
-
 // Every peer answers the WISH of a replica that is behind, so each sends only one decision. The
-// replica then fetches the rest in pages, from the peer that has answered first.
+// replica then fetches the rest in pages, from one peer at a time.
 extension Replica {
+  /// The most decisions in a page. It also ends once it has `pageRequests` requests.
+  private static let pageDecisions = 32
+  private static let pageRequests = 128
+
   /// Repeats the WISH for the current round, which only a peer at a later height answers.
   ///
   /// Each new round resets the timer `wish`. So a Byzantine replica could keep two correct ones
   /// going from round to round, and they would never ask the third for its decision.
   mutating func askForDecision(_ context: inout Context<Consensus>) {
-    catchUp.timeOut()
+    catchUp.tick()
+    fetchNextPage(round: round, &context)
     schedule(.height, &context)
     guard round > 1, !mutant(.neverWishes), !mutant(.wishesOnlyWhenIdle) else { return }
     let wish = context.signed(Wish(height: height, round: round))
@@ -43,10 +26,11 @@ extension Replica {
   ) {
     let missed = decisions[Int(first - 1)...]
     var requests = 0
-    let page = missed.prefix(isPage ? CatchUp.pageDecisions : 1).prefix { decision in
+    var page = missed.prefix(isPage ? Self.pageDecisions : 1).prefix { decision in
       defer { requests += decision.block.requests.count }
-      return requests < CatchUp.pageRequests
+      return requests < Self.pageRequests
     }
+    if mutant(.sendsWholeHistory) { page = missed }
     context.send(
       .decisions(Array(page), round: round, hasMore: page.count < missed.count), to: receiver)
   }
@@ -59,8 +43,16 @@ extension Replica {
     for decision in decided where isCertified(decision, .precommit, &context) {
       decide(decision, &context)
     }
-    guard height > before, catchUp.peer ?? sender == sender else { return }
-    catchUp.didAsk(hasMore ? sender : nil)
-    if hasMore { context.send(.fetch(height: height, round: round), to: sender) }
+    // A single decision with more behind it answers a WISH, and not the FETCH.
+    if decided.count > 1 || !hasMore || height > before { catchUp.didReceivePage(from: sender) }
+    if hasMore, let last = decided.last?.vote.height, last < height {
+      catchUp.record(last, from: sender)
+    }
+    fetchNextPage(round: round, &context)
+  }
+
+  private mutating func fetchNextPage(round: UInt32, _ context: inout Context<Consensus>) {
+    guard let turn = catchUp.takeTurn(where: { [height] in $0 >= height - 1 }) else { return }
+    context.send(.fetch(height: height, round: round), to: turn.peer)
   }
 }

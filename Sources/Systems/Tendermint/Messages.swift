@@ -65,6 +65,8 @@ enum Consensus: ClientSystem {
     case submitted(request: UInt64)
     case executed(request: UInt64, position: UInt64)
     case accepted(request: UInt64, position: UInt64)
+    /// The client has stopped for good with this request open.
+    case abandoned(request: UInt64)
   }
 
   static var phases: [String] { ["queue", "prevote", "precommit", "delivery"] }

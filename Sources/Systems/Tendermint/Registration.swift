@@ -68,7 +68,8 @@ extension SystemEntry {
       property Termination = forall h: G (started(height: h) -> F decided(height: h))
 
       /// Every request eventually completes.
-      property Progress = forall q: G (submitted(request: q) -> F accepted(request: q))
+      property Progress =
+        forall q: G (submitted(request: q) -> F (accepted(request: q) | abandoned(request: q)))
       """,
     schema: { schema in
       schema.mutants = Mutant.all
@@ -79,6 +80,7 @@ extension SystemEntry {
       schema.operations.append(.init("hash", about: "hashing a block"))
       schema.tuning.ranges = [("batch", 1...2)]
       schema.tuning.resendTimeouts = ["retry", "retryLimit", "timeout"]
+      schema.tuning.propertiesOfCorrectClients = ["Validity"]
       schema.check = { [check = schema.check] in check($0) + tendermintErrors($0) }
     },
     replica: { Replica($0, $1) }, workload: { Requests(replicaKeys: $1.replicas) })

@@ -29,7 +29,8 @@ struct Replica: Node {
   var unsaved = OrderedMap<WriteTicket, Consensus.Record>()
   /// The replica's own proposals and votes from before a restart. Each waits here for its height.
   var recovered: [Consensus.Record] = []
-  var catchUp = CatchUp()
+  /// A peer offers the height of the last decision that it has sent, if it has more.
+  var catchUp = CatchUp<UInt64>()
 
   var height: UInt64 { UInt64(decisions.count) + 1 }
 

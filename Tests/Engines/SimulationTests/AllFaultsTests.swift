@@ -34,6 +34,7 @@ struct AllFaultsTests {
       plan.duration = Ticks(span)
       plan.captured = 0..<0
       plan.profiles = [DigestTests.profile]
+      plan.profiles[0].heldUntil = Ticks(100)
       plan.stores = { _, _ in .init(delay: DigestTests.delay) }
       plan.loads = (0..<2).map {
         LoadPlan(
@@ -120,7 +121,7 @@ struct AllFaultsTests {
 
   @Test("Removing a kind of fault changes the run only if that kind was effective")
   func less() {
-    let runs = Self.seeds.prefix(6).map { (seed: $0, outcome: Self.run($0)) }
+    let runs = Self.seeds.prefix(20).map { (seed: $0, outcome: Self.run($0)) }
     for kind in StoreFault.Kind.allCases {
       var changed = 0
       for (seed, whole) in runs {

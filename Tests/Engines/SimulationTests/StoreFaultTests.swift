@@ -32,6 +32,17 @@ struct StoreFaultTests {
     #expect(Self.crashed([]).log(0) == ["10: start [1, 2, 3, 4]"])
   }
 
+  @Test("A write that is falsely reported as failed is there after a restart")
+  func falseFailure() {
+    let outcome = Self.crashed([StoreFault(.falseFailure, of: Self.first, at: Self.me)])
+    #expect(outcome.log(0) == ["10: start [1, 2, 3, 4]"])
+    #expect(outcome.fault(.falseFailure).effective == 4)
+    let log = simulate([.writer(at: 1...1)]) {
+      $0.faults.stores = [StoreFault(.falseFailure, of: Self.first, at: Self.me)]
+    }.log(0)
+    #expect(log.contains { $0.contains("failed") } && !log.contains { $0.contains("stored") })
+  }
+
   @Test("A delay makes writes take longer while it is in force")
   func delay() {
     let fault = StoreFault(

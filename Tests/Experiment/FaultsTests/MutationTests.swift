@@ -17,6 +17,9 @@ private enum Voting: System {
   enum Message: Labelled {
     case vote(Ballot, Signature)
     case other(round: UInt32, count: UInt32, Digest)
+    case commit(Ballot, Signature)
+
+    var view: UInt32 { if case .vote(let ballot, _) = self { ballot.round } else { 0 } }
   }
   typealias Fact = NoTimerOrRecord
 }
@@ -71,7 +74,7 @@ struct MutationTests {
     return forged
   }
 
-  @Test("The changes are exactly: a number by one, a list item less, or an earlier value")
+  @Test("One or two fields change: a number by one, a list item less, or an earlier value")
   func changes() {
     let expected = [
       Ballot(round: 255, block: .zero, voters: [5]), Ballot(round: 257, block: .zero, voters: [5]),
@@ -80,8 +83,27 @@ struct MutationTests {
       Ballot(round: 256, block: .zero, voters: [6]),
     ]
     let forged = forgedBallots(MessageMutator(chance: .always))
-    #expect(Set(forged.map(\.ballot.canonicalBytes)) == Set(expected.map(\.canonicalBytes)))
+    let seen = Set(forged.map(\.ballot.canonicalBytes))
+    #expect(seen.isSuperset(of: expected.map(\.canonicalBytes)))
+    let changedFields = forged.map(\.ballot).map {
+      [$0.round != 256, $0.block != .zero, $0.voters != [5]].count { $0 }
+    }
+    #expect(Set(changedFields) == [1, 2])
     #expect(Set(forged.map(\.to)).count == 7)
+  }
+
+  @Test("A vote becomes a commit, and an old vote returns in the current round")
+  func wholeMessages() {
+    var mutator = MessageMutator<Voting>(chance: .always)
+    var old = Ballot(round: 3, block: earlier, voters: [1, 2])
+    mutator.record(.received(.vote(old, .zero), from: NodeID(1)), at: NodeID(0))
+    var random = RandomStream(seed: 1, name: "test", index: 0)
+    let changes = (0..<100).compactMap { _ in
+      mutator.drawChange(of: .vote(Voter.ballot, .zero), &random)
+    }
+    old.round = 256
+    #expect(changes.contains { $0.message == .commit(Voter.ballot, .zero) })
+    #expect(changes.contains { $0.message == .vote(old, .zero) && $0.description.hasSuffix("3") })
   }
 
   @Test("A node overhears the latest different messages of others, and sorts them")

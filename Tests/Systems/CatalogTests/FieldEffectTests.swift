@@ -62,6 +62,8 @@ struct FieldEffectTests {
     ),
     (link, "links.wal.from=0; links.wal.to=0; links.wal.delay=1 ms"),
     ("links.wal.jitter={uniform: [0 ms, 50 ms]}", "links.wal.fifo=true"),
+    (link, "links.wal.since=9 ms; links.wal.until=9 ms"),
+    ("links.wal.until=50 ms", "links.wal.hold=true"),
     (
       "links.wal.reorder={chance: 50 %, by: 9 ms}",
       "links.wal.reorder.chance=9 %; links.wal.reorder.by=1 ms"

@@ -62,7 +62,8 @@ struct MutantScenarioTests {
       // A real fork violates most properties, so the operators' cases choose theirs.
       if one.file == "noc-mutants-operators" { continue }
       // Every property is checked and has an expectation.
-      let demanded = Ledger.properties.filter { $0.published == nil }
+      let lemmas = SystemEntry.nocturne.schema.tuning.lemmas
+      let demanded = Ledger.properties.filter { $0.published == nil && !lemmas.contains($0.name) }
       let applicable = demanded.map(\.name).filter {
         SystemEntry.nocturne.schema.isPropertyApplicable($0, scenario.parameters, scenario.cluster)
       }

@@ -68,7 +68,7 @@ struct KeepingUpTests {
       return context.me != NodeID(6) || context.now > .seconds(1)
     }
     try run.complete(80, from: 1)
-    #expect(run.facts.contains { $0.fact == .voted(replica: 6, view: 1, slot: 40) })
+    #expect(run.facts.contains { if case .voted(6, 1, 40, _) = $0.fact { true } else { false } })
   }
 
   @Test(

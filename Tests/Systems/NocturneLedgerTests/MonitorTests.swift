@@ -104,6 +104,12 @@ struct MonitorTests {
           .ordered(replica: 0, slot: 1, batch: digest(1)),
           .ordered(replica: 1, slot: 1, batch: digest(1)),
         ]),
+      History(
+        "OneVote", "two batches in a view", breaksAt: 3,
+        [(0, 1), (1, 2), (1, 3)].map { .voted(replica: 0, view: $0, slot: 1, batch: digest($1)) }),
+      History(
+        "OneCertificate", "two batches in a view", breaksAt: 2,
+        [(0, 1), (1, 2)].map { .prepared(replica: $0, view: 0, slot: 1, batch: digest($1)) }),
       History("Validity", "never submitted", breaksAt: 2, [.joined(client: key), bound(0)]),
       History(
         "Validity", "submitted too late", breaksAt: 2,
@@ -157,8 +163,10 @@ struct MonitorTests {
     let end = RunPosition(step: 0, microseconds: 0, node: 0)
     for property in Ledger.properties where property.published == nil {
       #expect(property.makeMonitor().finalResult(end: end) == MonitorResult(.vacuous))
-      // The specifications have no time, no false answers, and no observer of stores.
-      let unspecified = ["Participation", "TrueAnswer", "ObservedDurable"]
+      // The specifications have no time, no false answers, no observer of stores, and no lemmas.
+      let unspecified = [
+        "Participation", "TrueAnswer", "ObservedDurable", "OneVote", "OneCertificate",
+      ]
       #expect(property.tla?.contains("!") ?? unspecified.contains(property.name))
     }
   }
@@ -190,7 +198,7 @@ struct MonitorTests {
         .anchored(replica: 1, slot: 2, execution: .zero),
         .height(replica: 1, slot: 2, lag: 3),
         .delivered(client: 1, session: Name(known: "s"), sequence: 3, event: .zero),
-        .snapshot(replica: 1, slot: 2), .voted(replica: 1, view: 2, slot: 3),
+        .snapshot(replica: 1, slot: 2), .abandoned(command: .zero),
         .declined(.init(client: Self.key, lane: 1, number: 2, command: .zero)),
       ]
     for fact in facts { #expect(try LedgerFact(canonicalBytes: fact.canonicalBytes) == fact) }

@@ -22,8 +22,12 @@ struct ReplicaTests {
   static let ledger = StoreID(1)
   static let armed = Effect<Ledger>.setTimer(.resend, after: .milliseconds(500))
 
-  static func voted(_ replica: UInt16) -> Effect<Ledger> {
-    .observe(.voted(replica: replica, view: 0, slot: 1), .latch)
+  static func voted(_ replica: UInt16, _ proposal: Proposal<Ledger>) -> Effect<Ledger> {
+    .observe(.voted(replica: replica, view: 0, slot: 1, batch: proposal.body.batch), .latch)
+  }
+
+  static func prepared(_ replica: UInt16, _ proposal: Proposal<Ledger>) -> Effect<Ledger> {
+    .observe(.prepared(replica: replica, view: 0, slot: 1, batch: proposal.body.batch), .latch)
   }
 
   @Test("Alone, it goes from request to finality, one durable write after the other")
@@ -39,7 +43,10 @@ struct ReplicaTests {
       body: proposal.body, signature: proposal.signature, endorsements: [])
     #expect(
       harness.effects(0, .stored(ticket))
-        == [Self.voted(0), .write(.consensus(.prepared(prepared)), to: Self.log, ticket: ticket)])
+        == [
+          Self.voted(0, proposal), Self.prepared(0, proposal),
+          .write(.consensus(.prepared(prepared)), to: Self.log, ticket: ticket),
+        ])
     let decided = harness.effects(0, .stored(ticket))
     let commit = harness.ballot(proposal, Tag("c"), by: 0)
     guard decided.count == 3, case .write(.consensus(.slot(let record)), _, _) = decided[2],
@@ -110,7 +117,7 @@ struct ReplicaTests {
     let own = harness.ballot(proposal, Tag("p"), by: 1)
     #expect(
       harness.effects(1, .stored(ticket)) == [
-        Self.voted(1), .broadcast(.consensus(.prepare(own)), to: peers),
+        Self.voted(1, proposal), .broadcast(.consensus(.prepare(own)), to: peers),
       ])
     // The proposal stands for the primary's PREPARE: with the own one and another there are three.
     let second = harness.ballot(proposal, Tag("p"), by: 2)
@@ -122,7 +129,10 @@ struct ReplicaTests {
       ])
     #expect(
       harness.effects(1, .received(.consensus(.prepare(second)), from: NodeID(2)))
-        == [.write(.consensus(.prepared(prepared)), to: Self.log, ticket: ticket)])
+        == [
+          Self.prepared(1, proposal),
+          .write(.consensus(.prepared(prepared)), to: Self.log, ticket: ticket),
+        ])
     #expect(harness.effects(1, .received(.consensus(.prepare(second)), from: NodeID(2))) == [])
     let commit = harness.ballot(proposal, Tag("c"), by: 1)
     #expect(
@@ -339,7 +349,7 @@ struct ReplicaTests {
     #expect(
       harness.effects(1, .stored(WriteTicket(0)))
         == [
-          Self.voted(1),
+          Self.voted(1, proposal),
           .broadcast(.consensus(.prepare(own)), to: [NodeID(0), NodeID(2), NodeID(3)]),
         ])
   }

@@ -50,6 +50,27 @@ struct TendermintTests {
   @Test("A request takes five hops and three writes")
   func goodCase() throws { #expect(try latency("") == 53_000) }
 
+  @Test(
+    "A link rule with times applies to the messages that are sent between them",
+    arguments: [
+      // The request leaves at 0 ms, and the replies at 43 ms.
+      ("from: clients, until: 1 ms, delay: 30 ms", 73),
+      ("from: clients, since: 1 ms, delay: 1 s", 53),
+      ("to: clients, since: 43 ms, until: 44 ms, delay: 30 ms", 73),
+      ("to: clients, until: 43 ms, loss: 100 %", 53),
+      ("to: clients, since: 40 ms, until: 200 ms, hold: true", 210),
+      ("from: clients, until: 100 ms, hold: true", 153),
+    ] as [(String, UInt64)])
+  func timedLinks(rule: String, milliseconds: UInt64) throws {
+    let record = try run(
+      """
+      links: {default: {delay: 10 ms}, timed: {\(rule)}}
+      stores: {wal: {delay: 1 ms}}
+      clients: {load: {commands: 1}}
+      """)
+    #expect(record.measured.clientLatency?.all.max == milliseconds * 1_000)
+  }
+
   @Test("A crashed proposer adds two timeouts, and the two votes for nil")
   func crashedProposer() throws {
     let crash = "crashes: [{node: 0, at: 1 us}]\nparameters: {askAll: true}"

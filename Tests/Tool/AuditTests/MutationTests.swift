@@ -2,6 +2,7 @@ import NocturneKit
 import Testing
 
 @testable import Audit
+@testable import Benchmarks
 @testable import NocturneLedger
 
 /// A ledger as the bodies of its records. Its files always have correct lengths and checksums.

@@ -3,6 +3,7 @@ import NocturneKit
 import Testing
 
 @testable import Audit
+@testable import Benchmarks
 @testable import NocturneLedger
 @testable import PBFT
 

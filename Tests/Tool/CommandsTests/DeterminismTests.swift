@@ -64,7 +64,7 @@ private enum RepeatedRuns {
       "cold-replay", "halt-dos", "mutants-operators", "soak", "storage-size", "throughput",
       "throughput-10k",
     ].map { "ledger/noc-\($0).yaml" }
-    + ["examples/side-by-side.yaml", "hotstuff/hotstuff-measured.yaml"]
+    + ["examples/side-by-side.yaml", "examples/overload.yaml", "hotstuff/hotstuff-measured.yaml"]
     + ["complexity", "throughput-10k"].map { "flatnet/mtr-\($0).yaml" }
     + ["detection", "failover-820", "latency", "market", "mutants", "security", "soak"].map {
       "market/rta-\($0).yaml"

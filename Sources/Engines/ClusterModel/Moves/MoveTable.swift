@@ -206,7 +206,7 @@ final class MoveTable: StepTableUser {
           action: rules.actionTable.actionIndex(.crash, at: list.nodeIndex),
           cost: Budgets.crash.adding(steps.results[index].failedWrites, of: .storeFault),
           local: locals.intern(snapshot: steps.results[index].snapshot, inbox: inbox),
-          factBatch: typed.stepMonitor?.internCrash(of: node) ?? 0,
+          factBatch: typed.stepMonitor?.internCrash(of: node) ?? steps.results[index].factBatch,
           result: UInt32(index),
           node: UInt16(list.nodeIndex), kind: .crash))
     }

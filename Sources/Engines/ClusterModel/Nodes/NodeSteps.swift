@@ -99,6 +99,8 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
   /// may be durable although the node has seen no acknowledgement.
   func crashResults(at id: UInt32) -> [StepResult] {
     var crashed = values.snapshots[id]
+    let lastFacts = factsOfCrash(at: id).map { EmittedFact(fact: $0, change: .latch) }
+    let factBatch = monitors.intern(lastFacts, at: Int(crashed.nodeIndex))
     crashed.node = nil
     let tickets = crashed.stores.flatMap(\.pending).map(\.ticket).sorted()
     var open = [(snapshot: crashed, result: StepResult(snapshot: 0))]
@@ -122,10 +124,19 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
       }
     }
     return open.map { snapshot, result in
-      StepResult(
+      var result = StepResult(
         snapshot: values.intern(snapshot), choices: result.choices.sorted(),
         failedWrites: result.failedWrites)
+      result.factBatch = factBatch
+      return result
     }
+  }
+
+  /// The facts that a crash emits. There are none if the node may restart.
+  func factsOfCrash(at id: UInt32) -> [N.S.Fact] {
+    let summary = locals.snapshots[Int(id)]
+    if rules.bounds.restarts > 0 || rules.isByzantine(summary.nodeIndex) { return [] }
+    return values.snapshots[id].node?.factsWhenStopped ?? []
   }
 
   /// Updates a snapshot's stores and budgets before the node's step runs.

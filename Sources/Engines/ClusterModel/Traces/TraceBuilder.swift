@@ -83,6 +83,9 @@ private struct TraceBuilder<N: Node>: StepTableUser {
       let choices = steps.results[Int(move.result)].choices.map(String.init).joined(
         separator: ", ")
       if move.kind.runsNode { replayStepIntoEntry(traced, &event) }
+      if move.kind == .crash {
+        addFacts(nodes.factsOfCrash(at: id).map { ($0, .latch) }, of: traced, to: &event)
+      }
       if !choices.isEmpty {
         event.note =
           move.kind == .crash
@@ -137,7 +140,13 @@ private struct TraceBuilder<N: Node>: StepTableUser {
       default: break
       }
     }
-    guard !rules.isByzantine(nodeIndex), !facts.isEmpty else { return }
+    addFacts(facts, of: traced, to: &event)
+  }
+
+  private mutating func addFacts(
+    _ facts: [(N.S.Fact, FactChange)], of traced: TracedMove, to event: inout TraceEntry
+  ) {
+    guard !rules.isByzantine(Int(traced.move.node)), !facts.isEmpty else { return }
     // A short report shows only the first fact, so list those that the property uses first.
     for isUsed in [true, false] {
       for (fact, change) in facts where (monitor?.isRelevant(fact) ?? true) == isUsed {

@@ -169,7 +169,7 @@ extension Simulator {
   private func performPlannedCrash(_ position: Int) {
     let crash = plan.faults.crashes[position]
     hosts[Int(crash.node.index)].crashes += 1
-    crashNode(Int(crash.node.index))
+    crashNode(Int(crash.node.index), isForGood: crash.restart == .never)
     if crash.every == .never {
       if crash.restart != .never {
         scheduleFault(.restart, Int(crash.node.index), at: crash.restart)
@@ -187,9 +187,10 @@ extension Simulator {
   }
 
   /// Crashes a node. Only its durable records survive.
-  func crashNode(_ host: Int) {
+  func crashNode(_ host: Int, isForGood: Bool) {
     let wasUp = !hosts[host].blockedBy.contains(.down)
     recordFaultEvent(.crash, host: host)
+    if isForGood { stopForGood(host, isCrash: true) }
     guard wasUp else { return }
     tally[.crash].injected += 1
     tally[.crash].effective += 1
@@ -204,6 +205,18 @@ extension Simulator {
     nodes.resetState(of: host, identity: hosts[host].identity)
     // A new incarnation cancels pending writes and steps.
     hosts[host].incarnation += 1
+  }
+
+  /// Emits a node's last facts, unless the liveness phase will bring it back.
+  private func stopForGood(_ host: Int, isCrash: Bool) {
+    if plan.livenessPhase?.nodes.contains(NodeID(host)) != true || isCrash && !canRestart(host) {
+      nodes.nodeWillStop(host, self)
+    }
+  }
+
+  /// A client without a log would reuse its request IDs, so the liveness phase leaves it down.
+  func canRestart(_ host: Int) -> Bool {
+    !stores[host].isEmpty || !plan.measurement.clients.contains(NodeID(host))
   }
 
   func restartNode(_ host: Int) {
@@ -223,7 +236,8 @@ extension Simulator {
       hosts[host].blockedBy.insert(.paused)
     }
     hosts[host].pauses += 1
-    if pause.until != .never { scheduleFault(.resume, host, at: pause.until) }
+    if pause.until == .never { return stopForGood(host, isCrash: false) }
+    scheduleFault(.resume, host, at: pause.until)
   }
 
   func resumeNode(_ host: Int) {

@@ -18,8 +18,10 @@ extension Simulator {
         hosts[host].pauses = 1
         resumeNode(host)
       }
-      if hosts[host].blockedBy.contains(.down) { tally[.restart].requested += 1 }
-      restartNode(host)
+      if hosts[host].blockedBy.contains(.down), canRestart(host) {
+        tally[.restart].requested += 1
+        restartNode(host)
+      }
       clocks[host] = nil
       for store in stores[host].indices { stores[host][store].removeFaults() }
     }

@@ -83,7 +83,7 @@ extension Simulator {
   ///
   /// A later step has seen their state, so its effects must not come before their facts. Latencies
   /// are still measured when the earlier steps end.
-  private func checkFacts(of host: Int, before step: UInt64) {
+  func checkFacts(of host: Int, before step: UInt64) {
     let (isBusy, incarnation) = (hosts[host].busyCores > 0, hosts[host].incarnation)
     guard isBusy else { return }
     let earlier = deferredSteps.indices.filter {

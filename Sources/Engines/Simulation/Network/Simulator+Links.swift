@@ -51,6 +51,9 @@ extension Simulator {
     }
     recordTwinsHadEffect(from: host, to: target)
     var profile = unsafe network.profiles[Int(link.pointee.profile)]
+    if let change = profile.changes.last(where: { $0.time <= Ticks(now) }) {
+      profile = change.profile
+    }
     if isAfterGST { profile.removeFaults() }
     if unsafe profile.drawLoss(from: &link.pointee.stream) {
       spendBandwidthOnLostMessage(makeTransfer(of: number, from: host, to: target, profile))
@@ -160,7 +163,8 @@ extension Simulator {
       tally.countInjectedFault(.reorder, isEffective: profile.reorderBy > .zero)
       arrival = arrival + profile.reorderBy
     }
-    arrival = arrival + delay
+    if profile.heldUntil > Ticks(now) { tally.countInjectedFault(.hold) }
+    arrival = arrival + delay + (profile.heldUntil - Ticks(now))
     let propagation = arrival - Ticks(now)
     arrival = min(arrival, limit)
     if profile.isOrdered {

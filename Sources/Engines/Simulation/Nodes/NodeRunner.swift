@@ -17,6 +17,8 @@ protocol NodeRunner: AnyObject {
 
   /// Reports to the step monitors that a node starts without its volatile state.
   func nodeWillStart(_ node: NodeID, _ simulator: Simulator)
+  /// Emits the facts of a node that is about to crash or pause for good.
+  func nodeWillStop(_ host: Int, _ simulator: Simulator)
   /// Puts a host's node into its initial state.
   func resetState(of host: Int, identity: NodeID)
   func encodeState(of host: Int, forDigest: Bool, into writer: inout CanonicalWriter)

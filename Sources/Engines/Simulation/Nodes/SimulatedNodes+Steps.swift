@@ -94,6 +94,19 @@ extension SimulatedNodes {
     return records
   }
 
+  @_semantics("optimize.sil.specialize.generic.never")
+  func nodeWillStop(_ host: Int, _ simulator: Simulator) {
+    let isDown = simulator.hosts[host].blockedBy.contains(.down)
+    let facts = isDown ? factsAtCrash[host] ?? [] : states[host].factsWhenStopped
+    if facts.isEmpty { return }
+    // The facts describe a state that includes the steps in progress.
+    simulator.checkFacts(of: host, before: .max)
+    for fact in facts {
+      pass(fact, .latch, host, due: nil, step: simulator.recorder.events, simulator)
+    }
+    evaluateFormulas(simulator)
+  }
+
   /// Passes a step to the trace and to the step monitors.
   @inline(never)
   private func finishWatchedStep(_ host: Int, _ input: Input<S>, _ simulator: Simulator) {

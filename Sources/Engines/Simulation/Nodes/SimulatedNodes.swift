@@ -29,6 +29,8 @@ final class SimulatedNodes<N: Node> {
   /// The messages that other nodes have sent to Byzantine nodes, while a schedule injects.
   private var overheard: [Envelope<S>] = []
 
+  /// The value of `factsWhenStopped` at each host's latest crash. It may stop for good while down.
+  var factsAtCrash = OrderedMap<Int, [S.Fact]>()
   var monitors: PropertyMonitors<S.Fact>
   var specs: SpecMonitors<N>
   /// Whether the next step is traced, or checked against a specification.
@@ -83,6 +85,7 @@ extension SimulatedNodes: NodeRunner {
   }
 
   func resetState(of host: Int, identity: NodeID) {
+    factsAtCrash[host] = states[host].factsWhenStopped
     states[host] = cluster.members[Int(identity.index)].node
   }
 

@@ -17,7 +17,8 @@ extension Simulator {
     for (position, step) in schedule.steps.enumerated() where !started.contains(position) {
       processFaultsAndCompletions(until: now, notAfter: step.at)
       guard checkRunIsWithinLimits() else { return exceededLimit ?? .eventLimit }
-      if let reason = performScheduleStep(step, isLenient: schedule.isLenient) {
+      let later = schedule.steps[(position + 1)...]
+      if let reason = performScheduleStep(step, before: later, isLenient: schedule.isLenient) {
         // The input may be missing only because a limit was reached.
         guard checkRunIsWithinLimits() else { return exceededLimit ?? .eventLimit }
         if schedule.isLenient { continue }
@@ -62,7 +63,7 @@ extension Simulator {
   ///
   /// - Returns: The reason for failure; nil on success.
   private func performScheduleStep(
-    _ step: Schedule.Step, isLenient: Bool
+    _ step: Schedule.Step, before later: ArraySlice<Schedule.Step>, isLenient: Bool
   ) -> ScheduleError.Reason? {
     var step = step
     if let time = step.at?.microseconds, time < now {
@@ -85,7 +86,7 @@ extension Simulator {
       }
       tally[.crash].requested += 1
       return perform(step) {
-        crashNode(Int(node.index))
+        crashNode(Int(node.index), isForGood: !later.contains { $0.action == .restart(node) })
       }
     case .restart(let node):
       guard node.index < hostCount else { return .unknownNode }

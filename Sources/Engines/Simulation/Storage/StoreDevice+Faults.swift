@@ -60,6 +60,7 @@ extension StoreDevice {
         }
         time = later
       case .unavailable: isFailing = true
+      case .falseFailure: write.seemsToFail = true
       case .ackBeforeDurable:
         isEarly = true
         time = later
@@ -72,6 +73,7 @@ extension StoreDevice {
       tally[.storeUnavailable].injected += 1
       write.durableAt = Write.failing
     } else {
+      if write.seemsToFail { tally[.falseFailure].injected += 1 }
       if let rot {
         tally[.bitRot].injected += 1
         corruptedRecords.append((write.ticket, rot))
@@ -142,7 +144,7 @@ extension StoreDevice {
       case .torn where left == 0: left = tearLastWrite(unfinished, at: now, &tally)
       case .truncateTail: truncateLogTail(to: Ticks(now) - fault.by, &tally)
       case .rollback: rollBack(to: Ticks(now) - fault.by, &tally)
-      case .torn, .delay, .unavailable, .ackBeforeDurable, .bitRot: break
+      case .torn, .delay, .unavailable, .falseFailure, .ackBeforeDurable, .bitRot: break
       }
     }
     tally[.ackBeforeDurable].effective += UInt64(max(0, cached.count - left))

@@ -14,6 +14,8 @@ struct StoreDevice {
     /// The time at which the write becomes durable, in microseconds. For a pending write, 0 means
     /// on acknowledgement, and ``failing`` means never.
     var durableAt: UInt64 = 0
+    /// Whether the node hears of a failure even if the write succeeds.
+    var seemsToFail = false
 
     /// The value of `durableAt` for a write that fails.
     static var failing: UInt64 { .max }
@@ -51,8 +53,11 @@ struct StoreDevice {
     return lastDurable
   }
 
-  /// Completes the oldest pending write, and returns its ticket and whether it succeeded.
-  mutating func completeOldestWrite(at now: UInt64) -> (ticket: WriteTicket, isStored: Bool) {
+  /// Completes the oldest pending write, and returns its ticket, whether it succeeded, and whether
+  /// the store says so.
+  mutating func completeOldestWrite(at now: UInt64) -> (
+    ticket: WriteTicket, isStored: Bool, isAcknowledged: Bool
+  ) {
     var write = pending[head]
     head += 1
     if head == pending.count || (head > 256 && head * 2 > pending.count) {
@@ -66,7 +71,7 @@ struct StoreDevice {
     } else {
       bytes -= UInt64(write.length)
     }
-    return (write.ticket, isStored)
+    return (write.ticket, isStored, isStored && !write.seemsToFail)
   }
 
   /// Returns the fingerprint of an acknowledged record; 0 if it was deleted or its write failed.

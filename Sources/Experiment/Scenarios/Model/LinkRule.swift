@@ -27,6 +27,14 @@ public struct LinkRule: Hashable, Sendable {
   /// The link's bandwidth; 0 means unlimited.
   public var bytesPerSecond: UInt64?
   public var isOrdered: Bool?
+  /// The rule applies to the messages that are sent from `since` on, and before `until`.
+  public var since = Ticks.zero
+  public var until = Ticks.never
+  /// Whether the links hold those messages, and release them at `until`.
+  public var holds = false
+
+  /// Whether the rule applies to only a part of the run.
+  public var isTimed: Bool { since > .zero || until != .never }
 
   package init(from: NodeSet, to: NodeSet, delay: Delay? = nil) {
     (self.from, self.to, self.delay) = (from, to, delay)
@@ -43,6 +51,7 @@ public struct LinkRule: Hashable, Sendable {
     if let corrupt { profile.corrupt = corrupt }
     if let bytesPerSecond { profile.bytesPerSecond = bytesPerSecond }
     if let isOrdered { profile.isOrdered = isOrdered }
+    if holds { profile.heldUntil = max(profile.heldUntil, until) }
   }
 
   /// This rule as the first one, which has no earlier rule to take values from.
@@ -79,6 +88,24 @@ public struct LinkRule: Hashable, Sendable {
       .about("The bandwidth of each link.")
     Field("fifo", \.isOrdered, .boolean, ifNil: earlier("false"))
       .about("Whether messages keep their order.")
+    Field("since", \.since, .duration).about("The rule applies to messages sent from this time on.")
+    Field("until", \.until, .durationOrNever).about("The time at which the rule ends.")
+    Field("hold", \.holds, .boolean)
+      .about("Whether the links hold their messages, and release them all at `until`.")
+  } check: { rule, section in
+    section.checkInterval(\.since, \.until)
+    if section.context.path.last == "default" {
+      return section.reject(
+        [\.since, \.until, \.holds], "in the rule 'default'", hint: "add a rule with another name")
+    }
+    if rule.isTimed {
+      section.reject([\.isOrdered, \.bytesPerSecond], "in a rule with 'since' or 'until'")
+    }
+    if rule.holds, rule.until == .never {
+      section.report(
+        .missingField, at: \.holds, "'hold' needs the time of the release",
+        hint: "add 'until'; for messages that never arrive, use 'partitions'")
+    }
   }
 
   private static let relayDelay = FieldType<Delay>(

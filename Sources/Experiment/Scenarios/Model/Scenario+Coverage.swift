@@ -49,6 +49,7 @@ extension Scenario {
         addItem(index, of: field, kind, start.microseconds <= run.virtualUs)
       }
     }
+    faults += listedLinkRules(in: run)
     for (index, hasFired) in rules.triggers.enumerated() {
       addItem(index, of: "triggers", triggers[index].fault.kind, hasFired)
     }
@@ -73,6 +74,22 @@ extension Scenario {
       }
     }
     return faults + listedBehaviours(hasInjected)
+  }
+
+  /// Returns the link rules with times. After GST, a fault can only hit a Byzantine node's links.
+  private func listedLinkRules(in run: Measurements) -> [ListedFault] {
+    let hasHeld = run.faults.contains { $0.kind == FaultKind.hold.name && $0.injected > 0 }
+    return linkRules.filter(\.value.isTimed).map { named in
+      let rule = named.value
+      let isTooLate =
+        rule.since >= min(gst, liveness?.after ?? .never) && rule.delay == nil
+        && rule.from.union(rule.to).intersection(byzantineNodes).isEmpty
+      return ListedFault(
+        "the rule '\(named.name)' of 'links'", kind: FaultKind.hold.name,
+        path: "links.\(named.name)",
+        isInjected: rule.since.microseconds <= run.virtualUs && !isTooLate
+          && (hasHeld || !rule.holds))
+    }
   }
 
   /// Returns the Byzantine behaviours that the file lists, with whether each has changed something.

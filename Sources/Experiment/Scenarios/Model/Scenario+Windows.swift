@@ -14,7 +14,7 @@ extension Scenario {
         let touched = sides.count { !$0.intersection(phase.core.union(clientNodes)).isEmpty }
         until = touched >= min(sides.count, 2) ? start : .never
       }
-      if kind == "partition" { until = min(until, gst) }
+      if kind == "partition" || kind == "hold" { until = min(until, gst) }
       if until >= duration { until = .never }
       guard from < min(until, duration) else { return }
       let names = sides.map { groups.compactNodeNames(of: $0).joined(separator: ", ") }
@@ -22,6 +22,9 @@ extension Scenario {
     }
     for partition in partitions {
       appendWindow("partition", partition.sides, partition.from, partition.until)
+    }
+    for rule in links where rule.isTimed {
+      appendWindow(rule.holds ? "hold" : "links", [rule.from, rule.to], rule.since, rule.until)
     }
     for crash in crashes {
       for round in 0..<UInt64(crash.every == .never ? 1 : FaultWindow.maxPerRun) {

@@ -174,10 +174,15 @@ extension Scenario {
 
   /// Returns the profile of a directed link, by applying all matching rules in order.
   public func linkProfile(from sender: NodeID, to receiver: NodeID) -> LinkProfile {
-    var profile = LinkProfile(delay: Delay.none.sampler)
-    for rule in links where rule.from.contains(sender) && rule.to.contains(receiver) {
-      rule.apply(to: &profile)
+    let rules = links.filter { $0.from.contains(sender) && $0.to.contains(receiver) }
+    func makeProfile(at time: Ticks) -> LinkProfile {
+      var profile = LinkProfile(delay: Delay.none.sampler)
+      for rule in rules where rule.since <= time && time < rule.until { rule.apply(to: &profile) }
+      return profile
     }
+    var profile = makeProfile(at: .zero)
+    profile.changes = rules.flatMap { [$0.since, $0.until] }.filter { $0 > .zero && $0 < .never }
+      .sorted().map { .init(at: $0, to: makeProfile(at: $0)) }
     return profile
   }
 

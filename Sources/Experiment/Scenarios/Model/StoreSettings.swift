@@ -36,7 +36,8 @@ public struct StoreSettings: Hashable, Sendable {
     Field("kind", \.kind, .enumKeyword("store fault"), .required)
       .about(
         "The failure mode. 'ackBeforeDurable', 'truncateTail', 'rollback' and 'bitRot' make",
-        "the nodes Byzantine, unless the system tolerates only crashes.")
+        "the nodes Byzantine, unless the system tolerates only crashes. 'unavailable' fails a",
+        "write; 'falseFailure' reports it as failed, but stores it.")
     Field("nodes", \.nodes, .nodes, .text("all"))
       .about("The affected nodes. Those without this store are ignored.")
     Field("from", \.from, .duration).about("The start time.")
@@ -49,7 +50,7 @@ public struct StoreSettings: Hashable, Sendable {
         "length of history that a crash loses ('truncateTail', 'rollback').")
   } check: { fault, section in
     section.checkInterval(\.from, \.until)
-    if [.unavailable, .torn, .bitRot].contains(fault.kind) {
+    if [.unavailable, .falseFailure, .torn, .bitRot].contains(fault.kind) {
       section.reject([\.by], "with 'kind: \(fault.kind.rawValue)'")
     }
   }

@@ -107,7 +107,7 @@ extension Scenario {
         chosenProperties + system.requiredProperties.filter { !chosenProperties.contains($0) }
     } else {
       properties = system.properties.filter {
-        !system.publishedProperties.contains($0)
+        !system.publishedProperties.contains($0) && !system.tuning.lemmas.contains($0)
           && system.isPropertyApplicable($0, parameters, cluster)
       }
     }

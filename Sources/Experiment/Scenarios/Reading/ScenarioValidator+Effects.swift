@@ -33,6 +33,9 @@ extension ScenarioValidator {
     // The steps of a schedule can go beyond the duration.
     guard scenario.schedule == nil else { return }
     warnIfStartsAfterRun(["byzantine"], scenario.byzantine.map(\.from))
+    for rule in scenario.linkRules {
+      warnIfStartsAfterRun(["links", rule.name], [rule.value.since], of: "this rule")
+    }
     for rule in scenario.clocks { warnIfStartsAfterRun(["clocks", rule.name], [rule.value.from]) }
     if scenario.gst != .never { warnIfStartsAfterRun(["gst"], [scenario.gst], of: "synchrony") }
     for store in scenario.stores {
@@ -104,10 +107,12 @@ extension ScenarioValidator {
     }
     for (index, rule) in rules.enumerated() {
       for entry in written[names[index]]?.entries ?? []
-      where entry.key != "from" && entry.key != "to" && entry.location != ParseContext.noLocation {
+      where !["from", "to", "since", "until", "hold"].contains(entry.key)
+        && entry.location != ParseContext.noLocation
+      {
         let later = rules.indices.filter { $0 > index && fields[$0].contains(entry.key) }.map {
           rules[$0]
-        }
+        }.filter { !$0.isTimed }
         func affectsAnyLink(despite others: [LinkRule]) -> Bool {
           rule.from.contains { sender in
             let covering = others.filter { $0.from.contains(sender) }

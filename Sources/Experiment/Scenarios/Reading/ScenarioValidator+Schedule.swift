@@ -5,11 +5,13 @@ import Faults
 extension ScenarioValidator {
   /// Checks that the system supports injected messages, and that their senders are Byzantine.
   func checkInjectedMessages() {
+    // After an error, the list of Byzantine nodes may be incomplete.
+    let hadErrors = context.hasErrors
     for (item, node) in scheduleItems {
       guard let sender = item.say?.sender else { continue }
       let injection = node["say"] ?? node
       context.reportIfUnsupported(.messageInjection, injection.location, "'say:'")
-      if context.hasErrors || scenario.byzantineNodes.contains(sender) { continue }
+      if hadErrors || scenario.byzantineNodes.contains(sender) { continue }
       let name = context.groups.name(of: sender)
       context.report(
         .conflictingFields,

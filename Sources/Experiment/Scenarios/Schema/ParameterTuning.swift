@@ -13,4 +13,10 @@ public struct ParameterTuning: Sendable {
   /// The durations after which nodes replace their primary. `calm` makes them longer than the run
   /// too. List them only if the first replica stays the primary until then.
   public var primaryTimeouts: [String] = []
+  /// The properties that a hunt adds to the default ones, to catch an early step towards a fork.
+  /// Other commands check them only if the scenario names them.
+  public var lemmas: [String] = []
+  /// The properties that hold only if every client is correct. A run with a Byzantine client
+  /// leaves them out. If nil, no client becomes Byzantine.
+  public var propertiesOfCorrectClients: [String]?
 }

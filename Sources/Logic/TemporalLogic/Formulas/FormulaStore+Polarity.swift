@@ -11,6 +11,10 @@ extension FormulaStore {
     !shape(of: formula).isEndless
   }
 
+  /// Whether the formula demands that something eventually stays true, as `F G p` does. Decided by
+  /// its syntax.
+  public func isPersistence(_ formula: FormulaID) -> Bool { shape(of: formula).isPersistence }
+
   /// The future operators of a formula in negation normal form.
   private struct Shape {
     var hasEventuality = false
@@ -19,6 +23,8 @@ extension FormulaStore {
     var isEventuality = false
     /// Whether a `G`, `W` or `R` stands inside an eventuality, or a `G` always renews one.
     var isEndless = false
+    /// Whether an innermost eventuality has a `G`, `W` or `R` inside.
+    var isPersistence = false
   }
 
   private func shape(of root: FormulaID) -> Shape {
@@ -37,6 +43,7 @@ extension FormulaStore {
             shape.hasEventuality = shape.hasEventuality || inner.hasEventuality
             shape.hasAlways = shape.hasAlways || inner.hasAlways
             shape.isEndless = shape.isEndless || inner.isEndless
+            shape.isPersistence = shape.isPersistence || inner.isPersistence
             shape.isEventuality =
               isDisjunction
               ? shape.isEventuality && inner.isEventuality
@@ -49,6 +56,7 @@ extension FormulaStore {
           shape.hasAlways = true
           shape.isEndless = shape.isEndless || shape.isEventuality && operands(part).count == 1
         } else {
+          shape.isPersistence = shape.isPersistence || shape.hasAlways && !shape.hasEventuality
           (shape.hasEventuality, shape.isEventuality) = (true, true)
           shape.isEndless = shape.isEndless || shape.hasAlways
         }

@@ -28,7 +28,9 @@ enum RouterEvent: Labelled {
   case priced(Tokens)
   case opened(task: TaskID, realm: Realm, limit: Tokens)
   /// The task's limit is in escrow.
-  case admitted(task: TaskID)
+  case admitted(task: TaskID, at: Ticks)
+  /// The router will refuse the task, because it has waited too long.
+  case overdue(task: TaskID, at: Ticks)
   case leased(task: TaskID, epoch: UInt16, worker: NodeID, isAudit: Bool, price: Tokens, at: Ticks)
   case returned(task: TaskID, epoch: UInt16)
   /// The router has stopped waiting for the lease holder. `isRevoked`: its claim has ended too.
@@ -59,6 +61,8 @@ enum MarketFact: Labelled {
   // From clients.
   case submitted(task: TaskID, realm: Realm, limit: Tokens)
   case accepted(task: TaskID, TaskOutcome)
+  /// The client has stopped for good with this task open.
+  case abandoned(task: TaskID)
 
   /// A client or worker uses a session key for `peer`. `sharedWith` is the node that has the key.
   case session(task: TaskID, peer: NodeID, sharedWith: NodeID)

@@ -34,6 +34,8 @@ struct LaneHistory: Canonical {
   /// The results that correct workers have computed.
   var results: [Result] = []
   var leaseEnd = Ticks.never
+  var waitingSince = Ticks.zero
+  var isOverdue = false
   /// The number of leases that have ended for a reason.
   var failures = 0
   /// The receipts that the task's payments would justify.
@@ -145,6 +147,11 @@ extension MarketProjection {
       guard let limit = order(of: task)?.limit else { return false }
       return limit < asked && (asked == price || asked <= highestCost) || history.funds < limit
     case .cancelled: return history.failures >= rules.attempts
+    case .busy:
+      guard history.isOverdue, let realm = order(of: task)?.realm else { return false }
+      return lanes.lazy.filter { !$0.holders.isEmpty }.flatMap(\.grants).contains {
+        workers[Int($0.worker.index)].realms?.contains(realm) ?? true
+      }
     }
   }
 

@@ -95,6 +95,7 @@ struct MarketProjection: FactProjection, Canonical {
       lanes[lane(of: task)].order = .init(task: task, realm: realm, limit: limit)
       base.insert(.submitted, FactValues(task))
     case .accepted(let task, let outcome): checkReceipt(task, outcome, &base)
+    case .abandoned(let task): base.insert(.ended, FactValues(task))
     case .session(let task, let peer, let other):
       guard correct.contains(peer) else { return }
       base.insert(.session, FactValues(task, peer.factValue, other.factValue))
@@ -121,7 +122,10 @@ struct MarketProjection: FactProjection, Canonical {
     switch event {
     case .heard(let worker, let time): workers[Int(worker.index)].heard = time
     case .challenged(let nonce, let time): (self.nonce, roundStart) = (nonce, time)
-    case .attested, .admitted: break  // The properties do not trust these verdicts.
+    case .attested: break  // The properties do not trust this verdict.
+    case .admitted(let task, let time): lanes[lane(of: task)].waitingSince = time
+    case .overdue(let task, let time):
+      lanes[lane(of: task)].isOverdue = time - lanes[lane(of: task)].waitingSince >= rules.maxWait
     case .priced(let price): self.price = price
     case .answered(let worker, let proof, let time):
       guard time - roundStart <= rules.proofDeadline,
@@ -139,6 +143,7 @@ struct MarketProjection: FactProjection, Canonical {
     case .returned(let task, _): watch(lane(of: task), heldBy: nil, now: now, &base)
     case .expired(let task, let isRevoked, let time):
       countFailure(of: task, at: time, rules)
+      lanes[lane(of: task)].waitingSince = time
       if isRevoked { lanes[lane(of: task)].holders = [] }
       base.insert(.expired, FactValues(task))
     case .paid(let task, _, let worker, let value, let price):

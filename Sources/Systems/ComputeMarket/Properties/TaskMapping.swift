@@ -110,7 +110,7 @@ struct TaskMapping: SpecMapping {
     case .paid(let id, let epoch, _, _, _):
       pending.updates.append(.append("payments", at: [task(id)], .clamping(epoch)))
       pending.paidTask = id
-    case .admitted(let id):
+    case .admitted(let id, _):
       step("Admit", id, to: "queued", pending.updates, &spec)
       pending = Pending()
     case .closed(let id, .done):

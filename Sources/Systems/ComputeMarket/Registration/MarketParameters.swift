@@ -43,6 +43,9 @@ extension MarketRules {
       "reroute", \.reroute, .duration, "120 ms",
       about: "the wait before a task is routed again, t_r"),
     .init(
+      "maxWait", \.maxWait, .duration, "10 s",
+      about: "how long a task waits for a worker before a busy market refuses it"),
+    .init(
       "lease", \.leaseTime, .duration, "5 s", about: "the longest time of a lease, and of an audit"),
     .init(
       "attempts", \.attempts, .count(1...64), "4",

@@ -38,6 +38,8 @@ struct TaskRecord: Canonical {
   var runs: [Run] = []
   /// The task's only deadline: the next attempt to find a worker, or the end of a lease or audit.
   var due = Ticks.never
+  /// The time since which the task waits for a worker.
+  var waitingSince = Ticks.zero
 
   /// The index in ``runs`` of the latest lease. The runs after it are its audits.
   var holder: Int? { runs.lastIndex { !$0.isAudit } }
@@ -62,7 +64,8 @@ extension Exchange {
     if !rules.isPublished(.escrow) {
       move(task.limit, from: .balance(client), to: .escrow(lane: lane), &context)
     }
-    context.emit(.router(.admitted(task: task.id)))
+    tasks[lane].waitingSince = now
+    context.emit(.router(.admitted(task: task.id, at: now)))
     if rules.isCallMarket { return tasks[lane].stage = .bidding }
     if let price, task.limit >= price { demand += 1 }
     dispatch(lane, &context)
@@ -95,6 +98,7 @@ extension Exchange {
       if untried == nil, leastCost(for: lane) != nil {
         context.measure(.saturated("workers", true))
       }
+      if refuseIfOverdue(lane, &context) { return }
       return setDeadline(of: lane, to: now + rules.reroute)
     }
     context.measure(.saturated("workers", false))
@@ -108,6 +112,23 @@ extension Exchange {
     tasks[lane].stage = .leased
     setDeadline(of: lane, to: now + rules.leaseTime)
     if mutant(.endsLeasesEarly) { setDeadline(of: lane, to: now + rules.reroute) }
+  }
+
+  /// Admission control: refuses a task that has waited too long, unless its workers are idle.
+  ///
+  /// The queue is in no order, so only a limit on the wait bounds a task's latency under overload.
+  @discardableResult
+  mutating func refuseIfOverdue(_ lane: Int, _ context: inout Context<Market>) -> Bool {
+    guard now - tasks[lane].waitingSince >= rules.maxWait || mutant(.refusesEarly),
+      !mutant(.queuesWithoutLimit), isServing(tasks[lane].realm)
+    else { return false }
+    context.emit(.router(.overdue(task: tasks[lane].id, at: now)))
+    close(lane, .busy, &context)
+    return true
+  }
+
+  private func isServing(_ realm: Realm) -> Bool {
+    zip(workers, registry.workers).contains { !$0.lanes.isEmpty && $1.realms.contains(realm) }
   }
 
   mutating func grant(
@@ -232,7 +253,7 @@ extension Exchange {
     if tasks[lane].runs.count(where: { !$0.isAudit }) >= rules.attempts || mutant(.cancelsEarly) {
       return close(lane, .cancelled, &context)
     }
-    tasks[lane].stage = .queued
+    (tasks[lane].stage, tasks[lane].waitingSince) = (.queued, now)
     setDeadline(of: lane, to: now + rules.reroute)
     if mutant(.forgetsExpiredTask) { tasks[lane].due = .never }
   }

@@ -38,6 +38,9 @@ extension Exchange {
   mutating func endPeriod(_ context: inout Context<Market>) {
     if rules.isCallMarket {
       for realm in Realm.allCases { holdAuction(realm, &context) }
+      for lane in tasks.indices where tasks[lane].stage == .bidding {
+        refuseIfOverdue(lane, &context)
+      }
     } else {
       adjustPostedPrice()
       if let price { context.emit(.router(.priced(price))) }

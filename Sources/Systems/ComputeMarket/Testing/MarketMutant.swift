@@ -14,6 +14,7 @@ enum MarketMutant: Labelled, CaseIterable {
   case skipsCertificate
   case skipsInputCheck
   case trustsClock
+  case refusesEarly, queuesWithoutLimit
 
   /// The property that the bug violates.
   var breaks: String {
@@ -22,7 +23,9 @@ enum MarketMutant: Labelled, CaseIterable {
     case .paysDuplicates: "R2"
     case .reusesEpoch: "R3"
     case .keepsSilentWorkersLeases: "R4"
-    case .forgetsExpiredTask, .cancelsEarly, .inventsPrice, .endsLeasesEarly, .trustsClock: "R5"
+    case .forgetsExpiredTask, .cancelsEarly, .inventsPrice, .endsLeasesEarly, .trustsClock,
+      .refusesEarly, .queuesWithoutLimit:
+      "R5"
     case .ignoresRealm, .acceptsLateProof, .acceptsWrongProof, .routesToSilentWorkers,
       .ignoresStake:
       "R6"

@@ -1,15 +1,6 @@
 import NocturneKit
 import PBFT
 
-/// The last cut that a NOTICE made a node ask for.
-@Canonical
-struct CutRequest: Canonical {
-  var cut: UInt64 = 0
-  /// The highest NOTICE that came while the node waited for the answer, and its sender.
-  var later: UInt64 = 0
-  var laterSender = NodeID(0)
-}
-
 // Anti-entropy: neighbours compare summaries, and pull what they lack. It repairs lost messages,
 // and merges the sides of a partition. Cuts travel the same way.
 extension Peer {
@@ -20,6 +11,10 @@ extension Peer {
     for origin in postponed { admitEarlyIntents(of: origin, &context) }
     if !mutant(.neverRetriesWrite) { journal.hasFailed = false }
     announceAddress(&context)
+    cutPull.tick()
+    chainPull.tick()
+    pullNextCuts(&context)
+    pullNextChains(&context)
 
     var summary = Summary(cuts: UInt64(cuts.count))
     for item in store.tentative {
@@ -36,20 +31,50 @@ extension Peer {
     context.setTimer(.peer(.summary), after: settings.summaryInterval)
   }
 
-  func receive(_ summary: Summary, from sender: NodeID, _ context: inout Context<S>) {
+  mutating func receive(_ summary: Summary, from sender: NodeID, _ context: inout Context<S>) {
     if mutant(.neverPulls) { return }
-    if summary.cuts > cuts.count { pullCuts(from: sender, &context) }
+    receiveNotice(of: summary.cuts, from: sender, &context)
     for origin in summary.convicted where store[origin].proof == nil {
       context.send(gossip: .pull(origin: origin, first: 0, last: 0), to: sender)
     }
-    for head in summary.heads where store[head.origin].proof == nil {
-      let held = store.index(head.origin, head.sequence)
-      if let held, store.intents[held].id == head.id { continue }
-      // If the node has another intent with this sequence number, the answer completes a proof.
-      let first = min(head.sequence, store[head.origin].height + 1)
-      context.send(
-        gossip: .pull(origin: head.origin, first: first, last: head.sequence), to: sender)
+    var distant: [Summary.Head] = []
+    for head in summary.heads where lacks(head) {
+      // One intent from each neighbour costs no more than flooding does.
+      if head.sequence <= store[head.origin].height + 1 || mutant(.pullsFromAll) {
+        pull(head, from: sender, &context)
+      } else if summary.cuts <= cuts.count {
+        distant.append(head)
+      }
     }
+    if distant.isEmpty { return }
+    chainPull.record(distant, from: sender)
+    pullNextChains(&context)
+  }
+
+  private func lacks(_ head: Summary.Head) -> Bool {
+    store[head.origin].proof == nil
+      && store.index(head.origin, head.sequence).map { store.intents[$0].id } != head.id
+  }
+
+  /// Asks for the intents up to a head. If the node has a rival, the answer completes a proof.
+  @discardableResult
+  private func pull(_ head: Summary.Head, from neighbour: NodeID, _ context: inout Context<S>)
+    -> UInt64
+  {
+    let height = store[head.origin].height
+    let (first, last) = (
+      min(head.sequence, height + 1), min(head.sequence, height + Settings.pullLimit)
+    )
+    context.send(gossip: .pull(origin: head.origin, first: first, last: last), to: neighbour)
+    return Intent.Body.request(head.origin, last)
+  }
+
+  private mutating func pullNextChains(_ context: inout Context<S>) {
+    var next = chainPull
+    let turn = next.takeTurn { $0.contains(where: lacks) }
+    chainPull = next
+    guard let turn else { return }
+    for head in turn.offer where lacks(head) { lastPulled = pull(head, from: turn.peer, &context) }
   }
 
   func answerPull(
@@ -69,15 +94,16 @@ extension Peer {
 
   // MARK: Cuts
 
-  /// Pulls a new cut from the first neighbour that has it. If no answer comes, a SUMMARY retries.
   mutating func receiveNotice(of cut: UInt64, from sender: NodeID, _ context: inout Context<S>) {
     guard cut > cuts.count else { return }
-    if cutRequest.cut <= cuts.count {
-      cutRequest = CutRequest(cut: UInt64(cuts.count) + 1)
-      pullCuts(from: sender, &context)
-    } else if cut > max(cutRequest.cut, cutRequest.later) {
-      (cutRequest.later, cutRequest.laterSender) = (cut, sender)
-    }
+    if mutant(.pullsFromAll) { return pullCuts(from: sender, &context) }
+    cutPull.record(cut, from: sender)
+    pullNextCuts(&context)
+  }
+
+  private mutating func pullNextCuts(_ context: inout Context<S>) {
+    guard let turn = cutPull.takeTurn(where: { [count = cuts.count] in $0 > count }) else { return }
+    pullCuts(from: turn.peer, &context)
   }
 
   private func pullCuts(from neighbour: NodeID, _ context: inout Context<S>) {
@@ -86,8 +112,16 @@ extension Peer {
 
   func sendCuts(from first: UInt64, to receiver: NodeID, _ context: inout Context<S>) {
     guard first > 0, first <= cuts.count else { return }
-    let wanted = cuts[(Int(first) - 1)...].prefix(Settings.cutLimit)
-    context.send(gossip: .cuts(Array(wanted)), to: receiver)
+    var bytes = 0
+    let page = cuts[(Int(first) - 1)...].prefix(Settings.cutLimit).prefix { cut in
+      defer { bytes += cut.batch.commands.reduce(0) { $0 + $1.payloadSize } }
+      return bytes < Settings.cutBytes
+    }
+    context.send(gossip: .cuts(Array(page)), to: receiver)
+    // The receiver asks again without waiting for a summary.
+    if page.endIndex < cuts.count {
+      context.send(gossip: .notice(cut: UInt64(cuts.count)), to: receiver)
+    }
   }
 
   mutating func receive(_ received: [Cut], from sender: NodeID, _ context: inout Context<S>) {
@@ -96,10 +130,9 @@ extension Peer {
       guard isCertified(cut, &context) else { break }
       take(cut, &context)
     }
-    guard cuts.count > before else { return }
-    flood(.notice(cut: UInt64(cuts.count)), except: sender, &context)
-    if received.count == Settings.cutLimit { return pullCuts(from: sender, &context) }
-    receiveNotice(of: cutRequest.later, from: cutRequest.laterSender, &context)
+    if cuts.count > before { flood(.notice(cut: UInt64(cuts.count)), except: sender, &context) }
+    cutPull.didReceivePage(from: sender)
+    pullNextCuts(&context)
   }
 
   private func isCertified(_ cut: Cut, _ context: inout Context<S>) -> Bool {

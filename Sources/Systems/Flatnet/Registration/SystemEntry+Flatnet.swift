@@ -35,7 +35,8 @@ extension Flatnet {
     // The origins' first intents are spread over one interval, unless `together` is set.
     let gap = given.boolean("together") == true ? 0 : settings.issueInterval.microseconds
     var firstIssues = [Ticks?](repeating: nil, count: keys.count)
-    let start = scenario.faultPlan.clockEpoch + (given.duration("start") ?? .zero)
+    let epoch = scenario.faultPlan.clockEpoch
+    let start = epoch + (given.duration("start") ?? .zero)
     for (turn, origin) in origins.enumerated() {
       firstIssues[Int(origin.index)] = start + Ticks(gap / UInt64(origins.count)) * UInt64(turn)
     }
@@ -45,7 +46,7 @@ extension Flatnet {
         let peer = Peer(
           settings: settings, neighbours: NodeSet(neighbours[index]),
           firstIssue: firstIssues[index],
-          tunnel: tunnelled.contains(NodeID(index)) ? Tunnel() : nil)
+          tunnel: tunnelled.contains(NodeID(index)) ? Tunnel() : nil, knownTime: epoch)
         let isMember = index < settings.committee.replicaCount && !settings.isPublished(.finality)
         let node = FlatnetNode(peer, member: isMember ? UInt16(index) : nil)
         return .init(group: "node", index: index, node: node, key: keys[index], stores: stores)

@@ -23,12 +23,15 @@ public struct Client: Canonical {
   var served = ServedOffers()
   /// The latest resumption that the client has verified; nil in the first epoch.
   var resumption: ResumeBody?
+  public internal(set) var congestion: CongestionControl?
 
   init(setup: LedgerSetup, index: UInt16, workload: LedgerWorkload) {
     self.setup = setup
     self.workload = workload
     load = ClientLoad(workload.arrivals, client: index)
     lanes = Array(repeating: ClientLane(), count: Int(workload.lanes))
+    guard workload.controlsCongestion else { return }
+    congestion = CongestionControl(lanes: Int(workload.lanes), timeout: setup.timing.clientRetry)
   }
 
   var index: UInt16 { load.client }
@@ -58,9 +61,15 @@ public struct Client: Canonical {
     case .timerFired(.query(let read)): retryRead(read, &context)
     case .timerFired(.due): generateRequest(&context)
     case .timerFired(.think): handleThinkTimer(&context)
+    case .timerFired(.retry(CongestionControl.pacingLane)): sendWaitingRequests(&context)
     case .timerFired(.retry(let lane)): retryRequest(lane: Int(lane), &context)
     case .received, .timerFired, .stored, .storeFailed: break
     }
+  }
+
+  var factsWhenStopped: [LedgerFact] {
+    lanes.flatMap(\.open).map { .abandoned(command: $0.hash) }
+      + reads.keys.map { .reads(.givenUp(read: $0)) } + [.reads(.stopped(client: index))]
   }
 
   private mutating func start(_ context: inout Context<Ledger>) {
@@ -96,13 +105,22 @@ public struct Client: Canonical {
     var backoff = RetryPolicy(
       initial: setup.timing.clientRetry, limit: setup.timing.consensus.resendLimit)
     if setup.mutant(.unboundedBackoff) { backoff.limit = .never }
-    context.setTimer(.retry(lane: UInt16(lane)), after: backoff.delay(afterRetries: attempt))
+    var delay = backoff.delay(afterRetries: attempt)
+    if let first = congestion?.firstRetry {
+      delay = attempt == 0 ? first : CongestionControl.jitter(delay, &context)
+    }
+    context.setTimer(.retry(lane: UInt16(lane)), after: delay)
   }
 
   /// Resends the pending requests of a lane to all replicas.
   private mutating func retryRequest(lane: Int, _ context: inout Context<Ledger>) {
     guard lane < lanes.count, !lanes[lane].open.isEmpty else { return }
     for (position, request) in lanes[lane].open.enumerated() {
+      if var entry = request.congestion {
+        let isAllowed = congestion?.allowsRetry(&entry) ?? true
+        lanes[lane].open[position].congestion = entry
+        if !isAllowed { continue }
+      }
       lanes[lane].open[position].attempt = min(request.attempt + 1, RetryPolicy.maxDoublings)
       context.broadcast(
         served.retransmissionMessage(request.signed, request.hash), to: setup.allReplicas)
@@ -125,6 +143,7 @@ public struct Client: Canonical {
 
   mutating func completeRequest(_ lane: Int, _ position: Int, _ context: inout Context<Ledger>) {
     let request = lanes[lane].open.remove(at: position)
+    if let entry = request.congestion { congestion?.didComplete(entry, at: context.now) }
     if lanes[lane].open.isEmpty { context.cancelTimer(.retry(lane: UInt16(lane))) }
     scheduleNextRequests(after: request.number, &context)
   }
@@ -132,6 +151,8 @@ public struct Client: Canonical {
 
 extension Client: LoadGenerator {
   public var freeLane: Int? { lanes.firstIndex { $0.open.count < workload.perLane } }
+
+  public var pacingTimer: LedgerTimer? { .retry(lane: CongestionControl.pacingLane) }
 
   public func thinkTimer(after request: UInt64) -> LedgerTimer { .think(request: request) }
 
@@ -149,7 +170,10 @@ extension Client: LoadGenerator {
     context.observe(.submitted(request: request, command: hash))
     context.observe(.admitted(request: request))
     if lanes[lane].open.isEmpty { setRetryTimer(lane: lane, attempt: 0, &context) }
-    lanes[lane].open.append(PendingRequest(number: request, hash: hash, signed: signed))
+    lanes[lane].open.append(
+      PendingRequest(
+        number: request, hash: hash, signed: signed,
+        congestion: congestion?.didSend(at: context.now)))
     if workload.sendsToAllReplicas {
       context.broadcast(.client(.request(signed)), to: setup.allReplicas)
     } else {

@@ -34,7 +34,8 @@ public struct DurableClient: Canonical {
         case .submitted, .admitted, .delivered: self = .fact(fact)
         case .joined, .offered, .rejected, .ordered, .executed, .bound, .refused, .durable,
           .anchored, .finalised, .discarded, .shown, .shownFinal, .cluster, .kept, .snapshot,
-          .summarised, .view, .height, .resolved, .declined, .voted, .operators, .reads:
+          .summarised, .view, .height, .resolved, .declined, .voted, .operators, .reads,
+          .prepared, .abandoned:
           return nil
         }
       case .setTimer, .cancelTimer, .write, .deleteRecords, .byzantine, .measure: return nil

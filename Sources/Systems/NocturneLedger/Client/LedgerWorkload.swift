@@ -25,6 +25,8 @@ public struct LedgerWorkload: Hashable, Canonical {
   public var perLane: UInt16 = 1
   /// Whether new requests go to all replicas, instead of one that forwards them to the primary.
   public var sendsToAllReplicas = false
+  /// Whether the client uses `CongestionControl`.
+  public var controlsCongestion = true
   /// With the value k, every k-th command is a teleport; 0 for none.
   public var teleportEvery: UInt16 = 0
   /// With the value k, every k-th command opens a session; 0 for none. Overrides `teleportEvery`.

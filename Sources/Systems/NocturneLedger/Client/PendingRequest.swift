@@ -20,6 +20,7 @@ struct PendingRequest: Canonical {
   /// Whether the client has accepted an outcome as committed.
   var isCommitted = false
   var tally = ReplyTally<Reply>()
+  var congestion: CongestionControl.Entry?
 }
 
 /// One of a client's independent command streams.

@@ -28,11 +28,15 @@ struct Magneto: Canonical {
   }
 
   /// Checks a proposed batch. It never reads the replicated state: replicas are at different slots.
-  func validate(_ batch: Batch<Ledger>, _ context: inout Context<Ledger>) -> Validation {
+  ///
+  /// The requests in the pool are verified already. So relaying a request costs a backup no more.
+  func validate(
+    _ batch: Batch<Ledger>, _ pool: RequestPool<SignedCommand>, _ context: inout Context<Ledger>
+  ) -> Validation {
     let isValid =
       batch.commands.count <= setup.genesis.parameters.batchLimit
       && batch.commands.allSatisfy { $0.payloadSize <= Command.payloadLimit }
-      && batch.commands.allSatisfy { isAuthentic($0, &context) }
+      && batch.commands.allSatisfy { pool.contains($0) || isAuthentic($0, &context) }
     return isValid ? .accept : .reject
   }
 

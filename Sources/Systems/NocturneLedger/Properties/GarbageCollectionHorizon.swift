@@ -38,7 +38,7 @@ struct GarbageCollectionHorizon: Sendable {
       return updateSnapshotSlot(kept.replica, forgets: isLost) { _ in kept.snapshot }
     case .joined, .offered, .admitted, .submitted, .rejected, .ordered, .executed, .bound, .refused,
       .durable, .anchored, .finalised, .discarded, .shown, .shownFinal, .delivered, .summarised,
-      .view, .height, .resolved, .declined, .voted, .operators, .reads:
+      .view, .height, .resolved, .declined, .voted, .operators, .reads, .prepared, .abandoned:
       return false  // Unrelated to snapshots.
     }
   }

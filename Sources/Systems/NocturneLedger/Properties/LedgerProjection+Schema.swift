@@ -6,7 +6,7 @@ extension LedgerProjection {
     case joined, submitted, rejected, ordered, executed, bound, accepted, outcome, final, discarded
     case shown, shownFinal, delivered, cluster, view, healed
     case stored, finalSlot, coreHeight, summary, submitting, height
-    case candidate, resolved, chose, claimed, missed
+    case candidate, resolved, chose, claimed, missed, voted, prepared, abandoned
   }
 
   /// Indices into the parameters of ``schema``.
@@ -145,5 +145,14 @@ extension LedgerProjection {
     Proposition(
       "missed", [.init("replica", .number), .init("proposals", .number)],
       "The number of proposals since a replica of the core last voted.", lifetime: .revocable),
+    Proposition("voted", voteFields, "A replica has sent its PREPREPARE or PREPARE.", slot: 3),
+    Proposition("prepared", voteFields, "A replica has a prepared certificate.", slot: 3),
+    Proposition(
+      "abandoned", [.init("command", .digest)],
+      "A client has stopped for good with this command open."),
   ]
+
+  private static let voteFields =
+    ["replica", "epoch", "view", "slot"].map { Proposition.Field($0, .number) }
+    + [.init("batch", .digest)]
 }

@@ -27,12 +27,16 @@ extension LedgerProjection {
     case .shownFinal: needsOutcomeTracking(base)
     case .delivered: isUsedByFormula(.delivered)
     case .view: isUsedByFormula(.view, .missed)
-    case .voted: isUsedByFormula(.missed)
+    case .voted: isUsedByFormula(.missed, .voted)
+    case .prepared: isUsedByFormula(.prepared)
+    case .abandoned: isUsedByFormula(.abandoned)
     case .resolved: isUsedByFormula(.candidate, .resolved, .chose)
     case .declined: isUsedByFormula(.claimed)
     case .summarised: isUsedByFormula(.summary)
     case .height: isUsedByFormula(.height, .coreHeight, .missed)
     case .reads(let fact): base.isUsedByFormula(fact.proposition)
+    // This fact gives the epoch of a vote.
+    case .operators(.member) where isUsedByFormula(.voted, .prepared): true
     case .operators(let fact): OperatorTracker.isRelevant(fact, base)
     }
   }

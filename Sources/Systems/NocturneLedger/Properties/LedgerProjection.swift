@@ -80,7 +80,12 @@ public struct LedgerProjection: FactProjection {
     case .cluster(let replicas, let faults, let quorum):
       projectCluster(replicas, faults, quorum, &base)
     case .view(let replica, let view): projectView(replica, view, &base)
-    case .voted(let replica, let view, _): projectVote(of: replica, in: view, at: moment, &base)
+    case .voted(let replica, let view, let slot, let batch):
+      base.insert(.voted, voteValues(replica, view, slot, batch))
+      projectVote(of: replica, in: view, at: moment, &base)
+    case .prepared(let replica, let view, let slot, let batch):
+      base.insert(.prepared, voteValues(replica, view, slot, batch))
+    case .abandoned(let command): base.insert(.abandoned, FactValues(command.value))
     case .resolved(let resolution): projectReproposalChoice(resolution, &base)
     case .declined(let claim):
       base.insert(
@@ -127,6 +132,13 @@ public struct LedgerProjection: FactProjection {
       views[Int(replica)] = 0
     }
     operators.project(fact, &base)
+  }
+
+  private func voteValues(_ replica: UInt16, _ view: UInt32, _ slot: UInt64, _ batch: Digest)
+    -> FactValues
+  {
+    FactValues(
+      UInt64(replica), UInt64(operators.epoch(of: replica)), UInt64(view), slot, batch.value)
   }
 
   private mutating func projectVote(

@@ -15,6 +15,8 @@ public enum ReadFact: Facts {
   case answered(read: UInt64)
   case read(
     replica: UInt16, trust: TrustLevel, item: Item, value: UInt64, slot: UInt64, token: UInt64)
+  case givenUp(read: UInt64)
+  case stopped(client: UInt16)
 
   public static let pulsed = ["owners", "moved", "projected", "read"]
 }
@@ -34,6 +36,7 @@ extension ReadFact: FeatureFact {
     "A client began a read.",
     "A client ended a read.",
     "A client accepts an answer: `trust` is 0 local, 1 quorum, 2 proof; `token` is its session token.",
+    "A client has stopped for good with this read open.", "A client has stopped for good.",
   ]
 }
 

@@ -41,6 +41,8 @@ extension SystemEntry {
       .init("work.cache", about: "a lookup in the cache"),
       .init("work.view", about: "a lookup in the view, or in the state for a proof"),
     ]
+    schema.tuning.propertiesOfCorrectClients = []
+    schema.tuning.lemmas = ["OneVote", "OneCertificate"]
     schema.stages = [Ledger.readStage]
     schema.parameters = ledgerParameters.map(\.declaration)
     schema.isPropertyApplicable = { name, parameters, cluster in
@@ -82,6 +84,9 @@ extension SystemEntry {
     .init(
       "retry", \.timing.clientRetry, .duration, "400 ms",
       about: "how long until a client retries with all replicas; doubles each time"),
+    .init(
+      "congestionControl", \.workload.controlsCongestion, .boolean, "true",
+      about: CongestionControl.parameterText),
     .init(
       "summary", \.timing.summary, .duration, "10 s",
       about: "the interval that one summary of refused requests covers, T_rs"),

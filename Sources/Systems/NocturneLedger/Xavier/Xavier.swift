@@ -86,7 +86,10 @@ extension PBFTEvent {
   func emitFact(replica: UInt16, _ setup: LedgerSetup, _ context: inout Context<Ledger>) {
     let fact: LedgerFact
     switch self {
-    case .voted(let view, let slot): fact = .voted(replica: replica, view: view, slot: slot)
+    case .voted(let body):
+      fact = .voted(replica: replica, view: body.view, slot: body.slot, batch: body.batch)
+    case .prepared(let body):
+      fact = .prepared(replica: replica, view: body.view, slot: body.slot, batch: body.batch)
     case .decided(let slot, let batch): fact = .ordered(replica: replica, slot: slot, batch: batch)
     case .executed(let slot, let digest):
       fact = .executed(replica: replica, slot: slot, execution: digest)

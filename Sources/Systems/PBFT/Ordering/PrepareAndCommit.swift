@@ -6,11 +6,11 @@ extension PBFTReplica {
 
   mutating func didLogProposal(_ slot: UInt64, in view: UInt32, _ context: inout Context<S>) {
     guard let index = window.allocateIndex(slot), window.slots[index].stage == .accepted,
-      !isPaused, mayVote(in: view), window.slots[index].proposal?.body.view == view
+      !isPaused, mayVote(in: view), let body = window.slots[index].proposal?.body, body.view == view
     else { return }
     window.slots[index].stage = .voted
     context.measure(.voted(slots: 1))
-    emit(.voted(view: view, slot: slot), &context)
+    emit(.voted(body), &context)
     sendProposalOrPrepare(at: index, isRepeated: slot <= views.lastReproposed, &context)
     if mutant(.commitWithoutPrepared) { sendCommit(at: index, &context) }
     logCertificateIfPrepared(slot, &context)
@@ -61,6 +61,7 @@ extension PBFTReplica {
       endorsements: window.slots[index].prepares.signatures(of: digest, in: view))
     window.slots[index].stage = .prepared
     window.slots[index].prepared = certificate
+    emit(.prepared(proposal.body), &context)
     emit(.phaseEnded(.prepare, slot: slot), &context)
     if mutant(.skipWAL) { return didLogPrepared(slot, in: view, &context) }
     writeRecord(.prepared(certificate), &context)

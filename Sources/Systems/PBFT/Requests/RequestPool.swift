@@ -34,6 +34,11 @@ public struct RequestPool<Command: LaneCommand>: Canonical {
     queue[lane].first { $0.hash == hash }
   }
 
+  /// Whether the pool has this command, with the same signature.
+  public func contains(_ command: Command) -> Bool {
+    queue.count > 0 && queue[command.laneKey].contains { $0.command == command }
+  }
+
   /// The number of waiting and proposed requests.
   public var count: Int { queue.count }
 

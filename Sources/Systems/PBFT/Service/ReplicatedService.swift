@@ -46,6 +46,10 @@ enum ServiceFact: Facts {
   case executed(slot: UInt64, request: UInt64, operation: UInt8, result: UInt64)
   case state(slot: UInt64, digest: Digest)
   case view(replica: NodeID, view: UInt32)
+  case voted(replica: NodeID, view: UInt32, slot: UInt64, batch: Digest)
+  case prepared(view: UInt32, slot: UInt64, batch: Digest)
+  /// The client has stopped for good with this request open.
+  case abandoned(request: UInt64)
 }
 
 /// An operation in a fact. Formulas see the index of its case; `Linearizable` decodes the bytes.
@@ -147,6 +151,8 @@ struct ServiceWorkload<M: StateMachine>: Workload {
   func didAccept(_ result: M.Result, for request: UInt64, _ context: inout Context<S>) {
     context.observe(.accepted(request: request, result: result.factValue))
   }
+
+  func abandonedFact(of request: UInt64) -> S.Fact? { .abandoned(request: request) }
 }
 
 extension Tag {

@@ -73,7 +73,8 @@ extension ServiceNode: PBFTNode {
     _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
   ) -> S.Message? {
     switch message {
-    case .request: nil
+    case .request(let request):
+      .request(ServiceRequest(body: request.body, signature: context.sign(request.body, .command)))
     case .reply(let reply, _): reply.replica == context.me ? .signed(reply, &context) : nil
     case .consensus(let message): adversary?.signAgain(message, &context).map(S.wrap(message:))
     }

@@ -133,6 +133,11 @@ struct ServiceApplication<M: StateMachine>: ReplicatedApplication {
     case .decided(let slot, let batch): context.observe(.decided(slot: slot, batch: batch))
     case .executed(let slot, let digest): context.observe(.state(slot: slot, digest: digest))
     case .view(let view): context.observe(.view(replica: context.me, view: view))
+    case .voted(let body):
+      context.observe(
+        .voted(replica: context.me, view: body.view, slot: body.slot, batch: body.batch))
+    case .prepared(let body):
+      context.observe(.prepared(view: body.view, slot: body.slot, batch: body.batch))
     case .phaseEnded(let phase, let slot) where phase != .anchor:
       context.measure(.phase(phase.rawValue, slot: slot))
     default: break
@@ -176,5 +181,9 @@ enum ServiceNode<M: StateMachine>: Node {
       client.step(input, &context)
       self = .client(client)
     }
+  }
+
+  var factsWhenStopped: [S.Fact] {
+    if case .client(let client) = self { client.factsWhenStopped } else { [] }
   }
 }

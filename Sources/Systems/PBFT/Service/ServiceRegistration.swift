@@ -12,6 +12,7 @@ extension SystemEntry {
     schema.mutants = ServiceProperties.mutants.map { .init($0.name, breaks: $1) }
     schema.tuning.ranges = [("batch", 1...4)]
     schema.tuning.resendTimeouts = ["retry", "retryLimit"]
+    schema.tuning.propertiesOfCorrectClients = ["AtMostOnce", "Linearizable"]
     schema.addPBFT()
     schema.addClients(ServiceWorkload<M>.self)
     schema.addSignatureCosts([("cmd", "a REQUEST"), ("reply", "a REPLY")])
@@ -54,9 +55,9 @@ extension ServiceNode {
 
 /// The properties and mutants that every replicated service has.
 enum ServiceProperties {
-  static let properties = ["Agreement", "SameState", "AtMostOnce", "CorrectResult", "Progress"].map(
-    PropertyFile<DirectProjection<ServiceFact>>(SourceText(name: "service", text: formulas))
-      .property)
+  static let properties = PropertyFile<DirectProjection<ServiceFact>>(
+    SourceText(name: "service", text: formulas)
+  ).all
 
   /// Each mutant, with the property that it violates.
   static let mutants: [(PBFTMutant, String)] = [
@@ -66,6 +67,13 @@ enum ServiceProperties {
   private static let formulas = """
     /// No two replicas decide different batches for one slot.
     property Agreement = forall k: G (count b: decided(slot: k, batch: b) <= 1)
+
+    /// A lemma: a replica votes for at most one batch in each view and slot, even after a restart.
+    property OneVote =
+      forall r, v, k: G (count b: voted(replica: r, view: v, slot: k, batch: b) <= 1)
+
+    /// A lemma: at most one batch is prepared in each view and slot.
+    property OneCertificate = forall v, k: G (count b: prepared(view: v, slot: k, batch: b) <= 1)
 
     /// Replicas that have executed a slot have the same state.
     property SameState = forall k: G (count d: state(slot: k, digest: d) <= 1)
@@ -78,6 +86,7 @@ enum ServiceProperties {
       forall q, v: G (accepted(request: q, result: v) -> executed(request: q, result: v))
 
     /// Every request eventually completes.
-    property Progress = forall q: G (submitted(request: q) -> F accepted(request: q))
+    property Progress =
+      forall q: G (submitted(request: q) -> F (accepted(request: q) | abandoned(request: q)))
     """
 }

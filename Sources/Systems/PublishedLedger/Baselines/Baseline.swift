@@ -36,6 +36,7 @@ enum Baseline: ClientSystem {
     case final(command: UInt64)
     /// A node has bound this value to this sequence number.
     case bound(sequence: UInt64, event: UInt64)
+    case abandoned(command: UInt64)
   }
 
   static func wrap(_ timer: ClientTimer) -> Timer {
@@ -60,7 +61,7 @@ enum Baseline: ClientSystem {
     property S1 = forall q: G (count h: bound(sequence: q, event: h) <= 1)
 
     /// Every write is eventually acknowledged.
-    property L1 = forall m: G (submitted(command: m) -> F final(command: m))
+    property L1 = forall m: G (submitted(command: m) -> F (final(command: m) | abandoned(command: m)))
     """
 
   /// Registers a baseline. It tolerates no Byzantine replica, so a scenario with one is `unsafe`.
@@ -118,4 +119,6 @@ struct BaselineWorkload: Workload {
     context.observe(.final(command: request))
     context.observe(.bound(sequence: sequence, event: request))
   }
+
+  func abandonedFact(of request: UInt64) -> S.Fact? { .abandoned(command: request) }
 }

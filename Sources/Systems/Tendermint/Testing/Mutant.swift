@@ -19,13 +19,15 @@ enum Mutant: SystemMutant {
   case wishesOnlyWhenIdle
   /// A replica ignores the retry of a request that it has executed.
   case neverRepeatsReply
+  /// Every peer answers every WISH with all later decisions, which fills a slow link.
+  case sendsWholeHistory
 
   var breaks: String {
     switch self {
     case .ignoresLock, .validRoundUnchecked, .countsDuplicateVotes, .forgetsVote: "Agreement"
     case .acceptsInvalidValue: "Validity"
     case .neverWishes, .wishesOnlyWhenIdle: "Termination"
-    case .neverRepeatsReply: "Progress"
+    case .neverRepeatsReply, .sendsWholeHistory: "Progress"
     }
   }
 }

@@ -71,8 +71,9 @@ enum External: ClientSystem {
     /// A client has sent a request.
     case invoked(request: UInt64, operation: Payload)
     case answered(request: UInt64, operation: Payload, result: Payload)
+    case abandoned(request: UInt64)
 
-    static let ownNames = ["panicked", "invoked", "answered"]
+    static let ownNames = ["panicked", "invoked", "answered", "abandoned"]
     static var labels: [String] { Hello.current.facts.map(\.name) + ownNames }
 
     var label: UInt8 {
@@ -81,6 +82,7 @@ enum External: ClientSystem {
       case .panicked: UInt8(Hello.current.facts.count)
       case .invoked: UInt8(Hello.current.facts.count + 1)
       case .answered: UInt8(Hello.current.facts.count + 2)
+      case .abandoned: UInt8(Hello.current.facts.count + 3)
       }
     }
 
@@ -90,6 +92,7 @@ enum External: ClientSystem {
         let fields = zip(Hello.current.facts[Int(label)].fields, values).map { "\($0.name): \($1)" }
         return labelText + (fields.isEmpty ? "" : "(\(fields.joined(separator: ", ")))")
       case .panicked(let text, _): return "panicked(\(text))"
+      case .abandoned(let request): return "abandoned(request: \(request))"
       case .invoked(let request, let value), .answered(let request, _, let value):
         return "\(labelText)(request: \(request), \(value.fieldsText))"
       }
@@ -173,6 +176,7 @@ struct ExternalProjection: FactProjection {
     let ofClients = [
       Proposition("invoked", request, "A client has sent this request."),
       Proposition("answered", request, "A client has accepted an answer to this request."),
+      Proposition("abandoned", request, "A client has stopped for good with this request open."),
     ]
     return FactSchema(
       hello.facts + [Proposition("panicked", [], "The code of a correct node has panicked.")]
@@ -186,7 +190,8 @@ struct ExternalProjection: FactProjection {
       switch fact {
       case .declared(_, let values): values
       case .panicked: []
-      case .invoked(let request, _), .answered(let request, _, _): [request]
+      case .invoked(let request, _), .answered(let request, _, _), .abandoned(let request):
+        [request]
       }
     var values = FactValues(count: numbers.count)
     for (column, number) in numbers.enumerated() { values[column] = number }

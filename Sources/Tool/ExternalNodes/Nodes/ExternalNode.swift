@@ -18,6 +18,10 @@ enum ExternalNode: Forging {
     }
   }
 
+  var factsWhenStopped: [External.Fact] {
+    if case .client(let client) = self { client.factsWhenStopped } else { [] }
+  }
+
   private var replica: ExternalReplica? {
     if case .replica(let replica) = self { replica } else { nil }
   }

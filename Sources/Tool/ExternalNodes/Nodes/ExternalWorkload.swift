@@ -77,6 +77,8 @@ struct ExternalWorkload: Workload {
     }
   }
 
+  func abandonedFact(of request: UInt64) -> S.Fact? { .abandoned(request: number(of: request)) }
+
   static func == (left: Self, right: Self) -> Bool {
     left.lastSeen == right.lastSeen && left.open == right.open
   }

@@ -17,7 +17,9 @@ final class Hello: Sendable {
   /// A label is one byte, and Nocturne adds a few names of its own.
   private static let maxNames = 250
   private static let clientMessages = ["REQUEST", "REPLY"]
-  private static let clientParameters = ["retry", "retryLimit", "askAll", "keys"]
+  private static let clientParameters = [
+    "retry", "retryLimit", "askAll", "congestionControl", "keys",
+  ]
 
   let name: String
   let about: String

@@ -73,6 +73,8 @@ struct Payload: Canonical, Hashable, CustomStringConvertible {
     if isSmall, let number = value.number {
       let isLess = number > 0 && random.randomBelow(2) == 0
       (text, how) = isLess ? ("\(number - 1)", "is one less") : ("\(number + 1)", "is one more")
+    } else if isSmall, let negative = Int64(value.text), negative < 0 {
+      (text, how) = ("\(negative + 1)", "is one more")
     } else if isSmall, let flag = value.boolean {
       (text, how) = ("\(!flag)", "is inverted")
     } else if value.isList {

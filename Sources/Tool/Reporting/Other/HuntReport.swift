@@ -60,6 +60,8 @@ public struct HuntReport: HasRequirements, Sendable {
       case progress
       /// A property that a scenario beyond the fault bound expects to fail.
       case leftOut
+      /// A property like `F G p`, which no finite run can fulfil.
+      case sampled
       /// A property of the system that the scenario does not check.
       case checked = "unchecked"
       case `case` = "cases"
@@ -74,6 +76,7 @@ public struct HuntReport: HasRequirements, Sendable {
         switch self {
         case .progress: "pending after some runs, but not demanded, because their faults cannot end"
         case .leftOut: "left out, because the scenario expects them to fail"
+        case .sampled: "only sampled at the end of each run, so flapping can be missed"
         case .checked: "not checked by this scenario"
         case .case: "cases that never ran"
         case .property: "vacuous in every run"
@@ -126,6 +129,9 @@ public struct HuntReport: HasRequirements, Sendable {
   /// The reason for the first refused run.
   public var firstRefusal: String?
   public var coverage = Coverage()
+  /// The runs that met a pending property only after their duration, and the longest time that
+  /// they were allowed for it, in durations.
+  public var continued: (runs: UInt64, limit: UInt64) = (0, 0)
   /// The CPU time of the search, without shrinking; nil if the number of runs was given, so that
   /// the report is always the same.
   public var cpuUs: UInt64?
@@ -171,7 +177,7 @@ public struct HuntReport: HasRequirements, Sendable {
       "strategies": strategies, "firstRefusal": firstRefusal,
       "skipped": JSONObject(skipped) { ($0.name, $0.reason) },
       "unreached": JSONObject(Coverage.Kind.allCases) { ($0.rawValue, coverage.unreached($0)) },
-      "cpuUs": cpuUs, "notChecked": unchecked,
+      "cpuUs": cpuUs, "notChecked": unchecked, "continuedRuns": continued.runs,
     ]
     return json.output(of: "hunt", exit: exit, diagnostics: diagnostics)
   }
@@ -240,6 +246,11 @@ public struct HuntReport: HasRequirements, Sendable {
     let kinds = Coverage.Kind.allCases.filter { !coverage.unreached($0).isEmpty }
     Block.gap
     kinds.map { Block.paragraph("\($0.title): \(coverage.unreached($0).joined(separator: ", "))") }
+    if continued.runs > 0 {
+      Block.paragraph(
+        "\(continued.runs, of: "run") made progress only after the end. A stall is reported only if it "
+          + "lasts \(continued.limit) times the run's duration; for less, set a deadline.")
+    }
     if !coverage.isMeasured {
       Block.paragraph("Walks do not measure which facts and messages they reach.")
     } else if kinds.isEmpty {

@@ -247,6 +247,7 @@ extension CaseReport {
     case "cores": "its cores: \(node) was busy \(share)"
     case "faults": "a fault (\(node)): a client got no answer for \(share)"
     case "workers": "its workers: all were busy \(share)"
+    case "congestion": "congestion: \(node) held requests back \(share), because answers were slow"
     case "link": "its links: \(node) was in use \(share)"
     case _ where measured.clientResources.contains(resource):
       "its clients: all \(resource) of \(node) were full \(share)"

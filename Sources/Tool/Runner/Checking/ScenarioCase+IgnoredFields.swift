@@ -63,8 +63,12 @@ extension Scenario {
     }
     let unsupported: [(field: String, isUsed: Bool, fault: String, none: String)] = [
       (
-        "stores", faultPlan.stores.contains { ![.delay, .unavailable].contains($0.kind) },
+        "stores", faultPlan.stores.contains { $0.kind.losesData || $0.kind == .torn },
         "damaged records", "{}"
+      ),
+      (
+        "stores", faultPlan.stores.contains { $0.kind == .falseFailure },
+        "failed writes that persist", "{}"
       ),
       (
         "clocks", !faultPlan.clocks.isEmpty && reached.contains { $0.field == "check.clock" },

@@ -1,5 +1,6 @@
 import NocturneKit
 import Outcomes
+import Reporting
 
 /// Lets a run go on after its faults, to see whether the system is stuck or only slow.
 ///
@@ -17,6 +18,8 @@ struct Continuation {
   let written: Scenario
   let schema: SystemSchema
   let strategy: HuntStrategy
+  /// The properties like `F G p`. A young obligation is no excuse for them: it may be flapping.
+  let persistent: [String]
   let simulate: (Scenario) -> Run
 
   /// Runs a scenario, and continues it while a property is pending.
@@ -52,7 +55,11 @@ struct Continuation {
       run.isCutShort = later.record?.ending.limit != nil && later.violations.isEmpty
       if run.isCutShort { break }
       // A system that never rests always has some young obligation.
-      later.pending.removeAll { $0.since > scenario.duration.microseconds + extra.microseconds / 2 }
+      later.pending.removeAll {
+        $0.since > scenario.duration.microseconds + extra.microseconds / 2
+          && !persistent.contains($0.violation.property)
+      }
+      later.isContinued = true
       if later.pending.isEmpty, later.violations.isEmpty || later.record == nil { return later }
       // The added deadline grows with the run, so a longer run may still meet it.
       if length >= Self.shortestToReport { stalls = later.violations + later.stalls }

@@ -6,11 +6,12 @@ extension FaultGenerator {
   mutating func addOperationFaults() {
     if !byzantine.isEmpty, chance(40) { silence(NodeSet(byzantine)) }
     for _ in 0...below(2) {
-      switch below(5) {
+      switch below(6) {
       case 0: addLongOutage()
       case 1: addClockStep()
       case 2: addStoreFault()
       case 3: addBurst()
+      case 4: holdMessages()
       default: cutOffClients()
       }
     }
@@ -42,16 +43,32 @@ extension FaultGenerator {
     edited.clocks = [Named("wrong", wrong), Named("corrected", corrected)]
   }
 
-  /// A store is slow or refuses writes for a while. It never loses what it has acknowledged.
+  /// A store is slow or fails writes for a while. It never loses what it has acknowledged.
   private mutating func addStoreFault() {
     guard schema.supportedFeatures.contains(.storeFaults), !edited.stores.isEmpty else { return }
     let (index, start) = (below(edited.stores.count), Ticks(pick(profile.times)))
-    let (kind, end) = (pick([StoreFault.Kind.delay, .unavailable]), start + drawDuration())
+    let kind = pick([StoreFault.Kind.delay, .unavailable, .falseFailure, .falseFailure])
+    let (nodes, end) = (someServers(), start + drawDuration())
     if end > scenario.gst { return }
     let fault = StoreFault(
-      kind, of: StoreID(UInt8(index)), at: someServers(), from: start, until: end,
+      kind, of: StoreID(UInt8(index)), at: nodes, from: start, until: end,
       by: kind == .delay ? drawDuration() : .zero)
     attempt { $0.stores[index].value.faults.append(fault) }
+    // Only a restart shows that a failed write has persisted.
+    let restart = end + drawDuration()
+    if kind == .falseFailure, restart <= scenario.gst {
+      edited.crashes.append(Outage(nodes, from: end, until: restart))
+    }
+  }
+
+  /// The messages from or to some servers are held for a while, and then arrive all at once.
+  private mutating func holdMessages() {
+    let (some, all) = (someServers(), NodeSet(0..<scenario.nodeCount))
+    var rule = chance(50) ? LinkRule(from: some, to: all) : LinkRule(from: all, to: some)
+    rule.since = Ticks(pick(profile.times))
+    (rule.until, rule.holds) = (rule.since + drawDuration(), true)
+    if rule.until > scenario.gst { return }
+    edited.linkRules.append(Named("held\(edited.linkRules.count)", rule))
   }
 
   /// Each client offers all its requests at once.
@@ -67,8 +84,13 @@ extension FaultGenerator {
     }
   }
 
-  /// For a while, some clients reach only some servers.
+  /// For a while, some clients reach only some servers. Or one stops, unless a liveness phase
+  /// resumes it.
   private mutating func cutOffClients() {
+    if scenario.clientNodes.count > 0, scenario.gst == .never, chance(25) {
+      let (client, start) = (pick(Array(scenario.clientNodes)), Ticks(pick(profile.times)))
+      return edited.pauses.append(Outage([client], from: start, until: .never))
+    }
     let end = min(Ticks(pick(profile.times)) + drawDuration(), scenario.gst)
     for client in scenario.clientNodes.prefix(4) where end > .zero && chance(70) {
       edited.partitionRules.append(PartitionRule(sides: [[client], someServers()], until: end))

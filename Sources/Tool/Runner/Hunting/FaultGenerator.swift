@@ -64,6 +64,7 @@ struct FaultGenerator {
       if chance(75) { addTwins() }
       addMutations()
       if chance(twins.isEmpty ? 60 : 100) { addRounds() }
+      if chance(20) { addByzantineClient() }
     case .triggers:
       if chance(70) { addTwins() } else if chance(50) { addBehaviours() }
       if chance(twins.isEmpty ? 30 : 90) { addRounds() }
@@ -91,6 +92,21 @@ struct FaultGenerator {
     mutate.options.set("type", to: .word(type.map { schema.messages[Int($0)] } ?? "any"))
     mutate.options.set("chance", to: .probability(Probability(percent: share)))
     edited.byzantine.append(ByzantineGroup(NodeSet(byzantine), [mutate]))
+  }
+
+  /// Lets the last client send changed requests, if a correct client is left to demand progress.
+  private mutating func addByzantineClient() {
+    let correct = Array(scenario.clientNodes.subtracting(scenario.byzantineNodes))
+    guard let blind = schema.tuning.propertiesOfCorrectClients, correct.count > 1,
+      let client = correct.last
+    else { return }
+    var mutate = behaviour("mutate")
+    mutate.options.set("chance", to: .probability(Probability(percent: pick([30, 100]))))
+    edited.byzantine.append(ByzantineGroup([client], [mutate]))
+    // The scenario's own formulas may rely on the facts of all clients too.
+    let leftOut = blind + scenario.formulas.map(\.name)
+    let kept = scenario.properties.filter { !leftOut.contains($0) }
+    if kept != scenario.properties { edited.chosenProperties = kept }
   }
 
   /// A behaviour with its default options. Validation refuses it if the system lacks it.

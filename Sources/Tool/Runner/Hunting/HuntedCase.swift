@@ -23,6 +23,8 @@ struct HuntedCase: Sendable {
     var childFailure: RuntimeFailure?
     /// Whether the event limit has kept a longer run from deciding the pending properties.
     var isCutShort = false
+    /// Whether the run had to go on beyond its duration.
+    var isContinued = false
 
     var stalls: [HuntReport.Violation] { pending.map(\.violation) }
   }
@@ -38,6 +40,8 @@ struct HuntedCase: Sendable {
   /// The properties that a scenario beyond the fault bound expects to fail. Their violations would
   /// end the hunt at once, and hide those of the others.
   let leftOut: [String]
+  /// The properties like `F G p`, which a run can only sample at its end.
+  let persistent: [String]
   let scenarioCase: ScenarioCase
   let schema: SystemSchema
   /// The names of the faults that the scenario lists, before the hunt adds its own.
@@ -46,8 +50,8 @@ struct HuntedCase: Sendable {
   private let plain: ScenarioCase
   /// The top-level fields of which the case draws some part.
   private let drawnFields: [String]
-  /// The modules that only `expect:` names. `plain` has no expectations, so each run adds them.
-  private let expectedSpecs: [String]
+  /// The lemmas, and the modules that only `expect:` names. Each run adds them to `plain`.
+  private let addedProperties: [String]
   private let input: LoadedScenario
   private let systems: Registry<SystemEntry>
   private let profile: RunProfile
@@ -64,13 +68,19 @@ struct HuntedCase: Sendable {
     (self.scenarioCase, self.input, self.systems) = (scenarioCase, input, systems)
     plain = scenarioCase.withoutExpectations
     drawnFields = Set(scenario.draw.map { String($0.name.prefix { $0 != "." }) }).sorted()
-    schema = input.system(of: scenario).variant(for: scenario).schema
+    let system = input.system(of: scenario).variant(for: scenario)
+    schema = system.schema
+    persistent = scenario.properties.filter { system.isPersistence(scenario, $0) }
     let specs = input.system(of: scenario).checkedSpecs(for: scenario).map(\.property)
-    expectedSpecs = specs.filter { name in
-      !scenario.properties.contains(name) && scenario.expectations.contains { $0.subject == name }
-    }
-    let failing = (scenario.properties + expectedSpecs).filter(scenario.expectsFailure)
-    let hasOthers = failing.count < scenario.properties.count + expectedSpecs.count
+    let lemmas =
+      scenario.chosenProperties == nil && !scenario.cluster.isUnsafe ? schema.tuning.lemmas : []
+    addedProperties =
+      lemmas
+      + specs.filter { name in
+        !scenario.properties.contains(name) && scenario.expectations.contains { $0.subject == name }
+      }
+    let failing = (scenario.properties + addedProperties).filter(scenario.expectsFailure)
+    let hasOthers = failing.count < scenario.properties.count + addedProperties.count
     leftOut = scenario.cluster.isUnsafe && hasOthers ? failing : []
     let request = RunProfile.request(seed: scenario.seeds.first)
     let first = try input.runUnlessItTraps(scenarioCase, request)
@@ -152,10 +162,8 @@ struct HuntedCase: Sendable {
     guard strategies.contains(.seeds) else { return nil }
     let seed = scenarioCase.scenario.seeds.first
     guard let scenario = try? drawScenario(seed: seed) else { return nil }
-    var run = simulate(scenario, .seeds, seed: seed, label: label)
-    // `run` fails here too, so this run is not continued.
-    (run.violations, run.pending) = (run.violations + run.stalls, [])
-    return run
+    return Continuation(written: scenario, schema: schema, strategy: .seeds, persistent: persistent)
+    { simulate($0, .seeds, seed: seed, label: label) }.run(scenario)
   }
 
   private func simulate(
@@ -168,7 +176,9 @@ struct HuntedCase: Sendable {
     } catch {
       return Run(strategy: strategy, refusal: error.message)
     }
-    return Continuation(written: written, schema: schema, strategy: strategy) {
+    return Continuation(
+      written: written, schema: schema, strategy: strategy, persistent: persistent
+    ) {
       simulate($0, strategy, seed: seed, label: label)
     }.run(scenario)
   }
@@ -225,8 +235,8 @@ struct HuntedCase: Sendable {
       throw InvalidScenario(
         error.diagnostics.first?.message ?? "the drawn values do not fit together")
     }
-    if expectedSpecs.isEmpty { return drawn }
-    drawn.chosenProperties = drawn.properties + expectedSpecs
+    if addedProperties.isEmpty { return drawn }
+    drawn.chosenProperties = drawn.properties + addedProperties
     return try drawn.validated()
   }
 

@@ -118,6 +118,7 @@ private struct Hunt {
     (self.options, self.label, hasTrapped) = (options, label, trapped != nil)
     (next, last) = (options.shard.number, trapped ?? options.runs ?? .max)
     report = HuntReport(scenario: input.cases[0].scenario.name)
+    report.continued.limit = Continuation.lengths.last ?? 0
     for hunted in all { listTargets(of: hunted) }
     for hunted in cases {
       guard let run = hunted.trappedRun else { continue }
@@ -174,6 +175,7 @@ private struct Hunt {
       .checked, schema.properties.filter { !schema.publishedProperties.contains($0) },
       areReached: false)
     report.coverage.add(.checked, scenario.properties, areReached: true)
+    report.coverage.add(.sampled, hunted.persistent, areReached: false)
     report.coverage.add(.leftOut, hunted.leftOut, areReached: false)
     report.coverage.add(
       .property, scenario.properties.filter { !hunted.leftOut.contains($0) }, areReached: false)
@@ -220,6 +222,7 @@ private struct Hunt {
     if run.refusal == nil {
       report.coverage.add(.case, [hunted.scenarioCase.name], areReached: true)
     }
+    if run.isContinued { report.continued.runs += 1 }
     if run.isCutShort {
       undecided += run.stalls.map(\.property).filter { !undecided.contains($0) }
     } else {

@@ -19,6 +19,12 @@ struct ReliableLinks: Sendable {
   /// A busy or paused node takes its messages late, so the run itself may miss the deadlines. And a
   /// schedule that somebody else has written may skip messages.
   static func candidates(for scenario: Scenario) -> [ReliableLinks?] {
+    // A run becomes a schedule only once it needs no rule with times.
+    var scenario = scenario
+    if scenario.links.contains(where: \.isTimed) {
+      scenario.linkRules.removeAll(where: \.value.isTimed)
+      scenario = (try? scenario.validated()) ?? scenario
+    }
     let timed = ReliableLinks(original: scenario, hasDeadlines: true)
     let ordered =
       timed.promisesMessages ? ReliableLinks(original: scenario, hasDeadlines: false) : nil
@@ -61,7 +67,9 @@ extension Scenario {
     if gst > other.gst, hasLossyLinks || !partitions.isEmpty { return true }
     guard groups == other.groups, links != other.links else { return false }
     func faults(_ link: LinkProfile) -> [Bool] {
-      [link.loss, link.duplicate, link.reorder, link.corrupt].map { $0 != .never }
+      [\LinkProfile.loss, \.duplicate, \.reorder, \.corrupt].map { fault in
+        link.phases.contains { $0[keyPath: fault] != .never }
+      }
         + [!link.isOrdered && LinkGuarantee(link)?.isOrdered != true]
     }
     let nodes = (0..<nodeCount).map(NodeID.init)

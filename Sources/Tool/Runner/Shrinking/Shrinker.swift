@@ -259,7 +259,9 @@ struct Shrinker {
 
   /// Converts the run into a schedule over fault-free links. Returns false if the failure is lost.
   mutating func tryConvertToSchedule() -> Bool {
-    networks.contains { links in
+    // A schedule cannot keep to a link rule with times.
+    if best.scenario.links.contains(where: \.isTimed) { return false }
+    return networks.contains { links in
       runner.links = links
       return trySchedules()
     }

@@ -1,12 +1,13 @@
-// A `package import` here would keep other modules from specialising the generic replica.
-public import NocturneKit
+import NocturneKit
+
+@testable import PBFT
 
 extension SlotRecord {
   /// Makes a slot of view 0 without running the protocol, for tests and benchmarks.
   ///
   /// Each of `signers`, which must be ascending, signs a COMMIT. `execute` returns the outcomes of
   /// the batch, given the hashes of its commands.
-  public static func scripted(
+  static func scripted(
     _ commands: [S.Command], slot: UInt64, time: UInt64, epoch: UInt32,
     signers: [(replica: UInt16, key: SigningKey)], _ crypto: CryptoProvider,
     execute: (Batch<S>, [Digest]) -> [S.OutcomeHash]

@@ -1,9 +1,12 @@
 import NocturneKit
 
+@testable import NocturneLedger
+@testable import PBFT
+
 /// Makes a ledger's files with the replica's state machine and real signatures, but without a
 /// simulation. Tests and benchmarks of the audit use it.
-package struct ScriptedLedger {
-  package var writer: SegmentWriter
+struct ScriptedLedger {
+  var writer: SegmentWriter
   let setup: LedgerSetup
   var crypto: CryptoProvider
   /// The replicas that sign all certificates.
@@ -14,7 +17,7 @@ package struct ScriptedLedger {
   private(set) var execution: Digest
 
   /// Starts a ledger with the keys of `seed`.
-  package init(_ configuration: LedgerConfiguration, seed: UInt64 = 1)
+  init(_ configuration: LedgerConfiguration, seed: UInt64 = 1)
     throws(LedgerConfigurationError)
   {
     crypto = CryptoProvider(mode: .full, seed: seed)
@@ -31,7 +34,7 @@ package struct ScriptedLedger {
   }
 
   /// Appends a slot with the default workload's next command in each lane of each client.
-  package mutating func appendFullSlot() {
+  mutating func appendFullSlot() {
     let (workload, lanes) = (LedgerWorkload(), setup.genesis.parameters.lanes)
     let commands = clients.flatMap { key in
       (0..<lanes).map { lane in
@@ -78,7 +81,7 @@ package struct ScriptedLedger {
     }
   }
 
-  package mutating func seal() {
+  mutating func seal() {
     writer.seal(slot: state.slot, replica: signers[0].replica, key: signers[0].key, crypto)
   }
 }

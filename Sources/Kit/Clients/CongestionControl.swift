@@ -1,6 +1,6 @@
 public import Machine
 
-/// Decides which of a client's timed-out requests it sends again.
+/// Keeps a client with many lanes from overloading its servers, by a window and a retry budget.
 ///
 /// Under overload every request times out, and resending them all would take the capacity that is
 /// left. So a request is sent again only if it seems lost: a later one has been answered, or none
@@ -8,8 +8,8 @@ public import Machine
 ///
 /// - Source: the loss detection of RACK-TLP (RFC 8985), with Karn's rule for resent requests.
 @Canonical
-public struct RetryBudget: Canonical {
-  /// The budget's record of one request in flight.
+public struct CongestionControl: Canonical {
+  /// The record of one request in flight.
   @Canonical
   public struct Entry: Canonical {
     /// The numbers of its first and its latest transmission.
@@ -17,12 +17,19 @@ public struct RetryBudget: Canonical {
     fileprivate var latest: UInt64
     /// The client's answers so far, when the request's timer was set.
     fileprivate var answers: UInt64
+    fileprivate let sentAt: Ticks
     fileprivate var isProbe = false
+    fileprivate var sawSilence = false
   }
 
-  /// The most probes at a time. A client with no more requests in flight needs no budget.
-  public static let maxProbes = 8
+  /// The description of the scenario parameter `congestionControl`.
+  public static let parameterText =
+    "whether a client with more than 16 lanes limits its load and retries"
+  /// The lane whose retry timer ends a pause between two requests. No request uses it.
+  public static let pacingLane = UInt16.max
+  private static let maxProbes = 8
 
+  private var window: CongestionWindow
   private var transmissions: UInt64 = 0
   private var answers: UInt64 = 0
   /// The latest transmission that is known to have been answered.
@@ -31,16 +38,38 @@ public struct RetryBudget: Canonical {
   /// Whether a request has found no free probe, since one was last given up.
   private var isProbeWanted = false
 
-  public init() {}
+  /// Returns nil for a client with so few lanes that it needs no control.
+  ///
+  /// - Parameter timeout: The shortest time until a retry, and the longest wanted wait in queues.
+  public init?(lanes: Int, timeout: Ticks) {
+    guard lanes > 2 * Self.maxProbes else { return nil }
+    window = CongestionWindow(timeout: timeout)
+  }
+
+  /// The time until a request's first retry.
+  public var firstRetry: Ticks { window.firstRetry }
+
+  /// Shortens a delay by up to a quarter, so that requests which time out together spread out.
+  public static func jitter<S>(_ delay: Ticks, _ context: inout Context<S>) -> Ticks {
+    delay - Ticks(delay.microseconds / 64) * UInt64(context.choose(16))
+  }
+
+  /// Returns how long the next of `backlog` requests must wait; `never` until one completes.
+  public func pause(backlog: UInt64, at now: Ticks) -> Ticks {
+    window.pause(backlog: backlog, at: now)
+  }
 
   /// Records the first transmission of a request.
-  public mutating func didSend() -> Entry {
+  public mutating func didSend(at now: Ticks) -> Entry {
+    window.didSend(at: now)
     transmissions += 1
-    return Entry(first: transmissions, latest: transmissions, answers: answers)
+    return Entry(first: transmissions, latest: transmissions, answers: answers, sentAt: now)
   }
 
   /// Records that a request is complete.
-  public mutating func didComplete(_ entry: Entry) {
+  public mutating func didComplete(_ entry: Entry, at now: Ticks) {
+    window.didComplete(
+      after: now - entry.sentAt, sawOutage: entry.sawSilence || entry.latest > entry.first)
     answers += 1
     answered = max(answered, entry.isProbe ? entry.latest : entry.first)
     if entry.isProbe { probes -= 1 }
@@ -50,6 +79,7 @@ public struct RetryBudget: Canonical {
   public mutating func allowsRetry(_ entry: inout Entry) -> Bool {
     let (isSilent, wasProbe) = (entry.answers == answers, entry.isProbe)
     (entry.answers, entry.isProbe) = (answers, false)
+    if isSilent { entry.sawSilence = true }
     if wasProbe { probes -= 1 }
     if entry.latest > answered {
       guard isSilent else { return false }
