@@ -71,7 +71,8 @@ struct TaskMappingTests {
 
   @Test("A stake that does not fit 32 bits is refused")
   func refusal() throws {
-    let large = try scenario("correct", in: "rta-mutants", ["parameters.stake": "3000M"])
+    let overrides = ["parameters.stake": "3000M", "parameters.audit": "50 %"]
+    let large = try scenario("correct", in: "rta-mutants", overrides)
     #expect(try steps(of: large).refusals.map { $0.contains("'stake'") } == [true])
   }
 }
