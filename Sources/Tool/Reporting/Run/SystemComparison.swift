@@ -129,6 +129,22 @@ struct SystemComparison {
       }
   }
 
+  /// Only an open loop offers a load that does not depend on the system's speed.
+  private var servedPlot: Plot {
+    let lines = columns.prefix(7).map { column in
+      Plot.Line(
+        name: column.title,
+        points: column.steady.compactMap { item -> (x: Double, y: Double)? in
+          let window = item.measured.throughput
+          guard let demanded = window.demanded else { return nil }
+          let offered = Measurements.ratePerThousandSeconds(demanded, in: window.time.microseconds)
+          return (Double(offered) / 1_000, Double(item.perSecondMilli) / 1_000)
+        })
+    }
+    return Plot(
+      title: "Served requests per second", xTitle: "offered requests per second", lines: lines)
+  }
+
   private var plots: [Plot] {
     func overLoad(_ title: String, _ thousandths: (CaseReport) -> UInt64?) -> Plot {
       let lines = columns.prefix(7).map { column in
@@ -142,6 +158,7 @@ struct SystemComparison {
         title: title, xTitle: "completed requests per second", lines: lines, allowsLogScale: true)
     }
     var plots = [
+      servedPlot,
       overLoad("Median latency in ms") {
         $0.measured.clientLatency?.percentileIfEnoughSamples(.p50)
       },
