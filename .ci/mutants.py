@@ -97,6 +97,14 @@ SCENARIOS = {
     "replicated-counter": ["replicated-counter", "--case", "byzantine-primary"],
     "intent-algebra": ["mtr-algebra", "--case", "min", "--set", "properties=[M11]", "--set", "expect={}"],
 }
+# Mutants that only make a system slow need a scenario with a deadline. It has no faults either.
+OTHER_SCENARIOS = {
+    ("tendermint", "sendsWholeHistory"): ["tendermint-slow-links", "--strategy", "operation"],
+    ("flatnet", "pullsFromAll"): ["mtr-slow-links", "--strategy", "operation"],
+    ("compute-market", "queuesWithoutLimit"): ["rta-one-router"],
+    ("compute-market", "trustsClock"): ["rta-one-router"],
+    **{("nocturne", name): ["noc-fork-faults"] for name in AFTER_A_FORK},
+}
 
 
 def one_hunt(system, seconds, *words, sets=(), scenario=None):
@@ -111,7 +119,9 @@ def hunt(size=60):
     def median(mutant, seconds, *words):
         """The middle one of the starts. A majority of misses decides it."""
         starts, middle = [], options.starts // 2
-        scenario = ["noc-fork-faults"] if mutant["name"] in AFTER_A_FORK else None
+        scenario = OTHER_SCENARIOS.get((mutant["system"], mutant["name"]))
+        if scenario and words:
+            scenario = scenario[:1]
         for seed in range(1, options.starts + 1):
             if sum(not found for _, found in starts) <= middle:
                 sets = [f"mutant={mutant['name']}", "canary=[]"]
@@ -134,7 +144,9 @@ def hunt(size=60):
 Made by `{COMMAND}`. Each figure is the CPU seconds until the first violation, without shrinking{starts}.
 The command for one start is `nocturne hunt SCENARIO --set mutant=NAME --seed START --fail-fast 1`; plain seeds add `--strategy seeds`.
 `> 10` means that nothing was found within a limit of 10 s. The scenarios of HotStuff and Tendermint have no faults of their
-own. The ledger's mutants that act only after a fork are hunted in `noc-fork-faults`.
+own. The ledger's mutants that act only after a fork are hunted in `noc-fork-faults`. Four mutants only make a system slow, so they
+need a scenario with a deadline: `sendsWholeHistory` and `pullsFromAll` are hunted in `tendermint-slow-links` and `mtr-slow-links` with
+`--strategy operation`, and the market's `queuesWithoutLimit` and `trustsClock` in `rta-one-router`. These three have no faults either.
 """ + table(["system", "scenario", "mutants", "found by `hunt`", "by plain seeds"], totals) + "".join(
         f"\n## {system}\n" + table(["mutant", "`hunt`", "plain seeds", "strategy", "violated"], own) for system, own in rows.items()))
     return True, "; ".join(f"{system} {found} of {count}" for system, _, count, found, _ in totals)

@@ -49,11 +49,13 @@ cases:
   - name: validRoundUnchecked
     set:
       mutant: validRoundUnchecked
+      properties: [Agreement, Termination, KeepsLock]
       rounds: [$split, $deaf, $again]
       schedule: [{say: {type: PROPOSAL, from: replica 0, to: replica 2, message: $claim}}, {then: run}]
-    expect: {Agreement: violated}
+    expect: {Agreement: violated, KeepsLock: violated}
   - name: validRoundUnchecked-correct
     set:
+      properties: [Agreement, Termination, KeepsLock]
       rounds: [$split, $deaf, $again]
       schedule: [{say: {type: PROPOSAL, from: replica 0, to: replica 2, message: $claim}}, {then: run}]
   # Each twin proposes its own block. Every message arrives twice, so two replicas seem to be three.

@@ -40,7 +40,9 @@ public struct CongestionControl: Canonical {
 
   /// Returns nil for a client with so few lanes that it needs no control.
   ///
-  /// - Parameter timeout: The shortest time until a retry, and the longest wanted wait in queues.
+  /// - Parameters:
+  ///   - lanes: The number of requests that the client can have open.
+  ///   - timeout: The shortest time until a retry, and the longest wanted wait in queues.
   public init?(lanes: Int, timeout: Ticks) {
     guard lanes > 2 * Self.maxProbes else { return nil }
     window = CongestionWindow(timeout: timeout)

@@ -40,6 +40,7 @@ extension SystemEntry {
       ]
       schema.tuning.resendTimeouts = ["retry", "retryLimit", "timeout", "timeoutLimit"]
       schema.tuning.propertiesOfCorrectClients = ["Validity", "AtMostOnce"]
+      schema.tuning.clientsNeedOnlyWeakQuorum = true
       schema.isPropertyApplicable = { name, parameters, _ in
         name != "Progress"
           || parameters.count("lastView") == Settings.maxView

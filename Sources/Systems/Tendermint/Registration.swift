@@ -61,6 +61,15 @@ extension SystemEntry {
       /// A lemma: all replicas that lock in a round lock on the same value.
       property OneLock = forall h, n: G (count v: locked(height: h, round: n, value: v) <= 1)
 
+      /// A lemma: a replica prevotes against its precommit only for a value with a newer prevote.
+      property KeepsLock = forall r, h, n, v: G (
+        voted(replica: r, height: h, round: n, isPrecommit: 0, value: v) & v != 0
+        & (exists m, u: (voted(replica: r, height: h, round: m, isPrecommit: 1, value: u)
+          & m < n & u != v & u != 0))
+        -> max p: (voted(height: h, round: p, isPrecommit: 0, value: v) & p < n)
+          >= max m, u: (voted(replica: r, height: h, round: m, isPrecommit: 1, value: u)
+            & m < n & u != v & u != 0))
+
       /// A decided block holds only requests that clients have made.
       property Validity = forall q: G (executed(request: q) -> submitted(request: q))
 
@@ -81,6 +90,8 @@ extension SystemEntry {
       schema.tuning.ranges = [("batch", 1...2)]
       schema.tuning.resendTimeouts = ["retry", "retryLimit", "timeout"]
       schema.tuning.propertiesOfCorrectClients = ["Validity"]
+      schema.tuning.clientsNeedOnlyWeakQuorum = true
+      schema.tuning.lemmas = ["KeepsLock"]
       schema.check = { [check = schema.check] in check($0) + tendermintErrors($0) }
     },
     replica: { Replica($0, $1) }, workload: { Requests(replicaKeys: $1.replicas) })

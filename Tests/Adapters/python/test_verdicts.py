@@ -269,3 +269,21 @@ class MonitorTests(NodeTest):
         partition = "partitions: [{from: 0 ms, kind: permanent, sides: [replica 0, replica 1]}]\n"
         self.write(JOB, partition + 'n: 2\nformulas: {P: "F good"}')
         self.text(1, "run", "n.yaml")
+
+    def test_a_stall_does_not_shrink_to_a_slow_run(self):
+        node = """
+    def on_start(self, ctx):
+        self.jobs = 0
+        if ctx.me == 0: ctx.send(1, "JOB")
+        else: ctx.set_timer("go", 1500 * MS)
+    @message("JOB")
+    def on_job(self, ctx, sender, body): self.jobs += 1
+    @timer("go")
+    def go(self, ctx, key):
+        if self.jobs < 2: ctx.emit("good")
+"""
+        links = "links: {default: {delay: 5 ms, duplicate: 100 %}}\n"
+        self.write(node, links + 'n: 2\nduration: 1 s\nformulas: {P: "F good"}')
+        self.text(0, "shrink", "n.yaml", "--out", "small.yaml")
+        later = self.text(0, "run", "small.yaml", "--set", "duration=40 s")
+        self.assertIn("P presumably-violated", later)

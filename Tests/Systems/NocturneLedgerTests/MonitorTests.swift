@@ -110,6 +110,14 @@ struct MonitorTests {
       History(
         "OneCertificate", "two batches in a view", breaksAt: 2,
         [(0, 1), (1, 2)].map { .prepared(replica: $0, view: 0, slot: 1, batch: digest($1)) }),
+      History(
+        "KeepsDecision", "a vote in the next view", breaksAt: 4,
+        [
+          .prepared(replica: 0, view: 1, slot: 1, batch: digest(1)),
+          .ordered(replica: 0, slot: 1, batch: digest(1)),
+          .voted(replica: 1, view: 0, slot: 1, batch: digest(2)),
+          .voted(replica: 1, view: 2, slot: 1, batch: digest(2)),
+        ]),
       History("Validity", "never submitted", breaksAt: 2, [.joined(client: key), bound(0)]),
       History(
         "Validity", "submitted too late", breaksAt: 2,
@@ -166,6 +174,7 @@ struct MonitorTests {
       // The specifications have no time, no false answers, no observer of stores, and no lemmas.
       let unspecified = [
         "Participation", "TrueAnswer", "ObservedDurable", "OneVote", "OneCertificate",
+        "KeepsDecision",
       ]
       #expect(property.tla?.contains("!") ?? unspecified.contains(property.name))
     }

@@ -8,8 +8,9 @@ struct MutantTests {
   @Test("Every property has a mutant, and every mutant a property")
   func coverage() {
     let names = Set(Ledger.demanded.map(\.name))
-    // `noc-crash-amnesia` breaks the lemmas.
-    #expect(Set(PlantedBug.allCases.map(\.breaks) + ["OneVote", "OneCertificate"]) == names)
+    // `noc-crash-amnesia` and `noc-mutants-views` break the lemmas.
+    let lemmas = ["OneVote", "OneCertificate", "KeepsDecision"]
+    #expect(Set(PlantedBug.allCases.map(\.breaks) + lemmas) == names)
     #expect(names.count == Ledger.demanded.count)
     for mutant in PlantedBug.allCases { #expect(PlantedBug(named: mutant.name) == mutant) }
     #expect(PlantedBug(named: "none") == nil)

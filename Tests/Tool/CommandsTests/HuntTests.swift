@@ -127,6 +127,22 @@ struct HuntTests {
   }
 
   @Test(
+    "The faults of operation expose a stall, a slow catch-up and a collapse",
+    arguments: [
+      ("hotstuff", "mutant=neverFetchesRequests"),
+      ("tendermint-slow-links", "mutant=sendsWholeHistory"),
+      ("mtr-slow-links", "mutant=pullsFromAll"),
+      ("hotstuff-slow-links", "parameters.congestionControl=false"),
+      ("rta-one-router", "mutant=queuesWithoutLimit"),
+    ])
+  func operation(scenario: String, bug: String) throws {
+    let folder = try TemporaryFolder()
+    let words = ["hunt", scenario, "--strategy", "operation", "--budget", "1", "--out", folder.path]
+    #expect(nocturne(words + ["--set", bug, "--runs", "300", "--fail-fast", "1"]).exit == .unmet)
+    #expect(nocturne(words + ["--runs", "10"]).exit == .met)
+  }
+
+  @Test(
     "A hunted run and its shrunk form are read as they were written",
     arguments: ["hotstuff", "all-faults"])
   func roundTrip(name: String) throws {

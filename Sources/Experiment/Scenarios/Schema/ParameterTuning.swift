@@ -19,4 +19,7 @@ public struct ParameterTuning: Sendable {
   /// The properties that hold only if every client is correct. A run with a Byzantine client
   /// leaves them out. If nil, no client becomes Byzantine.
   public var propertiesOfCorrectClients: [String]?
+  /// Whether a request completes if its client reaches only f + 1 correct replicas. If so, some
+  /// runs cut the clients off from the other replicas for ever.
+  public var clientsNeedOnlyWeakQuorum = false
 }

@@ -53,6 +53,8 @@ extension Market {
     }
     schema.progressBound = { $0.parameters.duration("deadline") }
     schema.check = MarketValidator.validate
+    // With few realms and low limits, a worker can be the wrong one or cost too much.
+    schema.tuning.ranges = [("realms", 1...4), ("lowestLimit", 50_000...500_000)]
     schema.tuning.resendTimeouts = ["retry"]
     schema.addPBFT()
     schema.addSignatureCosts([

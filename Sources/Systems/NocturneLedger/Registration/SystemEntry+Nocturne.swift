@@ -42,7 +42,7 @@ extension SystemEntry {
       .init("work.view", about: "a lookup in the view, or in the state for a proof"),
     ]
     schema.tuning.propertiesOfCorrectClients = []
-    schema.tuning.lemmas = ["OneVote", "OneCertificate"]
+    schema.tuning.lemmas = ["OneVote", "OneCertificate", "KeepsDecision"]
     schema.stages = [Ledger.readStage]
     schema.parameters = ledgerParameters.map(\.declaration)
     schema.isPropertyApplicable = { name, parameters, cluster in

@@ -18,6 +18,8 @@ struct Continuation {
   let written: Scenario
   let schema: SystemSchema
   let strategy: HuntStrategy
+  /// Whether progress is due only after the added faults have ended.
+  var endsFaults = false
   /// The properties like `F G p`. A young obligation is no excuse for them: it may be flapping.
   let persistent: [String]
   let simulate: (Scenario) -> Run
@@ -73,8 +75,6 @@ struct Continuation {
   /// - Throws: If no liveness phase is possible, for example without a quorum of correct replicas.
   private func extending(_ scenario: Scenario, by extra: Ticks) throws(InvalidScenario) -> Scenario
   {
-    // These two strategies add no fault that must end.
-    let endsFaults = strategy != .seeds && strategy != .calm
     var longer = scenario
     longer.lengthen(by: extra)
     longer.limits.events = min(written.limits.events, scenario.limits.events * 10)
@@ -87,7 +87,10 @@ struct Continuation {
     if schema.implements.contains(.deadline) { phase.chosenDeadline = extra }
     longer.liveness = phase
     // The network becomes as good as the scenario describes it, neither better nor worse.
-    if scenario.gst == .never { longer.delta = max(written.longestLinkDelay, Ticks(1)) }
+    // The queue of a slow link has no bound.
+    if scenario.gst == .never {
+      longer.delta = written.limitsBandwidth ? extra : max(written.longestLinkDelay, Ticks(1))
+    }
     return try longer.validated()
   }
 }
@@ -100,6 +103,10 @@ extension Scenario {
     where group.count > 0 && group.load.model == .open {
       self[keyPath: path].load.drainTime = (self[keyPath: path].load.drainTime ?? .zero) + extra
     }
+  }
+
+  var limitsBandwidth: Bool {
+    !bandwidth.isEmpty || links.contains { $0.bytesPerSecond ?? 0 > 0 }
   }
 
   fileprivate var longestLinkDelay: Ticks {

@@ -4,7 +4,10 @@ import NocturneKit
 extension FaultGenerator {
   /// Adds one or two faults of operation.
   mutating func addOperationFaults() {
-    if !byzantine.isEmpty, chance(40) { silence(NodeSet(byzantine)) }
+    if schema.tuning.clientsNeedOnlyWeakQuorum, scenario.hasNoFaults, chance(15) {
+      return limitClientsToWeakQuorum()
+    }
+    if !byzantine.isEmpty, chance(30) { silence(NodeSet(byzantine)) }
     for _ in 0...below(2) {
       switch below(6) {
       case 0: addLongOutage()
@@ -17,30 +20,44 @@ extension FaultGenerator {
     }
   }
 
-  /// An outage of up to 17 minutes, after which every timeout has backed off to its limit.
+  /// A long outage, after which every timeout has backed off and much history is missing.
   private mutating func addLongOutage() {
-    // Only a deadline that the system computes for a liveness phase allows for the outage.
+    // Only a deadline that the system computes for a liveness phase allows for a longer run.
     let hasFixedDeadline =
       scenario.liveness.map { $0.chosenDeadline != nil } ?? schema.implements.contains(.deadline)
       || scenario.settings.contains { $0.name.hasPrefix("formulas.") && $0.value.contains("[<") }
-    guard scenario.gst == .never, !hasFixedDeadline else { return }
     let (nodes, start) = (someServers(), Ticks(pick(profile.times)))
-    let length = Ticks.seconds(1) * logUniform(upTo: 512)
-    edited.lengthen(by: length)
-    if let after = edited.liveness?.after { edited.liveness?.after = after + length }
-    addOutage(of: nodes, from: start, until: start + length)
+    var end = stabilisation
+    if scenario.gst == .never, !hasFixedDeadline {
+      let length = Ticks.seconds(1) * logUniform(upTo: 512)
+      edited.lengthen(by: length)
+      if let after = edited.liveness?.after { edited.liveness?.after = after + length }
+      end = start + length
+    }
+    guard start < end, end != .never else { return }
+    addOutage(of: nodes, from: start, until: end)
+    // As in a rolling restart, the quorum then needs the servers that have just returned.
+    if !byzantine.isEmpty, chance(60) { silence(NodeSet(byzantine), from: end) }
   }
+
+  /// The time at which the scenario demands that the faults end.
+  private var stabilisation: Ticks { min(scenario.gst, scenario.liveness?.after ?? .never) }
 
   /// One clock is up to an hour wrong, for up to a second.
   private mutating func addClockStep() {
-    guard schema.supportedFeatures.contains(.clocks), edited.clocks.isEmpty else { return }
+    guard schema.supportedFeatures.contains(.clocks) else { return }
+    let node = pick(servers)
     var wrong = ClockRule()
-    (wrong.nodes, wrong.from) = ([pick(servers)], Ticks(pick(profile.times)))
-    var corrected = wrong
-    corrected.from = wrong.from + Ticks.milliseconds(1) * logUniform(upTo: 512)
+    (wrong.nodes, wrong.from) = ([node], Ticks(pick(profile.times)))
     wrong.skewMicroseconds = Int64(logUniform(upTo: 2_048)) * pick([1_000_000, -1_000_000])
-    if corrected.from > scenario.gst { return }
-    edited.clocks = [Named("wrong", wrong), Named("corrected", corrected)]
+    let end = wrong.from + Ticks.milliseconds(1) * logUniform(upTo: 512)
+    if end > scenario.gst { return }
+    // The clock returns to the rule that it would have followed.
+    let earlier = edited.clocks.map(\.value).filter { $0.nodes.contains(node) && $0.from <= end }
+    var corrected = earlier.reversed().max { $0.from < $1.from } ?? ClockRule()
+    (corrected.nodes, corrected.from) = ([node], end)
+    let number = edited.clocks.count
+    edited.clocks += [Named("wrong\(number)", wrong), Named("corrected\(number)", corrected)]
   }
 
   /// A store is slow or fails writes for a while. It never loses what it has acknowledged.
@@ -91,10 +108,24 @@ extension FaultGenerator {
       let (client, start) = (pick(Array(scenario.clientNodes)), Ticks(pick(profile.times)))
       return edited.pauses.append(Outage([client], from: start, until: .never))
     }
-    let end = min(Ticks(pick(profile.times)) + drawDuration(), scenario.gst)
+    let end =
+      stabilisation != .never && chance(40)
+      ? stabilisation : min(Ticks(pick(profile.times)) + drawDuration(), scenario.gst)
     for client in scenario.clientNodes.prefix(4) where end > .zero && chance(70) {
-      edited.partitionRules.append(PartitionRule(sides: [[client], someServers()], until: end))
+      let lost = chance(50) ? NodeSet(servers) : someServers()
+      edited.partitionRules.append(PartitionRule(sides: [[client], lost], until: end))
     }
+  }
+
+  /// Each client reaches only f + 1 replicas, for ever.
+  private mutating func limitClientsToWeakQuorum() {
+    for client in scenario.clientNodes.prefix(4) {
+      var shuffled = servers
+      random.shuffle(&shuffled)
+      let lost = NodeSet(shuffled.dropFirst(scenario.cluster.faults + 1))
+      if !lost.isEmpty { edited.partitionRules.append(PartitionRule(sides: [[client], lost])) }
+    }
+    faultsMustEnd = false
   }
 
   /// Makes an edit unless the system refuses it, for example because the store is not in use.
@@ -112,6 +143,8 @@ extension FaultGenerator {
   /// Draws some of the system's counts anew, in half of the runs.
   mutating func varyParameters(_ random: inout RandomStream) {
     guard !schema.tuning.ranges.isEmpty, random.randomBelow(2) == 0 else { return }
+    // On a slow link, small batches and windows would take away capacity that the load needs.
+    if scenario.limitsBandwidth, !isDrawn("links") { return }
     // Parameters depend on each other, and only the system's validation knows how.
     for _ in 0..<4 {
       let ranges = schema.tuning.ranges
@@ -167,8 +200,17 @@ extension FaultGenerator {
     } ?? .none
   }
 
-  private mutating func silence(_ nodes: NodeSet) {
+  private mutating func silence(_ nodes: NodeSet, from start: Ticks = .zero) {
     guard schema.behaviours.contains(where: { $0.name == "silent" }) else { return }
-    edited.byzantine.append(ByzantineGroup(nodes, [behaviour("silent")]))
+    var group = ByzantineGroup(nodes, [behaviour("silent")])
+    group.from = start
+    edited.byzantine.append(group)
+  }
+}
+
+extension Scenario {
+  fileprivate var hasNoFaults: Bool {
+    partitionRules.isEmpty && crashes.isEmpty && pauses.isEmpty && byzantine.isEmpty
+      && rounds.isEmpty && triggers.isEmpty && stores.allSatisfy(\.value.faults.isEmpty)
   }
 }

@@ -16,6 +16,8 @@ struct FaultGenerator {
   private(set) var byzantine: [NodeID] = []
   /// The Byzantine replicas that run as two copies.
   private(set) var twins: [NodeID] = []
+  /// False if the system must make progress even while the added faults go on.
+  var faultsMustEnd = true
 
   /// The fields that the scenario draws from the seed. Only these may be removed or replaced.
   private let drawnFields: [String]
@@ -51,7 +53,9 @@ struct FaultGenerator {
     edited.limits.events = min(scenario.limits.events, max(50_000, profile.eventCount * 10))
     switch strategy {
     case .seeds, .walks: break
-    case .calm: return makeCalm()
+    case .calm:
+      faultsMustEnd = false
+      return makeCalm()
     case .operation: addOperationFaults()
     case .swarm:
       if chance(70) { addBehaviours() }
@@ -70,7 +74,7 @@ struct FaultGenerator {
       if chance(twins.isEmpty ? 30 : 90) { addRounds() }
       addTriggers()
     }
-    addLinkFaults(percent: strategy == .swarm ? 40 : 10)
+    if faultsMustEnd { addLinkFaults(percent: strategy == .swarm ? 40 : 10) }
   }
 
   // MARK: Byzantine nodes

@@ -169,15 +169,16 @@ struct HuntedCase: Sendable {
   private func simulate(
     _ strategy: HuntStrategy, seed: UInt64, _ random: RandomStream, label: String
   ) -> Run {
-    let (written, scenario): (Scenario, Scenario)
+    let (written, scenario, endsFaults): (Scenario, Scenario, Bool)
     do {
       written = try drawScenario(seed: seed)
-      scenario = try addingFaults(of: strategy, to: written, seed: seed, random)
+      (scenario, endsFaults) = try addingFaults(of: strategy, to: written, seed: seed, random)
     } catch {
       return Run(strategy: strategy, refusal: error.message)
     }
     return Continuation(
-      written: written, schema: schema, strategy: strategy, persistent: persistent
+      written: written, schema: schema, strategy: strategy, endsFaults: endsFaults,
+      persistent: persistent
     ) {
       simulate($0, strategy, seed: seed, label: label)
     }.run(scenario)
@@ -242,13 +243,13 @@ struct HuntedCase: Sendable {
 
   private func addingFaults(
     of strategy: HuntStrategy, to drawn: Scenario, seed: UInt64, _ random: RandomStream
-  ) throws(InvalidScenario) -> Scenario {
-    if strategy == .seeds { return drawn }
+  ) throws(InvalidScenario) -> (Scenario, faultsMustEnd: Bool) {
+    if strategy == .seeds { return (drawn, false) }
     var generator = FaultGenerator(drawn, schema, profile, drawnFields: drawnFields, random: random)
     generator.addFaults(of: strategy)
     var stream = RandomStream(seed: seed, name: "hunt.parameters", index: 0)
     generator.varyParameters(&stream)
-    return try generator.edited.validated()
+    return (try generator.edited.validated(), generator.faultsMustEnd)
   }
 
   /// Whether the scenario accepts that a property is still pending at the end.

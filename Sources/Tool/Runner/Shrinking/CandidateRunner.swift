@@ -27,6 +27,8 @@ struct CandidateRunner {
   var maxEvents = UInt64.max
   /// See ``RunRequest/cutsKnownHangsShort``.
   var cutsKnownHangsShort = true
+  /// Whether the original run is still pending if it goes on for much longer.
+  var isStuck = false
   /// Whether shrinking must end now.
   var isStopped: () -> Bool = { Interrupt.isRequested }
 
@@ -95,6 +97,10 @@ struct CandidateRunner {
     {
       return nil
     }
+    if verdict == .presumablyViolated, count == 1 || isStuck {
+      let recovers = recoversLater(scenario, request)
+      if count == 1 { isStuck = !recovers } else if recovers { return nil }
+    }
     var run = FailingRun(
       scenario: scenario, seed: seed, steps: steps, outcome: outcome,
       verdict: verdict, violation: violation)
@@ -108,9 +114,18 @@ struct CandidateRunner {
     var request = request
     request.schedule?.firesOverdueTimers = true
     (request.captured, request.isJournalled) = (0..<0, false)
-    guard let outcome = simulate(scenario, request) else { return false }
+    guard let outcome = simulate(scenario, request, form: "punctual ") else { return false }
     return outcome.record.properties.first?.result.verdict == verdict
       && (outcome.panic == nil || outcome.panic == panic)
+  }
+
+  /// Whether a pending run is only slow. A stall must not shrink to such a run.
+  private func recoversLater(_ scenario: Scenario, _ request: RunRequest) -> Bool {
+    var (longer, request) = (scenario, request)
+    longer.lengthen(by: scenario.duration * Continuation.shortestToReport)
+    (request.captured, request.isJournalled, request.maxEvents) = (0..<0, false, Self.quickRun)
+    let outcome = (try? longer.validated()).flatMap { simulate($0, request, form: "longer ") }
+    return outcome?.record.properties.first?.result.verdict == .holds
   }
 
   /// Returns a violation for a liveness property that is still pending at the end of the run.
@@ -153,7 +168,7 @@ struct CandidateRunner {
     var request = makeRequest(run.scenario, run.steps, seed: run.seed)
     (request.property, request.captured, request.isJournalled) = (nil, 0..<0, false)
     request.maxEvents = limit
-    return simulate(run.scenario, request).flatMap {
+    return simulate(run.scenario, request, form: "all of ").flatMap {
       $0.record.ending.reachedLimit ? nil : $0.record.events
     }
   }
@@ -177,11 +192,11 @@ struct CandidateRunner {
     return request
   }
 
-  private func simulate(_ scenario: Scenario, _ request: RunRequest) -> RunOutcome? {
+  /// - Parameter form: Tells several runs of one candidate apart after a trap.
+  private func simulate(_ scenario: Scenario, _ request: RunRequest, form: String = "")
+    -> RunOutcome?
+  {
     guard let system = systems[named: scenario.system] else { return nil }
-    let form =
-      request.property == nil
-      ? "all of " : request.schedule?.firesOverdueTimers == true ? "punctual " : ""
     let name = "\(form)candidate \(count)"
     let label = "\(name) for \(property), with seed \(request.seed)"
     func simulate() -> RunOutcome? {
