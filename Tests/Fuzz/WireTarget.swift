@@ -11,7 +11,11 @@ extension FuzzTarget {
   static let wire = FuzzTarget(name: "wire") { bytes in
     let lines = bytes.split(separator: 0x0A).map(Array.init)
     guard let first = lines.first else { return }
-    do throws(WireError) { try Hello(first).makeCurrent() } catch {
+    let system: ExternalSystem
+    do throws(WireError) {
+      try Hello(first).makeCurrent()
+      system = try ExternalSystem(Hello.current)
+    } catch {
       return _ = ChildFailure(error, in: first, called: "hello")
     }
     var (tape, number) = ([Conversation.Exchange](), 1)
@@ -19,27 +23,26 @@ extension FuzzTarget {
       tape.append(([], "{\"seq\":\(number),".utf8 + line))
       if !line.starts(with: "\"choose\"".utf8) { number += 1 }
     }
-    let (schema, formula) = (SystemSchema(Hello.current), PanicMonitor.formula)
     let faults = [
       "", "crashes: [{node: replica 0, at: 2 ms, restart: 3 ms}]",
       "byzantine: [{nodes: replica 0, behaviours: [equivocate, mutate, replay]}]",
     ]
     let text = """
       name: fuzz
-      system: \(schema.name)
+      system: \(system.schema.name)
       n: 2
       unsafe: true
       limits: {events: 300}
       links: {default: {delay: 1 ms, corrupt: 10 %}}
       \(faults[bytes.count % faults.count])
       """
-    let systems: Registry<SystemEntry> = [SystemEntry(schema, session: nil, formula)]
+    let systems: Registry<SystemEntry> = [system.entry(nil)]
     let file = ScenarioFile.load(SourceText(name: "fuzz", text: text), systems: systems.schemas)
     guard let scenario = file.cases.first?.scenario else { return }
     let session = Session(
       Conversation(playing: tape[...]), scenario, isSearch: false, describes: true)
     var request = RunRequest(seed: 1, crypto: .ideal, captured: 1..<300)
     request.keptEvents = Array(1..<300)
-    _ = try? SystemEntry(schema, session: session, formula).run(scenario, request)
+    _ = try? system.run(scenario, request, in: session)
   }
 }

@@ -253,18 +253,6 @@ cases:
       Spec:XavierPBFT: violated
       Spec:EventLedger: violated
 
-  # The lemma fails earlier: at the first vote for the other batch.
-  - name: preparedUnproved-lemma
-    set:
-      mutant: preparedUnproved
-      partitions:
-        - {from: 25 ms, until: 35 ms, sides: [replica 0, replica 1, replica 2]}
-        - {from: 45 ms, until: 5 s, sides: [replica 3, [replicas 0..2, client 0]]}
-      byzantine: [{nodes: replica 2, behaviours: [claimPrepared]}]
-      properties: [KeepsDecision]
-      expect: {}
-    expect: {KeepsDecision: violated, Spec:XavierPBFT: violated, Spec:EventLedger: violated}
-
   # Replica 3 is Byzantine, and receives proposals first. A replica that mistakes its proposal for the primary's cannot
   # prove it to others: neither batch is decided, and no VIEWCHANGE is accepted.
   - name: acceptsAnyPrimary

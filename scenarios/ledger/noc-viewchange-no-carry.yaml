@@ -90,6 +90,10 @@ cases:
       L1: presumably-violated
       Spec:XavierPBFT: violated
       Spec:EventLedger: violated
+  # The lemma fails earlier: at the first vote for the second command.
+  - name: noPreparedCarry-lemma
+    set: {mutant: noPreparedCarry, properties: [KeepsDecision]}
+    expect: {KeepsDecision: violated, Spec:XavierPBFT: violated, Spec:EventLedger: violated}
 
   # Replica 1 has a second batch in its log then, of the other command, for slot 2. The run goes on by itself:
   # both commands come through, the first one at the slot where replica 0 has it.

@@ -17,6 +17,9 @@ type Context struct {
 
 	now        time.Duration
 	parameters map[string]JSON
+	mutant     string
+	leaders    [][3]uint64
+	neighbours []int
 	ticket     uint64
 	server     *server
 }
@@ -83,6 +86,14 @@ func (c *Context) CancelTimer(t Timer) { c.do("cancel", t.Name, t.Key) }
 // Write appends a record to a store. Stored or StoreFailed follows, with the returned ticket.
 func (c *Context) Write(store string, record any) (ticket uint64) {
 	c.do("write", store, record)
+	c.ticket++
+	return c.ticket - 1
+}
+
+// WriteAndWait appends a record to a store. All later effects but timers wait until it is durable.
+// No Stored follows. The write is repeated if it fails, so a restart may find it twice in a row.
+func (c *Context) WriteAndWait(store string, record any) (ticket uint64) {
+	c.do("write", store, record, true)
 	c.ticket++
 	return c.ticket - 1
 }

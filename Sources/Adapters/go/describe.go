@@ -37,8 +37,9 @@ type address struct {
 	of      reflect.Type
 }
 
-// closure matches the names of function literals, method values, and functions made by reflection.
-var closure = regexp.MustCompile(`\.func\d+(\.\d+)*$|-fm$|^reflect\.|\[\.\.\.\]`)
+// plainFunction matches "path/package.Function" and "path/package.(*Type).Method". Any other
+// function may hold variables, and the compiler has many ways to name a closure.
+var plainFunction = regexp.MustCompile(`^(.*/)?[^./]+\.(\(\*[\pL\d_]+\)\.)?[\pL\d_]+$`)
 
 func (d *describer) put(text string) { d.text = append(d.text, text...) }
 
@@ -102,8 +103,8 @@ func (d *describer) value(v reflect.Value) {
 	case kind == reflect.Pointer, kind == reflect.Map:
 		d.reference(v)
 	case kind == reflect.Func:
-		name := runtime.FuncForPC(v.Pointer()).Name()
-		if closure.MatchString(name) {
+		name := functionName(v.Pointer())
+		if !plainFunction.MatchString(name) || strings.HasPrefix(name, "reflect.") {
 			d.refuse("a closure")
 		}
 		d.string(name)
@@ -111,6 +112,19 @@ func (d *describer) value(v reflect.Value) {
 		d.refuse("a " + v.Type().String())
 	}
 	d.depth--
+}
+
+// functionName names the function that begins at this address, and not one that was inlined there.
+func functionName(entry uintptr) string {
+	frames := runtime.CallersFrames([]uintptr{entry + 1, 0})
+	for {
+		frame, more := frames.Next()
+		if frame.Func != nil {
+			return frame.Function
+		} else if !more {
+			return ""
+		}
+	}
 }
 
 func number(v reflect.Value) string {

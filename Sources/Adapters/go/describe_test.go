@@ -17,6 +17,14 @@ type link struct {
 
 type box struct{ content any }
 
+// The compiler inlines this, and gives the closure another name.
+func makeCounter() func() int { n := 0; return func() int { n++; return n } }
+
+// The closure consists of an inlined plain function.
+func makeLeaf(n *int) func() { return func() { increment(n) } }
+
+func increment(n *int) { *n++ }
+
 func text(value any, omit ...string) (text string) {
 	defer func() {
 		if cause := recover(); cause != nil {
@@ -84,7 +92,7 @@ func TestHiddenStateIsRefused(t *testing.T) {
 	endless[0] = endless
 	for i, value := range []any{
 		func() { count++ }, (&counter{}).Step, make(chan int), unsafe.Pointer(&count),
-		map[*int]bool{&count: true}, endless,
+		map[*int]bool{&count: true}, endless, func() any { return makeCounter() }(), makeLeaf(&count),
 	} {
 		if got := text(box{value}); !strings.HasPrefix(got, "cannot describe the state: nocturne.box.content") {
 			t.Errorf("value %d is %.80s", i, got)

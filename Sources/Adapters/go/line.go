@@ -9,9 +9,11 @@ import (
 type line struct {
 	Seq, ID, Now, Ticket, Key, Of, Request, Number uint64
 	Me, N, F, Quorum, From, Client                 int
-	In, Type, Name                                 string
+	In, Type, Name, Mutant                         string
 	Body, Operation, State                         JSON
-	Describe                                       bool
+	Leaders                                        [][3]uint64
+	Neighbours                                     []int
+	Describe, Abstract                             bool
 	Drop                                           []uint64
 	Parameters                                     map[string]JSON
 	Durable                                        []Record

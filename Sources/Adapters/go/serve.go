@@ -121,6 +121,13 @@ func (s *server) answer(b []byte, in *line) (reply []byte) {
 	if in.Describe || in.In == "forge" {
 		text = strconv.AppendBool(append(text, `,"readClock":`...), s.readClock)
 	}
+	if in.Abstract {
+		mapped, ok := node.(Abstracter)
+		if !ok {
+			fail("the Spec has a variable without a fact, so %T needs the method Abstraction", node)
+		}
+		text = appendJSON(append(text, `,"abstraction":`...), mapped.Abstraction())
+	}
 	if in.Describe {
 		text = s.appendState(text, node)
 	}
@@ -163,6 +170,7 @@ func (s *server) step(in *line) Node {
 	if in.In == "start" {
 		s.instances[in.ID] = &instance{context: Context{
 			Me: in.Me, N: in.N, F: in.F, Quorum: in.Quorum, parameters: in.Parameters, server: s,
+			mutant: in.Mutant, leaders: in.Leaders, neighbours: in.Neighbours,
 		}}
 	}
 	it := s.instances[in.ID]

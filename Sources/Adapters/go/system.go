@@ -38,6 +38,22 @@ type System struct {
 	Facts      []Fact      `json:"facts,omitempty"`
 	Parameters []Parameter `json:"parameters,omitempty"`
 	Clients    *Clients    `json:"clients,omitempty"`
+	// Properties are checked in every scenario that does not list its own.
+	Properties []Property `json:"properties,omitempty"`
+	// Deadline is the default of "liveness.within". A property must use "within".
+	Deadline Micros   `json:"deadline,omitempty"`
+	Mutants  []Mutant `json:"mutants,omitempty"`
+	Spec     *Spec    `json:"spec,omitempty"`
+	Tuning   *Tuning  `json:"tuning,omitempty"`
+	// Implements lists the scenario's fields that the nodes obey: "leaders", "topology", "payload".
+	Implements []string `json:"implements,omitempty"`
+	Costs      []Cost   `json:"costs,omitempty"`
+	// Counters, Gauges and Stages are the names for Count, Gauge and Latency.
+	Counters []string `json:"counters,omitempty"`
+	Gauges   []string `json:"gauges,omitempty"`
+	Stages   []string `json:"stages,omitempty"`
+	// Phases are the parts of a client's latency; see EndPhase. The last one is the reply.
+	Phases []string `json:"phases,omitempty"`
 
 	// New makes a node, at the start and after each crash. Its first input is Start.
 	New func(ctx *Context) Node `json:"-"`
@@ -81,10 +97,12 @@ func (p Parameter) MarshalJSON() ([]byte, error) {
 
 // Clients adds Nocturne's clients, and the property Linearizable.
 type Clients struct {
-	// Model is "register", "kv" or "own". Only "own" uses the other fields.
+	// Model is "register", "kv" or "own". Only "own" uses Operations, Initial and the functions.
 	Model      string   `json:"model"`
 	Operations []string `json:"operations,omitempty"`
 	Initial    any      `json:"initial,omitempty"`
+	// AskAll makes the clients send new requests to all replicas by default.
+	AskAll bool `json:"askAll,omitempty"`
 	// Generate makes an operation with this name. The number is unique in a run.
 	Generate func(name string, number uint64) (operation any) `json:"-"`
 	// Apply gives the sequential meaning of an operation.

@@ -31,7 +31,7 @@ public struct RunRequest: Sendable {
   /// If set, its result becomes ``RunOutcome/exported``.
   public var export: RunExport?
   /// The modules against which the steps are checked.
-  var specs: [SpecBinding] = []
+  package var specs: [SpecBinding] = []
 
   /// Called periodically with the virtual time.
   public var progress: (@Sendable (Ticks) -> Void)?

@@ -30,8 +30,7 @@ package final class ExternalProgram: NodeHost {
   private let helloLine: [UInt8]
   /// The time that the first child took to start.
   private let startMicroseconds: UInt64
-  private let schema: SystemSchema
-  private let panicFormula: Property<External.Fact>
+  private let declared: ExternalSystem
   private let onWalkFailure: @Sendable (ChildFailure) -> Void
   private let state: Mutex<State>
 
@@ -48,11 +47,13 @@ package final class ExternalProgram: NodeHost {
     let start = ProcessClock.elapsedMicroseconds
     let child = try Child(command)
     startMicroseconds = ProcessClock.elapsedMicroseconds - start
-    do { try Hello(child.hello).makeCurrent() } catch {
+    do {
+      try Hello(child.hello).makeCurrent()
+      declared = try ExternalSystem(Hello.current)
+    } catch {
       throw child.terminate(after: ChildFailure(error, in: child.hello, called: "hello"))
     }
     (self.command, self.onWalkFailure, helloLine) = (command, onWalkFailure, child.hello)
-    (schema, panicFormula) = (SystemSchema(Hello.current), PanicMonitor.formula)
     state = Mutex(
       State(
         idleChildren: [child], verification: VerificationPolicy(verifiesEveryRun: verifiesEveryRun))
@@ -61,7 +62,7 @@ package final class ExternalProgram: NodeHost {
 
   /// The child's system.
   package var system: SystemEntry {
-    let plain = SystemEntry(schema, session: nil, panicFormula)
+    let plain = declared.entry(nil)
     var schema = plain.schema
     schema.hello = helloLine
     // Omit `panicked`, so that `hunt` does not list it among the facts that it has missed.
@@ -152,14 +153,16 @@ package final class ExternalProgram: NodeHost {
       throw .child(remember(RuntimeFailure(seed: request.seed, event: nil, child: error)))
     }
     let describes = request.until != nil || request.keptEvents?.isEmpty == false
-    let session = Session(conversation, scenario, isSearch: false, describes: describes)
+    let session = Session(
+      conversation, scenario, isSearch: false, describes: describes,
+      checksSpec: !request.specs.isEmpty)
     // One full timeout has shown the hang. Without this, each further run would wait as long.
     let hangs = request.cutsKnownHangsShort ? state.withLock(\.hangs) : []
     conversation.shouldStop = { [unowned conversation] in hangs.contains(conversation.lastInputKind)
     }
     let result = conversation.sharingProcessor {
       Result { () throws(RunError) in
-        try SystemEntry(schema, session: session, panicFormula).run(scenario, request)
+        try declared.run(scenario, request, in: session)
       }
     }
     let hasViolation = (try? result.get())?.record.properties.contains {
@@ -209,7 +212,7 @@ package final class ExternalProgram: NodeHost {
     let session = Session(Conversation(playing: tape), scenario, isSearch: false) { _ in
       last.withLock { $0.isFinal = true }
     }
-    _ = try? SystemEntry(schema, session: session, panicFormula).run(scenario, request)
+    _ = try? declared.run(scenario, request, in: session)
     return last.withLock { $0.isFinal ? $0.event : nil }
   }
 
@@ -234,12 +237,13 @@ package final class ExternalProgram: NodeHost {
       throw failed(error)
     }
     conversation.startChild = { try? self.startChild() }
-    let session = Session(conversation, scenario, isSearch: true)
+    let checksSpec = request.properties.contains { $0.hasPrefix(SpecResult.propertyPrefix) }
+    let session = Session(conversation, scenario, isSearch: true, checksSpec: checksSpec)
     let shouldStop = request.options.limits.shouldStop
     request.options.limits.shouldStop = { session.hasFailed || shouldStop() }
     if request.options.checkpoints == nil { conversation.shouldStop = shouldStop }
     let result = Result { () throws(ModelCheckError) in
-      try SystemEntry(schema, session: session, panicFormula).explore(scenario, check, request)
+      try declared.entry(session).explore(scenario, check, request)
     }
     conversation.shouldStop = { false }
     var premise = "the child's description of its state is complete"
@@ -302,6 +306,6 @@ package final class ExternalProgram: NodeHost {
     let conversation: Conversation
     do { conversation = try startConversation(maxTapeBytes: 0) } catch { throw .child(error) }
     let session = Session(conversation, scenario, isSearch: true, onFailure: onWalkFailure)
-    return try SystemEntry(schema, session: session, panicFormula).walk(scenario, check, properties)
+    return try declared.entry(session).walk(scenario, check, properties)
   }
 }

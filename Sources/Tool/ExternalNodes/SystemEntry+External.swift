@@ -1,7 +1,51 @@
 import NocturneKit
 
+/// The parts of the child's system that all runs share.
+struct ExternalSystem: Sendable {
+  let schema: SystemSchema
+  /// The properties of the hello.
+  private let properties: [Property<External.Fact>]
+  private let panicFormula = PanicMonitor.formula
+  private let spec: SpecBinding?
+
+  /// - Precondition: The hello is the current one.
+  init(_ hello: Hello) throws(WireError) {
+    properties = try hello.declared.compileProperties()
+    spec = hello.declared.spec.map(SpecBinding.init)
+    let demanding = properties.filter(\.demandsProgress).map(\.name)
+    var schema = SystemSchema(hello, demandingProgress: demanding)
+    try hello.declared.addTuning(to: &schema)
+    try hello.declared.spec?.checkConstants(schema.parameters)
+    self.schema = schema
+  }
+
+  /// Makes the entry for one run or search. Without a session, its nodes cannot take a step.
+  func entry(_ session: Session?) -> SystemEntry {
+    let hello = Hello.current
+    let others = (hello.clients.map { [.linearizable($0, session)] } ?? []) + properties
+    let blueprint = Blueprint<ExternalNode>(
+      properties: [Property(PanicMonitor.name, PanicMonitor.summary) { PanicMonitor() }] + others,
+      formulas: [panicFormula] + others,
+      requestTimer: hello.clients.map { _ in .client(.due) },
+      behaviours: [.equivocate] + BehaviourDefinition.common
+    ) { scenario, _ in
+      Cluster(scenario, session ?? Session(Conversation(playing: []), scenario, isSearch: false))
+    }
+    let entry = SystemEntry(schema, blueprint.withProjection(ExternalProjection.self))
+    return spec.map(entry.withSpec) ?? entry
+  }
+
+  /// Makes one run. Its module is checked if the request names that.
+  func run(_ scenario: Scenario, _ request: RunRequest, in session: Session) throws(RunError)
+    -> RunOutcome
+  {
+    let entry = entry(session)
+    return try (request.specs.isEmpty ? entry : entry.checkingSpecs()).run(scenario, request)
+  }
+}
+
 extension SystemSchema {
-  init(_ hello: Hello) {
+  fileprivate init(_ hello: Hello, demandingProgress demanding: [String]) {
     self.init(name: hello.name, about: hello.about)
     groups = [.init("replica", "replicas", count: .replicas)]
     (faultModel, parameters, stores) = (
@@ -9,6 +53,7 @@ extension SystemSchema {
     )
     (implements, usesCryptography, requiredProperties) = ([.quorum], false, [PanicMonitor.name])
     defaults = [Named("crypto", "ideal")]
+    add(hello.declared)
     check = { scenario in
       var errors: [ValidationError] = []
       if scenario.crypto != .ideal {
@@ -19,7 +64,10 @@ extension SystemSchema {
       if scenario.byzantineNodes.contains(where: scenario.clientNodes.contains) {
         errors.append(.init("byzantine", "the clients of a child process cannot be Byzantine"))
       }
-      if scenario.liveness != nil, !scenario.formulas.contains(where: \.demandsProgress) {
+      if scenario.liveness != nil, !scenario.formulas.contains(where: \.demandsProgress),
+        !scenario.properties.contains(where: demanding.contains),
+        !scenario.properties.contains(where: hello.declared.propertiesWithDeadline.contains)
+      {
         errors.append(
           .init(
             "liveness", "no formula demands progress in the liveness phase",
@@ -31,39 +79,32 @@ extension SystemSchema {
     }
     guard let clients = hello.clients else { return }
     addClients(ExternalWorkload.self)
+    if clients.asksAll { sendRequestsToAllReplicas() }
     if clients.model == .kv {
       parameters.append(
         .init("keys", .count(1...1_024), "3", about: "how many keys the clients use"))
     }
   }
+
+  private mutating func add(_ declared: Declarations) {
+    (mutants, operations) = (declared.mutants, declared.costs.map(\.operation))
+    (counters, gauges, stages) = (declared.counters, declared.gauges, declared.stages)
+    if declared.settings.contains(.leaders) { implements.append(.leaders) }
+    if declared.settings.contains(.topology) { implements.append(.topology) }
+    guard let deadline = declared.deadline else { return }
+    implements.append(.deadline)
+    progressBound = { _ in deadline }
+  }
+}
+
+extension Property {
+  fileprivate var demandsProgress: Bool {
+    if case .formula(let formula) = implementation { formula.isLiveness } else { false }
+  }
 }
 
 extension PropertyFormula {
-  fileprivate var demandsProgress: Bool {
-    guard case .formula(let formula) = makeProperty(ExternalProjection.self).implementation else {
-      return false
-    }
-    return formula.isLiveness
-  }
-}
-
-extension SystemEntry {
-  /// Makes the entry for one run or search. Without a session, it has only a schema.
-  init(_ schema: SystemSchema, session: Session?, _ panicFormula: Property<External.Fact>) {
-    let hello = Hello.current
-    let properties =
-      [Property<External.Fact>(PanicMonitor.name, PanicMonitor.summary) { PanicMonitor() }]
-      + (hello.clients.map { [.linearizable($0, session)] } ?? [])
-    let blueprint = Blueprint<ExternalNode>(
-      properties: properties, formulas: [panicFormula] + properties.dropFirst(),
-      requestTimer: hello.clients.map { _ in .client(.due) },
-      behaviours: [.equivocate] + BehaviourDefinition.common
-    ) { scenario, cryptographer in
-      guard let session else { preconditionFailure("the entry has no session") }
-      return Cluster(scenario, session)
-    }
-    self.init(schema, blueprint.withProjection(ExternalProjection.self))
-  }
+  fileprivate var demandsProgress: Bool { makeProperty(ExternalProjection.self).demandsProgress }
 }
 
 extension Cluster<ExternalNode> {

@@ -8,7 +8,7 @@ struct MutantTests {
   @Test("Every property has a mutant, and every mutant a property")
   func coverage() {
     let names = Set(Ledger.demanded.map(\.name))
-    // `noc-crash-amnesia` and `noc-mutants-views` break the lemmas.
+    // `noc-crash-amnesia` and `noc-viewchange-no-carry` break the lemmas.
     let lemmas = ["OneVote", "OneCertificate", "KeepsDecision"]
     #expect(Set(PlantedBug.allCases.map(\.breaks) + lemmas) == names)
     #expect(names.count == Ledger.demanded.count)

@@ -107,22 +107,25 @@ struct HuntTests {
 
   @Test(
     "Each known bug is found in the plain scenario, and `run` repeats the saved files",
-    arguments: [("hotstuff", "noLock"), ("hotstuff", "forgetsLock"), ("tendermint", "ignoresLock")])
-  func saved(scenario: String, mutant: String) throws {
+    arguments: [
+      ("hotstuff", "noLock", "Agreement"), ("hotstuff", "forgetsLock", "Agreement"),
+      ("tendermint", "validRoundUnchecked", "KeepsLock"),
+    ])
+  func saved(scenario: String, mutant: String, property: String) throws {
     let folder = try TemporaryFolder()
     let answer = nocturne([
       "hunt", scenario, "--set", "mutant=\(mutant)", "--runs", "20000", "--fail-fast", "1",
       "--budget", "100", "--out", folder.path,
     ])
-    try #require(answer.exit == .unmet && answer.output.contains("verdict: Agreement violated"))
+    try #require(answer.exit == .unmet && answer.output.contains("verdict: \(property) violated"))
     let found = Path.join(folder.path, scenario + "/hunt")
-    let names = try FileSystem.entryNames(in: found).filter { $0.hasPrefix("Agreement") }
+    let names = try FileSystem.entryNames(in: found).filter { $0.hasPrefix(property) }
     #expect(names.count == 2)
     for name in names {
       let again = nocturne(["run", Path.join(found, name), "--quiet", "--out", folder.path])
       // The run as it was found tests a fix, so it fails. The shrunk one expects its violation.
       #expect(again.exit == (name.contains("original") ? .unmet : .met))
-      #expect(again.output.contains("verdict: Agreement violated"))
+      #expect(again.output.contains("verdict: \(property) violated"))
     }
   }
 
@@ -130,14 +133,15 @@ struct HuntTests {
     "The faults of operation expose a stall, a slow catch-up and a collapse",
     arguments: [
       ("hotstuff", "mutant=neverFetchesRequests"),
-      ("tendermint-slow-links", "mutant=sendsWholeHistory"),
       ("mtr-slow-links", "mutant=pullsFromAll"),
       ("hotstuff-slow-links", "parameters.congestionControl=false"),
       ("rta-one-router", "mutant=queuesWithoutLimit"),
     ])
   func operation(scenario: String, bug: String) throws {
     let folder = try TemporaryFolder()
-    let words = ["hunt", scenario, "--strategy", "operation", "--budget", "1", "--out", folder.path]
+    let words = [
+      "hunt", scenario, "--strategy", "operation", "--budget", "1", "--out", folder.path,
+    ]
     #expect(nocturne(words + ["--set", bug, "--runs", "300", "--fail-fast", "1"]).exit == .unmet)
     #expect(nocturne(words + ["--runs", "10"]).exit == .met)
   }

@@ -4,20 +4,46 @@ Subclass `Node`, mark its handlers with `@message` and `@timer`, and call `serve
 The guide is Sources/Guides/AnyLanguage.md in Nocturne's sources.
 """
 
+from types import ModuleType
+
 from ._context import MILLISECOND, SECOND, Context
+from ._declarations import Cost, FromScenario, Mutant, Property, Spec, Tuning
+from ._quorums import Certificate, Tally, verify_certificate
 from ._server import serve
 from ._system import Fact, Message, Model, Node, Parameter, message, timer
 
 __all__ = [
     "MILLISECOND",
     "SECOND",
+    "Certificate",
     "Context",
+    "Cost",
     "Fact",
+    "FromScenario",
     "Message",
     "Model",
+    "Mutant",
     "Node",
     "Parameter",
+    "Property",
+    "Spec",
+    "Tally",
+    "Tuning",
     "message",
+    "sandbox",
     "serve",
     "timer",
+    "verify_certificate",
 ]
+
+
+def sandbox(*packages: ModuleType) -> None:
+    """Gives these packages the files, the clock and the random numbers of the running node.
+
+    It changes `open`, `io`, `os`, `shutil`, `mmap`, `time` and `random` in all modules of the
+    packages that are imported by now. Files need `serve(files=True)`. The clock advances with each
+    reading, and `sleep` makes the step longer. Other functions of those modules panic.
+    """
+    from ._sandbox import install  # Most children never need it.
+
+    install(packages)

@@ -6,9 +6,13 @@ import json
 from collections.abc import Callable, Collection, Iterable, Mapping
 from hashlib import blake2b
 from types import MappingProxyType
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from ._system import Message, System
+
+if TYPE_CHECKING:
+    from ._files import Files
+    from ._sandbox import Surroundings
 
 MILLISECOND = 1_000
 SECOND = 1_000_000
@@ -17,6 +21,9 @@ _encode = json.JSONEncoder(
     separators=(",", ":"), sort_keys=True, allow_nan=False, ensure_ascii=False
 ).encode
 _CONTAINERS = (dict, list, tuple)
+
+# The context of the node whose step is running, for the sandbox.
+current: Context | None = None
 
 
 def to_json(value: Any) -> str:
@@ -65,7 +72,10 @@ class Context:
     for its whole life, and may keep it in an attribute.
     """
 
-    __slots__ = ("_system", "_ask", "_start", "_input", "_effects", "_writes", "_read_clock")
+    __slots__ = (
+        *("_system", "_ask", "_start", "_input", "_effects", "_writes", "_read_clock"),
+        *("_files", "_surroundings"),
+    )
 
     def __init__(self, system: System, ask: Callable[[int], int], start: dict[str, Any]) -> None:
         self._system, self._ask, self._start = system, ask, start
@@ -73,26 +83,28 @@ class Context:
         self._effects: list[str] | None = None
         self._writes = 0
         self._read_clock = False
+        self._files: Files | None = None
+        self._surroundings: Surroundings | None = None
 
     @property
     def me(self) -> int:
         """This replica's number, from 0 to n - 1."""
-        return self._start["me"]
+        return int(self._start["me"])
 
     @property
     def n(self) -> int:
         """The number of replicas."""
-        return self._start["n"]
+        return int(self._start["n"])
 
     @property
     def f(self) -> int:
         """The number of faulty replicas to tolerate."""
-        return self._start["f"]
+        return int(self._start["f"])
 
     @property
     def quorum(self) -> int:
         """The scenario's quorum size."""
-        return self._start["quorum"]
+        return int(self._start["quorum"])
 
     @property
     def others(self) -> list[int]:
@@ -109,7 +121,33 @@ class Context:
     def now(self) -> int:
         """This node's clock. If a node reads it, `check` needs the field `check.clock`."""
         self._read_clock = True
-        return self._input["now"]
+        return int(self._input["now"])
+
+    @property
+    def neighbours(self) -> list[int]:
+        """This replica's neighbours in the scenario's `topology`."""
+        self._declared("implements", "topology")
+        return list(self._start["neighbours"])
+
+    @property
+    def files(self) -> Files:
+        """This node's files. They survive a crash."""
+        if self._files is None:
+            raise RuntimeError("there are no files: pass files=True to serve")
+        return self._files
+
+    def leader(self, round: int, default: int) -> int:
+        """The leader that the scenario's `rounds:` gives to a round, or else `default`."""
+        self._declared("implements", "leaders")
+        for first, last, leader in self._start.get("leaders", ()):
+            if first <= round <= last:
+                return int(leader)
+        return default
+
+    def mutant(self, name: str) -> bool:
+        """Whether the scenario has chosen this `Mutant`."""
+        self._declared("mutants", name)
+        return bool(self._start.get("mutant") == name)
 
     def send(
         self, to: int | Iterable[int], type: str, body: Any = None, *, round: int = 0, slot: int = 0
@@ -137,11 +175,15 @@ class Context:
         """Cancels a timer, if it is set."""
         self._add(f'["cancel",{self._timer(name)},{_natural(key, "a key")}]')
 
-    def write(self, store: str, record: Any) -> int:
-        """Appends to a store, and returns a ticket. `on_stored` or `on_store_failed` follows."""
-        self._add(f'["write",{self._store(store)},{to_json(record)}]')
+    def write(self, store: str, record: Any, *, wait: bool = False) -> int:
+        """Appends to a store, and returns a ticket. `on_stored` or `on_store_failed` follows.
+
+        With `wait`, neither follows. Instead, all later effects but timers wait until the record is
+        durable. Such a write is repeated if it fails, so a restart may find it twice in a row.
+        """
+        self._add(f'["write",{self._store(store)},{to_json(record)}{",true" if wait else ""}]')
         self._writes += 1
-        return self._input["ticket"] + self._writes - 1
+        return int(self._input["ticket"]) + self._writes - 1
 
     def truncate(self, store: str, ticket: int) -> None:
         """Deletes a store's records up to and including the write with this ticket."""
@@ -166,16 +208,35 @@ class Context:
             raise ValueError(f'to retract {fact}, declare it with lifetime="revocable"')
         self._add(f'["retract",{text}]')
 
-    def reply(self, client: int, request: int, result: Any = None) -> None:
-        """Answers a client's request. Any replica can answer."""
+    def reply(self, client: int, request: int, result: Any = None, *, slot: int = 0) -> None:
+        """Answers a client's request. Any replica can answer. The slot is that of `end_phase`."""
         if self._system.clients is None:
             raise RuntimeError("there are no clients: pass clients=... to serve")
         client, request = _natural(client, "a client"), _natural(request, "a request")
-        self._add(f'["reply",{client},{request},{to_json(result)}]')
+        place = f",{_natural(slot, 'a slot')}" if slot else ""
+        self._add(f'["reply",{client},{request},{to_json(result)}{place}]')
 
-    def work(self, time: int) -> None:
-        """Makes this step cost virtual CPU time."""
-        self._add(f'["work",{_natural(time, "a time")}]')
+    def work(self, cost: int | str, times: int = 1) -> None:
+        """Makes this step cost virtual CPU time: so many microseconds, or a declared `Cost`."""
+        each = self._declared("costs", cost) if isinstance(cost, str) else _natural(cost, "a time")
+        count = "" if times == 1 else f",{_natural(times, 'a count')}"
+        self._add(f'["work",{each}{count}]')
+
+    def count(self, counter: str, by: int = 1) -> None:
+        """Increments a counter of the report."""
+        self._add(f'["count",{self._declared("counters", counter)},{_natural(by, "a step")}]')
+
+    def gauge(self, gauge: str, value: int) -> None:
+        """Sets a gauge of the report, such as the length of a queue."""
+        self._add(f'["gauge",{self._declared("gauges", gauge)},{_natural(value, "a value")}]')
+
+    def latency(self, stage: str, time: int) -> None:
+        """Adds a sample to a latency of the report. The sample ends now."""
+        self._add(f'["latency",{self._declared("stages", stage)},{_natural(time, "a time")}]')
+
+    def end_phase(self, phase: str, slot: int) -> None:
+        """Reports that a slot has completed a phase. The first phase ends with the proposal."""
+        self._add(f'["phase",{self._declared("phases", phase)},{_natural(slot, "a slot")}]')
 
     def choose(self, count: int) -> int:
         """Returns 0 to count - 1. `run` draws from the seed; `check` tries each, up to 1,024."""
@@ -187,11 +248,33 @@ class Context:
 
     def sign(self, value: Any, tag: str) -> str:
         """Signs a JSON value as this replica. The tag is for domain separation."""
+        self._charge("sign")
         return _signature(self._start["me"], tag, value)
 
     def verify(self, signature: object, value: Any, tag: str, *, by: int) -> bool:
         """Whether replica `by` has signed this value with this tag."""
+        self._charge("verify")
         return type(by) is int and signature == _signature(by, tag, value)
+
+    def _mount(self) -> None:
+        if self._system.has_files:
+            from ._files import Files  # Most children never need it.
+
+            self._files = Files(self)
+
+    def _hidden_state(self) -> list[tuple[str, object]]:
+        """The node's state that is not in its attributes."""
+        parts = [("$files", self._files), ("$sandbox", self._surroundings)]
+        return [(name, part) for name, part in parts if part is not None]
+
+    def _charge(self, cost: str) -> None:
+        if self._effects is not None and cost in self._system.names.get("costs", ()):
+            self._effects.append(f'["work","{cost}"]')
+
+    def _declared(self, kind: str, name: str) -> str:
+        if name not in self._system.names.get(kind, ()):
+            raise ValueError(f"{name!r} is not among serve({kind}=...)")
+        return '"' + name + '"'
 
     def _add(self, effect: str) -> None:
         if self._effects is None:

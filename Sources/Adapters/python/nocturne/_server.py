@@ -6,14 +6,19 @@ import json
 import os
 import re
 import sys
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
+from . import _context
 from ._context import Context, to_json
+from ._declarations import Cost, Mutant, Property, Spec, Tuning, to_tla
 from ._state import CannotDescribe, Describer
-from ._system import Fact, Message, Model, Node, Parameter, System
+from ._system import FILES, POWER_LOSS, Fact, Message, Model, Node, Parameter, System
 
 _decode = json.JSONDecoder().raw_decode
+
+# If set, `serve` calls this with the system and its hello, and starts no server.
+intercept: Callable[[System, dict[str, Any]], None] | None = None
 
 
 def serve(
@@ -25,25 +30,109 @@ def serve(
     facts: Sequence[Fact] = (),
     parameters: Sequence[Parameter] = (),
     stores: Sequence[str] = (),
+    files: bool = False,
     clients: str | Model | None = None,
+    ask_all: bool = False,
+    properties: Sequence[Property] = (),
+    deadline: int | None = None,
+    mutants: Sequence[Mutant] = (),
+    spec: Spec | None = None,
+    tuning: Tuning | None = None,
+    implements: Sequence[str] = (),
+    costs: Sequence[Cost] = (),
+    counters: Sequence[str] = (),
+    gauges: Sequence[str] = (),
+    stages: Sequence[str] = (),
+    phases: Sequence[str] = (),
 ) -> None:
     """Hosts nodes of this class until Nocturne ends. From here on, output goes to standard error.
 
-    `name` is what a scenario's `system:` says. `fault_model` is "byzantine" or "crash". `clients`
-    adds clients and the property `Linearizable`: it is "register", "kv", or your own `Model`.
+    Args:
+        name: What a scenario's `system:` says.
+        fault_model: "byzantine" or "crash".
+        files: Adds `Context.files`, the store `files` and the parameter `powerLoss`.
+        clients: Adds clients and the property `Linearizable`: "register", "kv", or a `Model`.
+        ask_all: Whether the clients send new requests to all replicas by default.
+        deadline: The default of `liveness.within`, in microseconds. A property must use `within`.
+        implements: The scenario's fields that the nodes obey: "leaders", "topology", "payload".
+        counters, gauges, stages: The names for `Context.count`, `gauge` and `latency`.
+        phases: The parts of a client's latency; see `Context.end_phase`. The last is the reply.
     """
+    if files:
+        about_loss = "whether a crash can lose what was not synced"
+        stores, parameters = (
+            [*stores, FILES],
+            [*parameters, Parameter(POWER_LOSS, False, about_loss)],
+        )
     system = System(node, facts, stores, clients)
-    hello = to_json(system.hello(name, about, fault_model, parameters))
+    system.has_files = files
+    lists = {
+        "implements": implements,
+        "counters": counters,
+        "gauges": gauges,
+        "stages": stages,
+        "phases": phases,
+    }
+    for kind, names in lists.items():
+        if isinstance(names, str):
+            raise TypeError(f"{kind} is a list of names: [{names!r}]")
+        system.names[kind] = list(names)
+    optional = {
+        **system.names,
+        "properties": [each._asdict() for each in properties],
+        "mutants": [each._asdict() for each in mutants],
+        "costs": [each._asdict() for each in costs],
+        "deadline": deadline,
+        "tuning": tuning and tuning.hello(),
+        "spec": spec and spec.hello(_initial_abstraction(node)),
+    }
+    system.names.update(
+        mutants=[each.name for each in mutants], costs=[each.name for each in costs]
+    )
+    declared = system.hello(name, about, fault_model, parameters)
+    declared.update({field: value for field, value in optional.items() if value})
+    if ask_all:
+        if clients is None:
+            raise ValueError("ask_all needs clients")
+        declared["clients"]["askAll"] = True
+    if intercept:
+        intercept(system, declared)
+    else:
+        _host(system, to_json(declared))
+
+
+def _initial_abstraction(node: type[Node]) -> Mapping[str, Any]:
+    # Otherwise `__init__` need not work outside a step.
+    return {} if node.abstraction is Node.abstraction else node().abstraction()
+
+
+def _host(system: System, hello: str) -> None:
     if os.getenv("NOCTURNE_IDENTIFY"):
         hello += " " + _code_digest()
     if os.isatty(0):
         sys.exit(f"Nocturne starts this program: nocturne --node 'python3 {sys.argv[0]}' list")
     read, write = _take_standard_streams()
+    # A debugger would find no terminal here. `python -m nocturne` stops at these calls.
+    sys.breakpointhook = lambda *values, **options: None
+    if folder := os.getenv("NOCTURNE_RECORD"):
+        read = _recording(read, os.path.join(folder, str(os.getpid())))
     try:
         write(hello)
         Server(system, read, write).run()
     except (BrokenPipeError, KeyboardInterrupt):
         pass  # Nocturne has ended, and says why.
+
+
+def _recording(read: Callable[[], bytes], path: str) -> Callable[[], bytes]:
+    """Copies each input to a file at once, because the node may end the process."""
+    file = open(path, "wb", buffering=0)  # noqa: SIM115 (open until the process ends)
+
+    def read_and_copy() -> bytes:
+        line = read()
+        file.write(line)
+        return line
+
+    return read_and_copy
 
 
 def _code_digest() -> str:
@@ -68,7 +157,7 @@ def _code_digest() -> str:
 
 def _take_standard_streams() -> tuple[Callable[[], bytes], Callable[[str], None]]:
     """Moves the pipes to private descriptors, where `print` and `input` cannot reach them."""
-    source, sink = open(os.dup(0), "rb"), os.dup(1)
+    source, sink = open(os.dup(0), "rb"), os.dup(1)  # noqa: SIM115 (open until the process ends)
     with open(os.devnull, "rb") as nothing:
         os.dup2(nothing.fileno(), 0)
     os.dup2(2, 1)
@@ -97,6 +186,8 @@ class Server:
         self.states: dict[int, str] = {}
         self.describe = Describer(system.node).text
         self.seq = 0
+        # Whether a node's exception becomes a panic. A debugger wants to see it instead.
+        self.catches = True
 
     def run(self) -> None:
         while line := self.read():
@@ -117,8 +208,10 @@ class Server:
             node, ctx = self.instances[instance]
         ctx._input, ctx._writes, ctx._read_clock = given, 0, False
         ctx._effects = None if kind == "forge" else effects
+        _context.current = ctx
         try:
             if kind == "start":
+                ctx._mount()
                 node = self.system.node()
                 self.instances[instance] = node, ctx
                 node.on_start(ctx)
@@ -130,25 +223,31 @@ class Server:
                 effects.extend(ctx._forgery(forged) for forged in node.forge(ctx, seen))
             else:
                 self.dispatch(node, ctx, kind, given)
+            if ctx._surroundings:
+                ctx._surroundings.end_step(ctx)
         except (Exception, SystemExit) as error:
-            if isinstance(error, SystemExit) and _is_ours(error):
+            if not self.catches or isinstance(error, SystemExit) and _is_ours(error):
                 raise
             unread = ',"readClock":false' if given.get("describe") and not ctx._read_clock else ""
             return f'"panic":{to_json(_report(error))}{unread}'
         finally:
-            ctx._effects = None
+            ctx._effects = _context.current = None
         fields = f'"do":[{",".join(effects)}]'
+        if "abstract" in given:
+            # An exception here ends the child: a broken mapping is no bug of the node.
+            variables = {name: to_tla(value) for name, value in node.abstraction().items()}
+            fields += f',"abstraction":{to_json(variables)}'
         if kind == "forge" or given.get("describe"):
             fields += ',"readClock":true' if ctx._read_clock else ',"readClock":false'
         if kind == "forge":
-            if instance in self.states and self.states[instance] != self.describe(node):
+            if instance in self.states and self.states[instance] != self.describe(node, ctx):
                 sys.exit(f"error: {type(node).__name__}.forge must not change the node")
         elif self.states:
             self.states.pop(instance, None)
         if given.get("describe"):
             try:
-                self.states[instance] = state = self.describe(node)
-            except Exception as error:
+                self.states[instance] = state = self.describe(node, ctx)
+            except Exception as error:  # noqa: BLE001
                 # This is no bug in the protocol, so it is no panic. Only `check` needs the state.
                 known = isinstance(error, CannotDescribe)
                 reason = str(error) if known else f"cannot describe the node: {_report(error)}"
@@ -187,15 +286,15 @@ class Server:
         line = self.read()
         if not line:
             sys.exit(0)
-        return json.loads(line)["chosen"]
+        return int(json.loads(line)["chosen"])
 
 
 def _is_ours(error: BaseException) -> bool:
     """Whether this file has raised the error."""
     place = error.__traceback__
-    while place.tb_next:
+    while place and place.tb_next:
         place = place.tb_next
-    return place.tb_frame.f_code.co_filename == __file__
+    return place is not None and place.tb_frame.f_code.co_filename == __file__
 
 
 def _report(error: BaseException) -> str:

@@ -10,6 +10,7 @@ else is an object with a key that begins with `$`. Dicts keep their order, as a 
 from __future__ import annotations
 
 import json
+import math
 import os
 import random
 import re
@@ -25,7 +26,7 @@ from typing import Any
 from ._context import Context
 
 # The path from the node to a value: () or (parent, format, key). It becomes text only when needed.
-Path = tuple
+Path = tuple[Any, ...]
 Rule = Callable[[Any, Path], Any]
 
 _encode = json.JSONEncoder(separators=(",", ":"), ensure_ascii=False, check_circular=False).encode
@@ -112,13 +113,15 @@ class Describer:
         # Holds the objects too: otherwise a temporary object could pass its id on.
         self.seen: dict[int, tuple[Path, object]] = {}
 
-    def text(self, node: object) -> str:
+    def text(self, node: object, ctx: Context | None = None) -> str:
         """The description as JSON. Raises CannotDescribe."""
         self.globals = self.globals or _global_names()
         try:
             description = self.value(node, ())
             if type(node) is self.node:
                 description.pop("$type", None)
+            for name, part in ctx._hidden_state() if ctx else ():
+                description[name] = self.value(part, ((), ".{}", name))
             return _encode(description)
         except RecursionError:
             raise CannotDescribe((), "it is nested too deeply") from None
@@ -304,7 +307,7 @@ def _is_native(kind: type) -> bool:
 
 def _has_stable_hash(value: Any) -> bool:
     """Whether the hash is the same in every process. If unsure, True: it merges less."""
-    method = type(value).__hash__
+    method: object = type(value).__hash__
     if method is int.__hash__:
         return True
     if value is None:
@@ -312,7 +315,7 @@ def _has_stable_hash(value: Any) -> bool:
     if method is object.__hash__ or isinstance(value, _HASHED_BY_ADDRESS):
         return False
     if method is float.__hash__:
-        return value == value
+        return not math.isnan(value)
     if method is tuple.__hash__ or method is frozenset.__hash__:
         return all(map(_has_stable_hash, value))
     if hasattr(value, "__dataclass_fields__"):
@@ -340,7 +343,7 @@ def _global_names() -> dict[int, tuple[str, object]]:
 
 def _name(value: Any) -> str:
     if value.__module__ in ("__main__", "builtins"):
-        return value.__qualname__
+        return str(value.__qualname__)
     return f"{value.__module__}.{value.__qualname__}"
 
 

@@ -6,11 +6,15 @@ import difflib
 import re
 from abc import ABC, abstractmethod
 from collections import deque
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 if TYPE_CHECKING:
     from ._context import Context
+
+# The store and the parameter that `serve(files=True)` adds.
+FILES = "files"
+POWER_LOSS = "powerLoss"
 
 Handler = TypeVar("Handler", bound=Callable[..., None])
 
@@ -54,6 +58,13 @@ class Node:
         signatures. More of them must never give fewer forgeries.
         """
         return ()
+
+    def abstraction(self) -> Mapping[str, Any]:
+        """This node's part of the variables of its `Spec`, by name.
+
+        It is asked before the start too, for the initial state. It must not change the node.
+        """
+        return {}
 
 
 def message(name: str) -> Callable[[Handler], Handler]:
@@ -161,6 +172,9 @@ class System:
         self.messages, self.timers = _handlers(node, "message"), _handlers(node, "timer")
         self.facts = {fact.name: fact for fact in facts}
         self.stores = [_check_name(store) for store in stores]
+        self.has_files = False
+        # The names in the hello's optional lists, such as "counters".
+        self.names: dict[str, list[str]] = {}
         if len(self.facts) < len(facts):
             raise ValueError("two facts have the same name")
         hooks = [name for name in vars(Node) if name.startswith("on_")]

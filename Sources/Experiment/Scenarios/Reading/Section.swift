@@ -105,7 +105,7 @@ final class Section<Root: Sendable> {
     if context.system.isUnknown || context.system.implements.contains(setting) { return }
     reject(
       properties, "in \(context.system.title)",
-      hint: "remove it; if the nodes do use it, add '.\(setting)' to the system's 'implements'")
+      hint: "remove it; if the nodes do use it, add '\(setting)' to the system's 'implements'")
   }
 
   /// Reports an error unless an interval ends after it begins.

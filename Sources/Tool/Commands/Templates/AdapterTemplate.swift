@@ -73,7 +73,7 @@ extension Template {
   private static func commonFiles(
     program: String, node: String, start: String, ignoring: String
   ) -> [(path: String, text: String)] {
-    // `--spec` needs a mapping in Swift.
+    // These templates have no TLA+ module.
     let scenario = shipped("scenarios/examples/signed-vote.yaml")
       .replacing(", Spec:VoteOnce: violated", with: "")
       .split(separator: "\n", omittingEmptySubsequences: false)

@@ -19,6 +19,7 @@ final class Conversation {
     let panic: JSON?
     let result: JSON?
     let operation: JSON?
+    var abstraction: JSON?
     /// Whether the node may have read its clock. It is true unless the reply denies it.
     let readsClock: Bool
   }
@@ -146,7 +147,7 @@ final class Conversation {
           "a reply",
           [
             "seq", "do", "state", "choose", "panic", "result", "operation", "readClock",
-            "undescribed",
+            "undescribed", "abstraction",
           ])
         guard field[0]?.number == sequenceNumber else {
           throw (field[0] ?? json).error(
@@ -159,7 +160,7 @@ final class Conversation {
           return Reply(
             line: line, effects: field[1], state: field[2], undescribed: field[8], panic: field[4],
             result: field[5],
-            operation: field[6], readsClock: field[7]?.boolean ?? true)
+            operation: field[6], abstraction: field[9], readsClock: field[7]?.boolean ?? true)
         }
         guard let options = count.number, options > 0 else {
           throw count.error("a choice needs a positive number of options")

@@ -24,6 +24,10 @@ final class Session: @unchecked Sendable {
   let reader: EffectReader
   /// The fields of `start` that are the same for every node.
   let configuration: [UInt8]
+  /// The neighbours of each replica; empty if the child does not use the topology.
+  let neighbours: [[NodeID]]
+  /// Whether each reply must have the node's part of the variables of the TLA+ module.
+  let abstracts: Bool
   /// Called once, as soon as the child has failed.
   private let onFailure: @Sendable (ChildFailure) -> Void
   private let describes: Bool
@@ -47,6 +51,7 @@ final class Session: @unchecked Sendable {
   /// - Parameter describes: Whether a run asks for the nodes' states, to print them.
   init(
     _ conversation: Conversation, _ scenario: Scenario, isSearch: Bool, describes: Bool = false,
+    checksSpec: Bool = false,
     onFailure: @escaping @Sendable (ChildFailure) -> Void = { _ in }
   ) {
     (self.conversation, self.describes, self.onFailure) = (conversation, describes, onFailure)
@@ -54,7 +59,15 @@ final class Session: @unchecked Sendable {
     (self.isSearch, tree) = (isSearch, InputTree(conversation))
     reader = EffectReader(
       hello: hello, replicaCount: scenario.cluster.replicas, clients: scenario.clientNodes)
+    let declared = hello.declared
+    neighbours = declared.settings.contains(.topology) ? scenario.neighbours() : []
+    abstracts = checksSpec && declared.spec?.stateVariables.isEmpty == false
     var fields: [UInt8] = []
+    if let mutant = scenario.mutant { fields.add(",\"mutant\":", name: mutant) }
+    let leaders = scenario.rounds.compactMap { rule in
+      rule.leader.map { [rule.rounds.lowerBound, rule.rounds.upperBound, UInt64($0.index)] }
+    }
+    if !leaders.isEmpty { fields += ",\"leaders\":\(leaders)".utf8 }
     fields.add(",\"n\":", scenario.cluster.replicas)
     fields.add(",\"f\":", scenario.cluster.faults)
     fields.add(",\"quorum\":", scenario.cluster.quorum)

@@ -33,15 +33,22 @@ enum External: ClientSystem {
   enum Timer: Labelled {
     case node(label: UInt8, key: UInt64)
     case client(ClientTimer)
+    /// A blocking write has failed, and is tried again.
+    case retryWrite
+
+    static let retryWriteName = "retryWrite"
 
     static var labels: [String] {
-      Hello.current.timers + (Hello.current.clients == nil ? [] : ClientTimer.labels)
+      let hello = Hello.current
+      return hello.timers + (hello.clients == nil ? [] : ClientTimer.labels)
+        + (hello.stores.isEmpty ? [] : [retryWriteName])
     }
 
     var label: UInt8 {
       switch self {
       case .node(let label, _): label
       case .client(let timer): UInt8(Hello.current.timers.count) + timer.label
+      case .retryWrite: UInt8(Self.labels.count - 1)
       }
     }
 
@@ -100,6 +107,8 @@ enum External: ClientSystem {
   }
 
   static var stages: [String] { Hello.current.clients == nil ? [] : ["reply"] }
+  static var phases: [String] { Hello.current.declared.phases }
+  static var decisionStage: String? { phases.count > 2 ? "consensus" : nil }
 
   static func endsRun(_ fact: Fact) -> Bool {
     if case .panicked(_, let endsRun) = fact { endsRun } else { false }
@@ -180,7 +189,16 @@ struct ExternalProjection: FactProjection {
     ]
     return FactSchema(
       hello.facts + [Proposition("panicked", [], "The code of a correct node has panicked.")]
-        + (hello.clients == nil ? [] : ofClients))
+        + (hello.clients == nil ? [] : ofClients)
+        + [Proposition("healed", [], "The liveness phase has begun.")],
+      parameters: hello.declared.deadline == nil ? [] : ["within"])
+  }
+
+  mutating func networkDidStabilise(
+    core: NodeSet, within bound: UInt64, at moment: RunPosition, _ base: inout FactBase
+  ) {
+    if Hello.current.declared.deadline != nil { base.set(parameter: 0, to: bound) }
+    base.insert(Self.schema.propositions.count - 1, FactValues())
   }
 
   mutating func project(

@@ -8,6 +8,9 @@ struct ExternalReplica: Node {
   private var hasPanicked = false
   /// The child's description of the state, if it was asked for one.
   private var state: Payload?
+  /// The node's part of the variables of the TLA+ module, if it was asked for that.
+  private(set) var abstraction: Payload?
+  private var barrier = WriteBarrier()
 
   init(_ session: Session) { self.session = session }
 
@@ -19,21 +22,39 @@ struct ExternalReplica: Node {
     _ input: Input<External>, _ context: inout Context<External>, chooses: Bool
   ) {
     if case .start = input { self = Self(session) }
-    guard !hasPanicked, var fields = fields(of: input, at: context.me) else { return }
+    guard !hasPanicked, !barrier.handle(input, &context),
+      var fields = fields(of: input, at: context.me)
+    else { return }
     // A Byzantine wrapper may have withheld the start.
     if case .start = input {} else if handle.index == nil { return }
     addClockAndTicket(to: &fields, context)
-    var (moved, described, panicked) = (handle, nil as Payload?, false)
+    if session.abstracts { fields.add(",\"abstract\":true") }
+    var (moved, next) = (handle, self)
+    next.state = nil
+    // The barrier's list would otherwise be copied at each change.
+    barrier = WriteBarrier()
     session.step(&moved, fields, &context, chooses: chooses) { reply, context throws(WireError) in
-      if reply.readsClock { _ = context.now }
-      described = (reply.state ?? reply.undescribed).map(Payload.init)
-      guard let text = reply.panicText else {
-        return try session.reader.perform(reply.require(reply.effects, "do"), &context)
-      }
-      panicked = true
-      context.observe(.panicked(text, endsRun: false))
+      try next.take(reply, &context)
     }
-    (handle, state, hasPanicked) = (moved, described, panicked)
+    next.handle = moved
+    self = next
+  }
+
+  private mutating func take(_ reply: Conversation.Reply, _ context: inout Context<External>)
+    throws(WireError)
+  {
+    if reply.readsClock { _ = context.now }
+    state = (reply.state ?? reply.undescribed).map(Payload.init)
+    if let text = reply.panicText {
+      hasPanicked = true
+      return context.observe(.panicked(text, endsRun: false))
+    }
+    try session.reader.perform(reply.require(reply.effects, "do"), &barrier, &context)
+    guard session.abstracts else { return }
+    let json = try reply.require(reply.abstraction, "abstraction")
+    if abstraction?.bytes[...] == json.bytes { return }
+    _ = try session.hello.declared.spec?.readAbstraction(json)
+    abstraction = Payload(json)
   }
 
   /// Returns the fields of an input's line; nil if a replica does not take this input.
@@ -44,6 +65,9 @@ struct ExternalReplica: Node {
     case .start(let durable):
       line.add(",\"in\":\"start\",\"me\":", me.index)
       line += session.configuration
+      if !session.neighbours.isEmpty {
+        line += ",\"neighbours\":\(session.neighbours[Int(me.index)].map(\.index))".utf8
+      }
       line.add(",\"durable\":[")
       for (index, record) in durable.enumerated() {
         line.add(index == 0 ? "{\"store\":" : ",{\"store\":", name: hello.stores[Int(record.label)])
@@ -64,7 +88,7 @@ struct ExternalReplica: Node {
     case .timerFired(.node(let label, let key)):
       line.add(",\"in\":\"timer\",\"name\":", name: hello.timers[Int(label)])
       line.add(",\"key\":", key)
-    case .timerFired(.client): return nil
+    case .timerFired(.client), .timerFired(.retryWrite): return nil
     case .stored(let ticket): line.add(",\"in\":\"stored\",\"of\":", ticket.number)
     case .storeFailed(let ticket): line.add(",\"in\":\"storeFailed\",\"of\":", ticket.number)
     }
@@ -129,6 +153,7 @@ struct ExternalReplica: Node {
 
   static func == (left: Self, right: Self) -> Bool {
     left.handle.key == right.handle.key && left.hasPanicked == right.hasPanicked
+      && left.barrier == right.barrier
   }
 
   // Written by hand, because the state is in the child.
@@ -136,6 +161,7 @@ struct ExternalReplica: Node {
     writer.put(handle.key.high)
     writer.put(handle.key.low)
     writer.encode(hasPanicked)
+    barrier.encode(into: &writer)
   }
 
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {

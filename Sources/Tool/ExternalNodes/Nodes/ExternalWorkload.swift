@@ -5,6 +5,7 @@ struct ExternalWorkload: Workload {
   typealias S = External
 
   static var requestKinds: [String] { Hello.current.clients?.operations ?? [] }
+  static var usesPayload: Bool { Hello.current.declared.settings.contains(.payload) }
 
   let session: Session
   private let clientCount: UInt64
@@ -43,6 +44,9 @@ struct ExternalWorkload: Workload {
       if !key.isEmpty { line.add(",\"key\":", name: key) }
       if name == "cas" { line.add(",\"expected\":", lastSeen[key] ?? .null) }
       if name != "read" { line.add(",\"value\":", number) }
+      if Self.usesPayload {
+        line.add(",\"payload\":", name: String(repeating: "x", count: request.payloadBytes))
+      }
       operation = Payload(trusting: line + [0x7D])
     }
     open[number] = operation
@@ -60,7 +64,8 @@ struct ExternalWorkload: Workload {
     let (count, client) = (number - 1).quotientAndRemainder(dividingBy: clientCount)
     guard count + 1 < 1 << 40 else { return nil }
     return ClientReply(
-      request: client << 40 | (count + 1), replica: sender, result: Payload(parts[1]))
+      request: client << 40 | (count + 1), replica: sender, result: Payload(parts[1]),
+      slot: message.slot)
   }
 
   mutating func didAccept(_ result: Payload, for request: UInt64, _ context: inout Context<S>) {

@@ -9,10 +9,12 @@ struct EffectReader {
   /// The name of each effect, its number of further values, and its form for an error's hint.
   private static let forms: [(name: String, values: ClosedRange<Int>, form: String)] = [
     ("send", 3...5, "to, type, body, round?, slot?"), ("timer", 2...3, "name, delay, key?"),
-    ("cancel", 1...2, "name, key?"), ("write", 2...2, "store, record"),
+    ("cancel", 1...2, "name, key?"), ("write", 2...3, "store, record, blocks?"),
     ("truncate", 2...2, "store, ticket"), ("fact", 1...9, "name, value…"),
-    ("retract", 1...9, "name, value…"), ("reply", 3...3, "client, request, result"),
-    ("work", 1...1, "time"), ("forge", 2...4, "type, body, round?, slot?"),
+    ("retract", 1...9, "name, value…"), ("reply", 3...4, "client, request, result, slot?"),
+    ("work", 1...2, "time or cost, times?"), ("forge", 2...4, "type, body, round?, slot?"),
+    ("count", 1...2, "counter, by?"), ("gauge", 2...2, "gauge, value"),
+    ("latency", 2...2, "stage, time"), ("phase", 2...2, "phase, slot"),
   ]
   private static let names = forms.map(\.name)
 
@@ -26,45 +28,90 @@ struct EffectReader {
     return (form.name, Array(parts.dropFirst()))
   }
 
-  func perform(_ effects: JSON, _ context: inout Context<External>) throws(WireError) {
+  func perform(_ effects: JSON, _ barrier: inout WriteBarrier, _ context: inout Context<External>)
+    throws(WireError)
+  {
     for effect in try effects.list("\"do\"") {
-      let (name, values) = try split(effect)
-      switch name {
-      case "send" where values[0].isList:
-        var receivers = NodeSet()
-        for part in values[0].parts {
-          let receiver = try replica(part)
-          guard !receivers.contains(receiver) else {
-            throw part.error("this receiver stands twice")
-          }
-          receivers.insert(receiver)
-        }
-        context.broadcast(try message(values[1...]), to: receivers)
-      case "send": context.send(try message(values[1...]), to: try replica(values[0]))
-      case "timer":
-        let delay = Ticks(try values[1].integer("the delay"))
-        context.setTimer(try timer(values[0], key: values.dropFirst(2).first), after: delay)
-      case "cancel": context.cancelTimer(try timer(values[0], key: values.dropFirst().first))
-      case "write":
-        let store = try store(values[0])
-        _ = context.write(External.Record(label: store.index, body: Payload(values[1])), to: store)
-      case "truncate":
-        guard let ticket = values[1].number, ticket < context.nextTicketNumber else {
-          throw values[1].error("this is not the ticket of a write")
-        }
-        context.deleteRecords(upTo: WriteTicket(UInt32(ticket)), in: try store(values[0]))
-      case "fact", "retract":
-        let (fact, change) = try fact(effect, values, isRetracted: name == "retract")
-        context.observe(fact, change)
-      case "reply":
-        guard let client = clients.first(where: { UInt64($0.index) == values[0].number }) else {
-          throw values[0].error("there is no such client")
-        }
-        context.send(
-          .reply(to: try values[1].integer("the request"), Payload(values[2])), to: client)
-      case "work": context.work(Ticks(try values[0].integer("the time")))
-      default: throw effect.error("only the reply to 'forge' can have this effect")
+      let ((name, values), mark) = (try split(effect), context.count)
+      try perform(name, values, effect, &context)
+      if name == "timer" || name == "cancel" { continue }
+      let isBlocking = name == "write" && values.count == 3 ? try values[2].flag() : false
+      barrier.admit(since: mark, effect, isBlocking: isBlocking, &context)
+    }
+  }
+
+  private func perform(
+    _ name: String, _ values: [JSON], _ effect: JSON, _ context: inout Context<External>
+  ) throws(WireError) {
+    switch name {
+    case "send" where values[0].isList:
+      var receivers = NodeSet()
+      for part in values[0].parts {
+        let receiver = try replica(part)
+        guard !receivers.contains(receiver) else { throw part.error("this receiver stands twice") }
+        receivers.insert(receiver)
       }
+      context.broadcast(try message(values[1...]), to: receivers)
+    case "send": context.send(try message(values[1...]), to: try replica(values[0]))
+    case "timer":
+      let delay = Ticks(try values[1].integer("the delay"))
+      context.setTimer(try timer(values[0], key: values.dropFirst(2).first), after: delay)
+    case "cancel": context.cancelTimer(try timer(values[0], key: values.dropFirst().first))
+    case "write":
+      let store = try store(values[0])
+      _ = context.write(External.Record(label: store.index, body: Payload(values[1])), to: store)
+    case "truncate":
+      guard let ticket = values[1].number, ticket < context.nextTicketNumber else {
+        throw values[1].error("this is not the ticket of a write")
+      }
+      context.deleteRecords(upTo: WriteTicket(UInt32(ticket)), in: try store(values[0]))
+    case "fact", "retract":
+      let (fact, change) = try fact(effect, values, isRetracted: name == "retract")
+      context.observe(fact, change)
+    case "reply":
+      guard let client = clients.first(where: { UInt64($0.index) == values[0].number }) else {
+        throw values[0].error("there is no such client")
+      }
+      var reply = External.Message.reply(
+        to: try values[1].integer("the request"), Payload(values[2]))
+      reply.slot = try values.dropFirst(3).first?.integer("the slot") ?? 0
+      context.send(reply, to: client)
+    case "work":
+      let times = try values.dropFirst().first?.integer("the count", upTo: 1 << 20) ?? 1
+      guard values[0].isString else {
+        return context.work(Ticks(try values[0].integer("the time")) * times)
+      }
+      let tags = hello.declared.costs.map(\.tag)
+      context.work(tags[try values[0].word("the cost", among: tags.map(\.text))], times: Int(times))
+    case "forge": throw effect.error("only the reply to 'forge' can have this effect")
+    default:
+      for metric in try metrics(name, values) { context.measure(metric) }
+    }
+  }
+
+  private func metrics(_ name: String, _ values: [JSON]) throws(WireError) -> [Metric] {
+    let declared = hello.declared
+    func pick(_ what: String, _ names: [String]) throws(WireError) -> String {
+      names[try values[0].word(what, among: names)]
+    }
+    switch name {
+    case "count":
+      let step = try values.dropFirst().first?.integer("the step", upTo: UInt64(UInt32.max)) ?? 1
+      return [.count(try pick("the counter", declared.counters), by: UInt32(step))]
+    case "gauge":
+      return [.gauge(try pick("the gauge", declared.gauges), try values[1].integer("the value"))]
+    case "latency":
+      return [
+        .latency(try pick("the stage", declared.stages), Ticks(try values[1].integer("the time")))
+      ]
+    default:
+      // The last phase ends at the client, so the one before it ends with the decision.
+      let ending = Array(declared.phases.dropLast())
+      let (phase, slot) = (
+        try values[0].word("the phase", among: ending), try values[1].integer("the slot")
+      )
+      let isDecision = phase > 0 && phase == ending.count - 1
+      return [.phase(UInt8(phase), slot: slot)] + (isDecision ? [.decided(slot: slot)] : [])
     }
   }
 

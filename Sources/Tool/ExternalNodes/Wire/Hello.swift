@@ -11,6 +11,8 @@ final class Hello: Sendable {
     let operations: [String]
     /// The first state of the child's own model.
     let initial: Payload
+    /// The default of the parameter `askAll`.
+    let asksAll: Bool
   }
 
   static let version: UInt64 = 1
@@ -32,6 +34,7 @@ final class Hello: Sendable {
   let parameters: [SystemSchema.Parameter]
   let clients: Clients?
   let messageLabels: [String]
+  let declared: Declarations
 
   private static let registered = Mutex<Hello?>(nil)
 
@@ -63,7 +66,7 @@ final class Hello: Sendable {
       [
         "nocturne", "name", "about", "faultModel", "messages", "timers", "stores", "facts",
         "parameters", "clients",
-      ])
+      ] + Declarations.fieldNames)
     name = try (field[1] ?? json).string("the system's name")
     guard !name.isEmpty,
       name.utf8.allSatisfy({ $0.isDigit || $0 == 0x2D || (0x61...0x7A).contains($0) })
@@ -76,16 +79,18 @@ final class Hello: Sendable {
     clients = try field[9].map(Self.readClients)
     let hasClients = clients != nil
     messages = try Self.readNames(field[4], taken: hasClients ? Self.clientMessages : [])
-    timers = try Self.readNames(field[5], taken: hasClients ? ClientTimer.labels : [])
+    timers = try Self.readNames(
+      field[5], taken: (hasClients ? ClientTimer.labels : []) + [External.Timer.retryWriteName])
     stores = try Self.readNames(field[6])
     messageLabels = messages + (hasClients ? Self.clientMessages : [])
-    facts = try Self.readEach(field[7], taken: External.Fact.ownNames, Self.readFact)
+    facts = try Self.readEach(field[7], taken: External.Fact.ownNames + ["healed"], Self.readFact)
     parameters = try Self.readEach(
       field[8], taken: hasClients ? Self.clientParameters : [], Self.readParameter)
+    declared = try Declarations(Array(field[10...]), facts: facts, clients: clients)
   }
 
   /// Reads a list of named declarations. `read` returns a declaration and its name.
-  private static func readEach<Item>(
+  static func readEach<Item>(
     _ list: JSON?, taken: [String] = [],
     _ read: (JSON) throws(WireError) -> (name: JSON, item: Item)
   ) throws(WireError) -> [Item] {
@@ -106,7 +111,7 @@ final class Hello: Sendable {
     return items
   }
 
-  private static func readNames(_ list: JSON?, taken: [String] = []) throws(WireError) -> [String] {
+  static func readNames(_ list: JSON?, taken: [String] = []) throws(WireError) -> [String] {
     try readEach(list, taken: taken) { name throws(WireError) in (name, try name.identifier()) }
   }
 
@@ -152,31 +157,39 @@ final class Hello: Sendable {
   }
 
   private static func readClients(_ json: JSON) throws(WireError) -> Clients {
-    let field = try json.fields("\"clients\"", ["model", "operations", "initial"])
+    let field = try json.fields("\"clients\"", ["model", "operations", "initial", "askAll"])
+    let asksAll = try field[3]?.flag() ?? false
     let models = Clients.Model.allCases
     let model = models[try (field[0] ?? json).word("the model", among: models.map(\.rawValue))]
     guard model == .own else {
       if let extra = field[1] ?? field[2] {
         throw extra.error("only the model \"own\" has this field")
       }
-      return Clients(model: model, operations: ["read", "write", "cas"], initial: .null)
+      return Clients(
+        model: model, operations: ["read", "write", "cas"], initial: .null, asksAll: asksAll)
     }
     let operations = try readNames(field[1])
     guard !operations.isEmpty else { throw json.error("the model \"own\" needs \"operations\"") }
     return Clients(
-      model: model, operations: operations, initial: field[2].map(Payload.init) ?? .null)
+      model: model, operations: operations, initial: field[2].map(Payload.init) ?? .null,
+      asksAll: asksAll)
   }
 }
 
 extension JSON {
   /// Reads a name that scenarios and formulas can use.
-  fileprivate func identifier() throws(WireError) -> String {
+  func identifier() throws(WireError) -> String {
     func isLetter(_ byte: UInt8) -> Bool { (0x61...0x7A).contains(byte | 0x20) }
     let name = try string("a name")
     guard name.utf8.first.map(isLetter) == true,
       name.utf8.allSatisfy({ isLetter($0) || $0.isDigit || $0 == 0x5F })
     else { throw error("a name begins with a letter, and has letters, digits and underscores") }
     return name
+  }
+
+  func flag() throws(WireError) -> Bool {
+    guard let boolean else { throw error("this must be true or false") }
+    return boolean
   }
 
   /// Returns the index of this string among `words`.

@@ -63,6 +63,7 @@ struct Continuation {
       }
       later.isContinued = true
       if later.pending.isEmpty, later.violations.isEmpty || later.record == nil { return later }
+      if !later.violations.isEmpty, !schema.implements.contains(.deadline) { return later }
       // The added deadline grows with the run, so a longer run may still meet it.
       if length >= Self.shortestToReport { stalls = later.violations + later.stalls }
     }

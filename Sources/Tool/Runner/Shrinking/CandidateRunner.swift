@@ -192,7 +192,7 @@ struct CandidateRunner {
     return request
   }
 
-  /// - Parameter form: Tells several runs of one candidate apart after a trap.
+  /// - Parameter form: Distinguishes the runs of one candidate after a trap.
   private func simulate(_ scenario: Scenario, _ request: RunRequest, form: String = "")
     -> RunOutcome?
   {

@@ -1,0 +1,255 @@
+"""Stand-ins for the modules through which a library reaches files, clocks and randomness."""
+
+from __future__ import annotations
+
+import builtins
+import io
+import mmap
+import os
+import random
+import shutil
+import sys
+import time
+from collections.abc import Callable
+from types import ModuleType
+from typing import Any
+
+from . import _context
+from ._context import SECOND, Context
+from ._files import Files, Path, RawFile
+
+# `time.time` starts here, because a library may take 0 for "never": 2001-09-09.
+_EPOCH = 10**9 * SECOND
+# A loop may wait for the clock. So a reading takes 1 µs, and after this many in a step, 1 ms.
+_QUICK_READINGS = 64
+
+
+class Surroundings:
+    """The clock and the random numbers of one node."""
+
+    def __init__(self) -> None:
+        self.latest = 0
+        self.random: random.Random | None = None
+        # The time that the library has spent in this step, and its readings of the clock.
+        self.elapsed = self.readings = 0
+        self.refusal: Exception | None = None
+
+    def end_step(self, ctx: Context) -> None:
+        # The library may have caught it, and a run must not pass without that call's effect.
+        if self.refusal:
+            raise self.refusal
+        if self.elapsed and ctx._effects is not None:
+            ctx.work(self.elapsed)
+        self.elapsed = self.readings = 0
+
+
+def _node() -> Context:
+    if _context.current is None:
+        raise RuntimeError("a sandboxed library can use files, clocks and `random` only in a step")
+    return _context.current
+
+
+def _files() -> Files:
+    return _node().files
+
+
+def _surroundings() -> Surroundings:
+    ctx = _node()
+    if ctx._surroundings is None:
+        ctx._surroundings = Surroundings()
+    return ctx._surroundings
+
+
+def _wall_clock() -> int:
+    own = _surroundings()
+    own.readings += 1
+    own.elapsed += 1 if own.readings <= _QUICK_READINGS else 1_000
+    return _EPOCH + _node().now + own.elapsed
+
+
+def _monotonic_clock() -> int:
+    own = _surroundings()
+    own.latest = max(own.latest, _wall_clock())
+    return own.latest
+
+
+def _sleep(seconds: float) -> None:
+    _surroundings().elapsed += round(seconds * SECOND)
+
+
+def _generator() -> random.Random:
+    own = _surroundings()
+    if own.random is None:
+        ctx = _node()
+        own.random = random.Random(ctx.choose(1024) * ctx.n + ctx.me)
+    return own.random
+
+
+def _drawing(name: str) -> Callable[..., Any]:
+    return lambda *values, **options: getattr(_generator(), name)(*values, **options)
+
+
+def _raw(descriptor: int) -> RawFile:
+    file = _files()._file(descriptor)
+    if file is None:
+        raise IsADirectoryError(descriptor)
+    return file
+
+
+def _open_descriptor(path: Path, flags: int, mode: int = 0o777) -> int:
+    files = _files()
+    access = flags & (os.O_WRONLY | os.O_RDWR)
+    if (
+        not access
+        and not files.exists(path)
+        and (files.listdir(path) or os.fspath(path) in ("", "."))
+    ):
+        return files._register(None)
+    if flags & os.O_CREAT:
+        files.open_raw(path, "x" if flags & os.O_EXCL else "a")
+    file = files.open_raw(path, "r+" if access else "r")
+    if flags & os.O_TRUNC:
+        file.truncate(0)
+    if flags & os.O_APPEND:
+        file.mode = "a+"
+    return file.fileno()
+
+
+def _close_descriptor(descriptor: int) -> None:
+    file = _files()._file(descriptor)
+    if file:
+        file.close()
+    else:
+        del _files()._descriptors[descriptor]
+
+
+class _Mapping:
+    """As `mmap.mmap` for a whole file, with slices only."""
+
+    def __init__(self, descriptor: int, length: int = 0, **options: Any) -> None:
+        self._file = _raw(descriptor)
+
+    def __len__(self) -> int:
+        return len(self._file.content)
+
+    size = __len__
+
+    def __getitem__(self, part: slice) -> bytes:
+        return bytes(self._file.content[part])
+
+    def __setitem__(self, part: slice, data: bytes) -> None:
+        start, stop, step = part.indices(len(self))
+        if step != 1 or stop - start != len(data):
+            raise IndexError("mmap slice assignment is wrong size")
+        self._file.write_at(start, bytes(data))
+
+    def resize(self, size: int) -> None:
+        self._file.truncate(size)
+
+    def flush(self) -> None:
+        self._file.files._change("sync", self._file.inode)
+
+    def close(self) -> None:
+        pass
+
+
+def _open(*values: Any, **options: Any) -> Any:
+    return _files().open(*values, **options)
+
+
+def _rename(old: Path, new: Path) -> None:
+    _files().rename(old, new)
+
+
+def _remove(path: Path) -> None:
+    _files().remove(path)
+
+
+def _clock_of(clock: int) -> int:
+    return _wall_clock() if clock == time.CLOCK_REALTIME else _monotonic_clock()
+
+
+_REPLACED: dict[ModuleType, dict[str, Any]] = {
+    time: {
+        "time": lambda: _wall_clock() / SECOND,
+        "time_ns": lambda: _wall_clock() * 1_000,
+        **dict.fromkeys(["monotonic", "perf_counter"], lambda: _monotonic_clock() / SECOND),
+        **dict.fromkeys(["monotonic_ns", "perf_counter_ns"], lambda: _monotonic_clock() * 1_000),
+        "clock_gettime": lambda clock: _clock_of(clock) / SECOND,
+        "sleep": _sleep,
+    },
+    random: {
+        **{name: _drawing(name) for name in random.__all__ if name.islower()},
+        "Random": lambda seed=None: random.Random(
+            _generator().getrandbits(64) if seed is None else seed
+        ),
+    },
+    os.path: {
+        "exists": lambda path: _files().exists(path) or bool(_files().listdir(path)),
+        "isfile": lambda path: _files().exists(path),
+        "isdir": lambda path: not _files().exists(path),
+        "getsize": lambda path: _files().size(path),
+    },
+    os: {
+        **dict.fromkeys(["rename", "replace"], _rename),
+        **dict.fromkeys(["remove", "unlink"], _remove),
+        **dict.fromkeys(["fsync", "fdatasync"], lambda file: _files().fsync(file)),
+        **dict.fromkeys(["mkdir", "makedirs"], lambda *values, **options: None),
+        "listdir": lambda folder=".": _files().listdir(folder),
+        "open": _open_descriptor,
+        "close": _close_descriptor,
+        "read": lambda descriptor, count: _raw(descriptor).read(count),
+        "write": lambda descriptor, data: _raw(descriptor).write(data),
+        "lseek": lambda descriptor, offset, whence: _raw(descriptor).seek(offset, whence),
+        "ftruncate": lambda descriptor, size: _raw(descriptor).truncate(size),
+        "urandom": lambda count: _generator().randbytes(count),
+        "getpid": lambda: 1_000 + _node().me,
+    },
+    shutil: {"move": _rename},
+    mmap: {"mmap": _Mapping},
+    io: {"open": _open},
+}
+# The functions that do not touch the machine. A stand-in refuses all others.
+_HARMLESS = {
+    *("basename", "dirname", "isabs", "join", "normpath", "split", "splitext"),
+    *("fspath", "fsencode", "fsdecode", "getenv", "strerror", "copyfileobj", "text_encoding"),
+}
+_DANGEROUS_CLASSES = (io.FileIO, random.SystemRandom)
+
+
+class _StandIn(ModuleType):
+    def __init__(self, module: ModuleType) -> None:
+        super().__init__(module.__name__)
+        for name, value in vars(module).items():
+            is_class = isinstance(value, type) and value not in _DANGEROUS_CLASSES
+            is_safe = is_class or not callable(value) or name in _HARMLESS
+            setattr(self, name, value if is_safe else _refusal(f"{module.__name__}.{name}"))
+        vars(self).update(_REPLACED[module])
+
+
+def _refusal(name: str) -> Callable[..., Any]:
+    def refuse(*values: Any, **options: Any) -> None:
+        error = NotImplementedError(f"the sandbox has no {name}: turn off what calls it")
+        _surroundings().refusal = error
+        raise error
+
+    return refuse
+
+
+def install(packages: tuple[ModuleType, ...]) -> None:
+    """See `nocturne.sandbox`."""
+    stand_ins = {module: _StandIn(module) for module in _REPLACED}
+    vars(stand_ins[os])["path"] = stand_ins[os.path]
+    # By identity, so that `from time import monotonic as now` is found too.
+    replacements: dict[int, Any] = {id(builtins.open): _open}
+    for module, stand_in in stand_ins.items():
+        replacements[id(module)] = stand_in
+        for name, value in vars(module).items():
+            if callable(value) and name[0] != "_" and getattr(stand_in, name) is not value:
+                replacements.setdefault(id(value), getattr(stand_in, name))
+    names = tuple(package.__name__ + "." for package in packages)
+    for name, module in list(sys.modules.items()):
+        if (name + ".").startswith(names):
+            members = vars(module)
+            members.setdefault("open", builtins.open)
+            members.update({key: replacements.get(id(each), each) for key, each in members.items()})

@@ -1,0 +1,298 @@
+"""Nocturne in tests: whole scenarios, single handlers, and a run of one node under a debugger."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import runpy
+import shlex
+import shutil
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Any, NamedTuple, Union
+
+from . import _context, _server
+from ._context import Context
+from ._system import Node, System
+
+__all__ = ["Sent", "Simulator", "TestContext", "debug"]
+
+File = Union[str, "os.PathLike[str]"]
+
+
+class Simulator:
+    """Runs the program `nocturne` with the nodes of a Python file.
+
+    Each method takes a scenario, further words of the command line, and options: `seeds="1..50"`
+    becomes `--seeds 1..50`, `spec=True` becomes `--spec`, and `set={"n": 7}` becomes `--set n=7`.
+    It returns the output. Unless the program exits with 0, it raises an AssertionError with the
+    output, which has the replay command. With `violates="Agreement"`, it demands that violation.
+    """
+
+    def __init__(self, node: File, *, folder: File = ".", out: File | None = None) -> None:
+        """Relative paths start in `folder`. Results go to `out`."""
+        self.folder, self.out = Path(folder), out
+        self.node = os.path.relpath(self.folder / node)
+
+    def run(self, scenario: File, *words: str, violates: str = "", **options: Any) -> str:
+        """Simulates the scenario's seeds."""
+        __tracebackhide__ = True
+        return self._demand("run", scenario, words, violates, options)
+
+    def hunt(self, scenario: File, *words: str, violates: str = "", **options: Any) -> str:
+        """Adds faults to the scenario. Give `runs`, so that the test is the same on any machine."""
+        __tracebackhide__ = True
+        return self._demand("hunt", scenario, words, violates, options)
+
+    def check(self, scenario: File, *words: str, violates: str = "", **options: Any) -> str:
+        """Explores every run within the scenario's bounds."""
+        __tracebackhide__ = True
+        return self._demand("check", scenario, words, violates, options)
+
+    def _demand(
+        self, command: str, scenario: File, words: Sequence[str], violates: str,
+        options: Mapping[str, Any],
+    ) -> str:  # fmt: skip
+        __tracebackhide__ = True
+        result = self._call(command, scenario, [*words, *_words(options)])
+        output = result.stdout + result.stderr
+        if not violates and result.returncode == 0:
+            return output
+        verdict = rf"^verdict: {re.escape(violates)} (presumably-)?violated$"
+        if violates and result.returncode in (0, 1) and re.search(verdict, output, re.MULTILINE):
+            return output
+        problem = f"did not violate {violates}" if violates else f"exited with {result.returncode}"
+        raise AssertionError(f"nocturne {command} {scenario} {problem}\n\n{output}")
+
+    def _call(
+        self, command: str, scenario: File, words: Sequence[str], **variables: str
+    ) -> subprocess.CompletedProcess[str]:
+        path = self.folder / scenario
+        name = os.path.relpath(path) if path.is_file() else os.fspath(scenario)
+        node = shlex.join([sys.executable, self.node])
+        if self.out:
+            variables["NOCTURNE_RESULTS"] = os.fspath(self.out)
+        return subprocess.run(
+            [_program(), command, name, *words, "--node", node],
+            env={**os.environ, **variables},
+            capture_output=True,
+            check=False,
+            encoding="utf-8",
+            errors="replace",
+        )
+
+
+def _words(options: Mapping[str, Any]) -> Iterator[str]:
+    for name, value in options.items():
+        option = "--" + name.replace("_", "-")
+        if isinstance(value, Mapping):
+            for key, each in value.items():
+                yield from (option, f"{key}={each if isinstance(each, str) else json.dumps(each)}")
+        elif value is True:
+            yield option
+        elif value is not False and value is not None:
+            yield from (option, str(value))
+
+
+def _program() -> str:
+    """The variable NOCTURNE, or else the program of this Python's wheel, or else of the PATH."""
+    path = os.pathsep.join([os.path.dirname(sys.executable), *os.get_exec_path()])
+    program = os.getenv("NOCTURNE") or shutil.which("nocturne", path=path)
+    if not program:
+        raise FileNotFoundError("the program nocturne is not on the PATH: set NOCTURNE to its path")
+    return program
+
+
+class _Served(BaseException):
+    def __init__(self, system: System, hello: dict[str, Any]) -> None:
+        self.system, self.hello = system, hello
+
+
+def _load(file: File) -> _Served:
+    """Runs a script up to its call of `serve`."""
+
+    def stop(system: System, hello: dict[str, Any]) -> None:
+        raise _Served(system, hello)
+
+    folder, arguments = os.path.dirname(os.path.abspath(file)), sys.argv
+    if folder not in sys.path:
+        sys.path.insert(0, folder)
+    _server.intercept, sys.argv = stop, [os.fspath(file)]
+    try:
+        runpy.run_path(os.path.abspath(file), run_name="__main__")
+    except _Served as served:
+        return served
+    finally:
+        _server.intercept, sys.argv = None, arguments
+    raise ValueError(f"{file} does not call serve")
+
+
+class Sent(NamedTuple):
+    """A message that a handler has sent."""
+
+    to: list[int]
+    type: str
+    body: Any = None
+    round: int = 0
+    slot: int = 0
+
+
+class TestContext(Context):
+    """A context that records effects, so that a test can call a handler itself.
+
+    Nothing is delivered, no timer fires, and no write is acknowledged.
+    """
+
+    __test__ = False  # It is no test for pytest.
+
+    def __init__(
+        self,
+        node: type[Node] | File,
+        *,
+        me: int = 0,
+        n: int = 4,
+        parameters: Mapping[str, Any] = {},
+        mutant: str | None = None,
+        durable: Mapping[str, Iterable[Any]] = {},
+        choices: Iterable[int] = (),
+    ) -> None:
+        """Takes the declarations from the file that calls `serve`, or from a class in that file.
+
+        `durable` has the records of each store. `choose` returns the `choices` in turn, modulo its
+        count, and then 0.
+        """
+        file = sys.modules[node.__module__].__file__ if isinstance(node, type) else node
+        served = _load(file or "")
+        values = {each["name"]: each["default"] for each in served.hello["parameters"]}
+        if unknown := sorted(set(parameters) - set(values)):
+            raise ValueError(f"the parameter {unknown[0]!r} is not declared")
+        is_crash = served.hello["faultModel"] == "crash"
+        f = (n - 1) // (2 if is_crash else 3)
+        start = {
+            "me": me,
+            "n": n,
+            "f": f,
+            "quorum": (n if is_crash else n + f) // 2 + 1,
+            "now": 0,
+            "ticket": 0,
+            "parameters": {**values, **parameters},
+            "mutant": mutant,
+            "neighbours": [other for other in range(n) if other != me],
+            "durable": [
+                {"store": store, "record": record}
+                for store, records in durable.items()
+                for record in records
+            ],
+        }
+        answers = iter(choices)
+        super().__init__(served.system, lambda count: next(answers, 0) % count, start)
+        if mutant:
+            self._declared("mutants", mutant)
+        self._effects = []
+        _context.current = self
+        self._mount()
+
+    def advance(self, time: int) -> None:
+        """Moves the clock forward by so many microseconds."""
+        self._start["now"] += time
+
+    def sign_as(self, replica: int, value: Any, tag: str) -> str:
+        """The signature of another replica, for a message that the test passes to a handler."""
+        return _context._signature(replica, tag, value)
+
+    def clear(self) -> None:
+        """Forgets the effects so far."""
+        self._effects = []
+
+    @property
+    def effects(self) -> list[list[Any]]:
+        """All effects in order, as the wire protocol writes them."""
+        return [json.loads(effect) for effect in self._effects or ()]
+
+    @property
+    def sent(self) -> list[Sent]:
+        """The messages."""
+        return [Sent(*values) for values in self._of("send")]
+
+    @property
+    def facts(self) -> list[tuple[Any, ...]]:
+        """The emitted facts, each as (name, *values)."""
+        return [tuple(values) for values in self._of("fact")]
+
+    @property
+    def writes(self) -> list[tuple[str, Any]]:
+        """The writes, each as (store, record)."""
+        return [(values[0], values[1]) for values in self._of("write")]
+
+    @property
+    def replies(self) -> list[tuple[int, int, Any]]:
+        """The replies, each as (client, request, result)."""
+        return [(values[0], values[1], values[2]) for values in self._of("reply")]
+
+    @property
+    def timers(self) -> dict[tuple[str, int], int]:
+        """The delay of each timer that is set, by (name, key)."""
+        timers = {}
+        for kind, *values in self.effects:
+            if kind == "timer":
+                timers[values[0], values[2]] = values[1]
+            elif kind == "cancel":
+                timers.pop((values[0], values[1]), None)
+        return timers
+
+    def _of(self, kind: str) -> list[list[Any]]:
+        return [effect[1:] for effect in self.effects if effect[0] == kind]
+
+
+def debug(node: File, scenario: File, *words: str, replica: int, **options: Any) -> Node:
+    """Replays a run, and then repeats one replica's steps in this process. Returns its last state.
+
+    So `breakpoint()` and the breakpoints of an IDE stop in its handlers, and its exceptions are
+    raised here. The words and options are those of `nocturne replay`, as for `Simulator`.
+    """
+    with tempfile.TemporaryDirectory() as folder:
+        os.mkdir(tapes := os.path.join(folder, "tapes"))
+        simulator = Simulator(node, out=os.path.join(folder, "results"))
+        result = simulator._call(
+            "replay", scenario, [*words, *_words(options)], NOCTURNE_RECORD=tapes
+        )
+        runs = [run for tape in sorted(Path(tapes).iterdir()) for run in _runs(tape)]
+    if result.returncode not in (0, 1, 2) or not runs:
+        raise RuntimeError(f"nocturne replay exited with {result.returncode}\n\n{result.stderr}")
+    # A tape may also hold a part of the run, which Nocturne has repeated for its trace.
+    lines = iter([*_inputs_of(replica, max(runs, key=len)), b""])
+    server = _server.Server(_load(node).system, lambda: next(lines), lambda reply: None)
+    server.catches = False
+    server.run()
+    if not server.instances:
+        raise ValueError(f"replica {replica} takes no step in this run")
+    return list(server.instances.values())[-1][0]
+
+
+def _runs(tape: Path) -> Iterator[list[dict[str, Any]]]:
+    run: list[dict[str, Any]] = []
+    for line in tape.read_bytes().splitlines():
+        given = json.loads(line)
+        if given.get("seq") == 1 and run:
+            yield run
+            run = []
+        run.append(given)
+    if run:
+        yield run
+
+
+def _inputs_of(replica: int, run: list[dict[str, Any]]) -> Iterator[bytes]:
+    """The inputs of a replica's steps, with the answers to its choices."""
+    instances, is_own = set(), False
+    for given in run:
+        if given.get("in") == "start" and given["me"] == replica:
+            instances.add(given["id"])
+        if "chosen" not in given:
+            is_own = given.get("id") in instances and given["in"] != "forge"
+        if is_own:
+            kept = {k: value for k, value in given.items() if k not in ("describe", "drop")}
+            yield json.dumps(kept).encode()

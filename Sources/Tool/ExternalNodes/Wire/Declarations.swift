@@ -1,0 +1,150 @@
+import NocturneKit
+
+/// The optional parts of a hello: what a Swift system would put into its schema.
+struct Declarations: Sendable {
+  /// A scenario field that only the nodes can give an effect.
+  enum Setting: String, CaseIterable { case leaders, topology, payload }
+
+  /// A property of the system. It is compiled once the hello's facts are known.
+  struct Formula {
+    let name: String
+    let about: String
+    let text: JSON
+
+    var hasDeadline: Bool { text.text.contains(/\bwithin\b/) }
+  }
+
+  static let fieldNames: [StaticString] = [
+    "implements", "properties", "mutants", "costs", "counters", "gauges", "stages", "phases",
+    "deadline", "tuning", "spec",
+  ]
+  private static let ownProperties = [PanicMonitor.name, "Linearizable"]
+
+  let settings: [Setting]
+  let formulas: [Formula]
+  let mutants: [SystemSchema.Mutant]
+  let costs: [(tag: Tag, operation: SystemSchema.Operation)]
+  let counters: [String]
+  let gauges: [String]
+  /// The latencies that the nodes measure themselves.
+  let stages: [String]
+  let phases: [String]
+  /// The default of `liveness.within`; nil if no property has a deadline.
+  let deadline: Ticks?
+  let spec: SpecDeclaration?
+  private let tuning: JSON?
+
+  var propertiesWithDeadline: [String] { formulas.filter(\.hasDeadline).map(\.name) }
+
+  /// - Parameter field: The hello's values for ``fieldNames``.
+  init(_ field: [JSON?], facts: [Proposition], clients: Hello.Clients?) throws(WireError) {
+    settings = try (field[0]?.list("\"implements\"") ?? []).map { json throws(WireError) in
+      let setting = Setting.allCases[
+        try json.word("the setting", among: Setting.allCases.map(\.rawValue))]
+      guard setting != .payload || clients.map({ $0.model != .own }) == true else {
+        throw json.error("only the clients of \"register\" and \"kv\" add a payload")
+      }
+      return setting
+    }
+    formulas = try Hello.readEach(field[1], taken: Self.ownProperties, Self.readFormula)
+    mutants = try Hello.readEach(field[2], taken: ["none"]) { json throws(WireError) in
+      let field = try json.fields("a mutant", ["name", "breaks"])
+      let name = field[0] ?? json
+      return (name, .init(try name.identifier(), breaks: try (field[1] ?? json).identifier()))
+    }
+    costs = try Hello.readEach(field[3], Self.readCost)
+    (counters, gauges) = (try Hello.readNames(field[4]), try Hello.readNames(field[5]))
+    stages = try Hello.readNames(field[6], taken: ["reply", "consensus"])
+    phases = try Hello.readNames(field[7])
+    if let json = field[7], !phases.isEmpty, phases.count < 2 || clients == nil {
+      throw json.error("the phases divide a client's latency, so they need clients and two names")
+    }
+    deadline = try field[8].map { json throws(WireError) in
+      Ticks(max(1, try json.integer("the deadline")))
+    }
+    // Otherwise a scenario could set `liveness.within`, and nothing would check it.
+    if let json = field[8], !formulas.contains(where: \.hasDeadline) {
+      throw json.error(
+        "no property uses the deadline", hint: "write 'F[<= within after healed]' in a property")
+    }
+    tuning = field[9]
+    spec = try field[10].map { json throws(WireError) in try SpecDeclaration(json, facts: facts) }
+  }
+
+  private static func readFormula(_ json: JSON) throws(WireError) -> (JSON, Formula) {
+    let field = try json.fields("a property", ["name", "formula", "about"])
+    guard let name = field[0], let text = field[1] else {
+      throw json.error("a property needs \"name\" and \"formula\"")
+    }
+    let about = try field[2]?.string("\"about\"") ?? ""
+    return (name, Formula(name: try name.identifier(), about: about, text: text))
+  }
+
+  private static func readCost(_ json: JSON) throws(WireError) -> (
+    JSON, (Tag, SystemSchema.Operation)
+  ) {
+    let field = try json.fields("a cost", ["name", "default", "about"])
+    let name = field[0] ?? json
+    guard let tag = Tag(parsing: try name.identifier()) else {
+      throw name.error("the name of a cost has at most 8 characters")
+    }
+    let operation = SystemSchema.Operation(
+      "work.\(tag)",
+      defaultCost: "\(try field[1]?.integer("the default", upTo: 60_000_000) ?? 0) us",
+      about: try field[2]?.string("\"about\"") ?? "")
+    return (name, (tag, operation))
+  }
+
+  /// Compiles the properties.
+  ///
+  /// - Precondition: Their hello is the current one.
+  func compileProperties() throws(WireError) -> [Property<External.Fact>] {
+    try formulas.map { formula throws(WireError) in
+      let text = try formula.text.string("the formula")
+      let alone = PropertyFormula.read(
+        name: formula.name, SourceText(name: formula.name, text: text), ExternalProjection.schema)
+      // Only a file of properties gives each a summary.
+      let about = formula.about.split(whereSeparator: \.isNewline).joined(separator: " ")
+      let file = PropertyFile<ExternalProjection>(
+        SourceText(name: formula.name, text: "/// \(about)\nproperty \(formula.name) = \(text)\n"))
+      let errors = (alone.diagnostics + file.diagnostics).filter { $0.severity == .error }
+      guard errors.isEmpty, file.names == [formula.name] else {
+        throw formula.text.error(
+          "in the property \(formula.name), \(errors.first?.message ?? "this is no formula")",
+          hint: errors.first?.hint)
+      }
+      return file.property(formula.name)
+    }
+  }
+
+  /// Reads what a hunt may change, and checks it against the system's parameters.
+  func addTuning(to schema: inout SystemSchema) throws(WireError) {
+    guard let tuning else { return }
+    let parameters = schema.parameters
+    var result = schema.tuning
+    let field = try tuning.fields(
+      "\"tuning\"",
+      ["ranges", "resendTimeouts", "primaryTimeouts", "lemmas", "clientsNeedOnlyWeakQuorum"])
+    func names(_ list: JSON?, _ what: String, among known: [String]) throws(WireError) -> [String] {
+      try (list?.list("this field") ?? []).map { json throws(WireError) in
+        known[try json.word(what, among: known)]
+      }
+    }
+    let counts = parameters.filter { if case .count = $0.kind { true } else { false } }.map(\.name)
+    if let ranges = field[0], !ranges.isObject { throw ranges.error("this must be an object") }
+    for (name, range) in field[0]?.members ?? [] {
+      let ends = range.parts.compactMap(\.number)
+      guard range.isList, range.parts.count == 2, ends.count == 2, ends[0] <= ends[1] else {
+        throw range.error("a range is a list of its lowest and its highest value")
+      }
+      let index = try name.word("the integer parameter", among: counts)
+      result.ranges.append((counts[index], Int(ends[0])...Int(ends[1])))
+    }
+    let durations = parameters.filter { $0.kind == .duration }.map(\.name)
+    result.resendTimeouts = try names(field[1], "the duration", among: durations)
+    result.primaryTimeouts = try names(field[2], "the duration", among: durations)
+    result.lemmas = try names(field[3], "the property", among: formulas.map(\.name))
+    result.clientsNeedOnlyWeakQuorum = try field[4]?.flag() ?? false
+    schema.tuning = result
+  }
+}

@@ -1,0 +1,183 @@
+"""Files and the sandbox. The real file system is the oracle for a node that does not crash."""
+
+import random
+import sys
+import tempfile
+import textwrap
+import types
+import unittest
+from pathlib import Path
+
+import test_verdicts
+
+from nocturne import sandbox
+from nocturne.testing import TestContext
+
+NODE = "from nocturne import *\nclass N(Node): pass\nserve(N, 'n', files=True)\n"
+LIBRARY = """
+import os, random, time
+from os import replace
+
+def act(folder, action, name, other, offset, data):
+    name, other = os.path.join(folder, name), os.path.join(folder, other)
+    try:
+        if action == "rename": return replace(name, other)
+        if action == "remove": return os.remove(name)
+        if action == "list": return sorted(os.listdir(folder)), os.path.exists(name)
+        if action == "size": return os.path.getsize(name)
+        with open(name, action) as file:
+            if action == "rb": return file.read()
+            file.seek(offset)
+            file.write(data) if data else file.truncate()
+            file.flush()
+            os.fsync(file.fileno())
+            return file.tell()
+    except OSError as error:
+        return type(error)
+"""
+
+
+def library(name):
+    module = sys.modules[name] = types.ModuleType(name)
+    exec(LIBRARY, vars(module))
+    return module
+
+
+class Draws:
+    """Endless answers for `choose`. Each is taken modulo the number of options."""
+
+    def __init__(self, seed):
+        self.random = random.Random(seed)
+
+    def __iter__(self):
+        return iter(lambda: self.random.randrange(720), None)
+
+
+class FileTests(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+        (self.folder / "n.py").write_text(NODE)
+
+    def context(self, log=(), choices=(), power_loss=False):
+        parameters = {"powerLoss": power_loss}
+        node = self.folder / "n.py"
+        return TestContext(node, durable={"files": log}, parameters=parameters, choices=choices)
+
+    def contents(self, ctx):
+        return {name: ctx.files.open(name, "rb").read() for name in ctx.files.listdir()}
+
+    def test_random_operations_agree_with_real_files(self):
+        real, simulated = library("real"), library("simulated")
+        sandbox(simulated)
+        actions = ["rename", "remove", "list", "size", "rb", "wb", "ab", "xb", "r+b", "w+b"]
+        for seed in range(100):
+            draw, ctx, log = random.Random(seed), self.context(), []
+            (folder := self.folder / str(seed)).mkdir()
+            for _ in range(30):
+                step = draw.choice(actions), *draw.choices("abc", k=2), draw.randrange(6)
+                step += (draw.randbytes(draw.randrange(4)),)
+                self.assertEqual(simulated.act(".", *step), real.act(folder, *step), (seed, step))
+                if draw.random() < 0.2:
+                    # A repeated write leaves its record twice.
+                    log += [record for _, record in ctx.writes for _ in range(draw.randint(1, 2))]
+                    ctx = self.context(log)
+            expected = {path.name: path.read_bytes() for path in folder.iterdir()}
+            self.assertEqual(self.contents(ctx), expected)
+
+    def outcomes(self, action):
+        """Everything that a power loss can leave. A second one must change nothing."""
+        ctx, found = self.context(), set()
+        action(ctx.files)
+        log = [record for _, record in ctx.writes]
+        for seed in range(300):
+            after = self.context(log, Draws(seed), power_loss=True)
+            contents = self.contents(after)
+            again = self.context(log + [r for _, r in after.writes], Draws(seed + 1000), power_loss=True)
+            self.assertEqual(self.contents(again), contents)
+            found.add(contents.get("data"))
+        return found
+
+    def test_a_power_loss_keeps_what_was_synced(self):
+        def replace(files, syncs):
+            for name, data, is_synced in [("data", b"old", True), ("new", b"new", syncs)]:
+                with files.open(name, "wb", 0) as file:
+                    file.write(data)
+                    if is_synced:
+                        files.fsync(file)
+            files.rename("new", "data")
+
+        self.assertEqual(self.outcomes(lambda files: replace(files, True)), {b"old", b"new"})
+        torn = {b"old", b"new", b"ne", b"n", b""}
+        self.assertEqual(self.outcomes(lambda files: replace(files, False)), torn)
+
+    def test_a_crash_loses_a_buffer(self):
+        ctx = self.context()
+        file = ctx.files.open("data", "w")
+        file.write("text")
+        self.assertEqual(self.contents(self.context([r for _, r in ctx.writes])), {"data": b""})
+
+
+class SandboxTests(test_verdicts.NodeTest):
+    def with_library(self, code, source, fields, *words):
+        (self.folder / "lib.py").write_text(textwrap.dedent(source))
+        node = """
+    def __init__(self):
+        import lib
+        sandbox(lib)
+    def on_start(self, ctx):
+        import lib
+        ctx.emit("chose", lib.start())
+"""
+        self.write(node, test_verdicts.ONE_VALUE + textwrap.dedent(fields), "files=True")
+        return self.text(code, *words, "n.yaml")
+
+    def test_only_a_power_loss_exposes_a_missing_fsync(self):
+        source = """
+            import os, random
+            def start():
+                if not os.path.exists("id"):
+                    with open("id.tmp", "w") as file:
+                        file.write(str(random.randrange(1000)))
+                        file.flush()
+                        SYNC
+                    os.rename("id.tmp", "id")
+                    SYNC_FOLDER
+                return int(open("id").read() or 0)
+            """
+        fields = """
+            n: 1
+            seeds: 1..20
+            crashes: [{node: replica 0, at: 50 ms, restart: 60 ms}]
+            """
+        lossy = ["run", "--set", "parameters.powerLoss=true"]
+        careless = source.replace("SYNC_FOLDER", "").replace("SYNC", "")
+        careful = source.replace("SYNC_FOLDER", 'os.fsync(os.open(".", os.O_RDONLY))')
+        self.with_library(0, careless, fields, "run")
+        self.with_library(1, careless, fields, *lossy)
+        self.with_library(0, careful.replace("SYNC", "os.fsync(file.fileno())"), fields, *lossy)
+
+    def test_the_clock_advances_within_a_step(self):
+        source = """
+            from time import monotonic, sleep
+            def start():
+                begin = monotonic()
+                while monotonic() - begin < 0.1: pass
+                sleep(0.1)
+                return 1
+            """
+        fields = 'n: 1\nexpect: {P: holds}'
+        self.with_library(0, source, fields, "run")
+        for bound, code in [("199ms", 1), ("202ms", 0)]:
+            late = f'formulas.Q="F[<={bound}] chose(value: 1)"'
+            self.with_library(code, source, fields, "run", "--set", late)
+
+    def test_a_call_to_the_machine_panics_even_if_it_is_caught(self):
+        source = """
+            import os
+            def start():
+                try: os.fork()
+                except Exception: return 1
+            """
+        self.assertIn("the sandbox has no os.fork", self.with_library(1, source, "n: 1", "run"))
