@@ -17,6 +17,7 @@ type Context struct {
 
 	now        time.Duration
 	parameters map[string]JSON
+	clients    *int
 	mutant     string
 	leaders    [][3]uint64
 	neighbours []int
@@ -113,7 +114,15 @@ func (c *Context) Retract(fact string, values ...any) {
 
 // Reply answers a client's request.
 func (c *Context) Reply(client int, request uint64, result any) {
-	c.do("reply", client, request, result)
+	c.do("reply", c.client(client), request, result)
+}
+
+// client panics for an unknown client, because a Byzantine node may have changed the number.
+func (c *Context) client(number int) int {
+	if c.clients != nil && (number < c.N || number >= c.N+*c.clients) {
+		panic(fmt.Sprintf("cannot reply to %d: there is no such client", number))
+	}
+	return number
 }
 
 // Work charges virtual CPU time for this step.

@@ -136,5 +136,5 @@ func (c *Context) EndPhase(phase string, slot uint64) { c.do("phase", phase, slo
 
 // ReplyInSlot is Reply for a request that this slot has ordered. The report needs it for EndPhase.
 func (c *Context) ReplyInSlot(slot uint64, client int, request uint64, result any) {
-	c.do("reply", client, request, result, slot)
+	c.do("reply", c.client(client), request, result, slot)
 }

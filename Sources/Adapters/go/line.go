@@ -11,6 +11,7 @@ type line struct {
 	Me, N, F, Quorum, From, Client                 int
 	In, Type, Name, Mutant                         string
 	Body, Operation, State                         JSON
+	Clients                                        *int
 	Leaders                                        [][3]uint64
 	Neighbours                                     []int
 	Describe, Abstract                             bool

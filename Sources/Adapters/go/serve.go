@@ -170,7 +170,7 @@ func (s *server) step(in *line) Node {
 	if in.In == "start" {
 		s.instances[in.ID] = &instance{context: Context{
 			Me: in.Me, N: in.N, F: in.F, Quorum: in.Quorum, parameters: in.Parameters, server: s,
-			mutant: in.Mutant, leaders: in.Leaders, neighbours: in.Neighbours,
+			clients: in.Clients, mutant: in.Mutant, leaders: in.Leaders, neighbours: in.Neighbours,
 		}}
 	}
 	it := s.instances[in.ID]

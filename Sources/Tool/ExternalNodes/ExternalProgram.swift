@@ -256,6 +256,9 @@ package final class ExternalProgram: NodeHost {
         throw failed(error)
       }
     }
+    if check.budgets.store > 0, check.budgets.restart > 0 {
+      premise += "; a write that fails is never found after a restart"
+    }
     // A child's CPU time is known only after it has ended, and the report needs it.
     let gaps = endChildren()
     let outcome = try result.get()

@@ -19,6 +19,7 @@ Next == \\E r \\in Correct :
 Small == \\A r \\in Correct : count[r].value < 4
 ====
 """
+IDLE = "---- MODULE Idle ----\nVARIABLE seen\nInit == seen = {}\nNext == seen' = {1}\n====\n"
 
 
 class DeclarationTests(test_verdicts.NodeTest):
@@ -80,6 +81,26 @@ class DeclarationTests(test_verdicts.NodeTest):
         self.write(node, fields, f"properties=[{formula}], deadline=150 * MS")
         self.assertIn("2 hold", self.text(0, "run", "n.yaml"))
         self.text(1, "run", "n.yaml", "--set", "liveness.within=50 ms")
+
+    def test_a_hunt_demands_what_is_due_after_healing(self):
+        formula = 'Property("InTime", "G (bad -> F[<= within after healed] good)")'
+        for action, code in [("pass", 1), ('ctx.emit("good")', 0)]:
+            node = START.format('ctx.emit("bad"); ' + action)
+            self.write(node, "n: 1\nduration: 1 s", f"properties=[{formula}], deadline=150 * MS")
+            self.text(code, "hunt", "n.yaml", "--runs", "10")
+            self.write(node, 'n: 1\nduration: 1 s\nformulas: {P: "G (healed -> F good)"}')
+            self.text(code, "hunt", "n.yaml", "--runs", "10")
+
+    def test_a_module_that_no_step_reaches(self):
+        (self.folder / "Idle.tla").write_text(IDLE)
+        self.write(START.format("pass"), "n: 1", 'spec=Spec("Idle.tla", facts={"seen": "chose"})')
+        self.text(2, "run", "n.yaml", "--spec")
+        self.unchecked("Spec:Idle was not exercised", "hunt", "n.yaml", "--spec", "--runs", "3")
+
+    def test_a_reply_to_an_unknown_client(self):
+        node = "    def on_request(self, ctx, client, request, operation): ctx.reply(client + 1, 1)\n"
+        self.write(node, "n: 1\nduration: 1 s", 'clients="register"')
+        self.assertIn("NoPanic violated", self.text(1, "run", "n.yaml"))
 
     def test_a_mapping_of_states(self):
         node = """

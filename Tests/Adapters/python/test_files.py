@@ -35,6 +35,23 @@ def act(folder, action, name, other, offset, data):
     except OSError as error:
         return type(error)
 """
+HIDDEN = """
+import os, time
+
+class Lease:
+    clock = time.time
+    def readings(self, first=time.time, *, second=time.time):
+        import time
+        from time import time as third
+        return self.clock(), first(), second(), third(), time.time()
+
+def save():
+    before = os.path.isdir("data")
+    os.makedirs("data")
+    os.fsync(os.open("data", os.O_RDONLY))
+    os.write(os.open("data/log", os.O_WRONLY | os.O_CREAT | os.O_SYNC), b"kept")
+    return before, os.path.exists("data")
+"""
 
 
 def library(name):
@@ -111,6 +128,19 @@ class FileTests(unittest.TestCase):
         self.assertEqual(self.outcomes(lambda files: replace(files, True)), {b"old", b"new"})
         torn = {b"old", b"new", b"ne", b"n", b""}
         self.assertEqual(self.outcomes(lambda files: replace(files, False)), torn)
+
+    def test_hidden_clocks_folders_and_synchronous_writes(self):
+        module = sys.modules["hidden"] = types.ModuleType("hidden")
+        exec(HIDDEN, vars(module))
+        sandbox(module)
+        ctx = self.context()
+        for reading in module.Lease().readings():
+            self.assertAlmostEqual(reading, 10**9, places=2)
+        self.assertEqual(module.save(), (False, True))
+        log = [record for _, record in ctx.writes]
+        for seed in range(20):
+            files = self.context(log, Draws(seed), power_loss=True).files
+            self.assertEqual(files.open("data/log", "rb").read(), b"kept")
 
     def test_a_crash_loses_a_buffer(self):
         ctx = self.context()

@@ -41,7 +41,7 @@ def sandbox(*packages: ModuleType) -> None:
     """Gives these packages the files, the clock and the random numbers of the running node.
 
     It changes `open`, `io`, `os`, `shutil`, `mmap`, `time` and `random` in all modules of the
-    packages that are imported by now. Files need `serve(files=True)`. The clock advances with each
+    packages. Files need `serve(files=True)`. The clock advances with each
     reading, and `sleep` makes the step longer. Other functions of those modules panic.
     """
     from ._sandbox import install  # Most children never need it.

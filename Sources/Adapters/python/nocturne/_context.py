@@ -213,6 +213,8 @@ class Context:
         if self._system.clients is None:
             raise RuntimeError("there are no clients: pass clients=... to serve")
         client, request = _natural(client, "a client"), _natural(request, "a request")
+        if "clients" in self._start and not 0 <= client - self.n < self._start["clients"]:
+            raise ValueError(f"cannot reply to {client}: there is no such client")
         place = f",{_natural(slot, 'a slot')}" if slot else ""
         self._add(f'["reply",{client},{request},{to_json(result)}{place}]')
 

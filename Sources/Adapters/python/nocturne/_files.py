@@ -33,7 +33,7 @@ def _name(path: Path) -> str:
 
 
 class Files:
-    """A node's file system. Every folder exists.
+    """A node's file system. A file's folder need not be made first.
 
     A crash keeps all that was written. With the parameter `powerLoss`, it keeps what was synced and
     any part of the rest. Creating, renaming and removing are atomic and survive in their order. Any
@@ -89,12 +89,25 @@ class Files:
         """Whether there is a file with this path."""
         return _name(path) in self._names
 
+    def is_folder(self, path: Path) -> bool:
+        """Whether this folder was made, or holds a file."""
+        prefix = _name(path) + "/"
+        return prefix in ("./", "//") or any(name.startswith(prefix) for name in self._names)
+
+    def make_folder(self, path: Path, mode: int = 0o777, exist_ok: bool = False) -> None:
+        """As `os.makedirs`."""
+        if self.exists(path) or self.is_folder(path) and not exist_ok:
+            raise _error(errno.EEXIST, path)
+        if not self.is_folder(path):
+            # No file's name ends in a slash.
+            self._change("names", {_name(path) + "/": max(self._contents, default=0) + 1})
+
     def size(self, path: Path) -> int:
         """A file's length in bytes."""
         return len(self._contents[self._inode(path)])
 
     def listdir(self, folder: Path = ".") -> list[str]:
-        """The names of a folder's files and of its folders that hold files, sorted."""
+        """The names of a folder's files and folders, sorted."""
         prefix = "" if _name(folder) == "." else _name(folder).rstrip("/") + "/"
         inside = (name[len(prefix) :] for name in self._names if name.startswith(prefix))
         return sorted({name.partition("/")[0] for name in inside} - {""})
@@ -207,6 +220,7 @@ class RawFile(io.RawIOBase):
         self.files, self.inode, self.name, self.mode = files, inode, name, mode
         self.position = len(self.content) if "a" in mode else 0
         self.descriptor: int | None = None
+        self.syncs_each_write = False
 
     @property
     def content(self) -> bytearray:
@@ -258,6 +272,8 @@ class RawFile(io.RawIOBase):
             raise _error(errno.EBADF, self.name)
         if data:
             self.files._change("write", self.inode, offset, data.hex())
+            if self.syncs_each_write:
+                self.files._change("sync", self.inode)
 
     def truncate(self, size: int | None = None) -> int:
         size = self.position if size is None else size

@@ -11,7 +11,7 @@ import shutil
 import sys
 import time
 from collections.abc import Callable
-from types import ModuleType
+from types import FunctionType, ModuleType
 from typing import Any
 
 from . import _context
@@ -99,11 +99,7 @@ def _raw(descriptor: int) -> RawFile:
 def _open_descriptor(path: Path, flags: int, mode: int = 0o777) -> int:
     files = _files()
     access = flags & (os.O_WRONLY | os.O_RDWR)
-    if (
-        not access
-        and not files.exists(path)
-        and (files.listdir(path) or os.fspath(path) in ("", "."))
-    ):
+    if not access and files.is_folder(path):
         return files._register(None)
     if flags & os.O_CREAT:
         files.open_raw(path, "x" if flags & os.O_EXCL else "a")
@@ -112,6 +108,7 @@ def _open_descriptor(path: Path, flags: int, mode: int = 0o777) -> int:
         file.truncate(0)
     if flags & os.O_APPEND:
         file.mode = "a+"
+    file.syncs_each_write = bool(flags & (os.O_SYNC | os.O_DSYNC))
     return file.fileno()
 
 
@@ -185,16 +182,19 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
         ),
     },
     os.path: {
-        "exists": lambda path: _files().exists(path) or bool(_files().listdir(path)),
+        "exists": lambda path: _files().exists(path) or _files().is_folder(path),
         "isfile": lambda path: _files().exists(path),
-        "isdir": lambda path: not _files().exists(path),
+        "isdir": lambda path: _files().is_folder(path),
         "getsize": lambda path: _files().size(path),
     },
     os: {
         **dict.fromkeys(["rename", "replace"], _rename),
         **dict.fromkeys(["remove", "unlink"], _remove),
         **dict.fromkeys(["fsync", "fdatasync"], lambda file: _files().fsync(file)),
-        **dict.fromkeys(["mkdir", "makedirs"], lambda *values, **options: None),
+        **dict.fromkeys(
+            ["mkdir", "makedirs"],
+            lambda *values, **options: _files().make_folder(*values, **options),
+        ),
         "listdir": lambda folder=".": _files().listdir(folder),
         "open": _open_descriptor,
         "close": _close_descriptor,
@@ -214,6 +214,7 @@ _HARMLESS = {
     *("basename", "dirname", "isabs", "join", "normpath", "split", "splitext"),
     *("fspath", "fsencode", "fsdecode", "getenv", "strerror", "copyfileobj", "text_encoding"),
 }
+_WRAPPERS = (staticmethod, classmethod)
 _DANGEROUS_CLASSES = (io.FileIO, random.SystemRandom)
 
 
@@ -248,8 +249,49 @@ def install(packages: tuple[ModuleType, ...]) -> None:
             if callable(value) and name[0] != "_" and getattr(stand_in, name) is not value:
                 replacements.setdefault(id(value), getattr(stand_in, name))
     names = tuple(package.__name__ + "." for package in packages)
-    for name, module in list(sys.modules.items()):
-        if (name + ".").startswith(names):
-            members = vars(module)
-            members.setdefault("open", builtins.open)
-            members.update({key: replacements.get(id(each), each) for key, each in members.items()})
+    done: set[str] = set()
+    classes: set[type] = set()
+
+    def replaced(value: Any) -> Any:
+        return replacements.get(id(value), value)
+
+    def patch(owner: Any, module: str) -> None:
+        """Patches a module or a class, with the default arguments of its functions."""
+        for key, value in list(vars(owner).items()):
+            function = getattr(value, "__func__", value) if type(value) in _WRAPPERS else value
+            if replaced(function) is not function:
+                new = replaced(function)
+                # In a class, a Python function would become a method. A built-in one does not.
+                setattr(
+                    owner,
+                    key,
+                    staticmethod(new) if isinstance(owner, type) and callable(new) else new,
+                )
+            elif type(function) is FunctionType and function.__module__ == module:
+                if function.__defaults__:
+                    function.__defaults__ = tuple(map(replaced, function.__defaults__))
+                options = function.__kwdefaults__ or {}
+                options.update({name: replaced(each) for name, each in options.items()})
+            elif isinstance(value, type) and value.__module__ == module and value not in classes:
+                classes.add(value)
+                patch(value, module)
+
+    def patch_new_modules() -> None:
+        for name, module in list(sys.modules.items()):
+            if name not in done and (name + ".").startswith(names):
+                done.add(name)
+                vars(module).setdefault("open", _open)
+                patch(module, name)
+
+    real_import = builtins.__import__
+
+    def sandboxed_import(name: str, globals: Any = None, *values: Any, **options: Any) -> Any:
+        """Covers the imports inside the library's functions."""
+        module = real_import(name, globals, *values, **options)
+        if not (str((globals or {}).get("__name__")) + ".").startswith(names):
+            return module
+        patch_new_modules()
+        return stand_ins.get(module, module)
+
+    patch_new_modules()
+    builtins.__import__ = sandboxed_import

@@ -63,6 +63,7 @@ final class Session: @unchecked Sendable {
     neighbours = declared.settings.contains(.topology) ? scenario.neighbours() : []
     abstracts = checksSpec && declared.spec?.stateVariables.isEmpty == false
     var fields: [UInt8] = []
+    if hello.clients != nil { fields.add(",\"clients\":", scenario.clientNodes.count) }
     if let mutant = scenario.mutant { fields.add(",\"mutant\":", name: mutant) }
     let leaders = scenario.rounds.compactMap { rule in
       rule.leader.map { [rule.rounds.lowerBound, rule.rounds.upperBound, UInt64($0.index)] }

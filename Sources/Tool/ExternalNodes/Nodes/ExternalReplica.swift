@@ -54,6 +54,12 @@ struct ExternalReplica: Node {
     let json = try reply.require(reply.abstraction, "abstraction")
     if abstraction?.bytes[...] == json.bytes { return }
     _ = try session.hello.declared.spec?.readAbstraction(json)
+    // One action of the module would become two steps.
+    if abstraction != nil, barrier.holdsFact(among: session.hello.declared.spec?.factLabels ?? []) {
+      throw json.error(
+        "the abstraction has changed while a fact of the module waits for a blocking write",
+        hint: "map only facts or only states, or write without waiting and go on when it is stored")
+    }
     abstraction = Payload(json)
   }
 

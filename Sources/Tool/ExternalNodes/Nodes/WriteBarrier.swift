@@ -29,6 +29,13 @@ struct WriteBarrier: Equatable {
     }
   }
 
+  /// Whether a fact with one of these labels waits.
+  func holdsFact(among labels: [UInt8]) -> Bool {
+    held.contains {
+      if case .observe(let fact, _) = $0.effect { labels.contains(fact.label) } else { false }
+    }
+  }
+
   /// Handles an input that concerns the blocking write. Returns false for any other.
   mutating func handle(_ input: Input<External>, _ context: inout Context<External>) -> Bool {
     guard case .write(_, _, let awaited) = held.first?.effect else { return false }

@@ -30,6 +30,11 @@ struct SpecDeclaration: Sendable {
     variables.filter { if case .state = $0.source { true } else { false } }.map(\.name)
   }
 
+  /// The labels of the facts that are variables.
+  var factLabels: [UInt8] {
+    variables.compactMap { if case .fact(let label) = $0.source { label } else { nil } }
+  }
+
   init(_ json: JSON, facts: [Proposition]) throws(WireError) {
     let field = try json.fields("\"spec\"", ["modules", "invariants", "constants", "variables"])
     modules = try (field[0]?.list("\"modules\"") ?? []).map { module throws(WireError) in

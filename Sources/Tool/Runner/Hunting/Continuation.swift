@@ -20,8 +20,7 @@ struct Continuation {
   let strategy: HuntStrategy
   /// Whether progress is due only after the added faults have ended.
   var endsFaults = false
-  /// The properties like `F G p`. A young obligation is no excuse for them: it may be flapping.
-  let persistent: [String]
+  let progress: ProgressDemands
   let simulate: (Scenario) -> Run
 
   /// Runs a scenario, and continues it while a property is pending.
@@ -29,7 +28,9 @@ struct Continuation {
     var run = simulate(scenario)
     guard run.violations.isEmpty else { return run }
     guard let record = run.record, record.ending == .eventLimit else {
-      return run.pending.isEmpty ? run : continuing(scenario, after: run)
+      let awaitsHealing =
+        endsFaults && scenario.liveness == nil && progress.awaitHealing(run.record)
+      return run.pending.isEmpty && !awaitsHealing ? run : continuing(scenario, after: run)
     }
     // A stuck node may poll until the limit, which hides what is pending. A shorter run shows it.
     var shorter = scenario
@@ -59,9 +60,9 @@ struct Continuation {
       // A system that never rests always has some young obligation.
       later.pending.removeAll {
         $0.since > scenario.duration.microseconds + extra.microseconds / 2
-          && !persistent.contains($0.violation.property)
+          && !progress.persistent.contains($0.violation.property)
       }
-      later.isContinued = true
+      later.isContinued = !first.pending.isEmpty
       if later.pending.isEmpty, later.violations.isEmpty || later.record == nil { return later }
       if !later.violations.isEmpty, !schema.implements.contains(.deadline) { return later }
       // The added deadline grows with the run, so a longer run may still meet it.
@@ -93,6 +94,37 @@ struct Continuation {
       longer.delta = written.limitsBandwidth ? extra : max(written.longestLinkDelay, Ticks(1))
     }
     return try longer.validated()
+  }
+}
+
+/// The properties of a scenario that demand progress.
+struct ProgressDemands: Sendable {
+  /// The properties like `F G p`. A young obligation is no excuse for them: it may be flapping.
+  let persistent: [String]
+  private let liveness: [String]
+  /// Whether a formula of the scenario or of a child process uses `healed`.
+  private let namesHealing: Bool
+  /// Whether the properties of a Swift system may use it.
+  private let mayUseHealing: Bool
+
+  init(_ scenario: Scenario, _ system: SystemEntry) {
+    persistent = scenario.properties.filter { system.isPersistence(scenario, $0) }
+    liveness = scenario.properties.filter { system.isLiveness(scenario, $0) }
+    let formulas = scenario.settings.filter { $0.name.hasPrefix("formulas.") }.map(\.value)
+    let hello = system.schema.hello
+    namesHealing = (formulas + [String(decoding: hello, as: UTF8.self)]).contains {
+      $0.contains("healed")
+    }
+    mayUseHealing = hello.isEmpty && system.schema.facts?.propositionIndex(of: "healed") != nil
+  }
+
+  /// Whether a run needs a liveness phase before anything is due. Such a property is vacuous
+  /// without one, and not pending.
+  func awaitHealing(_ record: RunRecord?) -> Bool {
+    let idle = record?.properties.count {
+      liveness.contains($0.name) && $0.result.verdict == .vacuous
+    }
+    return idle ?? 0 > 0 && (namesHealing || mayUseHealing && idle == liveness.count)
   }
 }
 

@@ -40,8 +40,9 @@ struct HuntedCase: Sendable {
   /// The properties that a scenario beyond the fault bound expects to fail. Their violations would
   /// end the hunt at once, and hide those of the others.
   let leftOut: [String]
-  /// The properties like `F G p`, which a run can only sample at its end.
-  let persistent: [String]
+  /// The properties of the modules that cover the case, and against which its steps are checked.
+  private(set) var specs: [String]
+  let progress: ProgressDemands
   let scenarioCase: ScenarioCase
   let schema: SystemSchema
   /// The names of the faults that the scenario lists, before the hunt adds its own.
@@ -70,8 +71,12 @@ struct HuntedCase: Sendable {
     drawnFields = Set(scenario.draw.map { String($0.name.prefix { $0 != "." }) }).sorted()
     let system = input.system(of: scenario).variant(for: scenario)
     schema = system.schema
-    persistent = scenario.properties.filter { system.isPersistence(scenario, $0) }
-    let specs = input.system(of: scenario).checkedSpecs(for: scenario).map(\.property)
+    progress = ProgressDemands(scenario, system)
+    let bindings = input.system(of: scenario).checkedSpecs(for: scenario)
+    let specs = bindings.map(\.property)
+    // A module that does not compile is an error of the first run.
+    self.specs = ((try? system.prepare(bindings, for: scenario, adversary: [])) ?? [])
+      .filter { $0.refusal == nil }.map { SpecResult.propertyPrefix + $0.name }
     let lemmas =
       scenario.chosenProperties == nil && !scenario.cluster.isUnsafe ? schema.tuning.lemmas : []
     addedProperties =
@@ -100,6 +105,8 @@ struct HuntedCase: Sendable {
         strategies.append(strategy)
       }
     }
+    // Walks do not report which modules they have exercised.
+    self.specs = strategies == [.walks] ? [] : self.specs.filter { !leftOut.contains($0) }
     if strategies.contains(.walks) { try prepareWalks(checksSpecs: !specs.isEmpty) }
   }
 
@@ -162,8 +169,9 @@ struct HuntedCase: Sendable {
     guard strategies.contains(.seeds) else { return nil }
     let seed = scenarioCase.scenario.seeds.first
     guard let scenario = try? drawScenario(seed: seed) else { return nil }
-    return Continuation(written: scenario, schema: schema, strategy: .seeds, persistent: persistent)
-    { simulate($0, .seeds, seed: seed, label: label) }.run(scenario)
+    return Continuation(written: scenario, schema: schema, strategy: .seeds, progress: progress) {
+      simulate($0, .seeds, seed: seed, label: label)
+    }.run(scenario)
   }
 
   private func simulate(
@@ -178,7 +186,7 @@ struct HuntedCase: Sendable {
     }
     return Continuation(
       written: written, schema: schema, strategy: strategy, endsFaults: endsFaults,
-      persistent: persistent
+      progress: progress
     ) {
       simulate($0, strategy, seed: seed, label: label)
     }.run(scenario)

@@ -141,7 +141,9 @@ private struct Hunt {
           return ($0.subject + ".").hasPrefix(subject + ".")
         }
       }
-      let unused = scenario.namedProperties.filter {
+      // `--spec` takes every module of a system, and a scenario need not reach them all.
+      let idleSpecs = hunted.specs.allSatisfy(vacuous.contains) ? hunted.specs : []
+      let unused = (scenario.namedProperties + idleSpecs).filter {
         vacuous.contains($0) && !isExcused($0) && !hunted.unreachable.contains($0)
       }
       return scenario.lackOfCorrectServers()
@@ -175,7 +177,8 @@ private struct Hunt {
       .checked, schema.properties.filter { !schema.publishedProperties.contains($0) },
       areReached: false)
     report.coverage.add(.checked, scenario.properties, areReached: true)
-    report.coverage.add(.sampled, hunted.persistent, areReached: false)
+    report.coverage.add(.property, hunted.specs, areReached: false)
+    report.coverage.add(.sampled, hunted.progress.persistent, areReached: false)
     report.coverage.add(.leftOut, hunted.leftOut, areReached: false)
     report.coverage.add(
       .property, scenario.properties.filter { !hunted.leftOut.contains($0) }, areReached: false)

@@ -37,6 +37,9 @@ struct CandidateRunner {
   /// The lowest `limits.events` that shrinking adds to a saved scenario.
   private static let quickRun: UInt64 = 100_000
 
+  /// The most events of a run that only shows whether a stall ends. A stuck node may poll for ever.
+  private static let maxLengthenedEvents: UInt64 = 40_000
+
   /// Whether another candidate may be run.
   var canContinue: Bool { count < budget && !isStopped() }
 
@@ -98,7 +101,8 @@ struct CandidateRunner {
       return nil
     }
     if verdict == .presumablyViolated, count == 1 || isStuck {
-      let recovers = recoversLater(scenario, request)
+      let isShort = outcome.record.events < Self.maxLengthenedEvents / 2
+      let recovers = isShort && recoversLater(scenario, request)
       if count == 1 { isStuck = !recovers } else if recovers { return nil }
     }
     var run = FailingRun(
@@ -122,8 +126,10 @@ struct CandidateRunner {
   /// Whether a pending run is only slow. A stall must not shrink to such a run.
   private func recoversLater(_ scenario: Scenario, _ request: RunRequest) -> Bool {
     var (longer, request) = (scenario, request)
-    longer.lengthen(by: scenario.duration * Continuation.shortestToReport)
-    (request.captured, request.isJournalled, request.maxEvents) = (0..<0, false, Self.quickRun)
+    longer.lengthen(by: scenario.duration * (Continuation.lengths.last ?? 1))
+    (request.captured, request.isJournalled, request.maxEvents) = (
+      0..<0, false, Self.maxLengthenedEvents
+    )
     let outcome = (try? longer.validated()).flatMap { simulate($0, request, form: "longer ") }
     return outcome?.record.properties.first?.result.verdict == .holds
   }
