@@ -145,6 +145,10 @@ public struct ModelCheckResult: Sendable {
     /// A counterexample, or the witness of a reachability property.
     public var example: ExampleTrace?
 
+    package mutating func addPremise(_ text: String) {
+      premise = premise.map { "\($0); \(text)" } ?? text
+    }
+
     public init(
       name: String, about: String, tla: String? = nil, verdict: Verdict, expected: Verdict?,
       example: ExampleTrace?

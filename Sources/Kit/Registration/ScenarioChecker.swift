@@ -80,6 +80,9 @@ struct ScenarioChecker<N: Node> {
     record.properties = request.properties.compactMap { name in all.first { $0.name == name } }
     record.unexplored = unchecked.map(\.name)
     for (index, result) in record.properties.enumerated() {
+      if settings.budgets.store > 0, settings.budgets.restart > 0, result.verdict != .violated {
+        record.properties[index].addPremise("a write that fails is never found after a restart")
+      }
       guard let formula = checked.first(where: { $0.name == result.name })?.formula else {
         continue
       }
@@ -90,8 +93,7 @@ struct ScenarioChecker<N: Node> {
         caveats.append("a fair 'set' network repeats each message for ever; a proof needs 'bag'")
       }
       if caveats.isEmpty { continue }
-      record.properties[index].premise = ((result.premise.map { [$0] } ?? []) + caveats).joined(
-        separator: "; ")
+      for caveat in caveats { record.properties[index].addPremise(caveat) }
       if result.verdict == .holds { record.properties[index].verdict = .inconclusive }
     }
     return CheckOutcome(record: record, scripts: outcome.scripts)

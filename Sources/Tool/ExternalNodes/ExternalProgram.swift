@@ -256,9 +256,6 @@ package final class ExternalProgram: NodeHost {
         throw failed(error)
       }
     }
-    if check.budgets.store > 0, check.budgets.restart > 0 {
-      premise += "; a write that fails is never found after a restart"
-    }
     // A child's CPU time is known only after it has ended, and the report needs it.
     let gaps = endChildren()
     let outcome = try result.get()
@@ -269,7 +266,7 @@ package final class ExternalProgram: NodeHost {
       firstPanic: session.firstPanic?.text)
     for (index, property) in record.properties.enumerated()
     where property.verdict != .violated && !record.unexplored.contains(property.name) {
-      record.properties[index].premise = (property.premise.map { $0 + "; " } ?? "") + premise
+      record.properties[index].addPremise(premise)
     }
     return CheckOutcome(record: record, scripts: outcome.scripts)
   }

@@ -14,11 +14,11 @@ extension MonitorTests {
     .rejected(replica: replica, command: digest(1), reason: reason)
   }
 
-  /// A summary at 7 us, by a clock whose intervals are 4 us.
+  /// A summary at the time of its requests, so its interval must be very short.
   static func summary(
-    _ interval: UInt64, _ count: UInt64, of replica: UInt16 = 0
+    _ interval: UInt64, _ count: UInt64, of replica: UInt16 = 0, length: UInt64 = 1
   ) -> LedgerFact {
-    .summarised(.init(replica: replica, interval: interval, length: 4, count: count))
+    .summarised(.init(replica: replica, interval: interval, length: length, count: count))
   }
 
   static let standingHistories: [History] = [
@@ -35,7 +35,8 @@ extension MonitorTests {
       "SummaryRate", "of an interval before the last one", breaksAt: 4,
       [rejected(), summary(1, 1), rejected(), summary(0, 1)]),
     History(
-      "SummaryRate", "of an interval that is not over", breaksAt: 2, [rejected(), summary(2, 1)]),
+      "SummaryRate", "of an interval that is not over", breaksAt: 2,
+      [rejected(), summary(0, 1, length: 4)]),
     History(
       "SummaryRate", "one too few", breaksAt: 3, [rejected(), rejected(), summary(0, 1)]),
     History("SummaryRate", "one too many", breaksAt: 2, [rejected(), summary(0, 2)]),

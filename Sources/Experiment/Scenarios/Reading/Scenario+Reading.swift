@@ -99,7 +99,7 @@ extension Scenario {
     for store in stores.indices {
       for index in stores[store].value.faults.indices {
         stores[store].value.faults[index].store = StoreID(UInt8(clamping: store))
-        stores[store].value.faults[index].isInByzantineSystem = system.faultModel == .byzantine
+        stores[store].value.faults[index].isInByzantineSystem = system.faultModel != .crash
       }
     }
     if let chosenProperties {

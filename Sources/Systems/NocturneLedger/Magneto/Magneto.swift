@@ -81,7 +81,8 @@ struct Magneto: Canonical {
     guard rejected.count == 1 else { return }
     let length = setup.timing.summary
     interval = max(interval, context.now.microseconds / length.microseconds)
-    context.setTimer(.summary, after: length * interval.saturatingSum(with: 1) - context.now)
+    // A wait for the interval's end on the clock would be too long or short if the clock jumps.
+    context.setTimer(.summary, after: length)
   }
 
   /// Signs and stores the summary of rejected requests. A failed write or a crash loses it.

@@ -61,7 +61,7 @@ public struct LedgerProjection: FactProjection {
       base.insert(.submitting, FactValues(command.value))
       base.insert(.submitted, FactValues(command.value, request))
     case .rejected(let replica, let command, let reason):
-      summaries.recordRejection(replica, reason)
+      summaries.recordRejection(replica, reason, at: moment.microseconds)
       base.insert(.rejected, FactValues(UInt64(replica), command.value))
     case .ordered(let replica, let slot, let batch):
       base.insert(.ordered, FactValues(UInt64(replica), slot, batch.value))

@@ -9,6 +9,8 @@ struct RejectionCounter: Sendable {
     var interval: UInt64 = 0
     /// The number of dropped requests that no summary covers yet.
     var count: UInt64 = 0
+    /// The time of the first of them, in microseconds.
+    var since: UInt64 = 0
   }
 
   private var counts: [UnsummarisedRejections] = []
@@ -17,6 +19,7 @@ struct RejectionCounter: Sendable {
     for entry in counts {
       writer.put(entry.interval)
       writer.put(entry.count)
+      writer.put(entry.since)
     }
     writer.put(UInt32(counts.count))
   }
@@ -26,9 +29,12 @@ struct RejectionCounter: Sendable {
     return Int(replica)
   }
 
-  mutating func recordRejection(_ replica: UInt16, _ reason: RequestNack.Reason) {
+  mutating func recordRejection(_ replica: UInt16, _ reason: RequestNack.Reason, at time: UInt64) {
     switch reason {
-    case .badSignature, .malformed, .unknownKey: counts[allocateIndex(of: replica)].count += 1
+    case .badSignature, .malformed, .unknownKey:
+      let index = allocateIndex(of: replica)
+      if counts[index].count == 0 { counts[index].since = time }
+      counts[index].count += 1
     case .busy, .modeBlocked, .rateLimited: break  // Authenticated requests are not summarised.
     }
   }
@@ -39,15 +45,14 @@ struct RejectionCounter: Sendable {
 
   /// Records a summary, and returns the fields of the proposition `summary`.
   ///
-  /// The replica's clock may be fast, so a summary may come half an interval early.
+  /// A summary is due one interval after its first request. The replica's timers may be fast, so
+  /// it may come half an interval early.
   mutating func recordSummary(_ summary: LedgerFact.RejectionCount, at time: UInt64) -> FactValues {
     let index = allocateIndex(of: summary.replica)
     let before = counts[index]
     counts[index] = UnsummarisedRejections(interval: summary.interval + 1)
-    let end = Ticks(summary.length) * (summary.interval + 1)
-    let half = summary.length / 2
     return FactValues(
       UInt64(summary.replica), summary.interval, before.interval, UInt64(summary.count),
-      before.count, time, end.microseconds > half ? end.microseconds - half : 0)
+      before.count, time, before.since.saturatingSum(with: summary.length / 2))
   }
 }

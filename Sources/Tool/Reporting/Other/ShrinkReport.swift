@@ -47,6 +47,8 @@ public struct ShrinkReport: Sendable {
   public var isIncomplete: Bool
   /// Whether shrinking stopped before it tried to convert the run to a scripted schedule.
   public var stoppedBeforeScripting = false
+  /// For a pending property: the most events for which a run was continued to see if it recovers.
+  public var stallTestEvents: UInt64?
   /// The violation in the shrunk run, in words.
   public var explanation = ""
 
@@ -92,6 +94,11 @@ public struct ShrinkReport: Sendable {
           : "no schedule shows the violation, so the run is still a timed scenario")
     }
     if explanation.contains(ChildFailure.shortWait) { Block.paragraph(ChildFailure.shortWait) }
+    if let stallTestEvents {
+      Block.paragraph(
+        "a run that recovers only after \(stallTestEvents, of: "event") "
+          + "counts as stuck here; a longer 'duration:' shows whether this one does")
+    }
     if isIncomplete { Block.paragraph("stopped before the run was minimal") }
   }
 }

@@ -143,8 +143,6 @@ extension FaultGenerator {
   /// Draws some of the system's counts anew, in half of the runs.
   mutating func varyParameters(_ random: inout RandomStream) {
     guard !schema.tuning.ranges.isEmpty, random.randomBelow(2) == 0 else { return }
-    // On a slow link, small batches and windows would take away capacity that the load needs.
-    if scenario.limitsBandwidth, !isDrawn("links") { return }
     // Parameters depend on each other, and only the system's validation knows how.
     for _ in 0..<4 {
       let ranges = schema.tuning.ranges

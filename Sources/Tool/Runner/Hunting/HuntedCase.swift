@@ -105,6 +105,9 @@ struct HuntedCase: Sendable {
         strategies.append(strategy)
       }
     }
+    if keepsParameters, !schema.tuning.ranges.isEmpty {
+      skipped.append(Named("other parameters", "the scenario limits the bandwidth"))
+    }
     // Walks do not report which modules they have exercised.
     self.specs = strategies == [.walks] ? [] : self.specs.filter { !leftOut.contains($0) }
     if strategies.contains(.walks) { try prepareWalks(checksSpecs: !specs.isEmpty) }
@@ -142,6 +145,11 @@ struct HuntedCase: Sendable {
       return
     }
     walks = target
+  }
+
+  /// On a slow link, small batches and windows would take away capacity that the load needs.
+  private var keepsParameters: Bool {
+    scenarioCase.scenario.limitsBandwidth && !drawnFields.contains("links")
   }
 
   /// The case's share of the runs, relative to others. It gives every case about the same time.
@@ -256,7 +264,7 @@ struct HuntedCase: Sendable {
     var generator = FaultGenerator(drawn, schema, profile, drawnFields: drawnFields, random: random)
     generator.addFaults(of: strategy)
     var stream = RandomStream(seed: seed, name: "hunt.parameters", index: 0)
-    generator.varyParameters(&stream)
+    if !keepsParameters { generator.varyParameters(&stream) }
     return (try generator.edited.validated(), generator.faultsMustEnd)
   }
 

@@ -38,7 +38,7 @@ struct CandidateRunner {
   private static let quickRun: UInt64 = 100_000
 
   /// The most events of a run that only shows whether a stall ends. A stuck node may poll for ever.
-  private static let maxLengthenedEvents: UInt64 = 40_000
+  static let maxLengthenedEvents: UInt64 = 40_000
 
   /// Whether another candidate may be run.
   var canContinue: Bool { count < budget && !isStopped() }
@@ -101,7 +101,7 @@ struct CandidateRunner {
       return nil
     }
     if verdict == .presumablyViolated, count == 1 || isStuck {
-      let isShort = outcome.record.events < Self.maxLengthenedEvents / 2
+      let isShort = outcome.record.events < Self.maxLengthenedEvents
       let recovers = isShort && recoversLater(scenario, request)
       if count == 1 { isStuck = !recovers } else if recovers { return nil }
     }

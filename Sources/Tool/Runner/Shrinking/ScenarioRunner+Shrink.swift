@@ -83,6 +83,9 @@ extension ScenarioRunner {
       after: shrinker.best.size.figures, candidates: shrinker.candidates, out: nil,
       isIncomplete: !shrinker.isFinished)
     summary.explanation = shrinker.best.violation.brief
+    if runner.verdict == .presumablyViolated {
+      summary.stallTestEvents = CandidateRunner.maxLengthenedEvents
+    }
     summary.stoppedBeforeScripting = !shrinker.isFinished && !shrinker.hasTriedSchedule
     return ShrinkResult(scenario: scenario.text, summary: summary)
   }
