@@ -1,7 +1,8 @@
 // A key-value store on etcd's Raft library, for Nocturne. The library is not modified.
 //
-// replica.go drives the library, store.go is the application, and wire.go translates between the
-// library and Nocturne. The guide "etcd's Raft" shows what the scenarios find.
+// replica.go drives the library, store.go is the application, operator.go changes members and takes
+// snapshots, and wire.go translates between the library and Nocturne. The guide "etcd's Raft" shows
+// what the scenarios find.
 package main
 
 import "nocturne"
@@ -31,15 +32,18 @@ var system = nocturne.System{
 	Clients:    &nocturne.Clients{Model: "kv"},
 	Messages: []string{
 		"MsgPreVote", "MsgPreVoteResp", "MsgVote", "MsgVoteResp", "MsgProp", "MsgApp", "MsgAppResp",
-		"MsgHeartbeat", "MsgHeartbeatResp", "MsgReadIndex", "MsgReadIndexResp",
+		"MsgHeartbeat", "MsgHeartbeatResp", "MsgReadIndex", "MsgReadIndexResp", "MsgSnap", "MsgTimeoutNow",
 	},
-	Timers: []string{tick.Name, election.Name},
-	Stores: []string{"wal"},
+	Operator:   requestKinds,
+	Implements: []string{"spares"},
+	Timers:     []string{tick.Name, election.Name},
+	Stores:     []string{"wal"},
 	Facts: []nocturne.Fact{
 		{Name: "elected", Fields: []string{"replica", "term"}},
 		// "prefix" is a hash of the log up to this entry, and "entry" a hash of the entry alone.
 		{Name: "logged", Fields: []string{"index", "term", "prefix"}},
 		{Name: "applied", Fields: []string{"index", "entry"}},
+		{Name: "reconfigured", Fields: []string{"index", "members"}},
 	},
 	Parameters: []nocturne.Parameter{
 		{Name: "electionTicks", Default: 10, About: "an election starts after 1 to 2 times this many ticks of 100 ms"},

@@ -29,6 +29,7 @@ type replica struct {
 	// writing is the Ready whose write is not yet durable.
 	writing *raft.Ready
 	store   store
+	members pb.ConfState
 	// ledTerm and prefixes exist only for the facts.
 	ledTerm  uint64
 	prefixes []uint32
@@ -61,6 +62,8 @@ func (r *replica) Step(ctx *nocturne.Context, input nocturne.Input) {
 		}
 	case nocturne.Request:
 		r.request(ctx, input)
+	case nocturne.OperatorRequest:
+		r.operate(input)
 	case nocturne.Stored:
 		ready := r.writing
 		r.writing = nil
@@ -75,10 +78,10 @@ func (r *replica) Step(ctx *nocturne.Context, input nocturne.Input) {
 	for r.writing == nil && r.raft.HasReady() {
 		ready := r.raft.Ready()
 		if r.sendBeforePersisting {
-			send(ctx, ready.Messages)
+			r.send(ctx, ready.Messages)
 			ready.Messages = nil
 		}
-		if ready.MustSync {
+		if ready.MustSync || !raft.IsEmptySnap(ready.Snapshot) {
 			r.write(ctx, &ready)
 		} else {
 			r.finish(ctx, &ready)
@@ -89,16 +92,20 @@ func (r *replica) Step(ctx *nocturne.Context, input nocturne.Input) {
 func (r *replica) start(ctx *nocturne.Context, durable []nocturne.Record) {
 	// Every log begins after a snapshot that lists the members.
 	first := pb.SnapshotMetadata{Index: 1, Term: 1}
-	for _, member := range ctx.All() {
-		first.ConfState.Voters = append(first.ConfState.Voters, raftID(member))
+	isSpare := map[int]bool{}
+	for _, spare := range ctx.Spares() {
+		isSpare[spare] = true
 	}
-	must(r.storage.ApplySnapshot(pb.Snapshot{Metadata: first}))
-	r.prefixes = make([]uint32, first.Index+1)
-	r.keep(ctx, pb.HardState{Term: first.Term, Commit: first.Index}, nil)
+	for _, member := range ctx.All() {
+		if !isSpare[member] {
+			first.ConfState.Voters = append(first.ConfState.Voters, raftID(member))
+		}
+	}
+	r.keep(ctx, pb.Snapshot{Metadata: first, Data: []byte("{}")}, pb.HardState{Term: first.Term, Commit: first.Index}, nil)
 	for _, saved := range durable {
 		var kept record
 		must(json.Unmarshal(saved.Value, &kept))
-		r.keep(ctx, kept.HardState, decodeEntries(kept.Entries))
+		r.keep(ctx, decodeSnapshot(kept.Snapshot), kept.HardState, decodeEntries(kept.Entries))
 	}
 
 	config := raft.Config{
@@ -122,23 +129,30 @@ func (r *replica) start(ctx *nocturne.Context, durable []nocturne.Record) {
 
 func (r *replica) write(ctx *nocturne.Context, ready *raft.Ready) {
 	r.writing = ready
-	ctx.Write("wal", record{ready.HardState, encodeEntries(ready.Entries)})
+	ctx.Write("wal", record{ready.HardState, encodeEntries(ready.Entries), encodeSnapshot(ready.Snapshot)})
 }
 
 // finish does what must wait until a Ready is durable.
 func (r *replica) finish(ctx *nocturne.Context, ready *raft.Ready) {
-	r.keep(ctx, ready.HardState, ready.Entries)
-	send(ctx, ready.Messages)
+	r.keep(ctx, ready.Snapshot, ready.HardState, ready.Entries)
+	r.send(ctx, ready.Messages)
 	for _, entry := range ready.CommittedEntries {
 		ctx.Emit("applied", entry.Index, hash(0, entry))
-		r.store.apply(ctx, entry)
+		if entry.Type == pb.EntryConfChange {
+			r.changeMembers(ctx, entry)
+		} else {
+			r.store.apply(ctx, entry)
+		}
 	}
 	r.store.answerReads(ctx, ready.ReadStates)
 	r.raft.Advance(*ready)
 }
 
 // keep updates the library's view of the disk.
-func (r *replica) keep(ctx *nocturne.Context, state pb.HardState, entries []pb.Entry) {
+func (r *replica) keep(ctx *nocturne.Context, snapshot pb.Snapshot, state pb.HardState, entries []pb.Entry) {
+	if !raft.IsEmptySnap(snapshot) {
+		r.install(snapshot)
+	}
 	must(r.storage.Append(entries))
 	if !raft.IsEmptyHardState(state) {
 		must(r.storage.SetHardState(state))

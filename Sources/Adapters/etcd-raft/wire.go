@@ -8,6 +8,7 @@ import (
 	"sync"
 	"unsafe"
 
+	"go.etcd.io/etcd/raft"
 	pb "go.etcd.io/etcd/raft/raftpb"
 
 	"nocturne"
@@ -18,36 +19,51 @@ func raftID(replica int) uint64 { return uint64(replica) + 1 }
 
 // A body is a message of the library, as JSON that is easy to read in a trace.
 type body struct {
-	Term       uint64  `json:"term,omitempty"`
-	Index      uint64  `json:"index,omitempty"`
-	LogTerm    uint64  `json:"logTerm,omitempty"`
-	Commit     uint64  `json:"commit,omitempty"`
-	Reject     bool    `json:"reject,omitempty"`
-	RejectHint uint64  `json:"rejectHint,omitempty"`
-	Context    string  `json:"context,omitempty"`
-	Entries    []entry `json:"entries,omitempty"`
+	Term       uint64    `json:"term,omitempty"`
+	Index      uint64    `json:"index,omitempty"`
+	LogTerm    uint64    `json:"logTerm,omitempty"`
+	Commit     uint64    `json:"commit,omitempty"`
+	Reject     bool      `json:"reject,omitempty"`
+	RejectHint uint64    `json:"rejectHint,omitempty"`
+	Context    string    `json:"context,omitempty"`
+	Entries    []entry   `json:"entries,omitempty"`
+	Snapshot   *snapshot `json:"snapshot,omitempty"`
 }
 
-// An entry holds a command, the context of a read, or nothing.
+type snapshot struct {
+	Index  uint64        `json:"index"`
+	Term   uint64        `json:"term"`
+	Voters []uint64      `json:"voters"`
+	Data   nocturne.JSON `json:"data"`
+}
+
+// An entry holds a command, a member to add or remove, the context of a read, or nothing.
 type entry struct {
 	Index   uint64        `json:"index,omitempty"`
 	Term    uint64        `json:"term,omitempty"`
 	Command nocturne.JSON `json:"command,omitempty"`
 	Context string        `json:"context,omitempty"`
+	Add     uint64        `json:"add,omitempty"`
+	Remove  uint64        `json:"remove,omitempty"`
 }
 
 // A record is one write to the store. So its parts become durable together.
 type record struct {
 	HardState pb.HardState `json:"hardState"`
 	Entries   []entry      `json:"entries,omitempty"`
+	Snapshot  *snapshot    `json:"snapshot,omitempty"`
 }
 
-func send(ctx *nocturne.Context, messages []pb.Message) {
+func (r *replica) send(ctx *nocturne.Context, messages []pb.Message) {
 	for _, m := range messages {
 		ctx.Send(int(m.To-1), nocturne.Message{Type: m.Type.String(), Round: m.Term, Body: body{
 			m.Term, m.Index, m.LogTerm, m.Commit, m.Reject, m.RejectHint, string(m.Context),
-			encodeEntries(m.Entries),
+			encodeEntries(m.Entries), encodeSnapshot(m.Snapshot),
 		}})
+		// The leader waits for this. If the snapshot is lost, the follower rejects the next entries.
+		if m.Type == pb.MsgSnap {
+			r.raft.ReportSnapshot(m.To, raft.SnapshotFinish)
+		}
 	}
 }
 
@@ -60,12 +76,36 @@ func decodeMessage(ctx *nocturne.Context, received nocturne.Received) pb.Message
 		Term: b.Term, Index: b.Index, LogTerm: b.LogTerm, Commit: b.Commit,
 		Reject: b.Reject, RejectHint: b.RejectHint,
 		Context: append([]byte(nil), b.Context...), Entries: decodeEntries(b.Entries),
+		Snapshot: decodeSnapshot(b.Snapshot),
 	}
+}
+
+func encodeSnapshot(s pb.Snapshot) *snapshot {
+	if raft.IsEmptySnap(s) {
+		return nil
+	}
+	return &snapshot{s.Metadata.Index, s.Metadata.Term, s.Metadata.ConfState.Voters, s.Data}
+}
+
+func decodeSnapshot(s *snapshot) (decoded pb.Snapshot) {
+	if s != nil {
+		decoded.Data = s.Data
+		decoded.Metadata = pb.SnapshotMetadata{Index: s.Index, Term: s.Term, ConfState: pb.ConfState{Voters: s.Voters}}
+	}
+	return decoded
 }
 
 func encodeEntries(entries []pb.Entry) (encoded []entry) {
 	for _, e := range entries {
-		if len(e.Data) > 0 && e.Data[0] == '{' {
+		if e.Type == pb.EntryConfChange {
+			var change pb.ConfChange
+			must(change.Unmarshal(e.Data))
+			next := entry{Index: e.Index, Term: e.Term, Add: change.NodeID}
+			if change.Type == pb.ConfChangeRemoveNode {
+				next.Add, next.Remove = 0, change.NodeID
+			}
+			encoded = append(encoded, next)
+		} else if len(e.Data) > 0 && e.Data[0] == '{' {
 			encoded = append(encoded, entry{Index: e.Index, Term: e.Term, Command: e.Data})
 		} else {
 			encoded = append(encoded, entry{Index: e.Index, Term: e.Term, Context: string(e.Data)})
@@ -76,7 +116,16 @@ func encodeEntries(entries []pb.Entry) (encoded []entry) {
 
 func decodeEntries(encoded []entry) (entries []pb.Entry) {
 	for _, e := range encoded {
-		entries = append(entries, pb.Entry{Index: e.Index, Term: e.Term, Data: append(e.Command, e.Context...)})
+		next := pb.Entry{Index: e.Index, Term: e.Term, Data: append(e.Command, e.Context...)}
+		if member := e.Add + e.Remove; member != raft.None {
+			change := pb.ConfChange{Type: pb.ConfChangeAddNode, NodeID: member}
+			if e.Remove != raft.None {
+				change.Type = pb.ConfChangeRemoveNode
+			}
+			next.Type = pb.EntryConfChange
+			next.Data, _ = change.Marshal()
+		}
+		entries = append(entries, next)
 	}
 	return entries
 }

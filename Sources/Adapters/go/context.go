@@ -21,6 +21,7 @@ type Context struct {
 	mutant     string
 	leaders    [][3]uint64
 	neighbours []int
+	spares     []int
 	ticket     uint64
 	server     *server
 }

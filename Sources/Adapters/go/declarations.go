@@ -117,6 +117,9 @@ func (c *Context) Neighbours() []int {
 	return append([]int{}, c.neighbours...)
 }
 
+// Spares returns the replicas that are no members at first. The system must implement "spares".
+func (c *Context) Spares() []int { return append([]int{}, c.spares...) }
+
 // Charge charges a declared Cost so many times.
 func (c *Context) Charge(cost string, times int) { c.do("work", cost, times) }
 

@@ -8,12 +8,12 @@ import (
 // line has the fields of all inputs. The guide "The wire protocol" defines them.
 type line struct {
 	Seq, ID, Now, Ticket, Key, Of, Request, Number uint64
-	Me, N, F, Quorum, From, Client                 int
+	Me, N, F, Quorum, From, Client, Member         int
 	In, Type, Name, Mutant                         string
 	Body, Operation, State                         JSON
 	Clients                                        *int
 	Leaders                                        [][3]uint64
-	Neighbours                                     []int
+	Neighbours, Spares                             []int
 	Describe, Abstract                             bool
 	Drop                                           []uint64
 	Parameters                                     map[string]JSON

@@ -171,6 +171,7 @@ func (s *server) step(in *line) Node {
 		s.instances[in.ID] = &instance{context: Context{
 			Me: in.Me, N: in.N, F: in.F, Quorum: in.Quorum, parameters: in.Parameters, server: s,
 			clients: in.Clients, mutant: in.Mutant, leaders: in.Leaders, neighbours: in.Neighbours,
+			spares: in.Spares,
 		}}
 	}
 	it := s.instances[in.ID]
@@ -193,6 +194,12 @@ func (s *server) step(in *line) Node {
 		it.node.Step(ctx, StoreFailed{in.Of})
 	case "request":
 		it.node.Step(ctx, Request{in.Client, in.Request, in.Operation})
+	case "connected":
+		it.node.Step(ctx, Connected{in.From})
+	case "disconnected":
+		it.node.Step(ctx, Disconnected{in.From})
+	case "operator":
+		it.node.Step(ctx, OperatorRequest{in.Name, in.Member})
 	case "forge":
 		if forger, ok := it.node.(Forger); ok {
 			for _, m := range forger.Forge(ctx, in.Seen) {

@@ -38,6 +38,10 @@ type System struct {
 	Facts      []Fact      `json:"facts,omitempty"`
 	Parameters []Parameter `json:"parameters,omitempty"`
 	Clients    *Clients    `json:"clients,omitempty"`
+	// Connections makes the links between replicas connections; see Connected.
+	Connections bool `json:"connections,omitempty"`
+	// Operator lists the requests that an operator can make; see OperatorRequest.
+	Operator []RequestKind `json:"operator,omitempty"`
 	// Properties are checked in every scenario that does not list its own.
 	Properties []Property `json:"properties,omitempty"`
 	// Deadline is the default of "liveness.within". A property must use "within".
@@ -45,7 +49,8 @@ type System struct {
 	Mutants  []Mutant `json:"mutants,omitempty"`
 	Spec     *Spec    `json:"spec,omitempty"`
 	Tuning   *Tuning  `json:"tuning,omitempty"`
-	// Implements lists the scenario's fields that the nodes obey: "leaders", "topology", "payload".
+	// Implements lists the scenario's fields that the nodes obey: "leaders", "topology", "payload",
+	// "spares".
 	Implements []string `json:"implements,omitempty"`
 	Costs      []Cost   `json:"costs,omitempty"`
 	// Counters, Gauges and Stages are the names for Count, Gauge and Latency.
@@ -121,7 +126,8 @@ type Message struct {
 	Round, Slot uint64
 }
 
-// An Input is a Start, Received, Timer, Stored, StoreFailed or Request.
+// An Input is a Start, Received, Timer, Stored, StoreFailed, Request, Connected, Disconnected or
+// OperatorRequest.
 type Input interface{ input() }
 
 // Start is a node's first input. After a crash, Durable has what the stores kept, oldest first.
@@ -163,9 +169,30 @@ type Request struct {
 	Operation JSON
 }
 
-func (Start) input()       {}
-func (Received) input()    {}
-func (Timer) input()       {}
-func (Stored) input()      {}
-func (StoreFailed) input() {}
-func (Request) input()     {}
+// Connected reports that a connection to a peer is open. Until then, messages to it are lost.
+type Connected struct{ Peer int }
+
+// Disconnected reports that a connection is reset. Its last messages may be lost.
+type Disconnected struct{ Peer int }
+
+// A RequestKind declares a request of the operator. With Member, each is about one replica.
+type RequestKind struct {
+	Name   string `json:"name"`
+	Member bool   `json:"member"`
+}
+
+// An OperatorRequest is an instruction of a declared kind, such as to add a member.
+type OperatorRequest struct {
+	Name   string
+	Member int
+}
+
+func (Connected) input()       {}
+func (Disconnected) input()    {}
+func (OperatorRequest) input() {}
+func (Start) input()           {}
+func (Received) input()        {}
+func (Timer) input()           {}
+func (Stored) input()          {}
+func (StoreFailed) input()     {}
+func (Request) input()         {}

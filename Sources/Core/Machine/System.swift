@@ -29,6 +29,16 @@ public protocol System: Sendable {
   static func facts(recoveredBy member: NodeID, _ durable: [Record]) -> [Fact]
   /// Whether a run cannot go on after this fact, as when the nodes' process has died.
   static func endsRun(_ fact: Fact) -> Bool
+  /// Returns the message by which a node learns of an event of its connection to the sender.
+  ///
+  /// Return a message of its own type for each event, and the links between servers become
+  /// connections. See ``ConnectionEvent``. With nil for both, the default, they carry datagrams.
+  static func message(for event: ConnectionEvent) -> Message?
+  /// The kinds of request that an operator can make. Scenarios schedule them, and hunts draw them.
+  static var operatorRequests: [OperatorRequest.Kind] { get }
+  /// Returns the timer that fires at a node when the request reaches it. Different requests need
+  /// different timers, so keep the whole request in it.
+  static func timer(for request: OperatorRequest) -> Timer?
 }
 
 extension System {
@@ -39,6 +49,9 @@ extension System {
   public static func facts(recoveredBy member: NodeID, _ durable: [Record]) -> [Fact] { [] }
   @inlinable
   public static func endsRun(_ fact: Fact) -> Bool { false }
+  public static func message(for event: ConnectionEvent) -> Message? { nil }
+  public static var operatorRequests: [OperatorRequest.Kind] { [] }
+  public static func timer(for request: OperatorRequest) -> Timer? { nil }
 }
 
 /// A value whose cases have names for traces, reports and schedules.

@@ -34,6 +34,7 @@ public struct ClusterSystem: CompiledModel {
   var sumWord: Int { nodeCount + 2 }
   var environmentWord: Int { nodeCount + 4 }
   let hasEnvironment: Bool
+  let hasConnections: Bool
   let routes: TwinsRouting
   let bounds: ClusterBounds
   let lastTick: UInt32
@@ -75,6 +76,7 @@ public struct ClusterSystem: CompiledModel {
     nodeCount = actionTable.nodeNames.count
     (bounds, network, actions) = (setting.bounds, setting.bounds.network, actionTable.names)
     hasEnvironment = bounds.clock != nil || bounds.adversary.isActive
+    hasConnections = !rules.connectedNodes.isEmpty
     (isFair, stabilises) = (setting.isFair, setting.isFair && setting.stabilises)
     width = nodeCount + 4 + (hasEnvironment ? 1 : 0) + (stabilises ? 2 : 0)
     firstMonitorBit = UInt64(setting.propositions.count)

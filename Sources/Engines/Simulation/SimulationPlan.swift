@@ -75,6 +75,9 @@ public struct SimulationPlan: Sendable {
   public var schedule: Schedule?
   /// If set, a step of the schedule is not enabled while it would break a link's promise.
   public var linkGuarantees: LinkGuarantee.Lookup?
+  /// The nodes between which the links are connections, if the system has those.
+  public var connectedNodes = NodeSet()
+  public var operatorRequests: [OperatorRequest] = []
 
   /// Creates a plan without delays, costs or faults.
   public init(seed: UInt64) {

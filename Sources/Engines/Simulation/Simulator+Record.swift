@@ -89,7 +89,7 @@ extension Simulator {
 
   /// Names a loop in zero time; nil unless the run has ended in one.
   private func describeStandstill() -> String? {
-    let count = recorder.events - instant.firstEvent
+    let count = eventsInThisInstant
     guard now == instant.time, count >= 1_000 else { return nil }
     return "virtual time stood still at \(Ticks(now)) for \(count) events"
       + (describePendingEvents().first.map { "; the next one is '\($0)'" } ?? "")

@@ -32,12 +32,14 @@ extension Simulator {
       return false
     }
     if now != instant.time { instant = (now, recorder.events) }
-    guard recorder.events - instant.firstEvent < plan.instantLimit else { return false }
+    guard eventsInThisInstant < plan.instantLimit else { return false }
     plan.progress?(Ticks(now))
     streamTraceEntries()
     eventBudget = min(plan.eventLimit, recorder.events + Self.checkInterval)
     return true
   }
+
+  var eventsInThisInstant: UInt64 { max(recorder.events, instant.firstEvent) - instant.firstEvent }
 
   /// Returns the reason why the run ends although the event queue is not empty.
   func determineEndReason() -> RunRecord.EndReason {
@@ -72,7 +74,9 @@ extension Simulator {
   func handleOrQueueInput(_ entry: EventQueue.Entry) {
     if !canHandleInput(entry.to) { return queueInput(entry) }
     switch EventClass(order: entry.order) {
-    case .delivery: recordDelivery(entry)
+    case .delivery:
+      if hasConnections, !takeFromConnection(entry) { return }
+      recordDelivery(entry)
     case .timer:
       // The timer may have been cancelled while this input was queued.
       guard timers.isStillPending(entry.slot, order: entry.order) else { return }

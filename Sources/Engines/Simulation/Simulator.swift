@@ -29,6 +29,9 @@ public final class Simulator {
   let hostCount: Int
   var network: Network
   var bandwidth: BandwidthQueues
+  /// Nil if all links carry datagrams.
+  var connections: Connections?
+  let hasConnections: Bool
   /// Whether a schedule currently controls the order of events.
   var isScripted = false
   /// Whether the schedule has messages of Byzantine nodes.
@@ -119,23 +122,25 @@ public final class Simulator {
     let plan = Self.normalisePlan(plan, to: members)
     self.init(
       SimulatedNodes(cluster, driver, cryptographer, plan, properties, stepMonitors), of: N.S.self,
-      members: members, labels: (N.S.Message.labels, N.S.Fact.labels), cryptographer, plan)
+      members: members, labels: (N.S.Message.labels, N.S.Fact.labels),
+      Connections(among: plan.connectedNodes, ConnectionLabels(of: N.S.self)), cryptographer, plan)
   }
 
   private init(
     _ nodes: any NodeRunner, of system: any System.Type, members: [Member],
-    labels: (messages: [String], facts: [String]), _ cryptographer: CryptoProvider,
+    labels: (messages: [String], facts: [String]), _ connections: Connections?,
+    _ cryptographer: CryptoProvider,
     _ plan: SimulationPlan
   ) {
     let count = members.count + plan.faults.twins.count
     precondition(!members.isEmpty && count < Int(UInt16.max), "a cluster of \(count) nodes")
     (self.nodes, self.system, self.members) = (nodes, system, members)
     (messageLabels, factTypeCount) = (labels.messages, labels.facts.count)
-    self.cryptographer = cryptographer
-    self.plan = plan
+    (self.cryptographer, self.plan) = (cryptographer, plan)
     livenessPhaseStart = plan.schedule?.startsLivenessPhase == true ? nil : plan.livenessPhase?.at
     (hostCount, injectsMessages) = (count, plan.schedule?.injectsMessages == true)
-    alwaysUsesSlowPath = plan.needsSlowPath
+    (self.connections, hasConnections) = (connections, connections != nil)
+    alwaysUsesSlowPath = plan.needsSlowPath || hasConnections
     triggers = plan.faults.triggers.map { _ in TriggerState() }
     roundsWithoutDrops = Array(plan.faults.rounds.indices)
     clocks = members.indices.map { NodeClock(NodeID($0), plan.faults.clocks) }

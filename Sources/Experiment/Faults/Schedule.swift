@@ -23,6 +23,8 @@ public struct Schedule: Equatable, Sendable {
     case client(node: NodeID)
     case crash(NodeID)
     case restart(NodeID)
+    /// Resets the connection between two servers. They connect again at once.
+    case reset(NodeID, NodeID)
     /// A Byzantine node sends a message, given by its canonical bytes. It arrives at once.
     case inject(label: UInt8, from: NodeID, to: NodeID, message: [UInt8])
     /// Stabilises the network (GST). Messages in flight between nodes are lost.
@@ -119,6 +121,8 @@ public struct ScheduleError: Error, Equatable, Sendable {
     case unknownNode
     /// The step stabilises the network, but the run has no liveness phase, or is already in it.
     case noLivenessPhase
+    /// The step resets a connection that does not exist at this time.
+    case notConnected
     /// The sender is not Byzantine, or cannot construct the message.
     case cannotForge
     /// The step's time is before `now`, the time of the previous step.
@@ -160,6 +164,7 @@ extension ScheduleError.Reason: CustomStringConvertible {
     case .inputNotPending: "names an input that is not pending"
     case .unknownNode: "names a node that does not exist"
     case .noLivenessPhase: "starts a liveness phase that is missing or has already started"
+    case .notConnected: "resets a connection that does not exist"
     case .cannotForge: "makes a node send a message that it cannot forge"
     case .wrongChoices: "has answers that do not fit the node's choices"
     case .writeNotPending: "lets a write survive that is not pending"
@@ -176,7 +181,7 @@ extension Schedule.Action {
       .start(let node), .client(let node), .crash(let node), .restart(let node),
       .inject(_, _, let node, _):
       node
-    case .heal: nil
+    case .heal, .reset: nil
     }
   }
 
@@ -187,7 +192,7 @@ extension Schedule.Action {
       .deliver(label: label, from: from, to: to, nth: nth)
     case .timer(let label, let node, _): .timer(label: label, node: node, nth: nth)
     case .stored(let node, let store, _): .stored(node: node, store: store, nth: nth)
-    case .start, .client, .crash, .restart, .inject, .heal: self
+    case .start, .client, .crash, .restart, .reset, .inject, .heal: self
     }
   }
 }

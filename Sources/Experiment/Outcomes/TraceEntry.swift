@@ -82,6 +82,7 @@ public struct TraceEntry: Canonical {
     case "failed": "write to \(label) fails"
     case "client": "a request is due"
     case "cut": "partition"
+    case "reset": "the connection between \(label) is reset"
     case "tick": "time passes"
     case "wait": "nothing happens"
     case "round": "after GST, the timers become due"

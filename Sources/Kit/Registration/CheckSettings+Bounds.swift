@@ -108,6 +108,25 @@ extension Scenario {
   }
 }
 
+extension CheckSettings {
+  /// Returns a field that a search of a system with connections cannot obey.
+  func obstacleToConnections(in scenario: Scenario) -> UnsupportedField? {
+    if network == .set {
+      return UnsupportedField(
+        "check.network", "a 'set' network repeats messages, and a connection does not",
+        hint: "use 'bag'; a 'drop' of the budgets resets a connection")
+    }
+    if !byzantine.nodes.isEmpty {
+      return UnsupportedField(
+        "check.byzantine", "the adversary's messages would bypass the connections",
+        hint: "give the nodes behaviours under 'byzantine:'")
+    }
+    if !prefix.isEmpty { return UnsupportedField("check.prefix", "a prefix has no connections") }
+    return scenario.nodesExceptClients.contains { $0.index > UInt8.max }
+      ? UnsupportedField("n", "a search connects at most 256 nodes") : nil
+  }
+}
+
 extension PrefixStep {
   fileprivate var firesTimer: Bool {
     switch self {

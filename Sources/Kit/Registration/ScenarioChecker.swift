@@ -158,6 +158,10 @@ struct ScenarioChecker<N: Node> {
         UnsupportedField("check.prefix", "after a prefix, the only reduction is '--reduce por'"))
     }
     var (request, plan) = (request, plan)
+    // Both reductions assume that a move changes only its own node, and adds to other inboxes.
+    if ConnectionLabels(of: N.S.self) != nil {
+      (request.options.usesPartialOrderReduction, request.options.usesSymmetry) = (false, false)
+    }
     request.properties = spec.map { [$0.property] } ?? plan.checked.map(\.name)
     plan.shouldStop = request.options.limits.shouldStop
     plan.savesCheckpoints = request.options.checkpoints != nil

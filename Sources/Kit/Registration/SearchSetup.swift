@@ -44,6 +44,10 @@ struct SearchSetup<N: Node> {
       throw .unsupported(
         UnsupportedField("check.byzantine", "the system's nodes are not 'Forging'"))
     }
+    if ConnectionLabels(of: N.S.self) != nil, let field = check.obstacleToConnections(in: scenario)
+    {
+      throw .unsupported(field)
+    }
     var scenario = scenario
     scenario.isExplored = true
     let cryptographer = CryptoProvider(mode: .ideal, seed: CheckOutcome.seed)
@@ -96,6 +100,10 @@ struct SearchSetup<N: Node> {
     if groups.contains(where: { $0.load.model == .closed }) {
       setting.bounds.freeTimers = N.S.Timer.labels.firstIndex(of: "think").map { [UInt8($0)] } ?? []
     }
+    setting.connectedNodes = scenario.nodesExceptClients
+    setting.operatorRequests = scenario.operatorRequests
+    // Each request fires once, so it needs no budget.
+    setting.bounds.freeTimers += scenario.operatorRequests.compactMap { N.S.timer(for: $0)?.label }
     setting.requestTimer = requestTimer
     for group in groups where group.load.model == .open && requestTimer != nil {
       setting.requests += group.nodes.map {

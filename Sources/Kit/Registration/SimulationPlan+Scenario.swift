@@ -23,6 +23,7 @@ extension SimulationPlan {
     }
     self.stores = { _, store in storeProfiles[Int(store.index)] }
     configureProcessors(scenario)
+    (connectedNodes, operatorRequests) = (scenario.nodesExceptClients, scenario.operatorRequests)
     faults = scenario.faultPlan
     faults.stores = Self.storeFaults(scenario, stores: stores)
     if scenario.gst != .never {

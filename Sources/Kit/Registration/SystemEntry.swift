@@ -63,9 +63,16 @@ public struct SystemEntry: Sendable {
     schema.properties = blueprint.properties.map(\.name)
     schema.publishedProperties = blueprint.properties.filter { $0.published != nil }.map(\.name)
     schema.facts = blueprint.facts
-    schema.behaviours = blueprint.behaviours + [Self.twins] + schema.behaviours
+    let hasConnections = ConnectionLabels(of: N.S.self) != nil
+    (schema.hasConnections, schema.operatorRequests) = (hasConnections, N.S.operatorRequests)
+    var twins = Self.twins
+    if hasConnections {
+      (twins.isAvailable, twins.unavailableReason) = (false, "a connection has only two ends")
+    }
+    schema.behaviours = blueprint.behaviours + [twins] + schema.behaviours
     schema.supportedFeatures.removeAll {
-      $0 == .exploration || $0 == .messageInjection && blueprint.byzantine == nil
+      $0 == .exploration
+        || $0 == .messageInjection && (blueprint.byzantine == nil || hasConnections)
     }
     if blueprint.requestTimer != nil { schema.implements.append(.openLoad) }
     self.schema = schema

@@ -91,6 +91,7 @@ extension SystemSchema {
     (counters, gauges, stages) = (declared.counters, declared.gauges, declared.stages)
     if declared.settings.contains(.leaders) { implements.append(.leaders) }
     if declared.settings.contains(.topology) { implements.append(.topology) }
+    if declared.settings.contains(.spares) { implements.append(.spares) }
     guard let deadline = declared.deadline else { return }
     implements.append(.deadline)
     progressBound = { _ in deadline }

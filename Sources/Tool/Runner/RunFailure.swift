@@ -119,6 +119,7 @@ public enum RunFailure: Error, CustomStringConvertible {
     switch reason {
     case .timeInPast: "steps come in the order of time; leave out 'at' for the earliest instant"
     case .noLivenessPhase: "one 'heal' in a schedule, and only where the scenario has 'liveness'"
+    case .notConnected: "the system needs connections, and both servers must be up"
     case .cannotForge:
       "the sender must be under 'byzantine', and able to make the message from those sent to Byzantine nodes"
     case .wrongChoices(let options):

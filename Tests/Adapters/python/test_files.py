@@ -142,6 +142,17 @@ class FileTests(unittest.TestCase):
             files = self.context(log, Draws(seed), power_loss=True).files
             self.assertEqual(files.open("data/log", "rb").read(), b"kept")
 
+    def test_pathlib_and_datetime_cannot_reach_the_machine(self):
+        module = sys.modules["modern"] = types.ModuleType("modern")
+        exec("import datetime\nfrom pathlib import Path", vars(module))
+        sandbox(module)
+        self.context()
+        self.assertEqual((module.Path("a") / "b.txt").suffix, ".txt")
+        self.assertIsInstance(Path("a"), module.Path)
+        for reach in (module.datetime.datetime.now, (module.Path("a") / "b").read_text, module.Path.cwd):
+            with self.assertRaisesRegex(NotImplementedError, "the sandbox has no"):
+                reach()
+
     def test_a_crash_loses_a_buffer(self):
         ctx = self.context()
         file = ctx.files.open("data", "w")

@@ -10,7 +10,7 @@ from ._context import MILLISECOND, SECOND, Context
 from ._declarations import Cost, FromScenario, Mutant, Property, Spec, Tuning
 from ._quorums import Certificate, Tally, verify_certificate
 from ._server import serve
-from ._system import Fact, Message, Model, Node, Parameter, message, timer
+from ._system import Fact, Message, Model, Node, Parameter, message, operator, timer
 
 __all__ = [
     "MILLISECOND",
@@ -30,6 +30,7 @@ __all__ = [
     "Tally",
     "Tuning",
     "message",
+    "operator",
     "sandbox",
     "serve",
     "timer",
@@ -41,8 +42,9 @@ def sandbox(*packages: ModuleType) -> None:
     """Gives these packages the files, the clock and the random numbers of the running node.
 
     It changes `open`, `io`, `os`, `shutil`, `mmap`, `time` and `random` in all modules of the
-    packages. Files need `serve(files=True)`. The clock advances with each
-    reading, and `sleep` makes the step longer. Other functions of those modules panic.
+    packages. Files need `serve(files=True)`. The clock advances with each reading, and `sleep`
+    makes the step longer. Other functions of those modules panic. So do the methods of
+    `pathlib` that reach files, and those of `datetime` that read the clock.
     """
     from ._sandbox import install  # Most children never need it.
 

@@ -130,6 +130,12 @@ class Context:
         return list(self._start["neighbours"])
 
     @property
+    def spares(self) -> list[int]:
+        """The replicas that are no members at first: the scenario's `spares`."""
+        self._declared("implements", "spares")
+        return list(self._start.get("spares", ()))
+
+    @property
     def files(self) -> Files:
         """This node's files. They survive a crash."""
         if self._files is None:

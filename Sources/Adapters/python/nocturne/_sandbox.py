@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import builtins
+import datetime
 import io
 import mmap
 import os
+import pathlib
 import random
 import shutil
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from types import FunctionType, ModuleType
 from typing import Any
 
@@ -166,7 +168,41 @@ def _clock_of(clock: int) -> int:
     return _wall_clock() if clock == time.CLOCK_REALTIME else _monotonic_clock()
 
 
+class _AnyInstance(type):
+    """Lets a stand-in for a class accept the objects of that class, its only base."""
+
+    def __instancecheck__(cls, value: object) -> bool:
+        return isinstance(value, cls.__mro__[1])
+
+
+def _with_refusals(base: type, names: Iterable[str]) -> type:
+    """Returns a subclass in which these methods panic."""
+    owner = f"{base.__module__.partition('.')[0]}.{base.__name__}"
+    methods = {name: staticmethod(_refusal(f"{owner}.{name}")) for name in names}
+    return _AnyInstance(base.__name__, (base,), methods)
+
+
+def _refusal(name: str) -> Callable[..., Any]:
+    def refuse(*values: Any, **options: Any) -> None:
+        error = NotImplementedError(f"the sandbox has no {name}: turn off what calls it")
+        _surroundings().refusal = error
+        raise error
+
+    return refuse
+
+
+# All that a path can do beyond a pure path reaches the real files.
+_Path = _with_refusals(
+    type(pathlib.Path()),
+    [name for name in set(dir(pathlib.Path)) - set(dir(pathlib.PurePath)) if name[0] != "_"],
+)
+
 _REPLACED: dict[ModuleType, dict[str, Any]] = {
+    pathlib: {"Path": _Path, "PosixPath": _Path},
+    datetime: {
+        "datetime": _with_refusals(datetime.datetime, ["now", "utcnow", "today"]),
+        "date": _with_refusals(datetime.date, ["today"]),
+    },
     time: {
         "time": lambda: _wall_clock() / SECOND,
         "time_ns": lambda: _wall_clock() * 1_000,
@@ -226,15 +262,6 @@ class _StandIn(ModuleType):
             is_safe = is_class or not callable(value) or name in _HARMLESS
             setattr(self, name, value if is_safe else _refusal(f"{module.__name__}.{name}"))
         vars(self).update(_REPLACED[module])
-
-
-def _refusal(name: str) -> Callable[..., Any]:
-    def refuse(*values: Any, **options: Any) -> None:
-        error = NotImplementedError(f"the sandbox has no {name}: turn off what calls it")
-        _surroundings().refusal = error
-        raise error
-
-    return refuse
 
 
 def install(packages: tuple[ModuleType, ...]) -> None:

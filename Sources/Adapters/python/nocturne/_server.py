@@ -31,6 +31,7 @@ def serve(
     parameters: Sequence[Parameter] = (),
     stores: Sequence[str] = (),
     files: bool = False,
+    connections: bool = False,
     clients: str | Model | None = None,
     ask_all: bool = False,
     properties: Sequence[Property] = (),
@@ -51,10 +52,12 @@ def serve(
         name: What a scenario's `system:` says.
         fault_model: "byzantine" or "crash".
         files: Adds `Context.files`, the store `files` and the parameter `powerLoss`.
+        connections: Makes the links between replicas connections; see `Node.on_connected`.
         clients: Adds clients and the property `Linearizable`: "register", "kv", or a `Model`.
         ask_all: Whether the clients send new requests to all replicas by default.
         deadline: The default of `liveness.within`, in microseconds. A property must use `within`.
-        implements: The scenario's fields that the nodes obey: "leaders", "topology", "payload".
+        implements: The scenario's fields that the nodes obey: "leaders", "topology", "payload",
+            "spares".
         counters, gauges, stages: The names for `Context.count`, `gauge` and `latency`.
         phases: The parts of a client's latency; see `Context.end_phase`. The last is the reply.
     """
@@ -66,6 +69,9 @@ def serve(
         )
     system = System(node, facts, stores, clients)
     system.has_files = files
+    for hook in ("on_connected", "on_disconnected"):
+        if not connections and getattr(node, hook) is not getattr(Node, hook):
+            raise TypeError(f"Nocturne calls {hook} only with serve(connections=True)")
     lists = {
         "implements": implements,
         "counters": counters,
@@ -82,6 +88,8 @@ def serve(
         "properties": [each._asdict() for each in properties],
         "mutants": [each._asdict() for each in mutants],
         "costs": [each._asdict() for each in costs],
+        "connections": connections,
+        "operator": system.operator,
         "deadline": deadline,
         "tuning": tuning and tuning.hello(),
         "spec": spec and spec.hello(_initial_abstraction(node)),
@@ -266,6 +274,11 @@ class Server:
             node.on_store_failed(ctx, given["of"])
         elif kind == "request":
             node.on_request(ctx, given["client"], given["request"], given["operation"])
+        elif kind in ("connected", "disconnected"):
+            getattr(node, "on_" + kind)(ctx, given["from"])
+        elif kind == "operator":
+            member = [given["member"]] if "member" in given else []
+            getattr(node, self.system.requests[given["name"]])(ctx, *member)
         else:
             sys.exit(f"error: this adapter does not know the input {kind!r}")
 

@@ -51,6 +51,12 @@ class Node:
     def on_store_failed(self, ctx: Context, ticket: int) -> None:
         """The write with this ticket has failed."""
 
+    def on_connected(self, ctx: Context, peer: int) -> None:
+        """A connection to this peer is open. It needs `serve(connections=True)`."""
+
+    def on_disconnected(self, ctx: Context, peer: int) -> None:
+        """The connection is reset. Its last messages may be lost, in both directions."""
+
     def forge(self, ctx: Context, seen: Sequence[Message]) -> Iterable[Message]:
         """Lists what this node could send if it were Byzantine. It must not change the node.
 
@@ -77,8 +83,17 @@ def timer(name: str) -> Callable[[Handler], Handler]:
     return _marker("timer", name)
 
 
+def operator(name: str, *, member: bool = False) -> Callable[[Handler], Handler]:
+    """Declares a request of the operator. Its handler is `def method(self, ctx)`.
+
+    With `member`, each request is about one replica: `def method(self, ctx, member)`.
+    """
+    return _marker("member_operator" if member else "operator", name)
+
+
 def _marker(kind: str, name: str) -> Callable[[Handler], Handler]:
     if not isinstance(name, str):
+        kind = kind.removeprefix("member_")
         raise TypeError(f'@{kind} needs a name, as in @{kind}("ping")')
     _check_name(name)
 
@@ -170,6 +185,10 @@ class System:
         self.node, self.clients = node, clients
         # The values are the names of methods, so that a subclass can override a handler.
         self.messages, self.timers = _handlers(node, "message"), _handlers(node, "timer")
+        about_members = _handlers(node, "member_operator")
+        self.requests = {**_handlers(node, "operator"), **about_members}
+        self.operator = [{"name": name, "member": name in about_members} for name in self.requests]
+        handlers = {*self.messages.values(), *self.timers.values(), *self.requests.values()}
         self.facts = {fact.name: fact for fact in facts}
         self.stores = [_check_name(store) for store in stores]
         self.has_files = False
@@ -178,8 +197,8 @@ class System:
         if len(self.facts) < len(facts):
             raise ValueError("two facts have the same name")
         hooks = [name for name in vars(Node) if name.startswith("on_")]
-        _refuse_misspelt(node, hooks, {*self.messages.values(), *self.timers.values()})
-        for method in (*hooks, *self.messages.values(), *self.timers.values()):
+        _refuse_misspelt(node, hooks, handlers)
+        for method in (*hooks, *sorted(handlers)):
             code = getattr(getattr(node, method), "__code__", None)
             if code and code.co_flags & _SUSPENDS:
                 raise TypeError(f"{method} would never run: a handler cannot be async or yield")

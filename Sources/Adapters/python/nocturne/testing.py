@@ -157,6 +157,7 @@ class TestContext(Context):
         n: int = 4,
         parameters: Mapping[str, Any] = {},
         mutant: str | None = None,
+        spares: Sequence[int] = (),
         durable: Mapping[str, Iterable[Any]] = {},
         choices: Iterable[int] = (),
     ) -> None:
@@ -181,6 +182,7 @@ class TestContext(Context):
             "ticket": 0,
             "parameters": {**values, **parameters},
             "mutant": mutant,
+            "spares": list(spares),
             "neighbours": [other for other in range(n) if other != me],
             "durable": [
                 {"store": store, "record": record}

@@ -51,6 +51,9 @@ extension ClusterSystem {
         setLocalState(receiver, to: after, &draft)
       }
     }
+    if hasConnections, move.kind == .crash || move.kind == .start || move.isReset {
+      changeConnections(by: move, &draft)
+    }
     if move.overheard != 0 || move.kind == .tick { changeEnvironment(by: move, &draft) }
     if move.factBatch == 0, !endsPulse { return }
     let monitorState = monitorStateAfterFacts(move.factBatch, in: draft[monitorWord])
@@ -58,6 +61,15 @@ extension ClusterSystem {
       cache.monitorKeys[Int(monitorState)].low &- cache.monitorKeys[Int(draft[monitorWord])].low,
       &draft)
     draft[monitorWord] = monitorState
+  }
+
+  @inline(never)
+  private mutating func changeConnections(by move: Move, _ draft: inout MutableSpan<UInt32>) {
+    var locals: [UInt32] = []
+    for nodeIndex in 0..<nodeCount { locals.append(draft[nodeIndex]) }
+    shared { $0.moves.changeConnections(after: move, in: &locals) }
+    refreshCache()
+    for nodeIndex in 0..<nodeCount { setLocalState(nodeIndex, to: locals[nodeIndex], &draft) }
   }
 
   /// Advances the clock, or adds the move's messages to the adversary's knowledge.

@@ -92,9 +92,13 @@ extension ClusterSystem {
     }
   }
 
-  /// Whether the remaining budgets allow a move. Records a withheld request.
+  /// Whether the budgets allow a move, and the peer of a reset is up. Records a withheld request.
   private mutating func canAfford(_ move: Move, in row: Span<UInt32>) -> Bool {
-    if Budgets(word: row[budgetWord]).covers(move.cost) { return true }
+    if Budgets(word: row[budgetWord]).covers(move.cost) {
+      guard move.isReset else { return true }
+      let peer = row[Int(move.store)]
+      return shared { $0.locals.summary(of: peer).isUp }
+    }
     if move.kind == .request, !hasWithheldRequest {
       hasWithheldRequest = true
       shared { $0.meter.reach(ReachedLimit(.commands)) }

@@ -25,6 +25,7 @@ struct Move: Sendable {
   /// The index of the node that moves.
   var node: UInt16
   var kind: ActionTable.Kind
+  /// The store of a write. For a reset, the index of the connection's other node.
   var store: UInt8 = 0
   /// Whether the move is invisible: it sends no message, emits no fact, spends no budget, changes
   /// no proposition and does not depend on the time.
@@ -35,6 +36,8 @@ struct Move: Sendable {
   var isFair = false
   var readsClock = false
 
+  /// Whether the move resets a connection. It costs as much as a lost message.
+  var isReset: Bool { kind == .drop && input == .max }
   var sends: Range<Int> { Int(firstSend)..<Int(firstSend + sendCount) }
 }
 

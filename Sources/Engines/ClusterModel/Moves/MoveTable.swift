@@ -42,6 +42,7 @@ final class MoveTable: StepTableUser {
     if !rules.isAdversary(UInt16(list.nodeIndex)) {
       appendNetworkMoves(&list)
       if summary.isUp {
+        appendConnectionMoves(&list)
         appendTimerMoves(&list)
         appendRequestAndStoreMoves(&list)
         if summary.mayCrash { appendCrashMoves(&list, storeFaults: rules.bounds.storeFaults) }
@@ -109,7 +110,7 @@ final class MoveTable: StepTableUser {
   }
 
   /// Records that a limit withholds an input.
-  private func withhold(by limit: ReachedLimit, untilGST: Bool = false, _ list: inout MoveList) {
+  func withhold(by limit: ReachedLimit, untilGST: Bool = false, _ list: inout MoveList) {
     meter.reach(limit)
     if rules.isByzantine(list.nodeIndex) { return }
     if untilGST { list.range.awaitsGST = true } else { list.range.isCut = true }
@@ -122,6 +123,7 @@ final class MoveTable: StepTableUser {
     let isSet = rules.bounds.network == .set
     for (position, input) in list.inbox.enumerated() where inputs[input].isMessage {
       let sender = inputs[input].sender
+      if rules.isConnection(Int(sender), list.nodeIndex) { continue }
       // Skip identical copies. On a FIFO link, only the oldest message can arrive.
       if before == input { continue }
       before = input
@@ -196,7 +198,9 @@ final class MoveTable: StepTableUser {
   /// none is.
   func appendCrashMoves(_ list: inout MoveList, storeFaults: Int) {
     let mayStart = locals.snapshots[Int(list.snapshot)].mayStart
-    let inbox = mayStart ? list.inbox.filter { inputs[$0].isMessage } : []
+    let inbox = list.inbox.filter {
+      mayStart && inputs[$0].isMessage && !rules.isOnConnection(inputs[$0], to: list.nodeIndex)
+    }
     let node = rules.routes.nodeID(list.nodeIndex)
     let event = Event(kind: .crash, cost: .crash)
     for index in symmetry.results(of: event, at: list.snapshot, tick: 0).range
@@ -215,10 +219,13 @@ final class MoveTable: StepTableUser {
   /// Appends one move for each result of an event.
   ///
   /// - Parameter position: The inbox entry that the event consumes. A `set` network keeps messages.
-  func appendMoves(_ event: Event, _ list: inout MoveList, removing position: Int? = nil) {
+  /// - Parameter skipped: The number of entries before that one which are lost.
+  func appendMoves(
+    _ event: Event, _ list: inout MoveList, removing position: Int? = nil, skipping skipped: Int = 0
+  ) {
     var rest = list.inbox
     if let position, event.kind != .deliver || rules.bounds.network != .set {
-      rest.remove(at: position)
+      rest.removeSubrange(position - skipped...position)
     }
     let isFault =
       event.kind == .duplicate || event.kind == .storeFailed
@@ -238,6 +245,7 @@ final class MoveTable: StepTableUser {
         node: UInt16(list.nodeIndex), kind: event.kind, store: event.store,
         isFair: !isFault && !isFromByzantineNode && !rules.isByzantine(list.nodeIndex),
         readsClock: result.readsClock)
+      if !rules.connectedNodes.isEmpty { dropUnconnectedSends(of: &move, leaving: inbox) }
       let isUnseen =
         event.cost == .free && move.sendCount == 0 && move.factBatch == 0 && move.overheard == 0
       let dependsOnTime = rules.bounds.clock != nil && (result.readsClock || !result.edits.isEmpty)

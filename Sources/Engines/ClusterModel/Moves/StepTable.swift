@@ -41,7 +41,7 @@ final class StepTable {
   let locals: LocalStates
   let meter: SearchMeter
   private(set) var results: [StepResult] = []
-  private(set) var sentMessages: [SentMessage] = []
+  var sentMessages: [SentMessage] = []
   /// The messages that one step sends to the adversary. ID 0 is the empty list.
   var overheard = Interner<[UInt32]>()
   /// The results by snapshot and input. Table 0 has the steps that do not depend on the time, and

@@ -102,6 +102,11 @@ final class NodeValues<N: Node>: AnyNodeValues, StepTableUser {
     }
   }
 
+  func input(for event: ConnectionEvent, from peer: Int) -> UInt32 {
+    guard let message = N.S.message(for: event) else { preconditionFailure("no connections") }
+    return intern(.message(from: UInt16(peer), message))
+  }
+
   // MARK: The adversary
 
   func relayed(_ input: UInt32, by sender: NodeID) -> UInt32 {

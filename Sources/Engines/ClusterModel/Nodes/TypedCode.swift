@@ -44,6 +44,8 @@ protocol AnyNodeValues: AnyObject {
   func renewingBudgets(of local: UInt32) -> UInt32
   /// Returns the ID of the same message from another sender.
   func relayed(_ input: UInt32, by sender: NodeID) -> UInt32
+  /// Returns the ID of the message that reports an event of the connection to a peer.
+  func input(for event: ConnectionEvent, from peer: Int) -> UInt32
   /// Lists what the adversary can send, in canonical order.
   func forgeries(in environment: Environment) -> ([UInt32], knownPartCount: Int?)
   func messageBytes(of input: UInt32) -> [UInt8]?

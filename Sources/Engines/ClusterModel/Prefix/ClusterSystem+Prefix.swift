@@ -118,7 +118,7 @@ extension ClusterSystem {
             && tables.typed.values.messageBytes(of: $0) == bytes
         }
       }.map { PrefixInput(kind: .deliver, nodeIndex: Int(node.index), input: $0) }
-    case .heal, .start: break
+    case .heal, .start, .reset: break
     }
     return input.map { take($0, in: run) } ?? []
   }

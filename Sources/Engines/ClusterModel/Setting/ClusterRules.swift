@@ -13,6 +13,9 @@ final class ClusterRules: Sendable {
   let timerLabels: [String]
   /// The labels of the timers that only resend; nil if the system has no ``ViewStructure``.
   let resendTimers: [UInt8]?
+  /// Nil if all links carry datagrams.
+  let connectionLabels: ConnectionLabels?
+  let connectedNodes: NodeSet
 
   @_semantics("optimize.sil.specialize.generic.never")
   init<N>(_ setting: ClusterSetting<N>) {
@@ -20,6 +23,8 @@ final class ClusterRules: Sendable {
     routes = TwinsRouting(originalCount: setting.cluster.members.count, twins: setting.twins)
     (messageLabels, timerLabels) = (N.S.Message.labels, N.S.Timer.labels)
     (byzantineNodes, resendTimers) = (setting.byzantineIndices, setting.views?.resendTimers)
+    connectionLabels = ConnectionLabels(of: N.S.self)
+    connectedNodes = connectionLabels == nil ? [] : setting.connectedNodes
   }
 
   /// The indices of the cluster's nodes, followed by those of the second copies of Twins nodes.
@@ -31,6 +36,16 @@ final class ClusterRules: Sendable {
 
   func isAdversary(_ nodeIndex: UInt16) -> Bool {
     bounds.adversary.nodes.contains(NodeID(Int(nodeIndex)))
+  }
+
+  /// Whether the link between two nodes is a connection.
+  func isConnection(_ one: Int, _ other: Int) -> Bool {
+    one != other && connectedNodes.contains(NodeID(one)) && connectedNodes.contains(NodeID(other))
+  }
+
+  /// Whether an input of a node comes over a connection.
+  func isOnConnection(_ input: InputSummary, to nodeIndex: Int) -> Bool {
+    input.isMessage && isConnection(Int(input.sender), nodeIndex)
   }
 
   func isResendTimer(_ input: InputSummary) -> Bool {

@@ -42,6 +42,10 @@ public struct ClusterSetting<N: Node> {
   public var twins: [Twin] = []
   /// Byzantine nodes that share their keys.
   public var coalitions: [NodeSet] = []
+  /// The nodes between which the links are connections, if the system has those. Such a search
+  /// needs a `bag` or `fifo` network, and allows no reduction, prefix, Twins or adversary.
+  public var connectedNodes = NodeSet()
+  public var operatorRequests: [OperatorRequest] = []
   public var requests: [OpenLoad] = []
   /// The input that makes a client submit its next request.
   public var requestTimer: N.S.Timer?

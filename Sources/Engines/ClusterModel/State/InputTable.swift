@@ -54,11 +54,14 @@ final class InputTable {
   }
 
   /// Inserts a message or timer into an inbox, preserving the canonical order.
-  func insert(_ input: UInt32, into inbox: inout [UInt32]) {
+  ///
+  /// - Parameter receiver: The owner of the inbox; nil if the input is from the node itself.
+  func insert(_ input: UInt32, into inbox: inout [UInt32], of receiver: Int? = nil) {
+    let isOnConnection = receiver.map { rules.isOnConnection(self[input], to: $0) } ?? false
     let (isMessage, sender) = (self[input].isMessage, self[input].sender)
     if isMessage, rules.bounds.network == .set, inbox.contains(input) { return }
     let position =
-      isMessage && rules.bounds.network == .fifo
+      isMessage && rules.bounds.network == .fifo || isOnConnection
       ? inbox.firstIndex { !self[$0].isMessage || self[$0].sender > sender }
       : inbox.firstIndex { !precedes($0, input) }
     inbox.insert(input, at: position ?? inbox.count)

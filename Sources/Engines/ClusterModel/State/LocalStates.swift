@@ -43,6 +43,8 @@ final class LocalStates {
 
   subscript(local: UInt32) -> LocalState { all[Int(local)] }
 
+  func summary(of local: UInt32) -> SnapshotSummary { snapshots[Int(self[local].snapshot)] }
+
   /// Returns the input IDs of a local state, in canonical order.
   func inbox(of local: UInt32) -> [UInt32] { inboxes[self[local].inbox] }
 
@@ -65,23 +67,25 @@ final class LocalStates {
   }
 
   func addInput(_ input: UInt32, to local: UInt32) -> UInt32 {
-    let receiver = Int(self[local].snapshot)
-    guard snapshots[receiver].isUp || snapshots[receiver].mayStart else { return local }
+    let receiver = summary(of: local)
+    let mayWait = receiver.mayStart && !rules.isOnConnection(inputs[input], to: receiver.nodeIndex)
+    guard receiver.isUp || mayWait else { return local }
     var inbox = inbox(of: local)
-    inputs.insert(input, into: &inbox)
+    inputs.insert(input, into: &inbox, of: receiver.nodeIndex)
     return replaceInbox(of: local, with: inbox)
   }
 
   /// Adds the inbox of `local` to that of `other`, and returns the resulting local state's ID.
   func mergeInbox(of local: UInt32, into other: UInt32) -> UInt32 {
     var inbox = inbox(of: local)
-    for input in self.inbox(of: other) { inputs.insert(input, into: &inbox) }
+    let receiver = summary(of: other).nodeIndex
+    for input in self.inbox(of: other) { inputs.insert(input, into: &inbox, of: receiver) }
     return replaceInbox(of: other, with: inbox)
   }
 
   /// Returns the local state with its timers due, as a round after GST begins.
   func releasingTimers(of local: UInt32, onlyResends: Bool) -> UInt32 {
-    let snapshot = snapshots[Int(self[local].snapshot)]
+    let snapshot = summary(of: local)
     if rules.isByzantine(snapshot.nodeIndex) { return local }
     // Timers are sorted by name before due time, so they keep their order.
     let inbox = inbox(of: local).map { id in

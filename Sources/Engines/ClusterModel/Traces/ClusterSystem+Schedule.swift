@@ -21,6 +21,10 @@ extension ClusterSystem {
     steps: [Schedule.Step], loopStart: Int?
   ) {
     let steps = moves(of: path).enumerated().map { index, traced -> Schedule.Step? in
+      if traced.move.isReset {
+        let (one, other) = (NodeID(Int(traced.move.node)), NodeID(Int(traced.move.store)))
+        return Schedule.Step(.reset(one, other), at: bounds.time(ofTick: traced.tick))
+      }
       if traced.move.result == .max { return nil }
       return shared {
         let choices = $0.steps.results[Int(traced.move.result)].choices

@@ -105,6 +105,10 @@ private struct TraceBuilder<N: Node>: StepTableUser {
     if move.kind == .stored || move.kind == .storeFailed {
       event.label = values.storeNames(at: nodeIndex)[Int(move.store)]
     }
+    if move.isReset {
+      (event.action, event.node) = ("reset", "network")
+      event.label = "\(names[nodeIndex]) and \(names[Int(move.store)])"
+    }
     if move.input == .max { return event }
     switch values[move.input] {
     case .timer(let timer, _):

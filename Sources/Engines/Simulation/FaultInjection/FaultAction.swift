@@ -13,10 +13,14 @@ enum FaultAction: UInt8 {
   case beginLivenessPhase
   /// The first byte of a message reaches a node with limited bandwidth. Traces do not show it.
   case reachDownlink
+  /// A connection is reset. `slot` holds both ends, 16 bits each.
+  case reset
+  /// GST ends the partitions between connected nodes. Traces do not show it.
+  case reconnect
 
   var traceName: String {
     switch self {
-    case .start, .crash, .pause, .resume, .restart: "\(self)"
+    case .start, .crash, .pause, .resume, .restart, .reset, .reconnect: "\(self)"
     case .beginPartition: "cut"
     case .endPartition: "heal"
     case .beginLivenessPhase: "heal core"

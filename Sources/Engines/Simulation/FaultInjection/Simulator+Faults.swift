@@ -26,6 +26,7 @@ extension Simulator {
     for trigger in faults.triggers { tally[trigger.fault.kind].requested += 1 }
     tally[.partition].requested += UInt64(faults.rounds.count)
     if let time = livenessPhaseStart { scheduleFault(.beginLivenessPhase, 0, at: time) }
+    if hasConnections, let gst = plan.synchrony?.from { scheduleFault(.reconnect, 0, at: gst) }
     for load in plan.loads {
       // Each load of a client gets its own random stream, numbered in the bits above the node ID.
       let earlier = loads.count { $0.plan.node == load.node }
@@ -104,6 +105,8 @@ extension Simulator {
     case .endPartition: endPartition(slot)
     case .beginLivenessPhase: beginLivenessPhase()
     case .reachDownlink: receiveTransfer(Self.sequenceNumber(of: entry.order))
+    case .reset: resetConnection(slot >> 16, slot & 0xFFFF)
+    case .reconnect: updateConnections()
     }
   }
 
@@ -145,6 +148,8 @@ extension Simulator {
       EventQueue.Entry(
         time: now, order: EventClass.fault.tieBreakKey(lastSequenceNumber), slot: 0,
         to: UInt16(host), from: 0))
+    if !plan.operatorRequests.isEmpty { nodes.setOperatorTimers(of: host, self) }
+    updateConnections()
   }
 
   /// Records that a node gets `start`, with the records that its stores have kept.
@@ -205,6 +210,7 @@ extension Simulator {
     nodes.resetState(of: host, identity: hosts[host].identity)
     // A new incarnation cancels pending writes and steps.
     hosts[host].incarnation += 1
+    closeConnections(of: host)
   }
 
   /// Emits a node's last facts, unless the liveness phase will bring it back.
@@ -252,6 +258,8 @@ extension Simulator {
     hosts[host].pausedCompletions = []
     for entry in parked { postponeStepCompletion(entry) }
     shuffleBacklog(of: host)
+    // A backlog takes no time, but it is no loop.
+    instant = (now, recorder.events + UInt64(hosts[host].inputQueue.count))
     drainInputQueue(host)
   }
 
@@ -269,13 +277,10 @@ extension Simulator {
     network.setPartition(partition, isActive: true)
     partitionsWithoutDrops.append(position)
     interruptTransfers(crashed: nil)
-    switch partition.shape {
-    case .symmetric, .oneWay:
-      if partition.until != .never { scheduleFault(.endPartition, position, at: partition.until) }
-    case .flapping(let closed, _):
-      let end = min(Ticks(now) + closed, partition.until)
-      if end != .never { scheduleFault(.endPartition, position, at: end) }
-    }
+    var end = partition.until
+    if case .flapping(let closed, _) = partition.shape { end = min(Ticks(now) + closed, end) }
+    if end != .never { scheduleFault(.endPartition, position, at: end) }
+    updateConnections(healingAt: end)
   }
 
   private func endPartition(_ position: Int) {
@@ -283,6 +288,7 @@ extension Simulator {
     recordFaultEvent(.endPartition, host: nil)
     network.setPartition(partition, isActive: false)
     partitionsWithoutDrops.removeAll { $0 == position }
+    updateConnections()
     guard case .flapping(_, let open) = partition.shape else { return }
     let again = Ticks(now) + open
     if again < partition.until {

@@ -25,16 +25,18 @@ extension Simulator {
       clocks[host] = nil
       for store in stores[host].indices { stores[host][store].removeFaults() }
     }
+    updateConnections()
     nodes.beginLivenessPhase(
       core: phase.core, within: phase.within.microseconds,
       at: RunPosition(step: recorder.events, microseconds: now, node: 0))
   }
 
-  /// Drops all messages in flight, except those from a node to itself.
+  /// Drops all messages in flight, except those on connections and from a node to itself.
   func dropMessagesInFlight() {
     func isMessageBetweenNodes(_ entry: EventQueue.Entry) -> Bool {
       EventClass(order: entry.order) == .delivery
         && hosts[Int(entry.to)].identity.index != entry.from
+        && !isConnection(Int(entry.from), Int(entry.to))
     }
     var lost: [UInt32] = []
     queue.forEach { if isMessageBetweenNodes($0) { lost.append($0.slot) } }
@@ -53,7 +55,8 @@ extension Simulator {
     case .crash: return phase.nodes.contains(plan.faults.crashes[slot].node)
     case .pause: return phase.nodes.contains(plan.faults.pauses[slot].node)
     case .resume, .endPartition, .restart: return true
-    case .start, .beginPartition, .beginLivenessPhase, .reachDownlink: return false
+    case .start, .beginPartition, .beginLivenessPhase, .reachDownlink, .reset, .reconnect:
+      return false
     }
   }
 }

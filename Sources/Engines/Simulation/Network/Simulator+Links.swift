@@ -37,6 +37,8 @@ extension Simulator {
   private func transmitOverLink(
     _ number: UInt32, from host: Int, to target: Int, late delay: Ticks
   ) {
+    let usesConnection = hasConnections && isConnection(host, target)
+    if usesConnection, !admitToConnection(number, from: host, to: target) { return }
     // Safe: the host indices are in bounds, and the link pointer is valid until the next lookup.
     let (identity, receiver) = (hosts[host].identity, hosts[target].identity)
     let link = unsafe network.link(from: Int(identity.index), to: receiver)
@@ -47,6 +49,7 @@ extension Simulator {
     }
     if !plan.faults.rounds.isEmpty, !isAfterGST, isBlockedInItsRound(number, from: host, to: target)
     {
+      resetAfterLoss(from: host, to: target)
       return recordDrop(.partition, number, to: target)
     }
     recordTwinsHadEffect(from: host, to: target)
@@ -55,13 +58,20 @@ extension Simulator {
       profile = change.profile
     }
     if isAfterGST { profile.removeFaults() }
+    if usesConnection {
+      (profile.isOrdered, profile.duplicate, profile.corrupt) = (true, .never, .never)
+    }
     if unsafe profile.drawLoss(from: &link.pointee.stream) {
       spendBandwidthOnLostMessage(makeTransfer(of: number, from: host, to: target, profile))
+      resetAfterLoss(from: host, to: target)
       return recordRandomLoss(number, to: receiver)
     }
     let group = lastSequenceNumber + 1
     let first = unsafe scheduleDelivery(
       number, from: host, to: target, over: link, profile, late: delay, by: limit)
+    if usesConnection, let first {
+      connections?[from: host, to: target].append(first.sequence, nil)
+    }
     guard profile.duplicate != .never, unsafe link.pointee.stream.randomBool(profile.duplicate)
     else {
       if let first, first.bit != nil { addToJournal([first], group, of: number, to: target) }

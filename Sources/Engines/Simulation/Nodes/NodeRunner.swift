@@ -19,6 +19,8 @@ protocol NodeRunner: AnyObject {
   func nodeWillStart(_ node: NodeID, _ simulator: Simulator)
   /// Emits the facts of a node that is about to crash or pause for good.
   func nodeWillStop(_ host: Int, _ simulator: Simulator)
+  /// Sets the timers of the operator's future requests to a node that starts.
+  func setOperatorTimers(of host: Int, _ simulator: Simulator)
   /// Puts a host's node into its initial state.
   func resetState(of host: Int, identity: NodeID)
   func encodeState(of host: Int, forDigest: Bool, into writer: inout CanonicalWriter)
@@ -27,6 +29,8 @@ protocol NodeRunner: AnyObject {
   func timer(at index: UInt32) -> any Labelled
   /// Adds a message to the slab and returns its index; nil if the bytes do not decode.
   func storeMessage(decoding bytes: [UInt8], _ simulator: Simulator) -> UInt32?
+  /// Adds the message that reports an event of a connection to the slab, and returns its index.
+  func storeMessage(for event: ConnectionEvent, _ simulator: Simulator) -> UInt32
   /// Signs a Byzantine node's message and adds it to the slab; nil if the node cannot forge it.
   func storeInjectedMessage(
     _ bytes: [UInt8], label: UInt8, by sender: NodeID, _ simulator: Simulator

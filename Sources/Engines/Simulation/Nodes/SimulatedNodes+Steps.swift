@@ -140,9 +140,7 @@ extension SimulatedNodes {
         simulator.send(store(message, simulator), from: host, to: receiver)
       case .broadcast(let message, let receivers):
         simulator.broadcast(store(message, simulator), from: host, to: receivers)
-      case .setTimer(let timer, let delay):
-        let index = simulator.setTimer(replacing: find(timer, host, simulator), host, after: delay)
-        if index < timers.count { timers[index] = timer } else { timers.append(timer) }
+      case .setTimer(let timer, let delay): set(timer, after: delay, host, simulator)
       case .cancelTimer(let timer):
         if let index = find(timer, host, simulator) { simulator.timers.cancel(index, host: host) }
       case .write(let record, let store, let ticket):
@@ -171,6 +169,20 @@ extension SimulatedNodes {
     if number == messages.count { messages.append(nil) }
     messages[Int(number)] = consume message
     return number
+  }
+
+  @inline(__always)
+  private func set(_ timer: S.Timer, after delay: Ticks, _ host: Int, _ simulator: Simulator) {
+    let index = simulator.setTimer(replacing: find(timer, host, simulator), host, after: delay)
+    if index < timers.count { timers[index] = timer } else { timers.append(timer) }
+  }
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  func setOperatorTimers(of host: Int, _ simulator: Simulator) {
+    let (requests, node) = (simulator.plan.operatorRequests, simulator.hosts[host].identity)
+    for (timer, delay) in S.timers(for: requests, at: node, now: Ticks(simulator.now)) {
+      set(timer, after: delay, host, simulator)
+    }
   }
 
   /// The index of a host's pending timer with this name.

@@ -102,6 +102,11 @@ extension SimulatedNodes: NodeRunner {
     return store(message, simulator)
   }
 
+  func storeMessage(for event: ConnectionEvent, _ simulator: Simulator) -> UInt32 {
+    guard let message = S.message(for: event) else { preconditionFailure("no connections") }
+    return store(message, simulator)
+  }
+
   func storeInjectedMessage(
     _ bytes: [UInt8], label: UInt8, by sender: NodeID, _ simulator: Simulator
   ) -> UInt32? {

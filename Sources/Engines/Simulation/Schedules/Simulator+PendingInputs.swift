@@ -19,7 +19,7 @@ extension Simulator {
       matching.sort { $0.order < $1.order }
       nth = number
     case .timer(_, _, let number), .stored(_, _, let number): nth = number
-    case .start, .client, .crash, .restart, .inject, .heal: nth = 1
+    case .start, .client, .crash, .restart, .reset, .inject, .heal: nth = 1
     }
     var position: Int? = nth - 1
     if isLenient, let mark = step.inputKey {
@@ -46,7 +46,9 @@ extension Simulator {
         return input != nil && isPunctual && other.time < time
       }
       guard let link = guarantee(for: other) else { return false }
-      guard let input else { return other.from != node.index }
+      guard let input else {
+        return other.from != node.index && !isConnection(Int(other.from), Int(other.to))
+      }
       let isOvertaken =
         EventClass(order: input.order) == .delivery && input.from == other.from
         && input.to == other.to && input.order > other.order
@@ -57,7 +59,8 @@ extension Simulator {
   private func guarantee(for message: EventQueue.Entry) -> LinkGuarantee? {
     let receiver = hosts[Int(message.to)]
     guard Self.sequenceNumber(of: message.order) > receiver.sequenceAtStart,
-      !receiver.blockedBy.contains(.down), !keptCopies.contains(message.order)
+      !receiver.blockedBy.contains(.down), !keptCopies.contains(message.order),
+      !isConnection(Int(message.from), Int(message.to)) || mustArrive(message)
     else { return nil }
     return plan.linkGuarantees?(NodeID(Int(message.from)), receiver.identity, Ticks(message.time))
   }
@@ -112,7 +115,7 @@ extension Simulator {
     switch action {
     case .deliver(let label, let from, let to, _):
       return kind == .delivery && entry.from == from.index && isAddressedTo(to, entry)
-        && slab[entry.slot].label == label
+        && slab[entry.slot].label == label && isNextOnItsLink(entry)
     case .timer(let label, let node, _):
       return kind == .timer && isAddressedTo(node, entry)
         && nodes.timer(at: entry.slot).label == label
@@ -120,7 +123,7 @@ extension Simulator {
       return kind == .stored && isAddressedTo(node, entry) && entry.from == UInt16(store.index)
         && isFromCurrentIncarnation(entry)
     case .client(let node): return kind == .client && entry.to == node.index
-    case .start, .crash, .restart, .inject, .heal: return false
+    case .start, .crash, .restart, .reset, .inject, .heal: return false
     }
   }
 
@@ -146,7 +149,8 @@ extension Simulator {
   }
 
   func describePendingEvents() -> [String] {
-    pendingEvents().prefix(ScheduleError.maxPending).map { entry in
+    let enabled = pendingEvents { EventClass(order: $0.order) != .delivery || isNextOnItsLink($0) }
+    return enabled.prefix(ScheduleError.maxPending).map { entry in
       let kind = EventClass(order: entry.order)
       // A fault entry has no receiving node.
       let node = kind == .fault ? "" : name(ofHost: Int(entry.to))

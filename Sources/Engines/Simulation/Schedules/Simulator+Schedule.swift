@@ -92,9 +92,12 @@ extension Simulator {
       guard node.index < hostCount else { return .unknownNode }
       advance(to: step.at)
       tally[.restart].requested += 1
-      return perform(step) {
-        restartNode(Int(node.index))
-      }
+      return perform(step) { restartNode(Int(node.index)) }
+    case .reset(let one, let other):
+      advance(to: step.at)
+      let (one, other) = (Int(one.index), Int(other.index))
+      guard isOpenConnection(one, other) else { return .notConnected }
+      return perform(step) { resetConnection(one, other) }
     case .heal:
       guard plan.livenessPhase != nil, !isInLivenessPhase else { return .noLivenessPhase }
       if skipsPromisedInput(before: nil, at: now) { return .inputNotPending }
@@ -110,9 +113,7 @@ extension Simulator {
       guard let entry = prepareInjection(step.action, label, by: sender, to: receiver, bytes) else {
         return .cannotForge
       }
-      return perform(step) {
-        processEvent(entry, at: now)
-      }
+      return perform(step) { processEvent(entry, at: now) }
     case .deliver, .timer, .stored, .client:
       return performInput(step, isLenient: isLenient)
     }
@@ -164,6 +165,7 @@ extension Simulator {
   ) -> ScheduleError.Reason? {
     var entry = found.entry
     if step.keepsCopy || step.flippedBit != nil, case .deliver = step.action {
+      if isConnection(Int(entry.from), Int(entry.to)) { return .inputNotPending }
       var number = entry.slot
       if let bit = step.flippedBit {
         guard let altered = storeCopyWithFlippedBit(bit, of: entry.slot) else {

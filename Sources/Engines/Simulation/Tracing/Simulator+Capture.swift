@@ -58,12 +58,14 @@ extension Simulator {
 
   /// Adds a trace entry for a fault. `host` is nil for a network fault.
   func addToTrace(fault action: FaultAction, host: Int?, length: UInt32, payload: UInt64) {
-    addToJournal(action, host: host)
+    let ends = action == .reset ? [Int(payload >> 16), Int(payload & 0xFFFF)] : []
+    addToJournal(action, host: host, ends: ends.map(NodeID.init))
     guard beginTraceEntryIfSelected() else { return }
     let node = if let host { name(ofHost: host) } else { "network" }
     let line = TraceEntry(
       step: recorder.events, microseconds: now, action: action.traceName,
-      node: node, from: nil, label: "", view: 0, slot: 0, length: length, payload: payload)
+      node: node, from: nil, label: ends.map(name(ofHost:)).joined(separator: " and "), view: 0,
+      slot: 0, length: length, payload: payload)
     emitTraceEntry(line)
     // Only a start gets a state diff. A crash discards the whole state.
     if let host, action == .start { beginTracedStep(host) }

@@ -78,9 +78,11 @@ extension Simulator {
     journal?.add(step)
   }
 
-  func addToJournal(_ action: FaultAction, host: Int?) {
+  /// - Parameter ends: For a reset, the two nodes of the connection.
+  func addToJournal(_ action: FaultAction, host: Int?, ends: [NodeID]) {
     guard addToCausalHistory(host: host, sequence: nil) else { return }
     if action == .beginLivenessPhase { journal?.add(Schedule.Step(.heal, at: Ticks(now))) }
+    if action == .reset { journal?.add(Schedule.Step(.reset(ends[0], ends[1]), at: Ticks(now))) }
     guard let host else { return }
     if action == .crash { journal?.add(Schedule.Step(.crash(NodeID(host)), at: Ticks(now))) }
     // The first start of a node is automatic. Only a restart needs a schedule step.

@@ -65,12 +65,12 @@ struct PrefixItem: Equatable, Sendable {
         hint: "remove it: a prefix tries all choices, and has no store faults")
       return nil
     }
-    if let step = item.step, step.at == nil, step.flippedBit == nil, step.action != .heal {
+    if let step = item.step, step.at == nil, step.flippedBit == nil, step.action.node != nil {
       return .single(step)
     }
     if item.step != nil || item.ending != nil {
       context.report(
-        .noEffect, node.location, "a prefix cannot use 'at', 'flip', 'heal' or 'then'",
+        .noEffect, node.location, "a prefix cannot use 'at', 'flip', 'reset', 'heal' or 'then'",
         hint: "remove it: a search has no clock, and corrupts no message")
     }
     return nil

@@ -53,6 +53,8 @@ extension Scenario {
     Field("unsafe", \.cluster.isUnsafe, .boolean)
       .about(
         "Allows sizes and numbers of Byzantine nodes for which the system guarantees nothing."),
+    Field("spares", \.spares, .nodes, .described("none"))
+      .about("The servers that are no members at first, in a system that can add members."),
     Field("let", \.variables, variablesType)
       .about("Variables. Use `$name` in any field; `sweep:` and `--set` can override them."),
     Field("parameters", \.parameters, Parameters.ofSystem, .text("{}"))
@@ -110,6 +112,8 @@ extension Scenario {
       .about(
         "Faults that hit the node which has just emitted a fact, sent a message or begun a",
         "write."),
+    Field("operator", \.operatorRules, .list(of: OperatorRule.type, maxCount: 1_000))
+      .about("Requests of the operator, such as to add a member, in a system that declares them."),
     Field("gst", \.chosenGST, .durationOrNever, ifNil: "never")
       .about(
         "The global stabilisation time. After it, links between correct nodes deliver within",

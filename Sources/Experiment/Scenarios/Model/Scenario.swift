@@ -1,6 +1,7 @@
 public import Cryptography
 public import Determinism
 public import Faults
+public import Machine
 public import Outcomes
 public import TemporalLogic
 
@@ -54,6 +55,9 @@ public struct Scenario: Equatable, Sendable {
   public package(set) var byzantine: [ByzantineGroup] = []
   public package(set) var rounds: [RoundRule] = []
   public package(set) var triggers: [FaultTrigger] = []
+  package var operatorRules: [OperatorRule] = []
+  /// The servers that are no members at first. They run, and an operator's request can add them.
+  public package(set) var spares = NodeSet()
   package var chosenGST: Ticks?
   /// The maximum message delay after GST, Δ.
   public package(set) var delta = Ticks.milliseconds(100)
@@ -155,6 +159,13 @@ extension Scenario {
     plan.coalitions = byzantine.filter { $0.behaviours.contains { $0.kind != "twins" } }.map(
       \.nodes)
     return plan
+  }
+
+  public var operatorRequests: [OperatorRequest] {
+    operatorRules.map {
+      OperatorRequest(
+        kind: $0.kind, member: $0.member, at: $0.time, to: $0.receivers ?? serverNodes)
+    }
   }
 
   /// The nodes that can crash: by plan, by a trigger or by a step of the schedule.

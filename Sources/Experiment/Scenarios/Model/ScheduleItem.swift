@@ -23,6 +23,7 @@ struct ScheduleItem: Equatable, Sendable {
 
   var start, crash, restart: NodeID?
   var deliver, timer, stored, client, say: Input?
+  var reset: NodeSet?
   var heal: Healing?
   var at: Ticks?
   var choices: [Int] = []
@@ -37,6 +38,7 @@ struct ScheduleItem: Equatable, Sendable {
       say.map { .inject(label: $0.label, from: $0.sender, to: $0.node, message: $0.bytes) },
       client.map { .client(node: $0.node) }, start.map { .start($0) }, crash.map { .crash($0) },
       restart.map { .restart($0) }, heal.map { _ in .heal },
+      reset.map(Array.init).flatMap { $0.count == 2 ? .reset($0[0], $0[1]) : nil },
     ]
     guard let action = actions.compactMap(\.self).first else { return nil }
     var step = Schedule.Step(
@@ -64,6 +66,7 @@ extension ScheduleItem {
     case .start(let node): start = node
     case .crash(let node): crash = node
     case .restart(let node): restart = node
+    case .reset(let one, let other): reset = [one, other]
     case .heal: heal = .core
     }
   }
@@ -96,6 +99,8 @@ extension ScheduleItem {
     Field("crash", \.crash, RoundRule.nodeOrTwin, ifNil: "no crash").about("Crashes a node."),
     Field("restart", \.restart, RoundRule.nodeOrTwin, ifNil: "no restart").about(
       "Restarts a node."),
+    Field("reset", \.reset, .nodes, ifNil: "no reset")
+      .about("Resets the connection between these two servers, in a system with connections."),
     Field("say", \.say, forgery, ifNil: "no forged message")
       .about("A Byzantine node sends a forged message, which arrives at once."),
     Field("heal", \.heal, .enumKeyword("healing"), ifNil: "no healing")
@@ -117,7 +122,7 @@ extension ScheduleItem {
         "oldest.")
     Field("then", \.ending, .enumKeyword("ending"), ifNil: "stop")
       .about("As the last item: whether the run stops or continues in time order.")
-  } check: { _, section in
+  } check: { item, section in
     let given = actions.count(where: section.has) + (section.has(\.ending) ? 1 : 0)
     if given != 1 {
       section.report(
@@ -126,7 +131,10 @@ extension ScheduleItem {
     }
     if section.has(\.start) { section.reject([\.at], "on 'start': all nodes start at 0") }
     if !section.has(\.crash) { section.reject([\.surviving], "without 'crash'") }
-    if section.has(\.crash) || section.has(\.heal) || section.has(\.ending) {
+    if let ends = item.reset, ends.count != 2 {
+      section.report(.outOfRange, at: \.reset, "a connection has two ends, not \(ends.count)")
+    }
+    if [\Self.crash, \Self.reset, \Self.heal, \Self.ending].contains(where: section.has) {
       section.reject([\.choices], "here, because the item is not a step of a node")
     }
   }

@@ -32,6 +32,7 @@ extension ScenarioValidator {
     warnIfStartsAfterRun(["partitions"], scenario.partitions.map(\.from))
     // The steps of a schedule can go beyond the duration.
     guard scenario.schedule == nil else { return }
+    warnIfStartsAfterRun(["operator"], scenario.operatorRules.map(\.time), of: "this request")
     warnIfStartsAfterRun(["byzantine"], scenario.byzantine.map(\.from))
     for rule in scenario.linkRules {
       warnIfStartsAfterRun(["links", rule.name], [rule.value.since], of: "this rule")

@@ -21,6 +21,7 @@ struct ScenarioValidator {
     validateLivenessSettings()
     checkGSTIsSetOnce()
     checkInjectedMessages()
+    checkOperation()
     validateExpectedProperties()
     reportUnsupportedFeatures()
     reportIneffectiveFields()

@@ -1,4 +1,5 @@
 public import Determinism
+public import Machine
 public import Outcomes
 public import TemporalLogic
 
@@ -27,6 +28,9 @@ public struct SystemSchema: Sendable {
   /// Decodes a message and returns the name of its type; nil if the bytes are not a message.
   public var messageType: @Sendable ([UInt8]) -> String? = { _ in nil }
   public var timers: [String] = []
+  /// Whether the links between servers are connections.
+  public var hasConnections = false
+  public var operatorRequests: [OperatorRequest.Kind] = []
   /// The names of the facts that the nodes emit.
   public var emittedFacts: [String] = []
   /// The stores of a node, in the order of their `StoreID`s.
@@ -109,6 +113,8 @@ extension SystemSchema {
     case topology
     /// `leader` under `rounds`. The nodes ask `Scenario.leaders` before their own rotation.
     case leaders
+    /// `spares`. The nodes leave `Scenario.spares` out of their first configuration.
+    case spares
   }
 
   /// A role of nodes, such as replica or client.

@@ -69,6 +69,7 @@ final class Session: @unchecked Sendable {
       rule.leader.map { [rule.rounds.lowerBound, rule.rounds.upperBound, UInt64($0.index)] }
     }
     if !leaders.isEmpty { fields += ",\"leaders\":\(leaders)".utf8 }
+    if !scenario.spares.isEmpty { fields += ",\"spares\":\(scenario.spares.map(\.index))".utf8 }
     fields.add(",\"n\":", scenario.cluster.replicas)
     fields.add(",\"f\":", scenario.cluster.faults)
     fields.add(",\"quorum\":", scenario.cluster.quorum)

@@ -14,8 +14,7 @@ enum External: ClientSystem {
     /// Detects a flipped bit in the label, the view or the slot. For a request or a reply it also
     /// covers the body, because those messages count as authenticated.
     private var checksum: UInt64 {
-      let isOwn = label < Hello.current.messages.count
-      return Fingerprint.hash64(
+      Fingerprint.hash64(
         isOwn ? [label] : body.bytes + [label], seed: slot ^ UInt64(view) << 32)
     }
 
@@ -35,24 +34,34 @@ enum External: ClientSystem {
     case client(ClientTimer)
     /// A blocking write has failed, and is tried again.
     case retryWrite
+    case request(OperatorRequest)
 
     static let retryWriteName = "retryWrite"
 
     static var labels: [String] {
       let hello = Hello.current
-      return hello.timers + (hello.clients == nil ? [] : ClientTimer.labels)
+      return hello.timers + hello.operatorRequests.map(\.name)
+        + (hello.clients == nil ? [] : ClientTimer.labels)
         + (hello.stores.isEmpty ? [] : [retryWriteName])
     }
 
     var label: UInt8 {
       switch self {
       case .node(let label, _): label
-      case .client(let timer): UInt8(Hello.current.timers.count) + timer.label
+      case .request(let request): UInt8(Hello.current.timers.count) + request.kind
+      case .client(let timer):
+        UInt8(Hello.current.timers.count + Hello.current.operatorRequests.count) + timer.label
       case .retryWrite: UInt8(Self.labels.count - 1)
       }
     }
 
-    var slot: UInt64 { if case .node(_, let key) = self { key } else { 0 } }
+    var slot: UInt64 {
+      switch self {
+      case .node(_, let key): key
+      case .request(let request): UInt64(request.member?.index ?? 0)
+      case .client, .retryWrite: 0
+      }
+    }
   }
 
   /// A record of a store. Its label is the store's index.
@@ -114,6 +123,15 @@ enum External: ClientSystem {
     if case .panicked(_, let endsRun) = fact { endsRun } else { false }
   }
 
+  static func message(for event: ConnectionEvent) -> Message? {
+    guard Hello.current.hasConnections else { return nil }
+    let label = Message.labels.count - (event == .connected ? 2 : 1)
+    return Message(label: UInt8(label), body: .null)
+  }
+
+  static var operatorRequests: [OperatorRequest.Kind] { Hello.current.operatorRequests }
+  static func timer(for request: OperatorRequest) -> Timer? { .request(request) }
+
   static func wrap(_ timer: ClientTimer) -> Timer { .client(timer) }
 
   static func clientTimer(in timer: Timer) -> ClientTimer? {
@@ -149,8 +167,10 @@ extension External.Message: TraceDescribable, SelfMutatingMessage {
       label: UInt8(Hello.current.messages.count + 1), body: Payload(trusting: body + [0x5D]))
   }
 
-  var isRequest: Bool { label == Hello.current.messages.count }
-  var isReply: Bool { label == Hello.current.messages.count + 1 }
+  /// Whether the child has declared the type. Nocturne makes all other messages.
+  var isOwn: Bool { label < Hello.current.messages.count }
+  var isRequest: Bool { label == Hello.current.messages.count && Hello.current.clients != nil }
+  var isReply: Bool { label == Hello.current.messages.count + 1 && Hello.current.clients != nil }
 
   var traceDescription: String? {
     guard isRequest || isReply else { return body.fieldsText }
@@ -161,7 +181,7 @@ extension External.Message: TraceDescribable, SelfMutatingMessage {
     bytes: [UInt8], field: String?, how: String
   )? {
     let bodies = earlier.compactMap { ($0 as? Self)?.body }
-    guard !isRequest, let change = body.mutated(using: bodies, &random) else { return nil }
+    guard isOwn || isReply, let change = body.mutated(using: bodies, &random) else { return nil }
     var changed = self
     changed.body = change.payload
     return (changed.canonicalBytes, change.field, change.how)

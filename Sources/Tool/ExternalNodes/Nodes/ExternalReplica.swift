@@ -10,7 +10,7 @@ struct ExternalReplica: Node {
   private var state: Payload?
   /// The node's part of the variables of the TLA+ module, if it was asked for that.
   private(set) var abstraction: Payload?
-  private var barrier = WriteBarrier()
+  private var barrier = WriteBarrier<External>()
 
   init(_ session: Session) { self.session = session }
 
@@ -22,11 +22,12 @@ struct ExternalReplica: Node {
     _ input: Input<External>, _ context: inout Context<External>, chooses: Bool
   ) {
     if case .start = input { self = Self(session) }
-    guard !hasPanicked, !barrier.handle(input, &context),
-      var fields = fields(of: input, at: context.me)
-    else { return }
+    if hasPanicked || barrier.beginStep(input, retryTimer: .retryWrite, &context) { return }
     // A Byzantine wrapper may have withheld the start.
-    if case .start = input {} else if handle.index == nil { return }
+    let hasStarted = if case .start = input { true } else { handle.index != nil }
+    guard hasStarted, var fields = fields(of: input, at: context.me) else {
+      return barrier.endStep(&context)
+    }
     addClockAndTicket(to: &fields, context)
     if session.abstracts { fields.add(",\"abstract\":true") }
     var (moved, next) = (handle, self)
@@ -46,7 +47,8 @@ struct ExternalReplica: Node {
     if reply.readsClock { _ = context.now }
     state = (reply.state ?? reply.undescribed).map(Payload.init)
     if let text = reply.panicText {
-      hasPanicked = true
+      // The panic must not wait, and the node releases nothing any more.
+      (hasPanicked, barrier) = (true, WriteBarrier())
       return context.observe(.panicked(text, endsRun: false))
     }
     try session.reader.perform(reply.require(reply.effects, "do"), &barrier, &context)
@@ -55,7 +57,8 @@ struct ExternalReplica: Node {
     if abstraction?.bytes[...] == json.bytes { return }
     _ = try session.hello.declared.spec?.readAbstraction(json)
     // One action of the module would become two steps.
-    if abstraction != nil, barrier.holdsFact(among: session.hello.declared.spec?.factLabels ?? []) {
+    let labels = session.hello.declared.spec?.factLabels ?? []
+    if abstraction != nil, barrier.heldFacts.contains(where: { labels.contains($0.label) }) {
       throw json.error(
         "the abstraction has changed while a fact of the module waits for a blocking write",
         hint: "map only facts or only states, or write without waiting and go on when it is stored")
@@ -85,6 +88,10 @@ struct ExternalReplica: Node {
       line.add(",\"in\":\"message\",\"from\":", sender.index)
       line.add(",\"type\":", name: hello.messages[Int(message.label)])
       line.add(",\"body\":", message.body)
+    case .received(let message, let peer) where !message.isRequest && !message.isReply:
+      if peer == me || peer.index >= session.reader.replicaCount { return nil }
+      line.add(",\"in\":", name: message.labelText)
+      line.add(",\"from\":", peer.index)
     case .received(let message, _):
       let parts = message.body.json.parts.map(Payload.init)
       guard message.isRequest, parts.count == 3 else { return nil }
@@ -94,6 +101,10 @@ struct ExternalReplica: Node {
     case .timerFired(.node(let label, let key)):
       line.add(",\"in\":\"timer\",\"name\":", name: hello.timers[Int(label)])
       line.add(",\"key\":", key)
+    case .timerFired(.request(let request)):
+      line.add(
+        ",\"in\":\"operator\",\"name\":", name: hello.operatorRequests[Int(request.kind)].name)
+      if let member = request.member { line.add(",\"member\":", member.index) }
     case .timerFired(.client), .timerFired(.retryWrite): return nil
     case .stored(let ticket): line.add(",\"in\":\"stored\",\"of\":", ticket.number)
     case .storeFailed(let ticket): line.add(",\"in\":\"storeFailed\",\"of\":", ticket.number)
@@ -124,7 +135,7 @@ struct ExternalReplica: Node {
     }
     guard !node.hasPanicked, node.handle.index != nil else { return [] }
     var line = Array(",\"in\":\"forge\",\"seen\":[".utf8)
-    let seen = observed.filter { !$0.isRequest && !$0.isReply }
+    let seen = observed.filter(\.isOwn)
     for (index, message) in seen.enumerated() {
       line.add(index == 0 ? "{\"type\":" : ",{\"type\":", name: message.labelText)
       line.add(",\"body\":", message.body)

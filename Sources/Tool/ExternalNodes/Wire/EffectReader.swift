@@ -28,15 +28,20 @@ struct EffectReader {
     return (form.name, Array(parts.dropFirst()))
   }
 
-  func perform(_ effects: JSON, _ barrier: inout WriteBarrier, _ context: inout Context<External>)
-    throws(WireError)
-  {
+  func perform(
+    _ effects: JSON, _ barrier: inout WriteBarrier<External>, _ context: inout Context<External>
+  ) throws(WireError) {
+    defer { barrier.endStep(&context) }
     for effect in try effects.list("\"do\"") {
-      let ((name, values), mark) = (try split(effect), context.count)
-      try perform(name, values, effect, &context)
-      if name == "timer" || name == "cancel" { continue }
-      let isBlocking = name == "write" && values.count == 3 ? try values[2].flag() : false
-      barrier.admit(since: mark, effect, isBlocking: isBlocking, &context)
+      let (name, values) = try split(effect)
+      guard name == "write" else {
+        try perform(name, values, effect, &context)
+        continue
+      }
+      let store = try store(values[0])
+      let record = External.Record(label: store.index, body: Payload(values[1]))
+      let isBlocking = try values.dropFirst(2).first?.flag() ?? false
+      _ = isBlocking ? barrier.write(record, to: store, &context) : context.write(record, to: store)
     }
   }
 
@@ -57,9 +62,6 @@ struct EffectReader {
       let delay = Ticks(try values[1].integer("the delay"))
       context.setTimer(try timer(values[0], key: values.dropFirst(2).first), after: delay)
     case "cancel": context.cancelTimer(try timer(values[0], key: values.dropFirst().first))
-    case "write":
-      let store = try store(values[0])
-      _ = context.write(External.Record(label: store.index, body: Payload(values[1])), to: store)
     case "truncate":
       guard let ticket = values[1].number, ticket < context.nextTicketNumber else {
         throw values[1].error("this is not the ticket of a write")

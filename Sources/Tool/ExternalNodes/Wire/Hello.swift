@@ -29,6 +29,9 @@ final class Hello: Sendable {
   /// The child's own names. The clients' names follow them in the labels.
   let messages: [String]
   let timers: [String]
+  /// Whether the labels of the connection events follow the clients' messages.
+  let hasConnections: Bool
+  let operatorRequests: [OperatorRequest.Kind]
   let stores: [String]
   let facts: [Proposition]
   let parameters: [SystemSchema.Parameter]
@@ -65,7 +68,7 @@ final class Hello: Sendable {
       "the hello",
       [
         "nocturne", "name", "about", "faultModel", "messages", "timers", "stores", "facts",
-        "parameters", "clients",
+        "parameters", "clients", "connections", "operator",
       ] + Declarations.fieldNames)
     name = try (field[1] ?? json).string("the system's name")
     guard !name.isEmpty,
@@ -78,15 +81,23 @@ final class Hello: Sendable {
     faultModel = model == 1 ? .crash : .byzantine
     clients = try field[9].map(Self.readClients)
     let hasClients = clients != nil
-    messages = try Self.readNames(field[4], taken: hasClients ? Self.clientMessages : [])
-    timers = try Self.readNames(
-      field[5], taken: (hasClients ? ClientTimer.labels : []) + [External.Timer.retryWriteName])
+    hasConnections = try field[10]?.flag() ?? false
+    let added =
+      (hasClients ? Self.clientMessages : [])
+      + (hasConnections ? ConnectionEvent.allCases.map { "\($0)" } : [])
+    messages = try Self.readNames(field[4], taken: added)
+    messageLabels = messages + added
+    let addedTimers = (hasClients ? ClientTimer.labels : []) + [External.Timer.retryWriteName]
+    timers = try Self.readNames(field[5], taken: addedTimers)
+    operatorRequests = try Self.readEach(field[11], taken: timers + addedTimers, Self.readRequest)
+    if let json = field[11], timers.count + operatorRequests.count > Self.maxNames {
+      throw json.error("there are more than \(Self.maxNames) timers and requests")
+    }
     stores = try Self.readNames(field[6])
-    messageLabels = messages + (hasClients ? Self.clientMessages : [])
     facts = try Self.readEach(field[7], taken: External.Fact.ownNames + ["healed"], Self.readFact)
     parameters = try Self.readEach(
       field[8], taken: hasClients ? Self.clientParameters : [], Self.readParameter)
-    declared = try Declarations(Array(field[10...]), facts: facts, clients: clients)
+    declared = try Declarations(Array(field[12...]), facts: facts, clients: clients)
   }
 
   /// Reads a list of named declarations. `read` returns a declaration and its name.
@@ -113,6 +124,12 @@ final class Hello: Sendable {
 
   static func readNames(_ list: JSON?, taken: [String] = []) throws(WireError) -> [String] {
     try readEach(list, taken: taken) { name throws(WireError) in (name, try name.identifier()) }
+  }
+
+  private static func readRequest(_ json: JSON) throws(WireError) -> (JSON, OperatorRequest.Kind) {
+    let field = try json.fields("an operator's request", ["name", "member"])
+    let name = field[0] ?? json
+    return (name, .init(try name.identifier(), namesMember: try field[1]?.flag() ?? false))
   }
 
   private static func readFact(_ json: JSON) throws(WireError) -> (JSON, Proposition) {

@@ -20,6 +20,19 @@ extension FaultGenerator {
     }
   }
 
+  /// Adds a few requests of the operator. Some follow the one before closely, so that they overlap.
+  mutating func addOperatorRequests() {
+    var rule = OperatorRule()
+    for index in 0...below(6) {
+      let isClose = index > 0 && chance(40)
+      rule.time = isClose ? rule.time + drawDuration() : Ticks(pick(profile.times))
+      rule.kind = UInt8(below(schema.operatorRequests.count))
+      rule.member = schema.operatorRequests[Int(rule.kind)].namesMember ? pick(servers) : nil
+      rule.receivers = chance(70) ? nil : someServers()
+      if rule.time < min(stabilisation, scenario.duration) { edited.operatorRules.append(rule) }
+    }
+  }
+
   /// A long outage, after which every timeout has backed off and much history is missing.
   private mutating func addLongOutage() {
     // Only a deadline that the system computes for a liveness phase allows for a longer run.

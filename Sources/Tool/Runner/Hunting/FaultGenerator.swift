@@ -74,13 +74,14 @@ struct FaultGenerator {
       if chance(twins.isEmpty ? 30 : 90) { addRounds() }
       addTriggers()
     }
+    if !schema.operatorRequests.isEmpty, chance(70) { addOperatorRequests() }
     if faultsMustEnd { addLinkFaults(percent: strategy == .swarm ? 40 : 10) }
   }
 
   // MARK: Byzantine nodes
 
   private mutating func addTwins() {
-    if byzantine.isEmpty { return }
+    if byzantine.isEmpty || schema.hasConnections { return }
     var existing = scenario.faultPlan.twins.map(\.node)
     if isDrawn("byzantine"), !existing.isEmpty { (edited.byzantine, existing) = ([], []) }
     // A node has at most two copies, so the scenario may already have made all that are possible.

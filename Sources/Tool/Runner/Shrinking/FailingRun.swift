@@ -39,7 +39,7 @@ struct FailingRun {
     let byStep = (steps ?? []).reduce(0) { count, step in
       let isFault =
         switch step.action {
-        case .crash, .restart, .inject: true
+        case .crash, .restart, .reset, .inject: true
         default: false
         }
       return count + [isFault, step.keepsCopy, step.flippedBit != nil, step.fails].count { $0 }

@@ -37,6 +37,9 @@ struct NodeRenumbering {
     case .inject(let label, let sender, let receiver, let message):
       guard let sender = remapNode(sender), let receiver = remapNode(receiver) else { return nil }
       step.action = .inject(label: label, from: sender, to: receiver, message: message)
+    case .reset(let one, let other):
+      guard let one = remapNode(one), let other = remapNode(other) else { return nil }
+      step.action = .reset(one, other)
     case .heal: break
     }
     if let host = step.inputKey?.host {

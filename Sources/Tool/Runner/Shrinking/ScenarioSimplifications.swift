@@ -121,6 +121,8 @@ struct ScenarioSimplifications {
     removeItems(of: \.pauses)
     removeItems(of: \.partitionRules)
     removeItems(of: \.triggers)
+    removeItems(of: \.operatorRules)
+    set(\.spares, to: [])
     removeItems(of: \.rounds)
     addRoundEdits()
     addTriggerEdits()

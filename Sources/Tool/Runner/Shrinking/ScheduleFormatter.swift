@@ -44,7 +44,7 @@ struct ScheduleFormatter {
     case "deliver": event.label + place
     case "timer": "Timers"
     case "client": "Requests"
-    case "crash", "start": "Faults"
+    case "crash", "start", "reset": "Faults"
     case "heal core": "From now on the core's links, stores and clocks work"
     default: ""
     }

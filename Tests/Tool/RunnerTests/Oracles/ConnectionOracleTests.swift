@@ -1,0 +1,232 @@
+import ClusterModel
+import ModelChecking
+import NocturneKit
+import Outcomes
+import Simulation
+import Testing
+
+/// Two nodes that log their inputs, and send in every kind of step.
+private enum Chat: System {
+  @Canonical @Labelled
+  enum Message: Labelled {
+    case connected
+    case disconnected
+    case say(number: UInt8)
+  }
+
+  typealias Fact = NoTimerOrRecord
+
+  static func message(for event: ConnectionEvent) -> Message? {
+    event == .connected ? .connected : .disconnected
+  }
+
+  @Canonical
+  struct Talker: Node, Hashable {
+    var log: [UInt8] = []
+
+    /// Returns the numbers to send.
+    mutating func hear(_ message: Message) -> [UInt8] {
+      switch message {
+      case .connected:
+        log.append(100)
+        let first = UInt8(log.count { $0 == 100 } * 10)
+        return [first, first + 1]
+      case .disconnected:
+        log.append(200)
+        return [98]
+      case .say(let number):
+        log.append(number)
+        return number == 10 ? [50] : []
+      }
+    }
+
+    mutating func step(_ input: Input<Chat>, _ context: inout Context<Chat>) {
+      let peer = NodeID(1 - Int(context.me.index))
+      guard case .received(let message, _) = input else {
+        return context.send(.say(number: 99), to: peer)
+      }
+      for number in hear(message) { context.send(.say(number: number), to: peer) }
+      context.send(.connected, to: peer)
+    }
+  }
+
+  static var cluster: Cluster<Talker> {
+    Cluster((0..<2).map { .init(group: "node", index: $0, node: Talker()) })
+  }
+}
+
+/// The rules of connections, with one value for each connection that has ever existed.
+private struct SocketModel: Hashable {
+  enum End { case unseen, open, closed }
+
+  struct Connection: Hashable {
+    var ends = [End.unseen, .unseen]
+    var queues: [[UInt8]] = [[], []]
+    var isReset = false
+  }
+
+  var nodes: [Chat.Talker?] = [.init(), .init()]
+  var connections = [Connection()]
+  var resets: Int
+  var crashes: Int
+
+  private mutating func reset() {
+    let last = connections.count - 1
+    connections[last].isReset = true
+    connections[last].ends = connections[last].ends.map { $0 == .unseen ? .closed : $0 }
+  }
+
+  private mutating func step(_ node: Int, _ message: Chat.Message, on index: Int) {
+    let sent = nodes[node]?.hear(message) ?? []
+    if !connections[index].isReset { connections[index].queues[1 - node] += sent }
+  }
+
+  private var successors: [Self] {
+    var all: [Self] = []
+    func add(if isEnabled: Bool, _ change: (inout Self) -> Void) {
+      var next = self
+      if isEnabled { change(&next) }
+      all.append(next)
+    }
+    add(if: resets > 0 && !nodes.contains(nil)) {
+      $0.resets -= 1
+      $0.reset()
+      $0.connections.append(Connection())
+    }
+    for node in 0..<2 {
+      add(if: crashes > 0 && nodes[node] != nil) {
+        $0.crashes -= 1
+        $0.nodes[node] = nil
+        $0.reset()
+        for index in connections.indices { $0.connections[index].ends[node] = .closed }
+      }
+      add(if: nodes[node] == nil) {
+        $0.nodes[node] = .init()
+        if nodes[1 - node] != nil { $0.connections.append(Connection()) }
+      }
+      guard let index = connections.firstIndex(where: { $0.ends[node] != .closed }) else { continue }
+      let (connection, isOpen) = (connections[index], connections[index].ends[node] == .open)
+      add(if: !isOpen || connection.isReset) {
+        $0.connections[index].ends[node] = isOpen ? .closed : .open
+        $0.step(node, isOpen ? .disconnected : .connected, on: index)
+      }
+      add(if: isOpen && !connection.queues[node].isEmpty) {
+        let number = $0.connections[index].queues[node].removeFirst()
+        $0.step(node, .say(number: number), on: index)
+      }
+    }
+    return all
+  }
+
+  /// The logs of both nodes, in each state in which both are up.
+  var reachableLogs: Set<[String]> {
+    var (waiting, known) = ([self], Set([self]))
+    while let state = waiting.popLast() {
+      waiting += state.successors.filter { known.insert($0).inserted }
+    }
+    return Set(known.map { $0.nodes.compactMap { $0.map { "\($0.log)" } } }.filter { $0.count == 2 })
+  }
+}
+
+@Suite("Connections in both engines, against a plain model of sockets")
+struct ConnectionOracleTests {
+  @Test(
+    "The checker reaches exactly the logs of the model", arguments: [NetworkSemantics.bag, .fifo],
+    [[0, 0], [2, 0], [0, 2], [1, 1]])
+  func checker(network: NetworkSemantics, budgets: [Int]) {
+    var bounds = ClusterBounds(network: network)
+    (bounds.drops, bounds.crashes, bounds.restarts) = (budgets[0], budgets[1], budgets[1])
+    bounds.duplicates = 1
+    var setting = ClusterSetting(Chat.cluster, CryptoProvider(mode: .ideal, seed: 0), bounds) {
+      "\($0.log)"
+    }
+    setting.connectedNodes = NodeSet(0..<2)
+    var system = ClusterSystem(setting)
+    var buffer = SuccessorBuffer(width: system.width)
+    system.appendInitialStates(to: &buffer)
+    var (waiting, known, logs) = ([buffer.successorState(0)], Set<[UInt32]>(), Set<[String]>())
+    while let row = waiting.popLast() {
+      let nodes = system.describeVariables(of: row.span).filter { $0.name.hasPrefix("node") }
+      if nodes.allSatisfy({ $0.value.hasPrefix("[") }) { logs.insert(nodes.map(\.value)) }
+      var buffer = SuccessorBuffer(width: system.width)
+      system.appendSuccessors(of: row.span, to: &buffer)
+      for index in 0..<buffer.count where known.insert(buffer.successorState(index)).inserted {
+        waiting.append(buffer.successorState(index))
+      }
+    }
+    #expect(logs == SocketModel(resets: budgets[0], crashes: budgets[1]).reachableLogs)
+  }
+
+  private func simulate(_ plan: SimulationPlan) throws -> (logs: [String], Simulator) {
+    var plan = plan
+    (plan.connectedNodes, plan.captured, plan.isJournalled) = (NodeSet(0..<2), 1..<1_000, true)
+    plan.duration = Ticks(10_000)
+    let simulator = Simulator(
+      Chat.cluster, cryptographer: CryptoProvider(mode: .ideal, seed: 0), plan: plan, properties: [])
+    _ = try simulator.runToCompletion()
+    return ((0..<2).map { "\(simulator.state(of: NodeID($0), as: Chat.Talker.self).log)" }, simulator)
+  }
+
+  /// Draws one fault of each kind, each in half of the plans.
+  private func drawPlan(seed: UInt64) throws -> SimulationPlan {
+    var (plan, random) = (SimulationPlan(seed: seed), RandomStream(seed: seed, name: "t", index: 0))
+    func draw(_ limit: UInt64) -> Ticks { Ticks(1 + random.randomBelow(limit)) }
+    func coin() -> Bool { random.randomBelow(2) == 0 }
+    var link = LinkProfile(delay: try .uniform(low: 1, high: 100))
+    (link.loss, link.duplicate) = (coin() ? Probability(percent: 10) : .never, .always)
+    (link.corrupt, link.bytesPerSecond) = (.always, coin() ? 50_000 : 0)
+    plan.profiles = [link]
+    let starts = [draw(300), draw(300), draw(300)]
+    if coin() {
+      let shape: Partition.Shape = coin() ? .symmetric : .oneWay
+      plan.faults.partitions = [
+        Partition(
+          shape, sides: [[NodeID(0)], [NodeID(1)]], from: starts[0], until: starts[0] + draw(200))
+      ]
+    }
+    if coin() {
+      plan.faults.crashes = [Crash(NodeID(coin() ? 0 : 1), at: starts[1], restart: starts[1] + draw(99))]
+    }
+    if coin() { plan.faults.pauses = [Pause(NodeID(0), at: starts[2], until: starts[2] + draw(300))] }
+    return plan
+  }
+
+  @Test("A simulated run is a run of the model, ends connected, and replays as a schedule")
+  func simulator() throws {
+    let allowed = SocketModel(resets: 2, crashes: 1).reachableLogs
+    var seen = Set<[String]>()
+    for seed in UInt64(1)...2_000 {
+      let (logs, run) = try simulate(drawPlan(seed: seed))
+      let steps = run.journal?.steps.map(\.step) ?? []
+      guard steps.count(where: { $0.action == .reset(NodeID(0), NodeID(1)) }) <= 2 else { continue }
+      seen.insert(logs)
+      #expect(allowed.contains(logs), "seed \(seed)")
+      for node in 0..<2 {
+        let log = run.state(of: NodeID(node), as: Chat.Talker.self).log
+        #expect(log.reversed().prefix { $0 != 100 }.count { $0 < 50 } == 2, "seed \(seed)")
+      }
+      var replay = SimulationPlan(seed: 1)
+      replay.schedule = Schedule(steps)
+      #expect(try simulate(replay).logs == logs, "seed \(seed)")
+    }
+    #expect(seen.count > 50)
+  }
+
+  @Test("A schedule cannot skip, repeat or change a message of a connection")
+  func schedules() {
+    func deliver(_ message: Chat.Message, to node: Int, nth: Int = 1) -> Schedule.Step {
+      .init(.deliver(label: message.label, from: NodeID(1 - node), to: NodeID(node), nth: nth))
+    }
+    let (opening, say) = ([0, 1].map { deliver(.connected, to: $0) }, Chat.Message.say(number: 0))
+    let first = deliver(say, to: 1).action
+    for steps in [
+      [opening[0], deliver(say, to: 1)], opening + [deliver(say, to: 1, nth: 2)],
+      opening + [.init(first, keepsCopy: true)], opening + [.init(first, flippedBit: 9)],
+      [.init(.crash(NodeID(0))), .init(.reset(NodeID(0), NodeID(1)))],
+    ] {
+      var plan = SimulationPlan(seed: 1)
+      plan.schedule = Schedule(steps)
+      #expect(throws: ScheduleError.self) { try simulate(plan).logs }
+    }
+  }
+}
