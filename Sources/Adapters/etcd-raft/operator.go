@@ -18,6 +18,7 @@ var requestKinds = []nocturne.RequestKind{
 type image struct {
 	Values  map[string]int64 `json:"values"`
 	Results map[uint64]any   `json:"results"`
+	Removed map[uint64]bool  `json:"removed"`
 	Prefix  uint32           `json:"prefix"`
 }
 
@@ -38,12 +39,16 @@ func (r *replica) operate(request nocturne.OperatorRequest) {
 	}
 }
 
-// changeMembers applies a committed change. It refuses to remove the last member.
+// changeMembers applies a committed change. It refuses to remove the last member, and to add a
+// removed one: the library allows no ID to be used twice.
 func (r *replica) changeMembers(ctx *nocturne.Context, entry pb.Entry) {
 	var change pb.ConfChange
 	must(change.Unmarshal(entry.Data))
-	if change.Type == pb.ConfChangeRemoveNode && len(r.members.Voters) == 1 {
+	isRemoval := change.Type == pb.ConfChangeRemoveNode
+	if r.removed[change.NodeID] || isRemoval && len(r.members.Voters) == 1 {
 		change.NodeID = raft.None
+	} else if isRemoval {
+		r.removed[change.NodeID] = true
 	}
 	r.members = *r.raft.ApplyConfChange(change)
 	r.store.applied = entry.Index
@@ -53,17 +58,19 @@ func (r *replica) changeMembers(ctx *nocturne.Context, entry pb.Entry) {
 
 // takeSnapshot keeps the snapshot in memory. A restart builds the state from the log again.
 func (r *replica) takeSnapshot() {
-	data, err := json.Marshal(image{r.store.values, r.store.results, r.prefixes[r.store.applied]})
+	data, err := json.Marshal(image{r.store.values, r.store.results, r.removed, r.prefixes[r.store.applied]})
 	must(err)
 	_, _ = r.storage.CreateSnapshot(r.store.applied, &r.members, data) // It fails if it is not newer.
 }
 
 // install replaces the log and the state machine.
 func (r *replica) install(snapshot pb.Snapshot) {
-	must(r.storage.ApplySnapshot(snapshot))
-	state := image{Values: map[string]int64{}, Results: map[uint64]any{}}
+	if r.storage.ApplySnapshot(snapshot) == raft.ErrSnapOutOfDate {
+		return // A write that was repeated after a failure can be in the log twice.
+	}
+	state := image{Values: map[string]int64{}, Results: map[uint64]any{}, Removed: map[uint64]bool{}}
 	must(json.Unmarshal(snapshot.Data, &state))
 	r.store.values, r.store.results, r.store.applied = state.Values, state.Results, snapshot.Metadata.Index
-	r.members = snapshot.Metadata.ConfState
+	r.members, r.removed = snapshot.Metadata.ConfState, state.Removed
 	r.prefixes = append(make([]uint32, snapshot.Metadata.Index), state.Prefix)
 }

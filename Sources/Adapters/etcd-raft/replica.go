@@ -30,6 +30,7 @@ type replica struct {
 	writing *raft.Ready
 	store   store
 	members pb.ConfState
+	removed map[uint64]bool
 	// ledTerm and prefixes exist only for the facts.
 	ledTerm  uint64
 	prefixes []uint32
@@ -42,6 +43,9 @@ func newReplica(ctx *nocturne.Context) nocturne.Node {
 // The library reports an error when it drops a message or a proposal. That is safe to ignore,
 // because the sender tries again.
 func (r *replica) Step(ctx *nocturne.Context, input nocturne.Input) {
+	if r.removed[raftID(ctx.Me)] {
+		return // As the etcd server does, a replica stops when it has applied its own removal.
+	}
 	source = timeouts{ctx, r.options}
 	switch input := input.(type) {
 	case nocturne.Start:
@@ -110,7 +114,9 @@ func (r *replica) start(ctx *nocturne.Context, durable []nocturne.Record) {
 
 	config := raft.Config{
 		ID: raftID(ctx.Me), ElectionTick: r.electionTicks, HeartbeatTick: 1, Storage: r.storage,
-		MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256, PreVote: r.preVote, CheckQuorum: r.checkQuorum,
+		// Without these limits, the retries of a long outage become one step of many megabytes.
+		MaxSizePerMsg: 1 << 14, MaxUncommittedEntriesSize: 1 << 14,
+		MaxInflightMsgs: 256, PreVote: r.preVote, CheckQuorum: r.checkQuorum,
 		Logger: &raft.DefaultLogger{Logger: log.New(os.Stderr, "", 0)},
 	}
 	if r.leaseReads {
@@ -129,7 +135,13 @@ func (r *replica) start(ctx *nocturne.Context, durable []nocturne.Record) {
 
 func (r *replica) write(ctx *nocturne.Context, ready *raft.Ready) {
 	r.writing = ready
-	ctx.Write("wal", record{ready.HardState, encodeEntries(ready.Entries), encodeSnapshot(ready.Snapshot)})
+	// A new commit index alone is not written, so it must go with the next write. Otherwise a
+	// restarted replica could be two changes of membership behind.
+	state := ready.HardState
+	if raft.IsEmptyHardState(state) {
+		state, _, _ = r.storage.InitialState()
+	}
+	ctx.Write("wal", record{state, encodeEntries(ready.Entries), encodeSnapshot(ready.Snapshot)})
 }
 
 // finish does what must wait until a Ready is durable.

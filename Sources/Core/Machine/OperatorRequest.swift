@@ -32,10 +32,11 @@ public struct OperatorRequest: Hashable, Canonical {
 
 extension System {
   /// Returns the timers that an engine sets for a node which starts now, each with its delay.
-  package static func timers(for requests: [OperatorRequest], at node: NodeID, now: Ticks)
-    -> [(timer: Timer, delay: Ticks)]
-  {
-    requests.filter { $0.receivers.contains(node) && $0.time >= now }.map { request in
+  package static func timers(
+    for requests: [OperatorRequest], at node: NodeID, now: Ticks, isRestart: Bool
+  ) -> [(timer: Timer, delay: Ticks)] {
+    requests.filter { $0.receivers.contains(node) && ($0.time > now || !isRestart) }.map {
+      request in
       guard let timer = timer(for: request) else {
         preconditionFailure("\(self) declares operator requests, but has no timer for them")
       }

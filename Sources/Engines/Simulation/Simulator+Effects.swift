@@ -29,10 +29,9 @@ extension Simulator {
   }
 
   /// Sets a timer, or replaces the one at the index `old`. Returns its index.
-  func setTimer(replacing old: UInt32?, _ host: Int, after delay: Ticks) -> Int {
+  func setTimer(replacing old: UInt32?, _ host: Int, at time: UInt64) -> Int {
     lastSequenceNumber += 1
     let order = EventClass.timer.tieBreakKey(lastSequenceNumber)
-    let time = hasClocks ? timerDeadline(after: delay, host) : (Ticks(now) + delay).microseconds
     let number = timers.set(replacing: old, host: host, order: order)
     queue.push(EventQueue.Entry(time: time, order: order, slot: number, to: UInt16(host), from: 0))
     if timers.staleCount > 4_096, timers.staleCount * 2 > queue.count { dropStaleTimers() }

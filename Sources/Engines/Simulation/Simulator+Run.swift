@@ -82,7 +82,11 @@ extension Simulator {
       guard timers.isStillPending(entry.slot, order: entry.order) else { return }
       timers.remove(entry.slot, host: Int(entry.to))
     case .stored: recordAcknowledgement(entry)
-    case .fault: recordStart(of: Int(entry.to))
+    case .fault:
+      recordStart(of: Int(entry.to))
+      nodes.step(entry, self)
+      hosts[Int(entry.to)].isRunning = true
+      return updateConnections()
     case .client, .completion: break
     }
     nodes.step(entry, self)
@@ -137,6 +141,10 @@ extension Simulator {
     recorder.recordEvent(
       time: now, class: kind, label: label, to: entry.to, from: 0, view: view,
       length: UInt32(scratch.count), slot: slot, payload: scratch.fingerprint)
+    for index in operatorTimers.indices
+    where operatorTimers[index].fingerprint == scratch.fingerprint {
+      operatorTimers[index].hasFired = true
+    }
     guard isCaptured else { return }
     let timer = kind == .timer ? nodes.timer(at: entry.slot) : loads[Int(entry.slot)].plan.timer
     addToTrace(timer: timer, kind, entry)

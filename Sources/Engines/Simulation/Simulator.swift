@@ -65,6 +65,8 @@ public final class Simulator {
   var roundsWithoutDrops: [Int]
   /// The progress of each of the plan's triggers.
   var triggers: [TriggerState]
+  /// The fingerprint of each operator's request as a timer, and whether some node has got it.
+  var operatorTimers: [(fingerprint: UInt64, hasFired: Bool)] = []
   /// For each Twins node, whether its second copy has exchanged a message with another node.
   var effectiveTwins: [Bool]
   var valueNamer = MessageFieldFormatter()
@@ -75,6 +77,8 @@ public final class Simulator {
   var instant: (time: UInt64, firstEvent: UInt64) = (0, 0)
   /// The `order` of each pending message that a schedule has delivered and kept.
   var keptCopies: [UInt64] = []
+  /// The promise for each pending input of a schedule, by its `order`.
+  var guarantees = LookupTable<UInt64, LinkGuarantee?>()
   /// The total encoded size of the node states, when last measured.
   var stateBytes: UInt64 = 0
   var nextStateMeasurement: UInt64 = 0
@@ -124,6 +128,9 @@ public final class Simulator {
       SimulatedNodes(cluster, driver, cryptographer, plan, properties, stepMonitors), of: N.S.self,
       members: members, labels: (N.S.Message.labels, N.S.Fact.labels),
       Connections(among: plan.connectedNodes, ConnectionLabels(of: N.S.self)), cryptographer, plan)
+    operatorTimers = plan.operatorRequests.map {
+      (Fingerprint.hash64(N.S.timer(for: $0)?.canonicalBytes ?? []), false)
+    }
   }
 
   private init(

@@ -1,5 +1,6 @@
 """Files and the sandbox. The real file system is the oracle for a node that does not crash."""
 
+import pickle
 import random
 import sys
 import tempfile
@@ -144,14 +145,37 @@ class FileTests(unittest.TestCase):
 
     def test_pathlib_and_datetime_cannot_reach_the_machine(self):
         module = sys.modules["modern"] = types.ModuleType("modern")
-        exec("import datetime\nfrom pathlib import Path", vars(module))
+        exec("import datetime\nfrom pathlib import Path\nfrom stat import S_ISDIR\nHOME = Path('/')", vars(module))
         sandbox(module)
         self.context()
         self.assertEqual((module.Path("a") / "b.txt").suffix, ".txt")
         self.assertIsInstance(Path("a"), module.Path)
-        for reach in (module.datetime.datetime.now, (module.Path("a") / "b").read_text, module.Path.cwd):
+        self.assertFalse(module.S_ISDIR(0))
+        for value in (module.Path("a"), module.datetime.datetime(2020, 1, 1)):
+            self.assertEqual(pickle.loads(pickle.dumps(value)), value)
+        for reach in (module.datetime.datetime.now, (module.Path("a") / "b").read_text, module.HOME.iterdir):
             with self.assertRaisesRegex(NotImplementedError, "the sandbox has no"):
                 reach()
+
+    def test_temporary_files_are_simulated_and_other_ways_to_the_disk_refused(self):
+        module = sys.modules["atomic"] = types.ModuleType("atomic")
+        source = """
+            import codecs, glob, os, tempfile
+            def save():
+                descriptor, path = tempfile.mkstemp(dir=os.path.abspath("data"))
+                with os.fdopen(descriptor, "w") as file:
+                    file.write("new")
+                os.replace(path, "data/1.log")
+                return glob.glob("data/*.log"), open("data/1.log").read()
+            def escape(path): codecs.open(path, "w")
+        """
+        exec(textwrap.dedent(source), vars(module))
+        sandbox(module)
+        self.context()
+        self.assertEqual(module.save(), (["data/1.log"], "new"))
+        with self.assertRaisesRegex(NotImplementedError, "the sandbox has no"):
+            module.escape(self.folder / "real")
+        self.assertFalse((self.folder / "real").exists())
 
     def test_a_crash_loses_a_buffer(self):
         ctx = self.context()

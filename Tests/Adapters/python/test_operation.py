@@ -64,7 +64,7 @@ class ConnectionTests(test_verdicts.NodeTest):
 
 class OperatorTests(test_verdicts.NodeTest):
     def write_scenario(self, fields):
-        head = 'n: 3\nduration: 1 s\nspares: replica 2\nformulas: {P: "G !chose(value: 3)"}\n'
+        head = 'n: 3\nf: 0\nduration: 1 s\nspares: replica 2\nformulas: {P: "G !chose(value: 3)"}\n'
         self.write(MEMBERS, head + fields, 'implements=["spares"]')
 
     def test_requests_arrive_in_their_time_in_a_run_and_in_any_order_in_a_search(self):
@@ -77,6 +77,22 @@ class OperatorTests(test_verdicts.NodeTest):
         self.text(0, "run", "n.yaml", "--set", "operator.0={at: 3 ms, request: count, to: replica 0}")
         self.text(1, "check", "n.yaml", "--save", "found.yaml")
         self.text(0, "run", "found.yaml")
+
+    def test_a_fast_clock_does_not_bring_a_request_forward(self):
+        self.write_scenario(
+            "operator: [{at: 499 ms, request: count}, {at: 500 ms, request: add, member: replica 2}]\n"
+            "clocks: {fast: {drift: 5 %}}\ncrashes: [{node: replicas, at: 490 ms, restart: 495 ms}]\n"
+        )
+        self.assertEqual(self.text(0, "replay", "n.yaml", "--trace", "text").count("timer add"), 3)
+
+    def test_no_request_is_lost_silently(self):
+        add = "{at: 2 ms, request: add, member: replica 2}"
+        self.write_scenario(f"operator: [{add}]\ncrashes: [{{node: replicas, at: 1 ms}}]\n")
+        self.unchecked("item 1 of 'operator' was never injected", "run", "n.yaml")
+        self.write_scenario(f"operator: [{add}, {add}]\n")
+        self.assertIn("two requests are equal", self.text(65, "run", "n.yaml"))
+        self.write_scenario(f"operator: [{add}, {{at: 3 ms, request: count}}]\ncheck: {{views: 1}}\n")
+        self.text(1, "check", "n.yaml")
 
     def test_a_hunt_draws_them(self):
         self.write_scenario("")

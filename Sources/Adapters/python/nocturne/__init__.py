@@ -43,8 +43,8 @@ def sandbox(*packages: ModuleType) -> None:
 
     It changes `open`, `io`, `os`, `shutil`, `mmap`, `time` and `random` in all modules of the
     packages. Files need `serve(files=True)`. The clock advances with each reading, and `sleep`
-    makes the step longer. Other functions of those modules panic. So do the methods of
-    `pathlib` that reach files, and those of `datetime` that read the clock.
+    makes the step longer. Other functions of those modules panic. So does a real write by any
+    other way, a method of `pathlib` that reaches files, and `datetime.now`.
     """
     from ._sandbox import install  # Most children never need it.
 

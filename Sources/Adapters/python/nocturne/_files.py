@@ -32,6 +32,21 @@ def _name(path: Path) -> str:
     return posixpath.normpath(os.fspath(path))
 
 
+def wrap(
+    raw: RawFile, mode: str, buffering: int = -1, encoding: str | None = None,
+    errors: str | None = None, newline: str | None = None,
+) -> IO[Any]:  # fmt: skip
+    """Adds the buffer and the encoding that `open` would."""
+    file: Any = raw
+    if buffering != 0:
+        one_way = io.BufferedReader if "r" in mode else io.BufferedWriter
+        file = (io.BufferedRandom if "+" in mode else one_way)(raw)
+    if "b" not in mode:
+        file = io.TextIOWrapper(file, encoding or "utf-8", errors, newline, buffering == 1)
+    opened: IO[Any] = file
+    return opened
+
+
 class Files:
     """A node's file system. A file's folder need not be made first.
 
@@ -53,23 +68,12 @@ class Files:
             contents = [[inode, self._contents[inode].hex()] for inode in self._names.values()]
             self._change("image", dict(self._names), contents)
 
-    def open(
-        self, path: Path, mode: str = "r", buffering: int = -1, encoding: str | None = None,
-        errors: str | None = None, newline: str | None = None,
-    ) -> IO[Any]:  # fmt: skip
+    def open(self, path: Path, mode: str = "r", *values: Any, **options: Any) -> IO[Any]:
         """As the built-in `open`. A crash loses what a buffered file has not flushed."""
         kinds = set(mode) & set("rwxa")
         if len(kinds) != 1 or set(mode) - set("rwxa+bt"):
             raise ValueError(f"invalid mode: {mode!r}")
-        raw = self.open_raw(path, mode)
-        file: Any = raw
-        if buffering != 0:
-            one_way = io.BufferedReader if "r" in mode else io.BufferedWriter
-            file = (io.BufferedRandom if "+" in mode else one_way)(raw)
-        if "b" not in mode:
-            file = io.TextIOWrapper(file, encoding or "utf-8", errors, newline, buffering == 1)
-        opened: IO[Any] = file
-        return opened
+        return wrap(self.open_raw(path, mode), mode, *values, **options)
 
     def open_raw(self, path: Path, mode: str) -> RawFile:
         """Opens a file without a buffer."""

@@ -4,21 +4,25 @@ from __future__ import annotations
 
 import builtins
 import datetime
+import fnmatch
+import glob
 import io
+import itertools
 import mmap
 import os
 import pathlib
 import random
 import shutil
 import sys
+import tempfile
 import time
 from collections.abc import Callable, Iterable
-from types import FunctionType, ModuleType
+from types import FrameType, FunctionType, ModuleType
 from typing import Any
 
 from . import _context
 from ._context import SECOND, Context
-from ._files import Files, Path, RawFile
+from ._files import Files, Path, RawFile, wrap
 
 # `time.time` starts here, because a library may take 0 for "never": 2001-09-09.
 _EPOCH = 10**9 * SECOND
@@ -35,6 +39,11 @@ class Surroundings:
         # The time that the library has spent in this step, and its readings of the clock.
         self.elapsed = self.readings = 0
         self.refusal: Exception | None = None
+
+    def read_clock(self) -> int:
+        self.readings += 1
+        self.elapsed += 1 if self.readings <= _QUICK_READINGS else 1_000
+        return _EPOCH + _node().now + self.elapsed
 
     def end_step(self, ctx: Context) -> None:
         # The library may have caught it, and a run must not pass without that call's effect.
@@ -63,15 +72,12 @@ def _surroundings() -> Surroundings:
 
 
 def _wall_clock() -> int:
-    own = _surroundings()
-    own.readings += 1
-    own.elapsed += 1 if own.readings <= _QUICK_READINGS else 1_000
-    return _EPOCH + _node().now + own.elapsed
+    return _surroundings().read_clock()
 
 
 def _monotonic_clock() -> int:
     own = _surroundings()
-    own.latest = max(own.latest, _wall_clock())
+    own.latest = max(own.latest, own.read_clock())
     return own.latest
 
 
@@ -83,7 +89,8 @@ def _generator() -> random.Random:
     own = _surroundings()
     if own.random is None:
         ctx = _node()
-        own.random = random.Random(ctx.choose(1024) * ctx.n + ctx.me)
+        # `check` refuses so large a choice. With a small one, it would prove too little.
+        own.random = random.Random(ctx.choose(2**30))
     return own.random
 
 
@@ -156,6 +163,25 @@ def _open(*values: Any, **options: Any) -> Any:
     return _files().open(*values, **options)
 
 
+def _open_file_of(descriptor: int, mode: str = "r", *values: Any, **options: Any) -> Any:
+    return wrap(_raw(descriptor), mode, *values, **options)
+
+
+def _make_temporary(
+    suffix: str = "", prefix: str = "tmp", dir: Path = "/tmp", text: bool = False
+) -> tuple[int, str]:
+    paths = (os.path.join(dir, f"{prefix}{number}{suffix}") for number in itertools.count())
+    path = next(path for path in paths if not _files().exists(path))
+    return _open_descriptor(path, os.O_CREAT | os.O_RDWR), path
+
+
+def _glob(pattern: str) -> list[str]:
+    folder, name = os.path.split(pattern)
+    if glob.has_magic(folder):
+        _refusal("glob with a pattern for the folder")()
+    return [os.path.join(folder, each) for each in fnmatch.filter(_files().listdir(folder), name)]
+
+
 def _rename(old: Path, new: Path) -> None:
     _files().rename(old, new)
 
@@ -178,8 +204,11 @@ class _AnyInstance(type):
 def _with_refusals(base: type, names: Iterable[str]) -> type:
     """Returns a subclass in which these methods panic."""
     owner = f"{base.__module__.partition('.')[0]}.{base.__name__}"
-    methods = {name: staticmethod(_refusal(f"{owner}.{name}")) for name in names}
-    return _AnyInstance(base.__name__, (base,), methods)
+    methods: dict[str, Any] = {name: staticmethod(_refusal(f"{owner}.{name}")) for name in names}
+    # `pickle` finds a class by its name, so the subclass needs one in this module.
+    methods["__qualname__"] = f"_{base.__name__}"
+    subclass = globals()[methods["__qualname__"]] = _AnyInstance(base.__name__, (base,), methods)
+    return subclass
 
 
 def _refusal(name: str) -> Callable[..., Any]:
@@ -221,6 +250,7 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
         "exists": lambda path: _files().exists(path) or _files().is_folder(path),
         "isfile": lambda path: _files().exists(path),
         "isdir": lambda path: _files().is_folder(path),
+        "abspath": os.path.normpath,
         "getsize": lambda path: _files().size(path),
     },
     os: {
@@ -233,6 +263,7 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
         ),
         "listdir": lambda folder=".": _files().listdir(folder),
         "open": _open_descriptor,
+        "fdopen": _open_file_of,
         "close": _close_descriptor,
         "read": lambda descriptor, count: _raw(descriptor).read(count),
         "write": lambda descriptor, data: _raw(descriptor).write(data),
@@ -241,6 +272,8 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
         "urandom": lambda count: _generator().randbytes(count),
         "getpid": lambda: 1_000 + _node().me,
     },
+    tempfile: {"mkstemp": _make_temporary},
+    glob: {"glob": _glob},
     shutil: {"move": _rename},
     mmap: {"mmap": _Mapping},
     io: {"open": _open},
@@ -249,6 +282,11 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
 _HARMLESS = {
     *("basename", "dirname", "isabs", "join", "normpath", "split", "splitext"),
     *("fspath", "fsencode", "fsdecode", "getenv", "strerror", "copyfileobj", "text_encoding"),
+}
+# The audit events that change the machine, or depend on what an earlier run has left there.
+_GUARDED = {
+    *("open", "os.listdir", "os.scandir", "os.mkdir", "os.remove", "os.rename", "sqlite3.connect"),
+    *("socket.bind", "socket.connect", "subprocess.Popen", "_thread.start_new_thread"),
 }
 _WRAPPERS = (staticmethod, classmethod)
 _DANGEROUS_CLASSES = (io.FileIO, random.SystemRandom)
@@ -259,7 +297,13 @@ class _StandIn(ModuleType):
         super().__init__(module.__name__)
         for name, value in vars(module).items():
             is_class = isinstance(value, type) and value not in _DANGEROUS_CLASSES
-            is_safe = is_class or not callable(value) or name in _HARMLESS
+            # What these four modules import is not theirs to replace. `_guard` covers the rest.
+            is_safe = (
+                module in (pathlib, datetime, tempfile, glob)
+                or is_class
+                or not callable(value)
+                or name in _HARMLESS
+            )
             setattr(self, name, value if is_safe else _refusal(f"{module.__name__}.{name}"))
         vars(self).update(_REPLACED[module])
 
@@ -278,8 +322,11 @@ def install(packages: tuple[ModuleType, ...]) -> None:
     names = tuple(package.__name__ + "." for package in packages)
     done: set[str] = set()
     classes: set[type] = set()
+    loaded = 0
 
     def replaced(value: Any) -> Any:
+        if type(value) is _Path.__mro__[1]:
+            return _Path(value)
         return replacements.get(id(value), value)
 
     def patch(owner: Any, module: str) -> None:
@@ -304,6 +351,10 @@ def install(packages: tuple[ModuleType, ...]) -> None:
                 patch(value, module)
 
     def patch_new_modules() -> None:
+        nonlocal loaded
+        if loaded == len(sys.modules):
+            return
+        loaded = len(sys.modules)
         for name, module in list(sys.modules.items()):
             if name not in done and (name + ".").startswith(names):
                 done.add(name)
@@ -322,3 +373,17 @@ def install(packages: tuple[ModuleType, ...]) -> None:
 
     patch_new_modules()
     builtins.__import__ = sandboxed_import
+    sys.addaudithook(
+        lambda event, values: _guard(event, values, names) if event in _GUARDED else None
+    )
+
+
+def _guard(event: str, values: tuple[Any, ...], packages: tuple[str, ...]) -> None:
+    """Refuses what a library does to the machine through other modules, such as `codecs`."""
+    if _context.current is None or event == "open" and not values[2] & (os.O_WRONLY | os.O_RDWR):
+        return
+    frame: FrameType | None = sys._getframe()
+    while frame and "importlib" not in frame.f_code.co_filename:
+        if (str(frame.f_globals.get("__name__")) + ".").startswith(packages):
+            _refusal(f"way to simulate this {event}")()
+        frame = frame.f_back

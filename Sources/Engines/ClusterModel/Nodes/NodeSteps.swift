@@ -45,7 +45,7 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
       let effects = recoveredFacts(event, input, of: node) + outcome.effects
       var result = applyEffects(effects, to: snapshot, from: id)
       (result.choices, result.readsClock) = (outcome.choices, outcome.readsClock)
-      if event.kind == .start { setOperatorTimers(of: node, atTick: tick, &result) }
+      if event.kind == .start { setOperatorTimers(of: node, event, atTick: tick, &result) }
       // In a run, a crash can cut such a step short. For safety on a bag, that equals a delay.
       if outcome.takesTime || values.setting.sendingTakesTime,
         rules.isFair || rules.bounds.network == .fifo,
@@ -63,10 +63,12 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
 
   /// Sets the timers of the operator's future requests to a node that starts.
   @_semantics("optimize.sil.specialize.generic.never")
-  private func setOperatorTimers(of node: NodeID, atTick tick: UInt32, _ result: inout StepResult) {
-    let requests = values.setting.operatorRequests
-    for (timer, delay) in N.S.timers(for: requests, at: node, now: rules.bounds.time(ofTick: tick))
-    {
+  private func setOperatorTimers(
+    of node: NodeID, _ start: Event, atTick tick: UInt32, _ result: inout StepResult
+  ) {
+    let (requests, now) = (values.setting.operatorRequests, rules.bounds.time(ofTick: tick))
+    let planned = N.S.timers(for: requests, at: node, now: now, isRestart: start.cost == .restart)
+    for (timer, delay) in planned {
       result.edits.append(steps.setTimer(values.intern(.timer(timer, due: 0)), after: delay))
     }
     if !requests.isEmpty, rules.bounds.clock != nil { result.readsClock = true }

@@ -16,6 +16,8 @@ final class ClusterRules: Sendable {
   /// Nil if all links carry datagrams.
   let connectionLabels: ConnectionLabels?
   let connectedNodes: NodeSet
+  /// The labels of the timers that bring an operator's requests.
+  let requestTimers: [UInt8]
 
   @_semantics("optimize.sil.specialize.generic.never")
   init<N>(_ setting: ClusterSetting<N>) {
@@ -23,6 +25,7 @@ final class ClusterRules: Sendable {
     routes = TwinsRouting(originalCount: setting.cluster.members.count, twins: setting.twins)
     (messageLabels, timerLabels) = (N.S.Message.labels, N.S.Timer.labels)
     (byzantineNodes, resendTimers) = (setting.byzantineIndices, setting.views?.resendTimers)
+    requestTimers = setting.operatorRequests.compactMap { N.S.timer(for: $0)?.label }
     connectionLabels = ConnectionLabels(of: N.S.self)
     connectedNodes = connectionLabels == nil ? [] : setting.connectedNodes
   }
@@ -54,7 +57,9 @@ final class ClusterRules: Sendable {
 
   /// Whether the view bound stops a message, or a timer that would lead to the next view.
   func exceedsViewBound(_ input: InputSummary, isInLastView: Bool) -> Bool {
-    guard let bound = bounds.views else { return false }
+    guard let bound = bounds.views, input.isMessage || !requestTimers.contains(input.label) else {
+      return false
+    }
     if resendTimers != nil { return !input.isMessage && isInLastView }
     return input.view >= (input.isMessage ? bound : bound - 1)
   }

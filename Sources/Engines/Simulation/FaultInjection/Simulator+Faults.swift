@@ -118,6 +118,7 @@ extension Simulator {
   /// Returns the true time at which a timer fires, allowing for the node's clock drift.
   func timerDeadline(after delay: Ticks, _ host: Int) -> UInt64 {
     let exact = (Ticks(now) + delay).microseconds
+    guard hasClocks else { return exact }
     let node = Int(hosts[host].identity.index)
     return clocks[node]?.deadline(after: delay.microseconds, at: now) ?? exact
   }
@@ -149,7 +150,6 @@ extension Simulator {
         time: now, order: EventClass.fault.tieBreakKey(lastSequenceNumber), slot: 0,
         to: UInt16(host), from: 0))
     if !plan.operatorRequests.isEmpty { nodes.setOperatorTimers(of: host, self) }
-    updateConnections()
   }
 
   /// Records that a node gets `start`, with the records that its stores have kept.
@@ -200,6 +200,7 @@ extension Simulator {
     tally[.crash].injected += 1
     tally[.crash].effective += 1
     hosts[host].blockedBy.insert(.down)
+    hosts[host].isRunning = false
     hosts[host].busyCores = 0
     timers.removeAll(host: host)
     interruptTransfers(crashed: host)

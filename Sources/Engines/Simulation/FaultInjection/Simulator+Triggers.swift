@@ -48,11 +48,13 @@ extension Simulator {
     fireTriggers(after: .write(storeName(UInt16(store.index), ofHost: host)), at: host)
   }
 
-  /// Whether each trigger has fired, and whether each partition of a round has dropped a message.
-  public var injectedRules: (triggers: [Bool], rounds: [Bool]) {
+  /// Whether each trigger has fired, each partition of a round has dropped a message, and each
+  /// request of the operator has reached a node.
+  public var injectedRules: (triggers: [Bool], rounds: [Bool], requests: [Bool]) {
     (
       zip(triggers, plan.faults.triggers).map { $0.count >= $1.occurrences.lowerBound },
-      plan.faults.rounds.indices.map { !roundsWithoutDrops.contains($0) }
+      plan.faults.rounds.indices.map { !roundsWithoutDrops.contains($0) },
+      operatorTimers.map(\.hasFired)
     )
   }
 

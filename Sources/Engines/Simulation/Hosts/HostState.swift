@@ -17,6 +17,8 @@ struct BlockingReasons: OptionSet {
 /// Host i runs node i. The second copies of Twins nodes run on additional hosts.
 struct HostState {
   var blockedBy: BlockingReasons = .down
+  /// Whether the node has handled its start. A pause can delay that.
+  var isRunning = false
   var cores: UInt16
   var busyCores: UInt16 = 0
   /// The CPU time below 1 µs that earlier steps have left to the next one, in nanoseconds.

@@ -113,7 +113,7 @@ extension Simulator {
     return !rest.isEmpty && rest.allSatisfy { $0.event == nil }
   }
 
-  private func isDown(_ host: Int) -> Bool { hosts[host].blockedBy.contains(.down) }
+  private func isDown(_ host: Int) -> Bool { !hosts[host].isRunning }
 
   /// A connection needs both directions.
   private func isPartitioned(_ one: Int, _ other: Int) -> Bool {

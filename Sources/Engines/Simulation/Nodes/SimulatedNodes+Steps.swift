@@ -140,7 +140,8 @@ extension SimulatedNodes {
         simulator.send(store(message, simulator), from: host, to: receiver)
       case .broadcast(let message, let receivers):
         simulator.broadcast(store(message, simulator), from: host, to: receivers)
-      case .setTimer(let timer, let delay): set(timer, after: delay, host, simulator)
+      case .setTimer(let timer, let delay):
+        set(timer, at: simulator.timerDeadline(after: delay, host), host, simulator)
       case .cancelTimer(let timer):
         if let index = find(timer, host, simulator) { simulator.timers.cancel(index, host: host) }
       case .write(let record, let store, let ticket):
@@ -172,17 +173,19 @@ extension SimulatedNodes {
   }
 
   @inline(__always)
-  private func set(_ timer: S.Timer, after delay: Ticks, _ host: Int, _ simulator: Simulator) {
-    let index = simulator.setTimer(replacing: find(timer, host, simulator), host, after: delay)
+  private func set(_ timer: S.Timer, at time: UInt64, _ host: Int, _ simulator: Simulator) {
+    let index = simulator.setTimer(replacing: find(timer, host, simulator), host, at: time)
     if index < timers.count { timers[index] = timer } else { timers.append(timer) }
   }
 
+  /// These timers follow the true time, and not the node's clock.
   @_semantics("optimize.sil.specialize.generic.never")
   func setOperatorTimers(of host: Int, _ simulator: Simulator) {
-    let (requests, node) = (simulator.plan.operatorRequests, simulator.hosts[host].identity)
-    for (timer, delay) in S.timers(for: requests, at: node, now: Ticks(simulator.now)) {
-      set(timer, after: delay, host, simulator)
-    }
+    let (now, machine) = (Ticks(simulator.now), simulator.hosts[host])
+    let planned = S.timers(
+      for: simulator.plan.operatorRequests, at: machine.identity, now: now,
+      isRestart: machine.incarnation > 1)
+    for (timer, delay) in planned { set(timer, at: (now + delay).microseconds, host, simulator) }
   }
 
   /// The index of a host's pending timer with this name.

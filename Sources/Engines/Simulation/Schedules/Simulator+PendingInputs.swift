@@ -34,7 +34,7 @@ extension Simulator {
   /// Whether an input at `time` would come before a message or a timer that is promised to come
   /// first. Without an input: whether any message in flight is promised to arrive.
   func skipsPromisedInput(before input: EventQueue.Entry?, at time: UInt64) -> Bool {
-    guard let guarantees = plan.linkGuarantees else { return false }
+    guard plan.linkGuarantees != nil else { return false }
     // The input itself must not be late either.
     return pendingEvents().contains { other in
       let kind = EventClass(order: other.order)
@@ -42,7 +42,7 @@ extension Simulator {
       let node = hosts[Int(other.to)].identity
       if kind == .timer {
         // A node's link to itself has a deadline exactly if the node is punctual.
-        let isPunctual = guarantees(node, node, Ticks(other.time))?.maxDelay ?? .never != .never
+        let isPunctual = plannedGuarantee(for: other, from: node)?.maxDelay ?? .never != .never
         return input != nil && isPunctual && other.time < time
       }
       guard let link = guarantee(for: other) else { return false }
@@ -62,7 +62,16 @@ extension Simulator {
       !receiver.blockedBy.contains(.down), !keptCopies.contains(message.order),
       !isConnection(Int(message.from), Int(message.to)) || mustArrive(message)
     else { return nil }
-    return plan.linkGuarantees?(NodeID(Int(message.from)), receiver.identity, Ticks(message.time))
+    return plannedGuarantee(for: message, from: NodeID(Int(message.from)))
+  }
+
+  /// Asks the plan once for each input, because that takes longer than a step.
+  private func plannedGuarantee(for input: EventQueue.Entry, from sender: NodeID) -> LinkGuarantee?
+  {
+    if let known = guarantees[input.order] { return known }
+    let found = plan.linkGuarantees?(sender, hosts[Int(input.to)].identity, Ticks(input.time))
+    guarantees.insert(input.order, found)
+    return found
   }
 
   /// Returns the index of the best match with the same view and slot; nil if there is none.

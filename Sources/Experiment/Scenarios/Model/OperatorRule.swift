@@ -47,7 +47,22 @@ extension ScenarioValidator {
     {
       section.report(.outOfRange, at: \.spares, "the spares must be some of the servers, not all")
     }
-    for request in scenario.operatorRequests
+    let requests = scenario.operatorRequests
+    if requests.indices.contains(where: { requests[..<$0].contains(requests[$0]) }) {
+      section.report(
+        .overlappingFaults, at: \.operatorRules, "two requests are equal, and would arrive as one",
+        hint: "give them different times")
+    }
+    let (size, members) = (scenario.cluster, servers.subtracting(scenario.spares).count)
+    if !size.isUnsafe, members > 0, members < servers.count,
+      members < context.system.faultModel.minReplicas(faults: size.faults)
+    {
+      section.report(
+        .tooFewReplicas, at: \.spares,
+        "the \(members) members without the spares cannot tolerate f = \(size.faults)",
+        hint: "write 'f: \(context.system.faultModel.maxFaults(replicas: members))'")
+    }
+    for request in requests
     where request.receivers.isEmpty || !request.receivers.subtracting(servers).isEmpty
       || request.member.map(servers.contains) == false
     {

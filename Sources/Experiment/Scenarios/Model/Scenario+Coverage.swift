@@ -27,11 +27,12 @@ extension Scenario {
   ///
   /// - Parameters:
   ///   - run: The run's measurements.
-  ///   - rules: Whether each trigger has fired, and whether each round's partition has hit.
+  ///   - rules: Whether each trigger has fired, each round's partition has hit, and each request
+  ///     of the operator has arrived.
   ///   - storeFaults: The faults of a store that have hit a write or a crash.
   ///   - hasInjected: Whether a Byzantine behaviour has changed something at a node.
   public func listedFaults(
-    in run: Measurements, rules: (triggers: [Bool], rounds: [Bool]),
+    in run: Measurements, rules: (triggers: [Bool], rounds: [Bool], requests: [Bool]),
     storeFaults: (String) -> [StoreFault], hasInjected: (String, NodeID) -> Bool
   ) -> [ListedFault] {
     var faults: [ListedFault] = []
@@ -52,6 +53,10 @@ extension Scenario {
     faults += listedLinkRules(in: run)
     for (index, hasFired) in rules.triggers.enumerated() {
       addItem(index, of: "triggers", triggers[index].fault.kind, hasFired)
+    }
+    faults += rules.requests.enumerated().map {
+      ListedFault(
+        "item \($0 + 1) of 'operator'", kind: "operator", path: "operator.\($0)", isInjected: $1)
     }
     let partitioning = rounds.indices.filter { !rounds[$0].sides.isEmpty }
     for (index, hasHit) in zip(partitioning, rules.rounds) {

@@ -173,7 +173,7 @@ extension External.Message: TraceDescribable, SelfMutatingMessage {
   var isReply: Bool { label == Hello.current.messages.count + 1 && Hello.current.clients != nil }
 
   var traceDescription: String? {
-    guard isRequest || isReply else { return body.fieldsText }
+    guard isRequest || isReply else { return isOwn ? body.fieldsText : "" }
     return body.json.parts.suffix(2).map { Payload($0).fieldsText }.joined(separator: ": ")
   }
 

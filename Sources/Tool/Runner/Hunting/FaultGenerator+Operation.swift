@@ -29,7 +29,14 @@ extension FaultGenerator {
       rule.kind = UInt8(below(schema.operatorRequests.count))
       rule.member = schema.operatorRequests[Int(rule.kind)].namesMember ? pick(servers) : nil
       rule.receivers = chance(70) ? nil : someServers()
-      if rule.time < min(stabilisation, scenario.duration) { edited.operatorRules.append(rule) }
+      // Only a spare can be added, so spares must not be rare among the members.
+      if rule.member != nil, !scenario.spares.isEmpty, chance(40) {
+        rule.member = pick(Array(scenario.spares))
+      }
+      guard rule.time < min(stabilisation, scenario.duration),
+        !edited.operatorRules.contains(where: { ($0.kind, $0.time) == (rule.kind, rule.time) })
+      else { continue }
+      edited.operatorRules.append(rule)
     }
   }
 

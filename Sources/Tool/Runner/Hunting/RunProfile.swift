@@ -49,7 +49,10 @@ struct RunProfile: Sendable {
       let sent = record.messages.byType.first { $0.label == type }?.sent ?? 0
       return (.message(UInt8(index)), (sent + 1) / 2)
     }
-    // Writes are not counted by store, so they get the count of the most frequent fact.
-    events += schema.stores.map { (.write($0.name), record.factCounts.max() ?? 0) }
+    // The trace has only the first writes, so the count of the most frequent fact may be closer.
+    events += schema.stores.map { store in
+      let traced = trace.count { $0.action == "stored" && $0.label == store.name }
+      return (.write(store.name), max(UInt64(traced), record.factCounts.max() ?? 0))
+    }
   }
 }

@@ -154,7 +154,9 @@ private struct Hunt {
     let loop = standstill.map { [Requirement("the run", uncheckedBecause: $0)] } ?? []
     let open = undecided.map {
       Requirement(
-        $0, uncheckedBecause: "\($0) was still pending when a run reached 'limits.events'")
+        $0,
+        uncheckedBecause:
+          "\($0) was still pending when a run reached 'limits.events' or another limit")
     }
     return (loop + open + all).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
   }

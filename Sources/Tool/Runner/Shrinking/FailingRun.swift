@@ -31,6 +31,12 @@ struct FailingRun {
     steps == nil ? outcome.journal?.steps ?? [] : outcome.performedSteps.filter { $0.event > 0 }
   }
 
+  /// The indices of the steps that complete no write.
+  var positionsExceptWrites: [Int] {
+    let steps = steps ?? []
+    return steps.indices.filter { if case .stored = steps[$0].action { false } else { true } }
+  }
+
   /// Whether the schedule reaches GST, after which the run continues unscripted.
   var continuesAfterGST: Bool { steps?.contains { $0.action == .heal } ?? false }
 

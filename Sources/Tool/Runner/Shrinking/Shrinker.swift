@@ -316,8 +316,21 @@ struct Shrinker {
   // MARK: The steps
 
   private mutating func removeUnneededSteps() {
+    removeStepsExceptWrites()
     _ = DeltaDebugging.minimise(best.steps ?? [], canContinue: { runner.canContinue }) { steps in
       tryCandidate(steps) ? best.steps : nil
+    }
+  }
+
+  /// Shortens a long run of many writes. Without one acknowledgement, all later ones would come too
+  /// late. So they stay, and those that are no longer pending drop out by themselves.
+  private mutating func removeStepsExceptWrites() {
+    let (others, count) = (best.positionsExceptWrites, best.steps?.count ?? 0)
+    guard count > 200, 3 * others.count < 2 * count else { return }
+    _ = DeltaDebugging.minimise(others, canContinue: { runner.canContinue }) { kept in
+      let removed = Set(best.positionsExceptWrites).subtracting(kept)
+      let steps = (best.steps ?? []).enumerated().filter { !removed.contains($0.offset) }
+      return tryCandidate(steps.map(\.element)) ? best.positionsExceptWrites : nil
     }
   }
 

@@ -104,7 +104,9 @@ private struct SocketModel: Hashable {
         $0.nodes[node] = .init()
         if nodes[1 - node] != nil { $0.connections.append(Connection()) }
       }
-      guard let index = connections.firstIndex(where: { $0.ends[node] != .closed }) else { continue }
+      guard let index = connections.firstIndex(where: { $0.ends[node] != .closed }) else {
+        continue
+      }
       let (connection, isOpen) = (connections[index], connections[index].ends[node] == .open)
       add(if: !isOpen || connection.isReset) {
         $0.connections[index].ends[node] = isOpen ? .closed : .open
@@ -124,7 +126,8 @@ private struct SocketModel: Hashable {
     while let state = waiting.popLast() {
       waiting += state.successors.filter { known.insert($0).inserted }
     }
-    return Set(known.map { $0.nodes.compactMap { $0.map { "\($0.log)" } } }.filter { $0.count == 2 })
+    return Set(
+      known.map { $0.nodes.compactMap { $0.map { "\($0.log)" } } }.filter { $0.count == 2 })
   }
 }
 
@@ -162,9 +165,12 @@ struct ConnectionOracleTests {
     (plan.connectedNodes, plan.captured, plan.isJournalled) = (NodeSet(0..<2), 1..<1_000, true)
     plan.duration = Ticks(10_000)
     let simulator = Simulator(
-      Chat.cluster, cryptographer: CryptoProvider(mode: .ideal, seed: 0), plan: plan, properties: [])
+      Chat.cluster, cryptographer: CryptoProvider(mode: .ideal, seed: 0), plan: plan, properties: []
+    )
     _ = try simulator.runToCompletion()
-    return ((0..<2).map { "\(simulator.state(of: NodeID($0), as: Chat.Talker.self).log)" }, simulator)
+    return (
+      (0..<2).map { "\(simulator.state(of: NodeID($0), as: Chat.Talker.self).log)" }, simulator
+    )
   }
 
   /// Draws one fault of each kind, each in half of the plans.
@@ -185,20 +191,28 @@ struct ConnectionOracleTests {
       ]
     }
     if coin() {
-      plan.faults.crashes = [Crash(NodeID(coin() ? 0 : 1), at: starts[1], restart: starts[1] + draw(99))]
+      plan.faults.crashes = [
+        Crash(NodeID(coin() ? 0 : 1), at: starts[1], restart: starts[1] + draw(99))
+      ]
     }
-    if coin() { plan.faults.pauses = [Pause(NodeID(0), at: starts[2], until: starts[2] + draw(300))] }
+    if coin() {
+      plan.faults.pauses = [Pause(NodeID(0), at: starts[2], until: starts[2] + draw(300))]
+    }
     return plan
   }
 
   @Test("A simulated run is a run of the model, ends connected, and replays as a schedule")
   func simulator() throws {
-    let allowed = SocketModel(resets: 2, crashes: 1).reachableLogs
+    let allowed = SocketModel(resets: 2, crashes: 0).reachableLogs
+      .union(SocketModel(resets: 1, crashes: 1).reachableLogs)
     var seen = Set<[String]>()
     for seed in UInt64(1)...2_000 {
       let (logs, run) = try simulate(drawPlan(seed: seed))
       let steps = run.journal?.steps.map(\.step) ?? []
-      guard steps.count(where: { $0.action == .reset(NodeID(0), NodeID(1)) }) <= 2 else { continue }
+      // The model is too large for more faults.
+      let resets = steps.count { $0.action == .reset(NodeID(0), NodeID(1)) }
+      guard resets + steps.count(where: { $0.action == .crash($0.action.node ?? NodeID(0)) }) <= 2
+      else { continue }
       seen.insert(logs)
       #expect(allowed.contains(logs), "seed \(seed)")
       for node in 0..<2 {

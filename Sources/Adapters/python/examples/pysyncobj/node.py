@@ -22,13 +22,15 @@ SETTINGS = [
 class Store(pysyncobj.SyncObj):
     """The application. Every operation goes through the log, and applies once."""
 
-    def __init__(self, *values, **options):
-        super().__init__(*values, **options)
+    def __init__(self, ctx, conf, wire):
+        self.ctx = ctx  # A snapshot has only the attributes that follow the next line.
+        super().__init__(Peer(ctx.me), map(Peer, ctx.others), conf, transport=wire)
         self.values, self.results = {}, {}
 
     @pysyncobj.replicated
     def execute(self, request, op, key, value=None, expected=None):
         if request not in self.results:
+            self.ctx.emit("applied", len(self.results), request)
             old = self.values.get(key)
             if op == "write" or op == "cas" and old == expected:
                 self.values[key] = value
@@ -61,7 +63,7 @@ class Replica(Node):
             autoTick=False, useFork=False, journalFile="journal", fullDumpFile="dump",
             onStateChanged=changed, **{each.name: ctx.parameters[each.name] for each in SETTINGS},
         )  # fmt: skip
-        self.raft = Store(Peer(ctx.me), map(Peer, ctx.others), conf, transport=self.wire)
+        self.raft = Store(ctx, conf, self.wire)
         self.tick(ctx)
 
     @timer("tick")
@@ -90,11 +92,8 @@ class Replica(Node):
         self.raft.execute(request, **operation, callback=done)
         self.raft.doTick()
 
-    def __describe__(self):  # This is enough for traces, but not for `check`.
-        return {"term": self.raft._getTerm(), "commit": self.raft.raftCommitIndex,
-                "entries": self.raft._getRaftLogSize(), "values": self.raft.values}  # fmt: skip
 
-
+RANGES = {"logCompactionMinEntries": (2, 20), "appendEntriesBatchSizeBytes": (200, 800)}
+FACTS = [Fact("elected", "term", "replica"), Fact("applied", "position", "request")]
 serve(Replica, "pysyncobj", fault_model="crash", connections=True, files=True, clients="kv",
-      facts=[Fact("elected", "term", "replica")], parameters=SETTINGS,
-      tuning=Tuning({"logCompactionMinEntries": (2, 20), "appendEntriesBatchSizeBytes": (200, 800)}))  # fmt: skip
+      facts=FACTS, parameters=SETTINGS, tuning=Tuning(RANGES))  # fmt: skip

@@ -12,3 +12,4 @@ clients:
   load: {model: closed, think: 100 ms}
 formulas:
   ElectionSafety: "forall t: G (count r: elected(term: t, replica: r) <= 1)"
+  NoLostCommand: "forall p: G (count r: applied(position: p, request: r) <= 1)"
