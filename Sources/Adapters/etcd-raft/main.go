@@ -12,7 +12,7 @@ type options struct {
 	electionTicks                                      int
 	preVote, checkQuorum                               bool
 	leaseReads, reuseReadContext, sendBeforePersisting bool
-	untimed                                            bool
+	ticksDuringSnapshot, untimed                       bool
 }
 
 func readOptions(ctx *nocturne.Context) options {
@@ -21,7 +21,8 @@ func readOptions(ctx *nocturne.Context) options {
 		electionTicks: ctx.Parameter("electionTicks").(int),
 		preVote:       is("preVote"), checkQuorum: is("checkQuorum"), leaseReads: is("leaseReads"),
 		reuseReadContext: is("reuseReadContext"), sendBeforePersisting: is("sendBeforePersisting"),
-		untimed: ctx.Parameter("candidates").(int) > 0,
+		ticksDuringSnapshot: is("ticksDuringSnapshot"),
+		untimed:             ctx.Parameter("candidates").(int) > 0,
 	}
 }
 
@@ -52,6 +53,7 @@ var system = nocturne.System{
 		{Name: "leaseReads", Default: false, About: "a hazard: the leader answers reads without asking a quorum"},
 		{Name: "reuseReadContext", Default: false, About: "a bug: a retried read keeps its context (etcd issue 20418)"},
 		{Name: "sendBeforePersisting", Default: false, About: "a bug: messages leave before the write is durable"},
+		{Name: "ticksDuringSnapshot", Default: false, About: "shows a bug of the library: an election during a snapshot panics (etcd issue 9079)"},
 		{Name: "candidates", Default: 0, About: "for check: if above 0, nothing ticks, and this many replicas have an election timer"},
 	},
 	New: newReplica,

@@ -31,6 +31,8 @@ type replica struct {
 	store   store
 	members pb.ConfState
 	removed map[uint64]bool
+	// awaitsSnapshot is true from a MsgSnap until all writes are durable.
+	awaitsSnapshot bool
 	// ledTerm and prefixes exist only for the facts.
 	ledTerm  uint64
 	prefixes []uint32
@@ -52,7 +54,10 @@ func (r *replica) Step(ctx *nocturne.Context, input nocturne.Input) {
 		r.start(ctx, input.Durable)
 	case nocturne.Timer:
 		if input == tick {
-			r.raft.Tick()
+			// This version of the library panics if it starts an election before that write ends.
+			if !r.awaitsSnapshot || r.ticksDuringSnapshot {
+				r.raft.Tick()
+			}
 			ctx.SetTimer(tick, tickInterval)
 		} else {
 			_ = r.raft.Campaign()
@@ -62,6 +67,7 @@ func (r *replica) Step(ctx *nocturne.Context, input nocturne.Input) {
 		if m := decodeMessage(ctx, input); m.Type == pb.MsgReadIndex {
 			r.readIndex(m)
 		} else {
+			r.awaitsSnapshot = r.awaitsSnapshot || m.Type == pb.MsgSnap
 			_ = r.raft.Step(m)
 		}
 	case nocturne.Request:
@@ -91,6 +97,7 @@ func (r *replica) Step(ctx *nocturne.Context, input nocturne.Input) {
 			r.finish(ctx, &ready)
 		}
 	}
+	r.awaitsSnapshot = r.awaitsSnapshot && r.writing != nil
 }
 
 func (r *replica) start(ctx *nocturne.Context, durable []nocturne.Record) {

@@ -21,6 +21,9 @@ struct FieldEffectTests {
   private static let heal = cut + "; liveness={after: 1 ms, within: 200 ms}"
   private static let regions = "regions={replicas: [eu-west-1, eu-west-2], clients: eu-west-1}"
 
+  /// No shipped system has these fields. The Python adapter's tests show their effect.
+  private static let ofChildren = ["spares", "operator"]
+
   /// Each probe has prerequisite settings, and values to try. `wal` is the key in every map.
   private static let probes: [(context: String, values: String)] = [
     (
@@ -146,7 +149,9 @@ struct FieldEffectTests {
 
   @Test("Each field of the schema has a probe")
   func schema() {
-    let known = Self.probes.flatMap { Self.overrides($0.values).map(\.key) } + Self.outsideRuns
+    let known =
+      Self.probes.flatMap { Self.overrides($0.values).map(\.key) } + Self.outsideRuns
+      + Self.ofChildren
     func missing(_ shape: ValueSyntax, _ path: String) -> [String] {
       if known.contains(path) { return [] }
       if case .list(let item) = shape { return missing(item, path + ".0") }
@@ -188,7 +193,7 @@ struct FieldEffectTests {
       [
         "quorum=3", "clients.lanes=2", "clients.payload=1 B", closed + "; clients.load.think=1 s",
         "clients.load.rate=2/s", closed, "liveness={after: 1 s, within: 1 s}", "topology=ring",
-        "rounds=[{round: 1, leader: replica 0}]",
+        "rounds=[{round: 1, leader: replica 0}]", "n=5; spares=replica 4",
       ]))
   func own(setting: SystemSchema.OptionalNodeSetting, values: String) {
     var schema = SystemSchema(name: "own", about: "")
