@@ -2,8 +2,8 @@ public import Determinism
 
 /// An instruction from the people who run a cluster, such as to add a member or take a snapshot.
 ///
-/// It reaches each receiver once, as the timer of ``System/timer(for:)``. A receiver that is down at
-/// that time misses it.
+/// It reaches each receiver once, as the timer of ``System/timer(for:)``. A receiver that is down
+/// at that time misses it.
 @Canonical
 public struct OperatorRequest: Hashable, Canonical {
   /// A kind of request that a system declares.
