@@ -29,6 +29,8 @@ public struct SystemEntry: Sendable {
   public let isLiveness: @Sendable (Scenario, String) -> Bool
   /// Returns whether the named property demands that something eventually stays true.
   public let isPersistence: @Sendable (Scenario, String) -> Bool
+  /// Returns whether the named property has a time bound that no liveness phase changes.
+  public let hasOwnTimeBound: @Sendable (Scenario, String) -> Bool
 
   /// The host of the nodes, if they live in a child process.
   package private(set) var host: (any NodeHost)?
@@ -101,6 +103,9 @@ public struct SystemEntry: Sendable {
     }
     isLiveness = { blueprint.searchedProperty($1, in: $0)?.formula?.isLiveness ?? false }
     isPersistence = { blueprint.searchedProperty($1, in: $0)?.formula?.isPersistence ?? false }
+    hasOwnTimeBound = {
+      blueprint.searchedProperty($1, in: $0)?.formula?.hasTimeBound(otherThan: "within") ?? false
+    }
   }
 
   /// Returns a copy whose own variant has this name, in scenario files and in result paths.

@@ -10,6 +10,7 @@ import unittest
 from pathlib import Path
 
 import test_verdicts
+from support import run
 
 from nocturne import sandbox
 from nocturne.testing import TestContext
@@ -153,9 +154,32 @@ class FileTests(unittest.TestCase):
         self.assertFalse(module.S_ISDIR(0))
         for value in (module.Path("a"), module.datetime.datetime(2020, 1, 1)):
             self.assertEqual(pickle.loads(pickle.dumps(value)), value)
-        for reach in (module.datetime.datetime.now, (module.Path("a") / "b").read_text, module.HOME.iterdir):
+        for reach in (module.datetime.datetime.now, (module.Path("a") / "b").chmod, module.HOME.resolve):
             with self.assertRaisesRegex(NotImplementedError, "the sandbox has no"):
                 reach()
+
+    def test_pathlib_agrees_with_real_files(self):
+        source = """
+            import os
+            from pathlib import Path
+            def act(root):
+                folder = Path(root) / "data"
+                folder.mkdir(parents=True, exist_ok=True)
+                (folder / "new").write_text("é", encoding="utf-8")
+                path = (folder / "new").replace(folder / "log")
+                with path.open("ab") as file:
+                    file.write(b"x")
+                (folder / "none").unlink(missing_ok=True)
+                names = [each.name for each in folder.iterdir()]
+                kinds = path.is_file(), path.is_dir(), folder.exists(), (folder / "new").exists()
+                return names, kinds, path.read_bytes(), path.stat().st_size, os.stat(path).st_size
+        """
+        real, simulated = types.ModuleType("paths"), types.ModuleType("simulated_paths")
+        for module in (real, simulated):
+            exec(textwrap.dedent(source), vars(sys.modules.setdefault(module.__name__, module)))
+        sandbox(simulated)
+        self.context()
+        self.assertEqual(simulated.act("."), real.act(self.folder))
 
     def test_temporary_files_are_simulated_and_other_ways_to_the_disk_refused(self):
         module = sys.modules["atomic"] = types.ModuleType("atomic")
@@ -167,7 +191,7 @@ class FileTests(unittest.TestCase):
                     file.write("new")
                 os.replace(path, "data/1.log")
                 return glob.glob("data/*.log"), open("data/1.log").read()
-            def escape(path): codecs.open(path, "w")
+            def escape(path, mode="w"): codecs.open(path, mode)
         """
         exec(textwrap.dedent(source), vars(module))
         sandbox(module)
@@ -176,6 +200,8 @@ class FileTests(unittest.TestCase):
         with self.assertRaisesRegex(NotImplementedError, "the sandbox has no"):
             module.escape(self.folder / "real")
         self.assertFalse((self.folder / "real").exists())
+        with self.assertRaisesRegex(NotImplementedError, "the sandbox has no"):
+            module.escape(self.folder / "real", "r")
 
     def test_a_crash_loses_a_buffer(self):
         ctx = self.context()
@@ -246,3 +272,20 @@ class SandboxTests(test_verdicts.NodeTest):
                 except Exception: return 1
             """
         self.assertIn("the sandbox has no os.fork", self.with_library(1, source, "n: 1", "run"))
+
+    def test_no_source_of_random_numbers_escapes_a_proof(self):
+        sources = {
+            "_own = random.Random()": "_own.randrange(10**6)",
+            "_draw = random.Random().random": "int(_draw() * 10**6)",
+            "import secrets": "secrets.randbelow(10**6)",
+            "import uuid": "uuid.uuid4().int % 10**6",
+        }
+        fields = "n: 1\ncheck: {timers: 0}\n"
+        for setup, draw in sources.items():
+            source = f"import random\n{setup}\ndef start(): return {draw}\n"
+            with self.subTest(draw):
+                self.with_library(0, source, fields, "run", "--verify")
+                result = run(self.words("check", "n.yaml"), cwd=self.folder, NOCTURNE=None)
+                self.assertNotIn(result.returncode, (0, 1), result.stdout)
+        hidden = "import random\n_own = [random.Random()]\ndef start(): return _own[0].randrange(1)\n"
+        self.assertIn("does not control", self.with_library(1, hidden, fields, "run"))

@@ -43,8 +43,8 @@ def sandbox(*packages: ModuleType) -> None:
 
     It changes `open`, `io`, `os`, `shutil`, `mmap`, `time` and `random` in all modules of the
     packages. Files need `serve(files=True)`. The clock advances with each reading, and `sleep`
-    makes the step longer. Other functions of those modules panic. So does a real write by any
-    other way, a method of `pathlib` that reaches files, and `datetime.now`.
+    makes the step longer. Other functions of those modules panic. So do `datetime.now`, any other
+    way to a real file, and a draw from a generator that the sandbox could not replace.
     """
     from ._sandbox import install  # Most children never need it.
 

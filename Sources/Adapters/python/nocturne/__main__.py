@@ -4,7 +4,7 @@ import argparse
 import os
 import sys
 
-from .testing import debug
+from .testing import NoReplay, debug
 
 
 def main() -> None:
@@ -24,7 +24,10 @@ def main() -> None:
         print(
             "note: if the node loops over a set of strings, set PYTHONHASHSEED=0", file=sys.stderr
         )
-    debug(options.node, options.scenario, *words, replica=options.replica)
+    try:
+        debug(options.node, options.scenario, *words, replica=options.replica)
+    except NoReplay as error:
+        parser.error(str(error))
 
 
 if __name__ == "__main__":

@@ -12,7 +12,7 @@ from ._system import Message, System
 
 if TYPE_CHECKING:
     from ._files import Files
-    from ._sandbox import Surroundings
+    from ._surroundings import Surroundings
 
 MILLISECOND = 1_000
 SECOND = 1_000_000
@@ -24,6 +24,8 @@ _CONTAINERS = (dict, list, tuple)
 
 # The context of the node whose step is running, for the sandbox.
 current: Context | None = None
+# Set by `sandbox`.
+make_surroundings: Callable[[], Surroundings] | None = None
 
 
 def to_json(value: Any) -> str:
@@ -84,7 +86,7 @@ class Context:
         self._writes = 0
         self._read_clock = False
         self._files: Files | None = None
-        self._surroundings: Surroundings | None = None
+        self._surroundings = make_surroundings() if make_surroundings else None
 
     @property
     def me(self) -> int:

@@ -13,89 +13,27 @@ import os
 import pathlib
 import random
 import shutil
+import stat
 import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterable
-from types import FrameType, FunctionType, ModuleType
+from types import BuiltinMethodType, FunctionType, MethodType, ModuleType
 from typing import Any
 
-from . import _context
-from ._context import SECOND, Context
-from ._files import Files, Path, RawFile, wrap
-
-# `time.time` starts here, because a library may take 0 for "never": 2001-09-09.
-_EPOCH = 10**9 * SECOND
-# A loop may wait for the clock. So a reading takes 1 µs, and after this many in a step, 1 ms.
-_QUICK_READINGS = 64
-
-
-class Surroundings:
-    """The clock and the random numbers of one node."""
-
-    def __init__(self) -> None:
-        self.latest = 0
-        self.random: random.Random | None = None
-        # The time that the library has spent in this step, and its readings of the clock.
-        self.elapsed = self.readings = 0
-        self.refusal: Exception | None = None
-
-    def read_clock(self) -> int:
-        self.readings += 1
-        self.elapsed += 1 if self.readings <= _QUICK_READINGS else 1_000
-        return _EPOCH + _node().now + self.elapsed
-
-    def end_step(self, ctx: Context) -> None:
-        # The library may have caught it, and a run must not pass without that call's effect.
-        if self.refusal:
-            raise self.refusal
-        if self.elapsed and ctx._effects is not None:
-            ctx.work(self.elapsed)
-        self.elapsed = self.readings = 0
-
-
-def _node() -> Context:
-    if _context.current is None:
-        raise RuntimeError("a sandboxed library can use files, clocks and `random` only in a step")
-    return _context.current
-
-
-def _files() -> Files:
-    return _node().files
-
-
-def _surroundings() -> Surroundings:
-    ctx = _node()
-    if ctx._surroundings is None:
-        ctx._surroundings = Surroundings()
-    return ctx._surroundings
-
-
-def _wall_clock() -> int:
-    return _surroundings().read_clock()
-
-
-def _monotonic_clock() -> int:
-    own = _surroundings()
-    own.latest = max(own.latest, own.read_clock())
-    return own.latest
-
-
-def _sleep(seconds: float) -> None:
-    _surroundings().elapsed += round(seconds * SECOND)
-
-
-def _generator() -> random.Random:
-    own = _surroundings()
-    if own.random is None:
-        ctx = _node()
-        # `check` refuses so large a choice. With a small one, it would prove too little.
-        own.random = random.Random(ctx.choose(2**30))
-    return own.random
-
-
-def _drawing(name: str) -> Callable[..., Any]:
-    return lambda *values, **options: getattr(_generator(), name)(*values, **options)
+from ._context import SECOND
+from ._files import Path, RawFile, wrap
+from ._surroundings import (
+    _drawing,
+    _files,
+    _generator,
+    _monotonic_clock,
+    _node,
+    _refusal,
+    _sleep,
+    _wall_clock,
+    guard,
+)
 
 
 def _raw(descriptor: int) -> RawFile:
@@ -190,6 +128,23 @@ def _remove(path: Path) -> None:
     _files().remove(path)
 
 
+def _stat(path: Path) -> os.stat_result:
+    """Knows the kind and the size. The times are 0."""
+    is_folder = _files().is_folder(path)
+    mode, size = (stat.S_IFDIR, 0) if is_folder else (stat.S_IFREG, _files().size(path))
+    return os.stat_result((mode | 0o700, 0, 0, 1, 0, 0, size, 0, 0, 0))
+
+
+def _move_path(path: pathlib.Path, target: Path) -> pathlib.Path:
+    _rename(path, target)
+    return type(path)(target)
+
+
+def _unlink_path(path: Path, missing_ok: bool = False) -> None:
+    if not missing_ok or _files().exists(path):
+        _remove(path)
+
+
 def _clock_of(clock: int) -> int:
     return _wall_clock() if clock == time.CLOCK_REALTIME else _monotonic_clock()
 
@@ -201,29 +156,36 @@ class _AnyInstance(type):
         return isinstance(value, cls.__mro__[1])
 
 
-def _with_refusals(base: type, names: Iterable[str]) -> type:
-    """Returns a subclass in which these methods panic."""
+def _with_refusals(base: type, names: Iterable[str], **simulated: Any) -> type:
+    """Returns a subclass in which these methods panic, unless they are among the simulated ones."""
     owner = f"{base.__module__.partition('.')[0]}.{base.__name__}"
     methods: dict[str, Any] = {name: staticmethod(_refusal(f"{owner}.{name}")) for name in names}
+    methods.update(simulated)
     # `pickle` finds a class by its name, so the subclass needs one in this module.
     methods["__qualname__"] = f"_{base.__name__}"
     subclass = globals()[methods["__qualname__"]] = _AnyInstance(base.__name__, (base,), methods)
     return subclass
 
 
-def _refusal(name: str) -> Callable[..., Any]:
-    def refuse(*values: Any, **options: Any) -> None:
-        error = NotImplementedError(f"the sandbox has no {name}: turn off what calls it")
-        _surroundings().refusal = error
-        raise error
-
-    return refuse
-
-
+_WHOLE_FILE_METHODS = ("read_bytes", "read_text", "write_bytes", "write_text")
 # All that a path can do beyond a pure path reaches the real files.
 _Path = _with_refusals(
     type(pathlib.Path()),
     [name for name in set(dir(pathlib.Path)) - set(dir(pathlib.PurePath)) if name[0] != "_"],
+    # These four call `open`.
+    **{name: getattr(pathlib.Path, name) for name in _WHOLE_FILE_METHODS},
+    open=_open,
+    stat=_stat,
+    unlink=_unlink_path,
+    rename=_move_path,
+    replace=_move_path,
+    exists=lambda path: _files().exists(path) or _files().is_folder(path),
+    is_file=lambda path: _files().exists(path),
+    is_dir=lambda path: _files().is_folder(path),
+    iterdir=lambda path: (path / name for name in _files().listdir(path)),
+    mkdir=lambda path, mode=0, parents=False, exist_ok=False: _files().make_folder(
+        path, exist_ok=exist_ok
+    ),
 )
 
 _REPLACED: dict[ModuleType, dict[str, Any]] = {
@@ -262,6 +224,7 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
             lambda *values, **options: _files().make_folder(*values, **options),
         ),
         "listdir": lambda folder=".": _files().listdir(folder),
+        "stat": _stat,
         "open": _open_descriptor,
         "fdopen": _open_file_of,
         "close": _close_descriptor,
@@ -283,12 +246,14 @@ _HARMLESS = {
     *("basename", "dirname", "isabs", "join", "normpath", "split", "splitext"),
     *("fspath", "fsencode", "fsdecode", "getenv", "strerror", "copyfileobj", "text_encoding"),
 }
-# The audit events that change the machine, or depend on what an earlier run has left there.
-_GUARDED = {
-    *("open", "os.listdir", "os.scandir", "os.mkdir", "os.remove", "os.rename", "sqlite3.connect"),
-    *("socket.bind", "socket.connect", "subprocess.Popen", "_thread.start_new_thread"),
-}
+_DIVERTED: list[tuple[Any, str, Callable[..., Any]]] = [
+    *((time, name, each) for name, each in _REPLACED[time].items() if name != "sleep"),
+    (os, "urandom", _REPLACED[os]["urandom"]),
+    (random, "_urandom", _REPLACED[os]["urandom"]),
+]
 _WRAPPERS = (staticmethod, classmethod)
+_GENERATORS = (random.Random, random.SystemRandom)
+_METHODS = (MethodType, BuiltinMethodType)
 _DANGEROUS_CLASSES = (io.FileIO, random.SystemRandom)
 
 
@@ -297,7 +262,7 @@ class _StandIn(ModuleType):
         super().__init__(module.__name__)
         for name, value in vars(module).items():
             is_class = isinstance(value, type) and value not in _DANGEROUS_CLASSES
-            # What these four modules import is not theirs to replace. `_guard` covers the rest.
+            # What these four modules import is not theirs to replace. `guard` covers the rest.
             is_safe = (
                 module in (pathlib, datetime, tempfile, glob)
                 or is_class
@@ -318,7 +283,8 @@ def install(packages: tuple[ModuleType, ...]) -> None:
         replacements[id(module)] = stand_in
         for name, value in vars(module).items():
             if callable(value) and name[0] != "_" and getattr(stand_in, name) is not value:
-                replacements.setdefault(id(value), getattr(stand_in, name))
+                for each in (value, getattr(value, "__wrapped__", value)):
+                    replacements.setdefault(id(each), getattr(stand_in, name))
     names = tuple(package.__name__ + "." for package in packages)
     done: set[str] = set()
     classes: set[type] = set()
@@ -327,6 +293,11 @@ def install(packages: tuple[ModuleType, ...]) -> None:
     def replaced(value: Any) -> Any:
         if type(value) is _Path.__mro__[1]:
             return _Path(value)
+        # A generator outside the nodes would carry its state from one run to the next.
+        if type(value) in _GENERATORS:
+            return stand_ins[random]
+        if type(value) in _METHODS and type(value.__self__) in _GENERATORS:
+            return replacements.get(id(value)) or _drawing(value.__name__)
         return replacements.get(id(value), value)
 
     def patch(owner: Any, module: str) -> None:
@@ -373,17 +344,4 @@ def install(packages: tuple[ModuleType, ...]) -> None:
 
     patch_new_modules()
     builtins.__import__ = sandboxed_import
-    sys.addaudithook(
-        lambda event, values: _guard(event, values, names) if event in _GUARDED else None
-    )
-
-
-def _guard(event: str, values: tuple[Any, ...], packages: tuple[str, ...]) -> None:
-    """Refuses what a library does to the machine through other modules, such as `codecs`."""
-    if _context.current is None or event == "open" and not values[2] & (os.O_WRONLY | os.O_RDWR):
-        return
-    frame: FrameType | None = sys._getframe()
-    while frame and "importlib" not in frame.f_code.co_filename:
-        if (str(frame.f_globals.get("__name__")) + ".").startswith(packages):
-            _refusal(f"way to simulate this {event}")()
-        frame = frame.f_back
+    guard(names, _DIVERTED)

@@ -250,6 +250,10 @@ class TestContext(Context):
         return [effect[1:] for effect in self.effects if effect[0] == kind]
 
 
+class NoReplay(ValueError):
+    """`debug` has no steps to repeat."""
+
+
 def debug(node: File, scenario: File, *words: str, replica: int, **options: Any) -> Node:
     """Replays a run, and then repeats one replica's steps in this process. Returns its last state.
 
@@ -264,14 +268,14 @@ def debug(node: File, scenario: File, *words: str, replica: int, **options: Any)
         )
         runs = [run for tape in sorted(Path(tapes).iterdir()) for run in _runs(tape)]
     if result.returncode not in (0, 1, 2) or not runs:
-        raise RuntimeError(f"nocturne replay exited with {result.returncode}\n\n{result.stderr}")
+        raise NoReplay(f"nocturne replay exited with {result.returncode}\n\n{result.stderr}")
     # A tape may also hold a part of the run, which Nocturne has repeated for its trace.
     lines = iter([*_inputs_of(replica, max(runs, key=len)), b""])
     server = _server.Server(_load(node).system, lambda: next(lines), lambda reply: None)
     server.catches = False
     server.run()
     if not server.instances:
-        raise ValueError(f"replica {replica} takes no step in this run")
+        raise NoReplay(f"replica {replica} takes no step in this run")
     return list(server.instances.values())[-1][0]
 
 

@@ -91,7 +91,9 @@ public struct LinkRule: Hashable, Sendable {
     Field("since", \.since, .duration).about("The rule applies to messages sent from this time on.")
     Field("until", \.until, .durationOrNever).about("The time at which the rule ends.")
     Field("hold", \.holds, .boolean)
-      .about("Whether the links hold their messages, and release them all at `until`.")
+      .about(
+        "Whether the links hold their messages, and release them all at `until`.",
+        "A later rule cannot undo this.")
   } check: { rule, section in
     section.checkInterval(\.since, \.until)
     if section.context.path.last == "default" {

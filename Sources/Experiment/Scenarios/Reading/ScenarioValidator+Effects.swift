@@ -96,7 +96,8 @@ extension ScenarioValidator {
   /// Reports a field of a link rule that later rules or regions replace on every link.
   ///
   /// This is a warning, as the field may be a fallback. It is an error if a case, a sweep or
-  /// `--set` sets the field, because all its values would give the same run.
+  /// `--set` sets the field, because all its values would give the same run. It is also an error
+  /// in a rule with times, which would count as a fault that has happened.
   private func checkOverriddenLinks() {
     let (rules, names) = (scenario.links, scenario.namedLinks.map(\.name))
     guard let written = section.node["links"].flatMap(context.resolveReference),
@@ -113,7 +114,7 @@ extension ScenarioValidator {
       {
         let later = rules.indices.filter { $0 > index && fields[$0].contains(entry.key) }.map {
           rules[$0]
-        }.filter { !$0.isTimed }
+        }.filter { $0.since <= rule.since && $0.until >= rule.until }
         func affectsAnyLink(despite others: [LinkRule]) -> Bool {
           rule.from.contains { sender in
             let covering = others.filter { $0.from.contains(sender) }
@@ -123,7 +124,8 @@ extension ScenarioValidator {
         guard !affectsAnyLink(despite: later), affectsAnyLink(despite: []) else { continue }
         context.report(
           .noEffect, entry.location,
-          severity: context.overriddenPaths.contains(["links", names[index], entry.key])
+          severity: rule.isTimed
+            || context.overriddenPaths.contains(["links", names[index], entry.key])
             ? .error : .warning,
           "'\(entry.key)' has no effect: later rules or 'regions' replace it on every link",
           hint: "'default' applies first, then 'regions', then the other rules in order")

@@ -11,6 +11,9 @@ struct Continuation {
   /// How long the run goes on in each attempt, as a multiple of its duration. Timeouts back off
   /// under faults, so a correct system can need several times the duration.
   static let lengths: [UInt64] = [2, 8, 32]
+  /// Further attempts, if only properties with a time bound are pending. Those are not violated
+  /// before their deadline.
+  private static let lengthsUntilDeadline: [UInt64] = [256, 4_096]
   /// A run that an event limit ends sooner than this proves nothing.
   static let shortestToReport: UInt64 = 8
 
@@ -51,12 +54,16 @@ struct Continuation {
     var run = first
     // Progress was due within the scenario's duration. That counts unless a longer run refutes it.
     var stalls = scenario.liveness != nil || strategy == .seeds ? first.stalls : []
-    for length in Self.lengths {
+    for length in Self.lengths + Self.lengthsUntilDeadline {
+      if !Self.lengths.contains(length), stalls.isEmpty || stalls.contains(where: isDue) { break }
       let extra = scenario.duration * length
       guard let longer = try? extending(scenario, by: extra) else { break }
       var later = simulate(longer)
       run.isCutShort = later.record?.ending.limit != nil && later.violations.isEmpty
-      if run.isCutShort { break }
+      if run.isCutShort {
+        if length <= Self.shortestToReport { stalls = [] }
+        break
+      }
       // A system that never rests always has some young obligation.
       later.pending.removeAll {
         $0.since > scenario.duration.microseconds + extra.microseconds / 2
@@ -68,8 +75,17 @@ struct Continuation {
       // The added deadline grows with the run, so a longer run may still meet it.
       if length >= Self.shortestToReport { stalls = later.violations + later.stalls }
     }
-    if !stalls.isEmpty { (run.violations, run.pending) = (stalls, []) }
+    if stalls.contains(where: isDue) {
+      (run.violations, run.pending) = (stalls.filter(isDue), [])
+    } else if !stalls.isEmpty {
+      (run.pending, run.isCutShort) = (stalls.map { ($0, 0) }, true)
+    }
     return run
+  }
+
+  /// False for a property that is pending, but whose own deadline has not passed.
+  private func isDue(_ stall: HuntReport.Violation) -> Bool {
+    stall.verdict != .presumablyViolated || !progress.timeBound.contains(stall.property)
   }
 
   /// Returns the scenario with more time at its end, in which progress is due.
@@ -101,6 +117,10 @@ struct Continuation {
 struct ProgressDemands: Sendable {
   /// The properties like `F G p`. A young obligation is no excuse for them: it may be flapping.
   let persistent: [String]
+  /// The properties with a time bound of their own, such as `F[<=1s] p`.
+  let timeBound: [String]
+  /// The properties that `expect:` allows to stay pending.
+  let excused: [String]
   private let liveness: [String]
   /// Whether a formula of the scenario or of a child process uses `healed`.
   private let namesHealing: Bool
@@ -110,6 +130,8 @@ struct ProgressDemands: Sendable {
   init(_ scenario: Scenario, _ system: SystemEntry) {
     persistent = scenario.properties.filter { system.isPersistence(scenario, $0) }
     liveness = scenario.properties.filter { system.isLiveness(scenario, $0) }
+    timeBound = scenario.properties.filter { system.hasOwnTimeBound(scenario, $0) }
+    excused = scenario.properties.filter { scenario.allows(.presumablyViolated, for: $0) }
     let formulas = scenario.settings.filter { $0.name.hasPrefix("formulas.") }.map(\.value)
     let hello = system.schema.hello
     namesHealing = (formulas + [String(decoding: hello, as: UTF8.self)]).contains {

@@ -182,19 +182,16 @@ extension FaultGenerator {
   ///
   /// A node that drops an early message is then stuck, and no resend rescues it.
   mutating func makeCalm() {
-    (edited.partitionRules, edited.crashes, edited.pauses, edited.triggers) = ([], [], [], [])
-    (edited.byzantine, edited.rounds, edited.clocks) = ([], [], [])
+    let written = edited
+    edited.removeFaults()
+    // The scenario's own formulas may be about the faults and the timing that are gone.
+    let isPlain = edited == written && scenario.liveness == nil && scenario.gst == .never
+    leaveOut(scenario.formulas.map(\.name).filter { !isPlain || timeBound.contains($0) })
     (edited.liveness, edited.chosenGST, edited.delta) = (nil, nil, scenario.defaults.delta)
-    for index in edited.stores.indices {
-      edited.stores[index].value.faults = []
-    }
     for index in edited.stores.indices where chance(50) {
       let delay = drawCalmDelay()
       attempt { $0.stores[index].value.delay = delay }
     }
-    // The scenario's own formulas may be about the faults that are gone.
-    let own = scenario.formulas.map(\.name)
-    if !own.isEmpty { edited.chosenProperties = scenario.properties.filter { !own.contains($0) } }
     edited.linkRules = []
     edited.defaultLink.delay = drawCalmDelay()
     var unused = schema.tuning.resendTimeouts + schema.tuning.primaryTimeouts
@@ -227,6 +224,19 @@ extension FaultGenerator {
 }
 
 extension Scenario {
+  /// Removes the faults of nodes, stores and links. The delays stay.
+  mutating func removeFaults() {
+    (partitionRules, crashes, pauses, triggers) = ([], [], [], [])
+    (byzantine, rounds, clocks) = ([], [], [])
+    for index in stores.indices { stores[index].value.faults = [] }
+    linkRules.removeAll(where: \.value.isTimed)
+    for index in linkRules.indices {
+      var rule = linkRules[index].value
+      (rule.loss, rule.duplicate, rule.reorder, rule.corrupt) = (nil, nil, nil, nil)
+      linkRules[index].value = rule
+    }
+  }
+
   fileprivate var hasNoFaults: Bool {
     partitionRules.isEmpty && crashes.isEmpty && pauses.isEmpty && byzantine.isEmpty
       && rounds.isEmpty && triggers.isEmpty && stores.allSatisfy(\.value.faults.isEmpty)

@@ -18,6 +18,8 @@ struct FaultGenerator {
   private(set) var twins: [NodeID] = []
   /// False if the system must make progress even while the added faults go on.
   var faultsMustEnd = true
+  /// The properties with a time bound of their own.
+  var timeBound: [String] = []
 
   /// The fields that the scenario draws from the seed. Only these may be removed or replaced.
   private let drawnFields: [String]
@@ -109,8 +111,12 @@ struct FaultGenerator {
     mutate.options.set("chance", to: .probability(Probability(percent: pick([30, 100]))))
     edited.byzantine.append(ByzantineGroup([client], [mutate]))
     // The scenario's own formulas may rely on the facts of all clients too.
-    let leftOut = blind + scenario.formulas.map(\.name)
-    let kept = scenario.properties.filter { !leftOut.contains($0) }
+    leaveOut(blind + scenario.formulas.map(\.name))
+  }
+
+  /// Leaves properties out of this run. The report names them.
+  mutating func leaveOut(_ properties: [String]) {
+    let kept = scenario.properties.filter { !properties.contains($0) }
     if kept != scenario.properties { edited.chosenProperties = kept }
   }
 

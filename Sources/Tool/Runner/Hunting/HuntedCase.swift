@@ -21,7 +21,9 @@ struct HuntedCase: Sendable {
     /// The properties that a batch of walks has exercised.
     var exercised: [String]?
     var childFailure: RuntimeFailure?
-    /// Whether the event limit has kept a longer run from deciding the pending properties.
+    /// The properties that the strategy has left out of this run.
+    var omitted: [String] = []
+    /// Whether a limit has kept a longer run from deciding the pending properties.
     var isCutShort = false
     /// Whether the run had to go on beyond its duration.
     var isContinued = false
@@ -84,7 +86,9 @@ struct HuntedCase: Sendable {
       + specs.filter { name in
         !scenario.properties.contains(name) && scenario.expectations.contains { $0.subject == name }
       }
-    let failing = (scenario.properties + addedProperties).filter(scenario.expectsFailure)
+    let failing = (scenario.properties + addedProperties).filter {
+      scenario.allows(.violated, for: $0)
+    }
     let hasOthers = failing.count < scenario.properties.count + addedProperties.count
     leftOut = scenario.cluster.isUnsafe && hasOthers ? failing : []
     let request = RunProfile.request(seed: scenario.seeds.first)
@@ -152,6 +156,15 @@ struct HuntedCase: Sendable {
     scenarioCase.scenario.limitsBandwidth && !drawnFields.contains("links")
   }
 
+  /// A gap if `expect:` excuses every property, so that the hunt demands nothing.
+  var lackOfDemands: [Requirement] {
+    let all = scenarioCase.scenario.properties + addedProperties + specs
+    guard let first = progress.excused.first, all.allSatisfy((leftOut + progress.excused).contains)
+    else { return [] }
+    let reason = "'expect:' allows \(first) to stay pending, and no other property is left"
+    return [Requirement(first, uncheckedBecause: reason)]
+  }
+
   /// The case's share of the runs, relative to others. It gives every case about the same time.
   var weight: UInt64 { (1 << 40) / max(profile.eventCount, 1) + 1 }
 
@@ -192,12 +205,14 @@ struct HuntedCase: Sendable {
     } catch {
       return Run(strategy: strategy, refusal: error.message)
     }
-    return Continuation(
+    var run = Continuation(
       written: written, schema: schema, strategy: strategy, endsFaults: endsFaults,
       progress: progress
     ) {
       simulate($0, strategy, seed: seed, label: label)
     }.run(scenario)
+    run.omitted = written.properties.filter { !scenario.properties.contains($0) }
+    return run
   }
 
   private func simulate(_ scenario: Scenario, _ strategy: HuntStrategy, seed: UInt64, label: String)
@@ -229,7 +244,7 @@ struct HuntedCase: Sendable {
       let result = property.result
       guard
         result.verdict == .violated
-          || result.verdict == .presumablyViolated && !allowsPending(property.name)
+          || result.verdict == .presumablyViolated && !progress.excused.contains(property.name)
       else { continue }
       var violation = HuntReport.Violation(
         property: property.name, verdict: result.verdict,
@@ -262,20 +277,11 @@ struct HuntedCase: Sendable {
   ) throws(InvalidScenario) -> (Scenario, faultsMustEnd: Bool) {
     if strategy == .seeds { return (drawn, false) }
     var generator = FaultGenerator(drawn, schema, profile, drawnFields: drawnFields, random: random)
+    generator.timeBound = progress.timeBound
     generator.addFaults(of: strategy)
     var stream = RandomStream(seed: seed, name: "hunt.parameters", index: 0)
     if !keepsParameters { generator.varyParameters(&stream) }
     return (try generator.edited.validated(), generator.faultsMustEnd)
-  }
-
-  /// Whether the scenario accepts that a property is still pending at the end.
-  private func allowsPending(_ property: String) -> Bool {
-    scenarioCase.scenario.expectations.contains {
-      guard $0.subject == property, case .verdict(let verdicts, _) = $0.content else {
-        return false
-      }
-      return verdicts.contains(.presumablyViolated)
-    }
   }
 
   /// The text of a scenario file that repeats a run. It expects no violation, so it tests a fix.
@@ -358,12 +364,13 @@ extension LoadedScenario {
 }
 
 extension Scenario {
-  fileprivate func expectsFailure(of property: String) -> Bool {
+  /// Whether `expect:` allows this verdict for a property.
+  func allows(_ verdict: Verdict, for property: String) -> Bool {
     expectations.contains {
       guard $0.subject == property, case .verdict(let verdicts, _) = $0.content else {
         return false
       }
-      return verdicts.contains(.violated)
+      return verdicts.contains(verdict)
     }
   }
 }

@@ -146,7 +146,7 @@ private struct Hunt {
       let unused = (scenario.namedProperties + idleSpecs).filter {
         vacuous.contains($0) && !isExcused($0) && !hunted.unreachable.contains($0)
       }
-      return scenario.lackOfCorrectServers()
+      return scenario.lackOfCorrectServers() + hunted.lackOfDemands
         + hunted.unreachable.map { Requirement($0, uncheckedBecause: "walks cannot check \($0)") }
         + unused.map { Requirement($0, uncheckedBecause: "\($0) was not exercised") }
         + faults.compactMap { $0.gap(after: runs) }.filter { !isExcused($0.subject) }
@@ -182,6 +182,7 @@ private struct Hunt {
     report.coverage.add(.property, hunted.specs, areReached: false)
     report.coverage.add(.sampled, hunted.progress.persistent, areReached: false)
     report.coverage.add(.leftOut, hunted.leftOut, areReached: false)
+    report.coverage.add(.excused, hunted.progress.excused, areReached: false)
     report.coverage.add(
       .property, scenario.properties.filter { !hunted.leftOut.contains($0) }, areReached: false)
     report.coverage.add(.fact, hunted.schema.emittedFacts, areReached: false)
@@ -227,6 +228,7 @@ private struct Hunt {
     if run.refusal == nil {
       report.coverage.add(.case, [hunted.scenarioCase.name], areReached: true)
     }
+    report.coverage.add(.omitted, run.omitted, areReached: false)
     if run.isContinued { report.continued.runs += 1 }
     if run.isCutShort {
       undecided += run.stalls.map(\.property).filter { !undecided.contains($0) }

@@ -112,6 +112,14 @@ struct CandidateRunner {
     return run
   }
 
+  /// Whether a run also fails without any fault. A cluster that stalls like that may be too small
+  /// for the protocol, so it does not show the original bug.
+  mutating func needsNoFault(_ run: FailingRun) -> Bool {
+    var bare = run.scenario
+    bare.removeFaults()
+    return reproduceFailure(edited: bare, run.steps?.filter { $0.action == .heal }) != nil
+  }
+
   /// Whether a schedule also fails if the timers that it leaves out fire on time.
   /// If not, it needs a slow node: say, one that misses the end of its lease. That is another bug.
   private func failsOnTime(_ scenario: Scenario, _ request: RunRequest) -> Bool {

@@ -250,6 +250,9 @@ struct Shrinker {
     if isHigher, best.steps != nil { return false }
     let steps = best.steps.map(NodeRenumbering(old: old.groups, new: new.groups).remap)
     guard let run = runner.reproduceFailure(new, steps) else { return false }
+    if lacksProgress, new.cluster.replicas < old.cluster.replicas, runner.needsNoFault(run) {
+      return false
+    }
     if isHigher, !raisesCounts {
       couldRaiseCount = true
       return false

@@ -1,0 +1,58 @@
+"""A hunt reports only what is violated, and names what it has not demanded."""
+
+import test_verdicts
+
+LATE = """
+    def on_start(self, ctx): ctx.set_timer("late", 40_000 * MS)
+    @timer("late")
+    def late(self, ctx, key): ctx.emit("good")
+"""
+IDLE = "    def on_start(self, ctx): pass\n"
+BAD = '    def on_start(self, ctx): ctx.emit("bad")\n'
+SEEDS = ("hunt", "n.yaml", "--strategy", "seeds", "--runs", "2")
+
+
+class HuntTests(test_verdicts.NodeTest):
+    def test_calm_runs_check_a_formula_or_name_it(self):
+        options = 'parameters=[Parameter("resend", 50 * MS, "a timeout", duration=True)], '
+        options += 'tuning=Tuning(resend_timeouts=["resend"])'
+        words = ("hunt", "n.yaml", "--strategy", "calm", "--runs", "3")
+        self.write(BAD, 'n: 2\nformulas: {P: "G !bad"}', options)
+        self.assertIn("P violated", self.text(1, *words))
+        self.assertEqual(
+            self.json(2, *words, "--set", "links.default.loss=1 %")["unreached"]["omitted"], ["P"]
+        )
+
+    def test_an_excused_stall_is_named(self):
+        fields = 'n: 1\nexpect: {Live: [holds, presumably-violated]}\nformulas:\n  Live: "F good"\n'
+        self.write(IDLE, fields)
+        self.unchecked("allows Live to stay pending", *SEEDS)
+        self.write(IDLE, fields + '  Safe: "G !bad"\n')
+        self.assertIn("progress not demanded", self.text(0, *SEEDS))
+
+    def test_a_deadline_is_not_missed_before_its_time(self):
+        for node, bound, code in [(LATE, "50s", 0), (LATE, "39s", 1), (IDLE, "50s", 1), (IDLE, "9000s", 2)]:
+            self.write(node, f'n: 1\nduration: 1 s\nformulas: {{P: "F[<={bound}] good"}}')
+            self.assertNotIn("presumably", self.text(code, *SEEDS))
+
+    def test_a_limit_makes_no_stall(self):
+        self.write(LATE, 'n: 1\nduration: 10 s\nlimits: {virtualTime: 25 s}\nformulas: {P: "F good"}')
+        self.unchecked("P was still pending", *SEEDS)
+
+    def test_a_stall_does_not_shrink_to_a_cluster_that_always_stalls(self):
+        fields = """
+            n: 3
+            duration: 1 s
+            liveness: {after: 200 ms}
+            partitions: [{sides: [[replica 0], [replica 1, replica 2]], until: 100 ms}]
+            formulas: {P: "F good"}
+            """
+        node = test_verdicts.JOB.replace("ctx.send(1,", "ctx.send(ctx.others,")
+        self.write(node, fields)
+        self.text(0, "shrink", "n.yaml", "--out", "s.yaml")
+        self.assertRegex((self.folder / "s.yaml").read_text(), r"(?m)^n: 2$")
+
+    def test_a_later_rule_may_not_cancel_a_timed_one(self):
+        links = "links:\n  lossy: {until: 1 s, loss: 100 %}\n  good: {loss: 0 %}\n"
+        self.write(test_verdicts.JOB, 'n: 2\nformulas: {P: "F good"}\n' + links)
+        self.assertIn("'loss' has no effect", self.text(65, "run", "n.yaml"))
