@@ -122,6 +122,18 @@ class DeclarationTests(test_verdicts.NodeTest):
             self.assertIn("Spec:Counter violated", self.text(1, command, *wrong))
         self.assertIn("Small", self.text(1, "run", "n.yaml", "--spec", "--set", "n=4"))
 
+    def test_a_mapping_that_fails_is_named_and_repeated(self):
+        node = """
+    value = 0
+    def abstraction(self): return None if self.value else {"count": {"value": 0, "seen": set()}}
+    def on_start(self, ctx): self.value = 1
+"""
+        (self.folder / "Counter.tla").write_text(COUNTER)
+        self.write(node, "n: 1", 'spec=Spec("Counter.tla", {"Correct": FromScenario("correct"), "Step": 1})')
+        text = self.text(1, "check", "n.yaml", "--spec")
+        self.assertIn("abstraction() must return", text)
+        self.assertRegex(text, "replay: .* --spec")
+
     def test_bad_declarations(self):
         (self.folder / "Counter.tla").write_text(COUNTER)
         for options, error in [

@@ -24,9 +24,10 @@ def act(folder, action, name, other, offset, data):
     name, other = os.path.join(folder, name), os.path.join(folder, other)
     try:
         if action == "rename": return replace(name, other)
-        if action == "remove": return os.remove(name)
+        if action in ("remove", "mkdir", "makedirs", "rmdir"): return getattr(os, action)(name)
         if action == "list": return sorted(os.listdir(folder)), os.path.exists(name)
-        if action == "size": return os.path.getsize(name)
+        if action == "inside": return sorted(os.listdir(name))
+        if action == "size": return os.path.isdir(name) or os.path.getsize(name)
         with open(name, action) as file:
             if action == "rb": return file.read()
             file.seek(offset)
@@ -38,14 +39,21 @@ def act(folder, action, name, other, offset, data):
         return type(error)
 """
 HIDDEN = """
-import os, time
+import dataclasses, os, time
 
+class Holder:
+    def __init__(self): self.clock = time.time
+
+HOLDER = Holder()
+
+@dataclasses.dataclass
 class Lease:
+    start: float = dataclasses.field(default_factory=time.time)
     clock = time.time
     def readings(self, first=time.time, *, second=time.time):
         import time
         from time import time as third
-        return self.clock(), first(), second(), third(), time.time()
+        return self.start, HOLDER.clock(), self.clock(), first(), second(), third(), time.time()
 
 def save():
     before = os.path.isdir("data")
@@ -85,24 +93,28 @@ class FileTests(unittest.TestCase):
         return TestContext(node, durable={"files": log}, parameters=parameters, choices=choices)
 
     def contents(self, ctx):
-        return {name: ctx.files.open(name, "rb").read() for name in ctx.files.listdir()}
+        names = [name for name in ctx.files._names if not name.endswith("/")]
+        return {name: ctx.files.open(name, "rb").read() for name in names}
 
     def test_random_operations_agree_with_real_files(self):
         real, simulated = library("real"), library("simulated")
         sandbox(simulated)
         actions = ["rename", "remove", "list", "size", "rb", "wb", "ab", "xb", "r+b", "w+b"]
-        for seed in range(100):
+        actions += ["mkdir", "makedirs", "rmdir", "inside"]
+        names = ["a", "b", "c", "a", "b", "a/b", "b/a", "a/b/c"]
+        for seed in range(300):
             draw, ctx, log = random.Random(seed), self.context(), []
             (folder := self.folder / str(seed)).mkdir()
             for _ in range(30):
-                step = draw.choice(actions), *draw.choices("abc", k=2), draw.randrange(6)
+                step = draw.choice(actions), *draw.choices(names, k=2), draw.randrange(6)
                 step += (draw.randbytes(draw.randrange(4)),)
                 self.assertEqual(simulated.act(".", *step), real.act(folder, *step), (seed, step))
                 if draw.random() < 0.2:
                     # A repeated write leaves its record twice.
                     log += [record for _, record in ctx.writes for _ in range(draw.randint(1, 2))]
                     ctx = self.context(log)
-            expected = {path.name: path.read_bytes() for path in folder.iterdir()}
+            paths = filter(Path.is_file, folder.rglob("*"))
+            expected = {str(path.relative_to(folder)): path.read_bytes() for path in paths}
             self.assertEqual(self.contents(ctx), expected)
 
     def outcomes(self, action):
@@ -184,8 +196,10 @@ class FileTests(unittest.TestCase):
     def test_temporary_files_are_simulated_and_other_ways_to_the_disk_refused(self):
         module = sys.modules["atomic"] = types.ModuleType("atomic")
         source = """
-            import codecs, glob, os, tempfile
+            import codecs, glob, logging, os, tempfile
+            def log(path): logging.FileHandler(path)
             def save():
+                os.mkdir("data")
                 descriptor, path = tempfile.mkstemp(dir=os.path.abspath("data"))
                 with os.fdopen(descriptor, "w") as file:
                     file.write("new")
@@ -199,6 +213,8 @@ class FileTests(unittest.TestCase):
         self.assertEqual(module.save(), (["data/1.log"], "new"))
         with self.assertRaisesRegex(NotImplementedError, "the sandbox has no"):
             module.escape(self.folder / "real")
+        with self.assertRaisesRegex(NotImplementedError, "the sandbox has no"):
+            module.log(self.folder / "real")
         self.assertFalse((self.folder / "real").exists())
         with self.assertRaisesRegex(NotImplementedError, "the sandbox has no"):
             module.escape(self.folder / "real", "r")

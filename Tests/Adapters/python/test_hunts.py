@@ -45,10 +45,9 @@ class HuntTests(test_verdicts.NodeTest):
             duration: 1 s
             liveness: {after: 200 ms}
             partitions: [{sides: [[replica 0], [replica 1, replica 2]], until: 100 ms}]
-            formulas: {P: "F good"}
             """
         node = test_verdicts.JOB.replace("ctx.send(1,", "ctx.send(ctx.others,")
-        self.write(node, fields)
+        self.write(node, fields, 'properties=[Property("P", "F good")]')
         self.text(0, "shrink", "n.yaml", "--out", "s.yaml")
         self.assertRegex((self.folder / "s.yaml").read_text(), r"(?m)^n: 2$")
 
@@ -56,3 +55,49 @@ class HuntTests(test_verdicts.NodeTest):
         links = "links:\n  lossy: {until: 1 s, loss: 100 %}\n  good: {loss: 0 %}\n"
         self.write(test_verdicts.JOB, 'n: 2\nformulas: {P: "F good"}\n' + links)
         self.assertIn("'loss' has no effect", self.text(65, "run", "n.yaml"))
+
+    def test_an_added_liveness_phase_keeps_the_declared_deadline(self):
+        options = 'properties=[Property("P", "G (healed -> F[<= within] good)")], deadline={} * SECOND'
+        words = ("hunt", "n.yaml", "--strategy", "swarm", "--runs", "3", "--budget", "1")
+        node = LATE.replace("40_000", "10_000")
+        for deadline, code in [(3, 1), (20, 0)]:
+            self.write(node, "n: 2\nduration: 1 s", options.format(deadline))
+            self.text(code, *words)
+
+    def test_a_failed_write_persists_beside_a_later_one(self):
+        node = """
+    def on_start(self, ctx):
+        self.value = 0
+        if ctx.durable("disk"): ctx.emit("chose", ctx.durable("disk")[0])
+        else: ctx.set_timer("write", 20 * MS)
+    @timer("write")
+    def write(self, ctx, key): ctx.write("disk", self.value)
+    def on_stored(self, ctx, ticket): ctx.emit("chose", self.value)
+    def on_store_failed(self, ctx, ticket):
+        self.value += 1
+        ctx.set_timer("write", 20 * MS)
+"""
+        self.write(node, "n: 1\nduration: 1 s\n" + test_verdicts.ONE_VALUE)
+        words = ("hunt", "n.yaml", "--strategy", "operation", "--runs", "2000", "--fail-fast", "1")
+        self.assertIn("P violated", self.text(1, *words))
+
+    def test_a_stall_after_a_store_fault_shrinks_to_a_file_that_shows_it(self):
+        node = """
+    def on_start(self, ctx): ctx.set_timer("write", 50 * MS)
+    @timer("write")
+    def write(self, ctx, key): ctx.write("disk", 1)
+    def on_stored(self, ctx, ticket): ctx.emit("good")
+    def on_store_failed(self, ctx, ticket):
+        if ctx.parameters["retries"]: ctx.set_timer("write", 50 * MS)
+"""
+        fields = """
+            n: 1
+            duration: 3 s
+            liveness: {after: 1 s}
+            stores: {disk: {faults: [{kind: unavailable, from: 10 ms, until: 100 ms}]}}
+            formulas: {P: "F good"}
+            """
+        self.write(node, fields, 'parameters=[Parameter("retries", False)]')
+        self.text(0, "shrink", "n.yaml", "--out", "s.yaml")
+        self.text(0, "run", "s.yaml")
+        self.text(0, "run", "s.yaml", "--set", "parameters.retries=true", "--set", "expect.P=holds")

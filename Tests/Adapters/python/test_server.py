@@ -166,6 +166,7 @@ class StepTests(unittest.TestCase):
             "not JSON compliant": lambda ctx: ctx.reply(3, 1, float("nan")),
             "a delay must be an integer": lambda ctx: ctx.set_timer("tick", 0.5),
             "a round must be an integer": lambda ctx: ctx.broadcast("PING", round=-1),
+            "a round must be at most": lambda ctx: ctx.broadcast("PING", round=2**31 + 1),
             "'tock' is not declared": lambda ctx: ctx.cancel_timer("tock"),
             "'log' is not declared": lambda ctx: ctx.durable("log"),
             "one value for each": lambda ctx: ctx.emit("got", 1),

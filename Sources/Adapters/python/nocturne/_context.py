@@ -297,6 +297,8 @@ class Context:
         text = '"' + type + '",' + to_json(body)
         if round == 0 and slot == 0:
             return text
+        if isinstance(round, int) and round > 2**31:
+            raise ValueError(f"a round must be at most 2**31, not {round}")
         return f"{text},{_natural(round, 'a round')},{_natural(slot, 'a slot')}"
 
     def _forgery(self, forged: Message) -> str:

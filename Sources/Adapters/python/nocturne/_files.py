@@ -22,6 +22,7 @@ Change = list[Any]
 
 # Far above real descriptors, so that a real system call fails on one.
 _FIRST_DESCRIPTOR = 1 << 20
+_NULL_INODE = 0
 
 
 def _error(number: int, path: object) -> OSError:
@@ -29,7 +30,7 @@ def _error(number: int, path: object) -> OSError:
 
 
 def _name(path: Path) -> str:
-    return posixpath.normpath(os.fspath(path))
+    return posixpath.normpath(os.fsdecode(path))
 
 
 def wrap(
@@ -48,7 +49,7 @@ def wrap(
 
 
 class Files:
-    """A node's file system. A file's folder need not be made first.
+    """A node's file system. At first it has the empty folders `.`, `/` and `/tmp`.
 
     A crash keeps all that was written. With the parameter `powerLoss`, it keeps what was synced and
     any part of the rest. Creating, renaming and removing are atomic and survive in their order. Any
@@ -78,12 +79,14 @@ class Files:
     def open_raw(self, path: Path, mode: str) -> RawFile:
         """Opens a file without a buffer."""
         name = _name(path)
-        if name not in self._names:
-            if "r" in mode:
-                raise _error(errno.ENOENT, path)
-            self._change("names", {name: max(self._contents, default=0) + 1})
-        elif "x" in mode:
+        if name == os.devnull:
+            return RawFile(self, _NULL_INODE, name, mode)
+        if "x" in mode and (self.exists(path) or self.is_folder(path)):
             raise _error(errno.EEXIST, path)
+        if "r" in mode or self.is_folder(path):
+            self._inode(path)
+        elif name not in self._names:
+            self._create(name, "")
         file = RawFile(self, self._names[name], name, mode)
         if "w" in mode:
             file.truncate(0)
@@ -94,17 +97,25 @@ class Files:
         return _name(path) in self._names
 
     def is_folder(self, path: Path) -> bool:
-        """Whether this folder was made, or holds a file."""
-        prefix = _name(path) + "/"
-        return prefix in ("./", "//") or any(name.startswith(prefix) for name in self._names)
+        """Whether there is a folder with this path."""
+        # Only the entries of folders end in a slash.
+        return _name(path) in (".", "/", "/tmp") or _name(path) + "/" in self._names
 
-    def make_folder(self, path: Path, mode: int = 0o777, exist_ok: bool = False) -> None:
-        """As `os.makedirs`."""
+    def make_folder(self, path: Path, exist_ok: bool = False, parents: bool = True) -> None:
+        """As `os.makedirs`, or without `parents` as `os.mkdir`."""
         if self.exists(path) or self.is_folder(path) and not exist_ok:
             raise _error(errno.EEXIST, path)
         if not self.is_folder(path):
-            # No file's name ends in a slash.
-            self._change("names", {_name(path) + "/": max(self._contents, default=0) + 1})
+            parent = posixpath.dirname(_name(path))
+            if parents and not self.exists(parent):
+                self.make_folder(parent, exist_ok=True)
+            self._create(_name(path), "/")
+
+    def remove_folder(self, path: Path) -> None:
+        """As `os.rmdir`."""
+        if self.listdir(path):
+            raise _error(errno.ENOTEMPTY, path)
+        self._change("names", {_name(path) + "/": None})
 
     def size(self, path: Path) -> int:
         """A file's length in bytes."""
@@ -112,13 +123,30 @@ class Files:
 
     def listdir(self, folder: Path = ".") -> list[str]:
         """The names of a folder's files and folders, sorted."""
+        self._require_folder(folder)
         prefix = "" if _name(folder) == "." else _name(folder).rstrip("/") + "/"
         inside = (name[len(prefix) :] for name in self._names if name.startswith(prefix))
         return sorted({name.partition("/")[0] for name in inside} - {""})
 
     def rename(self, old: Path, new: Path) -> None:
-        """Renames a file, and replaces the file that has the new name."""
-        self._change("names", {_name(old): None, _name(new): self._inode(old)})
+        """Renames a file or a folder, and replaces the file or empty folder with the new name."""
+        old, new = _name(old), _name(new)
+        for path in (old, new):
+            self._require_folder(posixpath.dirname(path))
+        moved = [name for name in self._names if (name + "/").startswith(old + "/")]
+        if not moved:
+            raise _error(errno.ENOENT, old)
+        if new.startswith(old + "/"):
+            raise _error(errno.EINVAL, new)
+        if old.startswith(new + "/"):
+            raise _error(errno.ENOTEMPTY, new)
+        if self.exists(old) and self.is_folder(new):
+            raise _error(errno.EISDIR, new)
+        is_taken = self.exists(new) or self.is_folder(new)
+        if self.is_folder(old) and is_taken and old != new and self.listdir(new):
+            raise _error(errno.ENOTEMPTY, new)
+        added = {new + name[len(old) :]: self._names[name] for name in moved}
+        self._change("names", {**dict.fromkeys(moved), **added})
 
     def remove(self, path: Path) -> None:
         """Removes a name. Those who have the file open can still use it."""
@@ -136,8 +164,18 @@ class Files:
 
     def _inode(self, path: Path) -> int:
         if not self.exists(path):
-            raise _error(errno.ENOENT, path)
+            self._require_folder(posixpath.dirname(_name(path)))
+            raise _error(errno.EISDIR if self.is_folder(path) else errno.ENOENT, path)
         return self._names[_name(path)]
+
+    def _require_folder(self, path: Path) -> None:
+        if not self.is_folder(path):
+            self._inode(path)
+            raise _error(errno.ENOTDIR, path)
+
+    def _create(self, name: str, suffix: str) -> None:
+        self._require_folder(posixpath.dirname(name))
+        self._change("names", {name + suffix: max(self._contents, default=_NULL_INODE) + 1})
 
     def _register(self, file: RawFile | None) -> int:
         """Returns a new descriptor. None stands for a folder."""
@@ -228,7 +266,7 @@ class RawFile(io.RawIOBase):
 
     @property
     def content(self) -> bytearray:
-        return self.files._contents[self.inode]
+        return bytearray() if self.inode == _NULL_INODE else self.files._contents[self.inode]
 
     def readable(self) -> bool:
         return "r" in self.mode or "+" in self.mode
@@ -274,7 +312,7 @@ class RawFile(io.RawIOBase):
     def write_at(self, offset: int, data: bytes) -> None:
         if not self.writable():
             raise _error(errno.EBADF, self.name)
-        if data:
+        if data and self.inode != _NULL_INODE:
             self.files._change("write", self.inode, offset, data.hex())
             if self.syncs_each_write:
                 self.files._change("sync", self.inode)

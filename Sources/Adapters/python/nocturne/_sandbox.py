@@ -3,17 +3,16 @@
 from __future__ import annotations
 
 import builtins
+import contextlib
 import datetime
-import fnmatch
+import fcntl
 import glob
 import io
-import itertools
 import mmap
 import os
 import pathlib
 import random
 import shutil
-import stat
 import sys
 import tempfile
 import time
@@ -22,7 +21,26 @@ from types import BuiltinMethodType, FunctionType, MethodType, ModuleType
 from typing import Any
 
 from ._context import SECOND
-from ._files import Path, RawFile, wrap
+from ._file_calls import (
+    _close_descriptor,
+    _exists,
+    _glob,
+    _make_temporary,
+    _make_temporary_folder,
+    _Mapping,
+    _move,
+    _move_path,
+    _open,
+    _open_descriptor,
+    _open_file_of,
+    _raw,
+    _remove,
+    _rename,
+    _stat,
+    _stat_descriptor,
+    _unlink_path,
+    _unused_path,
+)
 from ._surroundings import (
     _drawing,
     _files,
@@ -36,117 +54,12 @@ from ._surroundings import (
 )
 
 
-def _raw(descriptor: int) -> RawFile:
-    file = _files()._file(descriptor)
-    if file is None:
-        raise IsADirectoryError(descriptor)
-    return file
-
-
-def _open_descriptor(path: Path, flags: int, mode: int = 0o777) -> int:
-    files = _files()
-    access = flags & (os.O_WRONLY | os.O_RDWR)
-    if not access and files.is_folder(path):
-        return files._register(None)
-    if flags & os.O_CREAT:
-        files.open_raw(path, "x" if flags & os.O_EXCL else "a")
-    file = files.open_raw(path, "r+" if access else "r")
-    if flags & os.O_TRUNC:
-        file.truncate(0)
-    if flags & os.O_APPEND:
-        file.mode = "a+"
-    file.syncs_each_write = bool(flags & (os.O_SYNC | os.O_DSYNC))
-    return file.fileno()
-
-
-def _close_descriptor(descriptor: int) -> None:
-    file = _files()._file(descriptor)
-    if file:
-        file.close()
-    else:
-        del _files()._descriptors[descriptor]
-
-
-class _Mapping:
-    """As `mmap.mmap` for a whole file, with slices only."""
-
-    def __init__(self, descriptor: int, length: int = 0, **options: Any) -> None:
-        self._file = _raw(descriptor)
-
-    def __len__(self) -> int:
-        return len(self._file.content)
-
-    size = __len__
-
-    def __getitem__(self, part: slice) -> bytes:
-        return bytes(self._file.content[part])
-
-    def __setitem__(self, part: slice, data: bytes) -> None:
-        start, stop, step = part.indices(len(self))
-        if step != 1 or stop - start != len(data):
-            raise IndexError("mmap slice assignment is wrong size")
-        self._file.write_at(start, bytes(data))
-
-    def resize(self, size: int) -> None:
-        self._file.truncate(size)
-
-    def flush(self) -> None:
-        self._file.files._change("sync", self._file.inode)
-
-    def close(self) -> None:
-        pass
-
-
-def _open(*values: Any, **options: Any) -> Any:
-    return _files().open(*values, **options)
-
-
-def _open_file_of(descriptor: int, mode: str = "r", *values: Any, **options: Any) -> Any:
-    return wrap(_raw(descriptor), mode, *values, **options)
-
-
-def _make_temporary(
-    suffix: str = "", prefix: str = "tmp", dir: Path = "/tmp", text: bool = False
-) -> tuple[int, str]:
-    paths = (os.path.join(dir, f"{prefix}{number}{suffix}") for number in itertools.count())
-    path = next(path for path in paths if not _files().exists(path))
-    return _open_descriptor(path, os.O_CREAT | os.O_RDWR), path
-
-
-def _glob(pattern: str) -> list[str]:
-    folder, name = os.path.split(pattern)
-    if glob.has_magic(folder):
-        _refusal("glob with a pattern for the folder")()
-    return [os.path.join(folder, each) for each in fnmatch.filter(_files().listdir(folder), name)]
-
-
-def _rename(old: Path, new: Path) -> None:
-    _files().rename(old, new)
-
-
-def _remove(path: Path) -> None:
-    _files().remove(path)
-
-
-def _stat(path: Path) -> os.stat_result:
-    """Knows the kind and the size. The times are 0."""
-    is_folder = _files().is_folder(path)
-    mode, size = (stat.S_IFDIR, 0) if is_folder else (stat.S_IFREG, _files().size(path))
-    return os.stat_result((mode | 0o700, 0, 0, 1, 0, 0, size, 0, 0, 0))
-
-
-def _move_path(path: pathlib.Path, target: Path) -> pathlib.Path:
-    _rename(path, target)
-    return type(path)(target)
-
-
-def _unlink_path(path: Path, missing_ok: bool = False) -> None:
-    if not missing_ok or _files().exists(path):
-        _remove(path)
-
-
 def _clock_of(clock: int) -> int:
     return _wall_clock() if clock == time.CLOCK_REALTIME else _monotonic_clock()
+
+
+def _calendar_time(seconds: float | None = None) -> time.struct_time:
+    return time.gmtime(_wall_clock() / SECOND if seconds is None else seconds)
 
 
 class _AnyInstance(type):
@@ -179,13 +92,14 @@ _Path = _with_refusals(
     unlink=_unlink_path,
     rename=_move_path,
     replace=_move_path,
-    exists=lambda path: _files().exists(path) or _files().is_folder(path),
+    exists=_exists,
     is_file=lambda path: _files().exists(path),
     is_dir=lambda path: _files().is_folder(path),
     iterdir=lambda path: (path / name for name in _files().listdir(path)),
     mkdir=lambda path, mode=0, parents=False, exist_ok=False: _files().make_folder(
-        path, exist_ok=exist_ok
+        path, exist_ok, parents
     ),
+    rmdir=lambda path: _files().remove_folder(path),
 )
 
 _REPLACED: dict[ModuleType, dict[str, Any]] = {
@@ -201,30 +115,28 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
         **dict.fromkeys(["monotonic_ns", "perf_counter_ns"], lambda: _monotonic_clock() * 1_000),
         "clock_gettime": lambda clock: _clock_of(clock) / SECOND,
         "sleep": _sleep,
+        # A node's time zone is UTC.
+        **dict.fromkeys(["gmtime", "localtime"], _calendar_time),
+        "strftime": lambda format, when=None: time.strftime(format, when or _calendar_time()),
     },
-    random: {
-        **{name: _drawing(name) for name in random.__all__ if name.islower()},
-        "Random": lambda seed=None: random.Random(
-            _generator().getrandbits(64) if seed is None else seed
-        ),
-    },
+    random: {name: _drawing(name) for name in random.__all__ if name.islower()},
     os.path: {
-        "exists": lambda path: _files().exists(path) or _files().is_folder(path),
+        "exists": _exists,
         "isfile": lambda path: _files().exists(path),
         "isdir": lambda path: _files().is_folder(path),
-        "abspath": os.path.normpath,
+        **dict.fromkeys(["abspath", "realpath"], os.path.normpath),
         "getsize": lambda path: _files().size(path),
     },
     os: {
         **dict.fromkeys(["rename", "replace"], _rename),
         **dict.fromkeys(["remove", "unlink"], _remove),
         **dict.fromkeys(["fsync", "fdatasync"], lambda file: _files().fsync(file)),
-        **dict.fromkeys(
-            ["mkdir", "makedirs"],
-            lambda *values, **options: _files().make_folder(*values, **options),
-        ),
+        "mkdir": lambda path, mode=0: _files().make_folder(path, parents=False),
+        "makedirs": lambda name, mode=0, exist_ok=False: _files().make_folder(name, exist_ok),
+        "rmdir": lambda path: _files().remove_folder(path),
         "listdir": lambda folder=".": _files().listdir(folder),
         "stat": _stat,
+        "fstat": _stat_descriptor,
         "open": _open_descriptor,
         "fdopen": _open_file_of,
         "close": _close_descriptor,
@@ -235,9 +147,17 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
         "urandom": lambda count: _generator().randbytes(count),
         "getpid": lambda: 1_000 + _node().me,
     },
-    tempfile: {"mkstemp": _make_temporary},
+    tempfile: {
+        **{name: _refusal(f"tempfile.{name}") for name in tempfile.__all__ if "Temporary" in name},
+        "mkstemp": _make_temporary,
+        "mkdtemp": _make_temporary_folder,
+        "mktemp": _unused_path,
+        "gettempdir": lambda: "/tmp",
+    },
+    # No other process has a node's files, so a lock is always free.
+    fcntl: dict.fromkeys(["flock", "lockf"], lambda *values: None),
     glob: {"glob": _glob},
-    shutil: {"move": _rename},
+    shutil: {"move": _move},
     mmap: {"mmap": _Mapping},
     io: {"open": _open},
 }
@@ -247,7 +167,11 @@ _HARMLESS = {
     *("fspath", "fsencode", "fsdecode", "getenv", "strerror", "copyfileobj", "text_encoding"),
 }
 _DIVERTED: list[tuple[Any, str, Callable[..., Any]]] = [
-    *((time, name, each) for name, each in _REPLACED[time].items() if name != "sleep"),
+    *(
+        (time, name, each)
+        for name, each in _REPLACED[time].items()
+        if name not in ("sleep", "gmtime", "localtime", "strftime")
+    ),
     (os, "urandom", _REPLACED[os]["urandom"]),
     (random, "_urandom", _REPLACED[os]["urandom"]),
 ]
@@ -287,7 +211,7 @@ def install(packages: tuple[ModuleType, ...]) -> None:
                     replacements.setdefault(id(each), getattr(stand_in, name))
     names = tuple(package.__name__ + "." for package in packages)
     done: set[str] = set()
-    classes: set[type] = set()
+    patched: dict[int, Any] = {}
     loaded = 0
 
     def replaced(value: Any) -> Any:
@@ -300,25 +224,35 @@ def install(packages: tuple[ModuleType, ...]) -> None:
             return replacements.get(id(value)) or _drawing(value.__name__)
         return replacements.get(id(value), value)
 
+    def is_ours(value: Any, module: str) -> bool:
+        """Whether this is a class of the module, or an object of one of the library's classes."""
+        if isinstance(value, type):
+            return value.__module__ == module
+        kind = type(value)
+        return kind.__dictoffset__ != 0 and f"{kind.__module__}.".startswith(names)
+
     def patch(owner: Any, module: str) -> None:
-        """Patches a module or a class, with the default arguments of its functions."""
+        """Patches a module, class or object, and the defaults and closures of its functions."""
         for key, value in list(vars(owner).items()):
             function = getattr(value, "__func__", value) if type(value) in _WRAPPERS else value
             if replaced(function) is not function:
                 new = replaced(function)
                 # In a class, a Python function would become a method. A built-in one does not.
-                setattr(
-                    owner,
-                    key,
-                    staticmethod(new) if isinstance(owner, type) and callable(new) else new,
-                )
+                if isinstance(owner, type):
+                    setattr(owner, key, staticmethod(new) if callable(new) else new)
+                else:
+                    vars(owner)[key] = new
             elif type(function) is FunctionType and function.__module__ == module:
                 if function.__defaults__:
                     function.__defaults__ = tuple(map(replaced, function.__defaults__))
                 options = function.__kwdefaults__ or {}
                 options.update({name: replaced(each) for name, each in options.items()})
-            elif isinstance(value, type) and value.__module__ == module and value not in classes:
-                classes.add(value)
+                # A dataclass keeps its default factories in a closure.
+                for cell in function.__closure__ or ():
+                    with contextlib.suppress(ValueError):  # The cell is empty.
+                        cell.cell_contents = replaced(cell.cell_contents)
+            elif id(value) not in patched and is_ours(value, module):
+                patched[id(value)] = value
                 patch(value, module)
 
     def patch_new_modules() -> None:

@@ -242,8 +242,11 @@ class Server:
             ctx._effects = _context.current = None
         fields = f'"do":[{",".join(effects)}]'
         if "abstract" in given:
-            # An exception here ends the child: a broken mapping is no bug of the node.
-            variables = {name: to_tla(value) for name, value in node.abstraction().items()}
+            try:
+                variables = {name: to_tla(value) for name, value in node.abstraction().items()}
+            except Exception as error:  # noqa: BLE001
+                text = f"abstraction() must return the variables by name: {_report(error)}"
+                return f'"panic":{to_json(text)}'
             fields += f',"abstraction":{to_json(variables)}'
         if kind == "forge" or given.get("describe"):
             fields += ',"readClock":true' if ctx._read_clock else ',"readClock":false'

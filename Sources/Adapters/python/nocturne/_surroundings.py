@@ -118,12 +118,15 @@ def _refusal(name: str) -> Callable[..., Any]:
     return refuse
 
 
-def _is_in_library() -> bool:
-    """Whether a sandboxed library has made the current call, in a step. Log lines do not count."""
+def _is_in_library(but_not_through: tuple[str, ...] = ("logging.", "pdb.")) -> bool:
+    """Whether a sandboxed library has made the current call, in a step.
+
+    By default, log lines do not count: turning the log on must not change a run.
+    """
     frame: FrameType | None = sys._getframe() if _context.current else None
     while frame:
         module = str(frame.f_globals.get("__name__")) + "."
-        if "importlib" in module or module.startswith(("logging.", "pdb.")):
+        if "importlib" in module or module.startswith(but_not_through):
             return False
         if module.startswith(tuple(_packages)):
             return True
@@ -133,11 +136,11 @@ def _is_in_library() -> bool:
 
 def _audit(event: str, values: tuple[Any, ...]) -> None:
     """Refuses what a library does to the machine through other modules, such as `codecs`."""
-    if event not in _GUARDED:
+    if event not in _GUARDED or (event, *values) == ("sqlite3.connect", ":memory:"):
         return
     # A traceback reads source files.
     is_reading = event == "open" and not values[2] & (os.O_WRONLY | os.O_RDWR)
-    if not (is_reading and str(values[0]).endswith(".py")) and _is_in_library():
+    if not (is_reading and str(values[0]).endswith(".py")) and _is_in_library(("pdb.",)):
         _refusal(f"way to simulate this {event}")()
 
 

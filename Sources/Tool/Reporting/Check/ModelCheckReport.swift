@@ -114,6 +114,8 @@ public struct ModelCheckReport: Sendable {
   /// The command that repeats the search for one property.
   public func replayCommand(for property: String) -> String {
     guard canChooseProperty else { return command }
+    // The panic may be in the mapping, which runs only with `--spec`.
+    if property == "NoPanic", command.contains(" --spec") { return wholeCommand }
     // `--spec` is refused unless a module is among the chosen properties.
     let isModule = property.hasPrefix(SpecResult.propertyPrefix)
     return (isModule ? command : command.replacing(" --spec", with: ""))

@@ -72,7 +72,7 @@ struct Continuation {
       later.isContinued = !first.pending.isEmpty
       if later.pending.isEmpty, later.violations.isEmpty || later.record == nil { return later }
       if !later.violations.isEmpty, !schema.implements.contains(.deadline) { return later }
-      // The added deadline grows with the run, so a longer run may still meet it.
+      // The deadline may grow with the run, so a longer run may still meet it.
       if length >= Self.shortestToReport { stalls = later.violations + later.stalls }
     }
     if stalls.contains(where: isDue) {
@@ -102,13 +102,16 @@ struct Continuation {
     let stopped = (written.crashes + written.pauses).filter { $0.until == .never }
     phase.chosenCore = stopped.reduce(scenario.serverNodes) { $0.subtracting($1.nodes) }
     phase.after = scenario.duration
-    if schema.implements.contains(.deadline) { phase.chosenDeadline = extra }
     longer.liveness = phase
     // The network becomes as good as the scenario describes it, neither better nor worse.
     // The queue of a slow link has no bound.
     if scenario.gst == .never {
       longer.delta = written.limitsBandwidth ? extra : max(written.longestLinkDelay, Ticks(1))
     }
+    guard schema.implements.contains(.deadline) else { return try longer.validated() }
+    // The system's own deadline counts, unless the run ends before it.
+    if let own = try? longer.validated(), own.liveness?.within ?? .never < extra { return own }
+    longer.liveness?.chosenDeadline = extra
     return try longer.validated()
   }
 }

@@ -91,10 +91,12 @@ extension FaultGenerator {
       kind, of: StoreID(UInt8(index)), at: nodes, from: start, until: end,
       by: kind == .delay ? drawDuration() : .zero)
     attempt { $0.stores[index].value.faults.append(fault) }
-    // Only a restart shows that a failed write has persisted.
-    let restart = end + drawDuration()
-    if kind == .falseFailure, restart <= scenario.gst {
-      edited.crashes.append(Outage(nodes, from: end, until: restart))
+    // Only a restart shows that a failed write has persisted. Other writes may come before it.
+    let downtime = drawDuration()
+    guard kind == .falseFailure else { return }
+    let crash = chance(50) ? end : end + drawDuration()
+    if crash + downtime <= scenario.gst {
+      edited.crashes.append(Outage(nodes, from: crash, until: crash + downtime))
     }
   }
 

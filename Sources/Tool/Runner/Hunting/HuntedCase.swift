@@ -159,8 +159,10 @@ struct HuntedCase: Sendable {
   /// A gap if `expect:` excuses every property, so that the hunt demands nothing.
   var lackOfDemands: [Requirement] {
     let all = scenarioCase.scenario.properties + addedProperties + specs
-    guard let first = progress.excused.first, all.allSatisfy((leftOut + progress.excused).contains)
-    else { return [] }
+    let undemanding = leftOut + progress.excused + schema.requiredProperties
+    guard let first = progress.excused.first, all.allSatisfy(undemanding.contains) else {
+      return []
+    }
     let reason = "'expect:' allows \(first) to stay pending, and no other property is left"
     return [Requirement(first, uncheckedBecause: reason)]
   }

@@ -108,8 +108,10 @@ struct CandidateRunner {
     var run = FailingRun(
       scenario: scenario, seed: seed, steps: steps, outcome: outcome,
       verdict: verdict, violation: violation)
-    if steps != nil { run.steps = run.entries.map(\.step) }
-    return run
+    guard steps != nil else { return run }
+    run.steps = run.entries.map(\.step)
+    // The `heal` step may have been skipped, like any other.
+    return needsHealing && !run.continuesAfterGST ? nil : run
   }
 
   /// Whether a run also fails without any fault. A cluster that stalls like that may be too small
@@ -117,7 +119,10 @@ struct CandidateRunner {
   mutating func needsNoFault(_ run: FailingRun) -> Bool {
     var bare = run.scenario
     bare.removeFaults()
-    return reproduceFailure(edited: bare, run.steps?.filter { $0.action == .heal }) != nil
+    // A `heal` step would drop the messages in flight.
+    bare.setSchedule(nil)
+    bare.liveness?.after = .zero
+    return reproduceFailure(edited: bare, nil) != nil
   }
 
   /// Whether a schedule also fails if the timers that it leaves out fire on time.
