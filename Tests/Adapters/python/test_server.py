@@ -5,6 +5,7 @@ import io
 import json
 import sys
 import unittest
+from unittest import mock
 
 from support import EXAMPLES, run
 
@@ -55,7 +56,8 @@ def converse(node, *inputs, clients="kv"):
     source, replies, errors = io.BytesIO("".join(lines(inputs)).encode()), [], io.StringIO()
     system = System(node, FACTS, ["wal", "other"], clients)
     server = Server(system, source.readline, lambda line: replies.append(json.loads(line)))
-    with contextlib.redirect_stderr(errors):
+    # Other tests call `sandbox` in this process, which adds a part to every node's state.
+    with contextlib.redirect_stderr(errors), mock.patch("nocturne._context.make_surroundings", None):
         server.run()
     return replies, errors.getvalue(), server
 
