@@ -54,8 +54,16 @@ type record struct {
 	Snapshot  *snapshot    `json:"snapshot,omitempty"`
 }
 
+// After a long pause, thousands of queued inputs can each ask for the same entries. A real
+// transport has a bounded queue for each peer, and drops the rest.
+const maxQueuedMessages = 64
+
 func (r *replica) send(ctx *nocturne.Context, messages []pb.Message) {
+	queued := map[uint64]int{}
 	for _, m := range messages {
+		if queued[m.To]++; queued[m.To] > maxQueuedMessages && m.Type != pb.MsgSnap {
+			continue
+		}
 		ctx.Send(int(m.To-1), nocturne.Message{Type: m.Type.String(), Round: m.Term, Body: body{
 			m.Term, m.Index, m.LogTerm, m.Commit, m.Reject, m.RejectHint, string(m.Context),
 			encodeEntries(m.Entries), encodeSnapshot(m.Snapshot),
