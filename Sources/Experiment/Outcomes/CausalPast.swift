@@ -16,30 +16,32 @@ public struct CausalPast: Canonical {
   /// The number of early events that are hidden for lack of space.
   public var truncatedCount: UInt64
 
-  /// The maximum number of events to show.
+  /// The number of events that a short history shows at most.
   public static let maxSteps = 60
 
   /// Returns the events to trace in order to explain `violation`, and the number of older events in
   /// its causal history that are skipped.
   public static func eventsToTrace(
-    _ history: CausalHistory, _ violation: Violation
+    _ history: CausalHistory, _ violation: Violation, atMost count: Int
   ) -> (events: [UInt64], older: UInt64) {
     let past = history.causalPast(of: violation.against + [violation.step])
-    let kept = past.suffix(maxSteps * 20)
-    return (Array(kept), UInt64(past.count - kept.count))
+    let kept = past.dropLast(count).filter(violation.against.contains) + past.suffix(count)
+    return (kept, UInt64(past.count - kept.count))
   }
 
   /// Selects the entries that explain `violation`.
   ///
   /// An event is hidden if it changed no state, emitted no fact, and caused no event that is shown.
-  public init(_ entries: [TraceEntry], _ violation: Violation, older: UInt64) {
+  public init(
+    _ entries: [TraceEntry], _ violation: Violation, older: UInt64, maxSteps: Int = maxSteps
+  ) {
     violating = violation.against.sorted() + [violation.step]
     events = violation.step
     var needed: [UInt64] = []
     var shown: [TraceEntry] = []
     noEffectCount = 0
     truncatedCount = older
-    for entry in entries.reversed() {
+    for var entry in entries.reversed() {
       let isNeeded =
         violating.contains(entry.step) || !entry.facts.isEmpty || !entry.changes.isEmpty
         || !entry.log.isEmpty || entry.action == "crash" || needed.contains(entry.step)
@@ -47,10 +49,12 @@ public struct CausalPast: Canonical {
         noEffectCount += 1
         continue
       }
-      guard shown.count < Self.maxSteps || violating.contains(entry.step) else {
+      guard shown.count < maxSteps || violating.contains(entry.step) else {
         truncatedCount += 1
         continue
       }
+      // A history is stored with its result, so it keeps only what a text shows.
+      entry.changes = entry.changes.map { StateChange($0.path, before: $0.before, after: $0.after) }
       shown.append(entry)
       if let origin = entry.causes?.origin, origin > 0 { needed.append(origin) }
     }

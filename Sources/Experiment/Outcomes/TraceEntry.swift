@@ -28,6 +28,11 @@ public struct TraceEntry: Canonical {
   public var facts: [String] = []
   /// The changes to the node's state, if they were recorded.
   public var changes: [StateChange] = []
+  /// The state to which ``changes`` apply, unless an earlier entry of the trace leads to it.
+  /// Empty if values were not recorded.
+  public var state: [ValuePart] = []
+  /// The whole message of a delivery, if values were recorded.
+  public var message: [ValuePart] = []
   /// The event's direct predecessors in the happens-before relation, if they were recorded.
   public var causes: CausalHistory.DirectCauses?
   /// Whether the event delivers a message from a Byzantine node.

@@ -1,118 +1,72 @@
-package import Determinism
+import Determinism
+public import Outcomes
 
-/// A map, whose entries are printed by key and not by their position in its storage.
-package protocol PrintableMap {
-  var entries: [(key: String, value: Any)] { get }
-}
-
-extension OrderedMap: PrintableMap {
-  package var entries: [(key: String, value: Any)] {
-    map { (NodeStatePrinter.singleLineText(of: $0.key), $0.value) }
-  }
-}
-
-/// Prints a node's state field by field, by reflection. Bytes are printed in hexadecimal.
+/// Prints a node's state field by field. Bytes are printed in hexadecimal.
 @usableFromInline
-enum NodeStatePrinter {
+package enum NodeStatePrinter {
+  private static let maxElements = 16
+  private static let maxLineLength = 100
+
+  /// Lists all parts of a value that is inside `depth` containers.
+  @usableFromInline
+  static func parts(of value: Any, depth: Int = 0) -> [ValuePart] {
+    var parts: [ValuePart] = []
+    func append(_ key: String, _ view: ValueView, level: Int) {
+      parts.append(ValuePart(depth: UInt8(level), key: key, shape: view.shape, text: view.text))
+      for (key, value) in view.parts {
+        let inner = view.shape == .set ? "" : value
+        append(key, ValueView(of: inner, depth: depth + level + 1), level: level + 1)
+      }
+    }
+    append("", ValueView(of: value, depth: depth), level: 0)
+    return parts
+  }
+
   /// Prints a value as indented lines.
   @usableFromInline
   static func multilineText(_ value: Any) -> String {
     var lines: [String] = []
-    appendIndentedLines(value, named: nil, depth: 0, to: &lines)
+    func append(_ value: Any, named name: String?, depth: Int) {
+      let (view, margin) = (
+        ValueView(of: value, depth: depth), String(repeating: "  ", count: depth + 1)
+      )
+      if view.parts.isEmpty || view.shape == .set {
+        return lines.append(margin + (name.map { $0 + ": " } ?? "") + singleLineText(of: value))
+      }
+      lines.append(margin + (name ?? "\(type(of: value))") + ":")
+      let shown = view.shape == .record ? view.parts[...] : view.parts.prefix(maxElements)
+      for (key, value) in shown { append(value, named: key, depth: depth + 1) }
+      if shown.count < view.parts.count {
+        lines.append(margin + "  … and \(view.parts.count - shown.count) more")
+      }
+    }
+    append(value, named: nil, depth: 0)
     return lines.joined(separator: "\n") + "\n"
   }
 
-  private static let maxDepth = 16
-  private static let maxElements = 16
-
-  private static func appendIndentedLines(
-    _ value: Any, named name: String?, depth: Int, to lines: inout [String]
-  ) {
-    let margin = String(repeating: "  ", count: depth + 1)
-    let head = margin + (name.map { $0 + ": " } ?? "")
-    if let text = scalarText(value) { return lines.append(head + text) }
-    let mirror = makeMirror(value)
-    if mirror.displayStyle == .optional {
-      guard let wrapped = mirror.children.first?.value else { return lines.append(head + "nil") }
-      return appendIndentedLines(wrapped, named: name, depth: depth, to: &lines)
-    }
-    if mirror.children.isEmpty { return lines.append(head + textOfEmptyValue(value, mirror)) }
-    if depth >= maxDepth { return lines.append(head + "…") }
-    lines.append(margin + (name ?? "\(mirror.subjectType)") + ":")
-    for (index, child) in mirror.children.enumerated() {
-      if index == maxElements, mirror.displayStyle != .struct {
-        lines.append(margin + "  … and \(mirror.children.count - maxElements) more")
-        return
-      }
-      appendIndentedLines(
-        child.value, named: Self.fieldName(of: child, at: index), depth: depth + 1, to: &lines)
-    }
-  }
-
   /// Prints a value in one truncated line: `{slot: 3, votes: [0, 2, …]}`.
-  static func singleLineText(of value: Any) -> String {
+  package static func singleLineText(of value: Any) -> String {
     var text = ""
     appendSingleLineText(value, depth: 0, to: &text)
     return text
   }
 
-  private static let maxLineLength = 100
-
   private static func appendSingleLineText(_ value: Any, depth: Int, to text: inout String) {
-    if let word = scalarText(value) { return text.append(word) }
-    let mirror = makeMirror(value)
-    if mirror.displayStyle == .optional {
-      guard let wrapped = mirror.children.first?.value else { return text.append("nil") }
-      return appendSingleLineText(wrapped, depth: depth, to: &text)
-    }
-    if mirror.children.isEmpty { return text.append(textOfEmptyValue(value, mirror)) }
-    let isList = mirror.displayStyle == .collection || mirror.displayStyle == .set
-    text.append(isList ? "[" : "{")
-    for (index, child) in mirror.children.enumerated() {
-      if index > 0 { text.append(", ") }
-      guard text.utf8.count < maxLineLength, depth < maxDepth else {
-        text.append("…")
+    let view = ValueView(of: value, depth: depth)
+    if view.parts.isEmpty { return text.append(view.shape == .scalar ? view.text : view.emptyText) }
+    let isCall = view.text.hasSuffix("(")
+    text += view.text
+    for (index, (key, value)) in view.parts.enumerated() {
+      if index > 0 { text += ", " }
+      guard text.utf8.count < maxLineLength else {
+        text += "…"
         break
       }
-      if !isList { text.append(fieldName(of: child, at: index) + ": ") }
-      appendSingleLineText(child.value, depth: depth + 1, to: &text)
+      if view.shape != .list { text += key }
+      if view.shape == .set { continue }
+      if view.shape != .list { text += isCall ? "=" : ": " }
+      appendSingleLineText(value, depth: depth + 1, to: &text)
     }
-    text.append(isList ? "]" : "}")
-  }
-
-  private static func makeMirror(_ value: Any) -> Mirror {
-    guard let map = value as? any PrintableMap else { return Mirror(reflecting: value) }
-    return Mirror(
-      value, children: map.entries.map { (label: $0.key, value: $0.value) as Mirror.Child },
-      displayStyle: .dictionary)
-  }
-
-  /// A field's label, or its index if it has no label.
-  static func fieldName(of child: Mirror.Child, at index: Int) -> String {
-    child.label.map { $0.hasPrefix(".") ? String($0.dropFirst()) : $0 } ?? "\(index)"
-  }
-
-  /// The text of a value that is printed whole, such as a number; nil for a container.
-  static func scalarText(_ value: Any) -> String? {
-    if let bytes = value as? [UInt8] { return hexadecimal(bytes) }
-    let mirror = Mirror(reflecting: value)
-    switch mirror.displayStyle {
-    case .collection, .dictionary, .set, .optional, .tuple: return nil
-    default: break
-    }
-    return (value as? any CustomStringConvertible).map(\.description)
-  }
-
-  private static func textOfEmptyValue(_ value: Any, _ mirror: Mirror) -> String {
-    switch mirror.displayStyle {
-    case .collection, .dictionary, .set: "none"
-    default: "\(value)"
-    }
-  }
-
-  private static func hexadecimal(_ bytes: [UInt8]) -> String {
-    let digits = bytes.prefix(32).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }
-    let rest = bytes.count > 32 ? "…, \(bytes.count) bytes" : ""
-    return bytes.isEmpty ? "none" : digits.joined() + rest
+    text += isCall ? ")" : view.text.hasSuffix("[") ? "]" : "}"
   }
 }

@@ -18,6 +18,8 @@ public struct RunRequest: Sendable {
   /// If set, the trace holds only the events with these numbers, each with its state changes. If
   /// nil, it holds all events in `captured`, without state changes.
   public var keptEvents: [UInt64]?
+  /// Whether the kept events also have whole states and messages.
+  public var keepsValues = false
   /// Whether the causes of all events are recorded.
   public var isJournalled = false
   /// If set, only this property is checked, and its violation ends the run.

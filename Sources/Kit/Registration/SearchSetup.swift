@@ -80,6 +80,7 @@ struct SearchSetup<N: Node> {
       NodeStatePrinter.singleLineText(of: unwrap($0))
     }
     setting.differences = { StateDifference.changedFields(unwrap($0), unwrap($1)) }
+    setting.describe = { NodeStatePrinter.parts(of: ($0 as? Wrapped).map(unwrap) ?? $0) }
     let faults = scenario.faultPlan
     (setting.byzantineNodes, setting.twins) = (faults.byzantine, faults.twins)
     (setting.coalitions, setting.views) = (faults.coalitions, views)

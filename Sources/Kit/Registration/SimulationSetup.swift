@@ -32,6 +32,9 @@ struct SimulationSetup<N: Node> {
     if request.keptEvents != nil {
       driver.diffStates = { StateDifference.changedFields(unwrap($0), unwrap($1)) }
     }
+    if request.keepsValues {
+      driver.describe = { NodeStatePrinter.parts(of: ($0 as? Wrapped).map(unwrap) ?? $0) }
+    }
     var (monitors, refused) = ([any StepMonitor<Wrapped>](), [SpecResult]())
     for binding in request.specs {
       do {

@@ -1,134 +1,118 @@
 import Determinism
 public import Outcomes
 
-/// Finds the fields that differ between two states of a node, by reflection.
+/// Finds the fields that differ between two states of a node.
 ///
-/// Equal parts are skipped. A new value, or another enum case, counts as a single change.
+/// Maps and sets are compared by key. A new value, or another enum case, is a single change.
 @usableFromInline
 struct StateDifference {
   private var changes: [StateChange] = []
+  /// The keys that lead to the values that are being compared.
+  private var keys: [String] = []
 
-  /// Deeper values are compared as a whole.
-  private static let maxDepth = 16
-  private static let maxChanges = 64
-  /// Longer lists are not searched for moved elements.
-  private static let maxMoved = 64
+  /// If more elements of a list differ, they are compared by index, and not searched for shifts.
+  private static let maxShifted = 256
 
   /// The changes from one state to another, in the order of the fields.
   @usableFromInline
   static func changedFields(_ before: Any, _ after: Any) -> [StateChange] {
     var difference = StateDifference()
-    difference.recordDifferences(before, after, at: "", depth: 0)
+    if !areEqual(before, after) { difference.compareUnequal(before, after, at: "") }
     return difference.changes
   }
 
-  private mutating func recordChange(_ path: String, _ before: Any?, _ after: Any?) {
-    guard changes.count < Self.maxChanges else { return }
-    changes.append(
-      StateChange(
-        path, before: before.map(NodeStatePrinter.singleLineText(of:)),
-        after: after.map(NodeStatePrinter.singleLineText(of:))))
+  private mutating func record(_ path: String, key: String? = nil, _ before: Any?, _ after: Any?) {
+    var change = StateChange(
+      path, before: before.map(NodeStatePrinter.singleLineText(of:)),
+      after: after.map(NodeStatePrinter.singleLineText(of:)))
+    change.keys = keys + (key.map { [$0] } ?? [])
+    change.value = after.map { NodeStatePrinter.parts(of: $0, depth: change.keys.count) } ?? []
+    changes.append(change)
   }
 
-  private mutating func recordDifferences(_ before: Any, _ after: Any, at path: String, depth: Int)
-  {
+  private mutating func compare(
+    _ before: Any, _ after: Any, key: String, at path: @autoclosure () -> String
+  ) {
     if Self.areEqual(before, after) { return }
-    if let old = NodeStatePrinter.scalarText(before), let new = NodeStatePrinter.scalarText(after),
-      old == new
-    {
-      return
-    }
-    if let old = before as? any PrintableMap, let new = after as? any PrintableMap {
-      return recordMapDifferences(old.entries, new.entries, at: path, depth)
-    }
-    let (old, new) = (Mirror(reflecting: before), Mirror(reflecting: after))
-    guard depth < Self.maxDepth, old.displayStyle == new.displayStyle,
-      NodeStatePrinter.scalarText(before) == nil, NodeStatePrinter.scalarText(after) == nil
-    else { return recordChange(path, before, after) }
-    switch new.displayStyle {
-    case .collection, .set, .dictionary:
-      recordListDifferences(old.children.map(\.value), new.children.map(\.value), at: path, depth)
-    case .optional where old.children.first != nil && new.children.first != nil:
-      recordFieldDifferences(old, new, at: path, depth, isNamed: false)
-    case .optional: recordChange(path, before, after)
-    case .enum where old.children.first?.label != new.children.first?.label || new.children.isEmpty:
-      recordChange(path, before, after)
-    default:
-      // Omit the name of a wrapper's only field, or of the top-level enum case, from the path.
-      let isWrapper =
-        new.children.count == 1 && (depth == 0 || new.displayStyle == .struct && !path.isEmpty)
-      recordFieldDifferences(old, new, at: path, depth, isNamed: !isWrapper)
+    keys.append(key)
+    compareUnequal(before, after, at: path())
+    keys.removeLast()
+  }
+
+  private mutating func compareUnequal(_ before: Any, _ after: Any, at path: String) {
+    let (old, new) = (
+      ValueView(of: before, depth: keys.count), ValueView(of: after, depth: keys.count)
+    )
+    let isOtherCase = new.shape == .record && old.parts.first?.key != new.parts.first?.key
+    if old.shape != new.shape || old.text != new.text || isOtherCase {
+      record(path, before, after)
+    } else if new.shape == .list {
+      compareLists(old.parts.map(\.value), new.parts.map(\.value), at: path)
+    } else if new.shape != .scalar, !compareByKey(old, new, at: path) {
+      record(path, before, after)
     }
   }
 
-  /// Compares values that have the same fields.
-  private mutating func recordFieldDifferences(
-    _ old: Mirror, _ new: Mirror, at path: String, _ depth: Int, isNamed: Bool
-  ) {
-    for (index, (before, after)) in zip(old.children, new.children).enumerated() {
-      let name = NodeStatePrinter.fieldName(of: after, at: index)
-      recordDifferences(
-        before.value, after.value, at: isNamed ? Self.joinFieldPath(path, name) : path,
-        depth: depth + 1)
+  /// Returns false, and records nothing, if two keys have the same text.
+  private mutating func compareByKey(_ old: ValueView, _ new: ValueView, at path: String) -> Bool {
+    // The name of a wrapper's only field, or of the outermost enum case, adds nothing.
+    let isUnnamed =
+      keys.isEmpty ? new.shape == .record && new.parts.count == 1 : new.isWrapper && !path.isEmpty
+    func place(_ key: String) -> String {
+      isUnnamed
+        ? path : path.isEmpty ? key : new.shape == .record ? "\(path).\(key)" : "\(path)[\(key)]"
     }
-  }
-
-  /// Compares two maps key by key.
-  private mutating func recordMapDifferences(
-    _ old: [(key: String, value: Any)], _ new: [(key: String, value: Any)], at path: String,
-    _ depth: Int
-  ) {
-    var removed = OrderedMap<String, Any>()
-    for (key, value) in old { removed[key] = value }
-    func place(_ key: String) -> String { path.isEmpty ? key : "\(path)[\(key)]" }
-    for (key, value) in new {
-      if let before = removed[key] {
-        recordDifferences(before, value, at: place(key), depth: depth + 1)
+    let (before, after) = (Self.indicesByKey(old), Self.indicesByKey(new))
+    guard before.count == old.parts.count, after.count == new.parts.count else { return false }
+    for (key, value) in new.parts {
+      if let index = before[key] {
+        if new.shape != .set { compare(old.parts[index].value, value, key: key, at: place(key)) }
+      } else if new.shape == .set {
+        record(place(key), key: key, nil, "")
+        changes[changes.count - 1].after = "added"
       } else {
-        recordChange(place(key), nil, value)
+        record(place(key), key: key, nil, value)
       }
-      removed[key] = nil
     }
-    for entry in removed { recordChange(place(entry.key), entry.value, nil) }
+    for (key, value) in old.parts where after[key] == nil {
+      record(place(key), key: key, value, nil)
+    }
+    return true
   }
 
-  /// Compares two lists. An added element is named by its new index, a removed one by its old
-  /// index.
-  private mutating func recordListDifferences(
-    _ old: [Any], _ new: [Any], at path: String, _ depth: Int
-  ) {
-    var head = 0
-    while head < min(old.count, new.count), Self.areEqual(old[head], new[head]) { head += 1 }
-    var tail = 0
-    while tail < min(old.count, new.count) - head,
-      Self.areEqual(old[old.count - 1 - tail], new[new.count - 1 - tail])
-    { tail += 1 }
-    var before = Array(head..<old.count - tail)
-    var after = Array(head..<new.count - tail)
-    if before.count <= Self.maxMoved, after.count <= Self.maxMoved {
-      after.removeAll { index in
-        guard let same = before.firstIndex(where: { Self.areEqual(old[$0], new[index]) }) else {
-          return false
+  private static func indicesByKey(_ view: ValueView) -> OrderedMap<String, Int> {
+    var indices = OrderedMap<String, Int>()
+    for (index, part) in view.parts.enumerated() { indices[part.key] = index }
+    return indices
+  }
+
+  /// Compares two lists by index, unless removals and insertions explain them in fewer changes.
+  /// The path of a removed element has its old index.
+  private mutating func compareLists(_ old: [Any], _ new: [Any], at path: String) {
+    let common = min(old.count, new.count)
+    let unequal = (0..<common).filter { !Self.areEqual(old[$0], new[$0]) }
+    var (changed, removed, inserted) = (
+      unequal, Array(common..<old.count), Array(common..<new.count)
+    )
+    if let first = unequal.first, max(old.count, new.count) - first <= Self.maxShifted {
+      let edits = new[first...].difference(from: old[first...], by: Self.areEqual)
+      if edits.count < changed.count + removed.count + inserted.count {
+        (changed, removed, inserted) = ([], [], [])
+        for edit in edits.removals + edits.insertions {
+          switch edit {
+          case .remove(let offset, _, _): removed.append(first + offset)
+          case .insert(let offset, _, _): inserted.append(first + offset)
+          }
         }
-        before.remove(at: same)
-        return true
       }
     }
-    if old.count != new.count {
-      recordChange(Self.joinFieldPath(path, "count"), old.count, new.count)
+    for index in changed {
+      compare(old[index], new[index], key: String(index), at: "\(path)[\(index)]")
     }
-    if before.count == after.count {
-      for (first, second) in zip(before, after) {
-        recordDifferences(old[first], new[second], at: "\(path)[\(second)]", depth: depth + 1)
-      }
-    } else {
-      for index in before { recordChange("\(path)[\(index)]", old[index], nil) }
-      for index in after { recordChange("\(path)[\(index)]", nil, new[index]) }
+    for (earlier, index) in removed.enumerated() {
+      record("\(path)[\(index)]", key: String(index - earlier), old[index], nil)
     }
-  }
-
-  private static func joinFieldPath(_ path: String, _ name: String) -> String {
-    path.isEmpty ? name : path + "." + name
+    for index in inserted { record("\(path)[\(index)]", key: String(index), nil, new[index]) }
   }
 
   /// False if the values differ or are not `Equatable`.

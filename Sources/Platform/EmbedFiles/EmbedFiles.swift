@@ -10,7 +10,9 @@ import PackagePlugin
 ///
 /// The links also make SwiftPM notice new and deleted files.
 @main struct EmbedFiles: BuildToolPlugin {
-  private static let suffixes = [".tla", ".cfg", ".yaml", ".tsv", ".py", ".go", ".mod"]
+  private static let suffixes = [
+    ".tla", ".cfg", ".yaml", ".tsv", ".py", ".go", ".mod", ".js", ".css",
+  ]
 
   /// Writes string literals, because Swift takes many seconds to compile long arrays of bytes.
   /// They stand in a function, so that a changed text does not change the module's interface.

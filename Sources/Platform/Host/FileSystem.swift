@@ -33,6 +33,12 @@ public enum FileSystem {
     }
   }
 
+  /// The time of the last change, in seconds since 1970; nil if the path does not exist.
+  package static func modificationTime(of path: String) -> Double? {
+    let attributes = try? FileManager.default.attributesOfItem(atPath: path)
+    return (attributes?[.modificationDate] as? Date)?.timeIntervalSince1970
+  }
+
   /// The path of standard input.
   package static let standardInput = "/dev/stdin"
 

@@ -260,7 +260,7 @@ class DeclarationTests(unittest.TestCase):
             hello.pop("facts")[1], {"name": "leads", "fields": [], "lifetime": "revocable"}
         )
         expected = {
-            "nocturne": 1, "name": "a-1", "about": "text", "faultModel": "crash",
+            "nocturne": 1, "name": "a-1", "about": "text", "faultModel": "crash", "notation": "python",
             "messages": ["PING"], "timers": ["tick"], "stores": ["wal"], "clients": {"model": "kv"},
         }  # fmt: skip
         self.assertEqual(hello, expected)
@@ -309,6 +309,7 @@ class ProcessTests(unittest.TestCase):
         _, plain, described = result.stdout.splitlines()
         self.assertEqual((plain, result.returncode), ('{"seq":1,"do":[]}', 0))
         self.assertIn('"undescribed":"cannot describe self.a', described)
+        self.assertEqual(json.loads(described)["state"], {"a": {"$class": "list_iterator"}})
 
     def test_a_node_may_keep_its_context(self):
         result = self.serve("self.ctx = ctx", {**START, "describe": True})

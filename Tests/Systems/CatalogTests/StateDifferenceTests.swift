@@ -68,7 +68,7 @@ struct StateDifferenceTests {
         == ["inner.mood: calm → {busy: {with: 1, since: 2}}"])
     #expect(
       Self.lines(Self.changes { $0.slots.append(Inner(number: 8)) })
-        == ["slots.count: 5 → 6", "slots[5]: - → {number: 8, mood: calm, due: nil}"])
+        == ["slots[5]: - → {number: 8, mood: calm, due: nil}"])
     #expect(
       Self.lines(StateDifference.changedFields(Role.client(1), Role.replica(State()))).first?
         .hasPrefix(": {client: 1} → {replica: {round: 0, ") == true)
@@ -82,22 +82,20 @@ struct StateDifferenceTests {
     }
     #expect(
       Self.lines(changes) == [
-        "slots.count: 5 → 4", "slots[0]: {number: 0, mood: calm, due: nil} → -",
+        "slots[0]: {number: 0, mood: calm, due: nil} → -",
         "slots[1]: {number: 1, mood: calm, due: nil} → -",
         "slots[1]: - → {number: 9, mood: calm, due: nil}",
       ])
-    #expect(Self.lines(Self.changes { $0.slots.swapAt(1, 3) }) == [])
+    #expect(
+      Self.lines(Self.changes { $0.slots.swapAt(1, 3) })
+        == ["slots[1].number: 1 → 3", "slots[3].number: 3 → 1"])
   }
 
   @Test("Long values are truncated")
   func cut() {
     let after = (0..<1_000).map { Inner(number: $0) }
     let changes = StateDifference.changedFields([after[0]], after)
-    #expect(changes.map(\.path) == ["count"] + (1..<64).map { "[\($0)]" })
-    #expect(
-      Self.lines(StateDifference.changedFields([Inner](), [after[0]])).first?.hasPrefix(
-        ": none → [{")
-        == true)
+    #expect(changes.map(\.path) == (1..<1_000).map { "[\($0)]" })
     #expect(NodeStatePrinter.singleLineText(of: after).utf8.count < 200)
     #expect(NodeStatePrinter.singleLineText(of: after).hasSuffix(", …]"))
   }
@@ -157,14 +155,12 @@ struct StateDifferenceTests {
         new.filter { leaf in !old.contains { $0 == leaf } }
         + old.filter { leaf in !new.contains { $0.path == leaf.path } }
       let changes = StateDifference.changedFields(Role.replica(before), Role.replica(after))
-      // An element that moved is no change, though leaves at its place are.
-      let moved = before.slots[0] == after.slots[1] || before.slots[1] == after.slots[0]
-      for leaf in differing where !moved || !leaf.path.hasPrefix("slots") {
+      for leaf in differing {
         #expect(
           changes.contains { leaf.path == $0.path || leaf.path.hasPrefix($0.path + ".") }, "\(leaf)"
         )
       }
-      for change in changes where !moved || !change.path.hasPrefix("slots") {
+      for change in changes {
         #expect(
           differing.contains { $0.path == change.path || $0.path.hasPrefix(change.path + ".") },
           "\(change)")

@@ -7,9 +7,9 @@ struct CausalHistoryTests {
   private func output(_ words: [String]) throws -> String {
     let folder = try TemporaryFolder()
     let console = CapturedConsole()
-    let out = words[0] == "run" ? ["--verbose", "--out", folder.path] : []
+    let out = words.contains("--json") ? [] : ["--verbose", "--out", folder.path]
     _ = Command.main(words + out, console: console)
-    #expect(console.errors == "")
+    #expect(console.errors.split(separator: "\n").allSatisfy { $0.hasPrefix("page: ") })
     return console.output
   }
 

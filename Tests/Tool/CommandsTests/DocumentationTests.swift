@@ -89,17 +89,13 @@ struct DocumentationTests {
     #expect(text.contains(lines.dropFirst().prefix(3).joined(separator: "\n")) && lines.count > 3)
   }
 
-  @Test("The README is short, and its first output and its picture are the program's")
+  @Test("The README is short, and its first output is the program's")
   func readme() throws {
     let text = try Self.text(of: "README.md")
     #expect(text.count { $0 == "\n" } <= 200)
     let lines = nocturne(["run", "signed-vote", "--case", "broken"]).output.split(separator: "\n")
       .prefix(3)
     for line in lines { #expect(text.contains(line)) }
-    let words = try #require(lines.last).split(separator: " ").dropFirst(2).map(String.init)
-    let isSame =
-      try nocturne(words + ["--trace", "svg"]).output == Self.text(of: "results/fork.svg")
-    #expect(isSame)
   }
 
   /// The words of each command of a line, as a shell would read what the README shows.

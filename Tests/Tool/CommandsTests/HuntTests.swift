@@ -120,8 +120,8 @@ struct HuntTests {
     try #require(answer.exit == .unmet && answer.output.contains("verdict: \(property) violated"))
     let found = Path.join(folder.path, scenario + "/hunt")
     let names = try FileSystem.entryNames(in: found).filter { $0.hasPrefix(property) }
-    #expect(names.count == 2)
-    for name in names {
+    #expect(names.count == 3 && names.count { $0.hasSuffix(".html") } == 1)
+    for name in names where name.hasSuffix(".yaml") {
       let again = nocturne(["run", Path.join(found, name), "--quiet", "--out", folder.path])
       // The run as it was found tests a fix, so it fails. The shrunk one expects its violation.
       #expect(again.exit == (name.contains("original") ? .unmet : .met))

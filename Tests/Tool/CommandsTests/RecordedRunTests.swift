@@ -66,13 +66,13 @@ struct RecordedRunTests {
     let result = try Self.sweep(in: folder.path, seeds: "1..20")
     let failing = try #require(StoredResult(result).report?.cases[0].listedSeeds.first?.seed)
     try #require(failing > 1)
-    let replayed = run(["replay", result])
+    let replayed = run(["replay", result, "--out", folder.path])
     #expect(replayed.exit == .unmet)
-    #expect(replayed.output.hasPrefix("swarm, seed \(failing)\n"))
+    #expect(replayed.output.hasPrefix("swarm, seed \(failing): NOT as expected\n"))
     #expect(
-      replayed.errors
-        == "note: seed \(failing) is replayed, the first that failed in the sweep of seeds "
-        + "1 to 20; --seed chooses another\n")
+      replayed.errors.hasPrefix(
+        "note: seed \(failing) is replayed, the first that failed in the sweep of seeds "
+          + "1 to 20; --seed chooses another\npage: "))
     let chosen = run(["replay", result, "--seed", "1"])
     #expect(chosen.output.hasPrefix("swarm, seed 1\n") && chosen.errors.isEmpty)
 

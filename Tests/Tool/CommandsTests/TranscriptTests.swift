@@ -1,4 +1,4 @@
-import Commands
+@testable import Commands
 import FoundationEssentials
 @testable import Host
 import Testing
@@ -38,7 +38,9 @@ struct TranscriptTests {
     var text = console.output.replacing(/--verbose, or .*((?:\/[^\/\n]+){4}\/report\.html)/) {
       "--verbose, or results\($0.1)"
     }
-    for line in console.errors.split(separator: "\n") { text += "! \(line)\n" }
+    let errors = console.errors.replacing(
+      "page: " + ParsedArguments.defaultResultsFolder, with: "page: results")
+    for line in errors.split(separator: "\n") { text += "! \(line)\n" }
     return text + "= \(code.rawValue)\n"
   }
 

@@ -262,6 +262,8 @@ class Server:
                 # This is no bug in the protocol, so it is no panic. Only `check` needs the state.
                 known = isinstance(error, CannotDescribe)
                 reason = str(error) if known else f"cannot describe the node: {_report(error)}"
+                if isinstance(error, CannotDescribe) and error.partial:
+                    fields += f',"state":{error.partial}'
                 return f'{fields},"undescribed":{to_json(reason)}'
             return f'{fields},"state":{state}'
         return fields

@@ -50,6 +50,9 @@ _SHOWN_BY_REPR = {
 
 
 class CannotDescribe(Exception):
+    # The description without the parts that cannot be described. Only a trace may use it.
+    partial: str | None = None
+
     def __init__(self, path: Path, reason: str) -> None:
         super().__init__(
             f"cannot describe {_shown(path)} for 'check': {reason}. Keep plain data there, or give "
@@ -112,6 +115,7 @@ class Describer:
         self.globals: dict[int, tuple[str, object]] = {}
         # Holds the objects too: otherwise a temporary object could pass its id on.
         self.seen: dict[int, tuple[Path, object]] = {}
+        self.error: CannotDescribe | None = None
 
     def text(self, node: object, ctx: Context | None = None) -> str:
         """The description as JSON. Raises CannotDescribe."""
@@ -122,20 +126,29 @@ class Describer:
                 description.pop("$type", None)
             for name, part in ctx._hidden_state() if ctx else ():
                 description[name] = self.value(part, ((), ".{}", name))
-            return _encode(description)
+            text = _encode(description)
+            if self.error:
+                self.error.partial = text
+                raise self.error
+            return text
         except RecursionError:
             raise CannotDescribe((), "it is nested too deeply") from None
         finally:
             self.seen.clear()
+            self.error = None
 
     def value(self, value: Any, path: Path) -> Any:
         kind = type(value)
         if kind is int and -(2**53) < value < 2**53 or kind is str or kind is bool or value is None:
             return value
-        rule = self.rules.get(kind)
-        if rule is None:
-            rule = self.rules[kind] = self.rule(kind, path)
-        return rule(value, path)
+        try:
+            rule = self.rules.get(kind)
+            if rule is None:
+                rule = self.rules[kind] = self.rule(kind, path)
+            return rule(value, path)
+        except CannotDescribe as error:
+            self.error = self.error or error
+            return {"$class": kind.__name__}
 
     def with_identity(self, rule: Rule) -> Rule:
         """One mutable object in two places differs from two equal objects. This ends cycles too."""

@@ -215,6 +215,7 @@ class System:
             "name": name,
             "about": about,
             "faultModel": fault_model,
+            "notation": "python",
             "messages": list(self.messages),
             "timers": list(self.timers),
             "stores": self.stores,

@@ -80,6 +80,8 @@ public struct ClusterSetting<N: Node> {
   public var views: ViewStructure<N>?
   /// Lists the fields that differ between two states of a node. If nil, traces show whole states.
   public var differences: (@Sendable (N, N) -> [StateChange])?
+  /// Lists the parts of a node or a message. If set, traces include states and messages.
+  public var describe: (@Sendable (Any) -> [ValuePart])?
   /// Describes a node's state for traces.
   public var describeNode: @Sendable (N) -> String
 

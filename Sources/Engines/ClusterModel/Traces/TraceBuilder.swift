@@ -116,6 +116,7 @@ private struct TraceBuilder<N: Node>: StepTableUser {
     case .message(let sender, let message):
       (event.label, event.view, event.slot) = (message.labelText, message.view, message.slot)
       (event.values, event.namedDigest) = values.valueNamer.describe(message)
+      event.message = values.setting.describe?(message) ?? []
       (event.from, event.isFromByzantineNode) = (names[Int(sender)], rules.isByzantine(Int(sender)))
     }
     return event
@@ -125,7 +126,11 @@ private struct TraceBuilder<N: Node>: StepTableUser {
     let nodeIndex = Int(traced.move.node)
     let result = nodes.repeatStep(of: traced.move, from: traced.before, tick: traced.tick)
     event.log = result.log
-    if let old = values.snapshots[locals[traced.before].snapshot].node, old != result.node {
+    let old = values.snapshots[locals[traced.before].snapshot].node
+    if traced.move.kind == .start {
+      event.state = values.setting.describe?(old ?? result.node) ?? []
+    }
+    if let old, old != result.node {
       event.changes =
         values.setting.differences?(old, result.node) ?? [
           StateChange("state", before: nil, after: values.setting.describeNode(result.node))

@@ -19,6 +19,8 @@ public struct NodeDriver<N: Node>: Sendable {
   public var messageInjector: MessageInjector?
   /// Computes the state changes of a step. If set, trace entries include these changes.
   public var diffStates: (@Sendable (_ before: N, _ after: N) -> [StateChange])?
+  /// Lists the parts of a node or a message. If set, trace entries include states and messages.
+  public var describe: (@Sendable (Any) -> [ValuePart])?
   /// Encodes a node's final state for the trace digest; nil to encode the whole state.
   public var digestState: (@Sendable (N, inout CanonicalWriter) -> Void)?
 

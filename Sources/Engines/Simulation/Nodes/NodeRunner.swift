@@ -40,6 +40,9 @@ protocol NodeRunner: AnyObject {
 
   /// Turns logging on for the coming step, and keeps the node's state if changes are wanted.
   func beginTracedStep(of host: Int)
+  /// The parts of a node's state, and of a message; empty unless the trace is to have them.
+  func describeState(of host: Int) -> [ValuePart]
+  func describeMessage(at index: UInt32) -> [ValuePart]
   /// The changes of the latest traced step; nil if they are not wanted or were taken before.
   func takeStateChanges() -> [StateChange]?
   /// Runs `event` with scripted choices, and returns the number of options that each choice had.

@@ -128,6 +128,12 @@ extension SimulatedNodes: NodeRunner {
     if driver.diffStates != nil { stateBeforeStep = (host, states[host]) }
   }
 
+  func describeState(of host: Int) -> [ValuePart] { driver.describe?(states[host]) ?? [] }
+
+  func describeMessage(at index: UInt32) -> [ValuePart] {
+    driver.describe?(storedMessage(index)) ?? []
+  }
+
   func takeStateChanges() -> [StateChange]? {
     stateBeforeStep.take().flatMap { driver.diffStates?($0.state, states[$0.host]) }
   }

@@ -24,6 +24,7 @@ extension Simulator {
       length: slot.length, payload: slot.fingerprint)
     line.forged = behaviourNames(forgeryID: slot.forgeryID)
     (line.values, line.namedDigest) = values
+    line.message = nodes.describeMessage(at: entry.slot)
     line.isCorrupted = journal?.messageCopy(of: Self.sequenceNumber(of: entry.order))?.bit != nil
     line.isFromByzantineNode = plan.faults.byzantine.contains(NodeID(Int(entry.from)))
     emitTraceEntry(line)
@@ -125,6 +126,10 @@ extension Simulator {
   private func beginTracedStep(_ host: Int) {
     entryOfTracedStep = captured.count - 1
     nodes.beginTracedStep(of: host)
+    guard let last = captured.last, last.step == recorder.events else { return }
+    if last.action == "start" || traceIndex(ofEvent: last.causes?.previous ?? 0) == nil {
+      captured[entryOfTracedStep].state = nodes.describeState(of: host)
+    }
   }
 
   /// Adds the node's state changes to the trace entry of the finished step.

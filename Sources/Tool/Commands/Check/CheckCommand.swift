@@ -113,6 +113,14 @@ struct CheckCommand {
     } else {
       console.write(CheckSummary(documents, pages: pages).text)
     }
+    let failed = documents.filter { !$0.record.isMet } + documents.filter(\.record.isMet)
+    if !arguments.has(.json), let shown = failed.first(where: { FailurePage($0) != nil }) {
+      let record = shown.record
+      let details =
+        ["check", record.variant, record.caseName ?? "default"]
+        + record.settings.filter { !$0.hasPrefix("variant ") }
+      FailurePage(shown)?.save(subject: record.model, details: details, arguments, console)
+    }
     if Interrupt.isRequested { console.writeErrorLine("interrupted before the end") }
     return exit
   }

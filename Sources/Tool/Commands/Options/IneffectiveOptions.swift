@@ -43,11 +43,7 @@ enum IneffectiveOptions {
             .shard, takes: runs + [.out, .quiet, .spec], line,
             "a shard has no report; 'merge' makes it"),
         ] + line.exports.flatMap { exportRules($0, line) }
-      case .replay:
-        [
-          (line.has(.json), [.trace], "'--json' prints one document and no trace"),
-          (!line.has(.until), [.only], "it belongs to '--until'"),
-        ]
+      case .replay: replayCommandRules(line)
       case .check: checkCommandRules(line, program.models)
       case .spec: specCommandRules(verb, line)
       case .ltl:
@@ -68,10 +64,20 @@ enum IneffectiveOptions {
     return common + own
   }
 
+  private static func replayCommandRules(_ line: ParsedArguments) -> [Rule] {
+    [
+      (line.has(.json), [.trace], "'--json' prints one document and no trace"),
+      (!line.has(.until), [.only], "it belongs to '--until'"),
+      (line.has(.until), [.verbose], "'--until' prints states and no report"),
+      ([.json, .trace, .until].contains(where: line.has), [.out], "no page is written then"),
+    ]
+  }
+
   private static func newCommandRules(_ verb: String, _ line: ParsedArguments) -> [Rule] {
     let isSwift = line.stringValue(.language) ?? "swift" == "swift"
     return [
       (verb != "system", [.language, .package], "it belongs to 'new system'"),
+      (verb != "scenario", [.from], "it belongs to 'new scenario'"),
       (!isSwift, [.package], "only a system in Swift needs the sources"),
     ]
   }
@@ -120,7 +126,7 @@ enum IneffectiveOptions {
   private static func specCommandRules(_ verb: String, _ line: ParsedArguments) -> [Rule] {
     let search: [Option] = [
       .config, .workers, .states, .memory, .time, .depth, .noExpect, .verbose, .simulate,
-      .noDeadlock, .spill,
+      .noDeadlock, .spill, .out,
     ]
     return [
       (verb != "check", search, "it belongs to 'spec check'"),

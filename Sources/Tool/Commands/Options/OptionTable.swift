@@ -21,7 +21,7 @@ public enum OptionTable {
     .scenarios, .systems, .models, .mutants, .propositions, .parameters,
     .dialect, .prefix, .cycle, .finite, .task,
     .shard, .report, .format, .compare, .threshold,
-    .language, .folder, .package, .run,
+    .language, .from, .folder, .package, .run,
     .json, .quiet, .verbose,
     .help,
   ]
@@ -88,7 +88,8 @@ extension Option {
     "emit", "WHAT", .text, [.run], excludes: ["json", "verify", "shard"],
     "Check nothing, and print 'digests', 'marks', or the events A..B")
   public static let out = valueOption(
-    "out", "PATH", .path, [.hunt, .run, .check, .shrink, .report, .merge, .results],
+    "out", "PATH", .path,
+    [.hunt, .run, .replay, .check, .spec, .history, .shrink, .report, .merge, .results],
     "The folder of results (default: $NOCTURNE_RESULTS, or results); for 'shrink' and 'report' the file to write"
   )
   public static let property = repeatableOption(
@@ -240,6 +241,8 @@ extension Option {
   public static let language = valueOption(
     "language", "L", .word(TemplateLanguage.allCases.map(\.rawValue)), [.new],
     "The language of a new system (default: swift)")
+  public static let from = valueOption(
+    "from", "SCENARIO", .text, [.new], "Copy this scenario, under the new name")
   public static let folder = valueOption(
     "folder", "DIR", .path, [.new], "Make it below this folder (default: the current one)")
   public static let package = valueOption(
@@ -256,7 +259,7 @@ extension Option {
   public static let quiet = flag(
     "quiet", [.run, .merge], excludes: ["verbose"], "Only verdicts, digests and replay lines")
   public static let verbose = flag(
-    "verbose", [.run, .merge, .check, .spec], excludes: ["quiet"],
+    "verbose", [.run, .replay, .merge, .check, .spec], excludes: ["quiet"],
     "Print the whole report instead of one screen")
   public static let help = flag("help", Command.allCases, "Show this text")
 }

@@ -110,8 +110,11 @@ struct ResultTree {
 
   /// Merges the cases into one run per scenario.
   ///
+  /// - Parameter isLatestOnly: Whether to return only the run that was written last.
   /// - Throws: If a result is damaged, or a scenario has several different runs.
-  func mergedRuns(_ console: any Console) throws(RunFailure) -> [MergedRun] {
+  func mergedRuns(_ console: any Console, isLatestOnly: Bool = false) throws(RunFailure)
+    -> [MergedRun]
+  {
     if let damaged = entries.first(where: \.isDamaged) { throw .damagedResultError(damaged.path) }
     if entries.contains(where: { $0.record == nil }) {
       console.writeErrorLine(
@@ -126,6 +129,11 @@ struct ResultTree {
     for gap in gaps {
       console.writeErrorLine("note: '\(gap.path)' is \(gap.report.conclusion)")
       gap.add(to: &runs)
+    }
+    func time(_ run: MergedRun) -> Double { FileSystem.modificationTime(of: run.path) ?? 0 }
+    if isLatestOnly, let latest = runs.max(by: { time($0) < time($1) }) {
+      console.writeErrorLine("the latest result: " + ShellQuoting.commandLine(latest.plan.command))
+      runs = [latest]
     }
     for run in runs {
       let conflicting = runs.filter { $0.report.scenario == run.report.scenario }.map(\.path)

@@ -20,8 +20,11 @@ struct ScenarioRun {
   private static let maxSavedSeeds = 3
   /// The maximum number of signatures per property that get one too.
   private static let maxSavedSignatures = 20
-  /// The maximum length of a failing seed's trace.
-  private static let maxSavedEvents: UInt64 = 20_000
+  /// The maximum length of a failing seed's trace. `--trace` writes all events.
+  private static let maxSavedEvents: UInt64 = 1_000
+
+  /// The most steps on a failure's page. Tracing is slow, and a failing run must end soon.
+  private static let maxPageSteps = 200
 
   /// A case that runs longer than this is saved at once, in case the process is killed later.
   private static let saveAfterMicroseconds: UInt64 = 2_000_000
@@ -36,7 +39,9 @@ struct ScenarioRun {
     options.keepsEverySeed = arguments.has(.each)
     options.explainsExpectedViolations =
       arguments.has(.explain) || arguments.stringValue(.trace) == "svg"
-    sweep = ScenarioSweep(input, options)
+    var sweep = ScenarioSweep(input, options)
+    sweep.explainsInFull = arguments.has(.verbose)
+    self.sweep = sweep
   }
 
   private var folder: String { arguments.resultsFolder }
@@ -169,6 +174,16 @@ struct ScenarioRun {
     return failing.enumerated().filter { $0 < maxSavedSeeds || examples.contains($1) }.map(\.1)
   }
 
+  /// Writes the page of the first unexpected failure. With `--explain`, an expected one counts too.
+  func saveFailurePage(_ report: RunReport) {
+    let failed = zip(input.cases, report.cases).filter { $1.mainFailure != nil }
+    let first = failed.first { $1.mainFailure?.isExpected == false }
+    guard let (scenarioCase, item) = first ?? (arguments.has(.explain) ? failed.first : nil) else {
+      return
+    }
+    input.savePage(scenarioCase, item, maxSteps: Self.maxPageSteps, arguments, console)
+  }
+
   private func makeHTMLReport(_ report: RunReport) -> FullReport {
     FullReport(
       report, commands: [ShellQuoting.commandLine(plan.command + ["--report"])],
@@ -217,12 +232,17 @@ struct ScenarioRun {
     let isTraced = arguments.has(.trace)
     var trace: [TraceEntry]?
     if isTraced || (seeds.count == 1 && failed != nil) {
-      let events = isTraced ? UInt64.max : Self.maxSavedEvents + 1
       // The trace of a run that trapped ends before the trap.
       let last = outcome.traps.first.map { max($0.event?.step ?? 0, 1) - 1 }
-      let until = last ?? (outcome.events > events ? events : nil)
-      trace = try? input.run(scenarioCase, seed: seeds.first, captured: 1..<events, until: until)
-        .captured
+      let failure = last ?? outcome.mainViolation?.result.violation?.step ?? 0
+      // A short trace includes the failure.
+      let end = isTraced ? UInt64.max - 1 : max(failure, Self.maxSavedEvents)
+      let first = isTraced ? 1 : end - Self.maxSavedEvents + 1
+      let until = last ?? (outcome.events > end ? end : nil)
+      trace = try? input.run(
+        scenarioCase, seed: seeds.first, captured: first..<end + 1, until: until
+      )
+      .captured
     }
     let record = ResultRecord(content: .result(report), plan: plan).bytes
     let hasPage = arguments.has(.report) && input.cases.count == 1 && seeds == input.seeds
@@ -252,10 +272,7 @@ struct ScenarioRun {
   private func writeFailingSeed(_ scenarioCase: ScenarioCase, seed: UInt64) throws(RunFailure)
     -> String
   {
-    var aggregator = CaseAggregator(
-      scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: true)
-    aggregator.addRun(try input.run(scenarioCase, seed: seed).record)
-    var item = aggregator.makeReport { input.replayCommand(scenarioCase, seed: $0) }
+    var item = try input.report(scenarioCase, seed: seed)
     try input.addCausalHistories(scenarioCase, &item, includesExpected: arguments.has(.explain))
     return try writeCaseResult(scenarioCase, RunReport(input, SeedRange(seed, seed), [item]))
   }

@@ -196,7 +196,9 @@ extension Subcommand {
 }
 
 extension ParsedArguments {
-  var resultsFolder: String {
-    stringValue(.out) ?? Subprocess.environmentVariable("NOCTURNE_RESULTS") ?? "results"
+  var resultsFolder: String { stringValue(.out) ?? Self.defaultResultsFolder }
+
+  static var defaultResultsFolder: String {
+    Subprocess.environmentVariable("NOCTURNE_RESULTS") ?? "results"
   }
 }

@@ -95,6 +95,8 @@ private func check(_ files: SpecFiles, _ arguments: ParsedArguments, _ console: 
     let words = ["spec"] + arguments.operands + options.flatMap(arguments.words)
     let command = ShellQuoting.commandLine(CommandLineText.command(words))
     console.write(report.text(command: command, isBrief: !arguments.has(.verbose)))
+    report.searchReport(command: command).flatMap(FailurePage.init)?
+      .save(subject: Path.name(of: text.name), details: [], arguments, console)
   }
   console.writeError(report.diagnostics.rendered)
   return exit

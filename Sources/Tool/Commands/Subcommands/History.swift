@@ -55,7 +55,14 @@ private func checkHistories(
       continue
     }
     report.files.append((path, check))
-    if !arguments.has(.json) { console.write(HistoryReport.blocks(of: check, path: path).text) }
+    if arguments.has(.json) { continue }
+    console.write(HistoryReport.blocks(of: check, path: path).text)
+    guard let conflict = check.conflict else { continue }
+    let words = ["history", "check", operand] + [Option.model, .initial].flatMap(arguments.words)
+    FailurePage(
+      conflict, path: path, command: ShellQuoting.commandLine(CommandLineText.command(words))
+    )
+    .save(subject: "history", details: [Path.name(of: path)], arguments, console)
   }
   exit = exit.combined(with: ExitCode(report.outcome))
   if exit == .badInput {

@@ -79,6 +79,10 @@ private struct HuntCommand {
       console.writeLine(report.json(exit: Int(exit.rawValue), diagnostics: diagnostics))
     } else {
       console.write(report.text)
+      for violation in report.violations where violation.property != HuntReport.trapProperty {
+        guard let file = violation.saved, !Interrupt.isRequested else { continue }
+        FailurePage.save(beside: file, program.systems, console)
+      }
     }
     return exit
   }

@@ -6,7 +6,7 @@ import Runner
 extension Subcommand {
   static let list = Subcommand(
     summary: "List the scenarios, systems, models and mutants there are",
-    details: "Without an option everything is listed.", action: runListCommand)
+    details: "Without an option, a long list has only the names.", action: runListCommand)
 }
 
 private func runListCommand(
@@ -21,6 +21,10 @@ private func runListCommand(
   func isSectionShown(_ part: Option) -> Bool { chosen.isEmpty || arguments.has(part) }
   if arguments.has(.json) {
     console.writeLine(listing.json(isSectionShown).output(of: "list", exit: 0))
+    return .met
+  }
+  if chosen.isEmpty, program.systems.count + ScenarioLocator.names.count > ListCommand.maxDetailed {
+    console.writeReport { listing.overview }
     return .met
   }
   console.writeReport {
@@ -40,6 +44,9 @@ private func runListCommand(
 struct ListCommand {
   let systems: Registry<SystemEntry>
   let models: Registry<ModelEntry>
+
+  /// With more systems and scenarios than this, their details would fill many screens.
+  static let maxDetailed = 20
 
   private struct ListedScenario {
     let name: String
@@ -65,6 +72,24 @@ struct ListCommand {
         name: name, system: first.system, variants: [first.variant.base.rawValue],
         cases: file.caseNames, about: first.about)
     }
+  }
+
+  /// Only the names, and the options that show more.
+  @Blocks var overview: [Block] {
+    let scenarios = scenarios
+    Block.item("Systems, each with its scenarios for 'nocturne run NAME':") {
+      for system in (systems.names + scenarios.map(\.system)).withoutDuplicates {
+        let names = scenarios.filter { $0.system == system }.map(\.name)
+        Block.item(system) { Block.paragraph(names.joined(separator: ", "), hanging: 0) }
+      }
+    }
+    if !models.isEmpty {
+      Block.item("Models, for 'nocturne check NAME':") {
+        Block.paragraph(models.names.joined(separator: ", "), hanging: 0)
+      }
+    }
+    Block.gap
+    Block.line("More: --scenarios, --systems, --models, --mutants, --parameters SYSTEM")
   }
 
   var scenarioList: Block {

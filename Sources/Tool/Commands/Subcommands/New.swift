@@ -36,10 +36,16 @@ private func createFromTemplate(
     console.writeError([diagnostic].rendered)
     return .usage
   }
+  var scenario = Template.scenario(for: program.systems.first?.schema)
+  if let source = arguments.stringValue(.from) {
+    do { scenario = try .copy(of: source, arguments) } catch {
+      return error.printError(arguments, console)
+    }
+  }
   do throws(FileError) {
     let made =
       kind == "scenario"
-      ? try Template.scenario(for: program.systems.first?.schema).writeFile(name, below: folder)
+      ? try scenario.writeFile(name, below: folder)
       : try systemTemplate(in: language, from: sources).writeFolder(name, below: folder)
     for path in made { console.writeLine("made \(path)") }
     if kind == "system" {

@@ -13,8 +13,9 @@ extension Subcommand {
       compared with the recorded one. For a seed sweep, the first failing seed is taken. \
       --trace text prints every event; --trace jsonl prints them as JSON, with nothing else on \
       standard output. --until STEP stops after that event and shows the nodes' states; \
-      --only NODE selects nodes. Traces include the lines of 'context.log'. Each \
-      violation comes with its causal history.
+      --only NODE selects nodes. Traces include the lines of 'context.log'. A violation \
+      gets a page on which you can step through the run. --verbose prints the whole causal history \
+      of each violation.
       """,
     operands: Operands("SCENARIO-OR-RESULT", count: 1...1, kind: .scenario),
     action: replayScenario)
@@ -64,17 +65,7 @@ private struct ReplayCommand {
     }
     var outcome = try input.run(scenarioCase, request)
     outcome.states = try selectedNodeStates(outcome.states)
-    var aggregator = CaseAggregator(
-      scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: true)
-    aggregator.addRun(outcome.record)
-    var item = aggregator.makeReport { seed in
-      record.map {
-        ShellQuoting.commandLine(
-          CommandLineText.command(["replay", $0.folder, "--seed", "\(seed)"]))
-      }
-        ?? input.replayCommand(scenarioCase, seed: seed)
-    }
-    if step == nil { try input.addCausalHistories(scenarioCase, &item, includesExpected: true) }
+    let item = try makeReport(of: outcome.record, scenarioCase)
     var report = RunReport(input, SeedRange(seed, seed), [item])
     // One seed has nothing to say about the growth over a sweep.
     (report.scaling, report.gaps) = ([], input.endChildren())
@@ -100,8 +91,32 @@ private struct ReplayCommand {
           writer.withLock { $0.renderFinalEvents(outcome.captured, of: report.cases[0]) })
       }
       printTextReport(outcome, report, form)
+      if step == nil, form == nil {
+        input.savePage(
+          scenarioCase, item, maxSteps: LoadedScenario.maxTracedSteps, arguments, console)
+      }
     }
     return exit
+  }
+
+  private func makeReport(of run: RunRecord, _ scenarioCase: ScenarioCase) throws(RunFailure)
+    -> CaseReport
+  {
+    var aggregator = CaseAggregator(
+      scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: true)
+    aggregator.addRun(run)
+    var item = aggregator.makeReport { seed in
+      record.map {
+        ShellQuoting.commandLine(
+          CommandLineText.command(["replay", $0.folder, "--seed", "\(seed)"]))
+      }
+        ?? input.replayCommand(scenarioCase, seed: seed)
+    }
+    if !arguments.has(.until) {
+      try input.addCausalHistories(
+        scenarioCase, &item, includesExpected: true, isLong: arguments.has(.verbose))
+    }
+    return item
   }
 
   /// Returns the states of the nodes that `--only` names, or of all nodes without it.
@@ -129,6 +144,8 @@ private struct ReplayCommand {
       if report.cases[0].hasDefinitelyFailed, let name = report.cases[0].mainViolation?.name {
         text += "\nverdict: \(name) violated\n"
       }
+    } else if form == nil, !arguments.has(.verbose), report.cases[0].mainFailure != nil {
+      text = RunSummary(report, folder: nil).text
     } else {
       text = FullReport(report).text
     }

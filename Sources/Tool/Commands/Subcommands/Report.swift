@@ -9,7 +9,7 @@ extension Subcommand {
     summary: "Make a page of results, export their numbers, or compare them with others",
     details: """
       RESULT is a folder that 'run' wrote, or one above it such as results/<scenario> if that holds one run of each \
-      scenario. The page goes to report.html unless --out says otherwise; other forms are printed. \
+      scenario. The name of a scenario stands for its latest result. The page goes to report.html unless --out says otherwise; other forms are printed. \
       The exit code is that of the run, and 2 if planned results are missing. With --compare it is also 1 if RESULT \
       is slower than the baseline, and 2 if that cannot be decided.
       """,
@@ -83,7 +83,10 @@ private struct LoadedResults {
     for root in roots.map({
       $0.hasSuffix(RunPlan.suffix) ? Path.join(Path.parent(of: $0), ".") : $0
     }) {
-      let found = try ResultTree(root, console).mergedRuns(console)
+      let named = Path.join(ParsedArguments.defaultResultsFolder, FileName.percentEncoded(root))
+      let isName = FileSystem.kind(of: root) == nil && FileSystem.kind(of: named) == .folder
+      let found = try ResultTree(isName ? named : root, console).mergedRuns(
+        console, isLatestOnly: isName)
       if found.allSatisfy(\.report.cases.isEmpty) {
         throw .storedResultError(
           root, "there is no result of 'run' here",

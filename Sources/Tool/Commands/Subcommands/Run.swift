@@ -109,6 +109,10 @@ struct RunCommand {
       try export.write()
       console.writeErrorLine("\(export.option.name): \(export.path)")
     }
+    if !arguments.has(.quiet), !arguments.has(.json), report.isComplete, report.childFailure == nil
+    {
+      run.saveFailurePage(report)
+    }
     if arguments.has(.report) {
       console.writeErrorLine("report: \(try run.writeHTMLReport(report))")
     }

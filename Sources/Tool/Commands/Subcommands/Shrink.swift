@@ -108,6 +108,7 @@ struct ShrinkCommand {
     } else if let path {
       console.write(document.text)
       console.writeLine("run: " + ShellQuoting.commandLine(CommandLineText.command(["run", path])))
+      if !Interrupt.isRequested { FailurePage.save(beside: path, systems, console) }
     } else {
       console.write(result.scenario)
       if document.isIncomplete {

@@ -1,3 +1,6 @@
+import Diagnostics
+import Host
+import Runner
 import Scenarios
 
 extension Template {
@@ -18,5 +21,25 @@ extension Template {
 
       """
     return Template(files: [("scenarios/{{NAME}}.yaml", text)])
+  }
+
+  /// The scenario with this name or path, with its comments, under another name.
+  static func copy(of source: String, _ arguments: ParsedArguments) throws(RunFailure) -> Template {
+    func error(_ message: String, hint: String) -> RunFailure {
+      .optionError(.from, arguments, OptionDiagnostic.badValue, message, hint: hint)
+    }
+    guard let path = ScenarioLocator.resolvePath(source) else {
+      let hint = DidYouMean.hint(for: source, among: ScenarioLocator.names, kind: "scenarios")
+      throw error("there is no scenario '\(source)'", hint: hint)
+    }
+    let bytes: [UInt8]
+    do { bytes = try ScenarioLocator.read(path) } catch { throw .file(error) }
+    var lines = String(decoding: bytes, as: UTF8.self)
+      .split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+    guard bytes.count <= ScenarioFile.maxBytes,
+      let index = lines.firstIndex(where: { $0.hasPrefix("name:") })
+    else { throw error("'\(path)' is no scenario with a line 'name:'", hint: "copy it by hand") }
+    lines[index] = "name: {{NAME}}"
+    return Template(files: [("scenarios/{{NAME}}.yaml", lines.joined(separator: "\n"))])
   }
 }

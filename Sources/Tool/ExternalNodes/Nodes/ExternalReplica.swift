@@ -1,4 +1,5 @@
 import NocturneKit
+import Outcomes
 
 /// A replica whose state is in the child process.
 struct ExternalReplica: Node {
@@ -186,9 +187,10 @@ struct ExternalReplica: Node {
   }
 }
 
-extension ExternalReplica: PrintableMap {
-  var entries: [(key: String, value: Any)] {
-    guard let json = state?.json else { return hasPanicked ? [("panicked", true)] : [] }
-    return json.isObject ? PrintableObject(json: json).entries : [("state", json.printable)]
+extension ExternalReplica: CustomValueView {
+  var valueView: ValueView {
+    guard let state else { return ValueView(.map, "{", hasPanicked ? [("panicked", true)] : []) }
+    let json = state.json
+    return ValueView(.map, "{", json.isObject ? Payload.fields(of: json) : [("state", state)])
   }
 }

@@ -16,7 +16,7 @@ struct Declarations: Sendable {
 
   static let fieldNames: [StaticString] = [
     "implements", "properties", "mutants", "costs", "counters", "gauges", "stages", "phases",
-    "deadline", "tuning", "spec",
+    "deadline", "tuning", "spec", "notation",
   ]
   private static let ownProperties = [PanicMonitor.name, "Linearizable"]
 
@@ -32,6 +32,8 @@ struct Declarations: Sendable {
   /// The default of `liveness.within`; nil if no property has a deadline.
   let deadline: Ticks?
   let spec: SpecDeclaration?
+  /// Whether traces show values as Python writes them.
+  let isPython: Bool
   private let tuning: JSON?
 
   var propertiesWithDeadline: [String] { formulas.filter(\.hasDeadline).map(\.name) }
@@ -68,6 +70,7 @@ struct Declarations: Sendable {
         "no property uses the deadline", hint: "write 'F[<= within after healed]' in a property")
     }
     tuning = field[9]
+    isPython = try field[11]?.word("the notation", among: ["json", "python"]) == 1
     spec = try field[10].map { json throws(WireError) in try SpecDeclaration(json, facts: facts) }
   }
 

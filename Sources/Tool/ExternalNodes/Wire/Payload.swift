@@ -26,7 +26,7 @@ struct Payload: Canonical, Hashable, CustomStringConvertible {
     return Self.shortened(Array(words.joined(separator: [0x20])))
   }
 
-  private static func shortened(_ text: [UInt8]) -> String {
+  static func shortened(_ text: [UInt8]) -> String {
     String(decoding: text.prefix(200), as: UTF8.self) + (text.count > 200 ? "…" : "")
   }
 
@@ -140,20 +140,4 @@ extension JSON {
     (isList, isObject, isString, isNull, boolean == nil)
       == (other.isList, other.isObject, other.isString, other.isNull, other.boolean == nil)
   }
-
-  /// The value in the form that the printers of node states walk through.
-  var printable: Any {
-    if isObject { return PrintableObject(json: self) }
-    return isList ? parts.map(\.printable) as Any : Payload(self)
-  }
-}
-
-struct PrintableObject: PrintableMap, Equatable {
-  let json: JSON
-
-  var entries: [(key: String, value: Any)] {
-    json.members.map { ((try? $0.string("a key")) ?? "", $1.printable) }
-  }
-
-  static func == (left: Self, right: Self) -> Bool { left.json.bytes == right.json.bytes }
 }

@@ -22,9 +22,12 @@ public struct ModelCheckReport: Sendable {
   }
 
   /// The first line of a report: the subject, and whether its expectations are met.
-  public var headline: String {
-    let subject = [record.model] + (record.caseName.map { ["case \($0)"] } ?? []) + record.settings
-    return Text.printable(subject.joined(separator: ", ") + ": " + record.outcomeText)
+  public var headline: String { Text.printable(subject + ": " + record.outcomeText) }
+
+  /// The model, the case and the settings.
+  var subject: String {
+    let name = record.caseName.map { ["case \($0)"] } ?? []
+    return ([record.model] + name + record.settings).joined(separator: ", ")
   }
 
   private var unstatedLimits: [ModelCheckResult.Limit] { record.withheld.filter { $0.hint != nil } }

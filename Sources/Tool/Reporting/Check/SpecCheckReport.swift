@@ -91,11 +91,18 @@ public struct SpecCheckReport: HasRequirements, Sendable {
   ///   - command: The command that repeats the check.
   ///   - isBrief: Whether to show only changes, and only the last steps of a long trace.
   public func text(command: String, isBrief: Bool) -> String {
-    guard let record else { return "\(configurationPath): it cannot be checked, as expected\n" }
-    var report = ModelCheckReport(record, command: command)
-    report.canChooseProperty = false
+    guard let report = searchReport(command: command) else {
+      return "\(configurationPath): it cannot be checked, as expected\n"
+    }
     let printed = (result?.printed ?? []).map { Text.printable($0) + "\n" }.joined()
     return (isBrief ? CheckSummary([report]).text : report.text) + printed
+  }
+
+  /// The result as `check` reports it; nil if the specification was refused.
+  package func searchReport(command: String) -> ModelCheckReport? {
+    var report = record.map { ModelCheckReport($0, command: command) }
+    report?.canChooseProperty = false
+    return report
   }
 
   /// The output of `--json`.

@@ -27,6 +27,8 @@ struct Plot: Figure {
   var allowsLogScale = false
   /// Whether both axes are logarithmic. All coordinates must then be positive.
   var isLogLog = false
+  /// A vertical line, with its text in the legend.
+  var violation: (text: String, time: Double)?
 
   var markup: Markup {
     let points = lines.flatMap(\.points).compactMap(\.self)
@@ -69,6 +71,11 @@ struct Plot: Figure {
         "<g class='s\(style)'><svg viewBox='0 0 100 100' preserveAspectRatio='none'><path d='\(path)'/></svg>\(dots)</g>"
       legend =
         "\(legend)<span><svg class='s\(style)' width='26' height='8'><path d='M0 4H26'/></svg> \(line.name)</span> "
+    }
+    if let (text, time) = violation {
+      let left = percentage(x.relativePosition(time))
+      svg += "<line class='broken' x1='\(left)%' x2='\(left)%' y2='100%'/>"
+      legend = "\(legend)<span class='bad'>┃ \(text)</span>"
     }
     let scale = isLogLog ? ", log-log" : y.isLogarithmic ? ", log scale" : ""
     return

@@ -2,8 +2,8 @@ import Determinism
 
 /// Converts arbitrary text to safe file names.
 public enum FileName {
-  /// Names with more bytes are shortened. File systems allow 255.
-  static let maxLength = 200
+  /// Names with more bytes are shortened. A path then still fits in a line.
+  static let maxLength = 64
 
   /// Returns a portable file name. Different texts get different names.
   ///
@@ -30,6 +30,6 @@ public enum FileName {
       }
     }
     guard name.count > maxLength else { return name }
-    return name.prefix(maxLength - 40) + "~" + Array(SHA256.hash(text.utf8).prefix(16)).hex
+    return name.prefix(maxLength - 17) + "~" + Array(SHA256.hash(text.utf8).prefix(8)).hex
   }
 }

@@ -64,7 +64,9 @@ extension CaseReport: JSONRecord {
 
 extension FaultStatistics: JSONRecord {}
 extension SignatureCounts: JSONRecord {}
-extension StateChange: JSONRecord {}
+extension StateChange: JSONRecord {
+  package var json: JSONObject { ["path": path, "before": before, "after": after] }
+}
 
 extension [ScenarioFieldValue] {
   var byPath: JSONObject { JSONObject(self) { ($0.path, $0.value) } }

@@ -1,5 +1,6 @@
 import Determinism
 import Outcomes
+import TemporalLogic
 
 extension CaseTopics {
   /// The mode bands above the request rate, on one time axis. `modes` selects the colours.
@@ -105,7 +106,16 @@ extension CaseReport {
             }
           })
       }, end: max(Double(measured.idleFrom.microseconds) / 1e6, width),
-      bands: faultBands, allowsLogScale: allowsLogScale)
+      bands: faultBands, allowsLogScale: allowsLogScale, violation: violationMark)
+  }
+
+  /// The most important violation, with its time in seconds.
+  private var violationMark: (text: String, time: Double)? {
+    guard let property = mainViolation, let violation = property.result.violation else {
+      return nil
+    }
+    let seed = runs > 1 ? property.firstSeed.map { " in seed \($0)" } : nil
+    return ("\(property.name) is violated\(seed ?? "")", Double(violation.microseconds) / 1e6)
   }
 
   /// The times of the faults, in seconds.
@@ -151,6 +161,6 @@ extension CaseReport {
       title: curve.name, xTitle: "virtual time in s",
       lines: isGauge
         ? [line("highest", \.highest), line("lowest", \.lowest)] : [line("total", \.highest)],
-      end: end, bands: faultBands)
+      end: end, bands: faultBands, violation: violationMark)
   }
 }

@@ -9,6 +9,7 @@ import TemporalLogic
 public struct FullReport {
   /// The maximum number of cases that a page shows in detail. It keeps the file small.
   public static let maxCases = 40
+  private static let maxPlottedCases = 8
   /// Longer lists are truncated.
   static let maxListLength = 20
 
@@ -39,7 +40,8 @@ public struct FullReport {
   }
 
   @Blocks private var byCase: [Block] {
-    overview
+    opening
+    comparisons
     for topics in cases {
       let all = topics.verdicts + topics.latency + topics.throughput + topics.faults + topics.runs
       let title = "── Case \(topics.index + 1) of \(cases.count): \(topics.item.name) "
@@ -50,7 +52,14 @@ public struct FullReport {
   }
 
   @Blocks private var byTopic: [Block] {
-    overview
+    opening
+    // With fewer cases, the chapter on latency shows these plots. A sweep has its own plot.
+    if cases.count > 4, SweepPlot(report.cases) == nil, SystemComparison(report.cases) == nil,
+      cases.contains(where: { $0.item.load.completed > 0 })
+    {
+      Block.chapter("time", "Over time") { timelines }
+    }
+    comparisons
     let modes = report.modeNames
     if !modes.isEmpty {
       Block.chapter("modes", "Modes") { eachCase { $0.modes(colouredAs: modes) } }
@@ -95,7 +104,20 @@ public struct FullReport {
 
   // MARK: The parts about all cases
 
-  @Blocks private var overview: [Block] {
+  /// The plots over time of the first cases, failed cases first.
+  @Blocks private var timelines: [Block] {
+    let served = cases.map(\.item).filter { $0.load.completed > 0 }.failedFirst(isMet: \.isMet)
+    for item in served.prefix(Self.maxPlottedCases) {
+      Block.paragraph(item.name + (item.isMet ? "" : ": not as expected"), .strong)
+      Block.columns {
+        item.waitPlot
+        item.ratePlot
+      }
+    }
+    Block.more(served.count - Self.maxPlottedCases, " cases, under Latency.")
+  }
+
+  private var opening: Block {
     Block.chapter("answer", "") {
       Block.title(report.subject)
       answer
@@ -104,6 +126,9 @@ public struct FullReport {
       Block.page { if let comparison = SystemComparison(report.cases) { comparison.blocks } }
       if cases.count > 1 { report.cases.overview(isOpen: cases.count <= 12) }
     }
+  }
+
+  @Blocks private var comparisons: [Block] {
     if report.cases.contains(where: { !$0.paper.isEmpty }) {
       Block.chapter("paper", "The paper's figures") { Block.columns { paperFigures } }
     }

@@ -7,6 +7,8 @@ public struct RunSummary: Sendable {
   /// The maximum number of lines.
   public static let height = 40
 
+  private static let maxStepLines = 10
+
   private let report: RunReport
   private let folder: String?
 
@@ -47,6 +49,8 @@ public struct RunSummary: Sendable {
     if let spec = mismatched.lazy.compactMap(\.specs.firstMismatched).first {
       Block.gap
       spec.mismatchRows(isBrief: true)
+    } else if let steps = cases.lazy.compactMap(lastSteps).first {
+      steps
     }
     if let item = report.cases.first(where: { $0.loadWarning != nil }), let text = item.loadWarning
     {
@@ -55,6 +59,24 @@ public struct RunSummary: Sendable {
     if report.hasFailedFast { Block.line("It ENDED EARLY, because \(report.earlyEndReason).") }
     if report.isInterrupted { Block.line("It was STOPPED before all runs were made.") }
     Block.gap
+  }
+
+  /// The steps that conflict, and as many of their last causes as fit in a few lines.
+  private func lastSteps(of item: CaseReport) -> [Block]? {
+    guard let property = item.mainViolation, let past = property.past,
+      let violation = property.result.violation, violation.drawing.isEmpty
+    else { return nil }
+    func trace(last count: Int) -> [Block] {
+      let earlier = past.steps.dropLast(count).filter { past.violating.contains($0.step) }
+      let events = earlier.suffix(1) + past.steps.suffix(count)
+      let run = ExampleTrace(
+        events: Array(events).preferringFacts(in: violation.explanation),
+        violatingSteps: past.violating)
+      return [.indented { Block.trace(run, height: .max) }]
+    }
+    let count = (2...6).last { trace(last: $0).height <= Self.maxStepLines } ?? 1
+    let title = "The steps that violate \(property.name)\(naming(", case \(item.name)")):"
+    return [.gap, .paragraph(title)] + trace(last: count) + [.gap]
   }
 
   /// The first drawing of a violation in the case, with a title.
@@ -174,7 +196,7 @@ public struct RunSummary: Sendable {
       ? cases[0].digest : SHA256.hash(cases.map { $0.digest + "\n" }.joined().utf8).hex
     if !digest.isEmpty { Block.line("digest: \(digest)") }
     if report.headlines.isEmpty { Block.line("replay: " + cases[0].replay) }
-    if let folder { Block.line("More: --verbose, or report.txt under \(folder)") }
+    Block.line("More: --verbose" + (folder.map { ", or report.txt under \($0)" } ?? ""))
   }
 }
 

@@ -158,6 +158,11 @@ extension CaseReport {
   /// The violated property that reports name first.
   public var mainViolation: PropertySummary? { notable.first { $0.verdict == .violated } }
 
+  /// The violated or stalled property that reports name first.
+  package var mainFailure: PropertySummary? {
+    notable.first { [.violated, .presumablyViolated].contains($0.verdict) }
+  }
+
   /// The case's failures and violations, most important first, each with its replay command.
   var headlines: [Headline] {
     var sentences = traps.map { trap in

@@ -36,7 +36,7 @@ struct TracePrinter {
   private func linesByStep(isBrief: Bool) -> [[String]] {
     // A causal history has only events.
     if run.steps.isEmpty, let step = events.last?.step, step > 0 {
-      return events.map { [heading($0)] + details($0) }
+      return events.map { [heading($0)] + details($0, isShort: isBrief) }
     }
     var lines = run.stepsFromStart.enumerated().map { number, step in
       let text = step.actionText + (step.changes.isEmpty ? "" : ": " + step.changesText)
@@ -110,7 +110,9 @@ struct TracePrinter {
   }
 
   /// The event's log lines, facts and state changes.
-  private func details(_ event: TraceEntry) -> [String] {
+  ///
+  /// - Parameter isShort: Whether to give each of the three at most one line.
+  private func details(_ event: TraceEntry, isShort: Bool = false) -> [String] {
     var lines = event.logLines + event.facts.prefix(Self.maxFacts)
     if event.facts.count > Self.maxFacts {
       lines.append(
@@ -121,6 +123,12 @@ struct TracePrinter {
       event.changes.filter { $0.before != nil } + event.changes.filter { $0.before == nil }
     var text = changes.prefix(Self.maxChanges).map(\.text).joined(separator: "; ")
     if changes.count > Self.maxChanges { text += "; … \(changes.count - Self.maxChanges) more" }
+    if isShort {
+      let parts = [
+        event.logLines.joined(separator: "; "), event.facts.joined(separator: "; "), text,
+      ]
+      return indented(parts.filter { !$0.isEmpty })
+    }
     return indented(lines) + Text.wrapped(text, indent: detailIndent, hanging: detailIndent + 2)
   }
 
@@ -156,7 +164,9 @@ extension StateChange {
     let values = [before, after].compactMap {
       $0.map { Text.truncated(Text.abbreviatingHashes($0), to: 20) }
     }
-    return Text.abbreviatingHashes(path) + ": "
+    // The end of a long path says more than its start.
+    let field = Text.abbreviatingHashes(path)
+    return (field.count > 60 ? "…" + field.suffix(59) : field) + ": "
       + (after == nil ? "gone" : values.joined(separator: " → "))
   }
 }
@@ -166,6 +176,16 @@ extension TraceEntry {
 }
 
 extension [TraceEntry] {
+  /// Lists first the facts that a violation's explanation names, because reports show only a few.
+  func preferringFacts(in explanation: String) -> Self {
+    map { event in
+      var event = event
+      let named = event.facts.filter { explanation.contains($0.trimmingPrefix("+")) }
+      event.facts = named + event.facts.filter { !named.contains($0) }
+      return event
+    }
+  }
+
   /// Replaces hexadecimal digests in facts, logs and state changes with short names like `batch A`.
   func replacingDigestsWithNames() -> Self {
     let names = Dictionary(compactMap(\.namedDigest).map { ($0.hex, $0) }) { first, _ in first }

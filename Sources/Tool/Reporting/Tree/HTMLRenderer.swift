@@ -1,17 +1,19 @@
 extension [Block] {
-  /// The blocks as a self-contained page without scripts, for any screen width and for print.
+  /// The blocks as a self-contained page, for any screen width and for print.
   ///
   /// The first block is the answer. Links to the other chapters follow it.
-  func html(title: String) -> String {
+  /// `policy` is a content security policy, and `end` follows the blocks.
+  func html(title: String, policy: String? = nil, end: Markup = "") -> String {
     var links: Markup = ""
     for case .group(.chapter(let id, let title), _) in HTMLRenderer.expand(self).dropFirst() {
       links += "<a href='#\(id)'>\(title)</a>"
     }
     var html: Markup = "<!DOCTYPE html><html lang='en'><head><meta charset='utf-8'>"
+    if let policy { html += "<meta http-equiv='Content-Security-Policy' content='\(policy)'>" }
     html += "<meta name='viewport' content='width=device-width'><link rel='icon' href='data:,'>"
     html += "<title>\(title)</title><style>\(HTMLRenderer.style)</style></head><body>"
     html += "\(HTMLRenderer.render(Self(prefix(1))))<nav>\(links)</nav>"
-    html += "\(HTMLRenderer.render(Self(dropFirst())))</body></html>"
+    html += "\(HTMLRenderer.render(Self(dropFirst())))\(end)</body></html>"
     return html.text
   }
 }
@@ -119,7 +121,7 @@ private enum HTMLRenderer {
     figure text{font-size:12px;fill:var(--dim)}text.x{text-anchor:middle}text.y{text-anchor:end}.grid{stroke:var(--rule)}
     figure path{fill:none;stroke:currentColor;stroke-width:2;vector-effect:non-scaling-stroke;stroke-linejoin:round}
     figure circle{fill:currentColor}circle.ring{fill:none;stroke:currentColor;stroke-width:2;stroke-dasharray:none}
-    .band{fill:#e69f00;opacity:.2}.whisker{stroke:var(--blue);stroke-width:9;opacity:.3}
+    .broken{stroke:var(--bad);stroke-width:3}.band{fill:#e69f00;opacity:.2}.whisker{stroke:var(--blue);stroke-width:9;opacity:.3}
     .s0{color:var(--blue)}.s1{color:var(--bad);stroke-dasharray:6 3}.s2{color:#009e73;stroke-dasharray:2 3}
     .s3{color:#cc79a7;stroke-dasharray:9 3 2 3}.s4{color:#e69f00;stroke-dasharray:12 4}.s5{color:var(--ink);stroke-dasharray:4 6}.s6{color:var(--dim)}
     #modes .plot{padding-left:76px}#modes .clip{overflow:hidden}#modes text.in{fill:#000;font-size:11px;pointer-events:none}

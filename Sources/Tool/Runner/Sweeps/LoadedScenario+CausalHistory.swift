@@ -6,18 +6,68 @@ package import Reporting
 extension LoadedScenario {
   /// Violations after this step get no causal history, because recording it takes too much memory.
   private static let maxExplainedStep: UInt64 = 500_000
+  /// The most steps of a long history, and of the page of `replay`.
+  package static let maxTracedSteps = 10_000
 
-  /// Adds the causal history to each unexpected violation, and optionally to expected violations.
+  /// Adds a short causal history to the first unexpected violation.
+  ///
+  /// - Parameter includesExpected: Whether an expected violation counts too.
+  /// - Parameter isLong: Whether each such violation gets its whole history.
   package func addCausalHistories(
-    _ scenarioCase: ScenarioCase, _ report: inout CaseReport, includesExpected: Bool
+    _ scenarioCase: ScenarioCase, _ report: inout CaseReport, includesExpected: Bool,
+    isLong: Bool = false
   ) throws(RunFailure) {
-    for index in report.properties.indices {
-      let property = report.properties[index]
+    let main = report.mainViolation?.name
+    for (index, property) in report.properties.enumerated() where isLong || property.name == main {
       guard property.verdict == .violated, includesExpected || !property.isExpected,
         let seed = property.firstSeed
       else { continue }
-      report.properties[index].past = try causalHistory(scenarioCase, seed: seed, of: property.name)
+      report.properties[index].past = try causalHistory(
+        scenarioCase, seed: seed, of: property.name, isLong: isLong)
     }
+  }
+
+  /// Returns the page of the case's most important violation or stall; nil if there is none, or if
+  /// it comes too late or does not repeat.
+  ///
+  /// Of a run with more than `maxSteps` steps, it keeps the last steps of the violation's causal
+  /// past, or those around the start of the stall.
+  package func failurePage(_ scenarioCase: ScenarioCase, _ item: CaseReport, maxSteps: Int)
+    -> FailurePage?
+  {
+    guard let property = item.mainFailure, let seed = property.firstSeed else { return nil }
+    var request = makeTraceRequest(scenarioCase, seed: seed, property.name)
+    request.cutsKnownHangsShort = true
+    let violation = property.result.violation
+    guard let first = try? run(scenarioCase, request), let journal = first.journal,
+      first.record.properties.first?.result.violation?.step == violation?.step
+    else { return nil }
+    let (end, limit) = (violation?.step ?? journal.history.count, UInt64(maxSteps))
+    var omission = ""
+    if end <= limit {
+      request.keptEvents = Array(1..<end + 1)
+    } else if let violation {
+      let past = CausalPast.eventsToTrace(journal.history, violation, atMost: maxSteps)
+      request.keptEvents = past.events
+      omission = past.older > 0 ? "the last \(commas: limit) steps of " : ""
+      omission += "the violation's causal past"
+    } else {
+      let since = Ticks(property.result.pendingSince ?? 0)
+      let opened = journal.steps.first { $0.step.at ?? .zero >= since }?.event ?? 1
+      let last = min(max(opened + limit / 4, limit), end)
+      (request.keptEvents, request.maxEvents) = (Array(last - limit + 1...last), last)
+      omission = "the steps \(commas: last - limit + 1) to \(commas: last)"
+    }
+    request.keepsValues = true
+    guard let events = try? run(scenarioCase, request).captured else { return nil }
+    if !omission.isEmpty {
+      omission = "The run has more than \(commas: limit) steps, so this page keeps \(omission)."
+      if maxSteps < Self.maxTracedSteps { omission += " The page of 'replay' keeps more." }
+    }
+    let name = hasSingleCase ? "" : ", case \(scenarioCase.name)"
+    return FailurePage(
+      property, of: item, subject: "\(scenarioCase.scenario.name)\(name), seed \(seed)",
+      events: events, omission: omission)
   }
 
   /// Returns space-time diagrams for up to three violations. Without any, returns one overview.
@@ -58,21 +108,31 @@ extension LoadedScenario {
   ///
   /// The seed runs twice: to find the causal events, and then to capture their state changes.
   private func causalHistory(
-    _ scenarioCase: ScenarioCase, seed: UInt64, of property: String
+    _ scenarioCase: ScenarioCase, seed: UInt64, of property: String, isLong: Bool = false
   ) throws(RunFailure) -> CausalPast? {
+    var request = makeTraceRequest(scenarioCase, seed: seed, property)
+    let first = try run(scenarioCase, request)
+    guard let violation = first.record.properties.first?.result.violation,
+      let history = first.journal?.history
+    else { return nil }
+    // Some of the traced events had no effect, and are not shown.
+    let traced = isLong ? Self.maxTracedSteps : 3 * CausalPast.maxSteps
+    let wanted = CausalPast.eventsToTrace(history, violation, atMost: traced)
+    request.keptEvents = wanted.events
+    return CausalPast(
+      try run(scenarioCase, request).captured, violation, older: wanted.older,
+      maxSteps: isLong ? traced : CausalPast.maxSteps)
+  }
+
+  /// A run that records the causes of all events until a violation, and traces none of them yet.
+  private func makeTraceRequest(_ scenarioCase: ScenarioCase, seed: UInt64, _ property: String)
+    -> RunRequest
+  {
     var request = RunRequest(
       seed: seed, crypto: cryptoMode(of: scenarioCase.scenario), captured: 1..<Self.maxExplainedStep
     )
-    request.property = property
-    request.isJournalled = true
-    request.keptEvents = []
-    let first = try run(scenarioCase, request)
-    guard let violation = first.record.properties.first?.result.violation,
-      violation.step < Self.maxExplainedStep, let history = first.journal?.history
-    else { return nil }
-    let wanted = CausalPast.eventsToTrace(history, violation)
-    request.keptEvents = wanted.events
-    let second = try run(scenarioCase, request)
-    return CausalPast(second.captured, violation, older: wanted.older)
+    (request.property, request.isJournalled, request.keptEvents) = (property, true, [])
+    request.maxEvents = Self.maxExplainedStep - 1
+    return request
   }
 }

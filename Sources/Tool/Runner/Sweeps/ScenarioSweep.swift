@@ -12,6 +12,8 @@ package struct ScenarioSweep {
   package var onProgress: (@Sendable (UInt64) -> Void)?
   /// Receives the record of each seed, in order.
   package var onRecord: (ScenarioCase, RunRecord) -> Void = { _, _ in }
+  /// Whether every violation gets its whole causal history, and not only the first a short one.
+  package var explainsInFull = false
   /// Receives the index and the report of each finished case.
   package var onCase: (Int, CaseReport) throws(RunFailure) -> Void = { _, _ in }
   /// Tests the finished runs for determinism, and records the result in the report.
@@ -38,7 +40,8 @@ package struct ScenarioSweep {
       var item = self.makeCaseReport(of: scenarioCase, sum)
       item.position = input.caseNames.firstIndex(of: scenarioCase.name) ?? 0
       try input.addCausalHistories(
-        scenarioCase, &item, includesExpected: options.explainsExpectedViolations)
+        scenarioCase, &item, includesExpected: options.explainsExpectedViolations,
+        isLong: explainsInFull)
       report.cases.append(item)
       if Interrupt.isRequested { break }
       report.addScalingPoints(of: item, input)

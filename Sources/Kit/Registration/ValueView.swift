@@ -1,0 +1,84 @@
+package import Determinism
+package import Outcomes
+
+/// A value that is not shown by reflection.
+package protocol CustomValueView {
+  var valueView: ValueView { get }
+}
+
+extension OrderedMap: CustomValueView {
+  package var valueView: ValueView {
+    ValueView(.map, "{", map { (NodeStatePrinter.singleLineText(of: $0.key), $0.value) })
+  }
+}
+
+/// The outermost level of a value, as traces show it: a scalar, or a container with its parts.
+package struct ValueView {
+  package typealias Part = (key: String, value: Any)
+
+  package let shape: ValuePart.Shape
+  /// See `ValuePart.text`.
+  package let text: String
+  /// The values of a set's parts are ignored.
+  package private(set) var parts: [Part] = []
+  /// The text of the container if it has no parts.
+  package var emptyText = "none"
+  /// Whether this is a Swift struct with a single field, whose name adds nothing to a path.
+  private(set) var isWrapper = false
+
+  /// The depth at which containers are shown as `…`. It also ends a cycle of references.
+  static let maxDepth = 24
+
+  package init(scalar text: String) { (shape, self.text) = (.scalar, text) }
+
+  package init(_ shape: ValuePart.Shape, _ opening: String, _ parts: [Part]) {
+    (self.shape, text, self.parts) = (shape, opening, parts)
+  }
+
+  package init(list items: [Any], opening: String = "[") {
+    self.init(.list, opening, items.enumerated().map { (String($0), $1) })
+  }
+
+  /// Views a value that is inside `depth` containers. An optional is viewed as its content.
+  init(of value: Any, depth: Int) {
+    self.init(of: value)
+    if depth >= Self.maxDepth, shape != .scalar { self.init(scalar: "…") }
+  }
+
+  private init(of value: Any) {
+    // Reflection is slow, and most values are numbers.
+    switch type(of: value) {
+    case is UInt64.Type, is UInt32.Type, is Int.Type, is Bool.Type:
+      self.init(scalar: "\(value)")
+    case is [UInt8].Type: self.init(scalar: Self.hexadecimal(value as? [UInt8] ?? []))
+    default: self.init(of: value, Mirror(reflecting: value))
+    }
+  }
+
+  private init(of value: Any, _ mirror: Mirror) {
+    let style = mirror.displayStyle
+    if style == .optional {
+      self = mirror.children.first.map { Self(of: $0.value) } ?? Self(scalar: "nil")
+    } else if let custom = value as? any CustomValueView {
+      self = custom.valueView
+    } else if style == .collection || style == .set || style == .dictionary {
+      self.init(list: mirror.children.map(\.value))
+    } else if style != .tuple, let printable = value as? any CustomStringConvertible {
+      self.init(scalar: printable.description)
+    } else if mirror.children.isEmpty {
+      self.init(scalar: "\(value)")
+    } else {
+      let fields = mirror.children.enumerated().map { index, child in
+        (child.label.map { String($0.trimmingPrefix(".")) } ?? String(index), child.value)
+      }
+      self.init(.record, "{", fields)
+      isWrapper = style == .struct && fields.count == 1
+    }
+  }
+
+  private static func hexadecimal(_ bytes: [UInt8]) -> String {
+    let rest = bytes.count > 32 ? "…, \(bytes.count) bytes" : ""
+    let digits = bytes.prefix(32).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }
+    return bytes.isEmpty ? "none" : digits.joined() + rest
+  }
+}

@@ -1,0 +1,59 @@
+import Host
+import NocturneKit
+import Outcomes
+import Reporting
+import Runner
+
+extension FailurePage {
+  /// Writes the page to `<results>/<subject>/pages/`, and prints its path.
+  ///
+  /// - Parameter details: What distinguishes this failure from others of the subject.
+  func save(
+    subject: String, details: [String], _ arguments: ParsedArguments, _ console: any Console
+  ) {
+    let name = ([property] + details.filter { $0 != "default" }).joined(separator: ",")
+    let path = "\(FileName.percentEncoded(subject))/pages/\(FileName.percentEncoded(name)).html"
+    save(to: Path.join(arguments.resultsFolder, path), console)
+  }
+
+  /// The verdict does not depend on the page, so a failed write is only a warning.
+  private func save(to path: String, _ console: any Console) {
+    do {
+      try ChecksummedFile.writeHTML(page: html, at: path)
+      console.writeErrorLine("page: \(path)")
+    } catch {
+      console.writeErrorLine("warning: the failure has no page: \(error.diagnostic.message)")
+    }
+  }
+
+  /// Writes the page of a saved run beside its scenario file, and prints its path.
+  static func save(beside file: String, _ systems: Registry<SystemEntry>, _ console: any Console) {
+    guard let input = try? LoadedScenario(ScenarioSelection(file), systems, command: "replay"),
+      let item = try? input.report(input.cases[0], seed: input.seeds.first)
+    else { return }
+    let name = file.hasSuffix(".yaml") ? String(file.dropLast(".yaml".count)) : file
+    input.failurePage(input.cases[0], item, maxSteps: LoadedScenario.maxTracedSteps)?
+      .save(to: name + ".html", console)
+  }
+}
+
+extension LoadedScenario {
+  /// Runs one seed of a case.
+  func report(_ scenarioCase: ScenarioCase, seed: UInt64) throws(RunFailure) -> CaseReport {
+    var aggregator = CaseAggregator(
+      scenarioCase, system(of: scenarioCase.scenario), keepsEverySeed: true)
+    aggregator.addRun(try run(scenarioCase, seed: seed).record)
+    return aggregator.makeReport { replayCommand(scenarioCase, seed: $0) }
+  }
+
+  /// Writes the page of a case's most important failure, if it has one, and prints its path.
+  func savePage(
+    _ scenarioCase: ScenarioCase, _ item: CaseReport, maxSteps: Int, _ arguments: ParsedArguments,
+    _ console: any Console
+  ) {
+    let seed = item.mainFailure?.firstSeed.map { ["seed=\($0)"] } ?? []
+    failurePage(scenarioCase, item, maxSteps: maxSteps)?.save(
+      subject: scenarioCase.scenario.name, details: seed + [scenarioCase.name] + changes, arguments,
+      console)
+  }
+}

@@ -1,0 +1,131 @@
+import Determinism
+package import Linearizability
+package import Outcomes
+import TemporalLogic
+
+/// The page on which one steps through a failure. It is one file, and makes no request.
+///
+/// The verdict and a diagram of the last steps are plain HTML. `Sources/Viewer` has the script.
+package struct FailurePage {
+  /// The name of the violated property.
+  package let property: String
+  private let subject: String
+  private let verdict: String
+  private let evidence: [Block]
+  private let replay: String
+  private let run: ExampleTrace
+
+  /// The number of steps in the diagram that needs no script.
+  private static let staticSteps = 40
+
+  package var html: String {
+    let files = embeddedFiles()
+    func text(_ suffix: String) -> String {
+      files.filter { $0.path.hasSuffix(suffix) }.map(\.text).joined()
+    }
+    // A browser refuses every script but this one, should any text escape its quoting.
+    let script = text(".js")
+    let hash = HistogramLog.base64(Array(SHA256.hash(script.utf8)))
+    let policy =
+      "default-src 'none'; img-src data:; style-src 'unsafe-inline'; script-src 'sha256-\(hash)'"
+    let data = ViewerData(run).json.jsonText().replacing("<", with: "\\u003c")
+    var end: Markup = "<noscript><div class='scroll'>\(staticDiagram.markup)</div></noscript>"
+    end += "<style>\(Markup(stringLiteral: text(".css")))</style>"
+    end += "<script type='application/json' id='run'>\(Markup(stringLiteral: data))</script>"
+    end += "<script>\(Markup(stringLiteral: script))</script>"
+    let answer = Block.chapter("answer", "") {
+      Block.title(subject)
+      Block.paragraph(Text.abbreviatingHashes(verdict), .unmet)
+      evidence
+      conflict
+      Block.line(replay)
+    }
+    return [answer].html(title: "\(property): \(subject)", policy: policy, end: end)
+  }
+
+  /// The steps that emitted the facts that conflict.
+  private var conflict: [Block] {
+    let events = run.events.filter { run.violatingSteps.contains($0.step) }
+    return Array(events.suffix(6)).preferringFacts(in: run.explanation ?? "")
+      .replacingDigestsWithNames().map { event in
+        let facts = event.facts.prefix(2).map { String($0.trimmingPrefix("+")) }
+        let emitted = facts.isEmpty ? "" : " → " + facts.joined(separator: ", ")
+        let text = Text.abbreviatingHashes("\(event.node): \(event.input)\(emitted)")
+        return .row("step \(event.step)", Text.truncated(text, to: 240))
+      }
+  }
+
+  private var staticDiagram: SpaceTimeDiagram {
+    guard run.steps.isEmpty, !run.events.isEmpty else { return SpaceTimeDiagram(run, caption: "") }
+    let earlier = run.events.dropLast(Self.staticSteps).filter {
+      run.violatingSteps.contains($0.step)
+    }
+    return SpaceTimeDiagram(
+      earlier + run.events.suffix(Self.staticSteps), violating: run.violatingSteps,
+      caption: "The last steps. With scripts, this page shows all.")
+  }
+}
+
+extension FailurePage {
+  /// The page of a simulated run.
+  ///
+  /// - Parameter omission: A sentence that says which steps `events` lacks; empty if none.
+  package init(
+    _ summary: PropertySummary, of item: CaseReport, subject: String, events: [TraceEntry],
+    omission: String
+  ) {
+    let violation = summary.result.violation
+    let mismatch = item.specs.first { $0.property == summary.name }?.mismatchRows(isBrief: false)
+    let details = violation?.headline == nil ? nil : violation?.sentence
+    var run = ExampleTrace(
+      events: events, violatingSteps: violation.map { $0.against.sorted() + [$0.step] } ?? [])
+    run.explanation = violation?.explanation
+    self.init(
+      property: summary.name, subject: subject, verdict: summary.verdictSentence(runs: 1),
+      evidence: [.note(Text.abbreviatingHashes(details ?? "")), .lines(violation?.drawing ?? [])]
+        + (mismatch ?? []) + [.note(omission)],
+      replay: summary.replay ?? item.replay,
+      run: run)
+  }
+
+  /// The page of the most important counterexample of a search; nil if there is none.
+  package init?(_ report: ModelCheckReport) {
+    guard let found = report.violations.first(where: { $0.example != nil }),
+      let run = found.example
+    else { return nil }
+    let mismatch = report.record.specs.first { $0.property == found.name }
+    self.init(
+      property: found.name, subject: report.subject, verdict: found.verdictSentence,
+      evidence: [.note("This is \(report.describeLength(of: run)).")]
+        + (mismatch?.mismatchRows(isBrief: false) ?? []),
+      replay: report.replayCommand(for: found.name), run: run)
+  }
+
+  /// The page of a history that is not linearizable. Its steps are the lines of the file.
+  package init(_ conflict: Conflict, path: String, command: String) {
+    func event(_ row: Conflict.Row, line: UInt64, _ action: String, _ text: String) -> TraceEntry {
+      var event = TraceEntry(
+        step: line, microseconds: 0, action: action, node: "process \(row.client)", from: nil,
+        label: "", view: 0, slot: 0, length: 0, payload: 0)
+      event.note = text
+      event.causes = .init(previous: 0, origin: line == row.start ? 0 : row.start)
+      return event
+    }
+    let events = conflict.rows.flatMap { row in
+      let answer = row.end.map {
+        event(row, line: $0, "return", "\(row.operation) -> \(row.result ?? "no answer")")
+      }
+      return [event(row, line: row.start, "invoke", row.operation)] + (answer.map { [$0] } ?? [])
+    }
+    self.init(
+      property: "Linearizable", subject: path,
+      verdict: "Linearizable is violated: \(conflict.headline(client: "process")).",
+      evidence: [
+        .lines(conflict.timeline(client: "process", unit: "line")),
+        .note("Only the operations of the conflict are shown. A step's number is its line."),
+      ], replay: command,
+      run: ExampleTrace(
+        events: events.sorted { $0.step < $1.step },
+        violatingSteps: [conflict.culprit.end ?? conflict.culprit.start]))
+  }
+}

@@ -1,0 +1,116 @@
+import Outcomes
+
+/// A run in the form that `Sources/Viewer/data.js` reads.
+///
+/// Steps repeat their texts and values very often. So each is listed once, and named by its index.
+struct ViewerData {
+  private var texts = Catalogue<String>()
+  private var lists = Catalogue<[Int]>()
+  private var steps: [[Int]] = []
+  private var names: [NamedDigest] = []
+  private let violating: [UInt64]
+  private let stem: Int?
+
+  private struct Catalogue<Item: Hashable> {
+    private(set) var items: [Item] = []
+    private var indices: [Item: Int] = [:]
+
+    mutating func index(of item: Item) -> Int {
+      if let known = indices[item] { return known }
+      indices[item] = items.count
+      items.append(item)
+      return items.count - 1
+    }
+  }
+
+  /// A longer message is cut, because a snapshot in each of many messages would fill the page.
+  private static let maxMessageParts = 400
+
+  init(_ run: ExampleTrace) {
+    stem = run.stem
+    let isModel = run.events.isEmpty
+    violating = isModel && stem == nil ? [UInt64(run.steps.count)] : run.violatingSteps
+    for event in isModel ? Self.events(ofModel: run) : run.events { add(event) }
+  }
+
+  var json: JSONObject {
+    let symbols = Dictionary(names.map { ($0.hex, $0.symbol) }) { first, _ in first }
+    return [
+      "texts": texts.items, "lists": lists.items, "steps": steps, "violating": violating,
+      "stem": stem, "names": JSONObject(symbols.sorted(by: <)) { ($0.key, $0.value) },
+    ]
+  }
+
+  private mutating func add(_ event: TraceEntry) {
+    let numbers = [
+      event.step, event.microseconds, event.causes?.origin ?? 0, UInt64(event.view),
+      event.isPartitioned ? 1 : 0,
+    ]
+    let forgery = [
+      event.isFromByzantineNode ? "from a Byzantine node" : nil,
+      event.forged.map { "forged by " + $0 }, event.isCorrupted ? "corrupted in transit" : nil,
+    ]
+    let words = [
+      event.node, event.action, event.from ?? "", event.label, event.input,
+      forgery.compactMap(\.self).joined(separator: ", "),
+    ]
+    let dropped = event.dropped.flatMap { [$0.label, $0.to, "\($0.reason)"] }
+    let changes = event.changes.flatMap {
+      [texts.index(of: $0.path), list(of: $0.keys), list(of: $0.value), $0.before == nil ? 1 : 0]
+    }
+    var message = Array(event.message.prefix(Self.maxMessageParts))
+    if message.count < event.message.count {
+      message.append(ValuePart(depth: 1, key: "…", shape: .scalar, text: "the rest is left out"))
+    }
+    let contents = [
+      list(of: event.facts), list(of: event.log), list(of: dropped), lists.index(of: changes),
+      list(of: event.state), list(of: message),
+    ]
+    steps.append(numbers.map { Int(clamping: $0) } + words.map { texts.index(of: $0) } + contents)
+    if let name = event.namedDigest { names.append(name) }
+  }
+
+  private mutating func list(of words: [String]) -> Int {
+    let indices = words.map { texts.index(of: $0) }
+    return lists.index(of: indices)
+  }
+
+  private mutating func list(of parts: [ValuePart]) -> Int {
+    var numbers: [Int] = []
+    for part in parts {
+      let shape =
+        switch part.shape {
+        case .scalar: 0
+        case .list: 1
+        case .set, .map, .record: 2
+        }
+      numbers += [
+        3 * Int(part.depth) + shape, texts.index(of: part.key), texts.index(of: part.text),
+      ]
+    }
+    return lists.index(of: numbers)
+  }
+
+  /// The steps of a model without nodes, as the events of one node that has all variables.
+  private static func events(ofModel run: ExampleTrace) -> [TraceEntry] {
+    var previous: [ExampleTrace.Variable] = []
+    return zip(UInt64(0)..., run.stepsFromStart).map { number, step in
+      var event = TraceEntry(
+        step: number, microseconds: 0, action: step.actionText, node: "model", from: nil,
+        label: String(step.actionText.prefix { $0 != "(" }), view: 0, slot: 0, length: 0, payload: 0
+      )
+      if number == 0 { event.state = [ValuePart(depth: 0, key: "", shape: .record, text: "{")] }
+      if number > 0 { event.note = step.changesText }
+      // The changes of a TLA+ module name only parts of variables, so its states are compared.
+      let changed = step.state.isEmpty ? step.changes : step.state.filter { !previous.contains($0) }
+      if number == 0 || !step.state.isEmpty { previous = number == 0 ? run.initial : step.state }
+      event.changes = changed.map { variable in
+        var change = StateChange(variable.name, before: nil, after: variable.value)
+        change.keys = [variable.name]
+        change.value = [ValuePart(depth: 0, key: "", shape: .scalar, text: variable.value)]
+        return change
+      }
+      return event
+    }
+  }
+}
