@@ -28,7 +28,7 @@ def sweep(folder, seeds):
 def measure(program, language, parent):
     subprocess.run([program, "new", "system", "Vote", "--language", language, "--folder", parent], check=True, stdout=subprocess.DEVNULL)
     folder = os.path.join(parent, "Vote")
-    sweep(folder, 1)  # The first call builds the Go program.
+    sweep(folder, 100)  # The first call builds the Go program.
     short, long = [sweep(folder, 1_000) for _ in range(3)], sweep(folder, 8_000)
     speed, memory = statistics.median(rate for rate, _ in short), max(size for _, size in short)
     is_met = speed >= GATES[language] and long[1] <= 1.2 * memory
