@@ -39,7 +39,9 @@ def act(folder, action, name, other, offset, data):
         return type(error)
 """
 HIDDEN = """
-import dataclasses, os, time
+import dataclasses, functools, os, time
+
+TABLE = {"clocks": [time.time, (functools.partial(time.time),)]}
 
 class Holder:
     def __init__(self): self.clock = time.time
@@ -53,7 +55,8 @@ class Lease:
     def readings(self, first=time.time, *, second=time.time):
         import time
         from time import time as third
-        return self.start, HOLDER.clock(), self.clock(), first(), second(), third(), time.time()
+        listed, (partial,) = TABLE["clocks"]
+        return listed(), partial(), self.start, HOLDER.clock(), self.clock(), first(), second(), third(), time.time()
 
 def save():
     before = os.path.isdir("data")
@@ -219,6 +222,29 @@ class FileTests(unittest.TestCase):
         with self.assertRaisesRegex(NotImplementedError, "the sandbox has no"):
             module.escape(self.folder / "real", "r")
 
+    def test_locks_agree_with_real_files(self):
+        source = """
+            import fcntl, random
+            def act(path, seed):
+                draw, files, results = random.Random(seed), [open(path, "a") for _ in range(3)], []
+                for _ in range(20):
+                    index, kind = draw.randrange(3), draw.choice([fcntl.LOCK_SH, fcntl.LOCK_EX, fcntl.LOCK_UN, 0])
+                    try:
+                        if kind: fcntl.flock(files[index], kind | fcntl.LOCK_NB)
+                        else: files[index].close(); files[index] = open(path, "a")
+                        results.append(True)
+                    except BlockingIOError: results.append(False)
+                for file in files: file.close()
+                return results
+        """
+        real, simulated = types.ModuleType("locks"), types.ModuleType("simulated_locks")
+        for module in (real, simulated):
+            exec(textwrap.dedent(source), vars(sys.modules.setdefault(module.__name__, module)))
+        sandbox(simulated)
+        self.context()
+        for seed in range(50):
+            self.assertEqual(simulated.act("lock", seed), real.act(self.folder / "lock", seed))
+
     def test_a_crash_loses_a_buffer(self):
         ctx = self.context()
         file = ctx.files.open("data", "w")
@@ -280,6 +306,11 @@ class SandboxTests(test_verdicts.NodeTest):
             late = f'formulas.Q="F[<={bound}] chose(value: 1)"'
             self.with_library(code, source, fields, "run", "--set", late)
 
+    def test_a_package_that_the_library_calls_has_the_nodes_clock(self):
+        (self.folder / "helper.py").write_text("from time import time\ndef now(): return time()\n")
+        source = "import helper\ndef start(): assert helper.now() < 10**9 + 1; return 1\n"
+        self.with_library(0, source, "n: 1", "run")
+
     def test_a_call_to_the_machine_panics_even_if_it_is_caught(self):
         source = """
             import os
@@ -303,5 +334,5 @@ class SandboxTests(test_verdicts.NodeTest):
                 self.with_library(0, source, fields, "run", "--verify")
                 result = run(self.words("check", "n.yaml"), cwd=self.folder, NOCTURNE=None)
                 self.assertNotIn(result.returncode, (0, 1), result.stdout)
-        hidden = "import random\n_own = [random.Random()]\ndef start(): return _own[0].randrange(1)\n"
+        hidden = "import collections, random\n_own = collections.deque([random.Random()])\ndef start(): return _own[0].randrange(1)\n"
         self.assertIn("does not control", self.with_library(1, hidden, fields, "run"))

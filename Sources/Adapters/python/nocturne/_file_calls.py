@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import errno
+import fcntl
 import fnmatch
 import glob
 import itertools
@@ -45,6 +47,25 @@ def _close_descriptor(descriptor: int) -> None:
         file.close()
     else:
         del _files()._descriptors[descriptor]
+
+
+def _flock(file: Any, operation: int) -> None:
+    """A lock belongs to one open file, so a node can be in conflict with itself."""
+    own, kind = _raw(file if isinstance(file, int) else file.fileno()), operation & ~fcntl.LOCK_NB
+    own.lock = None
+    if kind == fcntl.LOCK_UN:
+        return
+    for other in _files()._descriptors.values():
+        if (
+            other
+            and other.lock
+            and other.inode == own.inode
+            and fcntl.LOCK_EX in (kind, other.lock)
+        ):
+            if kind == operation:
+                _refusal("flock that waits for the node's own lock")()
+            raise BlockingIOError(errno.EAGAIN, os.strerror(errno.EAGAIN))
+    own.lock = kind
 
 
 def _open(*values: Any, **options: Any) -> Any:

@@ -263,6 +263,7 @@ class RawFile(io.RawIOBase):
         self.position = len(self.content) if "a" in mode else 0
         self.descriptor: int | None = None
         self.syncs_each_write = False
+        self.lock: int | None = None
 
     @property
     def content(self) -> bytearray:

@@ -6,6 +6,7 @@ import builtins
 import contextlib
 import datetime
 import fcntl
+import functools
 import glob
 import io
 import mmap
@@ -24,6 +25,7 @@ from ._context import SECOND
 from ._file_calls import (
     _close_descriptor,
     _exists,
+    _flock,
     _glob,
     _make_temporary,
     _make_temporary_folder,
@@ -154,8 +156,8 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
         "mktemp": _unused_path,
         "gettempdir": lambda: "/tmp",
     },
-    # No other process has a node's files, so a lock is always free.
-    fcntl: dict.fromkeys(["flock", "lockf"], lambda *values: None),
+    # The locks of `lockf` belong to a process, and no other process has a node's files.
+    fcntl: {"flock": _flock, "lockf": lambda *values: None},
     glob: {"glob": _glob},
     shutil: {"move": _move},
     mmap: {"mmap": _Mapping},
@@ -211,7 +213,8 @@ def install(packages: tuple[ModuleType, ...]) -> None:
                     replacements.setdefault(id(each), getattr(stand_in, name))
     names = tuple(package.__name__ + "." for package in packages)
     done: set[str] = set()
-    patched: dict[int, Any] = {}
+    # Every module holds the built-in names, which all other code uses too.
+    patched: dict[int, Any] = {id(vars(builtins)): builtins}
     loaded = 0
 
     def replaced(value: Any) -> Any:
@@ -222,7 +225,19 @@ def install(packages: tuple[ModuleType, ...]) -> None:
             return stand_ins[random]
         if type(value) in _METHODS and type(value.__self__) in _GENERATORS:
             return replacements.get(id(value)) or _drawing(value.__name__)
+        if type(value) is functools.partial and replaced(value.func) is not value.func:
+            return functools.partial(replaced(value.func), *value.args, **value.keywords)
+        if type(value) is tuple and any(replaced_item(each) is not each for each in value):
+            return tuple(map(replaced_item, value))
+        if type(value) in (list, dict) and id(value) not in patched:
+            patched[id(value)] = value
+            for key, each in list(value.items() if type(value) is dict else enumerate(value)):
+                value[key] = replaced_item(each)
         return replacements.get(id(value), value)
+
+    def replaced_item(value: Any) -> Any:
+        """A table of modules, such as `sys.modules`, must keep them."""
+        return value if isinstance(value, ModuleType) else replaced(value)
 
     def is_ours(value: Any, module: str) -> bool:
         """Whether this is a class of the module, or an object of one of the library's classes."""

@@ -153,7 +153,16 @@ def _divert(owner: Any, name: str, stand_in: Callable[..., Any]) -> None:
         return (stand_in if _is_in_library() else real)(*values)
 
     # A built-in function does not become a method in a class, so this one must not either.
-    setattr(owner, name, functools.update_wrapper(functools.partial(diverted), real))
+    new = functools.update_wrapper(functools.partial(diverted), real)
+    setattr(owner, name, new)
+    # A package that the library calls may have imported the function by its name. Python's own
+    # modules time real waits with it, as `queue` does.
+    standard = getattr(sys, "stdlib_module_names", ("queue", "threading", "subprocess"))
+    for title, module in list(sys.modules.items()):
+        if title.partition(".")[0] not in standard:
+            names = getattr(module, "__dict__", {})
+            for key in [key for key, value in names.items() if value is real]:
+                names[key] = new
 
 
 def guard(prefixes: tuple[str, ...], diverted: list[tuple[Any, str, Callable[..., Any]]]) -> None:
