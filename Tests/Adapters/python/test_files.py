@@ -16,6 +16,23 @@ from nocturne import sandbox
 from nocturne.testing import TestContext
 
 NODE = "from nocturne import *\nclass N(Node): pass\nserve(N, 'n', files=True)\n"
+HELPER = """
+import calendar, collections, functools, sched, time, timeit
+from time import time as plain
+class Clock:
+    shared, wrapped = time.time, staticmethod(time.time)
+    def __init__(self): self.now = time.time
+class Slotted:
+    __slots__ = ("now", "empty")
+def make(now): return lambda: now()
+clock, slotted, closure, partial = Clock(), Slotted(), make(time.time), functools.partial(time.time)
+slotted.now = time.monotonic
+nested = collections.namedtuple("T", "a")(({"b": [(time.time,)]},))
+def readings(default=time.time, *, named=time.time):
+    yield from (plain(), clock.now(), clock.shared(), clock.wrapped(), slotted.now(), closure())
+    yield from (partial(), nested.a[0]["b"][0][0](), default(), named(), timeit.default_timer())
+    yield from (sched.scheduler().timefunc(), calendar.timegm(time.gmtime()))
+"""
 LIBRARY = """
 import os, random, time
 from os import replace
@@ -307,9 +324,28 @@ class SandboxTests(test_verdicts.NodeTest):
             self.with_library(code, source, fields, "run", "--set", late)
 
     def test_a_package_that_the_library_calls_has_the_nodes_clock(self):
-        (self.folder / "helper.py").write_text("from time import time\ndef now(): return time()\n")
-        source = "import helper\ndef start(): assert helper.now() < 10**9 + 1; return 1\n"
+        (self.folder / "helper.py").write_text(HELPER)
+        source = """
+            import helper
+            def start():
+                for index, now in enumerate(helper.readings()): assert 0 <= now - 10**9 < 1, index
+                return 1
+            """
         self.with_library(0, source, "n: 1", "run")
+
+    def test_what_could_read_the_real_clock_is_refused(self):
+        for helper, use, reason in [
+            ("import datetime\nnow = lambda: datetime.datetime.now()", "helper.now()", "datetime.now"),
+            ("def now():\n from datetime import date\n date.today()", "helper.now()", "date.today"),
+            ("from signal import alarm", "helper.alarm(9)", "signal.alarm"),
+            ("import ctypes\nnow = ctypes.CDLL(None).time", "helper.now(0)", "trusted=['ctypes']"),
+            ("def now():\n try: import ctypes\n except Exception: pass", "helper.now()", "compiled"),
+            ("import time\nend = time.time() + 5", "END", "lib.END holds the real time"),
+        ]:
+            (self.folder / "helper.py").write_text(helper + "\n")
+            source = f"import helper\nEND = getattr(helper, 'end', 0)\ndef start(): {use}; return 1\n"
+            with self.subTest(reason):
+                self.assertIn(reason, " ".join(self.with_library(1, source, "n: 1", "run").split()))
 
     def test_a_call_to_the_machine_panics_even_if_it_is_caught(self):
         source = """

@@ -60,9 +60,32 @@ class HuntTests(test_verdicts.NodeTest):
         options = 'properties=[Property("P", "G (healed -> F[<= within] good)")], deadline={} * SECOND'
         words = ("hunt", "n.yaml", "--strategy", "swarm", "--runs", "3", "--budget", "1")
         node = LATE.replace("40_000", "10_000")
-        for deadline, code in [(3, 1), (20, 0)]:
-            self.write(node, "n: 2\nduration: 1 s", options.format(deadline))
+        for duration, deadline, code in [(1000, 3, 1), (1000, 20, 0), (100, 9, 1), (100, 20, 0), (1, 9, 2)]:
+            self.write(node, f"n: 2\nduration: {duration} ms", options.format(deadline))
             self.text(code, *words)
+
+    def test_a_run_goes_on_beyond_the_scenarios_own_faults(self):
+        node = """
+    def on_start(self, ctx):
+        if ctx.me == 0: ctx.set_timer("send", 300 * MS)
+    @timer("send")
+    def send(self, ctx, key):
+        ctx.send(1, "M", {})
+        ctx.set_timer("send", 300 * MS)
+    @message("M")
+    def got(self, ctx, sender, body): ctx.emit("good")
+"""
+        for fault in [
+            "links: {x: {until: 50 s, loss: 100 %}}",
+            "links: {default: {delay: 50 s}}",
+            "partitions: [{sides: [[replica 0], [replica 1]], until: 50 s}]",
+            "pauses: [{node: replica 1, at: 1 ms, until: 50 s}]",
+        ]:
+            fields = f'n: 2\nduration: 1 s\nformulas: {{P: "F good"}}\n{fault}'
+            self.write(node, fields)
+            self.text(0, *SEEDS)
+            self.write(node.replace('emit("good")', 'emit("bad")'), fields)
+            self.assertIn("P violated", self.text(1, *SEEDS, "--budget", "1"))
 
     def test_a_failed_write_persists_beside_a_later_one(self):
         node = """

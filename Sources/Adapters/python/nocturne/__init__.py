@@ -4,6 +4,7 @@ Subclass `Node`, mark its handlers with `@message` and `@timer`, and call `serve
 The guide is Sources/Guides/AnyLanguage.md in Nocturne's sources.
 """
 
+from collections.abc import Iterable
 from types import ModuleType
 
 from ._context import MILLISECOND, SECOND, Context
@@ -38,14 +39,17 @@ __all__ = [
 ]
 
 
-def sandbox(*packages: ModuleType) -> None:
+def sandbox(*packages: ModuleType, trusted: Iterable[str] = ()) -> None:
     """Gives these packages the files, the clock and the random numbers of the running node.
 
     It changes `open`, `io`, `os`, `shutil`, `mmap`, `time` and `random` in all modules of the
     packages. Files need `serve(files=True)`. The clock advances with each reading, and `sleep`
     makes the step longer. Other functions of those modules panic. So do `datetime.now`, any other
     way to a real file, and a draw from a generator that the sandbox could not replace.
+
+    The sandbox cannot see into compiled code. So it raises `NotImplementedError` if the packages
+    have or import any, unless its package is named in `trusted`.
     """
     from ._sandbox import install  # Most children never need it.
 
-    install(packages)
+    install(packages, [trusted] if isinstance(trusted, str) else trusted)

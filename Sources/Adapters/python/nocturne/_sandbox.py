@@ -14,10 +14,12 @@ import os
 import pathlib
 import random
 import shutil
+import signal
 import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterable
+from time import asctime, gmtime, strftime
 from types import BuiltinMethodType, FunctionType, MethodType, ModuleType
 from typing import Any
 
@@ -43,6 +45,7 @@ from ._file_calls import (
     _unlink_path,
     _unused_path,
 )
+from ._holders import imports_of, is_compiled, is_foreign, modules_of, package_of
 from ._surroundings import (
     _drawing,
     _files,
@@ -50,6 +53,7 @@ from ._surroundings import (
     _monotonic_clock,
     _node,
     _refusal,
+    _refuse,
     _sleep,
     _wall_clock,
     guard,
@@ -61,7 +65,7 @@ def _clock_of(clock: int) -> int:
 
 
 def _calendar_time(seconds: float | None = None) -> time.struct_time:
-    return time.gmtime(_wall_clock() / SECOND if seconds is None else seconds)
+    return gmtime(_wall_clock() / SECOND if seconds is None else seconds)
 
 
 class _AnyInstance(type):
@@ -116,10 +120,13 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
         **dict.fromkeys(["monotonic", "perf_counter"], lambda: _monotonic_clock() / SECOND),
         **dict.fromkeys(["monotonic_ns", "perf_counter_ns"], lambda: _monotonic_clock() * 1_000),
         "clock_gettime": lambda clock: _clock_of(clock) / SECOND,
+        "clock_gettime_ns": lambda clock: _clock_of(clock) * 1_000,
         "sleep": _sleep,
         # A node's time zone is UTC.
         **dict.fromkeys(["gmtime", "localtime"], _calendar_time),
-        "strftime": lambda format, when=None: time.strftime(format, when or _calendar_time()),
+        "strftime": lambda format, when=None: strftime(format, when or _calendar_time()),
+        "asctime": lambda when=None: asctime(when or _calendar_time()),
+        "ctime": lambda seconds=None: asctime(_calendar_time(seconds)),
     },
     random: {name: _drawing(name) for name in random.__all__ if name.islower()},
     os.path: {
@@ -169,14 +176,19 @@ _HARMLESS = {
     *("fspath", "fsencode", "fsdecode", "getenv", "strerror", "copyfileobj", "text_encoding"),
 }
 _DIVERTED: list[tuple[Any, str, Callable[..., Any]]] = [
-    *(
-        (time, name, each)
-        for name, each in _REPLACED[time].items()
-        if name not in ("sleep", "gmtime", "localtime", "strftime")
-    ),
+    *((time, name, each) for name, each in _REPLACED[time].items()),
     (os, "urandom", _REPLACED[os]["urandom"]),
-    (random, "_urandom", _REPLACED[os]["urandom"]),
+    *(
+        (module, name, _refusal(f"{module.__name__}.{name}"))
+        for module, names in [
+            (time, ["process_time", "process_time_ns", "thread_time", "thread_time_ns"]),
+            (os, ["times"]),
+            (signal, ["alarm", "setitimer"]),
+        ]
+        for name in names
+    ),
 ]
+_STARTED = time.time()
 _WRAPPERS = (staticmethod, classmethod)
 _GENERATORS = (random.Random, random.SystemRandom)
 _METHODS = (MethodType, BuiltinMethodType)
@@ -199,8 +211,44 @@ class _StandIn(ModuleType):
         vars(self).update(_REPLACED[module])
 
 
-def install(packages: tuple[ModuleType, ...]) -> None:
+class _Dependencies:
+    """The packages that a library imports, directly or through others."""
+
+    def __init__(self, libraries: Iterable[str], trusted: Iterable[str]) -> None:
+        self.trusted = {package_of(name) for name in trusted}
+        self.packages = set(filter(is_foreign, map(package_of, libraries)))
+        self.done: set[str] = set()
+        self.calendar = _StandIn(datetime)
+
+    def add(self, package: str) -> None:
+        if package not in self.packages and is_foreign(package):
+            self.packages.add(package)
+            self.guard_new_modules()
+
+    def guard_new_modules(self) -> None:
+        """Refuses compiled code, and takes away `datetime.now`, which `guard` cannot divert."""
+        classes = {id(getattr(datetime, name)): kind for name, kind in _REPLACED[datetime].items()}
+        stand_ins = {id(datetime): self.calendar, **classes}
+        compiled = set()
+        while new := modules_of(self.packages - self.trusted).keys() - self.done:
+            for name in new:
+                self.done.add(name)
+                if is_compiled(name, sys.modules[name]):
+                    compiled.add(package_of(name))
+                self.packages |= imports_of(sys.modules[name])
+                names = vars(sys.modules[name])
+                names.update({k: stand_ins[id(v)] for k, v in names.items() if id(v) in stand_ins})
+        if compiled:
+            _refuse(
+                f"the library uses compiled code in {', '.join(sorted(compiled))}, and the sandbox "
+                "cannot see whether that reads a clock, a file or random numbers. If it does not, "
+                f"pass trusted={sorted(self.trusted | compiled)} to `sandbox`"
+            )
+
+
+def install(packages: tuple[ModuleType, ...], trusted: Iterable[str]) -> None:
     """See `nocturne.sandbox`."""
+    dependencies = _Dependencies((each.__name__ for each in packages), trusted)
     stand_ins = {module: _StandIn(module) for module in _REPLACED}
     vars(stand_ins[os])["path"] = stand_ins[os.path]
     # By identity, so that `from time import monotonic as now` is found too.
@@ -209,8 +257,7 @@ def install(packages: tuple[ModuleType, ...]) -> None:
         replacements[id(module)] = stand_in
         for name, value in vars(module).items():
             if callable(value) and name[0] != "_" and getattr(stand_in, name) is not value:
-                for each in (value, getattr(value, "__wrapped__", value)):
-                    replacements.setdefault(id(each), getattr(stand_in, name))
+                replacements.setdefault(id(value), getattr(stand_in, name))
     names = tuple(package.__name__ + "." for package in packages)
     done: set[str] = set()
     # Every module holds the built-in names, which all other code uses too.
@@ -250,7 +297,12 @@ def install(packages: tuple[ModuleType, ...]) -> None:
         """Patches a module, class or object, and the defaults and closures of its functions."""
         for key, value in list(vars(owner).items()):
             function = getattr(value, "__func__", value) if type(value) in _WRAPPERS else value
-            if replaced(function) is not function:
+            if type(value) is float and -600 < value - _STARTED < 86_400:
+                _refuse(
+                    f"{module}.{key} holds the real time, which a node's clock never reaches: "
+                    "set it to a constant before you call `sandbox`, such as 1e9 for a run's start"
+                )
+            elif replaced(function) is not function:
                 new = replaced(function)
                 # In a class, a Python function would become a method. A built-in one does not.
                 if isinstance(owner, type):
@@ -275,6 +327,7 @@ def install(packages: tuple[ModuleType, ...]) -> None:
         if loaded == len(sys.modules):
             return
         loaded = len(sys.modules)
+        dependencies.guard_new_modules()
         for name, module in list(sys.modules.items()):
             if name not in done and (name + ".").startswith(names):
                 done.add(name)
@@ -286,10 +339,16 @@ def install(packages: tuple[ModuleType, ...]) -> None:
     def sandboxed_import(name: str, globals: Any = None, *values: Any, **options: Any) -> Any:
         """Covers the imports inside the library's functions."""
         module = real_import(name, globals, *values, **options)
-        if not (str((globals or {}).get("__name__")) + ".").startswith(names):
+        importer = str((globals or {}).get("__name__"))
+        is_library = (importer + ".").startswith(names)
+        if (
+            not is_library
+            and package_of(importer) not in dependencies.packages - dependencies.trusted
+        ):
             return module
+        dependencies.add(package_of(getattr(module, "__name__", name)))
         patch_new_modules()
-        return stand_ins.get(module, module)
+        return stand_ins.get(module, module) if is_library or module is datetime else module
 
     patch_new_modules()
     builtins.__import__ = sandboxed_import

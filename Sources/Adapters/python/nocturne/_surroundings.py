@@ -14,6 +14,7 @@ from typing import Any
 from . import _context
 from ._context import SECOND, Context
 from ._files import Files
+from ._holders import replace_everywhere
 
 # `time.time` starts here, because a library may take 0 for "never": 2001-09-09.
 _EPOCH = 10**9 * SECOND
@@ -23,6 +24,7 @@ _QUICK_READINGS = 64
 _GUARDED = {
     *("open", "os.listdir", "os.scandir", "os.mkdir", "os.remove", "os.rename", "sqlite3.connect"),
     *("socket.bind", "socket.connect", "subprocess.Popen", "_thread.start_new_thread"),
+    "_thread.start_joinable_thread",
 }
 
 # The prefixes of the sandboxed modules' names.
@@ -109,13 +111,15 @@ def _drawing(name: str) -> Callable[..., Any]:
     return lambda *values, **options: getattr(_generator(), name)(*values, **options)
 
 
-def _refusal(name: str) -> Callable[..., Any]:
-    def refuse(*values: Any, **options: Any) -> None:
-        error = NotImplementedError(f"the sandbox has no {name}: turn off what calls it")
+def _refuse(reason: str) -> None:
+    error = NotImplementedError(reason)
+    if _context.current:
         _surroundings().refusal = error
-        raise error
+    raise error
 
-    return refuse
+
+def _refusal(name: str) -> Callable[..., Any]:
+    return lambda *values, **options: _refuse(f"the sandbox has no {name}: turn off what calls it")
 
 
 def _is_in_library(but_not_through: tuple[str, ...] = ("logging.", "pdb.")) -> bool:
@@ -141,36 +145,30 @@ def _audit(event: str, values: tuple[Any, ...]) -> None:
     # A traceback reads source files.
     is_reading = event == "open" and not values[2] & (os.O_WRONLY | os.O_RDWR)
     if not (is_reading and str(values[0]).endswith(".py")) and _is_in_library(("pdb.",)):
-        _refusal(f"way to simulate this {event}")()
+        path = f" of {values[0]!r}" if values and isinstance(values[0], str) else ""
+        _refusal(f"way to simulate this {event}{path}")()
 
 
-def _divert(owner: Any, name: str, stand_in: Callable[..., Any]) -> None:
+def _diverted(real: Callable[..., Any], stand_in: Callable[..., Any]) -> Callable[..., Any]:
     """Lets a library reach the stand-in through other modules too, such as `uuid`."""
-    real = getattr(owner, name)
+    # A copy, because `replace_everywhere` also changes this closure.
+    original = real.__call__  # type: ignore[operator]
 
-    @functools.wraps(real)
-    def diverted(*values: Any) -> Any:
-        return (stand_in if _is_in_library() else real)(*values)
+    def choose(*values: Any) -> Any:
+        return (stand_in if _is_in_library() else original)(*values)
 
     # A built-in function does not become a method in a class, so this one must not either.
-    new = functools.update_wrapper(functools.partial(diverted), real)
-    setattr(owner, name, new)
-    # A package that the library calls may have imported the function by its name. Python's own
-    # modules time real waits with it, as `queue` does.
-    standard = getattr(sys, "stdlib_module_names", ("queue", "threading", "subprocess"))
-    for title, module in list(sys.modules.items()):
-        if title.partition(".")[0] not in standard:
-            names = getattr(module, "__dict__", {})
-            for key in [key for key, value in names.items() if value is real]:
-                names[key] = new
+    new = functools.update_wrapper(functools.partial(choose), real)
+    del new.__wrapped__
+    return new
 
 
 def guard(prefixes: tuple[str, ...], diverted: list[tuple[Any, str, Callable[..., Any]]]) -> None:
-    """Guards these packages. Each entry of `diverted` is a module, a function and its stand-in."""
+    """Guards these packages. `diverted` lists a module, a name in it, and its stand-in."""
     if not _packages:
         sys.addaudithook(_audit)
-        for owner, name, stand_in in diverted:
-            _divert(owner, name, stand_in)
+        reals = [(getattr(owner, name), stand_in) for owner, name, stand_in in diverted]
+        replace_everywhere([(real, _diverted(real, stand_in)) for real, stand_in in reals])
         real_seed = random.Random.seed
 
         def seed(self: random.Random, a: Any = None, version: int = 2) -> None:

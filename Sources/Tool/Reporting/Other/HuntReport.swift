@@ -207,7 +207,8 @@ public struct HuntReport: HasRequirements, Sendable {
     Block.gap
     violations.flatMap(describe)
     if violations.isEmpty {
-      Block.paragraph("checked: " + coverage.all(.property).joined(separator: ", "))
+      let checked = coverage.all(.property).filter { !coverage.unreached(.property).contains($0) }
+      Block.paragraph(checked.isEmpty ? "" : "checked: " + checked.joined(separator: ", "))
       Block.line(verdict.line(for: "all"))
       Block.gap
     }

@@ -8,11 +8,10 @@ import Reporting
 struct Continuation {
   typealias Run = HuntedCase.Run
 
-  /// How long the run goes on in each attempt, as a multiple of its duration. Timeouts back off
-  /// under faults, so a correct system can need several times the duration.
+  /// How long the run goes on in each attempt, as a multiple of its `timeScale`. Timeouts back
+  /// off under faults, so a correct system can need several times the duration.
   static let lengths: [UInt64] = [2, 8, 32]
-  /// Further attempts, if only properties with a time bound are pending. Those are not violated
-  /// before their deadline.
+  /// Further attempts, if a deadline of the pending formulas or of the system has not yet passed.
   private static let lengthsUntilDeadline: [UInt64] = [256, 4_096]
   /// A run that an event limit ends sooner than this proves nothing.
   static let shortestToReport: UInt64 = 8
@@ -54,10 +53,21 @@ struct Continuation {
     var run = first
     // Progress was due within the scenario's duration. That counts unless a longer run refutes it.
     var stalls = scenario.liveness != nil || strategy == .seeds ? first.stalls : []
+    let scale = scenario.timeScale(countingFaults: !endsFaults)
+    var isBeforeDeadline = false
+    /// False for a property whose own deadline, or that of the system, has not passed.
+    func isDue(_ stall: HuntReport.Violation) -> Bool {
+      !isBeforeDeadline
+        && (stall.verdict != .presumablyViolated || !progress.timeBound.contains(stall.property))
+    }
     for length in Self.lengths + Self.lengthsUntilDeadline {
       if !Self.lengths.contains(length), stalls.isEmpty || stalls.contains(where: isDue) { break }
-      let extra = scenario.duration * length
-      guard let longer = try? extending(scenario, by: extra) else { break }
+      let extra = scale * length
+      guard let longer = try? extending(scenario, by: extra) else {
+        // No run can be long enough.
+        if scale > scenario.duration, !endsFaults { isBeforeDeadline = true }
+        break
+      }
       var later = simulate(longer)
       run.isCutShort = later.record?.ending.limit != nil && later.violations.isEmpty
       if run.isCutShort {
@@ -73,7 +83,9 @@ struct Continuation {
       if later.pending.isEmpty, later.violations.isEmpty || later.record == nil { return later }
       if !later.violations.isEmpty, !schema.implements.contains(.deadline) { return later }
       // The deadline may grow with the run, so a longer run may still meet it.
-      if length >= Self.shortestToReport { stalls = later.violations + later.stalls }
+      guard length >= Self.shortestToReport else { continue }
+      stalls = later.violations + later.stalls
+      isBeforeDeadline = scenario.liveness == nil && longer.liveness?.chosenDeadline != nil
     }
     if stalls.contains(where: isDue) {
       (run.violations, run.pending) = (stalls.filter(isDue), [])
@@ -81,11 +93,6 @@ struct Continuation {
       (run.pending, run.isCutShort) = (stalls.map { ($0, 0) }, true)
     }
     return run
-  }
-
-  /// False for a property that is pending, but whose own deadline has not passed.
-  private func isDue(_ stall: HuntReport.Violation) -> Bool {
-    stall.verdict != .presumablyViolated || !progress.timeBound.contains(stall.property)
   }
 
   /// Returns the scenario with more time at its end, in which progress is due.
@@ -104,12 +111,13 @@ struct Continuation {
     phase.after = scenario.duration
     longer.liveness = phase
     // The network becomes as good as the scenario describes it, neither better nor worse.
-    // The queue of a slow link has no bound.
+    // The queue of a slow link has no bound. Δ stops growing, so that a deadline can be reached.
     if scenario.gst == .never {
-      longer.delta = written.limitsBandwidth ? extra : max(written.longestLinkDelay, Ticks(1))
+      let queueing = min(extra, scenario.duration * (Self.lengths.last ?? 1))
+      longer.delta = max(written.longestLinkDelay, written.limitsBandwidth ? queueing : Ticks(1))
     }
     guard schema.implements.contains(.deadline) else { return try longer.validated() }
-    // The system's own deadline counts, unless the run ends before it.
+    // The system's own deadline counts. A run that ends before it only shows what is pending.
     if let own = try? longer.validated(), own.liveness?.within ?? .never < extra { return own }
     longer.liveness?.chosenDeadline = extra
     return try longer.validated()
@@ -161,6 +169,20 @@ extension Scenario {
     where group.count > 0 && group.load.model == .open {
       self[keyPath: path].load.drainTime = (self[keyPath: path].load.drainTime ?? .zero) + extra
     }
+  }
+
+  /// The time that a correct system may need: the duration, or a longer delay or fault.
+  ///
+  /// - Parameter countingFaults: False if a liveness phase will end the faults.
+  func timeScale(countingFaults: Bool = true) -> Ticks {
+    var times = [duration, gst, longestLinkDelay]
+    times += stores.map { Ticks($0.value.delay.sampler.quantile(at: .max)) }
+    if countingFaults, liveness == nil {
+      times += partitions.map(\.until) + (crashes + pauses).map(\.until) + links.map(\.until)
+      times += byzantine.map(\.until) + stores.flatMap(\.value.faults).map(\.until)
+      times += clocks.map(\.value.from) + triggers.map { duration + $0.delay + $0.duration }
+    }
+    return times.filter { $0 != .never }.max() ?? duration
   }
 
   var limitsBandwidth: Bool {

@@ -139,7 +139,7 @@ struct CandidateRunner {
   /// Whether a pending run is only slow. A stall must not shrink to such a run.
   private func recoversLater(_ scenario: Scenario, _ request: RunRequest) -> Bool {
     var (longer, request) = (scenario, request)
-    longer.lengthen(by: scenario.duration * (Continuation.lengths.last ?? 1))
+    longer.lengthen(by: scenario.timeScale() * (Continuation.lengths.last ?? 1))
     (request.captured, request.isJournalled, request.maxEvents) = (
       0..<0, false, Self.maxLengthenedEvents
     )

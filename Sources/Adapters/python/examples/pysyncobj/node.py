@@ -9,7 +9,7 @@ from pysyncobj.transport import Transport
 
 from nocturne import MILLISECOND, Fact, Node, Parameter, Tuning, message, sandbox, serve, timer
 
-sandbox(pysyncobj, gzip)  # A gzip header holds the time.
+sandbox(pysyncobj, gzip, trusted=["cryptography", "ctypes"])  # A gzip header holds the time.
 # There are no sockets to wait for.
 pysyncobj.syncobj.createPoller = lambda kind: SimpleNamespace(poll=lambda wait: None)
 
