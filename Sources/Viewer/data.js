@@ -17,18 +17,22 @@ function groups(items, size = 3) {
 
 /** Names or shortens hashes, and replaces characters that could hide or reorder text. */
 function readable(text) {
-  const name = (hash) => (Object.hasOwn(data.names, hash) ? data.names[hash] : `${hash.slice(0, 12)}…`);
-  return text.replace(/([0-9a-f]{24,})…?/g, (_, hash) => name(hash)).replace(/[\p{Cc}\p{Cf}]/gu, "\uFFFD");
+  const name = (hash) => (Object.hasOwn(data.names, hash) ? data.names[hash] : `${hash}…`);
+  return text
+    .replace(/([0-9a-f]{12})(?:[0-9a-f]{12,}…?|…+)/g, (_, hash) => name(hash))
+    .replace(/\b(?:[A-Z]\w*\.)+(?=[A-Z]\w*\()/g, "") // Swift prints a type with its module.
+    .replace(/[\p{Cc}\p{Cf}]/gu, "\uFFFD");
 }
 
 const steps = data.steps.map((fields, index) => {
   const [number, time, originNumber, round, isPartitioned] = fields;
   const [node, action, from, label, input, forgery] = fields.slice(5, 11).map((at) => data.texts[at]);
-  const [facts, log, dropped, changes, state, message] = fields.slice(11);
+  const [facts, log, dropped, changes, state, message, actions] = fields.slice(11);
   return {
     index, number, time, originNumber, round, isPartitioned, node, action, from, label, input, forgery, state, message,
     facts: texts(facts),
     log: texts(log),
+    specActions: texts(actions),
     dropped: groups(texts(dropped)).map(([label, to, reason]) => ({ label, to, reason })),
     changes: groups(data.lists[changes], 4).map(([path, keys, value, isAddition]) => ({ path: data.texts[path], keys, value, isAddition })),
     isViolating: data.violating.includes(number),
@@ -68,14 +72,12 @@ function causalPast(last) {
 }
 
 /** Builds a value, or nothing for an empty list. `writer` is the last step that changed a part. */
-function buildValue(list, writer) {
-  const path = [];
-  for (const [code, key, text] of groups(data.lists[list])) {
-    const depth = Math.floor(code / 3);
-    path[depth] = { key: data.texts[key], text: data.texts[text], shape: code % 3, parts: [], writer };
-    path[depth - 1]?.parts.push(path[depth]);
-  }
-  return path[0];
+function buildValue(reference, writer, key = "") {
+  if (reference < 0) return { key, text: data.texts[-1 - reference], shape: SCALAR, parts: [], writer };
+  const [shape, text, ...rest] = data.lists[reference];
+  if (shape === undefined) return undefined;
+  const parts = groups(rest, 2).map(([name, part]) => buildValue(part, writer, data.texts[name]));
+  return { key, text: data.texts[text], shape, parts, writer };
 }
 
 const indexOfPart = (value, key) => (value.shape === LIST ? Number(key) : value.parts.findIndex((part) => part.key === key));
@@ -135,9 +137,10 @@ function oneLine(value, room = 120) {
 
 /** Everything that a search looks at, in lower case. */
 function searchText(step) {
-  const words = (list) => groups(data.lists[list]).map(([, key, text]) => `${data.texts[key]}: ${data.texts[text]}`);
+  const wordsOf = (value) => (value ? [`${value.key}: ${value.text}`, ...value.parts.flatMap(wordsOf)] : []);
+  const words = (list) => wordsOf(buildValue(list));
   step.searchText ??= readable([
-    step.node, step.input, step.forgery, ...step.facts, ...step.log, ...words(step.message),
+    step.node, step.input, step.forgery, ...step.facts, ...step.log, ...step.specActions, ...words(step.message),
     ...step.changes.flatMap((change) => [change.path, ...words(change.value)]),
   ].join(" ")).toLowerCase();
   return step.searchText;

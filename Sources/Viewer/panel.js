@@ -59,6 +59,7 @@ function stepPanel(step) {
     element("h2", {}, readable(`Step ${step.number}: ${step.node}`), hasClock && span("dim", ` at ${timeText(step)}`)),
     element("p", {}, readable(step.input), step.origin && [", caused by ", stepLink(step.origin)]),
     step.forgery && element("p", { className: "bad" }, readable(`This message is ${step.forgery}.`)),
+    lines("TLA+ actions", step.specActions.map(readable)),
     lines("Facts", step.facts.map(readable)),
     lines("Log", step.log.map(readable)),
     message && section("Message", true, () => tree(message, "message")),

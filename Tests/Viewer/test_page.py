@@ -184,6 +184,13 @@ class PageTests(unittest.TestCase):
         page.locator(".row.fold").last.click()
         self.assertGreater(page.locator(".row").count(), 15)
 
+    def test_a_step_names_its_action_of_the_module(self):
+        for words in (["replay", "--seed", "2"], ["check"]):
+            page = self.open(self.make(*words, "signed-vote", "--case", "broken", "--spec"))
+            page.fill("#search", "VoteOnce!Vote")
+            page.press("#search", "Enter")
+            expect(page.locator("#panel")).to_contain_text(re.compile("TLA[+] actions.*VoteOnce!Vote"))
+
     def test_hostile_text_runs_nothing(self):
         path = self.make_toy(SLOW)
         page = self.open(path)

@@ -17,6 +17,7 @@ public protocol System: Sendable {
   static var stages: [String] { get }
   /// The phases of a request's latency breakdown. The first ends when the request's slot is
   /// proposed, and the last when the request completes. See ``Metric/phase(_:slot:)``.
+  /// Reports also add up the phases of a group, whose names have the form `group: phase`.
   static var phases: [String] { get }
   /// The name of the consensus latency (from proposal to decision) in reports; nil to omit it.
   /// Nodes report the two times by ``Metric/phase(_:slot:)`` and ``Metric/decided(slot:)``.
@@ -133,6 +134,8 @@ public enum Metric: Equatable, Sendable {
   case mode(String)
   /// The consensus instance `slot` completed a phase, given as an index into ``System/phases``.
   case phase(UInt8, slot: UInt64)
+  /// The same, but the phase ended when this step's input arrived, and so before the step's cost.
+  case phaseBeforeStep(UInt8, slot: UInt64)
   /// The node has decided a slot.
   case decided(slot: UInt64)
   /// A request made progress, such as being sent or answered. Properties do not see this event.

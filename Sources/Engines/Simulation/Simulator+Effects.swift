@@ -149,7 +149,7 @@ extension Simulator {
   func record(_ metric: Metric, _ host: Int, due: UInt64) {
     let isCorrect = hosts[host].isCorrect
     guard case .milestone(let milestone, let slot) = metric else {
-      return meter.recordMetric(metric, host: host, isCorrect: isCorrect, now: now)
+      return meter.recordMetric(metric, host: host, isCorrect: isCorrect, due: due, now: now)
     }
     guard isCorrect else { return }
     meter.recordMilestone(milestone, slot: slot, host: host, due: due, now: now)

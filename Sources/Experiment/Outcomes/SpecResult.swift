@@ -72,6 +72,11 @@ public struct SpecResult: Canonical {
     firstMismatch.map { $0.nearest == nil && !$0.place.isEmpty } ?? false
   }
 
+  /// The actions that steps have matched since an earlier result, each with the module's name.
+  public func actions(since earlier: Self) -> [String] {
+    zip(actions, earlier.actions).filter { $0.matched > $1.matched }.map { "\(name)!\($0.0.name)" }
+  }
+
   /// Adds up the results of several cases, by module.
   public static func totals(of cases: [[SpecResult]]) -> [SpecResult] {
     cases.reduce(into: []) { $0.merge($1, by: \.name) { $0.merge($1) } }

@@ -44,6 +44,8 @@ public struct TraceEntry: Canonical {
   public var namedDigest: NamedDigest?
   /// The lines that the step wrote with `context.log`.
   public var log: [String] = []
+  /// The actions of TLA+ modules that the step took, such as `VoteOnce!Vote`.
+  public var specActions: [String] = []
   /// A choice that the model checker has made in this step, such as `choosing 3`.
   public var note = ""
   /// Whether a partition was active.

@@ -196,9 +196,11 @@ public struct SystemEntry: Sendable {
   package func run(_ scenario: Scenario, _ request: RunRequest) throws(RunError) -> RunOutcome {
     let entry = variant(for: scenario)
     var request = request
-    request.specs =
-      request.property.map { name in entry.specs.filter { $0.property == name } }
-      ?? checkedSpecs(for: scenario)
+    request.specs = entry.specs.filter { $0.property == request.property }
+    // The page of another property's failure also shows the modules' actions.
+    if request.specs.isEmpty, request.property == nil || request.keepsValues {
+      request.specs = checkedSpecs(for: scenario)
+    }
     return try entry.runSeed(scenario, request)
   }
 }

@@ -11,7 +11,11 @@ public enum Ledger: System {
   /// A request is visible after f + 1 matching replies, and final with a quorum's proof.
   public static let stages = ["visible", "final"]
 
-  public static let phases = PBFTPhase.names
+  /// PBFT's phases, by operator. Magneto's is the step in which a backup validates the proposal.
+  public static let phases = [
+    "Nightcrawler", "Xavier: pre-prepare", "Magneto", "Xavier: prepare", "Xavier: commit",
+    "Xavier: store", "Phoenix: anchor", "Phoenix: delivery",
+  ]
 
   public static let decisionStage: String? = "consensus"
 

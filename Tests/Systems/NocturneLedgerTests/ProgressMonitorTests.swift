@@ -200,7 +200,7 @@ struct ProgressMonitorTests {
     _ = monitor.observe(fact, .latch, at: RunPosition(step: 1, microseconds: time, node: 0))
     let end = RunPosition(step: 9, microseconds: 5_500_000, node: 0)
     let words = try #require(monitor.finalResult(end: end).obligation)
-    #expect(words.contains("is open since step 1 at 2000.000 ms"), "\(words)")
+    #expect(words.contains("is awaited since step 1 at 2000.000 ms"), "\(words)")
     #expect(words.contains("for 3500.000 ms"), "\(words)")
   }
 }

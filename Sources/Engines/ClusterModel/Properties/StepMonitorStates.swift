@@ -45,17 +45,20 @@ final class StepMonitorStates<N: Node>: AnyStepMonitorStates {
     return after
   }
 
-  /// Replays a run, and returns its first mismatch. The interned state cannot give it, because all
-  /// runs with a mismatch share one state.
-  func firstMismatch(in moves: [TracedMove], starts: Int) -> SpecMismatch? {
-    var (monitor, uncounted) = (states[0], result)
+  /// Replays a run, and adds each step's actions and the first mismatch to its trace. The interned
+  /// state cannot give that, because all runs with a mismatch share one state.
+  func explain(_ moves: [TracedMove], in trace: inout ExampleTrace) {
+    var (monitor, counts) = (states[0], result)
     for (index, traced) in moves.enumerated() {
-      if let event = events[traced.move.factBatch] { monitor.observe(event, &uncounted) }
+      let earlier = counts
+      if let event = events[traced.move.factBatch] { monitor.observe(event, &counts) }
+      trace.events[index].specActions = counts.actions(since: earlier)
       guard var mismatch = monitor.mismatch else { continue }
-      mismatch.step = UInt64(max(index + 1 - starts, 0))
-      return mismatch
+      mismatch.step = trace.events[index].step
+      (trace.mismatch, trace.explanation) = (mismatch, mismatch.explanation)
+      trace.violatingSteps = [mismatch.step].filter { $0 > 0 }
+      return
     }
-    return nil
   }
 
   private func intern(_ monitor: any StepMonitor<N>) -> UInt32 {

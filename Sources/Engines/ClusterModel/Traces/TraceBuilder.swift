@@ -29,10 +29,7 @@ extension NodeSteps {
       builder.append(move, step: UInt64(max(index + 1 - rules.nodeIndices.count, 0)))
     }
     var trace = builder.finish()
-    if let mismatch = stepMonitor?.firstMismatch(in: moves, starts: rules.nodeIndices.count) {
-      (trace.mismatch, trace.explanation) = (mismatch, mismatch.explanation)
-      trace.violatingSteps = [mismatch.step].filter { $0 > 0 }
-    }
+    stepMonitor?.explain(moves, in: &trace)
     return trace
   }
 }

@@ -46,7 +46,7 @@ extension Metric {
   fileprivate var countsAtByzantineNodes: Bool {
     switch self {
     case .count, .gauge, .latency, .operation, .milestone: false
-    case .refused, .saturated, .mode, .phase, .decided: true
+    case .refused, .saturated, .mode, .phase, .phaseBeforeStep, .decided: true
     }
   }
 }
@@ -57,7 +57,8 @@ extension PerformanceMeter {
   private static let keptSlots: UInt64 = 1 << 16
 
   @inline(never)
-  mutating func recordMetric(_ metric: Metric, host: Int, isCorrect: Bool, now: UInt64) {
+  mutating func recordMetric(_ metric: Metric, host: Int, isCorrect: Bool, due: UInt64, now: UInt64)
+  {
     switch metric {
     case .milestone: break  // It is recorded with the step's effects.
     case _ where !isCorrect && !metric.countsAtByzantineNodes: break
@@ -86,6 +87,8 @@ extension PerformanceMeter {
       // A new proposal for a slot resets its phase times.
       slots.insert(slot, SlotPhaseTimes(ends: [now], proposer: host))
       slots.remove(slot &- Self.keptSlots)
+    case .phaseBeforeStep(let phase, let slot):
+      recordMetric(.phase(phase, slot: slot), host: host, isCorrect: isCorrect, due: due, now: due)
     case .phase(let phase, let slot):
       guard var times = slots[slot], times.ends.count <= phase else { return }
       while times.ends.count <= phase { times.ends.append(now) }

@@ -50,7 +50,7 @@ final class SimulatedNodes<N: Node> {
     requestTimers = ContiguousArray(plan.loads.compactMap { $0.timer as? S.Timer })
     precondition(requestTimers.count == plan.loads.count, "a load has another system's timer")
     monitors = PropertyMonitors(properties)
-    specs = SpecMonitors(stepMonitors)
+    specs = SpecMonitors(stepMonitors, canEndRun: properties.isEmpty)
     isStepWatched = !stepMonitors.isEmpty
     context = Context(
       cryptographer: cryptographer, costs: plan.costs,

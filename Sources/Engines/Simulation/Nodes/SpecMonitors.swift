@@ -8,9 +8,11 @@ struct SpecMonitors<N: Node> {
   private(set) var results: [SpecResult]
   /// The time of each monitor's mismatch, in microseconds.
   private var mismatchTimes: [UInt64]
+  /// False if the run is about other properties, and a mismatch must not end it.
+  private let canEndRun: Bool
 
-  init(_ monitors: [any StepMonitor<N>]) {
-    self.monitors = monitors
+  init(_ monitors: [any StepMonitor<N>], canEndRun: Bool) {
+    (self.monitors, self.canEndRun) = (monitors, canEndRun)
     results = monitors.map { $0.initialResult }
     mismatchTimes = results.map { _ in 0 }
   }
@@ -19,11 +21,13 @@ struct SpecMonitors<N: Node> {
 
   mutating func observe(_ event: NodeEvent<N>, _ simulator: Simulator) {
     for index in results.indices where results[index].firstMismatch == nil {
+      let earlier = simulator.isCaptured ? results[index] : nil
       monitors[index].observe(event, &results[index])
+      if let earlier { simulator.addToTrace(specActions: results[index].actions(since: earlier)) }
       guard var mismatch = monitors[index].mismatch else { continue }
       (mismatch.seed, mismatch.step) = (simulator.plan.seed, simulator.recorder.events)
       (results[index].firstMismatch, mismatchTimes[index]) = (mismatch, simulator.now)
-      if simulator.plan.stopsAtViolation { simulator.eventBudget = 0 }
+      if canEndRun, simulator.plan.stopsAtViolation { simulator.eventBudget = 0 }
     }
   }
 

@@ -83,6 +83,12 @@ extension Simulator {
     if let index = traceIndex(ofEvent: recorder.events) { captured[index].log = lines }
   }
 
+  func addToTrace(specActions: [String]) {
+    if let index = traceIndex(ofEvent: recorder.events) {
+      captured[index].specActions += specActions
+    }
+  }
+
   /// Adds a dropped message to the trace entry of the step that sent it.
   func addToTrace(
     drop: MessageStatistics.DropReason, _ number: UInt32, to host: Int, order: UInt64?

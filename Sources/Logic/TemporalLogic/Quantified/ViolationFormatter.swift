@@ -77,9 +77,48 @@ struct ViolationFormatter {
     -> String
   {
     let age = moment.microseconds - min(since.microseconds, moment.microseconds)
-    return
-      "\(describeBindings(bindings))\(plan.property.bodyText) is open since step \(since.step) at "
-      + "\(Ticks(since.microseconds)), for \(Ticks(age))"
+    let awaited = describeGoal(of: plan.property.formula, bindings, isAwaited: false)
+    let subject =
+      awaited.map { $0 + " is awaited" }
+      ?? describeBindings(bindings) + plan.property.bodyText + " is open"
+    return "\(subject) since step \(since.step) at \(Ticks(since.microseconds)), for \(Ticks(age))"
+  }
+
+  /// The facts that `F q` or `G (p -> F q)` awaits, with their values; nil for other formulas.
+  private func describeGoal(of formula: FormulaID, _ bindings: VariableBindings, isAwaited: Bool)
+    -> String?
+  {
+    let store = plan.property.store
+    let operands = store.operands(formula)
+    switch (store.topOperator(formula), isAwaited) {
+    case (.always, false), (.implies, false):
+      guard operands.dropLast().allSatisfy(store.isPropositional) else { return nil }
+      return operands.last.flatMap { describeGoal(of: $0, bindings, isAwaited: false) }
+    case (.eventually, false):
+      return describeGoal(of: store.leftOperand(formula), bindings, isAwaited: true)
+    case (.or, true):
+      let parts = operands.compactMap { describeGoal(of: $0, bindings, isAwaited: true) }
+      return parts.count == operands.count ? parts.joined(separator: " or ") : nil
+    case (.atom, true):
+      guard case .pattern(let pattern)? = store.atomIndex(formula).map({ plan.property.atoms[$0] })
+      else { return nil }
+      return describe(pattern, bindings)
+    default: return nil
+    }
+  }
+
+  private func describe(_ pattern: FactPattern, _ bindings: VariableBindings) -> String {
+    let proposition = base.schema.propositions[pattern.proposition]
+    let parts = zip(proposition.fields, pattern.arguments).compactMap { field, argument in
+      let value: UInt64? =
+        switch argument {
+        case .any: nil
+        case .constant(let value): value
+        case .variable(let index, let offset): bindings[index] &+ UInt64(bitPattern: offset)
+        }
+      return value.map { "\(field.name): \(base.formatValue($0, field.kind))" }
+    }
+    return proposition.name + (parts.isEmpty ? "" : "(\(parts.joined(separator: ", ")))")
   }
 
   private func sortedUniqueSteps(_ steps: [UInt64]) -> [UInt64] {

@@ -108,7 +108,9 @@ extension PBFTEvent {
           candidates: candidates.map { .init(view: $0.view, batch: $0.batch) }, batch: chosen.batch)
       )
     case .phaseEnded(let phase, let slot):
-      return context.measure(.phase(phase.rawValue, slot: slot))
+      // `Ledger.phases` has Magneto after the arrival of the PRE-PREPARE.
+      if phase == .prePrepare { context.measure(.phaseBeforeStep(phase.rawValue, slot: slot)) }
+      return context.measure(.phase(phase == .queue ? 0 : phase.rawValue + 1, slot: slot))
     case .logTruncated, .logReplayed: return
     }
     context.observe(fact)

@@ -6,6 +6,8 @@ import Outcomes
 struct ViewerData {
   private var texts = Catalogue<String>()
   private var lists = Catalogue<[Int]>()
+  /// The texts that are keys. The hashes in them stay whole, so that different keys still differ.
+  private var keys = Set<Int>()
   private var steps: [[Int]] = []
   private var names: [NamedDigest] = []
   private let violating: [UInt64]
@@ -34,10 +36,13 @@ struct ViewerData {
   }
 
   var json: JSONObject {
-    let symbols = Dictionary(names.map { ($0.hex, $0.symbol) }) { first, _ in first }
+    let symbols = Dictionary(names.map { ($0.hex.prefix(12), $0.symbol) }) { first, _ in first }
+    let short = texts.items.enumerated().map {
+      keys.contains($0) ? $1 : Text.replacingHashes(in: $1) { hash, _ in hash.prefix(12) + "…" }
+    }
     return [
-      "texts": texts.items, "lists": lists.items, "steps": steps, "violating": violating,
-      "stem": stem, "names": JSONObject(symbols.sorted(by: <)) { ($0.key, $0.value) },
+      "texts": short, "lists": lists.items, "steps": steps, "violating": violating,
+      "stem": stem, "names": JSONObject(symbols.sorted(by: <)) { (String($0.key), $0.value) },
     ]
   }
 
@@ -55,8 +60,12 @@ struct ViewerData {
       forgery.compactMap(\.self).joined(separator: ", "),
     ]
     let dropped = event.dropped.flatMap { [$0.label, $0.to, "\($0.reason)"] }
-    let changes = event.changes.flatMap {
-      [texts.index(of: $0.path), list(of: $0.keys), list(of: $0.value), $0.before == nil ? 1 : 0]
+    let changes = event.changes.flatMap { change in
+      let keys = change.keys.map { index(ofKey: $0) }
+      let isAddition = change.before == nil ? 1 : 0
+      return [
+        texts.index(of: change.path), lists.index(of: keys), list(of: change.value), isAddition,
+      ]
     }
     var message = Array(event.message.prefix(Self.maxMessageParts))
     if message.count < event.message.count {
@@ -64,7 +73,7 @@ struct ViewerData {
     }
     let contents = [
       list(of: event.facts), list(of: event.log), list(of: dropped), lists.index(of: changes),
-      list(of: event.state), list(of: message),
+      list(of: event.state), list(of: message), list(of: event.specActions),
     ]
     steps.append(numbers.map { Int(clamping: $0) } + words.map { texts.index(of: $0) } + contents)
     if let name = event.namedDigest { names.append(name) }
@@ -76,19 +85,29 @@ struct ViewerData {
   }
 
   private mutating func list(of parts: [ValuePart]) -> Int {
-    var numbers: [Int] = []
-    for part in parts {
-      let shape =
-        switch part.shape {
-        case .scalar: 0
-        case .list: 1
-        case .set, .map, .record: 2
-        }
-      numbers += [
-        3 * Int(part.depth) + shape, texts.index(of: part.key), texts.index(of: part.text),
-      ]
+    var rest = parts[...]
+    return rest.isEmpty ? lists.index(of: []) : takeValue(from: &rest)
+  }
+
+  /// Lists the first value: its shape, its text, and a key and a reference for each of its parts.
+  /// A reference names a list or, if it is negative, the text of a scalar.
+  private mutating func takeValue(from rest: inout ArraySlice<ValuePart>) -> Int {
+    let value = rest.removeFirst()
+    let shape = value.shape == .scalar ? 0 : value.shape == .list ? 1 : 2
+    var numbers = [shape, texts.index(of: value.text)]
+    while let part = rest.first, part.depth > value.depth {
+      numbers.append(index(ofKey: part.key))
+      let isScalar = part.shape == .scalar
+      numbers.append(
+        isScalar ? -1 - texts.index(of: rest.removeFirst().text) : takeValue(from: &rest))
     }
     return lists.index(of: numbers)
+  }
+
+  private mutating func index(ofKey key: String) -> Int {
+    let index = texts.index(of: key)
+    keys.insert(index)
+    return index
   }
 
   /// The steps of a model without nodes, as the events of one node that has all variables.

@@ -86,9 +86,13 @@ public struct ResultFolder: Sendable {
     if let page { files.append(File("report.html", page.html)) }
     for format in TraceFormat.allCases where [.text, .jsonl, form].contains(format) {
       var writer = TraceWriter(format)
-      if let trace {
-        files.append(File(format.fileName, writer.renderFinalEvents(trace, of: report.cases[0])))
+      guard let trace else { break }
+      var text = writer.renderFinalEvents(trace, of: report.cases[0])
+      if format == .text, trace.count < report.cases[0].events {
+        let steps = "\(trace.first?.step ?? 0) to \(trace.last?.step ?? 0)"
+        text = "# Only the steps \(steps). '--trace text' writes all.\n" + text
       }
+      files.append(File(format.fileName, text))
     }
     self.init(path, settings, files)
   }

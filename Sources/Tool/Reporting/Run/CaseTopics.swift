@@ -122,21 +122,11 @@ struct CaseTopics {
     let intervals = LatencyRecord.percentiles.enumerated().compactMap { index, percentile in
       item.confidenceInterval(ofPercentile: index).map { (of: percentile, ends: $0) }
     }
-    let count = max(client.histogram.count, 1)
-    let longest = Double(max(item.phases.map(\.value).max() ?? 1, 1))
     Block.columns {
       Block.page { if let plot = item.percentilePlot(client) { plot } }
       Block.stack {
         Block.gap
-        Table(
-          item.phases,
-          [
-            .left("where the time goes", \.name),
-            .init(title: "mean ms") { .milli($0.value / count) },
-            .init(title: "", isRightAligned: false) {
-              .init(text: "", bar: Double($0.value) / longest)
-            },
-          ])
+        phaseTable(requests: max(client.histogram.count, 1))
         Block.gap
         Table(
           intervals, path: { path("intervalsUs/\($1.of.name)") },
@@ -147,6 +137,29 @@ struct CaseTopics {
           ])
       }
     }
+  }
+
+  /// The mean time of each phase. The phases of a group follow their sum.
+  private func phaseTable(requests: UInt64) -> Table {
+    typealias Row = (group: String, phase: String, time: UInt64)
+    let phases = item.phases.map { phase -> Row in
+      let names = phase.name.split(separator: ": ", maxSplits: 1).map(String.init)
+      return names.count == 2 ? (names[0], names[1], phase.value) : (phase.name, "", phase.value)
+    }
+    let rows = phases.map(\.group).withoutDuplicates.flatMap { group -> [Row] in
+      let own = phases.filter { $0.group == group }
+      return [(group, "", own.reduce(0) { $0 &+ $1.time })]
+        + own.filter { !$0.phase.isEmpty }.map { ("", $0.phase, $0.time) }
+    }
+    let longest = Double(max(rows.map(\.time).max() ?? 1, 1))
+    var columns: [Table.Column<Row>] = [
+      .left("where the time goes", \.group), .init(title: "mean ms") { .milli($0.time / requests) },
+      .init(title: "", isRightAligned: false) { .init(text: "", bar: Double($0.time) / longest) },
+    ]
+    if rows.contains(where: { !$0.phase.isEmpty }) {
+      columns.insert(.left("phase", \.phase), at: 1)
+    }
+    return Table(rows, columns)
   }
 
   @Blocks var throughput: [Block] {

@@ -54,21 +54,17 @@ extension RunReport {
       }
   }
 
-  /// The first scaling law, or else the systems side by side, or else latency and throughput.
+  /// The first scaling law, or else the systems side by side, or else the first case's figures.
   var performanceSummary: String {
     if let curve = scaling.first(where: { $0.status == .met }) { return curve.sentence + "." }
     if let comparison = SystemComparison(cases) { return comparison.summary }
-    func range(_ values: [UInt64]) -> String {
-      let ends = [values.min(), values.max()].map { NumberFormat.milliTo1Decimal($0 ?? 0) }
-      return ends[0] == ends[1] ? ends[0] : ends.joined(separator: " to ")
-    }
-    let served = cases.map(\.measured).filter { $0.load.completed > 0 }
-    let means = served.compactMap(\.clientLatency?.mean)
-    if means.isEmpty { return "" }
-    let bound = served.contains { $0.clientLatency?.unfinished.isEmpty == false } ? "at least " : ""
-    return (served.count > 1 ? "Depending on the case, a" : "A")
-      + " client waits \(bound)\(range(means)) ms on average, at "
-      + "\(range(served.map(\.perSecondMilli))) requests a second."
+    guard let item = cases.first(where: { $0.load.completed > 0 }),
+      let latency = item.measured.clientLatency, let mean = latency.mean
+    else { return "" }
+    let bound = latency.unfinished.isEmpty ? "" : "at least "
+    return (cases.count > 1 ? "In case \(item.name), a" : "A")
+      + " client waits \(bound)\(NumberFormat.milliTo1Decimal(mean)) ms on average, at "
+      + "\(NumberFormat.milliTo1Decimal(item.perSecondMilli)) requests a second."
   }
 
   /// The modes that nodes reported, earliest first. So a mode has the same colour in all cases.
