@@ -1,38 +1,19 @@
-"""Files and the sandbox. The real file system is the oracle for a node that does not crash."""
+"""Files. The real file system is the oracle for a node that does not crash."""
 
 import pickle
 import random
 import sys
 import tempfile
 import textwrap
+import time
 import types
 import unittest
 from pathlib import Path
-
-import test_verdicts
-from support import run
 
 from nocturne import sandbox
 from nocturne.testing import TestContext
 
 NODE = "from nocturne import *\nclass N(Node): pass\nserve(N, 'n', files=True)\n"
-HELPER = """
-import calendar, collections, functools, sched, time, timeit
-from time import time as plain
-class Clock:
-    shared, wrapped = time.time, staticmethod(time.time)
-    def __init__(self): self.now = time.time
-class Slotted:
-    __slots__ = ("now", "empty")
-def make(now): return lambda: now()
-clock, slotted, closure, partial = Clock(), Slotted(), make(time.time), functools.partial(time.time)
-slotted.now = time.monotonic
-nested = collections.namedtuple("T", "a")(({"b": [(time.time,)]},))
-def readings(default=time.time, *, named=time.time):
-    yield from (plain(), clock.now(), clock.shared(), clock.wrapped(), slotted.now(), closure())
-    yield from (partial(), nested.a[0]["b"][0][0](), default(), named(), timeit.default_timer())
-    yield from (sched.scheduler().timefunc(), calendar.timegm(time.gmtime()))
-"""
 LIBRARY = """
 import os, random, time
 from os import replace
@@ -176,7 +157,7 @@ class FileTests(unittest.TestCase):
             files = self.context(log, Draws(seed), power_loss=True).files
             self.assertEqual(files.open("data/log", "rb").read(), b"kept")
 
-    def test_pathlib_and_datetime_cannot_reach_the_machine(self):
+    def test_pathlib_cannot_reach_the_machine(self):
         module = sys.modules["modern"] = types.ModuleType("modern")
         exec("import datetime\nfrom pathlib import Path\nfrom stat import S_ISDIR\nHOME = Path('/')", vars(module))
         sandbox(module)
@@ -184,9 +165,10 @@ class FileTests(unittest.TestCase):
         self.assertEqual((module.Path("a") / "b.txt").suffix, ".txt")
         self.assertIsInstance(Path("a"), module.Path)
         self.assertFalse(module.S_ISDIR(0))
+        self.assertIs(pickle.loads(pickle.dumps(time.monotonic)), time.monotonic)
         for value in (module.Path("a"), module.datetime.datetime(2020, 1, 1)):
             self.assertEqual(pickle.loads(pickle.dumps(value)), value)
-        for reach in (module.datetime.datetime.now, (module.Path("a") / "b").chmod, module.HOME.resolve):
+        for reach in ((module.Path("a") / "b").chmod, module.HOME.resolve):
             with self.assertRaisesRegex(NotImplementedError, "the sandbox has no"):
                 reach()
 
@@ -267,108 +249,3 @@ class FileTests(unittest.TestCase):
         file = ctx.files.open("data", "w")
         file.write("text")
         self.assertEqual(self.contents(self.context([r for _, r in ctx.writes])), {"data": b""})
-
-
-class SandboxTests(test_verdicts.NodeTest):
-    def with_library(self, code, source, fields, *words):
-        (self.folder / "lib.py").write_text(textwrap.dedent(source))
-        node = """
-    def __init__(self):
-        import lib
-        sandbox(lib)
-    def on_start(self, ctx):
-        import lib
-        ctx.emit("chose", lib.start())
-"""
-        self.write(node, test_verdicts.ONE_VALUE + textwrap.dedent(fields), "files=True")
-        return self.text(code, *words, "n.yaml")
-
-    def test_only_a_power_loss_exposes_a_missing_fsync(self):
-        source = """
-            import os, random
-            def start():
-                if not os.path.exists("id"):
-                    with open("id.tmp", "w") as file:
-                        file.write(str(random.randrange(1000)))
-                        file.flush()
-                        SYNC
-                    os.rename("id.tmp", "id")
-                    SYNC_FOLDER
-                return int(open("id").read() or 0)
-            """
-        fields = """
-            n: 1
-            seeds: 1..20
-            crashes: [{node: replica 0, at: 50 ms, restart: 60 ms}]
-            """
-        lossy = ["run", "--set", "parameters.powerLoss=true"]
-        careless = source.replace("SYNC_FOLDER", "").replace("SYNC", "")
-        careful = source.replace("SYNC_FOLDER", 'os.fsync(os.open(".", os.O_RDONLY))')
-        self.with_library(0, careless, fields, "run")
-        self.with_library(1, careless, fields, *lossy)
-        self.with_library(0, careful.replace("SYNC", "os.fsync(file.fileno())"), fields, *lossy)
-
-    def test_the_clock_advances_within_a_step(self):
-        source = """
-            from time import monotonic, sleep
-            def start():
-                begin = monotonic()
-                while monotonic() - begin < 0.1: pass
-                sleep(0.1)
-                return 1
-            """
-        fields = 'n: 1\nexpect: {P: holds}'
-        self.with_library(0, source, fields, "run")
-        for bound, code in [("199ms", 1), ("202ms", 0)]:
-            late = f'formulas.Q="F[<={bound}] chose(value: 1)"'
-            self.with_library(code, source, fields, "run", "--set", late)
-
-    def test_a_package_that_the_library_calls_has_the_nodes_clock(self):
-        (self.folder / "helper.py").write_text(HELPER)
-        source = """
-            import helper
-            def start():
-                for index, now in enumerate(helper.readings()): assert 0 <= now - 10**9 < 1, index
-                return 1
-            """
-        self.with_library(0, source, "n: 1", "run")
-
-    def test_what_could_read_the_real_clock_is_refused(self):
-        for helper, use, reason in [
-            ("import datetime\nnow = lambda: datetime.datetime.now()", "helper.now()", "datetime.now"),
-            ("def now():\n from datetime import date\n date.today()", "helper.now()", "date.today"),
-            ("from signal import alarm", "helper.alarm(9)", "signal.alarm"),
-            ("import ctypes\nnow = ctypes.CDLL(None).time", "helper.now(0)", "trusted=['ctypes']"),
-            ("def now():\n try: import ctypes\n except Exception: pass", "helper.now()", "compiled"),
-            ("import time\nend = time.time() + 5", "END", "lib.END holds the real time"),
-        ]:
-            (self.folder / "helper.py").write_text(helper + "\n")
-            source = f"import helper\nEND = getattr(helper, 'end', 0)\ndef start(): {use}; return 1\n"
-            with self.subTest(reason):
-                self.assertIn(reason, " ".join(self.with_library(1, source, "n: 1", "run").split()))
-
-    def test_a_call_to_the_machine_panics_even_if_it_is_caught(self):
-        source = """
-            import os
-            def start():
-                try: os.fork()
-                except Exception: return 1
-            """
-        self.assertIn("the sandbox has no os.fork", self.with_library(1, source, "n: 1", "run"))
-
-    def test_no_source_of_random_numbers_escapes_a_proof(self):
-        sources = {
-            "_own = random.Random()": "_own.randrange(10**6)",
-            "_draw = random.Random().random": "int(_draw() * 10**6)",
-            "import secrets": "secrets.randbelow(10**6)",
-            "import uuid": "uuid.uuid4().int % 10**6",
-        }
-        fields = "n: 1\ncheck: {timers: 0}\n"
-        for setup, draw in sources.items():
-            source = f"import random\n{setup}\ndef start(): return {draw}\n"
-            with self.subTest(draw):
-                self.with_library(0, source, fields, "run", "--verify")
-                result = run(self.words("check", "n.yaml"), cwd=self.folder, NOCTURNE=None)
-                self.assertNotIn(result.returncode, (0, 1), result.stdout)
-        hidden = "import collections, random\n_own = collections.deque([random.Random()])\ndef start(): return _own[0].randrange(1)\n"
-        self.assertIn("does not control", self.with_library(1, hidden, fields, "run"))

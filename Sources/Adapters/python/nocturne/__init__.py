@@ -4,6 +4,8 @@ Subclass `Node`, mark its handlers with `@message` and `@timer`, and call `serve
 The guide is Sources/Guides/AnyLanguage.md in Nocturne's sources.
 """
 
+from __future__ import annotations
+
 from collections.abc import Iterable
 from types import ModuleType
 
@@ -39,17 +41,21 @@ __all__ = [
 ]
 
 
-def sandbox(*packages: ModuleType, trusted: Iterable[str] = ()) -> None:
-    """Gives these packages the files, the clock and the random numbers of the running node.
+def sandbox(*packages: str | ModuleType, trusted: Iterable[str] = ()) -> None:
+    """Imports these packages, with the files, the clock and the random numbers of the running node.
+
+    Call it with their names, before anything else imports them. Their top levels then see the time
+    at which a run starts, and not the real time.
 
     It changes `open`, `io`, `os`, `shutil`, `mmap`, `time` and `random` in all modules of the
     packages. Files need `serve(files=True)`. The clock advances with each reading, and `sleep`
-    makes the step longer. Other functions of those modules panic. So do `datetime.now`, any other
-    way to a real file, and a draw from a generator that the sandbox could not replace.
+    makes the step longer. Other functions of those modules panic. So do a thread, any other way
+    to a real file, and a draw from a generator that the sandbox could not replace.
 
     The sandbox cannot see into compiled code. So it raises `NotImplementedError` if the packages
     have or import any, unless its package is named in `trusted`.
     """
     from ._sandbox import install  # Most children never need it.
 
-    install(packages, [trusted] if isinstance(trusted, str) else trusted)
+    names = [each if isinstance(each, str) else each.__name__ for each in packages]
+    install(names, [trusted] if isinstance(trusted, str) else trusted)

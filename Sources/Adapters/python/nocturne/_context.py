@@ -26,6 +26,20 @@ _CONTAINERS = (dict, list, tuple)
 current: Context | None = None
 # Set by `sandbox`.
 make_surroundings: Callable[[], Surroundings] | None = None
+_early_imports: list[str] = []
+_is_served = False
+
+
+def note_early_imports(names: list[str], is_served: bool = False) -> None:
+    """Refuses libraries that were imported before `sandbox`, but not in a test's own process."""
+    global _is_served
+    _early_imports.extend(names)
+    _is_served |= is_served
+    if _is_served and _early_imports:
+        raise RuntimeError(
+            f"{_early_imports[0]} was imported before the sandbox, so it may hold the real time: "
+            f'call sandbox("{_early_imports[0]}") first, and import it after that'
+        )
 
 
 def to_json(value: Any) -> str:

@@ -51,7 +51,10 @@ def _close_descriptor(descriptor: int) -> None:
 
 def _flock(file: Any, operation: int) -> None:
     """A lock belongs to one open file, so a node can be in conflict with itself."""
-    own, kind = _raw(file if isinstance(file, int) else file.fileno()), operation & ~fcntl.LOCK_NB
+    descriptor = file if isinstance(file, int) else file.fileno()
+    if _files()._file(descriptor) is None:
+        _refusal("flock of a folder")()
+    own, kind = _raw(descriptor), operation & ~fcntl.LOCK_NB
     own.lock = None
     if kind == fcntl.LOCK_UN:
         return

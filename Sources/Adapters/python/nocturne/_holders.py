@@ -13,8 +13,8 @@ from importlib.machinery import EXTENSION_SUFFIXES
 from types import CellType, FunctionType, MemberDescriptorType, ModuleType
 from typing import Any
 
-# These modules time real waits, so they keep the real clock.
-_WAITING = ("queue", "threading", "subprocess", "nocturne")
+# These modules of Python run code that the sandbox cannot see, and that can read the clock.
+_OPAQUE = ("ctypes", "sqlite3")
 _STANDARD_FOLDER = sysconfig.get_path("stdlib")
 
 
@@ -37,16 +37,16 @@ def _file(module: object) -> str:
 
 
 def is_foreign(package: str) -> bool:
-    """Whether a loaded package is neither Python's nor ours. `ctypes` runs foreign code."""
+    """Whether a loaded package is neither Python's nor ours, or runs foreign code."""
     module = sys.modules.get(package)
     if module is None or package in ("nocturne", "__main__", *sys.builtin_module_names):
         return False
     path = _file(module)
-    return package == "ctypes" or "-packages" in path or not path.startswith(_STANDARD_FOLDER)
+    return package in _OPAQUE or "-packages" in path or not path.startswith(_STANDARD_FOLDER)
 
 
 def is_compiled(name: str, module: ModuleType) -> bool:
-    return name == "ctypes" or _file(module).endswith(tuple(EXTENSION_SUFFIXES))
+    return name in _OPAQUE or _file(module).endswith(tuple(EXTENSION_SUFFIXES))
 
 
 def imports_of(module: ModuleType) -> set[str]:
@@ -96,7 +96,7 @@ def _replace_in(holder: Any, new: dict[int, Any]) -> None:
 
     kind = type(holder)
     if issubclass(kind, dict):
-        if package_of(dict.get(holder, "__name__")) not in _WAITING:
+        if package_of(dict.get(holder, "__name__")) != "nocturne":
             for key in [key for key, value in dict.items(holder) if id(value) in new]:
                 holder[key] = swap(holder[key])
     elif issubclass(kind, (list, collections.deque)):

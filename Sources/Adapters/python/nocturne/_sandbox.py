@@ -2,27 +2,31 @@
 
 from __future__ import annotations
 
+import _thread
 import builtins
 import contextlib
-import datetime
 import fcntl
 import functools
 import glob
+import importlib
 import io
 import mmap
 import os
 import pathlib
 import random
+import select
 import shutil
 import signal
 import sys
 import tempfile
 import time
+import uuid
 from collections.abc import Callable, Iterable
 from time import asctime, gmtime, strftime
 from types import BuiltinMethodType, FunctionType, MethodType, ModuleType
 from typing import Any
 
+from . import _context
 from ._context import SECOND
 from ._file_calls import (
     _close_descriptor,
@@ -57,6 +61,9 @@ from ._surroundings import (
     _sleep,
     _wall_clock,
     guard,
+    importing,
+    is_importing,
+    watch_generators,
 )
 
 
@@ -110,10 +117,6 @@ _Path = _with_refusals(
 
 _REPLACED: dict[ModuleType, dict[str, Any]] = {
     pathlib: {"Path": _Path, "PosixPath": _Path},
-    datetime: {
-        "datetime": _with_refusals(datetime.datetime, ["now", "utcnow", "today"]),
-        "date": _with_refusals(datetime.date, ["today"]),
-    },
     time: {
         "time": lambda: _wall_clock() / SECOND,
         "time_ns": lambda: _wall_clock() * 1_000,
@@ -173,6 +176,7 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
 # The functions that do not touch the machine. A stand-in refuses all others.
 _HARMLESS = {
     *("basename", "dirname", "isabs", "join", "normpath", "split", "splitext"),
+    *("splitdrive", "commonpath", "commonprefix", "normcase"),
     *("fspath", "fsencode", "fsdecode", "getenv", "strerror", "copyfileobj", "text_encoding"),
 }
 _DIVERTED: list[tuple[Any, str, Callable[..., Any]]] = [
@@ -184,11 +188,15 @@ _DIVERTED: list[tuple[Any, str, Callable[..., Any]]] = [
             (time, ["process_time", "process_time_ns", "thread_time", "thread_time_ns"]),
             (os, ["times"]),
             (signal, ["alarm", "setitimer"]),
+            (select, ["select"]),
+            (uuid, ["uuid1"]),
+            (_thread, ["start_new_thread"]),
         ]
         for name in names
     ),
 ]
-_STARTED = time.time()
+# Their top levels have had the real clock.
+_IMPORTED_EARLY = frozenset(sys.modules)
 _WRAPPERS = (staticmethod, classmethod)
 _GENERATORS = (random.Random, random.SystemRandom)
 _METHODS = (MethodType, BuiltinMethodType)
@@ -200,9 +208,9 @@ class _StandIn(ModuleType):
         super().__init__(module.__name__)
         for name, value in vars(module).items():
             is_class = isinstance(value, type) and value not in _DANGEROUS_CLASSES
-            # What these four modules import is not theirs to replace. `guard` covers the rest.
+            # What these three modules import is not theirs to replace. `guard` covers the rest.
             is_safe = (
-                module in (pathlib, datetime, tempfile, glob)
+                module in (pathlib, tempfile, glob)
                 or is_class
                 or not callable(value)
                 or name in _HARMLESS
@@ -218,26 +226,19 @@ class _Dependencies:
         self.trusted = {package_of(name) for name in trusted}
         self.packages = set(filter(is_foreign, map(package_of, libraries)))
         self.done: set[str] = set()
-        self.calendar = _StandIn(datetime)
 
-    def add(self, package: str) -> None:
-        if package not in self.packages and is_foreign(package):
-            self.packages.add(package)
-            self.guard_new_modules()
-
-    def guard_new_modules(self) -> None:
-        """Refuses compiled code, and takes away `datetime.now`, which `guard` cannot divert."""
-        classes = {id(getattr(datetime, name)): kind for name, kind in _REPLACED[datetime].items()}
-        stand_ins = {id(datetime): self.calendar, **classes}
+    def find_compiled(self) -> set[str]:
+        """The packages with compiled code, among the modules that are new since the last call."""
         compiled = set()
         while new := modules_of(self.packages - self.trusted).keys() - self.done:
+            self.done |= new
             for name in new:
-                self.done.add(name)
                 if is_compiled(name, sys.modules[name]):
                     compiled.add(package_of(name))
                 self.packages |= imports_of(sys.modules[name])
-                names = vars(sys.modules[name])
-                names.update({k: stand_ins[id(v)] for k, v in names.items() if id(v) in stand_ins})
+        return compiled
+
+    def refuse(self, compiled: set[str]) -> None:
         if compiled:
             _refuse(
                 f"the library uses compiled code in {', '.join(sorted(compiled))}, and the sandbox "
@@ -246,9 +247,17 @@ class _Dependencies:
             )
 
 
-def install(packages: tuple[ModuleType, ...], trusted: Iterable[str]) -> None:
+def install(libraries: list[str], trusted: Iterable[str]) -> None:
     """See `nocturne.sandbox`."""
-    dependencies = _Dependencies((each.__name__ for each in packages), trusted)
+    early = [name for name in libraries if name in _IMPORTED_EARLY and is_foreign(package_of(name))]
+    _context.note_early_imports(early)
+    names = tuple(name + "." for name in libraries)
+    guard(names, _DIVERTED)
+    random.seed(0)  # For the libraries' top levels.
+    with importing():
+        for name in libraries:
+            importlib.import_module(name)
+    dependencies = _Dependencies(libraries, trusted)
     stand_ins = {module: _StandIn(module) for module in _REPLACED}
     vars(stand_ins[os])["path"] = stand_ins[os.path]
     # By identity, so that `from time import monotonic as now` is found too.
@@ -258,7 +267,6 @@ def install(packages: tuple[ModuleType, ...], trusted: Iterable[str]) -> None:
         for name, value in vars(module).items():
             if callable(value) and name[0] != "_" and getattr(stand_in, name) is not value:
                 replacements.setdefault(id(value), getattr(stand_in, name))
-    names = tuple(package.__name__ + "." for package in packages)
     done: set[str] = set()
     # Every module holds the built-in names, which all other code uses too.
     patched: dict[int, Any] = {id(vars(builtins)): builtins}
@@ -297,12 +305,7 @@ def install(packages: tuple[ModuleType, ...], trusted: Iterable[str]) -> None:
         """Patches a module, class or object, and the defaults and closures of its functions."""
         for key, value in list(vars(owner).items()):
             function = getattr(value, "__func__", value) if type(value) in _WRAPPERS else value
-            if type(value) is float and -600 < value - _STARTED < 86_400:
-                _refuse(
-                    f"{module}.{key} holds the real time, which a node's clock never reaches: "
-                    "set it to a constant before you call `sandbox`, such as 1e9 for a run's start"
-                )
-            elif replaced(function) is not function:
+            if replaced(function) is not function:
                 new = replaced(function)
                 # In a class, a Python function would become a method. A built-in one does not.
                 if isinstance(owner, type):
@@ -327,7 +330,6 @@ def install(packages: tuple[ModuleType, ...], trusted: Iterable[str]) -> None:
         if loaded == len(sys.modules):
             return
         loaded = len(sys.modules)
-        dependencies.guard_new_modules()
         for name, module in list(sys.modules.items()):
             if name not in done and (name + ".").startswith(names):
                 done.add(name)
@@ -335,21 +337,26 @@ def install(packages: tuple[ModuleType, ...], trusted: Iterable[str]) -> None:
                 patch(module, name)
 
     real_import = builtins.__import__
+    # The compiled packages that each import has led to. A later run must meet the same refusal.
+    compiled: dict[tuple[str, str], set[str]] = {}
 
     def sandboxed_import(name: str, globals: Any = None, *values: Any, **options: Any) -> Any:
-        """Covers the imports inside the library's functions."""
-        module = real_import(name, globals, *values, **options)
+        """Covers the imports inside the library's functions, and later imports of its parts."""
         importer = str((globals or {}).get("__name__"))
         is_library = (importer + ".").startswith(names)
-        if (
-            not is_library
-            and package_of(importer) not in dependencies.packages - dependencies.trusted
-        ):
-            return module
-        dependencies.add(package_of(getattr(module, "__name__", name)))
+        is_dependency = package_of(importer) in dependencies.packages - dependencies.trusted
+        if is_importing() or not (is_library or is_dependency or (name + ".").startswith(names)):
+            return real_import(name, globals, *values, **options)
+        with importing():
+            module = real_import(name, globals, *values, **options)
+        if (importer, name) not in compiled or loaded != len(sys.modules):
+            dependencies.packages.update(filter(is_foreign, [package_of(module.__name__)]))
+            compiled.setdefault((importer, name), set()).update(dependencies.find_compiled())
         patch_new_modules()
-        return stand_ins.get(module, module) if is_library or module is datetime else module
+        dependencies.refuse(compiled[importer, name])
+        return stand_ins.get(module, module) if is_library else module
 
+    dependencies.refuse(dependencies.find_compiled())
     patch_new_modules()
+    watch_generators()
     builtins.__import__ = sandboxed_import
-    guard(names, _DIVERTED)

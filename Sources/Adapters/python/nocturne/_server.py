@@ -115,6 +115,7 @@ def _initial_abstraction(node: type[Node]) -> Mapping[str, Any]:
 
 
 def _host(system: System, hello: str) -> None:
+    _context.note_early_imports([], is_served=True)
     if os.getenv("NOCTURNE_IDENTIFY"):
         hello += " " + _code_digest()
     if os.isatty(0):

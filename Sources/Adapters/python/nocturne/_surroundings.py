@@ -2,13 +2,19 @@
 
 from __future__ import annotations
 
+import contextlib
+import ctypes
+import datetime
 import functools
 import gc
 import os
 import random
 import sys
-from collections.abc import Callable
-from types import FrameType
+import threading
+import time
+from collections.abc import Callable, Iterator
+from threading import get_ident
+from types import BuiltinMethodType, FrameType
 from typing import Any
 
 from . import _context
@@ -23,15 +29,17 @@ _QUICK_READINGS = 64
 # The audit events that change the machine, or depend on what an earlier run has left there.
 _GUARDED = {
     *("open", "os.listdir", "os.scandir", "os.mkdir", "os.remove", "os.rename", "sqlite3.connect"),
-    *("socket.bind", "socket.connect", "subprocess.Popen", "_thread.start_new_thread"),
-    "_thread.start_joinable_thread",
+    *("socket.bind", "socket.connect", "subprocess.Popen"),
 }
 
 # The prefixes of the sandboxed modules' names.
 _packages: list[str] = []
-# The generators that are older than the sandbox, and their states. No step may change them.
+# The generators that are older than the nodes, and their states. No step may change them.
 _watched: list[random.Random] = []
 _states: list[Any] = []
+# The thread that is importing a library, if any, and the generator for that time.
+_importers: list[int] = []
+_import_generator = random.Random(0)
 
 
 class Surroundings:
@@ -69,7 +77,10 @@ class Surroundings:
 
 def _node() -> Context:
     if _context.current is None:
-        raise RuntimeError("a sandboxed library can use files, clocks and `random` only in a step")
+        raise RuntimeError(
+            "a sandboxed library can use files, clocks and `random` only in a step; "
+            "a test needs a `TestContext`"
+        )
     return _context.current
 
 
@@ -84,21 +95,40 @@ def _surroundings() -> Surroundings:
     return ctx._surroundings
 
 
+def is_importing() -> bool:
+    return get_ident() in _importers
+
+
+@contextlib.contextmanager
+def importing() -> Iterator[None]:
+    """A module's top level runs once for all nodes. So it gets a run's start, and fixed numbers."""
+    _importers.append(get_ident())
+    try:
+        yield
+    finally:
+        _importers.pop()
+
+
 def _wall_clock() -> int:
-    return _surroundings().read_clock()
+    return _EPOCH if _importers else _surroundings().read_clock()
 
 
 def _monotonic_clock() -> int:
+    if _importers:
+        return _EPOCH
     own = _surroundings()
     own.latest = max(own.latest, own.read_clock())
     return own.latest
 
 
 def _sleep(seconds: float) -> None:
-    _surroundings().elapsed += round(seconds * SECOND)
+    if not _importers:
+        _surroundings().elapsed += round(seconds * SECOND)
 
 
 def _generator() -> random.Random:
+    if _importers:
+        return _import_generator
     own = _surroundings()
     if own.random is None:
         ctx = _node()
@@ -118,8 +148,8 @@ def _refuse(reason: str) -> None:
     raise error
 
 
-def _refusal(name: str) -> Callable[..., Any]:
-    return lambda *values, **options: _refuse(f"the sandbox has no {name}: turn off what calls it")
+def _refusal(name: str, way: str = "turn off what calls it") -> Callable[..., Any]:
+    return lambda *values, **options: _refuse(f"the sandbox has no {name}: {way}")
 
 
 def _is_in_library(but_not_through: tuple[str, ...] = ("logging.", "pdb.")) -> bool:
@@ -146,38 +176,101 @@ def _audit(event: str, values: tuple[Any, ...]) -> None:
     is_reading = event == "open" and not values[2] & (os.O_WRONLY | os.O_RDWR)
     if not (is_reading and str(values[0]).endswith(".py")) and _is_in_library(("pdb.",)):
         path = f" of {values[0]!r}" if values and isinstance(values[0], str) else ""
-        _refusal(f"way to simulate this {event}{path}")()
+        way = "turn off what calls it, or pass the package that does so to `sandbox`"
+        _refusal(f"way to simulate this {event}{path}", way)()
 
 
-def _diverted(real: Callable[..., Any], stand_in: Callable[..., Any]) -> Callable[..., Any]:
-    """Lets a library reach the stand-in through other modules too, such as `uuid`."""
-    # A copy, because `replace_everywhere` also changes this closure.
-    original = real.__call__  # type: ignore[operator]
+class _Diverted:
+    """Lets a library reach a stand-in through other modules too, such as `uuid`.
 
-    def choose(*values: Any) -> Any:
-        return (stand_in if _is_in_library() else original)(*values)
+    Like a built-in function, it does not become a method in a class.
+    """
 
-    # A built-in function does not become a method in a class, so this one must not either.
-    new = functools.update_wrapper(functools.partial(choose), real)
-    del new.__wrapped__
-    return new
+    def __init__(self, real: Any, stand_in: Callable[..., Any]) -> None:
+        self.__name__, self.__module__ = real.__name__, real.__module__
+        # Not `real` itself, which `replace_everywhere` would replace.
+        self._real, self._stand_in = real.__call__, stand_in
+
+    def __call__(self, *values: Any, **options: Any) -> Any:
+        is_ours = is_importing() or _is_in_library()
+        return (self._stand_in if is_ours else self._real)(*values, **options)
+
+    def __reduce__(self) -> str:
+        return str(self.__name__)
+
+
+def _divert_method(owner: type, name: str, stand_in: Callable[..., Any]) -> None:
+    real = getattr(owner, name)
+
+    @functools.wraps(real)
+    def method(*values: Any, **options: Any) -> Any:
+        return (stand_in if is_importing() or _is_in_library() else real)(*values, **options)
+
+    setattr(owner, name, method)
+
+
+def _wait(condition: threading.Condition, timeout: float | None = None) -> bool:
+    """No other thread can end a wait, so all of its time passes."""
+    if timeout is None:
+        _refuse("the library waits for another thread, and the sandbox has no threads")
+    _sleep(timeout or 0)
+    return False
+
+
+def _divert_calendar() -> list[tuple[Any, Any]]:
+    """Gives `datetime.now` and the like the clock of `time.time`, which is diverted.
+
+    A subclass would not do: libraries compare types. So this changes the classes themselves.
+    Returns the methods that are already bound, each with its replacement.
+    """
+
+    def now(cls: Any, tz: datetime.tzinfo | None = None) -> Any:
+        return cls.fromtimestamp(time.time(), tz)
+
+    def utcnow(cls: Any) -> Any:
+        return cls.now(datetime.timezone.utc).replace(tzinfo=None)
+
+    def today(cls: Any) -> Any:
+        return cls.fromtimestamp(time.time())
+
+    for kind, methods in [(datetime.datetime, (now, utcnow)), (datetime.date, (today,))]:
+        (attributes,) = gc.get_referents(vars(kind))
+        attributes.update({each.__name__: classmethod(each) for each in methods})
+        ctypes.pythonapi.PyType_Modified(ctypes.py_object(kind))
+    return [
+        (each, getattr(each.__self__, each.__name__))
+        for each in gc.get_objects()
+        if type(each) is BuiltinMethodType
+        and each.__name__ in ("now", "utcnow", "today")
+        and datetime.date in getattr(each.__self__, "__mro__", ())
+    ]
 
 
 def guard(prefixes: tuple[str, ...], diverted: list[tuple[Any, str, Callable[..., Any]]]) -> None:
     """Guards these packages. `diverted` lists a module, a name in it, and its stand-in."""
     if not _packages:
         sys.addaudithook(_audit)
-        reals = [(getattr(owner, name), stand_in) for owner, name, stand_in in diverted]
-        replace_everywhere([(real, _diverted(real, stand_in)) for real, stand_in in reals])
+        # A run must not depend on the machine's time zone.
+        os.environ["TZ"] = "UTC"
+        time.tzset()
+        reals = ((getattr(owner, name), stand_in) for owner, name, stand_in in diverted)
+        replace_everywhere([(old, _Diverted(old, new)) for old, new in reals] + _divert_calendar())
+        _divert_method(threading.Thread, "start", _refusal("threads"))
+        _divert_method(threading.Condition, "wait", _wait)
         real_seed = random.Random.seed
 
         def seed(self: random.Random, a: Any = None, version: int = 2) -> None:
-            is_ours = a is None and _is_in_library()
+            is_ours = a is None and (is_importing() or _is_in_library())
             real_seed(self, _generator().getrandbits(64) if is_ours else a, version)
 
         random.Random.seed = seed  # type: ignore[method-assign]
-        _watched.extend(each for each in gc.get_objects() if type(each) is random.Random)
         _context.make_surroundings = Surroundings
     _packages.extend(prefixes)
+
+
+def watch_generators() -> None:
+    """From now on, no step may draw from a generator that exists already."""
+    _watched[:] = [each for each in gc.get_objects() if type(each) is random.Random]
+    _states[:] = [each.getstate() for each in _watched]
     if _context.current:
         _surroundings()

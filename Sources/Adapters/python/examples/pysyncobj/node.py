@@ -1,15 +1,15 @@
 """A key-value store on the unmodified PySyncObj. The guide "Test your library" explains it."""
 
-import gzip
 from types import SimpleNamespace
-
-import pysyncobj
-from pysyncobj.node import Node as Peer
-from pysyncobj.transport import Transport
 
 from nocturne import MILLISECOND, Fact, Node, Parameter, Tuning, message, sandbox, serve, timer
 
-sandbox(pysyncobj, gzip, trusted=["cryptography", "ctypes"])  # A gzip header holds the time.
+# This comes before the imports of the library. A gzip header holds the time.
+sandbox("pysyncobj", "gzip", trusted=["cryptography", "ctypes"])
+import pysyncobj  # noqa: E402
+from pysyncobj.node import Node as Peer  # noqa: E402
+from pysyncobj.transport import Transport  # noqa: E402
+
 # There are no sockets to wait for.
 pysyncobj.syncobj.createPoller = lambda kind: SimpleNamespace(poll=lambda wait: None)
 
