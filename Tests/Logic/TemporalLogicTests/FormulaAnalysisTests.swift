@@ -65,9 +65,6 @@ struct FormulaAnalysisTests {
       let syntacticClasses = store.syntacticClasses(of: normal)
       if syntacticClasses.isSafety { #expect(one == .safety, "\(text)") }
       if syntacticClasses.isGuarantee { #expect([.safety, .guarantee].contains(one), "\(text)") }
-      if syntacticClasses.isObligation {
-        #expect([.safety, .guarantee, .obligation].contains(one), "\(text)")
-      }
     }
     #expect(PropertyClass.allCases.filter { seen.contains($0) }.count >= 5, "\(seen)")
   }

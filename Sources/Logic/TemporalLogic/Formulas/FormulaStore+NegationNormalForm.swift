@@ -7,14 +7,8 @@ extension FormulaStore {
   public mutating func negationNormalForm(_ root: FormulaID) -> (
     formula: FormulaID, negation: FormulaID
   ) {
-    let parts = subformulas(of: root)
-    var forms = [(FormulaID, FormulaID)](
-      repeating: (root, root), count: Int(root.index) + 1)
-    for part in parts {
-      let operands = operands(part).map { forms[Int($0.index)] }
-      forms[Int(part.index)] = negationNormalForm(topOperator(part), part, operands)
-    }
-    return forms[Int(root.index)]
+    let original = self
+    return original.fold(root) { negationNormalForm(original.topOperator($0), $0, $1) }
   }
 
   private mutating func negationNormalForm(

@@ -29,16 +29,14 @@ extension FormulaStore {
 
   private func shape(of root: FormulaID) -> Shape {
     // For each subformula, its shape and that of its negation.
-    var shapes = [[Shape]](repeating: [], count: Int(root.index) + 1)
-    for part in subformulas(of: root) {
+    let shapes = fold(root) { (part, operands: [[Shape]]) in
       let op = topOperator(part)
-      shapes[Int(part.index)] = [false, true].map { isNegated in
+      return [false, true].map { isNegated in
         var shape = Shape()
         let isDisjunction = isNegated ? op == .and : op == .or || op == .implies
         shape.isEventuality = isDisjunction
-        for (position, operand) in operands(part).enumerated() {
+        for (position, both) in operands.enumerated() {
           let flips = op == .not || op == .implies && position == 0
-          let both = shapes[Int(operand.index)]
           for inner in op == .iff || op == .xor ? both : [both[flips != isNegated ? 1 : 0]] {
             shape.hasEventuality = shape.hasEventuality || inner.hasEventuality
             shape.hasAlways = shape.hasAlways || inner.hasAlways
@@ -54,7 +52,7 @@ extension FormulaStore {
         guard isStrong || [.always, .weakUntil, .release].contains(op) else { return shape }
         if isStrong == isNegated {
           shape.hasAlways = true
-          shape.isEndless = shape.isEndless || shape.isEventuality && operands(part).count == 1
+          shape.isEndless = shape.isEndless || shape.isEventuality && operands.count == 1
         } else {
           shape.isPersistence = shape.isPersistence || shape.hasAlways && !shape.hasEventuality
           (shape.hasEventuality, shape.isEventuality) = (true, true)
@@ -63,6 +61,6 @@ extension FormulaStore {
         return shape
       }
     }
-    return shapes[Int(root.index)][0]
+    return shapes[0]
   }
 }

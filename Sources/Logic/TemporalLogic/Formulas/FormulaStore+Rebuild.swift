@@ -24,7 +24,7 @@ extension FormulaStore {
     return result[Int(root.index)]
   }
 
-  private func isSameConnective(_ operand: FormulaID, of whole: FormulaID) -> Bool {
+  func isSameConnective(_ operand: FormulaID, of whole: FormulaID) -> Bool {
     let op = topOperator(whole)
     return (op == .and || op == .or) && topOperator(operand) == op
   }

@@ -140,6 +140,17 @@ public struct FormulaStore: Sendable {
     return found
   }
 
+  /// Computes a value for each subformula from the values of its operands, and returns the root's.
+  func fold<Value>(_ root: FormulaID, _ combine: (FormulaID, [Value]) -> Value) -> Value {
+    var values: [Value] = []
+    var offsets = [Int](repeating: 0, count: Int(root.index) + 1)
+    for part in subformulas(of: root) {
+      offsets[Int(part.index)] = values.count
+      values.append(combine(part, operands(part).map { values[offsets[Int($0.index)]] }))
+    }
+    return values[values.count - 1]
+  }
+
   /// Returns the names of the propositions in a formula, in the order of ``atoms``.
   public func atomNames(in formula: FormulaID) -> [String] {
     subformulas(of: formula).compactMap(atomIndex).map { atoms[$0] }
@@ -147,15 +158,8 @@ public struct FormulaStore: Sendable {
 
   /// The nesting depth of operators. A chain of `and`, or of `or`, counts as one level.
   public func nestingDepth(of root: FormulaID) -> Int {
-    var depths = [Int](repeating: 0, count: Int(root.index) + 1)
-    for part in subformulas(of: root) {
-      let op = topOperator(part)
-      for operand in operands(part) {
-        let isLink = op == topOperator(operand) && (op == .and || op == .or)
-        depths[Int(part.index)] = max(
-          depths[Int(part.index)], depths[Int(operand.index)] + (isLink ? 0 : 1))
-      }
+    fold(root) { part, depths in
+      zip(operands(part), depths).map { $1 + (isSameConnective($0, of: part) ? 0 : 1) }.max() ?? 0
     }
-    return depths[Int(root.index)]
   }
 }
