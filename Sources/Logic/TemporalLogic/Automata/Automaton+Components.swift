@@ -3,11 +3,20 @@ struct SCCDecomposition: Sendable {
   /// The SCC of each state, in reverse topological order; -1 for an unreachable state.
   var componentOf: [Int]
   /// For each SCC, whether it contains a cycle.
-  var isCyclic: [Bool]
-  /// For each SCC, the union of the acceptance marks on its internal edges.
-  var marks: [UInt64]
+  var isCyclic: [Bool] = []
+  /// For each SCC, whether it has a cycle that visits every acceptance mark.
+  var isAccepting: [Bool] = []
 
-  var count: Int { marks.count }
+  var count: Int { isCyclic.count }
+
+  func isInAcceptingSCC(_ state: Int) -> Bool {
+    componentOf[state] >= 0 && isAccepting[componentOf[state]]
+  }
+
+  /// Whether an edge of the state stays inside an accepting SCC.
+  func isOnAcceptingCycle(_ state: Int, _ edge: Automaton.Edge) -> Bool {
+    componentOf[state] == componentOf[edge.target] && isInAcceptingSCC(state)
+  }
 }
 
 extension Automaton {
@@ -16,8 +25,7 @@ extension Automaton {
   /// - Source: Tarjan, *Depth-first search and linear graph algorithms* (SIAM J. Computing 1,
   ///   1972), without recursion.
   func computeSCCs() -> SCCDecomposition {
-    var result = SCCDecomposition(
-      componentOf: Array(repeating: -1, count: stateCount), isCyclic: [], marks: [])
+    var result = SCCDecomposition(componentOf: Array(repeating: -1, count: stateCount))
     var index = [Int](repeating: -1, count: stateCount)
     var low = index
     var (stack, path): ([Int], [(state: Int, edge: Int)]) = ([], [])
@@ -50,36 +58,25 @@ extension Automaton {
         if member == state { break }
       }
       result.isCyclic.append(false)
-      result.marks.append(0)
     }
-    for state in edges.indices {
-      for edge in edges[state]
-      where result.componentOf[state] >= 0
-        && result.componentOf[state] == result.componentOf[edge.target]
-      {
-        result.isCyclic[result.componentOf[state]] = true
-        result.marks[result.componentOf[state]] |= edge.marks
+    var marks = [UInt64](repeating: 0, count: result.count)
+    for (state, component) in result.componentOf.enumerated() where component >= 0 {
+      for edge in edges[state] where result.componentOf[edge.target] == component {
+        result.isCyclic[component] = true
+        marks[component] |= edge.marks
       }
     }
+    result.isAccepting = zip(result.isCyclic, marks).map { $0 && $1 == allMarks }
     return result
   }
 
-  /// Whether the SCC has a cycle that visits every acceptance mark.
-  func isAccepting(_ component: Int, of components: SCCDecomposition) -> Bool {
-    components.isCyclic[component] && components.marks[component] == allMarks
-  }
-
   /// Whether the automaton accepts no word.
-  public var isEmpty: Bool { isEmpty(computeSCCs()) }
-
-  private func isEmpty(_ components: SCCDecomposition) -> Bool {
-    !(0..<components.count).contains { isAccepting($0, of: components) }
-  }
+  public var isEmpty: Bool { !computeSCCs().isAccepting.contains(true) }
 
   /// Removes states that are on no accepting run, and marks outside accepting SCCs.
   mutating func removeUselessStates() {
     var components = computeSCCs()
-    if isEmpty(components) {
+    if !components.isAccepting.contains(true) {
       (edges, initial, markCount) = ([[]], 0, 0)
       return
     }
@@ -88,15 +85,7 @@ extension Automaton {
       restrictToStates(useful)
       components = computeSCCs()
     }
-    for state in edges.indices {
-      for offset in edges[state].indices {
-        let component = components.componentOf[state]
-        let staysInSCC = component == components.componentOf[edges[state][offset].target]
-        if !staysInSCC || !isAccepting(component, of: components) {
-          edges[state][offset].marks = 0
-        }
-      }
-    }
+    replaceMarks { components.isOnAcceptingCycle($0, $1) ? $1.marks : 0 }
     mergeParallelEdges()
     // Merging parallel edges does not change the SCCs.
     removeRedundantMarks(components)
@@ -104,7 +93,7 @@ extension Automaton {
 
   /// The initial state, and every state on an accepting run.
   private func statesOnAcceptingRuns(_ components: SCCDecomposition) -> [Int] {
-    var isUseful = (0..<components.count).map { isAccepting($0, of: components) }
+    var isUseful = components.isAccepting
     // Visit successors first: SCCs are numbered in reverse topological order.
     let order = edges.indices.filter { components.componentOf[$0] >= 0 }
       .sorted { (components.componentOf[$0], $0) < (components.componentOf[$1], $1) }
@@ -133,32 +122,21 @@ extension Automaton {
 
   /// Removes acceptance marks that other marks of the same SCC imply, and renumbers the rest.
   private mutating func removeRedundantMarks(_ components: SCCDecomposition) {
-    var needed = [[Int]](repeating: [], count: components.count)
-    for number in 0..<components.count where isAccepting(number, of: components) {
-      needed[number] = nonRedundantAcceptanceMarks(number, components)
+    let needed = (0..<components.count).map {
+      components.isAccepting[$0] ? nonRedundantAcceptanceMarks($0, components) : []
     }
     // Without acceptance marks every cycle accepts. So keep one mark if any cycle must reject.
-    let hasRejectingCycle = (0..<components.count).contains {
-      components.isCyclic[$0] && !isAccepting($0, of: components)
-    }
+    let hasRejectingCycle = zip(components.isCyclic, components.isAccepting).contains { $0 && !$1 }
     let newMarkCount = max(needed.map(\.count).max() ?? 0, hasRejectingCycle ? 1 : 0)
-    for state in edges.indices {
-      let component = components.componentOf[state]
-      guard component >= 0 else { continue }
-      for offset in edges[state].indices {
-        let edge = edges[state][offset]
-        var marks: UInt64 = 0
-        if components.componentOf[edge.target] == component, isAccepting(component, of: components)
-        {
-          for new in 0..<newMarkCount
-          where new >= needed[component].count
-            || edge.marks >> UInt64(needed[component][new]) & 1 == 1
-          {
-            marks |= 1 << UInt64(new)
-          }
-        }
-        edges[state][offset].marks = marks
+    replaceMarks { state, edge in
+      guard components.isOnAcceptingCycle(state, edge) else { return 0 }
+      let kept = needed[components.componentOf[state]]
+      var marks: UInt64 = 0
+      for new in 0..<newMarkCount
+      where new >= kept.count || edge.marks >> UInt64(kept[new]) & 1 == 1 {
+        marks |= 1 << UInt64(new)
       }
+      return marks
     }
     markCount = newMarkCount
     mergeParallelEdges()

@@ -17,36 +17,29 @@ extension Automaton {
     let others = other.edges.map { outgoing in
       outgoing.map { Edge(copyEdgeLabelBDD($0.label, of: other, &labels), $0.marks, to: $0.target) }
     }
-    var stateIDs = LookupTable<UInt64, Int>()
-    var pairs: [(Int, Int)] = []
+    var pairs = StateNumbering<UInt64, (Int, Int)>()
     var built = self
     (built.edges, built.initial, built.markCount) = ([], 0, markCount + other.markCount)
     func findOrAddState(_ leftState: Int, _ rightState: Int) -> Int {
-      let key = UInt64(leftState) << 32 | UInt64(rightState) + 1
-      if let known = stateIDs[key] { return known }
-      stateIDs.insert(key, pairs.count)
-      pairs.append((leftState, rightState))
-      return pairs.count - 1
+      pairs.findOrAdd((leftState, rightState), key: UInt64(leftState) << 32 | UInt64(rightState))
     }
     _ = findOrAddState(initial, other.initial)
-    while built.edges.count < pairs.count {
-      let (leftState, rightState) = pairs[built.edges.count]
+    while built.edges.count < pairs.states.count {
+      let (leftState, rightState) = pairs.states[built.edges.count]
       var outgoing: [Edge] = []
       for left in edges[leftState] {
         for right in others[rightState] {
           let label = diagrams.and(left.label, right.label)
           if label == .never { continue }
-          outgoing.append(
-            .init(
-              label, left.marks | right.marks << UInt64(markCount),
-              to: findOrAddState(left.target, right.target)))
+          let marks = left.marks | right.marks << UInt64(markCount)
+          outgoing.append(Edge(label, marks, to: findOrAddState(left.target, right.target)))
         }
       }
       built.edges.append(outgoing)
-      if pairs.count > limit { return nil }
+      if pairs.states.count > limit { return nil }
     }
     built.diagrams = diagrams
-    return (built, pairs)
+    return (built, pairs.states)
   }
 
   /// Copies a label of `other` into this automaton's BDD store.
@@ -54,8 +47,7 @@ extension Automaton {
     _ label: BDD, of other: Automaton, _ labels: inout LookupTable<UInt64, BDD>
   ) -> BDD {
     if label == .never || label == .always { return label }
-    let key = UInt64(UInt32(bitPattern: label.index))
-    if let known = labels[key] { return known }
+    if let known = labels[label.key] { return known }
     let low = copyEdgeLabelBDD(other.diagrams.falseBranch(label), of: other, &labels)
     let high = copyEdgeLabelBDD(other.diagrams.trueBranch(label), of: other, &labels)
     // The two automata may number their atoms differently.
@@ -65,7 +57,7 @@ extension Automaton {
     }
     let test = diagrams.makeLiteral(number)
     let result = diagrams.or(diagrams.and(test, high), diagrams.andNot(low, test))
-    labels.insert(key, result)
+    labels.insert(label.key, result)
     return result
   }
 }

@@ -2,11 +2,7 @@ extension Automaton {
   /// Returns an accepted word, not always the shortest; nil if the language is empty.
   public func findAcceptedWord() -> Word? {
     let components = computeSCCs()
-    let good = (0..<components.count).map { isAccepting($0, of: components) }
-    let isGoal = { (state: Int) in
-      components.componentOf[state] >= 0 && good[components.componentOf[state]]
-    }
-    guard let prefix = shortestPath(from: initial, to: isGoal, through: { _ in true }) else {
+    guard let prefix = shortestPath(from: initial, to: components.isInAcceptingSCC) else {
       return nil
     }
     let cycleStart = prefix.last?.target ?? initial
@@ -15,17 +11,15 @@ extension Automaton {
     // Build a cycle in the SCC that visits every acceptance mark.
     var (cycle, current, missing): ([Edge], Int, UInt64) = ([], cycleStart, allMarks)
     repeat {
-      let wanted = { (edge: Edge) in edge.marks & missing != 0 || missing == 0 }
+      let wanted = { (edge: Edge) in staysInSCC(edge) && (edge.marks & missing != 0 || missing == 0)
+      }
       guard
         let start = shortestPath(
-          from: current, to: { edges[$0].contains { staysInSCC($0) && wanted($0) } },
-          through: staysInSCC)
+          from: current, to: { edges[$0].contains(where: wanted) }, through: staysInSCC)
       else { return nil }
       cycle += start
       current = cycle.last?.target ?? cycleStart
-      guard let edge = edges[current].first(where: { staysInSCC($0) && wanted($0) }) else {
-        return nil
-      }
+      guard let edge = edges[current].first(where: wanted) else { return nil }
       cycle.append(edge)
       current = edge.target
       missing &= ~cycle.reduce(0) { $0 | $1.marks }
@@ -46,7 +40,7 @@ extension Automaton {
 
   /// A shortest path to a goal state: empty if `start` is a goal, nil if no goal is reachable.
   private func shortestPath(
-    from start: Int, to isGoal: (Int) -> Bool, through isAllowed: (Edge) -> Bool
+    from start: Int, to isGoal: (Int) -> Bool, through isAllowed: (Edge) -> Bool = { _ in true }
   ) -> [Edge]? {
     if isGoal(start) { return [] }
     var parentEdge: [(from: Int, edge: Edge)?] = Array(repeating: nil, count: stateCount)

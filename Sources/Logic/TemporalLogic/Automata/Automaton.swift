@@ -31,6 +31,15 @@ public struct Automaton: Sendable {
   public var stateCount: Int { edges.count }
   var allMarks: UInt64 { markCount == 64 ? .max : 1 << UInt64(markCount) &- 1 }
 
+  /// Gives each edge the marks that `marks` returns for its source state and the edge.
+  mutating func replaceMarks(_ marks: (Int, Edge) -> UInt64) {
+    for state in edges.indices {
+      for offset in edges[state].indices {
+        edges[state][offset].marks = marks(state, edges[state][offset])
+      }
+    }
+  }
+
   /// Merges parallel edges with equal marks, and sorts edges by target and marks.
   mutating func mergeParallelEdges() {
     for state in edges.indices {

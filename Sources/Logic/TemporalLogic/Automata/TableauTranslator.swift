@@ -10,7 +10,7 @@ import Determinism
 ///   improvements of Duret-Lutz, *LTL translation improvements in Spot 1.0* (IJCCBS 5, 2014).
 struct TableauTranslator {
   /// The role of a BDD variable.
-  private enum BDDVariableKind {
+  private enum BDDVariableKind: Comparable {
     case atom(Int)
     case next(FormulaID)
     case promise(Int)
@@ -24,13 +24,12 @@ struct TableauTranslator {
   private let atoms: [String]
   /// Maps an atom's index in the store to its index in `atoms`.
   private let numberOfAtom: [Int]
-  /// The BDD variable of each atom; -1 until first use. Allocating on first use keeps related
-  /// variables adjacent, which avoids exponentially large BDDs.
-  private var variableOfAtom: [Int]
+  /// The BDD variables are allocated on first use. That keeps related variables adjacent, which
+  /// avoids exponentially large BDDs.
+  private var variableOfRole = OrderedMap<BDDVariableKind, Int>()
   private var variableRoles: [BDDVariableKind] = []
-  private var nextVariable = LookupTable<UInt64, Int>()
-  private var promiseVariable = LookupTable<UInt64, Int>()
-  private var promiseCount = 0
+  /// The goal of each promise.
+  private var goals = StateNumbering<UInt64, FormulaID>()
   /// Caches the successor formula for each set of `next` variables.
   private var conjunctions = LookupTable<Fingerprint128, FormulaID>()
   /// The BDD of each formula that has already been expanded.
@@ -41,25 +40,18 @@ struct TableauTranslator {
     self.atoms = atoms
     diagrams.limit = Self.maxNodes
     numberOfAtom = store.atoms.map { atoms.firstIndex(of: $0) ?? -1 }
-    variableOfAtom = Array(repeating: -1, count: atoms.count)
   }
 
   /// Returns nil if the automaton exceeds the limits.
   mutating func translate(_ formula: FormulaID) -> Automaton? {
-    var targets = LookupTable<UInt64, Int>()
-    var states: [FormulaID] = []
+    var targets = StateNumbering<UInt64, FormulaID>()
     var edges: [[Automaton.Edge]] = []
     var built = 0
-    func findOrAddState(_ formula: FormulaID, _ function: BDD) -> Int {
-      let id = targets.getOrInsert(function.key, states.count)
-      if id == states.count { states.append(formula) }
-      return id
-    }
-    let initial = findOrAddState(formula, cachedExpansion(of: formula))
-    while edges.count < states.count {
+    let initial = targets.findOrAdd(formula, key: cachedExpansion(of: formula).key)
+    while edges.count < targets.states.count {
       let index = edges.count
       edges.append([])
-      let function = cachedExpansion(of: states[index])
+      let function = cachedExpansion(of: targets.states[index])
       guard let products = diagrams.irredundantSumOfProducts(function, limit: Self.maxEdges - built)
       else { return nil }
       for product in products {
@@ -67,18 +59,17 @@ struct TableauTranslator {
         let target = self.cachedExpansion(of: step.next)
         if target == .never { continue }
         edges[index].append(
-          .init(step.label, step.promises, to: findOrAddState(step.next, target)))
+          .init(step.label, step.promises, to: targets.findOrAdd(step.next, key: target.key)))
       }
       built += edges[index].count
-      if states.count > Self.maxStates || diagrams.isExhausted { return nil }
-    }
-    // An edge gets the acceptance mark of each eventuality that it does not postpone.
-    let all: UInt64 = promiseCount == 64 ? .max : 1 << UInt64(promiseCount) &- 1
-    for index in edges.indices {
-      for edge in edges[index].indices { edges[index][edge].marks ^= all }
+      if targets.states.count > Self.maxStates || diagrams.isExhausted { return nil }
     }
     var automaton = Automaton(
-      atoms: atoms, markCount: promiseCount, edges: edges, initial: initial, diagrams: diagrams)
+      atoms: atoms, markCount: goals.states.count, edges: edges, initial: initial,
+      diagrams: diagrams)
+    // An edge gets the acceptance mark of each eventuality that it does not postpone.
+    let all = automaton.allMarks
+    automaton.replaceMarks { $1.marks ^ all }
     automaton.mergeParallelEdges()
     if automaton.diagrams.isExhausted { return nil }
     automaton.diagrams.limit = BDDStore.maxNodes
@@ -175,18 +166,14 @@ struct TableauTranslator {
   }
 
   private mutating func makeAtomLiteral(_ atom: FormulaID, _ isTrue: Bool) -> BDD {
-    diagrams.makeLiteral(
-      findOrAllocateVariable(ofAtom: numberOfAtom[store.atomIndex(atom) ?? 0]), isTrue)
+    makeLiteral(.atom(numberOfAtom[store.atomIndex(atom) ?? 0]), isTrue)
   }
 
-  private mutating func findOrAllocateVariable(ofAtom number: Int) -> Int {
-    if variableOfAtom[number] < 0 { variableOfAtom[number] = allocateVariable(for: .atom(number)) }
-    return variableOfAtom[number]
-  }
-
-  private mutating func allocateVariable(for meaning: BDDVariableKind) -> Int {
-    variableRoles.append(meaning)
-    return variableRoles.count - 1
+  private mutating func makeLiteral(_ role: BDDVariableKind, _ isTrue: Bool = true) -> BDD {
+    if let known = variableOfRole[role] { return diagrams.makeLiteral(known, isTrue) }
+    variableOfRole[role] = variableRoles.count
+    variableRoles.append(role)
+    return diagrams.makeLiteral(variableRoles.count - 1, isTrue)
   }
 
   private mutating func nextStateCondition(_ formula: FormulaID) -> BDD {
@@ -200,21 +187,11 @@ struct TableauTranslator {
         result = diagrams.and(result, nextStateCondition(part))
       }
       return result
-    default: break
+    default: return makeLiteral(.next(formula))
     }
-    let key = UInt64(formula.index) + 1
-    if let known = nextVariable[key] { return diagrams.makeLiteral(known) }
-    let variable = allocateVariable(for: .next(formula))
-    nextVariable.insert(key, variable)
-    return diagrams.makeLiteral(variable)
   }
 
   private mutating func pendingEventualityVariable(_ goal: FormulaID) -> BDD {
-    let key = UInt64(goal.index) + 1
-    if let known = promiseVariable[key] { return diagrams.makeLiteral(known) }
-    let variable = allocateVariable(for: .promise(promiseCount))
-    promiseCount += 1
-    promiseVariable.insert(key, variable)
-    return diagrams.makeLiteral(variable)
+    makeLiteral(.promise(goals.findOrAdd(goal, key: UInt64(goal.index))))
   }
 }

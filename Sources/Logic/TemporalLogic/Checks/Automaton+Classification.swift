@@ -47,9 +47,7 @@ extension Automaton {
     closure.removeUselessStates()
     if closure.isEmpty { return true }
     closure.markCount = 0
-    for state in closure.edges.indices {
-      for index in closure.edges[state].indices { closure.edges[state][index].marks = 0 }
-    }
+    closure.replaceMarks { _, _ in 0 }
     return closure.product(negation, limit: limits.products)?.isEmpty
   }
 
@@ -68,8 +66,7 @@ extension Automaton {
         return false
       }
       let components = both.computeSCCs()
-      for (state, (subset, _)) in pairs.enumerated()
-      where both.isAccepting(components.componentOf[state], of: components) {
+      for (state, (subset, _)) in pairs.enumerated() where components.isInAcceptingSCC(state) {
         if sideOf[componentOf[subset]] == 1 - side { return false }
         sideOf[componentOf[subset]] = side
       }
@@ -93,16 +90,8 @@ extension Automaton {
       var augmented = automaton.product(sets, limit: limits.products)
     else { return nil }
     let components = augmented.computeSCCs()
-    let accepts = (0..<components.count).map { augmented.isAccepting($0, of: components) }
     augmented.markCount = 1
-    for state in augmented.edges.indices {
-      let number = components.componentOf[state]
-      for index in augmented.edges[state].indices {
-        let staysInSCC =
-          components.componentOf[augmented.edges[state][index].target] == number
-        augmented.edges[state][index].marks = staysInSCC && accepts[number] ? 1 : 0
-      }
-    }
+    augmented.replaceMarks { components.isOnAcceptingCycle($0, $1) ? 1 : 0 }
     return augmented.product(negation, limit: limits.products)?.isEmpty
   }
 }

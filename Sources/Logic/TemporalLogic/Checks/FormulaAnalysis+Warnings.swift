@@ -13,12 +13,16 @@ extension FormulaAnalysis {
       diagnostics.append(
         Diagnostic(
           in: text, at: range ?? 0..<text.bytes.count, code: code, severity: .warning,
-          message: message,
-          hint: hint))
+          message: message, hint: hint))
     }
-    for suspect in Self.findImplicationsUnderF(formula, store) {
-      let readings = suspect.suggestedAlternatives(&store)
-      warn(suspect.code, suspect.message(store), "perhaps \(readings) is meant")
+    for part in store.implicationsUnderEventually(in: formula) {
+      let isRecurring = store.topOperator(part) == .always
+      warn(
+        isRecurring ? .recurringImplication : .eventualImplication,
+        "\(store.formatFormula(part)) holds "
+          + (isRecurring
+            ? "whenever the premise fails infinitely often" : "once the premise fails"),
+        "perhaps \(store.suggestAlternatives(to: part)) is meant")
     }
     if store.topOperator(formula).arity > 0 {
       if isValid {
@@ -33,76 +37,50 @@ extension FormulaAnalysis {
       }
     }
     if let witness = stutterWitness {
-      let (holds, fails) = (
-        Self.formatAsCommandLineOptions(witness.holds),
-        Self.formatAsCommandLineOptions(witness.fails)
-      )
       warn(
         .stutterSensitive, "the formula is not stutter-invariant",
-        "it holds on \(holds) and not on \(fails); without X, 'p, and q as soon as p has ended' is p & (p U q)"
+        "it holds on \(witness.holds.asOptions) and not on \(witness.fails.asOptions); without X, 'p, and q as soon as p has ended' is p & (p U q)"
       )
     }
     return diagnostics
   }
+}
 
-  private static func formatAsCommandLineOptions(_ word: Word) -> String {
-    "--prefix '\(Word.formatLetters(word.prefix))' --cycle '\(Word.formatLetters(word.cycle))'"
+extension Word {
+  /// The command-line options that give this word.
+  fileprivate var asOptions: String {
+    "--prefix '\(Self.formatLetters(prefix))' --cycle '\(Self.formatLetters(cycle))'"
   }
+}
 
-  // MARK: Implications under F
-
-  /// `F (p -> q)` or `G F (p -> q)`: likely mistakes, since a false p satisfies them.
-  private struct ImplicationUnderEventually {
-    let formula: FormulaID
-    let premise: FormulaID
-    let conclusion: FormulaID
-    let isRecurring: Bool
-
-    var code: LogicDiagnostic { isRecurring ? .recurringImplication : .eventualImplication }
-
-    func message(_ store: FormulaStore) -> String {
-      "\(store.formatFormula(formula)) holds "
-        + (isRecurring ? "whenever the premise fails infinitely often" : "once the premise fails")
-    }
-
-    /// Two formulas that the author may have intended, for the hint.
-    func suggestedAlternatives(_ store: inout FormulaStore) -> String {
-      let later = store.make(.eventually, conclusion)
-      let response = store.make(.always, store.make(.implies, premise, later))
-      let sooner = store.make(.eventually, premise)
-      let other =
-        isRecurring
-        ? store.make(.implies, store.make(.always, sooner), store.make(.always, later))
-        : store.make(.eventually, store.make(.and, premise, conclusion))
-      return "'\(store.formatFormula(response))' or '\(store.formatFormula(other))'"
-    }
-  }
-
-  private static func findImplicationsUnderF(
-    _ formula: FormulaID, _ store: FormulaStore
-  ) -> [ImplicationUnderEventually] {
-    var found: [ImplicationUnderEventually] = []
-    let parts = store.subformulas(of: formula)
+extension FormulaStore {
+  /// The parts `F (p -> q)` and `G F (p -> q)`: likely mistakes, since a false p satisfies them.
+  fileprivate func implicationsUnderEventually(in formula: FormulaID) -> [FormulaID] {
+    let parts = subformulas(of: formula)
     // Report `G F (p -> q)` once, not again for its inner `F`.
     var isUnderAlways = [Bool](repeating: false, count: Int(formula.index) + 1)
-    for part in parts where store.topOperator(part) == .always {
-      isUnderAlways[Int(store.leftOperand(part).index)] = true
+    for part in parts where topOperator(part) == .always {
+      isUnderAlways[Int(leftOperand(part).index)] = true
     }
-    for part in parts {
-      let isRecurring = store.topOperator(part) == .always
-      let goal = isRecurring ? store.leftOperand(part) : part
-      guard store.topOperator(goal) == .eventually,
-        isRecurring || !isUnderAlways[Int(part.index)]
-      else {
-        continue
-      }
-      let implication = store.leftOperand(goal)
-      guard store.topOperator(implication) == .implies else { continue }
-      found.append(
-        ImplicationUnderEventually(
-          formula: part, premise: store.leftOperand(implication),
-          conclusion: store.rightOperand(implication), isRecurring: isRecurring))
+    return parts.filter { part in
+      let isRecurring = topOperator(part) == .always
+      let goal = isRecurring ? leftOperand(part) : part
+      return topOperator(goal) == .eventually && topOperator(leftOperand(goal)) == .implies
+        && (isRecurring || !isUnderAlways[Int(part.index)])
     }
-    return found
+  }
+
+  /// Two formulas that the author of such a part may have intended, for the hint.
+  fileprivate mutating func suggestAlternatives(to part: FormulaID) -> String {
+    let isRecurring = topOperator(part) == .always
+    let implication = leftOperand(isRecurring ? leftOperand(part) : part)
+    let (premise, conclusion) = (leftOperand(implication), rightOperand(implication))
+    let later = make(.eventually, conclusion)
+    let response = make(.always, make(.implies, premise, later))
+    let other =
+      isRecurring
+      ? make(.implies, make(.always, make(.eventually, premise)), make(.always, later))
+      : make(.eventually, make(.and, premise, conclusion))
+    return "'\(formatFormula(response))' or '\(formatFormula(other))'"
   }
 }

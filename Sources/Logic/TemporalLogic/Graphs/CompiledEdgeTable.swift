@@ -38,8 +38,7 @@ struct CompiledEdgeTable: Sendable {
     _ label: BDD, of diagrams: BDDStore, _ bits: [Int?], _ known: inout LookupTable<UInt64, Int32>
   ) -> Int32 {
     if label == .never || label == .always { return label.index }
-    let key = UInt64(UInt32(bitPattern: label.index))
-    if let index = known[key] { return index }
+    if let index = known[label.key] { return index }
     let low = compileLabel(diagrams.falseBranch(label), of: diagrams, bits, &known)
     let high = compileLabel(diagrams.trueBranch(label), of: diagrams, bits, &known)
     guard let bit = bits[diagrams.topVariable(label)] else {
@@ -47,7 +46,7 @@ struct CompiledEdgeTable: Sendable {
     }
     let index = Int32(nodes.count)
     nodes.append(BDDNode(bit: 1 << UInt64(bit), low: low, high: high))
-    known.insert(key, index)
+    known.insert(label.key, index)
     return index
   }
 

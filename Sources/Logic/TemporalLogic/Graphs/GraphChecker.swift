@@ -44,13 +44,13 @@ public struct GraphChecker: Sendable {
     for name in store.atomNames(in: formula) where !propositions.contains(name) {
       throw .unknownProposition(name)
     }
-    if graph.initialStates.isEmpty { return GraphCheckResult(.vacuous, SearchStatistics()) }
+    if graph.initialStates.isEmpty { return GraphCheckResult(verdict: .vacuous) }
     var search = ProductSearch(
       automaton, propositions: propositions, fairness: fairness, stuttering: stuttering,
       maxStates: maxStates, shouldStop: shouldStop)
     switch try search.findFairAcceptingSCC(on: &graph) {
-    case .empty: return GraphCheckResult(.holds, search.counts)
-    case .limit: return GraphCheckResult(.inconclusive, search.counts)
+    case .empty: return GraphCheckResult(verdict: .holds, counts: search.counts)
+    case .limit: return GraphCheckResult(verdict: .inconclusive, counts: search.counts)
     case .found(let component):
       var walk = try search.buildCounterexample(through: component, on: &graph)
         .withShortestStemAndCycle()
@@ -64,7 +64,8 @@ public struct GraphChecker: Sendable {
       do {
         let fairness = try walk.verify(
           against: formula, in: store, on: &graph, stuttering: stuttering)
-        return GraphCheckResult(.violated, search.counts, walk, fairness)
+        return GraphCheckResult(
+          verdict: .violated, lasso: walk, fairness: fairness, counts: search.counts)
       } catch {
         preconditionFailure("the counterexample is invalid: \(error)")
       }
@@ -78,17 +79,10 @@ public struct GraphCheckResult: Hashable, Sendable {
   /// limit was reached.
   public let verdict: Verdict
   /// The verified counterexample, if the verdict is `violated`.
-  public let lasso: LassoPath?
+  public internal(set) var lasso: LassoPath?
   /// The reason why the counterexample satisfies each fairness condition.
-  public let fairness: [FairnessEvidence]
-  public let counts: SearchStatistics
-
-  init(
-    _ verdict: Verdict, _ counts: SearchStatistics, _ lasso: LassoPath? = nil,
-    _ fairness: [FairnessEvidence] = []
-  ) {
-    (self.verdict, self.counts, self.lasso, self.fairness) = (verdict, counts, lasso, fairness)
-  }
+  public internal(set) var fairness: [FairnessEvidence] = []
+  public internal(set) var counts = SearchStatistics()
 }
 
 /// Statistics of an emptiness check. They are the same on every machine.
@@ -103,6 +97,18 @@ public struct SearchStatistics: Hashable, Sendable {
   public var decompositions = 0
   /// The number of edges followed while searching SCCs again.
   public var repeated = 0
+}
 
-  init() {}
+/// An error that prevents checking a formula on a graph.
+public enum GraphError: Error, Hashable, Sendable {
+  /// The automaton of the negated formula would be too large.
+  case formulaTooLarge
+  /// The formula uses a proposition that the graph does not define.
+  case unknownProposition(String)
+  /// The graph has more than 64 propositions.
+  case tooManyPropositions(count: Int)
+  /// The graph has more than 64 fairness constraints.
+  case tooManyFairnessConstraints(count: Int)
+  /// The search reached a deadlock, and runs may not stutter there.
+  case deadlock(state: Int)
 }

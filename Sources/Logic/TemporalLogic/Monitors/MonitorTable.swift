@@ -16,6 +16,7 @@ public struct MonitorTable: Sendable {
   let verdicts: [RunVerdict]
 
   public var stateCount: Int { verdicts.count }
+  var letters: Range<UInt64> { 0..<1 << UInt64(atoms.count) }
 
   /// The successor state. Ignores the bits of `letter` beyond `atoms.count`.
   @inlinable
@@ -34,10 +35,9 @@ public struct MonitorTable: Sendable {
   /// Fails if the table is too large, or if a past operator contains a future operator.
   public init?(_ formula: FormulaID, in store: FormulaStore) {
     let atoms = store.atomNames(in: formula)
-    guard atoms.count <= 12, var builder = MonitorBuilder(formula, in: store, atoms: atoms) else {
+    guard atoms.count <= 12, let builder = MonitorBuilder(formula, in: store, atoms: atoms) else {
       return nil
     }
-    guard builder.exploreReachableStates() else { return nil }
     self.atoms = atoms
     let classes = builder.equivalenceClasses()
     initial = UInt16(classes[0])
@@ -47,7 +47,7 @@ public struct MonitorTable: Sendable {
       // Every equivalence class has a member, so `?? 0` never applies.
       let member = classes.firstIndex(of: number) ?? 0
       verdicts.append(builder.verdicts[member])
-      next += builder.successors(member).map { UInt16(classes[$0]) }
+      next += builder.successors[member].map { UInt16(classes[$0]) }
     }
     (self.next, self.verdicts) = (next, verdicts)
   }
