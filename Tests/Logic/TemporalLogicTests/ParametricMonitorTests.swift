@@ -8,8 +8,7 @@ import Testing
 struct ParametricMonitorTests {
   static func read(_ formula: String) throws -> ParsedProperty {
     let text = SourceText(name: "test", bytes: Array(formula.utf8))
-    let (property, diagnostics) = PropertyParser.read(
-      text, name: "P", summary: "", ToyProjection.schema)
+    let (property, diagnostics) = PropertyParser.read(text, name: "P", ToyProjection.schema)
     #expect(diagnostics == [], "\(diagnostics.map(\.description))")
     let read = try #require(property)
     var layout = FactTableLayout(ToyProjection.schema)
@@ -171,8 +170,7 @@ struct ParametricMonitorTests {
     ])
   func refused(formula: String, code: String, column: Int) throws {
     let text = SourceText(name: "test", bytes: Array(formula.utf8))
-    let (property, diagnostics) = PropertyParser.read(
-      text, name: "P", summary: "", ToyProjection.schema)
+    let (property, diagnostics) = PropertyParser.read(text, name: "P", ToyProjection.schema)
     var layout = FactTableLayout(ToyProjection.schema)
     let refused = property.map { PropertyPlanner.makePlan($0, &layout).diagnostics } ?? []
     let diagnostic = try #require((diagnostics + refused).first, "\(formula)")

@@ -34,7 +34,6 @@ struct PropertyParserTests {
     #expect(properties.map(\.name) == ["Asked", "Low"])
     let asked = try #require(properties.first)
     #expect(asked.summary == "Pairs are asked for." && asked.tla == "Toy!Asked")
-    #expect(asked.claims == ["T-1", "T-2"] && asked.fairness == "WF")
     #expect(asked.bodyText == "G (both(x, y) -> q(x))" && asked.atoms.count == 3)
     #expect(properties[1].tla == nil && properties[1].summary == "")
     let book = PropertyFile<ToyProjection>(

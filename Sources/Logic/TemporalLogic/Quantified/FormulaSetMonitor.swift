@@ -29,8 +29,8 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
       repeating: [], count: layout.projections.count)
     var clockStarters: [(projectionID: Int, monitor: Int)] = []
     for (number, plan) in plans.enumerated() {
-      for (projectionID, rule) in plan.reevaluationRules {
-        reevaluationRules[projectionID].append((number, rule))
+      for rule in plan.reevaluationRules {
+        reevaluationRules[rule.pattern.projectionID].append((number, rule))
       }
       if let after = plan.after { clockStarters.append((after.projectionID, number)) }
     }

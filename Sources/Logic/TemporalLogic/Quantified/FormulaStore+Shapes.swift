@@ -13,17 +13,9 @@ extension FormulaStore {
     }
   }
 
-  /// The truth tables of p and q in a formula `G (p -> G[<=500ms] q)`.
-  func premiseAndGoalTables(of formula: FormulaID, _ table: MonitorTable)
-    -> PremiseAndGoalTruthTables
-  {
-    let goal = leftOperand(rightOperand(leftOperand(formula)))
-    let letters = 0..<UInt64(1) << UInt64(table.atoms.count)
-    return PremiseAndGoalTruthTables(
-      premise: letters.map {
-        evaluateBooleanFormula(
-          leftOperand(leftOperand(formula)), letter: $0, of: table.atoms)
-      }, goal: letters.map { evaluateBooleanFormula(goal, letter: $0, of: table.atoms) })
+  /// The truth table of q in a formula `G (p -> G[<=500ms] q)`.
+  func goalTruthTable(of formula: FormulaID, _ table: MonitorTable) -> [Bool] {
+    truthTable(ofAny: [leftOperand(rightOperand(leftOperand(formula)))], table)
   }
 
   /// Returns the truth table of the premise p in `G (p -> q)`; nil for formulas of other shapes.
@@ -37,32 +29,28 @@ extension FormulaStore {
       default: return nil
       }
     }
-    if premises.isEmpty { return nil }
-    return (0..<UInt64(1) << UInt64(table.atoms.count)).map { letter in
-      premises.contains { evaluateBooleanFormula($0, letter: letter, of: table.atoms) }
-    }
+    return premises.isEmpty ? nil : truthTable(ofAny: premises, table)
   }
 
-  /// Evaluates a Boolean formula. Bit i of `letter` is the value of `names[i]`.
-  func evaluateBooleanFormula(_ formula: FormulaID, letter: UInt64, of names: [String]) -> Bool {
-    switch topOperator(formula) {
-    case .true: true
-    case .false: false
-    case .atom:
-      names.firstIndex(of: atoms[atomIndex(formula) ?? 0]).map { letter >> UInt64($0) & 1 == 1 }
-        ?? false
-    case .not: !evaluateBooleanFormula(leftOperand(formula), letter: letter, of: names)
-    case .and:
-      operands(formula).allSatisfy { evaluateBooleanFormula($0, letter: letter, of: names) }
-    case .or: operands(formula).contains { evaluateBooleanFormula($0, letter: letter, of: names) }
-    case .xor, .iff:
-      (evaluateBooleanFormula(leftOperand(formula), letter: letter, of: names)
-        == evaluateBooleanFormula(rightOperand(formula), letter: letter, of: names))
-        == (topOperator(formula) == .iff)
-    case .implies:
-      !evaluateBooleanFormula(leftOperand(formula), letter: letter, of: names)
-        || evaluateBooleanFormula(rightOperand(formula), letter: letter, of: names)
-    default: false
+  /// For each letter of the table, whether any of the Boolean formulas holds.
+  private func truthTable(ofAny formulas: [FormulaID], _ table: MonitorTable) -> [Bool] {
+    table.letters.map { letter in
+      func holds(_ formula: FormulaID) -> Bool {
+        switch topOperator(formula) {
+        case .true: true
+        case .atom:
+          table.atoms.firstIndex(of: atoms[atomIndex(formula) ?? 0])
+            .map { letter >> UInt64($0) & 1 == 1 } ?? false
+        case .not: !holds(leftOperand(formula))
+        case .and: operands(formula).allSatisfy(holds)
+        case .or: operands(formula).contains(where: holds)
+        case .xor: holds(leftOperand(formula)) != holds(rightOperand(formula))
+        case .iff: holds(leftOperand(formula)) == holds(rightOperand(formula))
+        case .implies: !holds(leftOperand(formula)) || holds(rightOperand(formula))
+        default: false
+        }
+      }
+      return formulas.contains(where: holds)
     }
   }
 }

@@ -98,7 +98,6 @@ struct ParametricMonitor: Sendable {
       return advanceInstance(for: bindings, base, moment)
     }
     advanceInstances(matching: bindings, base, moment)
-    guard rule.affectsIdleBindings else { return }
     for (pattern, index) in rule.generators {
       let columns = base.projections[pattern.projectionID].table.keyColumns(of: index)
       var key = FactValues(count: columns.count)
@@ -193,8 +192,8 @@ struct ParametricMonitor: Sendable {
       firstUncertainStep = firstUncertainStep ?? moment.step
       return
     }
-    if let keeps = plan.boundedAlways {
-      return advanceTimeBoundedAlways(bindings, letter, keeps, base, moment)
+    if let goal = plan.boundedAlways {
+      return advanceTimeBoundedAlways(bindings, letter, goal, base, moment)
     }
     let after = plan.table.successor(before, letter)
     if let premise = plan.premise, !isExercised, premise[Int(letter)] {
@@ -217,15 +216,15 @@ struct ParametricMonitor: Sendable {
   /// Advances the monitor of `G (p -> G[<=t] q)`. It is in state 1 while p holds, in state 2 for
   /// time t afterwards, and otherwise in state 0.
   private mutating func advanceTimeBoundedAlways(
-    _ bindings: VariableBindings, _ letter: UInt64, _ letters: PremiseAndGoalTruthTables,
-    _ base: FactBase, _ moment: RunPosition
+    _ bindings: VariableBindings, _ letter: UInt64, _ goal: [Bool], _ base: FactBase,
+    _ moment: RunPosition
   ) {
     let values = valuesOfForallVariables(bindings)
     let offset = instances.indexOfInstance(values)
     let before = offset < 0 ? 0 : instances.instances[Int(offset)].state
-    let after: UInt16 = letters.premise[Int(letter)] ? 1 : before == 0 ? 0 : 2
+    let after: UInt16 = plan.premise?[Int(letter)] == true ? 1 : before == 0 ? 0 : 2
     isExercised = isExercised || after > 0
-    if after > 0, !letters.goal[Int(letter)] {
+    if after > 0, !goal[Int(letter)] {
       violation = ViolationFormatter(plan: plan, base: base, sequences: sequences)
         .makeSafetyViolation(bindings, letter, at: moment)
     } else if after > 0 || plan.property.hasFixedBindings {
@@ -257,8 +256,10 @@ struct ParametricMonitor: Sendable {
       moment.microseconds > max(since.microseconds, deadlineClockStart) + limit
     else { return }
     let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
-    violation = formatter.makeDeadlineViolation(
-      makeBindings(oldest.values), since: since, limit: limit, at: moment)
+    let pending = formatter.describePendingEventuality(
+      makeBindings(oldest.values), since: since, at: moment)
+    violation = Violation(
+      at: moment, "\(pending); the bound is \(Ticks(limit))", against: since.step)
   }
 
   /// Resets the instances of `G[<=t]` whose time bound has passed.

@@ -105,8 +105,6 @@ struct ParsedProperty: Sendable {
   let name: String
   let summary: String
   let tla: String?
-  let claims: [String]
-  let fairness: String?
   let published: String?
   /// The `forall` variables, followed by the local variables of queries.
   let variables: [(name: String, kind: ValueKind)]
@@ -143,13 +141,5 @@ extension SourceText {
   func singleLineText(in range: Range<Int>) -> String {
     let words = bytes[range].split { $0 <= 0x20 }
     return words.map { String(decoding: $0, as: UTF8.self) }.joined(separator: " ")
-  }
-}
-
-extension ParsedProperty {
-  /// Warnings about likely mistakes. The analysis treats the atoms as independent.
-  var warnings: [Diagnostic] {
-    guard let check = FormulaAnalysis(formula, in: store) else { return [] }
-    return check.diagnostics(of: formula, in: store, text, at: range)
   }
 }

@@ -13,13 +13,15 @@ public struct PropertyFormula: Sendable {
   public static func read(
     name: String, _ text: SourceText, _ schema: FactSchema
   ) -> (formula: PropertyFormula?, diagnostics: [Diagnostic]) {
-    var (property, diagnostics) = PropertyParser.read(text, name: name, summary: "", schema)
+    var (property, diagnostics) = PropertyParser.read(text, name: name, schema)
     guard let read = property else { return (nil, diagnostics) }
     var layout = FactTableLayout(schema)
     let (plan, more) = PropertyPlanner.makePlan(read, &layout)
-    // Add the warnings, which may explain an error. Report each code once.
-    diagnostics +=
-      more + read.warnings.filter { warning in !more.contains { $0.code == warning.code } }
+    // Add the warnings, which may explain an error. They treat the atoms as independent.
+    let analysis = FormulaAnalysis(read.formula, in: read.store)
+    let warnings =
+      analysis?.diagnostics(of: read.formula, in: read.store, text, at: read.range) ?? []
+    diagnostics += more + warnings.filter { warning in !more.contains { $0.code == warning.code } }
     return (plan == nil ? nil : PropertyFormula(text: read), diagnostics)
   }
 

@@ -22,7 +22,7 @@ extension PropertyParser {
       let range = token.range
       prefixes.append(op)
       cursor += 1
-      if isAtSymbol("[") { try parseTimeBound(op, range) }
+      if token.kind == .sign("[") { try parseTimeBound(op, range) }
     }
     var formula = try parsePrimary(depth: depth)
     for op in prefixes.reversed() { formula = store.make(op, formula) }
@@ -54,9 +54,9 @@ extension PropertyParser {
     }
     cursor += 1
     var after: FactPattern?
-    if isAtKeyword("after") {
+    if token.kind == .name("after") {
       if op == .always {
-        throw makeError(token.range, "'after' is allowed only in a bound of F", nil)
+        throw makeError(token.range, "'after' is allowed only in a bound of F")
       }
       cursor += 1
       let start = token.range
@@ -164,22 +164,18 @@ extension PropertyParser {
     _ definition: Definition, _ start: Range<Int>, depth: Int
   ) throws(ParseError) -> FormulaID {
     var arguments: [PatternArgument] = []
-    if token.kind == .open {
-      repeat {
-        cursor += 1
-        arguments.append(try parseArgument(kind: nil))
-      } while isAtSymbol(",")
+    if accept(.open) {
+      repeat { arguments.append(try parseArgument(kind: nil)) } while accept(.sign(","))
       try expect(.close, "',' or ')'")
     }
     guard arguments.count == definition.parameters.count else {
       throw makeError(
         start,
         "'\(definition.name)' takes \(definition.parameters.count) values, and has "
-          + "\(arguments.count)", nil)
+          + "\(arguments.count)")
     }
     guard self.depth < Self.maxExpansionDepth else {
-      throw makeError(
-        start, "definitions use each other more than \(Self.maxExpansionDepth) deep", nil)
+      throw makeError(start, "definitions use each other more than \(Self.maxExpansionDepth) deep")
     }
     expansions += 1
     guard expansions <= Self.maxExpansions else {

@@ -13,14 +13,11 @@ extension PropertyParser {
     }
     let fields = schema.propositions[number].fields
     var arguments = [PatternArgument](repeating: .any, count: fields.count)
-    guard token.kind == .open else { return FactPattern(proposition: number, arguments: arguments) }
-    cursor += 1
-    if token.kind == .close {
-      cursor += 1
+    if !accept(.open) || accept(.close) {
       return FactPattern(proposition: number, arguments: arguments)
     }
     var position = 0
-    while true {
+    repeat {
       let start = token.range
       var field = position
       if case .name(let word) = token.kind, tokens[cursor + 1].kind == .sign(":") {
@@ -33,20 +30,16 @@ extension PropertyParser {
         cursor += 2
       }
       guard field < fields.count else {
-        throw makeError(start, "'\(name)' has \(fields.count) fields", nil)
+        throw makeError(start, "'\(name)' has \(fields.count) fields")
       }
       if arguments[field] != .any {
-        throw makeError(start, "the field '\(fields[field].name)' was set already", nil)
+        throw makeError(start, "the field '\(fields[field].name)' was set already")
       }
       arguments[field] = try parseArgument(kind: fields[field].kind)
       position = field + 1
-      if isAtSymbol(",") {
-        cursor += 1
-        continue
-      }
-      try expect(.close, "',' or ')'")
-      return FactPattern(proposition: number, arguments: arguments)
-    }
+    } while accept(.sign(","))
+    try expect(.close, "',' or ')'")
+    return FactPattern(proposition: number, arguments: arguments)
   }
 
   /// Parses a wildcard, a constant, or a variable with an optional offset.
@@ -58,8 +51,7 @@ extension PropertyParser {
       return .any
     case .number(let value, let unit):
       if let kind, kind != unit, !(kind == .time && value == 0) {
-        throw makeError(
-          start, "expected a \(kind.rawValue), found a \(unit.rawValue)", nil)
+        throw makeError(start, "expected a \(kind.rawValue), found a \(unit.rawValue)")
       }
       cursor += 1
       return .constant(value)
@@ -78,14 +70,12 @@ extension PropertyParser {
         throw makeError(start, "'\(name)' is not a variable in scope", unboundVariableHint(name))
       }
       var plus: Int64 = 0
-      if isAtSymbol("+") || isAtSymbol("-") {
-        let isMinus = isAtSymbol("-")
-        cursor += 1
+      if let sign = acceptSign() {
         guard case .number(let value, _) = token.kind else {
           throw unexpectedTokenError("a number")
         }
         cursor += 1
-        plus = isMinus ? -Int64(clamping: value) : Int64(clamping: value)
+        plus = sign * Int64(clamping: value)
       }
       switch known.meaning {
       case .variable(let variable, let offset):
@@ -113,7 +103,7 @@ extension PropertyParser {
       throw makeError(
         range,
         "'\(variables[variable].name)' is a \(known.rawValue), but a \(kind.rawValue) is expected "
-          + "here", nil)
+          + "here")
     }
     variables[variable].kind = kind
   }
@@ -124,11 +114,9 @@ extension PropertyParser {
     try parseVariableList()
     // Take the range now: nested queries append their own variables.
     let own = first..<variables.count
-    let isBracketed = token.kind == .open
-    if isBracketed { cursor += 1 }
+    let isBracketed = accept(.open)
     var literals = [try parseQueryConjunct()]
-    while case .infix(.and) = token.kind, isBracketed {
-      cursor += 1
+    while isBracketed, accept(.infix(.and)) {
       guard literals.count < Self.maxLiterals else {
         throw makeError(
           token.range, "a query has more than \(Self.maxLiterals) parts", nil, .formulaTooLarge)
@@ -153,8 +141,7 @@ extension PropertyParser {
 
   private mutating func parseQueryConjunct() throws(ParseError) -> Query.Literal {
     let start = token.range
-    if case .prefix(.not) = token.kind {
-      cursor += 1
+    if accept(.prefix(.not)) {
       let range = token.range
       return .absent(try parsePattern(parseName("a proposition"), at: range))
     }
@@ -183,8 +170,7 @@ extension PropertyParser {
     let pattern = try parsePattern(parseName("a proposition"), at: start)
     scope.removeLast(scope.count - outside)
     for variable in pair where !pattern.arguments.contains(.variable(variable, plus: 0)) {
-      throw makeError(
-        start, "'\(variables[variable].name)' does not occur in the proposition", nil)
+      throw makeError(start, "'\(variables[variable].name)' does not occur in the proposition")
     }
     return .increasing(pair[0], pair[1], pattern)
   }
@@ -192,22 +178,14 @@ extension PropertyParser {
   /// Parses a linear expression such as `2 * Q - n + 1`.
   mutating func parseLinearExpression() throws(ParseError) -> LinearExpression {
     var term = LinearExpression()
-    var sign: Int64 = 1
-    if isAtSymbol("-") {
-      sign = -1
-      cursor += 1
-    }
-    while true {
-      try parseSummand(sign, &term)
-      if isAtSymbol("+") {
-        sign = 1
-      } else if isAtSymbol("-") {
-        sign = -1
-      } else {
-        return term
-      }
-      cursor += 1
-    }
+    try parseSummand(accept(.sign("-")) ? -1 : 1, &term)
+    while let sign = acceptSign() { try parseSummand(sign, &term) }
+    return term
+  }
+
+  /// Consumes a `+` or a `-`, and returns 1 or -1.
+  private mutating func acceptSign() -> Int64? {
+    accept(.sign("+")) ? 1 : accept(.sign("-")) ? -1 : nil
   }
 
   private mutating func parseSummand(_ sign: Int64, _ term: inout LinearExpression)
@@ -220,11 +198,10 @@ extension PropertyParser {
         throw makeError(start, "the number is too large", "numbers are below 2^53")
       }
       cursor += 1
-      guard isAtSymbol("*") else {
+      guard accept(.sign("*")) else {
         term.constant &+= sign * number
         return
       }
-      cursor += 1
       factor *= number
     }
     let range = token.range
@@ -239,7 +216,7 @@ extension PropertyParser {
         term.parts.append((factor, .variable(variable)))
         term.constant &+= factor &* plus
       case .constant(let value): term.constant &+= factor &* Int64(clamping: value)
-      case .any: throw makeError(range, "'_' is not a number", nil)
+      case .any: throw makeError(range, "'_' is not a number")
       }
       return
     }

@@ -13,8 +13,6 @@ import Diagnostics
 /// The grammar extends that of ``FormulaParser`` with quantifiers, fields, comparisons, aggregates
 /// and time bounds. `Guides/Formulas.md` describes them.
 struct PropertyParser {
-  struct ParseError: Error { var diagnostic: Diagnostic }
-
   /// A `define` macro. `body..<end` is the token range of its body.
   struct Definition {
     let name: String
@@ -68,13 +66,12 @@ struct PropertyParser {
 
   /// Parses a single formula as a property.
   static func read(
-    _ formula: SourceText, name: String, summary: String, _ schema: FactSchema
+    _ formula: SourceText, name: String, _ schema: FactSchema
   ) -> (property: ParsedProperty?, diagnostics: [Diagnostic]) {
     if let diagnostic = FormulaParser.errorIfTooLong(formula) { return (nil, [diagnostic]) }
     var parser = PropertyParser(formula, schema)
     do throws(ParseError) {
-      let property = try parser.parsePropertyBody(
-        name: name, summary: summary, Metadata(claims: []))
+      let property = try parser.parsePropertyBody(name: name)
       if parser.token.kind != .end { throw parser.unexpectedTokenError("an operator or the end") }
       return (property, [])
     } catch {
@@ -84,13 +81,15 @@ struct PropertyParser {
 
   var token: Token { tokens[cursor] }
 
-  func isAtSymbol(_ sign: String) -> Bool { token.kind == .sign(sign) }
-
-  func isAtKeyword(_ word: String) -> Bool { token.kind == .name(word) }
+  /// Consumes the next token if it has this kind.
+  mutating func accept(_ kind: Token.Kind) -> Bool {
+    guard token.kind == kind else { return false }
+    cursor += 1
+    return true
+  }
 
   mutating func expect(_ kind: Token.Kind, _ what: String) throws(ParseError) {
-    guard token.kind == kind else { throw unexpectedTokenError(what) }
-    cursor += 1
+    guard accept(kind) else { throw unexpectedTokenError(what) }
   }
 
   mutating func parseName(_ what: String) throws(ParseError) -> String {
@@ -103,14 +102,6 @@ struct PropertyParser {
 
   private static let metadataWords = "'tla', 'claims', 'fairness' or 'published'"
 
-  /// The attributes in parentheses after a property's name.
-  struct Metadata {
-    var tla: String?
-    var claims: [String]
-    var fairness: String?
-    var published: String?
-  }
-
   private mutating func parseFile() -> (properties: [ParsedProperty], diagnostics: [Diagnostic]) {
     var (properties, diagnostics): ([ParsedProperty], [Diagnostic]) = ([], [])
     while token.kind != .end {
@@ -121,11 +112,10 @@ struct PropertyParser {
       }
       let start = cursor
       do throws(ParseError) {
-        if isAtKeyword("define") {
+        if accept(.name("define")) {
           try parseDefinition()
-        } else if isAtKeyword("property") {
-          let property = try parseProperty(summary.joined(separator: " "), properties)
-          properties.append(property)
+        } else if accept(.name("property")) {
+          properties.append(try parseProperty(summary.joined(separator: " "), properties))
         } else if token.kind != .end {
           throw unexpectedTokenError("'property' or 'define'")
         }
@@ -148,11 +138,10 @@ struct PropertyParser {
 
   private var isDeclaration: Bool {
     if case .doc = token.kind { return true }
-    return token.kind == .end || isAtKeyword("property") || isAtKeyword("define")
+    return token.kind == .end || token.kind == .name("property") || token.kind == .name("define")
   }
 
   private mutating func parseDefinition() throws(ParseError) {
-    cursor += 1
     let start = token.range
     let name = try parseName("the name of a definition")
     if definitions.contains(where: { $0.name == name }) || schema.propositionIndex(of: name) != nil
@@ -160,35 +149,30 @@ struct PropertyParser {
       throw makeError(start, "'\(name)' is already defined", "choose another name")
     }
     var parameters: [String] = []
-    if token.kind == .open {
-      cursor += 1
+    if accept(.open) {
       repeat {
-        if !parameters.isEmpty { cursor += 1 }
-        parameters.append(try self.parseName("the name of a parameter"))
-      } while isAtSymbol(",")
+        parameters.append(try parseName("the name of a parameter"))
+      } while accept(.sign(","))
       try expect(.close, "',' or ')'")
     }
     try expect(.sign("="), "'='")
     let body = cursor
     while !isDeclaration { cursor += 1 }
     if body == cursor { throw unexpectedTokenError("a formula") }
-    definitions.append(
-      Definition(name: name, parameters: parameters, body: body, end: cursor))
+    definitions.append(Definition(name: name, parameters: parameters, body: body, end: cursor))
   }
 
   private mutating func parseProperty(
     _ summary: String, _ others: [ParsedProperty]
   ) throws(ParseError) -> ParsedProperty {
-    cursor += 1
     let start = token.range
     let name = try parseName("the name of a property")
     if others.contains(where: { $0.name == name }) {
       throw makeError(start, "there is a property '\(name)' already", "choose another name")
     }
-    var metadata = Metadata(claims: [])
-    if token.kind == .open {
+    var (tla, published): (String?, String?) = (nil, nil)
+    if accept(.open) {
       repeat {
-        cursor += 1
         let key = token.range
         let word = try self.parseName(Self.metadataWords)
         try expect(.sign(":"), "':'")
@@ -197,44 +181,40 @@ struct PropertyParser {
         }
         cursor += 1
         switch word {
-        case "tla": metadata.tla = value
-        case "fairness": metadata.fairness = value
-        case "published": metadata.published = value
-        case "claims":
-          metadata.claims = value.split { $0 == "," || $0 == " " }.map { String($0) }
+        case "tla": tla = value
+        case "published": published = value
+        // These two are notes for the reader.
+        case "claims", "fairness": break
         default:
           throw makeError(key, "unknown attribute '\(word)'", "it can be \(Self.metadataWords)")
         }
-      } while isAtSymbol(",")
+      } while accept(.sign(","))
       try expect(.close, "',' or ')'")
     }
     try expect(.sign("="), "'='")
-    let property = try parsePropertyBody(name: name, summary: summary, metadata)
+    let property = try parsePropertyBody(
+      name: name, summary: summary, tla: tla, published: published)
     if !isDeclaration { throw unexpectedTokenError("an operator or the next property") }
     return property
   }
 
   private mutating func parsePropertyBody(
-    name: String, summary: String, _ metadata: Metadata
+    name: String, summary: String = "", tla: String? = nil, published: String? = nil
   ) throws(ParseError) -> ParsedProperty {
     (store, atoms, variables, scope) = (FormulaStore(), [], [], [])
     (domains, bound, ambiguous, depth, expansions) = ([], nil, nil, 0, 0)
     let start = token.range.lowerBound
-    if isAtKeyword("forall") {
-      cursor += 1
-      try parseVariableList(takesDomains: true)
-    }
+    if accept(.name("forall")) { try parseVariableList(takesDomains: true) }
     let quantified = variables.count
     let inner = token.range.lowerBound
     let formula = try parseInfixExpression(depth: 0)
     if let ambiguous { throw ParseError(diagnostic: ambiguous) }
     if store.nestingDepth(of: formula) > FormulaParser.maxOperatorDepth {
-      throw makeError(start..<start + 1, "the operators are nested too deep", nil)
+      throw makeError(start..<start + 1, "the operators are nested too deep")
     }
     let end = max(inner + 1, tokens[max(cursor - 1, 0)].range.upperBound)
     return ParsedProperty(
-      name: name, summary: summary, tla: metadata.tla, claims: metadata.claims,
-      fairness: metadata.fairness, published: metadata.published,
+      name: name, summary: summary, tla: tla, published: published,
       variables: variables.map { ($0.name, $0.kind ?? .number) }, quantifiedCount: quantified,
       formula: formula, store: store, atoms: atoms, domains: domains, bound: bound,
       range: start..<end, body: inner..<end, text: text)
@@ -256,11 +236,8 @@ struct PropertyParser {
         throw makeError(range, "'\(name)' is a variable already", "choose another name")
       }
       try declareVariable(name, at: range)
-      if takesDomains, isAtKeyword("in") { try parseVariableRange() }
-      if isAtSymbol(",") {
-        cursor += 1
-        continue
-      }
+      if takesDomains, accept(.name("in")) { try parseVariableRange() }
+      if accept(.sign(",")) { continue }
       try expect(.sign(":"), "',' or ':'")
       if !domains.isEmpty, takesDomains, domains.count < variables.count - first {
         throw makeError(
@@ -273,22 +250,21 @@ struct PropertyParser {
 
   mutating func declareVariable(_ name: String, at range: Range<Int>) throws(ParseError) {
     guard variables.count < Self.maxVariables else {
-      throw makeError(range, "there are more than \(Self.maxVariables) variables", nil)
+      throw makeError(range, "there are more than \(Self.maxVariables) variables")
     }
     scope.append((name, .variable(variables.count, plus: 0)))
     variables.append((name, nil))
   }
 
-  /// Parses `in 0..3`.
+  /// Parses `0..3` after `in`.
   private mutating func parseVariableRange() throws(ParseError) {
-    cursor += 1
     let start = token.range.lowerBound
     let low = try parseNumber()
     try expect(.sign(".."), "'..'")
     let high = try parseNumber()
     let range = start..<tokens[cursor - 1].range.upperBound
     guard low <= high else {
-      throw makeError(range, "there is no number from \(low) to \(high)", nil)
+      throw makeError(range, "there is no number from \(low) to \(high)")
     }
     domains.append(low...high)
     variables[variables.count - 1].kind = .number
@@ -315,16 +291,14 @@ struct PropertyParser {
   // MARK: Diagnostics
 
   func makeError(
-    _ range: Range<Int>, _ message: String, _ hint: String?, _ code: LogicDiagnostic = .badProperty
+    _ range: Range<Int>, _ message: String, _ hint: String? = nil,
+    _ code: LogicDiagnostic = .badProperty
   ) -> ParseError {
     ParseError(
       diagnostic: Diagnostic(in: text, at: range, code: code, message: message, hint: hint))
   }
 
   func unexpectedTokenError(_ expected: String) -> ParseError {
-    let found =
-      token.kind == .end
-      ? "the end" : "'\(String(decoding: text.bytes[token.range], as: UTF8.self))'"
-    return makeError(token.range, "expected \(expected), found \(found)", nil, .badFormula)
+    makeError(token.range, token.mismatch(expected, in: text), nil, .badFormula)
   }
 }

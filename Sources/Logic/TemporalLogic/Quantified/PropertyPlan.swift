@@ -49,9 +49,8 @@ struct ReevaluationRule: Sendable {
   let pattern: WildcardFreePattern
   /// Whether the pattern binds every quantified variable.
   let bindsAllVariables: Bool
-  /// Whether the change can affect bindings that have no monitor instance yet.
-  let affectsIdleBindings: Bool
-  /// The lookups that find values for the `forall` variables that `pattern` does not mention.
+  /// The lookups that find values for the `forall` variables that `pattern` does not mention. Empty
+  /// unless the change can affect bindings that have no monitor instance yet.
   let generators: [(pattern: WildcardFreePattern, index: Int)]
   /// The index of the `increasing x -> y` predicate that reads this table; -1 if there is none.
   let sequence: Int
@@ -64,7 +63,7 @@ struct PropertyPlan: Sendable {
   /// The compiled atoms, in the order of `table.atoms`.
   let atoms: [CompiledPredicate]
   /// The fact tables that the property reads, and what to re-evaluate when each changes.
-  let reevaluationRules: [(projectionID: Int, rule: ReevaluationRule)]
+  let reevaluationRules: [ReevaluationRule]
   /// The patterns that bind every quantified variable.
   let generators: [WildcardFreePattern]
   /// The monitor state for variable values that no fact has mentioned yet.
@@ -78,18 +77,12 @@ struct PropertyPlan: Sendable {
   /// The pattern and the two variables of each `increasing` constraint.
   let sequences: [(pattern: WildcardFreePattern, first: Int, second: Int)]
   let span: TimeBoundDuration?
-  /// The truth tables of p and q in `G (p -> G[<=500ms] q)`; nil for other formulas.
-  let boundedAlways: PremiseAndGoalTruthTables?
+  /// The truth table of q in `G (p -> G[<=500ms] q)`; nil for other formulas.
+  let boundedAlways: [Bool]?
   /// The p of `F[<= t after p]`. The time bound starts when p first holds.
   let after: WildcardFreePattern?
   /// The indices of the propositions that the formula uses.
   let propositions: [Int]
-}
-
-/// The truth tables of p and q in `G (p -> G[<=500ms] q)`, indexed by letter.
-struct PremiseAndGoalTruthTables: Sendable {
-  let premise: [Bool]
-  let goal: [Bool]
 }
 
 /// Lets a monitor skip the remaining propositions of a formula once they cannot affect the result.

@@ -24,45 +24,49 @@ struct PropertyPlanner {
     _ text: ParsedProperty, _ layout: inout FactTableLayout
   ) -> (plan: PropertyPlan?, diagnostics: [Diagnostic]) {
     var planner = PropertyPlanner(text, layout)
-    let result = planner.compileProperty()
-    if result.plan != nil { layout = planner.tableLayout }
-    return result
+    do {
+      let plan = try planner.makePlan(try planner.checkedTable())
+      layout = planner.tableLayout
+      return (plan, [])
+    } catch {
+      return (nil, [error.diagnostic])
+    }
   }
 
-  private func makeErrorResult(
-    _ code: LogicDiagnostic, _ message: String, _ hint: String? = nil
-  ) -> (plan: PropertyPlan?, diagnostics: [Diagnostic]) {
-    (nil, [Diagnostic(in: text.text, at: text.range, code: code, message: message, hint: hint)])
+  private func makeError(_ code: LogicDiagnostic, _ message: String, _ hint: String? = nil)
+    -> ParseError
+  {
+    ParseError(
+      diagnostic: Diagnostic(
+        in: text.text, at: text.range, code: code, message: message, hint: hint))
   }
 
-  private mutating func compileProperty() -> (plan: PropertyPlan?, diagnostics: [Diagnostic]) {
+  /// The formula's monitor, if the formula is of a kind that can be monitored.
+  private func checkedTable() throws(ParseError) -> MonitorTable {
     if text.hasFixedBindings, text.quantifiedCount > FactValues.maxCount {
-      return makeErrorResult(
-        .formulaTooLarge, "'forall' has more than \(FactValues.maxCount) variables")
+      throw makeError(.formulaTooLarge, "'forall' has more than \(FactValues.maxCount) variables")
     }
     guard let compiled = text.compiled else {
-      return makeErrorResult(
+      throw makeError(
         .formulaTooLarge,
         "the formula is too large to monitor, or has a future operator inside a past operator",
         "make each conjunct a property; a monitor has at most 12 propositions, and a limited size")
     }
     if compiled.isStutterSensitive {
-      return makeErrorResult(
+      throw makeError(
         .stutterSensitive, "the formula counts steps, but unrelated nodes also take steps",
         "remove X and Y, and express order with U, F, O or S")
     }
     if let bound = text.bound, !text.store.supportsTimeBound(text.formula, by: bound.op) {
-      return makeErrorResult(
+      throw makeError(
         .badProperty, "a time bound is not supported in a formula of this shape",
         "write G (p -> F[<=500ms] q) or G (p -> G[<=500ms] q), and anything else in another property"
       )
     }
-    return makePlan(compiled.table)
+    return compiled.table
   }
 
-  private mutating func makePlan(_ table: MonitorTable) -> (
-    plan: PropertyPlan?, diagnostics: [Diagnostic]
-  ) {
+  private mutating func makePlan(_ table: MonitorTable) throws(ParseError) -> PropertyPlan {
     let numbers = table.atoms.compactMap { text.store.atoms.firstIndex(of: $0) }
     let atoms = numbers.map { compileAtom(text.atoms[$0]) }
     let after = text.bound?.after.map { pattern in
@@ -75,18 +79,17 @@ struct PropertyPlanner {
       idleState = table.initial
     } else {
       if full.isEmpty {
-        return makeErrorResult(
-          .unboundFormula, "no proposition names all variables", unboundVariablesHint)
+        throw makeError(.unboundFormula, "no proposition names all variables", unboundVariablesHint)
       }
       guard let quiet = monitorStateBeforeAnyFact(table, numbers),
         !startsTimeBoundBeforeAnyFact(table, numbers)
       else {
-        return makeErrorResult(
+        throw makeError(
           .unboundFormula, "the formula constrains values that were never emitted",
           "begin with G, and let a proposition that names all variables be the premise")
       }
       if holdsOnceEmitted(table, numbers, quiet) {
-        return makeErrorResult(
+        throw makeError(
           .unboundFormula, "the formula holds for every value that is emitted, so it cannot fail",
           "give the values that must occur, as in 'forall r in 0..3'")
       }
@@ -100,20 +103,17 @@ struct PropertyPlanner {
     let premise = text.store.premiseTruthTable(of: text.formula, table)
     let isProhibition =
       text.atoms.allSatisfy(\.isFalseWithoutFacts)
-      && (1..<UInt64(1) << UInt64(atoms.count)).allSatisfy {
+      && table.letters.dropFirst().allSatisfy {
         table.verdict(table.successor(idleState, $0)) == .false
       }
-    return (
-      PropertyPlan(
-        property: text, table: table, atoms: atoms, reevaluationRules: reevaluationRules,
-        generators: full, idleState: idleState, premise: premise, isProhibition: isProhibition,
-        shortCircuit: text.bound?.op == .always ? nil : ShortCircuitTable(table, premise: premise),
-        sequences: sequences,
-        span: text.bound?.span,
-        boundedAlways: text.bound?.op == .always
-          ? text.store.premiseAndGoalTables(of: text.formula, table) : nil, after: after,
-        propositions: propositions), []
-    )
+    let isBoundedAlways = text.bound?.op == .always
+    return PropertyPlan(
+      property: text, table: table, atoms: atoms, reevaluationRules: reevaluationRules,
+      generators: full, idleState: idleState, premise: premise, isProhibition: isProhibition,
+      shortCircuit: isBoundedAlways ? nil : ShortCircuitTable(table, premise: premise),
+      sequences: sequences, span: text.bound?.span,
+      boundedAlways: isBoundedAlways ? text.store.goalTruthTable(of: text.formula, table) : nil,
+      after: after, propositions: propositions)
   }
 
   private var unboundVariablesHint: String {
@@ -306,7 +306,7 @@ struct PropertyPlanner {
       let proposition = tableLayout.projections[lookup.pattern.projectionID].proposition
       isRisingOnly = tableLayout.schema.propositions[proposition].lifetime == .latched
     }
-    return (0..<UInt64(1) << UInt64(table.atoms.count)).contains { letter in
+    return table.letters.contains { letter in
       if isRisingOnly, letter & bit != 0 { return false }
       return table.successor(idleState, letter) == idleState
         && table.successor(idleState, letter ^ bit) != idleState
@@ -316,16 +316,13 @@ struct PropertyPlanner {
   private mutating func makeReevaluationRules(
     _ table: MonitorTable, _ idleState: UInt16, _ full: [WildcardFreePattern],
     _ plans: [CompiledPredicate]
-  ) -> [(projectionID: Int, rule: ReevaluationRule)] {
-    var reevaluationRules: [(projectionID: Int, rule: ReevaluationRule)] = []
+  ) -> [ReevaluationRule] {
+    var rules: [ReevaluationRule] = []
     for atom in watched.indices {
       for (pattern, sequence) in watched[atom] {
         let isFull = bindsAllVariables(pattern)
-        let affectsIdle =
-          !isFull && !text.hasFixedBindings
-          && canLeaveIdleState(atom, plans[atom], table, idleState)
         var generators: [(pattern: WildcardFreePattern, index: Int)] = []
-        if affectsIdle {
+        if !isFull, !text.hasFixedBindings, canLeaveIdleState(atom, plans[atom], table, idleState) {
           for generator in full {
             let columns = generator.boundColumns(given: pattern.variables)
             tableLayout.disableFingerprintStorage(of: generator.projectionID)
@@ -333,15 +330,12 @@ struct PropertyPlanner {
               (generator, tableLayout.ensureIndex(of: generator.projectionID, by: columns)))
           }
         }
-        reevaluationRules.append(
-          (
-            pattern.projectionID,
-            ReevaluationRule(
-              pattern: pattern, bindsAllVariables: isFull, affectsIdleBindings: affectsIdle,
-              generators: generators, sequence: sequence)
-          ))
+        rules.append(
+          ReevaluationRule(
+            pattern: pattern, bindsAllVariables: isFull, generators: generators, sequence: sequence)
+        )
       }
     }
-    return reevaluationRules
+    return rules
   }
 }

@@ -6,6 +6,9 @@ struct ViolationFormatter {
   let base: FactBase
   let sequences: [MonotonicityChecker]
 
+  /// The facts that determine a value, and the steps that emitted them.
+  private typealias Support = (facts: [String], steps: [UInt64])
+
   /// The maximum number of facts listed for one lookup.
   private static let maxListedFacts = 6
 
@@ -23,7 +26,10 @@ struct ViolationFormatter {
     }
     var violation = Violation(
       at: moment, describeBindings(bindings) + parts.joined(separator: "; "))
-    violation.against = sortedUniqueSteps(steps).filter { $0 != moment.step }
+    for step in steps.sorted()
+    where step > 0 && step != moment.step && violation.against.last != step {
+      violation.against.append(step)
+    }
     violation.headline = summariseNodeDisagreement(bindings)
     return violation
   }
@@ -59,23 +65,10 @@ struct ViolationFormatter {
     noun + (["s", "x", "ch", "sh"].contains(where: noun.hasSuffix) ? "es" : "s")
   }
 
-  func makeDeadlineViolation(
-    _ bindings: VariableBindings, since: RunPosition, limit: UInt64, at moment: RunPosition
-  )
-    -> Violation
-  {
-    Violation(
-      at: moment,
-      "\(describePendingEventuality(bindings, since: since, at: moment)); the bound is \(Ticks(limit))",
-      against: since.step)
-  }
-
   /// Describes a pending obligation and its age.
   func describePendingEventuality(
     _ bindings: VariableBindings, since: RunPosition, at moment: RunPosition
-  )
-    -> String
-  {
+  ) -> String {
     let age = moment.microseconds - min(since.microseconds, moment.microseconds)
     let awaited = describeGoal(of: plan.property.formula, bindings, isAwaited: false)
     let subject =
@@ -121,12 +114,6 @@ struct ViolationFormatter {
     return proposition.name + (parts.isEmpty ? "" : "(\(parts.joined(separator: ", ")))")
   }
 
-  private func sortedUniqueSteps(_ steps: [UInt64]) -> [UInt64] {
-    var found: [UInt64] = []
-    for step in steps.sorted() where step > 0 && found.last != step { found.append(step) }
-    return found
-  }
-
   private func describeBindings(_ bindings: VariableBindings) -> String {
     let parts = (0..<plan.property.quantifiedCount).map { variable in
       let (name, kind) = plan.property.variables[variable]
@@ -137,10 +124,8 @@ struct ViolationFormatter {
 
   // MARK: Facts
 
-  /// The facts that determine an atom's value, and the steps that emitted them.
-  private func supportingFacts(of atom: CompiledPredicate, _ bindings: VariableBindings) -> (
-    [String], [UInt64]
-  ) {
+  private func supportingFacts(of atom: CompiledPredicate, _ bindings: VariableBindings) -> Support
+  {
     switch atom {
     case .member(let lookup): return supportingFacts(of: lookup, bindings)
     case .exists(let query): return supportingFacts(of: query, bindings)
@@ -148,8 +133,8 @@ struct ViolationFormatter {
       var (facts, steps): ([String], [UInt64]) = ([], [])
       for case .aggregate(_, _, let query) in (left.parts + right.parts).map(\.part) {
         let found = self.supportingFacts(of: query, bindings)
-        facts += found.0.filter { !facts.contains($0) }
-        steps += found.1
+        facts += found.facts.filter { !facts.contains($0) }
+        steps += found.steps
       }
       return (facts, steps)
     case .increasing(let number):
@@ -164,16 +149,12 @@ struct ViolationFormatter {
     }
   }
 
-  private func supportingFacts(of query: QueryPlan, _ bindings: VariableBindings) -> (
-    [String], [UInt64]
-  ) {
+  private func supportingFacts(of query: QueryPlan, _ bindings: VariableBindings) -> Support {
     guard case .find(let lookup)? = query.steps.first else { return ([], []) }
     return supportingFacts(of: lookup, bindings)
   }
 
-  private func supportingFacts(of lookup: IndexLookup, _ bindings: VariableBindings) -> (
-    [String], [UInt64]
-  ) {
+  private func supportingFacts(of lookup: IndexLookup, _ bindings: VariableBindings) -> Support {
     let projection = base.projections[lookup.pattern.projectionID]
     if projection.storesOnlyFingerprints { return ([], []) }
     let key = base.indexKey(lookup, bindings)

@@ -20,8 +20,6 @@ public struct FormulaParser {
   /// The error for the first expression that SPIN and Spot group differently.
   private var ambiguous: Diagnostic?
 
-  private struct ParseError: Error { let diagnostic: Diagnostic }
-
   private init(
     _ text: SourceText, _ dialect: Dialect, isLenient: Bool, keepsNames: Bool, _ store: FormulaStore
   ) {
@@ -145,22 +143,15 @@ public struct FormulaParser {
     size operandSize: Int
   ) throws(ParseError) -> FormulaID {
     let last = bound.last ?? bound.first
-    if last < bound.first {
-      throw ParseError(
-        diagnostic: Diagnostic(
-          in: text, at: sign, code: LogicDiagnostic.badFormula,
-          message: "the range ends before it begins"))
-    }
+    if last < bound.first { throw makeError(sign, .badFormula, "the range ends before it begins") }
     if last > Self.maxOperatorDepth {
       throw nestingTooDeepError(sign, "operators", Self.maxOperatorDepth)
     }
     // The store shares the copies, but nested bounds multiply the printed text.
     size += operandSize * (last - bound.first)
     if size > Self.maxBytes {
-      throw ParseError(
-        diagnostic: Diagnostic(
-          in: text, at: sign, code: LogicDiagnostic.formulaTooLarge,
-          message: "the bounds expand to more than \(Self.maxBytes) operators"))
+      throw makeError(
+        sign, .formulaTooLarge, "the bounds expand to more than \(Self.maxBytes) operators")
     }
     var result = bound.last == nil ? applyOperator(bound.op, to: [operand]) : operand
     for position in (0..<last).reversed() {
@@ -204,18 +195,19 @@ public struct FormulaParser {
     }
   }
 
+  private func makeError(
+    _ range: Range<Int>, _ code: LogicDiagnostic, _ message: String, hint: String? = nil
+  ) -> ParseError {
+    ParseError(
+      diagnostic: Diagnostic(in: text, at: range, code: code, message: message, hint: hint))
+  }
+
   private func nestingTooDeepError(_ range: Range<Int>, _ what: String, _ limit: Int) -> ParseError
   {
-    ParseError(
-      diagnostic: Diagnostic(
-        in: text, at: range, code: LogicDiagnostic.formulaTooLarge,
-        message: "the \(what) are nested more than \(limit) deep"))
+    makeError(range, .formulaTooLarge, "the \(what) are nested more than \(limit) deep")
   }
 
   private func unexpectedTokenError(_ expected: String) -> ParseError {
-    let found =
-      token.kind == .end
-      ? "the end" : "'\(String(decoding: text.bytes[token.range], as: UTF8.self))'"
     var hint = looksLikePropertySyntax ? Self.factsHint : nil
     if text.bytes[token.range].elementsEqual("[".utf8) {
       hint = "bounds in steps are X[2], F[1..3] and G[1..3]" + (hint.map { "; " + $0 } ?? "")
@@ -223,10 +215,7 @@ public struct FormulaParser {
     if dialect == .spin, token.kind == .unknown {
       hint = "SPIN knows [] <> X U V ! && || -> <-> and names that begin with a small letter"
     }
-    return ParseError(
-      diagnostic: Diagnostic(
-        in: text, at: token.range, code: LogicDiagnostic.badFormula,
-        message: "expected \(expected), found \(found)", hint: hint))
+    return makeError(token.range, .badFormula, token.mismatch(expected, in: text), hint: hint)
   }
 
   /// Whether the unexpected token suggests property syntax: quantifiers, fields or time bounds.

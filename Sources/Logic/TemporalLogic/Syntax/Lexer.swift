@@ -21,32 +21,51 @@ struct Token: Sendable {
 
   let kind: Kind
   let range: Range<Int>
+
+  /// The message for a token that stands where something else is expected.
+  func mismatch(_ expected: String, in text: SourceText) -> String {
+    let found = kind == .end ? "the end" : "'\(String(decoding: text.bytes[range], as: UTF8.self))'"
+    return "expected \(expected), found \(found)"
+  }
 }
 
 /// Splits a formula into the tokens of a dialect.
 struct Lexer {
   private typealias TokenSpelling = (text: String, kind: Token.Kind, dialects: [Dialect])
 
+  private static let every = Dialect.allCases
+  private static let wide: [Dialect] = [.nocturne, .spot]
+
   /// The symbolic tokens. The first match wins, so `&&` must precede `&`.
-  private static let signs: [TokenSpelling] = {
-    let (every, wide): ([Dialect], [Dialect]) = ([.nocturne, .spot, .spin], [.nocturne, .spot])
-    return [
-      ("(", .open, every), (")", .close, every),
-      ("<-->", .infix(.iff), wide), ("<->", .infix(.iff), every), ("<=>", .infix(.iff), wide),
-      ("<>", .prefix(.eventually), every), ("[]", .prefix(.always), every),
-      ("-->", .infix(.implies), wide), ("->", .infix(.implies), every),
-      ("=>", .infix(.implies), wide),
-      ("&&", .infix(.and), every), ("/\\", .infix(.and), every), ("&", .infix(.and), wide),
-      ("||", .infix(.or), every), ("\\/", .infix(.or), every), ("|", .infix(.or), wide),
-      ("^", .infix(.xor), wide), ("!", .prefix(.not), every), ("~", .prefix(.not), wide),
-      ("□", .prefix(.always), wide), ("◇", .prefix(.eventually), wide), ("○", .prefix(.next), wide),
-      ("◯", .prefix(.next), wide), ("¬", .prefix(.not), wide), ("∧", .infix(.and), wide),
-      ("∨", .infix(.or), wide), ("→", .infix(.implies), wide), ("⇒", .infix(.implies), wide),
-      ("⟶", .infix(.implies), wide), ("↔", .infix(.iff), wide), ("⇔", .infix(.iff), wide),
-      ("⊕", .infix(.xor), wide), ("⊤", .constant(true), [.nocturne]),
-      ("⊥", .constant(false), [.nocturne]),
-    ]
-  }()
+  private static let signs: [TokenSpelling] = [
+    ("(", .open, every), (")", .close, every),
+    ("<-->", .infix(.iff), wide), ("<->", .infix(.iff), every), ("<=>", .infix(.iff), wide),
+    ("<>", .prefix(.eventually), every), ("[]", .prefix(.always), every),
+    ("-->", .infix(.implies), wide), ("->", .infix(.implies), every),
+    ("=>", .infix(.implies), wide),
+    ("&&", .infix(.and), every), ("/\\", .infix(.and), every), ("&", .infix(.and), wide),
+    ("||", .infix(.or), every), ("\\/", .infix(.or), every), ("|", .infix(.or), wide),
+    ("^", .infix(.xor), wide), ("!", .prefix(.not), every), ("~", .prefix(.not), wide),
+    ("□", .prefix(.always), wide), ("◇", .prefix(.eventually), wide), ("○", .prefix(.next), wide),
+    ("◯", .prefix(.next), wide), ("¬", .prefix(.not), wide), ("∧", .infix(.and), wide),
+    ("∨", .infix(.or), wide), ("→", .infix(.implies), wide), ("⇒", .infix(.implies), wide),
+    ("⟶", .infix(.implies), wide), ("↔", .infix(.iff), wide), ("⇔", .infix(.iff), wide),
+    ("⊕", .infix(.xor), wide), ("⊤", .constant(true), [.nocturne]),
+    ("⊥", .constant(false), [.nocturne]),
+  ]
+
+  /// The reserved words. Outside SPIN, constants and `X` are scanned before whole words.
+  private static let words: [TokenSpelling] = [
+    ("true", .constant(true), [.spin]), ("false", .constant(false), [.spin]),
+    ("X", .prefix(.next), [.spin]), ("U", .infix(.until), every), ("V", .infix(.release), every),
+    ("R", .infix(.release), wide), ("W", .infix(.weakUntil), wide),
+    ("M", .infix(.strongRelease), wide), ("xor", .infix(.xor), wide),
+    ("Y", .prefix(.previous), [.nocturne]), ("Z", .prefix(.weakPrevious), [.nocturne]),
+    ("O", .prefix(.once), [.nocturne]), ("H", .prefix(.historically), [.nocturne]),
+    ("S", .infix(.since), [.nocturne]), ("T", .infix(.triggered), [.nocturne]),
+    ("not", .prefix(.not), [.nocturne]), ("and", .infix(.and), [.nocturne]),
+    ("or", .infix(.or), [.nocturne]),
+  ]
 
   /// The symbolic tokens of each dialect, as bytes.
   private static let signsOfDialect = Dialect.allCases.map { dialect in
@@ -78,11 +97,8 @@ struct Lexer {
   /// Scans the whole text. The last token is `.end`.
   mutating func tokenise() -> [Token] {
     var tokens: [Token] = []
-    while true {
-      let token = next()
-      tokens.append(token)
-      if token.kind == .end { return tokens }
-    }
+    while tokens.last?.kind != .end { tokens.append(next()) }
+    return tokens
   }
 
   private mutating func next() -> Token {
@@ -176,11 +192,12 @@ struct Lexer {
     }
     while cursor < text.bytes.count, Self.isIdentifierByte(text.bytes[cursor]) { cursor += 1 }
     let name = String(decoding: text.bytes[start..<cursor], as: UTF8.self)
-    switch dialect {
-    case .spin: return classifySpinWord(name)
-    case .spot: return classifySpotWord(name)
-    case .nocturne: return classifyNocturneWord(name)
+    if let word = Self.words.first(where: { $0.text == name && $0.dialects.contains(dialect) }) {
+      return word.kind
     }
+    let isSpinName =
+      text.bytes[start] >= UInt8(ascii: "_") && !name.utf8.contains(UInt8(ascii: "."))
+    return dialect != .spin || isSpinName ? .name(name) : .unknown
   }
 
   /// Scans `true` or `false`, ignoring case.
@@ -230,45 +247,5 @@ struct Lexer {
       return .weakNext
     }
     return .next
-  }
-
-  private func classifySpinWord(_ name: String) -> Token.Kind {
-    switch name {
-    case "true": .constant(true)
-    case "false": .constant(false)
-    case "X": .prefix(.next)
-    case "U": .infix(.until)
-    case "V": .infix(.release)
-    default:
-      text.bytes[cursor - name.utf8.count] >= UInt8(ascii: "_") && !name.contains(".")
-        ? .name(name) : .unknown
-    }
-  }
-
-  private mutating func classifySpotWord(_ name: String) -> Token.Kind {
-    switch name {
-    case "U": return .infix(.until)
-    case "R", "V": return .infix(.release)
-    case "W": return .infix(.weakUntil)
-    case "M": return .infix(.strongRelease)
-    case "xor": return .infix(.xor)
-    default: break
-    }
-    return .name(name)
-  }
-
-  private mutating func classifyNocturneWord(_ name: String) -> Token.Kind {
-    switch name {
-    case "Y": .prefix(.previous)
-    case "Z": .prefix(.weakPrevious)
-    case "O": .prefix(.once)
-    case "H": .prefix(.historically)
-    case "S": .infix(.since)
-    case "T": .infix(.triggered)
-    case "not": .prefix(.not)
-    case "and": .infix(.and)
-    case "or": .infix(.or)
-    default: classifySpotWord(name)
-    }
   }
 }

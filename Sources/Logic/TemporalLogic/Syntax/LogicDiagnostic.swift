@@ -64,4 +64,72 @@ public enum LogicDiagnostic: String, DiagnosticCode {
     case .unboundFormula: Self.aboutUnboundFormula
     }
   }
+
+  private static let aboutEventualImplication = Explanation(
+    "F (p -> q) holds once p fails",
+    """
+    An implication holds where its premise is false. So F (p -> q) is F (!p | q): one position without p satisfies \
+    it. You probably mean that a q follows every p, or that p and q eventually hold together. To keep the meaning \
+    without this warning, write F (!p | q).
+    """,
+    example: "F (request -> reply)\n\n# perhaps\nG (request -> F reply)\nF (request & reply)")
+
+  private static let aboutRecurringImplication = Explanation(
+    "G F (p -> q) holds if p fails infinitely often",
+    """
+    An implication holds where its premise is false. So G F (p -> q) is G F (!p | q). If p is a brief event, the \
+    formula holds even if q never happens. You probably mean that a q follows every p, or that q holds infinitely \
+    often if p does. To keep the meaning without this warning, write G F (!p | q).
+    """,
+    example:
+      "G F (submitted -> final)\n\n# perhaps\nG (submitted -> F final)\nG F submitted -> G F final"
+  )
+
+  private static let aboutValidFormula = Explanation(
+    "The formula holds on every word",
+    """
+    No run can violate it, so checking it shows nothing about a system. Often a premise never holds, a conclusion \
+    always does, or an operator is missing. For example, p -> F p is valid because F includes the present.
+    """, example: "G (sent -> F sent)\n\n# perhaps\nG (sent -> X F sent)")
+
+  private static let aboutUnsatisfiableFormula = Explanation(
+    "The formula holds on no word",
+    """
+    No run can satisfy it: its parts contradict each other. As a premise it makes every conclusion true.
+    """, example: "G (idle -> X busy) & G !busy & F idle")
+
+  private static let aboutStutterSensitive = Explanation(
+    "The formula is not stutter-invariant",
+    """
+    A formula with X may hold on a run and fail on the same run with one letter repeated. The warning shows two such \
+    words. Steps of other nodes, refinement and reductions all change how often a letter repeats. Formulas without X \
+    are stutter-invariant. Use U to state what comes next: 'p holds until q does' is p U q.
+    """, example: "G (request -> X grant)\n\n# perhaps\nG (request -> (request U grant))")
+
+  private static let aboutBadProperty = Explanation(
+    "The property declaration is invalid",
+    """
+    A property is `property Name = forall x, y: formula`. Its propositions are the system's, \
+    `ordered(slot: k, batch: d)`, where `_` and omitted fields match anything; comparisons such as \
+    `2 * Q - n >= f + 1`; `count d: ordered(slot: k, batch: d) <= 1`; \
+    `exists r: (durable(r, e) & up(r))`; and `increasing q -> t: bound(session: s, sequence: q, time: t)`. \
+    `G (p -> F[<=500ms] q)` sets a deadline in virtual time, and `G (p -> G[<=500ms] q)` a minimum duration. \
+    `forall r in 0..3` gives the values of a variable.
+    """, example: "property Agreement = forall k: G (count d: ordered(slot: k, batch: q) <= 1)")
+
+  private static let aboutUnknownProposition = Explanation(
+    "The system has no such proposition",
+    "Formulas refer to the facts that nodes emit. 'nocturne list --propositions SYSTEM' lists them with their fields.",
+    example: "property Done = forall m: G (submited(command: m) -> F final(command: m))")
+
+  private static let aboutUnboundFormula = Explanation(
+    "The formula constrains values that were never emitted",
+    """
+    A quantified variable ranges over the values that a run emits. So one proposition must name all the variables, \
+    and the formula must stay undecided until that proposition is emitted. If only one proposition needs a variable, \
+    bind it with `count` or `exists`.
+    """, example: "property One = forall r, m: G (up(r) -> F final(command: m))")
 }
+
+/// The error that ends the parsing or the planning of a formula.
+struct ParseError: Error { var diagnostic: Diagnostic }
