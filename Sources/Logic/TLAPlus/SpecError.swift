@@ -5,6 +5,13 @@ public struct SpecError: Error, Sendable {
   public var diagnostics: [Diagnostic]
 
   public init(_ diagnostics: [Diagnostic]) { self.diagnostics = diagnostics }
+
+  init(
+    in source: SourceText, at range: Range<Int>, _ code: SpecDiagnostic, _ message: String,
+    hint: String?
+  ) {
+    diagnostics = [Diagnostic(in: source, at: range, code: code, message: message, hint: hint)]
+  }
 }
 
 /// The diagnostic codes of TLA+ modules and configurations.

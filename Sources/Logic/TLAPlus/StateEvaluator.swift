@@ -278,7 +278,7 @@ public final class StateEvaluator {
 
   /// Each variable with its value in TLA+ syntax.
   public func describe(_ state: [UInt32]) -> [(name: String, value: String)] {
-    evaluator.describe(state)
+    zip(evaluator.program.variables, state).map { ($0.text, evaluator.text(Value(word: $1))) }
   }
 
   /// The fields of the `ALIAS`; nil if there is none, or if it does not evaluate to a record.

@@ -26,16 +26,10 @@ extension Compiler {
     let start = SourceSpan(file: Configuration.file, range: 0..<0)
     // TLC orders strings and model values by their first appearance.
     var last = Value.emptyTuple
-    for (words, kind) in [
-      (configuration.words + modules.words, Value.Kind.string),
-      (
-        configuration.words, .model
-      ),
-    ] {
-      for word in words {
-        let value = try value(at: start) { space throws(Failed) in try space.makeText(word, kind) }
-        last.word = max(last.word, value.word)
-      }
+    let strings = (configuration.words + modules.words).map(TLAValue.string)
+    for word in strings + configuration.words.map(TLAValue.model) {
+      let value = try value(at: start) { space throws(Failed) in try space.make(word) }
+      last.word = max(last.word, value.word)
     }
     program.rankedLimit = last.word + 1
     workspace.rankedLimit = program.rankedLimit

@@ -121,8 +121,4 @@ extension Evaluator {
       differences(program.variables[$0].text, Value(word: state[$0]), Value(word: next[$0]))
     }
   }
-
-  func describe(_ state: [UInt32]) -> [(name: String, value: String)] {
-    zip(program.variables, state).map { ($0.text, text(Value(word: $1))) }
-  }
 }

@@ -154,7 +154,7 @@ final class Evaluator: Workspace {
       case .except: return try update(try evaluate(node[0]), node, step: 1)
       case .and, .or, .not, .implies, .equivalent, .equal, .member, .less, .lessOrEqual, .forAll,
         .exists, .unchanged, .enabled, .action:
-        return Value(try decide(node))
+        return Value(try test(node))
       case .set, .tuple, .record, .map, .function: return try construct(node)
       case .union, .intersection, .difference, .filter, .choose, .cardinality, .range:
         return try computeSet(node)
@@ -262,22 +262,19 @@ final class Evaluator: Workspace {
 
   // MARK: Formulas
 
-  @inline(__always)
-  func test(_ node: Node) throws(Failed) -> Bool { try decide(node) }
-
   @inline(never)
-  private func decide(_ node: Node) throws(Failed) -> Bool {
+  func test(_ node: Node) throws(Failed) -> Bool {
     do {
       switch node.operation {
       case .and:
-        for part in node.operands where !(try decide(part)) { return false }
+        for part in node.operands where !(try test(part)) { return false }
         return true
       case .or:
-        for part in node.operands where try decide(part) { return true }
+        for part in node.operands where try test(part) { return true }
         return false
-      case .not: return !(try decide(node[0]))
-      case .implies: return try decide(node[0]) ? decide(node[1]) : true
-      case .equivalent: return try decide(node[0]) == decide(node[1])
+      case .not: return !(try test(node[0]))
+      case .implies: return try test(node[0]) ? test(node[1]) : true
+      case .equivalent: return try test(node[0]) == test(node[1])
       case .equal: return try areEqual(try evaluate(node[0]), try evaluate(node[1]))
       case .member: return try contains(node[1], try evaluate(node[0]))
       case .less: return try integer(node[0]) < integer(node[1])
@@ -289,7 +286,7 @@ final class Evaluator: Workspace {
       case .enabled: return try isEnabled(node)
       case .action:
         search.action = node
-        return try decide(node[0])
+        return try test(node[0])
       default: return try boolean(try evaluate(node))
       }
     } catch { throw locate(error, at: node) }
@@ -302,7 +299,7 @@ final class Evaluator: Workspace {
     defer { registers[node.index] = outer }
     for element in elements {
       registers[node.index] = element
-      if try decide(node[1]) == wanted { return element }
+      if try test(node[1]) == wanted { return element }
     }
     return nil
   }

@@ -63,12 +63,10 @@ public struct Configuration: Sendable {
         && words.elementsEqual(["CONFIG", module]) { $0.elementsEqual($1.utf8) }
     }
     guard headers.count == 1, case let start = headers[0].endIndex else {
-      throw SpecError([
-        Diagnostic(
-          in: source, at: headers.last?.indices ?? 0..<0, code: SpecDiagnostic.configuration,
-          message: "this file must have one line '---- CONFIG \(module) ----'",
-          hint: "end the section with '====', or give a .cfg file")
-      ])
+      throw SpecError(
+        in: source, at: headers.last?.indices ?? 0..<0, .configuration,
+        "this file must have one line '---- CONFIG \(module) ----'",
+        hint: "end the section with '====', or give a .cfg file")
     }
     let end = lines.first { $0.startIndex > start && $0.starts(with: "====".utf8) }?.startIndex
     let blank = source.bytes[..<start].map { $0 == UInt8(ascii: "\n") ? $0 : UInt8(ascii: " ") }

@@ -1,3 +1,4 @@
+import Determinism
 import Diagnostics
 
 /// Splits a module or a configuration into tokens. The longest token wins, as in SANY.
@@ -199,9 +200,6 @@ struct Lexer {
   }
 
   private func error(_ message: String, hint: String) -> SpecError {
-    let place = offset..<offset + 1
-    return SpecError([
-      Diagnostic(in: source, at: place, code: SpecDiagnostic.syntax, message: message, hint: hint)
-    ])
+    SpecError(in: source, at: offset..<offset + 1, .syntax, message, hint: hint)
   }
 }

@@ -1,3 +1,4 @@
+import Determinism
 import Diagnostics
 
 /// Parses a module and its imports, in SANY's order.
@@ -20,7 +21,7 @@ struct ModuleLoader {
   private(set) var dependenciesFirst: [Int] = []
   private(set) var words: [String] = []
   private(set) var warnings: [Diagnostic] = []
-  private var knownWords = WordTable<Bool>()
+  private var knownWords = OrderedMap<String, Bool>()
   private var nodes: [Node] = []
 
   mutating func load(_ root: SourceText, find: (String) -> SourceText?) throws(SpecError) {
@@ -142,11 +143,8 @@ struct ModuleLoader {
   }
 
   private func error(at name: Name, _ message: String, hint: String) -> SpecError {
-    SpecError([
-      Diagnostic(
-        in: files[name.span.file].parser.source, at: name.span.range, code: SpecDiagnostic.module,
-        message: message, hint: hint)
-    ])
+    let source = files[name.span.file].parser.source
+    return SpecError(in: source, at: name.span.range, .module, message, hint: hint)
   }
 
   /// The identifiers that TLC meets in its own text of a standard module, imports included.

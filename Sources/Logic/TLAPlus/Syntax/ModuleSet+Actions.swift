@@ -61,7 +61,7 @@ extension Expression {
     return call.name.text == "UNCHANGED" ? [] : [call] + children.flatMap(\.calls)
   }
 
-  fileprivate var children: [Expression] {
+  var children: [Expression] {
     switch kind {
     case .number, .string, .unsupported: []
     case .item(let name, _): [Expression(kind: .apply(Call(name: name), instances: []), span: span)]

@@ -1,3 +1,4 @@
+import Determinism
 import Diagnostics
 
 extension NameCheck {
@@ -11,11 +12,8 @@ extension NameCheck {
     case .lambda: mismatch(at: expression.span, arity: arity)
     case _ where arity > 0: mismatch(at: expression.span, arity: arity)
     case .number, .string, .item, .unsupported: break
-    case .and(let parts), .or(let parts), .product(let parts), .set(let parts), .tuple(let parts):
-      check(all: parts)
-    case .conditional(let condition, let one, let other): check(all: [condition, one, other])
-    case .cases(let arms, let other):
-      check(all: arms.flatMap { [$0.guard, $0.value] } + (other.map { [$0] } ?? []))
+    case .and, .or, .product, .set, .tuple, .conditional, .cases, .functionSet, .subscripted:
+      check(all: expression.children)
     case .local(let units, let body):
       let outer = defined.count
       check(units)
@@ -26,8 +24,7 @@ extension NameCheck {
       check(body, under: bounds)
     case .choose(let bound, let body), .filter(let bound, let body): check(body, under: [bound])
     case .record(let fields), .recordSet(let fields): check(fields)
-    case .functionSet(let one, let other), .subscripted(let one, let other),
-      .actionOrStutter(let one, let other), .actionWithChange(let one, let other),
+    case .actionOrStutter(let one, let other), .actionWithChange(let one, let other),
       .fairness(_, let one, let other):
       check(all: [one, other])
     case .except(let function, let updates):
@@ -52,7 +49,7 @@ extension NameCheck {
   }
 
   private mutating func check(_ fields: [(field: Name, value: Expression)]) {
-    var seen = WordTable<Bool>()
+    var seen = OrderedMap<String, Bool>()
     for (field, value) in fields {
       if seen[field.text] != nil {
         report(
@@ -73,7 +70,7 @@ extension NameCheck {
         .unknownName, span, "'@' is outside an EXCEPT",
         hint: "it is the old value in [f EXCEPT ![x] = @ + 1]")
     }
-    var members: WordTable<Symbol>?
+    var members: Names?
     for instance in instances {
       guard let symbol = resolve(instance, in: members) else { return }
       guard case .instance(let inner) = symbol.kind else { return subexpressions.append(span) }
@@ -93,14 +90,13 @@ extension NameCheck {
   }
 
   /// Looks in an instance's members, or else in the scope.
-  private mutating func resolve(_ call: Expression.Call, in members: WordTable<Symbol>?) -> Symbol?
-  {
+  private mutating func resolve(_ call: Expression.Call, in members: Names?) -> Symbol? {
     let (name, table) = (call.name.text, members ?? scope)
     if let symbol = table[name] { return symbol }
     func hint() -> String {
       let home = StandardModule.all.first { $0.operators.contains { $0.name == name } }
       if let home, members == nil { return "add \(home.name) to EXTENDS" }
-      let similar = DidYouMean.closestSpelling(to: name, among: table.entries.map(\.word))
+      let similar = DidYouMean.closestSpelling(to: name, among: table.keys)
       return similar.map { "did you mean '\($0)'?" }
         ?? "define it before its use; an operator that uses itself needs RECURSIVE"
     }

@@ -1,8 +1,11 @@
+import Determinism
 import Diagnostics
 
 /// Checks that each name is defined once, before its use, and gets the right arguments.
 struct NameCheck {
   static let maxDiagnostics = 50
+
+  typealias Names = OrderedMap<String, Symbol>
 
   /// The meaning of a name.
   struct Symbol: Sendable {
@@ -12,8 +15,8 @@ struct NameCheck {
       case defined
       /// Declared `RECURSIVE`, and not yet defined.
       case announced
-      case instance(WordTable<Symbol>)
-      case submodule(WordTable<Symbol>)
+      case instance(Names)
+      case submodule(Names)
     }
 
     var kind = Kind.defined
@@ -28,12 +31,12 @@ struct NameCheck {
   private(set) var diagnostics: [Diagnostic] = []
   /// The places of each `A!b` in which `A` is a definition and not an instance.
   var subexpressions: [SourceSpan] = []
-  var scope = WordTable<Symbol>()
+  var scope = Names()
   /// The names in scope, in order of definition.
   var defined: [String] = []
   var isInUpdate = false
   /// The exported names of each checked file.
-  private var exports = WordTable<WordTable<Symbol>>()
+  private var exports = OrderedMap<String, Names>()
 
   init(sources: [SourceText]) {
     self.sources = sources
@@ -44,13 +47,13 @@ struct NameCheck {
   mutating func add(_ module: Module) { exports[module.name.text] = check(module) }
 
   /// Returns what the module exports.
-  private mutating func check(_ module: Module) -> WordTable<Symbol> {
+  private mutating func check(_ module: Module) -> Names {
     let outer = defined.count
     for name in module.extends {
-      for (word, symbol) in exports(of: name).entries { adopt(word, symbol, from: name) }
+      for entry in exports(of: name) { adopt(entry.key, entry.value, from: name) }
     }
     check(module.units)
-    var exported = WordTable<Symbol>()
+    var exported = Names()
     for word in defined[outer...] where scope[word]?.isLocal == false {
       exported[word] = scope[word]
     }
@@ -110,9 +113,10 @@ struct NameCheck {
   private mutating func check(_ instance: Instance, isLocal: Bool) {
     let outer = defined.count
     declare(instance.parameters, as: .defined)
-    var (declared, members) = (WordTable<Symbol>(), WordTable<Symbol>())
-    for (word, symbol) in exports(of: instance.module).entries {
-      if case .declared = symbol.kind { declared[word] = symbol } else { members[word] = symbol }
+    var members = exports(of: instance.module)
+    var declared = Names()
+    for entry in members {
+      if case .declared = entry.value.kind { declared[entry.key] = members.remove(entry.key) }
     }
     checkSubstitutions(of: instance, for: declared)
     leaveScope(keeping: outer)
@@ -121,13 +125,13 @@ struct NameCheck {
       return define(
         name, Symbol(kind: .instance(members), parameters: parameters, isLocal: isLocal))
     }
-    for (word, var symbol) in members.entries {
-      symbol.isLocal = isLocal
-      adopt(word, symbol, from: instance.module)
+    for var entry in members {
+      entry.value.isLocal = isLocal
+      adopt(entry.key, entry.value, from: instance.module)
     }
   }
 
-  private mutating func checkSubstitutions(of instance: Instance, for declared: WordTable<Symbol>) {
+  private mutating func checkSubstitutions(of instance: Instance, for declared: Names) {
     let module = instance.module
     var open = declared
     for (name, value) in instance.substitutions {
@@ -139,10 +143,10 @@ struct NameCheck {
       } else {
         report(
           .unknownName, name.span, "'\(name.text)' is no constant or variable of \(module.text)",
-          hint: DidYouMean.hint(for: name.text, among: declared.entries.map(\.word), kind: "names"))
+          hint: DidYouMean.hint(for: name.text, among: declared.keys, kind: "names"))
       }
     }
-    for (word, symbol) in open.entries where scope[word]?.parameters != symbol.parameters {
+    for word in open.keys where scope[word]?.parameters != open[word]?.parameters {
       report(
         .arguments, module.span, "the instance has no value for '\(word)' of \(module.text)",
         hint: "add 'WITH \(word) <- …', or define '\(word)' before the instance")
@@ -151,20 +155,20 @@ struct NameCheck {
 
   // MARK: Scopes
 
-  private mutating func exports(of module: Name) -> WordTable<Symbol> {
+  private mutating func exports(of module: Name) -> Names {
     if case .submodule(let exported) = scope["MODULE " + module.text]?.kind { return exported }
     if let exported = exports[module.text] { return exported }
     if let standard = StandardModule.named(module.text) { return Self.exports(of: standard) }
     report(
       .module, module.span, "the module '\(module.text)' is not visible here",
       hint: "a nested module must come before its use")
-    return WordTable()
+    return Names()
   }
 
-  private static func exports(of module: StandardModule) -> WordTable<Symbol> {
-    var exported = WordTable<Symbol>()
+  private static func exports(of module: StandardModule) -> Names {
+    var exported = Names()
     for base in module.extends.compactMap(StandardModule.named) {
-      for (word, symbol) in exports(of: base).entries { exported[word] = symbol }
+      for entry in exports(of: base) { exported[entry.key] = entry.value }
     }
     for (name, parameters) in module.operators { exported[name] = Symbol(parameters: parameters) }
     return exported

@@ -1,3 +1,5 @@
+import Determinism
+
 /// How an operator symbol is parsed.
 ///
 /// An operator binds tighter than another if its whole precedence range is higher. If the ranges
@@ -16,8 +18,8 @@ struct OperatorSymbol: Sendable {
 
   var isInfix: Bool { form == .infix || form == .leftAssociative }
 
-  static let all: WordTable<OperatorSymbol> = {
-    var table = WordTable<OperatorSymbol>()
+  static let all: OrderedMap<String, OperatorSymbol> = {
+    var table = OrderedMap<String, OperatorSymbol>()
     for (form, precedence, symbols) in rows {
       for text in symbols.spaceSeparated {
         table[text] = OperatorSymbol(text: text, form: form, precedence: precedence)

@@ -36,30 +36,23 @@ extension Parser {
           hint: "name a SPECIFICATION, or an INIT and a NEXT", code: .configuration)
       }
       advance()
-      if try repeatableSection(keyword, into: &result) { continue }
-      seen.append(keyword)
-      try singleSection(keyword, into: &result)
+      switch keyword {
+      case "CONSTANT": while isInSection { result.assignments.append(try assignment()) }
+      case "INVARIANT", "INVARIANTS": result.invariants += try sectionNames()
+      case "PROPERTY", "PROPERTIES": result.properties += try sectionNames()
+      case "CONSTRAINT", "CONSTRAINTS": result.constraints += try sectionNames()
+      case "ACTION_CONSTRAINT", "ACTION_CONSTRAINTS": result.actionConstraints += try sectionNames()
+      case "POSTCONDITION", "POSTCONDITIONS": result.postconditions += try sectionNames()
+      case "_POSSIBLE": result.possibilities += try sectionNames()
+      default:
+        seen.append(keyword)
+        try singleSection(keyword, into: &result)
+      }
     }
     result.words = strings
   }
 
-  /// Returns false if the keyword may appear only once.
-  private mutating func repeatableSection(
-    _ keyword: String, into result: inout Configuration
-  ) throws(SpecError) -> Bool {
-    switch keyword {
-    case "CONSTANT": while isInSection { result.assignments.append(try assignment()) }
-    case "INVARIANT", "INVARIANTS": result.invariants += try sectionNames()
-    case "PROPERTY", "PROPERTIES": result.properties += try sectionNames()
-    case "CONSTRAINT", "CONSTRAINTS": result.constraints += try sectionNames()
-    case "ACTION_CONSTRAINT", "ACTION_CONSTRAINTS": result.actionConstraints += try sectionNames()
-    case "POSTCONDITION", "POSTCONDITIONS": result.postconditions += try sectionNames()
-    case "_POSSIBLE": result.possibilities += try sectionNames()
-    default: return false
-    }
-    return true
-  }
-
+  /// Parses a section that may appear only once.
   private mutating func singleSection(
     _ keyword: String, into result: inout Configuration
   ) throws(SpecError) {

@@ -1,3 +1,5 @@
+import Determinism
+
 extension Parser {
   /// An expression that does not begin with another expression.
   mutating func operand() throws(SpecError) -> Expression {

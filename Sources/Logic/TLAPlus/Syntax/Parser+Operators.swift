@@ -1,3 +1,4 @@
+import Determinism
 import Diagnostics
 
 extension Parser {

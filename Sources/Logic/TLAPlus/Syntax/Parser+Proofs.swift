@@ -1,3 +1,5 @@
+import Determinism
+
 // A proof has no closing token, so it is parsed to find its end. Its levels are not checked.
 extension Parser {
   /// An expression, or `ASSUME … PROVE …`.

@@ -133,8 +133,6 @@ struct Parser {
   /// An error at the next token.
   func error(_ message: String, hint: String?, code: SpecDiagnostic? = nil) -> SpecError {
     let code = code ?? (file == Configuration.file ? .configuration : .syntax)
-    return SpecError([
-      Diagnostic(in: source, at: tokens[position].range, code: code, message: message, hint: hint)
-    ])
+    return SpecError(in: source, at: tokens[position].range, code, message, hint: hint)
   }
 }

@@ -30,12 +30,10 @@ public struct SpecExpectation: Hashable, Sendable {
     guard let line = lines.first(where: { $0.starts(with: prefix) }) else { return nil }
     func error(at bytes: ArraySlice<UInt8>, _ message: String) -> SpecError {
       let verdicts = Verdict.allCases.map(\.rawValue).joined(separator: "|")
-      return SpecError([
-        Diagnostic(
-          in: source, at: bytes.indices, code: SpecDiagnostic.configuration, message: message,
-          hint: "write verdict=\(verdicts), then any of violated=NAME, traceStates=N, distinct=N, "
-            + "generated=N and depth=N")
-      ])
+      return SpecError(
+        in: source, at: bytes.indices, .configuration, message,
+        hint: "write verdict=\(verdicts), then any of violated=NAME, traceStates=N, distinct=N, "
+          + "generated=N and depth=N")
     }
     self.init(verdict: .holds)
     var keys: [String] = []

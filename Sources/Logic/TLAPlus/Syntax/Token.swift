@@ -1,3 +1,5 @@
+import Determinism
+
 /// A token of a module or a configuration.
 struct Token: Sendable {
   enum Kind: Equatable, Sendable {
@@ -43,10 +45,10 @@ struct Token: Sendable {
   static let symbols: [[(bytes: [UInt8], text: String)]] = {
     let punctuation = #"( ) [ ] ]_ { } << >> >>_ , : :: . ! @ == <- -> |-> \A \E \AA \EE"#
     let table = spellings(
-      punctuation.spaceSeparated + OperatorSymbol.all.entries.map(\.word), synonyms: synonyms)
+      punctuation.spaceSeparated + OperatorSymbol.all.keys, synonyms: synonyms)
     var symbols = [[(bytes: [UInt8], text: String)]](repeating: [], count: 256)
-    for (word, text) in table.entries {
-      symbols[Int(Array(word.utf8)[0])].append((Array(word.utf8), text))
+    for entry in table {
+      symbols[Int(Array(entry.key.utf8)[0])].append((Array(entry.key.utf8), entry.value))
     }
     return symbols.map { $0.sorted { $0.bytes.count > $1.bytes.count } }
   }()
@@ -65,12 +67,19 @@ struct Token: Sendable {
     \AA ∀∀ ; \EE ∃∃ ; Nat ℕ ; Int ℤ ; Real ℝ
     """#
 
-  private static func spellings(_ canonical: [String], synonyms: String) -> WordTable<String> {
-    var table = WordTable<String>()
+  private static func spellings(_ canonical: [String], synonyms: String) -> OrderedMap<
+    String, String
+  > {
+    var table = OrderedMap<String, String>()
     for word in canonical { table[word] = word }
     for group in synonyms.split(separator: ";").map(\.spaceSeparated) {
       for word in group.dropFirst() { table[word] = group[0] }
     }
     return table
   }
+}
+
+extension StringProtocol {
+  /// The parts between white space.
+  var spaceSeparated: [String] { split(whereSeparator: \.isWhitespace).map { String($0) } }
 }
