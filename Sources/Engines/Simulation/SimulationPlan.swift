@@ -9,16 +9,16 @@ public struct SimulationPlan: Sendable {
   /// The seed, from which every stream of random numbers is derived.
   public var seed: UInt64
   /// The distinct link profiles of the network.
-  public var profiles: [LinkProfile]
+  public var profiles = [LinkProfile()]
   /// Returns the index in ``profiles`` for a directed link, including a node's link to itself.
-  public var profile: @Sendable (_ from: NodeID, _ to: NodeID) -> Int
+  public var profile: @Sendable (_ from: NodeID, _ to: NodeID) -> Int = { _, _ in 0 }
   /// Per-node bandwidth limits. Later rules override earlier rules.
   public var bandwidth: [NodeBandwidth] = []
-  public var stores: @Sendable (NodeID, StoreID) -> StoreProfile
+  public var stores: @Sendable (NodeID, StoreID) -> StoreProfile = { _, _ in StoreProfile() }
   /// Returns a node's number of CPU cores: the number of inputs that it can process at once.
-  public var cores: @Sendable (NodeID) -> Int
+  public var cores: @Sendable (NodeID) -> Int = { _ in 1 }
   /// The virtual CPU time of cryptographic and other operations.
-  public var costs: CostModel
+  public var costs = CostModel()
   public var faults = FaultPlan()
   /// The names of the Byzantine nodes' behaviours, by number.
   public var behaviours: [String] = []
@@ -80,14 +80,7 @@ public struct SimulationPlan: Sendable {
   public var operatorRequests: [OperatorRequest] = []
 
   /// Creates a plan without delays, costs or faults.
-  public init(seed: UInt64) {
-    self.seed = seed
-    profiles = [LinkProfile()]
-    profile = { _, _ in 0 }
-    stores = { _, _ in StoreProfile() }
-    cores = { _ in 1 }
-    costs = CostModel()
-  }
+  public init(seed: UInt64) { self.seed = seed }
 }
 
 /// The open-loop load of one client: requests become due whether or not it can keep up.

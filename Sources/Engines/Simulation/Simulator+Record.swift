@@ -37,10 +37,7 @@ extension Simulator {
     meter.writeModes(of: &record, until: end, hosts: members)
     meter.tracker.write(to: &record, until: end)
     record.measured.series.appendWindows(through: max(now, record.idleFrom.microseconds, 1) - 1)
-    meter.writeLatencyHistograms(
-      of: &record.measured, stages: system.stages, phases: system.phases,
-      decisionStage: system.decisionStage
-    )
+    meter.writeLatencyHistograms(of: &record.measured, for: system)
     recorder.finish(into: &record)
     record.ending = ending
     record.factCounts = (0..<factTypeCount).map { tally.emitted[$0] }
@@ -59,7 +56,7 @@ extension Simulator {
         kind: name, requested: count.requested, injected: count.injected,
         effective: count.effective)
     }
-    record.measured.messages.duplicated = tally.duplicated
+    record.measured.messages.duplicated = tally[.duplicate].injected
     for (label, type) in tally.byType.enumerated() where type.sent > 0 {
       var type = type
       type.delivered = tally.delivered[label]
@@ -152,9 +149,7 @@ extension Simulator {
     for shift in [6, 3, 1, 0] where record.measured.clientLatency?.unfinished.isEmpty == false {
       plan.duration = end + Ticks(longest.microseconds >> shift)
       if run().reachedLimit { return }
-      meter.writeLatencyHistograms(
-        of: &record.measured, stages: system.stages, phases: system.phases,
-        decisionStage: system.decisionStage)
+      meter.writeLatencyHistograms(of: &record.measured, for: system)
     }
   }
 

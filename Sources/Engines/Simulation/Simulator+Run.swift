@@ -114,12 +114,9 @@ extension Simulator {
     tally.droppedInputs += 1
     // Dropped inputs are not events, so endless load on a crashed client needs its own limit.
     if tally.droppedInputs >= Self.maxDroppedInputs { eventBudget = 0 }
-    switch EventClass(order: entry.order) {
-    case .delivery:
-      recordDrop(.crash, entry.slot, to: Int(entry.to), order: entry.order)
-      slab.releaseReference(entry.slot)
-    case .timer, .stored, .client, .completion, .fault: break
-    }
+    guard EventClass(order: entry.order) == .delivery else { return }
+    recordDrop(.crash, entry.slot, to: Int(entry.to), order: entry.order)
+    slab.releaseReference(entry.slot)
   }
 
   @inline(__always)

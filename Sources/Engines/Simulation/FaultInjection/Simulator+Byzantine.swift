@@ -37,17 +37,16 @@ extension Simulator {
     hosts[Int(node.index)].injected.numbers.contains { plan.behaviours[$0] == behaviour }
   }
 
-  /// Counts the network's duplicate of a forged message as another injected fault.
-  func countDuplicatedForgery(of number: UInt32) {
+  /// Counts the network's duplicate of a message. That of a forgery is a Byzantine fault too.
+  func countDuplicate(of number: UInt32) {
+    tally.countInjectedFault(.duplicate)
     let mark = slab[number].forgeryID
     if mark > 0 { tally.countAttemptedFault(tally.behaviourSets[Int(mark) - 1]) }
   }
 
   /// Counts a delivered forgery as an effective fault if its receiver is correct.
   func countDeliveredForgery(_ mark: UInt16, at host: Int) {
-    if hosts[host].isCorrect {
-      tally.countEffectiveFault(tally.behaviourSets[Int(mark) - 1])
-    }
+    if hosts[host].isCorrect { tally.countEffectiveFault(tally.behaviourSets[Int(mark) - 1]) }
   }
 
   /// Returns the names of the behaviours that forged a message; nil for a genuine message.

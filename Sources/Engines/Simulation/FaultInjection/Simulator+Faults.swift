@@ -30,22 +30,20 @@ extension Simulator {
     for load in plan.loads {
       // Each load of a client gets its own random stream, numbered in the bits above the node ID.
       let earlier = loads.count { $0.plan.node == load.node }
-      loads.append(
-        ArrivalGenerator(
-          plan: load,
-          stream: RandomStream(
-            seed: plan.seed, name: "client",
-            index: UInt64(earlier) << 16 | UInt64(load.node.index))))
+      let index = UInt64(earlier) << 16 | UInt64(load.node.index)
+      let stream = RandomStream(seed: plan.seed, name: "client", index: index)
+      loads.append(ArrivalGenerator(plan: load, stream: stream))
       guard load.count > 0, !load.arrivals.isNever, load.first < load.until else { continue }
       enqueueRequest(loads.count - 1, at: load.first.microseconds)
     }
   }
 
-  func scheduleCrash(_ position: Int) {
+  /// - Parameter time: The time of a repetition; nil for the first crash.
+  func scheduleCrash(_ position: Int, at time: Ticks? = nil) {
     let crash = plan.faults.crashes[position]
     tally[.crash].requested += 1
     if crash.restart != .never { tally[.restart].requested += 1 }
-    scheduleFault(.crash, position, at: crash.at)
+    scheduleFault(.crash, position, at: time ?? crash.at)
   }
 
   func schedulePause(_ position: Int) {
@@ -175,20 +173,13 @@ extension Simulator {
     let crash = plan.faults.crashes[position]
     hosts[Int(crash.node.index)].crashes += 1
     crashNode(Int(crash.node.index), isForGood: crash.restart == .never)
-    if crash.every == .never {
-      if crash.restart != .never {
-        scheduleFault(.restart, Int(crash.node.index), at: crash.restart)
-      }
-      return
-    }
+    let isPeriodic = crash.every != .never
     if crash.restart != .never {
-      scheduleFault(.restart, Int(crash.node.index), at: Ticks(now) + (crash.restart - crash.at))
+      let time = isPeriodic ? Ticks(now) + (crash.restart - crash.at) : crash.restart
+      scheduleFault(.restart, Int(crash.node.index), at: time)
     }
     let next = Ticks(now) + crash.every
-    guard next <= plan.duration else { return }
-    tally[.crash].requested += 1
-    if crash.restart != .never { tally[.restart].requested += 1 }
-    scheduleFault(.crash, position, at: next)
+    if isPeriodic, next <= plan.duration { scheduleCrash(position, at: next) }
   }
 
   /// Crashes a node. Only its durable records survive.

@@ -64,9 +64,7 @@ extension Simulator {
   /// Whether a partition of its round drops a message. Counts the partition as injected then.
   func isBlockedInItsRound(_ number: UInt32, from host: Int, to target: Int) -> Bool {
     let message = slab[number]
-    let (label, view, slot) = (
-      message.label, message.view, message.slot
-    )
+    let (label, view, slot) = (message.label, message.view, message.slot)
     let index = plan.faults.rounds.firstIndex {
       $0.blocks(label: label, view: view, slot: slot, from: NodeID(host), to: NodeID(target))
     }

@@ -76,9 +76,7 @@ struct NodeClock {
     let interval = rateInterval(at: now)
     let product = (now - interval.start).multipliedFullWidth(by: interval.rate)
     guard product.high < Self.billion else { return .max }
-    let (sum, overflow) = interval.localStart.addingReportingOverflow(
-      Self.billion.dividingFullWidth(product).quotient)
-    return overflow ? .max : sum
+    return interval.localStart.saturatingSum(with: Self.billion.dividingFullWidth(product).quotient)
   }
 
   /// Returns the first true time at which the clock reaches `target`, if its rate never changes.

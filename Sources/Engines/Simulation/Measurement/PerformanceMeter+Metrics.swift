@@ -124,12 +124,11 @@ extension PerformanceMeter {
   /// Writes the latency histograms of a finished run. An unfinished request is recorded with its
   /// age, even if it began during the warm-up.
   @inline(never)
-  func writeLatencyHistograms(
-    of measured: inout Measurements, stages: [String], phases: [String], decisionStage: String?
-  ) {
+  func writeLatencyHistograms(of measured: inout Measurements, for system: any System.Type) {
+    let stages = system.stages
     measured.latencies = zip(stages, histograms).map(LatencyRecord.init)
     measured.details = regions.map(\.latency)
-    measured.phases = zip(phases, phaseTimes).map { NamedCount($0, $1) }
+    measured.phases = zip(system.phases, phaseTimes).map { NamedCount($0, $1) }
     let unreported = nodes.indices.flatMap { host in
       nodes[host].unreported.map { Request(due: $0, sent: $0, host: UInt16(host)) }
     }
@@ -149,7 +148,7 @@ extension PerformanceMeter {
       }
       measured.details.append(record)
     }
-    guard let decisionStage else { return }
+    guard let decisionStage = system.decisionStage else { return }
     measured.decisionStage = decisionStage
     measured.details.insert(LatencyRecord(stage: decisionStage, histogram: decisionLatency), at: 0)
     for (slot, times) in slots.sorted()

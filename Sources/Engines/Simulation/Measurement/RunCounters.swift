@@ -4,7 +4,6 @@ import Outcomes
 
 /// The message and fault counters of a run.
 struct RunCounters {
-  var duplicated: UInt64 = 0
   /// The store faults that have hit a write or a crash.
   var storeFaults: [StoreFault] = []
   /// The sent messages and bytes, by message type.
@@ -20,8 +19,6 @@ struct RunCounters {
   var behaviourSets: [BehaviourSet] = []
   /// The number of inputs dropped because their node was down.
   var droppedInputs: UInt64 = 0
-
-  init() {}
 
   subscript(kind: FaultKind) -> FaultCount {
     get { faults[Int(kind.rawValue)] }

@@ -77,9 +77,7 @@ extension Simulator {
       if let first, first.bit != nil { addToJournal([first], group, of: number, to: target) }
       return
     }
-    tally.countInjectedFault(.duplicate)
-    tally.duplicated += 1
-    countDuplicatedForgery(of: number)
+    countDuplicate(of: number)
     let second = unsafe scheduleDelivery(
       number, from: host, to: target, over: link, profile, late: delay, by: limit)
     addToJournal([first, second].compactMap { $0 }, group, of: number, to: target)
@@ -148,8 +146,7 @@ extension Simulator {
   /// Counts a Twins fault as effective once the second copy exchanges a message with another node.
   private func recordTwinsHadEffect(from host: Int, to target: Int) {
     let members = self.members.count
-    guard host != target else { return }
-    guard host >= members || target >= members else { return }
+    guard host != target, host >= members || target >= members else { return }
     for copy in [host - members, target - members] where copy >= 0 && !effectiveTwins[copy] {
       effectiveTwins[copy] = true
       tally[.twin].effective += 1

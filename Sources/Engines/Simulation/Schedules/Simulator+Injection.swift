@@ -25,7 +25,7 @@ extension Simulator {
       $0.node == receiver && $0.side?.contains(sender) == true
     }
     lastSequenceNumber += 1
-    journal?.recordInjectedMessage(action, by: lastSequenceNumber)
+    journal?.injections[lastSequenceNumber] = action
     return EventQueue.Entry(
       time: now, order: EventClass.delivery.tieBreakKey(lastSequenceNumber), slot: number,
       to: copy.map { UInt16(members + $0) } ?? receiver.index, from: sender.index)

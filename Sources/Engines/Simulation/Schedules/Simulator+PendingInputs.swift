@@ -96,21 +96,15 @@ extension Simulator {
     switch EventClass(order: entry.order) {
     case .delivery:
       let slot = slab[entry.slot]
-      return Schedule.PendingInputKey(
-        view: slot.view, slot: slot.slot, payload: slot.fingerprint,
-        host: entry.to)
+      return .init(view: slot.view, slot: slot.slot, payload: slot.fingerprint, host: entry.to)
     case .timer:
       let timer = nodes.timer(at: entry.slot)
-      var scratch = CanonicalWriter()
-      timer.encode(into: &scratch)
-      return Schedule.PendingInputKey(
-        view: timer.view, slot: timer.slot, payload: scratch.fingerprint, host: entry.to)
+      let payload = Fingerprint.hash64(timer.canonicalBytes)
+      return .init(view: timer.view, slot: timer.slot, payload: payload, host: entry.to)
     case .client:
       let timer = loads[Int(entry.slot)].plan.timer
-      return Schedule.PendingInputKey(
-        view: timer.view, slot: timer.slot, payload: 0, host: entry.to)
-    case .stored, .completion, .fault:
-      return Schedule.PendingInputKey(view: 0, slot: 0, payload: 0, host: entry.to)
+      return .init(view: timer.view, slot: timer.slot, payload: 0, host: entry.to)
+    case .stored, .completion, .fault: return .init(view: 0, slot: 0, payload: 0, host: entry.to)
     }
   }
 
@@ -129,16 +123,12 @@ extension Simulator {
       return kind == .timer && isAddressedTo(node, entry)
         && nodes.timer(at: entry.slot).label == label
     case .stored(let node, let store, _):
+      // A write from before a crash has an older incarnation.
       return kind == .stored && isAddressedTo(node, entry) && entry.from == UInt16(store.index)
-        && isFromCurrentIncarnation(entry)
+        && hosts[Int(entry.to)].incarnation == entry.slot
     case .client(let node): return kind == .client && entry.to == node.index
     case .start, .crash, .restart, .reset, .inject, .heal: return false
     }
-  }
-
-  /// Whether the node has not crashed since it began a write.
-  private func isFromCurrentIncarnation(_ write: EventQueue.Entry) -> Bool {
-    hosts[Int(write.to)].incarnation == write.slot
   }
 
   /// Returns the pending events in time order, without cancelled and replaced timers.
@@ -178,7 +168,6 @@ extension Simulator {
   }
 
   func storeName(_ store: UInt16, ofHost host: Int) -> String {
-    let identity = Int(hosts[host].identity.index)
-    return members[identity].stores[Int(store)]
+    members[Int(hosts[host].identity.index)].stores[Int(store)]
   }
 }

@@ -49,9 +49,7 @@ extension Simulator {
         continue
       }
       used.append(position)
-      let reason = perform(starts[position]) {
-        processEvent(entry, at: now)
-      }
+      let reason = perform(starts[position]) { processEvent(entry, at: now) }
       if let reason, !schedule.isLenient {
         throw ScheduleError(step: position, reason: reason, pending: describePendingEvents())
       }
@@ -176,10 +174,8 @@ extension Simulator {
       }
       slab[number].references += 1
       if step.keepsCopy {
-        tally.countInjectedFault(.duplicate)
-        tally.duplicated += 1
         keptCopies.append(entry.order)
-        countDuplicatedForgery(of: number)
+        countDuplicate(of: number)
       } else {
         queue.removeAll { $0.order == entry.order }
         slab.releaseReference(entry.slot)

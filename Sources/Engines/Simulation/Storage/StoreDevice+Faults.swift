@@ -26,12 +26,9 @@ extension StoreDevice {
     for kind in StoreFault.Kind.allCases {
       for (position, fault) in plan.stores.filter({ $0.kind == kind }).enumerated()
       where fault.store.index == store && fault.nodes.contains(node) {
-        faultSources.append(
-          StoreFaultSource(
-            fault: fault,
-            stream: RandomStream(
-              seed: seed, name: "store \(kind.rawValue)",
-              index: UInt64(host) << 40 | UInt64(store) << 32 | UInt64(position))))
+        let index = UInt64(host) << 40 | UInt64(store) << 32 | UInt64(position)
+        let stream = RandomStream(seed: seed, name: "store \(kind.rawValue)", index: index)
+        faultSources.append(StoreFaultSource(fault: fault, stream: stream))
       }
     }
   }
@@ -100,14 +97,19 @@ extension StoreDevice {
   /// Makes pending writes durable without an acknowledgement. A crash must follow.
   mutating func makeDurable(_ tickets: [WriteTicket], at now: UInt64) {
     for index in pending[head...].indices where tickets.contains(pending[index].ticket) {
-      var write = pending[index]
+      keep(pending[index], at: now)
       // Otherwise a torn write would store the record again.
       pending[index].durableAt = Write.failing
-      guard deletedUpTo.map({ $0 < write.ticket }) ?? true else { continue }
-      write.durableAt = now
-      bytes += UInt64(write.length)
-      durable.append(write)
     }
+  }
+
+  /// Makes an unacknowledged write durable, unless the node has deleted its record.
+  private mutating func keep(_ write: Write, at now: UInt64) {
+    guard deletedUpTo.map({ $0 < write.ticket }) ?? true else { return }
+    var write = write
+    write.durableAt = now
+    bytes += UInt64(write.length)
+    durable.append(write)
   }
 
   /// Removes all faults. Pending writes keep their outcome.
@@ -119,11 +121,8 @@ extension StoreDevice {
   /// Saves records that are about to be deleted, for as long as a rollback could restore them.
   mutating func saveForRollback(upTo ticket: WriteTicket, at now: UInt64) {
     corruptedRecords.removeAll { $0.ticket <= ticket }
-    var longest: Ticks?
-    for source in faultSources where source.fault.kind == .rollback {
-      longest = max(source.fault.by, longest ?? .zero)
-    }
-    guard let longest else { return }
+    let rollbacks = faultSources.lazy.map(\.fault).filter { $0.kind == .rollback }
+    guard let longest = rollbacks.map(\.by).max() else { return }
     rollbackHistory.removeAll { Ticks($0.at) + longest < Ticks(now) }
     for write in durable where write.ticket <= ticket { rollbackHistory.append((write, now)) }
   }
@@ -166,11 +165,7 @@ extension StoreDevice {
       }
     }
     if !left.isEmpty { tally[.torn].effective += 1 }
-    for var write in left where deletedUpTo.map({ $0 < write.ticket }) ?? true {
-      write.durableAt = now
-      bytes += UInt64(write.length)
-      durable.append(write)
-    }
+    for write in left { keep(write, at: now) }
     return unfinished.count - 1
   }
 
@@ -216,9 +211,7 @@ extension StoreDevice {
   private func replacingRecord(_ write: Write, to record: any Labelled) -> Write {
     var write = write
     write.record = record
-    var writer = CanonicalWriter()
-    record.encode(into: &writer)
-    write.fingerprint = writer.fingerprint
+    write.fingerprint = Fingerprint.hash64(record.canonicalBytes)
     return write
   }
 }

@@ -1,3 +1,5 @@
+import Determinism
+
 /// The first difference between two runs that should be identical.
 ///
 /// `Entry` represents an event, for example as a trace entry or a line of text.
@@ -54,10 +56,10 @@ extension Divergence {
   /// Returns the range of events that must contain the first difference, if there is any.
   private static func firstDifferingRange(_ left: RunDigests, _ right: RunDigests) -> Range<UInt64>
   {
-    let common = min(left.digests.count, right.digests.count)
-    let low = (0..<common).partitionPoint { left.digests[$0] == right.digests[$0] }
+    let common = Array(zip(left.digests, right.digests))
+    let low = common.prefixCount { $0.0 == $0.1 }
     let start = UInt64(low) * RunDigests.interval + 1
-    let end = low < common ? start + RunDigests.interval : max(left.events, right.events) + 1
+    let end = low < common.count ? start + RunDigests.interval : max(left.events, right.events) + 1
     return start..<max(start, end)
   }
 }

@@ -41,8 +41,8 @@ public struct RunJournal: Sendable {
   private var latest: [UInt64]
   /// The corrupted and duplicated messages, sorted by sequence number.
   private var copies: [MessageCopy] = []
-  /// The Byzantine messages that a schedule injected, sorted by sequence number.
-  private var injections: [(sequence: UInt64, action: Schedule.Action)] = []
+  /// The Byzantine messages that a schedule injected, by sequence number.
+  var injections = OrderedMap<UInt64, Schedule.Action>()
   /// Maps each group of duplicates to the index in `steps` of its latest delivery.
   private var arrivals = LookupTable<UInt64, Int>()
 
@@ -81,27 +81,15 @@ public struct RunJournal: Sendable {
 
   /// Returns the event that created a queue entry; 0 if there is none.
   func causingEvent(of sequence: UInt64) -> UInt64 {
-    let low = spans.indices.partitionPoint { spans[$0].after < sequence }
+    let low = spans.prefixCount { $0.after < sequence }
     return low > 0 ? spans[low - 1].event : 0
   }
 
   mutating func add(_ copy: MessageCopy) { copies.append(copy) }
 
-  mutating func recordInjectedMessage(_ action: Schedule.Action, by sequence: UInt64) {
-    injections.append((sequence, action))
-  }
-
-  /// Returns the schedule action that injected a message; nil if a node sent it normally.
-  func injectingAction(by sequence: UInt64) -> Schedule.Action? {
-    // Search from the end: an injected message is normally delivered at once.
-    injections.last { $0.sequence <= sequence }.flatMap {
-      $0.sequence == sequence ? $0.action : nil
-    }
-  }
-
   /// Returns the record of a corrupted or duplicated message; nil for other messages.
   func messageCopy(of sequence: UInt64) -> MessageCopy? {
-    let low = copies.indices.partitionPoint { copies[$0].sequence < sequence }
+    let low = copies.prefixCount { $0.sequence < sequence }
     return low < copies.count && copies[low].sequence == sequence ? copies[low] : nil
   }
 

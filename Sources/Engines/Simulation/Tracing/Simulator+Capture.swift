@@ -108,7 +108,7 @@ extension Simulator {
   }
 
   private func traceIndex(ofEvent step: UInt64) -> Int? {
-    let low = captured.indices.partitionPoint { captured[$0].step < step }
+    let low = captured.prefixCount { $0.step < step }
     return low < captured.count && captured[low].step == step ? low : nil
   }
 
@@ -125,7 +125,7 @@ extension Simulator {
   private func beginTraceEntryIfSelected() -> Bool {
     recordStateChanges()
     guard let kept = plan.capturedSubset else { return true }
-    let index = kept.indices.partitionPoint { kept[$0] < recorder.events }
+    let index = kept.prefixCount { $0 < recorder.events }
     return index < kept.count && kept[index] == recorder.events
   }
 

@@ -26,7 +26,7 @@ extension Simulator {
 
   func addToJournal(_ slot: InFlightMessage, _ entry: EventQueue.Entry) {
     let sequence = Self.sequenceNumber(of: entry.order)
-    let injection = journal?.injectingAction(by: sequence)
+    let injection = journal?.injections[sequence]
     // An injected Byzantine message has no causing event.
     guard addToCausalHistory(host: Int(entry.to), sequence: injection == nil ? sequence : nil)
     else { return }
@@ -51,12 +51,8 @@ extension Simulator {
   func addToJournal(_ timer: any Labelled, _ kind: EventClass, _ entry: EventQueue.Entry) {
     // An open-loop request has no causing event.
     let isTimer = kind == .timer
-    guard
-      addToCausalHistory(
-        host: Int(entry.to), sequence: isTimer ? Self.sequenceNumber(of: entry.order) : nil)
-    else {
-      return
-    }
+    let sequence = isTimer ? Self.sequenceNumber(of: entry.order) : nil
+    guard addToCausalHistory(host: Int(entry.to), sequence: sequence) else { return }
     let node = receiverID(of: entry)
     var step = Schedule.Step(
       isTimer ? .timer(label: timer.label, node: node, nth: 1) : .client(node: node),
@@ -69,11 +65,8 @@ extension Simulator {
   func addToJournal(acknowledgement entry: EventQueue.Entry) {
     guard addToCausalHistory(host: Int(entry.to), sequence: Self.sequenceNumber(of: entry.order))
     else { return }
-    var step = Schedule.Step(
-      .stored(
-        node: receiverID(of: entry),
-        store: StoreID(UInt8(entry.from & (Self.failedWriteFlag - 1)))),
-      at: Ticks(now))
+    let store = StoreID(UInt8(entry.from & (Self.failedWriteFlag - 1)))
+    var step = Schedule.Step(.stored(node: receiverID(of: entry), store: store), at: Ticks(now))
     step.inputKey = inputKey(of: entry)
     journal?.add(step)
   }
