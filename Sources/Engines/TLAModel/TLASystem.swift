@@ -262,8 +262,4 @@ public struct TLASystem: TransitionSystem {
   /// The words of a state are valid in this process only, so no checkpoint can be resumed.
   public mutating func restoreCheckpointData(_ bytes: [UInt8]) -> Bool { false }
 
-  public mutating func describe(_ row: Span<UInt32>) -> String {
-    evaluator.describe(row.indices.map { row[$0] }).map { "\($0.name) = \($0.value)" }
-      .joined(separator: " /\\ ")
-  }
 }

@@ -81,8 +81,6 @@ struct AnyModel: CompiledModel {
   }
   var memoryBytes: Int { model.memoryBytes }
 
-  mutating func describe(_ row: Span<UInt32>) -> String { model.describe(row) }
-
   func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     model.describeVariables(of: row)
   }

@@ -143,7 +143,8 @@ struct EnvironmentTests {
     let whole = try ModelChecker(system).explore(properties, options)
     let (expected, store) = (outcomes(whole, system), MemoryBlocks())
     let pause = max(9, whole.counts.distinct / 8)
-    (options.checkpoints, options.limits.states) = (CheckpointOptions(store), pause)
+    options.checkpoints = CheckpointOptions(store, isDue: { _ in false })
+    options.limits.states = pause
     system = makeSystem()
     var result = try ModelChecker(system).explore(properties, options)
     while result.limit == .states {

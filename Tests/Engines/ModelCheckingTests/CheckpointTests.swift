@@ -200,3 +200,10 @@ struct CheckpointTests {
     }
   }
 }
+
+extension CheckpointOptions {
+  /// Saves after every `every` new states.
+  init(_ store: any BlockStore, every: Int = 10_000_000) {
+    self.init(store, isDue: { $0 >= every })
+  }
+}

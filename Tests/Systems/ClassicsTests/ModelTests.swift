@@ -15,7 +15,8 @@ struct ModelTests {
     let checker = ModelChecker(model)
     let states = try checker.explore(model.stateProperties, options)
     options.usesSymmetry = false
-    let runs = try checker.checkTemporal(model.temporalProperties, stuttering: .everywhere, options)
+    let formulas = model.properties.compactMap(\.asTemporalProperty)
+    let runs = try checker.checkTemporal(formulas, stuttering: .everywhere, options)
     var verdicts: [String: Verdict] = [:]
     for result in states.properties { verdicts[result.name] = result.verdict }
     for result in runs.properties { verdicts[result.name] = result.verdict }

@@ -8,8 +8,8 @@ struct PropertyEvaluator: Sendable {
   let stepPropertiesReadStates: Bool
   /// The properties without a counterexample or witness so far, as a bit set.
   var undecided: UInt64
-  private var letters: [UInt64]
-  private var answers: [UInt64]
+  private var letters = [UInt64](repeating: 0, count: 64)
+  private var answers: [UInt64] = []
 
   /// - Precondition: There are 64 properties at most.
   init(_ properties: [StateProperty], pulses: UInt64) {
@@ -22,8 +22,6 @@ struct PropertyEvaluator: Sendable {
     stepPropertiesReadStates = properties.contains {
       $0.condition.reads & pulses != 0 && $0.condition.reads & ~pulses != 0
     }
-    (letters, answers) = ([], [])
-    letters = Array(repeating: 0, count: 64)
     answers = Array(repeating: evaluateAllProperties(0), count: 64)
   }
 
@@ -35,6 +33,21 @@ struct PropertyEvaluator: Sendable {
       answers[position] = evaluateAllProperties(letter)
     }
     return answers[position]
+  }
+
+  /// Returns the properties that a step is first to decide, and marks them as decided.
+  ///
+  /// - Parameters:
+  ///   - row: The step's target state.
+  ///   - pulses: The propositions true of the step itself.
+  mutating func decideProperties(
+    by row: Span<UInt32>, pulses: UInt64 = 0, in system: inout some TransitionSystem
+  ) -> UInt64 {
+    if undecided == 0 { return 0 }
+    let letter = system.truePropositions(in: row) | pulses
+    let decided = violatedOrReachedProperties(by: letter) & undecided
+    undecided &= ~decided
+    return decided
   }
 
   private func evaluateAllProperties(_ letter: UInt64) -> UInt64 {

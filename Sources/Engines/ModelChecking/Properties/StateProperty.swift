@@ -29,3 +29,10 @@ public struct StateProperty: Sendable {
     StateProperty(name, .sometimes, condition)
   }
 }
+
+extension [StateProperty] {
+  /// Whether an invariant has a counterexample, given what was found for each property.
+  func hasViolation<Discovery>(_ found: [Discovery?]) -> Bool {
+    indices.contains { self[$0].quantifier == .always && found[$0] != nil }
+  }
+}

@@ -5,7 +5,7 @@ extension BreadthFirstSearch {
   private struct CheckpointHeader {
     var (frontier, next, links) = (0, 0, 0)
     var number: UInt64 = 0
-    var blocks: [CheckpointBlockList.Block] = []
+    var blocks: [CheckpointBlock] = []
   }
 
   /// Restores the search from a checkpoint.
@@ -19,12 +19,9 @@ extension BreadthFirstSearch {
       hash == Fingerprint.hash64(body)
     else { throw .damaged("head") }
     var reader = CanonicalReader(body)
-    guard (try? reader.readLengthPrefixedBytes()) == Self.magic,
-      let subjectBytes = try? reader.readLengthPrefixedBytes()
-    else {
-      throw .damaged("head")
-    }
-    let subject = String(decoding: subjectBytes, as: UTF8.self)
+    guard (try? reader.decode(String.self)) == Self.magic,
+      let subject = try? reader.decode(String.self)
+    else { throw .damaged("head") }
     if subject != options.subject { throw .mismatch(subject: subject) }
     let head: CheckpointHeader?
     do { head = try readHeader(&reader) } catch { throw .damaged("head") }
@@ -53,7 +50,7 @@ extension BreadthFirstSearch {
   }
 
   private static func readBlock(
-    _ blocks: inout ArraySlice<CheckpointBlockList.Block>, _ store: any BlockStore
+    _ blocks: inout ArraySlice<CheckpointBlock>, _ store: any BlockStore
   ) throws(CheckpointError) -> (name: String, bytes: [UInt8]) {
     guard let block = blocks.popFirst() else { throw .damaged("head") }
     let bytes = try readBlock(block.name, store)
@@ -91,11 +88,7 @@ extension BreadthFirstSearch {
       guard row.count == system.width else { throw .truncated(at: reader.offset) }
       found[property] = SearchWorker.ViolationOrWitnessState(link: link, row: row)
     }
-    for _ in 0..<(try reader.readElementCount()) {
-      let name = String(decoding: try reader.readLengthPrefixedBytes(), as: UTF8.self)
-      head.blocks.append(
-        CheckpointBlockList.Block(name: name, fingerprint: try reader.take(UInt64.self)))
-    }
+    head.blocks = try reader.decode()
     guard reader.remaining == 0, hasValidStateIDs(head) else { throw .truncated(at: reader.offset) }
     return head
   }
@@ -111,7 +104,7 @@ extension BreadthFirstSearch {
   }
 
   private func restoreVisited(
-    _ blocks: inout ArraySlice<CheckpointBlockList.Block>, _ store: any BlockStore
+    _ blocks: inout ArraySlice<CheckpointBlock>, _ store: any BlockStore
   ) throws(CheckpointError) {
     for segment in 0..<VisitedSetSegments.count {
       let (name, bytes) = try Self.readBlock(&blocks, store)
@@ -138,8 +131,10 @@ extension BreadthFirstSearch {
       let (rows, index) =
         position < frontier.count ? (frontier, position) : (next, position - frontier.count)
       let row = rows.withState(index) { row in row.indices.map { row[$0] } }
-      guard let (start, ordinals) = try? pathFromInitialState(to: links[number + position]),
-        let path = try? StatePath(replaying: ordinals, from: start, on: &workers[0].system),
+      let (start, ordinals) = PackedParentPointer.path(to: links[number + position]) {
+        links[Int($0)]
+      }
+      guard let path = try? StatePath(replaying: ordinals, from: start, on: &workers[0].system),
         path.last == row
       else { return false }
     }
@@ -147,7 +142,7 @@ extension BreadthFirstSearch {
   }
 
   private func restoreParentPointers(
-    _ count: Int, _ blocks: inout ArraySlice<CheckpointBlockList.Block>, _ store: any BlockStore
+    _ count: Int, _ blocks: inout ArraySlice<CheckpointBlock>, _ store: any BlockStore
   ) throws(CheckpointError) {
     while links.count < count {
       let block = blocks.first
@@ -167,7 +162,7 @@ extension BreadthFirstSearch {
   }
 
   private func restoreQueuedStates(
-    _ count: Int, _ blocks: inout ArraySlice<CheckpointBlockList.Block>, _ store: any BlockStore
+    _ count: Int, _ blocks: inout ArraySlice<CheckpointBlock>, _ store: any BlockStore
   ) throws(CheckpointError) -> StateVectorList {
     let rows = StateVectorList(width: system.width)
     while rows.count < count {

@@ -54,18 +54,6 @@ extension BreadthFirstSearch {
     return limit != nil
   }
 
-  /// Follows parent links to the root. Returns the initial state's index and each successor index.
-  func pathFromInitialState(
-    to link: UInt64
-  ) throws(ExplorationError) -> (start: Int, ordinals: [Int]) {
-    var (link, ordinals) = (link, [Int]())
-    while PackedParentPointer.parentStateID(link) != PackedParentPointer.root {
-      ordinals.append(PackedParentPointer.successorIndex(link))
-      link = try self.readParentPointer(of: PackedParentPointer.parentStateID(link))
-    }
-    return (PackedParentPointer.successorIndex(link), ordinals.reversed())
-  }
-
   private func readParentPointer(of number: UInt64) throws(ExplorationError) -> UInt64 {
     guard let spilled else { return links[Int(number)] }
     do throws(SpillError) {
@@ -77,7 +65,7 @@ extension BreadthFirstSearch {
 
   private func replayPath(to link: UInt64) throws(ExplorationError) -> StatePath {
     var replayed = system
-    let (start, ordinals) = try pathFromInitialState(to: link)
+    let (start, ordinals) = try PackedParentPointer.path(to: link, readParentPointer)
     return try StatePath(replaying: ordinals, from: start, on: &replayed)
   }
 
@@ -95,12 +83,10 @@ extension BreadthFirstSearch {
     let coverage: Coverage = limit == nil && queuedCount == 0 ? .complete : .partial
     var results: [PropertyResult] = []
     for (number, property) in properties.enumerated() {
-      let discovery = found[number]
       var path: StatePath?
-      if let discovery {
-        let replayed = try self.replayPath(to: discovery.link)
-        if replayed.last != discovery.row { throw .notRepeatable }
-        path = replayed
+      if let discovery = found[number] {
+        path = try replayPath(to: discovery.link)
+        if path?.last != discovery.row { throw .notRepeatable }
       }
       results.append(PropertyResult(property, path: path, coverage: coverage))
     }
@@ -116,6 +102,6 @@ extension BreadthFirstSearch {
           to: number == PackedParentPointer.root
             ? number << PackedParentPointer.ordinalBits : try readParentPointer(of: number))
       },
-      fingerprintBits: visited.fingerprintBits)
+      fingerprintBits: Visited.keyWords > 0 ? 64 * Visited.keyWords : nil)
   }
 }

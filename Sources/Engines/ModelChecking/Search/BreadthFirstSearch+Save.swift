@@ -9,7 +9,7 @@ extension BreadthFirstSearch {
     var writer = CanonicalWriter(capacity: 1_024)
     writer.put(UInt32(system.width))
     for name in system.actions + system.propositions + properties.map(\.name) {
-      writer.put(bytes: Array(name.utf8))
+      writer.encode(name)
     }
     for property in properties {
       writer.put(UInt8(property.quantifier == .always ? 0 : 1))
@@ -19,7 +19,7 @@ extension BreadthFirstSearch {
     for flag in [
       workers[0].isSymmetric, workers[0].isConstrained, options.usesPartialOrderReduction,
       options.stopsAtViolation, options.checksDeadlock,
-    ] { writer.put(UInt8(flag ? 1 : 0)) }
+    ] { writer.encode(flag) }
     return Fingerprint.hash64(writer.bytes)
   }
 
@@ -47,41 +47,40 @@ extension BreadthFirstSearch {
     throws(BlockStoreError)
   {
     checkpointCount += 1
-    var head = CheckpointBlockList()
-    try head.writeAndListBlock(systemData, named: "memory-\(checkpointCount % 2)", store)
+    var blocks: [CheckpointBlock] = []
+    func write(_ bytes: [UInt8], to name: String) throws(BlockStoreError) {
+      try store.write(bytes, to: name)
+      blocks.append(CheckpointBlock(name: name, fingerprint: Fingerprint.hash64(bytes)))
+    }
+    let parity = checkpointCount % 2
+    try write(systemData, to: "memory-\(parity)")
     for segment in 0..<VisitedSetSegments.count {
-      try head.writeAndListBlock(
-        encodeVisitedSegment(segment), named: "visited-\(checkpointCount % 2)-\(segment)", store)
+      try write(encodeVisitedSegment(segment), to: "visited-\(parity)-\(segment)")
     }
     for block in 0..<links.blockCount {
       // Full blocks never change, so each is written only once.
       let isFull = block + 1 < links.blockCount
       if isFull, block < savedLinks.count {
-        head.blocks.append(savedLinks[block])
+        blocks.append(savedLinks[block])
         continue
       }
-      let name = isFull ? "links-\(block)" : "links-\(checkpointCount % 2)-last"
-      try head.writeAndListBlock(Self.encode(links.words(of: block)), named: name, store)
-      if isFull, let last = head.blocks.last { savedLinks.append(last) }
+      let name = isFull ? "links-\(block)" : "links-\(parity)-last"
+      try write(Self.encode(links.words(of: block)), to: name)
+      if isFull, let last = blocks.last { savedLinks.append(last) }
     }
-    try saveQueuedStates(of: frontier, from: first, "frontier", to: store, &head)
-    try saveQueuedStates(of: next, from: 0, "next", to: store, &head)
-    try store.write(encodeCheckpointHeader(listing: head, from: first), to: "head")
+    for (name, rows, first) in [("frontier", frontier, first), ("next", next, 0)] {
+      for (block, start) in stride(from: first, to: rows.count, by: rowsPerBlock).enumerated() {
+        try write(encodeBlock(of: rows, from: start), to: "\(name)-\(parity)-\(block)")
+      }
+    }
+    try store.write(encodeCheckpointHeader(listing: blocks, from: first), to: "head")
   }
 
-  private func saveQueuedStates(
-    of rows: StateVectorList, from first: Int, _ name: String, to store: any BlockStore,
-    _ head: inout CheckpointBlockList
-  ) throws(BlockStoreError) {
-    for (block, start) in stride(from: first, to: rows.count, by: rowsPerBlock).enumerated() {
-      let end = min(start + rowsPerBlock, rows.count)
-      var writer = CanonicalWriter(capacity: 4 * system.width * (end - start))
-      for index in start..<end {
-        rows.withState(index) { Self.encodeStateVector($0, into: &writer) }
-      }
-      try head.writeAndListBlock(
-        writer.bytes, named: "\(name)-\(checkpointCount % 2)-\(block)", store)
-    }
+  private func encodeBlock(of rows: StateVectorList, from start: Int) -> [UInt8] {
+    let end = min(start + rowsPerBlock, rows.count)
+    var writer = CanonicalWriter(capacity: 4 * system.width * (end - start))
+    for index in start..<end { rows.withState(index) { Self.encodeStateVector($0, into: &writer) } }
+    return writer.bytes
   }
 
   /// Encodes a segment of the visited set: fingerprints, or full states in exact mode.
@@ -103,20 +102,18 @@ extension BreadthFirstSearch {
   }
 
   /// The first bytes of the `head` block. The digit is the format version.
-  static var magic: [UInt8] { Array("nocturne checkpoint 4\n".utf8) }
+  static var magic: String { "nocturne checkpoint 4\n" }
 
   /// Encodes the `head` block: the search's identity, counters, results so far and block list.
-  private func encodeCheckpointHeader(listing blocks: CheckpointBlockList, from first: Int)
-    -> [UInt8]
+  private func encodeCheckpointHeader(listing blocks: [CheckpointBlock], from first: Int) -> [UInt8]
   {
     var writer = CanonicalWriter(capacity: 1 << 14)
-    writer.put(bytes: Self.magic)
-    writer.put(bytes: Array(options.subject.utf8))
+    writer.encode(Self.magic)
+    writer.encode(options.subject)
     writer.put(signature)
     for number in [
       checkpointCount, frontier.count - first, next.count, links.count, counts.generated,
-      counts.depth,
-      counts.initial, counts.deadlocks, counts.frontierBytes,
+      counts.depth, counts.initial, counts.deadlocks, counts.frontierBytes,
       links.count - next.count - frontier.count + first,
     ] { writer.put(UInt64(number)) }
     for number in [deadlock, failure] { writer.put(number ?? .max) }
@@ -129,30 +126,15 @@ extension BreadthFirstSearch {
       writer.put(discovery?.link ?? .max)
       writer.encode(discovery?.row ?? [])
     }
-    writer.put(UInt32(blocks.blocks.count))
-    for block in blocks.blocks {
-      writer.put(bytes: Array(block.name.utf8))
-      writer.put(block.fingerprint)
-    }
-    let hash = Fingerprint.hash64(writer.bytes)
-    writer.put(hash)
+    writer.encode(blocks)
+    writer.put(writer.fingerprint)
     return writer.bytes
   }
 }
 
-/// The blocks of a checkpoint, in order, with their fingerprints.
-struct CheckpointBlockList {
-  struct Block: Sendable {
-    var name: String
-    var fingerprint: UInt64
-  }
-
-  var blocks: [Block] = []
-
-  mutating func writeAndListBlock(
-    _ bytes: [UInt8], named name: String, _ store: any BlockStore
-  ) throws(BlockStoreError) {
-    try store.write(bytes, to: name)
-    blocks.append(Block(name: name, fingerprint: Fingerprint.hash64(bytes)))
-  }
+/// An entry in a checkpoint's list of blocks.
+@Canonical
+struct CheckpointBlock: Canonical {
+  let name: String
+  let fingerprint: UInt64
 }

@@ -28,7 +28,7 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
   var limit: SearchLimits.Reason?
   /// The number of checkpoints written, and the number of states in the latest checkpoint.
   var (checkpointCount, savedStates) = (0, 0)
-  var savedLinks: [CheckpointBlockList.Block] = []
+  var savedLinks: [CheckpointBlock] = []
   /// The data on disk; nil if spilling is off.
   let spilled: SpillStorage<Visited.Key>?
 
@@ -117,9 +117,7 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
   private var mustStopAtViolation: Bool {
     guard options.stopsAtViolation else { return false }
     if failure != nil || options.checksDeadlock && deadlock != nil { return true }
-    return properties.indices.contains {
-      properties[$0].quantifier == .always && found[$0] != nil
-    }
+    return properties.hasViolation(found)
   }
 
   /// - Parameter stateID: The ID of the frontier's first state.

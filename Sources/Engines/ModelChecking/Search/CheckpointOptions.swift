@@ -13,12 +13,6 @@ public struct CheckpointOptions: Sendable {
   /// Called after each checkpoint is written.
   public let onSave: @Sendable () -> Void
 
-  /// Saves after every `every` new states, which must be at least 1.
-  public init(_ store: any BlockStore, every: Int = 10_000_000) {
-    precondition(every > 0, "every \(every) states")
-    self.init(store, isDue: { $0 >= every })
-  }
-
   public init(
     _ store: any BlockStore, isDue: @escaping @Sendable (_ states: Int) -> Bool,
     onSave: @escaping @Sendable () -> Void = {}

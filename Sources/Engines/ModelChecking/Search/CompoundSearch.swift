@@ -20,7 +20,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
   private let original: System
   private let properties: [StateProperty]
   private let options: SearchOptions
-  private var checker: StateChecker<System>
+  private var evaluator: PropertyEvaluator
   /// The shortest known distance to each state.
   private var distances = LookupTable<Fingerprint128, UInt32>()
   /// The queue, indexed by distance; nil for an empty bucket.
@@ -46,7 +46,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
       "a compound search supports no symmetry, constraint or step propositions")
     (system, self.original) = (compound, original)
     (self.properties, self.options) = (properties, options)
-    checker = StateChecker(compound, properties)
+    evaluator = PropertyEvaluator(properties, pulses: compound.pulses)
     buffer = SuccessorBuffer(width: compound.width)
     counts = ExplorationCounts(actions: original.actions)
     found = properties.map { _ in nil }
@@ -114,7 +114,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
         frontier.append(row)
         links.append(states.links[index])
         if length > 0 { counts.actions[Int(states.actions[index])].distinct += 1 }
-        let decided = checker.checkProperties(by: row, pulses: 0, isNew: true, in: &system)
+        let decided = evaluator.decideProperties(by: row, in: &system)
         for property in properties.indices where decided >> UInt64(property) & 1 == 1 {
           found[property] = states.links[index]
         }
@@ -131,9 +131,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
       frontier.withState(position) { system.appendSuccessors(of: $0, to: &buffer) }
       counts.generated += buffer.count
       if buffer.hasFailed, failure == nil { failure = links[first + position] }
-      if buffer.count == 0 {
-        counts.deadlocks += 1
-      }
+      if buffer.count == 0 { counts.deadlocks += 1 }
       for index in 0..<buffer.count {
         counts.actions[buffer.actionIndex(index)].taken += 1
         enqueueSuccessor(index, length: length + Int(buffer.lengths[index]))
@@ -150,11 +148,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
   // MARK: Termination and results
 
   private var mustStopAtViolation: Bool {
-    guard options.stopsAtViolation else { return false }
-    if failure != nil { return true }
-    return properties.indices.contains {
-      properties[$0].quantifier == .always && found[$0] != nil
-    }
+    options.stopsAtViolation && (failure != nil || properties.hasViolation(found))
   }
 
   private mutating func recordLimitIfExceeded() -> Bool {
@@ -172,15 +166,10 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
 
   /// Returns the path to a state, in steps of the unreduced system.
   private func replayPath(_ link: UInt64?) throws(ExplorationError) -> StatePath? {
-    guard var link else { return nil }
-    var ordinals: [Int] = []
-    while PackedParentPointer.parentStateID(link) != PackedParentPointer.root {
-      ordinals.append(PackedParentPointer.successorIndex(link))
-      link = links[Int(PackedParentPointer.parentStateID(link))]
-    }
-    let start = PackedParentPointer.successorIndex(link)
+    guard let link else { return nil }
+    let (start, ordinals) = PackedParentPointer.path(to: link) { links[Int($0)] }
     var (compound, original) = (system, original)
-    let path = try StatePath(replaying: ordinals.reversed(), from: start, on: &compound)
+    let path = try StatePath(replaying: ordinals, from: start, on: &compound)
     return try StatePath(path, in: &compound, on: &original)
   }
 

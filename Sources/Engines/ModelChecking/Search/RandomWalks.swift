@@ -31,7 +31,7 @@ private struct RandomWalkSearch<System: TransitionSystem>: ~Copyable {
   private var system: System
   private let properties: [StateProperty]
   private let options: SearchOptions
-  private var checker: StateChecker<System>
+  private var evaluator: PropertyEvaluator
   private var buffer: SuccessorBuffer
   private var counts: ExplorationCounts
   /// For each decided property, its path: the initial state's index, then successor indices.
@@ -42,7 +42,7 @@ private struct RandomWalkSearch<System: TransitionSystem>: ~Copyable {
 
   init(_ system: System, _ properties: [StateProperty], _ options: SearchOptions) {
     (self.system, self.properties, self.options) = (system, properties, options)
-    checker = StateChecker(system, properties)
+    evaluator = PropertyEvaluator(properties, pulses: system.pulses)
     buffer = SuccessorBuffer(width: system.width)
     counts = ExplorationCounts(actions: system.actions)
     found = properties.map { _ in nil }
@@ -71,8 +71,8 @@ private struct RandomWalkSearch<System: TransitionSystem>: ~Copyable {
       counts.generated += 1
       if choices.count > 1 { counts.actions[buffer.actionIndex(choice)].taken += 1 }
       counts.depth = max(counts.depth, choices.count)
-      let decided = checker.checkProperties(
-        by: row.span, pulses: buffer.stepPropositions(choice), isNew: true, in: &system)
+      let decided = evaluator.decideProperties(
+        by: row.span, pulses: buffer.stepPropositions(choice), in: &system)
       for property in properties.indices where decided >> UInt64(property) & 1 == 1 {
         found[property] = choices
       }
@@ -100,12 +100,10 @@ private struct RandomWalkSearch<System: TransitionSystem>: ~Copyable {
   }
 
   var isFinished: Bool {
-    if checker.undecided == 0, !properties.isEmpty { return true }
+    if evaluator.undecided == 0, !properties.isEmpty { return true }
     guard options.stopsAtViolation else { return false }
     if failure != nil || options.checksDeadlock && deadlock != nil { return true }
-    return properties.indices.contains {
-      properties[$0].quantifier == .always && found[$0] != nil
-    }
+    return properties.hasViolation(found)
   }
 
   private func replayPath(_ choices: [Int]?) throws(ExplorationError) -> StatePath? {

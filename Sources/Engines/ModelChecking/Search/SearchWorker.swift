@@ -78,9 +78,10 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
       buffer.setParent(stateID)
       frontier.withState(position) { row in
         system.appendSuccessors(of: row, to: &buffer)
-        if buffer.hasFailed { recordFailure(stateID) }
+        if buffer.hasFailed, failure == nil { failure = stateID }
         if buffer.count == before {
-          recordDeadlock(stateID)
+          deadlocks += 1
+          if deadlock == nil { deadlock = stateID }
         } else {
           queueVisitedSetLookups(from: before, parent: row)
         }
@@ -92,7 +93,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     clearSuccessorsAndLookups()
     buffer.setParent(PackedParentPointer.root)
     system.appendInitialStates(to: &buffer)
-    if buffer.hasFailed { recordFailure(PackedParentPointer.root) }
+    if buffer.hasFailed { failure = PackedParentPointer.root }
     let none: [UInt32] = []
     queueVisitedSetLookups(from: 0, parent: none.span)
   }
@@ -102,15 +103,6 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     generated = 0
     // Safe: `lists` has `workerCount + 1` entries.
     for list in 0...workerCount { unsafe lists[list].clear() }
-  }
-
-  func recordDeadlock(_ stateID: UInt64) {
-    deadlocks += 1
-    if deadlock == nil { deadlock = stateID }
-  }
-
-  func recordFailure(_ stateID: UInt64) {
-    if failure == nil { failure = stateID }
   }
 
   /// Queues the lookups for one state's successors, and checks the step properties.
@@ -162,11 +154,9 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   @inline(never)
   private func growCanonicalStateBuffer(_ count: Int) {
     let larger = max(2 * capacity, count, 256)
-    let newRows = UnsafeMutablePointer<UInt32>.allocate(capacity: larger * buffer.width)
-    // Safe: the old block, which holds `capacity` rows, is moved and freed.
-    unsafe newRows.update(from: canonical, count: capacity * buffer.width)
-    unsafe canonical.deallocate()
-    unsafe (canonical, capacity) = (newRows, larger)
+    // Safe: the allocation holds `capacity` rows.
+    unsafe canonical.reallocate(keeping: capacity * buffer.width, capacity: larger * buffer.width)
+    capacity = larger
   }
 
   func satisfiesConstraint(_ index: Int, _ parent: Span<UInt32>) -> Bool {
@@ -212,7 +202,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
       // Probing 32 keys together lets their cache misses overlap.
       var unseen: UInt64 = 0
       for index in (first..<end).reversed() {
-        unseen = unseen &<< 1 | (1 ^ visited.isFoundByFirstProbe(lookups.keyAtIndex(index)))
+        unseen = unseen &<< 1 | (1 ^ visited.isFoundByFirstProbe(lookups[index].key))
       }
       // Probe the next cache line for the keys that were not found.
       var others = unseen
@@ -220,7 +210,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
         let position = UInt64(truncatingIfNeeded: others.trailingZeroBitCount)
         others &= others &- 1
         unseen ^=
-          visited.isFoundBySecondProbe(lookups.keyAtIndex(first &+ Int(position))) &<< position
+          visited.isFoundBySecondProbe(lookups[first &+ Int(position)].key) &<< position
       }
       while unseen != 0 {
         markVisitedIfNew(other, lookups, first &+ unseen.trailingZeroBitCount, visited)

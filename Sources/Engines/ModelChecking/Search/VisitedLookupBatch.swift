@@ -50,24 +50,12 @@ struct VisitedLookupBatch<Key: BitwiseCopyable> {
     return unsafe (keys[index], steps[index])
   }
 
-  @inline(__always)
-  func keyAtIndex(_ index: Int) -> Key {
-    assert(index < count)
-    // Safe: callers pass an index below `count`.
-    return unsafe keys[index]
-  }
-
   @inline(never)
   private mutating func grow() {
-    let larger = 2 * capacity
-    let newKeys = UnsafeMutablePointer<Key>.allocate(capacity: larger)
-    let newSteps = UnsafeMutablePointer<Int32>.allocate(capacity: larger)
-    // Safe: the new allocations are larger. The old ones are freed after the copy.
-    unsafe newKeys.update(from: keys, count: count)
-    unsafe newSteps.update(from: steps, count: count)
-    unsafe keys.deallocate()
-    unsafe steps.deallocate()
-    unsafe (keys, steps, capacity) = (newKeys, newSteps, larger)
+    capacity *= 2
+    // Safe: both allocations hold `count` entries.
+    unsafe keys.reallocate(keeping: count, capacity: capacity)
+    unsafe steps.reallocate(keeping: count, capacity: capacity)
   }
 
   // MARK: Answers

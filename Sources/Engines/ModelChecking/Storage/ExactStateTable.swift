@@ -2,127 +2,77 @@
 ///
 /// Like ``FingerprintTable``, it has 64 segments. Fingerprints are stored too, to avoid most
 /// comparisons of rows.
-@safe
 final class ExactStateTable: VisitedStates, @unchecked Sendable {
   // Sendable is unchecked because each worker writes only to its own segments.
-  private let segments: UnsafeMutablePointer<Segment>
+  private let segments: [Segment]
 
-  /// Safe because every probe uses an index below `capacity`.
-  @safe
-  private struct Segment {
-    /// Holds `capacity` slots. Each is a row's index plus 1, or 0 if free.
-    var slots: UnsafeMutablePointer<UInt64>
-    var capacity: UInt64
+  private final class Segment {
+    /// Each slot holds a row's index plus 1, or 0 if it is free.
+    private var slots = [Int](repeating: 0, count: 64)
+    private var keys: [UInt64] = []
     let rows: StateVectorList
-    var keys: [UInt64] = []
 
-    init(capacity: UInt64, rows: StateVectorList) {
-      (self.capacity, self.rows) = (capacity, rows)
-      // Safe: the table frees the slots in `grow` or `deinit`.
-      unsafe slots = Self.allocateSlots(capacity)
-    }
+    init(width: Int) { rows = StateVectorList(width: width, blockBytes: 1 << 13) }
 
-    static func allocateSlots(_ capacity: UInt64) -> UnsafeMutablePointer<UInt64> {
-      // Safe: all slots are initialised here. The caller owns the allocation.
-      let slots = UnsafeMutablePointer<UInt64>.allocate(capacity: Int(capacity))
-      unsafe slots.initialize(repeating: 0, count: Int(capacity))
-      return unsafe slots
-    }
+    var bytes: Int { 8 * (slots.count + keys.count) + rows.bytes }
 
-    /// Returns the slot that holds a row, or the free slot where the row belongs.
-    func findSlot(of key: UInt64, _ row: Span<UInt32>) -> Int {
-      var position = VisitedSetSegments.firstProbePosition(key, Int(capacity))
-      while true {
-        // Safe: the index is below `capacity`. The loop ends, because some slot is free.
-        let slot = unsafe Int(slots[position])
-        if slot == 0 || keys[slot - 1] == key && storedStateEquals(slot - 1, row) {
-          return position
-        }
-        position += 1
-        if position == Int(capacity) { position = 0 }
+    func insert(_ key: UInt64, _ row: Span<UInt32>) -> Bool {
+      var position = VisitedSetSegments.firstProbePosition(key, slots.count)
+      // The loop ends, because some slot is free.
+      while slots[position] != 0 {
+        let index = slots[position] - 1
+        if keys[index] == key, storedStateEquals(index, row) { return false }
+        position = slot(after: position)
       }
+      rows.append(row)
+      keys.append(key)
+      slots[position] = keys.count
+      if keys.count * 4 > slots.count * 3 { grow() }
+      return true
     }
+
+    private func slot(after position: Int) -> Int { position + 1 == slots.count ? 0 : position + 1 }
 
     private func storedStateEquals(_ index: Int, _ row: Span<UInt32>) -> Bool {
       rows.withState(index) { known in row.indices.allSatisfy { row[$0] == known[$0] } }
     }
-  }
 
-  init(width: Int) {
-    // Safe: `deinit` frees the memory.
-    unsafe segments = .allocate(capacity: VisitedSetSegments.count)
-    for index in 0..<VisitedSetSegments.count {
-      unsafe (segments + index).initialize(
-        to: Segment(capacity: 64, rows: StateVectorList(width: width, blockBytes: 1 << 13)))
+    private func grow() {
+      slots = Array(repeating: 0, count: slots.count + slots.count * 2 / 5)
+      for (index, key) in keys.enumerated() {
+        var position = VisitedSetSegments.firstProbePosition(key, slots.count)
+        while slots[position] != 0 { position = slot(after: position) }
+        slots[position] = index + 1
+      }
     }
   }
 
-  deinit {
-    // Safe: the table owns the segments and their slots.
-    for index in 0..<VisitedSetSegments.count { unsafe segments[index].slots.deallocate() }
-    unsafe segments.deinitialize(count: VisitedSetSegments.count)
-    unsafe segments.deallocate()
-  }
+  init(width: Int) { segments = (0..<VisitedSetSegments.count).map { _ in Segment(width: width) } }
 
-  static func key<System: TransitionSystem>(
-    of row: Span<UInt32>, in system: inout System
-  ) -> UInt64 {
+  static func key(of row: Span<UInt32>, in system: inout some TransitionSystem) -> UInt64 {
     system.fingerprint(of: row)
   }
 
   func isFoundByFirstProbe(_ key: UInt64) -> UInt64 { 0 }
+
   func isFoundBySecondProbe(_ key: UInt64) -> UInt64 { 0 }
 
   func insert(_ key: UInt64, _ row: Span<UInt32>) -> Bool {
-    // Safe: the segment index is in range, and only the owning worker inserts into the segment.
-    let segment = unsafe segments + VisitedSetSegments.segmentIndex(key)
-    let position = unsafe segment.pointee.findSlot(of: key, row)
-    if unsafe segment.pointee.slots[position] != 0 { return false }
-    unsafe segment.pointee.rows.append(row)
-    unsafe segment.pointee.keys.append(key)
-    let count = unsafe UInt64(segment.pointee.keys.count)
-    unsafe segment.pointee.slots[position] = count
-    if unsafe count * 4 > segment.pointee.capacity * 3 { unsafe Self.grow(segment) }
-    return true
+    segments[VisitedSetSegments.segmentIndex(key)].insert(key, row)
   }
 
-  var count: Int {
-    // Safe: `init` initialised all segments.
-    (0..<VisitedSetSegments.count).reduce(0) { unsafe $0 + segments[$1].rows.count }
-  }
+  var count: Int { segments.reduce(0) { $0 + $1.rows.count } }
 
-  var bytes: Int {
-    // Safe: `init` initialised all segments.
-    (0..<VisitedSetSegments.count).reduce(0) {
-      unsafe $0 + 8 * (Int(segments[$1].capacity) + segments[$1].keys.count)
-        + segments[$1].rows.bytes
-    }
-  }
+  var bytes: Int { segments.reduce(0) { $0 + $1.bytes } }
 
-  var fingerprintBits: Int? { nil }
   static var keyWords: Int { 0 }
+
   func keys(of segment: Int) -> [UInt64] { [] }
 
   func forEachState(of segment: Int, _ body: (Span<UInt32>) -> Void) {
-    // Safe: callers pass a segment index below `VisitedSetSegments.count`.
-    let rows = unsafe segments[segment].rows
+    let rows = segments[segment].rows
     for index in 0..<rows.count { rows.withState(index, body) }
   }
-  func insert(words: [UInt64], into segment: Int) -> Bool { false }
 
-  private static func grow(_ segment: UnsafeMutablePointer<Segment>) {
-    // Safe: the old slots are freed only after rehashing, and the states do not move.
-    let capacity = unsafe segment.pointee.capacity + segment.pointee.capacity * 2 / 5
-    let slots = unsafe Segment.allocateSlots(capacity)
-    for (index, key) in unsafe segment.pointee.keys.enumerated() {
-      var position = VisitedSetSegments.firstProbePosition(key, Int(capacity))
-      while unsafe slots[position] != 0 {
-        position += 1
-        if position == Int(capacity) { position = 0 }
-      }
-      unsafe slots[position] = UInt64(index + 1)
-    }
-    unsafe segment.pointee.slots.deallocate()
-    unsafe (segment.pointee.slots, segment.pointee.capacity) = (slots, capacity)
-  }
+  func insert(words: [UInt64], into segment: Int) -> Bool { false }
 }

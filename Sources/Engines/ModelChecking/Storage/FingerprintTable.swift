@@ -163,7 +163,6 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
     (0..<VisitedSetSegments.count).reduce(0) { unsafe $0 + 64 * segments[$1].lines }
   }
 
-  @usableFromInline var fingerprintBits: Int? { 8 * MemoryLayout<Key>.size }
   @usableFromInline static var keyWords: Int { MemoryLayout<Key>.size / 8 }
 
   @usableFromInline

@@ -34,8 +34,6 @@ protocol VisitedStates: AnyObject, Sendable {
   var count: Int { get }
   /// The memory used by the set.
   var bytes: Int { get }
-  /// The fingerprint size; nil if the set stores full states.
-  var fingerprintBits: Int? { get }
 }
 
 extension VisitedStates {

@@ -104,10 +104,4 @@ extension CompiledModel {
     properties.compactMap { $0.asStateProperty(propositions) }
   }
 
-  /// The properties that are checked on all fair runs.
-  public var temporalProperties: [TemporalProperty] { properties.compactMap(\.asTemporalProperty) }
-
-  public mutating func describe(_ row: Span<UInt32>) -> String {
-    describeVariables(of: row).map { "\($0.name) = \($0.value)" }.joined(separator: ", ")
-  }
 }

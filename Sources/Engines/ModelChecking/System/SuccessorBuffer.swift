@@ -12,7 +12,7 @@ public struct SuccessorBuffer: ~Copyable {
   /// Whether the system reported an error in a state, see ``reportFailure()``.
   public internal(set) var hasFailed = false
 
-  @usableFromInline var capacity: Int
+  @usableFromInline var capacity = 64
   /// Holds `capacity` rows of `width` words.
   @usableFromInline var rows: UnsafeMutablePointer<UInt32>
   /// The `PackedParentPointer` of each row.
@@ -24,9 +24,9 @@ public struct SuccessorBuffer: ~Copyable {
   /// The number of single steps in each compound step; empty for an unreduced system.
   private(set) var lengths: [UInt32] = []
 
-  public init(width: Int, capacity: Int = 64) {
-    precondition(width > 0 && capacity > 0, "width \(width), capacity \(capacity)")
-    (self.width, self.capacity) = (width, capacity)
+  public init(width: Int) {
+    precondition(width > 0, "width \(width)")
+    self.width = width
     // Safe: the element types are trivial. Each allocation is freed in `deinit` or `grow`.
     unsafe rows = .allocate(capacity: width * capacity)
     unsafe links = .allocate(capacity: capacity)
@@ -184,22 +184,23 @@ public struct SuccessorBuffer: ~Copyable {
   mutating func grow() {
     let larger = capacity * 2
     precondition(larger < Int(Int32.max), "too many steps for one buffer")
-    // Safe: each pointer is replaced as soon as its old allocation is freed.
-    unsafe rows = Self.reallocate(rows, width * capacity, to: width * larger)
-    unsafe links = Self.reallocate(links, capacity, to: larger)
-    unsafe actions = Self.reallocate(actions, capacity, to: larger)
-    unsafe pulses = Self.reallocate(pulses, capacity, to: larger)
+    // Safe: each allocation holds `capacity` entries.
+    unsafe rows.reallocate(keeping: width * capacity, capacity: width * larger)
+    unsafe links.reallocate(keeping: capacity, capacity: larger)
+    unsafe actions.reallocate(keeping: capacity, capacity: larger)
+    unsafe pulses.reallocate(keeping: capacity, capacity: larger)
     capacity = larger
   }
+}
 
-  private static func reallocate<Word: BitwiseCopyable>(
-    _ old: UnsafeMutablePointer<Word>, _ count: Int, to larger: Int
-  ) -> UnsafeMutablePointer<Word> {
-    let new = UnsafeMutablePointer<Word>.allocate(capacity: larger)
+extension UnsafeMutablePointer where Pointee: BitwiseCopyable {
+  /// Moves the first `count` elements to a larger allocation, and frees the old one.
+  mutating func reallocate(keeping count: Int, capacity: Int) {
     // Safe: the element type is trivial, and the new allocation holds at least `count` elements.
-    unsafe new.update(from: old, count: count)
-    unsafe old.deallocate()
-    return unsafe new
+    let new = Self.allocate(capacity: capacity)
+    unsafe new.update(from: self, count: count)
+    unsafe deallocate()
+    unsafe self = new
   }
 }
 
@@ -215,4 +216,16 @@ enum PackedParentPointer {
   static func parentStateID(_ link: UInt64) -> UInt64 { link >> ordinalBits }
   @usableFromInline
   static func successorIndex(_ link: UInt64) -> Int { Int(link & (1 << ordinalBits - 1)) }
+
+  /// Follows parent links to the root. Returns the initial state's index and each successor index.
+  static func path<Failure>(
+    to link: UInt64, _ linkOfState: (UInt64) throws(Failure) -> UInt64
+  ) throws(Failure) -> (start: Int, ordinals: [Int]) {
+    var (link, ordinals) = (link, [Int]())
+    while parentStateID(link) != root {
+      ordinals.append(successorIndex(link))
+      link = try linkOfState(parentStateID(link))
+    }
+    return (successorIndex(link), ordinals.reversed())
+  }
 }

@@ -101,8 +101,6 @@ public protocol TransitionSystem: Sendable {
   /// number of workers.
   var memoryBytes: Int { get }
 
-  /// Describes a state for error messages. By default, lists the words in decimal.
-  mutating func describe(_ row: Span<UInt32>) -> String
 }
 
 extension TransitionSystem {
@@ -159,7 +157,4 @@ extension TransitionSystem {
 
   @inlinable public var memoryBytes: Int { 0 }
 
-  public mutating func describe(_ row: Span<UInt32>) -> String {
-    row.indices.map { String(row[$0]) }.joined(separator: " ")
-  }
 }
