@@ -31,11 +31,6 @@ public struct BLAKE2bStream: ~Copyable {
       UInt64(bytes.count))
   }
 
-  public mutating func update(_ bytes: [UInt8]) {
-    // Safe: the pointer does not outlive the call.
-    unsafe bytes.withUnsafeBytes { unsafe update($0) }
-  }
-
   /// The digest of the bytes so far. The stream remains usable.
   public mutating func currentDigest() -> Digest {
     // Safe: the allocation holds two states. Finalising destroys a state, so use a copy.

@@ -27,19 +27,6 @@ public struct Bytes32: Hashable, Comparable, Canonical {
     self.init(bigEndianWord(0), bigEndianWord(1), bigEndianWord(2), bigEndianWord(3))
   }
 
-  /// Parses exactly 64 hexadecimal digits, in either case.
-  public init?(hex: String) {
-    let digits: [Int?] = hex.utf8.map { Character(UnicodeScalar($0)).hexDigitValue }
-    guard digits.count == 2 * Self.count, !digits.contains(nil) else { return nil }
-    let values: [Int] = digits.compactMap(\.self)
-    var bytes: [UInt8] = []
-    for index in 0..<Self.count {
-      let value: Int = values[2 * index] << 4 | values[2 * index + 1]
-      bytes.append(UInt8(value))
-    }
-    self.init(bytes: bytes)
-  }
-
   public var bytes: [UInt8] {
     // Safe: the bytes are copied while the pointer is valid.
     unsafe withPointer { unsafe Array(UnsafeBufferPointer(start: $0, count: Self.count)) }
@@ -80,14 +67,17 @@ public struct Bytes32: Hashable, Comparable, Canonical {
 
   /// Creates a value from the 32 bytes that `fill` writes.
   init(filledBy fill: (UnsafeMutablePointer<UInt8>) -> Void) {
-    var words: (UInt64, UInt64, UInt64, UInt64) = (0, 0, 0, 0)
-    // Safe: the tuple has no padding and outlives the call. `UInt8` may alias any memory.
+    var words = Bytes32(0, 0, 0, 0)
+    // Safe: the value has no padding and outlives the call. `UInt8` may alias any memory.
     unsafe withUnsafeMutableBytes(of: &words) {
       unsafe fill($0.baseAddress.unsafelyUnwrapped.assumingMemoryBound(to: UInt8.self))
     }
-    self.init(
-      UInt64(bigEndian: words.0), UInt64(bigEndian: words.1), UInt64(bigEndian: words.2),
-      UInt64(bigEndian: words.3))
+    self = words.byteSwappedFromMemory
+  }
+
+  /// Converts each word from big-endian to native byte order.
+  var byteSwappedFromMemory: Bytes32 {
+    Bytes32(word0.bigEndian, word1.bigEndian, word2.bigEndian, word3.bigEndian)
   }
 }
 

@@ -235,8 +235,6 @@ public final class CryptoProvider {
 }
 
 extension CryptoProvider {
-  /// The number of bytes that ``seal(_:with:for:)`` adds to a plaintext.
-  public static var sealOverhead: Int { AuthenticatedBox.overhead }
 
   /// Encrypts and authenticates `plaintext` with libsodium's `crypto_box`.
   ///

@@ -15,12 +15,6 @@ public struct Digest: Hashable, Comparable, Canonical, CustomStringConvertible {
   /// - Precondition: `bytes.count == 32`.
   public init(bytes: [UInt8]) { raw = Bytes32(bytes: bytes) }
 
-  /// Reads 64 hexadecimal digits; nil for any other text.
-  public init?(hex: String) {
-    guard let raw = Bytes32(hex: hex) else { return nil }
-    self.raw = raw
-  }
-
   public var bytes: [UInt8] { raw.bytes }
   /// The bytes as 64 lower-case hexadecimal digits.
   public var hex: String { raw.hex }

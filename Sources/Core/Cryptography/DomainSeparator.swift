@@ -43,7 +43,7 @@ public struct DomainSeparator: Hashable, Sendable {
     writer.reset()
     writePrefix(tag, into: &writer)
     body.encode(into: &writer)
-    return if let cache { cache.sha256(writer) } else { Hashing.sha256(writer) }
+    return Hashing.sha256(writer, cache)
   }
 
   /// The domain-separated SHA-256 of `body`.

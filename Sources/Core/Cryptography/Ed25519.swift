@@ -73,12 +73,3 @@ extension Signature {
     self.init(head: halves.0.byteSwappedFromMemory, tail: halves.1.byteSwappedFromMemory)
   }
 }
-
-extension Bytes32 {
-  /// Converts each word from big-endian to native byte order.
-  fileprivate var byteSwappedFromMemory: Bytes32 {
-    Bytes32(
-      UInt64(bigEndian: word0), UInt64(bigEndian: word1), UInt64(bigEndian: word2),
-      UInt64(bigEndian: word3))
-  }
-}

@@ -40,10 +40,3 @@ public final class HashCache {
 
 @available(*, unavailable)
 extension HashCache: Sendable {}
-
-extension Hashing {
-  /// The SHA-256 of the writer's bytes, through the cache if there is one.
-  static func sha256(_ writer: borrowing CanonicalWriter, _ cache: HashCache?) -> Digest {
-    if let cache { cache.sha256(writer) } else { sha256(writer) }
-  }
-}

@@ -20,9 +20,13 @@ public enum Hashing {
       })
   }
 
-  public static func sha256(_ writer: borrowing CanonicalWriter) -> Digest {
+  /// The SHA-256 of the writer's bytes, through the cache if there is one.
+  public static func sha256(_ writer: borrowing CanonicalWriter, _ cache: HashCache? = nil)
+    -> Digest
+  {
+    if let cache { return cache.sha256(writer) }
     // Safe: the pointer does not outlive the call.
-    unsafe writer.withUnsafeBytes { unsafe sha256($0) }
+    return unsafe writer.withUnsafeBytes { unsafe sha256($0) }
   }
 
   /// The unkeyed BLAKE2b-256 digest of `bytes`.

@@ -15,8 +15,6 @@ public struct Signature: Hashable, Canonical, CustomStringConvertible {
     Signature(head: Bytes32(0, 0, 0, 0), tail: Bytes32(0, 0, 0, 0))
   }
 
-  public static var count: Int { 64 }
-
   @inlinable
   public init(head: Bytes32, tail: Bytes32) {
     self.head = head
@@ -25,7 +23,7 @@ public struct Signature: Hashable, Canonical, CustomStringConvertible {
 
   /// - Precondition: `bytes.count == 64`.
   public init(bytes: [UInt8]) {
-    precondition(bytes.count == Self.count, "\(bytes.count) bytes where 64 are needed")
+    precondition(bytes.count == 64, "\(bytes.count) bytes where 64 are needed")
     head = Bytes32(bytes: Array(bytes[..<32]))
     tail = Bytes32(bytes: Array(bytes[32...]))
   }

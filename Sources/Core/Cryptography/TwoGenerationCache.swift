@@ -1,43 +1,11 @@
+import Determinism
+
 /// A bounded cache with two generations, keyed by 128-bit fingerprints.
 ///
 /// New entries go into the young generation. At `limit` entries it replaces the old generation,
 /// which is evicted. A hit in the old generation is copied into the young generation.
-struct TwoGenerationCache<Value> {
-  private struct Entry {
-    var high: UInt64
-    var low: UInt64
-    var value: Value
-  }
-
-  /// An insert-only hash table with linear probing, at most half full.
-  private struct Generation {
-    var buckets: [Entry?] = Array(repeating: nil, count: 64)
-    var count = 0
-
-    func findBucket(_ high: UInt64, _ low: UInt64) -> Int {
-      let mask = buckets.count - 1
-      var position = Int(truncatingIfNeeded: low) & mask
-      while let entry = buckets[position], entry.high != high || entry.low != low {
-        position = (position + 1) & mask
-      }
-      return position
-    }
-
-    mutating func insert(_ entry: Entry) {
-      if 2 * (count + 1) > buckets.count { grow() }
-      let position = findBucket(entry.high, entry.low)
-      if buckets[position] == nil { count += 1 }
-      buckets[position] = entry
-    }
-
-    private mutating func grow() {
-      let entries = buckets
-      buckets = Array(repeating: nil, count: 2 * entries.count)
-      for case .some(let entry) in entries {
-        buckets[findBucket(entry.high, entry.low)] = entry
-      }
-    }
-  }
+struct TwoGenerationCache<Value: Sendable> {
+  private typealias Generation = LookupTable<Fingerprint128, Value>
 
   private var young = Generation()
   private var old = Generation()
@@ -56,10 +24,11 @@ struct TwoGenerationCache<Value> {
 
   /// Returns the cached value, and promotes it to the young generation.
   mutating func lookUpAndPromote(_ key: (high: UInt64, low: UInt64)) -> Value? {
-    if let entry = young.buckets[young.findBucket(key.high, key.low)] { return entry.value }
-    guard let entry = old.buckets[old.findBucket(key.high, key.low)] else { return nil }
-    insert(key, entry.value)
-    return entry.value
+    let fingerprint = Fingerprint128(high: key.high, low: key.low)
+    if let value = young[fingerprint] { return value }
+    guard let value = old[fingerprint] else { return nil }
+    insert(key, value)
+    return value
   }
 
   mutating func insert(_ key: (high: UInt64, low: UInt64), _ value: Value) {
@@ -68,6 +37,6 @@ struct TwoGenerationCache<Value> {
       swap(&young, &old)
       young = Generation()
     }
-    young.insert(Entry(high: key.high, low: key.low, value: value))
+    young.insert(Fingerprint128(high: key.high, low: key.low), value)
   }
 }

@@ -37,7 +37,7 @@ extension Canonical {
   public init(canonicalBytes bytes: [UInt8]) throws(CanonicalError) {
     var reader = CanonicalReader(bytes)
     try self.init(decoding: &reader)
-    try reader.requireEndOfInput()
+    guard reader.remaining == 0 else { throw .trailingBytes(reader.remaining) }
   }
 }
 

@@ -72,12 +72,6 @@ public struct CanonicalReader: ~Copyable {
     return String(decoding: text, as: UTF8.self)
   }
 
-  /// Throws ``CanonicalError/trailingBytes(_:)`` unless all bytes have been consumed.
-  @inlinable
-  public func requireEndOfInput() throws(CanonicalError) {
-    guard remaining == 0 else { throw .trailingBytes(remaining) }
-  }
-
   /// Steps back by one byte, and makes `byte` the next to be read.
   public mutating func pushBack(_ byte: UInt8) {
     position -= 1

@@ -23,15 +23,6 @@ extension EventQueue {
       self.from = from
     }
 
-    /// Returns the tie-breaker for equal times: by priority class, then by insertion number.
-    ///
-    /// - Precondition: `insertion` is below 2^56.
-    @inlinable
-    @inline(__always)
-    public static func makeTieBreaker(class: UInt8, insertion: UInt64) -> UInt64 {
-      UInt64(`class`) << 56 | insertion
-    }
-
     /// The sort key: `time`, then `order`.
     @inlinable
     @inline(__always)

@@ -33,9 +33,6 @@ public struct EventQueue: ~Copyable {
   @inlinable
   public var count: Int { used - (hasHole ? 1 : 0) }
 
-  @inlinable
-  public var isEmpty: Bool { count == 0 }
-
   /// The next event, or nil when none is pending.
   @inlinable
   public var peek: Entry? {

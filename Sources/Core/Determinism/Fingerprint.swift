@@ -51,14 +51,6 @@ public enum Fingerprint {
     unsafe hash128(bytes.span.bytes)
   }
 
-  /// Returns the 128-bit fingerprint of bytes in memory that the caller keeps alive.
-  @inlinable
-  @unsafe
-  public static func hash128(_ bytes: UnsafeRawBufferPointer) -> Fingerprint128 {
-    // Safe: the span does not outlive the call.
-    unsafe hash128(bytes.bytes)
-  }
-
   /// The XOR of the two halves of the 128-bit product.
   @inlinable
   @inline(__always)

@@ -16,13 +16,11 @@ public struct RandomStream: Hashable, Sendable {
   ///   - name: The purpose, such as `link.delay`.
   ///   - index: Distinguishes streams with the same name, for example by node or link.
   public init(seed: UInt64, name: String, index: UInt64) {
-    let bytes = Array(name.utf8)
-    var hash = SHA256()
-    hash.update(seed.bigEndianBytes)
-    hash.update(UInt32(bytes.count).bigEndianBytes)
-    hash.update(bytes)
-    hash.update(index.bigEndianBytes)
-    let digest = hash.digest()
+    var writer = CanonicalWriter()
+    writer.put(seed)
+    writer.encode(name)
+    writer.put(index)
+    let digest = SHA256.hash(writer.bytes)
     func word(at start: Int) -> UInt64 {
       digest[start..<start + 8].reduce(0) { $0 << 8 | UInt64($1) }
     }

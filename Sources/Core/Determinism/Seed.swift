@@ -22,12 +22,10 @@ public struct Seed: Hashable, Comparable, Sendable, CustomStringConvertible {
 }
 
 /// An invalid seed.
-public enum SeedError: Error, Hashable, Sendable {
+public enum SeedError: Error, Hashable, Sendable, CustomStringConvertible {
   /// The number is 2^53 or more.
   case tooLarge(UInt64)
-}
 
-extension SeedError: CustomStringConvertible {
   public var description: String {
     switch self {
     case .tooLarge(let value): "seed \(value) is not below 2^53 (\(Seed.maximum) is the greatest)"

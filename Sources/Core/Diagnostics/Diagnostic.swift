@@ -26,7 +26,8 @@ public struct Diagnostic: Hashable, Sendable {
 
   public init(
     file: String, position: SourcePosition, length: Int = 1, code: some DiagnosticCode,
-    severity: Severity = .error, message: String, hint: String? = nil, sourceLine: String? = nil
+    severity: Severity = .error, message: String, hint: String? = nil
+
   ) {
     self.file = file
     self.position = position
@@ -35,7 +36,6 @@ public struct Diagnostic: Hashable, Sendable {
     self.severity = severity
     self.message = message
     self.hint = hint
-    self.sourceLine = sourceLine
   }
 
   /// Creates a diagnostic for a byte range. Only the range's first line is underlined.

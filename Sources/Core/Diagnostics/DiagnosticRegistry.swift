@@ -16,13 +16,9 @@ public struct DiagnosticRegistry: Sendable {
     self.entries = entries
   }
 
-  public func explanation(of code: String) -> Explanation? {
-    entries.first { $0.code == code }?.explanation
-  }
-
   /// The page that `nocturne explain` prints; ends in a newline.
   public func explanationText(for code: String) -> String? {
-    guard let explanation = explanation(of: code) else { return nil }
+    guard let (_, explanation) = entries.first(where: { $0.code == code }) else { return nil }
     var page = "\(code): \(explanation.summary)\n\n\(explanation.text)\n\nExample:\n"
     for line in explanation.example.split(separator: "\n", omittingEmptySubsequences: false) {
       page += line.isEmpty ? "\n" : "    \(line)\n"

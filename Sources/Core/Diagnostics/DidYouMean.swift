@@ -45,11 +45,7 @@ public enum DidYouMean {
   /// - Source: F. J. Damerau, *A technique for computer detection and correction of spelling
   ///   errors* (CACM 1964).
   /// - Complexity: O(product of the lengths).
-  public static func editDistance(_ left: String, _ right: String) -> Int {
-    editDistance(Array(left.unicodeScalars), Array(right.unicodeScalars))
-  }
-
-  private static func editDistance(_ left: [Unicode.Scalar], _ right: [Unicode.Scalar]) -> Int {
+  package static func editDistance(_ left: [Unicode.Scalar], _ right: [Unicode.Scalar]) -> Int {
     var beforeLast: [Int] = []
     var last = Array(0...right.count)
     for (row, letter) in left.enumerated() {

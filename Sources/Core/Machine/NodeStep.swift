@@ -30,20 +30,23 @@ public struct NodeStep<N: Node> {
   }
 
   /// The messages that the step sent, in order, including those of Byzantine behaviours.
-  public var messages: [(message: N.S.Message, to: NodeSet)] {
-    var messages: [(message: N.S.Message, to: NodeSet)] = []
-    for effect in effects {
-      switch effect {
-      case .send(let message, let receiver): messages.append((message, [receiver]))
-      case .broadcast(let message, let receivers): messages.append((message, receivers))
-      case .byzantine(let forged):
-        for case .message(let message, let receivers, _, _) in forged {
-          messages.append((message, receivers))
-        }
-      default: break
+  public var messages: [(message: N.S.Message, to: NodeSet)] { effects.flatMap(\.sentMessages) }
+}
+
+extension Effect {
+  /// The messages that the effect sends, each with its receivers.
+  @inlinable
+  package var sentMessages: [(message: S.Message, to: NodeSet)] {
+    switch self {
+    case .send(let message, let receiver): [(message, [receiver])]
+    case .broadcast(let message, let receivers): [(message, receivers)]
+    case .byzantine(let effects):
+      effects.compactMap {
+        guard case .message(let message, let receivers, _, _) = $0 else { return nil }
+        return (message, receivers)
       }
+    default: []
     }
-    return messages
   }
 }
 

@@ -1,5 +1,5 @@
 public import Determinism
-public import Faults
+import Faults
 public import Machine
 public import ModelChecking
 public import Outcomes
@@ -20,7 +20,6 @@ public struct ClusterSystem: CompiledModel {
   /// For a property over facts, this is the invariant that no finite run has violated it. If that
   /// does not decide it, ``checkLiveness(_:_:)`` does.
   public let properties: [ModelProperty]
-  public let network: NetworkSemantics
 
   let factProperties: [String]
   let shared: LockedTables
@@ -74,7 +73,7 @@ public struct ClusterSystem: CompiledModel {
     canonicaliser = SymmetryCanonicaliser(permutations)
     (actionTable, routes, lastTick) = (rules.actionTable, rules.routes, rules.lastTick)
     nodeCount = actionTable.nodeNames.count
-    (bounds, network, actions) = (setting.bounds, setting.bounds.network, actionTable.names)
+    (bounds, actions) = (setting.bounds, actionTable.names)
     hasEnvironment = bounds.clock != nil || bounds.adversary.isActive
     hasConnections = !rules.connectedNodes.isEmpty
     (isFair, stabilises) = (setting.isFair, setting.isFair && setting.stabilises)
@@ -165,9 +164,7 @@ public struct ClusterSystem: CompiledModel {
 
   /// Whether any event of a fact property has occurred in the search so far; nil for other names.
   public func isExercised(_ property: String) -> Bool? {
-    factProperties.firstIndex(of: property).map { index in
-      shared { $0.exercised[index] }
-    }
+    factProperties.firstIndex(of: property).map { index in shared { $0.exercised[index] } }
   }
 
   /// The limits that the search has reached so far, and other things that weaken its verdicts.
@@ -183,7 +180,7 @@ public struct ClusterSystem: CompiledModel {
   /// The coverage of the step monitor in the search so far; nil if there is no step monitor.
   public var specResult: SpecResult? { shared { $0.typed.stepMonitor?.result } }
 
-  public var networkName: String? { network.rawValue }
+  public var networkName: String? { bounds.network.rawValue }
 
   /// Always true: a cluster may become idle, so a deadlock is not an error.
   public var mayTerminate: Bool { true }

@@ -188,12 +188,7 @@ public struct CaseAggregator: Sendable {
   /// The hash input has one hexadecimal digest per line, so `sha256sum` can recompute it.
   private static func combinedTraceDigest(of seeds: [SeedSummary]) -> String {
     if seeds.count < 2 { return seeds.first?.traceDigest ?? "" }
-    var hash = SHA256()
-    for seed in seeds {
-      hash.update(seed.traceDigest.utf8)
-      hash.update(CollectionOfOne(UInt8(ascii: "\n")))
-    }
-    return hexadecimalText(hash.digest())
+    return hexadecimalText(SHA256.hash(seeds.map { $0.traceDigest + "\n" }.joined().utf8))
   }
 
   private static func countDistinctDigests(_ seeds: [SeedSummary]) -> UInt64 {

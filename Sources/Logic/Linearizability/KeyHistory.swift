@@ -13,7 +13,7 @@ final class Numbering<Value: Canonical> {
     writer.reset()
     writer.encode(value)
     // The bytes do not leave the closure.
-    let fingerprint = unsafe writer.withUnsafeBytes { unsafe Fingerprint.hash128($0) }
+    let fingerprint = unsafe writer.withUnsafeBytes { unsafe Fingerprint.hash128($0.bytes) }
     let number = numbers.getOrInsert(fingerprint, Int32(values.count))
     if number == values.count { values.append(value) }
     return number

@@ -6,7 +6,7 @@ import Testing
 struct Ed25519Tests {
   @Test("Matches the test vectors of RFC 8032", arguments: EdDSAVector.published)
   func published(vector: EdDSAVector) throws {
-    let seed = try #require(Bytes32(hex: vector.seed))
+    let seed = Bytes32(bytes: bytes(hex: vector.seed))
     let message = bytes(hex: vector.message)
     let signature = Signature(bytes: bytes(hex: vector.signature))
     let key = Ed25519.publicKey(seed: seed)

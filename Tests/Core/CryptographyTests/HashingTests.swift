@@ -65,7 +65,7 @@ struct HashingTests {
     var whole: [UInt8] = []
     for _ in 0..<12 {
       let piece = (0..<generator.pick(200)).map { _ in UInt8(truncatingIfNeeded: generator.next()) }
-      stream.update(piece)
+      unsafe piece.withUnsafeBytes { unsafe stream.update($0) }
       whole += piece
       if generator.pick(2) == 0 {
         #expect(stream.currentDigest() == Hashing.blake2b(whole))

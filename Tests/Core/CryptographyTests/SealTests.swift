@@ -31,7 +31,7 @@ struct SealTests {
       &expected, plaintext, UInt64(plaintext.count), Array(box[..<24]),
       boxKeys(index: 1).publicKey, boxKeys(index: 0).secret)
     #expect(status == 0 && Array(box[24...]) == expected)
-    #expect(box.count == plaintext.count + CryptoProvider.sealOverhead)
+    #expect(box.count == plaintext.count + AuthenticatedBox.overhead)
 
     let other = CryptoProvider(mode: .full, seed: 7)
     let sender = other.makeKey(role: "n", index: 0)

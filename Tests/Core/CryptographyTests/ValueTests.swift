@@ -12,20 +12,8 @@ struct ValueTests {
     #expect(PublicKey(bytes: bytes32).bytes == bytes32)
     #expect(Signature(bytes: bytes64).bytes == bytes64)
     #expect(Digest(bytes: bytes32).hex == hexText(bytes32))
-    #expect(Digest(hex: hexText(bytes32)) == Digest(bytes: bytes32))
-    #expect(Digest(hex: hexText(bytes32).uppercased()) == Digest(bytes: bytes32))
     #expect(Signature(bytes: bytes64).description == hexText(bytes64))
     #expect(Digest.zero.bytes == [UInt8](repeating: 0, count: 32))
-  }
-
-  @Test(
-    "Malformed hexadecimal text is rejected",
-    arguments: [
-      "", "00", String(repeating: "g", count: 64), String(repeating: "0", count: 63),
-      String(repeating: "0", count: 65), String(repeating: "é", count: 32),
-    ])
-  func badHexadecimal(text: String) {
-    #expect(Digest(hex: text) == nil)
   }
 
   @Test("Canonical bytes are the raw bytes, and decode to the value")

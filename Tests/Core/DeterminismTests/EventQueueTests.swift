@@ -8,7 +8,7 @@ private final class Queue {
   init(capacity: Int = 64) { queue = EventQueue(capacity: capacity) }
 
   var count: Int { queue.count }
-  var isEmpty: Bool { queue.isEmpty }
+  var isEmpty: Bool { count == 0 }
   var peek: EventQueue.Entry? { queue.peek }
   func push(_ entry: EventQueue.Entry) { queue.push(entry) }
   func pop() -> EventQueue.Entry? { queue.pop() }
@@ -22,7 +22,7 @@ struct EventQueueTests {
   /// An entry whose other fields follow from its insertion number, so that a mix-up shows.
   static func entry(_ time: UInt64, _ insertion: UInt64, class: UInt8 = 0) -> EventQueue.Entry {
     EventQueue.Entry(
-      time: time, order: EventQueue.Entry.makeTieBreaker(class: `class`, insertion: insertion),
+      time: time, order: UInt64(`class`) << 56 | insertion,
       slot: UInt32(insertion &* 2_654_435_761 & 0xFFFF_FFFF),
       to: UInt16(insertion & 0xFFFF), from: UInt16((insertion >> 3) & 0xFFFF))
   }

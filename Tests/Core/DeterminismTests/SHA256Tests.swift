@@ -41,24 +41,6 @@ struct SHA256Tests {
     #expect(hexadecimal(SHA256.hash(input)) == digest)
   }
 
-  @Test("A piecewise input has the digest of the whole", arguments: [1, 7, 63, 64, 65, 129])
-  func pieces(length: Int) {
-    let input = (0..<300).map { UInt8(truncatingIfNeeded: $0 &* 7) }
-    var hash = SHA256()
-    for start in stride(from: 0, to: input.count, by: length) {
-      hash.update(input[start..<min(start + length, input.count)])
-    }
-    #expect(hash.digest() == SHA256.hash(input))
-  }
-
-  @Test("Asking for the digest does not end the input")
-  func digestInBetween() {
-    var hash = SHA256()
-    hash.update("ab".utf8)
-    #expect(hash.digest() == SHA256.hash("ab".utf8))
-    hash.update("c".utf8)
-    #expect(hash.digest() == SHA256.hash("abc".utf8))
-  }
 }
 
 /// The bytes in lower-case hexadecimal digits.

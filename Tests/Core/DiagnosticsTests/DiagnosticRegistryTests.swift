@@ -8,7 +8,6 @@ struct DiagnosticRegistryTests {
   @Test("Lists every code, sorted by name")
   func complete() {
     #expect(registry.entries.map(\.code) == ["too-salty", "unknown-fault"])
-    #expect(registry.explanation(of: "too-sweet") == nil)
     #expect(registry.explanationText(for: "too-sweet") == nil)
   }
 

@@ -47,7 +47,7 @@ struct MarketTests {
     let digests = [(1, 1), (1, 2), (2, 1)].map { (number: UInt64, byte: UInt8) in
       SignedCommand(
         body: .init(author: NodeID(0), number: number, request: .heartbeat),
-        signature: Signature(bytes: Array(repeating: byte, count: Signature.count))
+        signature: Signature(bytes: Array(repeating: byte, count: 64))
       ).digest(&crypto)
     }
     #expect(digests[0] == digests[1] && digests[0] != digests[2])

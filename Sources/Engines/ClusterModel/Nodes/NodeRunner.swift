@@ -92,22 +92,3 @@ struct NodeRunner<N: Node> {
     return nil
   }
 }
-
-extension Effect {
-  /// The messages that the effect sends, each with its receivers.
-  var sentMessages: [(message: S.Message, receivers: NodeSet)] {
-    switch self {
-    case .send(let message, let receiver): [(message, [receiver])]
-    case .broadcast(let message, let receivers): [(message, receivers)]
-    case .byzantine(let effects):
-      effects.compactMap {
-        if case .message(let message, let receivers, _, _) = $0 {
-          (message, receivers)
-        } else {
-          nil
-        }
-      }
-    default: []
-    }
-  }
-}

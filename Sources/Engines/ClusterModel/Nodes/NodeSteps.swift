@@ -138,11 +138,9 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
       }
     }
     return open.map { snapshot, result in
-      var result = StepResult(
-        snapshot: values.intern(snapshot), choices: result.choices.sorted(),
+      StepResult(
+        snapshot: values.intern(snapshot), factBatch: factBatch, choices: result.choices.sorted(),
         failedWrites: result.failedWrites)
-      result.factBatch = factBatch
-      return result
     }
   }
 

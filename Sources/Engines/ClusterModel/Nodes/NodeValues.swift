@@ -12,12 +12,12 @@ final class NodeValues<N: Node>: AnyNodeValues, StepTableUser {
   private var inputValues: [PendingInput<N.S>] = []
   // Stored separately, because reading them through `setting` would copy the whole setting.
   private let views: ViewStructure<N>?
-  private let evaluatePropositions: @Sendable (Int, N) -> UInt64
+  private let propositions: [ClusterSetting<N>.Proposition]
 
   @_semantics("optimize.sil.specialize.generic.never")
   init(_ setting: ClusterSetting<N>, _ steps: StepTable) {
     (self.setting, self.steps) = (setting, steps)
-    (views, evaluatePropositions) = (setting.views, setting.evaluatePropositions)
+    (views, propositions) = (setting.views, setting.propositions)
   }
 
   /// The message or timer of an input. A timer comes without its due time.
@@ -51,13 +51,22 @@ final class NodeValues<N: Node>: AnyNodeValues, StepTableUser {
     locals.snapshots.append(
       SnapshotSummary(
         key: snapshots.fingerprintOfValue(id),
-        letter: snapshot.node.map { evaluatePropositions(index, $0) } ?? 0, nodeIndex: index,
+        letter: snapshot.node.map { letter(of: $0, at: index) } ?? 0, nodeIndex: index,
         isUp: snapshot.node != nil, mayCrash: rules.bounds.crashes > 0 && mayCrash,
         mayStart: snapshot.mayStart, timerBudgets: snapshot.timerBudgets,
         isInLastView: view.map { $0 >= (rules.bounds.views ?? .max) - 1 } ?? false,
         hasRequest: snapshot.requestsLeft != 0, receivedForgeries: snapshot.receivedForgeries,
         pendingWrites: snapshot.stores.map { $0.pending.first?.ticket }))
     return id
+  }
+
+  /// Evaluates all propositions on one node, and returns them as a bit set.
+  private func letter(of node: N, at nodeIndex: Int) -> UInt64 {
+    var letter: UInt64 = 0
+    for (bit, proposition) in propositions.enumerated() where proposition.holds(nodeIndex, node) {
+      letter |= 1 << UInt64(bit)
+    }
+    return letter
   }
 
   func storeNames(at nodeIndex: Int) -> [String] {

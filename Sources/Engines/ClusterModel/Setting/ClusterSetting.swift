@@ -110,17 +110,6 @@ public struct ClusterSetting<N: Node> {
       .union(NodeSet(twins.map(\.node)))
   }
 
-  /// Evaluates all propositions on one node, and returns them as a bit set.
-  var evaluatePropositions: @Sendable (Int, N) -> UInt64 {
-    { [propositions] nodeIndex, node in
-      var letter: UInt64 = 0
-      for (bit, proposition) in propositions.enumerated() where proposition.holds(nodeIndex, node) {
-        letter |= 1 << UInt64(bit)
-      }
-      return letter
-    }
-  }
-
   var actionTable: ActionTable { ActionTable(nodeNames: nodeNames, isPossible: isPossible) }
 
   /// Whether the bounds allow an action, given its kind, node index and sender index.
