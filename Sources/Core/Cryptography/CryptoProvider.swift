@@ -178,8 +178,7 @@ public final class CryptoProvider {
     // Safe: the pointer does not outlive the call.
     unsafe scratch.withUnsafeBytes { unsafe fingerprint.absorb($0) }
     let words = fingerprint.words
-    return Signature(
-      head: Bytes32(words.0, words.1, 0, 0), tail: Bytes32(0, 0, 0, 0))
+    return Signature(head: Bytes32(words.0, words.1, 0, 0), tail: Bytes32(0, 0, 0, 0))
   }
 
   /// The Ed25519 signature of the scratch writer's bytes.

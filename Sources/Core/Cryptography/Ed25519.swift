@@ -15,8 +15,7 @@ enum Ed25519 {
     return unsafe PublicKey(
       Bytes32 { publicKey in
         unsafe seed.withPointer { seed in
-          _ = unsafe crypto_sign_seed_keypair(
-            publicKey, &secretKey, seed)
+          _ = unsafe crypto_sign_seed_keypair(publicKey, &secretKey, seed)
         }
       })
   }

@@ -23,8 +23,7 @@ extension EventQueue {
         byteCount: padding + keyBytes + keyCount * MemoryLayout<UInt64>.stride, alignment: 64)
       // Safe: both ranges are inside the allocation, disjoint and aligned.
       unsafe keys = (block + padding).bindMemory(to: UInt128.self, capacity: keyCount)
-      unsafe payloads = (block + padding + keyBytes).bindMemory(
-        to: UInt64.self, capacity: keyCount)
+      unsafe payloads = (block + padding + keyBytes).bindMemory(to: UInt64.self, capacity: keyCount)
       // Safe: both arrays have `keyCount` cells, which are not initialised yet.
       unsafe keys.initialize(repeating: .max, count: keyCount)
       unsafe payloads.initialize(repeating: 0, count: keyCount)

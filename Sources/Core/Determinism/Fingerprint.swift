@@ -74,8 +74,7 @@ public enum Fingerprint {
         first = load32(bytes, 0) << 32 | load32(bytes, middle)
         second = load32(bytes, count - 4) << 32 | load32(bytes, count - 4 - middle)
       } else if count > 0 {
-        first =
-          load8(bytes, 0) << 16 | load8(bytes, count >> 1) << 8 | load8(bytes, count - 1)
+        first = load8(bytes, 0) << 16 | load8(bytes, count >> 1) << 8 | load8(bytes, count - 1)
       }
     } else {
       var offset = 0

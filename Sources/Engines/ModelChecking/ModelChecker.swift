@@ -89,9 +89,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
     return try walks.run(on: system, properties, options)
   }
 
-  func validate(
-    _ properties: [StateProperty], _ options: SearchOptions
-  ) throws(ExplorationError) {
+  func validate(_ properties: [StateProperty], _ options: SearchOptions) throws(ExplorationError) {
     let counts = [
       ("properties", properties.count), ("propositions", system.propositions.count),
       ("fairness conditions", system.fairness.count),

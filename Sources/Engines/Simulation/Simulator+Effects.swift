@@ -158,9 +158,7 @@ extension Simulator {
   }
 
   /// Counts a fact and fires its triggers. Returns its position; nil for a Byzantine node's fact.
-  func countFact(_ label: UInt8, _ change: FactChange, _ host: Int, step: UInt64)
-    -> RunPosition?
-  {
+  func countFact(_ label: UInt8, _ change: FactChange, _ host: Int, step: UInt64) -> RunPosition? {
     if !triggers.isEmpty, change != .unlatch { fireTriggers(after: .fact(label), at: host) }
     guard hosts[host].isCorrect else { return nil }
     tally.emitted[Int(label)] += 1

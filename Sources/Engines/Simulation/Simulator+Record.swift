@@ -77,9 +77,7 @@ extension Simulator {
   }
 
   /// The verdicts of all properties and modules, if the run ends now.
-  private func verdicts(at time: UInt64, _ ending: RunRecord.EndReason)
-    -> [PropertyRunResult]
-  {
+  private func verdicts(at time: UInt64, _ ending: RunRecord.EndReason) -> [PropertyRunResult] {
     let end = RunPosition(step: recorder.events, microseconds: time, node: 0)
     return nodes.verdicts(end: end, ending, names: (0..<hostCount).map { name(ofHost: $0) })
   }

@@ -131,9 +131,7 @@ extension Simulator {
   }
 
   /// Records that a timer fires or a request is due. `scratch` holds the timer's encoding.
-  func recordTimerEvent(
-    label: UInt8, view: UInt32, slot: UInt64, _ entry: EventQueue.Entry
-  ) {
+  func recordTimerEvent(label: UInt8, view: UInt32, slot: UInt64, _ entry: EventQueue.Entry) {
     let kind = EventClass(order: entry.order)
     recorder.recordEvent(
       time: now, class: kind, label: label, to: entry.to, from: 0, view: view,
@@ -157,9 +155,7 @@ extension Simulator {
   }
 
   @inline(__always)
-  func enqueueEvent(
-    _ kind: EventClass, at time: UInt64, slot: UInt32, to: UInt16, from: UInt16
-  ) {
+  func enqueueEvent(_ kind: EventClass, at time: UInt64, slot: UInt32, to: UInt16, from: UInt16) {
     lastSequenceNumber += 1
     queue.push(
       EventQueue.Entry(

@@ -204,8 +204,7 @@ extension MoveTable {
     func key(_ kind: ActionTable.Kind, _ detail: UInt32) -> UInt64 {
       UInt64(move.node) << 40 | UInt64(kind.rawValue) << 32 | UInt64(detail)
     }
-    let detail =
-      move.input == .max ? UInt32(move.store) : inputs[move.input].identity
+    let detail = move.input == .max ? UInt32(move.store) : inputs[move.input].identity
     let edits = move.result == .max ? [] : steps.results[Int(move.result)].edits
     let timers = edits.filter { !inputs[$0.input].isMessage }.map { key(.timer, $0.input) }
     let own = key(move.kind, detail)

@@ -128,9 +128,7 @@ struct ActionTable: Sendable {
   /// The action index for each kind, sender and node. Kinds without a sender use sender 0.
   private var indices: [UInt32]
 
-  init(
-    nodeNames: [String], isPossible: (_ kind: Kind, _ node: Int, _ sender: Int) -> Bool
-  ) {
+  init(nodeNames: [String], isPossible: (_ kind: Kind, _ node: Int, _ sender: Int) -> Bool) {
     self.nodeNames = nodeNames
     let verbs = [
       "deliver", "drop", "deliver and keep", "lose at the crashed receiver", "timer of",

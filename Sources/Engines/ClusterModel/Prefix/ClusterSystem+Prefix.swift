@@ -136,9 +136,7 @@ extension ClusterSystem {
   /// Performs the `run` item at `index`. If a run fails, `reason` says why.
   private mutating func runInOrder(
     _ index: Int, of prefix: [PrefixStep], from first: PrefixRun, reason: inout String
-  )
-    throws(PrefixError) -> [PrefixRun]
-  {
+  ) throws(PrefixError) -> [PrefixRun] {
     guard case .run(let selection, let timers, let until) = prefix[index] else { return [] }
     let goal = prefix[..<index].count { $0.goal != nil }
     var (open, done) = ([first], [PrefixRun]())
@@ -154,8 +152,7 @@ extension ClusterSystem {
       } else if !next.isEmpty {
         continue
       } else if run.moves.count == first.moves.count {
-        reason =
-          isReached ? "'until' has held before" : "it takes no step; " + describePending(run)
+        reason = isReached ? "'until' has held before" : "it takes no step; " + describePending(run)
       } else if until != nil, !isReached {
         reason = "'until' is still false when nothing is left to do; " + describePending(run)
       } else {

@@ -111,9 +111,7 @@ final class SymmetryCheck: StepTableUser {
   /// Pairs the results of a transition and its swapped form. Returns false if they are asymmetric.
   private func recordSymmetricOutcomes(
     _ transition: Transition, _ image: Transition, by swapIndex: Int
-  )
-    -> Bool
-  {
+  ) -> Bool {
     switch (transition, image) {
     case (.step(let event, let snapshot, let tick), .step(let otherEvent, let otherSnapshot, _)):
       let ours = steps.run(event, at: snapshot, tick: tick, typed)
@@ -293,9 +291,7 @@ final class SymmetryCheck: StepTableUser {
   }
 
   /// - Returns: An empty array if the symmetry check failed.
-  private func permutedStates(
-    of id: UInt32, by swap: (UInt32, Int) -> UInt32?
-  ) -> [UInt32] {
+  private func permutedStates(of id: UInt32, by swap: (UInt32, Int) -> UInt32?) -> [UInt32] {
     if asymmetry != nil { return [] }
     var images = [id]
     for permutation in permutations.all.dropFirst() {

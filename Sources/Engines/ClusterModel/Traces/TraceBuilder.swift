@@ -66,8 +66,7 @@ private struct TraceBuilder<N: Node>: StepTableUser {
     let cause: Cause =
       move.kind == .stored || move.kind == .storeFailed
       ? .write(locals.snapshots[Int(id)].pendingWrites[Int(move.store)], at: nodeIndex)
-      : .input(
-        move.input == .max ? .max : inputs[move.input].identity, at: nodeIndex)
+      : .input(move.input == .max ? .max : inputs[move.input].identity, at: nodeIndex)
     if let index = pendingCauses.firstIndex(where: { $0.cause == cause }) {
       let previous = trace.events.last { $0.node == event.node }?.step ?? 0
       event.causes = .init(previous: previous, origin: pendingCauses[index].step)
@@ -77,8 +76,7 @@ private struct TraceBuilder<N: Node>: StepTableUser {
       pendingCauses.append((.input(sent.input, at: Int(sent.receiver)), step))
     }
     if move.result != .max {
-      let choices = steps.results[Int(move.result)].choices.map(String.init).joined(
-        separator: ", ")
+      let choices = steps.results[Int(move.result)].choices.map(String.init).joined(separator: ", ")
       if move.kind.runsNode { replayStepIntoEntry(traced, &event) }
       if move.kind == .crash {
         addFacts(nodes.factsOfCrash(at: id).map { ($0, .latch) }, of: traced, to: &event)

@@ -30,7 +30,6 @@ struct CollisionProbability: CustomStringConvertible {
       digits -= 1
     }
     // Now numerator has two digits: a.b · 10^(1 − digits).
-    description =
-      digits <= 1 ? "1" : "\(numerator / 10).\(numerator % 10)e-\(digits - 1)"
+    description = digits <= 1 ? "1" : "\(numerator / 10).\(numerator % 10)e-\(digits - 1)"
   }
 }

@@ -267,8 +267,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   func withCanonicalState<R>(_ index: Int, _ body: (Span<UInt32>) -> R) -> R {
     if !isSymmetric { return buffer.withState(index, body) }
     // Safe: this state was written when its fingerprint was computed.
-    return unsafe body(
-      Span(_unsafeStart: canonical + index * buffer.width, count: buffer.width))
+    return unsafe body(Span(_unsafeStart: canonical + index * buffer.width, count: buffer.width))
   }
 
   private func checkStateProperties(_ step: Int) {

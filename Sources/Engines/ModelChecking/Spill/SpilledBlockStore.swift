@@ -22,8 +22,7 @@ final class SpilledBlockStore {
   func write<Word: BitwiseCopyable>(_ words: [Word]) throws(SpillError) -> Block {
     // Safe: `Word` consists of integers without padding, and the pointer does not escape.
     let bytes = unsafe words.withUnsafeBytes { unsafe Array($0) }
-    let block = Block(
-      number: written, bytes: bytes.count, fingerprint: Fingerprint.hash64(bytes))
+    let block = Block(number: written, bytes: bytes.count, fingerprint: Fingerprint.hash64(bytes))
     do throws(BlockStoreError) { try store.write(bytes, to: block.name) } catch {
       throw .store(error)
     }

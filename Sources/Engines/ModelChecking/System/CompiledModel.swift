@@ -49,9 +49,7 @@ public struct ModelProperty: Hashable, Sendable {
   /// The equivalent TLA+ operator, such as `Teleport!Fresh`; nil if there is none.
   public let tla: String?
 
-  public init(
-    _ name: String, _ kind: Kind, _ formula: String, about: String, tla: String? = nil
-  ) {
+  public init(_ name: String, _ kind: Kind, _ formula: String, about: String, tla: String? = nil) {
     (self.name, self.kind, self.formula, self.about) = (name, kind, formula, about)
     self.tla = tla
   }

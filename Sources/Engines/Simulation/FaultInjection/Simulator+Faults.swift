@@ -65,8 +65,7 @@ extension Simulator {
 
   private func enqueueRequest(_ index: Int, at time: UInt64) {
     loads[index].scheduledCount += 1
-    enqueueEvent(
-      .client, at: time, slot: UInt32(index), to: loads[index].plan.node.index, from: 0)
+    enqueueEvent(.client, at: time, slot: UInt32(index), to: loads[index].plan.node.index, from: 0)
   }
 
   /// Counts a request that is due now, and puts the next one into the queue.

@@ -140,9 +140,7 @@ struct BandwidthQueues {
 
   private func nextFreeInterval(
     _ queue: Queue, _ transfer: MessageTransfer, _ rate: UInt64, from ready: Time
-  )
-    -> Range<Time>
-  {
+  ) -> Range<Time> {
     if rate == 0 { return ready..<ready }
     let start = max(ready, positions[queue.key].map { usage[$0].freeAt } ?? 0)
     return start..<start + max(1, Time(transfer.length) * 1_000_000_000_000 / Time(rate))

@@ -111,8 +111,7 @@ extension Simulator {
   func deliveryDeadline(
     from sender: NodeID, to receiver: NodeID
   ) -> (arrival: Ticks, isAfterGST: Bool) {
-    let isCorrect =
-      hosts[Int(sender.index)].isCorrect && hosts[Int(receiver.index)].isCorrect
+    let isCorrect = hosts[Int(sender.index)].isCorrect && hosts[Int(receiver.index)].isCorrect
     guard isCorrect else { return (.never, false) }
     var (arrival, isAfterGST) = (Ticks.never, false)
     func applySynchronyBound(_ synchrony: PartialSynchrony) {

@@ -118,9 +118,7 @@ extension Simulator {
   }
 
   /// Performs a step that names a pending input.
-  private func performInput(_ step: Schedule.Step, isLenient: Bool)
-    -> ScheduleError.Reason?
-  {
+  private func performInput(_ step: Schedule.Step, isLenient: Bool) -> ScheduleError.Reason? {
     guard let candidate = findPendingInput(step, isLenient) else { return .inputNotPending }
     let isNever = candidate.entry.time == Ticks.never.microseconds
     let isPunctual =
@@ -137,9 +135,7 @@ extension Simulator {
   }
 
   /// Fires the timers that are due before `time`, if the schedule asks for that.
-  private func fireOverdueTimers(
-    before time: UInt64, except wanted: EventQueue.Entry? = nil
-  ) {
+  private func fireOverdueTimers(before time: UInt64, except wanted: EventQueue.Entry? = nil) {
     while plan.schedule?.firesOverdueTimers == true, checkRunIsWithinLimits() {
       let timers = pendingEvents {
         EventClass(order: $0.order) == .timer && $0.order != wanted?.order && $0.time < time
@@ -197,9 +193,7 @@ extension Simulator {
   /// Runs `event` with the step's choices, and records the step as it really happened.
   ///
   /// - Returns: Nil, unless the answers do not fit the node's choices.
-  private func perform(_ step: Schedule.Step, _ event: () -> Void)
-    -> ScheduleError.Reason?
-  {
+  private func perform(_ step: Schedule.Step, _ event: () -> Void) -> ScheduleError.Reason? {
     let before = recorder.events
     var (done, options) = (step, [Int]())
     if step.choices.isEmpty {
@@ -217,9 +211,7 @@ extension Simulator {
   /// Processes planned faults up to `time`, and continues until no step is in progress.
   ///
   /// - Parameter limit: The time at which work ends at the latest.
-  private func processFaultsAndCompletions(
-    until time: UInt64, notAfter limit: Ticks? = nil
-  ) {
+  private func processFaultsAndCompletions(until time: UInt64, notAfter limit: Ticks? = nil) {
     let limit = max(now, limit?.microseconds ?? .max)
     while checkRunIsWithinLimits() {
       let entries = pendingEvents { entry in

@@ -39,9 +39,7 @@ extension StoreDevice {
   @inline(never)
   mutating func writeWithFaults(
     _ write: consuming Write, at now: UInt64, _ tally: inout RunCounters
-  )
-    -> UInt64
-  {
+  ) -> UInt64 {
     var write = write
     var time = Ticks(now) + Ticks(profile.delay.draw(from: &stream))
     var (isFailing, isEarly) = (false, false)

@@ -41,8 +41,7 @@ struct TraceRecorder: ~Copyable {
   ) {
     events += 1
     guard isOn else { return }
-    let head =
-      kind.rawValue << 40 | UInt64(label) << 32 | UInt64(to) << 16 | UInt64(from)
+    let head = kind.rawValue << 40 | UInt64(label) << 32 | UInt64(to) << 16 | UInt64(from)
     let extent = UInt64(view) << 32 | UInt64(length)
     // Safe: `flush` leaves room for a whole record.
     unsafe buffer[buffered] = time.littleEndian
