@@ -40,5 +40,4 @@ public enum Hashing {
         _ = unsafe crypto_generichash(digest, Bytes32.count, bytes, UInt64(bytes.count), nil, 0)
       })
   }
-
 }

@@ -261,5 +261,4 @@ public struct TLASystem: TransitionSystem {
 
   /// The words of a state are valid in this process only, so no checkpoint can be resumed.
   public mutating func restoreCheckpointData(_ bytes: [UInt8]) -> Bool { false }
-
 }

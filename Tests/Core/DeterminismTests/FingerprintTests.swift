@@ -59,7 +59,7 @@ struct FingerprintTests {
     unsafe padded.withUnsafeBytes { buffer in
       // The slice of the buffer lives as long as the buffer.
       let odd = unsafe UnsafeRawBufferPointer(rebasing: buffer[1...])
-      let (wide, narrow) = unsafe (Fingerprint.hash128(odd), Fingerprint.hash64(odd))
+      let (wide, narrow) = unsafe (Fingerprint.hash128(odd.bytes), Fingerprint.hash64(odd))
       #expect(wide == Fingerprint.hash128(Self.data))
       #expect(narrow == Fingerprint.hash64(Self.data))
     }

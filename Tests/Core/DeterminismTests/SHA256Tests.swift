@@ -40,7 +40,6 @@ struct SHA256Tests {
   func vector(input: [UInt8], digest: String) {
     #expect(hexadecimal(SHA256.hash(input)) == digest)
   }
-
 }
 
 /// The bytes in lower-case hexadecimal digits.

@@ -101,5 +101,4 @@ extension CompiledModel {
   public var stateProperties: [StateProperty] {
     properties.compactMap { $0.asStateProperty(propositions) }
   }
-
 }

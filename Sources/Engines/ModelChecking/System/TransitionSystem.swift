@@ -100,7 +100,6 @@ public protocol TransitionSystem: Sendable {
   /// The approximate size of the system's own tables; 0 by default. It must not depend on the
   /// number of workers.
   var memoryBytes: Int { get }
-
 }
 
 extension TransitionSystem {
@@ -156,5 +155,4 @@ extension TransitionSystem {
   public mutating func restoreCheckpointData(_ bytes: [UInt8]) -> Bool { bytes.isEmpty }
 
   @inlinable public var memoryBytes: Int { 0 }
-
 }
