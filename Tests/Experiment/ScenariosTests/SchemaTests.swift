@@ -65,3 +65,14 @@ struct SchemaTests {
     try Golden.expect(String(article[..<start]) + ScenarioFieldReference.markdown, url)
   }
 }
+
+extension ValueSyntax {
+  /// The declared fields of this mapping, or of its alternatives.
+  fileprivate var fields: [FieldDocumentation] {
+    switch self {
+    case .object(_, let fields): fields
+    case .either(let shapes): shapes.flatMap(\.fields)
+    case .scalar, .words, .map, .list, .anything: []
+    }
+  }
+}

@@ -34,14 +34,6 @@ indirect enum ValueSyntax: Sendable {
     }
   }
 
-  /// The declared fields of this mapping, or of its alternatives.
-  var fields: [FieldDocumentation] {
-    switch self {
-    case .object(_, let fields): fields
-    case .either(let shapes): shapes.flatMap(\.fields)
-    case .scalar, .words, .map, .list, .anything: []
-    }
-  }
 }
 
 /// The documentation of one field.

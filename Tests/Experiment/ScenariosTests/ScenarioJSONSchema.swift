@@ -1,9 +1,11 @@
+@testable import Scenarios
+
 /// Generates the JSON Schema of scenario files, for editors.
 ///
 /// The schema accepts any system-specific name. Only the loader validates those.
-public enum ScenarioJSONSchema {
+enum ScenarioJSONSchema {
   /// The schema as a document (draft 2020-12), ending in a newline.
-  public static var document: String {
+  static var document: String {
     var writer = SchemaWriter()
     writer.writeLine("{")
     writer.writeLine("  \"$schema\": \"https://json-schema.org/draft/2020-12/schema\",")

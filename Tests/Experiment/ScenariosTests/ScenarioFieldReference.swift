@@ -1,7 +1,9 @@
+@testable import Scenarios
+
 /// Generates the reference guide for scenario files from the field declarations.
-public enum ScenarioFieldReference {
+enum ScenarioFieldReference {
   /// One Markdown table for the top-level fields, and one for each nested mapping.
-  public static var markdown: String {
+  static var markdown: String {
     var text = markdownTable("Top level", Scenario.mapping.documentation())
     for (path, fields) in nestedSections(of: Scenario.mapping.documentation(), path: "") {
       text += "\n" + markdownTable("`\(path)`", fields)
