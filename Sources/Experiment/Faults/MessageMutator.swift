@@ -208,9 +208,7 @@ public struct MessageMutator<S: System>: Canonical {
   @_semantics("optimize.sil.specialize.generic.never")
   private func earlierValue(
     for field: MessageField, in bytes: [UInt8], _ random: inout RandomStream
-  )
-    -> [UInt8]?
-  {
+  ) -> [UInt8]? {
     var messages = earlier.remembered
     random.shuffle(&messages)
     for message in messages {

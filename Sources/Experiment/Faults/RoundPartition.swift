@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// A partition that applies to the messages of some rounds, whenever they are sent.
 ///

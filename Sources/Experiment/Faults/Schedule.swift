@@ -97,9 +97,7 @@ public struct Schedule: Equatable, Sendable {
 
   /// Whether any step injects a message from a Byzantine node.
   public var injectsMessages: Bool {
-    steps.contains { step in
-      if case .inject = step.action { true } else { false }
-    }
+    steps.contains { if case .inject = $0.action { true } else { false } }
   }
 
   /// The name under which reports count injected messages.

@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 import TemporalLogic
 
 /// The outcome of one case over all seeds.

@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// The totals over some runs of a case. Each shard of a seed sweep writes them, for merging.
 @Canonical

@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// The happens-before relation of a run. Events are numbered from 1.
 ///

@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 public import TemporalLogic
 
 /// The events that happen before a violation, shortened for display.

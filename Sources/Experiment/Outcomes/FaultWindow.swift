@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// The time interval during which a planned fault is active.
 @Canonical

@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// The lowest and the highest value of a figure in any run. An expectation must hold for both.
 @Canonical

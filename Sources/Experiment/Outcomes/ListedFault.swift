@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// A fault that a scenario lists, and whether any run has injected it.
 @Canonical

@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// The metrics of one run, or the totals of several runs.
 ///

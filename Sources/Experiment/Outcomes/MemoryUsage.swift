@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// The memory use of a run, in a measure that is the same in every build and on every machine.
 ///

@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// An expected value or bound for a metric, such as `at most 200 ms`.
 @Canonical
@@ -20,12 +19,7 @@ public enum MetricBound: Hashable, Canonical {
   }
 
   /// The allowed deviation from ``expected``; 0 for inequalities.
-  public var tolerance: UInt64 {
-    switch self {
-    case .equal(_, let tolerance): tolerance
-    case .atLeast, .atMost, .above, .below: 0
-    }
-  }
+  public var tolerance: UInt64 { if case .equal(_, let tolerance) = self { tolerance } else { 0 } }
 
   /// The name of the relation in JSON and CSV.
   public var relationName: String {

@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// A measured metric, compared with the scenario's expectation.
 @Canonical

@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// The counters and gauges of the correct nodes in one run, over time.
 @Canonical

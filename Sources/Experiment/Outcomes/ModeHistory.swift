@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// The modes that the nodes of one run reported, over time.
 @Canonical

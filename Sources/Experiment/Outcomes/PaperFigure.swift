@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// A figure that a paper states, with the mark that a scenario gives it.
 @Canonical

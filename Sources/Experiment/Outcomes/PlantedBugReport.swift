@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// The result of a canary: a run with a planted bug, which shows that a seed sweep can detect bugs.
 @Canonical

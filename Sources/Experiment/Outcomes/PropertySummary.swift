@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 public import TemporalLogic
 
 /// The result for one property over all seeds of a case.

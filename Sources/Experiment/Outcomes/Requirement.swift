@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 public import TemporalLogic
 
 /// The result of a command, or of one thing that it was asked for. The highest value is the worst.

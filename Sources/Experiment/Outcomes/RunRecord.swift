@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 public import TemporalLogic
 
 /// The result of one run: digests, verdicts and measurements.

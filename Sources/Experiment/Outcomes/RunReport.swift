@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// The result of a scenario over all cases and seeds, as shown in `report.txt` and `result.json`.
 @Canonical

@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// A runtime error that ended a run, such as an index out of range or a failed precondition.
 @Canonical

@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// The values of one figure in the cases that differ only in a swept size, such as `n`.
 @Canonical

@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// The growth that a scenario expects of a figure: the exponent e in `figure ≈ c · n^e`.
 @Canonical

@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// A scenario field with the value that it had in a run.
 @Canonical

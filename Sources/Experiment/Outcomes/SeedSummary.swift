@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// The part of a ``RunRecord`` that a seed sweep keeps for each seed.
 @Canonical

@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// A change that a step made to one field of a node's state.
 ///

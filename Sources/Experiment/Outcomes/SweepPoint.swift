@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// The coordinates of a case in a parameter sweep, for plotting.
 @Canonical

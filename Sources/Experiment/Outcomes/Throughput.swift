@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// The requests that completed in the measurement window.
 @Canonical

@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 
 /// Metrics in equal windows of virtual time.
 ///

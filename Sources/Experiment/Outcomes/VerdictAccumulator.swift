@@ -1,5 +1,4 @@
 import Determinism
-import Machine
 import TemporalLogic
 
 /// Accumulates the results of one property over seeds, in any order.
@@ -37,5 +36,21 @@ struct VerdictAccumulator: Canonical {
     guard theirs > mine || theirs == mine && other.seed < seed else { return }
     result = other.result
     seed = other.seed
+  }
+}
+
+extension Verdict {
+  /// The rank for combining the verdicts of several runs: the highest wins.
+  ///
+  /// `vacuous` is lowest, because one run that exercises a property is enough.
+  fileprivate var severity: Int {
+    switch self {
+    case .vacuous: 0
+    case .holds: 1
+    case .presumablyHolds: 2
+    case .inconclusive, .notFound: 3
+    case .presumablyViolated: 4
+    case .violated: 5
+    }
   }
 }

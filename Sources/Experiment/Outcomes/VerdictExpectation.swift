@@ -1,5 +1,4 @@
 public import Determinism
-import Machine
 public import TemporalLogic
 
 /// The verdict that a scenario expects for a property.

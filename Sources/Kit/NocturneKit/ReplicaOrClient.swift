@@ -32,9 +32,9 @@ public enum ReplicaOrClient<Replica: Forging, W: Workload>: Node where Replica.S
 extension ReplicaOrClient: Forging {
   private var replica: Replica? { if case .replica(let replica) = self { replica } else { nil } }
 
-  public func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S
-    .Message]
-  {
+  public func signableMessages(
+    given observed: [S.Message], _ context: inout Context<S>
+  ) -> [S.Message] {
     replica?.signableMessages(given: observed, &context) ?? []
   }
 
