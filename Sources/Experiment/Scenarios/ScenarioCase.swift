@@ -9,7 +9,7 @@ public struct ScenarioCase: Sendable {
   /// The validated scenario, before any random draws.
   public internal(set) var scenario: Scenario
   /// The variations of this case that are known to fail.
-  public let canaries: [PlantedBugCase]
+  public internal(set) var canaries: [PlantedBugCase] = []
   /// The case's YAML, for source locations.
   let tree: YAMLNode
   /// The rules of `draw:`, if any.

@@ -3,7 +3,7 @@ public import Diagnostics
 /// A parsed and validated scenario file: its cases and diagnostics.
 public struct ScenarioFile: Sendable {
   /// The maximum file size.
-  public static let maxBytes = YAMLLimits.standard.bytes
+  public static let maxBytes = YAMLLimits.bytes
 
   /// The cases in order; none if there is an error.
   public let cases: [ScenarioCase]
@@ -29,8 +29,7 @@ public struct ScenarioFile: Sendable {
     subset: [String] = [], systems: Registry<SystemSchema>,
     readFile: @escaping (String) -> SourceText? = { _ in nil }
   ) -> ScenarioFile {
-    var loader = ScenarioLoader(text: text, systems: systems)
-    loader.readFile = readFile
+    var loader = ScenarioLoader(text: text, systems: systems, readFile: readFile)
     return loader.load(overrides, only: name.map { [$0] } ?? subset)
   }
 
@@ -38,9 +37,8 @@ public struct ScenarioFile: Sendable {
   public static func loadNamesAndFirstCase(
     _ text: SourceText, systems: Registry<SystemSchema>, readFile: @escaping (String) -> SourceText?
   ) -> ScenarioFile {
-    var loader = ScenarioLoader(text: text, systems: systems)
+    var loader = ScenarioLoader(text: text, systems: systems, readFile: readFile)
     loader.isOutline = true
-    loader.readFile = readFile
     return loader.load([], only: [])
   }
 }

@@ -12,24 +12,42 @@ struct ScenarioLoader {
   private var caseNames: [String] = []
   /// Whether to load only the first case, and to skip `canary:` and the validation of `draw:`.
   var isOutline = false
-  var readFile: (String) -> SourceText? = { _ in nil }
+  private let readFile: (String) -> SourceText?
+  private var reader: CaseReader { CaseReader(texts: texts, systems: systems) }
   private var budget = CaseSizeBudget()
   /// The size limit for validating `draw:`. Once it is reached, further combinations are skipped.
   private var sampleBudget = CaseSizeBudget()
   /// The number of combinations of random field values validated so far.
   private var samples = 0
 
-  init(text: SourceText, systems: Registry<SystemSchema>) {
+  init(
+    text: SourceText, systems: Registry<SystemSchema>, readFile: @escaping (String) -> SourceText?
+  ) {
     texts = [text]
     self.systems = systems
+    self.readFile = readFile
   }
 
   /// Loads the named cases, or all cases if none of these exists.
   mutating func load(_ overrides: [CommandLineOverride], only names: [String]) -> ScenarioFile {
+    let cases = readCases(overrides, only: names)
+    let order = texts.map(\.name)
+    let ranked = diagnostics.map { (rank: order.firstIndex(of: $0.file) ?? 0, diagnostic: $0) }
+    let sorted = ranked.sorted {
+      ($0.rank, $0.diagnostic.position) < ($1.rank, $1.diagnostic.position)
+    }
+    return ScenarioFile(
+      cases: diagnostics.hasErrors ? [] : cases, caseNames: caseNames,
+      diagnostics: sorted.map(\.diagnostic), canonicalText: canonicalText)
+  }
+
+  private mutating func readCases(_ overrides: [CommandLineOverride], only names: [String])
+    -> [ScenarioCase]
+  {
     texts += overrides.map(\.source)
     let (parsed, problems) = YAMLParser.parse(texts[0], textIndex: 0)
     appendUniqueDiagnostics(problems)
-    guard var tree = parsed else { return makeScenarioFile([]) }
+    guard var tree = parsed else { return [] }
     guard case .mapping = tree.content else {
       appendUniqueDiagnostics([
         Diagnostic(
@@ -37,26 +55,21 @@ struct ScenarioLoader {
           message: "a scenario is a mapping, found \(tree.noun)",
           hint: "begin with 'name: my-experiment'")
       ])
-      return makeScenarioFile([])
+      return []
     }
     let original = tree
     var values = applyOverrides(overrides, to: &tree)
-    guard inlineLatencyTable(in: &tree) else { return makeScenarioFile([]) }
+    guard inlineLatencyTable(in: &tree) else { return [] }
     for index in values.indices where ["regions", "table"].starts(with: values[index].path) {
       values[index].value = tree.descendant(values[index].path[...]) ?? values[index].value
     }
     canonicalText = tree.flowText
     let context = ParseContext(tree, texts: texts, systems: systems)
-    guard VariableExpansionCheck.countAddedNodes(in: tree, context) != nil else {
-      appendUniqueDiagnostics(context.diagnostics)
-      return makeScenarioFile([])
-    }
+    defer { appendUniqueDiagnostics(context.diagnostics) }
+    guard VariableExpansionCheck.countAddedNodes(in: tree, context) != nil else { return [] }
     let expansion = CaseExpansion(tree, overrides: values, context: context)
     let location = ["sweep", "cases"].lazy.compactMap { tree[$0]?.location }.first ?? tree.location
-    guard expansion.checkCaseCount(at: location) else {
-      appendUniqueDiagnostics(context.diagnostics)
-      return makeScenarioFile([])
-    }
+    guard expansion.checkCaseCount(at: location) else { return [] }
     expansion.reportUnusedOverrides(in: tree, original: original)
     expansion.forEachCase { each, _ in caseNames.append(each) }
     let only = Set(names).intersection(caseNames)
@@ -69,8 +82,7 @@ struct ScenarioLoader {
       else { return }
       cases.append(read)
     }
-    appendUniqueDiagnostics(context.diagnostics)
-    return makeScenarioFile(cases)
+    return cases
   }
 
   /// Replaces the path in `regions.table` with the file's rows, so that the digest covers them.
@@ -123,10 +135,7 @@ struct ScenarioLoader {
       guard let value else { continue }
       let entry = YAMLEntry(key: override.key, location: keyLocation, value: value)
       guard context.validateFieldPath(entry) else { continue }
-      let target = FieldOverride(
-        key: override.key, path: context.pathComponents(override.key), location: keyLocation,
-        value: value
-      )
+      let target = context.makeOverride(entry)
       if tree.applyOverride(target, context) { values.append(target) }
     }
     appendUniqueDiagnostics(context.diagnostics)
@@ -137,48 +146,45 @@ struct ScenarioLoader {
   private mutating func readCase(
     _ expanded: CaseExpansion.ExpandedCase, at location: SourceRange
   ) -> ScenarioCase? {
-    let reader = CaseReader(texts: texts, systems: systems)
+    guard var read = parseCase(expanded, at: location) else { return nil }
+    if !isOutline {
+      if let drawPlan = read.drawPlan, errorCount == 0 {
+        validateRandomFields(drawPlan, of: read.scenario)
+      }
+      read.canaries = read.scenario.canaries.compactMap { readPlantedBugCase($0, of: expanded) }
+    }
+    if let field = read.scenario.scaling?.against, !field.isEmpty {
+      let context = ParseContext(expanded.tree, texts: texts, systems: systems)
+      read.scalingPosition = expanded.scalingPosition(against: field, context)
+      appendUniqueDiagnostics(context.diagnostics)
+    }
+    return read
+  }
+
+  private mutating func parseCase(
+    _ expanded: CaseExpansion.ExpandedCase, at location: SourceRange
+  ) -> ScenarioCase? {
     let outcome = reader.parseCase(expanded, &budget, at: location)
     appendUniqueDiagnostics(outcome.diagnostics)
     guard let scenario = outcome.scenario else { return nil }
-    if let drawPlan = outcome.drawPlan, errorCount == 0, !isOutline {
-      validateRandomFields(drawPlan, of: scenario, reader)
-    }
-    let canaries = (isOutline ? [] : scenario.canaries).compactMap {
-      readPlantedBugCase($0, of: expanded, reader)
-    }
-    var position: ScalingPosition?
-    if let field = scenario.scaling?.against, !field.isEmpty {
-      let context = ParseContext(expanded.tree, texts: texts, systems: systems)
-      position = expanded.scalingPosition(against: field, context)
-      appendUniqueDiagnostics(context.diagnostics)
-    }
     return ScenarioCase(
-      name: expanded.name, parameters: expanded.parameters, scenario: scenario,
-      canaries: canaries, tree: expanded.tree,
-      drawPlan: outcome.drawPlan, texts: texts, systems: systems, scalingPosition: position)
+      name: expanded.name, parameters: expanded.parameters, scenario: scenario, tree: expanded.tree,
+      drawPlan: outcome.drawPlan, texts: texts, systems: systems)
   }
 
   /// Builds the variation of a case that has a planted bug, from an entry of `canary:`.
   private mutating func readPlantedBugCase(
-    _ spec: PlantedBugEntry, of expanded: CaseExpansion.ExpandedCase, _ reader: CaseReader
+    _ spec: PlantedBugEntry, of expanded: CaseExpansion.ExpandedCase
   ) -> PlantedBugCase? {
     guard !budget.isExceeded else { return nil }
     var expanded = expanded
     let context = ParseContext(expanded.tree, texts: texts, systems: systems)
-    var isValid = true
-    for value in spec.values { isValid = expanded.tree.applyOverride(value, context) && isValid }
+    let isValid = expanded.tree.applyOverrides(spec.values, context)
     appendUniqueDiagnostics(context.diagnostics)
     guard isValid else { return nil }
     expanded.overriddenPaths += spec.values.map(\.path)
     let location = expanded.tree["canary"]?.location ?? expanded.tree.location
-    let outcome = reader.parseCase(expanded, &budget, at: location)
-    appendUniqueDiagnostics(outcome.diagnostics)
-    guard let scenario = outcome.scenario else { return nil }
-    let one = ScenarioCase(
-      name: expanded.name, parameters: expanded.parameters, scenario: scenario,
-      canaries: [], tree: expanded.tree,
-      drawPlan: outcome.drawPlan, texts: texts, systems: systems)
+    guard let one = parseCase(expanded, at: location) else { return nil }
     return PlantedBugCase(
       values: spec.values.map { Named($0.key, $0.value.flowText) }, scenarioCase: one,
       seeds: spec.seeds, breaks: spec.breaks)
@@ -188,9 +194,7 @@ struct ScenarioLoader {
   private static let maxSamples = 2_000
 
   /// Validates the boundary values of the case's random fields, before any seed runs.
-  private mutating func validateRandomFields(
-    _ drawPlan: RandomFieldPlan, of scenario: Scenario, _ reader: CaseReader
-  ) {
+  private mutating func validateRandomFields(_ drawPlan: RandomFieldPlan, of scenario: Scenario) {
     var (seen, readKeys) = ([Diagnostic](), Set<String>())
     for sample in drawPlan.boundarySamples {
       guard samples < Self.maxSamples, !hasTooManyErrors, !sampleBudget.isExceeded else { return }
@@ -240,23 +244,10 @@ struct ScenarioLoader {
     for diagnostic in more {
       let isError = diagnostic.severity == .error
       guard isError ? !hasTooManyErrors : diagnostics.count - errorCount < ParseContext.maxWarnings
-      else {
-        continue
-      }
+      else { continue }
       guard known.insert(diagnostic).inserted else { continue }
       diagnostics.append(diagnostic)
       if isError { errorCount += 1 }
     }
-  }
-
-  private func makeScenarioFile(_ cases: [ScenarioCase]) -> ScenarioFile {
-    let order = texts.map(\.name)
-    let ranked = diagnostics.map { (rank: order.firstIndex(of: $0.file) ?? 0, diagnostic: $0) }
-    let sorted = ranked.sorted {
-      ($0.rank, $0.diagnostic.position) < ($1.rank, $1.diagnostic.position)
-    }
-    return ScenarioFile(
-      cases: diagnostics.hasErrors ? [] : cases, caseNames: caseNames,
-      diagnostics: sorted.map(\.diagnostic), canonicalText: canonicalText)
   }
 }

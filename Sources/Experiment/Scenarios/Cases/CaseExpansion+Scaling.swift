@@ -5,12 +5,11 @@ extension CaseExpansion.ExpandedCase {
   func scalingPosition(against field: String, _ context: ParseContext) -> ScalingPosition? {
     let location = (tree["scaling"]?["against"] ?? tree["scaling"] ?? tree).location
     guard let swept = swept.first(where: { $0.axis.key == field || $0.label == field }) else {
-      context.report(
+      return context.refuse(
         .conflictingFields, location, "'scaling' needs a sweep over '\(field.prefix(60))'",
         hint: swept.isEmpty
           ? "add 'sweep: {\(field.prefix(60)): [4, 16, 64]}', or remove 'scaling'"
           : "swept fields: " + swept.map(\.axis.key).joined(separator: ", "))
-      return nil
     }
     // The command line may run fewer sizes. The report then says that scaling is not checked.
     if swept.axis.values.count < ScalingCurve.minimumPoints,
@@ -23,10 +22,9 @@ extension CaseExpansion.ExpandedCase {
     let sizes = QuantityKind.integerInRange(1...(1 << 53 - 1))
     guard let text = context.resolveReference(swept.value)?.text, let size = try? sizes.parse(text)
     else {
-      context.report(
+      return context.refuse(
         .badValue, swept.value.location, "'scaling' needs a positive count here",
         hint: "its axes are logarithmic; sweep over sizes such as [4, 16, 64]")
-      return nil
     }
     let others = name.split(separator: ",").filter { !$0.hasPrefix(swept.label + "=") }
     return ScalingPosition(curve: others.joined(separator: ","), size: UInt64(size))

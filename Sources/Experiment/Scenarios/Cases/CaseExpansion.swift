@@ -144,33 +144,27 @@ struct CaseExpansion {
   private func buildCase(
     _ spec: CaseSpec?, _ position: [Int], _ labels: [String], _ name: String
   ) -> ExpandedCase? {
+    let swept = axes.indices.map {
+      (axis: axes[$0], label: labels[$0], value: axes[$0].values[position[$0]])
+    }
+    let ofCase = spec?.values ?? []
+    let ofSweep = swept.map { axis, _, value in
+      FieldOverride(key: axis.key, path: axis.path, location: axis.location, value: value)
+    }
     var tree = base
-    var parameters: [Named<String>] = []
-    var isValid = true
-    for value in spec?.values ?? [] {
-      parameters.append(Named(value.key, value.value.flowText))
-      isValid = tree.applyOverride(value, context) && isValid
-    }
-    for (axis, label) in zip(axes.indices, labels) {
-      let value = axes[axis].values[position[axis]]
-      parameters.append(Named(label, value.flowText))
-      let target = FieldOverride(
-        key: axes[axis].key, path: axes[axis].path, location: axes[axis].location, value: value)
-      isValid = tree.applyOverride(target, context) && isValid
-    }
+    let isValid = tree.applyOverrides(ofCase + ofSweep, context)
     merge(spec?.expectations, under: "expect", depth: 1, into: &tree)
     merge(spec?.paper, under: "paper", depth: 2, into: &tree)
     merge(spec?.scaling, under: "scaling", depth: 3, into: &tree)
-    for override in overrides { isValid = tree.applyOverride(override, context) && isValid }
+    guard tree.applyOverrides(overrides, context), isValid else { return nil }
+    var parameters = ofCase.map { Named($0.key, $0.value.flowText) }
+    parameters += swept.map { Named($0.label, $0.value.flowText) }
     if comparesSystems, let system = tree["system"]?.text {
       parameters = [Named("system", system)] + parameters.filter { $0.name != "system" }
     }
-    let overriddenPaths =
-      (spec?.values ?? []).map(\.path) + axes.map(\.path) + overrides.map(\.path)
-    return isValid
-      ? ExpandedCase(
-        name: name, parameters: parameters, tree: tree, overriddenPaths: overriddenPaths,
-        swept: axes.indices.map { (axes[$0], labels[$0], axes[$0].values[position[$0]]) }) : nil
+    return ExpandedCase(
+      name: name, parameters: parameters, tree: tree,
+      overriddenPaths: (ofCase + ofSweep + overrides).map(\.path), swept: swept)
   }
 
   /// Merges a case's section into the scenario's section `key`, through `depth` levels of mappings.
@@ -234,6 +228,11 @@ extension YAMLNode {
           isExpectation: isExpectation || $0.key.contains("expect") || $0.key.hasSuffix("says"))
       }
     }
+  }
+
+  /// Applies all overrides, even after an error. Returns false if there was one.
+  mutating func applyOverrides(_ values: [FieldOverride], _ context: ParseContext) -> Bool {
+    values.reduce(true) { isValid, value in applyOverride(value, context) && isValid }
   }
 
   /// Applies an override. Reports an error and returns false if its path does not exist.

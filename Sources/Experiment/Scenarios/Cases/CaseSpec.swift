@@ -68,19 +68,17 @@ struct SweepAxis: Sendable {
   ) { node, context in
     guard let entries = context.requireMapping(node) else { return nil }
     guard entries.count <= maxAxes else {
-      context.report(
+      return context.refuse(
         .tooLarge, node.location, "\(entries.count) fields, more than \(maxAxes)",
         hint: "at most \(maxAxes) fields can be swept")
-      return nil
     }
     return entries.compactMap { entry in
       guard context.validateOverridePath(entry) else { return nil }
       guard let values = context.parseValue(axisValues, entry.value) else { return nil }
       if values.isEmpty {
-        context.report(
+        return context.refuse(
           .outOfRange, entry.value.location, "'\(entry.key)' has no values to sweep",
           hint: "name one value at least, or leave the field out")
-        return nil
       }
       return SweepAxis(
         key: entry.key, path: context.pathComponents(entry.key), location: entry.location,
@@ -97,9 +95,7 @@ extension FieldType where Value == [FieldOverride] {
       read: { node, context in
         context.requireMapping(node)?.compactMap { entry in
           guard context.validateOverridePath(entry, except: fixed) else { return nil }
-          let path = context.pathComponents(entry.key)
-          return FieldOverride(
-            key: entry.key, path: path, location: entry.location, value: entry.value)
+          return context.makeOverride(entry)
         }
       },
       write: { values, context in .mapping(values.map { ($0.key, context.asOneSetting($0.value)) })
@@ -140,6 +136,11 @@ extension ParseContext {
       return false
     }
     return true
+  }
+
+  func makeOverride(_ entry: YAMLEntry) -> FieldOverride {
+    FieldOverride(
+      key: entry.key, path: pathComponents(entry.key), location: entry.location, value: entry.value)
   }
 
   /// Splits a valid path into components. A variable `x` becomes `["let", "x"]`.

@@ -6,17 +6,13 @@ enum FieldPath {
 
   /// Whether `text` is valid as a user-defined name.
   static func isValidName(_ text: String) -> Bool {
-    guard let first = text.utf8.first else { return false }
-    return isLetter(first) && isValidComponent(text)
+    text.utf8.first?.isLetter == true && isValidComponent(text)
   }
 
   /// Whether `text` is a valid path component. Unlike a name, it may begin with a digit.
   private static func isValidComponent(_ text: String) -> Bool {
     !text.isEmpty && text.utf8.count <= maxNameLength
-      && text.utf8.allSatisfy {
-        isLetter($0) || (0x30...0x39).contains($0) || $0 == UInt8(ascii: "-")
-          || $0 == UInt8(ascii: "_")
-      }
+      && text.utf8.allSatisfy { $0.isAlphanumeric || "-_".utf8.contains($0) }
   }
 
   /// Splits a path into components; nil if it is malformed.
@@ -61,14 +57,7 @@ enum FieldPath {
   }
 
   static func parseListIndex(_ component: String) -> Int? {
-    guard !component.isEmpty, component.utf8.count <= 5,
-      component.utf8.allSatisfy({ (0x30...0x39).contains($0) })
-    else { return nil }
-    return Int(component)
-  }
-
-  private static func isLetter(_ byte: UInt8) -> Bool {
-    (0x41...0x5A).contains(byte) || (0x61...0x7A).contains(byte)
+    component.isDigits && component.utf8.count <= 5 ? Int(component) : nil
   }
 }
 

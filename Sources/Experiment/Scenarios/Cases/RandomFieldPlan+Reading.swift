@@ -23,16 +23,14 @@ extension RandomFieldPlan {
         let node = context.resolveReference(entry.value)
       else { return nil }
       if !replaces, tree.descendant(path[...]) == nil {
-        context.report(
+        return context.refuse(
           .badPath, entry.location, "there is no '\(draw.name)' that could be left out",
           hint: "write it in the file, or draw its value by 'oneOf' or 'between'")
-        return nil
       }
       if !draw.value.rounds.isEmpty, path != ["rounds"] {
-        context.report(
+        return context.refuse(
           .badPath, entry.location, "'each' draws only 'rounds'",
           hint: "write 'draw: {rounds: {each: 1..7}}'")
-        return nil
       }
       guard let source = Self.parseValueSource(draw.value, node, scenario, context) else {
         return nil
@@ -89,11 +87,10 @@ extension RandomFieldPlan {
       let ends = items.compactMap { context.resolveReference($0)?.text }
       guard ends.count == 2 else { return nil }
       guard let range = SamplingRange(from: ends[0], to: ends[1]) else {
-        context.report(
+        return context.refuse(
           .badValue, list.location,
           "'\(ends[0].prefix(30))' and '\(ends[1].prefix(30))' are not the ends of a range",
           hint: "two values of one kind, the lesser first, as in '[1 ms, 20 ms]'")
-        return nil
       }
       return .range(range)
     }
@@ -188,7 +185,6 @@ extension RandomFieldPlan.FieldSamplingRule {
   private func makeList(_ names: some Sequence<String>) -> YAMLNode {
     makeList(names.map(makeScalar))
   }
-
 }
 
 extension YAMLNode {

@@ -66,16 +66,7 @@ public enum ScenarioDiagnostic: String, DiagnosticCode {
       .unknownMessage, .unknownOperation, .unknownBehaviour, .unknownProperty,
       .unknownExpectation, .unknownMutant, .systemCheck, .notYetExecutable:
       true
-    case .fileTooLarge, .notUTF8, .controlCharacter, .yamlSyntax, .yamlAlias, .yamlTag,
-      .severalDocuments, .duplicateKey, .keyNotText, .tooDeep, .tooLarge, .unknownField,
-      .missingField, .missingValue, .wrongShape, .badValue, .badUnit, .notWhole, .outOfRange,
-      .badName, .unknownWord, .conflictingFields, .noEffect, .unknownSystem, .unknownLet,
-      .circularLet,
-      .badExpression, .badPath, .badDraw, .duplicateCase, .tooManyCases, .timesInverted,
-      .overlappingSides,
-      .overlappingFaults, .tooFewReplicas, .quorumTooSmall, .tooManyByzantineNodes,
-      .misplacedBehaviour:
-      false
+    default: false
     }
   }
 }

@@ -80,10 +80,9 @@ extension ByzantineGroup.Behaviour {
           node, options: YAMLNode(content: .mapping([]), location: node.location), context)
       }
       guard let kind = node["kind"] else {
-        context.report(
+        return context.refuse(
           .missingField, node.location, "'kind' is missing",
           hint: "write '- kind: silent', or just '- silent'")
-        return nil
       }
       return context.resolveReference(kind).flatMap {
         read($0, options: node.removingKeys(["kind"]), context)
@@ -112,9 +111,9 @@ extension ByzantineGroup.Behaviour {
   }
 
   /// Returns the system's behaviour of this name. Reports an error if it cannot be used.
-  private static func available(named name: YAMLNode, _ context: ParseContext) -> SystemSchema
-    .Behaviour?
-  {
+  private static func available(
+    named name: YAMLNode, _ context: ParseContext
+  ) -> SystemSchema.Behaviour? {
     let known = context.system.behaviours
     guard
       let word = FieldType<String>.readKeyword(
@@ -123,12 +122,11 @@ extension ByzantineGroup.Behaviour {
     else { return nil }
     guard behaviour.isAvailable else {
       let names = known.filter(\.isAvailable).map(\.name).joined(separator: ", ")
-      context.report(
+      return context.refuse(
         .notYetExecutable, name.location,
         "the behaviour '\(word)' of '\(context.system.name)' cannot be executed yet"
           + (behaviour.unavailableReason.map { ": \($0)" } ?? ""),
         hint: "available: \(names.isEmpty ? "none" : names)")
-      return nil
     }
     return behaviour
   }

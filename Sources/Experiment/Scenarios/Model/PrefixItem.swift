@@ -60,10 +60,9 @@ struct PrefixItem: Equatable, Sendable {
     if let step = item.step,
       step.isFirstStart || !step.choices.isEmpty || step.fails || !step.survivingWrites.isEmpty
     {
-      context.report(
+      return context.refuse(
         .noEffect, node.location, "a prefix cannot use 'start', 'choices', 'fails' or 'surviving'",
         hint: "remove it: a prefix tries all choices, and has no store faults")
-      return nil
     }
     if let step = item.step, step.at == nil, step.flippedBit == nil, step.action.node != nil {
       return .single(step)

@@ -101,10 +101,9 @@ package struct RegionPlacement: Equatable, Sendable {
     guard case .sequence(let lines) = node.content, !lines.isEmpty,
       lines.allSatisfy({ $0.text != nil })
     else {
-      context.report(
+      return context.refuse(
         .wrongShape, node.location, "expected the lines of a table, found \(node.noun)",
         hint: "a file can be named only in 'regions:' at the top of the scenario, or by --set")
-      return nil
     }
     do throws(LatencyTable.ParseError) {
       let table = try LatencyTable(lines.compactMap(\.text))
@@ -116,9 +115,8 @@ package struct RegionPlacement: Equatable, Sendable {
       }
       return table
     } catch {
-      context.report(
+      return context.refuse(
         .badValue, lines[error.line].location, error.message, hint: LatencyTable.ParseError.hint)
-      return nil
     }
   }
 

@@ -81,7 +81,7 @@ extension Scenario {
         "regions)."),
     Field("stores", \.stores, StoreSettings.all, .text("{}"))
       .about("The stores of a node, by name."),
-    Field("clocks", \.clocks, .dictionary(from: "names of rules", to: ClockRule.type))
+    Field("clocks", \.clocks, .dictionary(from: "names of rules", to: ClockFault.type))
       .about("Inexact clocks, by name. A node follows the rule that began last."),
     Field(
       "costs", \.costs,

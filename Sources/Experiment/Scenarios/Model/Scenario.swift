@@ -42,7 +42,7 @@ public struct Scenario: Equatable, Sendable {
   package var placement = RegionPlacement()
   /// The stores, in the order of the system's schema.
   public package(set) var stores: [Named<StoreSettings>] = []
-  public package(set) var clocks: [Named<ClockRule>] = []
+  public package(set) var clocks: [Named<ClockFault>] = []
   /// The cost of each operation, in the order of the system's schema.
   public package(set) var costs: [Named<CPUTime>] = []
   /// The number of CPU cores per node.
@@ -147,10 +147,7 @@ extension Scenario {
       outage.nodes.map { Pause($0, at: outage.from, until: outage.until) }
     }
     plan.stores = stores.flatMap(\.value.faults)
-    plan.clocks = clocks.map(\.value).map {
-      ClockFault(
-        $0.nodes, skew: $0.skewMicroseconds, drift: $0.driftPartsPerBillion, from: $0.from)
-    }
+    plan.clocks = clocks.map(\.value)
     plan.triggers = triggers
     plan.twins = byzantine.twins
     plan.rounds = rounds.filter { !$0.sides.isEmpty }.map {

@@ -3,36 +3,28 @@ import Outcomes
 
 extension SystemSchema {
   /// The metrics that every system reports.
-  public static let commonFigures: [MetricDefinition] = {
-    var figures = ["offered", "admitted", "completed", "rejected", "censored", "missed", "events"]
-      .map { MetricDefinition($0, .count) }
+  static let commonFigures: [MetricDefinition] = {
+    var figures = metrics(
+      "", ["offered", "admitted", "completed", "rejected", "censored", "missed", "events"])
     figures.append(MetricDefinition("throughput", .perSecondMilli))
     figures.append(MetricDefinition("availability", .partsPerBillion))
     figures.append(MetricDefinition("virtualTime", .microseconds))
-    figures += ["sent", "delivered", "dropped", "duplicated"]
-      .map { MetricDefinition("messages.\($0)", .count) }
+    figures += metrics("messages.", ["sent", "delivered", "dropped", "duplicated"])
     figures.append(MetricDefinition("messages.bytes", .bytes))
-    figures += ["signs", "verifies", "distinct"].map { MetricDefinition("crypto.\($0)", .count) }
-    figures += ["peak", "quarter1", "quarter2", "quarter3", "quarter4", "history"]
-      .map { MetricDefinition("memory.\($0)", .bytes) }
-    for kind in FaultKind.allCases {
-      figures +=
-        faultFigures
-        .map { MetricDefinition("faults.\(kind.name).\($0)", .count) }
-    }
-    return figures
+    figures += metrics("crypto.", ["signs", "verifies", "distinct"])
+    figures += metrics(
+      "memory.", ["peak", "quarter1", "quarter2", "quarter3", "quarter4", "history"], .bytes)
+    return figures + FaultKind.allCases.map(\.name).flatMap(faultFigures)
   }()
 
   /// The latency statistics reported for each stage of a request.
-  public static let latencyFigures = [
-    "min", "mean", "p50", "p90", "p95", "p99", "p999", "p9999", "max",
-  ]
+  private static let latencyFigures =
+    ["min", "mean"] + LatencyRecord.percentiles.map(\.name) + ["max"]
 
   /// All metrics that `expect:` may name.
   public var allFigures: [MetricDefinition] {
     stages.flatMap { stage in
-      Self.latencyFigures.map { MetricDefinition("\(stage).\($0)", .microseconds) }
-        + [MetricDefinition("\(stage).count", .count)]
+      metrics("\(stage).", Self.latencyFigures, .microseconds) + metrics("\(stage).", ["count"])
     } + Self.commonFigures + behaviourFigures + modeFigures + figures
       + counterFigures + gaugeFigures + storeFigures
   }
@@ -40,15 +32,13 @@ extension SystemSchema {
   /// Each counter, and the ratio of each pair of counters.
   private var counterFigures: [MetricDefinition] {
     let names = counters.map(FigureRange.hyphenated)
-    return names.map { MetricDefinition("counters.\($0)", .count) }
-      + names.flatMap { top in
-        names.filter { $0 != top }.map { MetricDefinition("counters.\(top)/\($0)", .ratio) }
-      }
+    return metrics("counters.", names)
+      + names.flatMap { top in metrics("counters.\(top)/", names.filter { $0 != top }, .ratio) }
   }
 
   private var gaugeFigures: [MetricDefinition] {
     gauges.flatMap { gauge in
-      GaugeStatistic.allCases.map { MetricDefinition($0.figureName(gauge: gauge), .count) }
+      metrics("", GaugeStatistic.allCases.map { $0.figureName(gauge: gauge) })
     }
   }
 
@@ -68,16 +58,21 @@ extension SystemSchema {
 
   /// The fault counts of each Byzantine behaviour. Those of Twins are in `commonFigures`.
   private var behaviourFigures: [MetricDefinition] {
-    behaviours.filter { $0.isAvailable && $0.name != "twins" }.flatMap { behaviour in
-      Self.faultFigures.map { MetricDefinition("faults.\(behaviour.name).\($0)", .count) }
-    }
+    behaviours.filter { $0.isAvailable && $0.name != "twins" }.map(\.name).flatMap(faultFigures)
   }
 
-  private static let faultFigures = ["requested", "injected", "effective"]
-
   /// The metrics that a model check reports.
-  static let checkFigures = ["distinct", "generated", "depth", "deadlocks"]
-    .map { MetricDefinition($0, .count) }
+  static let checkFigures = metrics("", ["distinct", "generated", "depth", "deadlocks"])
+}
+
+private func metrics(
+  _ prefix: String, _ names: [String], _ unit: MetricUnit = .count
+) -> [SystemSchema.MetricDefinition] {
+  names.map { SystemSchema.MetricDefinition(prefix + $0, unit) }
+}
+
+private func faultFigures(of kind: String) -> [SystemSchema.MetricDefinition] {
+  metrics("faults.\(kind).", ["requested", "injected", "effective"])
 }
 
 extension MetricUnit {

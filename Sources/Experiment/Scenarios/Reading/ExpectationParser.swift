@@ -29,8 +29,7 @@ enum ExpectationParser {
   ) -> ScenarioExpectation? {
     guard let value = context.resolveReference(entry.value) else { return nil }
     if value.isNull {
-      context.report(.missingValue, value.location, "nothing is expected of '\(entry.key)'")
-      return nil
+      return context.refuse(.missingValue, value.location, "nothing is expected of '\(entry.key)'")
     }
     let properties = context.system.properties + context.system.specProperties
     if properties.contains(entry.key) {
@@ -61,10 +60,9 @@ enum ExpectationParser {
     switch node.content {
     case .scalar: return verdictWords.read(node, context).map { .verdict([$0], steps: nil) }
     case .sequence(let items) where items.isEmpty:
-      context.report(
+      return context.refuse(
         .missingValue, node.location, "the list of verdicts is empty",
         hint: "name at least one verdict, such as 'holds'")
-      return nil
     case .sequence:
       return FieldType<[Verdict]>.list(of: verdictWords).read(node, context)
         .map { .verdict($0, steps: nil) }
@@ -112,10 +110,9 @@ enum ExpectationParser {
     switch node.content {
     case .scalar(let text, _): return parseBound(text, node.location, unit, context)
     case .sequence:
-      context.report(
+      return context.refuse(
         .wrongShape, node.location, "expected a value or a bound, found a list",
         hint: "write '160 ms', 'at least 10', or '{value: 241 ms, tolerance: 2 ms}'")
-      return nil
     case .mapping(let entries):
       for entry in entries where !["value", "tolerance"].contains(entry.key) {
         context.reportUnknownName(
@@ -123,17 +120,9 @@ enum ExpectationParser {
           code: .unknownField)
       }
       guard let value = node["value"] else {
-        context.report(.missingField, node.location, "'value' is missing")
-        return nil
+        return context.refuse(.missingField, node.location, "'value' is missing")
       }
-      guard
-        let expected = evaluateExpression(value, unit, context)
-          .flatMap({ requireNonNegative($0, "a figure", value.location, context) })
-      else { return nil }
-      guard let slack = node["tolerance"] else { return .equal(expected, tolerance: 0) }
-      guard let tolerance = evaluateExpression(slack, unit, context) else { return nil }
-      return requireNonNegative(tolerance, "a tolerance", slack.location, context)
-        .map { .equal(expected, tolerance: $0) }
+      return parseValue(value, tolerance: node["tolerance"], unit, context)
     }
   }
 
@@ -146,58 +135,44 @@ enum ExpectationParser {
   private static func parseBound(
     _ text: String, _ location: SourceRange, _ unit: MetricUnit, _ context: ParseContext
   ) -> MetricBound? {
+    func node(_ part: Substring) -> YAMLNode {
+      YAMLNode(content: .scalar(String(part), isPlain: false), location: location)
+    }
     for (prefix, make) in comparisons where text.hasPrefix(prefix) {
-      return evaluateNonNegative(String(text.dropFirst(prefix.count)), location, unit, context).map(
-        make)
+      return evaluate(node(text.dropFirst(prefix.count)), as: "a figure", unit, context).map(make)
     }
     for mark in ["+-", "±"] {
       let parts = text.split(separator: mark, omittingEmptySubsequences: false)
       guard parts.count == 2 else { continue }
-      guard let value = evaluateNonNegative(String(parts[0]), location, unit, context),
-        let tolerance = evaluateExpression(String(parts[1]), location, unit, context)
-      else { return nil }
-      return requireNonNegative(tolerance, "a tolerance", location, context)
-        .map { .equal(value, tolerance: $0) }
+      return parseValue(node(parts[0]), tolerance: node(parts[1]), unit, context)
     }
-    return evaluateNonNegative(text, location, unit, context).map { .equal($0, tolerance: 0) }
+    return parseValue(node(text[...]), tolerance: nil, unit, context)
   }
 
-  private static func evaluateNonNegative(
-    _ text: String, _ location: SourceRange, _ unit: MetricUnit, _ context: ParseContext
+  private static func parseValue(
+    _ value: YAMLNode, tolerance: YAMLNode?, _ unit: MetricUnit, _ context: ParseContext
+  ) -> MetricBound? {
+    guard let expected = evaluate(value, as: "a figure", unit, context) else { return nil }
+    guard let tolerance else { return .equal(expected, tolerance: 0) }
+    return evaluate(tolerance, as: "a tolerance", unit, context)
+      .map { .equal(expected, tolerance: $0) }
+  }
+
+  /// Evaluates an expression that must not be negative. `noun` names it in that error.
+  private static func evaluate(
+    _ node: YAMLNode, as noun: String, _ unit: MetricUnit, _ context: ParseContext
   ) -> UInt64? {
-    evaluateExpression(text, location, unit, context).flatMap {
-      requireNonNegative($0, "a figure", location, context)
-    }
-  }
-
-  private static func requireNonNegative(
-    _ value: Int64, _ noun: String, _ location: SourceRange, _ context: ParseContext
-  ) -> UInt64? {
-    if value >= 0 { return UInt64(value) }
-    context.report(.outOfRange, location, "\(noun) is not negative")
-    return nil
-  }
-
-  private static func evaluateExpression(
-    _ node: YAMLNode, _ unit: MetricUnit, _ context: ParseContext
-  ) -> Int64? {
     guard let node = context.resolveReference(node) else { return nil }
     guard let text = node.text, !node.isNull else {
-      context.report(.wrongShape, node.location, "expected a value, found \(node.noun)")
-      return nil
+      return context.refuse(.wrongShape, node.location, "expected a value, found \(node.noun)")
     }
-    return evaluateExpression(text, node.location, unit, context)
-  }
-
-  private static func evaluateExpression(
-    _ text: String, _ location: SourceRange, _ unit: MetricUnit, _ context: ParseContext
-  ) -> Int64? {
     do throws(ScalarParseError) {
-      return try ExpressionEvaluator.evaluate(
+      let value = try ExpressionEvaluator.evaluate(
         of: text, in: unit.dimension, names: context.expressionVariables)
+      guard value >= 0 else { throw ScalarParseError(.outOfRange, "\(noun) is not negative") }
+      return UInt64(value)
     } catch {
-      context.report(error.code, location, error.message, hint: error.hint)
-      return nil
+      return context.refuse(error.code, node.location, error.message, hint: error.hint)
     }
   }
 }

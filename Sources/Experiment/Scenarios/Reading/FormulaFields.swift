@@ -16,23 +16,20 @@ enum FormulaFields {
       else { return nil }
       if entries.isEmpty || context.system.isUnknown { return [] }
       guard let schema = context.system.facts else {
-        context.report(
+        return context.refuse(
           .badValue, node.location,
           "the system '\(context.system.name)' emits no facts for formulas")
-        return nil
       }
       return entries.compactMap { entry in
         guard context.validateName(entry) else { return nil }
         if context.names.declared.properties.contains(entry.key) {
-          context.report(
+          return context.refuse(
             .badName, entry.location, "the system has a property '\(entry.key)'",
             hint: "call the formula something else")
-          return nil
         }
         guard let text = entry.value.text else {
-          context.report(
+          return context.refuse(
             .wrongShape, entry.value.location, "expected a formula, found \(entry.value.noun)")
-          return nil
         }
         let source = SourceText(name: entry.key, bytes: Array(text.utf8))
         let (formula, diagnostics) = PropertyFormula.read(name: entry.key, source, schema)

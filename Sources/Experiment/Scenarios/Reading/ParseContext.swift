@@ -108,6 +108,16 @@ final class ParseContext {
     diagnostics.append(diagnostic)
   }
 
+  /// Reports an error, and returns nil as the result of reading.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
+  func refuse<Value>(
+    _ code: ScenarioDiagnostic, _ location: SourceRange, _ message: String, hint: String? = nil
+  ) -> Value? {
+    report(code, location, message, hint: hint)
+    return nil
+  }
+
   /// Reports an unknown name, with a suggestion. Skips system-specific names if the system is
   /// unknown.
   func reportUnknownName(
@@ -149,9 +159,8 @@ final class ParseContext {
     if node.variableName != nil { origin = node }
     guard let node = resolveReference(node) else { return nil }
     if node.isNull {
-      report(
+      return refuse(
         .missingValue, node.location, "a value is missing", hint: "expected \(kind.shape.noun)")
-      return nil
     }
     return kind.read(node, self)
   }
@@ -168,9 +177,8 @@ final class ParseContext {
   /// Returns the entries of a mapping from `keys`. Reports an error for any other node.
   func entries(of node: YAMLNode, from keys: String, hint: String) -> [YAMLEntry]? {
     if case .mapping(let entries) = node.content { return entries }
-    report(
+    return refuse(
       .wrongShape, node.location, "expected a mapping from \(keys), found \(node.noun)", hint: hint)
-    return nil
   }
 
   /// In a list of settings, joins the parts of a node below `depth` mappings into one text.
@@ -218,11 +226,10 @@ final class ParseContext {
       node = found
       node.location = location
     }
-    report(
+    return refuse(
       .circularLet, location,
       "'\(node.text ?? "")' refers to itself, or through too many variables",
       hint: "at most \(Self.maxReferenceChain) variables may form a chain")
-    return nil
   }
 
   /// Follows a chain of references to its last variable; nil if it is undefined or too long.

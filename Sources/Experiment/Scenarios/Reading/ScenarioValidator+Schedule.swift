@@ -44,11 +44,8 @@ extension ScenarioValidator {
         .missingField, at: \.liveness, "'after' is missing",
         hint: "set the stabilisation time, as in 'after: 60 s', or add a 'heal' step")
     } else if phase.after != nil, !steps.isEmpty {
-      let location = section.node.descendant([
-        "liveness", "after",
-      ])?.location
-      context.report(
-        .conflictingFields, location ?? section.location(of: \.liveness),
+      section.report(
+        .conflictingFields, at: \.liveness, part: "after",
         "both 'after' and a 'heal' step set the stabilisation time",
         hint: "leave 'after' out, or the step")
     }
@@ -61,8 +58,7 @@ extension ScenarioValidator {
   }
 
   private var writtenSteps: [YAMLNode] {
-    guard
-      let node = section.node["schedule"].flatMap(context.resolveReference),
+    guard let node = section.node["schedule"].flatMap(context.resolveReference),
       case .sequence(let items) = node.content
     else { return [] }
     return items.map { context.resolveReference($0) ?? $0 }

@@ -45,9 +45,7 @@ struct ScenarioValidator {
     var classified = NodeSet()
     for named in scenario.classes {
       let hardware = named.value
-      let location =
-        section.node.descendant(["classes", named.name])?.location
-        ?? section.location(of: \.classes)
+      let location = section.location(of: \.classes, part: named.name)
       if let node = hardware.nodes.first(where: classified.contains) {
         context.report(
           .conflictingFields, location, "\(scenario.name(of: node)) is in two classes",
@@ -139,10 +137,8 @@ struct ScenarioValidator {
       // If `check.with` overrides fields, the count is validated later, with the overrides applied.
       let byzantineCount = check.byzantine.nodes.intersection(replicas.nodes).count
       if byzantineCount > limit {
-        context.report(
-          .tooManyByzantineNodes,
-          section.node.descendant(["check", "byzantine"])?.location
-            ?? section.location(of: \.check),
+        section.report(
+          .tooManyByzantineNodes, at: \.check, part: "byzantine",
           "\(byzantineCount) \(replicas.plural) are Byzantine, \(reason)",
           hint: "set 'unsafe: true' to allow this")
       }
@@ -152,12 +148,8 @@ struct ScenarioValidator {
     }
     let byzantineCount = scenario.byzantineNodes.union(stores).intersection(replicas.nodes).count
     guard byzantineCount > limit else { return }
-    let isOfStores = scenario.byzantineNodes.isEmpty
-    context.report(
-      .tooManyByzantineNodes,
-      isOfStores
-        ? section.location(of: \.stores)
-        : section.location(of: \.byzantine),
+    section.report(
+      .tooManyByzantineNodes, at: scenario.byzantineNodes.isEmpty ? \.stores : \.byzantine,
       "\(byzantineCount) \(replicas.plural) are Byzantine\(stores.isEmpty ? "" : " or have Byzantine stores"), "
         + reason,
       hint: "set 'unsafe: true' to allow this")
@@ -243,11 +235,10 @@ struct ScenarioValidator {
 
   private static let features: [(ScenarioFeature, any PartialKeyPath<Scenario> & Sendable)] = [
     (.partitions, \Scenario.partitionRules), (.crashes, \Scenario.crashes),
-    (.pauses, \Scenario.pauses),
-    (.partitions, \Scenario.rounds), (.crashes, \Scenario.triggers),
-    (.byzantine, \Scenario.byzantine),
-    (.clocks, \Scenario.clocks), (.gst, \Scenario.chosenGST), (.schedule, \Scenario.script),
-    (.liveness, \Scenario.liveness), (.draw, \Scenario.draw), (.check, \Scenario.check),
+    (.pauses, \Scenario.pauses), (.partitions, \Scenario.rounds), (.crashes, \Scenario.triggers),
+    (.byzantine, \Scenario.byzantine), (.clocks, \Scenario.clocks), (.gst, \Scenario.chosenGST),
+    (.schedule, \Scenario.script), (.liveness, \Scenario.liveness), (.draw, \Scenario.draw),
+    (.check, \Scenario.check),
   ]
 
   private func runSystemValidation() {

@@ -32,20 +32,19 @@ final class Section<Root: Sendable> {
   func has(_ field: Field<Root>) -> Bool {
     if let source { return source[field.name] != nil }
     if case .required = field.absence { return true }
-    context.path.append(field.name)
-    defer { context.path.removeLast() }
-    return !field.isDefault(value, mapping.blank, context)
+    return context.inField(field.name) { !field.isDefault(value, mapping.blank, context) }
   }
 
   func has(_ property: Property) -> Bool { field(property).map(has) ?? false }
 
   func name(of property: Property) -> String { field(property)?.name ?? "" }
 
-  /// Returns the location of the field's value, or of the mapping if the field is omitted.
+  /// Returns the location of the field's value or of its `part`. An omitted one has its parent's.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  func location(of property: Property?) -> SourceRange {
-    (property.flatMap { node[name(of: $0)] } ?? node).location
+  func location(of property: Property?, part: String? = nil) -> SourceRange {
+    let value = property.flatMap { node[name(of: $0)] }
+    return (part.flatMap { value?.descendant([$0]) } ?? value ?? node).location
   }
 
   /// Returns the location of each item of a list; nil if an error has left fewer than it has.
@@ -63,9 +62,10 @@ final class Section<Root: Sendable> {
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func report(
-    _ code: ScenarioDiagnostic, at property: Property? = nil, _ message: String, hint: String? = nil
+    _ code: ScenarioDiagnostic, at property: Property? = nil, part: String? = nil,
+    _ message: String, hint: String? = nil
   ) {
-    context.report(code, location(of: property), message, hint: hint)
+    context.report(code, location(of: property, part: part), message, hint: hint)
   }
 
   /// Reports a "has no effect" diagnostic for each of these fields that the scenario sets.

@@ -1,15 +1,6 @@
 /// Computes the size of a tree after `$name` substitution, without building it. This guards against
 /// exponential expansion ("billion laughs").
 struct VariableExpansionCheck {
-  /// An error for an expansion that is too large, too deep or circular.
-  struct ExpansionError: Error {
-    var code: ScenarioDiagnostic
-    /// The location of the reference that caused the error.
-    var location: SourceRange
-    var message: String
-    var hint: String
-  }
-
   /// The size of a tree.
   private struct TreeSize {
     /// The number of nodes before substitution, plus one per 64 bytes of text.
@@ -21,7 +12,7 @@ struct VariableExpansionCheck {
   }
 
   /// The maximum number of nodes that substitution may add to one case.
-  static let maxValues = YAMLLimits.standard.nodes
+  static let maxValues = YAMLLimits.nodes
 
   private let context: ParseContext
   private var cachedSizes: [String: TreeSize] = [:]
@@ -33,77 +24,58 @@ struct VariableExpansionCheck {
   /// Returns the number of nodes that substitution adds; nil after reporting an error.
   static func countAddedNodes(in tree: YAMLNode, _ context: ParseContext) -> Int? {
     var expansion = VariableExpansionCheck(context)
-    do throws(ExpansionError) {
-      return try expansion.measureSize(of: tree, level: 0).expanded
-    } catch {
-      context.report(error.code, error.location, error.message, hint: error.hint)
-      return nil
-    }
+    return expansion.measureSize(of: tree, level: 0)?.expanded
   }
 
-  private mutating func measureSize(of node: YAMLNode, level: Int) throws(ExpansionError)
-    -> TreeSize
-  {
-    switch node.content {
-    case .scalar(let text, let isPlain):
-      if isPlain, text.hasPrefix("$") {
-        return try measureSize(named: text.dropFirst(), at: node.location, level: level)
+  /// Returns nil after reporting an expansion that is too large, too deep or circular.
+  private mutating func measureSize(of node: YAMLNode, level: Int) -> TreeSize? {
+    if let name = node.variableName {
+      return measureSize(named: name, at: node.location, level: level)
+    }
+    if node.text != nil { return TreeSize(values: node.weight) }
+    let children =
+      if case .sequence(let items) = node.content { items } else { node.entries.map(\.value) }
+    var whole = TreeSize(values: 1 + node.entries.count)
+    for child in children {
+      guard let part = measureSize(of: child, level: level + 1) else { return nil }
+      whole.values += part.values
+      whole.expanded += part.expanded
+      whole.levels = max(whole.levels, part.levels + 1)
+      guard whole.expanded <= Self.maxValues else {
+        return context.refuse(
+          .tooLarge, child.location,
+          "with the values of 'let:' in their places there are more than \(Self.maxValues) values",
+          hint: "nest fewer variables: every use of a variable counts at its full size")
       }
-      return TreeSize(values: 1 + text.utf8.count / 64)
-    case .sequence(let items):
-      var whole = TreeSize()
-      for item in items { try addChildSize(item, to: &whole, level: level) }
-      return whole
-    case .mapping(let entries):
-      var whole = TreeSize(values: 1 + entries.count)
-      for entry in entries { try addChildSize(entry.value, to: &whole, level: level) }
-      return whole
     }
-  }
-
-  private mutating func addChildSize(
-    _ node: YAMLNode, to whole: inout TreeSize, level: Int
-  ) throws(ExpansionError) {
-    let part = try measureSize(of: node, level: level + 1)
-    whole.values += part.values
-    whole.expanded += part.expanded
-    whole.levels = max(whole.levels, part.levels + 1)
-    guard whole.expanded > Self.maxValues else { return }
-    throw ExpansionError(
-      code: .tooLarge, location: node.location,
-      message: "with the values of 'let:' in their places there are more than \(Self.maxValues) "
-        + "values",
-      hint: "nest fewer variables: every use of a variable counts at its full size")
+    return whole
   }
 
   /// Returns the size of a variable's value.
-  private mutating func measureSize(
-    named name: Substring, at location: SourceRange, level: Int
-  ) throws(ExpansionError) -> TreeSize {
+  private mutating func measureSize(named name: String, at location: SourceRange, level: Int)
+    -> TreeSize?
+  {
     // An unresolvable reference is reported later, when its field is parsed.
-    guard let (name, node) = context.resolveVariable(String(name)) else { return TreeSize() }
-    let maxDepth = YAMLLimits.standard.depth
-    let tooDeep = ExpansionError(
-      code: .tooDeep, location: location,
-      message: "with the values of 'let:' in their places they are nested more than \(maxDepth) "
-        + "levels deep",
-      hint: "no field needs more than ten levels")
-    guard level <= maxDepth else { throw tooDeep }
+    guard let (name, node) = context.resolveVariable(name) else { return TreeSize() }
+    guard level <= YAMLLimits.depth else { return refuseDepth(at: location) }
     if inProgress.contains(name) {
-      throw ExpansionError(
-        code: .circularLet, location: location,
-        message: "'$\(name)' contains a reference to itself",
+      return context.refuse(
+        .circularLet, location, "'$\(name)' contains a reference to itself",
         hint: "a value may hold other names, but not its own")
     }
-    var inner = cachedSizes[name]
-    if inner == nil {
-      inProgress.insert(name)
-      inner = try measureSize(of: node, level: level)
-      inProgress.remove(name)
-      cachedSizes[name] = inner
-    }
-    let extent = inner ?? TreeSize()
-    guard level + extent.levels <= maxDepth else { throw tooDeep }
+    inProgress.insert(name)
+    defer { inProgress.remove(name) }
+    guard let extent = cachedSizes[name] ?? measureSize(of: node, level: level) else { return nil }
+    cachedSizes[name] = extent
+    guard level + extent.levels <= YAMLLimits.depth else { return refuseDepth(at: location) }
     return TreeSize(values: 1, expanded: extent.values + extent.expanded, levels: extent.levels)
+  }
+
+  private func refuseDepth(at location: SourceRange) -> TreeSize? {
+    context.refuse(
+      .tooDeep, location,
+      "with the values of 'let:' in their places they are nested more than \(YAMLLimits.depth) "
+        + "levels deep",
+      hint: "no field needs more than ten levels")
   }
 }

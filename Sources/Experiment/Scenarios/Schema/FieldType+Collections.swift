@@ -11,16 +11,14 @@ extension FieldType {
       read: { node, context in
         guard case .sequence(let items) = node.content else {
           if allowsSingle { return context.parseValue(item, node).map { [$0] } }
-          context.report(
+          return context.refuse(
             .wrongShape, node.location, "expected a list, found \(node.noun)",
             hint: "write each item on a line of its own after '- ', or all in [ ]")
-          return nil
         }
         guard items.count <= maxCount else {
-          context.report(
+          return context.refuse(
             .tooLarge, node.location, "\(items.count) items, more than \(maxCount)",
             hint: "at most \(maxCount) items are allowed here")
-          return nil
         }
         return items.compactMap { context.parseValue(item, $0) }
       },

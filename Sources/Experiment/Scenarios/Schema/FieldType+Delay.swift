@@ -11,20 +11,18 @@ extension FieldType where Value == Delay {
       read: { node, context in
         guard case .mapping(let entries) = node.content else {
           guard case .scalar = node.content else {
-            context.report(
+            return context.refuse(
               .wrongShape, node.location, "expected a delay, found \(node.noun)",
               hint: "write a duration such as '25 ms', or a distribution such as "
                 + "'{uniform: [20 ms, 30 ms]}'")
-            return nil
           }
           return FieldType<Ticks>.duration.read(node, context).map { Delay(constant: $0) }
         }
         let names = DistributionSyntax.all.map(\.name)
         guard let entry = entries.first, entries.count == 1 else {
-          context.report(
+          return context.refuse(
             .conflictingFields, node.location, "a delay has one distribution, not \(entries.count)",
             hint: "distributions: \(names.joined(separator: ", "))")
-          return nil
         }
         guard let form = DistributionSyntax.all.first(where: { $0.name == entry.key }) else {
           context.reportUnknownName(

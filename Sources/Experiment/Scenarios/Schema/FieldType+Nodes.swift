@@ -7,18 +7,15 @@ extension FieldType where Value == NodeID {
       shape: .scalar(noun: "a node", example: "replica 0", pattern: nil),
       read: { node, context in
         guard let text = node.text else {
-          context.report(.wrongShape, node.location, "expected a node, found \(node.noun)")
-          return nil
+          return context.refuse(.wrongShape, node.location, "expected a node, found \(node.noun)")
         }
-        guard let nodes = NodeNameResolver(context).nodes(named: text, at: node.location) else {
-          return nil
-        }
+        guard let nodes = context.nodes(named: text, at: node.location) else { return nil }
         guard let first = nodes.first(where: { _ in true }), nodes.count == 1 else {
           if context.system.isUnknown { return NodeID(0) }
-          context.report(
+          let example = context.groups.first { $0.count > 0 }?.singular ?? "replica"
+          return context.refuse(
             .unknownNode, node.location, "'\(text.prefix(60))' is not one node",
-            hint: "write a node such as '\(NodeNameResolver(context).example)'")
-          return nil
+            hint: "write a node such as '\(example) 0'")
         }
         return first
       },
@@ -42,27 +39,23 @@ extension FieldType where Value == NodeSet {
   }
 
   private static func readNodes(_ node: YAMLNode, _ context: ParseContext) -> NodeSet? {
-    let names = NodeNameResolver(context)
     switch node.content {
-    case .scalar(let text, _): return names.nodes(named: text, at: node.location)
+    case .scalar(let text, _): return context.nodes(named: text, at: node.location)
     case .mapping:
-      context.report(.wrongShape, node.location, "expected nodes, found a mapping")
-      return nil
+      return context.refuse(.wrongShape, node.location, "expected nodes, found a mapping")
     case .sequence(let items):
       guard items.count <= NodeSet.capacity else {
-        context.report(
+        return context.refuse(
           .tooLarge, node.location, "\(items.count) items are more than there are nodes",
           hint: "at most \(NodeSet.capacity); a range such as 'replicas 0..2' is one")
-        return nil
       }
       var all = NodeSet()
       for item in items {
         guard let item = context.resolveReference(item) else { return nil }
         guard let text = item.text else {
-          context.report(.wrongShape, item.location, "expected a node, found \(item.noun)")
-          return nil
+          return context.refuse(.wrongShape, item.location, "expected a node, found \(item.noun)")
         }
-        guard let some = names.nodes(named: text, at: item.location) else { return nil }
+        guard let some = context.nodes(named: text, at: item.location) else { return nil }
         all = all.union(some)
       }
       return all
@@ -70,30 +63,18 @@ extension FieldType where Value == NodeSet {
   }
 }
 
-/// Resolves node names to node IDs.
-struct NodeNameResolver {
-  private let context: ParseContext
-
-  init(_ context: ParseContext) { self.context = context }
-
-  /// The name of an existing node, for hints.
-  var example: String {
-    context.groups.first { $0.count > 0 }.map { "\($0.singular) 0" } ?? "replica 0"
-  }
-
+extension ParseContext {
   /// Parses `all`, `replicas`, `replica 0`, `replicas 0..2`, or a bare index into the first group.
   /// Returns nil after reporting an error.
-  func nodes(named text: String, at location: SourceRange) -> NodeSet? {
-    guard !context.system.isUnknown else { return NodeSet() }
-    if text == "all" {
-      return context.groups.reduce(NodeSet()) { $0.union($1.nodes) }
-    }
+  fileprivate func nodes(named text: String, at location: SourceRange) -> NodeSet? {
+    guard !system.isUnknown else { return NodeSet() }
+    if text == "all" { return groups.reduce(NodeSet()) { $0.union($1.nodes) } }
     let words = text.split(separator: " ").map(String.init)
-    if words.count == 1, let index = Self.parseIndex(text), let group = context.groups.first {
+    if words.count == 1, let index = Self.parseIndex(text), let group = groups.first {
       return nodeRange(of: group, from: index, to: index, text: text, at: location)
     }
     guard let name = words.first, words.count <= 2,
-      let group = context.groups.first(where: { $0.singular == name || $0.plural == name })
+      let group = groups.first(where: { $0.singular == name || $0.plural == name })
     else { return reportUnknownNode(text, at: location) }
     guard words.count == 2 else {
       if group.plural == name || group.count == 1 { return group.nodes }
@@ -116,25 +97,21 @@ struct NodeNameResolver {
         case 1: "there is one: \(group.singular) 0"
         default: "there are \(group.count): \(group.singular) 0 to \(group.count - 1)"
         }
-      context.report(
+      return refuse(
         .unknownNode, location, "there is no \(group.singular) \(last) in '\(text.prefix(60))'",
         hint: names)
-      return nil
     }
     return NodeSet((first...last).map(group.node))
   }
 
   private func reportUnknownNode(_ text: String, at location: SourceRange) -> NodeSet? {
-    let known = ["all"] + context.groups.map(\.plural) + context.groups.map { "\($0.singular) 0" }
-    context.reportUnknownName(text, location, noun: "node", known: known, code: .unknownNode)
+    let known = ["all"] + groups.map(\.plural) + groups.map { "\($0.singular) 0" }
+    reportUnknownName(text, location, noun: "node", known: known, code: .unknownNode)
     return nil
   }
 
   /// Parses a node index of at most six digits.
   private static func parseIndex(_ text: String) -> Int? {
-    guard text.utf8.count <= 6, text.utf8.allSatisfy({ (0x30...0x39).contains($0) }) else {
-      return nil
-    }
-    return Int(text)
+    text.isDigits && text.utf8.count <= 6 ? Int(text) : nil
   }
 }

@@ -65,15 +65,10 @@ extension FieldType where Value == Bool {
     FieldType(
       shape: .words(["true", "false"]),
       read: { node, context in
-        switch node.text {
-        case "true": return true
-        case "false": return false
-        case .some, nil:
-          context.report(
+        node.text.flatMap(Bool.init)
+          ?? context.refuse(
             .badValue, node.location, "expected true or false, found \(node.noun)",
             hint: "only these two spellings are known")
-          return nil
-        }
       },
       write: { value, _ in .scalar("\(value)") })
   }
@@ -99,12 +94,8 @@ extension FieldType where Value == Ticks {
   }
 
   static var durationOrNever: FieldType {
-    FieldType.scalar(
-      "a duration or never", example: "25 ms",
-      pattern: QuantityKind.duration.regexPattern(orKeyword: "never"),
-      parse: { (text, _) throws(ScalarParseError) -> Ticks in
-        text == "never" ? .never : Ticks(UInt64(try QuantityKind.duration.parse(text)))
-      }, write: durationText)
+    .numberWithUnit(
+      .duration, or: ("never", .never), make: { Ticks(UInt64($0)) }, write: durationText)
   }
 }
 
@@ -114,11 +105,6 @@ extension FieldType where Value == CPUTime {
       $0.nanoseconds % 1_000 == 0 ? durationText(Ticks($0.microseconds)) : "\($0.nanoseconds) ns"
     }
   }
-}
-
-extension QuantityKind {
-  /// Returns a regular expression that matches a quantity or the keyword `word`.
-  func regexPattern(orKeyword word: String) -> String { "(\(pattern))|^\(word)$" }
 }
 
 extension FieldType where Value == Int64 {
@@ -142,8 +128,7 @@ extension FieldType where Value == Probability {
     FieldType.scalar(
       "a probability", example: "0.5 %",
       pattern: "(\(QuantityKind.probability.pattern))|^[0-9]+ ?/ ?[0-9]+$",
-      parse: { (text, _) throws(ScalarParseError) -> Probability in try Probability(parsing: text)
-      },
+      parse: { (text, _) throws(ScalarParseError) in try Probability(parsing: text) },
       write: \.percentText)
   }
 }
@@ -182,13 +167,11 @@ extension FieldType where Value == Int {
 
 extension FieldType where Value == Int? {
   static var countOrUnlimited: FieldType {
-    FieldType.scalar(
-      "a count or unlimited", example: "100",
-      pattern: QuantityKind.integerInRange(1...(1 << 53 - 1)).regexPattern(orKeyword: "unlimited"),
-      parse: { (text, _) throws(ScalarParseError) -> Int? in
-        text == "unlimited"
-          ? nil : Int(try QuantityKind.integerInRange(1...(1 << 53 - 1)).parse(text))
-      }, write: { $0.map(String.init) ?? "unlimited" })
+    var count = QuantityKind.integerInRange(1...(1 << 53 - 1))
+    count.example = "100"
+    return .numberWithUnit(count, or: ("unlimited", nil), make: { Int($0) }) {
+      $0.map(String.init) ?? "unlimited"
+    }
   }
 }
 
@@ -207,12 +190,9 @@ extension FieldType where Value == UInt64 {
 
   /// Accepts a bandwidth, and returns bytes per second, or 0 for `unlimited`.
   static var bandwidth: FieldType {
-    FieldType.scalar(
-      "a bandwidth or unlimited", example: "20 Mbit/s",
-      pattern: QuantityKind.bandwidth.regexPattern(orKeyword: "unlimited"),
-      parse: { (text, _) throws(ScalarParseError) -> UInt64 in
-        text == "unlimited" ? 0 : UInt64(try QuantityKind.bandwidth.parse(text))
-      }, write: { $0 == 0 ? "unlimited" : bandwidthText($0) })
+    .numberWithUnit(.bandwidth, or: ("unlimited", 0), make: { UInt64($0) }) {
+      $0 == 0 ? "unlimited" : bandwidthText($0)
+    }
   }
 }
 
@@ -274,9 +254,7 @@ extension FieldType where Value == SeedRange {
       parse: { (text, _) throws(ScalarParseError) -> SeedRange in
         let hint = "write one seed or a range, as in '1..200'; both ends count"
         let parts = text.split(separator: "..", omittingEmptySubsequences: false).map(String.init)
-        guard (1...2).contains(parts.count),
-          parts.allSatisfy({ !$0.isEmpty && $0.utf8.allSatisfy { (0x30...0x39).contains($0) } })
-        else {
+        guard (1...2).contains(parts.count), parts.allSatisfy(\.isDigits) else {
           throw ScalarParseError(
             .badValue, "expected seeds, found '\(text.prefix(60))'", hint: hint)
         }

@@ -40,30 +40,33 @@ extension FieldType {
   ) -> FieldType {
     FieldType(shape: .scalar(noun: noun, example: example, pattern: pattern)) { node, context in
       guard let text = node.text else {
-        context.report(.wrongShape, node.location, "expected \(noun), found \(node.noun)")
-        return nil
+        return context.refuse(.wrongShape, node.location, "expected \(noun), found \(node.noun)")
       }
       do throws(ScalarParseError) {
         return try parse(text, context)
       } catch {
-        context.report(error.code, node.location, error.message, hint: error.hint)
-        return nil
+        return context.refuse(error.code, node.location, error.message, hint: error.hint)
       }
     } write: { value, _ in
       .scalar(write(value))
     }
   }
 
+  /// Accepts a quantity, or a keyword such as `never` that stands for a special value.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   static func numberWithUnit(
-    _ dimension: QuantityKind, make: @escaping @Sendable (Int64) -> Value,
-    write: @escaping @Sendable (Value) -> String
+    _ dimension: QuantityKind, or keyword: (text: String, value: Value)? = nil,
+    make: @escaping @Sendable (Int64) -> Value, write: @escaping @Sendable (Value) -> String
   ) -> FieldType {
     scalar(
-      dimension.noun, example: dimension.example, pattern: dimension.pattern,
-      parse: { (text, _) throws(ScalarParseError) -> Value in make(try dimension.parse(text)) },
-      write: write)
+      keyword.map { "\(dimension.noun) or \($0.text)" } ?? dimension.noun,
+      example: dimension.example,
+      pattern: keyword.map { "(\(dimension.pattern))|^\($0.text)$" } ?? dimension.pattern,
+      parse: { (text, _) throws(ScalarParseError) -> Value in
+        if let keyword, text == keyword.text { return keyword.value }
+        return make(try dimension.parse(text))
+      }, write: write)
   }
 
   /// Accepts the raw value of one of an enum's cases.
@@ -184,10 +187,9 @@ extension FieldType where Value == String {
     code: ScenarioDiagnostic = .unknownWord
   ) -> String? {
     guard let text = node.text else {
-      context.report(
+      return context.refuse(
         .wrongShape, node.location, "expected the name of a \(noun), found \(node.noun)",
         hint: "one of: \(words.joined(separator: ", "))")
-      return nil
     }
     guard let word = words.first(where: { $0.utf8.elementsEqual(text.utf8) }) else {
       context.reportUnknownName(text, node.location, noun: noun, known: words, code: code)

@@ -44,10 +44,9 @@ struct Mapping<Root: Sendable>: Sendable {
   func read(_ node: YAMLNode, _ context: ParseContext) -> Root? {
     let names = fields.map(\.name)
     guard case .mapping(let entries) = node.content else {
-      context.report(
+      return context.refuse(
         .wrongShape, node.location, "expected a mapping (\(name)), found \(node.noun)",
         hint: "fields: \(names.joined(separator: ", "))")
-      return nil
     }
     for entry in entries where !names.contains(entry.key) {
       context.reportUnknownName(
@@ -83,9 +82,8 @@ struct Mapping<Root: Sendable>: Sendable {
         var isWritten =
           section.has(field) || context.isField(field.name, among: context.statedPaths)
         if case .described = field.absence {} else if context.listsSettings { isWritten = true }
-        context.path.append(field.name)
-        defer { context.path.removeLast() }
-        return isWritten ? (field.name, field.write(value, context)) : nil
+        guard isWritten else { return nil }
+        return (field.name, context.inField(field.name) { field.write(value, context) })
       })
   }
 
@@ -94,9 +92,7 @@ struct Mapping<Root: Sendable>: Sendable {
   func validate(_ value: Root, _ context: ParseContext) {
     for field in fields {
       guard let validate = field.validate else { continue }
-      context.path.append(field.name)
-      validate(value, context)
-      context.path.removeLast()
+      context.inField(field.name) { validate(value, context) }
     }
     check(value, Section(value, of: self, nil, context))
   }

@@ -9,12 +9,7 @@ struct Decimal: Hashable, Sendable {
   /// The number of digits after the decimal point.
   var scale: Int
 
-  init(_ number: Int128) {
-    coefficient = number
-    scale = 0
-  }
-
-  private init(coefficient: Int128, scale: Int) {
+  init(_ coefficient: Int128, scale: Int = 0) {
     self.coefficient = coefficient
     self.scale = scale
   }
@@ -27,16 +22,15 @@ struct Decimal: Hashable, Sendable {
     var digits = 0
     var rest = text
     var inFraction = false
-    while let character = rest.unicodeScalars.first {
-      if let digit = Int128(digit: character) {
+    while let byte = rest.utf8.first {
+      let isBetweenDigits = digits > 0 && rest.utf8.dropFirst().first?.isDigit == true
+      if byte.isDigit {
         digits += 1
         guard digits <= maxDigits else { return nil }
-        number.coefficient = number.coefficient * 10 + digit
+        number.coefficient = number.coefficient * 10 + Int128(byte - UInt8(ascii: "0"))
         if inFraction { number.scale += 1 }
-      } else if character == "_", digits > 0, !inFraction, isDigit(secondCharacter(of: rest)) {
-        // Skip the digit separator.
-      } else if character == ".", digits > 0, !inFraction, isDigit(secondCharacter(of: rest)) {
-        inFraction = true
+      } else if isBetweenDigits, !inFraction, "_.".utf8.contains(byte) {
+        inFraction = byte == UInt8(ascii: ".")
       } else {
         break
       }
@@ -45,46 +39,30 @@ struct Decimal: Hashable, Sendable {
     return digits > 0 ? (number, rest) : nil
   }
 
-  private static func secondCharacter(of text: Substring) -> Unicode.Scalar? {
-    text.unicodeScalars.dropFirst().first
-  }
-
-  private static func isDigit(_ scalar: Unicode.Scalar?) -> Bool {
-    scalar.map { ("0"..."9").contains($0) } ?? false
-  }
-
   /// The product, nil if it overflows.
   func times(_ other: Decimal) -> Decimal? {
-    let (product, overflow) = coefficient.multipliedReportingOverflow(by: other.coefficient)
-    return overflow ? nil : Decimal(coefficient: product, scale: scale + other.scale)
+    coefficient.times(other.coefficient).map { Decimal($0, scale: scale + other.scale) }
   }
 
   /// The sum, nil if it overflows.
   func plus(_ other: Decimal) -> Decimal? {
     let wanted = max(scale, other.scale)
-    guard let left = rescaledCoefficient(to: wanted),
-      let right = other.rescaledCoefficient(to: wanted)
+    guard let left = Self.powerOfTen(wanted - scale)?.times(coefficient),
+      let right = Self.powerOfTen(wanted - other.scale)?.times(other.coefficient)
     else { return nil }
     let (sum, overflow) = left.addingReportingOverflow(right)
-    return overflow ? nil : Decimal(coefficient: sum, scale: wanted)
+    return overflow ? nil : Decimal(sum, scale: wanted)
   }
 
-  var negated: Decimal { Decimal(coefficient: -coefficient, scale: scale) }
+  var negated: Decimal { Decimal(-coefficient, scale: scale) }
 
   /// Multiplies by a fraction and converts the result to an integer, without rounding.
   func exactInteger(times numerator: Int128, over denominator: Int128) -> IntegerConversionResult {
-    let (top, overflow) = coefficient.multipliedReportingOverflow(by: numerator)
-    guard !overflow, let power = Self.powerOfTen(scale) else { return .tooLarge }
-    let (bottom, overflowBelow) = power.multipliedReportingOverflow(by: denominator)
-    guard !overflowBelow else { return .tooLarge }
+    guard let top = coefficient.times(numerator),
+      let bottom = Self.powerOfTen(scale)?.times(denominator)
+    else { return .tooLarge }
     guard top % bottom == 0 else { return .fraction }
     return Int64(exactly: top / bottom).map(IntegerConversionResult.number) ?? .tooLarge
-  }
-
-  private func rescaledCoefficient(to wanted: Int) -> Int128? {
-    guard let power = Self.powerOfTen(wanted - scale) else { return nil }
-    let (product, overflow) = coefficient.multipliedReportingOverflow(by: power)
-    return overflow ? nil : product
   }
 
   /// Returns 10^exponent; nil if it is out of range.
@@ -102,10 +80,10 @@ enum IntegerConversionResult: Hashable, Sendable {
 }
 
 extension Int128 {
-  /// The value of an ASCII digit.
-  fileprivate init?(digit: Unicode.Scalar) {
-    guard ("0"..."9").contains(digit) else { return nil }
-    self = Int128(digit.value - 48)
+  /// The product, nil if it overflows.
+  fileprivate func times(_ other: Int128) -> Int128? {
+    let (product, overflow) = multipliedReportingOverflow(by: other)
+    return overflow ? nil : product
   }
 }
 

@@ -6,10 +6,7 @@ import Diagnostics
 /// `let:`, plus `n` and `f`. The `$` is optional.
 struct ExpressionEvaluator {
   /// A plain number, or a quantity in base units.
-  private enum Factor {
-    case number(Decimal)
-    case quantity(Decimal)
-  }
+  private typealias Factor = (value: Decimal, isQuantity: Bool)
 
   /// The maximum number of factors in the whole expression.
   private static let maxFactors = 100
@@ -58,16 +55,13 @@ struct ExpressionEvaluator {
     var value = Decimal(1)
     var hasQuantity = dimension.unit(spelled: "") != nil  // Counts need no unit.
     repeat {
-      switch try parseFactor() {
-      case .number(let number):
-        guard let product = value.times(number) else { throw tooLarge }
-        value = product
-      case .quantity(let quantity):
+      let factor = try parseFactor()
+      if factor.isQuantity {
         guard !hasQuantity else { throw syntaxError("two quantities cannot be multiplied") }
         hasQuantity = true
-        guard let product = value.times(quantity) else { throw tooLarge }
-        value = product
       }
+      guard let product = value.times(factor.value) else { throw tooLarge }
+      value = product
     } while skipSymbol("*")
     guard hasQuantity else {
       throw syntaxError("'\(text.prefix(60))' has a term without a unit")
@@ -82,9 +76,12 @@ struct ExpressionEvaluator {
     if let (number, after) = Decimal.parsePrefix(of: rest) {
       rest = after
       skipSpaces()
-      return try parseFactor(number, unit: readWord())
+      let word = readWord()
+      if word.isEmpty { return (number, isQuantity: false) }
+      let unit = try dimension.parseUnit(after: text, rest: word)
+      return makeFactor(baseUnits: try dimension.valueInBaseUnits(of: number, in: unit, text: text))
     }
-    if let digit = rest.utf8.first, (0x30...0x39).contains(digit) {
+    if rest.utf8.first?.isDigit == true {
       throw ScalarParseError(
         .outOfRange, "'\(rest.prefix(30))' has too many digits",
         hint: "a number has at most \(Decimal.maxDigits) digits")
@@ -102,27 +99,21 @@ struct ExpressionEvaluator {
         hint: DidYouMean.hint(for: name, among: names.map(\.name), kind: "names"))
     }
     if let (number, after) = Decimal.parsePrefix(of: value[...]), after.isEmpty {
-      return .number(number)
+      return (number, isQuantity: false)
     }
     return makeFactor(baseUnits: try dimension.parse(value))
-  }
-
-  private func parseFactor(_ number: Decimal, unit: String) throws(ScalarParseError) -> Factor {
-    if unit.isEmpty { return .number(number) }
-    let unit = try dimension.parseUnit(after: text, rest: unit)
-    return makeFactor(baseUnits: try dimension.valueInBaseUnits(of: number, in: unit, text: text))
   }
 
   /// Where no unit is needed, a value with a unit is a plain number too: `5 %` is 0.05.
   private func makeFactor(baseUnits: Int64) -> Factor {
     var value = Decimal(Int128(baseUnits))
-    guard let one = dimension.unit(spelled: "") else { return .quantity(value) }
+    guard let one = dimension.unit(spelled: "") else { return (value, isQuantity: true) }
     // The base unit is a power of ten.
     value.scale = String(one.numerator).count - 1
     while value.scale > 0, value.coefficient.isMultiple(of: 10) {
       (value.coefficient, value.scale) = (value.coefficient / 10, value.scale - 1)
     }
-    return .number(value)
+    return (value, isQuantity: false)
   }
 
   private mutating func skipSpaces() { rest = rest.drop { $0 == " " } }

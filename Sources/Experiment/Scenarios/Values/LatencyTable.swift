@@ -38,7 +38,7 @@ struct LatencyTable: Sendable {
 
   init(_ lines: [String]) throws(ParseError) {
     let used = lines.enumerated().filter {
-      !$1.hasPrefix("#") && $1.utf8.contains(where: Self.isAlphanumeric)
+      !$1.hasPrefix("#") && $1.utf8.contains(where: \.isAlphanumeric)
     }
     let (top, first) = used.first ?? (0, "")
     let separator = "\t;".utf8.first(where: first.utf8.contains) ?? UInt8(ascii: ",")
@@ -96,9 +96,7 @@ struct LatencyTable: Sendable {
   /// Adds the round trip between two regions. `cells` holds the median and, optionally, the p90.
   private mutating func addRoundTrip(
     _ from: String, _ to: String, _ cells: [(String, LatencyColumn)], _ line: Int
-  )
-    throws(ParseError)
-  {
+  ) throws(ParseError) {
     var times: [UInt64] = []
     for (cell, column) in cells.prefix(while: {
       !["", "-", "—", "na", "n/a", "nan"].contains($0.0.lowercased())
@@ -121,12 +119,8 @@ struct LatencyTable: Sendable {
 
   /// Normalises a region's name: "New York" becomes `New-York`.
   static func normalisedName(_ text: String) -> String {
-    let words = text.utf8.split { !isAlphanumeric($0) && $0 != UInt8(ascii: "_") }
+    let words = text.utf8.split { !$0.isAlphanumeric && $0 != UInt8(ascii: "_") }
     return String(decoding: Array(words.joined(separator: "-".utf8)), as: UTF8.self)
-  }
-
-  private static func isAlphanumeric(_ byte: UInt8) -> Bool {
-    (0x30...0x39).contains(byte) || (0x61...0x7A).contains(byte | 0x20)
   }
 
   /// Splits a CSV line into trimmed, unquoted cells. With `;` as separator, `,` is a decimal point.

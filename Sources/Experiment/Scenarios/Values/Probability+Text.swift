@@ -15,7 +15,7 @@ extension Probability {
       String(part.drop { $0 == " " }.reversed().drop { $0 == " " }.reversed())
     }
     guard let top = UInt64(trimmed[0]), let bottom = UInt64(trimmed[1]),
-      trimmed.allSatisfy({ $0.utf8.allSatisfy { (0x30...0x39).contains($0) } })
+      trimmed.allSatisfy(\.isDigits)
     else {
       throw ScalarParseError(
         .badValue, "expected a probability, found '\(text.prefix(60))'", hint: hint)
@@ -29,9 +29,7 @@ extension Probability {
 
   /// The probability in percent, exactly: `0.5 %`.
   var percentText: String { "\(decimalText(UInt64(partsPerBillion), scale: 7)) %" }
-}
 
-extension Probability {
   /// - Precondition: `percent` is from 0 to 100.
   package init(percent: Int) {
     self = Probability(partsPerBillion: UInt64(percent) * 10_000_000) ?? .always

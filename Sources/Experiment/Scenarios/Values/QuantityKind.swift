@@ -28,11 +28,6 @@ struct QuantityKind: Sendable {
   /// The allowed range as text, for hints.
   var rangeText: String
 
-  /// The units as a list for hints.
-  var unitNames: [String] {
-    units.map { $0.spellings[0].isEmpty ? "none" : $0.spellings[0] }
-  }
-
   /// An approximate regular expression for the JSON Schema. The parser is stricter.
   var pattern: String {
     let sign = range.lowerBound < 0 ? "-?" : ""
@@ -153,7 +148,7 @@ extension QuantityKind {
     let isNegative = text.utf8.first == UInt8(ascii: "-")
     let unsigned = isNegative ? text.dropFirst() : text[...]
     guard let (number, rest) = Decimal.parsePrefix(of: unsigned) else {
-      if let digit = unsigned.utf8.first, (0x30...0x39).contains(digit) {
+      if unsigned.utf8.first?.isDigit == true {
         throw ScalarParseError(
           .outOfRange, "'\(text.prefix(60))' has too many digits", hint: "allowed: \(rangeText)")
       }
@@ -168,14 +163,12 @@ extension QuantityKind {
   /// Parses `rest` as a unit. `text` is the whole value, for error messages.
   func parseUnit(after text: String, rest: String) throws(ScalarParseError) -> Unit {
     if let unit = unit(spelled: rest) { return unit }
-    let names = unitNames.joined(separator: ", ")
-    if rest.isEmpty {
-      throw ScalarParseError(
-        .badUnit, "'\(text.prefix(60))' has no unit", hint: "\(syntaxHint); units: \(names)")
-    }
+    let names = units.map { $0.spellings[0].isEmpty ? "none" : $0.spellings[0] }
+    let whole = "'\(text.prefix(60))'"
     throw ScalarParseError(
-      .badUnit, "unknown unit '\(rest.prefix(30))' in '\(text.prefix(60))'",
-      hint: "\(syntaxHint); units: \(names)")
+      .badUnit,
+      rest.isEmpty ? "\(whole) has no unit" : "unknown unit '\(rest.prefix(30))' in \(whole)",
+      hint: "\(syntaxHint); units: \(names.joined(separator: ", "))")
   }
 
   /// Converts a number to base units, and checks that it is an integer within the range.

@@ -25,7 +25,7 @@ extension YAMLNode {
     if isPlain, ["", "~", "null"].contains(text) { return "null" }
     let isSafe =
       !["", "~", "null"].contains(text)
-      && text.utf8.allSatisfy(isSafeUnquoted)
+      && text.utf8.allSatisfy { $0.isAlphanumeric || $0 >= 0x80 || " .-_/%$+*()".utf8.contains($0) }
       && !text.hasPrefix(" ") && !text.hasSuffix(" ") && !text.hasPrefix("-")
       && !text.hasPrefix("%") && !text.hasPrefix("/")
     if isSafe, !isKeyword { return text }
@@ -43,17 +43,5 @@ extension YAMLNode {
       }
     }
     return quoted + "\""
-  }
-
-  private static func isSafeUnquoted(_ byte: UInt8) -> Bool {
-    switch byte {
-    case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-      UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: " "), UInt8(ascii: "."),
-      UInt8(ascii: "-"), UInt8(ascii: "_"), UInt8(ascii: "/"), UInt8(ascii: "%"),
-      UInt8(ascii: "$"), UInt8(ascii: "+"), UInt8(ascii: "*"), UInt8(ascii: "("),
-      UInt8(ascii: ")"), 0x80...:
-      true
-    default: false
-    }
   }
 }

@@ -8,7 +8,6 @@ import Diagnostics
 struct YAMLParser {
   private let source: SourceText
   private let textIndex: Int
-  private let limits: YAMLLimits
   private var diagnostics: [Diagnostic] = []
   /// Whether a fatal error has ended parsing.
   private var hasFatalError = false
@@ -19,19 +18,13 @@ struct YAMLParser {
   ///
   /// - Returns: The diagnostics and the tree, which is nil after a fatal error. An empty document
   ///   gives an empty mapping.
-  static func parse(
-    _ source: SourceText, textIndex: Int, limits: YAMLLimits = .standard
-  ) -> (tree: YAMLNode?, diagnostics: [Diagnostic]) {
-    var parser = YAMLParser(source: source, textIndex: textIndex, limits: limits)
+  static func parse(_ source: SourceText, textIndex: Int) -> (
+    tree: YAMLNode?, diagnostics: [Diagnostic]
+  ) {
+    var parser = YAMLParser(source: source, textIndex: textIndex)
     guard parser.checkSizeAndEncoding() else { return (nil, parser.diagnostics) }
     let tree = parser.parseEvents()
     return (tree, parser.diagnostics)
-  }
-
-  private init(source: SourceText, textIndex: Int, limits: YAMLLimits) {
-    self.source = source
-    self.textIndex = textIndex
-    self.limits = limits
   }
 
   private mutating func report(
@@ -45,9 +38,9 @@ struct YAMLParser {
 
   /// Rejects oversized input, invalid UTF-8 and control characters before libfyaml sees them.
   private mutating func checkSizeAndEncoding() -> Bool {
-    guard source.bytes.count <= limits.bytes else {
+    guard source.bytes.count <= YAMLLimits.bytes else {
       report(
-        .fileTooLarge, 0..<1, "the file has more than \(limits.bytes) bytes",
+        .fileTooLarge, 0..<1, "the file has more than \(YAMLLimits.bytes) bytes",
         hint: "a scenario has at most 1 MiB; perhaps the path names another file")
       return false
     }
@@ -106,7 +99,7 @@ struct YAMLParser {
 
   /// Builds the tree from parser events, until the stream ends or a fatal error occurs.
   private mutating func buildTree(from parser: OpaquePointer) -> YAMLNode? {
-    var builder = YAMLTreeBuilder(limits: limits)
+    var builder = YAMLTreeBuilder(source: source)
     var documents = 0
     var hasAlias = false
     defer { hasFatalError = hasFatalError || hasAlias }  // Aliases leave the tree incomplete.
@@ -138,10 +131,8 @@ struct YAMLParser {
       }
       if builder.hasFatalError { break }
     }
-    for error in builder.errors {
-      report(
-        error.code, error.range, error.message, hint: error.hint, isFatal: builder.hasFatalError)
-    }
+    diagnostics += builder.errors.prefix(ParseContext.maxDiagnostics - diagnostics.count)
+    if builder.hasFatalError { hasFatalError = true }
     return builder.root
   }
 

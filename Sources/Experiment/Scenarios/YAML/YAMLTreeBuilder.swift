@@ -1,13 +1,7 @@
+import Diagnostics
+
 /// Builds a YAML tree from parser events, without recursion, and enforces the size limits.
 struct YAMLTreeBuilder {
-  /// An error in the document's structure or size.
-  struct BuildError {
-    var code: ScenarioDiagnostic
-    var range: Range<Int>
-    var message: String
-    var hint: String?
-  }
-
   /// A sequence or mapping that is not closed yet.
   private struct OpenCollection {
     var node: YAMLNode
@@ -19,19 +13,19 @@ struct YAMLTreeBuilder {
     var key: YAMLNode?
     /// Whether to drop the current entry, because its key is a duplicate or not a scalar.
     var isRefused = false
-    var isMapping: Bool
+    var isMapping: Bool { if case .mapping = node.content { true } else { false } }
   }
 
-  private let limits: YAMLLimits
+  private let source: SourceText
   private var stack: [OpenCollection] = []
   private var count = 0
   /// The finished tree.
   private(set) var root: YAMLNode?
-  private(set) var errors: [BuildError] = []
+  private(set) var errors: [Diagnostic] = []
   /// Whether a fatal error has ended parsing.
   private(set) var hasFatalError = false
 
-  init(limits: YAMLLimits) { self.limits = limits }
+  init(source: SourceText) { self.source = source }
 
   private mutating func reportError(
     _ code: ScenarioDiagnostic, at node: YAMLNode, _ message: String, hint: String? = nil,
@@ -39,16 +33,17 @@ struct YAMLTreeBuilder {
   ) {
     guard !hasFatalError else { return }
     errors.append(
-      BuildError(code: code, range: node.location.range, message: message, hint: hint))
+      Diagnostic(in: source, at: node.location.range, code: code, message: message, hint: hint))
     hasFatalError = isFatal || errors.count >= ParseContext.maxDiagnostics
   }
 
   private mutating func countNodeAndCheckLimit(_ node: YAMLNode) {
     count += 1
-    if count > limits.nodes {
+    if count > YAMLLimits.nodes {
       reportError(
-        .tooLarge, at: node, "the file has more than \(limits.nodes) values",
-        hint: "at most \(limits.nodes): 'sweep:' makes many cases from few lines", isFatal: true)
+        .tooLarge, at: node, "the file has more than \(YAMLLimits.nodes) values",
+        hint: "at most \(YAMLLimits.nodes): 'sweep:' makes many cases from few lines", isFatal: true
+      )
     }
   }
 
@@ -70,10 +65,10 @@ struct YAMLTreeBuilder {
       }
       top.key = nil
     } else if let text = node.text {
-      if top.keys.count >= limits.keys {
+      if top.keys.count >= YAMLLimits.keys {
         reportError(
-          .tooLarge, at: node, "a mapping has more than \(limits.keys) keys",
-          hint: "at most \(limits.keys)", isFatal: true)
+          .tooLarge, at: node, "a mapping has more than \(YAMLLimits.keys) keys",
+          hint: "at most \(YAMLLimits.keys)", isFatal: true)
       }
       top.isRefused = !top.keys.insert(Array(text.utf8)).inserted
       if top.isRefused {
@@ -93,16 +88,12 @@ struct YAMLTreeBuilder {
   /// Begins a sequence or mapping.
   mutating func beginCollection(_ node: YAMLNode) {
     countNodeAndCheckLimit(node)
-    if stack.count >= limits.depth {
+    if stack.count >= YAMLLimits.depth {
       reportError(
-        .tooDeep, at: node, "values are nested more than \(limits.depth) levels deep",
+        .tooDeep, at: node, "values are nested more than \(YAMLLimits.depth) levels deep",
         hint: "no field needs more than ten levels; perhaps a bracket is not closed", isFatal: true)
     }
-    if case .mapping = node.content {
-      stack.append(OpenCollection(node: node, isMapping: true))
-    } else {
-      stack.append(OpenCollection(node: node, isMapping: false))
-    }
+    stack.append(OpenCollection(node: node))
   }
 
   /// Ends the innermost sequence or mapping.

@@ -67,14 +67,13 @@ extension FaultGenerator {
   private mutating func addClockStep() {
     guard schema.supportedFeatures.contains(.clocks) else { return }
     let node = pick(servers)
-    var wrong = ClockRule()
-    (wrong.nodes, wrong.from) = ([node], Ticks(pick(profile.times)))
-    wrong.skewMicroseconds = Int64(logUniform(upTo: 2_048)) * pick([1_000_000, -1_000_000])
+    var wrong = ClockFault([node], from: Ticks(pick(profile.times)))
+    wrong.skew = Int64(logUniform(upTo: 2_048)) * pick([1_000_000, -1_000_000])
     let end = wrong.from + Ticks.milliseconds(1) * logUniform(upTo: 512)
     if end > scenario.gst { return }
     // The clock returns to the rule that it would have followed.
     let earlier = edited.clocks.map(\.value).filter { $0.nodes.contains(node) && $0.from <= end }
-    var corrected = earlier.reversed().max { $0.from < $1.from } ?? ClockRule()
+    var corrected = earlier.reversed().max { $0.from < $1.from } ?? ClockFault([])
     (corrected.nodes, corrected.from) = ([node], end)
     let number = edited.clocks.count
     edited.clocks += [Named("wrong\(number)", wrong), Named("corrected\(number)", corrected)]
