@@ -98,9 +98,7 @@ public struct Crash: Equatable, Sendable {
   public var every: Ticks
 
   /// Creates a crash. By default the node crashes once and never restarts.
-  public init(
-    _ node: NodeID, at time: Ticks, restart: Ticks = .never, every: Ticks = .never
-  ) {
+  public init(_ node: NodeID, at time: Ticks, restart: Ticks = .never, every: Ticks = .never) {
     self.node = node
     self.at = time
     self.restart = restart

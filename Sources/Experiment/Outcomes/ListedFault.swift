@@ -23,8 +23,7 @@ public struct ListedFault: Canonical {
   /// Returns nil unless the fault was asked for in all of `total` runs or in many, and never came.
   public func gap(after total: UInt64) -> Requirement? {
     if isInjected || runs < min(total, Self.minDraws) { return nil }
-    return Requirement(
-      "faults.\(kind)", uncheckedBecause: "\(name) was never injected", path: path)
+    return Requirement("faults.\(kind)", uncheckedBecause: "\(name) was never injected", path: path)
   }
 
   /// Gives it the number that it has in the file, after a draw has removed items of its list.

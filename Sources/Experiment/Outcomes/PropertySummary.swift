@@ -23,9 +23,7 @@ public struct PropertySummary: Canonical {
   /// The command that replays ``firstSeed``, or else the first seed of the case.
   public var replay: String?
 
-  public init(
-    name: String, tla: String?, expectation: VerdictExpectation, result: MonitorResult
-  ) {
+  public init(name: String, tla: String?, expectation: VerdictExpectation, result: MonitorResult) {
     self.name = name
     self.tla = tla
     verdict = result.verdict

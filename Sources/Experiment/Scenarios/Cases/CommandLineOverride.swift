@@ -24,8 +24,7 @@ public struct CommandLineOverride: Hashable, Sendable {
       return (YAMLNode(content: .scalar("", isPlain: true), location: location), [])
     }
     // Replace the key with spaces, so that byte offsets match `source`.
-    let padded = SourceText(
-      name: source.name, text: String(repeating: " ", count: start) + value)
+    let padded = SourceText(name: source.name, text: String(repeating: " ", count: start) + value)
     var (tree, diagnostics) = YAMLParser.parse(padded, textIndex: textIndex)
     for index in diagnostics.indices where diagnostics[index].line == 1 {
       diagnostics[index].sourceLine = source.line(1)

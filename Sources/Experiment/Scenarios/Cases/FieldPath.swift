@@ -94,8 +94,7 @@ extension YAMLNode {
       content = .mapping(entries)
     case .sequence(var items):
       guard let index = FieldPath.parseListIndex(component), items.indices.contains(index) else {
-        throw PathError(
-          position: path.startIndex, found: "a list with \(items.count) items")
+        throw PathError(position: path.startIndex, found: "a list with \(items.count) items")
       }
       try items[index].setValue(value, at: rest, keyLocation: keyLocation)
       content = .sequence(items)

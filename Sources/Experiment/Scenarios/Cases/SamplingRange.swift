@@ -20,9 +20,7 @@ struct SamplingRange: Sendable {
     (.bandwidth, .scaled(0, unit: " B/s")), (.drift, .scaled(3, unit: " ppm")),
     (.throughput, .scaled(3, unit: "/s")),
     (.integerInRange(-(1 << 53 - 1)...(1 << 53 - 1)), .scaled(0, unit: "")),
-    (
-      .decimalInMillionths(-(1 << 53 - 1)...(1 << 53 - 1), "-9 to 9 billion"), .scaled(6, unit: "")
-    ),
+    (.decimalInMillionths(-(1 << 53 - 1)...(1 << 53 - 1), "-9 to 9 billion"), .scaled(6, unit: "")),
   ]
 
   /// Parses the bounds. Returns nil if their dimensions differ or `first` exceeds `last`.

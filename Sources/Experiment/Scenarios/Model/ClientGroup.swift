@@ -28,8 +28,7 @@ public struct ClientGroup: Hashable, Sendable {
     Field("count", \.count, .integerInRange(0...NodeSet.capacity))
       .about("How many clients there are."),
     Field("lanes", \.lanes, .integerInRange(1...65_535))
-      .about(
-        "How many commands a client can have in flight. Further commands wait in the client."),
+      .about("How many commands a client can have in flight. Further commands wait in the client."),
     Field("payload", \.payloadBytes, .byteSizeInRange(0...(64 << 10), "0 B to 64 KiB"))
       .about("The size of a command's payload."),
     Field("load", \.load, ClientLoadSettings.type).about("When they send their commands."),

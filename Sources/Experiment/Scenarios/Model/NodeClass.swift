@@ -28,8 +28,7 @@ public struct NodeClass: Equatable, Sendable {
     Field(
       "costs", \.costs,
       .dictionary(from: "the system's operations", to: .cpuTime) {
-        $1.validateKey(
-          $0, "operation", among: $1.system.operations.map(\.name), .unknownOperation)
+        $1.validateKey($0, "operation", among: $1.system.operations.map(\.name), .unknownOperation)
       }
     )
     .about("The costs that differ from those under `costs:`.")

@@ -45,8 +45,7 @@ public struct RandomFieldRule: Hashable, Sendable {
         "nothing to draw from, the probability that the field is kept.")
     Field("oneOf", \.values, .list(of: .rawText)).about("The values, each equally likely.")
     Field("between", \.ends, .list(of: .rawText))
-      .about(
-        "An inclusive range to draw from: numbers with a unit, or nodes such as `replica 0`.")
+      .about("An inclusive range to draw from: numbers with a unit, or nodes such as `replica 0`.")
     Field("some", \.pool, .nodes, ifNil: "none").about("Draws `count` of these nodes.")
     Field(
       "count", \.counts, .list(of: .integerInRange(0...1_024), maxCount: 2, allowsSingle: true),

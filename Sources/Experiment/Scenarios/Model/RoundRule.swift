@@ -56,8 +56,7 @@ public struct RoundRule: Equatable, Sendable {
     Field("sides", \.sides, .list(of: side, maxCount: 256))
       .about(
         "The groups of nodes that get no message of these rounds from each other. `twin 0`",
-        "is the second copy of `replica 0`; if it is not named, it is on the side of the",
-        "first.")
+        "is the second copy of `replica 0`; if it is not named, it is on the side of the first.")
     Field("kind", \.direction, .enumKeyword("partition"))
       .about("`symmetric`, or `one-way`: nothing passes from an earlier side to a later one.")
     Field("slot", \.slots, .numbers(in: 0...UInt64.max), ifNil: "all")

@@ -49,8 +49,7 @@ private struct ExpectedGrowth: Equatable {
       .required
     )
     .about(
-      "The expected slope of the figure on log-log axes, such as `1.0 +- 0.1` or `at most",
-      "0.3`.")
+      "The expected slope of the figure on log-log axes, such as `1.0 +- 0.1` or `at most 0.3`.")
     Field("paper", \.paper, .keyword("curve", spelled: \.text), ifNil: "none")
       .about("The growth that a paper states. Reports show it beside the fit.")
   }

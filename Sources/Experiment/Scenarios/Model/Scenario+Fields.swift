@@ -71,8 +71,7 @@ extension Scenario {
     Field(
       "bandwidth", \.bandwidthRules, .dictionary(from: "names of rules", to: NodeBandwidth.type)
     )
-    .about(
-      "The bandwidth of each node, shared by its links. Later rules override earlier ones."),
+    .about("The bandwidth of each node, shared by its links. Later rules override earlier ones."),
     Field("regions", \.placement, RegionPlacement.type, .described("none"))
       .about(
         "For each group a list of regions, which its nodes take in turn. Links get their",

@@ -114,8 +114,7 @@ extension ScheduleItem {
       "choices", \.choices, .list(of: .integerInRange(0...1 << 53), maxCount: 100_000),
       .described("the seed decides")
     )
-    .about(
-      "The answers to the node's choices in this step, each from 0. Further choices get 0.")
+    .about("The answers to the node's choices in this step, each from 0. Further choices get 0.")
     Field("surviving", \.surviving, .list(of: .integerInRange(1...1_000_000)), .described("none"))
       .about(
         "With `crash`: the pending writes that are durable but never acknowledged; 1 is the",

@@ -47,8 +47,7 @@ enum ExpectationParser {
     let known = properties + figures.map(\.name)
     context.reportUnknownName(
       entry.key, entry.location, noun: "property or figure",
-      plural: "properties and figures", known: known,
-      code: .unknownExpectation)
+      plural: "properties and figures", known: known, code: .unknownExpectation)
     return nil
   }
 

@@ -70,8 +70,7 @@ struct ScenarioValidator {
     {
       context.report(
         .badName, written.first { $0.key == name }?.location ?? section.location(of: \.clients),
-        "'\(name)' already names a stage, region or figure",
-        hint: "rename the group")
+        "'\(name)' already names a stage, region or figure", hint: "rename the group")
     }
   }
 
@@ -224,8 +223,7 @@ struct ScenarioValidator {
       context.reportIfUnsupported(.memoryLimit, (limit ?? tree).location, "'limits.memory'")
     }
     if scenario.mode == .explore {
-      context.reportIfUnsupported(
-        .exploration, section.location(of: \.mode), "'mode: explore'")
+      context.reportIfUnsupported(.exploration, section.location(of: \.mode), "'mode: explore'")
     }
     for store in scenario.stores where !store.value.faults.isEmpty {
       let location = tree["stores"]?[store.name]?["faults"]?.location ?? tree.location

@@ -76,8 +76,7 @@ extension FieldType where Value == Bool {
 
 extension FieldType where Value == Ticks {
   static var duration: FieldType {
-    FieldType.numberWithUnit(
-      .duration, make: { Ticks(UInt64($0)) }, write: durationText)
+    FieldType.numberWithUnit(.duration, make: { Ticks(UInt64($0)) }, write: durationText)
   }
 
   static var positiveDuration: FieldType {
