@@ -94,20 +94,12 @@ extension LedgerFact {
   public struct RecoveredLedger: Hashable, CustomStringConvertible, Canonical {
     public var replica: UInt16
     /// The slot of the latest snapshot; 0 without one.
-    public var snapshot: UInt64
+    public var snapshot: UInt64 = 0
     /// The last slot that follows the snapshot without a gap.
-    public var through: UInt64
+    public var through: UInt64 = 0
     public var outcomes: [RecoveredOutcome]
     /// The first time interval that no stored summary of rejected requests covers.
-    public var interval: UInt64
-
-    init(
-      replica: UInt16, snapshot: UInt64 = 0, through: UInt64 = 0, outcomes: [RecoveredOutcome],
-      interval: UInt64 = 0
-    ) {
-      (self.replica, self.snapshot, self.through) = (replica, snapshot, max(snapshot, through))
-      (self.outcomes, self.interval) = (outcomes, interval)
-    }
+    public var interval: UInt64 = 0
 
     public var description: String {
       "replica: \(replica), snapshot: \(snapshot), outcomes: \(outcomes.count)"

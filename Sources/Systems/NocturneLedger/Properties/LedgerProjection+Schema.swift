@@ -1,4 +1,5 @@
 public import NocturneKit
+import Diagnostics
 
 extension LedgerProjection {
   /// Indices into the propositions of ``schema``.
@@ -18,141 +19,131 @@ extension LedgerProjection {
     parameters: ["within", "replicas", "quorum", "lag"])
 
   static let corePropositions = [
+    Proposition("joined", [.clientKey], "A correct client with this key exists."),
     Proposition(
-      "joined", [.init("client", .digest)], "A correct client with this key exists."),
-    Proposition(
-      "submitted", [.init("command", .digest), .init("request", .number)],
+      "submitted", [.command, .init("request", .number)],
       "A correct client signed the command of a request."),
+    Proposition("rejected", [.replica, .command], "A replica rejected a request."),
     Proposition(
-      "rejected", [.init("replica", .number), .init("command", .digest)],
-      "A replica rejected a request."),
-    Proposition(
-      "ordered",
-      [.init("replica", .number), .init("slot", .number), .init("batch", .digest)],
+      "ordered", [.replica, .slot, .batch],
       "A replica saw a batch decided for a slot.", slot: 1, verb: "decided"),
     Proposition(
-      "exec",
-      [.init("replica", .number), .init("slot", .number), .init("execution", .digest)],
+      "exec", [.replica, .slot, .init("execution", .digest)],
       "A replica executed a slot.", slot: 1, verb: "computed"),
     Proposition(
       "bound",
       [
-        .init("replica", .number), .init("slot", .number), .init("session", .name),
-        .init("sequence", .number), .init("event", .digest), .init("previous", .digest),
-        .init("time", .time),
-      ], "An event of a session is durable with a replica.", slot: 1),
+        .replica, .slot, .init("session", .name), .init("sequence", .number),
+        .init("event", .digest), .init("previous", .digest), .init("time", .time),
+      ],
+      "An event of a session is durable with a replica.", slot: 1),
     Proposition(
       "accepted",
       [
-        .init("replica", .number), .init("slot", .number), .init("client", .digest),
-        .init("lane", .number), .init("number", .number), .init("place", .number),
-        .init("command", .digest),
+        .replica, .slot, .clientKey, .init("lane", .number), .init("number", .number),
+        .init("place", .number), .command,
       ],
       "A command is accepted and durable with a replica; `place` is its position in the log.",
       slot: 1),
     Proposition(
-      "outcome",
-      [
-        .init("replica", .number), .init("slot", .number), .init("command", .digest),
-        .init("outcome", .digest),
-      ], "The event or receipt of a command is durable with a replica.", slot: 1, verb: "stored"),
+      "outcome", [.replica, .slot, .command, .outcome],
+      "The event or receipt of a command is durable with a replica.", slot: 1, verb: "stored"),
     Proposition(
-      "final", [.init("replica", .number), .init("command", .digest)],
-      "A replica holds the proof that a command's event is final."),
+      "final", [.replica, .command], "A replica holds the proof that a command's event is final."),
     Proposition(
-      "discarded", [.init("replica", .number), .init("command", .digest)],
+      "discarded", [.replica, .command],
       "A replica holds the proof that a command's receipt is final."),
     Proposition(
-      "shown",
-      [
-        .init("client", .number), .init("slot", .number), .init("command", .digest),
-        .init("outcome", .digest),
-      ], "A client accepts an outcome as committed.", lifetime: .pulsed),
+      "shown", [.client, .slot, .command, .outcome],
+      "A client accepts an outcome as committed.", lifetime: .pulsed),
     Proposition(
-      "shownFinal",
-      [
-        .init("client", .number), .init("slot", .number), .init("command", .digest),
-        .init("outcome", .digest), .init("needed", .number),
-      ],
+      "shownFinal", [.client, .slot, .command, .outcome, .init("needed", .number)],
       "A client accepts an outcome as final; `needed` correct replicas must store it.",
       lifetime: .pulsed),
     Proposition(
       "delivered",
       [
-        .init("client", .number), .init("session", .name), .init("sequence", .number),
-        .init("event", .digest), .init("before", .digest),
-      ], "An event was delivered to a subscriber; `before` is the previous event, or 0."),
+        .client, .init("session", .name), .init("sequence", .number), .init("event", .digest),
+        .init("before", .digest),
+      ],
+      "An event was delivered to a subscriber; `before` is the previous event, or 0."),
     Proposition(
-      "cluster",
-      [.init("replicas", .number), .init("faults", .number), .init("quorum", .number)],
+      "cluster", [.init("replicas", .number), .init("faults", .number), .init("quorum", .number)],
       "The sizes of the cluster, as a client has them."),
     Proposition(
-      "view",
-      [.init("replica", .number), .init("view", .number), .init("before", .number)],
+      "view", [.replica, .view, .init("before", .number)],
       "A replica has entered a view; `before` is its previous view."),
+    Proposition("healed", [], "GST has passed; progress is required within the bound."),
     Proposition(
-      "healed", [], "GST has passed; progress is required within the bound."),
-    Proposition(
-      "stored", [.init("replica", .number), .init("outcome", .digest)],
+      "stored", [.replica, .outcome],
       "A replica stores an outcome, in a slot record or in a snapshot.", lifetime: .revocable),
     Proposition(
-      "finalSlot", [.init("replica", .number), .init("slot", .number)],
+      "finalSlot", [.replica, .slot],
       "A replica holds the proof that an outcome of a slot is final.", slot: 1),
     Proposition(
-      "coreHeight", [.init("replica", .number), .init("slot", .number)],
+      "coreHeight", [.replica, .slot],
       "After GST, a replica of the core has executed all slots up to this one.",
       lifetime: .revocable),
     Proposition(
       "summary",
       [
-        .init("replica", .number), .init("interval", .number), .init("first", .number),
-        .init("counted", .number), .init("rejected", .number), .init("time", .time),
-        .init("end", .time),
+        .replica, .init("interval", .number), .init("first", .number), .init("counted", .number),
+        .init("rejected", .number), .init("time", .time), .init("end", .time),
       ],
       "A replica summarises an interval. `first` is the earliest interval allowed, `counted` is the "
         + "count in the summary, `rejected` the true count, and `end` the earliest time allowed.",
       lifetime: .pulsed),
+    Proposition("submitting", [.command], "A correct client signs a command.", lifetime: .pulsed),
     Proposition(
-      "submitting", [.init("command", .digest)], "A correct client signs a command.",
-      lifetime: .pulsed),
-    Proposition(
-      "height", [.init("replica", .number), .init("slot", .number)],
+      "height", [.replica, .slot],
       "A replica has executed all slots up to this one.", lifetime: .revocable),
     Proposition(
-      "candidate",
-      [
-        .init("replica", .number), .init("view", .number), .init("slot", .number),
-        .init("batch", .digest), .init("utility", .number),
-      ],
+      "candidate", [.replica, .view, .slot, .batch, .init("utility", .number)],
       "A replica chooses among batches for a slot of a new view; its utility is the view that a batch is prepared in.",
       lifetime: .pulsed),
     Proposition(
-      "resolved",
-      [
-        .init("replica", .number), .init("view", .number), .init("slot", .number),
-        .init("batch", .digest),
-      ], "A replica has chosen this batch for a slot of a new view.", lifetime: .pulsed),
+      "resolved", [.replica, .view, .slot, .batch],
+      "A replica has chosen this batch for a slot of a new view.", lifetime: .pulsed),
     Proposition(
-      "chose", [.init("replica", .number), .init("candidates", .digest), .init("batch", .digest)],
+      "chose", [.replica, .init("candidates", .digest), .batch],
       "A replica chose among different batches; `candidates` identifies them, with their slot and views."
     ),
     Proposition(
-      "claimed",
-      [
-        .init("client", .digest), .init("lane", .number), .init("number", .number),
-        .init("command", .digest),
-      ], "A client gave a command this sequence number, whether or not it was accepted."),
+      "claimed", [.clientKey, .init("lane", .number), .init("number", .number), .command],
+      "A client gave a command this sequence number, whether or not it was accepted."),
     Proposition(
-      "missed", [.init("replica", .number), .init("proposals", .number)],
+      "missed", [.replica, .init("proposals", .number)],
       "The number of proposals since a replica of the core last voted.", lifetime: .revocable),
     Proposition("voted", voteFields, "A replica has sent its PREPREPARE or PREPARE.", slot: 3),
     Proposition("prepared", voteFields, "A replica has a prepared certificate.", slot: 3),
-    Proposition(
-      "abandoned", [.init("command", .digest)],
-      "A client has stopped for good with this command open."),
+    Proposition("abandoned", [.command], "A client has stopped for good with this command open."),
   ]
 
-  private static let voteFields =
-    ["replica", "epoch", "view", "slot"].map { Proposition.Field($0, .number) }
-    + [.init("batch", .digest)]
+  private static let voteFields: [Proposition.Field] = [
+    .replica, .init("epoch", .number), .view, .slot, .batch,
+  ]
+}
+
+// The fields that several propositions have.
+extension Proposition.Field {
+  fileprivate static let clientKey = Self("client", .digest)
+  fileprivate static let command = Self("command", .digest)
+  fileprivate static let replica = Self("replica", .number)
+  fileprivate static let slot = Self("slot", .number)
+  fileprivate static let batch = Self("batch", .digest)
+  fileprivate static let outcome = Self("outcome", .digest)
+  fileprivate static let client = Self("client", .number)
+  fileprivate static let view = Self("view", .number)
+}
+
+extension Ledger {
+  /// The parsed formulas of the `.properties` files.
+  static let propertyFiles = [
+    ("NocturneLedger", PackageResources.NocturneLedger_properties),
+    ("Operators", PackageResources.Operators_properties),
+    ("Reads", PackageResources.Reads_properties),
+  ].map { PropertyFile<LedgerProjection>(SourceText(name: $0 + ".properties", bytes: $1)) }
+
+  /// The ledger's properties. Those that end in `_pub` are the forms published in the paper.
+  public static let properties = propertyFiles.flatMap(\.all)
 }

@@ -43,7 +43,7 @@ extension LedgerProjection {
 
   public func encodeState(into writer: inout CanonicalWriter) -> Bool {
     horizon.encode(into: &writer)
-    submissions.encode(into: &writer)
+    writer.encode(lastSubmitted)
     for last in lastDelivered {
       writer.put(last.key.client)
       writer.put(last.key.session)

@@ -3,7 +3,8 @@ public import NocturneKit
 /// Translates the ledger's facts into the propositions that formulas use.
 public struct LedgerProjection: FactProjection {
   private(set) var horizon = GarbageCollectionHorizon()
-  private(set) var submissions = DuplicateSubmissionFilter()
+  /// The highest submitted request ID, by client. A client's IDs increase.
+  private(set) var lastSubmitted = OrderedMap<UInt64, UInt64>()
   /// The last event delivered to each subscriber, per session.
   private(set) var lastDelivered = OrderedMap<SubscriptionKey, (event: UInt64, sequence: UInt64)>()
   private(set) var views: [UInt32] = []
@@ -38,11 +39,8 @@ public struct LedgerProjection: FactProjection {
     base.set(parameter: ParameterID.within.rawValue, to: bound)
     base.insert(.healed, FactValues())
     missed.startCounting(core: core, at: moment.microseconds.saturatingSum(with: bound))
-    heights.setSynchronousReplicas(core)
     operators.recordStabilisation(core: core, &base)
-    for (replica, height) in heights.coreHeights {
-      base.insert(.coreHeight, FactValues(replica, height))
-    }
+    heights.recordStabilisation(core: core, &base)
   }
 
   public mutating func project(
@@ -56,10 +54,7 @@ public struct LedgerProjection: FactProjection {
     switch fact {
     case .joined(let client): base.insert(.joined, FactValues(client.value))
     case .submitted(let request, let command, let again):
-      guard submissions.recordIfNew(request, again: again) else { return }
-      if needsOutcomeTracking(base) { outcomes.recordSubmission(command) }
-      base.insert(.submitting, FactValues(command.value))
-      base.insert(.submitted, FactValues(command.value, request))
+      projectSubmission(request, command, again: again, &base)
     case .rejected(let replica, let command, let reason):
       summaries.recordRejection(replica, reason, at: moment.microseconds)
       base.insert(.rejected, FactValues(UInt64(replica), command.value))
@@ -95,12 +90,25 @@ public struct LedgerProjection: FactProjection {
     case .summarised(let summary):
       base.insert(.summary, summaries.recordSummary(summary, at: moment.microseconds))
     case .height(let replica, let slot, let lag):
-      projectHeight(replica, slot, lag: lag, &base)
+      base.set(parameter: ParameterID.lag.rawValue, to: UInt64(lag))
+      heights.recordHeight(slot, of: replica, &base)
     case .reads(let fact): base.insert(fact)
     case .operators(let fact): projectOperatorFact(fact, &base)
     case .offered, .admitted, .durable, .anchored, .shown, .shownFinal, .snapshot:
       break  // Unused by formulas, or handled by `updateStoredOutcomes`.
     }
+  }
+
+  private mutating func projectSubmission(
+    _ request: UInt64, _ command: Digest, again: Bool, _ base: inout FactBase
+  ) {
+    let client = ClientLoad.clientIndex(ofRequest: request)
+    // A restarted client repeats submissions from its log.
+    if again, let known = lastSubmitted[client], request <= known { return }
+    lastSubmitted[client] = request
+    if needsOutcomeTracking(base) { outcomes.recordSubmission(command) }
+    base.insert(.submitting, FactValues(command.value))
+    base.insert(.submitted, FactValues(command.value, request))
   }
 
   private mutating func projectCluster(
@@ -111,17 +119,6 @@ public struct LedgerProjection: FactProjection {
     base.insert(.cluster, FactValues(UInt64(replicas), UInt64(faults), UInt64(quorum)))
     // Replicas report `member` only with coherence, but RYFW needs `faulty` without it.
     operators.recordFaulty(among: Int(replicas), &base)
-  }
-
-  private mutating func projectHeight(
-    _ replica: UInt16, _ slot: UInt64, lag: UInt32, _ base: inout FactBase
-  ) {
-    base.set(parameter: ParameterID.lag.rawValue, to: UInt64(lag))
-    let before = heights.replaceLastExecutedSlot(of: replica, to: slot)
-    projectLastExecutedSlot(.height, replica, before, slot, &base)
-    if heights.isSynchronous(replica) {
-      projectLastExecutedSlot(.coreHeight, replica, before, slot, &base)
-    }
   }
 
   private mutating func projectOperatorFact(_ fact: OperatorFact, _ base: inout FactBase) {
@@ -217,14 +214,6 @@ public struct LedgerProjection: FactProjection {
     lastDelivered[cursor] = (event.value, sequence)
     base.insert(
       .delivered, FactValues(UInt64(client), name, sequence, event.value, last?.event ?? 0))
-  }
-
-  private func projectLastExecutedSlot(
-    _ proposition: PropositionID, _ replica: UInt16, _ before: UInt64?, _ slot: UInt64,
-    _ base: inout FactBase
-  ) {
-    if let before { base.revoke(proposition.rawValue, FactValues(UInt64(replica), before)) }
-    base.insert(proposition.rawValue, FactValues(UInt64(replica), slot))
   }
 
   /// Whether any checked formula depends on where outcomes are stored.

@@ -19,12 +19,12 @@ struct OutcomeStorageTracker: Sendable {
     var lane: UInt32?
   }
 
-  private var rows = DigestTable<OutcomeInfo>()
+  private var rows = LookupTable<Fingerprint128, OutcomeInfo>()
   private var order = SlotExpiryQueue<Fingerprint128>()
   /// The latest outcome in a truncated slot, by client and lane.
   private var last = OrderedMap<UInt32, (slot: UInt64, key: Fingerprint128)>()
   /// The commands for which a correct client still awaits a final outcome.
-  private var isOpen = DigestTable<Bool>()
+  private var isOpen = LookupTable<Fingerprint128, Bool>()
   /// The sum of the pending commands' hashes: an order-independent fingerprint.
   private var openSum: UInt64 = 0
 
@@ -32,8 +32,7 @@ struct OutcomeStorageTracker: Sendable {
 
   /// Records that a correct client has submitted a command.
   mutating func recordSubmission(_ command: Digest) {
-    if isOpen[command] == nil { openSum &+= command.value }
-    isOpen[command] = true
+    if isOpen.insert(command.key, true) == nil { openSum &+= command.value }
   }
 
   func encode(into writer: inout CanonicalWriter) {
@@ -60,11 +59,10 @@ struct OutcomeStorageTracker: Sendable {
     _ outcome: Digest, _ slot: UInt64, _ command: Digest, at replica: UInt16,
     _ horizon: GarbageCollectionHorizon, _ base: inout FactBase
   ) {
-    let key = DigestTable<OutcomeInfo>.fingerprint(outcome)
-    if rows[key] == nil, slot <= horizon.slot {
+    if rows[outcome.key] == nil, slot <= horizon.slot {
       return base.recordFactForPrunedSlot(ID.stored.rawValue, slot: slot)
     }
-    markStoredAtReplica(key, slot, command, replica, &base)
+    markStoredAtReplica(outcome.key, slot, command, replica, &base)
   }
 
   private mutating func markStoredAtReplica(
@@ -78,7 +76,7 @@ struct OutcomeStorageTracker: Sendable {
     if isNew { base.insert(.stored, FactValues(UInt64(replica), key.high)) }
     if !isNew, row.command != nil || command == nil { return }
     if row.command == nil { row.command = command }
-    rows[key] = row
+    rows.insert(key, row)
   }
 
   /// Records that a replica's snapshot covers all outcomes up to `slot`.
@@ -95,10 +93,10 @@ struct OutcomeStorageTracker: Sendable {
     _ kept: LedgerFact.RecoveredLedger, _ horizon: GarbageCollectionHorizon, _ base: inout FactBase
   ) {
     let node = NodeID(Int(kept.replica))
-    var isKept = DigestTable<Bool>()
+    var isKept = LookupTable<Fingerprint128, Bool>()
     for outcome in kept.outcomes {
-      let key = DigestTable<OutcomeInfo>.fingerprint(outcome.hash)
-      isKept[key] = true
+      let key = outcome.hash.key
+      isKept.insert(key, true)
       // The store may hold a write that was never acknowledged.
       if rows[key] != nil || outcome.slot > horizon.slot {
         markStoredAtReplica(key, outcome.slot, nil, kept.replica, &base)
@@ -110,7 +108,7 @@ struct OutcomeStorageTracker: Sendable {
         markStoredAtReplica(key, row.slot, nil, kept.replica, &base)
       } else if row.replicas.contains(node) {
         row.replicas.remove(node)
-        rows[key] = row
+        rows.insert(key, row)
         base.revoke(ID.stored.rawValue, FactValues(UInt64(kept.replica), key.high))
       }
     }
@@ -135,15 +133,14 @@ struct OutcomeStorageTracker: Sendable {
     _ accepted: LedgerFact.AcceptedOutcome, needed: UInt16, _ horizon: GarbageCollectionHorizon,
     _ base: inout FactBase
   ) {
-    if isOpen[accepted.command] != nil { openSum &-= accepted.command.value }
-    isOpen[accepted.command] = nil
+    if isOpen.remove(accepted.command.key) != nil { openSum &-= accepted.command.value }
     if isGarbageCollected(accepted, horizon) {
       return base.recordFactForPrunedSlot(ID.shownFinal.rawValue, slot: accepted.slot)
     }
-    let key = DigestTable<OutcomeInfo>.fingerprint(accepted.outcome.hash)
+    let key = accepted.outcome.hash.key
     if var row = rows[key], row.lane == nil {
       row.lane = UInt32(accepted.client) << 16 | UInt32(accepted.lane)
-      rows[key] = row
+      rows.insert(key, row)
     }
     let values = Self.factValues(accepted)
     base.insert(
@@ -151,7 +148,7 @@ struct OutcomeStorageTracker: Sendable {
   }
 
   func recordFinalityProof(_ outcome: Digest, at replica: UInt16, _ base: inout FactBase) {
-    guard let row = rows[outcome] else { return }
+    guard let row = rows[outcome.key] else { return }
     base.insert(.finalSlot, FactValues(UInt64(replica), row.slot))
   }
 
@@ -159,7 +156,7 @@ struct OutcomeStorageTracker: Sendable {
   private func isGarbageCollected(
     _ accepted: LedgerFact.AcceptedOutcome, _ horizon: GarbageCollectionHorizon
   ) -> Bool {
-    accepted.slot <= horizon.slot && rows[accepted.outcome.hash] == nil
+    accepted.slot <= horizon.slot && rows[accepted.outcome.hash.key] == nil
   }
 
   private static func factValues(_ accepted: LedgerFact.AcceptedOutcome) -> FactValues {
@@ -173,7 +170,7 @@ struct OutcomeStorageTracker: Sendable {
   mutating func collectGarbage(upTo slot: UInt64, _ base: inout FactBase) {
     while let entry = order.popFirst(upTo: slot) {
       guard let row = rows[entry.key] else { continue }
-      if let command = row.command, isOpen[command] != nil {
+      if let command = row.command, isOpen[command.key] != nil {
         // Its client still waits for it, so it goes to the back of the queue.
         order.append(entry.key, slot: slot + 1)
         continue
@@ -191,6 +188,11 @@ struct OutcomeStorageTracker: Sendable {
     for node in rows[key]?.replicas ?? NodeSet() {
       base.garbageCollectFact(ID.stored.rawValue, FactValues(UInt64(node.index), key.high))
     }
-    rows[key] = nil
+    rows.remove(key)
   }
+}
+
+extension Digest {
+  /// The first 128 bits, which stand for the digest in a table.
+  fileprivate var key: Fingerprint128 { Fingerprint128(high: raw.word0, low: raw.word1) }
 }

@@ -7,17 +7,29 @@ struct ReplicaProgress: Sendable {
   private var heights: [UInt64?] = []
   private var core = NodeSet()
 
-  /// Records which replicas are synchronous after GST.
-  mutating func setSynchronousReplicas(_ core: NodeSet) {
+  /// Records which replicas are synchronous after GST, and emits their heights.
+  mutating func recordStabilisation(core: NodeSet, _ base: inout FactBase) {
     self.core = core
-    for node in core where (heights.element(at: Int(node.index)) ?? nil) == nil {
-      _ = replaceLastExecutedSlot(of: UInt16(node.index), to: 0)
+    for node in core {
+      let index = allocateIndex(of: node.index)
+      let height = heights[index] ?? 0
+      heights[index] = height
+      base.insert(.coreHeight, FactValues(UInt64(index), height))
     }
   }
 
-  /// The last executed slot of each replica that is synchronous after GST.
-  var coreHeights: [(replica: UInt64, height: UInt64)] {
-    core.map { node in (UInt64(node.index), heights[Int(node.index)] ?? 0) }
+  /// Replaces a replica's last executed slot.
+  mutating func recordHeight(_ slot: UInt64, of replica: UInt16, _ base: inout FactBase) {
+    let index = allocateIndex(of: replica)
+    func replace(_ proposition: LedgerProjection.PropositionID) {
+      if let old = heights[index] {
+        base.revoke(proposition.rawValue, FactValues(UInt64(replica), old))
+      }
+      base.insert(proposition, FactValues(UInt64(replica), slot))
+    }
+    replace(.height)
+    if core.contains(NodeID(index)) { replace(.coreHeight) }
+    heights[index] = slot
   }
 
   func encode(into writer: inout CanonicalWriter) {
@@ -29,12 +41,8 @@ struct ReplicaProgress: Sendable {
     writer.put(UInt16(core.count))
   }
 
-  func isSynchronous(_ replica: UInt16) -> Bool { core.contains(NodeID(Int(replica))) }
-
-  /// Records a replica's last executed slot, and returns the previous value.
-  mutating func replaceLastExecutedSlot(of replica: UInt16, to slot: UInt64) -> UInt64? {
+  private mutating func allocateIndex(of replica: UInt16) -> Int {
     while heights.count <= Int(replica) { heights.append(nil) }
-    defer { heights[Int(replica)] = slot }
-    return heights[Int(replica)]
+    return Int(replica)
   }
 }
