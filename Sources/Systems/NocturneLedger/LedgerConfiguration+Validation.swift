@@ -90,7 +90,4 @@ extension LedgerConfiguration {
       }
     }
   }
-
-  /// Throws the first error in the configuration.
-  public func validate() throws(LedgerConfigurationError) { _ = try validateAndResolveMutant() }
 }

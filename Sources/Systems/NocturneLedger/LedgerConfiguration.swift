@@ -79,15 +79,12 @@ public struct LedgerConfiguration: Sendable {
     _ configuration: LedgerConfiguration, cryptographer: CryptoProvider
   ) throws(LedgerConfigurationError) -> Cluster<LedgerNode> {
     let plantedBug = try configuration.validateAndResolveMutant()
-    let replicaKeys = (0..<configuration.replicas).map {
-      cryptographer.makeKey(role: "replica", index: UInt32($0))
+    func makeKeys(_ role: String, count: Int) -> [SigningKey] {
+      (0..<count).map { cryptographer.makeKey(role: role, index: UInt32($0)) }
     }
-    let clientKeys = (0..<configuration.clients).map {
-      cryptographer.makeKey(role: "client", index: UInt32($0))
-    }
-    let governorKeys = (0..<configuration.governors).map {
-      cryptographer.makeKey(role: "governor", index: UInt32($0))
-    }
+    let replicaKeys = makeKeys("replica", count: configuration.replicas)
+    let clientKeys = makeKeys("client", count: configuration.clients)
+    let governorKeys = makeKeys("governor", count: configuration.governors)
     let genesis = Genesis(
       replicas: UInt16(configuration.replicas), faults: UInt16(configuration.faults),
       replicaKeys: replicaKeys.map(cryptographer.publicKey),

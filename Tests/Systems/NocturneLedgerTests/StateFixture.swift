@@ -1,5 +1,6 @@
 import Cryptography
 import Determinism
+import Machine
 @testable import NocturneLedger
 @testable import PBFT
 
@@ -86,7 +87,7 @@ struct StateFixture {
     switch execute(command)[0] {
     case nil: "none"
     case .event: "event"
-    case .receipt(let receipt): "\(receipt.reason.name) \(receipt.failedRule)"
+    case .receipt(let receipt): "\(receipt.reason.labelText) \(receipt.failedRule)"
     }
   }
 

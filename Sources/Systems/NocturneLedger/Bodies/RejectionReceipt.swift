@@ -1,7 +1,11 @@
 public import NocturneKit
 
-/// The reason why a command was rejected.
-public enum RejectionReason: UInt8, CaseIterable, Canonical {
+/// The reason why a command was rejected. The labels are the names that the protocol gives them.
+@Labelled(
+  "DUPLICATE_SEQ", "OUT_OF_ORDER", "STALE_HEAD", "INVARIANT_VIOLATION", "FORBIDDEN",
+  "UNKNOWN_SESSION", "SESSION_CLOSED", "EXPIRED", "KEY_REVOKED", "TELEPORT_NOT_OWNER",
+  "TELEPORT_VERSION", "DOMAIN_QUARANTINED", "EPOCH_SUPERSEDED")
+public enum RejectionReason: UInt8, CaseIterable, Labelled {
   /// The client has already used this sequence number in this lane.
   case duplicateSequence = 1
   /// A command with a lower sequence number is missing.
@@ -24,25 +28,6 @@ public enum RejectionReason: UInt8, CaseIterable, Canonical {
   case domainQuarantined
   /// The slot was discarded when a new epoch began.
   case epochSuperseded
-
-  /// The name that the protocol gives it, such as `STALE_HEAD`.
-  public var name: String {
-    switch self {
-    case .duplicateSequence: "DUPLICATE_SEQ"
-    case .outOfOrder: "OUT_OF_ORDER"
-    case .staleHead: "STALE_HEAD"
-    case .invariantViolation: "INVARIANT_VIOLATION"
-    case .forbidden: "FORBIDDEN"
-    case .unknownSession: "UNKNOWN_SESSION"
-    case .sessionClosed: "SESSION_CLOSED"
-    case .expired: "EXPIRED"
-    case .keyRevoked: "KEY_REVOKED"
-    case .teleportNotOwner: "TELEPORT_NOT_OWNER"
-    case .teleportVersion: "TELEPORT_VERSION"
-    case .domainQuarantined: "DOMAIN_QUARANTINED"
-    case .epochSuperseded: "EPOCH_SUPERSEDED"
-    }
-  }
 }
 
 /// The record of a rejected command.

@@ -44,7 +44,7 @@ extension Client {
       context.observe(
         .shownFinal(makeAcceptedOutcome(outcome, report, lane, position), durable: durable), .latch)
       if case .receipt(let receipt) = report.outcome {
-        context.measure(.refused(receipt.reason.name))
+        context.measure(.refused(receipt.reason.labelText))
       }
       if workload.learnsFromOutcomes {
         learn(from: report.outcome, of: lanes[lane].open[position], &context)

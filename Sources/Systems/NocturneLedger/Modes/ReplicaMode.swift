@@ -1,7 +1,8 @@
 public import NocturneKit
 
 /// A replica's mode of operation (`Protocol.md`, "Modes").
-public enum ReplicaMode: UInt8, CaseIterable, Canonical, FactValue, CustomStringConvertible {
+@Labelled("SYNC_WS", "DEGRADED_SOFT", "SYNC_FV", "DEGRADED_HARD")
+public enum ReplicaMode: UInt8, CaseIterable, Labelled, FactValue, CustomStringConvertible {
   /// SYNC_WS: normal operation.
   case normal
   /// DEGRADED_SOFT: the replica follows the log, but sends no PREPARE and serves no client.
@@ -12,14 +13,7 @@ public enum ReplicaMode: UInt8, CaseIterable, Canonical, FactValue, CustomString
   case halted
 
   /// The name that the paper gives the mode.
-  public var description: String {
-    switch self {
-    case .normal: "SYNC_WS"
-    case .degraded: "DEGRADED_SOFT"
-    case .verifying: "SYNC_FV"
-    case .halted: "DEGRADED_HARD"
-    }
-  }
+  public var description: String { labelText }
 
   public var factValue: UInt64 { UInt64(rawValue) }
 

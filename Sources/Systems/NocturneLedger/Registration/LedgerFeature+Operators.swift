@@ -50,8 +50,7 @@ extension LedgerFeature {
         about: "the budget for storing a slot; a p95 of twice that is a failure"),
     ], properties: ["ModeAuthority", "NoFlap", "ModeReturn"],
     behaviours: [
-      behaviour(.forgeHealth, about: "sends false MODEVOTEs, ANCHORs and statuses")
-        .restricted(to: "replica")
+      .operators(.forgeHealth, of: "replica", about: "sends false MODEVOTEs, ANCHORs and statuses")
     ]
   ) { $0.boolean("modes") == true }
 
@@ -68,9 +67,10 @@ extension LedgerFeature {
         about: "how long the governors collect reports after a halt"),
     ], properties: ["NoFalseHalt"] + forkProperties,
     behaviours: [
-      behaviour(.falseHalt, about: "sends HALTPROOFs that prove nothing").restricted(to: "replica"),
-      behaviour(.forgeResume, about: "sends RESUMEs that too few governors have signed").restricted(
-        to: "replica", "governor"),
+      .operators(.falseHalt, of: "replica", about: "sends HALTPROOFs that prove nothing"),
+      .operators(
+        .forgeResume, of: "replica", "governor",
+        about: "sends RESUMEs that too few governors have signed"),
     ]
   ) { $0.count("governors") != 0 }
 
@@ -82,8 +82,7 @@ extension LedgerFeature {
     ],
     properties: ["I5", "ObservedDurable"],
     behaviours: [
-      behaviour(.meddle, about: "sends requests to the replicas that it watches").restricted(
-        to: "observer")
+      .operators(.meddle, of: "observer", about: "sends requests to the replicas that it watches")
     ]
   ) { $0.count("observers") != 0 }
 
@@ -92,12 +91,6 @@ extension LedgerFeature {
     "HaltSpreads", "Accountable", "I4", "EpochUnique", "CutReceipts", "HaltEnds",
   ]
 
-  private static func behaviour(_ attack: OperatorAttack, about: String) -> BehaviourDefinition<
-    LedgerNode
-  > {
-    BehaviourDefinition(.init("\(attack)", about: about)) { _ in .forge(.operators(attack)) }
-  }
-
   /// Refuses settings of the operators that contradict each other, or would have no effect.
   static func validateOperators(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
     let given = scenario.parameters
@@ -105,53 +98,44 @@ extension LedgerFeature {
     let governors = given.count("governors") ?? 0
     let threshold = given.count("threshold") ?? 0
     let observers = scenario.groups.last?.nodes ?? NodeSet()
-    let problems: [(isPresent: Bool, path: String, message: String, hint: String)] = [
-      (
-        !modes.isEnabled(given) && settings != ModeSettings(), "parameters",
-        "the settings of the modes have no effect", "add 'modes: true'"
-      ),
-      (
-        settings.tick == .zero, "parameters.tick", "'tick' is 0 us",
-        "it must be above 0, as in '1 s'"
-      ),
-      (
-        settings.recoverAt >= settings.degradeAt, "parameters.recoverAt",
-        "'recoverAt' is not below 'degradeAt', so there is no hysteresis", "lower 'recoverAt'"
-      ),
-      (
-        governors == 0 && given.duration("review") != OperatorSettings().review,
-        "parameters.review", "'review' has no effect", "add 'governors: 3'"
-      ),
-      (
-        threshold > governors, "parameters.threshold",
-        "'threshold' is above the \(governors) governors",
-        "raise 'governors'"
-      ),
-      (
-        threshold > 0 && 2 * threshold <= governors, "parameters.threshold",
-        "\(threshold) of \(governors) governors are no majority", "raise 'threshold'"
-      ),
-      (
-        governors > 0 && given.count("retention") != 0, "parameters.retention",
-        "'retention' deletes the slots that a resurrection needs",
-        "leave 'retention' out, or 'governors'"
-      ),
-      (
-        given.count("subscribers") ?? 0 > scenario.clientNodes.count, "parameters.subscribers",
-        "there are more subscribers than clients", "lower 'subscribers'"
-      ),
-      (
-        given.count("domains") ?? 1 > given.count("sessions") ?? 1, "parameters.domains",
-        "a domain would have no session", "raise 'sessions'"
-      ),
-      (
-        !observers.isEmpty && !scenario.bandwidth.isEmpty, "parameters.observers",
-        "STATUS messages would use up the replicas' bandwidth, so observers would disturb them",
-        "limit the bandwidth of links instead of nodes"
-      ),
-    ]
-    return problems.filter(\.isPresent).map { .init($0.path, $0.message, hint: $0.hint) }
-      + idleBehaviours(in: scenario)
+    var errors: [SystemSchema.ValidationError] = []
+    func refuse(_ path: String, if isWrong: Bool, _ message: String, hint: String) {
+      if isWrong { errors.append(.init(path, message, hint: hint)) }
+    }
+    refuse(
+      "parameters", if: !modes.isEnabled(given) && settings != ModeSettings(),
+      "the settings of the modes have no effect", hint: "add 'modes: true'")
+    refuse(
+      "parameters.tick", if: settings.tick == .zero,
+      "'tick' is 0 us", hint: "it must be above 0, as in '1 s'")
+    refuse(
+      "parameters.recoverAt", if: settings.recoverAt >= settings.degradeAt,
+      "'recoverAt' is not below 'degradeAt', so there is no hysteresis", hint: "lower 'recoverAt'")
+    refuse(
+      "parameters.review",
+      if: governors == 0 && given.duration("review") != OperatorSettings().review,
+      "'review' has no effect", hint: "add 'governors: 3'")
+    refuse(
+      "parameters.threshold", if: threshold > governors,
+      "'threshold' is above the \(governors) governors", hint: "raise 'governors'")
+    refuse(
+      "parameters.threshold", if: threshold > 0 && 2 * threshold <= governors,
+      "\(threshold) of \(governors) governors are no majority", hint: "raise 'threshold'")
+    refuse(
+      "parameters.retention", if: governors > 0 && given.count("retention") != 0,
+      "'retention' deletes the slots that a resurrection needs",
+      hint: "leave 'retention' out, or 'governors'")
+    refuse(
+      "parameters.subscribers", if: given.count("subscribers") ?? 0 > scenario.clientNodes.count,
+      "there are more subscribers than clients", hint: "lower 'subscribers'")
+    refuse(
+      "parameters.domains", if: given.count("domains") ?? 1 > given.count("sessions") ?? 1,
+      "a domain would have no session", hint: "raise 'sessions'")
+    refuse(
+      "parameters.observers", if: !observers.isEmpty && !scenario.bandwidth.isEmpty,
+      "STATUS messages would use up the replicas' bandwidth, so observers would disturb them",
+      hint: "limit the bandwidth of links instead of nodes")
+    return errors + idleBehaviours(in: scenario)
   }
 
   /// The errors for behaviours whose part of the ledger is off, or whose node has nothing to forge.

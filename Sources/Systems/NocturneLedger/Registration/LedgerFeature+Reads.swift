@@ -57,12 +57,6 @@ extension LedgerFeature {
   ) { $0.count("reads") ?? 0 > 0 }
 }
 
-extension BehaviourDefinition where N == LedgerNode {
-  fileprivate static func read(_ attack: ReadAttack, of group: String, about: String) -> Self {
-    Self(.init("\(attack)", about: about, groups: [group])) { _ in .forge(.reads(attack)) }
-  }
-}
-
 extension LedgerConfiguration {
   /// Completes the settings of teleports and reads. The domains must be complete.
   mutating func configureReads(_ given: Parameters) {

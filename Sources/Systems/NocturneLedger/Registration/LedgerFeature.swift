@@ -15,3 +15,31 @@ struct LedgerFeature: Sendable {
     domains, coherence, modes, halting, observers, teleports, handover, reads,
   ]
 }
+
+extension BehaviourDefinition where N == LedgerNode {
+  /// The attacks on PBFT, and those on the ledger's own messages.
+  static let ledger: [Self] =
+    pbft { .consensus($0) } + [
+      Self(.init("forgeReceipt", about: "sends clients made-up outcomes", groups: ["replica"])) {
+        _ in .forge(.forgeReceipt)
+      },
+      Self(
+        .init(
+          "doubleSubmit", about: "sends other commands under its current and next request numbers",
+          groups: ["client"])
+      ) { _ in .forge(.doubleSubmit) },
+      Self(
+        .init(
+          "spamRequests", about: "sends unauthenticated requests",
+          options: [.init("every", .duration, "1 ms", about: "how often")], groups: ["client"])
+      ) { .forge(.spamRequests(RequestSpam(every: $0.duration("every") ?? .zero))) },
+    ]
+
+  static func operators(_ attack: OperatorAttack, of groups: String..., about: String) -> Self {
+    Self(.init("\(attack)", about: about, groups: groups)) { _ in .forge(.operators(attack)) }
+  }
+
+  static func read(_ attack: ReadAttack, of group: String, about: String) -> Self {
+    Self(.init("\(attack)", about: about, groups: [group])) { _ in .forge(.reads(attack)) }
+  }
+}

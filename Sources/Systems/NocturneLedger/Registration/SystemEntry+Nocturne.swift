@@ -51,7 +51,7 @@ extension SystemEntry {
       return LedgerFeature.all.first { $0.properties.contains(name) }?.isEnabled(parameters) ?? true
     }
     schema.mutants = PlantedBug.allCases.map { .init($0.name, breaks: $0.breaks) }
-    schema.modes = ReplicaMode.allCases.map(\.description)
+    schema.modes = ReplicaMode.labels
     schema.counters = [
       "lag alarms", "quarantines", "discarded logs", "resurrections", "slots cut",
       "replicas removed",
@@ -116,7 +116,7 @@ extension SystemEntry {
       configuration.workload.configure(for: group)
       configuration.parameters.lanes = configuration.workload.lanes
       do throws(LedgerConfigurationError) {
-        try configuration.validate()
+        _ = try configuration.validateAndResolveMutant()
       } catch {
         return Arrivals.thinkTimeErrors(scenario) + [scenarioFieldError(of: error, in: group)]
       }
@@ -131,25 +131,20 @@ extension SystemEntry {
     of error: LedgerConfigurationError, in group: ClientGroup
   ) -> SystemSchema.ValidationError {
     switch error {
-    case .tooFewReplicas: .init("n", "\(error)")
-    case .quorumsDisjoint, .quorumUnreachable: .init("quorum", "\(error)")
-    case .intervalDoesNotDivideWindow: .init("parameters.checkpoint", "\(error)")
-    case .unknownMutant: .init("mutant", "\(error)")
-    case .unknownName: .init("system", "\(error)")
+    case .tooFewReplicas: return .init("n", "\(error)")
+    case .quorumsDisjoint, .quorumUnreachable: return .init("quorum", "\(error)")
+    case .intervalDoesNotDivideWindow: return .init("parameters.checkpoint", "\(error)")
+    case .unknownMutant: return .init("mutant", "\(error)")
+    case .unknownName: return .init("system", "\(error)")
     case .outOfRange(let name, let value, let allowed):
-      outOfRangeError(scenarioFieldPath(of: name, in: group), value, allowed)
+      let path = scenarioFieldPath(of: name, in: group)
+      // Only durations have no upper bound.
+      if allowed.upperBound == .max {
+        return .init(path, "'\(path)' is \(value) us", hint: "it must be above 0, as in '400 ms'")
+      }
+      let hint = "allowed: \(allowed.lowerBound) to \(allowed.upperBound)"
+      return .init(path, "'\(path)' is \(value)", hint: hint)
     }
-  }
-
-  private static func outOfRangeError(
-    _ path: String, _ value: Int, _ allowed: ClosedRange<Int>
-  ) -> SystemSchema.ValidationError {
-    let isDuration = allowed.upperBound == .max  // Only durations have no upper bound.
-    return .init(
-      path, "'\(path)' is \(isDuration ? "\(value) us" : "\(value)")",
-      hint: isDuration
-        ? "it must be above 0, as in '400 ms'"
-        : "allowed: \(allowed.lowerBound) to \(allowed.upperBound)")
   }
 
   /// The scenario field that sets a configuration value.
@@ -194,12 +189,11 @@ extension LedgerConfiguration {
     if !scenario.crashingNodes.intersection(scenario.clientNodes).isEmpty {
       hasDurableClients = true
     }
-    let names = (0..<(given.count("sessions") ?? 1)).map { number in
-      Name(known: number == 0 ? "main" : "session-\(number)")
+    func numberedNames(_ prefix: String, count: Int?) -> [Name] {
+      (0..<(count ?? 1)).map { Name(known: $0 == 0 ? "main" : "\(prefix)-\($0)") }
     }
-    let domainNames = (0..<(given.count("domains") ?? 1)).map { number in
-      Name(known: number == 0 ? "main" : "domain-\(number)")
-    }
+    let names = numberedNames("session", count: given.count("sessions"))
+    let domainNames = numberedNames("domain", count: given.count("domains"))
     domains = domainNames.map { GenesisDomain(name: $0, lag: UInt32(given.count("lag") ?? 16)) }
     sessions = names.enumerated().map {
       GenesisSession(name: $1, domain: domainNames[$0 % domainNames.count])

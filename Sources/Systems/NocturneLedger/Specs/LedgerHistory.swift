@@ -104,7 +104,7 @@ struct LedgerHistory: Canonical {
     case .receipt(let receipt):
       let isWrongNumber = receipt.reason == .duplicateSequence || receipt.reason == .outOfOrder
       return .record([
-        "kind": .string(isWrongNumber ? receipt.reason.name : "REFUSED"), "command": command,
+        "kind": .string(isWrongNumber ? receipt.reason.labelText : "REFUSED"), "command": command,
         "time": .clamping(receipt.time),
       ])
     }
