@@ -50,7 +50,13 @@ struct MutantScenarioTests {
 
   @Test("Every mutant has one case, which expects its property to be violated")
   func coverage() {
-    let mutants = PlantedBug.allCases.filter { !$0.needsModelChecking }
+    // Only `check` finds these bugs. In a timed run, they are too rare or resending hides them.
+    let needModelChecking: [PlantedBug] = [
+      .consensus(.countRepeatedCommits), .consensus(.changeBeforeLog),
+      .consensus(.forgetEarlyPrepares), .consensus(.forgetEarlyCommits),
+      .consensus(.lateChangeStopsView),
+    ]
+    let mutants = PlantedBug.allCases.filter { !needModelChecking.contains($0) }
     #expect(Self.cases.map(\.scenario.name).sorted() == mutants.map(\.name).sorted())
     for one in Self.cases {
       let scenario = one.scenario.scenario

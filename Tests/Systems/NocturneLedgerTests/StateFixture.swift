@@ -123,3 +123,27 @@ struct StateFixture {
     ).canonicalBytes
   }
 }
+
+extension LedgerState {
+  /// The latest event of a session; nil if the session does not exist.
+  func latestEvent(of session: Name) -> LatestSessionEvent? {
+    findSession(session)?.session.head
+  }
+
+  func value(of key: Name, in session: Name) -> [UInt8]? {
+    guard let (domain, _) = findSession(session),
+      case .value(let bytes) = domains[domain].entries[.value(session, key)]
+    else { return nil }
+    return bytes
+  }
+
+  /// A counter of a session; 0 before its first addition.
+  func counter(_ key: Name, in session: Name) -> Int64 {
+    findSession(session).map { domains[$0.domain].counterValue(session, key) } ?? 0
+  }
+
+  /// The virtual node that holds an object, and the object's version.
+  func objectPlacement(of object: Name, in domain: Name) -> (node: Name, version: UInt64)? {
+    domains.first { $0.name == domain }?.placement(object).map { ($0.node, $0.version) }
+  }
+}

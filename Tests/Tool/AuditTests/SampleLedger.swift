@@ -152,7 +152,9 @@ struct SampleLedger {
       client: lane.client, lane: lane.lane,
       sequence: draw(6) == 0 ? next + UInt64(draw(4)) - 1 : next, session: session, kind: kind,
       payload: payload)
-    if draw(5) == 0 { command.expectedHead = script.state.latestEvent(of: name("s", session.text)) }
+    if draw(5) == 0 {
+      command.expectedHead = script.state.findSession(name("s", session.text))?.session.head
+    }
     if draw(8) == 0 { command.expireSlot = script.state.slot + UInt64(draw(3)) }
     return SignedCommand(
       command: command, signature: script.crypto.sign(command, .command, with: key))
@@ -170,7 +172,7 @@ struct SampleLedger {
       }.canonicalBytes
     case .teleport:
       let (domain, object) = (session.text == "t" ? name("e") : name("d", "d", "e"), name("o"))
-      let now = script.state.objectPlacement(of: object, in: domain)
+      let now = script.state.domains.first { $0.name == domain }?.placement(object)
       return MoveObjectPayload(
         domain: domain, object: name("o", "o", "o", "x"), from: name(now?.node.text ?? "a", "b"),
         to: name("a", "b", "c", "x"), expectedVersion: (now?.version ?? 0) + pick([0, 0, 1])

@@ -60,28 +60,6 @@ public struct LedgerState: Canonical {
       ? executedCommands[position] : nil
   }
 
-  /// The latest event of a session; nil if the session does not exist.
-  public func latestEvent(of session: Name) -> LatestSessionEvent? {
-    findSession(session)?.session.head
-  }
-
-  public func value(of key: Name, in session: Name) -> [UInt8]? {
-    guard let (domain, _) = findSession(session),
-      case .value(let bytes) = domains[domain].entries[.value(session, key)]
-    else { return nil }
-    return bytes
-  }
-
-  /// A counter of a session; 0 before its first addition.
-  public func counter(_ key: Name, in session: Name) -> Int64 {
-    findSession(session).map { domains[$0.domain].counterValue(session, key) } ?? 0
-  }
-
-  /// The virtual node that holds an object, and the object's version.
-  public func objectPlacement(of object: Name, in domain: Name) -> (node: Name, version: UInt64)? {
-    domains.first { $0.name == domain }?.placement(object).map { ($0.node, $0.version) }
-  }
-
   /// The state digest: the Merkle root over the roots of the domains, keys and lanes, and a hash of
   /// the remaining fields.
   mutating func digest(

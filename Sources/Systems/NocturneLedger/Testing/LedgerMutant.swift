@@ -224,13 +224,5 @@ public enum PlantedBug: CaseIterable, Canonical {
     }
   }
 
-  /// Whether only `check` finds the bug. In a timed run, it is too rare or resending hides it.
-  public var needsModelChecking: Bool {
-    [
-      .countRepeatedCommits, .changeBeforeLog, .forgetEarlyPrepares, .forgetEarlyCommits,
-      .lateChangeStopsView,
-    ].contains(inConsensus)
-  }
-
   var inConsensus: PBFTMutant? { if case .consensus(let mutant) = self { mutant } else { nil } }
 }

@@ -41,8 +41,7 @@ extension ServiceNode: PBFTNode {
   typealias Forgery = ServiceAttack<M>
 
   var consensus: PBFTReplica<ServiceApplication<M>>? {
-    get { if case .replica(let replica) = self { replica } else { nil } }
-    set { if let newValue { self = .replica(newValue) } }
+    if case .replica(let replica) = self { replica } else { nil }
   }
 
   static func command(in message: S.Message) -> S.Command? {

@@ -19,7 +19,7 @@ public protocol PBFTNode: Forging where S == Application.S {
   associatedtype Forgery = PBFTAttack<Self>
 
   /// The hosted replica; nil for other roles, such as clients.
-  var consensus: PBFTReplica<Application>? { get set }
+  var consensus: PBFTReplica<Application>? { get }
   /// The command that a message submits, if any.
   static func command(in message: S.Message) -> S.Command?
   /// Adds the host's own messages to those that a Byzantine replica may send under `check`.

@@ -5,12 +5,7 @@ extension LedgerNode: PBFTNode {
   public typealias Forgery = LedgerAttack
 
   public var consensus: Xavier? {
-    get { if case .replica(let replica) = self { replica.value.xavier } else { nil } }
-    set {
-      guard let newValue, case .replica(var replica) = self else { return }
-      replica.value.xavier = newValue
-      self = .replica(replica)
-    }
+    if case .replica(let replica) = self { replica.value.xavier } else { nil }
   }
 
   public static func command(in message: LedgerMessage) -> SignedCommand? {
