@@ -134,6 +134,8 @@ public struct LedgerTiming: Hashable, Canonical {
   public var summary = Ticks.seconds(10)
 
   public init() {}
+
+  var clientBackoff: RetryPolicy { RetryPolicy(initial: clientRetry, limit: consensus.resendLimit) }
 }
 
 extension Array {

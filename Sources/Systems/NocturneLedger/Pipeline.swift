@@ -39,8 +39,10 @@ public struct Pipeline: Canonical {
     guard magneto.isAuthentic(request, &context) else { return refuse(.badSignature) }
     let isFromClient = !setup.consensus.isReplica(sender)
     if isFromClient { phoenix.recordAddress(sender, of: lane.client) }
+    guard nightcrawler.pool.hasRoom(for: lane) else { return refuse(.busy) }
+    // Backups queue requests too, in case they become primary.
     let queued = QueuedRequest(hash: hash, command: request)
-    guard nightcrawler.enqueue(queued) else { return refuse(.busy) }
+    nightcrawler.pool.append(queued)
     if isFromClient { nightcrawler.relayAndAwaitExecution(queued, status, &context) }
     return .queued
   }
@@ -85,10 +87,10 @@ extension Pipeline: ReplicatedApplication {
   }
 
   public mutating func didRepropose(_ batch: Batch<Ledger>, hashes: [Digest]) {
-    nightcrawler.didRepropose(batch, hashes: hashes)
+    nightcrawler.pool.didRepropose(batch.commands, hashes: hashes)
   }
 
-  public mutating func didStartRequestTimer() { nightcrawler.didStartRequestTimer() }
+  public mutating func didStartRequestTimer() { nightcrawler.pool.didStartRequestTimer() }
 
   public mutating func didEnterView(_ status: ReplicaStatus, _ context: inout Context<Ledger>) {
     nightcrawler.didEnterView(status, &context)

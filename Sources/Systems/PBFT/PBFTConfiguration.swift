@@ -107,4 +107,7 @@ public struct PBFTTimeouts: Hashable, Canonical {
   public var limit = Ticks.seconds(64)
 
   public init() {}
+
+  /// The backoff from ``resend`` to ``resendLimit``.
+  public var resendBackoff: RetryPolicy { RetryPolicy(initial: resend, limit: resendLimit) }
 }

@@ -27,6 +27,10 @@ public struct Command: Canonical {
       throw InvalidValue("a payload of \(payload.count) bytes")
     }
   }
+
+  func signed(_ context: inout Context<Ledger>) -> SignedCommand {
+    SignedCommand(command: self, signature: context.sign(self, .command))
+  }
 }
 
 /// The latest event in a session's hash chain.

@@ -63,8 +63,7 @@ extension Client {
     // A retry goes to all replicas, so one correct replica is enough.
     let asksAll = workload.trust == .quorum || read.attempt > 0
     context.broadcast(message, to: asksAll ? setup.allReplicas : [NodeID(Int(readContact))])
-    let backoff = RetryPolicy(
-      initial: setup.timing.clientRetry, limit: setup.timing.consensus.resendLimit)
+    let backoff = setup.timing.clientBackoff
     context.setTimer(.query(read: id), after: backoff.delay(afterRetries: read.attempt))
   }
 

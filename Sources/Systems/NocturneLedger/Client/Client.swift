@@ -102,8 +102,7 @@ public struct Client: Canonical {
 
   func setRetryTimer(lane: Int, attempt: UInt8, _ context: inout Context<Ledger>) {
     if setup.mutant(.neverRetry) { return }
-    var backoff = RetryPolicy(
-      initial: setup.timing.clientRetry, limit: setup.timing.consensus.resendLimit)
+    var backoff = setup.timing.clientBackoff
     if setup.mutant(.unboundedBackoff) { backoff.limit = .never }
     var delay = backoff.delay(afterRetries: attempt)
     if let first = congestion?.firstRetry {
@@ -165,7 +164,7 @@ extension Client: LoadGenerator {
     var command = makeCommand(seed: request)
     (command.lane, command.sequence) = (UInt16(lane), lanes[lane].sequence)
     command.clientTime = context.now.microseconds
-    let signed = SignedCommand(command: command, signature: context.sign(command, .command))
+    let signed = command.signed(&context)
     let hash = context.hash(command, .command)
     context.observe(.submitted(request: request, command: hash))
     context.observe(.admitted(request: request))

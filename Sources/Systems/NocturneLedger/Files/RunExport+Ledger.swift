@@ -12,10 +12,12 @@ extension RunExport {
   private static func ledgerFiles(_ nodes: [FinishedNode], _ crypto: CryptoProvider) -> Content {
     var best: (replica: Replica, last: ExecutionHeader, node: FinishedNode)?
     var isCompacted = false
+    var lastFinal: UInt64 = 0
     for node in nodes {
       guard let replica = (node.state as? LedgerNode)?.replica else { continue }
       let log = replica.xavier.log
       guard log.lastFinal > 0 else { continue }
+      lastFinal = max(lastFinal, log.lastFinal)
       if log[1] == nil { isCompacted = true }
       guard log[1] != nil,
         let last = (1...log.lastFinal).last(where: { log[$0]?.proof != nil }).flatMap({ log[$0] })
@@ -26,7 +28,7 @@ extension RunExport {
       }
     }
     // Refuse if a compacted log is ahead: the shorter log would look like the whole ledger.
-    guard !isCompacted || best?.last.slot ?? 0 >= lastFinalSlot(of: nodes) else {
+    guard !isCompacted || best?.last.slot ?? 0 >= lastFinal else {
       return .unavailable(
         reason: "no correct replica has all final slots: snapshots have replaced the first ones",
         hint: "set 'parameters.retention' to 0, and let state transfers finish")
@@ -40,13 +42,6 @@ extension RunExport {
       through: best.last.slot, stored: best.node.records as? [LedgerRecord] ?? [])
     writer.seal(slot: best.last.slot, replica: best.replica.xavier.log.replica, key: key, crypto)
     return .files(writer.files)
-  }
-
-  private static func lastFinalSlot(of nodes: [FinishedNode]) -> UInt64 {
-    nodes.reduce(0) { last, node in
-      guard let replica = (node.state as? LedgerNode)?.replica else { return last }
-      return max(last, replica.xavier.log.lastFinal)
-    }
   }
 }
 

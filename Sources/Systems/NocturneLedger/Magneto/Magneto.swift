@@ -110,9 +110,9 @@ struct Magneto: Canonical {
 extension LedgerState {
   /// The digest of a peer's state at a checkpoint; nil if the state is malformed.
   func digestIfWellFormed(setup: LedgerSetup, _ context: inout Context<Ledger>) -> Digest? {
-    guard domains.count == setup.genesis.domains.count, verifyExecutedDigest(&context) else {
-      return nil
-    }
+    guard domains.count == setup.genesis.domains.count,
+      executedDigest == checkpointExecutedDigest(&context)
+    else { return nil }
     var state = self
     return state.digest(setup: setup, crypto: &context)
   }

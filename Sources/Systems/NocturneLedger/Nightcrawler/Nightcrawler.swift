@@ -8,7 +8,7 @@ struct Nightcrawler: Canonical {
   let setup: LedgerSetup
   /// The state after the last executed slot.
   private(set) var state: LedgerState
-  private(set) var pool = RequestPool<SignedCommand>()
+  var pool = RequestPool<SignedCommand>()
   private var offers = ServedOffers()
 
   init(setup: LedgerSetup, state: LedgerState) { (self.setup, self.state) = (setup, state) }
@@ -18,13 +18,6 @@ struct Nightcrawler: Canonical {
   /// Whether the request's sequence number was used before the last checkpoint.
   func isSequencePruned(_ request: SignedCommand) -> Bool {
     request.sequence <= state.lanes[request.laneKey]?.floor ?? 0
-  }
-
-  /// Returns false if the pool is full. Backups queue requests too, in case they become primary.
-  mutating func enqueue(_ request: QueuedRequest<SignedCommand>) -> Bool {
-    guard pool.hasRoom(for: request.command.laneKey) else { return false }
-    pool.append(request)
-    return true
   }
 
   /// At a backup, forwards a request to the primary and expects it to be ordered.
@@ -66,12 +59,6 @@ struct Nightcrawler: Canonical {
     }
     return taken
   }
-
-  mutating func didRepropose(_ batch: Batch<Ledger>, hashes: [Digest]) {
-    pool.didRepropose(batch.commands, hashes: hashes)
-  }
-
-  mutating func didStartRequestTimer() { pool.didStartRequestTimer() }
 
   mutating func didEnterView(_ status: ReplicaStatus, _ context: inout Context<Ledger>) {
     for request in pool.didEnterView(status, state.lanes.lastSequence) {

@@ -136,18 +136,16 @@ struct Phoenix: Canonical {
       let report = OutcomeReport(
         outcome: outcome, path: tree.inclusionProof(forLeaf: index), header: entry.header,
         backing: backing)
-      send(report, toReceiversOf: outcome, &context)
+      send(report, &context)
     }
     if level == .final { dropEvents(of: slot) }
   }
 
-  func send(
-    _ report: OutcomeReport, toReceiversOf outcome: Outcome, _ context: inout Context<Ledger>
-  ) {
-    if let client = address(of: outcome.client) {
+  private func send(_ report: OutcomeReport, _ context: inout Context<Ledger>) {
+    if let client = address(of: report.outcome.client) {
       context.send(.client(.outcome(report)), to: client)
     }
-    guard case .event(let event) = outcome else { return }
+    guard case .event(let event) = report.outcome else { return }
     for subscription in subscriptions where subscription.session == event.session {
       context.send(.client(.deliver(report)), to: setup.node(ofClient: Int(subscription.client)))
     }

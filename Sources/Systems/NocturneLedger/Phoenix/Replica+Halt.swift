@@ -67,8 +67,7 @@ extension Replica {
     if state.ticket == nil, state.resumeRecord != nil || !state.isDurable {
       state.ticket = context.write(.local(state.resumeRecord ?? .halt(state.proof)), to: .epochs)
     }
-    let timeouts = setup.timing.consensus
-    let backoff = RetryPolicy(initial: timeouts.resend, limit: timeouts.resendLimit)
+    let backoff = setup.timing.consensus.resendBackoff
     context.setTimer(.halt, after: backoff.delay(afterRetries: state.repeats))
     state.repeats = min(state.repeats + 1, RetryPolicy.maxDoublings)
     halt = state

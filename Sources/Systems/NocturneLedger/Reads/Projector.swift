@@ -78,8 +78,7 @@ struct Projector: Canonical {
     if setup.mutant(.stopsOnStoreError) { return }
     transaction?.ticket = nil
     transaction?.failures = min(failures + 1, RetryPolicy.maxDoublings)
-    let timeouts = setup.timing.consensus
-    let backoff = RetryPolicy(initial: timeouts.resend, limit: timeouts.resendLimit)
+    let backoff = setup.timing.consensus.resendBackoff
     context.setTimer(.project, after: backoff.delay(afterRetries: failures))
   }
 

@@ -91,15 +91,13 @@ extension LedgerState {
     executedCommands.removeAll { command in
       command.sequence <= lanes[command.lane]?.lastSequence ?? 0
     }
-    executedDigest = crypto.hash(
-      ExecutedCommandsHashInput(previous: .zero, commands: executedCommands), .executedCommands)
+    executedDigest = checkpointExecutedDigest(&crypto)
   }
 
-  /// Whether the list of executed commands matches its digest. Valid only at a checkpoint slot.
-  func verifyExecutedDigest(_ crypto: inout some CryptoVerifier & ~Copyable) -> Bool {
-    executedDigest
-      == crypto.hash(
-        ExecutedCommandsHashInput(previous: .zero, commands: executedCommands), .executedCommands)
+  /// The digest of the list of executed commands. It is `executedDigest` only at a checkpoint slot.
+  func checkpointExecutedDigest(_ crypto: inout some CryptoVerifier & ~Copyable) -> Digest {
+    crypto.hash(
+      ExecutedCommandsHashInput(previous: .zero, commands: executedCommands), .executedCommands)
   }
 }
 

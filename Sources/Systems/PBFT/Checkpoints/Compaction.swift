@@ -1,5 +1,23 @@
 import NocturneKit
 
+/// The application's state after a checkpoint slot.
+@Canonical
+struct CheckpointState<S: PBFTSystem>: Canonical {
+  let state: S.State
+  let header: ExecutionHeader
+}
+
+/// The states that a replica keeps in memory for state transfer and log compaction.
+@Canonical
+struct SnapshotCache<S: PBFTSystem>: Canonical {
+  /// Ascending by slot.
+  var states: [CheckpointState<S>] = []
+  /// A peer's snapshot that is installed but not yet durable.
+  var incoming: Snapshot<S>?
+
+  subscript(slot: UInt64) -> CheckpointState<S>? { states.first { $0.header.slot == slot } }
+}
+
 // Log compaction: snapshots replace old slots, and stable checkpoints replace old votes.
 extension PBFTReplica {
   /// The number of slots between stored snapshots; 0 without compaction.
@@ -16,7 +34,9 @@ extension PBFTReplica {
 
   /// Discards the states below a slot, except those that compaction still needs.
   mutating func discardSnapshots(below slot: UInt64) {
-    snapshots.retainSnapshots { [isCompactionPoint] in $0 >= slot || isCompactionPoint($0) }
+    snapshots.states.removeAll { [isCompactionPoint] in
+      $0.header.slot < slot && !isCompactionPoint($0.header.slot)
+    }
   }
 
   /// Writes the latest snapshot that is a full compaction interval below the stable checkpoint.

@@ -46,7 +46,7 @@ extension PBFTReplica {
         record: record, header: header, execution: header.digest(&context), isFetched: isFetched))
     let needsSnapshots = configuration.replicaCount > 1 || configuration.retention > 0
     if needsSnapshots, configuration.isCheckpointSlot(header.slot) {
-      snapshots.appendCheckpointState(application.state, header)
+      snapshots.states.append(CheckpointState(state: application.state, header: header))
     }
   }
 

@@ -40,12 +40,10 @@ extension PBFTReplica {
     let endorsements = anchors.map {
       ReplicaSignature(replica: $0.body.replica, signature: $0.signature)
     }
-    let isProof = configuration.verifyQuorum(
-      endorsements, size: configuration.anchorQuorum, .anchor, &context
-    ) {
-      AnchorBody(epoch: body.epoch, slot: body.slot, execution: body.execution, replica: $0)
-    }
-    guard isProof else { return }
+    guard
+      configuration.verifyQuorum(
+        endorsements, size: configuration.anchorQuorum, .anchor, &context, body: body.naming)
+    else { return }
     log.setFinalityProof(FinalityProof(kind: .anchors, endorsements: endorsements), for: body.slot)
     finaliseIfStoredByQuorum(body.slot, &context)
   }

@@ -60,6 +60,10 @@ public struct CheckpointProof: Hashable, Canonical {
     CheckpointBody(epoch: epoch, slot: slot, execution: execution, state: state, replica: replica)
   }
 
+  func endorsed(by endorsements: [ReplicaSignature]) -> Self {
+    Self(epoch: epoch, slot: slot, execution: execution, state: state, endorsements: endorsements)
+  }
+
   func validate() throws(InvalidValue) {
     try endorsements.requireAscendingReplicas()
   }

@@ -32,6 +32,11 @@ public struct AnchorBody: Hashable, Canonical {
   public init(epoch: UInt32, slot: UInt64, execution: Digest, replica: UInt16) {
     (self.epoch, self.slot, self.execution, self.replica) = (epoch, slot, execution, replica)
   }
+
+  /// The same statement by another replica.
+  func naming(_ replica: UInt16) -> Self {
+    Self(epoch: epoch, slot: slot, execution: execution, replica: replica)
+  }
 }
 
 /// A CHECKPOINT: a replica's vote for its state after a checkpoint slot.

@@ -155,8 +155,7 @@ extension PBFTReplica {
 
   mutating func install(_ snapshot: Snapshot<S>, _ context: inout Context<S>) {
     log.skip(to: snapshot.proof, keepsHistory: configuration.retention == 0)
-    snapshots = SnapshotCache()
-    snapshots.appendCheckpointState(snapshot.state, snapshot.header)
+    snapshots = SnapshotCache(states: [.init(state: snapshot.state, header: snapshot.header)])
     application.install(snapshot, status)
     emit(.logTruncated, &context)
   }

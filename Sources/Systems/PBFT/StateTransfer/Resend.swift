@@ -26,8 +26,7 @@ extension PBFTReplica {
     if resendTimer.isArmed { return }
     resendTimer.isArmed = true
     resendTimer.progressWhenArmed = progress
-    let (base, limit) = (configuration.timeouts.resend, configuration.timeouts.resendLimit)
-    let delay = max(base, min(base * (1 << UInt64(resendTimer.attempt)), limit))
+    let delay = configuration.timeouts.resendBackoff.delay(afterRetries: resendTimer.attempt)
     context.setTimer(pbft: .resend, after: delay)
   }
 
@@ -46,7 +45,7 @@ extension PBFTReplica {
     if progress == resendTimer.progressWhenArmed {
       resendUnfinishedWork(&context)
       probeSilentPeers(&context)
-      resendTimer.attempt = min(resendTimer.attempt + 1, 30)
+      resendTimer.attempt = min(resendTimer.attempt + 1, RetryPolicy.maxDoublings)
     } else {
       if log.lastExecuted < peerProgress.overdueSlot { fetchMissingSlots(&context) }
       resendTimer.attempt = 0

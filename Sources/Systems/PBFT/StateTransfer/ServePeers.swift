@@ -84,9 +84,7 @@ extension PBFTReplica {
         let own = log.signAnchor(for: slot, &context)
       else { continue }
       return proof.endorsements.adding(own.signature, of: id).map {
-        var body = own.body
-        body.replica = $0.replica
-        return Anchor(body: body, signature: $0.signature)
+        Anchor(body: own.body.naming($0.replica), signature: $0.signature)
       }
     }
     return log.signAnchor(for: log.lastDurable, &context).map { [$0] } ?? []

@@ -101,15 +101,12 @@ public enum PBFTMutant: UInt8, CaseIterable, Canonical {
 // The body of the mutant `acceptsTwoDigests`.
 extension PBFTReplica {
   /// The mutant accepts each digest only once, which keeps the state space finite.
-  func wouldAcceptSecondDigest(_ digest: Digest, in slot: SlotState<S>) -> Bool {
-    mutant(.acceptsTwoDigests) && slot.proposal?.body.batch != digest
-      && !slot.oldBatches.contains { $0.digest == digest }
-  }
-
   mutating func acceptConflictingProposal(
     _ proposal: Proposal<S>, at index: Int, _ context: inout Context<S>
   ) {
-    guard wouldAcceptSecondDigest(proposal.body.batch, in: window.slots[index]),
+    let digest = proposal.body.batch
+    guard window.slots[index].proposal?.body.batch != digest,
+      !window.slots[index].oldBatches.contains(where: { $0.digest == digest }),
       let hashes = proposal.batch.commandHashesIfSorted(&context)
     else { return }
     if let old = window.slots[index].proposal {

@@ -58,10 +58,6 @@ struct ViewState: Canonical {
     (lastNewView, pendingNewView, resendAllowance) = (newView, nil, NodeSet())
     lastReproposed = max(
       body.viewChanges.highestCheckpoint?.slot ?? 0, body.proposals.last?.body.slot ?? 0)
-    discardViewChanges(through: current)
-  }
-
-  mutating func discardViewChanges(through view: UInt32) {
-    viewChanges.removeAll { $0.body.newView <= view }
+    viewChanges.removeAll { $0.body.newView <= body.newView }
   }
 }

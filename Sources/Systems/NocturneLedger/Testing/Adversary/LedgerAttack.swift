@@ -50,8 +50,7 @@ public enum LedgerAttack: Forger {
       successor.sequence &+= 1
       conflicting.clientTime &+= 1
       let forged = [successor, conflicting].map {
-        let request = SignedCommand(command: $0, signature: context.sign($0, .command))
-        return effects.forge(outgoing, .client(.request(request)))
+        effects.forge(outgoing, .client(.request($0.signed(&context))))
       }
       return [forged[0], outgoing, forged[1]]
     }

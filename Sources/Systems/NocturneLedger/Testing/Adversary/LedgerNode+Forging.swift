@@ -66,10 +66,7 @@ extension LedgerNode: PBFTNode {
   {
     switch message {
     case .client(.request(let request)) where consensus == nil:
-      .client(
-        .request(
-          SignedCommand(
-            command: request.command, signature: context.sign(request.command, .command))))
+      .client(.request(request.command.signed(&context)))
     case .consensus(let message): adversary?.signAgain(message, &context).map { .consensus($0) }
     case .client(let message): adversary?.signAgain(message, &context).map { .client($0) }
     case .operators: nil  // Behaviours forge these; a schedule cannot.

@@ -258,8 +258,7 @@ public struct ForgeryEnumeration<Application: AttackableApplication> {
       for votes in quorums(
         in: overheard.checkpoints, for: key, size: configuration.quorum, &context)
       {
-        var proof = key
-        proof.endorsements = votes
+        let proof = key.endorsed(by: votes)
         stable.append(proof)
         add(.slots(SlotTransfer(stable: proof)))
         finalise(key.execution, FinalityProof(kind: .checkpoints, endorsements: votes))

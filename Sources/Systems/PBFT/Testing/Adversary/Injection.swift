@@ -99,11 +99,8 @@ extension ByzantineReplica {
   private func signAgain(_ original: CheckpointProof, _ context: inout Context<S>)
     -> CheckpointProof?
   {
-    signAgain(original.endorsements, .checkpoint, &context, body: original.voteBody).map {
-      var proof = original
-      proof.endorsements = $0
-      return proof
-    }
+    signAgain(original.endorsements, .checkpoint, &context, body: original.voteBody)
+      .map(original.endorsed)
   }
 
   private func signAgain(_ original: SlotTransfer<S>, _ context: inout Context<S>)

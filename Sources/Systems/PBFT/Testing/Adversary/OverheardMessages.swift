@@ -75,9 +75,7 @@ struct OverheardMessages<S: PBFTSystem> {
 
   private mutating func add(_ proof: CheckpointProof?, _ context: inout Context<S>) {
     guard let proof else { return }
-    var key = proof
-    key.endorsements = []
-    checkpoints.add(key, proof.endorsements, configuration, &context)
+    checkpoints.add(proof.endorsed(by: []), proof.endorsements, configuration, &context)
   }
 }
 
@@ -123,12 +121,6 @@ struct SignaturePool<Key: Canonical> {
       known = known.adding(context.sign(body(key, node.index), tag, as: node), of: node.index)
     }
     return known.subsets(ofSize: size)
-  }
-}
-
-extension AnchorBody {
-  func naming(_ replica: UInt16) -> Self {
-    AnchorBody(epoch: epoch, slot: slot, execution: execution, replica: replica)
   }
 }
 

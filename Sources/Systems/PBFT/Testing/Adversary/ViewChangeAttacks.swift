@@ -150,11 +150,8 @@ extension ByzantineReplica {
   private func isColluder(_ replica: UInt16) -> Bool { colluders.contains(NodeID(Int(replica))) }
 
   func ownViewChange(in message: PBFTMessage<S>) -> ViewChangeBody? {
-    if case .viewChange(let change) = message, change.body.replica == id {
-      change.body
-    } else {
-      nil
-    }
+    guard case .viewChange(let change) = message, change.body.replica == id else { return nil }
+    return change.body
   }
 
   private func ownNewView(in message: PBFTMessage<S>) -> NewViewBody? {
