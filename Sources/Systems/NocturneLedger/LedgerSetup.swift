@@ -23,7 +23,7 @@ public final class LedgerSetup: Canonical {
   let maxLag: UInt32
   private let clientsByKey: OrderedMap<PublicKey, NodeID>
 
-  public init(
+  init(
     genesis: Genesis, plantedBug: PlantedBug? = nil, quorum: Int? = nil,
     timing: LedgerTiming = LedgerTiming(), retention: UInt32 = 0,
     subscriptions: [LedgerSubscription] = [], operators: OperatorSettings = OperatorSettings(),
@@ -115,8 +115,6 @@ public struct LedgerSubscription: Hashable, Comparable, Canonical {
   public var session: Name
   public var client: UInt16
 
-  public init(session: Name, client: UInt16) { (self.session, self.client) = (session, client) }
-
   public static func < (left: Self, right: Self) -> Bool {
     (left.session, left.client) < (right.session, right.client)
   }
@@ -132,8 +130,6 @@ public struct LedgerTiming: Hashable, Canonical {
   public var fanOut = Ticks.zero
   /// The interval that one summary of rejected requests covers, T_rs.
   public var summary = Ticks.seconds(10)
-
-  public init() {}
 
   var clientBackoff: RetryPolicy { RetryPolicy(initial: clientRetry, limit: consensus.resendLimit) }
 }

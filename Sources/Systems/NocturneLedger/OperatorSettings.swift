@@ -15,8 +15,6 @@ public struct OperatorSettings: Hashable, Canonical {
   /// The nodes that the scenario stops for good. Only the properties use this, not the protocol.
   var stopping = NodeSet()
 
-  public init() {}
-
   var reportsModes: Bool { modes != nil || halts }
 }
 

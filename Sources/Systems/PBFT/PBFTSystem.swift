@@ -34,11 +34,6 @@ extension PBFTSystem {
   public static var breaksTiesByDigest: Bool { false }
 }
 
-extension PBFTSystem where Timer == PBFTTimer {
-  public static func wrap(timer: PBFTTimer) -> Timer { timer }
-  public static func unwrap(timer: Timer) -> PBFTTimer? { timer }
-}
-
 extension PBFTSystem where Record == PBFTRecord<Self> {
   public static func wrap(record: PBFTRecord<Self>) -> Record { record }
   public static func unwrap(record: Record) -> PBFTRecord<Self>? { record }

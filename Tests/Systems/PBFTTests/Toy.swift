@@ -161,3 +161,8 @@ extension SystemEntry {
     return SystemEntry(schema, blueprint.withProjection(DirectProjection<Toy.Fact>.self))
   }
 }
+
+extension Toy {
+  static func wrap(timer: PBFTTimer) -> Timer { timer }
+  static func unwrap(timer: Timer) -> PBFTTimer? { timer }
+}

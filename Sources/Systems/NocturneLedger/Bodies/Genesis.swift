@@ -112,6 +112,4 @@ public struct GenesisParameters: Hashable, Canonical {
   /// The maximum difference between a new proposal's timestamp and a backup's clock, in
   /// microseconds.
   public var clockTolerance: UInt64 = 2_000_000
-
-  public init() {}
 }

@@ -35,8 +35,6 @@ public struct LedgerWorkload: Hashable, Canonical {
   public var reads: UInt16 = 0
   public var trust = TrustLevel.local
 
-  public init() {}
-
   var learnsFromOutcomes: Bool { teleportEvery > 0 || reads > 0 }
 
   /// The payload of a client's `number`-th command, from 1. `seed` generates the value of a `put`.

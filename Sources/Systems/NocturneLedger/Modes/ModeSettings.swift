@@ -26,6 +26,4 @@ public struct ModeSettings: Hashable, Canonical {
   public var storeLatency = Ticks.milliseconds(100)
   /// The budget from executing a slot to storing it. A p95 above twice the budget is a failure.
   public var latencyBudget = Ticks.milliseconds(200)
-
-  public init() {}
 }

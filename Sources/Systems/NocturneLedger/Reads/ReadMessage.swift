@@ -86,8 +86,6 @@ public struct ReadSettings: Hashable, Canonical {
   public var hasViews = false
   /// The longest time that a replica holds a query before it answers "not yet", T_q.
   public var queryWait = Ticks.milliseconds(200)
-
-  public init() {}
 }
 
 extension Tag {
