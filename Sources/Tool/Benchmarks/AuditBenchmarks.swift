@@ -10,15 +10,12 @@ enum AuditBenchmarks {
   static let quick = rate(name: "audit-20k", events: 20_000)
 
   /// The rows that run only when they are named. The memory is the peak of the whole process.
-  static let long = [
+  static let long: [Benchmark] = [
     rate(name: "audit-million", events: 1_000_000),
-    Benchmark(
-      name: "audit-million-memory", unit: "process", measure: .bytes(limit: 200_000_000),
-      gateMilli: 1_000,
-      run: {
-        if mostEvents.load(ordering: .relaxed) < 1_000_000 { _ = measureAudit(events: 1_000_000) }
-        return ProcessClock.peakBytes
-      }),
+    .memory("audit-million-memory", atMost: 200_000_000) {
+      if mostEvents.load(ordering: .relaxed) >= 1_000_000 { return }
+      _ = valueOrTrap { try measureAudit(events: 1_000_000) }
+    },
   ]
 
   /// The size of the largest audit in this process.
@@ -26,37 +23,31 @@ enum AuditBenchmarks {
 
   private static func rate(name: String, events: Int) -> Benchmark {
     Benchmark(
-      name: name, unit: "signature", measure: .nanoseconds, gateMilli: 800,
+      name: name, unit: "signature", gateMilli: 800,
       baseline: .kernel("libsodium's verify", { measureVerify(count: min(events, 200_000)) }),
-      run: { measureAudit(events: events) })
+      run: { valueOrTrap { try measureAudit(events: events) } })
   }
 
   /// Writes a ledger to disk and audits it. Returns the audit's CPU picoseconds per signature.
-  private static func measureAudit(events: Int) -> UInt64 {
+  private static func measureAudit(events: Int) throws -> UInt64 {
     var configuration = LedgerConfiguration()
     configuration.clients = 4
-    do {
-      let made = try Subprocess(executable: "/bin/sh", arguments: ["-c", "mktemp -d"]).run()
-      let folder = String(made.outputText.prefix { $0 != "\n" })
-      precondition(made.exitCode == 0 && !folder.isEmpty, "there is no temporary folder")
-      defer { try? FileSystem.remove(folder) }
-      var ledger = try ScriptedLedger(configuration)
-      let slots = (events + 63) / 64
-      for slot in 1...slots {
-        ledger.appendFullSlot()
-        if slot == slots { ledger.seal() }
-        while let file = ledger.writer.files.popLast() {
-          try AtomicFile.write(file.bytes, to: Path.join(folder, file.path))
-        }
+    let folder = try makeTemporaryFolder()
+    defer { try? FileSystem.remove(folder) }
+    var ledger = try ScriptedLedger(configuration)
+    let slots = (events + 63) / 64
+    for slot in 1...slots {
+      ledger.appendFullSlot()
+      if slot == slots { ledger.seal() }
+      while let file = ledger.writer.files.popLast() {
+        try AtomicFile.write(file.bytes, to: Path.join(folder, file.path))
       }
-      let clock = CPUStopwatch()
-      let report = try LedgerFiles(folder: folder).audit(workers: ThreadPool())
-      precondition(report.failure == nil && report.counts.events >= events, "\(report)")
-      mostEvents.max(events, ordering: .relaxed)
-      return clock.picoseconds(per: report.counts.signatures)
-    } catch {
-      preconditionFailure("the benchmark's ledger cannot be written or read: \(error)")
     }
+    let clock = CPUStopwatch()
+    let report = try LedgerFiles(folder: folder).audit(workers: ThreadPool())
+    precondition(report.failure == nil && report.counts.events >= events, "\(report)")
+    mostEvents.max(events, ordering: .relaxed)
+    return clock.picoseconds(per: report.counts.signatures)
   }
 
   /// Verifies signatures of messages as long as a command. Returns picoseconds per signature.

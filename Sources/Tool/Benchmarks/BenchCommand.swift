@@ -5,12 +5,19 @@ import Registration
 import Reporting
 import Runner
 
+/// The rows that run when none is named, in the order of the report.
+private let standardBenchmarks: [Benchmark] =
+  EventQueueBenchmark.rows + SimulatorBenchmarks.rows + ScenarioBenchmarks.ledgerRows
+  + CommandBenchmarks.rows + ScenarioBenchmarks.scaleRows
+  + [AuditBenchmarks.quick, MonitorBenchmark.row] + ModelBenchmarks.rows
+  + SimulatorBenchmarks.overheadRows
+
 /// The action of `nocturne-bench bench`.
 package func runBenchmarks(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
-  let known = BenchmarkTable.all + AuditBenchmarks.long + SpecBenchmarks.long
+  let known = standardBenchmarks + AuditBenchmarks.long + SpecBenchmarks.long
   let names = known.map(\.name)
   var chosen: [Benchmark] = []
   var diagnostics: [Diagnostic] = []
@@ -43,14 +50,14 @@ package func runBenchmarks(
     return .unmet
   }
   let (results, hasFailedPeer) = measureMedians(
-    chosen.isEmpty ? BenchmarkTable.all : chosen, rounds: arguments.intValue(.rounds) ?? 5,
+    chosen.isEmpty ? standardBenchmarks : chosen, rounds: arguments.intValue(.rounds) ?? 5,
     peers: arguments.stringValue(.peers), console)
   let exit: ExitCode = hasFailedPeer || results.contains { $0.isMet == false } ? .unmet : .met
   if arguments.has(.json) {
     let document: JSONObject = ["rows": results.map(\.json)]
     console.writeLine(document.output(of: "bench", exit: exit.rawValue))
   } else {
-    for line in BenchmarkFormatter.formatTable(results) { console.writeLine(line) }
+    for line in BenchmarkResult.formatTable(results) { console.writeLine(line) }
   }
   return exit
 }
@@ -69,6 +76,7 @@ func measureMedians(
       if Interrupt.isRequested { break }
       ours[index].append(benchmark.run())
       switch benchmark.baseline {
+      case .limit(let limit): theirs[index].append(limit)
       case .program(let peer):
         if let peers, let figure = peer.measurePicosecondsPerItem(in: peers) {
           theirs[index].append(figure)
@@ -78,11 +86,8 @@ func measureMedians(
         }
       case .kernel(_, let run): theirs[index].append(run())
       case .spin(let peer):
-        if let figure = peer.measurePicosecondsPerItem({
-          console.writeErrorLine("\(benchmark.name): \($0)")
-        }) {
-          theirs[index].append(figure)
-        }
+        func warn(_ text: String) { console.writeErrorLine("\(benchmark.name): \(text)") }
+        if let figure = peer.measurePicosecondsPerItem(warn) { theirs[index].append(figure) }
       case .tlc(let figure):
         do { theirs[index] += try tlc.map { [figure(try $0.get())] } ?? [] } catch {
           if round == 1 { console.writeErrorLine("error: \(benchmark.name): TLC failed: \(error)") }
@@ -93,12 +98,17 @@ func measureMedians(
     }
     console.writeErrorLine("round \(round) of \(rounds) done")
   }
-  let results = benchmarks.indices.compactMap { index -> BenchmarkResult? in
-    guard let median = BenchmarkFormatter.median(ours[index]) else { return nil }
-    return BenchmarkResult(
-      benchmark: benchmarks[index], ours: median, peer: BenchmarkFormatter.median(theirs[index]))
+  let results = benchmarks.indices.compactMap { index in
+    median(ours[index]).map {
+      BenchmarkResult(benchmark: benchmarks[index], ours: $0, peer: median(theirs[index]))
+    }
   }
   return (results, hasFailedPeer)
+}
+
+/// The lower median; nil for an empty array.
+private func median(_ values: [UInt64]) -> UInt64? {
+  values.isEmpty ? nil : values.sorted()[(values.count - 1) / 2]
 }
 
 #if NOCTURNE_CROSS_MODULE
@@ -106,15 +116,3 @@ func measureMedians(
 #else
   private let isCrossModuleOptimised = false
 #endif
-
-extension BenchmarkResult {
-  /// A row of the JSON report. Above 1,000, `ratioMilli` means that Nocturne is better.
-  var json: JSONObject {
-    [
-      "name": benchmark.name, "unit": BenchmarkFormatter.unit(of: benchmark), "ours": ours,
-      "peer": peer ?? BenchmarkFormatter.performanceTarget(of: benchmark),
-      "peerName": BenchmarkFormatter.baselineName(of: benchmark), "ratioMilli": ratioMilli,
-      "gateMilli": benchmark.gateMilli, "met": isMet,
-    ]
-  }
-}

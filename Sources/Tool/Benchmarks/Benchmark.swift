@@ -1,23 +1,21 @@
 import Host
 
-/// One row of `nocturne-bench bench`: a workload that is compared with a baseline or a limit.
+/// One row of `nocturne-bench bench`: a workload that is compared with a baseline.
 struct Benchmark: Sendable {
-  /// The measured quantity, and its conversion to a speed ratio in which larger is better.
+  /// The measured quantity.
   enum MeasuredQuantity: Sendable {
-    /// CPU time per item. The ratio is the baseline's time divided by ours.
+    /// CPU time per item.
     case nanoseconds
-    /// Items per CPU second. The ratio is our rate divided by the limit.
-    case perSecond(limit: UInt64)
-    /// CPU time per round. The ratio is the limit divided by our time.
-    case microseconds(limit: UInt64)
-    /// Peak memory. The ratio is the limit divided by ours.
-    case bytes(limit: UInt64)
-    /// Peak memory. The ratio is the baseline's divided by ours.
-    case peakBytes
+    /// Items per CPU second.
+    case perSecond
+    /// Peak memory.
+    case bytes
   }
 
-  /// The workload that a benchmark is compared with.
+  /// The source of the figure that a benchmark is compared with.
   enum Baseline: Sendable {
+    /// A fixed target.
+    case limit(UInt64)
     /// An external program that does the same work.
     case program(ProgramBaseline)
     /// A named variant of our own workload.
@@ -26,51 +24,52 @@ struct Benchmark: Sendable {
     case spin(SpinBaseline)
     /// One of TLC's figures for the same models.
     case tlc(@Sendable (SpecBenchmarks.Figures) -> UInt64)
-
-    var name: String {
-      switch self {
-      case .program(let peer): peer.name
-      case .kernel(let name, _): name
-      case .spin: SpinBaseline.name
-      case .tlc: "TLC"
-      }
-    }
   }
 
   let name: String
   /// The name of one item of work, such as "message".
   let unit: String
-  let measure: MeasuredQuantity
+  var measure = MeasuredQuantity.nanoseconds
   /// The minimum acceptable ratio, in thousandths; nil if there is no requirement.
-  let gateMilli: UInt64?
+  var gateMilli: UInt64?
   var baseline: Baseline?
-  /// Runs the workload once. The result is in picoseconds per item, items per second,
-  /// microseconds or bytes, depending on `measure`.
+  /// Runs the workload once. Returns picoseconds per item, items per second or bytes.
   let run: @Sendable () -> UInt64
-}
 
-/// The medians over all rounds of a benchmark.
-struct BenchmarkResult: Sendable {
-  let benchmark: Benchmark
-  /// Our median, in the unit of `Benchmark.run`.
-  let ours: UInt64
-  /// The baseline's median; nil if it did not run.
-  let peer: UInt64?
+  /// A row that must reach a number of items per CPU second.
+  static func rate(
+    _ name: String, unit: String, atLeast limit: UInt64, run: @escaping @Sendable () -> UInt64
+  ) -> Self {
+    Self(
+      name: name, unit: unit, measure: .perSecond, gateMilli: 1_000, baseline: .limit(limit),
+      run: run)
+  }
 
-  /// The speed ratio in thousandths; nil if the baseline did not run.
-  var ratioMilli: UInt64? {
-    switch benchmark.measure {
-    case .nanoseconds, .peakBytes: peer.map { $0 * 1_000 / max(ours, 1) }
-    case .perSecond(let limit): ours * 1_000 / limit
-    case .microseconds(let limit), .bytes(let limit): limit * 1_000 / max(ours, 1)
+  /// A row that limits the peak memory of the whole process, once it has done some work.
+  static func memory(_ name: String, atMost limit: UInt64, work: @escaping @Sendable () -> Void)
+    -> Self
+  {
+    Self(name: name, unit: "process", measure: .bytes, gateMilli: 1_000, baseline: .limit(limit)) {
+      work()
+      return ProcessClock.peakBytes
     }
   }
+}
 
-  /// Whether the ratio reaches its minimum; nil if either is missing.
-  var isMet: Bool? {
-    guard let ratioMilli, let gate = benchmark.gateMilli else { return nil }
-    return ratioMilli >= gate
-  }
+/// Measures the process's CPU time since the stopwatch was created.
+struct CPUStopwatch {
+  private let start = ProcessClock.cpuMicroseconds
+
+  /// The elapsed CPU time, at least 1.
+  var microseconds: UInt64 { max(ProcessClock.cpuMicroseconds - start, 1) }
+
+  func picoseconds(per items: UInt64) -> UInt64 { microseconds * 1_000_000 / max(items, 1) }
+  func ratePerSecond(of items: UInt64) -> UInt64 { items * 1_000_000 / microseconds }
+}
+
+/// Returns a value that a benchmark cannot do without, and traps on an error.
+func valueOrTrap<Value>(_ make: () throws -> Value) -> Value {
+  do { return try make() } catch { preconditionFailure("a benchmark cannot run: \(error)") }
 }
 
 /// An external baseline program in the folder of `--peers`.
@@ -91,8 +90,7 @@ struct ProgramBaseline: Sendable {
       let line = outcome.outputText.split(separator: "\n").last
     else { return nil }
     let columns = line.split(separator: ",", omittingEmptySubsequences: false)
-    guard let value = Double(columns[0]), value > 0, value < 1e12
-    else { return nil }
+    guard let value = Double(columns[0]), value > 0, value < 1e12 else { return nil }
     return UInt64(value * 1_000)
   }
 }

@@ -11,20 +11,17 @@ enum CommandBenchmarks {
   ]
 
   private static func row(_ name: String, runs: Int, _ command: String) -> Benchmark {
-    Benchmark(
-      name: name, unit: "run", measure: .nanoseconds, gateMilli: nil,
-      run: {
-        do throws(FileError) {
-          let words =
-            [try Subprocess.ownExecutable()] + command.split(separator: " ").map(String.init)
-          let usage = try ProcessUsage.inTemporaryFolder { folder throws(FileError) in
-            try ProcessUsage(
-              of: words + ["--jobs", "1", "--json"], in: folder, expecting: "\"exit\":0")
-          }
-          return UInt64(usage.seconds * 1e12) / UInt64(runs)
-        } catch {
-          preconditionFailure("\(error)")
-        }
-      })
+    Benchmark(name: name, unit: "run") {
+      valueOrTrap { try picoseconds(of: command) / UInt64(runs) }
+    }
+  }
+
+  private static func picoseconds(of command: String) throws(FileError) -> UInt64 {
+    let words = [try Subprocess.ownExecutable()] + command.split(separator: " ").map(String.init)
+    let folder = try makeTemporaryFolder()
+    defer { try? FileSystem.remove(folder) }
+    let usage = try ProcessUsage(
+      of: words + ["--jobs", "1", "--json"], in: folder, expecting: "\"exit\":0")
+    return UInt64(usage.seconds * 1e12)
   }
 }

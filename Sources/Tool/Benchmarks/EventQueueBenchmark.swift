@@ -4,7 +4,13 @@ import Host
 /// The PHOLD benchmark on the event queue alone, with the same random numbers as `phold.cpp`.
 ///
 /// It uses libm's `log`, so its results may differ between machines.
-package struct EventQueueBenchmark {
+enum EventQueueBenchmark {
+  static let rows = [1_024, 16_384].map { population in
+    Benchmark(
+      name: "queue-phold-\(population)", unit: "event", gateMilli: 900,
+      baseline: Phold.baseline(population: population), run: { measure(population: population) })
+  }
+
   /// The workload's parameters, equal to those in `phold.cpp`. Times are in nanoseconds.
   static let processes: UInt32 = 1_024
   static let remote = 0.25
@@ -24,24 +30,17 @@ package struct EventQueueBenchmark {
     }
 
     @inline(__always)
-    mutating func nextDelay() -> UInt64 {
-      UInt64(EventQueueBenchmark.lookahead - EventQueueBenchmark.mean * log(nextUniform()))
-    }
+    mutating func nextDelay() -> UInt64 { UInt64(lookahead - mean * log(nextUniform())) }
 
     @inline(__always)
     mutating func nextDestination(_ process: UInt32) -> UInt32 {
-      nextUniform() < EventQueueBenchmark.remote
-        ? nextIntegerBelow(EventQueueBenchmark.processes) : process
+      nextUniform() < remote ? nextIntegerBelow(processes) : process
     }
   }
 
-  /// Repeatedly pops an event and schedules its successor. Returns a checksum of the events.
-  ///
-  /// - Parameter started: Called after the queue is filled, to start the stopwatch.
-  package static func run(
-    population: Int, events: Int, seed: UInt64 = 1, started: () -> Void
-  ) -> UInt64 {
-    var draws = PholdGenerator(generator: SplitMix64(state: seed))
+  /// Repeatedly pops an event and schedules its successor. Returns picoseconds per event.
+  private static func measure(population: Int) -> UInt64 {
+    var draws = PholdGenerator(generator: SplitMix64(state: 1))
     var queue = EventQueue()
     var counts = [UInt64](repeating: 0, count: Int(processes))
     var insertion: UInt64 = 0
@@ -54,8 +53,8 @@ package struct EventQueueBenchmark {
           from: 0))
       insertion += 1
     }
-    started()
-    for _ in 0..<events {
+    let clock = CPUStopwatch()
+    for _ in 0..<Phold.events {
       guard let event = queue.pop() else { break }
       now = event.time
       counts[Int(event.slot)] &+= 1
@@ -66,6 +65,8 @@ package struct EventQueueBenchmark {
           time: next, order: insertion, slot: draws.nextDestination(event.slot), to: 0, from: 0))
       insertion &+= 1
     }
-    return sum ^ now
+    // A use of the checksum, so that the compiler keeps the same work as in `phold.cpp`.
+    precondition(sum ^ now != 0, "the checksum is zero")
+    return clock.picoseconds(per: Phold.events)
   }
 }

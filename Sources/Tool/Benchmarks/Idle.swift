@@ -3,8 +3,6 @@ import NocturneKit
 /// A cluster whose nodes only run a periodic timer. It measures the cost of simulating idle time.
 enum Idle: System {
   typealias Message = NoTimerOrRecord
-  typealias Timer = NoTimerOrRecord
-  typealias Record = NoTimerOrRecord
   typealias Fact = NoTimerOrRecord
 
   /// The timer period, the same as in TigerBeetle's simulator.
@@ -18,15 +16,10 @@ enum Idle: System {
 /// A node that counts the ticks of a periodic timer.
 @Canonical
 struct IdleNode: Node {
-  typealias S = Idle
-
   private(set) var ticks: UInt64 = 0
 
   mutating func step(_ input: Input<Idle>, _ context: inout Context<Idle>) {
-    switch input {
-    case .timerFired: ticks += 1
-    case .start, .received, .stored, .storeFailed: break
-    }
+    if case .timerFired = input { ticks += 1 }
     context.setTimer(NoTimerOrRecord(), after: Idle.interval)
   }
 }

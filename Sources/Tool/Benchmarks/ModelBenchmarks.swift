@@ -8,20 +8,19 @@ import Outcomes
 enum ModelBenchmarks {
   static let rows = [
     Benchmark(
-      name: "check-two-phase-commit-7", unit: "distinct state", measure: .nanoseconds,
-      gateMilli: 2_000, baseline: .spin(commitBaseline),
+      name: "check-two-phase-commit-7", unit: "distinct state", gateMilli: 2_000,
+      baseline: .spin(commitBaseline),
       run: {
         measureCheck("two-phase-commit", "fair", 7, property: "Consistent", states: commitStates)
       }),
     Benchmark(
-      name: "check-atomic-commit-7", unit: "distinct state", measure: .nanoseconds,
-      gateMilli: 2_000, baseline: .spin(commitBaseline),
+      name: "check-atomic-commit-7", unit: "distinct state", gateMilli: 2_000,
+      baseline: .spin(commitBaseline),
       run: {
         measureCheck("atomic-commit", "set", 7, 0, property: "Consistent", states: commitStates)
       }),
     Benchmark(
-      name: "check-philosophers-12", unit: "state under weak fairness", measure: .nanoseconds,
-      gateMilli: 1_000,
+      name: "check-philosophers-12", unit: "state under weak fairness", gateMilli: 1_000,
       baseline: .spin(
         SpinBaseline(
           model: SpinModel.philosophers(count: 12), defines: ["-DNFAIR=4", "-DMEMLIM=4096"],
@@ -33,7 +32,7 @@ enum ModelBenchmarks {
       }),
     // Two workers may take 1.15 times the CPU time of one.
     Benchmark(
-      name: "check-two-workers", unit: "distinct state", measure: .nanoseconds, gateMilli: 870,
+      name: "check-two-workers", unit: "distinct state", gateMilli: 870,
       baseline: .kernel("one worker", { measureTwoPhaseCommit(workers: 1) }),
       run: { measureTwoPhaseCommit(workers: 2) }),
   ]

@@ -9,21 +9,27 @@ import NocturneKit
 /// - Source: Fujimoto, *Performance of Time Warp Under Synthetic Workloads* (SCS 1990).
 enum Phold: System {
   typealias Message = PholdMessage
-  typealias Timer = NoTimerOrRecord
-  typealias Record = NoTimerOrRecord
   typealias Fact = NoTimerOrRecord
 
   /// The number of logical processes.
   static let processes = 1_024
   /// The number of nodes that host the logical processes.
   static let nodes = 32
+  /// The number of events in a measurement.
+  static let events: UInt64 = 2_000_000
+
+  static func baseline(population: Int) -> Benchmark.Baseline {
+    .program(
+      .init(program: "phold", arguments: ["\(population)", "\(events)"], name: "C++ 4-ary heap"))
+  }
 
   /// Creates a cluster in which `population` messages circulate.
   static func makeCluster(population: Int) -> Cluster<PholdNode> {
     Cluster(
       (0..<nodes).map { index in
         let share = population / nodes + (index < population % nodes ? 1 : 0)
-        return .init(group: "host", index: index, node: PholdNode(id: index, population: share))
+        let node = PholdNode(id: UInt32(index), population: UInt32(share))
+        return .init(group: "host", index: index, node: node)
       })
   }
 }
@@ -45,17 +51,10 @@ struct PholdMessage: Labelled {
 /// A node that hosts several of PHOLD's logical processes.
 @Canonical
 struct PholdNode: Node {
-  typealias S = Phold
-
   let id: UInt32
   let population: UInt32
   /// The number of messages received.
   private(set) var arrivals: UInt64 = 0
-
-  init(id: Int, population: Int) {
-    self.id = UInt32(id)
-    self.population = UInt32(population)
-  }
 
   mutating func step(_ input: Input<Phold>, _ context: inout Context<Phold>) {
     switch input {

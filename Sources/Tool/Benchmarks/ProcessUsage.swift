@@ -27,17 +27,14 @@ struct ProcessUsage {
     }
     (seconds, bytes) = (figures[0], figures[1])
   }
+}
 
-  /// Calls `body` with an empty folder, and deletes that afterwards.
-  static func inTemporaryFolder<Result>(_ body: (String) throws(FileError) -> Result)
-    throws(FileError) -> Result
-  {
-    let made = try Subprocess(executable: "/usr/bin/env", arguments: ["mktemp", "-d"]).run()
-    let folder = String(made.outputText.prefix { $0 != "\n" })
-    guard made.exitCode == 0, !folder.isEmpty else {
-      throw FileError("make", "a temporary folder", reason: made.errorText)
-    }
-    defer { try? FileSystem.remove(folder) }
-    return try body(folder)
+/// Makes an empty folder, which the caller must remove.
+func makeTemporaryFolder() throws(FileError) -> String {
+  let made = try Subprocess(executable: "/usr/bin/env", arguments: ["mktemp", "-d"]).run()
+  let folder = String(made.outputText.prefix { $0 != "\n" })
+  guard made.exitCode == 0, !folder.isEmpty else {
+    throw FileError("make", "a temporary folder", reason: made.errorText)
   }
+  return folder
 }

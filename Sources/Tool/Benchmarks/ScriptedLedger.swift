@@ -9,7 +9,7 @@ struct ScriptedLedger {
   var writer: SegmentWriter
   let setup: LedgerSetup
   var crypto: CryptoProvider
-  /// The replicas that sign all certificates.
+  /// The replicas that sign all certificates, in ascending order.
   var signers: [(replica: UInt16, key: SigningKey)]
   let clients: [SigningKey]
   private(set) var state: LedgerState
@@ -54,11 +54,19 @@ struct ScriptedLedger {
     -> [SegmentRecord]
   {
     let (slot, epoch) = (state.slot + 1, state.epoch + (isResumeSlot ? 1 : 0))
-    let (record, batch) = SlotRecord<Ledger>.scripted(
-      commands, slot: slot, time: time, epoch: epoch, signers: isResumeSlot ? [] : signers, crypto
-    ) { state.apply($0, hashes: $1, setup: setup, crypto: &crypto).digests }
+    let sorted = commands.map { (hash: $0.digest(&crypto), command: $0) }.sorted {
+      $0.hash < $1.hash
+    }
+    let batch = Batch<Ledger>(slot: slot, time: time, epoch: epoch, commands: sorted.map(\.command))
+    let proposal = ProposalBody(
+      epoch: epoch, view: 0, slot: slot, batch: crypto.hash(batch, .batch))
+    let commits = isResumeSlot ? [] : endorse(.commit, proposal.voteBody(of:))
+    let outcomes = state.apply(batch, hashes: sorted.map(\.hash), setup: setup, crypto: &crypto)
+    let record = SlotRecord(
+      batch: batch, certificate: CommitCertificate(view: 0, endorsements: commits),
+      outcomes: outcomes.digests)
     let header = ExecutionHeader(
-      epoch: epoch, slot: slot, previous: execution, batch: batch,
+      epoch: epoch, slot: slot, previous: execution, batch: proposal.batch,
       outcomes: record.outcomeMerkleTree(chain: setup.chain, nil).root,
       state: state.digest(setup: setup, crypto: &crypto))
     execution = header.digest(&crypto)

@@ -29,10 +29,10 @@ enum SpecBenchmarks {
   /// These rows run only when they are named.
   static let long = [
     Benchmark(
-      name: "spec-check-time", unit: "distinct state", measure: .nanoseconds, gateMilli: 10_000,
+      name: "spec-check-time", unit: "distinct state", gateMilli: 10_000,
       baseline: .tlc { $0.picoseconds }, run: { ours.picoseconds }),
     Benchmark(
-      name: "spec-check-memory", unit: "process", measure: .peakBytes, gateMilli: 1_000,
+      name: "spec-check-memory", unit: "process", measure: .bytes, gateMilli: 1_000,
       baseline: .tlc { $0.peakBytes }, run: { ours.peakBytes }),
   ]
 
@@ -50,49 +50,47 @@ enum SpecBenchmarks {
       constants: ["Period": 5, "Misses": 4, "Flight": 2, "ColdStart": 6]),
   ]
 
-  private static let ours: Figures = {
-    do {
-      return try inCopyOfSpecs { folder throws(FileError) in
-        let program = try Subprocess.ownExecutable()
-        return try measure(models, idleSeconds: 0) { model throws(FileError) in
-          let words = [
-            program, "spec", "check", model.path, "--workers", "1", "--no-expect", "--json",
-          ]
-          return try ProcessUsage(of: words, in: folder, expecting: "\"distinct\":\(model.states),")
-        }
-      }
-    } catch {
-      preconditionFailure("\(error)")
+  private static let ours = valueOrTrap(measureOurs)
+
+  private static func measureOurs() throws(FileError) -> Figures {
+    let folder = try makeTemporaryFolder()
+    defer { try? FileSystem.remove(folder) }
+    try writeSpecs(to: folder)
+    let program = try Subprocess.ownExecutable()
+    return try measure(models, idleSeconds: 0) { model throws(FileError) in
+      let words = [program, "spec", "check", model.path, "--workers", "1", "--no-expect", "--json"]
+      return try ProcessUsage(of: words, in: folder, expecting: "\"distinct\":\(model.states),")
     }
-  }()
+  }
 
   /// TLC's figures. The CPU time of a model with one state is subtracted, for the JVM's start.
   static func measureTLC(jar: String, on models: [Model] = models) throws(FileError) -> Figures {
-    try inCopyOfSpecs { folder throws(FileError) in
-      try AtomicFile.write(try FileSystem.content(of: jar), to: Path.join(folder, Self.jar))
-      let library = Set(SpecLibrary.paths.map { Path.join(folder, Path.parent(of: $0)) }).sorted()
-      func tlc(_ model: Model) throws(FileError) -> ProcessUsage {
-        let (path, name) = (Path.join(folder, model.path), Path.name(of: model.path))
-        // TLC 2.15 does not know `CHECK_DEADLOCK FALSE`, and needs the option `-deadlock` instead.
-        let text = String(decoding: try FileSystem.content(of: path), as: UTF8.self)
-        let plain = text.replacing("CHECK_DEADLOCK FALSE", with: "")
-        try AtomicFile.write(plain, to: path)
-        let words =
-          ["java", "-XX:+UseSerialGC", "-Xmx3g", "-DTLA-Library=" + library.joined(separator: ":")]
-          + ["-cp", Path.join(folder, Self.jar), "tlc2.TLC", "-workers", "1", "-lncheck", "final"]
-          + (plain == text ? [] : ["-deadlock"])
-          + [
-            "-metadir", name + ".states", "-config", name,
-            String(name.prefix { !"_.".contains($0) }),
-          ]
-        return try ProcessUsage(
-          of: words, in: Path.parent(of: path),
-          expecting: " \(model.states) distinct states found, 0 ")
-      }
-      try AtomicFile.write(idleModule, to: Path.join(folder, "Idle.tla"))
-      try AtomicFile.write("INIT Init NEXT Next", to: Path.join(folder, "Idle.cfg"))
-      return try measure(models, idleSeconds: tlc(Model(path: "Idle.cfg", states: 1)).seconds, tlc)
+    let folder = try makeTemporaryFolder()
+    defer { try? FileSystem.remove(folder) }
+    try writeSpecs(to: folder)
+    try AtomicFile.write(try FileSystem.content(of: jar), to: Path.join(folder, Self.jar))
+    let library = Set(SpecLibrary.paths.map { Path.join(folder, Path.parent(of: $0)) }).sorted()
+    func tlc(_ model: Model) throws(FileError) -> ProcessUsage {
+      let (path, name) = (Path.join(folder, model.path), Path.name(of: model.path))
+      // TLC 2.15 does not know `CHECK_DEADLOCK FALSE`, and needs the option `-deadlock` instead.
+      let text = String(decoding: try FileSystem.content(of: path), as: UTF8.self)
+      let plain = text.replacing("CHECK_DEADLOCK FALSE", with: "")
+      try AtomicFile.write(plain, to: path)
+      let words =
+        ["java", "-XX:+UseSerialGC", "-Xmx3g", "-DTLA-Library=" + library.joined(separator: ":")]
+        + ["-cp", Path.join(folder, Self.jar), "tlc2.TLC", "-workers", "1", "-lncheck", "final"]
+        + (plain == text ? [] : ["-deadlock"])
+        + [
+          "-metadir", name + ".states", "-config", name,
+          String(name.prefix { !"_.".contains($0) }),
+        ]
+      return try ProcessUsage(
+        of: words, in: Path.parent(of: path),
+        expecting: " \(model.states) distinct states found, 0 ")
     }
+    try AtomicFile.write(idleModule, to: Path.join(folder, "Idle.tla"))
+    try AtomicFile.write("INIT Init NEXT Next", to: Path.join(folder, "Idle.cfg"))
+    return try measure(models, idleSeconds: tlc(Model(path: "Idle.cfg", states: 1)).seconds, tlc)
   }
 
   private static let idleModule = """
@@ -117,18 +115,14 @@ enum SpecBenchmarks {
     return Figures(picoseconds: UInt64(time), peakBytes: UInt64(bytes))
   }
 
-  private static func inCopyOfSpecs(_ body: (String) throws(FileError) -> Figures)
-    throws(FileError) -> Figures
-  {
-    try ProcessUsage.inTemporaryFolder { folder throws(FileError) in
-      for file in SpecLibrary.paths.compactMap(SpecLibrary.file) {
-        var text = file.text
-        for (name, value) in models.first(where: { $0.path == file.name })?.constants ?? [:] {
-          text.replace(/(\w+) = \d+/) { $0.1 == name ? "\(name) = \(value)" : String($0.0) }
-        }
-        try AtomicFile.write(text, to: Path.join(folder, file.name))
+  /// Writes a copy of `specs/`, with the constants of ``models``.
+  private static func writeSpecs(to folder: String) throws(FileError) {
+    for file in SpecLibrary.paths.compactMap(SpecLibrary.file) {
+      var text = file.text
+      for (name, value) in models.first(where: { $0.path == file.name })?.constants ?? [:] {
+        text.replace(/(\w+) = \d+/) { $0.1 == name ? "\(name) = \(value)" : String($0.0) }
       }
-      return try body(folder)
+      try AtomicFile.write(text, to: Path.join(folder, file.name))
     }
   }
 }

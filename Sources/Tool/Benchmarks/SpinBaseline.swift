@@ -13,40 +13,34 @@ struct SpinBaseline: Sendable {
   /// The number of states that the time is divided by.
   let items: UInt64
 
-  static let name = "SPIN"
-
   /// Returns picoseconds per item. If SPIN is missing or disagrees, calls `warn` and returns nil.
   func measurePicosecondsPerItem(_ warn: (String) -> Void) -> UInt64? {
+    func leaveOut(because reason: String) -> UInt64? {
+      warn("SPIN is left out: \(reason)")
+      return nil
+    }
+    guard let folder = try? makeTemporaryFolder() else {
+      return leaveOut(because: "there is no folder for its verifier")
+    }
+    defer { try? FileSystem.remove(folder) }
     do throws(FileError) {
-      let made = try runShell("mktemp -d", [])
-      let folder = String(made.outputText.prefix { $0 != "\n" })
-      guard made.exitCode == 0, !folder.isEmpty else {
-        warn("SPIN is left out: there is no folder for its verifier")
-        return nil
-      }
-      defer { _ = try? runShell("rm -rf \"$0\"", [folder]) }
       try AtomicFile.write(model, to: Path.join(folder, "model.pml"))
       let flags = defines.joined(separator: " ")
       let build = try runShell(
         "cd \"$0\" && command -v spin && command -v gcc && spin -a model.pml && gcc -O3 \(flags) -o pan pan.c",
         [folder])
       guard build.exitCode == 0 else {
-        warn("SPIN is left out: 'spin' and 'gcc' are needed to make its verifier")
-        return nil
+        return leaveOut(because: "'spin' and 'gcc' are needed to make its verifier")
       }
       let start = ProcessClock.childrenMicroseconds
       // The verifier writes its trail files to the current folder.
       let outcome = try runShell("cd \"$0\" && exec ./pan \"$@\"", [folder] + arguments)
       let spent = max(ProcessClock.childrenMicroseconds - start, 1)
       guard outcome.outputText.contains(expectedOutput), outcome.outputText.contains("errors: 0")
-      else {
-        warn("SPIN is left out: its report does not say '\(expectedOutput)'")
-        return nil
-      }
+      else { return leaveOut(because: "its report does not say '\(expectedOutput)'") }
       return spent * 1_000_000 / items
     } catch {
-      warn("SPIN is left out: \(error)")
-      return nil
+      return leaveOut(because: "\(error)")
     }
   }
 

@@ -1,10 +1,8 @@
 import NocturneKit
-import Diagnostics
 
-/// A benchmark of LTL monitors.
-package enum MonitorBenchmarks {
-  /// Returns the transitions per CPU second of a table-driven monitor.
-  package static func measureTransitionRate() -> UInt64 {
+/// The transitions per CPU second of a table-driven LTL monitor.
+enum MonitorBenchmark {
+  static let row = Benchmark.rate("monitor-table", unit: "event", atLeast: 200_000_000) {
     var store = FormulaStore()
     let source = SourceText(name: "formula", text: "G (p -> (q U r)) & G F s")
     guard let formula = FormulaParser.read(source, into: &store).formula,
