@@ -18,9 +18,7 @@ public enum AtomicCommitNode: Node, Forging {
     let coordinator: NodeID
     public private(set) var state = State.working
 
-    mutating func step(
-      _ input: Input<AtomicCommit>, _ context: inout Context<AtomicCommit>
-    ) {
+    mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
       switch input {
       case .start:
         context.setTimer(.decide, after: .milliseconds(10))
@@ -63,9 +61,7 @@ public enum AtomicCommitNode: Node, Forging {
     /// The managers whose PREPARED has arrived.
     public private(set) var prepared = NodeSet()
 
-    mutating func step(
-      _ input: Input<AtomicCommit>, _ context: inout Context<AtomicCommit>
-    ) {
+    mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
       switch input {
       case .start: context.setTimer(.decide, after: .milliseconds(100))
       case .received(.prepared, let manager):
@@ -82,9 +78,7 @@ public enum AtomicCommitNode: Node, Forging {
   case manager(Manager)
   case coordinator(Coordinator)
 
-  public mutating func step(
-    _ input: Input<AtomicCommit>, _ context: inout Context<AtomicCommit>
-  ) {
+  public mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
     switch self {
     case .manager(var manager):
       manager.step(input, &context)

@@ -14,12 +14,7 @@ public struct Peterson: CompiledModel {
   public init(skipsWaiting: Bool = false, isFair: Bool = true) {
     self.skipsWaiting = skipsWaiting
     fairness =
-      isFair
-      ? [
-        ActionFairness(.weak("WF go 0"), actions: [1]),
-        ActionFairness(.weak("WF go 1"), actions: [3]),
-      ]
-      : []
+      isFair ? (0..<2).map { ActionFairness(.weak("WF go \($0)"), actions: [2 * $0 + 1]) } : []
   }
 
   // State layout: words 0 and 1 are the program counters (0 remainder, 1 wants, 2 waits, 3

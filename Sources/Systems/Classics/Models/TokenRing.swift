@@ -22,8 +22,7 @@ public struct TokenRing: CompiledModel {
   public init(machines: Int, values: Int? = nil, hasBottom: Bool = true, isFair: Bool = true) {
     precondition((2...16).contains(machines), "\(machines) machines")
     (self.machines, self.values, self.hasBottom) = (machines, values ?? machines, hasBottom)
-    fairness =
-      isFair ? [ActionFairness(.weak("WF ring"), actions: Array(0..<machines))] : []
+    fairness = isFair ? [ActionFairness(.weak("WF ring"), actions: Array(0..<machines))] : []
   }
 
   @inlinable public var width: Int { machines }

@@ -21,7 +21,12 @@ public struct TwoPhaseCommit: CompiledModel {
     self.managers = managers
     self.preparedNeeded = preparedNeeded ?? managers
     hasSymmetry = isSymmetric
-    fairness = isFair ? TwoPhaseCommitHelpers.fairnessConstraints(managers: managers) : []
+    let coordinator = ActionFairness(.weak("WF coordinator"), actions: Array(0..<(2 + managers)))
+    let ofManagers = (0..<managers).map { manager in
+      ActionFairness(
+        .weak("WF manager \(manager)"), actions: (1...4).map { 2 + $0 * managers + manager })
+    }
+    fairness = isFair ? [coordinator] + ofManagers : []
   }
 
   // State layout:
@@ -31,20 +36,24 @@ public struct TwoPhaseCommit: CompiledModel {
   // - Word 1: the managers whose PREPARED was received (from bit 0) and sent (from bit 16).
   @inlinable public var width: Int { 2 }
 
-  public var actions: [String] { TwoPhaseCommitHelpers.actionNames(managers: managers) }
+  public var actions: [String] {
+    ["commit", "abort"]
+      + ["receivePrepared", "prepare", "chooseAbort", "receiveCommit", "receiveAbort"]
+      .flatMap { name in (0..<managers).map { "\(name) \($0)" } }
+  }
 
   public var propositions: [String] { ["consistent", "allCommitted", "allAborted", "settled"] }
 
-  public var properties: [ModelProperty] { Self.properties }
-
-  static let properties = [
-    ModelProperty(
-      "Consistent", .always, "consistent", about: "no manager commits if another one aborts"),
-    ModelProperty("AllCommit", .sometimes, "allCommitted", about: "all managers can commit"),
-    ModelProperty("AllAbort", .sometimes, "allAborted", about: "all managers can abort"),
-    ModelProperty(
-      "Settled", .temporal, "F G settled", about: "each manager eventually commits or aborts"),
-  ]
+  public var properties: [ModelProperty] {
+    [
+      ModelProperty(
+        "Consistent", .always, "consistent", about: "no manager commits if another one aborts"),
+      ModelProperty("AllCommit", .sometimes, "allCommitted", about: "all managers can commit"),
+      ModelProperty("AllAbort", .sometimes, "allAborted", about: "all managers can abort"),
+      ModelProperty(
+        "Settled", .temporal, "F G settled", about: "each manager eventually commits or aborts"),
+    ]
+  }
 
   public func appendInitialStates(to buffer: inout SuccessorBuffer) { buffer.emit(0, [0, 0]) }
 
@@ -119,12 +128,17 @@ public struct TwoPhaseCommit: CompiledModel {
   public func fairActions(
     takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
-    if fairness.isEmpty || row[0] == next[0] && row[1] == next[1] { return 0 }
-    return TwoPhaseCommitHelpers.fairnessBit(of: action, managers: managers)
+    row[0] == next[0] && row[1] == next[1] ? 0 : fairnessBit(of: action)
+  }
+
+  /// The fairness constraint that an action belongs to, as a bit; 0 without fairness.
+  func fairnessBit(of action: Int) -> UInt64 {
+    if fairness.isEmpty { return 0 }
+    return action < 2 + managers ? 1 : 2 << UInt64((action - 2) % managers)
   }
 
   public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
-    TwoPhaseCommitHelpers.stateVariables(row, managers)
+    describeParticipants(of: row)
       + [
         ModelVariable("prepared", formatBitSet(row[1] & 0xFFFF)),
         ModelVariable(
@@ -133,29 +147,8 @@ public struct TwoPhaseCommit: CompiledModel {
             + (row[0] >> 22 & 1 == 1 ? ", commit" : "") + (row[0] >> 23 & 1 == 1 ? ", abort" : "")),
       ]
   }
-}
 
-/// The action names, fairness constraints and state printing that both two-phase commit models use.
-enum TwoPhaseCommitHelpers {
-  static func actionNames(managers: Int) -> [String] {
-    ["commit", "abort"]
-      + ["receivePrepared", "prepare", "chooseAbort", "receiveCommit", "receiveAbort"]
-      .flatMap { name in (0..<managers).map { "\(name) \($0)" } }
-  }
-
-  static func fairnessConstraints(managers: Int) -> [ActionFairness] {
-    [ActionFairness(.weak("WF coordinator"), actions: Array(0..<(2 + managers)))]
-      + (0..<managers).map { manager in
-        ActionFairness(
-          .weak("WF manager \(manager)"), actions: (1...4).map { 2 + $0 * managers + manager })
-      }
-  }
-
-  static func fairnessBit(of action: Int, managers: Int) -> UInt64 {
-    action < 2 + managers ? 1 : 2 << UInt64((action - 2) % managers)
-  }
-
-  static func stateVariables(_ row: Span<UInt32>, _ managers: Int) -> [ModelVariable] {
+  func describeParticipants(of row: Span<UInt32>) -> [ModelVariable] {
     let coordinator = ["undecided", "committed", "aborted"][Int(row[0] >> 20 & 3)]
     let names = ["working", "prepared", "committed", "aborted"]
     return [ModelVariable("coordinator", coordinator)]
@@ -163,5 +156,4 @@ enum TwoPhaseCommitHelpers {
         ModelVariable("manager \($0)", names[Int(row[0] >> UInt32(2 * $0) & 3)])
       }
   }
-
 }

@@ -8,17 +8,11 @@ import TemporalLogic
 /// - Source: Gray and Lamport, *Consensus on transaction commit* (TODS 31, 2006).
 @frozen
 public struct TwoPhaseCommitBag: CompiledModel {
-  /// The number of resource managers, from 1 to 10.
-  public let managers: Int
-  /// The number of PREPARED votes required to commit. Fewer than `managers` is a planted bug.
-  public let preparedNeeded: Int
-  public let fairness: [ActionFairness]
+  /// The model over a set of messages. It has the same parameters, actions and properties.
+  @usableFromInline let original: TwoPhaseCommit
 
   public init(managers: Int, preparedNeeded: Int? = nil, isFair: Bool = true) {
-    precondition((1...10).contains(managers), "\(managers) managers")
-    self.managers = managers
-    self.preparedNeeded = preparedNeeded ?? managers
-    fairness = isFair ? TwoPhaseCommitHelpers.fairnessConstraints(managers: managers) : []
+    original = TwoPhaseCommit(managers: managers, preparedNeeded: preparedNeeded, isFair: isFair)
   }
 
   // State layout:
@@ -26,19 +20,21 @@ public struct TwoPhaseCommitBag: CompiledModel {
   // - Word 1: the managers whose PREPARED was received (from bit 0) or is in flight (from bit 16).
   // - Word 2: the managers with a COMMIT (from bit 0) or an ABORT (from bit 16) in flight.
   @inlinable public var width: Int { 3 }
-  public var actions: [String] { TwoPhaseCommitHelpers.actionNames(managers: managers) }
-  public var propositions: [String] { ["consistent", "allCommitted", "allAborted", "settled"] }
-  public var properties: [ModelProperty] { TwoPhaseCommit.properties }
+  public var actions: [String] { original.actions }
+  public var fairness: [ActionFairness] { original.fairness }
+  public var propositions: [String] { original.propositions }
+  public var properties: [ModelProperty] { original.properties }
   public var mayTerminate: Bool { true }
 
   public func appendInitialStates(to buffer: inout SuccessorBuffer) { buffer.emit(0, [0, 0, 0]) }
 
   @inlinable
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
+    let managers = original.managers
     let all: UInt32 = 1 << UInt32(managers) - 1
     let isOpen = row[0] >> 20 & 3 == 0
     if isOpen {
-      if (row[1] & 0xFFFF).nonzeroBitCount >= preparedNeeded {
+      if (row[1] & 0xFFFF).nonzeroBitCount >= original.preparedNeeded {
         buffer.emit(0, copying: row) {
           $0[0] |= 1 << 20
           $0[2] |= all
@@ -81,13 +77,13 @@ public struct TwoPhaseCommitBag: CompiledModel {
   }
 
   public func truePropositions(in row: Span<UInt32>) -> UInt64 {
-    TwoPhaseCommit(managers: managers, isFair: false).truePropositions(in: row)
+    original.truePropositions(in: row)
   }
 
   public func fairActions(
     takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
-    fairness.isEmpty ? 0 : TwoPhaseCommitHelpers.fairnessBit(of: action, managers: managers)
+    original.fairnessBit(of: action)
   }
 
   public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
@@ -95,9 +91,7 @@ public struct TwoPhaseCommitBag: CompiledModel {
       ("prepared", row[1] & 0xFFFF), ("prepared waits of", row[1] >> 16),
       ("commit waits for", row[2] & 0xFFFF), ("abort waits for", row[2] >> 16),
     ]
-    return TwoPhaseCommitHelpers.stateVariables(row, managers)
-      + lists.map { name, bits in
-        ModelVariable(name, formatBitSet(bits))
-      }
+    return original.describeParticipants(of: row)
+      + lists.map { ModelVariable($0, formatBitSet($1)) }
   }
 }

@@ -1,24 +1,24 @@
-public import NocturneKit
 import ModelChecking
+import NocturneKit
 
 extension AtomicCommit {
-  /// Returns the cluster as a transition system for the model checker.
+  /// Returns the cluster as a transition system with fairness, for the model checker.
   ///
   /// `preparedNeeded` is the number of PREPARED votes required to commit; nil requires all.
-  public static func makeTransitionSystem(
-    managers: Int, _ bounds: ClusterBounds, preparedNeeded: Int? = nil, isFair: Bool = false
+  static func makeTransitionSystem(
+    managers: Int, _ bounds: ClusterBounds, preparedNeeded: Int?
   ) -> ClusterSystem {
     var setting = ClusterSetting(
       makeCluster(managers: managers, preparedNeeded: preparedNeeded),
       CryptoProvider(mode: .ideal, seed: 0), bounds, describeNode: describe)
-    setting.isFair = isFair
+    setting.isFair = true
     setting.interchangeable = [NodeSet(0..<managers)]
-    setting.propositions = [
-      .init("working") { isManagerInState(.working, $1) },
-      .init("committed") { isManagerInState(.committed, $1) },
-      .init("aborted") { isManagerInState(.aborted, $1) },
-      .init("prepared") { isManagerInState(.prepared, $1) },
-    ]
+    let states: [AtomicCommitNode.Manager.State] = [.working, .committed, .aborted, .prepared]
+    setting.propositions = states.map { state in
+      .init("\(state)") {
+        if case .manager(let manager) = $1 { manager.state == state } else { false }
+      }
+    }
     setting.modelProperties = [
       ModelProperty(
         "Consistent", .always, "!(committed & aborted)",
@@ -31,14 +31,6 @@ extension AtomicCommit {
         about: "every manager eventually commits or aborts"),
     ]
     return ClusterSystem(setting)
-  }
-
-  private static func isManagerInState(
-    _ state: AtomicCommitNode.Manager.State, _ node: AtomicCommitNode
-  )
-    -> Bool
-  {
-    if case .manager(let manager) = node { manager.state == state } else { false }
   }
 
   private static func describe(_ node: AtomicCommitNode) -> String {

@@ -42,8 +42,7 @@ extension ModelEntry {
       ModelBound("drops", 0...3, defaultValue: 0, about: "messages that may be lost"),
     ],
     variants: [
-      ModelVariant(
-        "set", about: "the network is a set of messages; with fairness"),
+      ModelVariant("set", about: "the network is a set of messages; with fairness"),
       ModelVariant("bag", about: "each message is received once, in any order"),
       ModelVariant("fifo", about: "each message is received once, in FIFO order"),
       ModelVariant(
@@ -55,8 +54,7 @@ extension ModelEntry {
     var limits = ClusterBounds(network: network)
     limits.drops = variant == "lossy" ? max(bounds[1], 1) : bounds[1]
     return AtomicCommit.makeTransitionSystem(
-      managers: bounds[0], limits, preparedNeeded: variant == "hasty" ? bounds[0] - 1 : nil,
-      isFair: true)
+      managers: bounds[0], limits, preparedNeeded: variant == "hasty" ? bounds[0] - 1 : nil)
   }
 
   static let paxos = ModelEntry(

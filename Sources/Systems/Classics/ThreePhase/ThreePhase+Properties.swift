@@ -1,5 +1,4 @@
 public import NocturneKit
-import Diagnostics
 
 extension ThreePhase {
   /// The properties for simulation. The monitor is written by hand because this system is a

@@ -9,7 +9,6 @@ public import NocturneKit
 public enum ThreePhase: System {
   public typealias Message = ThreePhaseMessage
   public typealias Timer = ThreePhaseTimer
-  public typealias Record = NoTimerOrRecord
   public typealias Fact = ThreePhaseFact
 
   public static let stages = ["decided"]
@@ -36,19 +35,15 @@ public enum ThreePhase: System {
     /// The number of slots that the leader proposes.
     public var slots: UInt64
     /// The time after which the leader abandons a slot.
-    public var timeout: Ticks
+    public var timeout = Ticks.seconds(2)
 
     /// Uses quorums of ⌈(n + f + 1)/2⌉ with f = ⌊(n − 1)/3⌋, so any two share a correct replica.
-    public init(
-      replicas: Int, payload: Int = 500, isSigned: Bool = false, slots: UInt64 = .max,
-      timeout: Ticks = .seconds(2)
-    ) {
+    public init(replicas: Int, payload: Int = 500, isSigned: Bool = false, slots: UInt64 = .max) {
       self.replicas = replicas
       self.quorum = (replicas + (replicas - 1) / 3) / 2 + 1
       self.payload = payload
       self.isSigned = isSigned
       self.slots = slots
-      self.timeout = timeout
     }
   }
 
@@ -74,6 +69,7 @@ public enum ThreePhase: System {
 
 /// A proposal or a vote.
 @frozen
+@Canonical
 public struct ThreePhaseMessage: Labelled {
   /// The message type.
   @frozen
@@ -107,50 +103,21 @@ public struct ThreePhaseMessage: Labelled {
   @inlinable
   public var label: UInt8 { phase.rawValue }
 
-  @inlinable
-  public func encode(into writer: inout CanonicalWriter) {
-    encodeBody(into: &writer)
-    writer.encode(signature)
-  }
-
-  /// Appends all fields but the signature.
-  @inlinable
-  func encodeBody(into writer: inout CanonicalWriter) {
-    writer.put(phase.rawValue)
-    writer.put(slot)
-    writer.put(digest)
-    writer.put(bytes: payload)
-  }
-
-  @inlinable
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    phase = try reader.decode()
-    slot = try reader.take()
-    digest = try reader.take()
-    payload = try reader.readLengthPrefixedBytes()
-    signature = try reader.decode()
-  }
-
   /// The signed part of a message: all fields but the signature.
   @frozen
+  @Canonical
   public struct SignedBody: Canonical {
-    @usableFromInline
-    var message: ThreePhaseMessage
+    public let phase: Phase
+    public let slot: UInt64
+    public let digest: UInt64
+    public let payload: [UInt8]
 
     @inlinable
     init(_ message: ThreePhaseMessage) {
-      self.message = message
-      self.message.signature = .zero
-    }
-
-    @inlinable
-    public func encode(into writer: inout CanonicalWriter) { message.encodeBody(into: &writer) }
-
-    @inlinable
-    public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-      message = ThreePhaseMessage(
-        phase: try reader.decode(), slot: try reader.take(), digest: try reader.take(),
-        payload: try reader.readLengthPrefixedBytes())
+      phase = message.phase
+      slot = message.slot
+      digest = message.digest
+      payload = message.payload
     }
   }
 }

@@ -6,9 +6,7 @@ extension ThreePhaseReplica: Forging {
 
   /// Returns votes for every payload in every slot, and also proposals if this replica is the
   /// leader.
-  public func signableMessages(
-    given observed: [ThreePhaseMessage], _ context: inout Context<ThreePhase>
-  ) -> [ThreePhaseMessage] {
+  public func signableMessages(given _: [S.Message], _ context: inout Context<S>) -> [S.Message] {
     signedMessages(slots: lastSlot, &context) ?? []
   }
 
@@ -27,48 +25,35 @@ extension ThreePhaseReplica: Forging {
   }
 
   /// The messages for the first slots; nil if there are too many.
-  private func signedMessages(slots: UInt64, _ context: inout Context<ThreePhase>)
-    -> [ThreePhaseMessage]?
-  {
+  private func signedMessages(slots: UInt64, _ context: inout Context<S>) -> [S.Message]? {
     let phases = ThreePhaseMessage.Phase.allCases.filter { $0 != .prePrepare || id == NodeID(0) }
     let count = slots.multipliedReportingOverflow(by: UInt64(payloads) * UInt64(phases.count))
     guard !count.overflow, count.partialValue <= Self.maxConstructed else { return nil }
     var messages: [ThreePhaseMessage] = []
     for slot in 0..<slots {
       for number in 0..<Int(payloads) {
+        let proposed = payloads > 1 ? Self.makeDummyPayload(number, count: payload.count) : payload
         for phase in phases {
-          messages.append(makeSignedMessage(phase, slot, payload: number, &context))
+          let message = ThreePhaseMessage(
+            phase: phase, slot: slot, digest: Fingerprint.hash64(proposed),
+            payload: phase == .prePrepare ? proposed : payload)
+          messages.append(signed(message, &context))
         }
       }
     }
     return messages
   }
 
-  private func makeSignedMessage(
-    _ phase: ThreePhaseMessage.Phase, _ slot: UInt64, payload number: Int,
-    _ context: inout Context<ThreePhase>
-  ) -> ThreePhaseMessage {
-    let proposed = payloads > 1 ? Self.makeDummyPayload(number, count: payload.count) : payload
-    var message = ThreePhaseMessage(
-      phase: phase, slot: slot, digest: Fingerprint.hash64(proposed),
-      payload: phase == .prePrepare ? proposed : payload)
-    message.signature = signature(of: message, &context)
-    return message
-  }
-
   /// Signs an injected message. This always succeeds, since messages hold no other signatures.
   public func signedForInjection(
-    _ message: ThreePhaseMessage, given observed: [ThreePhaseMessage],
-    _ context: inout Context<ThreePhase>
-  ) -> ThreePhaseMessage? {
-    var message = message
-    message.signature = signature(of: message, &context)
-    return message
+    _ message: S.Message, given _: [S.Message], _ context: inout Context<S>
+  ) -> S.Message? {
+    signed(message, &context)
   }
 
-  private func signature(
-    of message: ThreePhaseMessage, _ context: inout Context<ThreePhase>
-  ) -> Signature {
-    isSigned ? context.sign(ThreePhaseMessage.SignedBody(message), Self.tag) : .zero
+  private func signed(_ message: S.Message, _ context: inout Context<S>) -> S.Message {
+    var message = message
+    message.signature = isSigned ? context.sign(S.Message.SignedBody(message), Self.tag) : .zero
+    return message
   }
 }

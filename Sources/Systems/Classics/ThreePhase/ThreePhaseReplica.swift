@@ -10,26 +10,17 @@ public struct ThreePhaseReplica: Node {
   @frozen
   @usableFromInline
   struct SlotState: Canonical {
-    @usableFromInline
-    var slot: UInt64 = .max
+    @usableFromInline var slot: UInt64 = .max
     /// The digest whose votes are counted: the proposal's, or the first vote's until a proposal
     /// arrives.
-    @usableFromInline
-    var digest: UInt64 = 0
-    @usableFromInline
-    var prepares = NodeSet()
-    @usableFromInline
-    var commits = NodeSet()
-    @usableFromInline
-    var prepareCount: UInt16 = 0
-    @usableFromInline
-    var commitCount: UInt16 = 0
-    @usableFromInline
-    var isProposed = false
-    @usableFromInline
-    var isPrepared = false
-    @usableFromInline
-    var isDecided = false
+    @usableFromInline var digest: UInt64 = 0
+    @usableFromInline var prepares = NodeSet()
+    @usableFromInline var commits = NodeSet()
+    @usableFromInline var prepareCount: UInt16 = 0
+    @usableFromInline var commitCount: UInt16 = 0
+    @usableFromInline var isProposed = false
+    @usableFromInline var isPrepared = false
+    @usableFromInline var isDecided = false
 
     @inlinable
     init() {}
@@ -66,32 +57,19 @@ public struct ThreePhaseReplica: Node {
   @inlinable
   static var tag: Tag { Tag("3p") }
 
-  @usableFromInline
-  let id: NodeID
-  @usableFromInline
-  let peers: NodeSet
-  @usableFromInline
-  let quorum: UInt16
-  @usableFromInline
-  let isSigned: Bool
-  @usableFromInline
-  let lastSlot: UInt64
-  @usableFromInline
-  let timeout: Ticks
-  @usableFromInline
-  let payloads: UInt16
-  @usableFromInline
-  let payload: [UInt8]
-  @usableFromInline
-  let keys: [PublicKey]
-  @usableFromInline
-  var nextSlot: UInt64 = 0
-  @usableFromInline
-  var slots: [SlotState]
+  @usableFromInline let id: NodeID
+  @usableFromInline let peers: NodeSet
+  @usableFromInline let quorum: UInt16
+  @usableFromInline let isSigned: Bool
+  @usableFromInline let lastSlot: UInt64
+  @usableFromInline let timeout: Ticks
+  @usableFromInline let payloads: UInt16
+  @usableFromInline let payload: [UInt8]
+  @usableFromInline let keys: [PublicKey]
+  @usableFromInline var nextSlot: UInt64 = 0
+  @usableFromInline var slots: [SlotState]
 
-  init(
-    id: NodeID, configuration: ThreePhase.Configuration, keys: [PublicKey], payload: [UInt8]
-  ) {
+  init(id: NodeID, configuration: ThreePhase.Configuration, keys: [PublicKey], payload: [UInt8]) {
     self.id = id
     peers = NodeSet(0..<configuration.replicas).subtracting([id])
     quorum = UInt16(configuration.quorum)
@@ -196,8 +174,7 @@ public struct ThreePhaseReplica: Node {
     else { return }
     slots[index].isDecided = true
     let slot = slots[index].slot
-    context.observe(
-      .decided(replica: id, slot: slot, payload: slots[index].digest), .latch)
+    context.observe(.decided(replica: id, slot: slot, payload: slots[index].digest), .latch)
     if id == NodeID(0), isLatestProposal(slot) { propose(&context) }
   }
 
