@@ -26,7 +26,7 @@ enum Flaw: UInt8, CaseIterable {
 }
 
 /// A bug that can be planted, to show that the properties catch it.
-enum FlatnetMutant: UInt8, CaseIterable, Canonical {
+enum FlatnetMutant: UInt8, SystemMutant {
   /// Takes a cut without verifying its certificate.
   case skipCertificate
   /// Ignores summaries, so a lost PUSH is never repaired.
@@ -56,7 +56,6 @@ enum FlatnetMutant: UInt8, CaseIterable, Canonical {
   /// Pulls the same cuts at every summary of every neighbour, which fills a slow link.
   case pullsFromAll
 
-  /// The property that the bug violates.
   var breaks: String {
     switch self {
     case .skipCertificate: "M1"

@@ -1,4 +1,3 @@
-import Diagnostics
 public import NocturneKit
 
 /// The mathematics of the FLATNET paper (section 2, appendix B.1), as a system of one node.

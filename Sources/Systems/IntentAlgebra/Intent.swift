@@ -31,6 +31,11 @@ enum Reading: CaseIterable, Canonical {
     case .right: right
     }
   }
+
+  /// Tries a law on all tuples of `count` intents. Returns a smallest counterexample, or nil.
+  func search(_ count: Int, _ failure: ([Element]) -> String?) -> String? {
+    Intent.all.smallestCounterexample(of: count) { failure($0.map { Element($0, self) }) }
+  }
 }
 
 /// An element of the paper's ring: a set of effects at each instant, and a timestamp.

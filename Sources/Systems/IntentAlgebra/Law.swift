@@ -36,58 +36,56 @@ enum Law: Labelled, CaseIterable {
   func counterexample(_ reading: Reading, bug: PlantedBug?) -> String? {
     let null = Element.null(reading)
     let candidates = [null] + Intent.all.map { Element($0, reading) }
-    func search(_ count: Int, _ failure: ([Element]) -> String?) -> String? {
-      Self.search(count, reading, failure)
-    }
     switch self {
     case .sumAssociates:
-      return search(3) {
+      return reading.search(3) {
         differ("(a+b)+c", ($0[0] + $0[1]) + $0[2], "a+(b+c)", $0[0] + ($0[1] + $0[2]))
       }
-    case .sumCommutes: return search(2) { differ("a+b", $0[0] + $0[1], "b+a", $0[1] + $0[0]) }
-    case .nullIsNeutral: return search(1) { differ("a+∅", $0[0] + null, "a", $0[0]) }
+    case .sumCommutes:
+      return reading.search(2) { differ("a+b", $0[0] + $0[1], "b+a", $0[1] + $0[0]) }
+    case .nullIsNeutral: return reading.search(1) { differ("a+∅", $0[0] + null, "a", $0[0]) }
     case .sumHasInverses:
-      return search(1) { a in
+      return reading.search(1) { a in
         candidates.contains { (a[0] + $0).effects == 0 } ? nil : "no e gives a+e = ∅"
       }
-    case .associates: return search(3, Self.associationFailure)
+    case .associates: return reading.search(3, Self.associationFailure)
     case .hasUnit:
-      return search(2) { pair in
+      return reading.search(2) { pair in
         let hasUnit = candidates.contains { e in
           pair.allSatisfy { (e * $0).effects == $0.effects && ($0 * e).effects == $0.effects }
         }
         return hasUnit ? nil : "no e is a unit for both"
       }
     case .leftDistributes:
-      return search(3) {
+      return reading.search(3) {
         let (a, b, c) = ($0[0], $0[1], $0[2])
         return differ("a∘(b+c)", a * (b + c), "a∘b + a∘c", a * b + a * c)
       }
     case .rightDistributes:
-      return search(3) {
+      return reading.search(3) {
         let (a, b, c) = ($0[0], $0[1], $0[2])
         return differ("(a+b)∘c", (a + b) * c, "a∘c + b∘c", a * c + b * c)
       }
-    case .nullAbsorbs: return search(1) { differ("∅∘a", null * $0[0], "∅", null) }
+    case .nullAbsorbs: return reading.search(1) { differ("∅∘a", null * $0[0], "∅", null) }
     case .associatesInOrder:
-      return search(3) {
+      return reading.search(3) {
         let ascends = $0[0].timestamp <= $0[1].timestamp && $0[1].timestamp <= $0[2].timestamp
         return ascends ? Self.associationFailure($0) : nil
       }
     case .neverCommutes:
-      return search(2) {
+      return reading.search(2) {
         let (a, b) = ($0[0], $0[1])
         return a.timestamp != b.timestamp && (a * b).effects == (b * a).effects ? "a∘b = b∘a" : nil
       }
     case .stateIsSum: return Self.stateSumCounterexample
     case .repairedAlgebra:
       return Self.arrivalCounterexample(bug) ?? Self.unionCounterexample(bug)
-        ?? Self.search(1, .min) { differ("a∘a", $0[0] * $0[0], "a", $0[0]) }
-        ?? Self.search(2, .min) {
+        ?? Reading.min.search(1) { differ("a∘a", $0[0] * $0[0], "a", $0[0]) }
+        ?? Reading.min.search(2) {
           let composite = $0[0] * $0[1]
           return differ("(a∘b)∘(a∘b)", composite * composite, "a∘b", composite)
         }
-        ?? Self.search(3, .min, Self.associationFailure)
+        ?? Reading.min.search(3, Self.associationFailure)
     }
   }
 
@@ -98,12 +96,6 @@ enum Law: Labelled, CaseIterable {
       return triples.flatMap { triple in choices.map { triple + [Element($0, reading)] } }
     }
     return (triples.count { associationFailure($0) != nil }, triples.count)
-  }
-
-  private static func search(_ count: Int, _ reading: Reading, _ failure: ([Element]) -> String?)
-    -> String?
-  {
-    Intent.all.smallestCounterexample(of: count) { failure($0.map { Element($0, reading) }) }
   }
 
   private static func associationFailure(_ operands: [Element]) -> String? {

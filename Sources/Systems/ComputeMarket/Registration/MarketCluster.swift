@@ -1,25 +1,21 @@
 import NocturneKit
 import PBFT
 
-/// The regions of a scenario's nodes.
-///
-/// Nodes that `regions:` does not place share one more region. Its round trips count as 0.
-struct Geography {
-  /// The region of each node.
-  let regions: [Int]
-  /// Twice the median delay between two regions.
-  let roundTrips: [[Ticks]]
-
-  init(_ scenario: Scenario) {
-    let named = scenario.regions
-    regions = (0..<scenario.nodeCount).map { node in
-      named.firstIndex { $0.value.contains(NodeID(node)) } ?? named.count
+extension Scenario {
+  /// The region of each node. Nodes that `regions:` does not place share one more region.
+  fileprivate var regionOfEachNode: [Int] {
+    (0..<nodeCount).map { node in
+      regions.firstIndex { $0.value.contains(NodeID(node)) } ?? regions.count
     }
-    let samples = named.map { $0.value.first { _ in true } } + [nil]
-    roundTrips = samples.map { from in
+  }
+
+  /// Twice the median delay between two regions; 0 for the nodes without a region.
+  fileprivate var roundTrips: [[Ticks]] {
+    let samples = regions.map { $0.value.first { _ in true } } + [nil]
+    return samples.map { from in
       samples.map { to in
         guard let from, let to else { return .zero }
-        return Ticks(scenario.linkProfile(from: from, to: to).delay.quantile(at: .max / 2)) * 2
+        return Ticks(linkProfile(from: from, to: to).delay.quantile(at: .max / 2)) * 2
       }
     }
   }
@@ -27,17 +23,15 @@ struct Geography {
 
 extension Registry {
   init(_ scenario: Scenario, _ rules: MarketRules, keys: [PublicKey], secret: UInt64) {
-    let (roles, map) = (rules.roles, Geography(scenario))
-    var members = map.roundTrips.map { _ in [Int]() }
+    let (roles, regions, roundTrips) = (rules.roles, scenario.regionOfEachNode, scenario.roundTrips)
+    var members = roundTrips.map { _ in [Int]() }
     var (ranks, workers): ([Int], [WorkerProfile]) = ([], [])
     for index in 0..<roles.workerCount {
-      let region = map.regions[roles.firstWorker + index]
+      let region = regions[roles.firstWorker + index]
       let rank = members[region].count
       // The nearest relays. Workers take relays at the same distance in turn.
       let relays = (0..<roles.relayCount).map { roles.routerCount + ($0 + rank) % roles.relayCount }
-        .sorted {
-          map.roundTrips[region][map.regions[$0]] < map.roundTrips[region][map.regions[$1]]
-        }
+        .sorted { roundTrips[region][regions[$0]] < roundTrips[region][regions[$1]] }
       workers.append(
         WorkerProfile(
           cost: scenario.parameters.spread("Cost", index, of: roles.workerCount),
@@ -51,8 +45,7 @@ extension Registry {
     }
     self.init(
       keys: keys, workers: workers, members: members, ranks: ranks,
-      clientRegions: Array(map.regions[roles.firstClient...]), roundTrips: map.roundTrips,
-      secret: secret)
+      clientRegions: Array(regions[roles.firstClient...]), roundTrips: roundTrips, secret: secret)
   }
 }
 
@@ -109,9 +102,7 @@ extension Market {
 
   private static func makeClients(
     _ scenario: Scenario, _ rules: MarketRules, _ quorum: RouterQuorum
-  )
-    -> [MarketNode]
-  {
+  ) -> [MarketNode] {
     let constants = MarketConstants(scenario, rules)
     let places = scenario.clientGroups.flatMap { group in (0..<group.count).map { (group, $0) } }
     return places.enumerated().map { client, place in

@@ -77,7 +77,7 @@ extension MarketRules {
         workerCount: given.number("workers"), clientCount: scenario.clientNodes.count,
         lanesPerClient: scenario.clientGroups.map(\.lanes).max() ?? 1),
       faults: scenario.cluster.faults, publishedFlaws: flaws.reduce(0) { $0 | 1 << $1.label },
-      plantedBug: MarketMutant.allCases.first { $0.labelText == scenario.mutant },
+      plantedBug: MarketMutant(scenario),
       suspectAfter: given.time("heartbeat") * UInt64(given.number("misses")))
     self = Self.parameters.read(given, into: self)
   }

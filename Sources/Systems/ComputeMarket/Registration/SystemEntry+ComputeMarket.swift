@@ -1,4 +1,3 @@
-import Diagnostics
 public import NocturneKit
 import PBFT
 
@@ -40,9 +39,7 @@ extension Market {
       .init("work.kem", about: "one operation of the KEM: a key pair, sealing or opening"),
       .init("work.enclave", about: "entering the enclave for a task"),
     ]
-    schema.mutants =
-      MarketMutant.allCases.map { .init($0.labelText, breaks: $0.breaks) }
-      + [.init(PBFTMutant.quorumOffByOne.name, breaks: "Agreement")]
+    schema.mutants = MarketMutant.all + [.init(PBFTMutant.quorumOffByOne.name, breaks: "Agreement")]
     schema.isPropertyApplicable = { name, parameters, size in
       switch name {
       case "R4": parameters.time("flight") > .zero

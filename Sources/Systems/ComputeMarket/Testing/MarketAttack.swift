@@ -24,6 +24,7 @@ enum MarketAttack: Forger {
   case floodTunnels(discovery: Ticks)
 
   typealias N = MarketNode
+  typealias Effects = InterceptedEffects<Market>
 
   mutating func filterInput(
     _ input: Input<Market>, at node: MarketNode, _ context: inout Context<Market>
@@ -41,7 +42,7 @@ enum MarketAttack: Forger {
   }
 
   mutating func rewriteEffects(
-    _ effects: inout InterceptedEffects<Market>, after input: Input<Market>, at node: MarketNode,
+    _ effects: inout Effects, after input: Input<Market>, at node: MarketNode,
     among colluders: NodeSet, _ context: inout Context<Market>
   ) {
     switch (self, node) {
@@ -64,9 +65,7 @@ enum MarketAttack: Forger {
 
   // MARK: Routers and relays
 
-  private static func forgeNotices(
-    _ effects: inout InterceptedEffects<Market>, _ context: inout Context<Market>
-  ) {
+  private static func forgeNotices(_ effects: inout Effects, _ context: inout Context<Market>) {
     effects.rewriteMessages { outgoing, effects in
       guard case .notice(var notice, _, let receiver) = outgoing.message else { return [outgoing] }
       switch notice {
@@ -83,8 +82,7 @@ enum MarketAttack: Forger {
   }
 
   /// Runs one KEM with each side. It cannot sign for them, so it passes their signatures on.
-  private static func interceptHandshake(_ effects: inout InterceptedEffects<Market>, as me: NodeID)
-  {
+  private static func interceptHandshake(_ effects: inout Effects, as me: NodeID) {
     effects.rewriteMessages { outgoing, effects in
       switch outgoing.message {
       case .offer(var offer, let signature):
@@ -100,7 +98,7 @@ enum MarketAttack: Forger {
 
   private static func answerLease(
     in input: Input<Market>, with credentials: OrderedMap<NodeID, Signature>, _ roles: Roles,
-    _ effects: inout InterceptedEffects<Market>
+    _ effects: inout Effects
   ) {
     guard case .received(.notice(.lease(let lease), _, _), _) = input,
       let credential = credentials[lease.worker]
@@ -108,15 +106,14 @@ enum MarketAttack: Forger {
     let body = SignedCommand.Body(
       author: lease.worker, number: lease.task &+ 1,
       request: .result(task: lease.task, epoch: lease.epoch, value: 0))
-    effects.send(
-      .command(SignedCommand(body: body, signature: credential)), to: NodeSet(0..<roles.routerCount)
-    )
+    let command = SignedCommand(body: body, signature: credential)
+    effects.send(.command(command), to: NodeSet(0..<roles.routerCount))
   }
 
   // MARK: Workers
 
   private mutating func attack(
-    as worker: Worker, among colluders: NodeSet, _ effects: inout InterceptedEffects<Market>,
+    as worker: Worker, among colluders: NodeSet, _ effects: inout Effects,
     _ context: inout Context<Market>
   ) {
     let (attack, me) = (self, context.me)
@@ -162,7 +159,7 @@ enum MarketAttack: Forger {
 
   /// Adds to each offer a copy in the name of the last worker outside the attack.
   private static func forgeLeases(
-    _ roles: Roles, among colluders: NodeSet, _ effects: inout InterceptedEffects<Market>,
+    _ roles: Roles, among colluders: NodeSet, _ effects: inout Effects,
     _ context: inout Context<Market>
   ) {
     let me = context.me
@@ -178,9 +175,7 @@ enum MarketAttack: Forger {
 
   // MARK: Clients
 
-  private func attackAsClient(
-    _ effects: inout InterceptedEffects<Market>, _ context: inout Context<Market>
-  ) {
+  private func attackAsClient(_ effects: inout Effects, _ context: inout Context<Market>) {
     effects.rewriteMessages { outgoing, effects in
       switch (self, outgoing.message) {
       case (.equivocateInput, .input(var sealed, _)) where sealed.epoch > 1:
@@ -200,7 +195,7 @@ enum MarketAttack: Forger {
 
   private static func flood(
     after input: Input<Market>, discovery: Ticks, _ roles: Roles,
-    _ effects: inout InterceptedEffects<Market>
+    _ effects: inout Effects
   ) {
     switch input {
     case .start, .timerFired(.client(.due)):

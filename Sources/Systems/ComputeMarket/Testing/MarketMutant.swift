@@ -2,7 +2,7 @@ import NocturneKit
 
 /// A planted bug. R11 has none: ``Flaw/handshake`` violates it.
 @Canonical @Labelled
-enum MarketMutant: Labelled, CaseIterable {
+enum MarketMutant: Labelled, SystemMutant {
   case refundsInFull, keepsChange, burnsNothing, paysWholeEscrow, refundsFirstClient
   case paysDuplicates
   case reusesEpoch
@@ -16,7 +16,6 @@ enum MarketMutant: Labelled, CaseIterable {
   case trustsClock
   case refusesEarly, queuesWithoutLimit
 
-  /// The property that the bug violates.
   var breaks: String {
     switch self {
     case .refundsInFull, .keepsChange, .burnsNothing, .paysWholeEscrow, .refundsFirstClient: "R1"

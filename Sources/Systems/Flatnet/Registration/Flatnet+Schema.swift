@@ -69,9 +69,7 @@ extension Flatnet {
       .init("work.effect", about: "decrypting and executing an intent at its target")
     ]
     schema.addSignatureCosts([("int", "an intent")])
-    schema.mutants =
-      FlatnetMutant.allCases.map { .init("\($0)", breaks: $0.breaks) }
-      + consensusMutants.map { .init($0.name, breaks: $1) }
+    schema.mutants = FlatnetMutant.all + consensusMutants.map { .init($0.name, breaks: $1) }
     schema.isPropertyApplicable = { name, parameters, _ in
       name != "M10" || parameters.duration("audit") != .zero
     }

@@ -1,4 +1,3 @@
-import Diagnostics
 public import NocturneKit
 import PBFT
 
@@ -74,7 +73,7 @@ extension Settings {
       registry: KeyRegistry(keys),
       committee: PBFTConfiguration(scenario, keys: Array(keys.prefix(scenario.committee.count))),
       flaws: Flaw.allCases.filter(scenario.isPublished).reduce(0) { $0 | 1 << $1.rawValue },
-      plantedBug: FlatnetMutant.allCases.first { "\($0)" == scenario.mutant })
+      plantedBug: FlatnetMutant(scenario))
     self = Flatnet.parameters.read(scenario.parameters, into: self)
   }
 }
@@ -83,36 +82,30 @@ extension BehaviourDefinition where N == FlatnetNode {
   /// The behaviours that misuse the node's own intents.
   static var issuing: [Self] {
     let span = SystemSchema.Parameter("by", .duration, "10 s", about: "how far")
-    @Sendable func misuse(_ misuse: FlatnetAttack.Misuse) -> Behaviour<N>.Attack {
-      .forge(.issue(misuse, tip: ChainTip()))
+    @Sendable func issue(_ misuse: FlatnetAttack.Misuse) -> FlatnetAttack {
+      .issue(misuse, tip: ChainTip())
     }
     return [
       Self(.init("backdate", about: "dates its intents in the past", options: [span])) {
-        misuse(.backdate(by: $0.duration("by") ?? .zero))
+        .forge(issue(.backdate(by: $0.duration("by") ?? .zero)))
       },
       Self(.init("futureDate", about: "dates its intents in the future", options: [span])) {
-        misuse(.futureDate(by: $0.duration("by") ?? .zero))
+        .forge(issue(.futureDate(by: $0.duration("by") ?? .zero)))
       },
-      Self(.init("zeroTime", about: "gives its first intent the time 0")) { _ in misuse(.zeroTime)
-      },
-      Self(.init("equivocateIntent", about: "sends half of its neighbours a rival intent")) { _ in
-        misuse(.equivocate)
-      },
-      Self(.init("breakChain", about: "signs late rivals, gaps, wrong links and unreadable data")) {
-        _ in misuse(.breakChain)
-      },
+      define("zeroTime", "gives its first intent the time 0", issue(.zeroTime)),
+      define("equivocateIntent", "sends half of its neighbours a rival intent", issue(.equivocate)),
+      define(
+        "breakChain", "signs late rivals, gaps, wrong links and unreadable data", issue(.breakChain)
+      ),
     ]
   }
 
   /// The behaviours that only a member of the committee can use.
   static var voting: [Self] {
-    let bad = Self(.init("badCut", about: "proposes forgeries and future intents, as primary")) {
-      _ in .forge(.badCut)
-    }
-    let odd = Self(.init("oddCut", about: "proposes valid cuts with rivals, gaps and repeats")) {
-      _ in .forge(.oddCut)
-    }
-    return [bad, odd]
+    [
+      define("badCut", "proposes forgeries and future intents, as primary", .badCut),
+      define("oddCut", "proposes valid cuts with rivals, gaps and repeats", .oddCut),
+    ]
       + pbft { .consensus($0) }.map { definition in
         var definition = definition
         definition.behaviour.groups = []
@@ -121,16 +114,17 @@ extension BehaviourDefinition where N == FlatnetNode {
   }
 
   static var flatnet: [Self] {
-    let gossiping: [(String, String, FlatnetAttack)] = [
-      ("forgeIntent", "sends intents in other nodes' names", .forgeIntent),
-      ("forgeProof", "sends false proofs against correct origins", .forgeProof),
-      ("forgeCut", "sends cuts that no quorum has certified", .forgeCut),
-      ("withhold", "announces intents and cuts, but never sends them", .withhold),
-      ("falseSummary", "claims, asks for and acknowledges what does not exist", .falseSummary),
+    all + issuing + voting + [
+      define("forgeIntent", "sends intents in other nodes' names", .forgeIntent),
+      define("forgeProof", "sends false proofs against correct origins", .forgeProof),
+      define("forgeCut", "sends cuts that no quorum has certified", .forgeCut),
+      define("withhold", "announces intents and cuts, but never sends them", .withhold),
+      define(
+        "falseSummary", "claims, asks for and acknowledges what does not exist", .falseSummary),
     ]
-    return all + issuing + voting
-      + gossiping.map { name, about, attack in
-        Self(.init(name, about: about)) { _ in .forge(attack) }
-      }
+  }
+
+  private static func define(_ name: String, _ about: String, _ attack: FlatnetAttack) -> Self {
+    Self(.init(name, about: about)) { _ in .forge(attack) }
   }
 }

@@ -134,9 +134,9 @@ extension Intent {
   /// The next intent in this origin's name, under the running node's signature.
   func forgedSuccessor(_ context: inout Context<Flatnet>) -> Intent {
     var next = body
-    (next.sequence, next.previous, next.time) = (
-      body.sequence &+ 1, id(&context), body.time + Ticks(1)
-    )
+    next.sequence &+= 1
+    next.previous = id(&context)
+    next.time = body.time + Ticks(1)
     return Intent(signing: next, &context)
   }
 }

@@ -130,11 +130,8 @@ extension Replica: CertificateForging {
   }
 
   func signedForInjection(
-    _ message: HotStuff.Message, given observed: [HotStuff.Message],
-    _ context: inout Context<HotStuff>
-  )
-    -> HotStuff.Message?
-  {
+    _ message: HotStuff.Message, given _: [HotStuff.Message], _ context: inout Context<HotStuff>
+  ) -> HotStuff.Message? {
     switch message {
     case .propose(let proposal): .propose(context.signed(proposal.body))
     case .vote(let vote): .vote(context.signed(vote.body))

@@ -158,11 +158,8 @@ extension Replica: CertificateForging {
   }
 
   func signedForInjection(
-    _ message: Consensus.Message, given observed: [Consensus.Message],
-    _ context: inout Context<Consensus>
-  )
-    -> Consensus.Message?
-  {
+    _ message: Consensus.Message, given _: [Consensus.Message], _ context: inout Context<Consensus>
+  ) -> Consensus.Message? {
     switch message {
     case .proposal(let proposal): .proposal(context.signed(proposal.body))
     case .vote(let vote): .vote(context.signed(vote.body))
