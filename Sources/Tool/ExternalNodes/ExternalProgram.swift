@@ -41,9 +41,7 @@ package final class ExternalProgram: NodeHost {
   package init(
     _ command: NodeCommand, verifiesEveryRun: Bool,
     onWalkFailure: @escaping @Sendable (ChildFailure) -> Void
-  )
-    throws(ChildFailure)
-  {
+  ) throws(ChildFailure) {
     let start = ProcessClock.elapsedMicroseconds
     let child = try Child(command)
     startMicroseconds = ProcessClock.elapsedMicroseconds - start
@@ -51,13 +49,11 @@ package final class ExternalProgram: NodeHost {
       try Hello(child.hello).makeCurrent()
       declared = try ExternalSystem(Hello.current)
     } catch {
-      throw child.terminate(after: ChildFailure(error, in: child.hello, called: "hello"))
+      throw child.process.terminate(after: ChildFailure(error, in: child.hello, called: "hello"))
     }
     (self.command, self.onWalkFailure, helloLine) = (command, onWalkFailure, child.hello)
-    state = Mutex(
-      State(
-        idleChildren: [child], verification: VerificationPolicy(verifiesEveryRun: verifiesEveryRun))
-    )
+    let verification = VerificationPolicy(verifiesEveryRun: verifiesEveryRun)
+    state = Mutex(State(idleChildren: [child], verification: verification))
   }
 
   /// The child's system.
@@ -97,7 +93,7 @@ package final class ExternalProgram: NodeHost {
   private func startChild() throws(ChildFailure) -> Child {
     let child = try Child(command)
     guard child.hello == helloLine else {
-      throw child.terminate(
+      throw child.process.terminate(
         after: ChildFailure(
           .nondeterministic, "the child is not deterministic: a new process said another hello",
           input: Array("none".utf8), helloLine, child.hello))
@@ -118,7 +114,7 @@ package final class ExternalProgram: NodeHost {
   /// - Returns: The failure or the first difference, and the number of exchanges before it.
   private func finish(
     _ conversation: Conversation, hasViolation: Bool, lacksTime: (UInt64) -> Bool = { _ in false }
-  ) -> (index: Int, failure: ChildFailure)? {
+  ) -> Conversation.Difference? {
     if let failure = conversation.failure { return (conversation.exchangeCount - 1, failure) }
     if getpid() != process { return nil }
     let (child, length) = (conversation.finish(), conversation.tape.count)
@@ -161,9 +157,7 @@ package final class ExternalProgram: NodeHost {
     conversation.shouldStop = { [unowned conversation] in hangs.contains(conversation.lastInputKind)
     }
     let result = conversation.sharingProcessor {
-      Result { () throws(RunError) in
-        try declared.run(scenario, request, in: session)
-      }
+      Result { () throws(RunError) in try declared.run(scenario, request, in: session) }
     }
     let hasViolation = (try? result.get())?.record.properties.contains {
       $0.result.verdict == .violated

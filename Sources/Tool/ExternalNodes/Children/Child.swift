@@ -45,8 +45,6 @@ final class Child: @unchecked Sendable {
   let process: LineProcess
   private let timeoutMilliseconds: UInt64
 
-  private static let maxErrorLines = 12
-
   init(_ command: NodeCommand, environment: [String: String] = [:]) throws(ChildFailure) {
     timeoutMilliseconds = command.timeoutMilliseconds
     do {
@@ -62,7 +60,7 @@ final class Child: @unchecked Sendable {
     }
     do { hello = try process.exchange([], timeoutMicroseconds: timeoutMilliseconds * 1_000) } catch
     {
-      var failure = Self.describe(error, process)
+      var failure = process.describe(error)
       failure.summary += ", before its hello"
       if failure.kind == .exited { failure.kind = .invalid }
       if case .ended(0) = error {
@@ -87,14 +85,14 @@ final class Child: @unchecked Sendable {
       return try process.exchange(
         line, timeoutMicroseconds: timeoutMilliseconds * 1_000, shouldStop: shouldStop)
     } catch {
-      var failure = Self.describe(error, process)
+      var failure = process.describe(error)
       failure.details.insert("input: " + excerpt(input), at: 0)
       throw failure
     }
   }
 
   /// The lines that the child wrote to its standard error during the last exchange.
-  var recentErrorLines: [String] { Self.lines(process.errorTail.suffix(process.recentErrorBytes)) }
+  var recentErrorLines: [String] { lines(of: process.errorTail.suffix(process.recentErrorBytes)) }
 
   /// Waits for the child to end, after its input was closed. Returns its error, if it has one.
   ///
@@ -104,31 +102,25 @@ final class Child: @unchecked Sendable {
       return "the child did not end after its last input"
     }
     if code == 0 { return nil }
-    let failure = Self.describe(.ended(code: code), process)
+    let failure = process.describe(.ended(code: code))
     let output = failure.details.last.map { " (\($0.drop(while: \.isWhitespace)))" }
     return "\(failure.summary) after its last input" + (output ?? "")
   }
+}
+
+extension LineProcess {
+  private static let maxErrorLines = 12
 
   /// Ends the child, and adds its last standard error to a failure.
   func terminate(after failure: ChildFailure) -> ChildFailure {
-    Self.terminate(process, after: failure)
-  }
-
-  private static func terminate(_ process: LineProcess, after failure: ChildFailure) -> ChildFailure
-  {
-    process.terminate()
+    terminate()
     var failure = failure
-    let lines = lines(process.errorTail[...]).suffix(maxErrorLines)
-    if !lines.isEmpty { failure.details += ["its last standard error:"] + lines.map { "  " + $0 } }
+    let last = lines(of: errorTail[...]).suffix(Self.maxErrorLines)
+    if !last.isEmpty { failure.details += ["its last standard error:"] + last.map { "  " + $0 } }
     return failure
   }
 
-  private static func lines(_ bytes: ArraySlice<UInt8>) -> [String] {
-    bytes.split(separator: 0x0A).map { excerpt(Array($0)) }
-  }
-
-  private static func describe(_ error: LineProcess.Failure, _ process: LineProcess) -> ChildFailure
-  {
+  fileprivate func describe(_ error: Failure) -> ChildFailure {
     let failure =
       switch error {
       case .ended(nil): ChildFailure(.exited, "the child closed its standard output")
@@ -140,11 +132,14 @@ final class Child: @unchecked Sendable {
           .timedOut, "the child wrote no line for \(microseconds / 1_000) ms",
           details: ["hint: it must flush each line; '--node-timeout' gives it more time"])
       case .lineTooLong:
-        ChildFailure(
-          .invalid, "the child wrote a line of more than \(LineProcess.maxLineBytes >> 20) MiB")
+        ChildFailure(.invalid, "the child wrote a line of more than \(Self.maxLineBytes >> 20) MiB")
       }
-    return terminate(process, after: failure)
+    return terminate(after: failure)
   }
+}
+
+private func lines(of bytes: ArraySlice<UInt8>) -> [String] {
+  bytes.split(separator: 0x0A).map { excerpt(Array($0)) }
 }
 
 /// Returns at most 300 bytes of a line as text, including the byte at `position`.

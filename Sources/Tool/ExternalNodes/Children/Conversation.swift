@@ -8,17 +8,19 @@ import Outcomes
 final class Conversation {
   /// An input line, and the child's next line.
   typealias Exchange = (input: [UInt8], output: [UInt8])
+  /// A failure, and the index of its exchange.
+  typealias Difference = (index: Int, failure: ChildFailure)
 
   /// The last line of a step. Its values point into `line`.
   struct Reply {
     let line: [UInt8]
-    let effects: JSON?
-    let state: JSON?
+    var effects: JSON?
+    var state: JSON?
     /// The reason why the child cannot describe the state.
-    let undescribed: JSON?
+    var undescribed: JSON?
     let panic: JSON?
-    let result: JSON?
-    let operation: JSON?
+    var result: JSON?
+    var operation: JSON?
     var abstraction: JSON?
     /// Whether the node may have read its clock. It is true unless the reply denies it.
     let readsClock: Bool
@@ -109,7 +111,7 @@ final class Conversation {
   }
 
   func fail(_ failure: ChildFailure) {
-    if self.failure == nil { self.failure = child?.terminate(after: failure) ?? failure }
+    if self.failure == nil { self.failure = child?.process.terminate(after: failure) ?? failure }
   }
 
   /// Fails because of a mistake in the last reply.
@@ -159,8 +161,8 @@ final class Conversation {
           }
           return Reply(
             line: line, effects: field[1], state: field[2], undescribed: field[8], panic: field[4],
-            result: field[5],
-            operation: field[6], abstraction: field[9], readsClock: field[7]?.boolean ?? true)
+            result: field[5], operation: field[6], abstraction: field[9],
+            readsClock: field[7]?.boolean ?? true)
         }
         guard let options = count.number, options > 0 else {
           throw count.error("a choice needs a positive number of options")
@@ -205,18 +207,14 @@ final class Conversation {
   ///
   /// - Parameter shouldStop: Ends the comparison early. That terminates the other child.
   /// - Returns: The first difference, and its index in the tape; nil if there is none.
-  func findDifference(in other: Child, shouldStop: () -> Bool) -> (
-    index: Int, failure: ChildFailure
-  )? {
+  func findDifference(in other: Child, shouldStop: () -> Bool) -> Difference? {
     // Both processes may change a global variable alike. Only a second pass then differs.
     other.process.sharingProcessor {
       repeatTape(in: other, shouldStop) ?? repeatTape(in: other, shouldStop)
     }
   }
 
-  private func repeatTape(in other: Child, _ shouldStop: () -> Bool) -> (
-    index: Int, failure: ChildFailure
-  )? {
+  private func repeatTape(in other: Child, _ shouldStop: () -> Bool) -> Difference? {
     for (index, (input, output)) in tape.enumerated() {
       if shouldStop() {
         other.process.terminate()
@@ -229,7 +227,7 @@ final class Conversation {
           .nondeterministic,
           "the child is not deterministic: it replied differently when a second process repeated the run",
           input: input, output, second)
-        return (index, other.terminate(after: failure))
+        return (index, other.process.terminate(after: failure))
       } catch {
         return error.kind == .timedOut && shouldStop() ? nil : (index, error)
       }

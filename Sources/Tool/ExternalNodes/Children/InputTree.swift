@@ -57,9 +57,7 @@ struct InputTree {
     }
     guard let reply else {
       // A node gets no input after its panic, so the history needs no place in the tree.
-      return confirmAbort(in: step).map {
-        (steps.count, key(of: $0, after: step), $0)
-      }
+      return confirmAbort(in: step).map { (steps.count, key(of: $0, after: step), $0) }
     }
     step.effects = reply.effectBytes
     hasDescriptions = hasDescriptions || reply.state != nil

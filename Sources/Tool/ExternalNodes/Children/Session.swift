@@ -51,8 +51,7 @@ final class Session: @unchecked Sendable {
   /// - Parameter describes: Whether a run asks for the nodes' states, to print them.
   init(
     _ conversation: Conversation, _ scenario: Scenario, isSearch: Bool, describes: Bool = false,
-    checksSpec: Bool = false,
-    onFailure: @escaping @Sendable (ChildFailure) -> Void = { _ in }
+    checksSpec: Bool = false, onFailure: @escaping @Sendable (ChildFailure) -> Void = { _ in }
   ) {
     (self.conversation, self.describes, self.onFailure) = (conversation, describes, onFailure)
     hello = Hello.current
@@ -206,9 +205,7 @@ extension Conversation.Reply {
     let plain = text.filter { $0 >= " " && $0 != "\"" && $0 != "\\" }
     let line = Array("\"\(plain)\"".utf8)
     guard let json = try? JSON(parsing: line) else { return nil }
-    self.init(
-      line: line, effects: nil, state: nil, undescribed: nil, panic: json, result: nil,
-      operation: nil, readsClock: false)
+    self.init(line: line, panic: json, readsClock: false)
   }
 
   var effectBytes: [UInt8] { Array((panic ?? effects)?.bytes ?? []) }

@@ -6,6 +6,8 @@ enum ExternalNode: Forging {
   case replica(ExternalReplica)
   case client(Client<ExternalWorkload>)
 
+  typealias S = External
+
   mutating func step(_ input: Input<External>, _ context: inout Context<External>) {
     switch consume self {
     case .replica(var replica):
@@ -26,18 +28,13 @@ enum ExternalNode: Forging {
     if case .replica(let replica) = self { replica } else { nil }
   }
 
-  func signableMessages(given observed: [External.Message], _ context: inout Context<External>)
-    -> [External.Message]
-  {
+  func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S.Message] {
     replica?.signableMessages(given: observed, &context) ?? []
   }
 
   func signedForInjection(
-    _ message: External.Message, given observed: [External.Message],
-    _ context: inout Context<External>
-  )
-    -> External.Message?
-  {
+    _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
+  ) -> S.Message? {
     replica?.signedForInjection(message, given: observed, &context)
   }
 }

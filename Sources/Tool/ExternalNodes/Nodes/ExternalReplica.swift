@@ -3,6 +3,8 @@ import Outcomes
 
 /// A replica whose state is in the child process.
 struct ExternalReplica: Node {
+  typealias S = External
+
   private let session: Session
   private var handle = Session.StateHandle()
   /// After a panic the node ignores all inputs, until it restarts.
@@ -19,9 +21,7 @@ struct ExternalReplica: Node {
     step(input, &context, chooses: true)
   }
 
-  private mutating func step(
-    _ input: Input<External>, _ context: inout Context<External>, chooses: Bool
-  ) {
+  private mutating func step(_ input: Input<S>, _ context: inout Context<S>, chooses: Bool) {
     if case .start = input { self = Self(session) }
     if hasPanicked || barrier.beginStep(input, retryTimer: .retryWrite, &context) { return }
     // A Byzantine wrapper may have withheld the start.
@@ -121,9 +121,7 @@ struct ExternalReplica: Node {
 
   // MARK: Forging
 
-  func signableMessages(given observed: [External.Message], _ context: inout Context<External>)
-    -> [External.Message]
-  {
+  func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S.Message] {
     var node = self
     if handle.index == nil {
       // The engines also ask a node that has not started. Its start must have no effect.
@@ -155,11 +153,8 @@ struct ExternalReplica: Node {
 
   /// Returns an unsigned message as it is. For a signed one, looks for a forgery with its content.
   func signedForInjection(
-    _ message: External.Message, given observed: [External.Message],
-    _ context: inout Context<External>
-  )
-    -> External.Message?
-  {
+    _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
+  ) -> S.Message? {
     if message.isRequest { return nil }
     let content = message.body.unsignedBytes
     if content == message.body.bytes { return message }

@@ -70,8 +70,7 @@ struct ExternalWorkload: Workload {
 
   mutating func didAccept(_ result: Payload, for request: UInt64, _ context: inout Context<S>) {
     let number = number(of: request)
-    guard let operation = open[number] else { return }
-    open[number] = nil
+    guard let operation = open.remove(number) else { return }
     context.observe(.answered(request: number, operation: operation, result: result))
     if session.hello.clients?.model == .own { return }
     let access = KeyValueModel.Operation(operation)

@@ -123,8 +123,6 @@ struct Declarations: Sendable {
   /// Reads what a hunt may change, and checks it against the system's parameters.
   func addTuning(to schema: inout SystemSchema) throws(WireError) {
     guard let tuning else { return }
-    let parameters = schema.parameters
-    var result = schema.tuning
     let field = try tuning.fields(
       "\"tuning\"",
       ["ranges", "resendTimeouts", "primaryTimeouts", "lemmas", "clientsNeedOnlyWeakQuorum"])
@@ -133,21 +131,20 @@ struct Declarations: Sendable {
         known[try json.word(what, among: known)]
       }
     }
-    let counts = parameters.filter { if case .count = $0.kind { true } else { false } }.map(\.name)
+    let counts = schema.parameters.filter { if case .count = $0.kind { true } else { false } }
     if let ranges = field[0], !ranges.isObject { throw ranges.error("this must be an object") }
     for (name, range) in field[0]?.members ?? [] {
       let ends = range.parts.compactMap(\.number)
       guard range.isList, range.parts.count == 2, ends.count == 2, ends[0] <= ends[1] else {
         throw range.error("a range is a list of its lowest and its highest value")
       }
-      let index = try name.word("the integer parameter", among: counts)
-      result.ranges.append((counts[index], Int(ends[0])...Int(ends[1])))
+      let index = try name.word("the integer parameter", among: counts.map(\.name))
+      schema.tuning.ranges.append((counts[index].name, Int(ends[0])...Int(ends[1])))
     }
-    let durations = parameters.filter { $0.kind == .duration }.map(\.name)
-    result.resendTimeouts = try names(field[1], "the duration", among: durations)
-    result.primaryTimeouts = try names(field[2], "the duration", among: durations)
-    result.lemmas = try names(field[3], "the property", among: formulas.map(\.name))
-    result.clientsNeedOnlyWeakQuorum = try field[4]?.flag() ?? false
-    schema.tuning = result
+    let durations = schema.parameters.filter { $0.kind == .duration }.map(\.name)
+    schema.tuning.resendTimeouts = try names(field[1], "the duration", among: durations)
+    schema.tuning.primaryTimeouts = try names(field[2], "the duration", among: durations)
+    schema.tuning.lemmas = try names(field[3], "the property", among: formulas.map(\.name))
+    schema.tuning.clientsNeedOnlyWeakQuorum = try field[4]?.flag() ?? false
   }
 }
