@@ -16,7 +16,8 @@ extension Subcommand {
       compare the printed digest. The keys of a simulated ledger are not secret: they follow from \
       the run's seed.
       """,
-    operands: Operands("LEDGER", count: 1...1), options: [.genesis], action: runAudit)
+    operands: Operands("LEDGER", count: 1...1), options: [.genesis]
+  ) { call throws(RunFailure) in try runAudit(call.arguments, call.console) }
 }
 
 extension Option {
@@ -24,7 +25,7 @@ extension Option {
     "genesis", "FILE", .path, [.audit], "The genesis that you trust (default: the ledger's own)")
 }
 
-private func runAudit(_ arguments: ParsedArguments, _ console: any Console, _ program: Program)
+private func runAudit(_ arguments: ParsedArguments, _ console: any Console) throws(RunFailure)
   -> ExitCode
 {
   let report: AuditReport
@@ -36,7 +37,7 @@ private func runAudit(_ arguments: ParsedArguments, _ console: any Console, _ pr
     report = try LedgerFiles(folder: arguments.operands[0]).audit(
       genesis: trusted, workers: workers)
   } catch {
-    return RunFailure.file(error).printError(arguments, console)
+    throw .file(error)
   }
   let exit: ExitCode = report.failure == nil ? .met : .unmet
   if arguments.has(.json) {

@@ -3,7 +3,7 @@ import Diagnostics
 import Host
 import Registration
 import Reporting
-import Runner
+package import Runner
 
 /// The rows that run when none is named, in the order of the report.
 private let standardBenchmarks: [Benchmark] =
@@ -13,10 +13,8 @@ private let standardBenchmarks: [Benchmark] =
   + SimulatorBenchmarks.overheadRows
 
 /// The action of `nocturne-bench bench`.
-package func runBenchmarks(
-  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
-) -> ExitCode {
-  let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
+package func runBenchmarks(_ call: Invocation) throws(RunFailure) -> ExitCode {
+  let (arguments, console) = (call.arguments, call.console)
   let known = standardBenchmarks + AuditBenchmarks.long + SpecBenchmarks.long
   let names = known.map(\.name)
   var chosen: [Benchmark] = []
@@ -27,7 +25,7 @@ package func runBenchmarks(
     chosen += rows
     if rows.isEmpty {
       diagnostics.append(
-        line.diagnostic(
+        call.line.diagnostic(
           UsageDiagnostic.unknownWord, at: index + 1, "there is no benchmark '\(word)'",
           hint: DidYouMean.hint(for: word, among: names, kind: "benchmarks")))
     }
@@ -40,9 +38,7 @@ package func runBenchmarks(
         UsageDiagnostic.unknownWord, at: 2, "'\(folder)' lacks the program 'phold' or 'pbft'",
         hint: "'.ci/bench' builds them"))
   }
-  if !diagnostics.isEmpty {
-    return Command.failWithDiagnostics(diagnostics, .badInput, arguments, console)
-  }
+  if !diagnostics.isEmpty { throw .diagnostics(diagnostics) }
   guard isCrossModuleOptimised else {
     console.writeErrorLine(
       "error: this build was made without cross-module optimisation, so its speed says nothing; "

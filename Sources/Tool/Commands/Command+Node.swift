@@ -43,8 +43,7 @@ extension Command {
     } catch {
       return RunFailure.childFailed(error).printError(arguments, console)
     }
-    let hosted = Program(systems: [external.system])
-    let exit = arguments.command.subcommand(in: hosted).action(arguments, console, hosted)
+    let exit = perform(arguments, console, Program(systems: [external.system]))
     let gaps = external.endChildren()
     guard exit == .met else { return exit }
     // A run whose result was optional, such as one for a diagram, must not hide a broken child.

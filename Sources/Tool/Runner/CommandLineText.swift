@@ -1,5 +1,6 @@
 package import Diagnostics
 import Host
+import Reporting
 import Synchronization
 
 /// A command line as text, so that diagnostics can point into it.
@@ -21,6 +22,11 @@ package struct CommandLineText {
   package static func command(_ arguments: [String]) -> [String] {
     [program] + arguments
       + node.withLock { Array($0.words.dropFirst($0.isAddedByLauncher ? 2 : 0)) }
+  }
+
+  /// The same command as one line for a shell.
+  package static func shellLine(_ arguments: [String]) -> String {
+    ShellQuoting.commandLine(command(arguments))
   }
 
   /// The command that a result records. It names a launcher only if that starts a child.
@@ -55,6 +61,20 @@ package struct CommandLineText {
     let end = source.bytes.count
     let place = index < places.count ? places[index] : end..<end
     return Diagnostic(in: source, at: place, code: code, message: message, hint: hint)
+  }
+
+  /// An error in the command line, at word `index`.
+  package func usageError(
+    _ code: some DiagnosticCode, at index: Int, _ message: String, hint: String? = nil
+  ) -> RunFailure {
+    .usage([diagnostic(code, at: index, message, hint: hint)])
+  }
+
+  /// An error in the input that word `index` names.
+  package func inputError(
+    _ code: some DiagnosticCode, at index: Int, _ message: String, hint: String
+  ) -> RunFailure {
+    .diagnostics([diagnostic(code, at: index, message, hint: hint)])
   }
 
   /// Quotes a word for the shell, if necessary.

@@ -1,4 +1,5 @@
 import Diagnostics
+import Runner
 import Testing
 
 @testable import Commands
@@ -13,8 +14,9 @@ func toyClaims(_ fields: String) -> ClaimList {
 struct ClaimTests {
   private func answer(_ list: ClaimList, _ words: String...) throws -> Answer {
     let console = CapturedConsole()
-    let exit = ClaimsCommand.run(
-      list, try ArgumentParser.parse(["claims"] + words), console, .shipped)
+    let arguments = try ArgumentParser.parse(["claims"] + words)
+    let exit = Invocation(arguments: arguments, console: console, program: .shipped)
+      .perform { call throws(RunFailure) in try call.showClaims(list) }
     return (exit, console.output, console.errors)
   }
 

@@ -24,31 +24,26 @@ extension Subcommand {
       and --checkpoint does not save them. It does not apply to '--reduce por' or to temporal \
       formulas.
       """,
-    operands: Operands(
-      "MODEL-OR-SCENARIO", count: 1...1, kind: .modelOrScenario),
-    action: runCheck)
+    operands: Operands("MODEL-OR-SCENARIO", count: 1...1, kind: .modelOrScenario)
+  ) { call throws(RunFailure) in try call.check() }
 }
 
-private func runCheck(
-  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
-) -> ExitCode {
-  if case let file = arguments.operands[0], file.hasSuffix(".tla") || file.hasSuffix(".cfg") {
-    let error = CommandLineText(["check", file]).diagnostic(
-      UsageDiagnostic.unknownWord, at: 1, "this file is not a scenario",
-      hint: "'spec check' checks a TLA+ module")
-    return Command.failWithDiagnostics([error], .badInput, arguments, console)
-  }
-  Interrupt.installHandlers()
-  do throws(RunFailure) {
+extension Invocation {
+  fileprivate func check() throws(RunFailure) -> ExitCode {
+    let subject = arguments.operands[0]
+    if subject.hasSuffix(".tla") || subject.hasSuffix(".cfg") {
+      throw line.inputError(
+        UsageDiagnostic.unknownWord, at: 1, "this file is not a scenario",
+        hint: "'spec check' checks a TLA+ module")
+    }
+    Interrupt.installHandlers()
     let jobs = try ScenarioRunner(systems: program.systems, models: program.models).makeCheckJobs(
-      arguments.operands[0], caseName: arguments.stringValue(.case), overrides: arguments.settings,
+      subject, caseName: arguments.stringValue(.case), overrides: arguments.settings,
       CheckOptions(arguments),
       singleCaseOption: [Option.explore, .graph, .save].first(where: arguments.has)?.name)
     return try CheckCommand(
       jobs: jobs, arguments: arguments, console: console, systems: program.systems
     ).run()
-  } catch {
-    return error.printError(arguments, console)
   }
 }
 

@@ -161,8 +161,7 @@ struct CheckCommand {
   }
 
   private func exploreInteractively(_ job: CheckJob) throws(RunFailure) -> ExitCode {
-    let command = ShellQuoting.commandLine(
-      CommandLineText.command(["check"] + job.subject.arguments + ["--explore"]))
+    let command = CommandLineText.shellLine(["check"] + job.subject.arguments + ["--explore"])
     let walk = try job.startWalk()
     var explorer = InteractiveExplorer(walk, exporter: scenarioWriter, command: command, console)
     let exit = explorer.run()

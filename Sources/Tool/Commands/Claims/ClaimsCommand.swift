@@ -13,30 +13,20 @@ extension Subcommand {
       vacuous, inconclusive or fails to run counts as a difference.
       """,
     operands: Operands("[ID…]", count: 0...Operands.many)
-  ) { ClaimsCommand.run(ClaimList(ClaimList.shippedFiles), $0, $1, $2) }
+  ) { call throws(RunFailure) in try call.showClaims(ClaimList(ClaimList.shippedFiles)) }
 }
 
-/// Prints claims and flaws, with their results if there are any.
-struct ClaimsCommand {
-  let list: ClaimList
-  let claims: [Claim]
-  let flaws: [Flaw]
-  var results = ClaimResults()
-
-  static func run(
-    _ list: ClaimList, _ arguments: ParsedArguments, _ console: any Console, _ program: Program
-  ) -> ExitCode {
+extension Invocation {
+  func showClaims(_ list: ClaimList) throws(RunFailure) -> ExitCode {
     let (ids, known) = (arguments.operands, list.ids)
     let unknown = ids.indices.filter { !known.contains(ids[$0]) }.map { index in
       let similar = DidYouMean.closestSpelling(to: ids[index], among: known)
-      return CommandLineText(["claims"] + ids).diagnostic(
+      return line.diagnostic(
         ClaimDiagnostic.unknownClaim, at: index + 1, "there is no claim or flaw '\(ids[index])'",
         hint: (similar.map { "did you mean '\($0)'? " } ?? "") + "'nocturne claims' lists them")
     }
     let errors = list.diagnostics + unknown + SourceTree.diagnoseStaleSpecs(severity: .error)
-    guard errors.isEmpty else {
-      return Command.failWithDiagnostics(errors, .badInput, arguments, console)
-    }
+    guard errors.isEmpty else { throw .diagnostics(errors) }
     var command = ClaimsCommand(
       list: list,
       claims: list.claims.filter {
@@ -69,8 +59,16 @@ struct ClaimsCommand {
     }
     return exit
   }
+}
 
-  private func count(agreeing: Bool) -> Int { claims.count { results.agrees($0) == agreeing } }
+/// Prints claims and flaws, with their results if there are any.
+private struct ClaimsCommand {
+  let list: ClaimList
+  let claims: [Claim]
+  let flaws: [Flaw]
+  var results = ClaimResults()
+
+  func count(agreeing: Bool) -> Int { claims.count { results.agrees($0) == agreeing } }
   private var notTestable: Int { claims.count { [.editorial, .notTestable].contains($0.kind) } }
   private var notRun: Int { claims.count { results.agrees($0) == nil } - notTestable }
 
@@ -89,7 +87,7 @@ struct ClaimsCommand {
 
   // MARK: Text
 
-  @Blocks private var overview: [Block] {
+  @Blocks var overview: [Block] {
     for claim in claims {
       let sides = claim.sides.map { "\($0.design) \(claim.kind.word($0.predicted))" }
         .joined(separator: ", ")
@@ -102,7 +100,7 @@ struct ClaimsCommand {
     Block.line("More: 'nocturne claims ID' shows the evidence, and --run obtains verdicts.")
   }
 
-  @Blocks private var summary: [Block] {
+  @Blocks var summary: [Block] {
     if Interrupt.isRequested {
       Block.line("UNDECIDED, because the run was interrupted")
     } else if results.experimentCount == 0 {
@@ -125,7 +123,7 @@ struct ClaimsCommand {
     Block.gap
   }
 
-  @Blocks private func describe(_ flaw: Flaw) -> [Block] {
+  @Blocks func describe(_ flaw: Flaw) -> [Block] {
     Block.item("\(flaw.id), a flaw of \(flaw.paper), \(flaw.section)") {
       Block.paragraph(flaw.problem, hanging: 0)
       Block.paragraph("repair: \(flaw.repair)")
@@ -134,7 +132,7 @@ struct ClaimsCommand {
     Block.gap
   }
 
-  @Blocks private func describe(_ claim: Claim) -> [Block] {
+  @Blocks func describe(_ claim: Claim) -> [Block] {
     Block.item("\(claim.id), a claim of \(claim.paper), \(claim.section)") {
       Block.paragraph(claim.statement, hanging: 0)
       if let reason = claim.reason { Block.paragraph("\(claim.kindText): \(reason)") }
@@ -165,7 +163,7 @@ struct ClaimsCommand {
 
   // MARK: JSON
 
-  private var json: JSONObject {
+  var json: JSONObject {
     let counts: JSONObject = [
       "rows": claims.count, "agree": count(agreeing: true), "differ": count(agreeing: false),
       "notTestable": notTestable, "notRun": notRun, "experiments": results.experimentCount,

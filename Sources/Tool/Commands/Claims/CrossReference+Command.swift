@@ -4,20 +4,16 @@ import Reporting
 import Runner
 import ShippedSpecs
 
-extension CrossReference {
+extension Invocation {
   /// Performs `spec xref`.
-  static func run(_ arguments: ParsedArguments, _ console: any Console, _ program: Program)
-    -> ExitCode
-  {
+  func crossReference() throws(RunFailure) -> ExitCode {
     let list = ClaimList(ClaimList.shippedFiles)
     let errors = list.diagnostics + SourceTree.diagnoseStaleSpecs(severity: .error)
-    guard errors.isEmpty else {
-      return Command.failWithDiagnostics(errors, .badInput, arguments, console)
-    }
+    guard errors.isEmpty else { throw .diagnostics(errors) }
     // Without a checkout there are the claims and the modules, but no other files that cite them.
-    let files: [SourceText]
-    do { files = if let root = SourceTree.current { try texts(in: root) } else { [] } } catch {
-      return RunFailure.file(error).printError(arguments, console)
+    var files: [SourceText] = []
+    if let root = SourceTree.current {
+      do { files = try CrossReference.texts(in: root) } catch { throw .file(error) }
     }
     let references = CrossReference(list, citedIn: files, program)
     let exit = references.dangling.isEmpty ? ExitCode.met : .unmet
@@ -29,7 +25,9 @@ extension CrossReference {
     }
     return exit
   }
+}
 
+extension CrossReference {
   /// The sources, guides, specifications, scenarios and reports of a checkout.
   static func texts(in root: String, under path: String = "") throws(FileError) -> [SourceText] {
     let suffixes = [".swift", ".md", ".tla", ".cfg", ".yaml", ".properties", ".py"]
@@ -52,7 +50,7 @@ extension CrossReference {
     return found
   }
 
-  private func text(fileCount: Int) -> String {
+  fileprivate func text(fileCount: Int) -> String {
     let table = Table(
       rows,
       [
@@ -69,7 +67,7 @@ extension CrossReference {
     return [Block.lines(table.renderLines(indent: 0)), .gap, .lines(notes)].text
   }
 
-  private func json(_ exit: ExitCode) -> String {
+  fileprivate func json(_ exit: ExitCode) -> String {
     let rows = rows.jsonObjects {
       [
         "claim": $0.claim, "property": $0.property, "step": $0.step, "tla": $0.tla,

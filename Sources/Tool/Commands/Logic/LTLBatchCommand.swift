@@ -20,55 +20,41 @@ struct LTLBatchCommand {
     }
   }
 
-  let task: RowOperation
-  let text: SourceText
-  let dialect: Dialect?
+  private let task: RowOperation
+  private let text: SourceText
+  private let dialect: Dialect?
+  private let header: [String]
   /// The index of each column that the task reads.
-  var columnIndices: [Int] = []
-  var names: [String] = []
-  /// The number of columns.
-  var width = 0
+  private var columnIndices: [Int] = []
 
-  static func answer(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
+  /// Reads the file, and finds the task's columns in its header.
+  init(_ arguments: ParsedArguments) throws(RunFailure) {
+    task = arguments.stringValue(.task).flatMap(RowOperation.init) ?? .eval
+    dialect = arguments.stringValue(.dialect).flatMap(Dialect.init)
     let path = arguments.operands[1]
-    do throws(FileError) {
-      let text = SourceText(name: path, bytes: try FileSystem.content(of: path, limit: 1 << 26))
-      var batch = LTLBatchCommand(
-        task: arguments.stringValue(.task).flatMap(RowOperation.init) ?? .eval, text: text,
-        dialect: arguments.stringValue(.dialect).flatMap(Dialect.init))
-      if let diagnostic = batch.readHeader() {
-        return Command.failWithDiagnostics([diagnostic], .badInput, arguments, console)
-      }
-      return batch.printAnswerForEachRow(console)
+    do {
+      text = SourceText(name: path, bytes: try FileSystem.content(of: path, limit: 1 << 26))
     } catch {
-      return RunFailure.file(error).printError(arguments, console)
+      throw .file(error)
     }
-  }
-
-  private mutating func readHeader() -> Diagnostic? {
     var first = text.lineBytes(1)
     // Some programs begin a table with a byte order mark.
     if first.starts(with: [0xEF, 0xBB, 0xBF]) { first = first.dropFirst(3) }
-    let header = Self.splitCSVLine(first)
-    width = header.count
+    header = Self.splitCSVLine(first)
     for wanted in task.columns {
-      guard let name = wanted.first(where: header.contains),
-        let index = header.firstIndex(of: name)
-      else {
-        return Diagnostic(
+      guard let index = wanted.compactMap(header.firstIndex(of:)).first else {
+        let diagnostic = Diagnostic(
           in: text, at: 0..<text.lineBytes(1).count, code: LogicDiagnostic.badTable,
-          message: "the table has no column "
-            + wanted.map { "'\($0)'" }.joined(separator: " or "),
+          message: "the table has no column " + wanted.map { "'\($0)'" }.joined(separator: " or "),
           hint: "'--task \(task.rawValue)' reads the columns "
             + task.columns.map { $0[0] }.joined(separator: ", "))
+        throw .diagnostics([diagnostic])
       }
       columnIndices.append(index)
-      names.append(name)
     }
-    return nil
   }
 
-  private func printAnswerForEachRow(_ console: any Console) -> ExitCode {
+  func printAnswerForEachRow(_ console: any Console) -> ExitCode {
     var exit = ExitCode.met
     for line in 2...max(2, text.lineCount) {
       let bytes = line <= text.lineCount ? text.lineBytes(line) : []
@@ -76,7 +62,7 @@ struct LTLBatchCommand {
       let fields = Self.splitCSVLine(bytes)
       func fieldInColumn(_ index: Int) -> String { index < fields.count ? fields[index] : "" }
       let (answer, diagnostics) =
-        fields.count > width
+        fields.count > header.count
         ? (nil, [tooManyFieldsError(line, fields.count)])
         : answer(columnIndices.map(fieldInColumn))
       let json = ["row": line - 1] + (answer?.json ?? [:]) + ["findings": diagnostics.unlessEmpty]
@@ -90,13 +76,14 @@ struct LTLBatchCommand {
   private func tooManyFieldsError(_ line: Int, _ count: Int) -> Diagnostic {
     Diagnostic(
       in: text, at: text.offset(of: SourcePosition(line: line, column: 1))..<text.bytes.count,
-      code: LogicDiagnostic.badTable, message: "the row has \(count) fields, the header \(width)",
+      code: LogicDiagnostic.badTable,
+      message: "the row has \(count) fields, the header \(header.count)",
       hint: "a field with a comma in it stands between quotes")
   }
 
   private func answer(_ values: [String]) -> (LTLAnswer?, [Diagnostic]) {
     var store = FormulaStore()
-    let chosen = dialect ?? (names[0] == "spot" ? .spot : .nocturne)
+    let chosen = dialect ?? (header[columnIndices[0]] == "spot" ? .spot : .nocturne)
     // Lenient parsing accepts mixed operators without parentheses, as the Spot LTL library does.
     let text = SourceText(name: "formula", text: values[0])
     let (formula, diagnostics) = FormulaParser.read(

@@ -1,4 +1,4 @@
-package import Diagnostics
+import Diagnostics
 import Host
 public import Registration
 import Reporting
@@ -47,7 +47,7 @@ extension Command {
       if arguments.has(.node) {
         return runWithChild(arguments, console, program, isOwnCommandLine: isOwnCommandLine)
       }
-      return arguments.command.subcommand(in: program).action(arguments, console, program)
+      return perform(arguments, console, program)
     } catch {
       console.writeError(error.diagnostics.rendered)
       if words.contains("--\(Option.json.name)") {
@@ -60,24 +60,11 @@ extension Command {
     }
   }
 
-  /// Prints the diagnostics, also as JSON under `--json`, and returns `exit`.
-  package static func failWithDiagnostics(
-    _ diagnostics: [Diagnostic], _ exit: ExitCode, _ arguments: ParsedArguments,
-    _ console: any Console
-  ) -> ExitCode {
-    console.writeError(diagnostics.rendered)
-    printErrorJSON(diagnostics, exit, arguments, console)
-    return exit
-  }
-
-  static func printErrorJSON(
-    _ diagnostics: [Diagnostic], _ exit: ExitCode, _ arguments: ParsedArguments,
-    _ console: any Console
-  ) {
-    guard arguments.has(.json) else { return }
-    console.writeLine(
-      JSONObject().output(
-        of: arguments.command.rawValue, exit: exit.rawValue, diagnostics: diagnostics))
+  static func perform(_ arguments: ParsedArguments, _ console: any Console, _ program: Program)
+    -> ExitCode
+  {
+    Invocation(arguments: arguments, console: console, program: program)
+      .perform(arguments.command.subcommand(in: program).action)
   }
 
   static func printFileError(_ error: FileError, _ console: any Console) -> ExitCode {

@@ -2,74 +2,52 @@ import Runner
 
 /// Generates the help text from the commands and the option table.
 struct HelpText {
-  private let width: Int
-  private var lines: [String] = []
+  let program: Program
+  let width: Int
 
-  /// The text of `nocturne help`.
-  static func programHelp(_ program: Program, width: Int) -> String {
-    var help = HelpText(width: width)
-    help.lines += [
+  /// The lines of `nocturne help`.
+  var overview: [String] {
+    let head = [
       "nocturne: a deterministic simulator and model checker for Byzantine protocols", "",
       "usage: nocturne COMMAND …", "",
     ]
-    help.appendTable(
-      program.commands.map { ($0.usage(in: program), $0.subcommand(in: program).summary) })
-    help.lines.append("")
-    help.appendParagraph(
-      """
+    let rows = program.commands.map { ($0.usage(in: program), $0.subcommand(in: program).summary) }
+    let notes = """
       Exit codes: 0 every expectation met, 1 some expectation not met, 2 inconclusive, 64 wrong \
       command line, 65 wrong input, 70 internal error, 74 a file could not be read or written.
-      """)
-    help.appendParagraph(
-      """
       'nocturne help COMMAND' lists the options of a command; 'nocturne explain CODE' says more \
       about the code in brackets that ends a diagnostic.
-      """)
-    return help.text
+      """
+    return head + table(rows) + [""] + paragraphs(notes)
   }
 
-  /// The text of `nocturne help COMMAND`.
-  static func commandHelp(_ command: Command, in program: Program, width: Int) -> String {
-    var help = HelpText(width: width)
+  /// The lines of `nocturne help COMMAND`.
+  func lines(about command: Command) -> [String] {
     let subcommand = command.subcommand(in: program)
-    help.lines.append("usage: nocturne \(command.usage(in: program)) [options]")
-    help.lines.append("")
-    help.appendParagraph(subcommand.summary + ".")
-    if !subcommand.details.isEmpty { help.appendParagraph(subcommand.details) }
-    help.lines.append("")
-    help.appendTable(
-      program.options(of: command).map { option in
-        let often = option.kind == .repeated ? "…" : ""
-        return (option.usage + often, option.doc + option.form.remark)
-      })
-    return help.text
+    let head = ["usage: nocturne \(command.usage(in: program)) [options]", ""]
+    let rows = program.options(of: command).map { option in
+      (option.usage + (option.kind == .repeated ? "…" : ""), option.doc + option.form.remark)
+    }
+    return head + paragraphs("\(subcommand.summary).\n\(subcommand.details)") + [""] + table(rows)
   }
 
-  private init(width: Int) { self.width = width }
-
-  private var text: String { lines.joined(separator: "\n") + "\n" }
-
-  /// Appends a table of two columns. A long term gets its own line.
-  private mutating func appendTable(_ rows: [(term: String, meaning: String)]) {
+  /// A table of two columns. A long term gets its own line.
+  private func table(_ rows: [(term: String, meaning: String)]) -> [String] {
     let widest = 24
     let column = min(widest, rows.map(\.term.count).max() ?? 0) + 4
-    for row in rows {
+    return rows.flatMap { row in
       var meaning = wrapWords(row.meaning, width: width - column)
-      let padding = column - 2 - row.term.count
-      if padding >= 2 {
-        lines.append(
-          "  " + row.term + String(repeating: " ", count: padding) + meaning.removeFirst())
-      } else {
-        lines.append("  " + row.term)
-      }
-      lines += meaning.map { String(repeating: " ", count: column) + $0 }
+      var first = "  " + row.term
+      let padding = column - first.count
+      if padding >= 2 { first += String(repeating: " ", count: padding) + meaning.removeFirst() }
+      return [first] + meaning.map { String(repeating: " ", count: column) + $0 }
     }
   }
 
-  private mutating func appendParagraph(_ text: String) {
-    lines += wrapWords(text, width: width)
+  /// Wraps each line of the text, and drops the empty ones.
+  private func paragraphs(_ text: String) -> [String] {
+    text.split(separator: "\n").flatMap { wrapWords(String($0), width: width) }
   }
-
 }
 
 extension Command {

@@ -1,7 +1,9 @@
+package import Runner
+
 /// A subcommand: its help texts, its operands and its implementation.
 public struct Subcommand: Sendable {
-  /// Performs a command. All output goes to the console.
-  package typealias Action = @Sendable (ParsedArguments, any Console, Program) -> ExitCode
+  /// Performs a command. All output goes to the console; the caller prints an error.
+  package typealias Action = @Sendable (Invocation) throws(RunFailure) -> ExitCode
 
   /// One sentence without a full stop, in the imperative.
   public let summary: String
@@ -18,6 +20,23 @@ public struct Subcommand: Sendable {
   ) {
     (self.summary, self.details, self.operands) = (summary, details, operands)
     (self.options, self.action) = (options, action)
+  }
+}
+
+/// One execution of a command. Each subcommand's file extends it with that subcommand's steps.
+package struct Invocation {
+  package let arguments: ParsedArguments
+  package let console: any Console
+  let program: Program
+
+  /// The command and its operands, for diagnostics that point to one of them.
+  package var line: CommandLineText {
+    CommandLineText([arguments.command.rawValue] + arguments.operands)
+  }
+
+  /// Performs an action. Prints its error, also as JSON under `--json`.
+  func perform(_ action: (Invocation) throws(RunFailure) -> ExitCode) -> ExitCode {
+    do { return try action(self) } catch { return error.printError(arguments, console) }
   }
 }
 

@@ -1,7 +1,8 @@
 import Diagnostics
 import Host
 import Outcomes
-package import Runner
+import Reporting
+import Runner
 
 extension RunFailure {
   /// A usage error that points to the value of `option`.
@@ -11,15 +12,17 @@ extension RunFailure {
   ) -> RunFailure {
     let value = arguments.stringValue(option).map { [$0] } ?? []
     let words = [arguments.command.rawValue] + arguments.operands + ["--\(option.name)"] + value
-    return .usage([
-      CommandLineText(words).diagnostic(code, at: words.count - 1, message, hint: hint)
-    ])
+    return CommandLineText(words).usageError(code, at: words.count - 1, message, hint: hint)
   }
 
   /// Prints the error, also as JSON under `--json`, and returns the exit code.
-  package func printError(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
+  func printError(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
     let (exit, diagnostics) = writeDiagnostics(console)
-    Command.printErrorJSON(diagnostics, exit, arguments, console)
+    if arguments.has(.json) {
+      let command = arguments.command.rawValue
+      console.writeLine(
+        JSONObject().output(of: command, exit: exit.rawValue, diagnostics: diagnostics))
+    }
     return exit
   }
 

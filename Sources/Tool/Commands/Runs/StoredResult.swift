@@ -178,19 +178,12 @@ extension ResultFolder {
 extension Subcommand {
   /// Wraps an action that reads stored results, and reports a trap as a damaged result. A forged
   /// file can have a valid checksum, but numbers that overflow or contradict each other.
-  static func catchingDamagedResults(
-    _ body:
-      @escaping @Sendable (ParsedArguments, any Console, Program) throws(RunFailure) ->
-      ExitCode
-  ) -> Action {
-    { arguments, console, program in
-      let exit = Traps.runUnlessKnownToTrap("stored records") { () -> ExitCode in
-        do throws(RunFailure) { return try body(arguments, console, program) } catch {
-          return error.printError(arguments, console)
-        }
+  static func catchingDamagedResults(_ body: @escaping Action) -> Action {
+    { call throws(RunFailure) in
+      guard let exit = Traps.runUnlessKnownToTrap("stored records", { call.perform(body) }) else {
+        throw .damagedResultError(call.arguments.operands[0])
       }
       return exit
-        ?? RunFailure.damagedResultError(arguments.operands[0]).printError(arguments, console)
     }
   }
 }

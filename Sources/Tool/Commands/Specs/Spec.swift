@@ -26,109 +26,102 @@ extension Subcommand {
       with 1 if a reference dangles.
       """,
     operands: Operands(
-      "check|parse MODULE.tla | xref", count: 1...2, kind: .verb(["check", "parse", "xref"])),
-    action: runSpecCommand)
+      "check|parse MODULE.tla | xref", count: 1...2, kind: .verb(["check", "parse", "xref"]))
+  ) { call throws(RunFailure) in try call.runSpecCommand() }
 }
 
-private func runSpecCommand(
-  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
-) -> ExitCode {
-  let (verb, count) = (arguments.operands[0], arguments.operands.count)
-  guard count == (verb == "xref" ? 1 : 2) else {
-    let diagnostic = CommandLineText(["spec"] + arguments.operands).diagnostic(
-      count == 1 ? UsageDiagnostic.missingOperand : .extraOperand, at: 2,
-      "'spec \(verb)' takes \(count == 1 ? "a module" : "no further word")",
-      hint: "usage: nocturne spec \(Subcommand.specification.operands.usage)")
-    return Command.failWithDiagnostics([diagnostic], .usage, arguments, console)
-  }
-  if verb == "xref" { return CrossReference.run(arguments, console, program) }
-  do throws(RunFailure) {
+extension Invocation {
+  fileprivate func runSpecCommand() throws(RunFailure) -> ExitCode {
+    let (verb, count) = (arguments.operands[0], arguments.operands.count)
+    guard count == (verb == "xref" ? 1 : 2) else {
+      throw line.usageError(
+        count == 1 ? UsageDiagnostic.missingOperand : .extraOperand, at: 2,
+        "'spec \(verb)' takes \(count == 1 ? "a module" : "no further word")",
+        hint: "usage: nocturne spec \(Subcommand.specification.operands.usage)")
+    }
+    if verb == "xref" { return try crossReference() }
     let files = try SpecFiles(arguments)
-    return arguments.operands[0] == "parse"
-      ? parse(files, arguments, console) : try check(files, arguments, console)
-  } catch {
-    return error.printError(arguments, console)
+    return try verb == "parse" ? parse(files) : check(files)
   }
-}
 
-private func parse(_ files: SpecFiles, _ arguments: ParsedArguments, _ console: any Console)
-  -> ExitCode
-{
-  let modules: ModuleSet
-  do {
-    if let text = files.configuration { _ = try Configuration(parsing: text) }
-    modules = try files.loadModules()
-  } catch {
-    return Command.failWithDiagnostics(error.diagnostics, .badInput, arguments, console)
+  private func parse(_ files: SpecFiles) throws(RunFailure) -> ExitCode {
+    let modules: ModuleSet
+    do {
+      if let text = files.configuration { _ = try Configuration(parsing: text) }
+      modules = try files.loadModules()
+    } catch {
+      throw .diagnostics(error.diagnostics)
+    }
+    console.writeError(modules.warnings.rendered)
+    let report = SpecParseReport(modules)
+    console.writeLine(arguments.has(.json) ? report.json : report.text)
+    return .met
   }
-  console.writeError(modules.warnings.rendered)
-  let report = SpecParseReport(modules)
-  console.writeLine(arguments.has(.json) ? report.json : report.text)
-  return .met
-}
 
-private func check(_ files: SpecFiles, _ arguments: ParsedArguments, _ console: any Console)
-  throws(RunFailure) -> ExitCode
-{
-  let text = try files.requireConfiguration()
-  var report = SpecCheckReport(modulePath: files.module.name, configurationPath: text.name)
-  let start = ProcessClock.cpuMicroseconds
-  var specification: Specification?
-  do throws(SpecError) {
-    if !arguments.has(.noExpect) { report.expectation = try SpecExpectation(in: text) }
-    let modules = try files.loadModules()
-    var configuration = try Configuration(parsing: text)
-    report.diagnostics = modules.warnings
-    if arguments.has(.noDeadlock) { configuration.checksDeadlock = false }
-    specification = try Specification(modules, configuration)
-  } catch {
-    report.diagnostics += error.diagnostics
+  private func check(_ files: SpecFiles) throws(RunFailure) -> ExitCode {
+    let text = try files.requireConfiguration()
+    var report = SpecCheckReport(modulePath: files.module.name, configurationPath: text.name)
+    let start = ProcessClock.cpuMicroseconds
+    var specification: Specification?
+    do throws(SpecError) {
+      if !arguments.has(.noExpect) { report.expectation = try SpecExpectation(in: text) }
+      let modules = try files.loadModules()
+      var configuration = try Configuration(parsing: text)
+      report.diagnostics = modules.warnings
+      if arguments.has(.noDeadlock) { configuration.checksDeadlock = false }
+      specification = try Specification(modules, configuration)
+    } catch {
+      report.diagnostics += error.diagnostics
+    }
+    if let specification { try search(specification, &report) }
+    report.isInterrupted = Interrupt.isRequested
+    (report.cpuUs, report.peakBytes) = (
+      ProcessClock.cpuMicroseconds - start, ProcessClock.peakBytes
+    )
+    let exit = report.isRefused ? .badInput : ExitCode(report.outcome)
+    if arguments.has(.json) {
+      console.writeLine(report.json(exit: Int(exit.rawValue)))
+    } else if exit != .badInput {
+      let options = [
+        Option.config, .library, .noDeadlock, .simulate, .walks, .depth, .seed, .states,
+      ]
+      let words = ["spec"] + arguments.operands + options.flatMap(arguments.words)
+      let command = CommandLineText.shellLine(words)
+      console.write(report.text(command: command, isBrief: !arguments.has(.verbose)))
+      report.searchReport(command: command).flatMap(FailurePage.init)?
+        .save(subject: Path.name(of: text.name), details: [], arguments, console)
+    }
+    console.writeError(report.diagnostics.rendered)
+    return exit
   }
-  if let specification { try search(specification, arguments, console, &report) }
-  report.isInterrupted = Interrupt.isRequested
-  (report.cpuUs, report.peakBytes) = (ProcessClock.cpuMicroseconds - start, ProcessClock.peakBytes)
-  let exit = report.isRefused ? .badInput : ExitCode(report.outcome)
-  if arguments.has(.json) {
-    console.writeLine(report.json(exit: Int(exit.rawValue)))
-  } else if exit != .badInput {
-    let options = [Option.config, .library, .noDeadlock, .simulate, .walks, .depth, .seed, .states]
-    let words = ["spec"] + arguments.operands + options.flatMap(arguments.words)
-    let command = ShellQuoting.commandLine(CommandLineText.command(words))
-    console.write(report.text(command: command, isBrief: !arguments.has(.verbose)))
-    report.searchReport(command: command).flatMap(FailurePage.init)?
-      .save(subject: Path.name(of: text.name), details: [], arguments, console)
-  }
-  console.writeError(report.diagnostics.rendered)
-  return exit
-}
 
-private func search(
-  _ specification: Specification, _ arguments: ParsedArguments, _ console: any Console,
-  _ report: inout SpecCheckReport
-) throws(RunFailure) {
-  Interrupt.installHandlers()
-  let progress = ProgressBar(on: console, total: 0, unit: "states")
-  defer { progress.finish() }
-  var given = CheckOptions(arguments)
-  if arguments.has(.simulate) {
-    (given.search, given.walks.steps, given.maxDepth) = (.random, (given.maxDepth ?? 100) - 1, nil)
-  }
-  given.maxBytes = given.maxBytes ?? 4 << 30
-  var request = given.makeRequest(properties: [])
-  given.applyLimits(to: &request)
-  request.options.usesSymmetry = true
-  request.options.limits.onProgress = { progress.setProgress(UInt64($0)) }
-  let folder = given.spillFolder.map { SpillFolder(path: $0, subject: arguments.operands[1]) }
-  let scratch = try folder?.openStore(for: request)
-  defer { scratch?.close() }
-  request.options.spill = scratch.map { SpillOptions($0) { _ in } }
-  do {
-    let result = try SpecCheck(specification, request.options, walks: request.randomWalks)
-    (report.result, report.diagnostics) = (result, result.diagnostics)
-  } catch {
-    switch error {
-    case .refused(let diagnostics): report.diagnostics += diagnostics
-    case .spill(let error): throw folder?.runFailure(for: error) ?? .internalFault([])
+  private func search(_ model: Specification, _ report: inout SpecCheckReport) throws(RunFailure) {
+    Interrupt.installHandlers()
+    let progress = ProgressBar(on: console, total: 0, unit: "states")
+    defer { progress.finish() }
+    var given = CheckOptions(arguments)
+    if arguments.has(.simulate) {
+      (given.search, given.walks.steps, given.maxDepth) = (
+        .random, (given.maxDepth ?? 100) - 1, nil
+      )
+    }
+    given.maxBytes = given.maxBytes ?? 4 << 30
+    var request = given.makeRequest(properties: [])
+    given.applyLimits(to: &request)
+    request.options.usesSymmetry = true
+    request.options.limits.onProgress = { progress.setProgress(UInt64($0)) }
+    let folder = given.spillFolder.map { SpillFolder(path: $0, subject: arguments.operands[1]) }
+    let scratch = try folder?.openStore(for: request)
+    defer { scratch?.close() }
+    request.options.spill = scratch.map { SpillOptions($0) { _ in } }
+    do {
+      let result = try SpecCheck(model, request.options, walks: request.randomWalks)
+      (report.result, report.diagnostics) = (result, result.diagnostics)
+    } catch {
+      switch error {
+      case .refused(let diagnostics): report.diagnostics += diagnostics
+      case .spill(let error): throw folder?.runFailure(for: error) ?? .internalFault([])
+      }
     }
   }
 }

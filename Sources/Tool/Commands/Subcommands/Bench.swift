@@ -1,3 +1,5 @@
+import Runner
+
 extension Subcommand {
   static let bench = Subcommand(
     summary: "Measure this build's speed beside its peers",
@@ -9,5 +11,5 @@ extension Subcommand {
       'spec-check' needs python3, and for TLC java and tla2tools.jar among the peers.
       """,
     operands: Operands("[NAME…]", count: 0...Operands.many)
-  ) { arguments, console, program in program.bench?(arguments, console, program) ?? .usage }
+  ) { call throws(RunFailure) in try call.program.bench?(call) ?? .usage }
 }

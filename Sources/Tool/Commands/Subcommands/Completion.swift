@@ -6,11 +6,12 @@ extension Subcommand {
       the fpath. In fish: nocturne completion fish | source.
       """,
     operands: Operands("bash|zsh|fish", count: 1...1, kind: .verb(["bash", "zsh", "fish"]))
-  ) { arguments, console, program in
-    switch arguments.operands[0] {
-    case "bash": console.write(CompletionScript(program: program).bash)
-    case "zsh": console.write(CompletionScript(program: program).zsh)
-    default: console.write(CompletionScript(program: program).fish)
+  ) { call in
+    let script = CompletionScript(program: call.program)
+    switch call.arguments.operands[0] {
+    case "bash": call.console.write(script.bash)
+    case "zsh": call.console.write(script.zsh)
+    default: call.console.write(script.fish)
     }
     return .met
   }

@@ -2,12 +2,11 @@ extension Subcommand {
   static let help = Subcommand(
     summary: "Explain how to use this program, or one of its commands",
     operands: Operands("[COMMAND]", count: 0...1, kind: .command)
-  ) { arguments, console, program in
-    guard let command = arguments.operands.first.flatMap(Command.init(rawValue:)) else {
-      console.write(HelpText.programHelp(program, width: console.width))
-      return .met
-    }
-    console.write(HelpText.commandHelp(command, in: program, width: console.width))
+  ) { call in
+    let help = HelpText(program: call.program, width: call.console.width)
+    let command = call.arguments.operands.first.flatMap(Command.init(rawValue:))
+    let lines = command.map(help.lines(about:)) ?? help.overview
+    call.console.writeLine(lines.joined(separator: "\n"))
     return .met
   }
 }

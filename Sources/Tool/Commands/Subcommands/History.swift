@@ -15,8 +15,8 @@ extension Subcommand {
       The exit code is 0 if every file is linearizable, 1 if one is not, and 2 if the search \
       reached its limit or no operation succeeded.
       """,
-    operands: Operands("check FILE…", count: 2...Operands.many, kind: .verb(["check"])),
-    action: checkHistories)
+    operands: Operands("check FILE…", count: 2...Operands.many, kind: .verb(["check"]))
+  ) { call throws(RunFailure) in try call.checkHistories() }
 }
 
 extension Option {
@@ -31,46 +31,43 @@ extension Option {
     "Give up on a file after N steps of the search (default: \(HistoryCheck.defaultLimit))")
 }
 
-private func checkHistories(
-  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
-) -> ExitCode {
-  var (report, diagnostics, exit) = (HistoryReport(), [Diagnostic](), ExitCode.met)
-  let initial = arguments.stringValue(.initial).flatMap(RegisterModel.Value.init(edn:)) ?? .empty
-  for operand in arguments.operands.dropFirst() {
-    let path = operand == "-" ? FileSystem.standardInput : operand
-    let file: HistoryFile
-    do {
-      file = HistoryFile(
-        name: path, bytes: try FileSystem.content(of: path, limit: 1 << 30),
-        hasKeys: arguments.stringValue(.model) == "kv", initial: initial)
-    } catch {
-      diagnostics.append(error.diagnostic)
-      exit = exit.combined(with: FileSystem.kind(of: path) == nil ? .badInput : .inputOutput)
-      continue
+extension Invocation {
+  fileprivate func checkHistories() throws(RunFailure) -> ExitCode {
+    var (report, diagnostics, exit) = (HistoryReport(), [Diagnostic](), ExitCode.met)
+    let initial = arguments.stringValue(.initial).flatMap(RegisterModel.Value.init(edn:)) ?? .empty
+    for operand in arguments.operands.dropFirst() {
+      let path = operand == "-" ? FileSystem.standardInput : operand
+      let file: HistoryFile
+      do {
+        file = HistoryFile(
+          name: path, bytes: try FileSystem.content(of: path, limit: 1 << 30),
+          hasKeys: arguments.stringValue(.model) == "kv", initial: initial)
+      } catch {
+        diagnostics.append(error.diagnostic)
+        exit = exit.combined(with: FileSystem.kind(of: path) == nil ? .badInput : .inputOutput)
+        continue
+      }
+      guard let check = file.check(limit: arguments.intValue(.limit) ?? HistoryCheck.defaultLimit)
+      else {
+        diagnostics += [file.error].compactMap(\.self)
+        exit = exit.combined(with: .badInput)
+        continue
+      }
+      report.files.append((path, check))
+      if arguments.has(.json) { continue }
+      console.write(HistoryReport.blocks(of: check, path: path).text)
+      guard let conflict = check.conflict else { continue }
+      let words =
+        ["history", "check", operand] + [Option.model, .initial].flatMap(arguments.words)
+      FailurePage(conflict, path: path, command: CommandLineText.shellLine(words))
+        .save(subject: "history", details: [Path.name(of: path)], arguments, console)
     }
-    guard let check = file.check(limit: arguments.intValue(.limit) ?? HistoryCheck.defaultLimit)
-    else {
-      diagnostics += [file.error].compactMap(\.self)
-      exit = exit.combined(with: .badInput)
-      continue
+    exit = exit.combined(with: ExitCode(report.outcome))
+    if exit == .badInput { throw .diagnostics(diagnostics) }
+    if arguments.has(.json) {
+      console.writeLine(report.json(exit: Int(exit.rawValue), diagnostics: diagnostics))
     }
-    report.files.append((path, check))
-    if arguments.has(.json) { continue }
-    console.write(HistoryReport.blocks(of: check, path: path).text)
-    guard let conflict = check.conflict else { continue }
-    let words = ["history", "check", operand] + [Option.model, .initial].flatMap(arguments.words)
-    FailurePage(
-      conflict, path: path, command: ShellQuoting.commandLine(CommandLineText.command(words))
-    )
-    .save(subject: "history", details: [Path.name(of: path)], arguments, console)
+    console.writeError(diagnostics.rendered)
+    return exit
   }
-  exit = exit.combined(with: ExitCode(report.outcome))
-  if exit == .badInput {
-    return Command.failWithDiagnostics(diagnostics, exit, arguments, console)
-  }
-  if arguments.has(.json) {
-    console.writeLine(report.json(exit: Int(exit.rawValue), diagnostics: diagnostics))
-  }
-  console.writeError(diagnostics.rendered)
-  return exit
 }

@@ -16,38 +16,20 @@ extension Subcommand {
       whatever 'expect:' says. A hunt that finds nothing proves nothing. It lasts 60 s by default. \
       After a violation it soon ends. To try it: hunt hotstuff --set mutant=noLock.
       """,
-    operands: Operands("SCENARIO", count: 1...1, kind: .scenario),
-    action: huntScenario)
+    operands: Operands("SCENARIO", count: 1...1, kind: .scenario)
+  ) { call throws(RunFailure) in try call.hunt() }
 }
 
-private func huntScenario(
-  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
-) -> ExitCode {
-  Interrupt.installHandlers()
-  do throws(RunFailure) {
+extension Invocation {
+  /// The default number of shrink candidates for each property. `shrink` can continue from there.
+  private static let huntBudget = 1_500
+
+  /// Runs a hunt, then saves and shrinks one run for each distinct failure.
+  fileprivate func hunt() throws(RunFailure) -> ExitCode {
+    Interrupt.installHandlers()
     let input = try LoadedScenario(arguments.operands[0], arguments, program.systems)
     console.writeError(input.warnings.rendered)
-    return try HuntCommand(
-      input: input, arguments: arguments, console: console, program: program
-    )
-    .huntAndReport()
-  } catch {
-    return error.printError(arguments, console)
-  }
-}
-
-/// Runs a hunt, then saves and shrinks one run for each distinct failure.
-private struct HuntCommand {
-  let input: LoadedScenario
-  let arguments: ParsedArguments
-  let console: any Console
-  let program: Program
-
-  /// The default number of shrink candidates for each property. `shrink` can continue from there.
-  private static let budget = 1_500
-
-  func huntAndReport() throws(RunFailure) -> ExitCode {
-    let options = try readOptions()
+    let options = try huntOptions()
     let total = options.runs.map { $0 / options.shard.count } ?? options.maxMilliseconds ?? 0
     let progress =
       options.runs == nil
@@ -61,7 +43,7 @@ private struct HuntCommand {
     var exit = ExitCode(report.outcome)
     var diagnostics = input.warnings
     for index in report.violations.indices {
-      do throws(FileError) { try saveAndShrink(&report.violations[index]) } catch {
+      do throws(FileError) { try saveAndShrink(&report.violations[index], of: input) } catch {
         // The run must not be lost, so it is printed instead.
         exit = exit.combined(with: Command.printFileError(error, console))
         diagnostics.append(error.diagnostic)
@@ -87,7 +69,7 @@ private struct HuntCommand {
     return exit
   }
 
-  private func readOptions() throws(RunFailure) -> HuntOptions {
+  private func huntOptions() throws(RunFailure) -> HuntOptions {
     var options = HuntOptions(runs: arguments.uint64Value(.runs))
     if options.runs == nil { options.maxMilliseconds = arguments.uint64Value(.time) ?? 60_000 }
     options.seed = arguments.uint64Value(.seed) ?? options.seed
@@ -104,7 +86,9 @@ private struct HuntCommand {
   }
 
   /// Saves the run as it was found, so that nothing is lost, and then its shrunk form.
-  private func saveAndShrink(_ violation: inout HuntReport.Violation) throws(FileError) {
+  private func saveAndShrink(_ violation: inout HuntReport.Violation, of input: LoadedScenario)
+    throws(FileError)
+  {
     guard let text = violation.scenario else { return }
     // The digest keeps hunts with different settings apart.
     let name = "\(violation.property)-\(Hashing.blake2b(Array(text.utf8)).hex.prefix(8))"
@@ -117,7 +101,7 @@ private struct HuntCommand {
       }
       try ChecksummedFile.write(text, to: path)
       violation.saved = path
-      violation.replay = ShellQuoting.commandLine(CommandLineText.command(["run", path]))
+      violation.replay = CommandLineText.shellLine(["run", path])
       return path
     }
     _ = try FileSystem.makeFolders(folder)
@@ -125,7 +109,7 @@ private struct HuntCommand {
     let isWalk = violation.strategy == HuntStrategy.walks.rawValue
     let original = try save(text, suffix: isWalk ? ".walk.yaml" : ".original.yaml")
     if !isWalk { violation.original = original }
-    let budget = arguments.intValue(.budget) ?? Self.budget
+    let budget = arguments.intValue(.budget) ?? Self.huntBudget
     guard violation.property != HuntReport.trapProperty, budget > 1 else { return }
     let progress = ProgressBar(
       on: console, total: UInt64(budget), unit: "candidates for \(violation.property)")

@@ -6,38 +6,40 @@ import Runner
 extension Subcommand {
   static let list = Subcommand(
     summary: "List the scenarios, systems, models and mutants there are",
-    details: "Without an option, a long list has only the names.", action: runListCommand)
+    details: "Without an option, a long list has only the names."
+  ) { call throws(RunFailure) in try call.list() }
 }
 
-private func runListCommand(
-  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
-) -> ExitCode {
-  let chosen = [Option.scenarios, .systems, .models, .mutants].filter(arguments.has)
-  let listing = ListCommand(systems: program.systems, models: program.models)
-  for option in [Option.propositions, .parameters] {
-    guard let name = arguments.stringValue(option) else { continue }
-    return listing.showDetails(option, of: name, arguments, console)
-  }
-  func isSectionShown(_ part: Option) -> Bool { chosen.isEmpty || arguments.has(part) }
-  if arguments.has(.json) {
-    console.writeLine(listing.json(isSectionShown).output(of: "list", exit: 0))
+extension Invocation {
+  fileprivate func list() throws(RunFailure) -> ExitCode {
+    let chosen = [Option.scenarios, .systems, .models, .mutants].filter(arguments.has)
+    let listing = ListCommand(systems: program.systems, models: program.models)
+    for option in [Option.propositions, .parameters] {
+      guard let name = arguments.stringValue(option) else { continue }
+      return try listing.showDetails(option, of: name, arguments, console)
+    }
+    func isSectionShown(_ part: Option) -> Bool { chosen.isEmpty || arguments.has(part) }
+    if arguments.has(.json) {
+      console.writeLine(listing.json(isSectionShown).output(of: "list", exit: 0))
+      return .met
+    }
+    if chosen.isEmpty, program.systems.count + ScenarioLocator.names.count > ListCommand.maxDetailed
+    {
+      console.writeReport { listing.overview }
+      return .met
+    }
+    console.writeReport {
+      if isSectionShown(.scenarios) { listing.scenarioList }
+      if isSectionShown(.systems) { listing.systemList }
+      if isSectionShown(.models), !program.models.isEmpty {
+        Block.item("Models, for 'nocturne check NAME':") { program.models.flatMap(\.blocks) }
+      }
+      if isSectionShown(.mutants), program.systems.contains(where: { !$0.schema.mutants.isEmpty }) {
+        listing.mutantList
+      }
+    }
     return .met
   }
-  if chosen.isEmpty, program.systems.count + ScenarioLocator.names.count > ListCommand.maxDetailed {
-    console.writeReport { listing.overview }
-    return .met
-  }
-  console.writeReport {
-    if isSectionShown(.scenarios) { listing.scenarioList }
-    if isSectionShown(.systems) { listing.systemList }
-    if isSectionShown(.models), !program.models.isEmpty {
-      Block.item("Models, for 'nocturne check NAME':") { program.models.flatMap(\.blocks) }
-    }
-    if isSectionShown(.mutants), program.systems.contains(where: { !$0.schema.mutants.isEmpty }) {
-      listing.mutantList
-    }
-  }
-  return .met
 }
 
 /// Prints the scenarios, systems, models and mutants for `list`.
@@ -154,13 +156,11 @@ struct ListCommand {
   /// Prints the propositions or the parameters of one system.
   func showDetails(
     _ option: Option, of name: String, _ arguments: ParsedArguments, _ console: any Console
-  ) -> ExitCode {
+  ) throws(RunFailure) -> ExitCode {
     guard let system = systems[named: name] else {
-      let line = CommandLineText(["list", "--" + option.name, name])
-      let diagnostic = line.diagnostic(
+      throw CommandLineText(["list", "--" + option.name, name]).inputError(
         RunDiagnostic.unknownSystem, at: 2, "there is no system '\(name)'",
         hint: DidYouMean.hint(for: name, among: systems.names, kind: "systems"))
-      return Command.failWithDiagnostics([diagnostic], .badInput, arguments, console)
     }
     if arguments.has(.json) {
       let propositions = (system.schema.facts?.propositions ?? []).map(json(of:))

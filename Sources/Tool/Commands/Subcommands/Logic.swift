@@ -16,86 +16,64 @@ extension Subcommand {
       """,
     operands: Operands(
       "check|eval|equivalent|batch WORD…", count: 2...3,
-      kind: .verb(["check", "eval", "equivalent", "batch"])),
-    action: runLogicCommand)
+      kind: .verb(["check", "eval", "equivalent", "batch"]))
+  ) { call throws(RunFailure) in try call.runLogicCommand() }
 }
 
-private func runLogicCommand(
-  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
-) -> ExitCode {
-  let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
-  let verb = arguments.operands[0]
-  let wanted = verb == "equivalent" ? 3 : 2
-  guard arguments.operands.count == wanted else {
-    let code = arguments.operands.count < wanted ? UsageDiagnostic.missingOperand : .extraOperand
-    let taken = wanted == 3 ? "two formulas" : "one word"
-    let diagnostic = line.diagnostic(
-      code, at: min(arguments.operands.count, wanted) + 1, "'ltl \(verb)' takes \(taken)")
-    return Command.failWithDiagnostics([diagnostic], .usage, arguments, console)
-  }
-  if verb == "batch" { return LTLBatchCommand.answer(arguments, console) }
-  var store = FormulaStore()
-  var formulas: [FormulaID] = []
-  var diagnostics: [Diagnostic] = []
-  let dialect = arguments.stringValue(.dialect).flatMap(Dialect.init) ?? .nocturne
-  let texts = arguments.operands.dropFirst().map { SourceText(name: "formula", text: $0) }
-  for text in texts {
-    let (formula, found) = FormulaParser.read(text, dialect: dialect, into: &store)
-    diagnostics += found
-    if let formula { formulas.append(formula) }
-  }
-  if diagnostics.hasErrors {
-    return Command.failWithDiagnostics(diagnostics, .badInput, arguments, console)
-  }
-  let answer: LTLAnswer
-  switch verb {
-  case "check": answer = .check(formulas[0], texts[0], in: store)
-  case "equivalent": answer = .compare(formulas[0], formulas[1], in: store)
-  default:
-    do {
-      answer = .evaluate(formulas[0], on: try parseWord(store.atoms, arguments), in: store)
-    } catch {
-      let diagnostic = line.diagnostic(
-        OptionDiagnostic.badValue, at: line.words.count, error.reason, hint: LTLAnswer.wordHint)
-      return Command.failWithDiagnostics([diagnostic], .usage, arguments, console)
+extension Invocation {
+  fileprivate func runLogicCommand() throws(RunFailure) -> ExitCode {
+    let (verb, count) = (arguments.operands[0], arguments.operands.count)
+    let wanted = verb == "equivalent" ? 3 : 2
+    guard count == wanted else {
+      throw line.usageError(
+        count < wanted ? UsageDiagnostic.missingOperand : .extraOperand, at: min(count, wanted) + 1,
+        "'ltl \(verb)' takes \(wanted == 3 ? "two formulas" : "one word")")
     }
+    if verb == "batch" { return try LTLBatchCommand(arguments).printAnswerForEachRow(console) }
+    var store = FormulaStore()
+    var formulas: [FormulaID] = []
+    var diagnostics: [Diagnostic] = []
+    let dialect = arguments.stringValue(.dialect).flatMap(Dialect.init) ?? .nocturne
+    let texts = arguments.operands.dropFirst().map { SourceText(name: "formula", text: $0) }
+    for text in texts {
+      let (formula, found) = FormulaParser.read(text, dialect: dialect, into: &store)
+      diagnostics += found
+      if let formula { formulas.append(formula) }
+    }
+    if diagnostics.hasErrors { throw .diagnostics(diagnostics) }
+    let answer: LTLAnswer =
+      switch verb {
+      case "check": .check(formulas[0], texts[0], in: store)
+      case "equivalent": .compare(formulas[0], formulas[1], in: store)
+      default: .evaluate(formulas[0], on: try parseWord(store.atoms), in: store)
+      }
+    diagnostics += answer.diagnostics
+    if arguments.has(.json) {
+      console.writeLine(
+        answer.json.output(of: "ltl", exit: answer.exit.rawValue, diagnostics: diagnostics))
+    } else {
+      for line in answer.lines { console.writeLine(line) }
+      console.writeError(diagnostics.rendered)
+    }
+    return answer.exit
   }
-  return printAnswer(answer, diagnostics, arguments, console)
-}
 
-private struct WordOptionError: Error {
-  let reason: String
-}
-
-/// Reads the word from `--finite`, or from `--prefix` and `--cycle`.
-private func parseWord(_ names: [String], _ arguments: ParsedArguments) throws(WordOptionError)
-  -> Word
-{
-  func parseLetters(_ option: Option) throws(WordOptionError) -> [[String]] {
-    let text = arguments.stringValue(option) ?? ""
-    if let letters = Word.parseLetters(text, among: names) { return letters }
-    throw WordOptionError(reason: "'\(text)' of '--\(option.name)' is no word")
+  /// Reads the word from `--finite`, or from `--prefix` and `--cycle`.
+  private func parseWord(_ names: [String]) throws(RunFailure) -> Word {
+    func error(_ message: String) -> RunFailure {
+      line.usageError(
+        OptionDiagnostic.badValue, at: line.words.count, message, hint: LTLAnswer.wordHint)
+    }
+    func parseLetters(_ option: Option) throws(RunFailure) -> [[String]] {
+      let text = arguments.stringValue(option) ?? ""
+      if let letters = Word.parseLetters(text, among: names) { return letters }
+      throw error("'\(text)' of '--\(option.name)' is no word")
+    }
+    let finite = try parseLetters(.finite)
+    let prefix = try parseLetters(.prefix)
+    let cycle = try parseLetters(.cycle)
+    if !finite.isEmpty { return Word(prefix: finite) }
+    if !cycle.isEmpty { return Word(prefix: prefix, cycle: cycle) }
+    throw error("'ltl eval' needs a word: --cycle W, with --prefix W before it, or --finite W")
   }
-  let (finite, prefix, cycle) = try (
-    parseLetters(.finite), parseLetters(.prefix), parseLetters(.cycle)
-  )
-  if !finite.isEmpty { return Word(prefix: finite) }
-  if !cycle.isEmpty { return Word(prefix: prefix, cycle: cycle) }
-  throw WordOptionError(
-    reason: "'ltl eval' needs a word: --cycle W, with --prefix W before it, or --finite W")
-}
-
-private func printAnswer(
-  _ answer: LTLAnswer, _ warnings: [Diagnostic], _ arguments: ParsedArguments,
-  _ console: any Console
-) -> ExitCode {
-  let diagnostics = warnings + answer.diagnostics
-  if arguments.has(.json) {
-    console.writeLine(
-      answer.json.output(of: "ltl", exit: answer.exit.rawValue, diagnostics: diagnostics))
-  } else {
-    for line in answer.lines { console.writeLine(line) }
-    console.writeError(diagnostics.rendered)
-  }
-  return answer.exit
 }

@@ -11,75 +11,73 @@ extension Subcommand {
       'run', byte for byte. The shards hold the scenario, so no other file is needed.
       """,
     operands: Operands("FOLDER…", count: 1...Operands.many),
-    action: catchingDamagedResults(mergeShards))
+    action: catchingDamagedResults { call throws(RunFailure) in try call.mergeShards() })
 }
 
 private typealias FoundShard = (shard: Shard, plan: RunPlan, path: String)
 
-/// Merges all shards under the given folders, scenario by scenario.
-private func mergeShards(
-  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
-) throws(RunFailure) -> ExitCode {
-  var found: [FoundShard] = []
-  for root in arguments.operands {
-    let before = found.count
-    for entry in StoredResult.loadAll(below: root, console) {
-      if entry.isDamaged, Path.name(of: entry.path).hasPrefix("shard-") {
-        throw .damagedResultError(entry.path)
+extension Invocation {
+  /// Merges all shards under the given folders, scenario by scenario.
+  fileprivate func mergeShards() throws(RunFailure) -> ExitCode {
+    var found: [FoundShard] = []
+    for root in arguments.operands {
+      let before = found.count
+      for entry in StoredResult.loadAll(below: root, console) {
+        if entry.isDamaged, Path.name(of: entry.path).hasPrefix("shard-") {
+          throw .damagedResultError(entry.path)
+        }
+        guard let record = entry.record, case .shard(let shard) = record.content else { continue }
+        found.append((shard, record.plan, entry.path))
       }
-      guard let record = entry.record, case .shard(let shard) = record.content else { continue }
-      found.append((shard, record.plan, entry.path))
+      if found.count == before {
+        throw .storedResultError(
+          root, "there is no shard here", hint: "'nocturne run SCENARIO --shard 1/4' writes one")
+      }
     }
-    if found.count == before {
-      throw .storedResultError(
-        root, "there is no shard here", hint: "'nocturne run SCENARIO --shard 1/4' writes one")
+    let names = Set(found.map(\.plan.outline.scenario)).sorted()
+    let sweeps = try names.map { name throws(RunFailure) in
+      try merge(found.filter { $0.plan.outline.scenario == name })
     }
+    var work = RunCommand(self)
+    if work.checkResultsWritable() {
+      for (input, sums) in sweeps { try work.enqueueScenario(input, shardTotals: sums) }
+    }
+    return work.runQueuedScenarios()
   }
-  let names = Set(found.map(\.plan.outline.scenario)).sorted()
-  let sweeps = try names.map { name throws(RunFailure) in
-    try merge(found.filter { $0.plan.outline.scenario == name }, program)
-  }
-  var work = RunCommand(arguments, console, program.systems)
-  if work.checkResultsWritable() {
-    for (input, sums) in sweeps { try work.enqueueScenario(input, shardTotals: sums) }
-  }
-  return work.runQueuedScenarios()
-}
 
-/// Adds up the shards of one scenario. A duplicated shard counts once.
-private func merge(_ found: [FoundShard], _ program: Program) throws(RunFailure)
-  -> (LoadedScenario, [CaseTotals])
-{
-  let (first, plan, folder) = found[0]
-  var (sums, seen) = (first.sums, [first.number: first])
-  for (shard, other, path) in found.dropFirst() {
-    guard other.identity == plan.identity, other.outline.seeds == plan.outline.seeds,
-      shard.count == first.count,
-      other.source.caseName == plan.source.caseName, other.source.crypto == plan.source.crypto,
-      other.caseCount == plan.caseCount, seen[shard.number] ?? shard == shard
-    else {
-      throw .storedResultError(
-        path, "this shard is of another sweep than '\(folder)'",
-        hint: "all shards need the same options, scenario text and build; this one ran: "
-          + ShellQuoting.commandLine(other.command))
+  /// Adds up the shards of one scenario. A duplicated shard counts once.
+  private func merge(_ found: [FoundShard]) throws(RunFailure) -> (LoadedScenario, [CaseTotals]) {
+    let (first, plan, folder) = found[0]
+    var (sums, seen) = (first.sums, [first.number: first])
+    for (shard, other, path) in found.dropFirst() {
+      guard other.identity == plan.identity, other.outline.seeds == plan.outline.seeds,
+        shard.count == first.count,
+        other.source.caseName == plan.source.caseName, other.source.crypto == plan.source.crypto,
+        other.caseCount == plan.caseCount, seen[shard.number] ?? shard == shard
+      else {
+        throw .storedResultError(
+          path, "this shard is of another sweep than '\(folder)'",
+          hint: "all shards need the same options, scenario text and build; this one ran: "
+            + ShellQuoting.commandLine(other.command))
+      }
+      guard seen.updateValue(shard, forKey: shard.number) == nil else { continue }
+      for index in sums.indices { sums[index].merge(shard.sums[index]) }
     }
-    guard seen.updateValue(shard, forKey: shard.number) == nil else { continue }
-    for index in sums.indices { sums[index].merge(shard.sums[index]) }
+    let missing = (1...first.count).filter { seen[$0] == nil }
+    if let number = missing.first {
+      throw .storedResultError(
+        Path.parent(of: folder),
+        "of \(first.count) shards these are missing: \(missing.prefix(20).map { "\($0)" }.joined(separator: ", "))",
+        hint: ShellQuoting.commandLine(plan.command + ["--shard", "\(number)/\(first.count)"]))
+    }
+    let input = try LoadedScenario(plan, in: folder, program.systems)
+    let code = try input.codeDigest()
+    if let other = found.first(where: { $0.shard.code != code }) {
+      throw .storedResultError(
+        other.path, "other code has made this shard: the program or the nodes have changed since",
+        hint: ShellQuoting.commandLine(
+          plan.command + ["--shard", "\(other.shard.number)/\(first.count)"]))
+    }
+    return (input, sums)
   }
-  let missing = (1...first.count).filter { seen[$0] == nil }
-  if let number = missing.first {
-    throw .storedResultError(
-      Path.parent(of: folder),
-      "of \(first.count) shards these are missing: \(missing.prefix(20).map { "\($0)" }.joined(separator: ", "))",
-      hint: ShellQuoting.commandLine(plan.command + ["--shard", "\(number)/\(first.count)"]))
-  }
-  let input = try LoadedScenario(plan, in: folder, program.systems)
-  let code = try input.codeDigest()
-  if let other = found.first(where: { $0.shard.code != code }) {
-    throw .storedResultError(
-      other.path, "other code has made this shard: the program or the nodes have changed since",
-      hint: ShellQuoting.commandLine(
-        plan.command + ["--shard", "\(other.shard.number)/\(first.count)"]))
-  }
-  return (input, sums)
 }

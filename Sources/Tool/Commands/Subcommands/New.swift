@@ -12,80 +12,73 @@ extension Subcommand {
       folder MyProtocol. An existing file is never overwritten. A system in Swift needs a \
       checkout of Nocturne; one in Python or Go does not.
       """,
-    operands: Operands("scenario|system NAME", count: 2...2, kind: .verb(["scenario", "system"])),
-    action: createFromTemplate)
+    operands: Operands("scenario|system NAME", count: 2...2, kind: .verb(["scenario", "system"]))
+  ) { call throws(RunFailure) in try call.createFromTemplate() }
 }
 
-private func createFromTemplate(
-  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
-) -> ExitCode {
-  let kind = arguments.operands[0]
-  let name = arguments.operands[1]
-  let folder = arguments.stringValue(.folder) ?? ""
-  let sources = Result { () throws(FileError) in try findNocturneSources(arguments) }
-  let language = arguments.stringValue(.language).flatMap(TemplateLanguage.init) ?? .swift
-  let problem =
-    kind == "scenario"
-    ? NameValidator.violatedNamingRule(scenario: name)
-    : NameValidator.violatedNamingRule(
-      system: name, in: language, modules: (try? sources.map(SourceTree.modules).get()) ?? [])
-  if let problem {
-    let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
-    let diagnostic = line.diagnostic(
-      UsageDiagnostic.badName, at: 2, "'\(name)' cannot name a \(kind)", hint: problem)
-    console.writeError([diagnostic].rendered)
-    return .usage
-  }
-  var scenario = Template.scenario(for: program.systems.first?.schema)
-  if let source = arguments.stringValue(.from) {
-    do { scenario = try .copy(of: source, arguments) } catch {
-      return error.printError(arguments, console)
-    }
-  }
-  do throws(FileError) {
-    let made =
+extension Invocation {
+  fileprivate func createFromTemplate() throws(RunFailure) -> ExitCode {
+    let kind = arguments.operands[0]
+    let name = arguments.operands[1]
+    let folder = arguments.stringValue(.folder) ?? ""
+    let sources = Result { () throws(FileError) in try findNocturneSources() }
+    let language = arguments.stringValue(.language).flatMap(TemplateLanguage.init) ?? .swift
+    let problem =
       kind == "scenario"
-      ? try scenario.writeFile(name, below: folder)
-      : try systemTemplate(in: language, from: sources).writeFolder(name, below: folder)
-    for path in made { console.writeLine("made \(path)") }
-    if kind == "system" {
-      let path = ShellQuoting.quoted(Path.join(folder, name))
-      console.writeLine("next: cd \(path) && ./nocturne run \(NameValidator.kebabCased(name))")
+      ? NameValidator.violatedNamingRule(scenario: name)
+      : NameValidator.violatedNamingRule(
+        system: name, in: language, modules: (try? sources.map(SourceTree.modules).get()) ?? [])
+    if let problem {
+      throw line.usageError(
+        UsageDiagnostic.badName, at: 2, "'\(name)' cannot name a \(kind)", hint: problem)
     }
-    return .met
-  } catch {
-    return Command.printFileError(error, console)
-  }
-}
-
-private func systemTemplate(
-  in language: TemplateLanguage, from sources: Result<String, FileError>
-) throws(FileError) -> Template {
-  switch language {
-  case .swift: try .systemPackage(from: sources.get())
-  case .python: try .pythonSystem(program: Subprocess.ownExecutable())
-  case .go: try .goSystem(program: Subprocess.ownExecutable())
-  }
-}
-
-/// The absolute path of the sources that a new package in Swift depends on.
-private func findNocturneSources(_ arguments: ParsedArguments) throws(FileError) -> String {
-  if let named = arguments.stringValue(.package) {
-    guard SourceTree.exists(at: named) else {
-      throw FileError("use", named, reason: "it does not hold the sources of nocturne")
+    var scenario = Template.scenario(for: program.systems.first?.schema)
+    if let source = arguments.stringValue(.from) { scenario = try .copy(of: source, arguments) }
+    do throws(FileError) {
+      let made =
+        kind == "scenario"
+        ? try scenario.writeFile(name, below: folder)
+        : try systemTemplate(in: language, from: sources).writeFolder(name, below: folder)
+      for path in made { console.writeLine("made \(path)") }
+      if kind == "system" {
+        let path = ShellQuoting.quoted(Path.join(folder, name))
+        console.writeLine("next: cd \(path) && ./nocturne run \(NameValidator.kebabCased(name))")
+      }
+      return .met
+    } catch {
+      throw .file(error)
     }
-    return named.hasPrefix("/") ? named : Path.join(try FileSystem.currentFolder(), named)
   }
-  let manifest = Path.join(try FileSystem.currentFolder(), "Package.swift")
-  for path in [try Subprocess.ownExecutable(), manifest] {
-    if let folder = SourceTree.findRoot(near: path) { return folder }
+
+  private func systemTemplate(
+    in language: TemplateLanguage, from sources: Result<String, FileError>
+  ) throws(FileError) -> Template {
+    switch language {
+    case .swift: try .systemPackage(from: sources.get())
+    case .python: try .pythonSystem(program: Subprocess.ownExecutable())
+    case .go: try .goSystem(program: Subprocess.ownExecutable())
+    }
   }
-  throw FileError(
-    "find", "the sources of nocturne",
-    reason: """
-      a system in Swift is built with them. Install Swift 6.2 or later, clone Nocturne's repository, \
-      run its .ci/setup, and add '--package FOLDER'. '--language python' and '--language go' need no sources
-      """)
+
+  /// The absolute path of the sources that a new package in Swift depends on.
+  private func findNocturneSources() throws(FileError) -> String {
+    if let named = arguments.stringValue(.package) {
+      guard SourceTree.exists(at: named) else {
+        throw FileError("use", named, reason: "it does not hold the sources of nocturne")
+      }
+      return named.hasPrefix("/") ? named : Path.join(try FileSystem.currentFolder(), named)
+    }
+    let manifest = Path.join(try FileSystem.currentFolder(), "Package.swift")
+    for path in [try Subprocess.ownExecutable(), manifest] {
+      if let folder = SourceTree.findRoot(near: path) { return folder }
+    }
+    throw FileError(
+      "find", "the sources of nocturne",
+      reason: """
+        a system in Swift is built with them. Install Swift 6.2 or later, clone Nocturne's repository, \
+        run its .ci/setup, and add '--package FOLDER'. '--language python' and '--language go' need no sources
+        """)
+  }
 }
 
 /// Validates the name of a new scenario or system.

@@ -17,25 +17,8 @@ extension Subcommand {
       gets a page on which you can step through the run. --verbose prints the whole causal history \
       of each violation.
       """,
-    operands: Operands("SCENARIO-OR-RESULT", count: 1...1, kind: .scenario),
-    action: replayScenario)
-}
-
-private func replayScenario(
-  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
-) -> ExitCode {
-  do throws(RunFailure) {
-    let record = try RecordedRun.loadIfResultFolder(arguments, program.systems)
-    let input =
-      if let record { record.input } else {
-        try LoadedScenario(arguments.operands[0], arguments, program.systems)
-      }
-    console.writeError(input.warnings.rendered)
-    return try ReplayCommand(input: input, arguments: arguments, console: console, record: record)
-      .replayAndPrint()
-  } catch {
-    return error.printError(arguments, console)
-  }
+    operands: Operands("SCENARIO-OR-RESULT", count: 1...1, kind: .scenario)
+  ) { call throws(RunFailure) in try ReplayCommand(call).replayAndPrint() }
 }
 
 /// Replays one seed, and prints its trace, node states and verdicts.
@@ -45,6 +28,16 @@ private struct ReplayCommand {
   let console: any Console
   /// The stored result to compare with; nil when replaying a scenario file.
   let record: RecordedRun?
+
+  init(_ call: Invocation) throws(RunFailure) {
+    (arguments, console) = (call.arguments, call.console)
+    record = try RecordedRun.loadIfResultFolder(arguments, call.program.systems)
+    input =
+      if let record { record.input } else {
+        try LoadedScenario(arguments.operands[0], arguments, call.program.systems)
+      }
+    console.writeError(input.warnings.rendered)
+  }
 
   func replayAndPrint() throws(RunFailure) -> ExitCode {
     let scenarioCase =
@@ -106,10 +99,7 @@ private struct ReplayCommand {
       scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: true)
     aggregator.addRun(run)
     var item = aggregator.makeReport { seed in
-      record.map {
-        ShellQuoting.commandLine(
-          CommandLineText.command(["replay", $0.folder, "--seed", "\(seed)"]))
-      }
+      record.map { CommandLineText.shellLine(["replay", $0.folder, "--seed", "\(seed)"]) }
         ?? input.replayCommand(scenarioCase, seed: seed)
     }
     if !arguments.has(.until) {
@@ -125,12 +115,9 @@ private struct ReplayCommand {
   )] {
     let (chosen, known) = (arguments.stringValues(.only), states.map(\.node))
     if let name = chosen.first(where: { !known.contains($0) }) {
-      let line = CommandLineText(["replay", input.reference, "--only", name])
-      throw .diagnostics([
-        line.diagnostic(
-          ScenarioDiagnostic.unknownNode, at: 3, "there is no node '\(name)'",
-          hint: DidYouMean.hint(for: name, among: known, kind: "nodes"))
-      ])
+      throw CommandLineText(["replay", input.reference, "--only", name]).inputError(
+        ScenarioDiagnostic.unknownNode, at: 3, "there is no node '\(name)'",
+        hint: DidYouMean.hint(for: name, among: known, kind: "nodes"))
     }
     return states.filter { chosen.isEmpty || chosen.contains($0.node) }
   }

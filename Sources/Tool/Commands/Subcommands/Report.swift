@@ -14,62 +14,62 @@ extension Subcommand {
       is slower than the baseline, and 2 if that cannot be decided.
       """,
     operands: Operands("RESULT…", count: 1...Operands.many),
-    action: catchingDamagedResults(runReportCommand))
+    action: catchingDamagedResults { call throws(RunFailure) in try call.runReportCommand() })
 }
 
-private func runReportCommand(
-  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
-) throws(RunFailure) -> ExitCode {
-  let form = try outputFormat(of: arguments)
-  let results = try LoadedResults(arguments.operands, console)
-  let report = results.report
-  var (text, exit) = (ExportFormat(rawValue: form)?.render(report), ExitCode(report))
-  if let name = arguments.stringValue(.compare) {
-    let comparison: BaselineComparison
-    (comparison, exit) = try results.compare(
-      with: LoadedResults([name], console), arguments, console)
-    text =
-      form == "json"
-      ? comparison.json(exit: Int(exit.rawValue)) + "\n"
-      : comparison.renderText(of: results.name, against: name)
-  } else if form == "json" {
-    text = RunJSONDocument([report], exit: Int(exit.rawValue)).json(command: "report") + "\n"
-  } else if !report.isMet {
-    console.writeErrorLine("\(report.scenario): \(report.conclusion)")
-  }
-  if let text, !arguments.has(.out) {
-    console.write(text)
+extension Invocation {
+  fileprivate func runReportCommand() throws(RunFailure) -> ExitCode {
+    let form = try outputFormat()
+    let results = try LoadedResults(arguments.operands, console)
+    let report = results.report
+    var (text, exit) = (ExportFormat(rawValue: form)?.render(report), ExitCode(report))
+    if let name = arguments.stringValue(.compare) {
+      let comparison: BaselineComparison
+      (comparison, exit) = try results.compare(
+        with: LoadedResults([name], console), arguments, console)
+      text =
+        form == "json"
+        ? comparison.json(exit: Int(exit.rawValue)) + "\n"
+        : comparison.renderText(of: results.name, against: name)
+    } else if form == "json" {
+      text = RunJSONDocument([report], exit: Int(exit.rawValue)).json(command: "report") + "\n"
+    } else if !report.isMet {
+      console.writeErrorLine("\(report.scenario): \(report.conclusion)")
+    }
+    if let text, !arguments.has(.out) {
+      console.write(text)
+      return exit
+    }
+    let path = arguments.stringValue(.out) ?? "report.html"
+    do throws(FileError) {
+      // These formats cannot hold a checksum, so an existing file may be the user's. Keep it.
+      if let text {
+        try AtomicFile.write(text, to: path, existing: .refuse)
+      } else {
+        try ChecksummedFile.writeHTML(page: results.makeHTMLReport(program.systems).html, at: path)
+      }
+    } catch {
+      throw .file(error)
+    }
+    console.writeErrorLine("report: \(path)")
     return exit
   }
-  let path = arguments.stringValue(.out) ?? "report.html"
-  do throws(FileError) {
-    // These formats cannot hold a checksum, so an existing file may be the user's. Keep it.
-    if let text {
-      try AtomicFile.write(text, to: path, existing: .refuse)
-    } else {
-      try ChecksummedFile.writeHTML(page: results.makeHTMLReport(program.systems).html, at: path)
-    }
-  } catch {
-    throw .file(error)
-  }
-  console.writeErrorLine("report: \(path)")
-  return exit
-}
 
-/// Returns the output format. The options and the file's extension must agree.
-private func outputFormat(of arguments: ParsedArguments) throws(RunFailure) -> String {
-  let all = ["html", "json"] + ExportFormat.allCases.map(\.rawValue)
-  let forms = arguments.has(.compare) ? ["txt", "json"] : all
-  let chosen = arguments.has(.json) ? "json" : arguments.stringValue(.format)
-  let parts = Path.name(of: arguments.stringValue(.out) ?? "").lowercased().split(separator: ".")
-  guard let suffix = parts.dropFirst().last.map(String.init) else { return chosen ?? forms[0] }
-  let implied = ["md": "markdown", "xml": "junit", "htm": "html"][suffix] ?? suffix
-  if let chosen, !all.contains(implied) { return chosen }
-  if forms.contains(implied), chosen ?? implied == implied { return implied }
-  throw .optionError(
-    .out, arguments, OptionDiagnostic.badValue,
-    "this report cannot be written to a '.\(suffix)' file",
-    hint: "end the name in ." + (chosen ?? forms.joined(separator: ", .")))
+  /// Returns the output format. The options and the file's extension must agree.
+  private func outputFormat() throws(RunFailure) -> String {
+    let all = ["html", "json"] + ExportFormat.allCases.map(\.rawValue)
+    let forms = arguments.has(.compare) ? ["txt", "json"] : all
+    let chosen = arguments.has(.json) ? "json" : arguments.stringValue(.format)
+    let parts = Path.name(of: arguments.stringValue(.out) ?? "").lowercased().split(separator: ".")
+    guard let suffix = parts.dropFirst().last.map(String.init) else { return chosen ?? forms[0] }
+    let implied = ["md": "markdown", "xml": "junit", "htm": "html"][suffix] ?? suffix
+    if let chosen, !all.contains(implied) { return chosen }
+    if forms.contains(implied), chosen ?? implied == implied { return implied }
+    throw .optionError(
+      .out, arguments, OptionDiagnostic.badValue,
+      "this report cannot be written to a '.\(suffix)' file",
+      hint: "end the name in ." + (chosen ?? forms.joined(separator: ", .")))
+  }
 }
 
 /// Results read from their folders.

@@ -12,20 +12,17 @@ extension Subcommand {
       SCENARIO is the path of a scenario file, or its name under scenarios/. Results go to \
       results/<scenario>/<variant>/<case>/<seed>/.
       """,
-    operands: Operands("SCENARIO…", count: 1...Operands.many, kind: .scenario),
-    action: runScenarios)
-}
-
-private func runScenarios(
-  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
-) -> ExitCode {
-  Interrupt.installHandlers()
-  var work = RunCommand(arguments, console, program.systems)
-  guard work.checkResultsWritable() else { return work.runQueuedScenarios() }
-  for (position, word) in arguments.operands.enumerated() {
-    work.loadAndEnqueueScenario(word, at: position)
+    operands: Operands("SCENARIO…", count: 1...Operands.many, kind: .scenario)
+  ) { call in
+    Interrupt.installHandlers()
+    var work = RunCommand(call)
+    if work.checkResultsWritable() {
+      for (position, word) in call.arguments.operands.enumerated() {
+        work.loadAndEnqueueScenario(word, at: position)
+      }
+    }
+    return work.runQueuedScenarios()
   }
-  return work.runQueuedScenarios()
 }
 
 /// Executes the scenarios of one `run` or `merge` command, and collects their results.
@@ -40,10 +37,10 @@ struct RunCommand {
   /// The path of each scenario, by name.
   private var files: [String: String] = [:]
 
-  init(_ arguments: ParsedArguments, _ console: any Console, _ systems: Registry<SystemEntry>) {
-    self.arguments = arguments
-    self.console = console
-    self.systems = systems
+  init(_ call: Invocation) {
+    self.arguments = call.arguments
+    self.console = call.console
+    self.systems = call.program.systems
   }
 
   /// Tests that the results folder is writable, before any run starts.
@@ -132,12 +129,10 @@ struct RunCommand {
     guard let other = files.updateValue(input.path, forKey: name), other != input.path else {
       return
     }
-    throw .usage([
-      CommandLineText(["run"] + arguments.operands).diagnostic(
-        UsageDiagnostic.occupied, at: position + 1,
-        "'\(word)' is called '\(name)' like '\(other)', and its results would take the place of those",
-        hint: "change one 'name:', or run the two with an --out of their own")
-    ])
+    throw CommandLineText(["run"] + arguments.operands).usageError(
+      UsageDiagnostic.occupied, at: position + 1,
+      "'\(word)' is called '\(name)' like '\(other)', and its results would take the place of those",
+      hint: "change one 'name:', or run the two with an --out of their own")
   }
 
   private mutating func printOrCollectReport(_ report: RunReport) {

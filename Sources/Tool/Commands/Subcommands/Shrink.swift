@@ -16,23 +16,16 @@ extension Subcommand {
       first. The default seed is the scenario's first that violates something. After Ctrl-C, the \
       smallest run so far is the result, and the exit code is 2.
       """,
-    operands: Operands("SCENARIO", count: 1...1, kind: .scenario),
-    action: shrinkScenario)
-}
-
-private func shrinkScenario(
-  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
-) -> ExitCode {
-  Interrupt.installHandlers()
-  do throws(RunFailure) {
-    let input = try LoadedScenario(arguments.operands[0], arguments, program.systems)
-    console.writeError(input.warnings.rendered)
-    try ShrinkCommand.rejectMultipleProperties(arguments)
+    operands: Operands("SCENARIO", count: 1...1, kind: .scenario)
+  ) { call throws(RunFailure) in
+    Interrupt.installHandlers()
+    let (arguments, systems) = (call.arguments, call.program.systems)
+    let input = try LoadedScenario(arguments.operands[0], arguments, systems)
+    call.console.writeError(input.warnings.rendered)
     return try ShrinkCommand(
-      input: input, arguments: arguments, console: console, systems: program.systems
-    ).shrinkAndReport()
-  } catch {
-    return error.printError(arguments, console)
+      input: input, arguments: arguments, console: call.console, systems: systems
+    )
+    .shrinkAndReport()
   }
 }
 
@@ -46,6 +39,7 @@ struct ShrinkCommand {
   var clock: @Sendable () -> UInt64 = { ProcessClock.elapsedMicroseconds }
 
   func shrinkAndReport() throws(RunFailure) -> ExitCode {
+    try rejectMultipleProperties()
     try checkOutputWritable()
     var options = ShrinkOptions(property: arguments.stringValue(.property))
     options.budget = arguments.intValue(.budget) ?? options.budget
@@ -75,15 +69,13 @@ struct ShrinkCommand {
   }
 
   /// Rejects a repeated `--property`, which the parser allows because of `check`.
-  static func rejectMultipleProperties(_ arguments: ParsedArguments) throws(RunFailure) {
+  private func rejectMultipleProperties() throws(RunFailure) {
     let names = arguments.stringValues(.property)
     if names.count < 2 { return }
     let words = ["shrink"] + arguments.operands + names.flatMap { ["--property", $0] }
-    throw .usage([
-      CommandLineText(words).diagnostic(
-        OptionDiagnostic.repeated, at: 4, "'--property' stands twice",
-        hint: "it takes one value: leave one of the two out")
-    ])
+    throw CommandLineText(words).usageError(
+      OptionDiagnostic.repeated, at: 4, "'--property' stands twice",
+      hint: "it takes one value: leave one of the two out")
   }
 
   private func saveOrPrintResult(_ result: ShrinkResult) -> ExitCode {
@@ -107,7 +99,7 @@ struct ShrinkCommand {
         document.json(exit: Int(exit.rawValue), text: result.scenario, diagnostics: diagnostics))
     } else if let path {
       console.write(document.text)
-      console.writeLine("run: " + ShellQuoting.commandLine(CommandLineText.command(["run", path])))
+      console.writeLine("run: " + CommandLineText.shellLine(["run", path]))
       if !Interrupt.isRequested { FailurePage.save(beside: path, systems, console) }
     } else {
       console.write(result.scenario)

@@ -3,9 +3,9 @@ import Reporting
 extension Subcommand {
   static let version = Subcommand(
     summary: "Print the version and what this program was built for"
-  ) { _, console, _ in
-    console.writeLine("nocturne \(ProductVersion.text)")
-    console.writeLine(
+  ) { call in
+    call.console.writeLine("nocturne \(ProductVersion.text)")
+    call.console.writeLine(
       "\(BuildInfo.configuration) build for \(BuildInfo.processor) \(BuildInfo.system)")
     return .met
   }

@@ -66,12 +66,9 @@ extension LoadedScenario {
       specs.isEmpty
       ? ["\(variant)the system '\(scenario.system)' has no refinement mapping"]
       : specs.compactMap { spec in spec.refusal.map { "\(spec.name): \($0)" } }
-    throw .diagnostics([
-      CommandLineText([command, reference, "--spec"]).diagnostic(
-        RunDiagnostic.noMapping, at: 2,
-        "the steps of \(subject) cannot be checked: " + reasons.joined(separator: "; "),
-        hint: "leave out '--spec'" + (cases.count > 1 ? ", or choose another case with --case" : "")
-      )
-    ])
+    throw CommandLineText([command, reference, "--spec"]).inputError(
+      RunDiagnostic.noMapping, at: 2,
+      "the steps of \(subject) cannot be checked: " + reasons.joined(separator: "; "),
+      hint: "leave out '--spec'" + (cases.count > 1 ? ", or choose another case with --case" : ""))
   }
 }

@@ -1,7 +1,6 @@
 package import NocturneKit
 package import Diagnostics
 import Host
-import Reporting
 
 /// A loaded and validated scenario, with its selected cases and seeds.
 package struct LoadedScenario: Sendable {
@@ -36,7 +35,8 @@ package struct LoadedScenario: Sendable {
     let word = selection.scenario
     let line = CommandLineText([command, word])
     guard let path = ScenarioLocator.resolvePath(word) else {
-      throw .diagnostics([ScenarioLocator.notFoundError(word, line, at: 1)])
+      let (message, hint) = ScenarioLocator.explainMissing(word)
+      throw line.inputError(RunDiagnostic.unknownScenario, at: 1, message, hint: hint)
     }
     let bytes: [UInt8]
     do { bytes = try ScenarioLocator.read(path) } catch { throw .file(error) }
@@ -49,11 +49,9 @@ package struct LoadedScenario: Sendable {
       isHunt: command == "hunt", systems,
       readFile: ScenarioLocator.makeFileReader(beside: path))
     if let name = source.caseName, !caseNames.contains(name) {
-      throw .diagnostics([
-        line.diagnostic(
-          RunDiagnostic.unknownCase, at: 1, "'\(word)' has no case '\(name)'",
-          hint: DidYouMean.hint(for: name, among: caseNames, kind: "cases"))
-      ])
+      throw line.inputError(
+        RunDiagnostic.unknownCase, at: 1, "'\(word)' has no case '\(name)'",
+        hint: DidYouMean.hint(for: name, among: caseNames, kind: "cases"))
     }
     // A model check has its own Byzantine nodes, so it validates later.
     if command != "check" { try validateSpecs(command: command) }
@@ -117,12 +115,10 @@ package struct LoadedScenario: Sendable {
   /// Returns the selected case. Throws if there are several.
   package func requireSingleCase(_ command: String) throws(RunFailure) -> ScenarioCase {
     if cases.count == 1 { return cases[0] }
-    let line = CommandLineText([command, reference])
-    let diagnostic = line.diagnostic(
-      RunDiagnostic.manyCases, at: line.words.count,
+    throw CommandLineText([command, reference]).usageError(
+      RunDiagnostic.manyCases, at: 2,
       "'\(reference)' has \(cases.count) cases: choose one with --case",
       hint: cases.map(\.name).joined(separator: ", "))
-    throw .usage([diagnostic])
   }
 
   package func cryptoMode(of scenario: Scenario) -> CryptoMode { crypto ?? scenario.crypto }
@@ -143,6 +139,6 @@ package struct LoadedScenario: Sendable {
     if let crypto { words += ["--crypto", crypto.rawValue] }
     if source.checksSpecs { words.append("--spec") }
     for setting in settings + more { words += ["--set", setting.argument] }
-    return ShellQuoting.commandLine(CommandLineText.command(words))
+    return CommandLineText.shellLine(words)
   }
 }

@@ -65,30 +65,24 @@ package enum ScenarioLocator {
     }
   }
 
-  /// Explains why `find` returned nil for `word`.
-  static func notFoundError(_ word: String, _ line: CommandLineText, at index: Int) -> Diagnostic {
-    func makeError(_ message: String, hint: String?) -> Diagnostic {
-      line.diagnostic(RunDiagnostic.unknownScenario, at: index, message, hint: hint)
-    }
+  /// Explains why ``resolvePath(_:)`` returned nil for `word`.
+  static func explainMissing(_ word: String) -> (message: String, hint: String) {
     switch FileSystem.kind(of: word) {
     case .folder:
       let isResult = FileSystem.kind(of: Path.join(word, ResultFolder.commandFile)) == .file
-      return makeError(
-        "'\(word)' is a folder, not a scenario",
-        hint: isResult
-          ? "it holds results; 'nocturne replay' repeats them, and its run.txt holds the command"
-          : "name the file of a scenario")
+      let hint =
+        isResult
+        ? "it holds results; 'nocturne replay' repeats them, and its run.txt holds the command"
+        : "name the file of a scenario"
+      return ("'\(word)' is a folder, not a scenario", hint)
     case .other:
-      return makeError(
-        "'\(word)' is a device or a pipe, not a file", hint: "name the file of a scenario")
+      return ("'\(word)' is a device or a pipe, not a file", "name the file of a scenario")
     case nil where paths(named: word).count > 1:
-      return makeError(
-        "several scenarios are named '\(word)'",
-        hint: "give a path: " + paths(named: word).joined(separator: " or "))
+      let hint = "give a path: " + paths(named: word).joined(separator: " or ")
+      return ("several scenarios are named '\(word)'", hint)
     case .file, nil:
-      return makeError(
-        "there is no scenario '\(word)'",
-        hint: DidYouMean.hint(for: word, among: names, kind: "scenarios"))
+      let hint = DidYouMean.hint(for: word, among: names, kind: "scenarios")
+      return ("there is no scenario '\(word)'", hint)
     }
   }
 

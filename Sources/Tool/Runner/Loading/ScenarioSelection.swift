@@ -26,10 +26,8 @@ public struct ScenarioSelection: Sendable {
     _ overrides: KeyValuePairs<String, String>, _ crypto: CryptoMode?, checksSpecs: Bool
   ) throws(RunFailure) {
     if let last = seeds?.upperBound, last >= SeedRange.limit {
-      throw .usage([
-        CommandLineText(["run", scenario, "--seed", "\(last)"]).diagnostic(
-          RunDiagnostic.unknownForm, at: 3, "the seed is too large", hint: "seeds are below 2^53")
-      ])
+      throw CommandLineText(["run", scenario, "--seed", "\(last)"]).usageError(
+        RunDiagnostic.unknownForm, at: 3, "the seed is too large", hint: "seeds are below 2^53")
     }
     self.init(
       scenario, caseName: caseName, settings: overrides.map(Setting.init), crypto: crypto,

@@ -40,9 +40,7 @@ extension CaseAggregator {
 extension RunReport {
   package init(_ input: LoadedScenario, _ seeds: SeedRange, _ cases: [CaseReport]) {
     let scenario = input.cases[0].scenario
-    let variants = input.cases.map(\.scenario.variant.text).reduce(into: [String]()) {
-      if !$0.contains($1) { $0.append($1) }
-    }
+    let variants = input.cases.map(\.scenario.variant.text).withoutDuplicates
     self.init(
       scenario: scenario.name, reference: input.reference, scenarioDigest: input.digest.hex,
       variant: variants.joined(separator: ", "), crypto: input.cryptoMode(of: scenario).rawValue,
@@ -63,8 +61,7 @@ extension RunReport {
       of: settings.laws.map { law in
         var curve = ScalingCurve(
           name: position.curve, against: settings.against, law: law, size: position.size, in: item)
-        curve.replay = ShellQuoting.commandLine(
-          CommandLineText.command(source.runArguments(seeds)))
+        curve.replay = CommandLineText.shellLine(source.runArguments(seeds))
         return curve
       })
   }

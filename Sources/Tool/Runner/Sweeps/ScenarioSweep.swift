@@ -128,6 +128,6 @@ package struct ScenarioSweep {
     var source = input.source
     if !input.hasSingleCase { source.caseName = name }
     let flags = verify == nil ? [] : ["--verify"]
-    return ShellQuoting.commandLine(CommandLineText.command(source.runArguments(seeds) + flags))
+    return CommandLineText.shellLine(source.runArguments(seeds) + flags)
   }
 }
