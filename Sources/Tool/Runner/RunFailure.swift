@@ -86,19 +86,6 @@ public enum RunFailure: Error, CustomStringConvertible {
       message: message)
   }
 
-  /// Converts the error of a single seed.
-  package static func fromSeedFailure(
-    _ scenarioCase: ScenarioCase, path: String, _ failure: SeedFailure
-  )
-    -> RunFailure
-  {
-    switch failure {
-    case .draw(let diagnostics): .diagnostics(diagnostics)
-    case .step(let error): .step(scenarioCase, path: path, error)
-    case .child(let failure): .trap(failure)
-    }
-  }
-
   package static func storedResultError(_ path: String, _ message: String, hint: String)
     -> RunFailure
   {

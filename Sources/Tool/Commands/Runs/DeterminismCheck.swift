@@ -43,11 +43,6 @@ struct DeterminismCheck {
     return result
   }
 
-  /// A line of `--emit digests`.
-  static func formatDigestLine(_ name: String, _ record: RunRecord) -> String {
-    "\(name)\t\(record.seed)\t\(formatDigests(record))"
-  }
-
   /// The values that must be equal in both processes.
   static func formatDigests(_ record: RunRecord) -> String {
     "\(record.traceDigest)\t\(record.shapeDigest)\t\(record.events)"

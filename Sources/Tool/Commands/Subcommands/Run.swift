@@ -83,10 +83,7 @@ struct RunCommand {
 
   private mutating func runAndReport(_ run: ScenarioRun) throws(RunFailure) {
     if let emission = arguments.stringValue(.emit) {
-      return exit = exit.combined(
-        with: try DigestAndEventPrinter(input: run.input, arguments: arguments, console: console)
-          .runAndPrint(
-            emission))
+      return exit = exit.combined(with: try run.emit(emission))
     }
     if let shard = arguments.stringValue(.shard) {
       return exit = exit.combined(with: try run.runAndSave(shard: shard))

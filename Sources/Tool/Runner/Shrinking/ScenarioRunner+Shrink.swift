@@ -127,14 +127,14 @@ extension LoadedScenario {
     let sweep = SeedSweep(
       run: makeSeedRunner(scenarioCase), crypto: cryptoMode(of: scenarioCase.scenario),
       seeds: seeds, jobs: processorCount, failFast: 1)
-    let outcome = try? sweep.runSeeds { record in
+    let traps = try? sweep.runSeeds { record in
       let fails = record.properties.contains {
         $0.result.verdict == .violated && $0.name == property ?? $0.name
       }
       if fails { found = record.seed }
       return fails
     }
-    return found ?? outcome?.traps.first?.seed
+    return found ?? traps?.first?.seed
   }
 
   /// Chooses the property that must stay violated, or presumably violated.

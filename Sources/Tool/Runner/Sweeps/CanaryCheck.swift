@@ -11,12 +11,14 @@ struct CanaryCheck {
     var reports: [PlantedBugReport] = []
     for scenarioCase in input.cases {
       for canary in scenarioCase.canaries {
-        do throws(SeedFailure) {
+        do {
           let report = try runCanary(scenarioCase, canary)
           if Interrupt.isRequested { return reports }
           reports.append(report)
         } catch {
-          throw .fromSeedFailure(scenarioCase, path: input.path, error)
+          // The step's location is the one in the case as it is written.
+          guard case .step(_, let path, let step) = error else { throw error }
+          throw .step(scenarioCase, path: path, step)
         }
       }
     }
@@ -25,28 +27,27 @@ struct CanaryCheck {
 
   private func runCanary(
     _ scenarioCase: ScenarioCase, _ canary: PlantedBugCase
-  ) throws(SeedFailure) -> PlantedBugReport {
+  ) throws(RunFailure) -> PlantedBugReport {
     let system = input.system(of: canary.scenarioCase.scenario)
     var aggregator = CaseAggregator(canary.scenarioCase, system, keepsEverySeed: false)
     var caught: (seed: UInt64, property: String)?
     let settings = canary.values.map { Setting(key: $0.name, value: $0.value) }
     let replay = input.replayCommand(scenarioCase, seed: nil, with: settings)
     let sweep = SeedSweep(
-      run: SeedRunner(system: system, scenarioCase: canary.scenarioCase, replay: replay),
+      run: SeedRunner(
+        system: system, scenarioCase: canary.scenarioCase, path: input.path, replay: replay),
       crypto: input.cryptoMode(of: canary.scenarioCase.scenario),
       seeds: canary.seeds, jobs: jobs, failFast: 1)
-    let outcome = try sweep.runSeeds { record in
+    let traps = try sweep.runSeeds { record in
       guard aggregator.addRun(record),
         let property = violatedProperty(record, canary, aggregator.expectations)
-      else {
-        return false
-      }
+      else { return false }
       caught = (record.seed, property)
       return true
     }
-    if var failure = outcome.traps.first(where: { $0.child != nil }) {
+    if var failure = traps.first(where: { $0.child != nil }) {
       failure.replay = input.replayCommand(scenarioCase, seed: failure.seed, with: settings)
-      throw .child(failure)
+      throw .trap(failure)
     }
     return PlantedBugReport(
       caseName: scenarioCase.name, overrides: Self.describeOverrides(canary), seed: caught?.seed,

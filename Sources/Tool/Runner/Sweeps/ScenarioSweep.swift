@@ -68,16 +68,12 @@ package struct ScenarioSweep {
     var aggregator = CaseAggregator(
       scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: options.keepsEverySeed)
     var first: RunRecord?
-    do throws(SeedFailure) {
-      let outcome = try sweep.runSeeds { record in
-        if record.seed == seeds.first { first = record }
-        onRecord(scenarioCase, record)
-        return aggregator.addRun(record)
-      }
-      aggregator.totals.traps = outcome.traps
-    } catch {
-      throw .fromSeedFailure(scenarioCase, path: input.path, error)
+    let traps = try sweep.runSeeds { record in
+      if record.seed == seeds.first { first = record }
+      onRecord(scenarioCase, record)
+      return aggregator.addRun(record)
     }
+    aggregator.totals.traps = traps
     if input.isIdealByDefault, let first, !Interrupt.isRequested {
       let real = try? input.run(scenarioCase, RunRequest(seed: first.seed, crypto: .memo)).record
       aggregator.totals.agreesWithRealSignatures =

@@ -7,22 +7,23 @@ package import Outcomes
 package struct SeedRunner: Sendable {
   let system: SystemEntry
   let scenarioCase: ScenarioCase
+  /// The scenario's file, for diagnostics.
+  private let path: String
   /// The replay command without `--seed`.
   private let replay: String
 
-  package init(system: SystemEntry, scenarioCase: ScenarioCase, replay: String) {
-    (self.system, self.scenarioCase, self.replay) = (system, scenarioCase, replay)
+  package init(system: SystemEntry, scenarioCase: ScenarioCase, path: String, replay: String) {
+    (self.system, self.scenarioCase, self.path, self.replay) = (system, scenarioCase, path, replay)
   }
 
   /// Runs a seed; returns nil if it is known to trap.
   ///
   /// - Parameter labelSuffix: Distinguishes the trap labels of different requests for one seed.
   package func runUnlessKnownToTrap(request: RunRequest, labelSuffix: String = "")
-    throws(SeedFailure)
-    -> RunOutcome?
+    throws(RunFailure) -> RunOutcome?
   {
     try Traps.runUnlessKnownToTrap("\(replay) --seed \(request.seed)\(labelSuffix)") {
-      Result { () throws(SeedFailure) in try sampleParametersAndRun(request) }
+      Result { () throws(RunFailure) in try sampleParametersAndRun(request) }
     }?.get()
   }
 
@@ -36,16 +37,16 @@ package struct SeedRunner: Sendable {
     return RuntimeFailure(seed: seed, event: try? TraceEntry(canonicalBytes: bytes ?? []))
   }
 
-  private func sampleParametersAndRun(_ request: RunRequest) throws(SeedFailure) -> RunOutcome {
+  private func sampleParametersAndRun(_ request: RunRequest) throws(RunFailure) -> RunOutcome {
     let drawn: SampledCase
     var outcome: RunOutcome
     do { drawn = try scenarioCase.samplingRandomFields(seed: request.seed) } catch {
-      throw .draw(error.diagnostics)
+      throw .diagnostics(error.diagnostics)
     }
     do { outcome = try system.run(drawn.scenario, request) } catch {
       switch error {
-      case .schedule(let error): throw .step(error)
-      case .child(let failure): throw .child(failure)
+      case .schedule(let error): throw .step(scenarioCase, path: path, error)
+      case .child(let failure): throw .trap(failure)
       }
     }
     outcome.record.drawn = drawn.drawn.map { ScenarioFieldValue(path: $0.name, value: $0.value) }
@@ -56,16 +57,6 @@ package struct SeedRunner: Sendable {
     }
     return outcome
   }
-}
-
-/// An error that prevents one seed from running to its end.
-package enum SeedFailure: Error {
-  /// The randomly sampled parameters give an invalid scenario.
-  case draw([Diagnostic])
-  /// A step of the schedule cannot be followed.
-  case step(ScheduleError)
-  /// The child process of `--node` has failed.
-  case child(RuntimeFailure)
 }
 
 extension LoadedScenario {
@@ -92,15 +83,13 @@ extension LoadedScenario {
       _ = try? run.runUnlessKnownToTrap(request: request, labelSuffix: suffix)
     }
     var trap: RuntimeFailure
-    do throws(SeedFailure) {
+    do throws(RunFailure) {
       if let outcome = try run.runUnlessKnownToTrap(request: request, labelSuffix: suffix) {
         return outcome
       }
       trap = run.locateTrap(seed: request.seed, crypto: request.crypto)
     } catch {
-      guard case .child(let failure) = error else {
-        throw .fromSeedFailure(scenarioCase, path: path, error)
-      }
+      guard case .trap(let failure) = error else { throw error }
       trap = failure
     }
     trap.replay = replayCommand(scenarioCase, seed: request.seed)
@@ -130,7 +119,7 @@ extension LoadedScenario {
 
   package func makeSeedRunner(_ scenarioCase: ScenarioCase) -> SeedRunner {
     SeedRunner(
-      system: system(of: scenarioCase.scenario), scenarioCase: scenarioCase,
+      system: system(of: scenarioCase.scenario), scenarioCase: scenarioCase, path: path,
       replay: replayCommand(scenarioCase, seed: nil))
   }
 }

@@ -27,45 +27,38 @@ package struct SeedSweep: Sendable {
   /// The sweep stops after this many traps.
   static let maxTraps = 100
 
-  package struct Outcome {
-    /// The number of seeds that ran. They are a prefix of the range.
-    var ran: UInt64 = 0
-    package var traps: [RuntimeFailure] = []
-  }
-
   /// Passes each record to `body`, in seed order. `body` returns whether the seed fails.
-  package func runSeeds(_ body: (RunRecord) -> Bool) throws(SeedFailure) -> Outcome {
-    var outcome = Outcome()
+  ///
+  /// - Returns: The seeds that trapped, or whose child process failed.
+  package func runSeeds(_ body: (RunRecord) -> Bool) throws(RunFailure) -> [RuntimeFailure] {
+    var traps: [RuntimeFailure] = []
+    var ran: UInt64 = 0
     var failures: UInt64 = 0
     let count = UInt64(seeds.count)
-    while outcome.ran < count {
+    while ran < count {
       // Small chunks waste less work when a failure stops the sweep.
       let maxSize = failFast == nil ? max(64, jobs * 16) : jobs * 4
-      let size = Int(min(count - outcome.ran, UInt64(maxSize)))
-      let results = runChunk(from: seeds.first + outcome.ran, size)
+      let size = Int(min(count - ran, UInt64(maxSize)))
+      let results = runChunk(from: seeds.first + ran, size)
       for result in results {
         // A failed child ends the sweep, because each further failure might take a whole timeout.
-        if case .failure(.child(let failure)) = result {
-          return Outcome(ran: outcome.ran + 1, traps: outcome.traps + [failure])
-        }
+        if case .failure(.trap(let failure)) = result { return traps + [failure] }
         if let record = try result.get() {
           if body(record) { failures += 1 }
         } else {
-          outcome.traps.append(run.locateTrap(seed: seeds.first + outcome.ran, crypto: crypto))
+          traps.append(run.locateTrap(seed: seeds.first + ran, crypto: crypto))
           failures += 1
         }
-        outcome.ran += 1
-        if failures >= failFast ?? .max || outcome.traps.count >= Self.maxTraps {
-          return outcome
-        }
+        ran += 1
+        if failures >= failFast ?? .max || traps.count >= Self.maxTraps { return traps }
       }
       if results.count < size { break }
     }
-    return outcome
+    return traps
   }
 
   /// Runs `size` seeds in parallel. A seed that traps has a nil record.
-  private func runChunk(from first: UInt64, _ size: Int) -> [Result<RunRecord?, SeedFailure>] {
+  private func runChunk(from first: UInt64, _ size: Int) -> [Result<RunRecord?, RunFailure>] {
     Traps.detectTrapsInForks(count: size, jobs: jobs) { index in
       _ = try? run.runUnlessKnownToTrap(
         request: RunRequest(seed: first + UInt64(index), crypto: crypto))
@@ -83,7 +76,7 @@ package struct SeedSweep: Sendable {
       }
       request.progress = reach
       defer { reach(.never) }
-      let result = Result { () throws(SeedFailure) in
+      let result = Result { () throws(RunFailure) in
         try run.runUnlessKnownToTrap(request: request)?.record
       }
       if case .failure = result { hasFailed.store(true, ordering: .relaxed) }

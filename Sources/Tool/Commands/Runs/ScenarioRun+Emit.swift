@@ -4,14 +4,10 @@ import Host
 import Reporting
 import Runner
 
-/// The output of `run --emit`, for programs that compare runs.
-struct DigestAndEventPrinter {
-  let input: LoadedScenario
-  let arguments: ParsedArguments
-  let console: any Console
-
+// The output of `run --emit`, for programs that compare runs.
+extension ScenarioRun {
   /// Runs the scenario. Prints final `digests`, intermediate digests (`marks`), or events `A..B`.
-  func runAndPrint(_ what: String) throws(RunFailure) -> ExitCode {
+  func emit(_ what: String) throws(RunFailure) -> ExitCode {
     let window = parseEventRange(what)
     guard what == "digests" || what == "marks" || window != nil else {
       throw .optionError(
@@ -37,16 +33,12 @@ struct DigestAndEventPrinter {
     let sweep = SeedSweep(
       run: input.makeSeedRunner(scenarioCase), crypto: input.cryptoMode(of: scenarioCase.scenario),
       seeds: seeds, jobs: arguments.intValue(.jobs) ?? processorCount)
-    do throws(SeedFailure) {
-      let outcome = try sweep.runSeeds {
-        console.writeLine(DeterminismCheck.formatDigestLine(scenarioCase.name, $0))
-        return false
-      }
-      if let failure = outcome.traps.first(where: { $0.child != nil }) { throw .child(failure) }
-      for trap in outcome.traps { console.writeLine("\(scenarioCase.name)\t\(trap.seed)\ttrap") }
-    } catch {
-      throw .fromSeedFailure(scenarioCase, path: input.path, error)
+    let traps = try sweep.runSeeds {
+      console.writeLine("\(scenarioCase.name)\t\($0.seed)\t\(DeterminismCheck.formatDigests($0))")
+      return false
     }
+    if let failure = traps.first(where: { $0.child != nil }) { throw .trap(failure) }
+    for trap in traps { console.writeLine("\(scenarioCase.name)\t\(trap.seed)\ttrap") }
   }
 
   private func printEventsOrCheckpoints(
