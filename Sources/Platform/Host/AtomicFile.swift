@@ -73,12 +73,11 @@ public enum AtomicFile {
     while !ancestor.isEmpty, FileSystem.kind(of: ancestor) == nil {
       ancestor = Path.parent(of: ancestor)
     }
-    let isFolder = ancestor.isEmpty || FileSystem.kind(of: ancestor) == .folder
-    let created = isFolder ? [] : try FileSystem.makeFolders(folder)
-    var temporary: TemporaryFile?
-    defer { cleanUp(temporary, created) }
-    do throws(FileError) {
-      temporary = try TemporaryFile(for: Path.join(ancestor, "check"), isFolder: false)
+    guard ancestor.isEmpty || FileSystem.kind(of: ancestor) == .folder else {
+      throw FileError("create", ancestor, code: ENOTDIR)
+    }
+    do {
+      cleanUp(try TemporaryFile(for: Path.join(ancestor, "check"), isFolder: false), [])
     } catch {
       throw FileError("write", folder, reason: error.reason)
     }
@@ -87,16 +86,11 @@ public enum AtomicFile {
   private static func checkOverwriteAllowed(_ path: String, _ existing: OverwritePolicy)
     throws(FileError)
   {
-    switch existing {
-    case .replace:
-      // Refuse to replace a device or a pipe, such as `/dev/null`.
-      if FileSystem.kind(of: path) == .other {
-        throw FileError("replace", path, reason: "it is neither a file nor a folder")
-      }
-    case .refuse:
-      if FileSystem.kind(of: path) != nil {
-        throw FileError("create", path, reason: "it exists already")
-      }
+    guard let kind = FileSystem.kind(of: path) else { return }
+    if existing == .refuse { throw FileError("create", path, reason: "it exists already") }
+    // Refuse to replace a device or a pipe, such as `/dev/null`.
+    if kind == .other {
+      throw FileError("replace", path, reason: "it is neither a file nor a folder")
     }
   }
 

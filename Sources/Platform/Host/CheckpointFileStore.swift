@@ -24,11 +24,8 @@ public struct CheckpointFileStore: BlockStore {
 
   public func write(_ bytes: [UInt8], to name: String) throws(BlockStoreError) {
     precondition(Self.isBlockName(name), "a block named \(name)")
-    do throws(FileError) {
-      try AtomicFile.write(bytes, to: Path.join(folder, name))
-    } catch {
-      throw .ioFailure(name: name, reason: error.description)
-    }
+    let path = Path.join(folder, name)
+    do { try AtomicFile.write(bytes, to: path) } catch { throw .ioFailure(name, error) }
   }
 
   public func read(_ name: String) throws(BlockStoreError) -> [UInt8] {
@@ -62,8 +59,12 @@ extension FileSystem {
   static func readBlock(_ name: String, in folder: String) throws(BlockStoreError) -> [UInt8] {
     let path = Path.join(folder, name)
     guard kind(of: path) == .file else { throw .missing(name) }
-    do { return try content(of: path) } catch {
-      throw .ioFailure(name: name, reason: error.description)
-    }
+    do { return try content(of: path) } catch { throw .ioFailure(name, error) }
+  }
+}
+
+extension BlockStoreError {
+  static func ioFailure(_ name: String, _ error: FileError) -> Self {
+    .ioFailure(name: name, reason: error.description)
   }
 }

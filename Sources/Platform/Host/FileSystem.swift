@@ -46,16 +46,11 @@ public enum FileSystem {
   public static func content(
     of path: String, limit: Int = 1 << 30
   ) throws(FileError) -> [UInt8] {
-    let content = try readPrefix(of: path, bytes: limit + 1)
+    let content = try FileReader(path).read(limit + 1)
     guard content.count <= limit else {
       throw FileError("read", path, reason: "it holds more than \(limit) bytes")
     }
     return content
-  }
-
-  /// Reads at most `bytes` bytes from the start of a file.
-  package static func readPrefix(of path: String, bytes: Int) throws(FileError) -> [UInt8] {
-    try FileReader(path).read(bytes)
   }
 
   /// Reads up to 64 KiB; returns nil at the end of the file.

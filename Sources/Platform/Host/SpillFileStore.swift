@@ -54,18 +54,12 @@ public final class SpillFileStore: ScratchStore {
   public func write(_ bytes: [UInt8], to name: String) throws(BlockStoreError) {
     precondition(Self.isBlockName(name), "a block named \(name)")
     let path = Path.join(folder, name)
-    do throws(FileError) {
-      // Safe: the C call only borrows the path.
-      let file = unsafe nocturne_open_new(path)
-      guard file >= 0 else { throw FileError("write", path, code: file) }
-      do throws(SystemError) {
-        defer { closeDescriptor(file) }
-        try FileSystem.writeAll(bytes, to: file)
-      } catch {
-        throw FileError("write", path, code: error.code)
-      }
-    } catch {
-      throw .ioFailure(name: name, reason: error.description)
+    // Safe: the C call only borrows the path.
+    let file = unsafe nocturne_open_new(path)
+    guard file >= 0 else { throw .ioFailure(name, FileError("write", path, code: file)) }
+    defer { closeDescriptor(file) }
+    do { try FileSystem.writeAll(bytes, to: file) } catch {
+      throw .ioFailure(name, FileError("write", path, code: error.code))
     }
   }
 
@@ -75,11 +69,7 @@ public final class SpillFileStore: ScratchStore {
   }
 
   public func remove(_ name: String) throws(BlockStoreError) {
-    do throws(FileError) {
-      try FileSystem.remove(Path.join(folder, name))
-    } catch {
-      throw .ioFailure(name: name, reason: error.description)
-    }
+    do { try FileSystem.remove(Path.join(folder, name)) } catch { throw .ioFailure(name, error) }
   }
 
   /// Removes the blocks and the created folders, and ignores errors. Call it once.

@@ -9,52 +9,42 @@ import Synchronization
 public final class ThreadPool: WorkerPool {
   /// The number of threads, including the caller's.
   public let count: Int
-  private let started: Mutex<PoolThreads?>
+  private let work = SharedTask()
+  private let started = Mutex<[Thread]?>(nil)
 
   public init(count: Int = processorCount) {
     precondition(count >= 1, "\(count) threads")
     self.count = count
-    started = Mutex(nil)
   }
 
-  deinit { started.withLock { $0?.stopAndJoin() } }
+  deinit {
+    started.withLock { threads in
+      guard let threads else { return }
+      work.wakeThreads(nil, count: threads.count)
+      for thread in threads { thread.join() }
+    }
+  }
 
   /// Calls `body` for each number in `0..<count` in parallel, and waits for all calls.
   public func run(_ body: @escaping @Sendable (Int) -> Void) {
     started.withLock { started in
-      let working = started ?? PoolThreads(count: count - 1)
-      started = working
-      working.run(body)
-      for number in working.count..<count { body(number) }
+      let threads = started ?? startThreads()
+      started = threads
+      work.wakeThreads(body, count: threads.count)
+      body(0)
+      work.waitForThreads(count: threads.count)
+      // The caller does the work of the threads that the system could not start.
+      for number in (threads.count + 1)..<count { body(number) }
     }
   }
-}
 
-/// The started threads of a pool.
-private struct PoolThreads {
-  private let work = SharedTask()
-  private var threads: [Thread] = []
-
-  /// The number of threads, including the caller's.
-  var count: Int { threads.count + 1 }
-
-  init(count: Int) {
-    for number in 0..<count {
-      guard let thread = Thread({ [work] in work.runLoop(number + 1) }) else { break }
+  private func startThreads() -> [Thread] {
+    var threads: [Thread] = []
+    for number in 1..<count {
+      guard let thread = Thread({ [work] in work.runLoop(number) }) else { break }
       threads.append(thread)
     }
-  }
-
-  /// Calls `body(0)` on this thread, and `body(i)` on thread `i`.
-  func run(_ body: @escaping @Sendable (Int) -> Void) {
-    work.wakeThreads(body, count: threads.count)
-    body(0)
-    work.waitForThreads(count: threads.count)
-  }
-
-  func stopAndJoin() {
-    work.wakeThreads(nil, count: threads.count)
-    for thread in threads { thread.join() }
+    return threads
   }
 }
 

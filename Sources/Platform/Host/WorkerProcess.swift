@@ -7,14 +7,6 @@ import Synchronization
 /// trapped (see ``Traps``) and dies. Its supervisor starts the command again, and the new worker
 /// skips that piece. Commands are deterministic, so all other results stay the same.
 public enum WorkerProcess {
-  /// The role of the process in which `supervise` returns.
-  public enum Role {
-    /// This process must now perform the command.
-    case worker
-    /// A worker has performed the command.
-    case supervisor(exitCode: Int32)
-  }
-
   /// Passes the supervisor's state to a worker. Users set it to `off` for a debugger or profiler.
   private static let variable = "NOCTURNE_WORKER"
   private static let separator = "\u{1F}"
@@ -32,20 +24,21 @@ public enum WorkerProcess {
 
   /// Starts workers with this program's arguments, until a worker ends without a trap.
   ///
-  /// Returns `.worker` at once inside a worker, and also if no worker can be started.
+  /// Returns the last worker's exit code, or nil if this process must perform the command: inside
+  /// a worker, and also if no worker can be started.
   ///
   /// - Parameters:
   ///   - backtrace: Whether a worker that traps prints a short backtrace.
   ///   - onTrap: Receives the label of each trap, before the restart.
-  public static func supervise(backtrace: Bool, onTrap: (String) -> Void) -> Role {
-    if supervisorState == ["off"] || attachToSupervisor(backtrace: backtrace) { return .worker }
+  public static func supervise(backtrace: Bool, onTrap: (String) -> Void) -> Int32? {
+    if supervisorState == ["off"] || attachToSupervisor(backtrace: backtrace) { return nil }
     let style = "interactive=no,threads=crashed,registers=none,images=none,limit=12,top=0"
     if backtrace { unsafe setenv("SWIFT_BACKTRACE", style, 0) }  // Safe: setenv copies strings.
     signal(SIGCHLD, SIG_DFL)  // An inherited SIG_IGN would discard the worker's exit code.
     var (trapped, writes) = ([String](), 0)
     for _ in 0...maxRestarts {
       guard let (exitCode, messages) = runWorker(trapped: trapped, writesToSkip: writes) else {
-        if trapped.isEmpty { return .worker }
+        if trapped.isEmpty { return nil }
         break
       }
       guard let label = messages.first(where: { !$0.isEmpty }) else {
@@ -54,14 +47,14 @@ public enum WorkerProcess {
           signal(nocturne_interrupted(), SIG_DFL)
           raise(nocturne_interrupted())
         }
-        return .supervisor(exitCode: exitCode)
+        return exitCode
       }
       onTrap(label)
       if Interrupt.isRequested { break }
       trapped.append(label)
       writes += messages.count(where: \.isEmpty)
     }
-    return .supervisor(exitCode: EXIT_FAILURE)
+    return EXIT_FAILURE
   }
 
   /// Counts one write to standard output. Returns false if the text was printed before a restart.

@@ -12,13 +12,13 @@ extension Command {
     if words.contains(where: { $0.hasPrefix("--emit") }), !WorkerProcess.hasSupervisor {
       Interrupt.exitWhenOutputCloses()
     }
-    let role = WorkerProcess.supervise(backtrace: command == .check) { label in
+    let code = WorkerProcess.supervise(backtrace: command == .check) { label in
       if console.isTerminal { console.replaceLastLine("") }
       guard [.run, .hunt, .shrink].contains(command) else { return }
       console.writeErrorLine(
         "note: starting again after a trap in: \(label.split(separator: "  # ")[0])")
     }
-    guard case .supervisor(let code) = role else { return nil }
+    guard let code else { return nil }
     if let exit = ExitCode(rawValue: code) { return exit }
     if code > 128 {
       console.writeErrorLine("error: signal \(code - 128) killed the worker process")

@@ -46,7 +46,7 @@ package enum ScenarioLocator {
   package static func read(_ path: String) throws(FileError) -> [UInt8] {
     if let text = shippedText(at: path) { return Array(text.utf8) }
     // One byte over the limit is enough to detect an oversized file.
-    return try FileSystem.readPrefix(of: path, bytes: ScenarioFile.maxBytes + 1)
+    return try FileReader(path).read(ScenarioFile.maxBytes + 1)
   }
 
   /// Nil if a file has this path too, because the user's own file wins.
