@@ -1,38 +1,27 @@
 import CPlatform
 import Outcomes
 
-/// The exit status of a command. Values above 2 are from BSD's `sysexits.h`.
+/// The exit status of a command, from the least to the most severe. Values above 2 are from BSD's
+/// `sysexits.h`.
 public enum ExitCode: Int32, CaseIterable, Sendable {
   /// Every expectation was met.
   case met = 0
-  /// Some expectation was not met.
-  case unmet = 1
   /// A limit was reached first: neither met nor unmet.
   case inconclusive = 2
-  /// The command line was wrong.
-  case usage = 64
+  /// Some expectation was not met.
+  case unmet = 1
   /// A file that the user gave was wrong.
   case badInput = 65
-  /// An internal error, or a run that is not deterministic.
-  case internalFault = 70
   /// A file could not be read or written.
   case inputOutput = 74
+  /// An internal error, or a run that is not deterministic.
+  case internalFault = 70
+  /// The command line was wrong.
+  case usage = 64
 
   /// Returns the more severe of two codes.
   public func combined(with other: ExitCode) -> ExitCode {
-    severity >= other.severity ? self : other
-  }
-
-  private var severity: Int {
-    switch self {
-    case .met: 0
-    case .inconclusive: 1
-    case .unmet: 2
-    case .badInput: 3
-    case .inputOutput: 4
-    case .internalFault: 5
-    case .usage: 6
-    }
+    Self.allCases.last { $0 == self || $0 == other } ?? self
   }
 
   /// Ends the process with this code.

@@ -135,7 +135,7 @@ struct CheckTests {
   @Test("Amounts are parsed with their units")
   func amounts() {
     func value(_ amount: QuantitySyntax, _ text: String) -> UInt64? {
-      try? amount.parse(text).get()
+      try? amount.parse(text)
     }
     #expect(value(.memory, "4 GiB") == 4 << 30 && value(.memory, "2MB") == 2_000_000)
     #expect(value(.states, "50M") == 50_000_000 && value(.states, "7") == 7)

@@ -103,10 +103,7 @@ struct ClaimList {
   }
 
   private mutating func checkNumber(_ entry: YAMLEntry) {
-    guard
-      claims.contains(where: { $0.id == entry.key })
-        || flaws.contains(where: { $0.id == entry.key })
-    else { return }
+    guard ids.contains(entry.key) else { return }
     report(entry.range, "\(entry.key) is listed twice", hint: "give it a new number")
   }
 

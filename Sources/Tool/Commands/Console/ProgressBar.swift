@@ -61,14 +61,12 @@ public final class ProgressBar: Sendable {
       if let linesEvery {
         guard now - max(start, state.lastDrawn) >= linesEvery else { return }
         state.lastDrawn = now
-        return console.writeErrorLine(
-          formatProgressLine(done: state.done, elapsed: now - start) + state.more)
+        return console.writeErrorLine(figures(state.done, elapsed: now - start) + state.more)
       }
       guard now - start >= 1_000_000, now - state.lastDrawn >= 100_000 else { return }
       state.lastDrawn = now
       state.isShown = true
-      console.replaceLastLine(
-        formatProgressLine(done: state.done, elapsed: now - start) + state.more)
+      console.replaceLastLine(figures(state.done, elapsed: now - start) + state.more)
     }
   }
 
@@ -81,19 +79,15 @@ public final class ProgressBar: Sendable {
   }
 
   /// Formats a line such as `seeds 412/1,000  41 %  812/s  7 s left`.
-  private func formatProgressLine(done partsDone: UInt64, elapsed: UInt64) -> String {
+  private func figures(_ partsDone: UInt64, elapsed: UInt64) -> String {
     let done = partsDone / parts
     // Floating point avoids overflow here, and affects only the display.
     let seconds = Double(max(1, elapsed)) / 1_000_000
     let perSecond = UInt64(Double(done) / seconds)
-    guard total > 0 else {
-      return
-        "\(unit) \(commas: done)  \(commas: perSecond)/s"
-    }
+    guard total > 0 else { return "\(unit) \(commas: done)  \(commas: perSecond)/s" }
     let share = min(1, Double(partsDone) / Double(parts) / Double(total))
     let left = share == 0 ? nil : UInt64(min(seconds * (1 - share) / share, 1e9))
-    return
-      "\(unit) \(commas: done)/\(commas: total)  \(Int(share * 100)) %"
+    return "\(unit) \(commas: done)/\(commas: total)  \(Int(share * 100)) %"
       + "  \(commas: perSecond)/s"
       + (left.map { "  \(Self.formatDuration($0)) left" } ?? "")
   }

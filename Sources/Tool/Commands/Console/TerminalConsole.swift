@@ -7,6 +7,7 @@ public final class TerminalConsole: Console {
   private static let outputDescriptor: CInt = 1
   private static let errorDescriptor: CInt = 2
   private let firstFailure = Mutex<FileError?>(nil)
+  /// Whether the reader has closed standard output.
   private let hasNoReader = Atomic(false)
 
   /// Ignores SIGPIPE, so that result files are still written when a reader such as `head` exits.
@@ -15,9 +16,11 @@ public final class TerminalConsole: Console {
   public func write(_ text: String) {
     firstFailure.withLock { failure in
       // After a failed write, further text would leave a gap in the output.
-      guard failure == nil, !isClosed, WorkerProcess.registerWriteIfNew() else { return }
+      guard failure == nil, !hasNoReader.load(ordering: .relaxed) else { return }
+      guard WorkerProcess.registerWriteIfNew() else { return }
       do throws(SystemError) {
-        try FileSystem.writeAll(TerminalEscaping.escapedUTF8(text), to: Self.outputDescriptor)
+        try FileSystem.writeAll(
+          Array(TerminalEscaping.escape(text).utf8), to: Self.outputDescriptor)
       } catch {
         if error.code == EPIPE { return hasNoReader.store(true, ordering: .relaxed) }
         failure = FileError("write", "standard output", code: error.code)
@@ -26,14 +29,16 @@ public final class TerminalConsole: Console {
   }
 
   /// Ignores write errors, since they cannot be reported anywhere.
-  public func writeError(_ text: String) { writeError(TerminalEscaping.escapedUTF8(text)) }
+  public func writeError(_ text: String) { writeUnescapedError(TerminalEscaping.escape(text)) }
 
   public func replaceLastLine(_ line: String) {
-    writeError(Array("\r".utf8) + TerminalEscaping.escapedUTF8(line) + Array("\u{1B}[K".utf8))
+    writeUnescapedError("\r" + TerminalEscaping.escape(line) + "\u{1B}[K")
   }
 
-  private func writeError(_ bytes: [UInt8]) {
-    firstFailure.withLock { _ in try? FileSystem.writeAll(bytes, to: Self.errorDescriptor) }
+  private func writeUnescapedError(_ text: String) {
+    firstFailure.withLock { _ in
+      try? FileSystem.writeAll(Array(text.utf8), to: Self.errorDescriptor)
+    }
   }
 
   public func readLine(prompt: String) -> String? {
@@ -48,9 +53,6 @@ public final class TerminalConsole: Console {
     let columns = Int(nocturne_terminal_width(Self.outputDescriptor))
     return columns < 20 ? 80 : min(columns, 100)
   }
-
-  /// Whether the reader has closed standard output.
-  public var isClosed: Bool { hasNoReader.load(ordering: .relaxed) }
 
   public var failure: FileError? { firstFailure.withLock { $0 } }
 }

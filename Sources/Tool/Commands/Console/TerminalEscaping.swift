@@ -2,45 +2,18 @@
 ///
 /// Names of files and cases are untrusted input. The escapes are also valid in JSON.
 enum TerminalEscaping {
-  /// The escaped text as UTF-8. Line breaks and tabs are kept.
-  static func escapedUTF8(_ text: String) -> [UInt8] {
-    let bytes = Array(text.utf8)
-    guard bytes.indices.contains(where: { controlCharacter(at: $0, in: bytes) != nil }) else {
-      return bytes
-    }
-    var visible: [UInt8] = []
-    var index = 0
-    while index < bytes.count {
-      guard let (scalar, length) = controlCharacter(at: index, in: bytes) else {
-        visible.append(bytes[index])
-        index += 1
-        continue
-      }
-      let digits = String(scalar, radix: 16, uppercase: true)
-      visible += "\\u\(String(repeating: "0", count: 4 - digits.count))\(digits)".utf8
-      index += length
-    }
-    return visible
-  }
-
+  /// The escaped text. Line breaks and tabs are kept.
   static func escape(_ text: String) -> String {
-    String(decoding: escapedUTF8(text), as: UTF8.self)
+    guard text.unicodeScalars.contains(where: isControl) else { return text }
+    return text.unicodeScalars.map { scalar in
+      guard isControl(scalar) else { return String(scalar) }
+      let digits = String(scalar.value, radix: 16, uppercase: true)
+      return "\\u" + String(repeating: "0", count: 4 - digits.count) + digits
+    }.joined()
   }
 
-  /// The control character at `index` and its length in bytes; nil for any other character.
-  private static func controlCharacter(at index: Int, in bytes: [UInt8]) -> (
-    scalar: UInt32, length: Int
-  )? {
-    let byte = bytes[index]
-    if byte < 0x20 || byte == 0x7F { return byte == 0x0A || byte == 0x09 ? nil : (UInt32(byte), 1) }
-    if byte == 0xC2, index + 1 < bytes.count, bytes[index + 1] < 0xA0 {
-      return (UInt32(bytes[index + 1]), 2)
-    }
-    guard byte == 0xE2, index + 2 < bytes.count else { return nil }
-    switch (bytes[index + 1], bytes[index + 2]) {
-    case (0x80, 0xAA...0xAE): return (0x2000 + UInt32(bytes[index + 2] & 0x3F), 3)
-    case (0x81, 0xA6...0xA9): return (0x2040 + UInt32(bytes[index + 2] & 0x3F), 3)
-    default: return nil
-    }
+  private static func isControl(_ scalar: Unicode.Scalar) -> Bool {
+    if scalar.value < 0x7F { return scalar.value < 0x20 && scalar != "\n" && scalar != "\t" }
+    return [0x7F...0x9F, 0x202A...0x202E, 0x2066...0x2069].contains { $0.contains(scalar.value) }
   }
 }

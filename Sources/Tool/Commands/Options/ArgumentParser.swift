@@ -36,16 +36,12 @@ public struct ArgumentParser {
     if words.prefix(while: { $0 != "--" }).contains(where: { ["--help", "-h"].contains($0) }) {
       return ParsedArguments(command: .help, operands: [command.rawValue], options: [])
     }
-    var parser = ArgumentParser(line, command, program)
+    var parser = ArgumentParser(line: line, command: command, program: program)
     parser.parseOptionsAndOperands()
     parser.checkOperands()
     parser.checkConflicts()
     parser.rejectIneffectiveOptions(try parser.validatedArguments())
     return try parser.validatedArguments()
-  }
-
-  private init(_ line: CommandLineText, _ command: Command, _ program: Program) {
-    (self.line, self.command, self.program) = (line, command, program)
   }
 
   private func validatedArguments() throws(Failure) -> ParsedArguments {
@@ -148,12 +144,13 @@ public struct ArgumentParser {
     guard option.kind != .flag, let text else {
       return options.append((start, option, nil))
     }
-    switch option.form.parseValue(text) {
-    case .success(let value): options.append((start, option, value))
-    case .failure(let mistake):
+    do {
+      let value = try option.form.parseValue(text)
+      options.append((start, option, value))
+    } catch {
       addDiagnostic(
         OptionDiagnostic.badValue, at: valueAt,
-        "'\(text)' cannot be the value of '\(spelling)': \(mistake.reason)", hint: mistake.hint)
+        "'\(text)' cannot be the value of '\(spelling)': \(error.reason)", hint: error.hint)
     }
   }
 

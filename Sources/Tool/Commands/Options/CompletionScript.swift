@@ -5,8 +5,12 @@ import Scenarios
 struct CompletionScript {
   let program: Program
 
-  private var commands: String { program.commands.map(\.rawValue).joined(separator: " ") }
   private var models: String { program.models.names.joined(separator: " ") }
+
+  /// The allowed values of the first operand, joined by spaces.
+  private func verbs(_ kind: Operands.Kind) -> String {
+    (kind.words(in: program) ?? []).joined(separator: " ")
+  }
 
   // MARK: bash
 
@@ -27,7 +31,7 @@ struct CompletionScript {
       #"  local word=${COMP_WORDS[COMP_CWORD]} previous=${COMP_WORDS[COMP_CWORD-1]}"#,
       "  COMPREPLY=()",
       "  if [ \"$COMP_CWORD\" -eq 1 ]; then",
-      "    \(bashCompletionStatement(commands))",
+      "    \(bashReply(verbs(.command)))",
       "    return",
       "  fi",
       #"  case "$previous" in"#,
@@ -36,7 +40,7 @@ struct CompletionScript {
       let action =
         switch option.form {
         case .word(let words), .words(let words):
-          "\(bashCompletionStatement(words.joined(separator: " "))); return"
+          "\(bashReply(words.joined(separator: " "))); return"
         // Without a reply, bash completes file names.
         case .path, .text, .letters, .datum, .integer, .seed, .seeds, .setting, .amount: "return"
         }
@@ -45,17 +49,16 @@ struct CompletionScript {
     lines += ["  esac", #"  case "${COMP_WORDS[1]}:$word" in"#]
     for command in program.commands {
       let name = command.rawValue
-      lines.append("    \(name):-*) \(bashCompletionStatement(optionNames(of: command))) ;;")
-      switch command.subcommand(in: program).operands.kind {
+      let options = program.options(of: command).map { "--\($0.name)" }.joined(separator: " ")
+      lines.append("    \(name):-*) \(bashReply(options)) ;;")
+      let kind = command.subcommand(in: program).operands.kind
+      switch kind {
       case .scenario: lines.append("    \(name):*) _nocturne_scenarios ;;")
       case .modelOrScenario:
-        lines.append(
-          "    \(name):*) \(bashCompletionStatement(models)); _nocturne_scenarios ;;")
+        lines.append("    \(name):*) \(bashReply(models)); _nocturne_scenarios ;;")
       case .verb, .command:
-        let words = command.subcommand(in: program).operands.kind.words(in: program) ?? []
-        lines.append(
-          "    \(name):*) if [ \"$COMP_CWORD\" -eq 2 ]; then "
-            + "\(bashCompletionStatement(words.joined(separator: " "))); fi ;;")
+        let reply = bashReply(verbs(kind))
+        lines.append("    \(name):*) if [ \"$COMP_CWORD\" -eq 2 ]; then \(reply); fi ;;")
       case .text: break
       }
     }
@@ -63,7 +66,7 @@ struct CompletionScript {
     return lines.joined(separator: "\n") + "\n"
   }
 
-  private func bashCompletionStatement(_ words: String) -> String {
+  private func bashReply(_ words: String) -> String {
     #"COMPREPLY=($(compgen -W ""# + words + #"" -- "$word"))"#
   }
 
@@ -124,10 +127,8 @@ struct CompletionScript {
   private func zshOperandSpec(_ kind: Operands.Kind) -> String {
     switch kind {
     case .scenario: "'*:scenario:_nocturne_scenarios'"
-    case .modelOrScenario:
-      "'*:model or scenario:{compadd \(models); _nocturne_scenarios}'"
-    case .verb, .command:
-      "'1:word:(\((kind.words(in: program) ?? []).joined(separator: " ")))' '*:name:'"
+    case .modelOrScenario: "'*:model or scenario:{compadd \(models); _nocturne_scenarios}'"
+    case .verb, .command: "'1:word:(\(verbs(kind)))' '*:name:'"
     case .text: "'*:word:'"
     }
   }
@@ -155,27 +156,23 @@ struct CompletionScript {
     for command in program.commands {
       let name = command.rawValue
       let condition = "-n '__fish_seen_subcommand_from \(name)'"
-      lines.append(
-        "\(base) -n __fish_use_subcommand -a \(name) -d '\(fishEscaped(command.subcommand(in: program).summary))'"
-      )
-      switch command.subcommand(in: program).operands.kind {
+      let subcommand = command.subcommand(in: program)
+      let summary = fishEscaped(subcommand.summary)
+      lines.append("\(base) -n __fish_use_subcommand -a \(name) -d '\(summary)'")
+      switch subcommand.operands.kind {
       case .scenario:
         lines.append(
           "\(base) \(condition) -F "
             + #"-a '(for f in scenarios/{,*/}*.yaml; string replace -r ".*/(.*)\\.yaml" "\$1" $f; end)'"#
         )
-      case .modelOrScenario:
-        lines.append("\(base) \(condition) -F -a '\(models)'")
+      case .modelOrScenario: lines.append("\(base) \(condition) -F -a '\(models)'")
       case .verb, .command:
-        let words = (command.subcommand(in: program).operands.kind.words(in: program) ?? []).joined(
-          separator: " ")
-        lines.append("\(base) \(condition) -a '\(words)'")
+        lines.append("\(base) \(condition) -a '\(verbs(subcommand.operands.kind))'")
       case .text: break
       }
       for option in program.options(of: command) {
-        lines.append(
-          "\(base) \(condition) -l \(option.name)\(fishValueCompletionFlags(option)) -d '\(fishEscaped(option.doc))'"
-        )
+        let (flags, doc) = (fishValueCompletionFlags(option), fishEscaped(option.doc))
+        lines.append("\(base) \(condition) -l \(option.name)\(flags) -d '\(doc)'")
       }
     }
     return lines.joined(separator: "\n") + "\n"
@@ -192,10 +189,5 @@ struct CompletionScript {
 
   private func fishEscaped(_ text: String) -> String {
     text.replacing("\\", with: "\\\\").replacing("'", with: "\\'")
-  }
-
-  private func optionNames(of command: Command) -> String {
-    program.options(of: command).map { "--\($0.name)" }
-      .joined(separator: " ")
   }
 }

@@ -12,90 +12,79 @@ public enum OptionValue: Hashable, Sendable {
 }
 
 extension Option.ValueFormat {
-  func parseValue(_ text: String) -> Result<OptionValue, ValueError> {
+  func parseValue(_ text: String) throws(ValueError) -> OptionValue {
     switch self {
-    case .letters: .success(.text(text))
+    case .integer(let range): return .number(try Self.parseInteger(text, in: range))
+    case .seed: return .number(try Self.parseInteger(text, in: Self.validSeeds))
+    case .amount(let amount): return .number(try amount.parse(text))
+    case .seeds: return .seeds(try Self.parseSeeds(text))
+    case .setting: return .setting(try Self.parseSetting(text))
+    case .letters: break
     case .datum:
-      RegisterModel.Value(edn: text) == nil
-        ? .failure(
-          ValueError("it is not one value of EDN or JSON", hint: "write 0, :red or '[1 2]'"))
-        : .success(.text(text))
+      if RegisterModel.Value(edn: text) == nil {
+        throw ValueError("it is not one value of EDN or JSON", hint: "write 0, :red or '[1 2]'")
+      }
     case .text, .path:
-      text.isEmpty
-        ? .failure(
-          ValueError(
-            "it is empty",
-            hint: self == .path ? "write a path, such as 'results'" : "write a word or a name"))
-        : .success(.text(text))
-    case .integer(let range): Self.parseInteger(text, in: range).map { .number($0) }
-    case .seed: Self.parseInteger(text, in: 0...(SeedRange.limit - 1)).map { .number($0) }
-    case .seeds: Self.parseSeeds(text)
-    case .setting: Self.parseSetting(text)
-    case .word(let words):
-      words.contains(text) ? .success(.text(text)) : .failure(ValueError(oneOf: words, not: text))
-    case .words(let words): Self.parseKeywordList(text, words)
-    case .amount(let amount): amount.parse(text).map { .number($0) }
+      let hint = self == .path ? "write a path, such as 'results'" : "write a word or a name"
+      if text.isEmpty { throw ValueError("it is empty", hint: hint) }
+    case .word(let words): try Self.check(text, isAmong: words)
+    case .words(let words):
+      for part in text.split(separator: ",", omittingEmptySubsequences: false) {
+        try Self.check(String(part), isAmong: words)
+      }
     }
+    return .text(text)
   }
 
   /// The reason why a value is invalid, and a hint.
   struct ValueError: Error {
     let reason: String
-    let hint: String?
+    let hint: String
 
-    init(_ reason: String, hint: String? = nil) {
+    init(_ reason: String, hint: String) {
       self.reason = reason
       self.hint = hint
     }
+  }
 
-    init(oneOf words: [String], not word: String) {
-      self.init(
-        "there is no such word here", hint: DidYouMean.hint(for: word, among: words, kind: "words"))
-    }
+  private static let validSeeds = 0...(SeedRange.limit - 1)
+
+  private static func check(_ word: String, isAmong words: [String]) throws(ValueError) {
+    if words.contains(word) { return }
+    throw ValueError(
+      "there is no such word here", hint: DidYouMean.hint(for: word, among: words, kind: "words"))
   }
 
   private static func parseInteger(
     _ text: String, in range: ClosedRange<UInt64>
-  ) -> Result<UInt64, ValueError> {
+  ) throws(ValueError) -> UInt64 {
     let allowed = "allowed: \(range.lowerBound) to \(range.upperBound)"
     let isNumber = !text.isEmpty && text.utf8.allSatisfy { (0x30...0x39).contains($0) }
-    guard isNumber else { return .failure(ValueError("it is not a whole number", hint: allowed)) }
+    guard isNumber else { throw ValueError("it is not a whole number", hint: allowed) }
     guard let number = UInt64(text), range.contains(number) else {
-      return .failure(ValueError("it is out of range", hint: allowed))
+      throw ValueError("it is out of range", hint: allowed)
     }
-    return .success(number)
+    return number
   }
 
-  private static func parseKeywordList(_ text: String, _ words: [String]) -> Result<
-    OptionValue, ValueError
-  > {
-    let parts = text.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
-    guard let wrong = parts.first(where: { !words.contains($0) }) else {
-      return .success(.text(text))
-    }
-    return .failure(ValueError(oneOf: words, not: wrong))
-  }
-
-  private static func parseSeeds(_ text: String) -> Result<OptionValue, ValueError> {
+  private static func parseSeeds(_ text: String) throws(ValueError) -> SeedRange {
     let ends = text.split(separator: "..", omittingEmptySubsequences: false)
     guard ends.count == 2 else {
-      return .failure(ValueError("it is not a range", hint: "write it as 1..200; both ends count"))
+      throw ValueError("it is not a range", hint: "write it as 1..200; both ends count")
     }
-    func parseSeed(_ end: Substring) -> Result<UInt64, ValueError> {
-      parseInteger(String(end), in: 0...(SeedRange.limit - 1))
-        .mapError { ValueError("of '\(end)', \($0.reason)", hint: $0.hint) }
+    func parseSeed(_ end: Substring) throws(ValueError) -> UInt64 {
+      do { return try parseInteger(String(end), in: validSeeds) } catch {
+        throw ValueError("of '\(end)', \(error.reason)", hint: error.hint)
+      }
     }
-    switch (parseSeed(ends[0]), parseSeed(ends[1])) {
-    case (.failure(let error), _), (_, .failure(let error)): return .failure(error)
-    case (.success(let first), .success(let last)):
-      if first <= last { return .success(.seeds(SeedRange(first, last))) }
-      return .failure(ValueError("it is empty", hint: "did you mean '\(last)..\(first)'?"))
-    }
+    let (first, last) = try (parseSeed(ends[0]), parseSeed(ends[1]))
+    if first > last { throw ValueError("it is empty", hint: "did you mean '\(last)..\(first)'?") }
+    return SeedRange(first, last)
   }
 
-  private static func parseSetting(_ text: String) -> Result<OptionValue, ValueError> {
+  private static func parseSetting(_ text: String) throws(ValueError) -> Setting {
     guard let equals = text.firstIndex(of: "=") else {
-      return .failure(ValueError("it has no '='", hint: "write it as 'links.default.loss=0.5 %'"))
+      throw ValueError("it has no '='", hint: "write it as 'links.default.loss=0.5 %'")
     }
     let key = String(text[..<equals])
     let isKey =
@@ -105,12 +94,10 @@ extension Option.ValueFormat {
           || "._-/[]".unicodeScalars.contains($0)
       }
     guard isKey else {
-      return .failure(
-        ValueError(
-          "'\(key)' is not the name of a field",
-          hint: "names are joined by dots, as in links.default.loss"))
+      throw ValueError(
+        "'\(key)' is not the name of a field",
+        hint: "names are joined by dots, as in links.default.loss")
     }
-    return .success(
-      .setting(Setting(key: key, value: String(text[text.index(after: equals)...]))))
+    return Setting(key: key, value: String(text[text.index(after: equals)...]))
   }
 }

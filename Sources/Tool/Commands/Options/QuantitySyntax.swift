@@ -32,18 +32,18 @@ public struct QuantitySyntax: Hashable, Sendable {
   private static let maxValue: UInt64 = 1 << 50
 
   /// Parses a positive amount and returns it in the base unit.
-  func parse(_ text: String) -> Result<UInt64, Option.ValueFormat.ValueError> {
+  func parse(_ text: String) throws(Option.ValueFormat.ValueError) -> UInt64 {
     let digits = text.prefix { ("0"..."9").contains($0) }
     let rest = text.dropFirst(digits.count).drop { $0 == " " }
     let names = units.map { $0.name.isEmpty ? "none" : $0.name }.joined(separator: ", ")
     let hint = "write a whole number with a unit, as '\(example)'; units: \(names)"
     guard !digits.isEmpty, let unit = units.first(where: { $0.name == rest }) else {
-      return .failure(Option.ValueFormat.ValueError("it is not a number with a unit", hint: hint))
+      throw Option.ValueFormat.ValueError("it is not a number with a unit", hint: hint)
     }
     let (steps, overflows) = (UInt64(digits) ?? .max).multipliedReportingOverflow(by: unit.steps)
     guard !overflows, (1...Self.maxValue).contains(steps) else {
-      return .failure(Option.ValueFormat.ValueError("it is out of range", hint: hint))
+      throw Option.ValueFormat.ValueError("it is out of range", hint: hint)
     }
-    return .success(steps)
+    return steps
   }
 }

@@ -52,21 +52,17 @@ struct DeterminismCheck {
   func runSecondProcess(
     of scenarioCase: ScenarioCase?, _ seeds: SeedRange, emit: String
   ) throws(RunFailure) -> String {
-    var words = [
-      "run", input.path, "--seeds", "\(seeds.first)..\(seeds.last)", "--jobs", "\(jobs)", "--emit",
-      emit,
-    ]
+    var words = ["run", input.path, "--seeds", "\(seeds.first)..\(seeds.last)"]
+    words += ["--jobs", "\(jobs)", "--emit", emit]
     if let name = scenarioCase?.name ?? (input.cases.count == 1 ? input.cases[0].name : nil) {
       words += ["--case", name]
     }
     if let crypto = input.crypto { words += ["--crypto", crypto.rawValue] }
     for setting in input.settings { words += ["--set", "\(setting.key)=\(setting.value)"] }
+    words += CommandLineText.nodeOptions
     let outcome: Subprocess.Outcome
-    do throws(FileError) {
-      let executable = try Subprocess.ownExecutable()
-      outcome = try Subprocess(
-        executable: executable, arguments: words + CommandLineText.nodeOptions
-      ).run()
+    do {
+      outcome = try Subprocess(executable: Subprocess.ownExecutable(), arguments: words).run()
     } catch {
       throw .file(error)
     }

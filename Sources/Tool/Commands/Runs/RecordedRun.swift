@@ -80,11 +80,8 @@ struct RecordedRun {
     if let recorded, recorded != digest {
       let message =
         "the run of seed \(seed) differs from the recorded one: its digest is \(digest) now"
-      return (
-        .unmet,
-        makeWarning(
-          message, hint: "the scenario is the same, so the result was made by another build")
-      )
+      let hint = "the scenario is the same, so the result was made by another build"
+      return (.unmet, makeWarning(message, hint: hint))
     }
     guard isWhole, !report.isMet, replay.isMet else { return nil }
     let message = "seed \(seed) passes, but the recorded result is \(report.conclusion)"

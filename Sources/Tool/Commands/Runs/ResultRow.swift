@@ -2,12 +2,6 @@ import Determinism
 import Outcomes
 import Reporting
 
-#if canImport(FoundationEssentials)
-  import FoundationEssentials
-#else
-  import Foundation
-#endif
-
 /// One row of `results list`: a result, a damaged result, or an unfinished plan.
 struct ResultRow {
   /// The path below the folder of results.
@@ -48,9 +42,9 @@ struct ResultRow {
   }
 
   private static func row(of entry: StoredResult, path: String) -> ResultRow {
-    let json = Data(entry.readTextFile("result.json").utf8)
-    guard !entry.isDamaged, let document = try? JSONDecoder().decode(Document.self, from: json)
-    else { return ResultRow(path: path, exit: .badInput) }
+    guard !entry.isDamaged, let document = entry.decodeResult(as: Document.self) else {
+      return ResultRow(path: path, exit: .badInput)
+    }
     let exit = entry.report.map { ExitCode($0) } ?? document.exit.flatMap(ExitCode.init(rawValue:))
     let properties = document.cases?.first?.properties ?? document.properties ?? []
     let violated = properties.filter { $0.verdict == "violated" }.map(\.name)

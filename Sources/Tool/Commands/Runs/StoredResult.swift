@@ -25,8 +25,7 @@ struct StoredResult {
   /// Whether it is a result of `check` with the exit code 0.
   var isPassedCheck: Bool {
     struct Status: Decodable { let exit: Int }
-    return (try? JSONDecoder().decode(Status.self, from: Data(readTextFile("result.json").utf8)))?
-      .exit == 0
+    return decodeResult(as: Status.self)?.exit == 0
   }
 
   /// The result of one case of `run`; nil for a plan, a shard or a result of `check`.
@@ -58,6 +57,11 @@ struct StoredResult {
   /// Reads a file of this folder; returns "" if it is missing.
   func readTextFile(_ name: String) -> String {
     String(decoding: Self.readRegularFile(Path.join(path, name)) ?? [], as: UTF8.self)
+  }
+
+  /// Reads some fields of `result.json`; nil if it is missing or lacks them.
+  func decodeResult<Fields: Decodable>(as type: Fields.Type) -> Fields? {
+    try? JSONDecoder().decode(type, from: Data(readTextFile("result.json").utf8))
   }
 
   private static func readRegularFile(_ path: String) -> [UInt8]? {
