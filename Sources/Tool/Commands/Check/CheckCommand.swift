@@ -85,22 +85,16 @@ struct CheckCommand {
     return try job.search {
       progress.setProgress(UInt64($0))
     } onSpill: { bytes in
-      progress.setSuffix(
-        label
-          + (bytes == 0
-            ? "" : "  \(commas: bytes) bytes on disk"))
+      progress.setSuffix(label + (bytes == 0 ? "" : "  \(commas: bytes) bytes on disk"))
     }
   }
 
   private func printReport(
     _ documents: [ModelCheckReport], _ pages: [String?], _ failures: [RunFailure]
-  )
-    -> ExitCode
-  {
+  ) -> ExitCode {
     let errors = failures.map { $0.writeDiagnostics(console) }
-    let exit = (documents.map { ExitCode($0.record.outcome) } + errors.map(\.exit)).reduce(
-      ExitCode.met
-    ) { $0.combined(with: $1) }
+    let exits = documents.map { ExitCode($0.record.outcome) } + errors.map(\.exit)
+    let exit = exits.reduce(ExitCode.met) { $0.combined(with: $1) }
     if arguments.has(.json) {
       let cases = exit == .usage || exit == .badInput ? [] : documents
       console.writeLine(
@@ -132,9 +126,7 @@ struct CheckCommand {
       (counts.tableBytes + counts.frontierBytes, "bytes of tables"),
       (Int(document.peakBytes), "bytes of peak memory"), (counts.spilledBytes, "bytes on disk"),
     ]
-    console.writeErrorLine(
-      figures.map { "\(commas: $0) \($1)" }.joined(
-        separator: ", "))
+    console.writeErrorLine(figures.map { "\(commas: $0) \($1)" }.joined(separator: ", "))
   }
 
   // MARK: Options for a single case
@@ -163,7 +155,8 @@ struct CheckCommand {
   private func exploreInteractively(_ job: CheckJob) throws(RunFailure) -> ExitCode {
     let command = CommandLineText.shellLine(["check"] + job.subject.arguments + ["--explore"])
     let walk = try job.startWalk()
-    var explorer = InteractiveExplorer(walk, exporter: scenarioWriter, command: command, console)
+    var explorer = InteractiveExplorer(
+      walk: walk, exporter: scenarioWriter, command: command, console: console)
     let exit = explorer.run()
     guard walk.errors.isEmpty else { throw .diagnostics(walk.errors) }
     return exit
@@ -181,5 +174,4 @@ struct CheckCommand {
         + (graph.isComplete ? "" : ", and more are left out; '--states' sets the limit"))
     return graph.isComplete ? .met : .inconclusive
   }
-
 }

@@ -5,16 +5,16 @@ import Runner
 
 /// `check --explore`: lists the enabled steps of a state, and takes the step that the user chooses.
 struct InteractiveExplorer {
-  private let walk: any SteppableModel
+  let walk: any SteppableModel
   /// Converts a path to the text of a scenario; nil when exploring a compiled model.
-  private let exporter: CounterexampleExporter?
+  let exporter: CounterexampleExporter?
   /// The command line, for the header of a saved scenario.
-  private let command: String
-  private let console: any Console
+  let command: String
+  let console: any Console
   /// The visited states, each with the menu number that chose it.
-  private var path: [(row: [UInt32], number: Int)] = []
+  private(set) var path: [(row: [UInt32], number: Int)] = []
   /// The redo stack.
-  private var undone: [(row: [UInt32], number: Int)] = []
+  private(set) var undone: [(row: [UInt32], number: Int)] = []
 
   private static let help = """
       N       take step N
@@ -26,13 +26,6 @@ struct InteractiveExplorer {
       q       end
 
     """
-
-  init(
-    _ walk: any SteppableModel, exporter: CounterexampleExporter?, command: String,
-    _ console: any Console
-  ) {
-    (self.walk, self.exporter, self.command, self.console) = (walk, exporter, command, console)
-  }
 
   /// Reads commands until `q` or the end of the input.
   mutating func run() -> ExitCode {

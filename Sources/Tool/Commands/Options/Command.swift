@@ -28,5 +28,4 @@ public enum Command: String, CaseIterable, Sendable {
     case .results: .results
     }
   }
-
 }

@@ -93,9 +93,7 @@ enum IneffectiveOptions {
   /// `takes` does not list.
   private static func exclusiveModeRule(
     _ mode: Option, takes: [Option], _ line: ParsedArguments, _ why: String
-  )
-    -> Rule
-  {
+  ) -> Rule {
     let names = (takes + [mode, .node, .nodeTimeout]).map(\.name)
     return (
       line.has(mode), (OptionTable.all + line.exports).filter { !names.contains($0.name) }, why

@@ -11,9 +11,7 @@ public enum OptionTable {
   /// All options, in the order of the help.
   public static let all: [Option] = [
     .seed, .seeds, .runs, .strategy, .jobs, .failFast, .variant, .case, .set, .crypto, .spec,
-    .node, .nodeTimeout,
-    .verify, .each,
-    .explain,
+    .node, .nodeTimeout, .verify, .each, .explain,
     .until, .only, .trace, .property, .budget, .out, .emit, .peers, .rounds,
     .bounds, .search, .reduce, .workers, .walks, .steps, .states, .memory, .time, .depth,
     .spill, .checkpoint, .resume, .checkpointEvery, .noExpect, .graph, .save, .explore,
@@ -251,8 +249,7 @@ extension Option {
     "json",
     [
       .hunt, .run, .replay, .check, .spec, .shrink, .list, .ltl, .audit, .bench, .report, .merge,
-      .results,
-      .claims, .history,
+      .results, .claims, .history,
     ],
     excludes: ["emit", "graph", "explore", "format"],
     "One JSON document on standard output")

@@ -9,38 +9,39 @@ import Simulation
 ///
 /// That process has other addresses and hash seeds, so nodes that depend on them diverge.
 struct DeterminismCheck {
-  struct Result {
-    var verified: UInt64 = 0
-    /// The runs that differ, by case and seed.
-    var mismatches: [(case: ScenarioCase, seed: UInt64)] = []
-  }
-
   let input: LoadedScenario
   let seeds: SeedRange
   let jobs: Int
+  let console: any Console
 
-  /// Compares the digests of all runs with those of a second process.
-  func compareWithSecondProcess(_ digests: [String: [UInt64: String]]) throws(RunFailure) -> Result
-  {
+  /// Compares the digests of all runs with those of a second process. Records the counts in the
+  /// report, and prints the first difference.
+  func verify(_ digests: [String: [UInt64: String]], _ report: inout RunReport) throws(RunFailure) {
     let output = try runSecondProcess(of: nil, seeds, emit: "digests")
-    var result = Result()
     // Ctrl-C also stops the child. Its missing runs are not mismatches.
-    if Interrupt.isRequested { return result }
+    if Interrupt.isRequested { return }
     var theirs: [String: [UInt64: String]] = [:]
     for line in output.split(separator: "\n") {
       let parts = line.split(separator: "\t").map(String.init)
       guard parts.count == 5, let seed = UInt64(parts[1]) else { continue }
       theirs[parts[0], default: [:]][seed] = parts[2...].joined(separator: "\t")
     }
+    var verified: UInt64 = 0
+    var mismatches: [(case: ScenarioCase, seed: UInt64)] = []
     for scenarioCase in input.cases {
       for (seed, digest) in (digests[scenarioCase.name] ?? [:]).sorted(by: { $0.key < $1.key }) {
-        result.verified += 1
-        if theirs[scenarioCase.name]?[seed] != digest {
-          result.mismatches.append((scenarioCase, seed))
-        }
+        verified += 1
+        if theirs[scenarioCase.name]?[seed] != digest { mismatches.append((scenarioCase, seed)) }
       }
     }
-    return result
+    (report.verified, report.mismatches) = (verified, UInt64(mismatches.count))
+    guard let (scenarioCase, seed) = mismatches.first else { return }
+    console.writeErrorLine(
+      "error: \(mismatches.count) of \(verified) runs came out differently in a second "
+        + "process [\(RunDiagnostic.notDeterministic.rawValue)]")
+    for line in try describeFirstDivergence(scenarioCase, seed: seed) {
+      console.writeErrorLine(line)
+    }
   }
 
   /// The values that must be equal in both processes.

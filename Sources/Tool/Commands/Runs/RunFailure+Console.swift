@@ -42,7 +42,6 @@ extension RunFailure {
     console.writeError(description)
     return (exit, diagnostics)
   }
-
 }
 
 extension FileError {
@@ -51,5 +50,4 @@ extension FileError {
       file: path, position: SourcePosition(line: 1, column: 1), code: UsageDiagnostic.fileSystem,
       message: "cannot \(action) it: \(reason)")
   }
-
 }

@@ -76,7 +76,12 @@ struct ScenarioRun {
       sweep.onRecord = {
         digests[$0.name, default: [:]][$1.seed] = DeterminismCheck.formatDigests($1)
       }
-      sweep.verify = { report throws(RunFailure) in try verifyDeterminism(digests, &report) }
+      sweep.verify = { [jobs = sweep.jobs] report throws(RunFailure) in
+        let count = report.cases.map { $0.runs + UInt64($0.traps.count) }.max() ?? 1
+        let range = SeedRange(seeds.first, seeds.first + count - 1)
+        try DeterminismCheck(input: input, seeds: range, jobs: jobs, console: console)
+          .verify(digests, &report)
+      }
     }
     let report = try sweep.runAllCases(shardTotals: sums)
     progress.finish()
@@ -86,24 +91,6 @@ struct ScenarioRun {
           + "\(input.cases.count) cases were run; the figures cover only these")
     }
     return report
-  }
-
-  private func verifyDeterminism(
-    _ digests: [String: [UInt64: String]], _ report: inout RunReport
-  ) throws(RunFailure) {
-    let count = report.cases.map { $0.runs + UInt64($0.traps.count) }.max() ?? 1
-    let range = SeedRange(seeds.first, seeds.first + count - 1)
-    let verification = DeterminismCheck(input: input, seeds: range, jobs: sweep.jobs)
-    let result = try verification.compareWithSecondProcess(digests)
-    report.verified = result.verified
-    report.mismatches = UInt64(result.mismatches.count)
-    guard let (scenarioCase, seed) = result.mismatches.first else { return }
-    console.writeErrorLine(
-      "error: \(result.mismatches.count) of \(result.verified) runs came out differently in a second "
-        + "process [\(RunDiagnostic.notDeterministic.rawValue)]")
-    for line in try verification.describeFirstDivergence(scenarioCase, seed: seed) {
-      console.writeErrorLine(line)
-    }
   }
 
   /// Saves the list of planned cases, and fails early if the results could not be written.
@@ -239,10 +226,9 @@ struct ScenarioRun {
       let end = isTraced ? UInt64.max - 1 : max(failure, Self.maxSavedEvents)
       let first = isTraced ? 1 : end - Self.maxSavedEvents + 1
       let until = last ?? (outcome.events > end ? end : nil)
-      trace = try? input.run(
-        scenarioCase, seed: seeds.first, captured: first..<end + 1, until: until
-      )
-      .captured
+      let window = first..<end + 1
+      trace = try? input.run(scenarioCase, seed: seeds.first, captured: window, until: until)
+        .captured
     }
     let record = ResultRecord(content: .result(report), plan: plan).bytes
     let hasPage = arguments.has(.report) && input.cases.count == 1 && seeds == input.seeds

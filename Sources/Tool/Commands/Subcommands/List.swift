@@ -13,42 +13,37 @@ extension Subcommand {
 extension Invocation {
   fileprivate func list() throws(RunFailure) -> ExitCode {
     let chosen = [Option.scenarios, .systems, .models, .mutants].filter(arguments.has)
-    let listing = ListCommand(systems: program.systems, models: program.models)
     for option in [Option.propositions, .parameters] {
       guard let name = arguments.stringValue(option) else { continue }
-      return try listing.showDetails(option, of: name, arguments, console)
+      return try showDetails(option, of: name)
     }
     func isSectionShown(_ part: Option) -> Bool { chosen.isEmpty || arguments.has(part) }
     if arguments.has(.json) {
-      console.writeLine(listing.json(isSectionShown).output(of: "list", exit: 0))
+      console.writeLine(json(isSectionShown).output(of: "list", exit: 0))
       return .met
     }
-    if chosen.isEmpty, program.systems.count + ScenarioLocator.names.count > ListCommand.maxDetailed
-    {
-      console.writeReport { listing.overview }
+    if chosen.isEmpty, systems.count + ScenarioLocator.names.count > Self.maxDetailed {
+      console.writeReport { overview }
       return .met
     }
     console.writeReport {
-      if isSectionShown(.scenarios) { listing.scenarioList }
-      if isSectionShown(.systems) { listing.systemList }
-      if isSectionShown(.models), !program.models.isEmpty {
-        Block.item("Models, for 'nocturne check NAME':") { program.models.flatMap(\.blocks) }
+      if isSectionShown(.scenarios) { scenarioList }
+      if isSectionShown(.systems) { systemList }
+      if isSectionShown(.models), !models.isEmpty {
+        Block.item("Models, for 'nocturne check NAME':") { models.flatMap(\.blocks) }
       }
-      if isSectionShown(.mutants), program.systems.contains(where: { !$0.schema.mutants.isEmpty }) {
-        listing.mutantList
+      if isSectionShown(.mutants), systems.contains(where: { !$0.schema.mutants.isEmpty }) {
+        mutantList
       }
     }
     return .met
   }
-}
 
-/// Prints the scenarios, systems, models and mutants for `list`.
-struct ListCommand {
-  let systems: Registry<SystemEntry>
-  let models: Registry<ModelEntry>
+  private var systems: Registry<SystemEntry> { program.systems }
+  private var models: Registry<ModelEntry> { program.models }
 
   /// With more systems and scenarios than this, their details would fill many screens.
-  static let maxDetailed = 20
+  private static let maxDetailed = 20
 
   private struct ListedScenario {
     let name: String
@@ -77,7 +72,7 @@ struct ListCommand {
   }
 
   /// Only the names, and the options that show more.
-  @Blocks var overview: [Block] {
+  @Blocks private var overview: [Block] {
     let scenarios = scenarios
     Block.item("Systems, each with its scenarios for 'nocturne run NAME':") {
       for system in (systems.names + scenarios.map(\.system)).withoutDuplicates {
@@ -94,7 +89,7 @@ struct ListCommand {
     Block.line("More: --scenarios, --systems, --models, --mutants, --parameters SYSTEM")
   }
 
-  var scenarioList: Block {
+  private var scenarioList: Block {
     let scenarios = scenarios
     return .item("Scenarios, for 'nocturne run NAME':") {
       if scenarios.isEmpty { Block.line("none: there is no file in scenarios/ here") }
@@ -107,7 +102,7 @@ struct ListCommand {
     }
   }
 
-  var systemList: Block {
+  private var systemList: Block {
     .item("Systems, for 'system:' in a scenario, and their properties:") {
       for (title, system) in systems.flatMap(\.titledVariants) {
         let behaviours = system.schema.behaviours.filter(\.isAvailable).map(\.name)
@@ -121,7 +116,7 @@ struct ListCommand {
     }
   }
 
-  var mutantList: Block {
+  private var mutantList: Block {
     .item("Mutants, for 'mutant:' in a scenario:") {
       for (title, system) in systems.flatMap(\.titledVariants) {
         Block.lines(system.schema.mutants.map { "\($0.name) (\(title)) breaks \($0.breaks)" })
@@ -130,7 +125,7 @@ struct ListCommand {
   }
 
   /// The document of `list --json`. Parts that are not shown are empty.
-  func json(_ isShown: (Option) -> Bool) -> JSONObject {
+  private func json(_ isShown: (Option) -> Bool) -> JSONObject {
     let scenarios = (isShown(.scenarios) ? scenarios : []).jsonObjects {
       ["name": $0.name, "system": $0.system, "variants": $0.variants, "cases": $0.cases]
     }
@@ -154,9 +149,7 @@ struct ListCommand {
   }
 
   /// Prints the propositions or the parameters of one system.
-  func showDetails(
-    _ option: Option, of name: String, _ arguments: ParsedArguments, _ console: any Console
-  ) throws(RunFailure) -> ExitCode {
+  private func showDetails(_ option: Option, of name: String) throws(RunFailure) -> ExitCode {
     guard let system = systems[named: name] else {
       throw CommandLineText(["list", "--" + option.name, name]).inputError(
         RunDiagnostic.unknownSystem, at: 2, "there is no system '\(name)'",

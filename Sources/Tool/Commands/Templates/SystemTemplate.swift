@@ -10,17 +10,12 @@ extension Template {
       String(decoding: try FileSystem.content(of: Path.join(package, path)), as: UTF8.self)
         .replacing("signed-vote", with: "{{DASHED}}").replacing("signedVote", with: "mine")
     }
+    let node = try readAsTemplate("Sources/Systems/SignedVote/Protocol.swift")
+    let mapping = try readAsTemplate("Sources/Systems/SignedVote/Mapping.swift").replacing(
+      #"SpecLibrary.module("VoteOnce")!"#,
+      with: #"SourceText(name: "VoteOnce.tla", bytes: PackageResources.VoteOnce_tla)"#)
     return Template(files: [
-      (
-        "Sources/{{NAME}}/Protocol.swift",
-        try readAsTemplate("Sources/Systems/SignedVote/Protocol.swift")
-      ),
-      (
-        "Sources/{{NAME}}/Mapping.swift",
-        try readAsTemplate("Sources/Systems/SignedVote/Mapping.swift").replacing(
-          #"SpecLibrary.module("VoteOnce")!"#,
-          with: #"SourceText(name: "VoteOnce.tla", bytes: PackageResources.VoteOnce_tla)"#)
-      ),
+      ("Sources/{{NAME}}/Protocol.swift", node), ("Sources/{{NAME}}/Mapping.swift", mapping),
       ("Sources/{{NAME}}/VoteOnce.tla", try readAsTemplate("specs/examples/VoteOnce/VoteOnce.tla")),
       ("scenarios/{{DASHED}}.yaml", try readAsTemplate("scenarios/examples/signed-vote.yaml")),
       ("Sources/{{NAME}}/main.swift", "import Commands\n\nCommand.main(systems: [.mine]).exit()\n"),

@@ -45,8 +45,7 @@ package struct LoadedScenario: Sendable {
       caseName: selection.caseName, crypto: selection.crypto?.rawValue,
       checksSpecs: selection.checksSpecs)
     try self.init(
-      source, path: path, seeds: selection.seeds, isRun: command == "run",
-      isHunt: command == "hunt", systems,
+      source, path: path, seeds: selection.seeds, command: command, systems,
       readFile: ScenarioLocator.makeFileReader(beside: path))
     if let name = source.caseName, !caseNames.contains(name) {
       throw line.inputError(
@@ -61,15 +60,14 @@ package struct LoadedScenario: Sendable {
   package init(
     stored source: ScenarioSource, path: String, seeds: SeedRange, _ systems: Registry<SystemEntry>
   ) throws(RunFailure) {
-    try self.init(source, path: path, seeds: seeds, isRun: true, systems) { name in
+    try self.init(source, path: path, seeds: seeds, command: "run", systems) { name in
       source.tables.first { $0.name == name }.map { SourceText(name: path, bytes: $0.bytes) }
     }
   }
 
   private init(
-    _ source: ScenarioSource, path: String, seeds: SeedRange?, isRun: Bool, isHunt: Bool = false,
-    _ systems: Registry<SystemEntry>,
-    readFile: @escaping (String) -> SourceText?
+    _ source: ScenarioSource, path: String, seeds: SeedRange?, command: String,
+    _ systems: Registry<SystemEntry>, readFile: @escaping (String) -> SourceText?
   ) throws(RunFailure) {
     var complete = source
     let (file, notes) = try source.loadCases(path: path) { settings, subset in
@@ -97,7 +95,7 @@ package struct LoadedScenario: Sendable {
     caseNames = file.caseNames
     let chosen = source.crypto.flatMap(CryptoMode.init)
     isIdealByDefault =
-      (isHunt || isRun && seeds.count > 1) && chosen == nil
+      (command == "hunt" || command == "run" && seeds.count > 1) && chosen == nil
       && !file.cases.contains(where: \.scenario.hasChosenCrypto)
       && schema?.usesCryptography != false
     crypto = isIdealByDefault ? .ideal : chosen
