@@ -1,5 +1,4 @@
 import NocturneKit
-import Diagnostics
 import Host
 import ModelChecking
 import Runner

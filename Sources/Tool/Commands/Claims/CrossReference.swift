@@ -1,11 +1,8 @@
-import Diagnostics
 import Host
 import ModelChecking
 import NocturneKit
 import Outcomes
 import Runner
-import ShippedSpecs
-import TLAPlus
 
 /// The links between claims, properties, TLA+ operators, their actions and scenarios.
 struct CrossReference {

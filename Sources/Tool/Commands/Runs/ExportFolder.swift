@@ -1,4 +1,3 @@
-import Diagnostics
 import Host
 import NocturneKit
 import Runner

@@ -1,4 +1,3 @@
-import Diagnostics
 import Host
 import ModelChecking
 import NocturneKit
@@ -6,7 +5,6 @@ import Outcomes
 import Reporting
 import Runner
 import TLAModel
-import TLAPlus
 
 extension Subcommand {
   static let specification = Subcommand(

@@ -1,4 +1,3 @@
-import Diagnostics
 import NocturneKit
 import Reporting
 import Runner

@@ -1,5 +1,4 @@
 import NocturneKit
-import Diagnostics
 import Outcomes
 import Reporting
 import Runner
