@@ -4,22 +4,10 @@ public import Faults
 public import ModelChecking
 public import Outcomes
 
-/// A scenario field that the model checker does not support.
-public struct UnsupportedField: Error, Hashable, Sendable {
-  /// The field's path, such as `check.clock`.
-  public let field: String
-  public let reason: String
-  /// The remedy, for the diagnostic.
-  public let hint: String
-
-  init(_ field: String, _ reason: String, hint: String? = nil) {
-    (self.field, self.reason, self.hint) = (field, reason, hint ?? "see the field '\(field)'")
-  }
-}
-
 /// An error that prevents the model checking of a scenario.
 public enum ModelCheckError: Error, Sendable {
-  case unsupported(UnsupportedField)
+  /// A scenario field that the model checker does not support, by its path, such as `check.clock`.
+  case unsupported(_ field: String, _ reason: String, hint: String? = nil)
   case engine(ExplorationError)
   /// An error in a TLA+ module, its constants or its evaluation.
   case spec([Diagnostic])

@@ -60,23 +60,23 @@ extension Scenario {
     return size + bounds
   }
 
-  /// Returns the first field that the model checker does not support, if any.
-  func firstUnsupportedField(in check: CheckSettings) -> UnsupportedField? {
+  /// Throws for the first field that the model checker does not support.
+  func refuseUnsupportedFields(in check: CheckSettings) throws(ModelCheckError) {
     if check.clock != nil, check.stabilises {
-      return UnsupportedField(
+      throw .unsupported(
         "check.heals", "after GST timers fire in rounds, which needs a frozen clock")
     }
     if check.clock != nil, check.prefix.contains(where: \.value.firesTimer) {
-      return UnsupportedField(
+      throw .unsupported(
         "check.prefix", "no time passes in a prefix, so its timers would fire early",
         hint: "write 'clock: frozen', or leave the timers to the search")
     }
     if check.clock == nil, let late = byzantine.firstIndex(where: { $0.from > .zero }) {
-      return UnsupportedField(
+      throw .unsupported(
         "byzantine.\(late).from", "the clock is frozen, so this behaviour would never begin")
     }
     if !check.byzantine.nodes.isEmpty, !faultPlan.byzantine.isEmpty {
-      return UnsupportedField(
+      throw .unsupported(
         "check.byzantine",
         "it has nodes under 'byzantine:' too; only one of the two can be explored",
         hint: "add 'with: {byzantine: []}' under 'check:'; 'run' still uses the behaviours")
@@ -86,44 +86,42 @@ extension Scenario {
         $0.load.model == .open && $0.nodes.contains(where: check.byzantine.nodes.contains)
       })
     {
-      return UnsupportedField(
+      throw .unsupported(
         "check.byzantine", "a Byzantine client would never send the requests of an open load",
         hint: "give it a closed load")
     }
     if faultPlan.twins.contains(where: { $0.side == nil }) {
-      return UnsupportedField("byzantine", "exploration needs a 'side' for 'twins'")
+      throw .unsupported("byzantine", "exploration needs a 'side' for 'twins'")
     }
     if byzantine.contains(where: { $0.behaviours.contains { $0.kind == "mutate" } }) {
-      return UnsupportedField(
+      throw .unsupported(
         "byzantine", "'mutate' is random; 'check.byzantine' tries every message instead")
     }
     if offeredCommands(.open) == 0, let offered = offeredCommands(.closed),
       check.commands > max(offered, 1)
     {
-      return UnsupportedField(
+      throw .unsupported(
         "check.commands",
         "only an open load takes 'commands' from here; the clients send \(offered)")
     }
-    return nil
   }
-}
 
-extension CheckSettings {
-  /// Returns a field that a search of a system with connections cannot obey.
-  func obstacleToConnections(in scenario: Scenario) -> UnsupportedField? {
-    if network == .set {
-      return UnsupportedField(
+  /// Throws for a field that a search of a system with connections cannot obey.
+  func refuseObstaclesToConnections(in check: CheckSettings) throws(ModelCheckError) {
+    if check.network == .set {
+      throw .unsupported(
         "check.network", "a 'set' network repeats messages, and a connection does not",
         hint: "use 'bag'; a 'drop' of the budgets resets a connection")
     }
-    if !byzantine.nodes.isEmpty {
-      return UnsupportedField(
+    if !check.byzantine.nodes.isEmpty {
+      throw .unsupported(
         "check.byzantine", "the adversary's messages would bypass the connections",
         hint: "give the nodes behaviours under 'byzantine:'")
     }
-    if !prefix.isEmpty { return UnsupportedField("check.prefix", "a prefix has no connections") }
-    return scenario.nodesExceptClients.contains { $0.index > UInt8.max }
-      ? UnsupportedField("n", "a search connects at most 256 nodes") : nil
+    if !check.prefix.isEmpty { throw .unsupported("check.prefix", "a prefix has no connections") }
+    if nodesExceptClients.contains(where: { $0.index > UInt8.max }) {
+      throw .unsupported("n", "a search connects at most 256 nodes")
+    }
   }
 }
 

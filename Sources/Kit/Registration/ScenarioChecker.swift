@@ -67,12 +67,11 @@ struct ScenarioChecker<N: Node> {
     // A state has 64 proposition bits.
     guard checked.count < 64 else {
       throw .unsupported(
-        UnsupportedField(
-          "properties", "there are \(checked.count), and at most 63 are checked at a time"))
+        "properties", "there are \(checked.count), and at most 63 are checked at a time")
     }
     if checked.isEmpty, let first = unchecked.first {
       let reason = obstacle(toChecking: blueprint.searchedProperty(first.name, in: scenario)) ?? ""
-      throw .unsupported(UnsupportedField("properties", "'\(first.name)' \(reason)"))
+      throw .unsupported("properties", "'\(first.name)' \(reason)")
     }
     let outcome = try runSearches(request, checked)
     var record = outcome.record
@@ -154,8 +153,7 @@ struct ScenarioChecker<N: Node> {
     spec: SpecBinding? = nil
   ) throws(ModelCheckError) -> CheckOutcome {
     if !settings.prefix.isEmpty, request.options.usesSymmetry {
-      throw .unsupported(
-        UnsupportedField("check.prefix", "after a prefix, the only reduction is '--reduce por'"))
+      throw .unsupported("check.prefix", "after a prefix, the only reduction is '--reduce por'")
     }
     var (request, plan) = (request, plan)
     // Both reductions assume that a move changes only its own node, and adds to other inboxes.
@@ -185,11 +183,9 @@ struct ScenarioChecker<N: Node> {
     } catch {
       if case .unsound(let why) = error, system.asymmetry != nil {
         throw .unsupported(
-          UnsupportedField(
-            "check.symmetry", why,
-            hint:
-              "after their IDs are swapped, their steps must be the same; or leave out the reduction"
-          ))
+          "check.symmetry", why,
+          hint:
+            "after their IDs are swapped, their steps must be the same; or leave out the reduction")
       }
       throw .engine(error)
     }

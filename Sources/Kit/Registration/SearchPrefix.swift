@@ -27,9 +27,8 @@ struct SearchPrefix<N: Node> {
         goal.formula?.isSafety == true, goals.count < 64
       else {
         throw .unsupported(
-          UnsupportedField(
-            "check.prefix.\(index)",
-            "'until' must not refer to later steps, and a prefix can use it at most 64 times"))
+          "check.prefix.\(index)",
+          "'until' must not refer to later steps, and a prefix can use it at most 64 times")
       }
       goals.append(goal)
     }
@@ -51,8 +50,7 @@ struct SearchPrefix<N: Node> {
       try system.start(after: items)
     } catch {
       throw .unsupported(
-        UnsupportedField(
-          "check.prefix.\(error.item)", "item \(error.item + 1) of the prefix: \(error.reason)"))
+        "check.prefix.\(error.item)", "item \(error.item + 1) of the prefix: \(error.reason)")
     }
   }
 

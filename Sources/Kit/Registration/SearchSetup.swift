@@ -37,16 +37,12 @@ struct SearchSetup<N: Node> {
     _ blueprint: Blueprint<N>, _ scenario: Scenario, _ check: CheckSettings, _ plan: SearchPlan<N>,
     spec: SpecBinding? = nil
   ) throws(ModelCheckError) -> ClusterSystem {
-    if let unsupported = scenario.firstUnsupportedField(in: check) {
-      throw .unsupported(unsupported)
-    }
+    try scenario.refuseUnsupportedFields(in: check)
     if check.byzantine.isActive, blueprint.byzantine == nil {
-      throw .unsupported(
-        UnsupportedField("check.byzantine", "the system's nodes are not 'Forging'"))
+      throw .unsupported("check.byzantine", "the system's nodes are not 'Forging'")
     }
-    if ConnectionLabels(of: N.S.self) != nil, let field = check.obstacleToConnections(in: scenario)
-    {
-      throw .unsupported(field)
+    if ConnectionLabels(of: N.S.self) != nil {
+      try scenario.refuseObstaclesToConnections(in: check)
     }
     var scenario = scenario
     scenario.isExplored = true
@@ -55,7 +51,7 @@ struct SearchSetup<N: Node> {
     let mapped = MappedCluster(scenario, cluster, adversary: check.byzantine.nodes)
     if let spec {
       do { _ = try spec.factory(for: N.self).model(mapped) } catch {
-        throw .unsupported(UnsupportedField("system", "\(spec.name): \(error.reason)"))
+        throw .unsupported("system", "\(spec.name): \(error.reason)")
       }
     }
     let prefix = SearchPrefix(blueprint: blueprint, scenario: scenario, check: check)

@@ -122,7 +122,7 @@ package struct CheckJob {
         [name], CheckDiagnostic.engineFailure, "'\(name)' cannot be checked: \(reason)", hint: hint)
     }
     return switch error {
-    case .unsupported(let obstacle): .diagnostics(diagnostics(for: obstacle))
+    case .unsupported(let field, let reason, let hint): refusal(of: field, reason, hint: hint)
     case .spec(let diagnostics): .diagnostics(diagnostics)
     case .child(let failure): .childFailed(failure)
     case .engine(.checkpoint(let error)):
@@ -144,15 +144,15 @@ package struct CheckJob {
     }
   }
 
-  private func diagnostics(for obstacle: UnsupportedField) -> [Diagnostic] {
+  private func refusal(of field: String, _ reason: String, hint: String?) -> RunFailure {
     var diagnostics = [Diagnostic].checkArgumentError(
-      [name], CheckDiagnostic.unsupportedField, "'\(name)' cannot be explored: \(obstacle.reason)",
-      hint: obstacle.hint)
-    let path = obstacle.field.split(separator: ".").map(String.init)
+      [name], CheckDiagnostic.unsupportedField, "'\(name)' cannot be explored: \(reason)",
+      hint: hint ?? "see the field '\(field)'")
+    let path = field.split(separator: ".").map(String.init)
     if let source = (subject as? ScenarioCheckTarget)?.input.cases[0].location(of: path) {
       diagnostics[0].setSourceRange(to: source.range, in: source.text)
     }
-    return diagnostics
+    return .diagnostics(diagnostics)
   }
 }
 
