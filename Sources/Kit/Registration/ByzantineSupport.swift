@@ -16,8 +16,7 @@ protocol ByzantineSupport<N>: Sendable {
   func simulate(_ setup: SimulationSetup<N>) throws(ScheduleError) -> RunOutcome
   func makeTransitionSystem(_ setup: SearchSetup<N>) -> ClusterSystem
   /// Signs a Byzantine node's message again; nil if the node cannot sign it.
-  func signAgain(_ message: Envelope<N.S>, in cluster: Cluster<N>, _ context: inout Context<N.S>)
-    -> N.S.Message?
+  func signAgain(_ message: N.S.Message, by node: N, _ context: inout Context<N.S>) -> N.S.Message?
 }
 
 struct ForgingSupport<N: Forging>: ByzantineSupport {
@@ -56,9 +55,8 @@ struct ForgingSupport<N: Forging>: ByzantineSupport {
     return ClusterSystem(setting)
   }
 
-  func signAgain(_ message: Envelope<N.S>, in cluster: Cluster<N>, _ context: inout Context<N.S>)
-    -> N.S.Message?
+  func signAgain(_ message: N.S.Message, by node: N, _ context: inout Context<N.S>) -> N.S.Message?
   {
-    InjectionSigner(cluster).message(for: message, given: [], &context)
+    node.signedForInjection(message, given: [], &context)
   }
 }

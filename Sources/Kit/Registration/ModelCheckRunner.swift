@@ -9,6 +9,7 @@ import TemporalLogic
 struct ModelCheckRunner {
   private let searches: ModelSearchFunctions
   private var model: any CompiledModel { searches.model }
+  private var cluster: ClusterSystem? { model as? ClusterSystem }
   private let request: ModelCheckRequest
   /// The formulas that replace the model's properties of the same names.
   private let replacements: [TemporalProperty]
@@ -42,15 +43,18 @@ struct ModelCheckRunner {
       throw .spill(.unavailable("only temporal formulas are checked"))
     }
     let states = needsStates ? try searches.explore(invariants, request) : nil
-    if let (one, other) = (model as? ClusterSystem)?.asymmetry {
+    if let (one, other) = cluster?.asymmetry {
       throw .unsound("\(one) and \(other) are not interchangeable")
     }
-    let runs = formulas.isEmpty ? nil : try checkTemporalProperties(formulas)
+    // Symmetry reduction is unsound for temporal formulas, and random walks build no graph.
+    var unreduced = request.options
+    unreduced.usesSymmetry = false
+    let runs =
+      formulas.isEmpty || isRandomSearch ? nil : try searches.checkTemporal(formulas, unreduced)
     guard let counts = states?.counts ?? runs?.counts else {
       preconditionFailure("a check without a search")
     }
-    let isStopped = (model as? ClusterSystem)?.record.isStopped == true
-    let limit = isStopped ? .time : states?.limit ?? runs?.limit
+    let limit = cluster?.record.isStopped == true ? .time : states?.limit ?? runs?.limit
     var record = ModelCheckResult(
       model: name, variant: request.variant, search: request.search.rawValue,
       workers: states == nil || request.search != .bfs ? 1 : request.options.workers.count,
@@ -63,9 +67,7 @@ struct ModelCheckRunner {
     if states != nil, request.options.usesPartialOrderReduction { record.reductions = ["por"] }
     if states != nil, request.options.usesSymmetry { record.reductions.append("symmetry") }
     record.properties = propertyResults(states, runs)
-    record.exercised = request.properties.filter {
-      (model as? ClusterSystem)?.isExercised($0) != false
-    }
+    record.exercised = request.properties.filter { cluster?.isExercised($0) != false }
     for search in [states, runs] {
       for property in record.properties where property.verdict == .violated {
         if let path = search?[property.name]?.path { paths.append((property.name, path)) }
@@ -74,29 +76,17 @@ struct ModelCheckRunner {
     return record
   }
 
-  var isRandomSearch: Bool { request.search == .random }
-
-  /// Checks temporal formulas on the state graph. Returns nil for random walks, which build none.
-  func checkTemporalProperties(_ properties: [TemporalProperty]) throws(ExplorationError)
-    -> Exploration?
-  {
-    if isRandomSearch { return nil }
-    var options = request.options
-    // Symmetry reduction is unsound for temporal formulas.
-    options.usesSymmetry = false
-    return try searches.checkTemporal(properties, options)
-  }
+  private var isRandomSearch: Bool { request.search == .random }
 
   /// The result for each requested property, in the model's order.
-  func propertyResults(_ states: Exploration?, _ runs: Exploration?) -> [ModelCheckResult
-    .CheckedProperty]
+  private func propertyResults(_ states: Exploration?, _ runs: Exploration?)
+    -> [ModelCheckResult.CheckedProperty]
   {
     let declaresNoDeadlock = model.properties.contains { $0.name == ModelProperty.noDeadlock.name }
     let all = model.properties + (declaresNoDeadlock ? [] : [.noDeadlock])
     return all.filter { request.properties.contains($0.name) }.map { property in
       var evidence = Evidence(run: nil, coverage: .partial)
       var (example, premises) = (nil as ExampleTrace?, [String]())
-      let cluster = model as? ClusterSystem
       if property == .noDeadlock, let states {
         example = states.deadlock.map { makeTrace($0, for: property.name) }
         evidence = Evidence(run: example == nil ? nil : .counterexample, coverage: states.coverage)
@@ -122,7 +112,7 @@ struct ModelCheckRunner {
   }
 
   private func makeTrace(_ path: StatePath, for property: String) -> ExampleTrace {
-    var (model, cluster) = (model, model as? ClusterSystem)
+    var (model, cluster) = (model, cluster)
     let prefix = cluster?.prefix(before: path.start)
     let start = prefix?.start ?? path.initial
     var trace = cluster?.trace(of: path, explaining: property) ?? ExampleTrace()

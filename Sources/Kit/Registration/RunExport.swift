@@ -7,10 +7,6 @@ public struct FinishedNode {
   /// The durable records of all its stores, as an array. Each has the system's record type.
   public let records: Any
   public let key: SigningKey?
-
-  public init(state: Any, records: Any, key: SigningKey?) {
-    (self.state, self.records, self.key) = (state, records, key)
-  }
 }
 
 /// Files that a system makes from the end of a run. `run --NAME FOLDER` writes them.

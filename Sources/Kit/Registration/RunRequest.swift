@@ -65,7 +65,7 @@ public struct RunOutcome: Sendable {
   /// The events that ``RunRequest/captured`` selects.
   public var captured: [TraceEntry]
   /// The nodes' states after the event ``RunRequest/until``.
-  public var states: [(node: String, text: String)]
+  public var states: [(node: String, text: String)] = []
   /// The causes of all events, if ``RunRequest/isJournalled`` is set.
   public var journal: RunJournal?
   /// The steps of the scenario's schedule that the run performed.
@@ -76,12 +76,4 @@ public struct RunOutcome: Sendable {
   public var panic: String?
   /// The result of ``RunRequest/export``.
   public var exported: RunExport.Content?
-
-  public init(
-    record: RunRecord, captured: [TraceEntry], states: [(node: String, text: String)] = []
-  ) {
-    self.record = record
-    self.captured = captured
-    self.states = states
-  }
 }

@@ -169,17 +169,18 @@ struct ScenarioChecker<N: Node> {
     }
     let check = request.options.usesSymmetry ? settings : settings.withoutSymmetry
     var system = try SearchSetup.makeTransitionSystem(blueprint, scenario, check, plan, spec: spec)
-    let names = blueprint.behaviours.map(\.name)
+    func search() throws(ExplorationError) -> CheckOutcome {
+      try system.runModelCheck(
+        request, temporal: temporal, scenario, settings,
+        behaviours: blueprint.behaviours.map(\.name))
+    }
     do throws(ExplorationError) {
-      let outcome = Result { () throws(ExplorationError) in
-        try system.runModelCheck(request, temporal: temporal, scenario, settings, behaviours: names)
-      }
+      let outcome = Result(catching: search)
       guard request.options.usesPartialOrderReduction, system.record.needsSingleSteps else {
         return try outcome.get()
       }
       request.options.usesPartialOrderReduction = false
-      return try system.runModelCheck(
-        request, temporal: temporal, scenario, settings, behaviours: names)
+      return try search()
     } catch {
       if case .unsound(let why) = error, system.asymmetry != nil {
         throw .unsupported(

@@ -24,12 +24,12 @@ struct SearchPlan<N: Node> {
 
 /// One search of a scenario, with its cluster built and ready for the model checker.
 struct SearchSetup<N: Node> {
+  let blueprint: Blueprint<N>
   let scenario: Scenario
   let check: CheckSettings
-  let plan: SearchPlan<N>
+  private(set) var plan: SearchPlan<N>
   let cluster: Cluster<N>
   let cryptographer: CryptoProvider
-  let requestTimer: N.S.Timer?
 
   /// Builds the transition system of a scenario.
   @_semantics("optimize.sil.specialize.generic.never")
@@ -54,16 +54,15 @@ struct SearchSetup<N: Node> {
         throw .unsupported("system", "\(spec.name): \(error.reason)")
       }
     }
-    let prefix = SearchPrefix(blueprint: blueprint, scenario: scenario, check: check)
-    var plan = plan
-    (plan.goals, plan.spec) = (try prefix.compileGoals(), spec.map { ($0, mapped) })
-    let setup = SearchSetup(
-      scenario: scenario, check: check, plan: plan, cluster: cluster, cryptographer: cryptographer,
-      requestTimer: blueprint.requestTimer)
+    var setup = SearchSetup(
+      blueprint: blueprint, scenario: scenario, check: check, plan: plan, cluster: cluster,
+      cryptographer: cryptographer)
+    setup.plan.goals = try setup.compilePrefixGoals()
+    setup.plan.spec = spec.map { ($0, mapped) }
     var system =
       blueprint.byzantine?.makeTransitionSystem(setup)
       ?? ClusterSystem(setup.makeSetting(of: cluster, views: nil) { $0 })
-    try prefix.apply(to: &system)
+    try setup.applyPrefix(to: &system)
     return system
   }
 
@@ -101,8 +100,8 @@ struct SearchSetup<N: Node> {
     setting.operatorRequests = scenario.operatorRequests
     // Each request fires once, so it needs no budget.
     setting.bounds.freeTimers += scenario.operatorRequests.compactMap { N.S.timer(for: $0)?.label }
-    setting.requestTimer = requestTimer
-    for group in groups where group.load.model == .open && requestTimer != nil {
+    setting.requestTimer = blueprint.requestTimer
+    for group in groups where group.load.model == .open && blueprint.requestTimer != nil {
       setting.requests += group.nodes.map {
         .init($0, count: group.load.commands.map { UInt64($0) })
       }

@@ -59,14 +59,10 @@ struct SimulationSetup<N: Node> {
       }
     }
     if let export = request.export {
-      var nodes: [FinishedNode] = []
-      for (index, member) in cluster.members.enumerated() {
-        let node = NodeID(index)
-        if plan.faults.byzantine.contains(node) { continue }
-        nodes.append(
-          FinishedNode(
-            state: unwrap(simulator.state(of: node)), records: simulator.durableRecords(of: node),
-            key: member.key))
+      let nodes = NodeSet(0..<cluster.members.count).subtracting(plan.faults.byzantine).map {
+        FinishedNode(
+          state: unwrap(simulator.state(of: $0)), records: simulator.durableRecords(of: $0),
+          key: cluster.members[Int($0.index)].key)
       }
       outcome.exported = export.make(nodes, cryptographer)
     }
@@ -100,17 +96,13 @@ extension Simulator {
       in: record.measured, rules: injectedRules,
       storeFaults: { name in injectedStoreFaults.filter { stores[Int($0.store.index)] == name } },
       hasInjected: { hasInjected($0, at: $1) })
-    var outcome = RunOutcome(record: record, captured: captured)
-    (outcome.journal, outcome.performedSteps, outcome.stores) = (journal, performedSteps, stores)
-    return outcome
+    return RunOutcome(
+      record: record, captured: captured, journal: journal, performedSteps: performedSteps,
+      stores: stores)
   }
 }
 
 extension Cluster {
   /// The distinct store names of all nodes, in order of first appearance.
-  var stores: [String] {
-    members.reduce(into: []) { names, member in
-      for store in member.stores where !names.contains(store) { names.append(store) }
-    }
-  }
+  var stores: [String] { members.flatMap { $0.stores }.withoutRepeats }
 }

@@ -8,15 +8,11 @@ import Scenarios
 import Simulation
 import TemporalLogic
 
-/// The steps of `check.prefix`, after which a search starts.
-struct SearchPrefix<N: Node> {
-  let blueprint: Blueprint<N>
-  let scenario: Scenario
-  let check: CheckSettings
-
+// The steps of `check.prefix`, after which a search starts.
+extension SearchSetup {
   /// Compiles the `until` formulas of `check.prefix`.
   @_semantics("optimize.sil.specialize.generic.never")
-  func compileGoals() throws(ModelCheckError) -> [Property<N.S.Fact>] {
+  func compilePrefixGoals() throws(ModelCheckError) -> [Property<N.S.Fact>] {
     var goals: [Property<N.S.Fact>] = []
     for (index, item) in check.prefix.enumerated() {
       guard let text = item.value.goal, let facts = blueprint.facts else { continue }
@@ -37,9 +33,7 @@ struct SearchPrefix<N: Node> {
 
   /// Makes `system` start in the states after `check.prefix`.
   @_semantics("optimize.sil.specialize.generic.never")
-  func apply(to system: inout ClusterSystem)
-    throws(ModelCheckError)
-  {
+  func applyPrefix(to system: inout ClusterSystem) throws(ModelCheckError) {
     if check.prefix.isEmpty { return }
     let items = check.prefix.map { item -> PrefixStep in
       guard case .single(let step) = item.value, let signed = signingInjection(step)
@@ -62,25 +56,16 @@ struct SearchPrefix<N: Node> {
       return step
     }
     let cryptographer = CryptoProvider(mode: .ideal, seed: CheckOutcome.seed)
-    let cluster = blueprint.cluster(scenario, cryptographer)
-    var context = cluster.makeInitialContext(of: forger, cryptographer)
+    let member = blueprint.cluster(scenario, cryptographer).members[Int(forger.index)]
+    var context = Context<N.S>(
+      cryptographer: cryptographer, costs: CostModel(),
+      choices: .scripted(answers: [], alternatives: []))
+    context.beginStep(as: forger, at: .zero, key: member.key, nextTicket: 0)
     guard let message = try? N.S.Message(canonicalBytes: bytes),
-      let signed = blueprint.byzantine?.signAgain(
-        Envelope(message, from: forger), in: cluster, &context)
+      let signed = blueprint.byzantine?.signAgain(message, by: member.node, &context)
     else { return nil }
     var step = step
     step.action = .inject(label: label, from: forger, to: receiver, message: signed.canonicalBytes)
     return step
-  }
-}
-
-extension Cluster {
-  /// Makes a context for a node at time 0, outside any engine.
-  func makeInitialContext(of node: NodeID, _ cryptographer: CryptoProvider) -> Context<N.S> {
-    var context = Context<N.S>(
-      cryptographer: cryptographer, costs: CostModel(),
-      choices: .scripted(answers: [], alternatives: []))
-    context.beginStep(as: node, at: .zero, key: members[Int(node.index)].key, nextTicket: 0)
-    return context
   }
 }
