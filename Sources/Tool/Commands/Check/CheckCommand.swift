@@ -134,7 +134,7 @@ struct CheckCommand {
   /// Converts paths to scenario files; nil for a compiled model.
   private var scenarioWriter: CounterexampleExporter? {
     (jobs[0].subject as? ScenarioCheckTarget).map {
-      CounterexampleExporter(input: $0.input, scenarioCase: $0.input.cases[0], systems: systems)
+      CounterexampleExporter(input: $0.input, systems: systems)
     }
   }
 

@@ -31,7 +31,7 @@ package struct CheckJob {
   /// - Parameter onStates: Called periodically with the number of states found.
   /// - Parameter onSpill: Called with the number of bytes on disk.
   package func search(
-    onStates: @escaping @Sendable (Int) -> Void,
+    onStates: @escaping @Sendable (Int) -> Void = { _ in },
     onSpill: @escaping @Sendable (Int) -> Void = { _ in }
   ) throws(RunFailure) -> (document: ModelCheckReport, counterexamples: [ScriptedCounterexample]) {
     var request = makeRequest()
@@ -158,7 +158,5 @@ package struct CheckJob {
 
 extension [CheckJob] {
   /// The warnings of all cases, without repetitions.
-  package var warnings: [Diagnostic] {
-    flatMap(\.subject.warnings).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
-  }
+  package var warnings: [Diagnostic] { flatMap(\.subject.warnings).withoutDuplicates }
 }

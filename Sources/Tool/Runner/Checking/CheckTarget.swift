@@ -36,15 +36,20 @@ extension [Diagnostic] {
 
   static func wholeFileError(
     _ path: String, _ code: some DiagnosticCode, _ message: String, hint: String
-  )
-    -> Self
-  {
+  ) -> Self {
     let start = SourcePosition(line: 1, column: 1)
     return [Diagnostic(file: path, position: start, code: code, message: message, hint: hint)]
   }
 }
 
 extension RunFailure {
+  /// An error in the input that points to the last of the arguments after `nocturne check`.
+  static func checkInputError(
+    _ arguments: [String], _ code: some DiagnosticCode, _ message: String, hint: String?
+  ) -> Self {
+    .diagnostics(.checkArgumentError(arguments, code, message, hint: hint))
+  }
+
   /// A usage error that points to the last of the arguments after `nocturne check`.
   package static func checkCommandError(
     _ arguments: [String], _ code: some DiagnosticCode, _ message: String, hint: String?

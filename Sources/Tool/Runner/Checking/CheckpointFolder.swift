@@ -34,10 +34,9 @@ public struct CheckpointFolder: Sendable {
         hint: "continue with '--resume \(path)', or remove it first")
     }
     if resumes, !hasCheckpoint {
-      throw .diagnostics(
-        .checkArgumentError(
-          words, CheckpointDiagnostic.noCheckpoint, "'\(path)' holds no checkpoint",
-          hint: "begin with '--checkpoint \(path)'"))
+      throw .checkInputError(
+        words, CheckpointDiagnostic.noCheckpoint, "'\(path)' holds no checkpoint",
+        hint: "begin with '--checkpoint \(path)'")
     }
     if !resumes, let name = store.unrelatedFile {
       throw .checkCommandError(

@@ -67,11 +67,10 @@ extension ModelEntry {
   fileprivate func chooseVariant(_ options: CheckOptions) throws(RunFailure) -> ModelVariant {
     guard let chosen = options.variant else { return variants[0] }
     if let variant = variants.first(where: { $0.name == chosen }) { return variant }
-    throw .diagnostics(
-      .checkArgumentError(
-        [name, "--variant", chosen], CheckDiagnostic.unknownVariant,
-        "'\(name)' has no variant '\(chosen)'",
-        hint: DidYouMean.hint(for: chosen, among: variants.map(\.name), kind: "variants")))
+    throw .checkInputError(
+      [name, "--variant", chosen], CheckDiagnostic.unknownVariant,
+      "'\(name)' has no variant '\(chosen)'",
+      hint: DidYouMean.hint(for: chosen, among: variants.map(\.name), kind: "variants"))
   }
 
   fileprivate func chooseProperties(of variant: ModelVariant, _ options: CheckOptions)
@@ -85,11 +84,10 @@ extension ModelEntry {
     let deadlock = ModelProperty.noDeadlock.name
     let known = all.contains(deadlock) || mergesSteps ? all : all + [deadlock]
     if let unknown = options.properties.first(where: { !known.contains($0) }) {
-      throw .diagnostics(
-        .checkArgumentError(
-          [name, "--property", unknown], RunDiagnostic.unknownProperty,
-          "'\(name)' has no property '\(unknown)'",
-          hint: DidYouMean.hint(for: unknown, among: known, kind: "properties")))
+      throw .checkInputError(
+        [name, "--property", unknown], RunDiagnostic.unknownProperty,
+        "'\(name)' has no property '\(unknown)'",
+        hint: DidYouMean.hint(for: unknown, among: known, kind: "properties"))
     }
     if !options.properties.isEmpty { return options.properties }
     return options.ignoresExpectations
@@ -97,8 +95,7 @@ extension ModelEntry {
   }
 
   fileprivate func chooseReductions(of variant: ModelVariant, _ options: CheckOptions)
-    throws(RunFailure) -> [CheckSettings
-    .Reduction]
+    throws(RunFailure) -> [CheckSettings.Reduction]
   {
     let reductions = variant.reductions ?? reductions
     let chosen =
@@ -120,10 +117,9 @@ extension ModelEntry {
         $0.name + (engine == .tla ? "" : " from \($0.range.lowerBound) to \($0.range.upperBound)")
       }
       let allowed = known.isEmpty ? "it has none" : "bounds: \(known.joined(separator: ", "))"
-      return .usage(
-        .checkArgumentError(
-          [name, "--bounds", options.boundsArgument], CheckDiagnostic.badBound, message,
-          hint: (nearest.map { "did you mean '\($0)'? " } ?? "") + allowed))
+      return .checkCommandError(
+        [name, "--bounds", options.boundsArgument], CheckDiagnostic.badBound, message,
+        hint: (nearest.map { "did you mean '\($0)'? " } ?? "") + allowed)
     }
     var values = [Int?](repeating: nil, count: bounds.count)
     for setting in options.bounds {

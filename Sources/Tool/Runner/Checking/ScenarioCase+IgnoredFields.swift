@@ -9,36 +9,28 @@ extension Scenario {
     let budgets = check.budgets
     // A `set` network loses and duplicates messages for free.
     let (drops, duplicates) = check.network == .set ? (1, 1) : (budgets.drop, budgets.duplicate)
-    let scheduled = schedule?.steps.map(\.action) ?? []
-    let faults: [(field: String, isUsed: Bool, budget: String, count: Int)] = [
-      ("crashes", !crashes.isEmpty, "crash", budgets.crash),
-      ("crashes", faultPlan.crashes.contains { $0.restart != .never }, "restart", budgets.restart),
-      ("triggers", triggers.contains { $0.fault == .crash }, "crash", budgets.crash),
-      (
-        "triggers", triggers.contains { $0.fault == .crash && $0.duration != .never }, "restart",
-        budgets.restart
-      ),
-      (
-        "triggers", triggers.contains { $0.fault == .pause && $0.duration == .never }, "crash",
-        budgets.crash
-      ),
-      ("triggers", triggers.contains { $0.fault == .isolate }, "drop", drops),
-      ("pauses", faultPlan.pauses.contains { $0.until == .never }, "crash", budgets.crash),
-      (
-        "schedule", scheduled.contains { if case .crash = $0 { true } else { false } }, "crash",
-        budgets.crash
-      ),
-      (
-        "schedule", scheduled.contains { if case .restart = $0 { true } else { false } }, "restart",
-        budgets.restart
-      ),
-      ("partitions", !partitions.isEmpty, "drop", drops),
-      ("rounds", !faultPlan.rounds.isEmpty, "drop", drops),
-      ("links", links.contains { $0.loss ?? .never != .never }, "drop", drops),
-      ("links", links.contains { $0.duplicate ?? .never != .never }, "duplicate", duplicates),
-      ("stores", faultPlan.stores.contains { $0.kind == .unavailable }, "store", budgets.store),
+    let counts = [
+      "crash": budgets.crash, "restart": budgets.restart, "drop": drops, "duplicate": duplicates,
+      "store": budgets.store,
     ]
-    return faults.filter { $0.isUsed && $0.count == 0 }.map { ($0.field, $0.budget) }
+    let scheduled = schedule?.steps.map(\.action) ?? []
+    let faults: [(field: String, isUsed: Bool, budget: String)] = [
+      ("crashes", !crashes.isEmpty, "crash"),
+      ("crashes", faultPlan.crashes.contains { $0.restart != .never }, "restart"),
+      ("triggers", triggers.contains { $0.fault == .crash }, "crash"),
+      ("triggers", triggers.contains { $0.fault == .crash && $0.duration != .never }, "restart"),
+      ("triggers", triggers.contains { $0.fault == .pause && $0.duration == .never }, "crash"),
+      ("triggers", triggers.contains { $0.fault == .isolate }, "drop"),
+      ("pauses", faultPlan.pauses.contains { $0.until == .never }, "crash"),
+      ("schedule", scheduled.contains { if case .crash = $0 { true } else { false } }, "crash"),
+      ("schedule", scheduled.contains { if case .restart = $0 { true } else { false } }, "restart"),
+      ("partitions", !partitions.isEmpty, "drop"),
+      ("rounds", !faultPlan.rounds.isEmpty, "drop"),
+      ("links", hasLossyLinks, "drop"),
+      ("links", links.contains { $0.duplicate ?? .never != .never }, "duplicate"),
+      ("stores", faultPlan.stores.contains { $0.kind == .unavailable }, "store"),
+    ]
+    return faults.filter { $0.isUsed && counts[$0.budget] == 0 }.map { ($0.field, $0.budget) }
   }
 
   /// Says why a search would not make this many requests; nil if it would.
@@ -61,31 +53,24 @@ extension Scenario {
         hint: check.statedFields.contains("budgets.\(budget)")
           ? nil : "add '\(budget): 1', or 0, under 'check.budgets:'")
     }
-    let unsupported: [(field: String, isUsed: Bool, fault: String, none: String)] = [
-      (
-        "stores", faultPlan.stores.contains { $0.kind.losesData || $0.kind == .torn },
-        "damaged records", "{}"
-      ),
-      (
-        "stores", faultPlan.stores.contains { $0.kind == .falseFailure },
-        "failed writes that persist", "{}"
-      ),
-      (
-        "clocks", !faultPlan.clocks.isEmpty && reached.contains { $0.field == "check.clock" },
-        "wrong clocks", "{}"
-      ),
-      ("links", links.contains { $0.corrupt ?? .never != .never }, "corrupted messages", "{}"),
-      // A search tries every delay.
-      (
-        "draw", draw.contains { !$0.name.hasSuffix(".delay") && !$0.name.hasSuffix(".jitter") },
-        "drawn values", "{}"
-      ),
+    let storeFaults = faultPlan.stores.map(\.kind)
+    let readsClock = reached.contains { $0.field == "check.clock" }
+    // A search tries every delay.
+    let drawsValues = draw.contains {
+      !$0.name.hasSuffix(".delay") && !$0.name.hasSuffix(".jitter")
+    }
+    let unsupported: [(field: String, isUsed: Bool, fault: String)] = [
+      ("stores", storeFaults.contains { $0.losesData || $0 == .torn }, "damaged records"),
+      ("stores", storeFaults.contains(.falseFailure), "failed writes that persist"),
+      ("clocks", !faultPlan.clocks.isEmpty && readsClock, "wrong clocks"),
+      ("links", links.contains { $0.corrupt ?? .never != .never }, "corrupted messages"),
+      ("draw", drawsValues, "drawn values"),
     ]
     return unbudgeted
       + unsupported.filter(\.isUsed).map {
         .init(
           field: $0.field, withheld: "'check' cannot explore \($0.fault)",
-          hint: "remove them by '\($0.field): \($0.none)' under 'check.with:'")
+          hint: "remove them by '\($0.field): {}' under 'check.with:'")
       }
   }
 }
@@ -118,9 +103,7 @@ extension ScenarioCase {
     if !scenario.draw.isEmpty, isOverridden("draw") {
       ignored.append(("draw", "it has no seed; choose values with '--set'"))
     }
-    let expectsViolation = scenario.expectations.contains {
-      if case .verdict(let verdicts, _) = $0.content { verdicts == [.violated] } else { false }
-    }
+    let expectsViolation = scenario.expectations.contains { $0.verdicts == [.violated] }
     if expectsViolation, check.expectations.isEmpty, !isOverridden("expect") {
       ignored.append(("expect", "it is for 'run'; 'check' reads 'expect:' under 'check:'"))
     }
@@ -143,7 +126,6 @@ extension ScenarioCase {
   private static let simulationFields = [
     "links", "bandwidth", "regions", "stores", "clocks", "costs", "cores", "classes", "partitions",
     "crashes", "pauses", "triggers", "expect", "paper", "scaling", "gst", "duration", "warmup",
-    "limits",
-    "seeds", "crypto",
+    "limits", "seeds", "crypto",
   ]
 }

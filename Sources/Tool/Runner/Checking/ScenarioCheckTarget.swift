@@ -44,7 +44,12 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     (warnings, chosenProperties) = (input.warnings + ignored, options.properties)
     settings = overrides.map(\.argument) + (options.variant.map { ["variant \($0)"] } ?? [])
     reductions = options.reductions?.strongest ?? check.reduction.map { [$0] } ?? []
-    try validateReductions()
+    if reductions == [.symmetry], check.symmetry.isEmpty {
+      throw .checkCommandError(
+        [input.reference, "--reduce", reductions.argument], CheckDiagnostic.unsupportedReduction,
+        "'\(input.reference)' lists no interchangeable nodes",
+        hint: "list them under 'check:', as in 'symmetry: [replicas 1..3]'")
+    }
     try chooseSpecs(options)
     properties = try chooseProperties(options)
     if !options.ignoresExpectations { try validateExpectations(options) }
@@ -67,11 +72,10 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     skippedSpecs = specs.filter { !$0.refusals.isEmpty }
     let expected = check.expectations.map(\.subject)
     if let refused = skippedSpecs.first(where: { expected.contains($0.property) }) {
-      throw .diagnostics(
-        .checkArgumentError(
-          arguments, RunDiagnostic.noMapping,
-          "'check.expect' names '\(refused.property)', but \(refused.refusals[0])",
-          hint: "remove it from 'check.expect'"))
+      throw .checkInputError(
+        arguments, RunDiagnostic.noMapping,
+        "'check.expect' names '\(refused.property)', but \(refused.refusals[0])",
+        hint: "remove it from 'check.expect'")
     }
     if !specs.isEmpty, isSaved {
       throw .checkCommandError(
@@ -96,48 +100,30 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
         let onlyChecksSteps = !properties.isEmpty && properties.allSatisfy(specProperties.contains)
         guard lacksDepth || onlyChecksSteps || reductions.first != check.reduction else { continue }
         skippedFigures.append(name)
-      } else if system.schema.specProperties.contains(name) {
-        continue
-      } else if !scenario.properties.contains(name) {
+      } else if !system.schema.specProperties.contains(name), !scenario.properties.contains(name) {
         let text = "'check.expect' names '\(name)', which is not under 'properties'"
-        throw .diagnostics(
-          .checkArgumentError(arguments, RunDiagnostic.unknownProperty, text, hint: "add it there"))
+        throw .checkInputError(arguments, RunDiagnostic.unknownProperty, text, hint: "add it there")
       }
-    }
-  }
-
-  private func validateReductions() throws(RunFailure) {
-    let words = [input.reference, "--reduce", reductions.argument]
-    if reductions == [.symmetry], check.symmetry.isEmpty {
-      throw .checkCommandError(
-        words, CheckDiagnostic.unsupportedReduction,
-        "'\(input.reference)' lists no interchangeable nodes",
-        hint: "list them under 'check:', as in 'symmetry: [replicas 1..3]'")
     }
   }
 
   /// Returns the properties to check. By default, these are all of the scenario.
   private func chooseProperties(_ options: CheckOptions) throws(RunFailure) -> [String] {
-    for name in options.properties {
-      let words = arguments + ["--property", name]
-      if !knownProperties.contains(name) {
-        throw .diagnostics(
-          .checkArgumentError(
-            words, RunDiagnostic.unknownProperty,
-            "'\(input.reference)' checks no property '\(name)'",
-            hint: skippedSpecs.first { $0.property == name && $0.isRefused }?.refusals[0]
-              ?? system.hint(forUnknownProperty: name, among: knownProperties)))
-      }
+    if let name = options.properties.first(where: { !knownProperties.contains($0) }) {
+      throw .checkInputError(
+        arguments + ["--property", name], RunDiagnostic.unknownProperty,
+        "'\(input.reference)' checks no property '\(name)'",
+        hint: skippedSpecs.first { $0.property == name && $0.isRefused }?.refusals[0]
+          ?? system.hint(forUnknownProperty: name, among: knownProperties))
     }
     if !options.properties.isEmpty {
       guard options.checksSpecs, !options.properties.contains(where: specProperties.contains) else {
         return options.properties
       }
-      throw .diagnostics(
-        .checkArgumentError(
-          arguments, ScenarioDiagnostic.noEffect,
-          "'--spec' would check no step, because '--property' names no module",
-          hint: "add '--property \(specProperties[0])', or leave out '--spec'"))
+      throw .checkInputError(
+        arguments, ScenarioDiagnostic.noEffect,
+        "'--spec' would check no step, because '--property' names no module",
+        hint: "add '--property \(specProperties[0])', or leave out '--spec'")
     }
     // The modules come first, so that reports show the wrong step and not the later damage.
     let leading = specProperties.filter(leadingSpecs.contains)
@@ -150,15 +136,9 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     request.options.limits.bytes = Int(clamping: check.limits.memory)
     request.options.subject += " (\(input.digest.hex))"
     // An expected state count needs the whole state space.
-    request.options.stopsAtViolation = !check.expectations.contains {
-      if case .figure = $0.content { true } else { false }
-    }
+    request.options.stopsAtViolation = check.expectations.allSatisfy { $0.verdicts != nil }
     request.skipsLivenessAfterViolation = check.expectations.allSatisfy {
-      if case .verdict(let verdicts, _) = $0.content {
-        !verdicts.contains(.violated)
-      } else {
-        false
-      }
+      $0.verdicts?.contains(.violated) == false
     }
   }
 

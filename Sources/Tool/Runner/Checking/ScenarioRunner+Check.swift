@@ -51,10 +51,9 @@ extension ScenarioRunner {
     guard ScenarioLocator.resolvePath(name) != nil || !ScenarioLocator.paths(named: name).isEmpty
     else {
       let known = models.names + ScenarioLocator.names
-      throw .diagnostics(
-        .checkArgumentError(
-          [name], CheckDiagnostic.unknownSubject, "there is no model and no scenario '\(name)'",
-          hint: DidYouMean.hint(for: name, among: known, kind: "models and scenarios")))
+      throw .checkInputError(
+        [name], CheckDiagnostic.unknownSubject, "there is no model and no scenario '\(name)'",
+        hint: DidYouMean.hint(for: name, among: known, kind: "models and scenarios"))
     }
     let variant = options.variant.map { [Setting(key: "variant", value: $0)] } ?? []
     let input = try LoadedScenario(
@@ -106,11 +105,10 @@ extension ScenarioRunner {
         hint: "choose its bounds or its variant")
     }
     if options.checksSpecs {
-      throw .diagnostics(
-        .checkArgumentError(
-          [name, "--spec"], RunDiagnostic.noMapping,
-          "the model '\(name)' has no refinement mapping",
-          hint: "'--spec' checks the steps of a scenario's nodes"))
+      throw .checkInputError(
+        [name, "--spec"], RunDiagnostic.noMapping,
+        "the model '\(name)' has no refinement mapping",
+        hint: "'--spec' checks the steps of a scenario's nodes")
     }
   }
 }

@@ -135,7 +135,7 @@ struct HuntedCase: Sendable {
     let target = try ScenarioCheckTarget(loaded, overrides: overrides, options)
     // A search that cannot start must be an error, and not a batch without a violation.
     do {
-      let first = try Self.makeWalks(target, seed: 1, count: 1).search(onStates: { _ in })
+      let first = try Self.makeWalks(target, seed: 1, count: 1).search()
       if strategies == [.walks] {
         let system = input.system(of: scenario).variant(for: scenario)
         unreachable = scenario.properties.filter {
@@ -321,11 +321,9 @@ struct HuntedCase: Sendable {
 
   /// Runs a batch of random walks, and converts their counterexamples to scenarios.
   private func walk(_ target: ScenarioCheckTarget, seed: UInt64) -> Run {
-    let job: CheckJob
     let found: (document: ModelCheckReport, counterexamples: [ScriptedCounterexample])
     do {
-      job = try Self.makeWalks(target, seed: seed, count: 100)
-      found = try job.search(onStates: { _ in })
+      found = try Self.makeWalks(target, seed: seed, count: 100).search()
     } catch {
       var run = Run(strategy: .walks, refusal: "the model checker has failed")
       guard case .childFailed(let child) = error else { return run }
@@ -336,9 +334,8 @@ struct HuntedCase: Sendable {
       }
       return run
     }
-    let command = ShellQuoting.commandLine(CommandLineText.command(["check"] + job.arguments))
-    let exporter = CounterexampleExporter(
-      input: target.input, scenarioCase: target.input.cases[0], systems: systems)
+    let command = found.document.command
+    let exporter = CounterexampleExporter(input: target.input, systems: systems)
     let violations = found.document.record.properties.filter {
       $0.verdict == .violated && !leftOut.contains($0.name)
     }.map { property in
@@ -368,11 +365,11 @@ extension LoadedScenario {
 extension Scenario {
   /// Whether `expect:` allows this verdict for a property.
   func allows(_ verdict: Verdict, for property: String) -> Bool {
-    expectations.contains {
-      guard $0.subject == property, case .verdict(let verdicts, _) = $0.content else {
-        return false
-      }
-      return verdicts.contains(verdict)
-    }
+    expectations.contains { $0.subject == property && $0.verdicts?.contains(verdict) == true }
   }
+}
+
+extension ScenarioExpectation {
+  /// The verdicts that it allows; nil if it is about a figure.
+  var verdicts: [Verdict]? { if case .verdict(let verdicts, _) = content { verdicts } else { nil } }
 }

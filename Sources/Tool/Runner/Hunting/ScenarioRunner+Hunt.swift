@@ -135,10 +135,7 @@ private struct Hunt {
       let (runs, faults) = listed[hunted.scenarioCase.name] ?? (0, [])
       func isExcused(_ subject: String) -> Bool {
         scenario.expectations.contains {
-          if case .verdict(let verdicts, _) = $0.content, !verdicts.contains(.vacuous) {
-            return false
-          }
-          return ($0.subject + ".").hasPrefix(subject + ".")
+          $0.verdicts?.contains(.vacuous) != false && ($0.subject + ".").hasPrefix(subject + ".")
         }
       }
       // `--spec` takes every module of a system, and a scenario need not reach them all.
@@ -158,7 +155,7 @@ private struct Hunt {
         uncheckedBecause:
           "\($0) was still pending when a run reached 'limits.events' or another limit")
     }
-    return (loop + open + all).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
+    return (loop + open + all).withoutDuplicates
   }
 
   /// Lists the strategies, and everything that the runs should reach.

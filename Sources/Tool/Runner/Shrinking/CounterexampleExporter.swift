@@ -8,11 +8,11 @@ import Simulation
 /// Both engines follow the same rules, so a path that does not replay is an internal fault.
 package struct CounterexampleExporter {
   let input: LoadedScenario
-  let scenarioCase: ScenarioCase
   let systems: Registry<SystemEntry>
+  private var scenarioCase: ScenarioCase { input.cases[0] }
 
-  package init(input: LoadedScenario, scenarioCase: ScenarioCase, systems: Registry<SystemEntry>) {
-    (self.input, self.scenarioCase, self.systems) = (input, scenarioCase, systems)
+  package init(input: LoadedScenario, systems: Registry<SystemEntry>) {
+    (self.input, self.systems) = (input, systems)
   }
 
   /// A simulated run that has performed all steps of a path.

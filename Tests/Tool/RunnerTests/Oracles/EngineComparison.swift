@@ -183,8 +183,7 @@ extension TextScenario {
 
   private func replay(_ script: ScriptedCounterexample?, _ events: [TraceEntry]) throws -> String? {
     guard let script else { return "there is no script" }
-    let exporter = CounterexampleExporter(
-      input: input, scenarioCase: input.cases[0], systems: systems)
+    let exporter = CounterexampleExporter(input: input, systems: systems)
     let text = try exporter.scenarioYAML(script, command: "nocturne check", isShortest: false)
     let saved = try TextScenario(text, systems)
     var request = RunRequest(
