@@ -25,7 +25,15 @@ public struct ShrinkReport: Sendable {
       "\(nodes, of: "node"), \(faults, of: "fault"), \(steps, of: "step")"
     }
 
-    fileprivate var counts: [(name: String, value: UInt64)] {
+    /// The sum of all components, for ranking runs.
+    package var total: UInt64 { UInt64(nodes) + faults + steps + messages }
+
+    /// Whether no component exceeds that of `other`.
+    package func isNoLarger(than other: Self) -> Bool {
+      zip(counts, other.counts).allSatisfy { $0.value <= $1.value }
+    }
+
+    package var counts: [(name: String, value: UInt64)] {
       [("nodes", UInt64(nodes)), ("faults", faults), ("steps", steps), ("messages", messages)]
     }
   }
@@ -54,7 +62,7 @@ public struct ShrinkReport: Sendable {
 
   public init(
     scenario: String, caseName: String, seed: UInt64, property: String, isScripted: Bool,
-    before: FailingRunSize, after: FailingRunSize, candidates: Int, out: String?, isIncomplete: Bool
+    before: FailingRunSize, after: FailingRunSize, candidates: Int, isIncomplete: Bool
   ) {
     self.scenario = scenario
     self.caseName = caseName
@@ -64,7 +72,6 @@ public struct ShrinkReport: Sendable {
     self.before = before
     self.after = after
     self.candidates = candidates
-    self.out = out
     self.isIncomplete = isIncomplete
   }
 

@@ -95,15 +95,13 @@ package struct CounterexampleExporter {
 
   /// Keeps a copy of a message only if a later step delivers that message.
   private static func removingUnusedCopies(_ steps: [Schedule.Step]) -> [Schedule.Step] {
-    steps.enumerated().map { index, step in
-      step.with { changed in
-        changed.keepsCopy =
-          step.keepsCopy
-          && steps[(index + 1)...].contains {
-            $0.action == step.action && $0.inputKey == step.inputKey
-          }
+    var result = steps
+    for (index, step) in steps.enumerated() where step.keepsCopy {
+      result[index].keepsCopy = steps[(index + 1)...].contains {
+        $0.action == step.action && $0.inputKey == step.inputKey
       }
     }
+    return result
   }
 
   // MARK: Replaying
@@ -189,7 +187,7 @@ package struct CounterexampleExporter {
   }
 
   private func withoutTimesIfPossible(_ timed: Replay) -> Replay {
-    let steps = timed.outcome.performedSteps.map { $0.step.with { $0.at = nil } }
+    let steps = timed.outcome.performedSteps.map(\.step.withoutTime)
     guard let untimed = try? replay(steps, timed.scenario),
       untimed.verdicts == timed.verdicts
     else { return timed }
@@ -285,9 +283,9 @@ extension Scenario {
 }
 
 extension Schedule.Step {
-  func with(_ change: (inout Schedule.Step) -> Void) -> Schedule.Step {
+  var withoutTime: Self {
     var step = self
-    change(&step)
+    step.at = nil
     return step
   }
 }

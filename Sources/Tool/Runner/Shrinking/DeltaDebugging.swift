@@ -7,38 +7,26 @@ enum DeltaDebugging {
   ///
   /// `attempt` tests a shorter list. If the failure remains, it returns that list or a shorter one.
   /// Otherwise it returns nil.
-  static func minimise<StepOrEnding>(
-    _ items: [StepOrEnding], canContinue: () -> Bool, _ attempt: ([StepOrEnding]) -> [StepOrEnding]?
-  ) -> [StepOrEnding] {
+  static func minimise<Item>(
+    _ items: [Item], canContinue: () -> Bool, _ attempt: ([Item]) -> [Item]?
+  ) -> [Item] {
     var items = items
     var size = max(1, items.count / 2)
     while !items.isEmpty, canContinue() {
-      let hasChanged = removeChunks(&items, size, canContinue, attempt)
-      if size > 1 {
-        size = min(size / 2, max(1, items.count / 2))
-      } else if !hasChanged {
-        break
+      // Chunks are removed from the end, because later items depend on earlier items.
+      var end = items.count
+      var hasChanged = false
+      while end > 0, canContinue() {
+        let start = max(0, end - size)
+        if let shorter = attempt(Array(items[..<start] + items[end...])) {
+          items = shorter
+          hasChanged = true
+        }
+        end = min(start, items.count)
       }
+      if size == 1, !hasChanged { break }
+      size = max(1, min(size, items.count) / 2)
     }
     return items
-  }
-
-  /// Tries to remove each chunk, from the end, because later items depend on earlier items.
-  private static func removeChunks<StepOrEnding>(
-    _ items: inout [StepOrEnding], _ size: Int, _ canContinue: () -> Bool,
-    _ attempt: ([StepOrEnding]) -> [StepOrEnding]?
-  ) -> Bool {
-    var end = items.count
-    var hasChanged = false
-    while end > 0, canContinue() {
-      let start = max(0, end - size)
-      let rest = Array(items[..<start] + items[end...])
-      if let shorter = attempt(rest) {
-        items = shorter
-        hasChanged = true
-      }
-      end = min(start, items.count)
-    }
-    return hasChanged
   }
 }

@@ -1,5 +1,6 @@
 import Outcomes
 import NocturneKit
+import Reporting
 import Simulation
 
 /// A run that violates a property or leaves a liveness property pending, with its inputs.
@@ -53,32 +54,12 @@ struct FailingRun {
     return scenario.faultCount + byStep
   }
 
-  var size: RunSize {
+  var size: ShrinkReport.FailingRunSize {
     let counted = continuesAfterGST ? outcome.journal?.steps ?? [] : entries
-    return RunSize(
+    return .init(
       nodes: scenario.nodeCount,
       faults: outcome.record.faults.reduce(0) { $0 + $1.injected },
       steps: UInt64(counted.count { !$0.step.isFirstStart }),
       messages: outcome.record.messages.delivered)
   }
-}
-
-/// The size of a failing run, up to its violation.
-struct RunSize: Equatable {
-  var nodes: Int
-  /// The number of injected faults.
-  var faults: UInt64
-  /// The number of deliveries, timeouts, other node inputs and crashes. Node starts do not count.
-  var steps: UInt64
-  /// The number of delivered messages.
-  var messages: UInt64
-
-  /// Whether no component exceeds that of `other`.
-  func isNoLarger(than other: RunSize) -> Bool {
-    nodes <= other.nodes && faults <= other.faults && steps <= other.steps
-      && messages <= other.messages
-  }
-
-  /// The sum of all components, for ranking runs.
-  var total: UInt64 { UInt64(nodes) + faults + steps + messages }
 }

@@ -11,45 +11,42 @@ struct NodeRenumbering {
   }
 
   private func remap(_ step: Schedule.Step) -> Schedule.Step? {
+    guard let action = remap(step.action) else { return nil }
     var step = step
-    switch step.action {
-    case .deliver(let label, let from, let to, let nth):
-      guard let from = remapNode(from), let to = remapNode(to) else { return nil }
-      step.action = .deliver(label: label, from: from, to: to, nth: nth)
-    case .timer(let label, let node, let nth):
-      guard let node = self.remapNode(node) else { return nil }
-      step.action = .timer(label: label, node: node, nth: nth)
-    case .stored(let node, let store, let nth):
-      guard let node = self.remapNode(node) else { return nil }
-      step.action = .stored(node: node, store: store, nth: nth)
-    case .start(let node):
-      guard let node = remapHost(node) else { return nil }
-      step.action = .start(node)
-    case .client(let node):
-      guard let node = self.remapNode(node) else { return nil }
-      step.action = .client(node: node)
-    case .crash(let node):
-      guard let node = remapHost(node) else { return nil }
-      step.action = .crash(node)
-    case .restart(let node):
-      guard let node = remapHost(node) else { return nil }
-      step.action = .restart(node)
-    case .inject(let label, let sender, let receiver, let message):
-      guard let sender = remapNode(sender), let receiver = remapNode(receiver) else { return nil }
-      step.action = .inject(label: label, from: sender, to: receiver, message: message)
-    case .reset(let one, let other):
-      guard let one = remapNode(one), let other = remapNode(other) else { return nil }
-      step.action = .reset(one, other)
-    case .heal: break
-    }
+    step.action = action
     if let host = step.inputKey?.host {
       step.inputKey?.host = remapHost(NodeID(Int(host)))?.index ?? host
     }
     return step
   }
 
+  private func remap(_ action: Schedule.Action) -> Schedule.Action? {
+    switch action {
+    case .deliver(let label, let from, let to, let nth):
+      remapPair(from, to).map { .deliver(label: label, from: $0, to: $1, nth: nth) }
+    case .timer(let label, let node, let nth):
+      remapNode(node).map { .timer(label: label, node: $0, nth: nth) }
+    case .stored(let node, let store, let nth):
+      remapNode(node).map { .stored(node: $0, store: store, nth: nth) }
+    case .start(let node): remapHost(node).map { .start($0) }
+    case .client(let node): remapNode(node).map { .client(node: $0) }
+    case .crash(let node): remapHost(node).map { .crash($0) }
+    case .restart(let node): remapHost(node).map { .restart($0) }
+    case .inject(let label, let from, let to, let message):
+      remapPair(from, to).map { .inject(label: label, from: $0, to: $1, message: message) }
+    case .reset(let one, let other): remapPair(one, other).map { .reset($0, $1) }
+    case .heal: .heal
+    }
+  }
+
+  /// The IDs of both nodes in the new cluster; nil if either was removed.
+  func remapPair(_ one: NodeID, _ other: NodeID) -> (NodeID, NodeID)? {
+    guard let one = remapNode(one), let other = remapNode(other) else { return nil }
+    return (one, other)
+  }
+
   /// The node's ID in the new cluster; nil if it was removed.
-  func remapNode(_ node: NodeID) -> NodeID? {
+  private func remapNode(_ node: NodeID) -> NodeID? {
     for (group, other) in zip(old, new) where group.nodes.contains(node) {
       let index = Int(node.index) - Int(group.first.index)
       return index < other.count ? other.node(index) : nil

@@ -40,7 +40,7 @@ struct ReliableLinks: Sendable {
     return { sender, receiver, time in
       let isAfterGST = time >= original.gst
       guard isAfterGST || !mayLoseAny, !byzantine.contains(sender), !byzantine.contains(receiver),
-        let from = renumbering.remapNode(sender), let to = renumbering.remapNode(receiver),
+        let (from, to) = renumbering.remapPair(sender, receiver),
         isAfterGST
           || !partitions.contains(where: {
             $0.from <= time && time < $0.until && $0.blocks(from: from, to: to)

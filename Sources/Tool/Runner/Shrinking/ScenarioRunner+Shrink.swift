@@ -65,28 +65,22 @@ extension ScenarioRunner {
     }
     let seed = input.firstSeed(of: scenarioCase, violating: options.property) ?? input.seeds.first
     let (first, runner) = try reproduce(scenarioCase, of: input, seed: seed, options)
-    let property = runner.property
-    let shrinker = Shrinker.shrink(first, runner) { options.onSmaller?($0.figures) }
+    let shrinker = Shrinker.shrink(first, runner) { options.onSmaller?($0) }
     if let failure = input.host?.failure, failure.child?.kind == .nondeterministic {
       throw .trap(failure)
     }
-    let scenario = ShrunkScenario(
-      source: .init(
-        reference: input.reference, caseName: input.hasSingleCase ? nil : scenarioCase.name,
-        replay: input.replayCommand(scenarioCase, seed: seed)), property: property, seed: seed,
-      before: first.size, run: shrinker.best,
-      isPartial: !shrinker.isFinished,
-      events: shrinker.events)
     var summary = ShrinkReport(
       scenario: scenarioCase.scenario.name, caseName: scenarioCase.name, seed: seed,
-      property: property, isScripted: shrinker.best.steps != nil, before: first.size.figures,
-      after: shrinker.best.size.figures, candidates: shrinker.candidates, out: nil,
+      property: runner.property, isScripted: shrinker.best.steps != nil, before: first.size,
+      after: shrinker.best.size, candidates: shrinker.candidates,
       isIncomplete: !shrinker.isFinished)
     summary.explanation = shrinker.best.violation.brief
     if runner.verdict == .presumablyViolated {
       summary.stallTestEvents = CandidateRunner.maxLengthenedEvents
     }
     summary.stoppedBeforeScripting = !shrinker.isFinished && !shrinker.hasTriedSchedule
+    let scenario = ShrunkScenario(
+      input: input, summary: summary, run: shrinker.best, events: shrinker.events)
     return ShrinkResult(scenario: scenario.text, summary: summary)
   }
 
@@ -166,11 +160,5 @@ extension LoadedScenario {
       CommandLineText(["shrink", reference]).diagnostic(
         RunDiagnostic.nothingFails, at: 1, message,
         hint: "'nocturne run' with --seeds finds failing seeds"))
-  }
-}
-
-extension RunSize {
-  fileprivate var figures: ShrinkReport.FailingRunSize {
-    .init(nodes: nodes, faults: faults, steps: steps, messages: messages)
   }
 }

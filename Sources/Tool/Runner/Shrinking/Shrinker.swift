@@ -1,6 +1,7 @@
 import NocturneKit
 import Simulation
 import Outcomes
+import Reporting
 
 /// Minimises a failing run while it keeps its signature, and stays within its scenario's network.
 ///
@@ -17,7 +18,7 @@ struct Shrinker {
   /// never larger than the original.
   private var smallest: FailingRun
   /// Called with the size of each new smallest run.
-  var onSmaller: (RunSize) -> Void = { _ in }
+  var onSmaller: (ShrinkReport.FailingRunSize) -> Void = { _ in }
 
   /// Whether the failure is a lack of progress: a pending property, or a missed deadline. Any
   /// protocol fails like that if its messages do not arrive.
@@ -65,7 +66,8 @@ struct Shrinker {
 
   /// Shrinks a run. If a slow step has passed for its hang, starts again with the full timeout.
   static func shrink(
-    _ run: FailingRun, _ runner: CandidateRunner, onSmaller: @escaping (RunSize) -> Void
+    _ run: FailingRun, _ runner: CandidateRunner,
+    onSmaller: @escaping (ShrinkReport.FailingRunSize) -> Void
   ) -> Shrinker {
     var shrinker = Shrinker(run, runner)
     shrinker.onSmaller = onSmaller
@@ -355,7 +357,7 @@ struct Shrinker {
 
   /// Removes as many explicit `at:` times as possible.
   private mutating func removeUnneededStepTimes() {
-    let untimed = (best.steps ?? []).map { $0.with { $0.at = nil } }
+    let untimed = (best.steps ?? []).map(\.withoutTime)
     if untimed == best.steps || tryCandidate(untimed) { return }
     let timed = (best.steps ?? []).indices.filter { best.steps?[$0].at != nil }
     _ = DeltaDebugging.minimise(timed, canContinue: { runner.canContinue }) { kept in

@@ -1,28 +1,20 @@
 import NocturneKit
 import Outcomes
 import Reporting
+import Simulation
 
 /// Formats a shrunk run as an editable scenario file.
 struct ShrunkScenario {
-  /// The origin of the run, for the header comment.
-  struct RunOrigin {
-    /// The original scenario's name or path.
-    var reference: String
-    /// The case; nil if there is only one.
-    var caseName: String?
-    /// The command that produces the original run.
-    var replay: String
-  }
-
-  let source: RunOrigin
-  let property: String
-  let seed: UInt64
-  let before: RunSize
+  /// The original scenario, with a single case selected.
+  let input: LoadedScenario
+  let summary: ShrinkReport
   let run: FailingRun
-  /// Whether shrinking stopped before a fixed point.
-  let isPartial: Bool
   /// The events of the run, for comments.
   let events: [TraceEntry]
+
+  private var property: String { summary.property }
+  private var seed: UInt64 { summary.seed }
+  private var caseName: String? { input.hasSingleCase ? nil : summary.caseName }
 
   /// The content of the file.
   var text: String {
@@ -35,37 +27,57 @@ struct ShrunkScenario {
   private var saved: Scenario {
     var saved = run.scenario
     saved.prepareForSaving(
-      name: [saved.name, source.caseName, property, "\(seed)"], seed: run.seed)
+      name: [saved.name, caseName, property, "\(seed)"], seed: run.seed)
     saved.chosenProperties = [property]
     saved.asksForCoverage = run.steps != nil || saved.faultCount == 0
     return saved
   }
 
   private var comments: String {
-    let after = run.size
-    let place = source.caseName.map { ", case \($0)" } ?? ""
-    let work =
-      isPartial
-      ? "shrunk only in part (stopped early) while "
-      : "shrunk as far as possible while "
+    let place = caseName.map { ", case \($0)" } ?? ""
+    let extent = summary.isIncomplete ? "only in part (stopped early)" : "as far as possible"
     var lines = [
-      "\(ScenarioHeader.mark)\(source.reference)\(place), seed \(seed), \(work)"
+      "\(ScenarioHeader.mark)\(input.reference)\(place), seed \(seed), shrunk \(extent) while "
         + (run.verdict == .violated ? "it violates \(property):" : "\(property) stays open:")
     ]
     lines.append(run.violation.sentence + ".")
-    for (what, old, new) in [
-      ("nodes", UInt64(before.nodes), UInt64(after.nodes)), ("faults", before.faults, after.faults),
-      ("steps", before.steps, after.steps), ("messages", before.messages, after.messages),
-    ] {
-      lines.append("\(what): \(old) before, \(new) after")
+    for (old, new) in zip(summary.before.counts, summary.after.counts) {
+      lines.append("\(old.name): \(old.value) before, \(new.value) after")
     }
     if run.seed != seed {
       lines.append(
         "Seed \(run.seed) shows it with fewer faults than seed \(seed): this is that run.")
     }
-    if let note = InactiveByzantineNodes(run).note { lines.append(note) }
+    if let inactiveNodesNote { lines.append(inactiveNodesNote) }
     return ScenarioHeader.formatComment(
-      lines, drawing: run.violation.drawing, origin: source.replay)
+      lines, drawing: run.violation.drawing, origin: input.replayCommand(input.cases[0], seed: seed)
+    )
+  }
+
+  /// A comment on the nodes that are declared Byzantine but behave correctly; nil if there are none.
+  private var inactiveNodesNote: String? {
+    let scenario = run.scenario
+    let plan = scenario.faultPlan
+    let injectedKinds = run.outcome.record.faults.filter { $0.injected > 0 }.map(\.kind)
+    var active = NodeSet(plan.twins.map(\.node))
+    for coalition in scenario.byzantine
+    where coalition.behaviours.contains(where: { injectedKinds.contains($0.kind) }) {
+      active = active.union(coalition.nodes)
+    }
+    for entry in run.entries {
+      if case .inject(_, let sender, _, _) = entry.step.action { active.insert(sender) }
+    }
+    for fault in plan.stores
+    where fault.isByzantine && injectedKinds.contains(fault.kind.faultKind.name) {
+      active = active.union(fault.nodes)
+    }
+    let names = plan.byzantine.subtracting(active).map(scenario.name)
+    guard let last = names.last else { return nil }
+    if names.count == 1 {
+      return "\(last) counts as Byzantine, though it does not misbehave in this run."
+    }
+    let others = names.dropLast().joined(separator: ", ")
+    return "\(others) and \(last) count as Byzantine, though they do not misbehave in this run."
   }
 
   private var schedule: String {
@@ -73,8 +85,7 @@ struct ShrunkScenario {
       scenario: run.scenario, stores: run.outcome.stores, events: events)
     let text = steps.formatSchedule(
       run.entries, until: run.continuesAfterGST ? " by the time the core stabilises" : ""
-    ) {
-      event in
+    ) { event in
       (run.violation.against.contains(event) ? ["This step conflicts with a later one:"] : [])
         + (run.violation.step == event && !run.continuesAfterGST
           ? ["Here \(property) is violated:"] : [])
