@@ -91,7 +91,7 @@ struct CheckSpillTests {
     let folder = SpillFolder(path: "folder", subject: "two-phase-commit")
     for (error, code) in [
       (BlockStoreError.ioFailure(name: "block-3", reason: "full"), CheckDiagnostic.unwrittenSpill),
-      (.missing("block-3"), .damaged),
+      (.missing("block-3"), .damagedSpill),
     ] {
       let refusal = folder.runFailure(for: .store(error)).writeDiagnostics(CapturedConsole())
       #expect(refusal.exit == .inputOutput)

@@ -29,9 +29,8 @@ struct FileTests {
 
   @Test("A field with commas, quotes or lines is quoted, and only then")
   func csv() {
-    var csv = CSV()
-    csv.appendRow(["n=4,byzantine=2", "a \"b\"", "c\nd", "plain", ""])
-    #expect(csv.text == "\"n=4,byzantine=2\",\"a \"\"b\"\"\",\"c\nd\",plain,\n")
+    let line = MetricsCSV.line(["n=4,byzantine=2", "a \"b\"", "c\nd", "plain", ""])
+    #expect(line == "\"n=4,byzantine=2\",\"a \"\"b\"\"\",\"c\nd\",plain,\n")
   }
 
   @Test("run.txt has the command and all effective settings")

@@ -164,12 +164,9 @@ struct Axis {
   }
 
   private static func labelled(_ marks: [Double]) -> [(value: Double, text: String)] {
-    marks.map {
-      (
-        $0,
-        $0 >= 1e6
-          ? Self.format($0 / 1e6) + "M" : $0 >= 1e5 ? Self.format($0 / 1e3) + "k" : Self.format($0)
-      )
+    marks.map { mark in
+      if mark >= 1e6 { return (mark, format(mark / 1e6) + "M") }
+      return (mark, mark >= 1e5 ? format(mark / 1e3) + "k" : format(mark))
     }
   }
 
@@ -183,9 +180,8 @@ struct Axis {
 
   /// Formats a number without trailing zeros.
   static func format(_ value: Double, decimals: Int = 3) -> String {
-    var text = NumberFormat.milliTo3Decimals(UInt64(min(max(value, 0) * 1_000, 1e19).rounded()))
-      .dropLast(
-        3 - decimals)
+    let thousandths = UInt64(min(max(value, 0) * 1_000, 1e19).rounded())
+    var text = NumberFormat.milliTo3Decimals(thousandths).dropLast(3 - decimals)
     while text.last == "0" { text.removeLast() }
     return String(text.last == "." ? text.dropLast() : text)
   }

@@ -4,17 +4,15 @@ import Determinism
 public enum FileName {
   /// Names with more bytes are shortened. A path then still fits in a line.
   static let maxLength = 64
+  /// The name that is reserved for the empty text.
+  private static let empty = "default"
 
   /// Returns a portable file name. Different texts get different names.
   ///
   /// Letters, digits and `-_=,+.` are kept, and other bytes are percent-encoded. So is a leading or
   /// repeated dot, which prevents hidden files and path traversal. A long name is truncated, and
   /// ends in `~` and a hash.
-  ///
-  /// - Parameters:
-  ///   - text: The text to encode.
-  ///   - empty: The name that is reserved for the empty text.
-  public static func percentEncoded(_ text: String, empty: String = "default") -> String {
+  public static func percentEncoded(_ text: String) -> String {
     if text.isEmpty { return empty }
     var name = ""
     var previous = UInt8(ascii: ".")

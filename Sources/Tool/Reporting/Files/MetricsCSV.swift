@@ -1,25 +1,20 @@
-public import Outcomes
+import Outcomes
 
 /// Renders `figures.csv`, which has one row for each metric of each case.
-public enum MetricsCSV {
-  public static let columns = [
-    "case", "figure", "unit", "value", "bound", "expected", "tolerance", "met",
-  ]
-
+enum MetricsCSV {
   /// Returns the table with its header and a final newline.
   ///
   /// Values are integers, or empty if not measured. The last four columns are empty if the figure
   /// has no expectation.
-  public static func render(_ report: RunReport) -> String {
-    var csv = CSV()
-    csv.appendRow(columns)
+  static func render(_ report: RunReport) -> String {
+    var text = line(["case", "figure", "unit", "value", "bound", "expected", "tolerance", "met"])
     for item in report.cases {
       let names = item.figureNames
       for name in names + item.figures.map(\.name).filter({ !names.contains($0) }) {
-        csv.appendRow(csvRowForMetric(name, item))
+        text += line(csvRowForMetric(name, item))
       }
     }
-    return csv.text
+    return text
   }
 
   private static func csvRowForMetric(_ name: String, _ item: CaseReport) -> [String] {
@@ -30,8 +25,21 @@ public enum MetricsCSV {
     guard let expected else { return row + ["", "", "", ""] }
     return row + [
       expected.limit.relationName, String(expected.limit.expected),
-      String(expected.limit.tolerance),
-      expected.isMet ? "true" : "false",
+      String(expected.limit.tolerance), String(expected.isMet),
     ]
+  }
+
+  /// Formats a row as in RFC 4180, but with an LF line ending.
+  static func line(_ fields: [String]) -> String {
+    fields.map(escapeField).joined(separator: ",") + "\n"
+  }
+
+  private static func escapeField(_ value: String) -> String {
+    // Prevents CSV injection: spreadsheets evaluate fields that begin with =, +, - or @.
+    let isFormula = value.utf8.first { $0 > 32 }.map { "=+-@".utf8.contains($0) } ?? false
+    let value = isFormula ? "'" + value : value
+    let special = ",\"\n\r".utf8
+    guard value.utf8.contains(where: special.contains) else { return value }
+    return "\"" + value.unicodeScalars.map { $0 == "\"" ? "\"\"" : String($0) }.joined() + "\""
   }
 }

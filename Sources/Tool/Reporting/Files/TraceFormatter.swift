@@ -1,3 +1,4 @@
+import Determinism
 public import Outcomes
 
 /// Renders a trace as plain text or as JSON Lines.
@@ -23,7 +24,7 @@ public enum TraceFormatter {
         .left("") { ($0.from.map { $0 + " → " } ?? "") + $0.node },
         .left("") { $0.view == 0 && $0.slot == 0 ? "" : "view \($0.view) slot \($0.slot)" },
         .right("") { isEmpty($0) ? "" : "\($0.length, of: "byte")" },
-        .left("") { isEmpty($0) ? "" : String(hexadecimal($0.payload).prefix(12)) },
+        .left("") { isEmpty($0) ? "" : String($0.payload.canonicalBytes.hex.prefix(12)) },
       ])
     // The details start just after the columns of the number and the time.
     let widths = [0, 1].map { column in table.rows.map { $0[column].text.count }.max() ?? 0 }
@@ -42,15 +43,10 @@ public enum TraceFormatter {
   public static func jsonLines(_ entries: [TraceEntry]) -> String {
     entries.map { entry in
       let rest: JSONObject = [
-        "length": entry.length, "payload": hexadecimal(entry.payload),
+        "length": entry.length, "payload": entry.payload.canonicalBytes.hex,
         "forged": entry.forged.unlessNil, "facts": entry.facts, "log": entry.log.unlessEmpty,
       ]
       return (entry.headerJSON + rest).jsonText() + "\n"
     }.joined()
-  }
-
-  private static func hexadecimal(_ value: UInt64) -> String {
-    let digits = String(value, radix: 16)
-    return String(repeating: "0", count: 16 - digits.count) + digits
   }
 }

@@ -110,11 +110,8 @@ public struct HuntReport: HasRequirements, Sendable {
 
     /// The names of a kind that no run has reached, sorted.
     public func unreached(_ kind: Kind) -> [String] {
-      guard
-        isMeasured || [.checked, .case, .leftOut].contains(kind) || kind == .property && hasWalks
-      else {
-        return []
-      }
+      let needsRun = ![.checked, .case, .leftOut].contains(kind)
+      guard isMeasured || !needsRun || kind == .property && hasWalks else { return [] }
       return listed[kind, default: []].subtracting(reached[kind] ?? []).sorted()
     }
 

@@ -19,19 +19,11 @@ public enum ShellQuoting {
   }
 
   private static func quoteWithOctalEscapes(_ word: String) -> String {
-    let digits = Array("01234567".unicodeScalars)
-    var text = "$'".unicodeScalars
-    for scalar in word.unicodeScalars {
-      if scalar == "'" || scalar == "\\" { text.append("\\") }
-      guard scalar.properties.generalCategory == .control else {
-        text.append(scalar)
-        continue
-      }
-      for byte in String(scalar).utf8 {
-        text.append("\\")
-        for shift in [6, 3, 0] { text.append(digits[Int(byte >> UInt8(shift)) & 7]) }
-      }
+    let parts = word.unicodeScalars.map { scalar -> String in
+      if scalar == "'" || scalar == "\\" { return "\\\(scalar)" }
+      guard scalar.properties.generalCategory == .control else { return String(scalar) }
+      return String(scalar).utf8.map { "\\\($0 / 64)\($0 / 8 % 8)\($0 % 8)" }.joined()
     }
-    return String(text) + "'"
+    return "$'" + parts.joined() + "'"
   }
 }
