@@ -13,7 +13,7 @@ final class InjectionSigner<N: Forging>: @unchecked Sendable {
   private let makeAdversary: () -> Adversary<N>?
   private lazy var adversary = makeAdversary()
 
-  /// Makes a signer that signs messages again, and accepts those of the scenario's `check.byzantine`.
+  /// Makes a signer that also accepts the messages of the scenario's `check.byzantine`.
   init(_ cluster: Cluster<N>, _ scenario: Scenario, _ cryptographer: CryptoProvider) {
     self.cluster = cluster
     makeAdversary = {

@@ -40,9 +40,7 @@ public struct ModelEntry: RegistryEntry {
     (self.bounds, self.variants) = (bounds, variants)
     let sample = make(variants[0].name, bounds.map(\.defaultValue))
     properties = sample.properties + (sample.mayTerminate ? [] : [.noDeadlock])
-    reductions =
-      (sample.compound == nil ? [] : ["por"])
-      + (sample.hasSymmetry ? ["symmetry"] : [])
+    reductions = (sample.compound == nil ? [] : ["por"]) + (sample.hasSymmetry ? ["symmetry"] : [])
     self.engine = sample is ClusterSystem ? .cluster : .compiled
     let values = { @Sendable (given: [Int?]) in zip(given, bounds).map { $0 ?? $1.defaultValue } }
     walk = { ModelStepper(make($0, values($1))) }

@@ -141,8 +141,7 @@ struct ScenarioChecker<N: Node> {
       SearchPlan<N>(checked: temporal, isFair: true),
       SearchPlan<N>(checked: safety, awaited: temporal, isFair: true),
     ] where !plan.checked.isEmpty {
-      outcome = outcome.merged(
-        with: try runSingleSearch(later, plan), inOrder: request.properties)
+      outcome = outcome.merged(with: try runSingleSearch(later, plan), inOrder: request.properties)
     }
     return outcome
   }

@@ -135,8 +135,7 @@ extension SimulationPlan {
     let offset = scenario.clientGroups.prefix { $0.name != group.name }.reduce(0) { $0 + $1.count }
     return group.nodes.enumerated().map { position, client in
       var stream = RandomStream(seed: seed, name: "phase", index: UInt64(offset + position))
-      let phase = Ticks(
-        gap?.draw(from: &stream) ?? spread / UInt64(group.count) * UInt64(position))
+      let phase = Ticks(gap?.draw(from: &stream) ?? spread / UInt64(group.count) * UInt64(position))
       return LoadPlan(
         node: client, timer: due, arrivals: arrivals, first: load.start + phase,
         count: load.commands.map(UInt64.init) ?? .max,

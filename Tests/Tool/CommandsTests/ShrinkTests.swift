@@ -4,6 +4,7 @@ import Diagnostics
 import Faults
 import Outcomes
 import Registration
+import Reporting
 import Scenarios
 import Simulation
 import TemporalLogic

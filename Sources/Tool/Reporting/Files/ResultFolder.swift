@@ -112,8 +112,7 @@ public struct ResultFolder: Sendable {
       [
         File("result.json", ModelCheckReport.json([document], exit: exit) + "\n"),
         File("report.txt", document.text),
-        File(
-          "report.html", document.html(command: ShellQuoting.commandLine(settings.command))),
+        File("report.html", document.html(command: ShellQuoting.commandLine(settings.command))),
       ])
   }
 

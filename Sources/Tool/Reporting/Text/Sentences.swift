@@ -263,8 +263,7 @@ extension CaseReport {
   /// The request counts, such as `80 offered, 78 completed, 2 refused (2 STALE_HEAD)`.
   var requestsText: String {
     let load = measured.load
-    var text =
-      "\(commas: load.offered) offered, \(commas: load.completed) completed"
+    var text = "\(commas: load.offered) offered, \(commas: load.completed) completed"
     if load.rejected > 0 {
       let reasons = measured.refusals.map { "\(commas: $0.value) \($0.name)" }
       text += ", \(commas: load.rejected) refused"
@@ -284,8 +283,7 @@ extension CaseReport {
     if messages.dropped > 0 {
       let reasons = zip(MessageStatistics.DropReason.allCases, messages.drops).filter { $1 > 0 }
         .map { "\(commas: $1) by \($0)" }
-      text +=
-        ", \(commas: messages.dropped) dropped (\(reasons.joined(separator: ", ")))"
+      text += ", \(commas: messages.dropped) dropped (\(reasons.joined(separator: ", ")))"
     }
     return messages.duplicated == 0
       ? text : text + ", \(commas: messages.duplicated) duplicated"

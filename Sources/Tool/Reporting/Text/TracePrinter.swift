@@ -115,8 +115,7 @@ struct TracePrinter {
   private func details(_ event: TraceEntry, isShort: Bool = false) -> [String] {
     var lines = event.logLines + event.facts.prefix(Self.maxFacts)
     if event.facts.count > Self.maxFacts {
-      lines.append(
-        "… and \(event.facts.count - Self.maxFacts, of: "fact") more")
+      lines.append("… and \(event.facts.count - Self.maxFacts, of: "fact") more")
     }
     // Modified fields are more informative than new fields, so they come first.
     let changes =

@@ -203,8 +203,7 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
           case "depth": counts.depth
           default: counts.deadlocks
           }
-        record.recordMetricCheck(
-          expectation.subject, bound, of: record.isComplete ? value : nil)
+        record.recordMetricCheck(expectation.subject, bound, of: record.isComplete ? value : nil)
       }
     }
   }

@@ -26,8 +26,7 @@ struct ShrunkScenario {
   /// The scenario without its schedule and expectations.
   private var saved: Scenario {
     var saved = run.scenario
-    saved.prepareForSaving(
-      name: [saved.name, caseName, property, "\(seed)"], seed: run.seed)
+    saved.prepareForSaving(name: [saved.name, caseName, property, "\(seed)"], seed: run.seed)
     saved.chosenProperties = [property]
     saved.asksForCoverage = run.steps != nil || saved.faultCount == 0
     return saved
@@ -49,12 +48,11 @@ struct ShrunkScenario {
         "Seed \(run.seed) shows it with fewer faults than seed \(seed): this is that run.")
     }
     if let inactiveNodesNote { lines.append(inactiveNodesNote) }
-    return ScenarioHeader.formatComment(
-      lines, drawing: run.violation.drawing, origin: input.replayCommand(input.cases[0], seed: seed)
-    )
+    let replay = input.replayCommand(input.cases[0], seed: seed)
+    return ScenarioHeader.formatComment(lines, drawing: run.violation.drawing, origin: replay)
   }
 
-  /// A comment on the nodes that are declared Byzantine but behave correctly; nil if there are none.
+  /// A comment on the Byzantine nodes that behave correctly; nil if there are none.
   private var inactiveNodesNote: String? {
     let scenario = run.scenario
     let plan = scenario.faultPlan
