@@ -64,13 +64,29 @@ class HuntTests(test_verdicts.NodeTest):
             self.write(node, f"n: 2\nduration: {duration} ms", options.format(deadline))
             self.text(code, *words)
 
+    def test_every_strategy_waits_for_the_declared_deadline_and_demands_it(self):
+        options = 'parameters=[Parameter("resend", 50 * MS, "a timeout", duration=True)], '
+        options += 'tuning=Tuning(resend_timeouts=["resend"]), deadline=60 * SECOND, '
+        options += 'properties=[Property("P", "G (healed -> F[<= within] good)")]'
+        resends = LATE.replace("40_000 * MS", 'ctx.parameters["resend"]')
+        for strategy, node, formulas, code in [
+            ("seeds", LATE, '{Q: "F good"}', 0),
+            ("calm", LATE, '{Q: "F good"}', 0),
+            ("seeds", IDLE, "{}", 1),
+            ("seeds", resends, "{}", 0),
+            ("calm", resends, "{}", 1),
+        ]:
+            with self.subTest((strategy, node)):
+                self.write(node, f"n: 2\nduration: 1 s\nformulas: {formulas}", options)
+                self.text(code, "hunt", "n.yaml", "--strategy", strategy, "--runs", "2", "--budget", "1")
+
     def test_a_run_goes_on_beyond_the_scenarios_own_faults(self):
         node = """
     def on_start(self, ctx):
         if ctx.me == 0: ctx.set_timer("send", 300 * MS)
     @timer("send")
     def send(self, ctx, key):
-        ctx.send(1, "M", {})
+        ctx.send(1, "M", {"filler": "x" * 50})
         ctx.set_timer("send", 300 * MS)
     @message("M")
     def got(self, ctx, sender, body): ctx.emit("good")
@@ -79,6 +95,9 @@ class HuntTests(test_verdicts.NodeTest):
             "links: {x: {until: 50 s, loss: 100 %}}",
             "links: {default: {delay: 50 s}}",
             "partitions: [{sides: [[replica 0], [replica 1]], until: 50 s}]",
+            "links: {default: {reorder: {chance: 100 %, by: 99 s}}}",
+            "links: {default: {bandwidth: 1 B/s}}",
+            "partitions: [{kind: flapping, period: {closed: 50 s, open: 50 s}, sides: [[replica 0], [replica 1]]}]",
             "pauses: [{node: replica 1, at: 1 ms, until: 50 s}]",
         ]:
             fields = f'n: 2\nduration: 1 s\nformulas: {{P: "F good"}}\n{fault}'

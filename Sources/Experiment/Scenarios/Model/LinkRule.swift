@@ -8,7 +8,7 @@ public struct LinkRule: Hashable, Sendable {
   /// The probability that a link reorders a message, and the extra delay if it does.
   public struct Reordering: Hashable, Sendable {
     var chance: Probability
-    var by: Ticks
+    package var by: Ticks
 
     package init(chance: Probability = .never, by: Ticks = .zero) {
       (self.chance, self.by) = (chance, by)

@@ -253,7 +253,7 @@ public struct HuntReport: HasRequirements, Sendable {
     if continued.runs > 0 {
       Block.paragraph(
         "\(continued.runs, of: "run") made progress only after the end. A stall is reported only if it "
-          + "lasts \(continued.limit) times the run's duration; for less, set a deadline. "
+          + "lasts \(continued.limit) times the run's duration or its longest fault or delay; for less, set a deadline. "
           + "A run ends once it has made progress, so a later stall needs a longer 'duration'.")
     }
     if !coverage.isMeasured {

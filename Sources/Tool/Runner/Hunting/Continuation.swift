@@ -30,9 +30,12 @@ struct Continuation {
     var run = simulate(scenario)
     guard run.violations.isEmpty else { return run }
     guard let record = run.record, record.ending == .eventLimit else {
-      let awaitsHealing =
-        endsFaults && scenario.liveness == nil && progress.awaitHealing(run.record)
-      return run.pending.isEmpty && !awaitsHealing ? run : continuing(scenario, after: run)
+      let awaitsHealing = scenario.liveness == nil && progress.awaitHealing(run.record)
+      if !run.pending.isEmpty, !(awaitsHealing && endsFaults) {
+        run = continuing(scenario, after: run, addsPhase: endsFaults)
+      }
+      guard awaitsHealing, run.violations.isEmpty, !run.isCutShort else { return run }
+      return continuing(scenario, after: run, addsPhase: true)
     }
     // A stuck node may poll until the limit, which hides what is pending. A shorter run shows it.
     var shorter = scenario
@@ -42,18 +45,22 @@ struct Continuation {
     else { return run }
     let early = simulate(shorter)
     if early.pending.isEmpty { return run }
-    let later = continuing(shorter, after: early)
+    let later = continuing(shorter, after: early, addsPhase: endsFaults)
     (run.violations, run.pending, run.isCutShort) = (
       later.violations, later.pending, later.isCutShort
     )
     return run
   }
 
-  private func continuing(_ scenario: Scenario, after first: Run) -> Run {
+  /// - Parameter addsPhase: Whether a scenario without a liveness phase gets one.
+  private func continuing(_ scenario: Scenario, after first: Run, addsPhase: Bool) -> Run {
     var run = first
     // Progress was due within the scenario's duration. That counts unless a longer run refutes it.
     var stalls = scenario.liveness != nil || strategy == .seeds ? first.stalls : []
-    let scale = scenario.timeScale(countingFaults: !endsFaults)
+    let scale = scenario.timeScale(countingFaults: !endsFaults, after: first.record)
+    // Only the faults that the hunt has added may end early.
+    let healing =
+      addsPhase && scenario.liveness == nil ? endsFaults ? scenario.duration : scale : nil
     var isBeforeDeadline = false
     /// False for a property whose own deadline, or that of the system, has not passed.
     func isDue(_ stall: HuntReport.Violation) -> Bool {
@@ -63,9 +70,9 @@ struct Continuation {
     for length in Self.lengths + Self.lengthsUntilDeadline {
       if !Self.lengths.contains(length), stalls.isEmpty || stalls.contains(where: isDue) { break }
       let extra = scale * length
-      guard let longer = try? extending(scenario, by: extra) else {
+      guard let (longer, deadline) = try? extending(scenario, by: extra, healingAt: healing) else {
         // No run can be long enough.
-        if scale > scenario.duration, !endsFaults { isBeforeDeadline = true }
+        if scale > scenario.duration, !addsPhase { isBeforeDeadline = true }
         break
       }
       var later = simulate(longer)
@@ -76,16 +83,17 @@ struct Continuation {
       }
       // A system that never rests always has some young obligation.
       later.pending.removeAll {
-        $0.since > scenario.duration.microseconds + extra.microseconds / 2
+        $0.since > longer.duration.microseconds - extra.microseconds / 2
           && !progress.persistent.contains($0.violation.property)
       }
       later.isContinued = !first.pending.isEmpty
       if later.pending.isEmpty, later.violations.isEmpty || later.record == nil { return later }
-      if !later.violations.isEmpty, !schema.implements.contains(.deadline) { return later }
-      // The deadline may grow with the run, so a longer run may still meet it.
+      let hasAddedDeadline = healing != nil && schema.implements.contains(.deadline)
+      if !later.violations.isEmpty, !hasAddedDeadline { return later }
+      // The deadline of an added phase may grow with the run, so a longer run may still meet it.
       guard length >= Self.shortestToReport else { continue }
       stalls = later.violations + later.stalls
-      isBeforeDeadline = scenario.liveness == nil && longer.liveness?.chosenDeadline != nil
+      isBeforeDeadline = deadline.map { $0 >= extra } ?? false
     }
     if stalls.contains(where: isDue) {
       (run.violations, run.pending) = (stalls.filter(isDue), [])
@@ -95,20 +103,23 @@ struct Continuation {
     return run
   }
 
-  /// Returns the scenario with more time at its end, in which progress is due.
+  /// Returns the scenario with more time at its end, and the deadline that was declared for it.
   ///
+  /// - Parameter healing: The start of a liveness phase to add.
   /// - Throws: If no liveness phase is possible, for example without a quorum of correct replicas.
-  private func extending(_ scenario: Scenario, by extra: Ticks) throws(InvalidScenario) -> Scenario
+  private func extending(_ scenario: Scenario, by extra: Ticks, healingAt healing: Ticks?)
+    throws(InvalidScenario) -> (Scenario, deadline: Ticks?)
   {
     var longer = scenario
-    longer.lengthen(by: extra)
+    longer.lengthen(by: extra + ((healing ?? .zero) - scenario.duration))
     longer.limits.events = min(written.limits.events, scenario.limits.events * 10)
-    guard endsFaults, scenario.liveness == nil else { return try longer.validated() }
+    let declared = (scenario.liveness == nil ? written : scenario).declaredDeadline(schema)
+    guard let healing else { return (try longer.validated(), declared) }
     var phase = LivenessSettings()
     // A server that the scenario itself stops for good stays down, if a quorum is left.
     let stopped = (written.crashes + written.pauses).filter { $0.until == .never }
     phase.chosenCore = stopped.reduce(scenario.serverNodes) { $0.subtracting($1.nodes) }
-    phase.after = scenario.duration
+    phase.after = healing
     longer.liveness = phase
     // The network becomes as good as the scenario describes it, neither better nor worse.
     // The queue of a slow link has no bound. Δ stops growing, so that a deadline can be reached.
@@ -116,11 +127,22 @@ struct Continuation {
       let queueing = min(extra, scenario.duration * (Self.lengths.last ?? 1))
       longer.delta = max(written.longestLinkDelay, written.limitsBandwidth ? queueing : Ticks(1))
     }
-    guard schema.implements.contains(.deadline) else { return try longer.validated() }
-    // The system's own deadline counts. A run that ends before it only shows what is pending.
-    if let own = try? longer.validated(), own.liveness?.within ?? .never < extra { return own }
+    guard schema.implements.contains(.deadline) else { return (try longer.validated(), nil) }
+    // The system's own deadline counts, but not with the other delays and timeouts of `calm`.
+    let own = strategy == .calm ? nil : try? longer.validated()
+    if let own, let deadline = own.liveness?.within, deadline < extra { return (own, deadline) }
+    // A run that ends before the deadline only shows what is pending.
     longer.liveness?.chosenDeadline = extra
-    return try longer.validated()
+    return (try longer.validated(), own?.liveness?.within ?? declared)
+  }
+
+  /// A time that no continuation of a calm run reaches.
+  static func unreachedTime(of scenario: Scenario, _ schema: SystemSchema) -> Ticks {
+    let (scale, deadline) = (
+      scenario.timeScale(countingFaults: false), scenario.declaredDeadline(schema)
+    )
+    let longest = (lengths.suffix(1) + lengthsUntilDeadline).map { scale * $0 }
+    return (longest.first { $0 > deadline ?? .zero } ?? longest[0]) * 2
   }
 }
 
@@ -171,18 +193,38 @@ extension Scenario {
     }
   }
 
-  /// The time that a correct system may need: the duration, or a longer delay or fault.
+  /// The time that a correct system may need: the duration, or a longer delay, cost or fault.
   ///
-  /// - Parameter countingFaults: False if a liveness phase will end the faults.
-  func timeScale(countingFaults: Bool = true) -> Ticks {
-    var times = [duration, gst, longestLinkDelay]
-    times += stores.map { Ticks($0.value.delay.sampler.quantile(at: .max)) }
+  /// - Parameters:
+  ///   - countingFaults: False if a liveness phase will end the faults.
+  ///   - record: A run, whose messages show how long a slow link takes.
+  func timeScale(countingFaults: Bool = true, after record: RunRecord? = nil) -> Ticks {
+    let storeFaults = stores.flatMap(\.value.faults)
+    var times = [duration, gst, longestLinkDelay] + links.compactMap(\.reorder?.by)
+    times += stores.map { Ticks($0.value.delay.sampler.quantile(at: .max)) } + storeFaults.map(\.by)
+    times += (costs + classes.flatMap(\.value.costs)).map { Ticks($0.value.nanoseconds / 1_000) }
+    let rates = links.map(\.bytesPerSecond) + bandwidth.flatMap { [$0.incoming, $0.outgoing] }
+    if let slowest = rates.compactMap(\.self).filter({ $0 > 0 }).min() {
+      let sizes = record?.messages.byType.map { $0.bytes / max($0.sent, 1) } ?? []
+      times += sizes.map { Ticks.seconds(1) * ($0 / slowest) }
+    }
     if countingFaults, liveness == nil {
-      times += partitions.map(\.until) + (crashes + pauses).map(\.until) + links.map(\.until)
-      times += byzantine.map(\.until) + stores.flatMap(\.value.faults).map(\.until)
-      times += clocks.map(\.value.from) + triggers.map { duration + $0.delay + $0.duration }
+      let ends: [[Ticks]] = [
+        partitions.map(\.until), crashes.map(\.until), pauses.map(\.until), links.map(\.until),
+        byzantine.map(\.until), storeFaults.map(\.until), clocks.map(\.value.from),
+      ]
+      times += ends.joined()
+      for trigger in triggers { times.append(duration + trigger.delay + trigger.duration) }
+      for case .flapping(let closed, let open) in partitions.map(\.shape) {
+        times.append(closed + open)
+      }
     }
     return times.filter { $0 != .never }.max() ?? duration
+  }
+
+  /// The time within which the scenario or its system promises progress after the faults.
+  fileprivate func declaredDeadline(_ schema: SystemSchema) -> Ticks? {
+    schema.implements.contains(.deadline) ? liveness?.within ?? schema.progressBound(self) : nil
   }
 
   var limitsBandwidth: Bool {

@@ -204,7 +204,7 @@ extension FaultGenerator {
       // A client may have asked the silent replica.
       unused.removeAll(where: ["retry", "retryLimit"].contains)
     }
-    let never = scenario.duration * (2 * (Continuation.lengths.last ?? 0))
+    let never = Continuation.unreachedTime(of: scenario, schema)
     // From the end, because a timeout must not exceed the limit that is listed after it.
     for name in unused.reversed() { attempt { $0.parameters.set(name, to: .duration(never)) } }
   }

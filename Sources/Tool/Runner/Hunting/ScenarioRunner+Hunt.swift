@@ -153,7 +153,8 @@ private struct Hunt {
       Requirement(
         $0,
         uncheckedBecause:
-          "\($0) was still pending when a run reached 'limits.events' or another limit")
+          "\($0) was still pending when a run reached a limit; raise 'limits.events', or "
+          + "'duration' if the deadline is thousands of times as long")
     }
     return (loop + open + all).withoutDuplicates
   }
@@ -228,6 +229,7 @@ private struct Hunt {
     report.coverage.add(.omitted, run.omitted, areReached: false)
     if run.isContinued { report.continued.runs += 1 }
     if run.isCutShort {
+      report.coverage.add(.property, run.stalls.map(\.property), areReached: true)
       undecided += run.stalls.map(\.property).filter { !undecided.contains($0) }
     } else {
       report.coverage.add(.progress, run.stalls.map(\.property), areReached: false)
