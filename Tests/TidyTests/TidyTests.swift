@@ -24,7 +24,7 @@ struct TidyTests {
     let unlisted = Repository.files.filter { $0.isSource && $0.module == nil }
     #expect(
       Set(unlisted.map { $0.path.split(separator: "/")[2] }) == [
-        "DerivingMacros", "EmbedFiles", "nocturne", "nocturne-bench",
+        "DerivingMacros", "EmbedFiles", "nocturne",
       ])
     for module in Module.all {
       let folder = "\(Repository.root)/Tests/\(module.layer)/\(module.name)Tests"
@@ -34,8 +34,8 @@ struct TidyTests {
 
   @Test("Every library has its page of reference")
   func pages() {
-    let examples = ["SignedVote", "ReplicatedCounter"]
-    let pages = Module.all.filter { !examples.contains($0.name) }.map {
+    let withoutAPI = ["SignedVote", "ReplicatedCounter", "Benchmarks"]
+    let pages = Module.all.filter { !withoutAPI.contains($0.name) }.map {
       "Sources/\($0.layer)/\($0.name)/\($0.name).docc/\($0.name).md"
     }
     let missing = pages.filter { page in
