@@ -234,7 +234,6 @@ public final class CryptoProvider {
 }
 
 extension CryptoProvider {
-
   /// Encrypts and authenticates `plaintext` with libsodium's `crypto_box`.
   ///
   /// The bytes are the same in every mode, so hashes of them are too. Equal plaintexts give equal

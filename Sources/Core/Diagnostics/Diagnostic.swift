@@ -27,7 +27,6 @@ public struct Diagnostic: Hashable, Sendable {
   public init(
     file: String, position: SourcePosition, length: Int = 1, code: some DiagnosticCode,
     severity: Severity = .error, message: String, hint: String? = nil
-
   ) {
     self.file = file
     self.position = position

@@ -11,7 +11,8 @@ public enum Ledger: System {
   /// A request is visible after f + 1 matching replies, and final with a quorum's proof.
   public static let stages = ["visible", "final"]
 
-  /// PBFT's phases, by operator. Magneto's is the step in which a backup validates the proposal.
+  /// PBFT's phases, by operator. Magneto's lasts from a proposal's arrival at a backup until that
+  /// has validated it, so it includes the wait for a core.
   public static let phases = [
     "Nightcrawler", "Xavier: pre-prepare", "Magneto", "Xavier: prepare", "Xavier: commit",
     "Xavier: store", "Phoenix: anchor", "Phoenix: delivery",

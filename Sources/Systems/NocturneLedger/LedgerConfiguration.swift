@@ -59,7 +59,7 @@ public struct LedgerConfiguration: Sendable {
   var clientWorkloads: [LedgerWorkload] = []
   /// Whether clients log their requests, and so survive crashes.
   public var hasDurableClients = false
-  public var subscriptions: [LedgerSubscription] = []
+  var subscriptions: [LedgerSubscription] = []
   public var operators = OperatorSettings()
   public var reading = ReadSettings()
   /// The name of a ``PlantedBug``.

@@ -67,9 +67,9 @@ struct Token: Sendable {
     \AA ∀∀ ; \EE ∃∃ ; Nat ℕ ; Int ℤ ; Real ℝ
     """#
 
-  private static func spellings(_ canonical: [String], synonyms: String) -> OrderedMap<
-    String, String
-  > {
+  private static func spellings(_ canonical: [String], synonyms: String)
+    -> OrderedMap<String, String>
+  {
     var table = OrderedMap<String, String>()
     for word in canonical { table[word] = word }
     for group in synonyms.split(separator: ";").map(\.spaceSeparated) {

@@ -11,7 +11,8 @@ extension Automaton {
     // Build a cycle in the SCC that visits every acceptance mark.
     var (cycle, current, missing): ([Edge], Int, UInt64) = ([], cycleStart, allMarks)
     repeat {
-      let wanted = { (edge: Edge) in staysInSCC(edge) && (edge.marks & missing != 0 || missing == 0)
+      let wanted = { (edge: Edge) in
+        staysInSCC(edge) && (edge.marks & missing != 0 || missing == 0)
       }
       guard
         let start = shortestPath(

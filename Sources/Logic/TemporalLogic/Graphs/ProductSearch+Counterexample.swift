@@ -1,12 +1,45 @@
 import Determinism
 
 extension ProductSearch {
-  /// The edge by which a breadth-first search reached a product state.
-  private struct Parent {
-    /// The edge's source; -1 for a root.
-    var source: Int32 = -1
-    /// The edge's index among those of its source.
-    var ordinal: Int32 = 0
+  /// The parent pointers of a breadth-first search, reusable across searches.
+  private struct ParentPointers {
+    /// For each product state, the number of the last search that visited it.
+    var seenBy: [Int32]
+    /// The parent of each product state; -1 for a root.
+    var source: [Int32]
+    /// For each product state, the index of the parent's edge that reached it.
+    var ordinal: [Int32]
+    var search: Int32 = 0
+
+    init(count: Int) {
+      seenBy = Array(repeating: 0, count: count)
+      (source, ordinal) = (seenBy, seenBy)
+    }
+
+    mutating func grow(to count: Int) {
+      while seenBy.count < count {
+        seenBy.append(0)
+        source.append(0)
+        ordinal.append(0)
+      }
+    }
+
+    /// Starts a new search from the given roots.
+    mutating func beginSearch(at starts: [Int32]) {
+      search += 1
+      for start in starts { (seenBy[Int(start)], source[Int(start)]) = (search, -1) }
+    }
+
+    /// Records the parent edge of a state. Returns false if this search already visited the state.
+    mutating func setParentIfUnvisited(_ productState: Int32, from before: Int32, by number: Int32)
+      -> Bool
+    {
+      if seenBy[Int(productState)] == search { return false }
+      (seenBy[Int(productState)], source[Int(productState)], ordinal[Int(productState)]) = (
+        search, before, number
+      )
+      return true
+    }
   }
 
   /// A product edge on the counterexample path.
@@ -24,23 +57,28 @@ extension ProductSearch {
   mutating func buildCounterexample<Graph: FairGraph>(
     through component: PartialSCC, on graph: inout Graph
   ) throws(GraphError) -> LassoPath {
+    var parents = ParentPointers(count: productStates.count)
     let (floor, positions) = (Int32(component.first), positions)
     let starts = graph.initialStates.compactMap {
       stateIDs[hashKey(ProductState(state: $0, automaton: initial))]
     }
     if let cycleStart = starts.first(where: { positions[Int($0)] > floor }) {
-      return LassoPath(stem: [], cycle: try buildFairCycle(from: cycleStart, floor, on: &graph))
+      return LassoPath(
+        stem: [], cycle: try buildFairCycle(from: cycleStart, floor, &parents, on: &graph))
     }
-    let stem = try shortestPath(from: starts, above: .min, on: &graph) { _, target, _ in
+    let pathEdges = try shortestPath(from: starts, above: .min, &parents, on: &graph) {
+      _, target, _ in
       positions[Int(target)] > floor
     }
-    let cycle = try buildFairCycle(from: stem[stem.count - 1].target, floor, on: &graph)
-    return LassoPath(stem: stem.map(\.step), cycle: cycle)
+    return LassoPath(
+      stem: pathEdges.map(\.step),
+      cycle: try buildFairCycle(
+        from: pathEdges[pathEdges.count - 1].target, floor, &parents, on: &graph))
   }
 
   /// Builds a cycle through `cycleStart` that is accepting and satisfies all fairness constraints.
   private mutating func buildFairCycle<Graph: FairGraph>(
-    from cycleStart: Int32, _ floor: Int32, on graph: inout Graph
+    from cycleStart: Int32, _ floor: Int32, _ parents: inout ParentPointers, on graph: inout Graph
   ) throws(GraphError) -> [LassoPath.Step] {
     var (cycle, productState): ([LassoPath.Step], Int32) = ([], cycleStart)
     var (marks, fair, enabled): (UInt64, UInt64, UInt64) = (0, 0, 0)
@@ -50,7 +88,7 @@ extension ProductSearch {
       let missing = (marks: allMarks & ~marks, fair: (weak | strong & enabled) & ~fair)
       let isDue = missing != (0, 0) || starved?.isEmpty == false
       if !isDue, productState == cycleStart, !cycle.isEmpty { return cycle }
-      let pathEdges = try shortestPath(from: [productState], above: floor, on: &graph) {
+      let pathEdges = try shortestPath(from: [productState], above: floor, &parents, on: &graph) {
         edge, target, waiting in
         guard isDue else { return target == cycleStart }
         return edge.marks & missing.marks != 0 || edge.fair & missing.fair != 0
@@ -74,11 +112,10 @@ extension ProductSearch {
   /// - Parameter floor: The path enters only states whose entry in `positions` is greater.
   /// - Precondition: Such a path exists.
   private mutating func shortestPath<Graph: FairGraph>(
-    from starts: [Int32], above floor: Int32, on graph: inout Graph,
-    to isWanted: (Edge, Int32, [UInt64]) -> Bool
+    from starts: [Int32], above floor: Int32, _ parents: inout ParentPointers,
+    on graph: inout Graph, to isWanted: (Edge, Int32, [UInt64]) -> Bool
   ) throws(GraphError) -> [PathEdge] {
-    var parents = LookupTable<UInt64, Parent>()
-    for start in starts { parents.insert(UInt64(start), Parent()) }
+    parents.beginSearch(at: starts)
     var (queue, head) = (starts, 0)
     while head < queue.count {
       let source = queue[head]
@@ -91,30 +128,30 @@ extension ProductSearch {
         guard let target = stateIDs[hashKey(edge.target)], positions[Int(target)] > floor else {
           continue
         }
-        let parent = Parent(source: source, ordinal: Int32(index - first))
+        let ordinal = Int32(index - first)
         let state = productStates[Int(source)].state
         let waiting =
           floor < 0 ? [] : graph.inputsLeftWaiting(by: steps[Int(edge.step)], from: state)
-        if isWanted(edge, target, waiting) { return try path(to: parent, parents, on: &graph) }
-        if parents[UInt64(target)] != nil { continue }
-        parents.insert(UInt64(target), parent)
-        queue.append(target)
+        if isWanted(edge, target, waiting) {
+          return try reconstructPath(source, ordinal, parents, on: &graph)
+        }
+        if parents.setParentIfUnvisited(target, from: source, by: ordinal) { queue.append(target) }
       }
     }
     preconditionFailure("no path to a state that the search visited")
   }
 
-  /// Follows parent pointers to rebuild the path that ends with the edge `last`.
-  private mutating func path<Graph: FairGraph>(
-    to last: Parent?, _ parents: LookupTable<UInt64, Parent>, on graph: inout Graph
+  /// Follows parent pointers to rebuild the path that ends with edge `ordinal` of `source`.
+  private mutating func reconstructPath<Graph: FairGraph>(
+    _ source: Int32, _ ordinal: Int32, _ parents: ParentPointers, on graph: inout Graph
   ) throws(GraphError) -> [PathEdge] {
     var pathEdges: [PathEdge] = []
-    var next = last
-    while let parent = next, parent.source >= 0 {
+    var (source, ordinal) = (source, ordinal)
+    while source >= 0 {
       let first = edges.count
-      let productState = productStates[Int(parent.source)]
+      let productState = productStates[Int(source)]
       let enabled = try appendOutgoingEdges(productState, on: &graph)
-      let edge = edges[first + Int(parent.ordinal)]
+      let edge = edges[first + Int(ordinal)]
       edges.removeLast(edges.count - first)
       guard let target = stateIDs[hashKey(edge.target)] else {
         preconditionFailure("unknown state")
@@ -124,7 +161,8 @@ extension ProductSearch {
         isStutter: hasStutter && Int(edge.step) == steps.count - 1)
       pathEdges.append(
         PathEdge(step: step, marks: edge.marks, fair: edge.fair, enabled: enabled, target: target))
-      next = parents[UInt64(parent.source)]
+      ordinal = parents.ordinal[Int(source)]
+      source = parents.source[Int(source)]
     }
     return pathEdges.reversed()
   }
@@ -138,13 +176,14 @@ extension ProductSearch {
     within maxSteps: Int, on graph: inout Graph
   ) throws(GraphError) -> LassoPath? {
     var queue: [Int32] = []
-    var parents = LookupTable<UInt64, Parent>()
     for state in graph.initialStates {
       guard let start = findOrAddState(ProductState(state: state, automaton: initial)) else {
         return nil
       }
-      if parents.insert(UInt64(start), Parent()) == nil { queue.append(start) }
+      if !queue.contains(start) { queue.append(start) }
     }
+    var parents = ParentPointers(count: productStates.count)
+    parents.beginSearch(at: queue)
     var (head, depth, end) = (0, 0, queue.count)
     while head < queue.count {
       if head == end { (depth, end) = (depth + 1, queue.count) }
@@ -157,15 +196,20 @@ extension ProductSearch {
       if hasStutter, enabled == 0, let stay = steps.last,
         acceptsInfiniteStuttering(stay.letter, from: productState.automaton)
       {
+        let before = parents.source[Int(source)]
+        let pathEdges =
+          before < 0
+          ? [] : try reconstructPath(before, parents.ordinal[Int(source)], parents, on: &graph)
         return LassoPath(
-          stem: try path(to: parents[UInt64(source)], parents, on: &graph).map(\.step),
+          stem: pathEdges.map(\.step),
           cycle: [LassoPath.Step(from: productState.state, stay, isStutter: true)])
       }
       for index in first..<edges.count {
         guard let target = findOrAddState(edges[index].target) else { return nil }
-        if parents[UInt64(target)] != nil { continue }
-        parents.insert(UInt64(target), Parent(source: source, ordinal: Int32(index - first)))
-        queue.append(target)
+        parents.grow(to: productStates.count)
+        if parents.setParentIfUnvisited(target, from: source, by: Int32(index - first)) {
+          queue.append(target)
+        }
       }
     }
     return nil

@@ -70,32 +70,32 @@ struct ViolationFormatter {
     _ bindings: VariableBindings, since: RunPosition, at moment: RunPosition
   ) -> String {
     let age = moment.microseconds - min(since.microseconds, moment.microseconds)
-    let awaited = describeGoal(of: plan.property.formula, bindings, isAwaited: false)
-    let subject =
-      awaited.map { $0 + " is awaited" }
-      ?? describeBindings(bindings) + plan.property.bodyText + " is open"
+    var subject = describeBindings(bindings) + plan.property.bodyText + " is open"
+    if let facts = awaitedFacts(in: plan.property.formula, isGoal: false) {
+      let named = facts.flatMap(\.arguments).compactMap(\.variableIndex)
+      let namesAll = (0..<plan.property.quantifiedCount).allSatisfy(named.contains)
+      let goal = facts.map { describe($0, bindings) }.joined(separator: " or ")
+      subject = (namesAll ? "" : describeBindings(bindings)) + goal + " is awaited"
+    }
     return "\(subject) since step \(since.step) at \(Ticks(since.microseconds)), for \(Ticks(age))"
   }
 
-  /// The facts that `F q` or `G (p -> F q)` awaits, with their values; nil for other formulas.
-  private func describeGoal(of formula: FormulaID, _ bindings: VariableBindings, isAwaited: Bool)
-    -> String?
-  {
+  /// The facts of which `F q` or `G (p -> F q)` awaits one; nil for other formulas.
+  private func awaitedFacts(in formula: FormulaID, isGoal: Bool) -> [FactPattern]? {
     let store = plan.property.store
     let operands = store.operands(formula)
-    switch (store.topOperator(formula), isAwaited) {
+    switch (store.topOperator(formula), isGoal) {
     case (.always, false), (.implies, false):
       guard operands.dropLast().allSatisfy(store.isPropositional) else { return nil }
-      return operands.last.flatMap { describeGoal(of: $0, bindings, isAwaited: false) }
-    case (.eventually, false):
-      return describeGoal(of: store.leftOperand(formula), bindings, isAwaited: true)
+      return operands.last.flatMap { awaitedFacts(in: $0, isGoal: false) }
+    case (.eventually, false): return awaitedFacts(in: store.leftOperand(formula), isGoal: true)
     case (.or, true):
-      let parts = operands.compactMap { describeGoal(of: $0, bindings, isAwaited: true) }
-      return parts.count == operands.count ? parts.joined(separator: " or ") : nil
+      let parts = operands.compactMap { awaitedFacts(in: $0, isGoal: true) }
+      return parts.count == operands.count ? Array(parts.joined()) : nil
     case (.atom, true):
       guard case .pattern(let pattern)? = store.atomIndex(formula).map({ plan.property.atoms[$0] })
       else { return nil }
-      return describe(pattern, bindings)
+      return [pattern]
     default: return nil
     }
   }
