@@ -30,11 +30,11 @@ def readings(default=time.time, *, named=time.time):
 
 
 class SandboxTests(test_verdicts.NodeTest):
-    def with_library(self, code, source, fields, *words, first=""):
+    def with_library(self, code, source, fields, *words, first="", trusted=()):
         (self.folder / "lib.py").write_text(textwrap.dedent(source))
         node = f"""
     {first}
-    sandbox("lib")
+    sandbox("lib", trusted={trusted})
     def on_start(self, ctx):
         import lib
         ctx.emit("chose", lib.start())
@@ -93,14 +93,24 @@ class SandboxTests(test_verdicts.NodeTest):
         self.with_library(0, source, "n: 1", "run")
         # The helper may be older than the sandbox, and hold the real clock.
         (self.folder / "helper.py").write_text(HELPER.replace("time.time_ns()", "10**18"))
-        self.with_library(0, source, "n: 1", "run", first="import helper")
+        self.with_library(0, source, "n: 1", "run", first="import helper", trusted=["helper"])
+        early = self.with_library(65, source, "n: 1", "run", first="import helper")
+        self.assertIn("helper was imported before the sandbox", early)
+
+    def test_a_late_import_has_a_fixed_time_and_fixed_numbers(self):
+        late = "import contextlib, queue, random, time\nSTART, NUMBER = time.time(), random.random()\n"
+        late += "with contextlib.suppress(queue.Empty): queue.Queue().get(timeout=100)\n"
+        (self.folder / "late.py").write_text(late)
+        for statement in ("import late", "late = importlib.import_module('late')"):
+            source = f"import importlib\ndef start():\n {statement}\n assert late.START == 10**9\n return int(late.NUMBER * 99)\n"
+            self.with_library(0, source, "n: 2", "run", "--verify")
 
     def test_a_timed_wait_takes_the_nodes_time(self):
         source = """
             import contextlib, queue, threading, time
             def start():
-                assert not threading.Event().wait(100)
-                with contextlib.suppress(queue.Empty): queue.Queue().get(timeout=100)
+                assert not threading.Event().wait(100) and not threading.Event().wait(-1)
+                with contextlib.suppress(queue.Empty): queue.SimpleQueue().get(timeout=100)
                 assert 200 <= time.time() - 10**9 < 201
                 return 1
             """
@@ -110,6 +120,8 @@ class SandboxTests(test_verdicts.NodeTest):
         for helper, use, reason in [
             ("from threading import Timer", "helper.Timer(2, int).start()", "no threads"),
             ("import threading\nthreading.Thread().start()", "0", "no threads"),
+            ("from logging.handlers import QueueListener", "helper.QueueListener(0).start()", "no threads"),
+            ("from importlib import import_module", "helper.import_module('sqlite3')", "compiled"),
             ("from signal import alarm", "helper.alarm(9)", "signal.alarm"),
             ("from uuid import uuid1", "helper.uuid1()", "uuid1"),
             ("import sqlite3", "0", "trusted=['sqlite3']"),

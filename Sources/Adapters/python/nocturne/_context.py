@@ -38,7 +38,7 @@ def note_early_imports(names: list[str], is_served: bool = False) -> None:
     if _is_served and _early_imports:
         raise RuntimeError(
             f"{_early_imports[0]} was imported before the sandbox, so it may hold the real time: "
-            f'call sandbox("{_early_imports[0]}") first, and import it after that'
+            f"call `sandbox` first, and import {_early_imports[0]} after that"
         )
 
 

@@ -57,7 +57,7 @@ def imports_of(module: ModuleType) -> set[str]:
         kind = type(value)
         if issubclass(kind, ModuleType):
             names.add(vars(value).get("__name__"))
-        elif issubclass(kind, (type, FunctionType, type(len))):
+        elif issubclass(kind, (type, FunctionType, type(len))) or "cython" in kind.__name__:
             names.add(getattr(value, "__module__", None))
         names.add(kind.__module__)
     return {package for package in map(package_of, names) if is_foreign(package)}

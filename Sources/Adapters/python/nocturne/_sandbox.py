@@ -54,6 +54,7 @@ from ._surroundings import (
     _drawing,
     _files,
     _generator,
+    _import_module,
     _monotonic_clock,
     _node,
     _refusal,
@@ -61,6 +62,7 @@ from ._surroundings import (
     _sleep,
     _wall_clock,
     guard,
+    imported_inside,
     importing,
     is_importing,
     watch_generators,
@@ -181,6 +183,7 @@ _HARMLESS = {
 }
 _DIVERTED: list[tuple[Any, str, Callable[..., Any]]] = [
     *((time, name, each) for name, each in _REPLACED[time].items()),
+    (importlib, "import_module", _import_module),
     (os, "urandom", _REPLACED[os]["urandom"]),
     *(
         (module, name, _refusal(f"{module.__name__}.{name}"))
@@ -195,8 +198,6 @@ _DIVERTED: list[tuple[Any, str, Callable[..., Any]]] = [
         for name in names
     ),
 ]
-# Their top levels have had the real clock.
-_IMPORTED_EARLY = frozenset(sys.modules)
 _WRAPPERS = (staticmethod, classmethod)
 _GENERATORS = (random.Random, random.SystemRandom)
 _METHODS = (MethodType, BuiltinMethodType)
@@ -249,11 +250,8 @@ class _Dependencies:
 
 def install(libraries: list[str], trusted: Iterable[str]) -> None:
     """See `nocturne.sandbox`."""
-    early = [name for name in libraries if name in _IMPORTED_EARLY and is_foreign(package_of(name))]
-    _context.note_early_imports(early)
     names = tuple(name + "." for name in libraries)
     guard(names, _DIVERTED)
-    random.seed(0)  # For the libraries' top levels.
     with importing():
         for name in libraries:
             importlib.import_module(name)
@@ -338,7 +336,7 @@ def install(libraries: list[str], trusted: Iterable[str]) -> None:
 
     real_import = builtins.__import__
     # The compiled packages that each import has led to. A later run must meet the same refusal.
-    compiled: dict[tuple[str, str], set[str]] = {}
+    compiled: dict[tuple[str, str, str], set[str]] = {}
 
     def sandboxed_import(name: str, globals: Any = None, *values: Any, **options: Any) -> Any:
         """Covers the imports inside the library's functions, and later imports of its parts."""
@@ -347,16 +345,20 @@ def install(libraries: list[str], trusted: Iterable[str]) -> None:
         is_dependency = package_of(importer) in dependencies.packages - dependencies.trusted
         if is_importing() or not (is_library or is_dependency or (name + ".").startswith(names)):
             return real_import(name, globals, *values, **options)
-        with importing():
+        statement = (importer, name, repr(values[1:]))
+        with contextlib.nullcontext() if statement in compiled else importing():
             module = real_import(name, globals, *values, **options)
-        if (importer, name) not in compiled or loaded != len(sys.modules):
+        if statement not in compiled:
             dependencies.packages.update(filter(is_foreign, [package_of(module.__name__)]))
-            compiled.setdefault((importer, name), set()).update(dependencies.find_compiled())
-        patch_new_modules()
-        dependencies.refuse(compiled[importer, name])
+            compiled[statement] = dependencies.find_compiled()
+            patch_new_modules()
+        dependencies.refuse(compiled[statement])
         return stand_ins.get(module, module) if is_library else module
 
     dependencies.refuse(dependencies.find_compiled())
+    # Their top levels have had the real clock.
+    early = dependencies.packages - dependencies.trusted - imported_inside
+    _context.note_early_imports(sorted(name for name in early if modules_of([name])))
     patch_new_modules()
     watch_generators()
     builtins.__import__ = sandboxed_import

@@ -8,11 +8,13 @@ import datetime
 import functools
 import gc
 import os
+import queue
 import random
 import sys
 import threading
 import time
 from collections.abc import Callable, Iterator
+from importlib.util import resolve_name
 from threading import get_ident
 from types import BuiltinMethodType, FrameType
 from typing import Any
@@ -37,9 +39,9 @@ _packages: list[str] = []
 # The generators that are older than the nodes, and their states. No step may change them.
 _watched: list[random.Random] = []
 _states: list[Any] = []
-# The thread that is importing a library, if any, and the generator for that time.
-_importers: list[int] = []
-_import_generator = random.Random(0)
+# The imports of libraries that are in progress, and the modules that they have loaded.
+_imports: list[_Import] = []
+imported_inside: set[str] = set()
 
 
 class Surroundings:
@@ -95,46 +97,71 @@ def _surroundings() -> Surroundings:
     return ctx._surroundings
 
 
+class _Import:
+    """The clock and the random numbers of a module's top level, which runs once for all nodes."""
+
+    def __init__(self) -> None:
+        self.thread = get_ident()
+        self.random = random.Random(0)
+        self.elapsed = self.readings = 0
+
+    def read_clock(self) -> int:
+        """The time at which a run starts, unless a loop waits for the clock."""
+        self.readings += 1
+        self.elapsed += 0 if self.readings <= 100 * _QUICK_READINGS else 1_000
+        return _EPOCH + self.elapsed
+
+
 def is_importing() -> bool:
-    return get_ident() in _importers
+    return bool(_imports) and _imports[-1].thread == get_ident()
 
 
 @contextlib.contextmanager
 def importing() -> Iterator[None]:
-    """A module's top level runs once for all nodes. So it gets a run's start, and fixed numbers."""
-    _importers.append(get_ident())
+    state, loaded = random.getstate(), set(sys.modules)
+    random.seed(0)
+    _imports.append(_Import())
     try:
         yield
     finally:
-        _importers.pop()
+        _imports.pop()
+        random.setstate(state)
+        imported_inside.update(sys.modules.keys() - loaded)
 
 
 def _wall_clock() -> int:
-    return _EPOCH if _importers else _surroundings().read_clock()
+    return (_imports[-1] if _imports else _surroundings()).read_clock()
 
 
 def _monotonic_clock() -> int:
-    if _importers:
-        return _EPOCH
+    if _imports:
+        return _wall_clock()
     own = _surroundings()
     own.latest = max(own.latest, own.read_clock())
     return own.latest
 
 
 def _sleep(seconds: float) -> None:
-    if not _importers:
-        _surroundings().elapsed += round(seconds * SECOND)
+    if seconds < 0:
+        raise ValueError("sleep length must be non-negative")
+    (_imports[-1] if _imports else _surroundings()).elapsed += round(seconds * SECOND)
 
 
 def _generator() -> random.Random:
-    if _importers:
-        return _import_generator
+    if _imports:
+        return _imports[-1].random
     own = _surroundings()
     if own.random is None:
         ctx = _node()
         # `check` refuses so large a choice. With a small one, it would prove too little.
         own.random = random.Random(ctx.choose(2**30))
     return own.random
+
+
+def _import_module(name: str, package: str | None = None) -> Any:
+    """Does what an `import` statement of the library would do."""
+    importer = {"__name__": _packages[0][:-1]}
+    return __import__(resolve_name(name, package), importer, None, ["__name__"])
 
 
 def _drawing(name: str) -> Callable[..., Any]:
@@ -204,7 +231,8 @@ def _divert_method(owner: type, name: str, stand_in: Callable[..., Any]) -> None
 
     @functools.wraps(real)
     def method(*values: Any, **options: Any) -> Any:
-        return (stand_in if is_importing() or _is_in_library() else real)(*values, **options)
+        is_ours = is_importing() or _is_in_library(but_not_through=("pdb.",))
+        return (stand_in if is_ours else real)(*values, **options)
 
     setattr(owner, name, method)
 
@@ -213,7 +241,7 @@ def _wait(condition: threading.Condition, timeout: float | None = None) -> bool:
     """No other thread can end a wait, so all of its time passes."""
     if timeout is None:
         _refuse("the library waits for another thread, and the sandbox has no threads")
-    _sleep(timeout or 0)
+    _sleep(max(timeout or 0, 0))
     return False
 
 
@@ -257,6 +285,8 @@ def guard(prefixes: tuple[str, ...], diverted: list[tuple[Any, str, Callable[...
         replace_everywhere([(old, _Diverted(old, new)) for old, new in reals] + _divert_calendar())
         _divert_method(threading.Thread, "start", _refusal("threads"))
         _divert_method(threading.Condition, "wait", _wait)
+        # The compiled form would wait in real time.
+        vars(queue)["SimpleQueue"] = vars(queue)["_PySimpleQueue"]
         real_seed = random.Random.seed
 
         def seed(self: random.Random, a: Any = None, version: int = 2) -> None:

@@ -30,7 +30,8 @@ struct Continuation {
     var run = simulate(scenario)
     guard run.violations.isEmpty else { return run }
     guard let record = run.record, record.ending == .eventLimit else {
-      let awaitsHealing = scenario.liveness == nil && progress.awaitHealing(run.record)
+      let awaitsHealing =
+        scenario.liveness == nil && !progress.awaitingHealing(in: run.record).isEmpty
       if !run.pending.isEmpty, !(awaitsHealing && endsFaults) {
         run = continuing(scenario, after: run, addsPhase: endsFaults)
       }
@@ -58,9 +59,9 @@ struct Continuation {
     // Progress was due within the scenario's duration. That counts unless a longer run refutes it.
     var stalls = scenario.liveness != nil || strategy == .seeds ? first.stalls : []
     let scale = scenario.timeScale(countingFaults: !endsFaults, after: first.record)
-    // Only the faults that the hunt has added may end early.
-    let healing =
-      addsPhase && scenario.liveness == nil ? endsFaults ? scenario.duration : scale : nil
+    // If the hunt has added no fault, the scenario's own take their whole time.
+    let endOfFaults = endsFaults ? scenario.duration : scale
+    let healing = addsPhase && scenario.liveness == nil ? endOfFaults : nil
     var isBeforeDeadline = false
     /// False for a property whose own deadline, or that of the system, has not passed.
     func isDue(_ stall: HuntReport.Violation) -> Bool {
@@ -70,7 +71,9 @@ struct Continuation {
     for length in Self.lengths + Self.lengthsUntilDeadline {
       if !Self.lengths.contains(length), stalls.isEmpty || stalls.contains(where: isDue) { break }
       let extra = scale * length
-      guard let (longer, deadline) = try? extending(scenario, by: extra, healingAt: healing) else {
+      guard extra.microseconds < Sampler.maxDuration / 2,
+        let (longer, deadline) = try? extending(scenario, by: extra, healingAt: healing)
+      else {
         // No run can be long enough.
         if scale > scenario.duration, !addsPhase { isBeforeDeadline = true }
         break
@@ -79,6 +82,7 @@ struct Continuation {
       run.isCutShort = later.record?.ending.limit != nil && later.violations.isEmpty
       if run.isCutShort {
         if length <= Self.shortestToReport { stalls = [] }
+        if run.pending.isEmpty { run.pending = progress.awaitingHealing(in: first.record) }
         break
       }
       // A system that never rests always has some young obligation.
@@ -86,10 +90,9 @@ struct Continuation {
         $0.since > longer.duration.microseconds - extra.microseconds / 2
           && !progress.persistent.contains($0.violation.property)
       }
-      later.isContinued = !first.pending.isEmpty
+      later.isContinued = first.isContinued || !first.pending.isEmpty
       if later.pending.isEmpty, later.violations.isEmpty || later.record == nil { return later }
-      let hasAddedDeadline = healing != nil && schema.implements.contains(.deadline)
-      if !later.violations.isEmpty, !hasAddedDeadline { return later }
+      if !later.violations.isEmpty, healing == nil || !mayBeLate(later, longer) { return later }
       // The deadline of an added phase may grow with the run, so a longer run may still meet it.
       guard length >= Self.shortestToReport else { continue }
       stalls = later.violations + later.stalls
@@ -101,6 +104,16 @@ struct Continuation {
       (run.pending, run.isCutShort) = (stalls.map { ($0, 0) }, true)
     }
     return run
+  }
+
+  /// Whether all violations of a run come when the deadline of its liveness phase has passed.
+  private func mayBeLate(_ run: Run, _ scenario: Scenario) -> Bool {
+    guard schema.implements.contains(.deadline), let phase = scenario.liveness else { return false }
+    let deadline = ((phase.after ?? .zero) + phase.within).microseconds
+    return run.violations.allSatisfy { violation in
+      let result = run.record?.properties.first { $0.name == violation.property }?.result
+      return result?.violation?.microseconds ?? 0 >= deadline
+    }
   }
 
   /// Returns the scenario with more time at its end, and the deadline that was declared for it.
@@ -125,7 +138,7 @@ struct Continuation {
     // The queue of a slow link has no bound. Δ stops growing, so that a deadline can be reached.
     if scenario.gst == .never {
       let queueing = min(extra, scenario.duration * (Self.lengths.last ?? 1))
-      longer.delta = max(written.longestLinkDelay, written.limitsBandwidth ? queueing : Ticks(1))
+      longer.delta = max(written.linkDelay(at: .max), written.limitsBandwidth ? queueing : Ticks(1))
     }
     guard schema.implements.contains(.deadline) else { return (try longer.validated(), nil) }
     // The system's own deadline counts, but not with the other delays and timeouts of `calm`.
@@ -142,7 +155,7 @@ struct Continuation {
       scenario.timeScale(countingFaults: false), scenario.declaredDeadline(schema)
     )
     let longest = (lengths.suffix(1) + lengthsUntilDeadline).map { scale * $0 }
-    return (longest.first { $0 > deadline ?? .zero } ?? longest[0]) * 2
+    return (longest.first { $0 > deadline ?? .zero } ?? longest[longest.count - 1]) * 2
   }
 }
 
@@ -173,13 +186,17 @@ struct ProgressDemands: Sendable {
     mayUseHealing = hello.isEmpty && system.schema.facts?.propositionIndex(of: "healed") != nil
   }
 
-  /// Whether a run needs a liveness phase before anything is due. Such a property is vacuous
-  /// without one, and not pending.
-  func awaitHealing(_ record: RunRecord?) -> Bool {
-    let idle = record?.properties.count {
+  /// The properties that need a liveness phase before anything is due. They are vacuous without
+  /// one, and not pending.
+  func awaitingHealing(in record: RunRecord?) -> [(violation: HuntReport.Violation, since: UInt64)]
+  {
+    let idle = (record?.properties ?? []).filter {
       liveness.contains($0.name) && $0.result.verdict == .vacuous
     }
-    return idle ?? 0 > 0 && (namesHealing || mayUseHealing && idle == liveness.count)
+    guard namesHealing || mayUseHealing && idle.count == liveness.count else { return [] }
+    return idle.map {
+      (.init(property: $0.name, verdict: .presumablyViolated, explanation: "", scenario: nil), 0)
+    }
   }
 }
 
@@ -200,8 +217,10 @@ extension Scenario {
   ///   - record: A run, whose messages show how long a slow link takes.
   func timeScale(countingFaults: Bool = true, after record: RunRecord? = nil) -> Ticks {
     let storeFaults = stores.flatMap(\.value.faults)
-    var times = [duration, gst, longestLinkDelay] + links.compactMap(\.reorder?.by)
-    times += stores.map { Ticks($0.value.delay.sampler.quantile(at: .max)) } + storeFaults.map(\.by)
+    // The longest delay of a heavy tail would be years.
+    let rare = UInt64.max - .max / 1_000
+    var times = [duration, gst, linkDelay(at: rare)] + links.compactMap(\.reorder?.by)
+    times += stores.map { Ticks($0.value.delay.sampler.quantile(at: rare)) } + storeFaults.map(\.by)
     times += (costs + classes.flatMap(\.value.costs)).map { Ticks($0.value.nanoseconds / 1_000) }
     let rates = links.map(\.bytesPerSecond) + bandwidth.flatMap { [$0.incoming, $0.outgoing] }
     if let slowest = rates.compactMap(\.self).filter({ $0 > 0 }).min() {
@@ -231,9 +250,10 @@ extension Scenario {
     !bandwidth.isEmpty || links.contains { $0.bytesPerSecond ?? 0 > 0 }
   }
 
-  fileprivate var longestLinkDelay: Ticks {
+  /// A quantile of the slowest link's delay.
+  fileprivate func linkDelay(at quantile: UInt64) -> Ticks {
     let parts = [\LinkRule.delay, \.jitter, \.relay].map { path in
-      links.compactMap { $0[keyPath: path]?.sampler.quantile(at: .max) }.max() ?? 0
+      links.compactMap { $0[keyPath: path]?.sampler.quantile(at: quantile) }.max() ?? 0
     }
     return parts.reduce(.zero) { $0 + Ticks($1) }
   }
