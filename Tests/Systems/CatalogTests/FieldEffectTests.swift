@@ -156,8 +156,15 @@ struct FieldEffectTests {
       if known.contains(path) { return [] }
       if case .list(let item) = shape { return missing(item, path + ".0") }
       if case .map(_, let value) = shape { return missing(value, path + ".wal") }
-      return shape.fields.isEmpty
-        ? [path] : shape.fields.flatMap { missing($0.shape, "\(path).\($0.name)") }
+      let parts = fields(of: shape)
+      return parts.isEmpty ? [path] : parts.flatMap { missing($0.shape, "\(path).\($0.name)") }
+    }
+    func fields(of shape: ValueSyntax) -> [FieldDocumentation] {
+      switch shape {
+      case .object(_, let fields): fields
+      case .either(let shapes): shapes.flatMap(fields(of:))
+      case .scalar, .words, .map, .list, .anything: []
+      }
     }
     #expect(Scenario.mapping.documentation().flatMap { missing($0.shape, $0.name) } == [])
   }
