@@ -90,8 +90,8 @@ struct CheckSpillTests {
   func disk() {
     let folder = SpillFolder(path: "folder", subject: "two-phase-commit")
     for (error, code) in [
-      (BlockStoreError.ioFailure(name: "block-3", reason: "full"), CheckDiagnostic.unwrittenSpill),
-      (.missing("block-3"), .damagedSpill),
+      (BlockStoreError.ioFailure(name: "block-3", reason: "full"), SpillDiagnostic.writeFailed),
+      (.missing("block-3"), .damaged),
     ] {
       let refusal = folder.runFailure(for: .store(error)).writeDiagnostics(CapturedConsole())
       #expect(refusal.exit == .inputOutput)

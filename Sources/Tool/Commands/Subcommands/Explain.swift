@@ -12,6 +12,7 @@ extension Subcommand {
   /// All diagnostic codes of the program.
   static let diagnostics = DiagnosticRegistry([
     OptionDiagnostic.self, UsageDiagnostic.self, RunDiagnostic.self, CheckDiagnostic.self,
+    CheckpointDiagnostic.self, SpillDiagnostic.self,
     StoredResultDiagnostic.self, ClaimDiagnostic.self, HistoryDiagnostic.self,
     ScenarioDiagnostic.self, LogicDiagnostic.self, SpecDiagnostic.self,
   ])

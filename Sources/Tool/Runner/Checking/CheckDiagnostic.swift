@@ -1,6 +1,6 @@
 public import Diagnostics
 
-/// The diagnostic codes for an invalid model, scenario or option of `check`, and for its files.
+/// The diagnostic codes for an invalid model, scenario or option of `check`.
 public enum CheckDiagnostic: String, DiagnosticCode {
   case unknownSubject = "no-such-model"
   case unsupportedField = "not-explored"
@@ -9,16 +9,6 @@ public enum CheckDiagnostic: String, DiagnosticCode {
   case badBound = "bad-bound"
   case unsupportedReduction = "no-such-reduction"
   case engineFailure = "not-explorable"
-  case cannotCheckpoint = "not-checkpointed"
-  case noCheckpoint = "no-checkpoint"
-  case checkpointInUse = "taken-checkpoint"
-  case damagedCheckpoint = "damaged-checkpoint"
-  case otherCheckpoint = "other-checkpoint"
-  case unwrittenCheckpoint = "unwritten-checkpoint"
-  case cannotSpill = "not-spilled"
-  case spillFolderInUse = "taken-spill-folder"
-  case unwrittenSpill = "unwritten-spill"
-  case damagedSpill = "damaged-spill"
 
   public var explanation: Explanation {
     switch self {
@@ -59,72 +49,6 @@ public enum CheckDiagnostic: String, DiagnosticCode {
         "The model cannot be explored",
         "It is too large for its formulas, does not support an option, or is inconsistent, which is a bug.",
         example: "nocturne check two-phase-commit")
-    case .cannotCheckpoint:
-      Explanation(
-        "This kind of search cannot be saved",
-        """
-        Only breadth-first searches are saved, not random walks. The graph for temporal formulas \
-        is rebuilt after the search of states.
-        """, example: "nocturne check philosophers --search random --checkpoint saved")
-    case .noCheckpoint:
-      Explanation(
-        "There is no checkpoint in the folder",
-        """
-        '--checkpoint DIR' begins a search and saves it there, the first time after '--checkpoint-every'; \
-        '--resume DIR' continues it.
-        """, example: "nocturne check two-phase-commit --resume saved")
-    case .checkpointInUse:
-      Explanation(
-        "Another process saves to the folder of '--checkpoint'",
-        "Each search needs a folder of its own. A process that was killed does not keep it.",
-        example: "nocturne check two-phase-commit --checkpoint saved")
-    case .damagedCheckpoint:
-      Explanation(
-        "A checkpoint is damaged",
-        "Each of its files has a checksum, and one was truncated or changed. Start again.",
-        example: "nocturne check two-phase-commit --resume saved")
-    case .otherCheckpoint:
-      Explanation(
-        "A checkpoint belongs to another search",
-        """
-        The version, the model, its variant and bounds, the scenario, the properties and the \
-        reductions must be those that the search began with. Limits and the number of workers may \
-        differ.
-        """, example: "nocturne check two-phase-commit --bounds managers=4 --resume saved")
-    case .unwrittenCheckpoint:
-      Explanation(
-        "A checkpoint could not be written",
-        """
-        The search stops, because further work could be lost. The previous checkpoint, if any, is \
-        intact: make room, and continue with '--resume'.
-        """, example: "nocturne check two-phase-commit --checkpoint /full/saved")
-    case .cannotSpill:
-      Explanation(
-        "This kind of search cannot spill to disk",
-        """
-        '--spill' works for breadth-first searches, also with '--reduce symmetry'. Random walks, \
-        '--reduce por' and the graph for temporal formulas must fit in memory.
-        """, example: "nocturne check philosophers --search random --spill /tmp/spill")
-    case .spillFolderInUse:
-      Explanation(
-        "Another process uses the folder of '--spill'",
-        "Each check needs its own folder. If a check is killed, the next one in that folder removes its files.",
-        example: "nocturne check two-phase-commit --spill /tmp/spill")
-    case .unwrittenSpill:
-      Explanation(
-        "The search could not spill to disk",
-        """
-        The disk may be full, or the folder gone. The search stops and removes its files. Each \
-        state takes 16 bytes on disk, plus its full size until it is expanded.
-        """,
-        example:
-          "nocturne check two-phase-commit --bounds managers=9 --memory '64 MiB' --spill /full/spill"
-      )
-    case .damagedSpill:
-      Explanation(
-        "A spilled file is damaged",
-        "Each file has a checksum in memory. Somebody else has changed one, or the disk is not sound.",
-        example: "nocturne check two-phase-commit --spill /tmp/spill")
     }
   }
 }

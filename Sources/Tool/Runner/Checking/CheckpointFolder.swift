@@ -35,7 +35,7 @@ public struct CheckpointFolder: Sendable {
     }
     if resumes, !hasCheckpoint {
       throw .checkInputError(
-        words, CheckDiagnostic.noCheckpoint, "'\(path)' holds no checkpoint",
+        words, CheckpointDiagnostic.noCheckpoint, "'\(path)' holds no checkpoint",
         hint: "begin with '--checkpoint \(path)'")
     }
     if !resumes, let name = store.unrelatedFile {
@@ -51,7 +51,7 @@ public struct CheckpointFolder: Sendable {
     } catch { throw .file(error) }
     guard let lock else {
       throw .checkCommandError(
-        words, CheckDiagnostic.checkpointInUse, "another process saves to '\(path)'",
+        words, CheckpointDiagnostic.folderInUse, "another process saves to '\(path)'",
         hint: "name another folder, or wait until it has ended")
     }
     let interval = 1_000 * intervalMilliseconds
@@ -64,7 +64,7 @@ public struct CheckpointFolder: Sendable {
   }
 
   func runFailure(for error: CheckpointError, subject: String) -> RunFailure {
-    func fileError(_ file: String, _ code: CheckDiagnostic, _ message: String, hint: String)
+    func fileError(_ file: String, _ code: CheckpointDiagnostic, _ message: String, hint: String)
       -> [Diagnostic]
     {
       .wholeFileError(Path.join(path, file), code, message, hint: hint)
@@ -76,23 +76,21 @@ public struct CheckpointFolder: Sendable {
       : "make room, or name a folder on another disk, and start again"
     return switch error {
     case .writeFailed(.missing(let file)):
-      .storage(fileError(file, .unwrittenCheckpoint, "it is missing", hint: makeRoom))
+      .storage(fileError(file, .writeFailed, "it is missing", hint: makeRoom))
     case .writeFailed(.ioFailure(let file, let reason)):
-      .storage(fileError(file, .unwrittenCheckpoint, reason, hint: makeRoom))
+      .storage(fileError(file, .writeFailed, reason, hint: makeRoom))
     case .store(.ioFailure(let file, let reason)):
-      .storage(fileError(file, .damagedCheckpoint, reason, hint: "check the file's permissions"))
+      .storage(fileError(file, .damaged, reason, hint: "check the file's permissions"))
     case .store(.missing(let file)):
       .diagnostics(
-        fileError(file, .damagedCheckpoint, "this part of the checkpoint is missing", hint: restart)
-      )
+        fileError(file, .damaged, "this part of the checkpoint is missing", hint: restart))
     case .damaged(let file):
       .diagnostics(
-        fileError(file, .damagedCheckpoint, "this part of the checkpoint is damaged", hint: restart)
-      )
+        fileError(file, .damaged, "this part of the checkpoint is damaged", hint: restart))
     case .mismatch(let owner):
       .diagnostics(
         fileError(
-          "head", .otherCheckpoint, "the checkpoint belongs to another search",
+          "head", .fromAnotherSearch, "the checkpoint belongs to another search",
           hint: "it belongs to: \(owner.isEmpty ? "an unknown search" : owner)"))
     case .unsupportedForCompoundSearch:
       unsupportedSearchError(
@@ -109,6 +107,6 @@ public struct CheckpointFolder: Sendable {
     -> RunFailure
   {
     .checkCommandError(
-      [subject, "--\(optionName)"], CheckDiagnostic.cannotCheckpoint, message, hint: hint)
+      [subject, "--\(optionName)"], CheckpointDiagnostic.unsupportedSearch, message, hint: hint)
   }
 }

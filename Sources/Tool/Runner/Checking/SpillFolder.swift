@@ -24,7 +24,7 @@ package struct SpillFolder {
       switch error {
       case .taken:
         throw .checkCommandError(
-          words, CheckDiagnostic.spillFolderInUse, "another process spills to '\(path)'",
+          words, SpillDiagnostic.folderInUse, "another process spills to '\(path)'",
           hint: "name another folder, or wait until it has ended")
       case .occupied(let name):
         throw .checkCommandError(
@@ -40,19 +40,19 @@ package struct SpillFolder {
     switch error {
     case .unavailable(let reason):
       .checkCommandError(
-        [subject, "--spill"], CheckDiagnostic.cannotSpill, reason,
+        [subject, "--spill"], SpillDiagnostic.unsupportedSearch, reason,
         hint:
           "only 'bfs' searches for state properties can spill, with '--reduce none' or 'symmetry'"
       )
     case .damaged(let file), .store(.missing(let file)):
       .storage(
         .wholeFileError(
-          Path.join(path, file), CheckDiagnostic.damagedSpill, "this part of the search is damaged",
+          Path.join(path, file), SpillDiagnostic.damaged, "this part of the search is damaged",
           hint: "check the disk, and that no other program writes there; then start again"))
     case .store(.ioFailure(let file, let reason)):
       .storage(
         .wholeFileError(
-          Path.join(path, file), CheckDiagnostic.unwrittenSpill, reason,
+          Path.join(path, file), SpillDiagnostic.writeFailed, reason,
           hint:
             "make room, or name a folder on another disk, and start again; or allow more '--memory'"
         ))
