@@ -15,14 +15,17 @@ function groups(items, size = 3) {
   return found;
 }
 
-/** Names or shortens hashes, and replaces characters that could hide or reorder text. */
+/** Names or shortens hashes, and escapes characters that could hide or reorder text. */
 function readable(text) {
   const name = (hash) => (Object.hasOwn(data.names, hash) ? data.names[hash] : `${hash}…`);
+  const isNumber = (digits) => /^0{8}|^\d{24,}…?$/.test(digits);
   return text
-    .replace(/([0-9a-f]{12})(?:[0-9a-f]{12,}…?|…+)/g, (_, hash) => name(hash))
-    .replace(/\b(?:[A-Z]\w*\.)+(?=[A-Z]\w*\()/g, "") // Swift prints a type with its module.
-    .replace(/[\p{Cc}\p{Cf}]/gu, "\uFFFD");
+    .replace(/(?<![0-9a-f])([0-9a-f]{12})(?:[0-9a-f]{12,}…?|…+)/g, (digits, hash) => (isNumber(digits) ? digits : name(hash)))
+    .replace(/[\p{Cc}\p{Cf}]/gu, (character) => `\\u{${character.codePointAt(0).toString(16)}}`);
 }
+
+/** Swift prints the types in a fact with their module. */
+const withoutModules = (fact) => fact.replace(/(?<=\(|: )(?:[A-Z]\w*\.)+(?=[A-Z]\w*\()/g, "");
 
 const steps = data.steps.map((fields, index) => {
   const [number, time, originNumber, round, isPartitioned] = fields;
@@ -30,7 +33,7 @@ const steps = data.steps.map((fields, index) => {
   const [facts, log, dropped, changes, state, message, actions] = fields.slice(11);
   return {
     index, number, time, originNumber, round, isPartitioned, node, action, from, label, input, forgery, state, message,
-    facts: texts(facts),
+    facts: texts(facts).map(withoutModules),
     log: texts(log),
     specActions: texts(actions),
     dropped: groups(texts(dropped)).map(([label, to, reason]) => ({ label, to, reason })),
@@ -42,6 +45,8 @@ const steps = data.steps.map((fields, index) => {
 
 // In a search, all starts have the number 0. The last one stands for them.
 const stepByNumber = new Map(steps.map((step) => [step.number, step]));
+// So the address of a start also has its position.
+const addressOf = (step) => `#step=${step.number}${stepByNumber.get(step.number) === step ? "" : `.${step.index}`}`;
 const stepsOfNode = new Map();
 {
   let highestRound = 0;
@@ -50,7 +55,10 @@ const stepsOfNode = new Map();
     const own = stepsOfNode.get(step.node);
     step.previous = own.at(-1);
     own.push(step);
-    step.origin = step.originNumber ? stepByNumber.get(step.originNumber) : undefined;
+    // A search numbers all starts 0, which also stands for no cause.
+    const start = stepsOfNode.get(step.from || step.node)?.[0];
+    const followsStart = start?.number === 0 && ["deliver", "drop", "timer", "stored"].includes(step.action) && !step.forgery;
+    step.origin = step.originNumber ? stepByNumber.get(step.originNumber) : followsStart ? start : undefined;
     step.origin?.effects.push(step);
     // A forger can name any round.
     step.beginsRound = !step.forgery && step.round > highestRound;
@@ -132,7 +140,7 @@ function oneLine(value, room = 120) {
     const separator = content ? (closing === ")" ? "=" : ": ") : "";
     line += value.shape === LIST ? content : readable(part.key) + separator + content;
   }
-  return readable(value.text) + line + closing;
+  return readable(value.text) + line + (value.text === "(" && value.parts.length === 1 ? "," : "") + closing;
 }
 
 /** Everything that a search looks at, in lower case. */

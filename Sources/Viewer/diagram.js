@@ -142,6 +142,8 @@ class Diagram {
     const input = step.from ? step.input.replace(` from ${step.from}`, "") : step.input;
     return [
       step === loopStart && span("badge", "loop starts"),
+      step.index > 0 && step.number > steps[step.index - 1].number + 1 && step.node !== "model" && hasClock
+        && span("badge", `${step.number - steps[step.index - 1].number - 1} left out`),
       step.beginsRound && span("badge", `round ${step.round}`),
       step.forgery && span("badge bad", step.forgery.includes("corrupted") ? "corrupted" : step.forgery.includes("forged") ? "forged" : "Byzantine"),
       span(FAULTS.has(step.action) ? "fault" : "", readable(input)),

@@ -1,6 +1,6 @@
 // The panel beside the diagram: the selected step, or all nodes at that moment.
 
-const stepLink = (step, text = `step ${step.number}`) => element("a", { href: `#step=${step.number}` }, text);
+const stepLink = (step, text = `step ${step.number}`) => element("a", { href: addressOf(step) }, text);
 const heading = (text) => element("h3", {}, text);
 const lines = (title, items) => (items.length > 0 ? [heading(title), element("ul", {}, items.map((item) => element("li", {}, item)))] : []);
 
@@ -35,8 +35,11 @@ function tree(value, path, selected) {
 function changeTable(changes) {
   const cell = (value, absent) => element("td", {}, value ? oneLine(value) || "present" : span("dim", absent));
   const breakable = (path) => path.split(/(?=[.[])/).flatMap((piece) => [piece, element("wbr")]);
-  const rows = changes.map(({ path, before, after }) =>
-    element("tr", {}, element("td", {}, breakable(readable(path) || "the state")), cell(before, "absent"), cell(after, "removed")));
+  const rows = changes.map(({ path, before, after }) => {
+    const looksEqual = before && after && oneLine(before) === oneLine(after);
+    const second = looksEqual ? cell(undefined, "changed where this line is cut, or in its type") : cell(after, "removed");
+    return element("tr", {}, element("td", {}, breakable(readable(path) || "the state")), cell(before, "absent"), second);
+  });
   const titles = ["field", "before", "after"].map((title) => element("th", {}, title));
   return element("table", { id: "changes" }, element("tr", {}, titles), rows);
 }

@@ -23,7 +23,8 @@ function menu(id, all, names) {
 function startViewer() {
   const linked = linkSteps(document.getElementById("answer"));
   // A stall has no violating step, but its verdict names the step since which something is awaited.
-  let selected = stepByNumber.get(data.violating.at(-1)) ?? loopStart ?? linked[0] ?? steps.at(-1);
+  const first = stepByNumber.get(data.violating.at(-1)) ?? loopStart ?? linked[0] ?? steps.at(-1);
+  let selected = first;
   let [past, shown, matches] = [undefined, steps, []];
 
   const types = [...new Set(steps.filter((step) => step.from || step.node === "model").map((step) => step.label))].sort();
@@ -55,7 +56,7 @@ function startViewer() {
 
   function select(step) {
     selected = step;
-    history.replaceState(null, "", `#step=${step.number}`);
+    history.replaceState(null, "", addressOf(step));
     update();
   }
 
@@ -66,7 +67,8 @@ function startViewer() {
   }
 
   function followAddress() {
-    selected = stepByNumber.get(Number(/^#step=(\d+)$/.exec(location.hash)?.[1])) ?? selected;
+    const [, number, position] = /^#step=(\d+)(?:\.(\d+))?$/.exec(location.hash) ?? [];
+    selected = steps[position] ?? stepByNumber.get(Number(number)) ?? first;
     update();
   }
 

@@ -68,6 +68,23 @@ class Replica(Node):
 serve(Replica, "toy", fault_model="crash", facts=[Fact("wrong")])
 """
 
+# Changes values only where a short text would hide it.
+SUBTLE = """
+from nocturne import *
+class Replica(Node):
+    def on_start(self, ctx):
+        class Local: pass
+        self.local, self.wide = Local(), {name: name * 9 for name in "abcdefghijkl"}
+        self.long, self.big, self.call, self.order = "x" * 500, 10**30, "A.Put(1)", {"a": 1, "b": 2}
+        setattr(self, "odd-name", 1)
+        ctx.send(ctx.me, "GO", {})
+    @message("GO")
+    def go(self, ctx, sender, body):
+        self.long, self.big, self.call, self.order = "x" * 499 + "y", 10**30 + 1, "B.Put(1)", {"b": 2, "a": 1}
+        ctx.emit("wrong")
+serve(Replica, "toy", fault_model="crash", facts=[Fact("wrong")])
+"""
+
 HISTORY = """
 {:process 0, :type :invoke, :f :write, :value 1}
 {:process 0, :type :ok, :f :write, :value 1}
@@ -185,11 +202,27 @@ class PageTests(unittest.TestCase):
         self.assertGreater(page.locator(".row").count(), 15)
 
     def test_a_step_names_its_action_of_the_module(self):
-        for words in (["replay", "--seed", "2"], ["check"]):
+        for words in (["replay", "--seed", "2"], ["check"], ["hunt", "--runs", "20"]):
             page = self.open(self.make(*words, "signed-vote", "--case", "broken", "--spec"))
             page.fill("#search", "VoteOnce!Vote")
             page.press("#search", "Enter")
             expect(page.locator("#panel")).to_contain_text(re.compile("TLA[+] actions.*VoteOnce!Vote"))
+
+    def test_every_change_is_listed_as_it_is(self):
+        page = self.open(self.make_toy(SUBTLE, replicas=1))
+        rows = [row.locator("td").all_inner_texts() for row in page.locator("#changes tr").all()[1:]]
+        self.assertEqual([row[0] for row in rows], ["long", "big", "call", "order"])
+        self.assertIn("changed where this line is cut", rows[0][2])
+        self.assertEqual([row[2] for row in rows[1:]], [str(10**30 + 1), '"B.Put(1)"', '{"b": 2, "a": 1}'])
+        page.locator(".tree summary", has_text="wide").locator("a").click()
+        expect(page.locator("#panel h2")).to_contain_text("Step 1")
+
+    def test_a_search_links_a_message_to_the_start_that_sent_it(self):
+        source = SUBTLE.replace("Local()", "0").replace("odd-name", "odd").replace("ctx.me,", "1 - ctx.me,")
+        page = self.open(self.make_toy(source, "check", "--bounds", "timers=0", replicas=2))
+        sender = re.search("from (replica .)", page.locator("#panel p").first.inner_text())[1]
+        page.locator("#panel p a").click()
+        expect(page.locator("#panel h2")).to_contain_text(f"Step 0: {sender}")
 
     def test_hostile_text_runs_nothing(self):
         path = self.make_toy(SLOW)
@@ -226,6 +259,8 @@ class PageTests(unittest.TestCase):
 
     def test_every_command_has_a_page_that_fits_a_narrow_window(self):
         (self.folder / "history.edn").write_text(HISTORY)
+        shutil.copytree(self.folder, self.folder / "other")
+        self.assertNotEqual(*(self.make("history", "check", name + "history.edn") for name in ("", "other/")))
         (self.folder / "Clock.tla").write_text(CLOCK)
         (self.folder / "Clock.cfg").write_text("SPECIFICATION Spec\nPROPERTY Returns\n")
         quick = SLOW.replace("72", "3")

@@ -2,7 +2,7 @@ name: noc-partition-heal
 about: >-
   Four replicas are partitioned for ten seconds. Three against one: the three are a quorum and continue, after a view
   change if the one is the primary. Two against two: neither side decides. All commands complete once the partition
-  heals and the pending view change finishes. Nothing forks either way.
+  heals and the pending view change finishes. Only the published design forks.
 system: nocturne
 n: 4
 f: 1

@@ -74,7 +74,9 @@ public struct SpecResult: Canonical {
 
   /// The actions that steps have matched since an earlier result, each with the module's name.
   public func actions(since earlier: Self) -> [String] {
-    zip(actions, earlier.actions).filter { $0.matched > $1.matched }.map { "\(name)!\($0.0.name)" }
+    zip(actions, earlier.actions).compactMap {
+      $0.matched > $1.matched ? "\(name)!\($0.name)" : nil
+    }
   }
 
   /// Adds up the results of several cases, by module.

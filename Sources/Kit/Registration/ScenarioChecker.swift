@@ -15,16 +15,15 @@ struct ScenarioChecker<N: Node> {
   let blueprint: Blueprint<N>
   let scenario: Scenario
   let settings: CheckSettings
+  /// The modules that are requested.
+  let specs: [SpecBinding]
 
   /// Model checks a scenario's properties, then the steps against each requested module.
   ///
   /// Each module gets a search of its own, without any reduction: a mapping sees every step and
   /// every field, and so can distinguish the runs that a reduction treats as one.
   @_semantics("optimize.sil.specialize.generic.never")
-  func check(
-    _ request: ModelCheckRequest, specs: [SpecBinding]
-  ) throws(ModelCheckError) -> CheckOutcome {
-    let specs = specs.filter { request.properties.contains($0.property) }
+  func check(_ request: ModelCheckRequest) throws(ModelCheckError) -> CheckOutcome {
     if specs.isEmpty { return try checkProperties(request) }
     var own = request
     own.properties.removeAll(where: specs.map(\.property).contains)
@@ -160,6 +159,7 @@ struct ScenarioChecker<N: Node> {
       (request.options.usesPartialOrderReduction, request.options.usesSymmetry) = (false, false)
     }
     request.properties = spec.map { [$0.property] } ?? plan.checked.map(\.name)
+    plan.tracedSpecs = specs
     plan.shouldStop = request.options.limits.shouldStop
     plan.savesCheckpoints = request.options.checkpoints != nil
     let temporal = (plan.isFair && plan.awaited == nil ? plan.checked : []).compactMap {

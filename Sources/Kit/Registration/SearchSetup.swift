@@ -19,7 +19,9 @@ struct SearchPlan<N: Node> {
   /// The formulas that end items of the prefix.
   var goals: [Property<N.S.Fact>] = []
   /// The module that the steps are checked against.
-  var spec: (binding: SpecBinding, cluster: MappedCluster<N>)?
+  var spec: SpecBinding?
+  /// The modules whose actions a counterexample names.
+  var tracedSpecs: [SpecBinding] = []
 }
 
 /// One search of a scenario, with its cluster built and ready for the model checker.
@@ -58,7 +60,7 @@ struct SearchSetup<N: Node> {
       blueprint: blueprint, scenario: scenario, check: check, plan: plan, cluster: cluster,
       cryptographer: cryptographer)
     setup.plan.goals = try setup.compilePrefixGoals()
-    setup.plan.spec = spec.map { ($0, mapped) }
+    setup.plan.spec = spec
     var system =
       blueprint.byzantine?.makeTransitionSystem(setup)
       ?? ClusterSystem(setup.makeSetting(of: cluster, views: nil) { $0 })
@@ -90,7 +92,11 @@ struct SearchSetup<N: Node> {
       !scenario.bandwidth.isEmpty || costs.contains { $0.value != .zero }
       || scenario.links.contains { $0.bytesPerSecond ?? 0 > 0 }
     setting.bounds.mayStayDown = scenario.nodesStoppedForGood
-    setting.stepMonitor = plan.spec.flatMap { try? MappingMonitor($0, $1, unwrap: unwrap) }
+    let mapped = MappedCluster(scenario, self.cluster, adversary: check.byzantine.nodes)
+    setting.stepMonitor = plan.spec.flatMap { try? MappingMonitor($0, mapped, unwrap: unwrap) }
+    setting.tracedMonitors = plan.tracedSpecs.compactMap {
+      try? MappingMonitor($0, mapped, unwrap: unwrap)
+    }
     let groups = scenario.activeClientGroups
     // A client's pause decides which operations overlap. Its load already limits how often it ends.
     if groups.contains(where: { $0.load.model == .closed }) {

@@ -35,7 +35,10 @@ struct StateDifference {
   ) {
     if Self.areEqual(before, after) { return }
     keys.append(key)
+    let known = changes.count
     compareUnequal(before, after, at: path())
+    // The difference may lie where the texts are cut, or only in the order of the parts.
+    if changes.count == known, before is any Equatable { record(path(), before, after) }
     keys.removeLast()
   }
 

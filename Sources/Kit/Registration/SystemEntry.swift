@@ -88,8 +88,11 @@ public struct SystemEntry: Sendable {
       }
     }
     search = { scenario, check, request, specs throws(ModelCheckError) in
-      try ScenarioChecker(blueprint: blueprint, scenario: scenario, settings: check).check(
-        request, specs: specs)
+      let wanted = specs.filter { request.properties.contains($0.property) }
+      return try ScenarioChecker(
+        blueprint: blueprint, scenario: scenario, settings: check, specs: wanted
+      )
+      .check(request)
     }
     specRefusal = { binding, scenario, adversary throws(SpecError) in
       try binding.refusal(blueprint, scenario, adversary: adversary)

@@ -69,7 +69,7 @@ package struct ValueView {
       self.init(scalar: "\(value)")
     } else {
       let fields = mirror.children.enumerated().map { index, child in
-        (child.label.map { String($0.trimmingPrefix(".")) } ?? String(index), child.value)
+        (child.label.flatMap { $0.utf8.first == 0x2E ? nil : $0 } ?? String(index), child.value)
       }
       self.init(.record, "{", fields)
       isWrapper = style == .struct && fields.count == 1

@@ -157,6 +157,14 @@ class FileTests(unittest.TestCase):
             files = self.context(log, Draws(seed), power_loss=True).files
             self.assertEqual(files.open("data/log", "rb").read(), b"kept")
 
+    def test_a_library_has_the_clock_of_the_handlers_context(self):
+        module = sys.modules["timed"] = types.ModuleType("timed")
+        exec("import time\ndef handler(ctx): return time.time()", vars(module))
+        sandbox(module)
+        first, second = self.context(), self.context()
+        first.advance(3_000_000)
+        self.assertEqual([round(module.handler(each)) - 10**9 for each in (first, second)], [3, 0])
+
     def test_pathlib_cannot_reach_the_machine(self):
         module = sys.modules["modern"] = types.ModuleType("modern")
         exec("import datetime\nfrom pathlib import Path\nfrom stat import S_ISDIR\nHOME = Path('/')", vars(module))

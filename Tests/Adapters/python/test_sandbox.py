@@ -95,7 +95,7 @@ class SandboxTests(test_verdicts.NodeTest):
         (self.folder / "helper.py").write_text(HELPER.replace("time.time_ns()", "10**18"))
         self.with_library(0, source, "n: 1", "run", first="import helper", trusted=["helper"])
         early = self.with_library(65, source, "n: 1", "run", first="import helper")
-        self.assertIn("helper was imported before the sandbox", early)
+        self.assertIn("helper was imported outside the sandbox", early)
 
     def test_a_late_import_has_a_fixed_time_and_fixed_numbers(self):
         late = "import contextlib, queue, random, time\nSTART, NUMBER = time.time(), random.random()\n"
@@ -104,6 +104,8 @@ class SandboxTests(test_verdicts.NodeTest):
         for statement in ("import late", "late = importlib.import_module('late')"):
             source = f"import importlib\ndef start():\n {statement}\n assert late.START == 10**9\n return int(late.NUMBER * 99)\n"
             self.with_library(0, source, "n: 2", "run", "--verify")
+        (self.folder / "late.py").write_text("")
+        self.assertIn("late was imported outside", self.with_library(1, source, "n: 1", "run", first="import late"))
 
     def test_a_timed_wait_takes_the_nodes_time(self):
         source = """
@@ -111,7 +113,9 @@ class SandboxTests(test_verdicts.NodeTest):
             def start():
                 assert not threading.Event().wait(100) and not threading.Event().wait(-1)
                 with contextlib.suppress(queue.Empty): queue.SimpleQueue().get(timeout=100)
-                assert 200 <= time.time() - 10**9 < 201
+                lock = threading.Lock()
+                assert lock.acquire(timeout=1) and not lock.acquire(timeout=50)
+                assert 250 <= time.time() - 10**9 < 251
                 return 1
             """
         self.with_library(0, source, "n: 1\nduration: 300 s", "run")
@@ -135,7 +139,7 @@ class SandboxTests(test_verdicts.NodeTest):
                 output = self.with_library(65 if use == "0" else 1, source, "n: 1", "run")
                 self.assertIn(reason, " ".join(output.split()))
         early = self.with_library(65, "", "n: 1", "run", first="import lib")
-        self.assertIn("imported before the sandbox", early)
+        self.assertIn("imported outside the sandbox", early)
 
     def test_a_call_to_the_machine_panics_even_if_it_is_caught(self):
         source = """

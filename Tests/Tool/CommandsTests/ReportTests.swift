@@ -59,7 +59,7 @@ struct ReportTests {
       ("latencyUs/consensus/max", 9_000), ("latencyUs/final/min", 112_000),
       ("latencyUs/final/max", 311_000),
       ("faultWindows/0/recoveryUs", 111_000), ("phasesUs/0/value", 202_000),
-      ("phasesUs/4/value", 300_000),
+      ("phasesUs/5/value", 300_000),
     ]
     for (path, number) in expected {
       #expect(value("cases/0/" + path, in: json) == number, "\(path)")

@@ -26,20 +26,19 @@ _CONTAINERS = (dict, list, tuple)
 current: Context | None = None
 # Set by `sandbox`.
 make_surroundings: Callable[[], Surroundings] | None = None
-_early_imports: list[str] = []
-_is_served = False
+early_imports: list[str] = []
+# Whether this process hosts nodes for Nocturne.
+is_served = False
 
 
-def note_early_imports(names: list[str], is_served: bool = False) -> None:
-    """Refuses libraries that were imported before `sandbox`, but not in a test's own process."""
-    global _is_served
-    _early_imports.extend(names)
-    _is_served |= is_served
-    if _is_served and _early_imports:
-        raise RuntimeError(
-            f"{_early_imports[0]} was imported before the sandbox, so it may hold the real time: "
-            f"call `sandbox` first, and import {_early_imports[0]} after that"
-        )
+def refusal_of_early_imports(names: list[str]) -> str | None:
+    """A package must be imported inside `sandbox`, but not in a test's own process."""
+    if not (is_served and names):
+        return None
+    return (
+        f"{names[0]} was imported outside the sandbox, so it may hold the real time: call "
+        "`sandbox` before you import it, and name it there if the library imports it only later"
+    )
 
 
 def to_json(value: Any) -> str:

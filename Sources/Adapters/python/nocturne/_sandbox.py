@@ -228,24 +228,25 @@ class _Dependencies:
         self.packages = set(filter(is_foreign, map(package_of, libraries)))
         self.done: set[str] = set()
 
-    def find_compiled(self) -> set[str]:
-        """The packages with compiled code, among the modules that are new since the last call."""
-        compiled = set()
+    def find_obstacle(self) -> str | None:
+        """The reason to refuse the modules that are new since the last call, if there is one."""
+        compiled, early = set(), set()
         while new := modules_of(self.packages - self.trusted).keys() - self.done:
             self.done |= new
             for name in new:
                 if is_compiled(name, sys.modules[name]):
                     compiled.add(package_of(name))
+                if name == package_of(name) and name not in imported_inside:
+                    early.add(name)
                 self.packages |= imports_of(sys.modules[name])
-        return compiled
-
-    def refuse(self, compiled: set[str]) -> None:
-        if compiled:
-            _refuse(
-                f"the library uses compiled code in {', '.join(sorted(compiled))}, and the sandbox "
-                "cannot see whether that reads a clock, a file or random numbers. If it does not, "
-                f"pass trusted={sorted(self.trusted | compiled)} to `sandbox`"
-            )
+        _context.early_imports += sorted(early)
+        if not compiled:
+            return _context.refusal_of_early_imports(sorted(early))
+        return (
+            f"the library uses compiled code in {', '.join(sorted(compiled))}, and the sandbox "
+            "cannot see whether that reads a clock, a file or random numbers. If it does not, "
+            f"pass trusted={sorted(self.trusted | compiled)} to `sandbox`"
+        )
 
 
 def install(libraries: list[str], trusted: Iterable[str]) -> None:
@@ -335,8 +336,8 @@ def install(libraries: list[str], trusted: Iterable[str]) -> None:
                 patch(module, name)
 
     real_import = builtins.__import__
-    # The compiled packages that each import has led to. A later run must meet the same refusal.
-    compiled: dict[tuple[str, str, str], set[str]] = {}
+    # The refusal that each import has led to. A later run must meet the same.
+    obstacles: dict[tuple[str, str, str], str | None] = {}
 
     def sandboxed_import(name: str, globals: Any = None, *values: Any, **options: Any) -> Any:
         """Covers the imports inside the library's functions, and later imports of its parts."""
@@ -346,19 +347,18 @@ def install(libraries: list[str], trusted: Iterable[str]) -> None:
         if is_importing() or not (is_library or is_dependency or (name + ".").startswith(names)):
             return real_import(name, globals, *values, **options)
         statement = (importer, name, repr(values[1:]))
-        with contextlib.nullcontext() if statement in compiled else importing():
+        with contextlib.nullcontext() if statement in obstacles else importing():
             module = real_import(name, globals, *values, **options)
-        if statement not in compiled:
+        if statement not in obstacles:
             dependencies.packages.update(filter(is_foreign, [package_of(module.__name__)]))
-            compiled[statement] = dependencies.find_compiled()
+            obstacles[statement] = dependencies.find_obstacle()
             patch_new_modules()
-        dependencies.refuse(compiled[statement])
+        if reason := obstacles[statement]:
+            _refuse(reason)
         return stand_ins.get(module, module) if is_library else module
 
-    dependencies.refuse(dependencies.find_compiled())
-    # Their top levels have had the real clock.
-    early = dependencies.packages - dependencies.trusted - imported_inside
-    _context.note_early_imports(sorted(name for name in early if modules_of([name])))
+    if reason := dependencies.find_obstacle():
+        _refuse(reason)
     patch_new_modules()
     watch_generators()
     builtins.__import__ = sandboxed_import

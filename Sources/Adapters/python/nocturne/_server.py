@@ -106,7 +106,13 @@ def serve(
     if intercept:
         intercept(system, declared)
     else:
-        _host(system, to_json(declared))
+        _context.is_served = True
+        try:
+            if refusal := _context.refusal_of_early_imports(_context.early_imports):
+                raise RuntimeError(refusal)
+            _host(system, to_json(declared))
+        finally:
+            _context.is_served = False
 
 
 def _initial_abstraction(node: type[Node]) -> Mapping[str, Any]:
@@ -115,7 +121,6 @@ def _initial_abstraction(node: type[Node]) -> Mapping[str, Any]:
 
 
 def _host(system: System, hello: str) -> None:
-    _context.note_early_imports([], is_served=True)
     if os.getenv("NOCTURNE_IDENTIFY"):
         hello += " " + _code_digest()
     if os.isatty(0):

@@ -283,7 +283,8 @@ class Describer:
                 description["$value"] = contents(value, path)
             for field, each in _fields(value, slots):
                 if type(field) is not str or not field.isidentifier() or field in description:
-                    raise CannotDescribe(path, f"{field!r} is not the name of one attribute")
+                    error = CannotDescribe(path, f"{field!r} is not the name of one attribute")
+                    self.error, field = self.error or error, repr(field)
                 description[field] = self.value(each, (path, ".{}", field))
             return description
 

@@ -17,7 +17,7 @@ from collections.abc import Callable, Iterator
 from importlib.util import resolve_name
 from threading import get_ident
 from types import BuiltinMethodType, FrameType
-from typing import Any
+from typing import Any, cast
 
 from . import _context
 from ._context import SECOND, Context
@@ -83,7 +83,18 @@ def _node() -> Context:
             "a sandboxed library can use files, clocks and `random` only in a step; "
             "a test needs a `TestContext`"
         )
-    return _context.current
+    return _context.current if _context.is_served else _context_of_handler() or _context.current
+
+
+def _context_of_handler() -> Context | None:
+    """A test can have several contexts. This is the argument of the innermost call that has one."""
+    frame: FrameType | None = sys._getframe()
+    while frame:
+        for name in frame.f_code.co_varnames[: frame.f_code.co_argcount]:
+            if issubclass(type(value := frame.f_locals.get(name)), Context):
+                return cast(Context, value)
+        frame = frame.f_back
+    return None
 
 
 def _files() -> Files:
@@ -237,12 +248,30 @@ def _divert_method(owner: type, name: str, stand_in: Callable[..., Any]) -> None
     setattr(owner, name, method)
 
 
-def _wait(condition: threading.Condition, timeout: float | None = None) -> bool:
+def _wait(awaited: object, timeout: float | None = None) -> bool:
     """No other thread can end a wait, so all of its time passes."""
     if timeout is None:
         _refuse("the library waits for another thread, and the sandbox has no threads")
     _sleep(max(timeout or 0, 0))
     return False
+
+
+def _change_built_in(kind: type, methods: dict[str, Any]) -> None:
+    (attributes,) = gc.get_referents(vars(kind))
+    attributes.update(methods)
+    ctypes.pythonapi.PyType_Modified(ctypes.py_object(kind))
+
+
+def _divert_locks() -> None:
+    kind = type(threading.Lock())
+    real = kind.acquire
+
+    def acquire(lock: Any, blocking: bool = True, timeout: float = -1) -> bool:
+        if timeout > 0 and lock.locked() and _is_in_library():
+            return _wait(lock, timeout)
+        return real(lock, blocking, timeout)
+
+    _change_built_in(kind, {"acquire": acquire})
 
 
 def _divert_calendar() -> list[tuple[Any, Any]]:
@@ -262,9 +291,7 @@ def _divert_calendar() -> list[tuple[Any, Any]]:
         return cls.fromtimestamp(time.time())
 
     for kind, methods in [(datetime.datetime, (now, utcnow)), (datetime.date, (today,))]:
-        (attributes,) = gc.get_referents(vars(kind))
-        attributes.update({each.__name__: classmethod(each) for each in methods})
-        ctypes.pythonapi.PyType_Modified(ctypes.py_object(kind))
+        _change_built_in(kind, {each.__name__: classmethod(each) for each in methods})
     return [
         (each, getattr(each.__self__, each.__name__))
         for each in gc.get_objects()
@@ -285,6 +312,7 @@ def guard(prefixes: tuple[str, ...], diverted: list[tuple[Any, str, Callable[...
         replace_everywhere([(old, _Diverted(old, new)) for old, new in reals] + _divert_calendar())
         _divert_method(threading.Thread, "start", _refusal("threads"))
         _divert_method(threading.Condition, "wait", _wait)
+        _divert_locks()
         # The compiled form would wait in real time.
         vars(queue)["SimpleQueue"] = vars(queue)["_PySimpleQueue"]
         real_seed = random.Random.seed

@@ -7,7 +7,13 @@ from pathlib import Path
 
 import pytest
 
+from . import _context
 from .testing import File, Simulator
+
+
+def pytest_runtest_teardown() -> None:
+    """A `TestContext` must not give its clock to a later test."""
+    _context.current = None
 
 
 @pytest.fixture

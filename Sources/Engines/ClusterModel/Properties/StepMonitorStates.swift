@@ -45,14 +45,12 @@ final class StepMonitorStates<N: Node>: AnyStepMonitorStates {
     return after
   }
 
-  /// Replays a run, and adds each step's actions and the first mismatch to its trace. The interned
+  /// Replays a run, and adds its first mismatch to its trace. The interned
   /// state cannot give that, because all runs with a mismatch share one state.
   func explain(_ moves: [TracedMove], in trace: inout ExampleTrace) {
     var (monitor, counts) = (states[0], result)
     for (index, traced) in moves.enumerated() {
-      let earlier = counts
       if let event = events[traced.move.factBatch] { monitor.observe(event, &counts) }
-      trace.events[index].specActions = counts.actions(since: earlier)
       guard var mismatch = monitor.mismatch else { continue }
       mismatch.step = trace.events[index].step
       (trace.mismatch, trace.explanation) = (mismatch, mismatch.explanation)

@@ -58,6 +58,8 @@ public struct ClusterSetting<N: Node> {
   /// Checks every step against a specification. A search with it must have no ``properties``, no
   /// reduction and no checkpoints.
   public var stepMonitor: (any StepMonitor<N>)?
+  /// The monitors that name the TLA+ actions of a counterexample's steps. They decide nothing.
+  public var tracedMonitors: [any StepMonitor<N>] = []
   /// The `until` formulas of the prefix, in order. See ``ClusterSystem/start(after:)``.
   public var prefixGoals: [Property<N.S.Fact>] = []
   /// Whether there is a prefix, which may crash nodes.

@@ -50,9 +50,11 @@ private struct TraceBuilder<N: Node>: StepTableUser {
   /// The monitor of a property that is no formula, and its violation.
   private var other: (monitor: any Monitor<N.S.Fact>, violation: Violation?)?
   private var pendingCauses: [(cause: Cause, step: UInt64)] = []
+  private var specs: [(monitor: any StepMonitor<N>, result: SpecResult)]
 
   init(_ nodes: NodeSteps<N>, property name: String) {
     (self.nodes, steps, values) = (nodes, nodes.steps, nodes.values)
+    specs = values.setting.tracedMonitors.map { ($0, $0.initialResult) }
     let property = values.setting.properties.first { $0.name == name }
     monitor = property?.formula.flatMap { FormulaProperty.makeMonitor([$0]) }
     monitor?.runDidStart(correct: nodes.rules.correctNodes)
@@ -79,6 +81,7 @@ private struct TraceBuilder<N: Node>: StepTableUser {
       let choices = steps.results[Int(move.result)].choices.map(String.init).joined(separator: ", ")
       if move.kind.runsNode { replayStepIntoEntry(traced, &event) }
       if move.kind == .crash {
+        addActions(of: .crash(rules.routes.nodeID(nodeIndex)), to: &event)
         addFacts(nodes.factsOfCrash(at: id).map { ($0, .latch) }, of: traced, to: &event)
       }
       if !choices.isEmpty {
@@ -121,6 +124,12 @@ private struct TraceBuilder<N: Node>: StepTableUser {
     let nodeIndex = Int(traced.move.node)
     let result = nodes.repeatStep(of: traced.move, from: traced.before, tick: traced.tick)
     event.log = result.log
+    let step = NodeStep(
+      node: rules.routes.nodeID(nodeIndex), isByzantine: rules.isByzantine(nodeIndex),
+      state: result.node,
+      input: values.nodeInput(of: Event(of: traced.move), at: locals[traced.before].snapshot),
+      effects: result.effects)
+    addActions(of: .step(step), to: &event)
     let old = values.snapshots[locals[traced.before].snapshot].node
     if traced.move.kind == .start {
       event.state = values.setting.describe?(old ?? result.node) ?? []
@@ -145,6 +154,15 @@ private struct TraceBuilder<N: Node>: StepTableUser {
       }
     }
     addFacts(facts, of: traced, to: &event)
+  }
+
+  private mutating func addActions(of step: NodeEvent<N>, to event: inout TraceEntry) {
+    for (index, (earlier, counts)) in specs.enumerated() {
+      var (monitor, result) = (earlier, counts)
+      monitor.observe(step, &result)
+      event.specActions += result.actions(since: counts)
+      specs[index] = (monitor, result)
+    }
   }
 
   private mutating func addFacts(

@@ -38,12 +38,12 @@ extension Simulator {
         && hosts[Int(entry.to)].identity.index != entry.from
         && !isConnection(Int(entry.from), Int(entry.to))
     }
-    var lost: [UInt32] = []
-    queue.forEach { if isMessageBetweenNodes($0) { lost.append($0.slot) } }
+    var lost: [EventQueue.Entry] = []
+    queue.forEach { if isMessageBetweenNodes($0) { lost.append($0) } }
     queue.removeAll(where: isMessageBetweenNodes)
-    for number in lost {
-      slab.releaseReference(number)
-      meter.recordDrop(.schedule, at: now)
+    for entry in lost {
+      recordDrop(.schedule, entry.slot, to: Int(entry.to), order: entry.order)
+      slab.releaseReference(entry.slot)
     }
   }
 

@@ -57,7 +57,7 @@ extension Divergence {
   private static func firstDifferingRange(_ left: RunDigests, _ right: RunDigests) -> Range<UInt64>
   {
     let common = Array(zip(left.digests, right.digests))
-    let low = common.prefixCount { $0.0 == $0.1 }
+    let low = common.prefixCount { one, other in one == other }
     let start = UInt64(low) * RunDigests.interval + 1
     let end = low < common.count ? start + RunDigests.interval : max(left.events, right.events) + 1
     return start..<max(start, end)

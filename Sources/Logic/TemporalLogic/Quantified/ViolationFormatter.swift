@@ -17,15 +17,23 @@ struct ViolationFormatter {
     _ bindings: VariableBindings, _ letter: UInt64, at moment: RunPosition
   ) -> Violation {
     var steps: [UInt64] = []
+    var showsVariables = false
     let parts = plan.atoms.indices.map { index -> String in
       let (facts, factSteps) = supportingFacts(of: plan.atoms[index], bindings)
       steps += factSteps
-      let holds = letter >> UInt64(index) & 1 == 1
-      let head = "\(plan.table.atoms[index]) \(holds ? "holds" : "fails")"
-      return facts.isEmpty ? head : "\(head), by \(facts.joined(separator: " and "))"
+      let (atom, verb) = (
+        plan.table.atoms[index], letter >> UInt64(index) & 1 == 1 ? "holds" : "fails"
+      )
+      let position = plan.property.store.atoms.firstIndex(of: atom)
+      if facts.isEmpty, let position, case .pattern(let pattern) = plan.property.atoms[position] {
+        return "\(describe(pattern, bindings)) \(verb)"
+      }
+      showsVariables = true
+      return "\(atom) \(verb)" + (facts.isEmpty ? "" : ", by \(facts.joined(separator: " and "))")
     }
     var violation = Violation(
-      at: moment, describeBindings(bindings) + parts.joined(separator: "; "))
+      at: moment, (showsVariables ? describeBindings(bindings) : "") + parts.joined(separator: "; ")
+    )
     for step in steps.sorted()
     where step > 0 && step != moment.step && violation.against.last != step {
       violation.against.append(step)
@@ -73,9 +81,8 @@ struct ViolationFormatter {
     var subject = describeBindings(bindings) + plan.property.bodyText + " is open"
     if let facts = awaitedFacts(in: plan.property.formula, isGoal: false) {
       let named = facts.flatMap(\.arguments).compactMap(\.variableIndex)
-      let namesAll = (0..<plan.property.quantifiedCount).allSatisfy(named.contains)
       let goal = facts.map { describe($0, bindings) }.joined(separator: " or ")
-      subject = (namesAll ? "" : describeBindings(bindings)) + goal + " is awaited"
+      subject = describeBindings(bindings, unless: named) + goal + " is awaited"
     }
     return "\(subject) since step \(since.step) at \(Ticks(since.microseconds)), for \(Ticks(age))"
   }
@@ -114,12 +121,14 @@ struct ViolationFormatter {
     return proposition.name + (parts.isEmpty ? "" : "(\(parts.joined(separator: ", ")))")
   }
 
-  private func describeBindings(_ bindings: VariableBindings) -> String {
+  /// The values of the variables; nothing if the rest of the text has `named` them all.
+  private func describeBindings(_ bindings: VariableBindings, unless named: [Int] = []) -> String {
+    if (0..<plan.property.quantifiedCount).allSatisfy(named.contains) { return "" }
     let parts = (0..<plan.property.quantifiedCount).map { variable in
       let (name, kind) = plan.property.variables[variable]
       return "\(name) = \(base.formatValue(bindings[variable], kind))"
     }
-    return parts.isEmpty ? "" : parts.joined(separator: ", ") + ": "
+    return parts.joined(separator: ", ") + ": "
   }
 
   // MARK: Facts

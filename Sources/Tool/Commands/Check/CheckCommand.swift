@@ -113,6 +113,7 @@ struct CheckCommand {
       let details =
         ["check", record.variant, record.caseName ?? "default"]
         + record.settings.filter { !$0.hasPrefix("variant ") }
+        + [Option.bounds, .search, .seed, .reduce].flatMap { arguments.words(of: $0).dropFirst() }
       FailurePage(shown)?.save(subject: record.model, details: details, arguments, console)
     }
     if Interrupt.isRequested { console.writeErrorLine("interrupted before the end") }

@@ -11,7 +11,8 @@ extension FailurePage {
   func save(
     subject: String, details: [String], _ arguments: ParsedArguments, _ console: any Console
   ) {
-    let name = ([property] + details.filter { $0 != "default" }).joined(separator: ",")
+    let name = ([property] + details.filter { $0 != "default" } + (isShort ? ["short"] : []))
+      .joined(separator: ",")
     let path = "\(FileName.percentEncoded(subject))/pages/\(FileName.percentEncoded(name)).html"
     save(to: Path.join(arguments.resultsFolder, path), console)
   }
@@ -22,13 +23,19 @@ extension FailurePage {
       try ChecksummedFile.writeHTML(page: html, at: path)
       console.writeErrorLine("page: \(path)")
     } catch {
-      console.writeErrorLine("warning: the failure has no page: \(error.diagnostic.message)")
+      console.writeErrorLine(
+        "warning: the failure has no page at '\(path)': \(error.diagnostic.message)")
     }
   }
 
   /// Writes the page of a saved run beside its scenario file, and prints its path.
-  static func save(beside file: String, _ systems: Registry<SystemEntry>, _ console: any Console) {
-    guard let input = try? LoadedScenario(ScenarioSelection(file), systems, command: "replay"),
+  static func save(
+    beside file: String, _ systems: Registry<SystemEntry>, _ arguments: ParsedArguments,
+    _ console: any Console
+  ) {
+    var selection = ScenarioSelection(file)
+    selection.checksSpecs = arguments.has(.spec)
+    guard let input = try? LoadedScenario(selection, systems, command: "replay"),
       let item = try? input.report(input.cases[0], seed: input.seeds.first)
     else { return }
     let name = file.hasSuffix(".yaml") ? String(file.dropLast(".yaml".count)) : file

@@ -133,7 +133,7 @@ struct ResultTree {
     func time(_ run: MergedRun) -> Double { FileSystem.modificationTime(of: run.path) ?? 0 }
     if isLatestOnly, let latest = runs.max(by: { time($0) < time($1) }) {
       console.writeErrorLine("the latest result: " + ShellQuoting.commandLine(latest.plan.command))
-      runs = [latest]
+      return [latest]
     }
     for run in runs {
       let conflicting = runs.filter { $0.report.scenario == run.report.scenario }.map(\.path)
@@ -145,7 +145,7 @@ struct ResultTree {
       }
     }
     for check in entries where check.record == nil && !runs.isEmpty && !check.isPassedCheck {
-      runs[0].report.missing.append("a pass of the check '\(check.path)'")
+      runs[0].report.missing.append("'\(check.path)' (a check that has not passed)")
     }
     return runs
   }

@@ -87,7 +87,10 @@ extension Invocation {
       let command = CommandLineText.shellLine(words)
       console.write(report.text(command: command, isBrief: !arguments.has(.verbose)))
       report.searchReport(command: command).flatMap(FailurePage.init)?
-        .save(subject: Path.name(of: text.name), details: [], arguments, console)
+        .save(
+          subject: Path.name(of: text.name),
+          details: arguments.stringValue(.config).map { [Path.name(of: $0)] } ?? [], arguments,
+          console)
     }
     console.writeError(report.diagnostics.rendered)
     return exit

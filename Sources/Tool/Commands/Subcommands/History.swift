@@ -59,7 +59,9 @@ extension Invocation {
       let words =
         ["history", "check", operand] + [Option.model, .initial].flatMap(arguments.words)
       FailurePage(conflict, path: path, command: CommandLineText.shellLine(words))
-        .save(subject: "history", details: [Path.name(of: path)], arguments, console)
+        .save(
+          subject: "history", details: path.split(separator: "/").map(String.init), arguments,
+          console)
     }
     exit = exit.combined(with: ExitCode(report.outcome))
     if exit == .badInput { throw .diagnostics(diagnostics) }

@@ -62,7 +62,7 @@ extension Invocation {
       console.write(report.text)
       for violation in report.violations where violation.property != HuntReport.trapProperty {
         guard let file = violation.saved, !Interrupt.isRequested else { continue }
-        FailurePage.save(beside: file, program.systems, console)
+        FailurePage.save(beside: file, program.systems, arguments, console)
       }
     }
     return exit

@@ -91,7 +91,8 @@ enum NameValidator {
     let isRight = words.allSatisfy { word in
       !word.isEmpty && word.utf8.allSatisfy { isLowercase($0) || isDigit($0) }
     }
-    if isRight && name.utf8.count <= longest { return nil }
+    // YAML would read a name such as 123 as a number.
+    if isRight, name.utf8.count <= longest, name.utf8.contains(where: isLowercase) { return nil }
     return "lower-case letters and digits, joined by single dashes, \(longest) at most: lossy-link"
   }
 

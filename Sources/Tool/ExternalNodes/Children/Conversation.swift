@@ -214,6 +214,18 @@ final class Conversation {
     }
   }
 
+  /// The part of a state that a child can describe may depend on its earlier runs. Only traces
+  /// show such a state, because a search refuses it.
+  private static func differOnlyInPartialStates(_ first: [UInt8], _ second: [UInt8]) -> Bool {
+    let replies = [first, second].map { (try? JSON(parsing: $0))?.members ?? [] }
+    let names = replies.map { $0.map { (try? $0.key.string("a key")) ?? "" } }
+    let others = zip(names, replies).map { names, members in
+      zip(names, members).filter { name, _ in !["state", "undescribed"].contains(name) }
+        .map { _, member in [member.key.bytes, member.value.bytes] }
+    }
+    return names.joined().contains("undescribed") && others[0] == others[1]
+  }
+
   private func repeatTape(in other: Child, _ shouldStop: () -> Bool) -> Difference? {
     for (index, (input, output)) in tape.enumerated() {
       if shouldStop() {
@@ -222,7 +234,7 @@ final class Conversation {
       }
       do {
         let second = try other.exchange(input, shouldStop: shouldStop)
-        if second == output { continue }
+        if second == output || Self.differOnlyInPartialStates(output, second) { continue }
         let failure = ChildFailure(
           .nondeterministic,
           "the child is not deterministic: it replied differently when a second process repeated the run",

@@ -184,8 +184,10 @@ struct ExternalReplica: Node {
 
 extension ExternalReplica: CustomValueView {
   var valueView: ValueView {
-    guard let state else { return ValueView(.map, "{", hasPanicked ? [("panicked", true)] : []) }
-    let json = state.json
-    return ValueView(.map, "{", json.isObject ? Payload.fields(of: json) : [("state", state)])
+    guard let state else {
+      return hasPanicked ? ValueView(scalar: "unknown after the panic") : ValueView(.map, "{", [])
+    }
+    guard state.json.isObject else { return state.valueView }
+    return ValueView(.map, "{", Payload.fields(of: state.json))
   }
 }

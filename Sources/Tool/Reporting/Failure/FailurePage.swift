@@ -9,6 +9,8 @@ import TemporalLogic
 package struct FailurePage {
   /// The name of the violated property.
   package let property: String
+  /// Whether another page of the same run can have more steps.
+  package var isShort = false
   private let subject: String
   private let verdict: String
   private let evidence: [Block]
@@ -80,8 +82,18 @@ extension FailurePage {
     var run = ExampleTrace(
       events: events, violatingSteps: violation.map { $0.against.sorted() + [$0.step] } ?? [])
     run.explanation = violation?.explanation
+    // A monitor may keep no step for a fact, but the explanation names the fact.
+    for fact in Set(events.flatMap(\.facts)) where fact.hasPrefix("+") {
+      guard violation?.explanation.contains(fact.dropFirst() + " holds") == true,
+        let step = events.first(where: { $0.facts.contains(fact) })?.step
+      else { continue }
+      run.violatingSteps = (run.violatingSteps + [step]).sorted().withoutDuplicates
+    }
+    // The file of a hunt expects its violation, but the reader does not.
+    let verdict = summary.verdictSentence(runs: 1).replacing(
+      ", as expected", with: "", maxReplacements: 1)
     self.init(
-      property: summary.name, subject: subject, verdict: summary.verdictSentence(runs: 1),
+      property: summary.name, subject: subject, verdict: verdict,
       evidence: [.note(Text.abbreviatingHashes(details ?? "")), .lines(violation?.drawing ?? [])]
         + (mismatch ?? []) + [.note(omission)],
       replay: summary.replay ?? item.replay,

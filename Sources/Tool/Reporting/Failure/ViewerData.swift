@@ -33,6 +33,13 @@ struct ViewerData {
     let isModel = run.events.isEmpty
     violating = isModel && stem == nil ? [UInt64(run.steps.count)] : run.violatingSteps
     for event in isModel ? Self.events(ofModel: run) : run.events { add(event) }
+    // A run of nodes has no event for a loop in which nothing happens.
+    if let stem, let last = run.events.last, last.step <= stem {
+      add(
+        TraceEntry(
+          step: UInt64(stem) + 1, microseconds: last.microseconds, action: "wait", node: "network",
+          from: nil, label: "", view: 0, slot: 0, length: 0, payload: 0))
+    }
   }
 
   var json: JSONObject {
@@ -53,7 +60,8 @@ struct ViewerData {
     ]
     let forgery = [
       event.isFromByzantineNode ? "from a Byzantine node" : nil,
-      event.forged.map { "forged by " + $0 }, event.isCorrupted ? "corrupted in transit" : nil,
+      event.forged.map { "forged or delayed by " + $0 },
+      event.isCorrupted ? "corrupted in transit" : nil,
     ]
     let words = [
       event.node, event.action, event.from ?? "", event.label, event.input,

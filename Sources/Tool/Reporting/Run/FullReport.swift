@@ -40,7 +40,7 @@ public struct FullReport {
   }
 
   @Blocks private var byCase: [Block] {
-    opening
+    opening(listsCases: true)
     comparisons
     for topics in cases {
       let all = topics.verdicts + topics.latency + topics.throughput + topics.faults + topics.runs
@@ -52,12 +52,14 @@ public struct FullReport {
   }
 
   @Blocks private var byTopic: [Block] {
-    opening
     // With fewer cases, the chapter on latency shows these plots. A sweep has its own plot.
-    if cases.count > 4, SweepPlot(report.cases) == nil, SystemComparison(report.cases) == nil,
-      cases.contains(where: { $0.item.load.completed > 0 })
-    {
+    let hasTimelines =
+      cases.count > 4 && SweepPlot(report.cases) == nil && SystemComparison(report.cases) == nil
+      && cases.contains { $0.item.load.completed > 0 }
+    opening(listsCases: !hasTimelines)
+    if hasTimelines {
       Block.chapter("time", "Over time") { timelines }
+      Block.chapter("cases", "Cases") { report.cases.overview(isOpen: cases.count <= 12) }
     }
     comparisons
     let modes = report.modeNames
@@ -104,9 +106,10 @@ public struct FullReport {
 
   // MARK: The parts about all cases
 
-  /// The plots over time of the first cases, failed cases first.
+  /// The plots over time of the first cases. Failed cases come first, then violations.
   @Blocks private var timelines: [Block] {
-    let served = cases.map(\.item).filter { $0.load.completed > 0 }.failedFirst(isMet: \.isMet)
+    let served = cases.map(\.item).filter { $0.load.completed > 0 }
+      .failedFirst { $0.mainViolation == nil }.failedFirst(isMet: \.isMet)
     for item in served.prefix(Self.maxPlottedCases) {
       Block.paragraph(item.name + (item.isMet ? "" : ": not as expected"), .strong)
       Block.columns {
@@ -117,14 +120,14 @@ public struct FullReport {
     Block.more(served.count - Self.maxPlottedCases, " cases, under Latency.")
   }
 
-  private var opening: Block {
+  private func opening(listsCases: Bool) -> Block {
     Block.chapter("answer", "") {
       Block.title(report.subject)
       answer
       Block.gap
       Block.paragraph(report.about, hanging: 0)
       Block.page { if let comparison = SystemComparison(report.cases) { comparison.blocks } }
-      if cases.count > 1 { report.cases.overview(isOpen: cases.count <= 12) }
+      if cases.count > 1, listsCases { report.cases.overview(isOpen: cases.count <= 12) }
     }
   }
 

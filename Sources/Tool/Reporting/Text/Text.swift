@@ -53,26 +53,30 @@ enum Text {
     replacingHashes(in: printable(text)) { hash, _ in String(hash.prefix(12)) }
   }
 
-  /// Replaces each run of 24 or more hexadecimal digits. `prefix` is the result so far.
+  /// Replaces each run of 24 or more hexadecimal digits, unless it looks like a number or a
+  /// counter with leading zeros. `prefix` is the result so far.
   static func replacingHashes(
     in text: String, with replacement: (_ hash: String, _ prefix: String) -> String
   ) -> String {
-    var (result, digits) = ("", "")
-    func flushDigits() {
-      let word = digits.utf8.count < 24 ? digits : replacement(digits, result)
-      result += word
-      digits = ""
+    // This module is not optimised, so plain comparisons of bytes are much faster than ranges.
+    func isDigit(_ byte: UInt8) -> Bool {
+      byte >= 0x30 && byte <= 0x39 || byte >= 0x61 && byte <= 0x66
     }
-    for scalar in text.unicodeScalars {
-      if ("0"..."9").contains(scalar) || ("a"..."f").contains(scalar) {
-        digits.unicodeScalars.append(scalar)
-      } else {
-        flushDigits()
-        result.unicodeScalars.append(scalar)
-      }
+    let bytes = Array(text.utf8)
+    var (result, copied, start) = ("", 0, 0)
+    while start + 24 <= bytes.count {
+      var end = start
+      while end < bytes.count, isDigit(bytes[end]) { end += 1 }
+      defer { start = end + 1 }
+      if end - start < 24 { continue }
+      let digits = String(decoding: bytes[start..<end], as: UTF8.self)
+      if digits.hasPrefix("00000000") || digits.allSatisfy(\.isNumber) { continue }
+      result += String(decoding: bytes[copied..<start], as: UTF8.self)
+      let short = replacement(digits, result)
+      result += short
+      copied = end
     }
-    flushDigits()
-    return result
+    return copied == 0 ? text : result + String(decoding: bytes[copied...], as: UTF8.self)
   }
 
   static func spaces(_ count: Int) -> String { String(repeating: " ", count: max(count, 0)) }

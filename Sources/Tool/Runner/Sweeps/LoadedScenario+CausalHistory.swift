@@ -65,9 +65,11 @@ extension LoadedScenario {
       if maxSteps < Self.maxTracedSteps { omission += " The page of 'replay' keeps more." }
     }
     let name = hasSingleCase ? "" : ", case \(scenarioCase.name)"
-    return FailurePage(
+    var page = FailurePage(
       property, of: item, subject: "\(scenarioCase.scenario.name)\(name), seed \(seed)",
       events: events, omission: omission)
+    page.isShort = !omission.isEmpty && maxSteps < Self.maxTracedSteps
+    return page
   }
 
   /// Returns space-time diagrams for up to three violations. Without any, returns one overview.
