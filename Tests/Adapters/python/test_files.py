@@ -160,7 +160,7 @@ class FileTests(unittest.TestCase):
     def test_a_library_has_the_clock_of_the_handlers_context(self):
         module = sys.modules["timed"] = types.ModuleType("timed")
         exec("import time\ndef handler(ctx): return time.time()", vars(module))
-        sandbox(module)
+        (self.folder / "n.py").write_text(NODE.replace("class", "sandbox('timed')\nclass"))
         first, second = self.context(), self.context()
         first.advance(3_000_000)
         self.assertEqual([round(module.handler(each)) - 10**9 for each in (first, second)], [3, 0])

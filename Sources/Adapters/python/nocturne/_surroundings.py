@@ -91,7 +91,9 @@ def _context_of_handler() -> Context | None:
     frame: FrameType | None = sys._getframe()
     while frame:
         for name in frame.f_code.co_varnames[: frame.f_code.co_argcount]:
-            if issubclass(type(value := frame.f_locals.get(name)), Context):
+            value = frame.f_locals.get(name)
+            # A context that is still being made has no clock yet.
+            if issubclass(type(value), Context) and hasattr(value, "_surroundings"):
                 return cast(Context, value)
         frame = frame.f_back
     return None
