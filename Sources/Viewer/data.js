@@ -18,7 +18,7 @@ function groups(items, size = 3) {
 /** Names or shortens hashes, and escapes characters that could hide or reorder text. */
 function readable(text) {
   const name = (hash) => (Object.hasOwn(data.names, hash) ? data.names[hash] : `${hash}…`);
-  const isNumber = (digits) => /^0{8}|^\d{24,}…?$/.test(digits);
+  const isNumber = (digits) => /0{8}|^\d{24,}…?$/.test(digits);
   return text
     .replace(/(?<![0-9a-f])([0-9a-f]{12})(?:[0-9a-f]{12,}…?|…+)/g, (digits, hash) => (isNumber(digits) ? digits : name(hash)))
     .replace(/[\p{Cc}\p{Cf}]/gu, (character) => `\\u{${character.codePointAt(0).toString(16)}}`);

@@ -75,12 +75,14 @@ class Replica(Node):
     def on_start(self, ctx):
         class Local: pass
         self.local, self.wide = Local(), {name: name * 9 for name in "abcdefghijkl"}
-        self.long, self.big, self.call, self.order = "x" * 500, 10**30, "A.Put(1)", {"a": 1, "b": 2}
+        self.long, self.big, self.call, self.order = "x" * 500, 10**40, "A.Put(1)", {"a": 1, "b": 0}
         setattr(self, "odd-name", 1)
-        ctx.send(ctx.me, "GO", {})
+        ctx.send(ctx.me, "NOTHING", {})
+    @message("NOTHING")
+    def nothing(self, ctx, sender, body): ctx.send(ctx.me, "GO", {})
     @message("GO")
     def go(self, ctx, sender, body):
-        self.long, self.big, self.call, self.order = "x" * 499 + "y", 10**30 + 1, "B.Put(1)", {"b": 2, "a": 1}
+        self.long, self.big, self.call, self.order = "x" * 499 + "y", 10**40 + 1, "B.Put(1)", {"b": 2, "a": 1}
         ctx.emit("wrong")
 serve(Replica, "toy", fault_model="crash", facts=[Fact("wrong")])
 """
@@ -213,12 +215,20 @@ class PageTests(unittest.TestCase):
         rows = [row.locator("td").all_inner_texts() for row in page.locator("#changes tr").all()[1:]]
         self.assertEqual([row[0] for row in rows], ["long", "big", "call", "order"])
         self.assertIn("changed where this line is cut", rows[0][2])
-        self.assertEqual([row[2] for row in rows[1:]], [str(10**30 + 1), '"B.Put(1)"', '{"b": 2, "a": 1}'])
+        self.assertEqual([row[2] for row in rows[1:]], [str(10**40 + 1), '"B.Put(1)"', '{"b": 2, "a": 1}'])
         page.locator(".tree summary", has_text="wide").locator("a").click()
         expect(page.locator("#panel h2")).to_contain_text("Step 1")
 
+    def test_both_facts_of_a_conflict_lead_to_their_steps(self):
+        source = SUBTLE.replace("Local()", "0").replace("odd-name", "odd").replace('Fact("wrong")', 'Fact("a", "x", "y"), Fact("b", "x")')
+        source = source.replace('ctx.emit("wrong")', 'ctx.emit("b", 7)').replace('body): ctx.send', 'body): ctx.emit("a", 7, 1); ctx.send')
+        for words in (["replay"], ["check", "--bounds", "timers=0"]):
+            page = self.open(self.make_toy(source, *words, replicas=1, formula="forall x: G !(a(x: x) & b(x: x))"))
+            expect(page.locator(".unmet")).to_contain_text("a(x: 7) holds")
+            expect(page.locator(".row.violating")).to_have_count(2)
+
     def test_a_search_links_a_message_to_the_start_that_sent_it(self):
-        source = SUBTLE.replace("Local()", "0").replace("odd-name", "odd").replace("ctx.me,", "1 - ctx.me,")
+        source = SUBTLE.replace("Local()", "0").replace("odd-name", "odd").replace('ctx.me, "NOTHING"', '1 - ctx.me, "GO"')
         page = self.open(self.make_toy(source, "check", "--bounds", "timers=0", replicas=2))
         sender = re.search("from (replica .)", page.locator("#panel p").first.inner_text())[1]
         page.locator("#panel p a").click()

@@ -98,8 +98,9 @@ public struct TraceEntry: Canonical {
   }
 
   public init(
-    step: UInt64, microseconds: UInt64, action: String, node: String, from: String?, label: String,
-    view: UInt32, slot: UInt64, length: UInt32, payload: UInt64
+    step: UInt64, microseconds: UInt64, action: String, node: String, from: String? = nil,
+    label: String = "",
+    view: UInt32 = 0, slot: UInt64 = 0, length: UInt32 = 0, payload: UInt64 = 0
   ) {
     self.step = step
     self.microseconds = microseconds

@@ -37,8 +37,10 @@ struct StateDifference {
     keys.append(key)
     let known = changes.count
     compareUnequal(before, after, at: path())
-    // The difference may lie where the texts are cut, or only in the order of the parts.
-    if changes.count == known, before is any Equatable { record(path(), before, after) }
+    // The difference may be beyond the cut of a text. A whole node also has hidden parts.
+    if changes.count == known, before is any Equatable, !path().isEmpty {
+      record(path(), before, after)
+    }
     keys.removeLast()
   }
 
@@ -56,7 +58,7 @@ struct StateDifference {
     }
   }
 
-  /// Returns false, and records nothing, if two keys have the same text.
+  /// Returns false, and records nothing, if two keys have the same text or a map's order changes.
   private mutating func compareByKey(_ old: ValueView, _ new: ValueView, at path: String) -> Bool {
     // The name of a wrapper's only field, or of the outermost enum case, adds nothing.
     let isUnnamed =
@@ -67,6 +69,8 @@ struct StateDifference {
     }
     let (before, after) = (Self.indicesByKey(old), Self.indicesByKey(new))
     guard before.count == old.parts.count, after.count == new.parts.count else { return false }
+    let kept = new.shape == .map && !path.isEmpty ? new.parts.compactMap { before[$0.key] } : []
+    if kept != kept.sorted() { return false }
     for (key, value) in new.parts {
       if let index = before[key] {
         if new.shape != .set { compare(old.parts[index].value, value, key: key, at: place(key)) }

@@ -71,7 +71,7 @@ class Describer:
             frozenset: lambda value, path: {"$frozenset": self.members(value, path)},
             bytes: lambda value, path: {"$bytes": value.hex()},
             float: lambda value, path: {"$float": repr(value)},
-            int: lambda value, path: {"$int": hex(value)},
+            int: lambda value, path: {"$int": (str if abs(value) < 10**99 else hex)(value)},
             list: self.with_identity(self.items),
             dict: self.with_identity(self.entries),
             set: self.with_identity(lambda value, path: {"$set": self.members(value, path)}),

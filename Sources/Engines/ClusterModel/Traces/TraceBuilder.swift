@@ -98,8 +98,7 @@ private struct TraceBuilder<N: Node>: StepTableUser {
     var event = TraceEntry(
       step: step, microseconds: rules.bounds.time(ofTick: traced.tick).microseconds,
       action: move.kind.traceAction, node: move.kind.isGlobal ? "network" : names[nodeIndex],
-      from: nil,
-      label: "", view: 0, slot: 0, length: 0, payload: UInt64(move.input))
+      payload: UInt64(move.input))
     if move.kind == .stored || move.kind == .storeFailed {
       event.label = values.storeNames(at: nodeIndex)[Int(move.store)]
     }

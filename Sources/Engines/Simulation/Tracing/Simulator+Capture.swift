@@ -20,8 +20,8 @@ extension Simulator {
     var line = TraceEntry(
       step: recorder.events, microseconds: now, action: "deliver",
       node: name(ofHost: Int(entry.to)), from: name(ofHost: Int(entry.from)),
-      label: messageLabels[Int(slot.label)], view: slot.view, slot: slot.slot,
-      length: slot.length, payload: slot.fingerprint)
+      label: messageLabels[Int(slot.label)], view: slot.view, slot: slot.slot, length: slot.length,
+      payload: slot.fingerprint)
     line.forged = behaviourNames(forgeryID: slot.forgeryID)
     (line.values, line.namedDigest) = values
     line.message = nodes.describeMessage(at: entry.slot)
@@ -36,8 +36,8 @@ extension Simulator {
     guard beginTraceEntryIfSelected() else { return }
     let line = TraceEntry(
       step: recorder.events, microseconds: now, action: kind.traceName,
-      node: name(ofHost: Int(entry.to)), from: nil, label: timer.labelText, view: timer.view,
-      slot: timer.slot, length: UInt32(scratch.count), payload: scratch.fingerprint)
+      node: name(ofHost: Int(entry.to)), label: timer.labelText, view: timer.view, slot: timer.slot,
+      length: UInt32(scratch.count), payload: scratch.fingerprint)
     emitTraceEntry(line)
     beginTracedStep(Int(entry.to))
   }
@@ -49,10 +49,9 @@ extension Simulator {
     let store = entry.from & (Self.failedWriteFlag - 1)
     let line = TraceEntry(
       step: recorder.events, microseconds: now, action: isStored ? "stored" : "failed",
-      node: name(ofHost: Int(entry.to)), from: nil,
-      label: storeName(store, ofHost: Int(entry.to)), view: 0, slot: UInt64(entry.slot),
-      length: 0, payload: stores[Int(entry.to)][Int(store)].fingerprint(of: WriteTicket(entry.slot))
-    )
+      node: name(ofHost: Int(entry.to)), label: storeName(store, ofHost: Int(entry.to)),
+      slot: UInt64(entry.slot),
+      payload: stores[Int(entry.to)][Int(store)].fingerprint(of: WriteTicket(entry.slot)))
     emitTraceEntry(line)
     beginTracedStep(Int(entry.to))
   }
@@ -64,9 +63,8 @@ extension Simulator {
     guard beginTraceEntryIfSelected() else { return }
     let node = if let host { name(ofHost: host) } else { "network" }
     let line = TraceEntry(
-      step: recorder.events, microseconds: now, action: action.traceName,
-      node: node, from: nil, label: ends.map(name(ofHost:)).joined(separator: " and "), view: 0,
-      slot: 0, length: length, payload: payload)
+      step: recorder.events, microseconds: now, action: action.traceName, node: node,
+      label: ends.map(name(ofHost:)).joined(separator: " and "), length: length, payload: payload)
     emitTraceEntry(line)
     // Only a start gets a state diff. A crash discards the whole state.
     if let host, action == .start { beginTracedStep(host) }

@@ -14,16 +14,19 @@ struct FlatInfixExpression {
 
   /// Whether SPIN and Spot group the chain differently. False if SPIN lacks one of its operators.
   func isAmbiguous() -> Bool {
-    if operators.count < 2 || !operators.allSatisfy(Self.isSupportedBySpin) { return false }
-    if operators.allSatisfy({ $0 == operators[0] }), Self.isAssociative(operators[0]) {
-      return false
-    }
+    let knownToSpin: [Operator] = [.and, .or, .implies, .iff, .until, .release]
+    if operators.count < 2 || !operators.allSatisfy(knownToSpin.contains) { return false }
+    let isAssociative = [.and, .or, .iff].contains(operators[0])
+    if isAssociative, operators.allSatisfy({ $0 == operators[0] }) { return false }
     // Only the grouping matters, so replace the operands by distinct atoms.
     var store = FormulaStore()
     var chain = self
     chain.operands = operands.indices.map { store.makeAtom(String($0)) }
-    return Self.flattenNestedAndOr(chain.applyPrecedence(as: .nocturne, &store), &store)
-      != Self.flattenNestedAndOr(chain.applyPrecedence(as: .spin, &store), &store)
+    // Rebuilding flattens nested `&` and `|`, so that associativity does not count as a difference.
+    let readings = [Dialect.nocturne, .spin].map { dialect in
+      store.rebuildBottomUp(chain.applyPrecedence(as: dialect, &store)) { $0.make($1, $2) }
+    }
+    return readings[0] != readings[1]
   }
 
   /// Returns the error that shows how Spot and SPIN each group the chain.
@@ -38,21 +41,6 @@ struct FlatInfixExpression {
         + "SPIN \(store.formatFormula(spin, maxLength: 200)): put parentheses")
   }
 
-  /// Builds the formula by the dialect's precedence rules.
-  func applyPrecedence(as dialect: Dialect, _ store: inout FormulaStore) -> FormulaID {
-    dialect == .spin
-      ? applyPrecedence(Self.spinPrecedence, isRight: { _ in false }, &store)
-      : applyPrecedence(Self.spotPrecedence, isRight: Self.isRightAssociative, &store)
-  }
-
-  private static func isSupportedBySpin(_ op: Operator) -> Bool {
-    [.and, .or, .implies, .iff, .until, .release].contains(op)
-  }
-
-  private static func isAssociative(_ op: Operator) -> Bool {
-    [.and, .or, .xor, .iff].contains(op)
-  }
-
   private static func spotPrecedence(_ op: Operator) -> Int {
     switch op {
     case .implies, .iff: 0
@@ -63,16 +51,13 @@ struct FlatInfixExpression {
     }
   }
 
-  private static func isRightAssociative(_ level: Int) -> Bool { level == 0 || level == 4 }
-
   private static func spinPrecedence(_ op: Operator) -> Int { spotPrecedence(op) == 4 ? 1 : 0 }
 
-  /// Applies precedence and associativity with the shunting-yard algorithm.
+  /// Builds the formula by the dialect's precedence rules, with the shunting-yard algorithm.
   ///
   /// - Source: Dijkstra's shunting yard (Mathematisch Centrum, report MR 35, 1961).
-  private func applyPrecedence(
-    _ level: (Operator) -> Int, isRight: (Int) -> Bool, _ store: inout FormulaStore
-  ) -> FormulaID {
+  func applyPrecedence(as dialect: Dialect, _ store: inout FormulaStore) -> FormulaID {
+    let level = dialect == .spin ? Self.spinPrecedence : Self.spotPrecedence
     var values = [operands[0]]
     var waiting: [Operator] = []
     func applyTopOperator() {
@@ -82,8 +67,9 @@ struct FlatInfixExpression {
     }
     for (op, operand) in zip(operators, operands.dropFirst()) {
       let tightness = level(op)
+      let isRightAssociative = dialect != .spin && (tightness == 0 || tightness == 4)
       while let last = waiting.last,
-        level(last) > tightness || level(last) == tightness && !isRight(tightness)
+        level(last) > tightness || level(last) == tightness && !isRightAssociative
       {
         applyTopOperator()
       }
@@ -92,12 +78,5 @@ struct FlatInfixExpression {
     }
     while !waiting.isEmpty { applyTopOperator() }
     return values[0]
-  }
-
-  /// Flattens nested `&` and `|`, so that associativity does not count as a difference.
-  private static func flattenNestedAndOr(_ root: FormulaID, _ store: inout FormulaStore)
-    -> FormulaID
-  {
-    store.rebuildBottomUp(root) { store, op, parts in store.make(op, parts) }
   }
 }

@@ -227,8 +227,7 @@ extension MarketNode: PBFTNode {
   typealias Forgery = MarketAttack
 
   var consensus: PBFTReplica<ReplicatedRouter>? {
-    get { if case .replica(let replica) = self { replica.first } else { nil } }
-    set { if let newValue { self = .replica([newValue]) } }
+    if case .replica(let replica) = self { replica.first } else { nil }
   }
 
   static func command(in message: MarketMessage) -> SignedCommand? {

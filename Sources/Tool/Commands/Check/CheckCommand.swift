@@ -111,7 +111,10 @@ struct CheckCommand {
     if !arguments.has(.json), let shown = failed.first(where: { FailurePage($0) != nil }) {
       let record = shown.record
       let details =
-        ["check", record.variant, record.caseName ?? "default"]
+        [
+          arguments.has(.spec) ? "check,spec" : "check", record.variant,
+          record.caseName ?? "default",
+        ]
         + record.settings.filter { !$0.hasPrefix("variant ") }
         + [Option.bounds, .search, .seed, .reduce].flatMap { arguments.words(of: $0).dropFirst() }
       FailurePage(shown)?.save(subject: record.model, details: details, arguments, console)

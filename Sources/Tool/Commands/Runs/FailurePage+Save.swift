@@ -34,10 +34,12 @@ extension FailurePage {
     _ console: any Console
   ) {
     var selection = ScenarioSelection(file)
-    selection.checksSpecs = arguments.has(.spec)
-    guard let input = try? LoadedScenario(selection, systems, command: "replay"),
-      let item = try? input.report(input.cases[0], seed: input.seeds.first)
+    guard let plain = try? LoadedScenario(selection, systems, command: "replay"),
+      let item = try? plain.report(plain.cases[0], seed: plain.seeds.first)
     else { return }
+    // The modules only name the actions. The page is about the file's own property.
+    selection.checksSpecs = arguments.has(.spec)
+    let input = (try? LoadedScenario(selection, systems, command: "replay")) ?? plain
     let name = file.hasSuffix(".yaml") ? String(file.dropLast(".yaml".count)) : file
     input.failurePage(input.cases[0], item, maxSteps: LoadedScenario.maxTracedSteps)?
       .save(to: name + ".html", console)

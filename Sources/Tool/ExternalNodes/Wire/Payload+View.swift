@@ -38,10 +38,7 @@ extension Payload: CustomValueView {
       let pairs = content.parts.map(\.parts).filter { $0.count == 2 }
       return ValueView(.map, "{", pairs.map { (text($0[0]), Payload($0[1])) }).orEmpty("{}")
     case "$bytes": return ValueView(scalar: word.isEmpty ? "b\"\"" : "0x" + shortened(word))
-    case "$int":
-      let digits = word.split(separator: "0x", omittingEmptySubsequences: false).joined()
-      return ValueView(scalar: Int128(digits, radix: 16).map(String.init) ?? shortened(word))
-    case "$float": return ValueView(scalar: shortened(word))
+    case "$float", "$int": return ValueView(scalar: shortened(word))
     case "$enum":
       return ValueView(scalar: word.split(separator: ".").suffix(2).joined(separator: "."))
     case "$same": return ValueView(scalar: "same as " + word)

@@ -27,7 +27,9 @@ struct Payload: Canonical, Hashable, CustomStringConvertible {
   }
 
   static func shortened(_ text: [UInt8]) -> String {
-    String(decoding: text.prefix(200), as: UTF8.self) + (text.count > 200 ? "…" : "")
+    // The cut must not fall between the bytes of a character.
+    let end = text.indices.dropFirst(200).first { text[$0] & 0xC0 != 0x80 } ?? text.count
+    return String(decoding: text[..<end], as: UTF8.self) + (end < text.count ? "…" : "")
   }
 
   /// A number or other simple value inside the payload, with the nearest key above it.

@@ -82,13 +82,6 @@ extension FailurePage {
     var run = ExampleTrace(
       events: events, violatingSteps: violation.map { $0.against.sorted() + [$0.step] } ?? [])
     run.explanation = violation?.explanation
-    // A monitor may keep no step for a fact, but the explanation names the fact.
-    for fact in Set(events.flatMap(\.facts)) where fact.hasPrefix("+") {
-      guard violation?.explanation.contains(fact.dropFirst() + " holds") == true,
-        let step = events.first(where: { $0.facts.contains(fact) })?.step
-      else { continue }
-      run.violatingSteps = (run.violatingSteps + [step]).sorted().withoutDuplicates
-    }
     // The file of a hunt expects its violation, but the reader does not.
     let verdict = summary.verdictSentence(runs: 1).replacing(
       ", as expected", with: "", maxReplacements: 1)
@@ -96,8 +89,7 @@ extension FailurePage {
       property: summary.name, subject: subject, verdict: verdict,
       evidence: [.note(Text.abbreviatingHashes(details ?? "")), .lines(violation?.drawing ?? [])]
         + (mismatch ?? []) + [.note(omission)],
-      replay: summary.replay ?? item.replay,
-      run: run)
+      replay: summary.replay ?? item.replay, run: run.markingNamedFacts())
   }
 
   /// The page of the most important counterexample of a search; nil if there is none.
@@ -110,15 +102,14 @@ extension FailurePage {
       property: found.name, subject: report.subject, verdict: found.verdictSentence,
       evidence: [.note("This is \(report.describeLength(of: run)).")]
         + (mismatch?.mismatchRows(isBrief: false) ?? []),
-      replay: report.replayCommand(for: found.name), run: run)
+      replay: report.replayCommand(for: found.name), run: run.markingNamedFacts())
   }
 
   /// The page of a history that is not linearizable. Its steps are the lines of the file.
   package init(_ conflict: Conflict, path: String, command: String) {
     func event(_ row: Conflict.Row, line: UInt64, _ action: String, _ text: String) -> TraceEntry {
       var event = TraceEntry(
-        step: line, microseconds: 0, action: action, node: "process \(row.client)", from: nil,
-        label: "", view: 0, slot: 0, length: 0, payload: 0)
+        step: line, microseconds: 0, action: action, node: "process \(row.client)")
       event.note = text
       event.causes = .init(previous: 0, origin: line == row.start ? 0 : row.start)
       return event
@@ -139,5 +130,24 @@ extension FailurePage {
       run: ExampleTrace(
         events: events.sorted { $0.step < $1.step },
         violatingSteps: [conflict.culprit.end ?? conflict.culprit.start]))
+  }
+}
+
+extension ExampleTrace {
+  /// Adds the steps of the facts that the explanation names, because a monitor may keep none.
+  fileprivate func markingNamedFacts() -> Self {
+    func words(_ fact: some StringProtocol) -> [String] {
+      fact.split { "+(,)".contains($0) }.map { String($0.drop { $0 == " " }) }
+    }
+    var run = self
+    for clause in (explanation ?? "").split(whereSeparator: ";.".contains)
+    where clause.hasSuffix(") holds") && stem == nil {
+      let wanted = words(clause.dropLast(" holds".count))
+      let step = events.last {
+        $0.facts.contains { $0.first != "-" && Set(words($0)).isSuperset(of: wanted) }
+      }?.step
+      if let step { run.violatingSteps = (run.violatingSteps + [step]).sorted().withoutDuplicates }
+    }
+    return run
   }
 }

@@ -37,8 +37,7 @@ struct ViewerData {
     if let stem, let last = run.events.last, last.step <= stem {
       add(
         TraceEntry(
-          step: UInt64(stem) + 1, microseconds: last.microseconds, action: "wait", node: "network",
-          from: nil, label: "", view: 0, slot: 0, length: 0, payload: 0))
+          step: UInt64(stem) + 1, microseconds: last.microseconds, action: "wait", node: "network"))
     }
   }
 

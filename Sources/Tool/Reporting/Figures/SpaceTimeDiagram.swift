@@ -63,8 +63,7 @@ public struct SpaceTimeDiagram: Figure {
     var events = zip(UInt64(0)..., run.stepsFromStart).map { number, step in
       var event = TraceEntry(
         step: number, microseconds: 0, action: step.actionText,
-        node: run.events.isEmpty ? "steps" : "network", from: nil, label: "", view: 0, slot: 0,
-        length: 0, payload: 0)
+        node: run.events.isEmpty ? "steps" : "network")
       event.facts = [step.changesText]
       return event
     }

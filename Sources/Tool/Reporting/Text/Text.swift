@@ -54,7 +54,7 @@ enum Text {
   }
 
   /// Replaces each run of 24 or more hexadecimal digits, unless it looks like a number or a
-  /// counter with leading zeros. `prefix` is the result so far.
+  /// counter with many zeros. `prefix` is the result so far.
   static func replacingHashes(
     in text: String, with replacement: (_ hash: String, _ prefix: String) -> String
   ) -> String {
@@ -70,7 +70,7 @@ enum Text {
       defer { start = end + 1 }
       if end - start < 24 { continue }
       let digits = String(decoding: bytes[start..<end], as: UTF8.self)
-      if digits.hasPrefix("00000000") || digits.allSatisfy(\.isNumber) { continue }
+      if digits.contains("00000000") || digits.allSatisfy(\.isNumber) { continue }
       result += String(decoding: bytes[copied..<start], as: UTF8.self)
       let short = replacement(digits, result)
       result += short

@@ -15,6 +15,8 @@ struct CandidateRunner {
   var verdict = Verdict.violated
   /// The signature of the original run's first panic, if it has one. Any other is another bug.
   var panic: String?
+  /// The false conjunct of the first run's TLA+ mismatch. With another one, it is another bug.
+  var conjunct: String?
   /// The promises that the schedule of a candidate must keep.
   var links: ReliableLinks?
   /// The maximum number of candidates.
@@ -89,8 +91,9 @@ struct CandidateRunner {
       request.maxEvents = .max
       outcome = simulate(scenario, request)
     }
-    if count == 1 { panic = outcome?.panic }
-    guard let outcome, outcome.panic == nil || outcome.panic == panic,
+    let needed = outcome?.record.specs.first?.firstMismatch?.conjunct
+    if count == 1 { (panic, conjunct) = (outcome?.panic, needed) }
+    guard let outcome, needed == conjunct, outcome.panic == nil || outcome.panic == panic,
       let result = outcome.record.properties.first?.result, result.verdict == verdict,
       let violation = result.violation ?? Self.pendingLivenessViolation(result, outcome.record),
       violation.step < Self.maxViolationStep
