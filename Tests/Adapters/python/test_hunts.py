@@ -64,6 +64,12 @@ class HuntTests(test_verdicts.NodeTest):
             self.write(node, f"n: 2\nduration: {duration} ms", options.format(deadline))
             self.text(code, *words)
 
+    def test_a_deadline_that_does_not_count_from_gst_is_named(self):
+        options = 'properties=[Property("P", "G (healed -> F[<= within] good)")], deadline=2 * SECOND'
+        self.write(LATE, "n: 2\nduration: 41 s\ngst: 1 s", options)
+        self.assertIn("not tried: a deadline from 'gst'", self.text(0, *SEEDS))
+        self.text(1, *SEEDS, "--budget", "1", "--set", "liveness.after=1 s")
+
     def test_every_strategy_waits_for_the_declared_deadline_and_demands_it(self):
         options = 'parameters=[Parameter("resend", 50 * MS, "a timeout", duration=True)], '
         options += 'tuning=Tuning(resend_timeouts=["resend"]), deadline=60 * SECOND, '

@@ -112,6 +112,10 @@ struct HuntedCase: Sendable {
     if keepsParameters, !schema.tuning.ranges.isEmpty {
       skipped.append(Named("other parameters", "the scenario limits the bandwidth"))
     }
+    if scenario.gst != .never, scenario.liveness == nil, schema.implements.contains(.deadline) {
+      let reason = "without a 'liveness:' section, the deadline counts from the end of a run"
+      skipped.append(Named("a deadline from 'gst'", reason))
+    }
     // Walks do not report which modules they have exercised.
     self.specs = strategies == [.walks] ? [] : self.specs.filter { !leftOut.contains($0) }
     if strategies.contains(.walks) { try prepareWalks(checksSpecs: !specs.isEmpty) }
