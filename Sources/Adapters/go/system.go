@@ -38,6 +38,8 @@ type System struct {
 	Facts      []Fact      `json:"facts,omitempty"`
 	Parameters []Parameter `json:"parameters,omitempty"`
 	Clients    *Clients    `json:"clients,omitempty"`
+	// Assumes is the rest of the fault model, as in a scenario: {"links": "reliable"}.
+	Assumes map[string]any `json:"assumes,omitempty"`
 	// Connections makes the links between replicas connections; see Connected.
 	Connections bool `json:"connections,omitempty"`
 	// Operator lists the requests that an operator can make; see OperatorRequest.

@@ -20,6 +20,8 @@ public struct SimulationPlan: Sendable {
   /// The virtual CPU time of cryptographic and other operations.
   public var costs = CostModel()
   public var faults = FaultPlan()
+  /// Whether partitions hold messages back. Otherwise they drop them.
+  public var hasReliableLinks = false
   /// The names of the Byzantine nodes' behaviours, by number.
   public var behaviours: [String] = []
   /// GST and the delay bound after it; nil for an asynchronous network.

@@ -98,16 +98,16 @@ extension Simulator {
       return finish(try run(schedule))
     }
     var record = finish(run())
-    if record.ending == .duration, plan.isLoadEndless { extendRun(of: &record) }
+    if record.ending == .duration { extendRun(of: &record) }
     return record
   }
 
-  /// Extends the run, unmeasured, to at most twice its duration, because endless load always leaves
-  /// requests unfinished. A violation in the extension counts like any other.
+  /// Extends the run, unmeasured, to at most twice its duration, because a system that never rests
+  /// always leaves work unfinished. A violation in the extension counts like any other.
   private func extendRun(of record: inout RunRecord) {
     let (end, events) = (Ticks(now), recorder.events)
     (recorder.isOn, plan.progress) = (false, nil)
-    extendRunForLatencies(of: &record, end: end)
+    if plan.isLoadEndless { extendRunForLatencies(of: &record, end: end) }
     extendRunForLiveness(of: &record, end: end)
     guard recorder.events > events else { return }
     for (index, later) in verdicts(at: now, .duration).enumerated()
@@ -122,9 +122,12 @@ extension Simulator {
   /// If all obligations from before `end` are met later, a liveness property is reported as pending
   /// instead of violated.
   private func extendRunForLiveness(of record: inout RunRecord, end: Ticks) {
+    // Without such load, only an obligation from the second half of the run counts as recent.
+    let oldest = plan.isLoadEndless ? 0 : end.microseconds / 2 + 1
     for shift in (0...6).reversed() {
-      let open = record.properties.indices.filter {
-        record.properties[$0].result.pendingSince != nil
+      let open = record.properties.indices.filter { index in
+        guard let since = record.properties[index].result.pendingSince else { return false }
+        return since >= oldest && !nodes.isPersistence(property: index)
       }
       if open.isEmpty { return }
       plan.duration = end + Ticks(end.microseconds >> shift)
@@ -133,10 +136,11 @@ extension Simulator {
       let later = verdicts(at: now, ending)
       for index in open {
         let result = later[index].result
-        guard result.verdict == .holds || result.pendingSince ?? 0 > end.microseconds else {
-          continue
+        if ending == .quiet, result.verdict == .presumablyViolated {
+          record.properties[index].result = result
+        } else if result.verdict == .holds || result.pendingSince ?? 0 > end.microseconds {
+          record.properties[index].result = MonitorResult(.presumablyHolds)
         }
-        record.properties[index].result = MonitorResult(.presumablyHolds)
       }
     }
   }

@@ -60,7 +60,8 @@ extension Simulator {
     }
     now = time
     switch kind {
-    case .delivery, .timer: handleOrQueueInput(entry)
+    case .delivery: if !hasReliableLinks || !holdIfPartitioned(entry) { handleOrQueueInput(entry) }
+    case .timer: handleOrQueueInput(entry)
     case .client:
       scheduleNextRequest(entry)
       handleOrQueueInput(entry)

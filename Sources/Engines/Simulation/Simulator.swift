@@ -32,6 +32,8 @@ public final class Simulator {
   /// Nil if all links carry datagrams.
   var connections: Connections?
   let hasConnections: Bool
+  let hasReliableLinks: Bool
+  var held = HeldMessages()
   /// Whether a schedule currently controls the order of events.
   var isScripted = false
   /// Whether the schedule has messages of Byzantine nodes.
@@ -147,6 +149,7 @@ public final class Simulator {
     livenessPhaseStart = plan.schedule?.startsLivenessPhase == true ? nil : plan.livenessPhase?.at
     (hostCount, injectsMessages) = (count, plan.schedule?.injectsMessages == true)
     (self.connections, hasConnections) = (connections, connections != nil)
+    hasReliableLinks = plan.hasReliableLinks
     alwaysUsesSlowPath = plan.needsSlowPath || hasConnections
     triggers = plan.faults.triggers.map { _ in TriggerState() }
     roundsWithoutDrops = Array(plan.faults.rounds.indices)

@@ -27,7 +27,8 @@ public struct Schedule: Equatable, Sendable {
     case reset(NodeID, NodeID)
     /// A Byzantine node sends a message, given by its canonical bytes. It arrives at once.
     case inject(label: UInt8, from: NodeID, to: NodeID, message: [UInt8])
-    /// Stabilises the network (GST). Messages in flight between nodes are lost.
+    /// Stabilises the network (GST). Messages in flight between nodes are lost, unless the
+    /// links are reliable.
     case heal
   }
 

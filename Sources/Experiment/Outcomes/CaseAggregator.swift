@@ -14,6 +14,7 @@ public struct CaseAggregator: Sendable {
   public let expectations: CaseExpectations
   /// `open` for open-loop load, `closed` for closed-loop load.
   public var loadModel = "open"
+  public var faultScope = FaultScope()
   public var point = SweepPoint()
   /// Whether the report lists every seed, and not only those that fail.
   public var keepsEverySeed = false
@@ -81,7 +82,7 @@ public struct CaseAggregator: Sendable {
       precondition(previous.seed < next.seed, "seed \(previous.seed) was added twice")
     }
     var report = CaseReport(name: name, parameters: parameters)
-    report.loadModel = loadModel
+    (report.loadModel, report.faultScope) = (loadModel, faultScope)
     (report.point, report.leadsWithMismatch) = (point, leadsWithMismatch)
     report.runs = UInt64(seeds.count)
     copyMeasurementsToReport(&report)

@@ -32,6 +32,7 @@ public struct CaseReport: HasMeasurements, HasRequirements, Canonical {
   public var figureChecks: [MetricCheckResult] { figures + paper.map(\.check) }
   /// `open` for open-loop load, `closed` for closed-loop load.
   public var loadModel = "open"
+  public var faultScope = FaultScope()
   public var measured = Measurements()
   /// The scenario fields that were drawn at random. Empty unless there is exactly one run.
   public var drawn: [ScenarioFieldValue] = []

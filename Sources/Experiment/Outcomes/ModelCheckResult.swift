@@ -25,6 +25,7 @@ public struct ModelCheckResult: Sendable {
   /// The network model: `set`, `bag` or `fifo`; nil if the model has no messages.
   public var network: String?
   public var bounds: [(name: String, value: Int)] = []
+  public var faultScope = FaultScope()
   /// The names of the Byzantine nodes.
   public var byzantine: [String] = []
   /// The limits that have withheld a step.

@@ -158,6 +158,8 @@ public struct MessageStatistics: Canonical {
     case corruption
     /// The scripted schedule never delivered the message.
     case schedule
+    /// The connection was not yet open.
+    case connection
   }
 
   /// The counts for one message type.

@@ -25,7 +25,7 @@ extension SystemEntry {
   ///   - parameters: The fields of `parameters:`.
   ///   - stores: The names of a replica's stores, in the order of their `StoreID`s.
   ///   - implements: `[.quorum]` if the replicas use the scenario's quorum size.
-  ///   - faultModel: Decides the default and valid values of `f` and `quorum`.
+  ///   - faultModel: The faults that the protocol tolerates.
   ///   - properties: The text of a properties file. Every scenario checks them by default.
   ///   - schema: Adds to the schema, for example mutants, costs and validation.
   ///   - replica: Makes the initial state of every replica, given all their public keys.
@@ -79,7 +79,7 @@ extension SystemEntry {
         Array(repeating: .replica(replica(scenario, keys)), count: keys.replicas.count)
       } client: { configuration, keys in
         var configuration = configuration
-        if faultModel == .crash { configuration.matchingReplies = 1 }
+        if !faultModel.isByzantine { configuration.matchingReplies = 1 }
         return .client(Client(configuration, workload: workload(scenario, keys)))
       }
     }

@@ -41,14 +41,6 @@ extension CheckSettings {
 }
 
 extension Scenario {
-  /// The nodes that a run may crash or pause for ever.
-  var nodesStoppedForGood: NodeSet {
-    let crashed = faultPlan.crashes.filter { $0.restart == .never }.map(\.node)
-    let paused = faultPlan.pauses.filter { $0.until == .never }.map(\.node)
-    return triggers.filter { $0.fault != .isolate && $0.duration == .never }
-      .reduce(NodeSet(crashed + paused)) { $0.union($1.nodes) }
-  }
-
   /// The bounds of a search. `commands` includes closed loads, and is absent if one is unlimited.
   func reportedBounds(_ check: CheckSettings) -> [(name: String, value: Int)] {
     var bounds = check.namedBounds

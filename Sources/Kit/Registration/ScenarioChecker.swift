@@ -155,7 +155,9 @@ struct ScenarioChecker<N: Node> {
     }
     var (request, plan) = (request, plan)
     // Both reductions assume that a move changes only its own node, and adds to other inboxes.
-    if ConnectionLabels(of: N.S.self) != nil {
+    if ConnectionLabels(of: N.S.self) != nil
+      || scenario.faultModel.links == .reliable && settings.budgets.drop > 0
+    {
       (request.options.usesPartialOrderReduction, request.options.usesSymmetry) = (false, false)
     }
     request.properties = spec.map { [$0.property] } ?? plan.checked.map(\.name)

@@ -91,6 +91,9 @@ struct SearchSetup<N: Node> {
     setting.sendingTakesTime =
       !scenario.bandwidth.isEmpty || costs.contains { $0.value != .zero }
       || scenario.links.contains { $0.bytesPerSecond ?? 0 > 0 }
+    setting.bounds.hasReliableLinks = scenario.faultModel.links == .reliable
+    // Even a reliable link does not promise the last messages of a node that crashes.
+    if setting.bounds.hasReliableLinks, plan.isFair { setting.sendingTakesTime = true }
     setting.bounds.mayStayDown = scenario.nodesStoppedForGood
     let mapped = MappedCluster(scenario, self.cluster, adversary: check.byzantine.nodes)
     setting.stepMonitor = plan.spec.flatMap { try? MappingMonitor($0, mapped, unwrap: unwrap) }

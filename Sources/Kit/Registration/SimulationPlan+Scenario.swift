@@ -25,6 +25,7 @@ extension SimulationPlan {
     configureProcessors(scenario)
     (connectedNodes, operatorRequests) = (scenario.nodesExceptClients, scenario.operatorRequests)
     faults = scenario.faultPlan
+    hasReliableLinks = scenario.faultModel.links == .reliable
     faults.stores = Self.storeFaults(scenario, stores: stores)
     if scenario.gst != .never {
       synchrony = PartialSynchrony(from: scenario.gst, bound: scenario.delta)

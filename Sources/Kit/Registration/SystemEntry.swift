@@ -25,12 +25,8 @@ public struct SystemEntry: Sendable {
   /// Starts an interactive walk through a scenario's states, with the named properties monitored.
   public private(set) var walk:
     @Sendable (Scenario, CheckSettings, [String]) throws(ModelCheckError) -> any SteppableModel
-  /// Returns whether the named property can have an open obligation at the end of a run.
-  public let isLiveness: @Sendable (Scenario, String) -> Bool
-  /// Returns whether the named property demands that something eventually stays true.
-  public let isPersistence: @Sendable (Scenario, String) -> Bool
-  /// Returns whether the named property has a time bound that no liveness phase changes.
-  public let hasOwnTimeBound: @Sendable (Scenario, String) -> Bool
+  /// Returns the progress that the named property demands.
+  package let demand: @Sendable (Scenario, String) -> ProgressDemand
 
   /// The host of the nodes, if they live in a child process.
   package private(set) var host: (any NodeHost)?
@@ -104,11 +100,7 @@ public struct SystemEntry: Sendable {
           blueprint, scenario, check.withoutSymmetry, .init(checked: checked))
       )
     }
-    isLiveness = { blueprint.searchedProperty($1, in: $0)?.formula?.isLiveness ?? false }
-    isPersistence = { blueprint.searchedProperty($1, in: $0)?.formula?.isPersistence ?? false }
-    hasOwnTimeBound = {
-      blueprint.searchedProperty($1, in: $0)?.formula?.hasTimeBound(otherThan: "within") ?? false
-    }
+    demand = { ProgressDemand(blueprint.searchedProperty($1, in: $0)?.formula) }
   }
 
   /// Returns a copy whose own variant has this name, in scenario files and in result paths.

@@ -79,6 +79,12 @@ public struct FormulaProperty<Fact: Sendable>: Sendable {
     return span != schema.parameters.firstIndex(of: parameter).map(TimeBoundDuration.parameter)
   }
 
+  /// Returns whether the formula or its time bound uses the proposition with this name.
+  public func names(_ proposition: String) -> Bool {
+    let patterns = text.atoms.flatMap(\.allPatterns) + [text.bound?.after].compactMap(\.self)
+    return patterns.contains { schema.propositions[$0.proposition].name == proposition }
+  }
+
   /// Whether the formula has a time bound.
   public var hasTimeBound: Bool { text.bound != nil }
 

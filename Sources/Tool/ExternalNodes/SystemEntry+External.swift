@@ -14,6 +14,7 @@ struct ExternalSystem: Sendable {
     spec = hello.declared.spec.map(SpecBinding.init)
     let demanding = properties.filter(\.demandsProgress).map(\.name)
     var schema = SystemSchema(hello, demandingProgress: demanding)
+    try hello.declared.addAssumptions(to: &schema)
     try hello.declared.addTuning(to: &schema)
     try hello.declared.spec?.checkConstants(schema.parameters)
     self.schema = schema
@@ -29,7 +30,9 @@ struct ExternalSystem: Sendable {
       requestTimer: hello.clients.map { _ in .client(.due) },
       behaviours: [.equivocate] + BehaviourDefinition.common
     ) { scenario, _ in
-      Cluster(scenario, session ?? Session(Conversation(playing: []), scenario, isSearch: false))
+      Cluster(
+        scenario, session ?? Session(Conversation(playing: []), scenario, isSearch: false),
+        isByzantine: schema.faultModel.isByzantine)
     }
     let entry = SystemEntry(schema, blueprint.withProjection(ExternalProjection.self))
     return spec.map(entry.withSpec) ?? entry
@@ -52,6 +55,7 @@ extension SystemSchema {
       hello.faultModel, hello.parameters, hello.stores.map { .init($0) }
     )
     (implements, usesCryptography, requiredProperties) = ([.quorum], false, [PanicMonitor.name])
+    hasConnections = hello.hasConnections
     defaults = [Named("crypto", "ideal")]
     add(hello.declared)
     check = { scenario in
@@ -64,7 +68,12 @@ extension SystemSchema {
       if scenario.byzantineNodes.contains(where: scenario.clientNodes.contains) {
         errors.append(.init("byzantine", "the clients of a child process cannot be Byzantine"))
       }
-      if scenario.liveness != nil, !scenario.formulas.contains(where: \.demandsProgress),
+      if scenario.faultModel.clients.byzantine != 0 || scenario.faultModel.clients.recovers == true
+      {
+        errors.append(.init("assumes.clients", "the clients of a child process can only die"))
+      }
+      if scenario.liveness != nil, scenario.asksForCoverage,
+        !scenario.formulas.contains(where: \.demandsProgress),
         !scenario.properties.contains(where: demanding.contains),
         !scenario.properties.contains(where: hello.declared.propertiesWithDeadline.contains)
       {
@@ -109,7 +118,7 @@ extension PropertyFormula {
 }
 
 extension Cluster<ExternalNode> {
-  fileprivate init(_ scenario: Scenario, _ session: Session) {
+  fileprivate init(_ scenario: Scenario, _ session: Session, isByzantine: Bool) {
     let hello = session.hello
     self.init(
       (0..<scenario.cluster.replicas).map {
@@ -119,7 +128,7 @@ extension Cluster<ExternalNode> {
       })
     guard hello.clients != nil else { return }
     for (index, var configuration) in ClientConfiguration.all(in: scenario).enumerated() {
-      if hello.faultModel == .crash { configuration.matchingReplies = 1 }
+      if !isByzantine { configuration.matchingReplies = 1 }
       // Each client starts with another replica. Otherwise no client would see a stale read.
       let first = index % configuration.replicas.count
       configuration.replicas = Array(

@@ -27,6 +27,7 @@ def serve(
     *,
     about: str = "",
     fault_model: str = "byzantine",
+    assumes: Mapping[str, Any] | None = None,
     facts: Sequence[Fact] = (),
     parameters: Sequence[Parameter] = (),
     stores: Sequence[str] = (),
@@ -51,6 +52,7 @@ def serve(
     Args:
         name: What a scenario's `system:` says.
         fault_model: "byzantine" or "crash".
+        assumes: The rest of the fault model, as in a scenario: `{"links": "reliable"}`.
         files: Adds `Context.files`, the store `files` and the parameter `powerLoss`.
         connections: Makes the links between replicas connections; see `Node.on_connected`.
         clients: Adds clients and the property `Linearizable`: "register", "kv", or a `Model`.
@@ -90,6 +92,7 @@ def serve(
         "costs": [each._asdict() for each in costs],
         "connections": connections,
         "operator": system.operator,
+        "assumes": assumes,
         "deadline": deadline,
         "tuning": tuning and tuning.hello(),
         "spec": spec and spec.hello(_initial_abstraction(node)),

@@ -92,9 +92,14 @@ extension ClusterSystem {
     }
   }
 
-  /// Whether the budgets allow a move, and the peer of a reset is up. Records a withheld request.
+  /// Whether the budgets allow a move, and its other node is in the right state: up for a reset,
+  /// and down for a loss on a reliable link. Records a withheld request.
   private mutating func canAfford(_ move: Move, in row: Span<UInt32>) -> Bool {
     if Budgets(word: row[budgetWord]).covers(move.cost) {
+      if move.kind == .drop, bounds.hasReliableLinks {
+        let sender = row[shared { Int($0.inputs[move.input].sender) }]
+        return shared { !$0.locals.summary(of: sender).isUp }
+      }
       guard move.isReset else { return true }
       let peer = row[Int(move.store)]
       return shared { $0.locals.summary(of: peer).isUp }

@@ -149,6 +149,10 @@ final class MoveTable: StepTableUser {
   func appendLoss(_ kind: ActionTable.Kind, at position: Int, _ list: inout MoveList) {
     var rest = list.inbox
     let input = rest.remove(at: position)
+    if kind == .drop, rules.bounds.hasReliableLinks, rules.bounds.network == .fifo {
+      // Such a link leaves no gap, so the later messages of the crashed node are lost too.
+      rest.removeAll { inputs[$0].isMessage && inputs[$0].sender == inputs[input].sender }
+    }
     list.moves.append(
       Move(
         action: rules.actionTable.actionIndex(

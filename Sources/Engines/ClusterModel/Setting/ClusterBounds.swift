@@ -29,6 +29,8 @@ public struct ClusterBounds: Hashable, Sendable {
   public var restarts = 0
   /// The nodes that may stay down. Any other restarts in the end, while the budget lasts.
   public var mayStayDown = NodeSet()
+  /// Whether a link can drop only the messages of a node that is down.
+  public var hasReliableLinks = false
   /// The maximum number of failed writes.
   public var storeFaults = 0
   /// The maximum number of requests, over all clients.

@@ -15,7 +15,7 @@ enum FaultAction: UInt8 {
   case reachDownlink
   /// A connection is reset. `slot` holds both ends, 16 bits each.
   case reset
-  /// GST ends the partitions between connected nodes. Traces do not show it.
+  /// GST ends the partitions of connections and reliable links. Traces do not show it.
   case reconnect
 
   var traceName: String {

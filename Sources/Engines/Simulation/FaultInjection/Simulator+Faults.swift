@@ -26,7 +26,9 @@ extension Simulator {
     for trigger in faults.triggers { tally[trigger.fault.kind].requested += 1 }
     tally[.partition].requested += UInt64(faults.rounds.count)
     if let time = livenessPhaseStart { scheduleFault(.beginLivenessPhase, 0, at: time) }
-    if hasConnections, let gst = plan.synchrony?.from { scheduleFault(.reconnect, 0, at: gst) }
+    if hasConnections || hasReliableLinks, let gst = plan.synchrony?.from {
+      scheduleFault(.reconnect, 0, at: gst)
+    }
     for load in plan.loads {
       // Each load of a client gets its own random stream, numbered in the bits above the node ID.
       let earlier = loads.count { $0.plan.node == load.node }
@@ -103,7 +105,9 @@ extension Simulator {
     case .beginLivenessPhase: beginLivenessPhase()
     case .reachDownlink: receiveTransfer(Self.sequenceNumber(of: entry.order))
     case .reset: resetConnection(slot >> 16, slot & 0xFFFF)
-    case .reconnect: updateConnections()
+    case .reconnect:
+      releaseHeldMessages()
+      updateConnections()
     }
   }
 
@@ -279,6 +283,7 @@ extension Simulator {
     recordFaultEvent(.endPartition, host: nil)
     network.setPartition(partition, isActive: false)
     partitionsWithoutDrops.removeAll { $0 == position }
+    releaseHeldMessages()
     updateConnections()
     guard case .flapping(_, let open) = partition.shape else { return }
     let again = Ticks(now) + open

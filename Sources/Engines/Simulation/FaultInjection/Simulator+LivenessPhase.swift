@@ -12,6 +12,7 @@ extension Simulator {
     recordFaultEvent(.beginLivenessPhase, host: nil)
     isInLivenessPhase = true
     livenessPhaseStart = Ticks(now)
+    releaseHeldMessages()
     for node in phase.nodes {
       let host = Int(node.index)
       if hosts[host].pauses > 0 {
@@ -31,10 +32,14 @@ extension Simulator {
       at: RunPosition(step: recorder.events, microseconds: now, node: 0))
   }
 
-  /// Drops all messages in flight, except those on connections and from a node to itself.
+  /// Drops all messages in flight, except those on connections and from a node to itself. A
+  /// reliable link drops only those of a node that is dead or Byzantine.
   func dropMessagesInFlight() {
     func isMessageBetweenNodes(_ entry: EventQueue.Entry) -> Bool {
-      EventClass(order: entry.order) == .delivery
+      guard EventClass(order: entry.order) == .delivery else { return false }
+      let sender = hosts[Int(entry.from)]
+      let isDead = !sender.isRunning && plan.livenessPhase?.nodes.contains(sender.identity) != true
+      return (!hasReliableLinks || isDead || !sender.isCorrect)
         && hosts[Int(entry.to)].identity.index != entry.from
         && !isConnection(Int(entry.from), Int(entry.to))
     }

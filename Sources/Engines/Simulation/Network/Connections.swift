@@ -16,7 +16,7 @@ struct Connections {
     /// Whether a message was just lost, so that a reset is due.
     var hasGap = false
     /// The reason for the latest reset, for the statistics.
-    var dropReason = MessageStatistics.DropReason.crash
+    var dropReason = MessageStatistics.DropReason.connection
 
     mutating func append(_ sequence: UInt64, _ event: ConnectionEvent?) {
       pending.append((sequence, event))

@@ -111,7 +111,7 @@ extension Simulator {
 
   private func isPartitioned(_ transfer: MessageTransfer) -> Bool {
     let (from, to) = (hosts[transfer.sender].identity, hosts[transfer.receiver].identity)
-    return network.partitions.contains { $0.blocks(from: from, to: to) }
+    return !hasReliableLinks && network.partitions.contains { $0.blocks(from: from, to: to) }
       && !deliveryDeadline(from: from, to: to).isAfterGST
   }
 

@@ -43,12 +43,14 @@ extension Simulator {
     let (identity, receiver) = (hosts[host].identity, hosts[target].identity)
     let link = unsafe network.link(from: Int(identity.index), to: receiver)
     let (limit, isAfterGST) = deliveryDeadline(from: identity, to: receiver)
-    guard unsafe isAfterGST || link.pointee.partitionCount == 0 else {
+    guard unsafe isAfterGST || hasReliableLinks || link.pointee.partitionCount == 0 else {
       recordDrop(.partition, number, to: target)
       return recordPartitionHadEffect(from: identity, to: receiver)
     }
-    if !plan.faults.rounds.isEmpty, !isAfterGST, isBlockedInItsRound(number, from: host, to: target)
-    {
+    let isBlocked =
+      !plan.faults.rounds.isEmpty && !isAfterGST
+      && isBlockedInItsRound(number, from: host, to: target)
+    if isBlocked, !(hasReliableLinks && hosts[host].isCorrect && hosts[target].isCorrect) {
       resetAfterLoss(from: host, to: target)
       return recordDrop(.partition, number, to: target)
     }
@@ -69,6 +71,7 @@ extension Simulator {
     let group = lastSequenceNumber + 1
     let first = unsafe scheduleDelivery(
       number, from: host, to: target, over: link, profile, late: delay, by: limit)
+    if isBlocked, let first { held.untilGST.insert(first.sequence, true) }
     if usesConnection, let first {
       connections?[from: host, to: target].append(first.sequence, nil)
     }

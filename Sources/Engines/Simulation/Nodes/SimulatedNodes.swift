@@ -157,6 +157,13 @@ extension SimulatedNodes: NodeRunner {
     return results + specs.verdicts(ending)
   }
 
+  func isPersistence(property index: Int) -> Bool {
+    guard case .formula(let formula) = monitors.properties[index].implementation else {
+      return false
+    }
+    return formula.isPersistence
+  }
+
   var specResults: [SpecResult] { specs.results }
   var monitorMemory: MonitorMemoryUsage { monitors.memory }
 

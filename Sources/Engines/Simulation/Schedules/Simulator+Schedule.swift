@@ -98,7 +98,7 @@ extension Simulator {
       return perform(step) { resetConnection(one, other) }
     case .heal:
       guard plan.livenessPhase != nil, !isInLivenessPhase else { return .noLivenessPhase }
-      if skipsPromisedInput(before: nil, at: now) { return .inputNotPending }
+      if !hasReliableLinks, skipsPromisedInput(before: nil, at: now) { return .inputNotPending }
       advance(to: step.at)
       return perform(step) {
         dropMessagesInFlight()

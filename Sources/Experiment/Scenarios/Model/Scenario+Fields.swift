@@ -53,6 +53,10 @@ extension Scenario {
     Field("unsafe", \.cluster.isUnsafe, .boolean)
       .about(
         "Allows sizes and numbers of Byzantine nodes for which the system guarantees nothing."),
+    Field("assumes", \.faultModel, FaultModel.type, .described("the system's")) {
+      $0.system.completeFaultModel
+    }
+    .about("Overrides parts of the fault model: the faults that the protocol must tolerate."),
     Field("spares", \.spares, .nodes, .described("none"))
       .about("The servers that are no members at first, in a system that can add members."),
     Field("let", \.variables, variablesType)

@@ -32,6 +32,8 @@ public struct Scenario: Equatable, Sendable {
   public package(set) var cluster = ClusterSize()
   package var chosenFaults: Int?
   package var chosenQuorum: Int?
+  /// The system's fault model, with the overrides of `assumes:`.
+  public package(set) var faultModel = FaultModel.byzantine
   var variables: [Named<String>] = []
   /// The system's own parameters, in the order of its schema.
   public package(set) var parameters = Parameters()
@@ -186,6 +188,7 @@ extension Scenario {
     func makeProfile(at time: Ticks) -> LinkProfile {
       var profile = LinkProfile(delay: Delay.none.sampler)
       for rule in rules where rule.since <= time && time < rule.until { rule.apply(to: &profile) }
+      if faultModel.isFIFO { profile.isOrdered = true }
       return profile
     }
     var profile = makeProfile(at: .zero)

@@ -99,7 +99,7 @@ extension Scenario {
     for store in stores.indices {
       for index in stores[store].value.faults.indices {
         stores[store].value.faults[index].store = StoreID(UInt8(clamping: store))
-        stores[store].value.faults[index].isInByzantineSystem = system.faultModel != .crash
+        stores[store].value.faults[index].isInByzantineSystem = faultModel.isByzantine
       }
     }
     if let chosenProperties {
@@ -114,6 +114,9 @@ extension Scenario {
     schedule = script.map {
       Schedule($0.compactMap(\.step), continuesAfterLastStep: $0.last?.ending == .run)
     }
+    if faultModel.isFIFO, check?.statedFields.contains("network") == false {
+      check?.network = .fifo
+    }
     completeLiveness(section)
     ScenarioValidator(section: section, scenario: self).validateAll()
   }
@@ -123,7 +126,7 @@ extension Scenario {
     guard var phase = liveness else { return }
     let (system, chosen) = (names.system, phase.chosenCore ?? [])
     let correct = serverNodes.subtracting(byzantineNodes.union(faultPlan.byzantine))
-    let quorum = cluster.replicas == 0 && chosen.isEmpty ? nodeCount : cluster.quorum
+    let quorum = cluster.replicas == 0 && chosen.isEmpty ? nodeCount : smallestCore
     phase.core = chosen.intersection(correct)
     for replica in correct where phase.core.count < quorum { phase.core.insert(replica) }
     phase.within = phase.chosenDeadline ?? Ticks(1)

@@ -17,6 +17,7 @@ struct ScenarioValidator {
     checkClientGroupNames()
     checkWarmup()
     checkByzantineCount()
+    checkAssumptions()
     rejectDuplicateTwins()
     validateLivenessSettings()
     checkGSTIsSetOnce()
@@ -129,9 +130,13 @@ struct ScenarioValidator {
     guard let replicas = context.groups.first(where: { $0.role == .replicas }),
       !scenario.cluster.isUnsafe
     else { return }
-    let limit = model.maxByzantine(faults: scenario.cluster.faults)
+    let limit = scenario.replicaAllowance?.byzantine ?? 0
     let reason =
-      model == .crash ? "but the system tolerates only crashes" : "more than f = \(limit)"
+      switch scenario.faultModel.replicas.byzantine {
+      case 0: "but the system tolerates only crashes"
+      case .f: "more than f = \(limit)"
+      default: "more than the \(limit) of the fault model"
+      }
     if let check = scenario.check, check.overrides.isEmpty {
       // If `check.with` overrides fields, the count is validated later, with the overrides applied.
       let byzantineCount = check.byzantine.nodes.intersection(replicas.nodes).count
@@ -170,7 +175,7 @@ struct ScenarioValidator {
   /// deadline.
   private func validateLivenessSettings() {
     guard let phase = scenario.liveness, !context.system.isUnknown else { return }
-    let quorum = scenario.cluster.quorum
+    let quorum = min(scenario.cluster.quorum, scenario.smallestCore)
     if phase.core.count < quorum {
       section.report(
         .outOfRange, at: \.liveness,

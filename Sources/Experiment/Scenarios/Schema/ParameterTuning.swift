@@ -17,8 +17,8 @@ public struct ParameterTuning: Sendable {
   /// Other commands check them only if the scenario names them.
   public var lemmas: [String] = []
   /// The properties that hold only if every client is correct. A run with a Byzantine client
-  /// leaves them out. If nil, no client becomes Byzantine.
-  public var propertiesOfCorrectClients: [String]?
+  /// leaves them out.
+  public var propertiesOfCorrectClients: [String] = []
   /// Whether a request completes if its client reaches only f + 1 correct replicas. If so, some
   /// runs cut the clients off from the other replicas for ever.
   public var clientsNeedOnlyWeakQuorum = false

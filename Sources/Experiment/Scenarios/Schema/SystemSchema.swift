@@ -20,6 +20,7 @@ public struct SystemSchema: Sendable {
   public var operators: [String] = []
   /// The groups of nodes, in the order of the cluster's node identifiers.
   public var groups: [Group] = []
+  /// The faults that the protocol tolerates. It also decides the defaults of `f` and `quorum`.
   public var faultModel = FaultModel.byzantine
   /// The kinds of request that `clients.mix` can name.
   public var requestKinds: [String] = []

@@ -77,6 +77,24 @@ enum StatePredicate: Equatable, Sendable {
   /// `increasing x -> y: pattern`: with the other variables fixed, a greater x has a greater y.
   case increasing(Int, Int, FactPattern)
 
+  /// The patterns of the predicate, also those inside its queries.
+  var allPatterns: [FactPattern] {
+    switch self {
+    case .pattern(let pattern), .increasing(_, _, let pattern): [pattern]
+    case .comparison(let left, _, let right):
+      (left.parts + right.parts).flatMap { term -> [FactPattern] in
+        if case .aggregate(_, let query) = term.part { Self.exists(query).allPatterns } else { [] }
+      }
+    case .exists(let query):
+      query.literals.flatMap { literal -> [FactPattern] in
+        switch literal {
+        case .pattern(let pattern), .absent(let pattern): [pattern]
+        case .comparison(let left, let op, let right): Self.comparison(left, op, right).allPatterns
+        }
+      }
+    }
+  }
+
   var isFalseWithoutFacts: Bool {
     switch self {
     case .pattern, .exists: true

@@ -16,7 +16,7 @@ struct Declarations: Sendable {
 
   static let fieldNames: [StaticString] = [
     "implements", "properties", "mutants", "costs", "counters", "gauges", "stages", "phases",
-    "deadline", "tuning", "spec", "notation",
+    "deadline", "tuning", "spec", "notation", "assumes",
   ]
   private static let ownProperties = [PanicMonitor.name, "Linearizable"]
 
@@ -35,6 +35,7 @@ struct Declarations: Sendable {
   /// Whether traces show values as Python writes them.
   let isPython: Bool
   private let tuning: JSON?
+  private let assumptions: JSON?
 
   var propertiesWithDeadline: [String] { formulas.filter(\.hasDeadline).map(\.name) }
 
@@ -70,6 +71,7 @@ struct Declarations: Sendable {
         "no property uses the deadline", hint: "write 'F[<= within after healed]' in a property")
     }
     tuning = field[9]
+    assumptions = field[12]
     isPython = try field[11]?.word("the notation", among: ["json", "python"]) == 1
     spec = try field[10].map { json throws(WireError) in try SpecDeclaration(json, facts: facts) }
   }
@@ -118,6 +120,13 @@ struct Declarations: Sendable {
       }
       return file.property(formula.name)
     }
+  }
+
+  /// Applies `"assumes"`, which has the fields of a scenario's `assumes:`.
+  func addAssumptions(to schema: inout SystemSchema) throws(WireError) {
+    guard let assumptions else { return }
+    guard assumptions.isObject else { throw assumptions.error("this must be an object") }
+    do { try schema.assume(assumptions.text) } catch { throw assumptions.error(error.message) }
   }
 
   /// Reads what a hunt may change, and checks it against the system's parameters.

@@ -150,6 +150,7 @@ public struct CheckSummary: Sendable {
     } else if decided.contains(where: { $0.premise != nil }) {
       Block.paragraph("Premises apply; see --verbose")
     }
+    cases.map(\.record.faultScope).rows
     SpecResult.totals(of: cases.map(\.record.specs)).coverageRows
   }
 

@@ -34,6 +34,7 @@ extension ModelCheckReport {
       "memory": memory, "figures": record.figures, "unchecked": record.unexplored,
       "case": record.caseName, "met": record.isMet, "spec": record.specs.summaryJSON,
       "notChecked": record.unchecked,
+      "faultModel": (record.faultScope.assumes.isEmpty ? nil : record.faultScope).unlessNil,
     ]
   }
 

@@ -153,6 +153,7 @@ public struct ModelCheckReport: Sendable {
     }
     Block.row("bounds", bounds.joined(separator: ", "))
     Block.row("Byzantine", record.byzantine.joined(separator: ", "))
+    [record.faultScope].rows
     Block.rows("withheld", record.withheld.map { "\($0.field): \($0.withheld)" })
     Block.row("search", searchText)
     if record.search == "random" {

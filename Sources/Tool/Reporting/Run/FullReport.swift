@@ -229,6 +229,7 @@ public struct FullReport {
     let each = cases.count > 1 ? " of each case" : ""
     Block.row("variant", report.variant)
     Block.row("set", report.settings.joined(separator: ", "))
+    report.cases.map(\.faultScope).rows
     Block.row("crypto", report.crypto == "ideal" ? report.signaturesText : report.crypto)
     Block.row("seeds", report.seeds.count == 1 ? "\(report.seeds.first)" : seeds + each)
     if report.verified > 0 {

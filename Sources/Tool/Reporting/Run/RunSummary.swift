@@ -176,6 +176,7 @@ public struct RunSummary: Sendable {
   @Blocks private var footer: [Block] {
     let (cases, canaries) = (report.cases, report.canaries)
     if cases.count > 1 { Block.gap }
+    cases.map(\.faultScope).rows
     Block.row("ignored", cases.lazy.compactMap(\.measured.ignoredFactsText).first ?? "").brief
     SpecResult.totals(of: cases.map(\.specs)).coverageRows
     Block.row("signatures", report.signaturesText)

@@ -8,7 +8,9 @@ extension Scenario {
   {
     let budgets = check.budgets
     // A `set` network loses and duplicates messages for free.
-    let (drops, duplicates) = check.network == .set ? (1, 1) : (budgets.drop, budgets.duplicate)
+    // Reliable links only delay them, and a search tries every delay.
+    let isFree = check.network == .set || faultModel.links == .reliable && !hasLossyLinks
+    let (drops, duplicates) = isFree ? (1, 1) : (budgets.drop, budgets.duplicate)
     let counts = [
       "crash": budgets.crash, "restart": budgets.restart, "drop": drops, "duplicate": duplicates,
       "store": budgets.store,
@@ -93,6 +95,10 @@ extension ScenarioCase {
     let needsCrash = "no node crashes without a budget, such as '--bounds crash=1'"
     if !check.crashing.isEmpty, budgets.crash == 0 {
       ignored.append(("check.crashing", needsCrash))
+    }
+    if budgets.drop > 0, scenario.faultModel.links == .reliable, !mayBeDown {
+      ignored.append(
+        ("check.budgets.drop", "reliable links lose only the messages of a node that crashes"))
     }
     if budgets.restart > 0, !mayBeDown { ignored.append(("check.budgets.restart", needsCrash)) }
     if check.statedFields.contains("commands"), check.commands > 0,

@@ -153,7 +153,7 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
   package func addNameAndSettings(_ record: inout ModelCheckResult) {
     (record.model, record.variant) = (scenario.name, scenario.variant.base.rawValue)
     record.caseName = input.hasSingleCase ? nil : input.cases[0].name
-    record.settings = settings
+    (record.settings, record.faultScope) = (settings, scenario.faultScope(of: check))
     record.addLimits(scenario.unexploredFaults(in: check, reached: record.withheld))
     record.specs += skippedSpecs
     record.gaps += scenario.lackOfCorrectServers(adversary: check.byzantine.nodes)

@@ -174,9 +174,9 @@ struct ProgressDemands: Sendable {
   private let mayUseHealing: Bool
 
   init(_ scenario: Scenario, _ system: SystemEntry) {
-    persistent = scenario.properties.filter { system.isPersistence(scenario, $0) }
-    liveness = scenario.properties.filter { system.isLiveness(scenario, $0) }
-    timeBound = scenario.properties.filter { system.hasOwnTimeBound(scenario, $0) }
+    persistent = scenario.properties.filter { system.demand(scenario, $0).isPersistence }
+    liveness = scenario.properties.filter { system.demand(scenario, $0).isLiveness }
+    timeBound = scenario.properties.filter { system.demand(scenario, $0).hasOwnDeadline }
     excused = scenario.properties.filter { scenario.allows(.presumablyViolated, for: $0) }
     let formulas = scenario.settings.filter { $0.name.hasPrefix("formulas.") }.map(\.value)
     let hello = system.schema.hello

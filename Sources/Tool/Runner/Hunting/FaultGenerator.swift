@@ -32,8 +32,9 @@ struct FaultGenerator {
     (self.profile, self.drawnFields, self.random) = (profile, drawnFields, random)
     servers = Array(scenario.serverNodes)
     byzantine = Array(scenario.faultPlan.byzantine.intersection(scenario.serverNodes))
-    let limit = schema.faultModel == .crash ? 0 : scenario.cluster.faults
-    let voters = schema.faultModel.voters(replicas: scenario.cluster.replicas, faults: limit)
+    let limit = scenario.replicaAllowance?.byzantine ?? 0
+    let voters = schema.faultModel.voters(
+      replicas: scenario.cluster.replicas, faults: scenario.cluster.faults)
     var others = servers.prefix(voters).filter { !byzantine.contains($0) }
     self.random.shuffle(&others)
     // The first leader is the most dangerous Byzantine node.
@@ -104,14 +105,14 @@ struct FaultGenerator {
   /// Lets the last client send changed requests, if a correct client is left to demand progress.
   private mutating func addByzantineClient() {
     let correct = Array(scenario.clientNodes.subtracting(scenario.byzantineNodes))
-    guard let blind = schema.tuning.propertiesOfCorrectClients, correct.count > 1,
+    guard scenario.faultModel.clients.byzantine != 0, correct.count > 1,
       let client = correct.last
     else { return }
     var mutate = behaviour("mutate")
     mutate.options.set("chance", to: .probability(Probability(percent: pick([30, 100]))))
     edited.byzantine.append(ByzantineGroup([client], [mutate]))
     // The scenario's own formulas may rely on the facts of all clients too.
-    leaveOut(blind + scenario.formulas.map(\.name))
+    leaveOut(schema.tuning.propertiesOfCorrectClients + scenario.formulas.map(\.name))
   }
 
   /// Leaves properties out of this run. The report names them.
@@ -257,5 +258,5 @@ struct FaultGenerator {
 
   /// Without Byzantine nodes, most bugs need an old leader that returns after a failover. So pauses
   /// and long outages are drawn more often.
-  private var isCrashModel: Bool { schema.faultModel == .crash }
+  private var isCrashModel: Bool { !scenario.faultModel.isByzantine }
 }

@@ -33,7 +33,7 @@ public enum HuntStrategy: String, CaseIterable, Sendable {
         ? "the scenario has 'gst' but no 'liveness:' section, which would end the faults" : nil
     case .walks: scenario.check == nil ? "the scenario has no 'check:' section" : nil
     case .twins, .mutations:
-      if scenario.cluster.faults == 0 || schema.faultModel == .crash {
+      if scenario.replicaAllowance?.byzantine ?? 0 == 0 {
         "the scenario tolerates no Byzantine replica"
       } else if self == .mutations, !schema.behaviours.contains(where: { $0.name == "mutate" }) {
         "the system's nodes do not conform to 'Forging'"

@@ -143,7 +143,7 @@ struct HuntedCase: Sendable {
       if strategies == [.walks] {
         let system = input.system(of: scenario).variant(for: scenario)
         unreachable = scenario.properties.filter {
-          first.document.record.unexplored.contains($0) || system.isLiveness(scenario, $0)
+          first.document.record.unexplored.contains($0) || system.demand(scenario, $0).isLiveness
         }
       }
     } catch {

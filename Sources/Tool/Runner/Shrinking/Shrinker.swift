@@ -58,7 +58,7 @@ struct Shrinker {
     lacksProgress =
       runner.verdict == .presumablyViolated
       || scenario.schedule == nil
-        && system?.isLiveness(scenario, runner.property) == true
+        && system?.demand(scenario, runner.property).isLiveness == true
     networks = ReliableLinks.candidates(for: scenario)
     self.runner = runner
     self.runner.bound(by: run)

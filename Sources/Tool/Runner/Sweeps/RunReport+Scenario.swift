@@ -30,6 +30,7 @@ extension CaseAggregator {
       name: scenarioCase.name, parameters: scenarioCase.parameters.map { ($0.name, $0.value) },
       expectations: expectations)
     loadModel = scenarioCase.scenario.loadModelName
+    faultScope = scenarioCase.scenario.faultScope
     point = scenarioCase.point
     leadsWithMismatch = !system.checkedSpecs(for: scenarioCase.scenario, expectations: []).isEmpty
     self.keepsEverySeed = keepsEverySeed

@@ -1,0 +1,45 @@
+import Determinism
+import Faults
+
+/// The messages that partitions hold back on reliable links.
+///
+/// A message travels as usual, and waits at the end of its link. So it keeps its place in the
+/// order of sending.
+struct HeldMessages {
+  var entries: [EventQueue.Entry] = []
+  /// The FIFO links on which a message waits, by sender and receiver with 16 bits each.
+  var blockedLinks = LookupTable<UInt64, Bool>()
+  /// The messages that a round's partition holds until GST, by sequence number.
+  var untilGST = LookupTable<UInt64, Bool>()
+}
+
+extension Simulator {
+  /// Holds a message that has reached the end of a blocked link. Returns false if it can arrive.
+  @inline(never)
+  func holdIfPartitioned(_ entry: EventQueue.Entry) -> Bool {
+    let (sender, receiver) = (NodeID(Int(entry.from)), hosts[Int(entry.to)].identity)
+    if isScripted || deliveryDeadline(from: sender, to: receiver).isAfterGST { return false }
+    // Safe: the link is copied at once, and its profile index was checked when it was created.
+    let link = unsafe network.link(from: Int(entry.from), to: receiver).pointee
+    let isOrdered = unsafe network.profiles[Int(link.profile)].isOrdered
+    guard
+      link.partitionCount > 0 || held.blockedLinks[UInt64(link.ends)] != nil
+        || held.untilGST[Self.sequenceNumber(of: entry.order)] != nil
+    else { return false }
+    recordPartitionHadEffect(from: sender, to: receiver)
+    held.entries.append(entry)
+    if isOrdered { held.blockedLinks.insert(UInt64(link.ends), true) }
+    return true
+  }
+
+  /// Lets all held messages arrive now. Those whose links are still blocked will be held again.
+  func releaseHeldMessages() {
+    if held.entries.isEmpty { return }
+    for var entry in held.entries {
+      entry.time = now
+      queue.push(entry)
+    }
+    held.entries = []
+    held.blockedLinks.removeAll()
+  }
+}

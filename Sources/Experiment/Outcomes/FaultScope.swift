@@ -1,0 +1,16 @@
+public import Determinism
+
+/// The fault model of a result, and how the faults that were tried differ from it.
+@Canonical
+public struct FaultScope: Canonical {
+  /// The fault model in words; empty for a model that has no nodes.
+  public var assumes: String
+  /// The scenario's own faults that the model does not allow.
+  public var beyond: [String]
+  /// The faults that the model allows, and that a search has no budget for.
+  public var untried: [String] = []
+
+  public init(assumes: String = "", beyond: [String] = []) {
+    (self.assumes, self.beyond) = (assumes, beyond)
+  }
+}

@@ -1,0 +1,114 @@
+import Determinism
+import Diagnostics
+
+extension FaultModel {
+  /// Accepts `assumes:`. An omitted field keeps the value that the system declares.
+  static let type = FieldType<Self>(
+    shape: mapping(over: .byzantine).shape,
+    read: { mapping(over: $1.system.completeFaultModel).read($0, $1) },
+    write: { mapping(over: $1.system.completeFaultModel).write($0, $1) },
+    setPart: { mapping(over: $3.system.completeFaultModel).setPart(&$0, $1, $2, $3) })
+
+  fileprivate static let declared = "the system's"
+
+  private static func mapping(over base: Self) -> FieldType<Self> {
+    .mapping("a fault model", base) {
+      Field("links", \.links, .enumKeyword("kind of link"), .described(declared))
+        .about("On `reliable` links a partition holds messages back, and loses none.")
+      Field("fifo", \.isFIFO, .boolean, .described(declared))
+        .about("Whether every link keeps the order of its messages.")
+      Field("timing", \.timing, .enumKeyword("timing model"), .described(declared))
+        .about("Whether the scenario's delays hold never, in the end, or always.")
+      Field("clockError", \.clockError, durationOrAny, .described(declared))
+        .about("The largest difference between a wall clock and the true time.")
+      Field("replicas", \.replicas, Role.mapping(over: base.replicas), .described(declared))
+        .about("The faults of the nodes that `n` counts.")
+      Field("clients", \.clients, Role.mapping(over: base.clients), .described(declared))
+        .about("The faults of the clients.")
+      Field("others", \.others, roles(over: base.others), .described(declared))
+        .about("The faults of each further role, such as `workers`.")
+      Field(
+        "storage", \.storage, .list(of: .enumKeyword("storage fault"), allowsSingle: true),
+        .described(declared)
+      )
+      .about("The faults that stores and files must survive.")
+    } check: { model, section in
+      if model.storage.allSatisfy({ $0 == .ioErrors }) {
+        section.report(
+          .missingValue, at: \.storage, "'storage' has no kind of crash",
+          hint: "add 'process-crash'; if no node restarts, write 'replicas: {recovers: false}'")
+      }
+      guard (model.links == .connections) != (base.links == .connections) else { return }
+      section.report(
+        .conflictingFields, at: \.links,
+        "the nodes are written for \(base.links == .connections ? "connections" : "datagrams")",
+        hint: "only the system decides that; a child process sets 'connections'")
+    }
+  }
+
+  private static let durationOrAny = FieldType<Ticks>.numberWithUnit(
+    .duration, or: ("any", .never), make: { Ticks(UInt64($0)) },
+    write: { $0 == .never ? "any" : durationText($0) })
+
+  private static func roles(over base: [Named<Role>]) -> FieldType<[Named<Role>]> {
+    let fields: [Field<[Named<Role>]>] = base.enumerated().map { index, role in
+      Field(role.name, \.[index].value, Role.mapping(over: role.value), .described(declared))
+    }
+    var type = Mapping(name: "'others'", blank: base, fields: fields, keys: ("role", .unknownNode))
+      .fieldType()
+    type.shape = .map(key: "the system's roles", value: Role.mapping(over: Role()).shape)
+    return type
+  }
+}
+
+extension FaultModel.Role {
+  fileprivate static func mapping(over base: Self) -> FieldType<Self> {
+    .mapping("the faults of a role", base) {
+      Field("byzantine", \.byzantine, bound, .described(FaultModel.declared))
+        .about("How many nodes may be Byzantine.")
+      Field("dead", \.dead, bound, .described(FaultModel.declared))
+        .about(
+          "How many nodes may crash and never return. Byzantine and dead nodes together are",
+          "at most as many as the larger bound.")
+      Field("recovers", \.recovers, .boolean, ifNil: FaultModel.declared)
+        .about("Whether any number of nodes may crash and restart.")
+    }
+  }
+
+  private static let bound = FieldType<FaultModel.Bound>.scalar(
+    "a number, f or all", example: "f", pattern: "^([0-9]+|f|all)$",
+    parse: { (text, _) throws(ScalarParseError) in
+      if text == "f" { return .f }
+      if text == "all" { return .all }
+      guard let count = UInt16(text) else {
+        throw ScalarParseError(
+          .badValue, "'\(text.prefix(60))' is no number of nodes",
+          hint: "write a number, 'f' or 'all'")
+      }
+      return .count(Int(count))
+    }, write: { if case .count(let count) = $0 { "\(count)" } else { "\($0)" } })
+}
+
+extension SystemSchema {
+  /// The declared model, with the parts that follow from the system's roles and messages.
+  var completeFaultModel: FaultModel {
+    var model = faultModel
+    if hasConnections { model.links = .connections }
+    model.others = groups.filter { $0.count != .replicas && $0.count != .clients }.map { group in
+      faultModel.others.first { $0.name == group.plural } ?? Named(group.plural, .init())
+    }
+    return model
+  }
+
+  /// Changes the fault model by a text in the syntax of `assumes:`.
+  package mutating func assume(_ text: String) throws(InvalidScenario) {
+    let context = ParseContext(ScenarioNames(self))
+    let model = YAMLNode(parsing: text).flatMap { context.parseValue(FaultModel.type, $0) }
+    guard let model, !context.hasErrors else {
+      let error = context.diagnostics.first
+      throw InvalidScenario(
+        (error?.message ?? "this is no fault model") + (error?.hint.map { "; " + $0 } ?? ""))
+    }
+    faultModel = model
+  }
+}

@@ -1,0 +1,22 @@
+import TemporalLogic
+
+/// The progress that a property demands, as its parsed formula says.
+package struct ProgressDemand: Equatable, Sendable {
+  /// Whether it can have an open obligation at the end of a run.
+  package var isLiveness = false
+  /// Whether something must eventually stay true, as in `F G p`.
+  package var isPersistence = false
+  /// Whether it has a time bound that no liveness phase changes, as in `F[<=1s] p`.
+  package var hasOwnDeadline = false
+  /// Whether it names `healed`, so that only a liveness phase exercises all of it.
+  package var awaitsHealing = false
+}
+
+extension ProgressDemand {
+  init<Fact>(_ formula: FormulaProperty<Fact>?) {
+    guard let formula else { return }
+    (isLiveness, isPersistence) = (formula.isLiveness, formula.isPersistence)
+    hasOwnDeadline = formula.hasTimeBound(otherThan: "within")
+    awaitsHealing = formula.names("healed")
+  }
+}
