@@ -107,6 +107,11 @@ public struct LinkGuarantee: Sendable {
   public typealias Lookup =
     @Sendable (_ from: NodeID, _ to: NodeID, _ sent: Ticks) -> LinkGuarantee?
 
+  /// The promise to keep the order, without a bound on the delay.
+  public static let ordered = Self()
+
+  private init() { (isOrdered, maxDelay) = (true, .never) }
+
   /// Returns nil if the link can lose or damage a message. It ignores `changes` and `heldUntil`.
   public init?(_ link: LinkProfile) {
     guard link.loss == .never, link.corrupt == .never else { return nil }

@@ -11,6 +11,8 @@ public struct LivenessPhase: Equatable, Sendable {
   public var core: NodeSet
   /// The correct clients, whose faults also end at GST.
   public var clients: NodeSet
+  /// The nodes that the phase does not restart.
+  public var staysDown = NodeSet()
   /// The stabilisation time (GST). A schedule's `heal` step overrides it.
   public var at: Ticks
   /// The deadline for completing every request, measured from stabilisation.

@@ -9,6 +9,8 @@ public struct FaultScope: Canonical {
   public var beyond: [String]
   /// The faults that the model allows, and that a search has no budget for.
   public var untried: [String] = []
+  /// For a stall, the fault that it needs, and the assumption that excludes this fault.
+  public var causeOfStall: String?
 
   public init(assumes: String = "", beyond: [String] = []) {
     (self.assumes, self.beyond) = (assumes, beyond)

@@ -10,6 +10,9 @@ package struct ProgressDemand: Equatable, Sendable {
   package var hasOwnDeadline = false
   /// Whether it names `healed`, so that only a liveness phase exercises all of it.
   package var awaitsHealing = false
+
+  /// The demand of an invariant.
+  package static let none = Self()
 }
 
 extension ProgressDemand {

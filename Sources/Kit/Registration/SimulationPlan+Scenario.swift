@@ -38,6 +38,7 @@ extension SimulationPlan {
         clients: others.subtracting(scenario.byzantineNodes).subtracting(faults.byzantine),
         at: phase.after ?? .zero, within: phase.within, bound: scenario.delta)
     }
+    livenessPhase?.staysDown = scenario.nodesThatStayDown
     duration = scenario.duration
     timeLimit = scenario.limits.virtualTime
     eventLimit = scenario.limits.events

@@ -40,20 +40,27 @@ static void on_interrupt(int number) {
   errno = error;
 }
 
-static void on_grace_period_end(int number) {
+// A busy machine may need long to write the report, so only a stuck process is ended.
+static _Atomic int grace_seconds;
+
+static void on_grace_second(int number) {
+  static const char waiting[] = "finishing the report; press Ctrl-C again to stop at once\n";
   static const char text[] = "interrupted before the end\n";
   (void)number;
+  if (++grace_seconds == 2) (void)!write(2, waiting, sizeof waiting - 1);
+  if (grace_seconds < 60) return;
   (void)!write(2, text, sizeof text - 1);
   _exit(2);
 }
 
 void nocturne_extend_grace_period(void) {
-  struct itimerval time = {{0, 0}, {1, 700000}};
+  struct itimerval time = {{1, 0}, {1, 0}};
+  if (grace_seconds > 2) grace_seconds = 2;
   if (interrupt_signal != 0) setitimer(ITIMER_REAL, &time, NULL);
 }
 
 void nocturne_catch_interrupt(void) {
-  struct sigaction action = {.sa_handler = on_grace_period_end, .sa_flags = SA_RESTART};
+  struct sigaction action = {.sa_handler = on_grace_second, .sa_flags = SA_RESTART};
   sigaction(SIGALRM, &action, NULL);
   action.sa_handler = on_interrupt;
   sigaction(SIGINT, &action, NULL);

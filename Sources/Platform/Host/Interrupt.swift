@@ -3,7 +3,7 @@ import CPlatform
 /// Turns SIGINT and SIGTERM into a flag, so that long loops can stop and keep their results.
 ///
 /// A second signal kills the process, unless it follows within 0.1 s. The process exits with 2 if
-/// it is still running about two seconds after the signal or its last file write.
+/// it is still running a minute after the signal or its last file write.
 public enum Interrupt {
   public static func installHandlers() { nocturne_catch_interrupt() }
 

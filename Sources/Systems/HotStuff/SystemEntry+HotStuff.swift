@@ -39,7 +39,7 @@ extension SystemEntry {
         ("lastView", Settings.maxView...Settings.maxView), ("tenure", 4...5), ("batch", 1...2),
       ]
       schema.tuning.resendTimeouts = ["retry", "retryLimit", "timeout", "timeoutLimit"]
-      schema.faultModel.clients.byzantine = .all
+      schema.faultModel.clients = .init(byzantine: .all, dead: .all, recovers: false)
       schema.tuning.propertiesOfCorrectClients = ["Validity", "AtMostOnce"]
       schema.tuning.clientsNeedOnlyWeakQuorum = true
       schema.isPropertyApplicable = { name, parameters, _ in

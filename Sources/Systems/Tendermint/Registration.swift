@@ -89,7 +89,7 @@ extension SystemEntry {
       schema.operations.append(.init("hash", about: "hashing a block"))
       schema.tuning.ranges = [("batch", 1...2)]
       schema.tuning.resendTimeouts = ["retry", "retryLimit", "timeout"]
-      schema.faultModel.clients.byzantine = .all
+      schema.faultModel.clients = .init(byzantine: .all, dead: .all, recovers: false)
       schema.tuning.propertiesOfCorrectClients = ["Validity"]
       schema.tuning.clientsNeedOnlyWeakQuorum = true
       schema.tuning.lemmas = ["KeepsLock"]

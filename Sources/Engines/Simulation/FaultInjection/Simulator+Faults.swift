@@ -217,7 +217,8 @@ extension Simulator {
 
   /// A client without a log would reuse its request IDs, so the liveness phase leaves it down.
   func canRestart(_ host: Int) -> Bool {
-    !stores[host].isEmpty || !plan.measurement.clients.contains(NodeID(host))
+    if plan.livenessPhase?.staysDown.contains(NodeID(host)) == true { return false }
+    return !stores[host].isEmpty || !plan.measurement.clients.contains(NodeID(host))
   }
 
   func restartNode(_ host: Int) {

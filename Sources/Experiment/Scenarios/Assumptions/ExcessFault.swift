@@ -70,27 +70,26 @@ extension Scenario {
   package func excessFaults(with steps: [Schedule.Step]? = nil) -> [String] {
     let (plan, steps) = (faultPlan, steps ?? schedule?.steps ?? [])
     var restarted = NodeSet(plan.crashes.filter { $0.restart != .never }.map(\.node))
-    var crashed = NodeSet(plan.crashes.map(\.node))
     var stopped = NodeSet((crashes + pauses).filter { $0.until == .never }.flatMap(\.nodes))
     for trigger in triggers where trigger.fault != .isolate {
       let times = Int(clamping: trigger.occurrences.upperBound - trigger.occurrences.lowerBound + 1)
       if trigger.duration == .never {
         stopped = stopped.union(NodeSet(trigger.nodes.prefix(times)))
       }
-      guard trigger.fault == .crash else { continue }
-      crashed = crashed.union(trigger.nodes)
-      if trigger.duration != .never { restarted = restarted.union(trigger.nodes) }
+      if trigger.fault == .crash, trigger.duration != .never {
+        restarted = restarted.union(trigger.nodes)
+      }
     }
     for step in steps {
       if case .restart(let node) = step.action { restarted.insert(node) }
       guard case .crash(let node) = step.action else { continue }
-      crashed.insert(node)
       // A schedule is the beginning of a run, so a node that recovers may still do that.
       if !recoveringNodes.contains(node) { stopped.insert(node) }
     }
     // The liveness phase brings its core back.
-    let core = liveness?.core ?? []
-    (restarted, stopped) = (restarted.union(crashed.intersection(core)), stopped.subtracting(core))
+    if let core = liveness?.core {
+      stopped = stopped.subtracting(core.subtracting(nodesThatStayDown))
+    }
     var found = excessNetworkFaults.filter { $0.field != "check" }.map(\.text)
     for allowed in allowances {
       let (nodes, name) = (allowed.group.nodes, allowed.group.plural)

@@ -70,7 +70,7 @@ public struct FaultModel: Hashable, Sendable {
   /// The largest difference between a wall clock and the true time; `Ticks.never` for any.
   public var clockError = Ticks.never
   public var replicas: Role
-  public var clients = Role(dead: .all, recovers: false)
+  public var clients = Role(recovers: false)
   /// The further roles by their plural names. One that is not listed has the default ``Role``.
   public var others: [Named<Role>] = []
   public var storage = StorageFault.allCases

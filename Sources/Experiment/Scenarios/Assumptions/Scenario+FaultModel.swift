@@ -62,6 +62,18 @@ extension Scenario {
     return NodeSet((outages + triggered).joined())
   }
 
+  /// The nodes that a liveness phase does not restart: those that cannot recover, and the dead
+  /// nodes of further roles. Among the replicas that recover, its core decides.
+  package var nodesThatStayDown: NodeSet {
+    let mortal = NodeSet(allowances.filter { $0.dead > 0 }.flatMap(\.group.nodes)).subtracting(
+      serverNodes)
+    let restarted =
+      crashes.filter { $0.until != .never }.flatMap(\.nodes)
+      + triggers.filter { $0.fault == .crash && $0.duration != .never }.flatMap(\.nodes)
+    return nodesExceptClients.subtracting(recoveringNodes).subtracting(NodeSet(restarted))
+      .union(mortal.intersection(nodesStoppedForGood).subtracting(clientNodes))
+  }
+
   /// The fewest replicas from which a liveness phase may demand progress.
   var smallestCore: Int {
     guard let replicas = replicaAllowance else { return 0 }

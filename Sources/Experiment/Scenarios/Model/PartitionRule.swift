@@ -1,5 +1,5 @@
 package import Determinism
-import Faults
+package import Faults
 
 /// An entry of `partitions:`.
 package struct PartitionRule: Equatable, Sendable {
@@ -26,7 +26,7 @@ package struct PartitionRule: Equatable, Sendable {
     (self.kind, self.sides, self.from, self.until) = (kind, sides, from, until)
   }
 
-  var partition: Partition {
+  package var partition: Partition {
     let shape = period.map { Partition.Shape.flapping(closed: $0.closed, open: $0.open) }
     return Partition(
       shape ?? (kind == .oneWay ? .oneWay : .symmetric), sides: sides, from: from, until: until)

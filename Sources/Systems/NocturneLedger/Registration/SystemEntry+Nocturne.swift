@@ -41,7 +41,7 @@ extension SystemEntry {
       .init("work.cache", about: "a lookup in the cache"),
       .init("work.view", about: "a lookup in the view, or in the state for a proof"),
     ]
-    schema.faultModel.clients.byzantine = .all
+    schema.faultModel.clients = .init(byzantine: .all, dead: .all, recovers: true)
     schema.tuning.lemmas = ["OneVote", "OneCertificate", "KeepsDecision"]
     schema.stages = [Ledger.readStage]
     schema.parameters = ledgerParameters.map(\.declaration)

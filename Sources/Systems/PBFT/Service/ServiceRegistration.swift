@@ -12,7 +12,7 @@ extension SystemEntry {
     schema.mutants = ServiceProperties.mutants.map { .init($0.name, breaks: $1) }
     schema.tuning.ranges = [("batch", 1...4)]
     schema.tuning.resendTimeouts = ["retry", "retryLimit"]
-    schema.faultModel.clients.byzantine = .all
+    schema.faultModel.clients = .init(byzantine: .all, dead: .all, recovers: false)
     schema.tuning.propertiesOfCorrectClients = ["AtMostOnce", "Linearizable"]
     schema.addPBFT()
     schema.addClients(ServiceWorkload<M>.self)

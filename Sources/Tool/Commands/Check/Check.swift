@@ -35,7 +35,8 @@ extension Invocation {
         UsageDiagnostic.unknownWord, at: 1, "this file is not a scenario",
         hint: "'spec check' checks a TLA+ module")
     }
-    Interrupt.installHandlers()
+    // An interactive walk waits for input, so Ctrl-C simply ends it.
+    if !arguments.has(.explore) { Interrupt.installHandlers() }
     let jobs = try ScenarioRunner(systems: program.systems, models: program.models).makeCheckJobs(
       subject, caseName: arguments.stringValue(.case), overrides: arguments.settings,
       CheckOptions(arguments),

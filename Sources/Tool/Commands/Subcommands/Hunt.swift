@@ -8,9 +8,9 @@ extension Subcommand {
   static let hunt = Subcommand(
     summary: "Search for violations with every kind of fault, and shrink what is found",
     details: """
-      Adds faults to a scenario, within its fault bound: Twins with a leader and a partition for \
-      each round, small changes to messages, crashes aimed by events, and random mixes of all \
-      other faults. With a 'check:' section it also takes random walks. For each distinct failure \
+      Adds faults to a scenario, within its fault model: Twins with a leader and a partition for \
+      each round, small changes to messages, crashes aimed by events, nodes that never return, \
+      and random mixes of all other faults. With a 'check:' section it also takes random walks. For each distinct failure \
       it saves a shrunk scenario that 'run' repeats. The exit code is 1 after any violation, \
       whatever 'expect:' says. A hunt that finds nothing proves nothing. It lasts 60 s by default. \
       After a violation it soon ends. To try it: hunt hotstuff --set mutant=noLock.
@@ -28,7 +28,14 @@ extension Invocation {
     Interrupt.installHandlers()
     let input = try LoadedScenario(arguments.operands[0], arguments, program.systems)
     console.writeError(input.warnings.rendered)
-    let options = try huntOptions()
+    var options = try huntOptions()
+    let name = FileName.percentEncoded(input.cases[0].scenario.name)
+    let folder = Path.join(arguments.resultsFolder, name + "/hunt")
+    // A failure is saved at once, so that even a killed hunt keeps it. An error is reported below.
+    options.onViolation = { violation in
+      var violation = violation
+      try? violation.saveOriginal(in: folder)
+    }
     let total = options.runs.map { $0 / options.shard.count } ?? options.maxMilliseconds ?? 0
     let progress =
       options.runs == nil
@@ -42,13 +49,14 @@ extension Invocation {
     var exit = ExitCode(report.outcome)
     var diagnostics = input.warnings
     for index in report.violations.indices {
-      do throws(FileError) { try saveAndShrink(&report.violations[index], of: input) } catch {
+      do throws(FileError) { try saveAndShrink(&report.violations[index], in: folder) } catch {
         // The run must not be lost, so it is printed instead.
         exit = exit.combined(with: Command.printFileError(error, console))
         diagnostics.append(error.diagnostic)
         console.writeError(report.violations[index].scenario ?? "")
       }
     }
+    if report.violations.contains(where: { $0.replayFailure != nil }) { exit = .internalFault }
     let inShrinking = input.host?.failure
     if let failure = report.childFailure
       ?? inShrinking.flatMap({ $0.isHangOrNondeterminism ? $0 : nil })
@@ -85,29 +93,11 @@ extension Invocation {
   }
 
   /// Saves the run as it was found, so that nothing is lost, and then its shrunk form.
-  private func saveAndShrink(_ violation: inout HuntReport.Violation, of input: LoadedScenario)
+  private func saveAndShrink(_ violation: inout HuntReport.Violation, in folder: String)
     throws(FileError)
   {
-    guard let text = violation.scenario else { return }
-    // The digest keeps hunts with different settings apart.
-    let name = "\(violation.property)-\(Hashing.blake2b(Array(text.utf8)).hex.prefix(8))"
-    let folder = Path.join(
-      arguments.resultsFolder, FileName.percentEncoded(input.cases[0].scenario.name) + "/hunt")
-    func save(_ text: String, suffix: String) throws(FileError) -> String {
-      let path = Path.join(folder, FileName.percentEncoded(name) + suffix)
-      if ChecksummedFile.isUserCreatedOrEdited(path) {
-        throw FileError("replace", path, reason: "somebody has changed it; move it, or use --out")
-      }
-      try ChecksummedFile.write(text, to: path)
-      violation.saved = path
-      violation.replay = CommandLineText.shellLine(["run", path])
-      return path
-    }
-    _ = try FileSystem.makeFolders(folder)
-    // A walk's counterexample cannot test a fix: it is a schedule, and a fix changes its steps.
-    let isWalk = violation.strategy == HuntStrategy.walks.rawValue
-    let original = try save(text, suffix: isWalk ? ".walk.yaml" : ".original.yaml")
-    if !isWalk { violation.original = original }
+    try violation.saveOriginal(in: folder)
+    guard let original = violation.saved, !Interrupt.isRequested else { return }
     let budget = arguments.intValue(.budget) ?? Self.huntBudget
     guard violation.property != HuntReport.trapProperty, budget > 1 else { return }
     let progress = ProgressBar(
@@ -117,8 +107,32 @@ extension Invocation {
     let shrunk = try? runner.shrink(
       original, options: ShrinkOptions(property: violation.property, budget: budget))
     progress.finish()
-    guard let shrunk else { return }
-    _ = try save(shrunk.scenario, suffix: ".yaml")
+    guard let shrunk, shrunk.summary.replayFailure == nil else { return }
+    try violation.save(shrunk.scenario, suffix: ".yaml", in: folder)
     (violation.shrinking, violation.explanation) = (shrunk.summary, shrunk.summary.explanation)
+  }
+}
+
+extension HuntReport.Violation {
+  fileprivate mutating func saveOriginal(in folder: String) throws(FileError) {
+    guard let scenario else { return }
+    _ = try FileSystem.makeFolders(folder)
+    // A walk's counterexample cannot test a fix: it is a schedule, and a fix changes its steps.
+    let isWalk = strategy == HuntStrategy.walks.rawValue
+    try save(scenario, suffix: isWalk ? ".walk.yaml" : ".original.yaml", in: folder)
+    if !isWalk { original = saved }
+  }
+
+  fileprivate mutating func save(_ text: String, suffix: String, in folder: String)
+    throws(FileError)
+  {
+    // The digest keeps hunts with different settings apart.
+    let name = "\(property)-\(Hashing.blake2b(Array((scenario ?? "").utf8)).hex.prefix(8))"
+    let path = Path.join(folder, FileName.percentEncoded(name) + suffix)
+    if ChecksummedFile.isUserCreatedOrEdited(path) {
+      throw FileError("replace", path, reason: "somebody has changed it; move it, or use --out")
+    }
+    try ChecksummedFile.write(text, to: path)
+    (saved, replay) = (path, CommandLineText.shellLine(["run", path]))
   }
 }

@@ -92,6 +92,11 @@ struct ShrinkCommand {
     var document = result.summary
     document.out = path
     var exit = Interrupt.isRequested ? ExitCode.inconclusive : .met
+    if let reason = document.replayFailure {
+      console.writeErrorLine(
+        "error: the shrunk file does not repeat the failure; please report this: \(reason)")
+      exit = .internalFault
+    }
     if unwritten != nil { exit = exit.combined(with: .inputOutput) }
     if arguments.has(.json) {
       let diagnostics = unwritten.map { [$0.diagnostic] } ?? []

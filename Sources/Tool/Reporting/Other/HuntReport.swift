@@ -28,6 +28,12 @@ public struct HuntReport: HasRequirements, Sendable {
     public var explanation: String
     /// The text of a scenario file that repeats the run; nil if the simulator cannot repeat a walk.
     public let scenario: String?
+    /// The seed of that file; nil for a walk or a trap.
+    public var seed: UInt64?
+    /// For a stall, the fault that it needs, and the assumption that excludes this fault.
+    public var cause: String?
+    /// The reason why the file does not repeat the failure. That is a fault of Nocturne.
+    public var replayFailure: String?
     /// The number of runs that violate the property.
     public var runs: UInt64 = 1
     /// The number of the first of them, from 1.
@@ -60,8 +66,6 @@ public struct HuntReport: HasRequirements, Sendable {
       case progress
       /// A property that a scenario beyond the fault bound expects to fail.
       case leftOut
-      /// A property that `expect:` allows to stay pending.
-      case excused
       /// A property that some runs leave out, because their strategy could break it without a bug.
       case omitted
       /// A property like `F G p`, which no finite run can fulfil.
@@ -80,7 +84,6 @@ public struct HuntReport: HasRequirements, Sendable {
         switch self {
         case .progress: "pending after some runs, but not demanded, because their faults cannot end"
         case .leftOut: "left out, because the scenario expects them to fail"
-        case .excused: "progress not demanded, because 'expect:' allows 'presumably-violated'"
         case .omitted: "not checked in some runs, which are calm or have a Byzantine client"
         case .sampled: "only sampled at the end of each run, so flapping can be missed"
         case .checked: "not checked by this scenario"
@@ -124,6 +127,8 @@ public struct HuntReport: HasRequirements, Sendable {
   public static let trapProperty = "NoTrap"
 
   public let scenario: String
+  /// The fault model of each case.
+  public var faultScopes: [FaultScope] = []
   public var strategies: [Strategy] = []
   /// The strategies that cannot be used for the scenario.
   public var skipped: [(name: String, reason: String)] = []
@@ -172,7 +177,8 @@ public struct HuntReport: HasRequirements, Sendable {
         "property": $0.property, "verdict": $0.verdict.rawValue, "explanation": $0.explanation,
         "runs": $0.runs, "firstRun": $0.firstRun, "strategy": $0.strategy, "case": $0.caseName,
         "steps": $0.shrinking?.after.steps, "saved": $0.saved, "original": $0.original,
-        "replay": $0.replay, "signature": $0.signature,
+        "replay": $0.replay, "signature": $0.signature, "cause": $0.cause,
+        "replayFailure": $0.replayFailure.unlessNil,
       ]
     }
     let json: JSONObject = [
@@ -181,6 +187,7 @@ public struct HuntReport: HasRequirements, Sendable {
       "skipped": JSONObject(skipped) { ($0.name, $0.reason) },
       "unreached": JSONObject(Coverage.Kind.allCases) { ($0.rawValue, coverage.unreached($0)) },
       "cpuUs": cpuUs, "notChecked": unchecked, "continuedRuns": continued.runs,
+      "faultModel": faultScopes.first,
     ]
     return json.output(of: "hunt", exit: exit, diagnostics: diagnostics)
   }
@@ -209,6 +216,8 @@ public struct HuntReport: HasRequirements, Sendable {
       Block.line(verdict.line(for: "all"))
       Block.gap
     }
+    faultScopes.rows
+    Block.gap
     Table(
       strategies,
       [
@@ -237,6 +246,10 @@ public struct HuntReport: HasRequirements, Sendable {
       Block.paragraph(Text.abbreviatingHashes(parts.first ?? ""), .bad, hanging: 0)
       Block.indented { Block.lines(Array(parts.dropFirst())) }
       Block.paragraph("\(first); \(violation.runs, of: "run") in all.\(shrunk ?? "")", hanging: 0)
+      Block.paragraph(violation.cause ?? "", hanging: 0)
+      if let reason = violation.replayFailure {
+        Block.paragraph("THE SAVED FILE DOES NOT REPEAT IT; please report this: " + reason, .bad)
+      }
     }
     if let replay = violation.replay { Block.line("replay: \(replay)") }
     if let original = violation.original {

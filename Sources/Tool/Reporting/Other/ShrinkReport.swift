@@ -1,5 +1,5 @@
 public import Diagnostics
-import Outcomes
+public import Outcomes
 
 /// The result of `shrink`, as JSON and as text.
 public struct ShrinkReport: Sendable {
@@ -59,6 +59,9 @@ public struct ShrinkReport: Sendable {
   public var stallTestEvents: UInt64?
   /// The violation in the shrunk run, in words.
   public var explanation = ""
+  public var faultScope = FaultScope()
+  /// The reason why the shrunk file does not repeat the failure. That is a fault of Nocturne.
+  public var replayFailure: String?
 
   public init(
     scenario: String, caseName: String, seed: UInt64, property: String, isScripted: Bool,
@@ -81,6 +84,7 @@ public struct ShrinkReport: Sendable {
       "scenario": scenario, "case": caseName, "seed": seed, "property": property,
       "scripted": isScripted, "before": before, "after": after, "candidates": candidates,
       "complete": !isIncomplete, "out": out, "text": text.only(if: out == nil),
+      "faultModel": faultScope,
     ]
     return json.output(of: "shrink", exit: exit, diagnostics: diagnostics)
   }
@@ -94,6 +98,7 @@ public struct ShrinkReport: Sendable {
     Table(
       zip(before.counts, after.counts),
       [.left("", \.0.name), .count("before", \.0.value), .count("after", \.1.value)])
+    [faultScope].rows
     if !isScripted {
       Block.paragraph(
         stoppedBeforeScripting

@@ -11,5 +11,6 @@ extension [FaultScope] {
     let untried = (first?.untried ?? []).filter { fault in allSatisfy { $0.untried.contains(fault) }
     }
     Block.row("not tried", untried.joined(separator: ", "))
+    Block.row("the stall", compactMap(\.causeOfStall).first ?? "")
   }
 }

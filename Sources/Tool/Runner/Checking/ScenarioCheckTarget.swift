@@ -155,6 +155,15 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     record.caseName = input.hasSingleCase ? nil : input.cases[0].name
     (record.settings, record.faultScope) = (settings, scenario.faultScope(of: check))
     record.addLimits(scenario.unexploredFaults(in: check, reached: record.withheld))
+    let stalls = record.properties.filter { $0.verdict == .violated && $0.example?.stem != nil }
+    if scenario.faultModel.links == .fairLossy,
+      stalls.contains(where: {
+        $0.example?.steps.contains { $0.action?.hasPrefix("drop ") == true } == true
+      }
+      )
+    {
+      record.faultScope.causeOfStall = "This run loses a message. " + FaultScope.reliableLinksHint
+    }
     record.specs += skippedSpecs
     record.gaps += scenario.lackOfCorrectServers(adversary: check.byzantine.nodes)
     let named = chosenProperties + scenario.namedProperties

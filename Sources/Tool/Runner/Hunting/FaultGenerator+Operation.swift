@@ -4,18 +4,20 @@ import NocturneKit
 extension FaultGenerator {
   /// Adds one or two faults of operation.
   mutating func addOperationFaults() {
-    if schema.tuning.clientsNeedOnlyWeakQuorum, scenario.hasNoFaults, chance(15) {
+    if schema.tuning.clientsNeedOnlyWeakQuorum, model.allowsPartitions, scenario.hasNoFaults,
+      chance(15)
+    {
       return limitClientsToWeakQuorum()
     }
     if !byzantine.isEmpty, chance(30) { silence(NodeSet(byzantine)) }
     for _ in 0...below(2) {
       switch below(6) {
       case 0: addLongOutage()
-      case 1: addClockStep()
+      case 1: if model.clockError != .never, chance(50) { skewClocks() } else { addClockStep() }
       case 2: addStoreFault()
       case 3: addBurst()
-      case 4: holdMessages()
-      default: cutOffClients()
+      case 4: if mayDelay { holdMessages() }
+      default: if model.allowsPartitions { cutOffClients() }
       }
     }
   }
@@ -45,7 +47,7 @@ extension FaultGenerator {
     // Only a deadline that the system computes for a liveness phase allows for a longer run.
     let hasFixedDeadline =
       scenario.liveness.map { $0.chosenDeadline != nil } ?? schema.implements.contains(.deadline)
-      || scenario.settings.contains { $0.name.hasPrefix("formulas.") && $0.value.contains("[<") }
+      || scenario.formulas.contains { timeBound.contains($0.name) }
     let (nodes, start) = (someServers(), Ticks(pick(profile.times)))
     var end = stabilisation
     if scenario.gst == .never, !hasFixedDeadline {
@@ -63,12 +65,39 @@ extension FaultGenerator {
   /// The time at which the scenario demands that the faults end.
   private var stabilisation: Ticks { min(scenario.gst, scenario.liveness?.after ?? .never) }
 
+  /// Under asynchrony no delay is too long, even after the faults. The run grows with the delays.
+  mutating func slowDownForGood() {
+    guard stabilisation == .never, timeBound.isEmpty, !schema.implements.contains(.deadline) else {
+      return
+    }
+    let usual = max(scenario.linkDelay(at: .max / 2), .milliseconds(1))
+    let factor = logUniform(upTo: 256)
+    var rule = LinkRule(from: NodeSet(0..<scenario.nodeCount), to: NodeSet(0..<scenario.nodeCount))
+    rule.jitter = Self.uniformDelay(
+      from: chance(50) ? .zero : usual * (factor / 2), to: usual * factor)
+    edited.linkRules.append(Named("slow\(edited.linkRules.count)", rule))
+    edited.lengthen(by: Ticks((profile.times.last ?? 0) / 4) * factor)
+  }
+
+  /// Every clock is wrong from the start, by as much as the fault model allows.
+  private mutating func skewClocks() {
+    guard schema.supportedFeatures.contains(.clocks), model.clockError > .zero,
+      edited.clocks.isEmpty
+    else { return }
+    let (fast, error) = (someServers(), Int64(clamping: model.clockError.microseconds))
+    edited.clocks = [
+      Named("slow", ClockFault(NodeSet(servers), skew: -error)),
+      Named("fast", ClockFault(fast, skew: error)),
+    ]
+  }
+
   /// One clock is up to an hour wrong, for up to a second.
   private mutating func addClockStep() {
-    guard schema.supportedFeatures.contains(.clocks) else { return }
+    guard schema.supportedFeatures.contains(.clocks), model.clockError > .zero else { return }
     let node = pick(servers)
     var wrong = ClockFault([node], from: Ticks(pick(profile.times)))
-    wrong.skew = Int64(logUniform(upTo: 2_048)) * pick([1_000_000, -1_000_000])
+    let error = min(Ticks.seconds(1) * logUniform(upTo: 2_048), model.clockError)
+    wrong.skew = Int64(error.microseconds) * pick([1, -1])
     let end = wrong.from + Ticks.milliseconds(1) * logUniform(upTo: 512)
     if end > scenario.gst { return }
     // The clock returns to the rule that it would have followed.
@@ -79,21 +108,26 @@ extension FaultGenerator {
     edited.clocks += [Named("wrong\(number)", wrong), Named("corrected\(number)", corrected)]
   }
 
-  /// A store is slow or fails writes for a while. It never loses what it has acknowledged.
+  /// A store is slow, fails writes or tears one. It never loses what it has acknowledged.
   private mutating func addStoreFault() {
     guard schema.supportedFeatures.contains(.storeFaults), !edited.stores.isEmpty else { return }
     let (index, start) = (below(edited.stores.count), Ticks(pick(profile.times)))
-    let kind = pick([StoreFault.Kind.delay, .unavailable, .falseFailure, .falseFailure])
+    let mayRestart = outages(of: scenario.serverNodes).contains(.crash)
+    var kinds: [StoreFault.Kind] = mayDelay ? [.delay] : []
+    if model.storage.contains(.ioErrors) { kinds += [.unavailable, .falseFailure, .falseFailure] }
+    if model.storage.contains(.powerLoss), mayRestart { kinds.append(.torn) }
+    if kinds.isEmpty { return }
+    let kind = pick(kinds)
     let (nodes, end) = (someServers(), start + drawDuration())
     if end > scenario.gst { return }
     let fault = StoreFault(
       kind, of: StoreID(UInt8(index)), at: nodes, from: start, until: end,
       by: kind == .delay ? drawDuration() : .zero)
     attempt { $0.stores[index].value.faults.append(fault) }
-    // Only a restart shows that a failed write has persisted. Other writes may come before it.
+    // Only a restart shows a torn write, or that a failed one has persisted.
     let downtime = drawDuration()
-    guard kind == .falseFailure else { return }
-    let crash = chance(50) ? end : end + drawDuration()
+    guard mayRestart, kind == .falseFailure || kind == .torn else { return }
+    let crash = kind == .torn ? start : chance(50) ? end : end + drawDuration()
     if crash + downtime <= scenario.gst {
       edited.crashes.append(Outage(nodes, from: crash, until: crash + downtime))
     }
@@ -122,12 +156,11 @@ extension FaultGenerator {
     }
   }
 
-  /// For a while, some clients reach only some servers. Or one stops, unless a liveness phase
-  /// resumes it.
+  /// For a while, some clients reach only some servers. Or one pauses until the faults end.
   private mutating func cutOffClients() {
-    if scenario.clientNodes.count > 0, scenario.gst == .never, chance(25) {
+    if scenario.clientNodes.count > 0, mayDelay, scenario.gst == .never, chance(25) {
       let (client, start) = (pick(Array(scenario.clientNodes)), Ticks(pick(profile.times)))
-      return edited.pauses.append(Outage([client], from: start, until: .never))
+      return edited.pauses.append(Outage([client], from: start, until: edited.duration))
     }
     let end =
       stabilisation != .never && chance(40)
@@ -189,12 +222,14 @@ extension FaultGenerator {
     let isPlain = edited == written && scenario.liveness == nil && scenario.gst == .never
     leaveOut(scenario.formulas.map(\.name).filter { !isPlain || timeBound.contains($0) })
     (edited.liveness, edited.chosenGST, edited.delta) = (nil, nil, scenario.defaults.delta)
-    for index in edited.stores.indices where chance(50) {
+    for index in edited.stores.indices where mayDelay && chance(50) {
       let delay = drawCalmDelay()
       attempt { $0.stores[index].value.delay = delay }
     }
-    edited.linkRules = []
-    edited.defaultLink.delay = drawCalmDelay()
+    if mayDelay {
+      edited.keepOnlyOrderOfLinks()
+      edited.defaultLink.delay = drawCalmDelay()
+    }
     var unused = schema.tuning.resendTimeouts + schema.tuning.primaryTimeouts
     // With a silent replica, the quorum needs every message of every other one.
     if !schema.tuning.primaryTimeouts.isEmpty, !byzantine.isEmpty, chance(75) {
@@ -210,9 +245,12 @@ extension FaultGenerator {
   }
 
   private mutating func drawCalmDelay() -> Delay {
-    let longest = Ticks.milliseconds(1) * logUniform(upTo: 16)
-    return (try? Sampler.uniform(low: 0, high: longest.microseconds)).map {
-      Delay("{uniform: [\(durationText(.zero)), \(durationText(longest))]}", $0)
+    Self.uniformDelay(from: .zero, to: Ticks.milliseconds(1) * logUniform(upTo: 16))
+  }
+
+  private static func uniformDelay(from low: Ticks, to high: Ticks) -> Delay {
+    (try? Sampler.uniform(low: low.microseconds, high: high.microseconds)).map {
+      Delay("{uniform: [\(durationText(low)), \(durationText(high))]}", $0)
     } ?? .none
   }
 

@@ -17,6 +17,7 @@ extension FaultGenerator {
   mutating func addRounds() {
     guard scenario.rounds.isEmpty || isDrawn("rounds") else { return }
     edited.rounds = drawLeaders()
+    guard model.allowsPartitions else { return }
     if chance(50) { addIndependentPartitions() } else { addMovingPartitions() }
   }
 

@@ -2,8 +2,7 @@ import NocturneKit
 
 /// Adds the faults of one strategy to a scenario, as fields that `run` and `shrink` understand.
 ///
-/// At most f replicas become Byzantine. Only nodes with a store crash, because a restart without
-/// one is amnesia, which is a Byzantine fault.
+/// It draws each fault that the scenario's fault model allows, and no other.
 struct FaultGenerator {
   /// The scenario with the faults so far. It is not validated.
   var edited: Scenario
@@ -32,10 +31,12 @@ struct FaultGenerator {
     (self.profile, self.drawnFields, self.random) = (profile, drawnFields, random)
     servers = Array(scenario.serverNodes)
     byzantine = Array(scenario.faultPlan.byzantine.intersection(scenario.serverNodes))
-    let limit = scenario.replicaAllowance?.byzantine ?? 0
+    let dead = scenario.nodesStoppedForGood.subtracting(scenario.liveness?.core ?? [])
+      .intersection(scenario.serverNodes).subtracting(NodeSet(byzantine))
+    let limit = scenario.replicaAllowance.map { min($0.byzantine, $0.faulty - dead.count) } ?? 0
     let voters = schema.faultModel.voters(
       replicas: scenario.cluster.replicas, faults: scenario.cluster.faults)
-    var others = servers.prefix(voters).filter { !byzantine.contains($0) }
+    var others = servers.prefix(voters).filter { !byzantine.contains($0) && !dead.contains($0) }
     self.random.shuffle(&others)
     // The first leader is the most dangerous Byzantine node.
     if chance(40) { others.sort() }
@@ -63,6 +64,13 @@ struct FaultGenerator {
     case .swarm:
       if chance(70) { addBehaviours() }
       if chance(50) { addTimedFaults() }
+      addFaultsOfOtherRoles()
+    case .deaths:
+      if chance(40) { addTimedFaults() }
+      // Dead and Byzantine replicas share one bound.
+      byzantine = byzantine.dropLast()
+      if chance(30) { addBehaviours() }
+      addDeaths()
     case .twins:
       addTwins()
       if chance(40) { addBehaviours() }
@@ -77,8 +85,9 @@ struct FaultGenerator {
       if chance(twins.isEmpty ? 30 : 90) { addRounds() }
       addTriggers()
     }
-    if !schema.operatorRequests.isEmpty, chance(70) { addOperatorRequests() }
+    if !schema.operatorRequests.isEmpty, strategy != .deaths, chance(70) { addOperatorRequests() }
     if faultsMustEnd { addLinkFaults(percent: strategy == .swarm ? 40 : 10) }
+    if model.timing == .asynchronous, chance(25) { slowDownForGood() }
   }
 
   // MARK: Byzantine nodes
@@ -90,10 +99,14 @@ struct FaultGenerator {
     // A node has at most two copies, so the scenario may already have made all that are possible.
     let added = NodeSet(byzantine).subtracting(NodeSet(existing))
     twins = byzantine
-    if !added.isEmpty { edited.byzantine.append(ByzantineGroup(added, [behaviour("twins")])) }
+    var copies = behaviour("twins")
+    // Without partitions by round, the two copies need different peers to differ.
+    if !model.allowsPartitions { copies.options.set("side", to: .nodes(someServers())) }
+    if !added.isEmpty { edited.byzantine.append(ByzantineGroup(added, [copies])) }
   }
 
   private mutating func addMutations() {
+    if byzantine.isEmpty { return }
     let type = chance(30) ? nil : messageType()
     let share = pick(type == nil ? [5, 15, 40] : [30, 100, 100])
     var mutate = behaviour("mutate")
@@ -104,15 +117,34 @@ struct FaultGenerator {
 
   /// Lets the last client send changed requests, if a correct client is left to demand progress.
   private mutating func addByzantineClient() {
-    let correct = Array(scenario.clientNodes.subtracting(scenario.byzantineNodes))
-    guard scenario.faultModel.clients.byzantine != 0, correct.count > 1,
-      let client = correct.last
+    guard let allowed = scenario.allowances.first(where: { $0.group.role == .clients }),
+      let client = corruptibleNodes(allowed).last
     else { return }
     var mutate = behaviour("mutate")
     mutate.options.set("chance", to: .probability(Probability(percent: pick([30, 100]))))
     edited.byzantine.append(ByzantineGroup([client], [mutate]))
     // The scenario's own formulas may rely on the facts of all clients too.
     leaveOut(schema.tuning.propertiesOfCorrectClients + scenario.formulas.map(\.name))
+  }
+
+  /// Returns the nodes of a further role of which one may become Byzantine. Another stays correct.
+  private func corruptibleNodes(_ allowed: FaultAllowance) -> [NodeID] {
+    let correct = allowed.group.nodes.subtracting(
+      edited.faultPlan.byzantine.union(edited.nodesStoppedForGood))
+    return correct.count > 1 && allowed.group.count - correct.count < allowed.byzantine
+      ? Array(correct) : []
+  }
+
+  /// Restarts and corrupts nodes that are no replicas.
+  private mutating func addFaultsOfOtherRoles() {
+    for allowed in scenario.allowances where allowed.group.role != .replicas {
+      if allowed.recovers, chance(15), let (start, end) = drawInterval() {
+        edited.crashes.append(Outage([pick(Array(allowed.group.nodes))], from: start, until: end))
+      }
+      while allowed.group.role != .clients, !corruptibleNodes(allowed).isEmpty, chance(30) {
+        addBehaviours(to: [pick(corruptibleNodes(allowed))])
+      }
+    }
   }
 
   /// Leaves properties out of this run. The report names them.
@@ -127,8 +159,12 @@ struct FaultGenerator {
   }
 
   /// Adds a few of the system's behaviours, in the system's order.
-  private mutating func addBehaviours() {
-    let role = scenario.groups.first { $0.role == .replicas }?.singular ?? ""
+  ///
+  /// - Parameter nodes: Nodes of one role; nil for the Byzantine replicas.
+  private mutating func addBehaviours(to nodes: [NodeID]? = nil) {
+    let byzantine = nodes ?? byzantine
+    let role =
+      scenario.groups.first { byzantine.contains(where: $0.nodes.contains) }?.singular ?? ""
     // With Twins, the partitions already withhold messages, so `silent` and `delayTo` add nothing.
     let covered = ["twins", "mutate"] + (twins.isEmpty ? [] : ["silent", "delayTo"])
     let known = schema.behaviours.filter { behaviour in
@@ -153,34 +189,50 @@ struct FaultGenerator {
 
   // MARK: Other faults
 
-  private var mayCrash: Bool { !schema.stores.isEmpty }
+  var model: FaultModel { scenario.faultModel }
+  /// Whether a message, a node or a store may be slower than the scenario says.
+  var mayDelay: Bool { model.timing != .synchronous }
+
+  /// Returns the ways in which these nodes may be away for a while.
+  func outages(of nodes: NodeSet) -> [FaultTrigger.Fault] {
+    (nodes.subtracting(scenario.recoveringNodes).isEmpty ? [.crash] : [])
+      + (model.allowsPartitions ? [.isolate] : []) + (mayDelay ? [.pause] : [])
+  }
+
+  private mutating func drawInterval() -> (start: Ticks, end: Ticks)? {
+    let start = Ticks(pick(profile.times))
+    // A liveness phase ends faults by itself. Without one, they must be over by GST.
+    let end = min(start + drawDuration(), scenario.liveness == nil ? scenario.gst : .never)
+    return start < end ? (start, end) : nil
+  }
 
   private mutating func addTimedFaults() {
     for _ in 0...below(3) {
-      let (nodes, start) = (someServers(), Ticks(pick(profile.times)))
-      // A liveness phase ends faults by itself. Without one, they must be over by GST.
-      let end = min(start + drawDuration(), scenario.liveness == nil ? scenario.gst : .never)
-      guard start < end else { continue }
-      addOutage(of: nodes, from: start, until: end)
+      let nodes = someServers()
+      if let (start, end) = drawInterval() { addOutage(of: nodes, from: start, until: end) }
     }
   }
 
   /// Crashes, isolates or pauses some servers.
   mutating func addOutage(of nodes: NodeSet, from start: Ticks, until end: Ticks) {
     let others = NodeSet(servers).subtracting(nodes)
-    switch below(3) {
-    case 0 where mayCrash: edited.crashes.append(Outage(nodes, from: start, until: end))
-    case 1 where !others.isEmpty:
+    let kinds = outages(of: nodes).filter { $0 != .isolate || !others.isEmpty }
+    if kinds.isEmpty { return }
+    switch pick(kinds) {
+    case .crash: edited.crashes.append(Outage(nodes, from: start, until: end))
+    case .isolate:
       let kind: PartitionRule.Kind = pick([.symmetric, .oneWay])
       edited.partitionRules.append(
         PartitionRule(kind, sides: [nodes, others], from: start, until: end))
-    default: edited.pauses.append(Outage(nodes, from: start, until: end))
+    case .pause: edited.pauses.append(Outage(nodes, from: start, until: end))
     }
   }
 
   private mutating func addTriggers() {
     let seen = profile.events.filter { $0.count > 0 }
-    for _ in 0...below(2) where !profile.events.isEmpty {
+    let kinds = outages(of: scenario.serverNodes)
+    let milder = Array(kinds.filter { $0 != .crash }.reversed())
+    for _ in 0...below(2) where !kinds.isEmpty && !profile.events.isEmpty {
       // Half of the triggers follow a message, to test that a node remembers what it has sent.
       // Some wait for an event that the profile lacks, because other faults may cause it.
       let sent = messageType().map(FaultTrigger.Event.message)
@@ -188,9 +240,11 @@ struct FaultGenerator {
         (chance(50) ? profile.events.first { $0.kind == sent } : nil)
         ?? pick(seen.isEmpty || chance(20) ? profile.events : seen)
       let fault: FaultTrigger.Fault =
-        mayCrash && chance(isCrashModel ? 33 : 70) ? .crash : pick([.pause, .isolate])
+        kinds[0] == .crash && (milder.isEmpty || chance(isCrashModel ? 33 : 70))
+        ? .crash : pick(milder)
       var trigger = FaultTrigger(
         fault, after: event.kind, at: scenario.nodesExceptClients, for: .never)
+      if fault == .crash { trigger.nodes = trigger.nodes.intersection(scenario.recoveringNodes) }
       if chance(40) {
         // A correct protocol hardly notices a short outage, so one can follow every occurrence.
         trigger.occurrences = 1...max(event.count, 16) * 2
@@ -211,9 +265,13 @@ struct FaultGenerator {
     let (loss, duplicate, reorder) = (pick([2, 10, 30]), pick([10, 50]), pick([5, 30]))
     let delay = drawDuration()
     var link = scenario.defaultLink
-    if link.loss == nil, chance(percent) { link.loss = Probability(percent: loss) }
-    if link.duplicate == nil, chance(percent) { link.duplicate = Probability(percent: duplicate) }
-    if link.reorder == nil, chance(percent) {
+    if model.links != .reliable {
+      if link.loss ?? .never == .never, chance(percent) { link.loss = Probability(percent: loss) }
+      if link.duplicate ?? .never == .never, chance(percent) {
+        link.duplicate = Probability(percent: duplicate)
+      }
+    }
+    if mayDelay, link.reorder == nil, chance(percent) {
       link.reorder = .init(chance: Probability(percent: reorder), by: delay)
     }
     if link != scenario.defaultLink { edited.defaultLink = link }
@@ -258,5 +316,5 @@ struct FaultGenerator {
 
   /// Without Byzantine nodes, most bugs need an old leader that returns after a failover. So pauses
   /// and long outages are drawn more often.
-  private var isCrashModel: Bool { !scenario.faultModel.isByzantine }
+  private var isCrashModel: Bool { !model.isByzantine }
 }

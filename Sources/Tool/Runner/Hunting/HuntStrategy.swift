@@ -16,6 +16,8 @@ public enum HuntStrategy: String, CaseIterable, Sendable {
   case triggers
   /// Long outages, clock steps, store faults, bursts, and clients that reach only some servers.
   case operation
+  /// Nodes crash and never return, often in the middle of a broadcast or beside other faults.
+  case deaths
   /// Nothing is lost, delays are random, and nobody resends. Everything must complete all the same.
   case calm
   /// Random walks of the model checker, within the bounds under `check:`.
@@ -31,7 +33,15 @@ public enum HuntStrategy: String, CaseIterable, Sendable {
       // Progress may be due after GST, and only a liveness phase stops a trigger then.
       scenario.gst != .never && scenario.liveness == nil
         ? "the scenario has 'gst' but no 'liveness:' section, which would end the faults" : nil
-    case .walks: scenario.check == nil ? "the scenario has no 'check:' section" : nil
+    case .deaths:
+      scenario.allowances.contains { scenario.roomForDeaths($0).count > 0 }
+        ? nil : "the fault model leaves no node that may die"
+    case .walks:
+      if scenario.check == nil {
+        "the scenario has no 'check:' section"
+      } else {
+        scenario.faultModel.timing == .synchronous ? "a walk does not keep to synchrony" : nil
+      }
     case .twins, .mutations:
       if scenario.replicaAllowance?.byzantine ?? 0 == 0 {
         "the scenario tolerates no Byzantine replica"

@@ -14,21 +14,18 @@ struct HuntedCase: Sendable {
     var record: RunRecord?
     /// The reason why the run was not made.
     var refusal: String?
-    /// The properties that were pending at the end, each with the time since when. They are no
-    /// violations yet.
-    var pending: [(violation: HuntReport.Violation, since: UInt64)] = []
+    /// The properties that were pending at the end. They are no violations yet.
+    var pending: [HuntReport.Violation] = []
     var violations: [HuntReport.Violation] = []
     /// The properties that a batch of walks has exercised.
     var exercised: [String]?
     var childFailure: RuntimeFailure?
     /// The properties that the strategy has left out of this run.
     var omitted: [String] = []
-    /// Whether a limit has kept a longer run from deciding the pending properties.
-    var isCutShort = false
+    /// The properties that were still open when a limit ended the continuation.
+    var undecided: [String] = []
     /// Whether the run had to go on beyond its duration.
     var isContinued = false
-
-    var stalls: [HuntReport.Violation] { pending.map(\.violation) }
   }
 
   /// The strategies that can be used.
@@ -44,7 +41,7 @@ struct HuntedCase: Sendable {
   let leftOut: [String]
   /// The properties of the modules that cover the case, and against which its steps are checked.
   private(set) var specs: [String]
-  let progress: ProgressDemands
+  let demands: [String: ProgressDemand]
   let scenarioCase: ScenarioCase
   let schema: SystemSchema
   /// The names of the faults that the scenario lists, before the hunt adds its own.
@@ -73,7 +70,8 @@ struct HuntedCase: Sendable {
     drawnFields = Set(scenario.draw.map { String($0.name.prefix { $0 != "." }) }).sorted()
     let system = input.system(of: scenario).variant(for: scenario)
     schema = system.schema
-    progress = ProgressDemands(scenario, system)
+    let names = (scenario.properties + schema.tuning.lemmas).withoutDuplicates
+    demands = Dictionary(uniqueKeysWithValues: names.map { ($0, system.demand(scenario, $0)) })
     let bindings = input.system(of: scenario).checkedSpecs(for: scenario)
     let specs = bindings.map(\.property)
     // A module that does not compile is an error of the first run.
@@ -87,7 +85,7 @@ struct HuntedCase: Sendable {
         !scenario.properties.contains(name) && scenario.expectations.contains { $0.subject == name }
       }
     let failing = (scenario.properties + addedProperties).filter {
-      scenario.allows(.violated, for: $0)
+      scenario.allows(.violated, for: $0) || scenario.allows(.presumablyViolated, for: $0)
     }
     let hasOthers = failing.count < scenario.properties.count + addedProperties.count
     leftOut = scenario.cluster.isUnsafe && hasOthers ? failing : []
@@ -111,10 +109,6 @@ struct HuntedCase: Sendable {
     }
     if keepsParameters, !schema.tuning.ranges.isEmpty {
       skipped.append(Named("other parameters", "the scenario limits the bandwidth"))
-    }
-    if scenario.gst != .never, scenario.liveness == nil, schema.implements.contains(.deadline) {
-      let reason = "without a 'liveness:' section, the deadline counts from the end of a run"
-      skipped.append(Named("a deadline from 'gst'", reason))
     }
     // Walks do not report which modules they have exercised.
     self.specs = strategies == [.walks] ? [] : self.specs.filter { !leftOut.contains($0) }
@@ -141,9 +135,8 @@ struct HuntedCase: Sendable {
     do {
       let first = try Self.makeWalks(target, seed: 1, count: 1).search()
       if strategies == [.walks] {
-        let system = input.system(of: scenario).variant(for: scenario)
         unreachable = scenario.properties.filter {
-          first.document.record.unexplored.contains($0) || system.demand(scenario, $0).isLiveness
+          first.document.record.unexplored.contains($0) || demands[$0]?.isLiveness == true
         }
       }
     } catch {
@@ -158,17 +151,6 @@ struct HuntedCase: Sendable {
   /// On a slow link, small batches and windows would take away capacity that the load needs.
   private var keepsParameters: Bool {
     scenarioCase.scenario.limitsBandwidth && !drawnFields.contains("links")
-  }
-
-  /// A gap if `expect:` excuses every property, so that the hunt demands nothing.
-  var lackOfDemands: [Requirement] {
-    let all = scenarioCase.scenario.properties + addedProperties + specs
-    let undemanding = leftOut + progress.excused + schema.requiredProperties
-    guard let first = progress.excused.first, all.allSatisfy(undemanding.contains) else {
-      return []
-    }
-    let reason = "'expect:' allows \(first) to stay pending, and no other property is left"
-    return [Requirement(first, uncheckedBecause: reason)]
   }
 
   /// The case's share of the runs, relative to others. It gives every case about the same time.
@@ -196,7 +178,7 @@ struct HuntedCase: Sendable {
     guard strategies.contains(.seeds) else { return nil }
     let seed = scenarioCase.scenario.seeds.first
     guard let scenario = try? drawScenario(seed: seed) else { return nil }
-    return Continuation(written: scenario, schema: schema, strategy: .seeds, progress: progress) {
+    return Continuation(written: scenario, schema: schema, strategy: .seeds, demands: demands) {
       simulate($0, .seeds, seed: seed, label: label)
     }.run(scenario)
   }
@@ -213,7 +195,7 @@ struct HuntedCase: Sendable {
     }
     var run = Continuation(
       written: written, schema: schema, strategy: strategy, endsFaults: endsFaults,
-      progress: progress
+      demands: demands
     ) {
       simulate($0, strategy, seed: seed, label: label)
     }.run(scenario)
@@ -246,21 +228,19 @@ struct HuntedCase: Sendable {
       ]
     }
     run.record = try? result.get().record
-    for property in run.record?.properties ?? [] where !leftOut.contains(property.name) {
+    run.record?.properties.removeAll { leftOut.contains($0.name) }
+    for property in run.record?.properties ?? [] {
       let result = property.result
-      guard
-        result.verdict == .violated
-          || result.verdict == .presumablyViolated && !progress.excused.contains(property.name)
-      else { continue }
+      guard [.violated, .presumablyViolated].contains(result.verdict) else { continue }
       var violation = HuntReport.Violation(
         property: property.name, verdict: result.verdict,
         explanation: result.violation?.brief ?? result.obligation ?? "",
         scenario: yaml(of: scenario, seed: seed, checking: property.name))
-      violation.signature = result.violation?.signature
+      (violation.signature, violation.seed) = (result.violation?.signature, seed)
       if result.verdict == .violated {
         run.violations.append(violation)
       } else {
-        run.pending.append((violation, result.pendingSince ?? 0))
+        run.pending.append(violation)
       }
     }
     return run
@@ -283,7 +263,7 @@ struct HuntedCase: Sendable {
   ) throws(InvalidScenario) -> (Scenario, faultsMustEnd: Bool) {
     if strategy == .seeds { return (drawn, false) }
     var generator = FaultGenerator(drawn, schema, profile, drawnFields: drawnFields, random: random)
-    generator.timeBound = progress.timeBound
+    generator.timeBound = drawn.properties.filter { demands[$0]?.hasOwnDeadline == true }
     generator.addFaults(of: strategy)
     var stream = RandomStream(seed: seed, name: "hunt.parameters", index: 0)
     if !keepsParameters { generator.varyParameters(&stream) }

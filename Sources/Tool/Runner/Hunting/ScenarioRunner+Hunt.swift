@@ -19,6 +19,8 @@ public struct HuntOptions: Sendable {
   public var failFast: UInt64?
   /// This process makes only the runs `number`, `number + count` and so on, counted from 1.
   public var shard: (number: UInt64, count: UInt64) = (1, 1)
+  /// Receives each distinct failure as soon as it is found.
+  public var onViolation: (@Sendable (HuntReport.Violation) -> Void)?
 
   public init(runs: UInt64?) { self.runs = runs }
 }
@@ -60,10 +62,22 @@ extension ScenarioRunner {
     if report.strategies.contains(where: { $0.name == "walks" && $0.runs == 0 }) {
       report.skipped.append(("walks", "the hunt ended before their first turn"))
     }
-    report.gaps = hunt.gaps + input.endChildren()
     if options.runs == nil { report.cpuUs = ProcessClock.cpuMicroseconds - cpu }
+    for index in report.violations.indices { confirm(&report.violations[index], of: input) }
+    report.gaps = hunt.gaps + input.endChildren()
     report.isInterrupted = Interrupt.isRequested
     return report
+  }
+
+  /// Replays the file of a simulated failure, and looks for the cause of a stall.
+  private func confirm(_ violation: inout HuntReport.Violation, of input: LoadedScenario) {
+    guard let text = violation.scenario, let seed = violation.seed else { return }
+    do {
+      let saved = try replay(text, seed: seed, of: input, showing: violation.property)
+      violation.cause = saved.causeOfStall(violation.property, in: saved.cases[0], seed: seed)
+    } catch {
+      violation.replayFailure = error.reason
+    }
   }
 }
 
@@ -118,7 +132,8 @@ private struct Hunt {
     (self.options, self.label, hasTrapped) = (options, label, trapped != nil)
     (next, last) = (options.shard.number, trapped ?? options.runs ?? .max)
     report = HuntReport(scenario: input.cases[0].scenario.name)
-    report.continued.limit = Continuation.lengths.last ?? 0
+    report.continued.limit = RunEnd.certainStall
+    report.faultScopes = cases.map(\.scenarioCase.scenario.faultScope)
     for hunted in all { listTargets(of: hunted) }
     for hunted in cases {
       guard let run = hunted.trappedRun else { continue }
@@ -143,7 +158,7 @@ private struct Hunt {
       let unused = (scenario.namedProperties + idleSpecs).filter {
         vacuous.contains($0) && !isExcused($0) && !hunted.unreachable.contains($0)
       }
-      return scenario.lackOfCorrectServers() + hunted.lackOfDemands
+      return scenario.lackOfCorrectServers()
         + hunted.unreachable.map { Requirement($0, uncheckedBecause: "walks cannot check \($0)") }
         + unused.map { Requirement($0, uncheckedBecause: "\($0) was not exercised") }
         + faults.compactMap { $0.gap(after: runs) }.filter { !isExcused($0.subject) }
@@ -178,9 +193,10 @@ private struct Hunt {
       areReached: false)
     report.coverage.add(.checked, scenario.properties, areReached: true)
     report.coverage.add(.property, hunted.specs, areReached: false)
-    report.coverage.add(.sampled, hunted.progress.persistent, areReached: false)
+    report.coverage.add(
+      .sampled, scenario.properties.filter { hunted.demands[$0]?.isPersistence == true },
+      areReached: false)
     report.coverage.add(.leftOut, hunted.leftOut, areReached: false)
-    report.coverage.add(.excused, hunted.progress.excused, areReached: false)
     report.coverage.add(
       .property, scenario.properties.filter { !hunted.leftOut.contains($0) }, areReached: false)
     report.coverage.add(.fact, hunted.schema.emittedFacts, areReached: false)
@@ -214,9 +230,11 @@ private struct Hunt {
       let hunted = candidates[candidates.startIndex]
       return (hunted, hunted.run(number, seed: seed, label: label + "\(number)"))
     }
-    for (hunted, run) in runs where next <= last {
-      countCoverage(of: run, hunted)
-      countResult(of: run, hunted.scenarioCase.name)
+    for result in runs where next <= last {
+      if let (hunted, run) = result {
+        countCoverage(of: run, hunted)
+        countResult(of: run, hunted.scenarioCase.name)
+      }
       next += options.shard.count
     }
     return true
@@ -228,12 +246,9 @@ private struct Hunt {
     }
     report.coverage.add(.omitted, run.omitted, areReached: false)
     if run.isContinued { report.continued.runs += 1 }
-    if run.isCutShort {
-      report.coverage.add(.property, run.stalls.map(\.property), areReached: true)
-      undecided += run.stalls.map(\.property).filter { !undecided.contains($0) }
-    } else {
-      report.coverage.add(.progress, run.stalls.map(\.property), areReached: false)
-    }
+    report.coverage.add(.property, run.undecided, areReached: true)
+    undecided += run.undecided.filter { !undecided.contains($0) }
+    report.coverage.add(.progress, run.pending.map(\.property), areReached: false)
     if let exercised = run.exercised {
       report.coverage.add(.property, exercised, areReached: true)
       report.coverage.hasWalks = true
@@ -249,7 +264,7 @@ private struct Hunt {
     report.ignoredFacts = report.ignoredFacts ?? record.measured.ignoredFactsText
     report.coverage.isMeasured = true
     let decided = record.properties.filter {
-      ![.vacuous, .inconclusive].contains($0.result.verdict) && !hunted.leftOut.contains($0.name)
+      ![.vacuous, .inconclusive].contains($0.result.verdict)
     }
     // Other parameters can make further properties apply.
     report.coverage.add(.checked, decided.map(\.name), areReached: true)
@@ -278,6 +293,7 @@ private struct Hunt {
       (violation.firstRun, violation.strategy) = (next, run.strategy.rawValue)
       violation.caseName = caseName
       report.violations.append(violation)
+      options.onViolation?(violation)
       // The user is waiting, so a timed hunt ends early. After each new failure it
       // makes as many runs again, and at least 256.
       if options.runs == nil, !hasTrapped { last = next + max(next, 256 * options.shard.count) }

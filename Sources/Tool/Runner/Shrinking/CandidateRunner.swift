@@ -19,6 +19,8 @@ struct CandidateRunner {
   var conjunct: String?
   /// The promises that the schedule of a candidate must keep.
   var links: ReliableLinks?
+  /// The assumptions that the original run breaks; nil until that is known.
+  var brokenAssumptions: Set<String>?
   /// The maximum number of candidates.
   let budget: Int
   /// Called once per candidate, to report progress.
@@ -49,6 +51,7 @@ struct CandidateRunner {
   /// so a candidate may take twice as many events, and 500 more.
   mutating func bound(by original: FailingRun) {
     maxEvents = 2 * original.outcome.record.events + 500
+    brokenAssumptions = original.scenario.brokenAssumptions(with: original.steps)
   }
 
   /// Runs the unmodified case, and notes its panic. Returns nil unless it violates the property.
@@ -79,6 +82,7 @@ struct CandidateRunner {
       verdict == .presumablyViolated || scenario.liveness.map { $0.after == nil } ?? false
     // A schedule that stops before GST cannot show a liveness failure.
     if needsHealing, steps != nil, !heals { return nil }
+    guard keepsAssumptions(scenario, steps) else { return nil }
     count += 1
     advance()
     var request = makeRequest(scenario, steps, seed: seed)
@@ -114,7 +118,12 @@ struct CandidateRunner {
     guard steps != nil else { return run }
     run.steps = run.entries.map(\.step)
     // The `heal` step may have been skipped, like any other.
-    return needsHealing && !run.continuesAfterGST ? nil : run
+    return needsHealing && !run.continuesAfterGST || !keepsAssumptions(scenario, run.steps)
+      ? nil : run
+  }
+
+  private func keepsAssumptions(_ scenario: Scenario, _ steps: [Schedule.Step]?) -> Bool {
+    brokenAssumptions.map(scenario.brokenAssumptions(with: steps).isSubset) ?? true
   }
 
   /// Whether a run also fails without any fault. A cluster that stalls like that may be too small
@@ -122,6 +131,7 @@ struct CandidateRunner {
   mutating func needsNoFault(_ run: FailingRun) -> Bool {
     var bare = run.scenario
     bare.removeFaults()
+    bare.removeDeaths()
     // A `heal` step would drop the messages in flight.
     bare.setSchedule(nil)
     bare.liveness?.after = .zero
@@ -142,7 +152,7 @@ struct CandidateRunner {
   /// Whether a pending run is only slow. A stall must not shrink to such a run.
   private func recoversLater(_ scenario: Scenario, _ request: RunRequest) -> Bool {
     var (longer, request) = (scenario, request)
-    longer.lengthen(by: scenario.timeScale() * (Continuation.lengths.last ?? 1))
+    longer.lengthen(by: scenario.timeScale() * RunEnd.certainStall)
     (request.captured, request.isJournalled, request.maxEvents) = (
       0..<0, false, Self.maxLengthenedEvents
     )

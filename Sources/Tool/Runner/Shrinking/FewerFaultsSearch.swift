@@ -27,7 +27,7 @@ struct FewerFaultsSearch {
       return [reduced]
         + (addsLoss ? [10, 30] : []).map { percent in
           var lossy = reduced
-          lossy.linkRules = []
+          lossy.keepOnlyOrderOfLinks()
           lossy.defaultLink.delay = Self.delay
           lossy.defaultLink.loss = Probability(percent: percent)
           return lossy

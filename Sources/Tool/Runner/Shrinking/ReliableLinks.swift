@@ -7,7 +7,9 @@ struct ReliableLinks: Sendable {
   /// Whether timers must fire on time, and messages arrive within their link's longest delay.
   let hasDeadlines: Bool
   /// Whether some message is promised to arrive.
-  var promisesMessages: Bool { !mayLoseAny || original.gst != .never }
+  var promisesMessages: Bool { !mayLoseAny || original.gst != .never || keepsOrder }
+  /// Whether a link keeps its order even while a partition holds its messages back.
+  private var keepsOrder: Bool { original.faultModel.links == .reliable }
   /// Whether the scenario can lose any message before GST.
   var mayLoseAny: Bool {
     !original.faultPlan.rounds.isEmpty || original.triggers.contains { $0.fault == .isolate }
@@ -39,14 +41,17 @@ struct ReliableLinks: Sendable {
     let (byzantine, partitions) = (candidate.faultPlan.byzantine, original.partitions)
     return { sender, receiver, time in
       let isAfterGST = time >= original.gst
-      guard isAfterGST || !mayLoseAny, !byzantine.contains(sender), !byzantine.contains(receiver),
-        let (from, to) = renumbering.remapPair(sender, receiver),
-        isAfterGST
-          || !partitions.contains(where: {
-            $0.from <= time && time < $0.until && $0.blocks(from: from, to: to)
-          })
+      guard !byzantine.contains(sender), !byzantine.contains(receiver),
+        let (from, to) = renumbering.remapPair(sender, receiver)
       else { return nil }
+      // On a reliable link, a partition also holds the messages that are in flight at its start.
+      let isPartitioned = partitions.contains {
+        ($0.from <= time || keepsOrder) && time < $0.until && $0.blocks(from: from, to: to)
+      }
+      let isTimely = isAfterGST || !mayLoseAny && !isPartitioned
+      guard isTimely || keepsOrder else { return nil }
       var link = from == to ? LinkProfile() : original.linkProfile(from: from, to: to)
+      if !isTimely { return link.isOrdered ? .ordered : nil }
       if isAfterGST { link.removeFaults() }
       // A schedule has no delays, so only `fifo` says that its link keeps the order.
       if original.schedule != nil, !link.isOrdered { return nil }

@@ -42,9 +42,35 @@ extension Scenario {
     for index in classes.indices { classes[index].value.rates = nil }
     linkRules = linkRules.map { named in
       var rule = LinkRule(from: named.value.from, to: named.value.to, delay: named.value.delay)
-      rule.relay = named.value.relay
+      (rule.relay, rule.isOrdered) = (named.value.relay, named.value.isOrdered)
       return Named(named.name, rule)
     }
+  }
+
+  /// Removes all rules for links, except that those which keep the order still do.
+  mutating func keepOnlyOrderOfLinks() {
+    linkRules = linkRules.filter { $0.value.isOrdered != nil }.map { named in
+      var rule = LinkRule(from: named.value.from, to: named.value.to)
+      rule.isOrdered = named.value.isOrdered
+      return Named(named.name, rule)
+    }
+  }
+
+  /// Describes how a run leaves the fault model, or leaves a living replica out of its liveness
+  /// phase. Shrinking must add neither, because a correct protocol may fail for that reason.
+  func brokenAssumptions(with steps: [Schedule.Step]?) -> Set<String> {
+    var found = Set(excessFaults(with: steps))
+    guard let core = liveness?.core else { return found }
+    var dead = nodesStoppedForGood
+    for step in steps ?? schedule?.steps ?? [] {
+      if case .crash(let node) = step.action { dead.insert(node) }
+      if case .restart(let node) = step.action { dead = dead.subtracting([node]) }
+    }
+    let faulty = dead.union(faultPlan.byzantine)
+    if !serverNodes.subtracting(core).subtracting(faulty).isEmpty {
+      found.insert("a replica that is not healed")
+    }
+    return found
   }
 
   /// Removes `check:`.

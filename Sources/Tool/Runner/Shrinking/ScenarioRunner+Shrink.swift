@@ -81,6 +81,12 @@ extension ScenarioRunner {
     summary.stoppedBeforeScripting = !shrinker.isFinished && !shrinker.hasTriedSchedule
     let scenario = ShrunkScenario(
       input: input, summary: summary, run: shrinker.best, events: shrinker.events)
+    summary.faultScope = shrinker.best.scenario.faultScope
+    do {
+      try replay(scenario.text, seed: shrinker.best.seed, of: input, showing: runner.property)
+    } catch {
+      summary.replayFailure = error.reason
+    }
     return ShrinkResult(scenario: scenario.text, summary: summary)
   }
 

@@ -16,7 +16,9 @@ struct ScenarioSimplifications {
   ///   are kept, because removing them would cause that failure trivially.
   init(_ scenario: Scenario, property: String, lacksProgress: Bool) {
     (self.scenario, defaults, self.lacksProgress) = (scenario, scenario.defaults, lacksProgress)
-    keepsAssumptions = lacksProgress && scenario.promisesProgressByTiming
+    keepsAssumptions =
+      lacksProgress && scenario.promisesProgressByTiming
+      || scenario.faultModel.timing == .synchronous
     // Simulated signatures make all later candidates faster.
     if !scenario.hasChosenCrypto { set(\.chosenCrypto, to: .ideal) }
     if !lacksProgress { set(\.liveness, to: nil) }
@@ -117,6 +119,9 @@ struct ScenarioSimplifications {
 
   private mutating func addFaultEdits() {
     removeItems(of: \.byzantine)
+    if scenario.liveness != nil, scenario.crashes.contains(where: { $0.until == .never }) {
+      all.append { $0.removeDeaths() }
+    }
     removeItems(of: \.crashes)
     removeItems(of: \.pauses)
     removeItems(of: \.partitionRules)

@@ -3,7 +3,7 @@ import Simulation
 import Outcomes
 import Reporting
 
-/// Minimises a failing run while it keeps its signature, and stays within its scenario's network.
+/// Minimises a failing run while it keeps its signature, and stays within its fault model.
 ///
 /// It first removes nodes, faults and requests from the scenario. It then converts the run into a
 /// schedule, keeps the violation's causal history, applies delta debugging, and simplifies the
@@ -264,8 +264,12 @@ struct Shrinker {
 
   /// Converts the run into a schedule over fault-free links. Returns false if the failure is lost.
   mutating func tryConvertToSchedule() -> Bool {
-    // A schedule cannot keep to a link rule with times.
-    if best.scenario.links.contains(where: \.isTimed) { return false }
+    // A schedule cannot keep to a link rule with times, or to synchrony.
+    if best.scenario.faultModel.timing == .synchronous
+      || best.scenario.links.contains(where: \.isTimed)
+    {
+      return false
+    }
     return networks.contains { links in
       runner.links = links
       return trySchedules()

@@ -13,6 +13,10 @@ struct ShrunkScenario {
   let events: [TraceEntry]
 
   private var property: String { summary.property }
+  private var demandsProgress: Bool {
+    input.system(of: run.scenario).variant(for: run.scenario).demand(run.scenario, property)
+      .isLiveness
+  }
   private var seed: UInt64 { summary.seed }
   private var caseName: String? { input.hasSingleCase ? nil : summary.caseName }
 
@@ -28,7 +32,8 @@ struct ShrunkScenario {
     var saved = run.scenario
     saved.prepareForSaving(name: [saved.name, caseName, property, "\(seed)"], seed: run.seed)
     saved.chosenProperties = [property]
-    saved.asksForCoverage = run.steps != nil || saved.faultCount == 0
+    saved.asksForCoverage =
+      (run.steps != nil || saved.faultCount == 0) && (saved.liveness == nil || demandsProgress)
     return saved
   }
 

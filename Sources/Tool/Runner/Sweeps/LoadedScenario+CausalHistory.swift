@@ -1,4 +1,5 @@
 package import NocturneKit
+import Host
 import Simulation
 package import Outcomes
 package import Reporting
@@ -9,7 +10,7 @@ extension LoadedScenario {
   /// The most steps of a long history, and of the page of `replay`.
   package static let maxTracedSteps = 10_000
 
-  /// Adds a short causal history to the first unexpected violation.
+  /// Adds a short causal history to the first unexpected violation, and the cause of a stall.
   ///
   /// - Parameter includesExpected: Whether an expected violation counts too.
   /// - Parameter isLong: Whether each such violation gets its whole history.
@@ -17,6 +18,10 @@ extension LoadedScenario {
     _ scenarioCase: ScenarioCase, _ report: inout CaseReport, includesExpected: Bool,
     isLong: Bool = false
   ) throws(RunFailure) {
+    if Interrupt.isRequested { return }
+    if let failure = report.mainFailure, !failure.isExpected, let seed = failure.firstSeed {
+      report.faultScope.causeOfStall = causeOfStall(failure.name, in: scenarioCase, seed: seed)
+    }
     let main = report.mainViolation?.name
     for (index, property) in report.properties.enumerated() where isLong || property.name == main {
       guard property.verdict == .violated, includesExpected || !property.isExpected,

@@ -41,6 +41,8 @@ package struct SeedSweep: Sendable {
       let size = Int(min(count - ran, UInt64(maxSize)))
       let results = runChunk(from: seeds.first + ran, size)
       for result in results {
+        defer { ran += 1 }
+        guard let result else { continue }
         // A failed child ends the sweep, because each further failure might take a whole timeout.
         if case .failure(.trap(let failure)) = result { return traps + [failure] }
         if let record = try result.get() {
@@ -49,7 +51,6 @@ package struct SeedSweep: Sendable {
           traps.append(run.locateTrap(seed: seeds.first + ran, crypto: crypto))
           failures += 1
         }
-        ran += 1
         if failures >= failFast ?? .max || traps.count >= Self.maxTraps { return traps }
       }
       if results.count < size { break }
@@ -57,8 +58,9 @@ package struct SeedSweep: Sendable {
     return traps
   }
 
-  /// Runs `size` seeds in parallel. A seed that traps has a nil record.
-  private func runChunk(from first: UInt64, _ size: Int) -> [Result<RunRecord?, RunFailure>] {
+  /// Runs `size` seeds in parallel. A seed that traps has a nil record, and one that Ctrl-C has left
+  /// behind has no result.
+  private func runChunk(from first: UInt64, _ size: Int) -> [Result<RunRecord?, RunFailure>?] {
     Traps.detectTrapsInForks(count: size, jobs: jobs) { index in
       _ = try? run.runUnlessKnownToTrap(
         request: RunRequest(seed: first + UInt64(index), crypto: crypto))

@@ -1,0 +1,8 @@
+# nocturne --node 'python3 paxos.py' hunt paxos.yaml
+name: paxos
+system: paxos
+n: 3
+links: {default: {delay: {uniform: [1 ms, 10 ms]}}}
+stores: {disk: {delay: 1 ms}}
+duration: 1 s
+seeds: 1..20

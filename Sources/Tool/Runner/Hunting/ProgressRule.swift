@@ -1,0 +1,54 @@
+import NocturneKit
+
+/// The end of a hunted run, as far as it decides whether the run continues.
+struct RunEnd {
+  /// The lengths of a run's continuations, as multiples of its `timeScale`. Timeouts back off under
+  /// faults, so a correct system can need several times the duration.
+  static let lengths: [UInt64] = [2, shortestStall, certainStall, 256, 4_096]
+  /// A shorter stall is never reported.
+  static let shortestStall: UInt64 = 8
+  /// A stall of this length is reported, unless a deadline has not yet passed.
+  static let certainStall: UInt64 = 32
+
+  /// The length of the continuation; 0 for the run itself.
+  var length: UInt64 = 0
+  /// The middle of the continuation, in microseconds. A later obligation is recent.
+  var middle = UInt64.max
+  /// Whether nothing can happen any more, and no fault is left to end.
+  var isAtRest = false
+  /// Whether the run lacks a liveness phase that it can still get.
+  var awaitsPhase = false
+  /// Whether the system's deadline is later than the end.
+  var isBeforeDeadline = false
+  /// The deadline of an added phase, in microseconds. It may grow with the run.
+  var provisionalDeadline = UInt64.max
+}
+
+extension ProgressDemand {
+  /// The state of a property at the end of a run. The run continues for `open` and `stalled`.
+  enum Decision {
+    case met, failed
+    /// Nothing is due yet. If the run cannot go on, the property is undecided.
+    case open
+    /// Progress is overdue. If the run cannot go on, the property has failed.
+    case stalled
+  }
+
+  /// Decides what a hunt does about one property. It is the only place that does.
+  func decide(_ result: MonitorResult, at end: RunEnd) -> Decision {
+    switch result.verdict {
+    case .violated:
+      let time = result.violation?.microseconds ?? 0
+      if !isLiveness || hasOwnDeadline || time < end.provisionalDeadline { return .failed }
+    case .presumablyViolated:
+      // A system that never rests always has a recent obligation. For `F G p`, that is flapping.
+      if result.pendingSince ?? 0 > end.middle, !end.isAtRest, !isPersistence { return .met }
+      if hasOwnDeadline { return .open }
+    default: return awaitsHealing && end.awaitsPhase ? .open : .met
+    }
+    if end.isBeforeDeadline { return .open }
+    if end.length >= RunEnd.certainStall { return .failed }
+    if end.isAtRest, result.verdict != .violated { return .failed }
+    return end.length >= RunEnd.shortestStall ? .stalled : .open
+  }
+}
