@@ -108,7 +108,7 @@ func (c *Context) Emit(fact string, values ...any) {
 	c.do("fact", append([]any{fact}, values...)...)
 }
 
-// Retract takes a revocable fact back.
+// Retract takes a revocable or durable fact back.
 func (c *Context) Retract(fact string, values ...any) {
 	c.do("retract", append([]any{fact}, values...)...)
 }

@@ -75,7 +75,8 @@ type System struct {
 type Fact struct {
 	Name   string   `json:"name"`
 	Fields []string `json:"fields,omitempty"`
-	// Lifetime is "latched" (the default), "pulsed" or "revocable".
+	// Lifetime is "latched" (the default), "pulsed", "revocable" or "durable".
+	// Retract ends the last two, and a crash ends a revocable fact too.
 	Lifetime string `json:"lifetime,omitempty"`
 }
 

@@ -14,14 +14,18 @@ public protocol Facts: Labelled {
   static var fields: [[Proposition.Field]] { get }
   /// The names of the facts that are true for one step only (`.pulse`). None by default.
   static var pulsed: [String] { get }
-  /// The names of the facts that nodes can retract (`.unlatch`). None by default.
+  /// The names of the facts that nodes can retract (`.unlatch`), and that a crash ends. None by
+  /// default.
   static var revocable: [String] { get }
+  /// The names of the facts that nodes can retract, and that survive a crash. None by default.
+  static var durable: [String] { get }
   var values: FactValues { get }
 }
 
 extension Facts {
   public static var pulsed: [String] { [] }
   public static var revocable: [String] { [] }
+  public static var durable: [String] { [] }
 }
 
 /// The type of a fact's field: a non-negative integer, `Bool`, `NodeID`, `Ticks` and `Digest`.
@@ -72,7 +76,9 @@ public struct DirectProjection<Fact: Facts>: FactProjection {
       zip(Fact.labels, Fact.fields).map { name, fields in
         let lifetime: Proposition.Lifetime =
           Fact.pulsed.contains(name)
-          ? .pulsed : Fact.revocable.contains(name) ? .revocable : .latched
+          ? .pulsed
+          : Fact.revocable.contains(name)
+            ? .revocable : Fact.durable.contains(name) ? .durable : .latched
         return Proposition(
           name, fields, "A correct node has emitted this fact.", lifetime: lifetime)
       })
@@ -82,15 +88,15 @@ public struct DirectProjection<Fact: Facts>: FactProjection {
 
   public init() {}
 
-  /// - Precondition: `change` agrees with the fact's lifetime in `Fact.pulsed` and
-  ///   `Fact.revocable`.
+  /// - Precondition: `change` agrees with the fact's lifetime in `Fact.pulsed`, `Fact.revocable`
+  ///   and `Fact.durable`.
   public mutating func project(
     _ fact: Fact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
   ) {
     let number = Int(fact.label)
     precondition(
       (change == .pulse) == (lifetime[number] == .pulsed)
-        && (change != .unlatch || lifetime[number] == .revocable),
+        && (change != .unlatch || lifetime[number].canBeRevoked),
       "'\(fact.labelText)' is observed with .\(change); see Facts.pulsed and Facts.revocable")
     if change == .unlatch {
       base.revoke(number, fact.values)

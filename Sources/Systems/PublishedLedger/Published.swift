@@ -89,7 +89,7 @@ enum Published: System {
     case writing(replica: NodeID, readers: Int)
     case abandoned(command: Digest)
 
-    static let revocable = ["stored"]
+    static let durable = ["stored"]
     static let pulsed = [
       "submitting", "shown", "answered", "candidate", "resolved", "called", "polled", "drifted",
       "halted",

@@ -16,7 +16,7 @@ struct ProjectionStateTests {
       preconditionFailure("no formula")
     }
     var monitor = try #require(FormulaProperty.makeMonitor([formula]))
-    monitor.prepareForSearch(keepsAllFacts: false)
+    monitor.prepareForSearch(keepsAllFacts: false, hasCrashes: false)
     monitor.runDidStart(correct: NodeSet(0..<4))
     feed(facts, &monitor)
     return monitor

@@ -223,9 +223,9 @@ class Context:
         self._add(f'["fact",{self._fact(fact, values)}]')
 
     def retract(self, fact: str, *values: int) -> None:
-        """Takes a revocable fact back."""
+        """Takes a revocable or durable fact back."""
         text = self._fact(fact, values)
-        if self._system.facts[fact].lifetime != "revocable":
+        if self._system.facts[fact].lifetime not in ("revocable", "durable"):
             raise ValueError(f'to retract {fact}, declare it with lifetime="revocable"')
         self._add(f'["retract",{text}]')
 

@@ -108,12 +108,14 @@ class Fact:
     """Declares an event that formulas can name: `Fact("decided", "slot", "value")`.
 
     A "latched" fact stays true, a "pulsed" one is true for one step, and a "revocable" one is true
-    until `Context.retract`.
+    until `Context.retract`, or until its node crashes. Only `retract` ends a "durable" one.
     """
 
     def __init__(self, name: str, *fields: str, lifetime: str = "latched") -> None:
-        if lifetime not in ("latched", "pulsed", "revocable"):
-            raise ValueError(f"the lifetime is latched, pulsed or revocable, not {lifetime!r}")
+        if lifetime not in ("latched", "pulsed", "revocable", "durable"):
+            raise ValueError(
+                f"the lifetime is latched, pulsed, revocable or durable, not {lifetime!r}"
+            )
         self.name = _check_name(name)
         self.fields = [_check_name(field) for field in fields]
         self.lifetime = lifetime

@@ -20,8 +20,11 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
       "a step monitor needs an unreduced search of its own")
     (self.steps, values) = (steps, NodeValues(setting, steps))
     let correct = steps.locals.rules.correctNodes
-    monitors = MonitorStates(setting.properties, correct: correct, keepsLetters: setting.isFair)
-    goals = MonitorStates(setting.prefixGoals, correct: correct, keepsLetters: false)
+    let hasCrashes = setting.bounds.crashes > 0 || setting.hasPrefix
+    monitors = MonitorStates(
+      setting.properties, correct: correct, keepsLetters: setting.isFair, hasCrashes: hasCrashes)
+    goals = MonitorStates(
+      setting.prefixGoals, correct: correct, keepsLetters: false, hasCrashes: true)
     stepMonitor = setting.stepMonitor.map(StepMonitorStates.init)
     runner = NodeRunner(setting.cluster, setting.cryptographer, coalitions: setting.coalitions)
   }
@@ -43,7 +46,7 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
     return outcomes.map { outcome in
       (snapshot.node, snapshot.nextTicket) = (outcome.node, outcome.nextTicket)
       let effects = recoveredFacts(event, input, of: node) + outcome.effects
-      var result = applyEffects(effects, to: snapshot, from: id)
+      var result = applyEffects(effects, of: event, to: snapshot, from: id)
       (result.choices, result.readsClock) = (outcome.choices, outcome.readsClock)
       if event.kind == .start { setOperatorTimers(of: node, event, atTick: tick, &result) }
       // In a run, a crash can cut such a step short. For safety on a bag, that equals a delay.
@@ -114,7 +117,8 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
   func crashResults(at id: UInt32) -> [StepResult] {
     var crashed = values.snapshots[id]
     let lastFacts = factsOfCrash(at: id).map { EmittedFact(fact: $0, change: .latch) }
-    let factBatch = monitors.intern(lastFacts, at: Int(crashed.nodeIndex))
+    let change = rules.change(by: Event(kind: .crash), at: Int(crashed.nodeIndex))
+    let factBatch = monitors.intern(lastFacts, at: Int(crashed.nodeIndex), change: change)
     crashed.node = nil
     let tickets = crashed.stores.flatMap(\.pending).map(\.ticket).sorted()
     var open = [(snapshot: crashed, result: StepResult(snapshot: 0))]
@@ -174,7 +178,7 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
 
   /// Applies the effects of a step, and interns the result.
   private func applyEffects(
-    _ effects: [Effect<N.S>], to after: NodeSnapshot<N>, from before: UInt32
+    _ effects: [Effect<N.S>], of event: Event, to after: NodeSnapshot<N>, from before: UInt32
   ) -> StepResult {
     var snapshot = after
     let nodeIndex = Int(snapshot.nodeIndex)
@@ -205,9 +209,9 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
     }
     result.sendCount = UInt32(steps.sentMessages.count) - result.firstSend
     result.overheard = steps.overheard.intern(bytes: overheard.canonicalBytes) { overheard }
-    if !rules.isByzantine(nodeIndex) {
-      result.factBatch = monitors.intern(facts, at: nodeIndex)
-    }
+    result.factBatch = monitors.intern(
+      rules.isByzantine(nodeIndex) ? [] : facts, at: nodeIndex,
+      change: rules.change(by: event, at: nodeIndex))
     if result.hasNoOutput,
       snapshot.receivedForgeries != locals.snapshots[Int(before)].receivedForgeries
     {

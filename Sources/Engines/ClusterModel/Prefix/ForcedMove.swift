@@ -31,14 +31,17 @@ extension MoveTable {
       kind: pending.kind, cost: pending.kind == .start ? .restart : .free,
       sender: sender == .max ? 0 : sender, input: pending.input, store: pending.store)
     switch pending.kind {
-    case .crash: appendCrashMoves(&list, storeFaults: 0)
-    case .drop: appendLoss(.drop, at: position ?? 0, &list)
+    case .crash:
+      appendCrashMoves(&list, storeFaults: 0)
+      // As in a simulation, a scripted crash loses all pending writes.
+      list.moves = Array(list.moves.prefix(1))
+    case .drop:
+      appendLoss(.drop, at: position ?? 0, &list)
+      return list.moves.map { ForcedMove(move: $0, goalState: goalState) }
     default:
       appendMoves(event, &list, removing: pending.kind == .duplicate ? nil : position)
-      return list.moves.map { typed.nodes.describe($0, from: local, goalState: goalState) }
     }
-    // As in a simulation, a scripted crash loses all pending writes.
-    return list.moves.prefix(1).map { ForcedMove(move: $0, goalState: goalState) }
+    return list.moves.map { typed.nodes.describe($0, from: local, goalState: goalState) }
   }
 
   private func isPossible(_ pending: PrefixInput, in list: MoveList, at position: Int?) -> Bool {
@@ -69,7 +72,7 @@ extension NodeSteps {
           kind: inputs[input].isMessage ? .deliver : .timer, nodeIndex: nodeIndex, input: input))
     }
     var facts: [EmittedFact<N.S.Fact>] = []
-    for effect in repeatStep(of: move, from: local, tick: 0).effects {
+    for effect in move.kind == .crash ? [] : repeatStep(of: move, from: local, tick: 0).effects {
       if case .observe(let fact, let change) = effect {
         facts.append(.init(fact: fact, change: change))
       }
@@ -77,10 +80,10 @@ extension NodeSteps {
         forced.created.append(PrefixInput(kind: .stored, nodeIndex: nodeIndex, store: store.index))
       }
     }
-    if !rules.isByzantine(nodeIndex) {
-      forced.goalState = goals.stateAfterFactBatch(
-        goals.intern(facts, at: nodeIndex), in: goalState)
-    }
+    let batch = goals.intern(
+      rules.isByzantine(nodeIndex) ? [] : facts, at: nodeIndex,
+      change: rules.change(by: Event(of: move), at: nodeIndex))
+    forced.goalState = goals.stateAfterFactBatch(batch, in: goalState)
     return forced
   }
 }

@@ -29,6 +29,7 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
   struct FactBatch: Canonical {
     let facts: [EmittedFact<Fact>]
     let node: UInt16
+    var change: NodeChange?
   }
 
   private struct State {
@@ -55,7 +56,7 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
   private(set) var summaries: [MonitorSummary] = []
 
   /// - Precondition: There are at most 64 properties, and a search can check each.
-  init(_ properties: [Property<Fact>], correct: NodeSet, keepsLetters: Bool) {
+  init(_ properties: [Property<Fact>], correct: NodeSet, keepsLetters: Bool, hasCrashes: Bool) {
     self.keepsLetters = keepsLetters
     exercised = properties.map { _ in false }
     positions =
@@ -63,7 +64,7 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
       + properties.indices.filter { properties[$0].formula == nil }
     var first = State(formulas: FormulaProperty.makeMonitor(properties.compactMap(\.formula)))
     first.others = properties.filter { $0.formula == nil }.compactMap { $0.makeSearchMonitor?() }
-    first.formulas?.prepareForSearch(keepsAllFacts: keepsLetters)
+    first.formulas?.prepareForSearch(keepsAllFacts: keepsLetters, hasCrashes: hasCrashes)
     first.formulas?.runDidStart(correct: correct)
     // ID 0 is reserved for the empty batch and for the initial state.
     _ = batches.intern(bytes: []) { FactBatch(facts: [], node: 0) }
@@ -75,18 +76,23 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
   var batchCount: Int { batches.count }
 
   /// Interns the facts of a step. Returns 0 if no property observes any of them.
-  func intern(_ facts: [EmittedFact<Fact>], at nodeIndex: Int) -> UInt32 {
-    if facts.isEmpty { return 0 }
+  func intern(_ facts: [EmittedFact<Fact>], at nodeIndex: Int, change: NodeChange?) -> UInt32 {
+    if facts.isEmpty, change == nil { return 0 }
     let first = states[0]
+    let change = change.flatMap { first.formulas?.isAffected(by: $0) == true ? $0 : nil }
     let facts = facts.filter { each in
       first.formulas?.isRelevant(each.fact) == true
         || first.others.contains { $0.isRelevant(each.fact) }
     }
-    if facts.isEmpty { return 0 }
+    if facts.isEmpty, change == nil { return 0 }
     var writer = CanonicalWriter(capacity: 128)
+    // No node has such an index, so the bytes are unique.
+    if let change { writer.put(UInt16.max - UInt16(change.rawValue)) }
     writer.put(UInt16(nodeIndex))
     for fact in facts { writer.encode(fact) }
-    return batches.intern(bytes: writer.bytes) { FactBatch(facts: facts, node: UInt16(nodeIndex)) }
+    return batches.intern(bytes: writer.bytes) {
+      FactBatch(facts: facts, node: UInt16(nodeIndex), change: change)
+    }
   }
 
   /// Returns the monitor state after a step with a batch of facts.
@@ -96,10 +102,12 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
     (next.lastBatch, next.parent, next.depth) = (id, state, next.depth + 1)
     let moment = RunPosition(step: next.depth, microseconds: 0, node: batches[id].node)
     next.formulas?.advance(to: moment)
+    if batches[id].change == .restart { next.formulas?.observe(.restart, at: moment) }
     for each in batches[id].facts {
       next.formulas?.observe(each.fact, each.change, at: moment)
       for index in next.others.indices { next.others[index].observe(each.fact, each.change) }
     }
+    if batches[id].change == .crash { next.formulas?.observe(.crash, at: moment) }
     next.formulas?.evaluateStep()
     // For most formulas it does not matter when a pulse ends, and ending it now saves states.
     if !keepsLetters, next.formulas?.endPulsesIfIrrelevant() == false { hasLastingPulse = true }
@@ -159,7 +167,9 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
   /// - Returns: Whether every state received the ID that it had when saved.
   func decode(_ reader: inout CanonicalReader) throws(CanonicalError) -> Bool {
     let saved: [Bool] = try reader.decode()
-    let ids = (try reader.decode() as [FactBatch]).map { intern($0.facts, at: Int($0.node)) }
+    let ids = (try reader.decode() as [FactBatch]).map {
+      intern($0.facts, at: Int($0.node), change: $0.change)
+    }
     let (lastBatches, parents): ([UInt32], [UInt32]) = (try reader.decode(), try reader.decode())
     for (state, (last, parent)) in zip(lastBatches, parents).enumerated().dropFirst() {
       guard parent < state, last < ids.count,

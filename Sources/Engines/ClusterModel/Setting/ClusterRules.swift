@@ -1,6 +1,7 @@
 import Determinism
 import Faults
 import Machine
+import TemporalLogic
 
 /// The part of a ``ClusterSetting`` that does not depend on the node type.
 final class ClusterRules: Sendable {
@@ -39,6 +40,12 @@ final class ClusterRules: Sendable {
 
   func isAdversary(_ nodeIndex: UInt16) -> Bool {
     bounds.adversary.nodes.contains(NodeID(Int(nodeIndex)))
+  }
+
+  /// The crash or restart that formulas see. They do not know the second copy of a Twins node.
+  func change(by event: Event, at nodeIndex: Int) -> NodeChange? {
+    guard nodeIndex < routes.originalCount else { return nil }
+    return event.kind == .crash ? .crash : event.cost == .restart ? .restart : nil
   }
 
   /// Whether the link between two nodes is a connection.

@@ -167,7 +167,8 @@ private struct TraceBuilder<N: Node>: StepTableUser {
   private mutating func addFacts(
     _ facts: [(N.S.Fact, FactChange)], of traced: TracedMove, to event: inout TraceEntry
   ) {
-    guard !rules.isByzantine(Int(traced.move.node)), !facts.isEmpty else { return }
+    let facts = rules.isByzantine(Int(traced.move.node)) ? [] : facts
+    let nodeChange = rules.change(by: Event(of: traced.move), at: Int(traced.move.node))
     // A short report shows only the first fact, so list those that the property uses first.
     for isUsed in [true, false] {
       for (fact, change) in facts where (monitor?.isRelevant(fact) ?? true) == isUsed {
@@ -175,6 +176,7 @@ private struct TraceBuilder<N: Node>: StepTableUser {
       }
     }
     let moment = RunPosition(step: event.step, microseconds: 0, node: traced.move.node)
+    if nodeChange == .restart { monitor?.observe(.restart, at: moment) }
     for (fact, change) in facts {
       monitor?.observe(fact, change, at: moment)
       if var known = other, known.violation == nil {
@@ -182,6 +184,7 @@ private struct TraceBuilder<N: Node>: StepTableUser {
         other = known
       }
     }
+    if nodeChange == .crash { monitor?.observe(.crash, at: moment) }
     monitor?.evaluateStep()
   }
 

@@ -3,6 +3,7 @@ import Determinism
 import Faults
 import Machine
 import Outcomes
+import TemporalLogic
 
 // Planned faults: crashes, restarts, pauses, partitions and clock errors.
 extension Simulator {
@@ -190,6 +191,8 @@ extension Simulator {
     let wasUp = !hosts[host].blockedBy.contains(.down)
     recordFaultEvent(.crash, host: host)
     if isForGood { stopForGood(host, isCrash: true) }
+    nodes.observe(.crash, of: host, self)
+    nodes.evaluateFormulas(self)
     guard wasUp else { return }
     tally[.crash].injected += 1
     tally[.crash].effective += 1
@@ -238,7 +241,10 @@ extension Simulator {
       hosts[host].blockedBy.insert(.paused)
     }
     hosts[host].pauses += 1
-    if pause.until == .never { return stopForGood(host, isCrash: false) }
+    if pause.until == .never {
+      stopForGood(host, isCrash: false)
+      return nodes.evaluateFormulas(self)
+    }
     scheduleFault(.resume, host, at: pause.until)
   }
 

@@ -19,6 +19,10 @@ protocol NodeRunner: AnyObject {
   func nodeWillStart(_ node: NodeID, _ simulator: Simulator)
   /// Emits the facts of a node that is about to crash or pause for good.
   func nodeWillStop(_ host: Int, _ simulator: Simulator)
+  /// Passes the crash or the restart of a node to the formulas.
+  func observe(_ change: NodeChange, of host: Int, _ simulator: Simulator)
+  /// Evaluates the formulas after a fault. All that the fault has changed is one step.
+  func evaluateFormulas(_ simulator: Simulator)
   /// Sets the timers of the operator's future requests to a node that starts.
   func setOperatorTimers(of host: Int, _ simulator: Simulator)
   /// Puts a host's node into its initial state.

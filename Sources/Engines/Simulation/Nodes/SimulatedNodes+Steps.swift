@@ -28,6 +28,8 @@ extension SimulatedNodes {
     let (host, input) = (Int(entry.to), takeInput(entry, simulator))
     callNode(host, input, simulator)
     if isStepWatched { finishWatchedStep(host, input, simulator) }
+    // A restart can change a proposition although its step has no effect.
+    if monitors.needsEvaluation, context.count == 0 { evaluateFormulas(simulator) }
   }
 
   @inline(__always)
@@ -84,6 +86,7 @@ extension SimulatedNodes {
   @_semantics("optimize.sil.specialize.generic.never")
   private func recoverRecords(of host: Int, _ simulator: Simulator) -> [S.Record] {
     let records = simulator.durableWrites(of: host).compactMap { $0.record as? S.Record }
+    if simulator.hosts[host].incarnation > 1 { observe(.restart, of: host, simulator) }
     // The second copy of a Twins node is Byzantine too.
     guard simulator.hosts[host].incarnation > 1, simulator.hosts[host].isCorrect else {
       return records
@@ -104,7 +107,16 @@ extension SimulatedNodes {
     for fact in facts {
       pass(fact, .latch, host, due: nil, step: simulator.recorder.events, simulator)
     }
-    evaluateFormulas(simulator)
+  }
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  func observe(_ change: NodeChange, of host: Int, _ simulator: Simulator) {
+    // Formulas do not know the second copy of a Twins node.
+    guard host < keys.count, monitors.formulas?.isAffected(by: change) == true else { return }
+    let moment = RunPosition(
+      step: simulator.recorder.events, microseconds: simulator.now, node: UInt16(host))
+    monitors.formulas?.observe(change, at: moment)
+    monitors.needsEvaluation = true
   }
 
   /// Passes a step to the trace and to the step monitors.
@@ -234,7 +246,7 @@ extension SimulatedNodes {
 
   /// Evaluates the temporal formulas, treating all facts of the step as simultaneous.
   @inline(__always)
-  private func evaluateFormulas(_ simulator: Simulator) {
+  func evaluateFormulas(_ simulator: Simulator) {
     guard monitors.needsEvaluation else { return }
     monitors.evaluateFormulas()
     if simulator.plan.stopsAtViolation, monitors.hasViolation { simulator.eventBudget = 0 }

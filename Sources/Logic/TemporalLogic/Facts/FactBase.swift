@@ -52,6 +52,8 @@ public struct FactBase: Sendable {
   private(set) var horizon: UInt64 = 0
   /// Whether garbage collection is off, as it is in a search for liveness.
   var keepsAllFacts = false
+  /// The nodes that have emitted each revocable fact; nil in a search without crashes.
+  var holders: OrderedMap<HeldFact, NodeSet>? = OrderedMap()
   private var isSkipped: [Bool]
   /// The most recently revoked tuples, kept to explain violations.
   private(set) var revocations: [(projectionID: Int, tuple: FactValues, step: UInt64)] = []
@@ -151,6 +153,7 @@ public struct FactBase: Sendable {
     precondition(values.count == declaration.fields.count)
     let slot = declaration.slotField.map { values[$0] }
     if let slot, slot < horizon { return recordFactForPrunedSlot(proposition, slot: slot) }
+    if declaration.lifetime == .revocable { addHolder(origin.node, of: proposition, values) }
     for projectionID in list { isSkipped[projectionID] = false }
     for projectionID in list where !isSkipped[projectionID] {
       let tuple = values.selectingColumns(projections[projectionID].fields)
@@ -170,7 +173,7 @@ public struct FactBase: Sendable {
         changes.append(
           TupleChange(projectionID: projectionID, tuple: tuple, kind: .inserted, slot: slot ?? 0))
         if declaration.lifetime == .pulsed { pulses.append((projectionID, tuple)) }
-      } else if declaration.lifetime != .revocable
+      } else if !declaration.lifetime.canBeRevoked
         || projections[projectionID].fields.count == values.count
       {
         // The tuple is a duplicate, so the tables with a subset of its columns already have it.
@@ -198,7 +201,10 @@ public struct FactBase: Sendable {
     _ proposition: Int, _ values: FactValues, _ changeKind: ChangeKind
   ) {
     let list = projectionIDs[proposition]
-    precondition(schema.propositions[proposition].lifetime == .revocable)
+    precondition(schema.propositions[proposition].lifetime.canBeRevoked)
+    if holders?.isEmpty == false {
+      holders?.remove(HeldFact(proposition: proposition, values: values))
+    }
     guard let widest = list.first, projections[widest].table.firstMatchingRow(0, values) >= 0 else {
       return
     }

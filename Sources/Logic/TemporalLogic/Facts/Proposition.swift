@@ -22,8 +22,13 @@ public struct Proposition: Sendable {
     case latched
     /// True only in the step that emits the fact.
     case pulsed
-    /// True until the fact is revoked.
+    /// True until the fact is revoked, or until each node that has emitted it has crashed.
     case revocable
+    /// True until the fact is revoked. A crash does not end it.
+    case durable
+
+    /// Whether a fact with this lifetime can be revoked.
+    public var canBeRevoked: Bool { self == .revocable || self == .durable }
   }
 
   public let name: String
@@ -79,9 +84,15 @@ public struct FactSchema: Sendable {
   public let propositions: [Proposition]
   /// The names of per-run constants, such as the quorum size.
   public let parameters: [String]
+  /// The index of the engines' proposition `crashed`; nil if the system has its own of that name.
+  let crashed: Int?
 
+  /// Creates a schema with these propositions, followed by `crashed(node)`.
   public init(_ propositions: [Proposition], parameters: [String] = []) {
-    self.propositions = propositions
+    let down = Proposition(
+      "crashed", [.init("node", .number)], "The node is down.", lifetime: .durable)
+    crashed = propositions.contains { $0.name == down.name } ? nil : propositions.count
+    self.propositions = propositions + (crashed == nil ? [] : [down])
     self.parameters = parameters
   }
 

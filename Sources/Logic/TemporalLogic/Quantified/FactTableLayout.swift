@@ -17,7 +17,7 @@ struct FactTableLayout {
         proposition: proposition, fields: fields, table: FactTable(width: fields.count),
         storesOnlyFingerprints: declaration.slotField == nil && declaration.lifetime == .latched))
     let result = projections.count - 1
-    if declaration.lifetime == .revocable {
+    if declaration.lifetime.canBeRevoked {
       // Revocation needs the full tuple, to check that the fact currently holds.
       _ = findOrAddProjectedTable(of: proposition, Array(declaration.fields.indices))
     }

@@ -20,12 +20,15 @@ public struct PropertyStatus: Hashable, Sendable {
 
 // Support for the model checker, which keeps a copy of the monitor in each state.
 extension FormulaSetMonitor {
-  public mutating func prepareForSearch(keepsAllFacts: Bool) {
+  public mutating func prepareForSearch(keepsAllFacts: Bool, hasCrashes: Bool) {
+    if !hasCrashes { base.holders = nil }
     base.keepsAllFacts = keepsAllFacts
     for index in base.projections.indices { base.projections[index].storesOnlyFingerprints = false }
   }
 
   public func isRelevant(_ fact: Projection.Fact) -> Bool { projection.isRelevant(fact, base) }
+
+  public func isAffected(by change: NodeChange) -> Bool { base.isAffected(by: change) }
 
   public var hasPulses: Bool { base.hasSingleStepFacts }
 
@@ -81,6 +84,8 @@ extension FactBase {
     for proposition in lateFacts.map(\.proposition).sorted() { writer.put(UInt32(proposition)) }
     writer.put(UInt32(lateFacts.count))
     for projection in projections { projection.table.encodeState(into: &writer) }
+    // The tables have the facts themselves.
+    for fact in holders?.elements ?? [] { writer.encode(fact.value) }
   }
 }
 

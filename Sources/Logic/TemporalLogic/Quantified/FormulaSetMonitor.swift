@@ -54,6 +54,12 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
     projection.project(fact, change, at: moment, &base)
   }
 
+  public mutating func observe(_ change: NodeChange, at moment: RunPosition) {
+    guard isAffected(by: change) else { return }
+    advance(to: moment)
+    base.apply(change, of: NodeID(Int(moment.node)))
+  }
+
   public mutating func networkDidStabilise(
     core: NodeSet, within bound: UInt64, at moment: RunPosition
   ) {
@@ -154,6 +160,10 @@ public protocol FormulaSetMonitoring<Fact>: Sendable {
   /// Called before the first fact, with the set of correct nodes.
   mutating func runDidStart(correct: NodeSet)
   mutating func observe(_ fact: Fact, _ change: FactChange, at moment: RunPosition)
+  /// Called after the last facts of a node that crashes, and before the first of its restart.
+  mutating func observe(_ change: NodeChange, at moment: RunPosition)
+  /// Whether such a change of a node can affect any property, in any state.
+  func isAffected(by change: NodeChange) -> Bool
   /// Called when the network stabilises (GST). `bound` is the progress deadline in microseconds.
   mutating func networkDidStabilise(core: NodeSet, within bound: UInt64, at moment: RunPosition)
   /// Moves to `moment`. In a new step, the single-step facts of the previous step become false.
@@ -172,7 +182,8 @@ public protocol FormulaSetMonitoring<Fact>: Sendable {
   /// Stores full tuples instead of fingerprints, as state encoding requires. Call before any fact.
   ///
   /// - Parameter keepsAllFacts: Whether to turn off garbage collection.
-  mutating func prepareForSearch(keepsAllFacts: Bool)
+  /// - Parameter hasCrashes: Whether the state must say which nodes hold each revocable fact.
+  mutating func prepareForSearch(keepsAllFacts: Bool, hasCrashes: Bool)
   /// Whether the fact can affect any property, in any state.
   func isRelevant(_ fact: Fact) -> Bool
   /// Whether a fact holds that the next step will end.

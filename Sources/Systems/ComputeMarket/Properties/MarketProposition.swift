@@ -33,7 +33,7 @@ enum MarketProposition: Int, CaseIterable {
       declare("task worker holder times", "A task is paid; `holder` has its valid lease, or is 0.")
     case .leases: declare("task valid", "The number of a task's valid leases, as one begins.")
     case .watched:
-      declare("task since", "A correct lease holder's last sign of life.", .revocable)
+      declare("task since", "A correct lease holder's last sign of life.", .durable)
     case .submitted: declare("task", "A correct client sends a task.")
     case .ended: declare("task", "The client has a result, or a refusal that the rules allow.")
     case .served: declare("task", "The client has a result.")

@@ -51,12 +51,12 @@ enum FlatnetProposition: Int, CaseIterable {
     case .healed: ("", .latched, "The liveness phase has begun.")
     case .issued: ("origin intent", .latched, "A correct origin has sent the intent.")
     case .stored: ("node origin sequence intent", .latched, "The node has stored the intent.")
-    case .partial: ("origin intent", .revocable, "Some live nodes have the intent, but not all.")
+    case .partial: ("origin intent", .durable, "Some live nodes have the intent, but not all.")
     case .delivered: ("intent", .latched, "The intent is stable at all live nodes.")
     case .abandoned: ("intent", .latched, "The origin is outside the core of the liveness phase.")
     case .convicted: ("node origin", .latched, "The node has a proof against the origin.")
     case .evidence:
-      ("origin", .revocable, "Live nodes have a proof or its two halves, but not all have it.")
+      ("origin", .durable, "Live nodes have a proof or its two halves, but not all have it.")
     case .voted: ("node cut", .latched, "The member has accepted a proposal for the cut.")
     case .cut: ("node number digest at", .latched, "The node took the cut, at this true time.")
     case .stable:
@@ -83,7 +83,7 @@ enum FlatnetProposition: Int, CaseIterable {
       ("origin sequence rank cut", .latched, "The cut makes the origin's rank-th intent stable.")
     case .quarantined: ("origin cut", .latched, "The cut has a proof against the origin.")
     case .owes:
-      ("node intent", .revocable, "A live node has yet to send the intent, or to fire its effect.")
+      ("node intent", .durable, "A live node has yet to send the intent, or to fire its effect.")
     }
   }
 }

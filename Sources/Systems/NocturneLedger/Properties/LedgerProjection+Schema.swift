@@ -76,14 +76,14 @@ extension LedgerProjection {
     Proposition("healed", [], "GST has passed; progress is required within the bound."),
     Proposition(
       "stored", [.replica, .outcome],
-      "A replica stores an outcome, in a slot record or in a snapshot.", lifetime: .revocable),
+      "A replica stores an outcome, in a slot record or in a snapshot.", lifetime: .durable),
     Proposition(
       "finalSlot", [.replica, .slot],
       "A replica holds the proof that an outcome of a slot is final.", slot: 1),
     Proposition(
       "coreHeight", [.replica, .slot],
       "After GST, a replica of the core has executed all slots up to this one.",
-      lifetime: .revocable),
+      lifetime: .durable),
     Proposition(
       "summary",
       [
@@ -96,7 +96,7 @@ extension LedgerProjection {
     Proposition("submitting", [.command], "A correct client signs a command.", lifetime: .pulsed),
     Proposition(
       "height", [.replica, .slot],
-      "A replica has executed all slots up to this one.", lifetime: .revocable),
+      "A replica has executed all slots up to this one.", lifetime: .durable),
     Proposition(
       "candidate", [.replica, .view, .slot, .batch, .init("utility", .number)],
       "A replica chooses among batches for a slot of a new view; its utility is the view that a batch is prepared in.",
@@ -113,7 +113,7 @@ extension LedgerProjection {
       "A client gave a command this sequence number, whether or not it was accepted."),
     Proposition(
       "missed", [.replica, .init("proposals", .number)],
-      "The number of proposals since a replica of the core last voted.", lifetime: .revocable),
+      "The number of proposals since a replica of the core last voted.", lifetime: .durable),
     Proposition("voted", voteFields, "A replica has sent its PREPREPARE or PREPARE.", slot: 3),
     Proposition("prepared", voteFields, "A replica has a prepared certificate.", slot: 3),
     Proposition("abandoned", [.command], "A client has stopped for good with this command open."),

@@ -33,7 +33,8 @@ public enum OperatorFact: Facts {
     "tick", "entered", "served", "resuming", "began", "addressed", "observed", "switched",
     "resumed",
   ]
-  public static let revocable = ["mode", "recovering"]
+  /// A crash must not count as the end of a halt or of a recovery.
+  public static let durable = ["mode", "recovering"]
 }
 
 extension OperatorFact: FeatureFact {

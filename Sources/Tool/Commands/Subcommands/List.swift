@@ -198,7 +198,8 @@ extension Invocation {
         switch proposition.lifetime {
         case .latched: ""
         case .pulsed: " For its step only."
-        case .revocable: " Until it is no longer so."
+        case .revocable: " Until it is retracted, or its node crashes."
+        case .durable: " Until it is no longer so."
         }
       return Block.item("\(proposition.name)(\(places.joined(separator: ", ")))", indent: 4) {
         Block.paragraph(proposition.summary + lasting, hanging: 0)

@@ -218,7 +218,7 @@ struct ExternalProjection: FactProjection {
     core: NodeSet, within bound: UInt64, at moment: RunPosition, _ base: inout FactBase
   ) {
     if Hello.current.declared.deadline != nil { base.set(parameter: 0, to: bound) }
-    base.insert(Self.schema.propositions.count - 1, FactValues())
+    if let healed = base.schema.propositionIndex(of: "healed") { base.insert(healed, FactValues()) }
   }
 
   mutating func project(

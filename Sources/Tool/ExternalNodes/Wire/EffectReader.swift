@@ -158,7 +158,7 @@ struct EffectReader {
       throw effect.error(
         "the hello declares \(declared.fields.count) fields for '\(declared.name)'")
     }
-    guard !isRetracted || declared.lifetime == .revocable else {
+    guard !isRetracted || declared.lifetime.canBeRevoked else {
       throw effect.error("'\(declared.name)' is not revocable")
     }
     let numbers = try values.dropFirst().map { value throws(WireError) -> UInt64 in

@@ -138,7 +138,7 @@ final class Hello: Sendable {
     guard names.count <= FactValues.maxCount else {
       throw json.error("a fact has at most \(FactValues.maxCount) fields")
     }
-    let lifetimes: [Proposition.Lifetime] = [.latched, .pulsed, .revocable]
+    let lifetimes: [Proposition.Lifetime] = [.latched, .pulsed, .revocable, .durable]
     let lifetime = try field[2]?.word("the lifetime", among: lifetimes.map(\.rawValue)) ?? 0
     return (
       name,

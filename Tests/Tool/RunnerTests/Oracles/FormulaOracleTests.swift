@@ -31,7 +31,7 @@ private struct FormulaOracle {
       let table = Table(seed: seed)
       guard let graph = RunGraph(table, limit: 200), graph.edges.count >= 12 else { continue }
       var dice = Dice(seed)
-      let formulas = (0..<dice.pick([1, 4, 8])).map { _ in RandomFormula(kinds: table.kinds, &dice)
+      let formulas = (0..<dice.pick([1, 4, 8])).map { _ in RandomFormula(table, &dice)
       }
       var oracle = Self(table: table, graph: graph, formulas: formulas)
       try oracle.compare(&coverage)
@@ -42,7 +42,8 @@ private struct FormulaOracle {
       [
         "holds": 25, "violated": 25, "holds only by fairness": 2, "violated by a loop": 8,
         "past": 15, "forall x: ": 8, "forall x in 0..1: ": 2, "count or exists": 8, "fifo": 15,
-        "restart": 3, "drop": 3, "violated within a budget": 10, "inconclusive within a budget": 3,
+        "restart": 3, "crashed": 1, "drop": 3, "violated within a budget": 10,
+        "inconclusive within a budget": 3,
       ])
   }
 
@@ -101,6 +102,7 @@ private struct FormulaOracle {
     coverage.count("past", if: formula.body.parts.contains(where: \.isPast))
     coverage.count(formula.quantifier.rawValue, if: formula.quantifier != .none)
     coverage.count("count or exists", if: formula.text.contains(" y: "))
+    coverage.count("crashed", if: formula.text.contains("crashed"))
     coverage.count("fifo", if: table.isFIFO)
     coverage.count("restart", if: table.restarts > 0)
     coverage.count("drop", if: table.drops > 0)
@@ -129,22 +131,26 @@ private struct FormulaOracle {
 
   /// The letters of a counterexample. A run without a step in its loop ends.
   private func word(of example: ExampleTrace) throws -> (stem: [Int], loop: [Int]) {
-    var (stem, loop, latched) = ([0], [Int](), 0)
+    var (stem, loop, facts) = ([0], [Int](), LastingFacts())
     try #require(!example.events.isEmpty)
     for event in example.events
     where event.action != "drop" {
       var pulsed = 0
+      let node = event.node.last?.wholeNumberValue ?? 0
+      if ["crash", "start"].contains(event.action) {
+        facts.setDown(event.action == "crash", node: node)
+      }
       for fact in TableSystem.Fact.all {
-        if event.facts.contains("+\(fact)") { latched |= fact.bit }
-        if event.facts.contains("-\(fact)") { latched &= ~fact.bit }
+        if event.facts.contains("+\(fact)") { facts.emit(fact, at: node, table) }
+        if event.facts.contains("-\(fact)") { facts.retract(fact) }
         if event.facts.contains("\(fact)") { pulsed |= fact.bit }
       }
       if event.step > example.stem ?? .max {
-        loop.append(latched | pulsed)
+        loop.append(facts.letter | pulsed)
       } else {
-        stem.append(latched | pulsed)
+        stem.append(facts.letter | pulsed)
       }
     }
-    return (stem, loop.isEmpty ? [latched] : loop)
+    return (stem, loop.isEmpty ? [facts.letter] : loop)
   }
 }

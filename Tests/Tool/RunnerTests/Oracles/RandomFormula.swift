@@ -90,6 +90,7 @@ struct RandomFormula {
   let quantifier: Quantifier
   private(set) var body = PlainFormula.atom("true", kind: nil) { _, _ in true }
   private let kinds: [Int]
+  private let hasCrashes: Bool
 
   var text: String { quantifier.rawValue + body.text }
 
@@ -112,8 +113,8 @@ struct RandomFormula {
     body.parts.compactMap { if case .atom(_, let kind, _) = $0 { kind } else { nil } }
   }
 
-  init(kinds: [Int], _ dice: inout Dice) {
-    self.kinds = kinds
+  init(_ table: Table, _ dice: inout Dice) {
+    (kinds, hasCrashes) = (table.kinds, table.crashes > 0)
     quantifier =
       kinds.contains(where: Fact.hasField) && dice.chance(45)
       ? dice.pick([.range, .widerRange] + Array(repeating: .occurring, count: 5)) : .none
@@ -148,6 +149,12 @@ struct RandomFormula {
   }
 
   private func atom(_ dice: inout Dice) -> PlainFormula {
+    if hasCrashes, dice.chance(25) {
+      let node = dice.below(2)
+      return .atom("crashed(node: \(node))", kind: nil) { letter, _ in
+        letter & Fact.bit(Fact.crashed, value: node) != 0
+      }
+    }
     let kind = dice.pick(kinds + kinds.dropFirst())
     let name = Fact.labels[kind]
     func values(_ kind: Int, in letter: Int) -> [Int] {

@@ -73,7 +73,7 @@ private func replayTables(count: Int) throws {
     let table = Table(seed: seed)
     var dice = Dice(seed)
     guard RunGraph(table, limit: 100) != nil else { continue }
-    let formula = RandomFormula(kinds: table.kinds, &dice)
+    let formula = RandomFormula(table, &dice)
     let text = table.scenario(timers: "unlimited", [formula.text])
     // The parser refuses some formulas.
     guard let scenario = try? TextScenario(text, [TableSystem.entry(table)]) else { continue }

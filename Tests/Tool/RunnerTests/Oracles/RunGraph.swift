@@ -26,7 +26,7 @@ struct RunGraph {
     var packets: [Packet] = []
     /// The input bits of the timers that are set.
     var timers = 0
-    var latched = 0
+    var facts = LastingFacts()
     var crashes = 0
     var restarts = 0
     var drops = 0
@@ -75,7 +75,7 @@ struct RunGraph {
       change(&next)
       return next
     }
-    if state.hasEnded { return ([(state, state.latched, 0)], 0) }
+    if state.hasEnded { return ([(state, state.facts.letter, 0)], 0) }
     if state.started < 0 { return ([(changed { $0.started = 0 }, 0, 0)], 0) }
     if state.started < state.modes.count {
       return (steps(of: state.started, .start, in: changed { $0.started += 1 }, taking: 0), 0)
@@ -119,13 +119,14 @@ struct RunGraph {
         let next = changed {
           ($0.modes[node], $0.writes[node], $0.crashes) = (nil, 0, $0.crashes - 1)
           $0.timers &= ~(timers[0] | timers[1])
+          $0.facts.setDown(true, node: node)
         }
-        moves.append((next, state.latched, 0))
+        moves.append((next, next.facts.letter, 0))
       }
     }
     if pending == 0 {
-      let end = State(modes: [], writes: [], latched: state.latched, hasEnded: true)
-      moves.append((end, state.latched, 0))
+      let end = State(modes: [], writes: [], facts: state.facts, hasEnded: true)
+      moves.append((end, state.facts.letter, 0))
     }
     return (moves, pending)
   }
@@ -136,6 +137,7 @@ struct RunGraph {
     table.rules(node: node, mode: state.modes[node] ?? 0, trigger).map { rule in
       var (next, pulsed, taken) = (state, 0, input)
       next.modes[node] = rule.mode
+      if trigger == .start { next.facts.setDown(false, node: node) }
       for action in rule.actions {
         switch action {
         case .send(let value, let receiver):
@@ -151,12 +153,12 @@ struct RunGraph {
           next.timers &= ~Self.input(timer: timer, of: node)
           taken |= Self.input(timer: timer, of: node)
         case .write: next.writes[node] += 1
-        case .observe(let fact, .latch): next.latched |= fact.bit
-        case .observe(let fact, .unlatch): next.latched &= ~fact.bit
+        case .observe(let fact, .latch): next.facts.emit(fact, at: node, table)
+        case .observe(let fact, .unlatch): next.facts.retract(fact)
         case .observe(let fact, .pulse): pulsed |= fact.bit
         }
       }
-      return (next, next.latched | pulsed, taken)
+      return (next, next.facts.letter | pulsed, taken)
     }
   }
 }

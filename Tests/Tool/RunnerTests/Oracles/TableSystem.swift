@@ -16,6 +16,8 @@ enum TableSystem: System {
     case sent(v: UInt8)
 
     static let revocable = ["up", "held"]
+    /// The kind of the engines' proposition `crashed`.
+    static let crashed = 6
     static let pulsed = ["ping", "sent"]
     static let all: [Fact] = [
       .done, .seen(v: 0), .seen(v: 1), .up, .held(v: 0), .held(v: 1), .ping, .sent(v: 0),
@@ -71,6 +73,25 @@ enum TableSystem: System {
     SystemEntry(replicated: "table", about: "Follows a table", stores: ["log"]) { _, _ in
       Replica(table: table)
     }
+  }
+}
+
+/// The facts that last longer than a step, and the nodes that are down.
+struct LastingFacts: Hashable {
+  private var emitted = [0, 0, 0]
+
+  var letter: Int { emitted.reduce(0, |) }
+
+  mutating func emit(_ fact: TableSystem.Fact, at node: Int, _ table: Table) {
+    // It matters only for a crash who has emitted a fact.
+    emitted[table.crashes > 0 && fact.label >= 2 ? node : 0] |= fact.bit
+  }
+
+  mutating func retract(_ fact: TableSystem.Fact) { emitted = emitted.map { $0 & ~fact.bit } }
+
+  mutating func setDown(_ isDown: Bool, node: Int) {
+    emitted[node] &= TableSystem.Fact.bit(2, value: 0) - 1
+    if isDown { emitted[node] |= TableSystem.Fact.bit(TableSystem.Fact.crashed, value: node) }
   }
 }
 
