@@ -16,6 +16,7 @@ type Context struct {
 	N, F, Quorum int
 
 	now        time.Duration
+	monotonic  time.Duration
 	parameters map[string]JSON
 	clients    *int
 	mutant     string
@@ -30,6 +31,16 @@ type Context struct {
 func (c *Context) Now() time.Duration {
 	c.server.readClock = true
 	return c.now
+}
+
+// Monotonic returns a clock for durations. It drifts like Now, never jumps, and has another origin.
+func (c *Context) Monotonic() time.Duration {
+	c.server.readClock = true
+	if c.monotonic == 0 {
+		// The input leaves it out while it has this value.
+		return c.now + 1_000_000*time.Second
+	}
+	return c.monotonic
 }
 
 // Parameter returns a declared parameter, as a bool, int, time.Duration or string.

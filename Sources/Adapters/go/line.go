@@ -8,6 +8,7 @@ import (
 // line has the fields of all inputs. The guide "The wire protocol" defines them.
 type line struct {
 	Seq, ID, Now, Ticket, Key, Of, Request, Number uint64
+	Monotonic                                      uint64
 	Me, N, F, Quorum, From, Client, Member         int
 	In, Type, Name, Mutant                         string
 	Body, Operation, State                         JSON
@@ -68,6 +69,8 @@ func (in *line) set(name, value []byte) (ok bool) {
 		return setNumber(&in.ID, value)
 	case `"now"`:
 		return setNumber(&in.Now, value)
+	case `"monotonic"`:
+		return setNumber(&in.Monotonic, value)
 	case `"ticket"`:
 		return setNumber(&in.Ticket, value)
 	case `"key"`:

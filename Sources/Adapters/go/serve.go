@@ -180,6 +180,7 @@ func (s *server) step(in *line) Node {
 	}
 	ctx := &it.context
 	ctx.now, ctx.ticket = time.Duration(in.Now)*time.Microsecond, in.Ticket
+	ctx.monotonic = time.Duration(in.Monotonic) * time.Microsecond
 	switch in.In {
 	case "start":
 		it.node = s.system.New(ctx)

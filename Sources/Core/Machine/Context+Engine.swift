@@ -18,6 +18,14 @@ extension Context {
     self.nextTicket = nextTicket
   }
 
+  /// Sets both clocks of a step that has begun. `elapsed` is the time since the start of the run,
+  /// with the node's drift.
+  @inlinable
+  public mutating func setClocks(wall: Ticks, elapsed: Ticks) {
+    clock = wall
+    monotonicLead = (Ticks.monotonicOrigin + elapsed).microseconds &- wall.microseconds
+  }
+
   /// Spreads the jobs of the step's parallel groups over `cores` cores, and then forgets them.
   ///
   /// The groups run one after another. Each job goes to the core that is free first.
@@ -57,6 +65,12 @@ extension Context {
 
   /// The value of ``now``, for code that only passes it on. This does not count as a reading.
   package var unreadClock: Ticks { clock }
+
+  /// The same for ``monotonicNow``; nil if it follows from ``now``, because no clock has jumped.
+  package var unreadMonotonicClock: Ticks? {
+    monotonicLead == Ticks.monotonicOrigin.microseconds
+      ? nil : Ticks(clock.microseconds &+ monotonicLead)
+  }
 
   /// The number of options in each call of ``choose(_:)`` so far. Empty if choices are random.
   public var alternatives: [Int] {
@@ -100,6 +114,12 @@ extension Context {
   @inlinable
   @inline(__always)
   public mutating func markEffectBufferEmpty() { effectCount = 0 }
+}
+
+extension Ticks {
+  /// The reading of a monotonic clock when a run starts. The wire protocol has the same number.
+  @inlinable
+  static var monotonicOrigin: Ticks { Ticks(1_000_000_000_000) }
 }
 
 /// The record of a step under the model checker. It is a class, because reading the clock does not

@@ -22,6 +22,12 @@ public struct Context<S: System>: ~Copyable {
     return clock
   }
 
+  /// The node's monotonic clock, for durations. It drifts like ``now``, but never jumps.
+  ///
+  /// It has another origin than ``now``, so only the difference of two readings has a meaning.
+  @inlinable
+  public var monotonicNow: Ticks { Ticks(now.microseconds &+ monotonicLead) }
+
   /// The virtual CPU time that the step has used so far, on all cores together.
   @inlinable
   public var cost: CPUTime { accumulatedCost }
@@ -30,6 +36,9 @@ public struct Context<S: System>: ~Copyable {
   var node = NodeID(0)
   @usableFromInline
   var clock = Ticks.zero
+  /// The monotonic clock minus `clock`, modulo 2⁶⁴. Without clock faults no step has to set it.
+  @usableFromInline
+  var monotonicLead = Ticks.monotonicOrigin.microseconds
   @usableFromInline
   var accumulatedCost = CPUTime.zero
   @usableFromInline

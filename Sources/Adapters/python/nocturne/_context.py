@@ -16,6 +16,8 @@ if TYPE_CHECKING:
 
 MILLISECOND = 1_000
 SECOND = 1_000_000
+# The reading of the monotonic clock when a run starts.
+MONOTONIC_ORIGIN = 10**6 * SECOND
 
 _encode = json.JSONEncoder(
     separators=(",", ":"), sort_keys=True, allow_nan=False, ensure_ascii=False
@@ -137,6 +139,11 @@ class Context:
         """This node's clock. If a node reads it, `check` needs the field `check.clock`."""
         self._read_clock = True
         return int(self._input["now"])
+
+    @property
+    def monotonic(self) -> int:
+        """A clock for durations. It drifts like `now`, never jumps, and has another origin."""
+        return int(self._input.get("monotonic", MONOTONIC_ORIGIN + self.now))
 
     @property
     def neighbours(self) -> list[int]:

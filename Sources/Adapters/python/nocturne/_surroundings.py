@@ -20,7 +20,7 @@ from types import BuiltinMethodType, FrameType
 from typing import Any, cast
 
 from . import _context
-from ._context import SECOND, Context
+from ._context import MONOTONIC_ORIGIN, SECOND, Context
 from ._files import Files
 from ._holders import replace_everywhere
 
@@ -56,10 +56,11 @@ class Surroundings:
         if _watched:
             _states[:] = [each.getstate() for each in _watched]
 
-    def read_clock(self) -> int:
+    def count_reading(self) -> int:
+        """Returns the time since the step began."""
         self.readings += 1
         self.elapsed += 1 if self.readings <= _QUICK_READINGS else 1_000
-        return _EPOCH + _node().now + self.elapsed
+        return self.elapsed
 
     def end_step(self, ctx: Context) -> None:
         # The library may have caught it, and a run must not pass without that call's effect.
@@ -118,11 +119,11 @@ class _Import:
         self.random = random.Random(0)
         self.elapsed = self.readings = 0
 
-    def read_clock(self) -> int:
-        """The time at which a run starts, unless a loop waits for the clock."""
+    def count_reading(self) -> int:
+        """Returns 0, unless a loop waits for the clock."""
         self.readings += 1
         self.elapsed += 0 if self.readings <= 100 * _QUICK_READINGS else 1_000
-        return _EPOCH + self.elapsed
+        return self.elapsed
 
 
 def is_importing() -> bool:
@@ -143,14 +144,16 @@ def importing() -> Iterator[None]:
 
 
 def _wall_clock() -> int:
-    return (_imports[-1] if _imports else _surroundings()).read_clock()
+    if _imports:
+        return _EPOCH + _imports[-1].count_reading()
+    return _EPOCH + _node().now + _surroundings().count_reading()
 
 
 def _monotonic_clock() -> int:
     if _imports:
-        return _wall_clock()
+        return MONOTONIC_ORIGIN + _imports[-1].count_reading()
     own = _surroundings()
-    own.latest = max(own.latest, own.read_clock())
+    own.latest = max(own.latest, _node().monotonic + own.count_reading())
     return own.latest
 
 

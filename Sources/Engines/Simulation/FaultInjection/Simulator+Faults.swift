@@ -112,9 +112,11 @@ extension Simulator {
     }
   }
 
-  func localTime(of host: Int) -> Ticks {
+  func localTime(of host: Int) -> (wall: Ticks, elapsed: Ticks) {
     let node = Int(hosts[host].identity.index)
-    return clocks[node]?.readLocalTime(at: now, epoch: clockEpoch) ?? clockEpoch + Ticks(now)
+    return clocks[node]?.readLocalTime(at: now, epoch: clockEpoch) ?? (
+      clockEpoch + Ticks(now), Ticks(now)
+    )
   }
 
   /// Returns the true time at which a timer fires, allowing for the node's clock drift.

@@ -42,12 +42,14 @@ struct NodeClock {
   }
 
   /// Returns the local time at true time `now`, if an exact clock starts at `epoch`.
-  mutating func readLocalTime(at now: UInt64, epoch: Ticks) -> Ticks {
+  /// `elapsed` has only the drift.
+  mutating func readLocalTime(at now: UInt64, epoch: Ticks) -> (wall: Ticks, elapsed: Ticks) {
     let skew = rateInterval(at: now).skew
-    let elapsed = epoch + Ticks(elapsedLocalTime(at: now))
-    let shown = skew < 0 ? elapsed - Ticks(skew.magnitude) : elapsed + Ticks(skew.magnitude)
+    let elapsed = Ticks(elapsedLocalTime(at: now))
+    let shown =
+      skew < 0 ? epoch + elapsed - Ticks(skew.magnitude) : epoch + elapsed + Ticks(skew.magnitude)
     if shown != epoch + Ticks(now) { hadEffect = true }
-    return shown
+    return (shown, elapsed)
   }
 
   /// Returns the true time at which `delay` has elapsed on this clock. Clock jumps are ignored.

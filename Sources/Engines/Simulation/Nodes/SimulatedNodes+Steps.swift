@@ -43,8 +43,12 @@ extension SimulatedNodes {
   func beginStep(of host: Int, _ simulator: Simulator) {
     let identity = simulator.hosts[host].identity
     context.beginStep(
-      as: identity, at: simulator.hasClocks ? simulator.localTime(of: host) : Ticks(simulator.now),
+      as: identity, at: Ticks(simulator.now),
       key: keys[Int(identity.index)], nextTicket: simulator.hosts[host].nextTicket)
+    if simulator.hasClocks {
+      let (wall, elapsed) = simulator.localTime(of: host)
+      context.setClocks(wall: wall, elapsed: elapsed)
+    }
   }
 
   @inline(__always)

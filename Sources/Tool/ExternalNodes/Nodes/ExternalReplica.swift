@@ -116,6 +116,9 @@ struct ExternalReplica: Node {
   /// This does not count as a reading of the clock. The reply says whether the node has read it.
   private func addClockAndTicket(to line: inout [UInt8], _ context: borrowing Context<External>) {
     line.add(",\"now\":", min(context.unreadClock.microseconds, JSON.maxInteger))
+    if let monotonic = context.unreadMonotonicClock {
+      line.add(",\"monotonic\":", min(monotonic.microseconds, JSON.maxInteger))
+    }
     line.add(",\"ticket\":", context.nextTicketNumber)
   }
 
