@@ -96,6 +96,11 @@ struct ModelCheckRunner {
         if evidence.run == .stoppedByBound {
           premises.append("a limit has cut a run before the formula was settled")
         }
+        if evidence.reliesOnChance {
+          premises.append(
+            "random choices are fair: a 'choose' that repeats for ever gives every answer, which has probability 1"
+          )
+        }
       }
       if cluster?.record.isStopped == true { evidence.coverage = .partial }
       if cluster?.isExercised(property.name) == false { evidence.isExercised = false }

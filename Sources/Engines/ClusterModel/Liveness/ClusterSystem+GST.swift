@@ -45,10 +45,7 @@ extension ClusterSystem {
     if let next = due ?? fair.first(where: { !timers.contains($0) }) {
       // Keep every choice that the node has for this input.
       let first = cache.moves[next]
-      enabled.ids = fair.filter {
-        let move = cache.moves[$0]
-        return (move.action, move.input, move.store) == (first.action, first.input, first.store)
-      }
+      enabled.ids = fair.filter { cache.moves[$0].hasSameEvent(as: first) }
       if steps >= Self.maxStepsPerRound { enabled = EnabledMoves(isCut: true) }
     } else if let loss = enabled.ids.first(where: { cache.moves[$0].kind == .lose }) {
       // The receiver stays down. If its messages piled up, no round would ever repeat.

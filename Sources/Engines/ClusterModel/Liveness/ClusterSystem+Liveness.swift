@@ -8,6 +8,7 @@ extension ClusterSystem {
   /// A run is fair if it takes every input of a correct node that would otherwise stay pending for
   /// ever. A run is *cut* if a limit withholds such an input for ever. A cut run is never a
   /// counterexample, but it makes the verdict inconclusive if it leaves the formula open.
+  /// The random choices of correct nodes are fair too; see `RandomChoice`.
   ///
   /// A formula is over ``propositions``, or it is that of the property over facts with the same
   /// name. A quantified one is checked for each binding that occurs.
@@ -74,6 +75,7 @@ extension ClusterSystem {
         }
       } catch { throw .graph(error) }
       if outcome.verdict == .inconclusive { result.evidence.coverage = .partial }
+      if outcome.reliesOnChance { result.evidence.reliesOnChance = true }
       guard let lasso = outcome.lasso else { continue }
       return PropertyResult(property.name, path: try graph.path(of: lasso), coverage: .complete)
     }

@@ -29,6 +29,7 @@ struct RunGraph: FairGraph {
   let fairness: [Fairness] = []
   let initialStates = [0]
   var hasPendingInputs: Bool { true }
+  private(set) var hasRandomChoices = false
 
   private var system: ClusterSystem
   private var vertices = [Vertex(letter: 0)]
@@ -128,6 +129,7 @@ struct RunGraph: FairGraph {
       let (move, known) = (system.cache.moves[id], vertices.count)
       let target = vertex(of: system.successor(of: row, by: move), &ids, &queue)
       edges.append(Edge(target: target, move: UInt32(id)))
+      if move.isRandom { hasRandomChoices = true }
       if move.isFair { vertices[source].mayEnd = false }
       counts.actions[Int(move.action)].taken += 1
       counts.actions[Int(move.action)].distinct += vertices.count - known
@@ -181,6 +183,15 @@ struct RunGraph: FairGraph {
     let moves = edges[edgeIndices(of: state)].map(\.move)
     let taken = fairInputs(of: moves[Int(step.ordinal)]).taken
     return moves.compactMap { fairInputs(of: $0).own }.filter { !taken.contains($0) }
+  }
+
+  mutating func randomChoice(of step: GraphStep, from state: Int) -> RandomChoice? {
+    guard hasRandomChoices, state >= firstState else { return nil }
+    let indices = edgeIndices(of: state)
+    let move = system.cache.moves[Int(edges[indices.lowerBound + step.ordinal].move)]
+    guard move.isRandom else { return nil }
+    let outcomes = indices.filter { system.cache.moves[Int(edges[$0].move)].hasSameEvent(as: move) }
+    return RandomChoice(first: outcomes[0] - indices.lowerBound, outcomeCount: outcomes.count)
   }
 
   private mutating func fairInputs(of move: UInt32) -> FairInputs {

@@ -35,10 +35,17 @@ struct Move: Sendable {
   /// Whether fairness demands that the move's input is taken.
   var isFair = false
   var readsClock = false
+  /// Whether the move is one of several outcomes of a correct node's random choices.
+  var isRandom = false
 
   /// Whether the move resets a connection. It costs as much as a lost message.
   var isReset: Bool { kind == .drop && input == .max }
   var sends: Range<Int> { Int(firstSend)..<Int(firstSend + sendCount) }
+
+  /// Whether both moves give the same input to the same node.
+  func hasSameEvent(as other: Move) -> Bool {
+    (node, kind, input, store) == (other.node, other.kind, other.input, other.store)
+  }
 }
 
 /// The moves that belong to no node. Their raw values are their IDs.

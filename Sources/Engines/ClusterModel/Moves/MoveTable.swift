@@ -235,7 +235,8 @@ final class MoveTable: StepTableUser {
       event.kind == .duplicate || event.kind == .storeFailed
       || event.cost == .restart && mayStayDown(list.nodeIndex)
     let isFromByzantineNode = event.kind == .deliver && rules.isByzantine(Int(event.sender))
-    for index in symmetry.results(of: event, at: list.snapshot, tick: list.tick).range {
+    let results = symmetry.results(of: event, at: list.snapshot, tick: list.tick)
+    for index in results.range {
       let result = steps.results[index]
       var inbox = rest
       for edit in result.edits { inputs.apply(edit, to: &inbox, atTick: list.tick) }
@@ -248,7 +249,8 @@ final class MoveTable: StepTableUser {
         sendCount: result.sendCount, input: event.input, result: UInt32(index),
         node: UInt16(list.nodeIndex), kind: event.kind, store: event.store,
         isFair: !isFault && !isFromByzantineNode && !rules.isByzantine(list.nodeIndex),
-        readsClock: result.readsClock)
+        readsClock: result.readsClock,
+        isRandom: results.count > 1 && !rules.isByzantine(list.nodeIndex))
       if !rules.connectedNodes.isEmpty { dropUnconnectedSends(of: &move, leaving: inbox) }
       let isUnseen =
         event.cost == .free && move.sendCount == 0 && move.factBatch == 0 && move.overheard == 0

@@ -26,6 +26,8 @@ public struct Evidence: Hashable, Sendable {
   public var needsWitness = false
   /// Whether any of the property's events happened.
   public var isExercised = true
+  /// Whether the search has ignored runs on which a random choice avoids an outcome for ever.
+  public var reliesOnChance = false
 
   public init(run: Run?, coverage: Coverage) { (self.run, self.coverage) = (run, coverage) }
 

@@ -19,14 +19,14 @@ struct SCCDecomposition: Sendable {
   }
 }
 
-extension Automaton {
-  /// Computes the reachable strongly connected components.
+extension SCCDecomposition {
+  /// Finds the components that `roots` reach. None is marked as cyclic or accepting yet.
   ///
   /// - Source: Tarjan, *Depth-first search and linear graph algorithms* (SIAM J. Computing 1,
   ///   1972), without recursion.
-  func computeSCCs() -> SCCDecomposition {
-    var result = SCCDecomposition(componentOf: Array(repeating: -1, count: stateCount))
-    var index = [Int](repeating: -1, count: stateCount)
+  init(successors: [[Int]], roots: Range<Int>) {
+    componentOf = Array(repeating: -1, count: successors.count)
+    var index = [Int](repeating: -1, count: successors.count)
     var low = index
     var (stack, path): ([Int], [(state: Int, edge: Int)]) = ([], [])
     var counter = 0
@@ -37,28 +37,38 @@ extension Automaton {
       stack.append(state)
       path.append((state, 0))
     }
-    pushState(initial)
-    while let (state, edge) = path.last {
-      if edge < edges[state].count {
-        path[path.count - 1].edge += 1
-        let target = edges[state][edge].target
-        if index[target] < 0 {
-          pushState(target)
-        } else if result.componentOf[target] < 0 {
-          low[state] = min(low[state], index[target])
+    for root in roots where index[root] < 0 {
+      pushState(root)
+      while let (state, edge) = path.last {
+        if edge < successors[state].count {
+          path[path.count - 1].edge += 1
+          let target = successors[state][edge]
+          if index[target] < 0 {
+            pushState(target)
+          } else if componentOf[target] < 0 {
+            low[state] = min(low[state], index[target])
+          }
+          continue
         }
-        continue
+        path.removeLast()
+        if let (parent, _) = path.last { low[parent] = min(low[parent], low[state]) }
+        guard low[state] == index[state] else { continue }
+        let number = count
+        while let member = stack.popLast() {
+          componentOf[member] = number
+          if member == state { break }
+        }
+        isCyclic.append(false)
       }
-      path.removeLast()
-      if let (parent, _) = path.last { low[parent] = min(low[parent], low[state]) }
-      guard low[state] == index[state] else { continue }
-      let number = result.count
-      while let member = stack.popLast() {
-        result.componentOf[member] = number
-        if member == state { break }
-      }
-      result.isCyclic.append(false)
     }
+  }
+}
+
+extension Automaton {
+  /// Computes the reachable strongly connected components.
+  func computeSCCs() -> SCCDecomposition {
+    var result = SCCDecomposition(
+      successors: edges.map { $0.map(\.target) }, roots: initial..<initial + 1)
     var marks = [UInt64](repeating: 0, count: result.count)
     for (state, component) in result.componentOf.enumerated() where component >= 0 {
       for edge in edges[state] where result.componentOf[edge.target] == component {

@@ -26,10 +26,33 @@ public protocol FairGraph {
   /// The inputs that are pending in a state, and that its step does not take. A state that can
   /// stutter must have none.
   mutating func inputsLeftWaiting(by step: GraphStep, from state: Int) -> [UInt64]
+
+  /// Whether chance decides between some steps. False by default. Such a graph has pending inputs,
+  /// and no ``fairness``.
+  var hasRandomChoices: Bool { get }
+
+  /// The random choice of which a step is one outcome; nil if chance has no part in the step.
+  mutating func randomChoice(of step: GraphStep, from state: Int) -> RandomChoice?
+}
+
+/// Several steps of one state, between which chance decides. They have different ordinals.
+///
+/// A fair run that makes the choice infinitely often takes each outcome infinitely often.
+public struct RandomChoice: Sendable {
+  /// The least ordinal among the outcomes.
+  let first: Int
+  let outcomeCount: Int
+
+  public init(first: Int, outcomeCount: Int) {
+    (self.first, self.outcomeCount) = (first, outcomeCount)
+  }
 }
 
 extension FairGraph {
   public var hasPendingInputs: Bool { false }
+  public var hasRandomChoices: Bool { false }
+
+  public mutating func randomChoice(of step: GraphStep, from state: Int) -> RandomChoice? { nil }
 
   public mutating func inputsLeftWaiting(by step: GraphStep, from state: Int) -> [UInt64] { [] }
 }

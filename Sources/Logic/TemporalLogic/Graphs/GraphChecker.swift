@@ -49,7 +49,9 @@ public struct GraphChecker: Sendable {
       automaton, propositions: propositions, fairness: fairness, stuttering: stuttering,
       maxStates: maxStates, shouldStop: shouldStop)
     switch try search.findFairAcceptingSCC(on: &graph) {
-    case .empty: return GraphCheckResult(verdict: .holds, counts: search.counts)
+    case .empty:
+      return GraphCheckResult(
+        verdict: .holds, counts: search.counts, reliesOnChance: search.reliesOnChance)
     case .limit: return GraphCheckResult(verdict: .inconclusive, counts: search.counts)
     case .found(let component):
       var walk = try search.buildCounterexample(through: component, on: &graph)
@@ -83,6 +85,8 @@ public struct GraphCheckResult: Hashable, Sendable {
   /// The reason why the counterexample satisfies each fairness condition.
   public internal(set) var fairness: [FairnessEvidence] = []
   public internal(set) var counts = SearchStatistics()
+  /// Whether the formula holds only because random choices are fair; see ``RandomChoice``.
+  public internal(set) var reliesOnChance = false
 }
 
 /// Statistics of an emptiness check. They are the same on every machine.

@@ -62,18 +62,21 @@ extension ProductSearch {
     let starts = graph.initialStates.compactMap {
       stateIDs[hashKey(ProductState(state: $0, automaton: initial))]
     }
-    if let cycleStart = starts.first(where: { positions[Int($0)] > floor }) {
-      return LassoPath(
-        stem: [], cycle: try buildFairCycle(from: cycleStart, floor, &parents, on: &graph))
+    let isInside = { [fairPart] (state: Int32) in
+      fairPart?.contains(state) ?? (positions[Int(state)] > floor)
     }
-    let pathEdges = try shortestPath(from: starts, above: .min, &parents, on: &graph) {
-      _, target, _ in
-      positions[Int(target)] > floor
+    var stem: [PathEdge] = []
+    if !starts.contains(where: isInside) {
+      stem = try shortestPath(from: starts, above: .min, &parents, on: &graph) { _, target, _ in
+        isInside(target)
+      }
     }
-    return LassoPath(
-      stem: pathEdges.map(\.step),
-      cycle: try buildFairCycle(
-        from: pathEdges[pathEdges.count - 1].target, floor, &parents, on: &graph))
+    let start = starts.first(where: isInside) ?? stem[stem.count - 1].target
+    let cycle =
+      if let fairPart { fairPart.cycle(from: start) } else {
+        try buildFairCycle(from: start, floor, &parents, on: &graph)
+      }
+    return LassoPath(stem: stem.map(\.step), cycle: cycle)
   }
 
   /// Builds a cycle through `cycleStart` that is accepting and satisfies all fairness constraints.

@@ -75,6 +75,10 @@ struct ProductSearch: Sendable {
   let (weak, strong): (UInt64, UInt64)
 
   var counts = SearchStatistics()
+  /// Whether an SCC was no counterexample only because random choices are fair.
+  var reliesOnChance = false
+  /// If the SCC that was found has random choices, the part of it in which a fair run can stay.
+  var fairPart: RandomComponent?
   var stateIDs = LookupTable<UInt64, Int32>()
   var productStates: [ProductState] = []
   /// For each product state: 0 if unvisited, -1 if its SCC is complete, or else its index in
@@ -201,7 +205,11 @@ struct ProductSearch: Sendable {
       guard let frame = frames.last else { return .empty }
       if frame.next == edges.count {
         if graph.hasPendingInputs, let found = try fairComponent(endingAt: frame, on: &graph) {
-          return .found(found)
+          guard let random = try randomComponent(found, on: &graph) else { return .found(found) }
+          fairPart = random.fairPart(shouldStop: shouldStop)
+          if fairPart != nil { return .found(found) }
+          if shouldStop() { return .limit }
+          reliesOnChance = true
         }
         popState(frame, on: &graph)
         continue
@@ -274,6 +282,30 @@ struct ProductSearch: Sendable {
       isAcceptingAndWeaklyFair(component), unmetStrongFairness(component) == 0
     else { return nil }
     var starved: [UInt64]?
+    try visitEdges(in: component, on: &graph) { edge in
+      starved = starved?.filter(edge.waiting.contains) ?? edge.waiting
+      return starved != []
+    }
+    return starved == [] ? component : nil
+  }
+
+  /// Returns the edges of a complete SCC; nil if none is the outcome of a random choice.
+  private mutating func randomComponent<Graph: FairGraph>(
+    _ component: PartialSCC, on graph: inout Graph
+  ) throws(GraphError) -> RandomComponent? {
+    guard graph.hasRandomChoices else { return nil }
+    var inner: [RandomComponent.Edge] = []
+    try visitEdges(in: component, on: &graph) {
+      inner.append($0)
+      return true
+    }
+    return inner.contains { $0.choice != nil } ? RandomComponent(inner, allMarks: allMarks) : nil
+  }
+
+  /// Calls `visit` for each inner edge of a complete SCC, until it returns false.
+  private mutating func visitEdges<Graph: FairGraph>(
+    in component: PartialSCC, on graph: inout Graph, _ visit: (RandomComponent.Edge) -> Bool
+  ) throws(GraphError) {
     for member in live[component.first...] {
       let (source, first) = (productStates[Int(member)], edges.count)
       defer { edges.removeLast(edges.count - first) }
@@ -281,12 +313,15 @@ struct ProductSearch: Sendable {
       for edge in edges[first...] {
         guard let target = stateIDs[hashKey(edge.target)], positions[Int(target)] > component.first
         else { continue }
-        let waiting = graph.inputsLeftWaiting(by: steps[Int(edge.step)], from: source.state)
-        starved = starved?.filter(waiting.contains) ?? waiting
-        if starved == [] { return component }
+        let (step, isStutter) = (steps[Int(edge.step)], hasStutter && edge.step == steps.count - 1)
+        let inner = RandomComponent.Edge(
+          source: member, target: target,
+          step: .init(from: source.state, step, isStutter: isStutter),
+          marks: edge.marks, waiting: graph.inputsLeftWaiting(by: step, from: source.state),
+          choice: isStutter ? nil : graph.randomChoice(of: step, from: source.state))
+        if !visit(inner) { return }
       }
     }
-    return nil
   }
 
   /// Pops a state from the search stack. If it is the root of an SCC, completes that SCC.

@@ -37,6 +37,7 @@ private struct FormulaOracle {
       try oracle.compare(&coverage)
     }
     #expect(coverage["refused"] < coverage["formulas"], "\(coverage)")
+    if count >= 1_000 { #expect(coverage["holds only by chance"] > 0, "\(coverage)") }
     coverage.expect(
       percentOf: "formulas",
       [
@@ -57,6 +58,8 @@ private struct FormulaOracle {
     if table.hasTimers { searches.append(("timers: \(budget)", try load(timers: budget).check())) }
     for (index, formula) in formulas.enumerated() {
       let isViolated = isViolated(formula)
+      let needsCoins = !isViolated && self.isViolated(formula, fairCoins: false)
+      coverage.count("holds only by chance", if: needsCoins)
       count(formula, isViolated: isViolated, &coverage)
       for (number, (search, outcome)) in searches.enumerated() {
         let property = try #require(outcome.record.properties.first { $0.name == "P\(index)" })
@@ -75,6 +78,8 @@ private struct FormulaOracle {
           ? verdict == .violated && !isViolated : verdict != (isViolated ? .violated : .holds)
         {
           report(isViolated ? "a fair run violates it" : "it holds on all fair runs")
+        } else if verdict == .holds, !hasBudget, needsCoins != (property.premise != nil) {
+          report("its premise is \(property.premise ?? "missing")")
         } else if verdict == .violated {
           let (stem, loop) = try word(of: #require(property.example))
           coverage.count("violated by a loop", if: number == 0 && loop.count > 1)
@@ -86,10 +91,12 @@ private struct FormulaOracle {
     }
   }
 
-  private func isViolated(_ formula: RandomFormula, assumingFairness: Bool = true) -> Bool {
+  private func isViolated(
+    _ formula: RandomFormula, assumingFairness: Bool = true, fairCoins: Bool = true
+  ) -> Bool {
     formula.instances.contains {
       var tableau = Tableau($0.formula, x: $0.x)
-      return tableau.isViolated(on: graph, assumingFairness: assumingFairness)
+      return tableau.isViolated(on: graph, assumingFairness: assumingFairness, fairCoins: fairCoins)
     }
   }
 

@@ -8,6 +8,8 @@ struct RunGraph {
     var letter: Int?
     /// The bits of the inputs that are pending before the edge, and that it does not take.
     var neglected: Int
+    /// The indices of the state's edges between which a coin decides, or only that of this edge.
+    var outcomes: Range<Int>
   }
 
   private struct Packet: Hashable {
@@ -57,34 +59,40 @@ struct RunGraph {
       let state = states[edges.count]
       guard states.count <= limit, state.packets.count <= 4 else { return nil }
       let (moves, pending) = moves(from: state)
+      let outcomes = moves.reduce(into: [Range<Int>]()) {
+        $0 += repeatElement($0.count..<$0.count + $1.count, count: $1.count)
+      }
       edges.append(
-        moves.map { next, letter, taken in
+        zip(moves.joined(), outcomes).map { move, outcomes in
+          let (next, letter, taken) = move
           let target = numbers[next] ?? states.count
           if target == states.count {
             numbers[next] = target
             states.append(next)
           }
-          return Edge(target: target, letter: letter, neglected: pending & ~taken)
+          return Edge(
+            target: target, letter: letter, neglected: pending & ~taken, outcomes: outcomes)
         })
     }
   }
 
-  private func moves(from state: State) -> (moves: [Move], pending: Int) {
+  /// Returns the moves, grouped by the event whose outcomes they are.
+  private func moves(from state: State) -> (moves: [[Move]], pending: Int) {
     func changed(_ change: (inout State) -> Void) -> State {
       var next = state
       change(&next)
       return next
     }
-    if state.hasEnded { return ([(state, state.facts.letter, 0)], 0) }
-    if state.started < 0 { return ([(changed { $0.started = 0 }, 0, 0)], 0) }
+    if state.hasEnded { return ([[(state, state.facts.letter, 0)]], 0) }
+    if state.started < 0 { return ([[(changed { $0.started = 0 }, 0, 0)]], 0) }
     if state.started < state.modes.count {
-      return (steps(of: state.started, .start, in: changed { $0.started += 1 }, taking: 0), 0)
+      return ([steps(of: state.started, .start, in: changed { $0.started += 1 }, taking: 0)], 0)
     }
-    var (moves, pending): ([Move], Int) = ([], 0)
+    var (moves, pending): ([[Move]], Int) = ([], 0)
     func offer(_ input: Int, to node: Int, _ trigger: Table.Trigger, _ take: (inout State) -> Void)
     {
       pending |= input
-      moves += steps(of: node, trigger, in: changed(take), taking: input)
+      moves += [steps(of: node, trigger, in: changed(take), taking: input)]
     }
     for (index, packet) in state.packets.enumerated() {
       let isDown = state.modes[packet.to] == nil
@@ -93,7 +101,7 @@ struct RunGraph {
           $0.packets.remove(at: index)
           if !isDown { $0.drops -= 1 }
         }
-        moves.append((next, nil, 0))
+        moves.append([(next, nil, 0)])
       }
       if isDown
         || table.isFIFO && state.packets[..<index].contains(where: { $0.link == packet.link })
@@ -121,12 +129,12 @@ struct RunGraph {
           $0.timers &= ~(timers[0] | timers[1])
           $0.facts.setDown(true, node: node)
         }
-        moves.append((next, next.facts.letter, 0))
+        moves.append([(next, next.facts.letter, 0)])
       }
     }
     if pending == 0 {
       let end = State(modes: [], writes: [], facts: state.facts, hasEnded: true)
-      moves.append((end, state.facts.letter, 0))
+      moves.append([(end, state.facts.letter, 0)])
     }
     return (moves, pending)
   }

@@ -33,14 +33,16 @@ struct Tableau {
   }
 
   /// Whether the formula is false on some run of the graph that neglects no input for ever.
-  mutating func isViolated(on graph: RunGraph, assumingFairness: Bool = true) -> Bool {
+  mutating func isViolated(
+    on graph: RunGraph, assumingFairness: Bool = true, fairCoins: Bool = true
+  ) -> Bool {
     var states = [Pair(first: 0, second: Self.beforeFirstLetter)]
     var numbers = [states[0]: 0]
-    var edges: [[(target: Int, owed: Int)]] = []
+    var edges: [[(target: Int, owed: Int, index: Int)]] = []
     while edges.count < states.count {
       let state = states[edges.count]
       edges.append([])
-      for edge in graph.edges[state.first] {
+      for (index, edge) in graph.edges[state.first].enumerated() {
         let steps = edge.letter.map { transitions(from: state.second, on: $0) }
         for (bits, postponed) in steps ?? [(state.second, -1)] {
           let next = Pair(first: edge.target, second: bits)
@@ -49,15 +51,32 @@ struct Tableau {
             states.append(next)
           }
           let owed = postponed << 32 | (assumingFairness ? edge.neglected : 0)
-          edges[edges.count - 1].append((numbers[next] ?? 0, owed))
+          edges[edges.count - 1].append((numbers[next] ?? 0, owed, index))
+        }
+      }
+    }
+    var (component, count) = ([Int](), -1)
+    // Remove each toss of a coin that lacks an outcome in its component, until none is left.
+    while count != edges.joined().count {
+      count = edges.joined().count
+      component = Self.components(edges.map { $0.map(\.target) })
+      var taken = Set<[Int]>()
+      for (source, state) in states.enumerated() {
+        edges[source].removeAll { component[$0.target] != component[source] }
+        for edge in edges[source] { taken.insert([component[source], state.first, edge.index]) }
+      }
+      for (source, state) in states.enumerated() where fairCoins {
+        edges[source].removeAll {
+          graph.edges[state.first][$0.index].outcomes.contains {
+            !taken.contains([component[source], state.first, $0])
+          }
         }
       }
     }
     // A run can take all edges of a component for ever. It is fair if no debt is on all of them.
-    let component = Self.components(edges.map { $0.map(\.target) })
     var owedThroughout = Array(repeating: -1, count: states.count)
     for source in edges.indices {
-      for edge in edges[source] where component[edge.target] == component[source] {
+      for edge in edges[source] {
         owedThroughout[component[source]] &= edge.owed
       }
     }
@@ -113,9 +132,14 @@ struct Tableau {
   /// Kosaraju's algorithm: one state of each state's strongly connected component.
   private static func components(_ successors: [[Int]]) -> [Int] {
     var predecessors = successors.map { _ in [Int]() }
-    var (unvisited, isSeen) = (successors, successors.indices.map { $0 == 0 })
-    var (path, finished) = ([0], [Int]())
-    while let state = path.last {
+    var (unvisited, isSeen) = (successors, successors.map { _ in false })
+    var (path, finished) = ([Int](), [Int]())
+    var roots = successors.indices[...]
+    while let state = path.last ?? roots.popFirst() {
+      if path.isEmpty {
+        if isSeen[state] { continue }
+        (path, isSeen[state]) = ([state], true)
+      }
       guard let next = unvisited[state].popLast() else {
         finished.append(path.removeLast())
         continue
