@@ -104,6 +104,7 @@ struct ReferenceCluster<N: Node> {
         continue
       }
       found += try deliver(message, bounds.network == .set ? state : rest)
+      if message.from == message.to { continue }
       if state.duplicates < bounds.duplicates {
         found += try deliver(message, changed(state) { $0.duplicates += 1 })
       }

@@ -133,16 +133,18 @@ final class MoveTable: StepTableUser {
         if rules.isFair || rules.bounds.network == .fifo { appendLoss(.lose, at: position, &list) }
         continue
       }
+      // A node's message to itself uses no link.
+      let hasFaults = !isSet && sender != list.nodeIndex
       if rules.exceedsViewBound(inputs[input], isInLastView: list.isInLastView) {
         withhold(by: ReachedLimit(.views), &list)
       } else {
         appendMoves(Event(kind: .deliver, sender: sender, input: input), &list, removing: position)
-        if rules.bounds.duplicates > 0, !isSet {
+        if rules.bounds.duplicates > 0, hasFaults {
           appendMoves(
             Event(kind: .duplicate, cost: .duplicate, sender: sender, input: input), &list)
         }
       }
-      if rules.bounds.drops > 0, !isSet { appendLoss(.drop, at: position, &list) }
+      if rules.bounds.drops > 0, hasFaults { appendLoss(.drop, at: position, &list) }
     }
   }
 

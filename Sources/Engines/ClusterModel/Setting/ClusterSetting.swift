@@ -126,8 +126,8 @@ public struct ClusterSetting<N: Node> {
       let isRealLink = !isAdversary(sender) && routes.canSend(sender, to: receiver)
       return switch kind {
       case .deliver: routes.canSend(sender, to: receiver)
-      case .drop: isRealLink && lossy && bounds.drops > 0
-      case .duplicate: isRealLink && lossy && bounds.duplicates > 0
+      case .drop: isRealLink && lossy && sender != receiver && bounds.drops > 0
+      case .duplicate: isRealLink && lossy && sender != receiver && bounds.duplicates > 0
       case .lose:
         isRealLink && (isFair || bounds.network == .fifo) && bounds.restarts > 0
           && (bounds.crashes > 0 || hasPrefix)

@@ -96,7 +96,7 @@ struct RunGraph {
     }
     for (index, packet) in state.packets.enumerated() {
       let isDown = state.modes[packet.to] == nil
-      if isDown || state.drops > 0 {
+      if isDown || state.drops > 0 && packet.from != packet.to {
         let next = changed {
           $0.packets.remove(at: index)
           if !isDown { $0.drops -= 1 }
