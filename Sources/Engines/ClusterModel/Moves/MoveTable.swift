@@ -48,6 +48,11 @@ final class MoveTable: StepTableUser {
         if summary.mayCrash { appendCrashMoves(&list, storeFaults: rules.bounds.storeFaults) }
       } else if rules.bounds.restarts > 0 {
         appendMoves(Event(kind: .start, cost: .restart), &list)
+        // The node misses a request that comes now. For safety, that equals one that never comes.
+        for (position, input) in list.inbox.enumerated()
+        where rules.isFair && inputs[input].isRequest {
+          appendLoss(.lose, at: position, &list)
+        }
         if rules.isFair, !mayStayDown(list.nodeIndex) { meter.reach(ReachedLimit(.restart)) }
       }
     }
@@ -158,7 +163,8 @@ final class MoveTable: StepTableUser {
     list.moves.append(
       Move(
         action: rules.actionTable.actionIndex(
-          kind, at: list.nodeIndex, from: Int(inputs[input].sender)),
+          kind, at: list.nodeIndex,
+          from: inputs[input].isMessage ? Int(inputs[input].sender) : list.nodeIndex),
         cost: kind == .drop ? .drop : .free, local: locals.replaceInbox(of: list.local, with: rest),
         input: input, node: UInt16(list.nodeIndex), kind: kind, isSilent: kind == .lose))
   }
@@ -205,7 +211,9 @@ final class MoveTable: StepTableUser {
   func appendCrashMoves(_ list: inout MoveList, storeFaults: Int) {
     let mayStart = locals.snapshots[Int(list.snapshot)].mayStart
     let inbox = list.inbox.filter {
-      mayStart && inputs[$0].isMessage && !rules.isOnConnection(inputs[$0], to: list.nodeIndex)
+      // Without a clock, only the inbox shows which requests are still to come.
+      let waits = inputs[$0].isMessage || inputs[$0].isRequest && rules.bounds.clock == nil
+      return mayStart && waits && !rules.isOnConnection(inputs[$0], to: list.nodeIndex)
     }
     let node = rules.routes.nodeID(list.nodeIndex)
     let event = Event(kind: .crash, cost: .crash)
@@ -241,7 +249,14 @@ final class MoveTable: StepTableUser {
     for index in results.range {
       let result = steps.results[index]
       var inbox = rest
+      let isUntimedRestart = event.cost == .restart && rules.bounds.clock == nil
+      if isUntimedRestart { inbox.removeAll { inputs[$0].isRequest } }
       for edit in result.edits { inputs.apply(edit, to: &inbox, atTick: list.tick) }
+      if isUntimedRestart {
+        inbox.removeAll {
+          inputs[$0].isRequest && inputs.find(inputs[$0].identity, in: rest) == nil
+        }
+      }
       var move = Move(
         action: rules.actionTable.actionIndex(
           event.kind, at: list.nodeIndex, from: Int(event.sender)),

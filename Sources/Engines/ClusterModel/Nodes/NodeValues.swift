@@ -13,11 +13,13 @@ final class NodeValues<N: Node>: AnyNodeValues, StepTableUser {
   // Stored separately, because reading them through `setting` would copy the whole setting.
   private let views: ViewStructure<N>?
   private let propositions: [ClusterSetting<N>.Proposition]
+  private let operatorTimers: [N.S.Timer]
 
   @_semantics("optimize.sil.specialize.generic.never")
   init(_ setting: ClusterSetting<N>, _ steps: StepTable) {
     (self.setting, self.steps) = (setting, steps)
     (views, propositions) = (setting.views, setting.propositions)
+    operatorTimers = setting.operatorRequests.compactMap(N.S.timer)
   }
 
   /// The message or timer of an input. A timer comes without its due time.
@@ -38,6 +40,9 @@ final class NodeValues<N: Node>: AnyNodeValues, StepTableUser {
       InputSummary(
         isMessage: isMessage, sender: sender, label: label, view: view, identity: id,
         valueIndex: UInt32(inputValues.count)))
+    if case .timer(let timer, _) = pending {
+      inputs.summaries[Int(id)].isRequest = operatorTimers.contains(timer)
+    }
     inputValues.append(pending)
     return id
   }

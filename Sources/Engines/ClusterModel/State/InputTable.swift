@@ -13,6 +13,8 @@ struct InputSummary {
   /// The position of the message or timer in `NodeValues`.
   let valueIndex: UInt32
   var due: UInt32 = 0
+  /// Whether this timer brings a request of the operator.
+  var isRequest = false
   /// Set for a forgery that counts against `perTypeViewSlot`.
   var forgeryKey: ForgeryKey?
 

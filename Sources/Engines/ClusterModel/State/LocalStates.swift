@@ -86,7 +86,7 @@ final class LocalStates {
   /// Returns the local state with its timers due, as a round after GST begins.
   func releasingTimers(of local: UInt32, onlyResends: Bool) -> UInt32 {
     let snapshot = summary(of: local)
-    if rules.isByzantine(snapshot.nodeIndex) { return local }
+    if rules.isByzantine(snapshot.nodeIndex) || !snapshot.isUp { return local }
     // Timers are sorted by name before due time, so they keep their order.
     let inbox = inbox(of: local).map { id in
       let input = inputs[id]
