@@ -241,20 +241,19 @@ extension ClusterSystem {
         .init(field: "check.crashing", withheld: "only \(names) can crash", hint: nil)
       ])
     }
-    let scripts = run.paths.map { name, path in
+    // The scenario has not chosen the frozen clock, so a run that may depend on it refutes nothing.
+    let isFrozenByDefault = result.withheld.contains { $0.field == "check.clock" && $0.hint != nil }
+    let doubtful = run.paths.filter { isFrozenByDefault && readsClockAfterTimer(on: $0.path) }.map(
+      \.property)
+    for (index, property) in result.properties.enumerated() where doubtful.contains(property.name) {
+      (result.properties[index].verdict, result.properties[index].example) = (.inconclusive, nil)
+      result.properties[index].addPremise(
+        "it fails on a run where the clock still reads 0 after a timer")
+    }
+    let scripts = run.paths.filter { !doubtful.contains($0.property) }.map { name, path in
       let (steps, loopStart) = schedule(for: path)
       return ScriptedCounterexample(
         property: name, steps: steps, isLiveness: path.stem != nil, loopStart: loopStart)
-    }
-    // Real time would have passed before a timer fires, and a node may have read it.
-    for index in result.properties.indices
-    where result.withheld.contains(where: { $0.field == "check.clock" && $0.hint != nil })
-      && scripts.contains(where: {
-        $0.property == result.properties[index].name && $0.steps.contains(where: \.firesTimer)
-      })
-    {
-      result.properties[index].premise =
-        "a timer may fire while the clock reads 0; 'check.clock' lets time pass"
     }
     return CheckOutcome(record: result, scripts: scripts)
   }
